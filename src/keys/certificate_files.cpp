@@ -10,17 +10,15 @@
 namespace hanse::x509 {
 
 Result<Certificate> load_certificate(const std::string& path) {
-  const auto pem = read_pem_file(path);
-  if (!pem) return pass(pem);
-  auto certificate = parse_certificate(*pem);
+  const auto pem = TRY(read_pem_file(path));
+  auto certificate = parse_certificate(pem);
   if (!certificate) return fail(certificate.error(), "{}: {}", path, certificate.error().text);
   return certificate;
 }
 
 Result<std::vector<Certificate>> load_certificates(const std::string& path) {
-  const auto pem = read_pem_file(path);
-  if (!pem) return pass(pem);
-  auto all = parse_certificates(*pem);
+  const auto pem = TRY(read_pem_file(path));
+  auto all = parse_certificates(pem);
   if (!all) return fail(all.error(), "{}: {}", path, all.error().text);
   return all;
 }
@@ -32,9 +30,8 @@ Result<std::vector<Certificate>> load_own_certificates(const std::string& path) 
 }
 
 Result<std::vector<RevocationList>> load_revocation_lists(const std::string& path) {
-  const auto pem = read_pem_file(path);
-  if (!pem) return pass(pem);
-  auto lists = parse_revocation_lists(*pem);
+  const auto pem = TRY(read_pem_file(path));
+  auto lists = parse_revocation_lists(pem);
   if (!lists) return fail(lists.error(), "{}: {}", path, lists.error().text);
   return lists;
 }

@@ -78,7 +78,7 @@ Result<void> check_committee(const Committee& committee) {
   std::ranges::sort(accounts);
   if (const auto twice = std::ranges::adjacent_find(accounts); twice != accounts.end())
     return fail(Code::bad_config, "governor {} is listed twice", to_hex0x(*twice));
-  if (const auto good = check_rate("participates_rate", committee.rates.voted); !good) return good;
+  TRY(check_rate("participates_rate", committee.rates.voted));
   return check_rate("win_rate", committee.rates.agreed);
 }
 

@@ -72,12 +72,10 @@ Result<CheckedList> check_list(std::string_view chain_id, SignedList list) {
   const auto owner = owner_of(list.list.topic);
   if (!owner) return fail(Code::bad_request, "\"{}\" is no private topic", list.list.topic);
   if (list.list.version == 0) return fail(Code::bad_request, "a list of keys without a version");
-  const auto suite = suite_of(list.signature);
-  if (!suite) return pass(suite);
-  const Hash digest = digest_of(*suite, kListTag, chain_id, list.list);
-  const auto signer = signer_of(*suite, digest, list.signature);
-  if (!signer) return pass(signer);
-  if (*signer != *owner)
+  const auto suite = TRY(suite_of(list.signature));
+  const Hash digest = digest_of(suite, kListTag, chain_id, list.list);
+  const auto signer = TRY(signer_of(suite, digest, list.signature));
+  if (signer != *owner)
     return fail(Code::bad_signature, "the list of {} is signed by another key than its owner's, or for another chain",
                 list.list.topic);
   return CheckedList{std::move(list), digest};
@@ -96,9 +94,8 @@ Bytes sign_challenge(const KeyPair& key, std::string_view chain_id, std::string_
 
 Result<Address> signer_of(std::string_view chain_id, std::string_view topic, const Hash& challenge,
                           BytesView signature) {
-  const auto suite = suite_of(signature);
-  if (!suite) return pass(suite);
-  return signer_of(*suite, digest_of(*suite, kChallengeTag, chain_id, SignedChallenge{topic, challenge}), signature);
+  const auto suite = TRY(suite_of(signature));
+  return signer_of(suite, digest_of(suite, kChallengeTag, chain_id, SignedChallenge{topic, challenge}), signature);
 }
 
 }  // namespace hanse::amop

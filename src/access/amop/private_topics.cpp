@@ -40,11 +40,10 @@ Result<bool> PrivateTopics::take(const Party& from, SignedList list) {
     return fail(Code::rate_limited, "this node takes no more private topics");
   }
   if (!may_check(from)) return fail(Code::rate_limited, "too many signatures at once; try again in a second");
-  auto checked = check_list(self_.chain_id, std::move(list));
-  if (!checked) return pass(checked);
-  if (known != lists_.end() && !checked->replaces(known->second.list))
-    return fail(Code::refused, "another list has version {} already; sign a higher one", checked->list.list.version);
-  put(source, std::move(*checked));
+  auto checked = TRY(check_list(self_.chain_id, std::move(list)));
+  if (known != lists_.end() && !checked.replaces(known->second.list))
+    return fail(Code::refused, "another list has version {} already; sign a higher one", checked.list.list.version);
+  put(source, std::move(checked));
   return true;
 }
 
@@ -85,13 +84,12 @@ Result<Rights> PrivateTopics::prove(ClientId client, const std::string& topic, K
     return fail(Code::rate_limited, "this node takes no more keys for private topics");
   if (!may_check(client)) return fail(Code::rate_limited, "too many signatures at once; try again in a second");
   const Speaker speaker{self_.process, instance_, proof.nonce};
-  const auto address = signer_of(self_.chain_id, topic, challenge_of(speaker), proof.signature);
-  if (!address) return pass(address);
+  const auto address = TRY(signer_of(self_.chain_id, topic, challenge_of(speaker), proof.signature));
   key_count_ += present == nullptr;
-  keys_[client].insert_or_assign(topic, Key{*address, std::move(proof)});
+  keys_[client].insert_or_assign(topic, Key{address, std::move(proof)});
   const CheckedList* list = list_of(topic);
-  if (!list) return Rights{.key = *address};
-  return Rights{*address, list->list.list.version, list->may_publish(*address), list->may_subscribe(*address)};
+  if (!list) return Rights{.key = address};
+  return Rights{address, list->list.list.version, list->may_publish(address), list->may_subscribe(address)};
 }
 
 const PrivateTopics::Key* PrivateTopics::key_of(ClientId client, const std::string& topic) const {

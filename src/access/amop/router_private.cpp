@@ -68,9 +68,8 @@ Result<Rights> Router::prove(ClientId client, const std::string& topic, KeyProof
 
 Result<void> Router::set_list(ClientId client, SignedList list, TimeMs now, Effects& effects) {
   private_.pass_to(now);
-  const auto is_news = private_.take(client, list);
-  if (!is_news) return pass(is_news);
-  if (!*is_news) return {};
+  const auto is_news = TRY(private_.take(client, list));
+  if (!is_news) return {};
   const auto message = std::make_shared<const Bytes>(encode(Lists{.lists = {list}}));
   for (const auto& [id, process] : processes_)
     if (process.lists != 0) send(id, message, effects);

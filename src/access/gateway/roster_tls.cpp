@@ -22,9 +22,8 @@ Result<std::shared_ptr<const net::TlsContext>> read_next_tls(const GatewayConfig
 }
 
 Result<void> Roster::reload_certificates() {
-  const auto tls = read_next_tls(local_.config, *local_.tls());
-  if (!tls) return pass(tls);
-  set_tls(*tls);
+  const auto tls = TRY(read_next_tls(local_.config, *local_.tls()));
+  set_tls(tls);
   return {};
 }
 

@@ -43,23 +43,21 @@ bool Channel::write(const Head& head, SharedBytes body, Delivery delivery) {
 }
 
 Result<void> Channel::receive(BytesView encoded_head, Bytes body, const Serve& serve) {
-  const auto head = tars::decode<Head>(encoded_head);
-  if (!head) return pass(head);
-  if (!head->id.text.empty() && !is_call_id(head->id.text)) return fail(Code::bad_frame, "a call's id is malformed");
-  switch (head->kind) {
+  const auto head = TRY(tars::decode<Head>(encoded_head));
+  if (!head.id.text.empty() && !is_call_id(head.id.text)) return fail(Code::bad_frame, "a call's id is malformed");
+  switch (head.kind) {
     case FrameKind::notice:
-      serve(*head, body, {});
+      serve(head, body, {});
       break;
     case FrameKind::call:
-      serve_call(*head, body, serve);
+      serve_call(head, body, serve);
       break;
     case FrameKind::reply:
-      if (RawReply reply = take(head->sequence)) reply(EncodedReply{std::move(body), head->number});
+      if (RawReply reply = take(head.sequence)) reply(EncodedReply{std::move(body), head.number});
       break;
     case FrameKind::error: {
-      auto error = tars::decode<EncodedError>(body);
-      if (!error) return pass(error);
-      if (RawReply reply = take(head->sequence)) reply(std::unexpected(Error{error->first, std::move(error->second)}));
+      auto error = TRY(tars::decode<EncodedError>(body));
+      if (RawReply reply = take(head.sequence)) reply(std::unexpected(Error{error.first, std::move(error.second)}));
       break;
     }
   }

@@ -21,11 +21,9 @@ constexpr std::size_t kInboxMax = 10'000;
 }  // namespace
 
 Result<AmopClient> AmopClient::connect(const std::string& url) {
-  const auto parsed = net::parse_url(url);
-  if (!parsed) return pass(parsed);
-  auto socket = net::WebSocketClient::connect(*parsed, kConnectedWithin);
-  if (!socket) return pass(socket);
-  return AmopClient(std::move(*socket));
+  const auto parsed = TRY(net::parse_url(url));
+  auto socket = TRY(net::WebSocketClient::connect(parsed, kConnectedWithin));
+  return AmopClient(std::move(socket));
 }
 
 Result<void> AmopClient::send(WireType type, std::string_view payload, std::string sequence, std::int16_t status) {
@@ -36,24 +34,21 @@ Result<void> AmopClient::send(WireType type, std::string_view payload, std::stri
 
 Result<std::optional<AmopClient::Received>> AmopClient::receive(Time until) {
   const auto left = std::chrono::duration_cast<std::chrono::milliseconds>(until - Clock::now());
-  const auto bytes = socket_.receive(std::max(left, std::chrono::milliseconds(0)));
-  if (!bytes) return pass(bytes);
-  if (!*bytes) return std::nullopt;
-  const auto message = rpc::fisco::decode_wire(**bytes);
-  if (!message) return pass(message);
-  if (message->type == WireType::amop_request || message->type == WireType::amop_broadcast) {
-    auto content = rpc::fisco::decode_amop(message->payload);
-    if (!content) return pass(content);
+  const auto bytes = TRY(socket_.receive(std::max(left, std::chrono::milliseconds(0))));
+  if (!bytes) return std::nullopt;
+  const auto message = TRY(rpc::fisco::decode_wire(*bytes));
+  if (message.type == WireType::amop_request || message.type == WireType::amop_broadcast) {
+    auto content = TRY(rpc::fisco::decode_amop(message.payload));
     if (inbox_.size() == kInboxMax) return fail(Code::too_large, "more than {} messages wait to be read", kInboxMax);
-    inbox_.push_back({std::move(*content), message->type == WireType::amop_request ? message->sequence : ""});
+    inbox_.push_back({std::move(content), message.type == WireType::amop_request ? message.sequence : ""});
   }
-  return Received{message->type, message->status, message->sequence, std::string(message->payload)};
+  return Received{message.type, message.status, message.sequence, std::string(message.payload)};
 }
 
 Result<std::optional<AmopClient::Received>> AmopClient::ask(WireType type, std::string_view payload,
                                                             std::chrono::milliseconds within) {
   const std::string sequence = fmt::format("{:032x}", ++last_sequence_);
-  if (const auto sent = send(type, payload, sequence); !sent) return pass(sent);
+  TRY(send(type, payload, sequence));
   for (const Time until = Clock::now() + within;;) {
     auto received = receive(until);
     if (!received || !*received) return received;
@@ -62,40 +57,33 @@ Result<std::optional<AmopClient::Received>> AmopClient::ask(WireType type, std::
 }
 
 Result<std::string> AmopClient::ask_about_private(WireType type, std::string_view payload) {
-  auto answer = ask(type, payload, kNodeAnswersWithin);
-  if (!answer) return pass(answer);
-  if (!*answer)
+  auto answer = TRY(ask(type, payload, kNodeAnswersWithin));
+  if (!answer)
     return fail(Code::not_supported, "the node does not answer: one of an earlier release has no private topics");
-  if ((*answer)->status != 0) return fail(Code::refused, "{}", (*answer)->payload);
-  return std::move((*answer)->payload);
+  if (answer->status != 0) return fail(Code::refused, "{}", answer->payload);
+  return std::move(answer->payload);
 }
 
 Result<amop::Challenge> AmopClient::challenge() {
   if (challenge_) return *challenge_;
-  const auto answer = ask_about_private(WireType::amop_challenge, "");
-  if (!answer) return pass(answer);
-  auto decoded = tars::decode<amop::Challenge>(as_bytes(*answer));
+  const auto answer = TRY(ask_about_private(WireType::amop_challenge, ""));
+  auto decoded = tars::decode<amop::Challenge>(as_bytes(answer));
   if (decoded) challenge_ = *decoded;
   return decoded;
 }
 
 Result<amop::Rights> AmopClient::show_key(const KeyPair& key, const std::string& topic) {
-  const auto given = challenge();
-  if (!given) return pass(given);
-  const auto proof =
-      signed_with(key, [&] { return amop::sign_challenge(key, given->chain_id, topic, given->challenge); });
-  if (!proof) return pass(proof);
-  const amop::SignedTopic shown{topic, *proof};
+  const auto given = TRY(challenge());
+  const auto proof = TRY(signed_with(key, [&] { return amop::sign_challenge(key, given.chain_id, topic, given.challenge); }));
+  const amop::SignedTopic shown{topic, proof};
   const auto answer = ask_about_private(WireType::amop_key, as_text(tars::encode(shown)));
   return answer ? tars::decode<amop::Rights>(as_bytes(*answer)) : pass(answer);
 }
 
 Result<void> AmopClient::set_list(const KeyPair& owner, amop::AccessList list) {
-  const auto given = challenge();
-  if (!given) return pass(given);
-  const auto signed_list = signed_with(owner, [&] { return amop::sign_list(owner, given->chain_id, std::move(list)); });
-  if (!signed_list) return pass(signed_list);
-  const auto answer = ask_about_private(WireType::amop_list, as_text(tars::encode(*signed_list)));
+  const auto given = TRY(challenge());
+  const auto signed_list = TRY(signed_with(owner, [&] { return amop::sign_list(owner, given.chain_id, std::move(list)); }));
+  const auto answer = ask_about_private(WireType::amop_list, as_text(tars::encode(signed_list)));
   return answer ? Result<void>() : pass(answer);
 }
 
@@ -107,10 +95,9 @@ Result<void> AmopClient::subscribe(const std::vector<std::string>& topics) {
 }
 
 Result<amop::Answer> AmopClient::request(const amop::Message& message) {
-  auto answer = ask(WireType::amop_request, rpc::fisco::encode_amop(message), kClientAnswersWithin);
-  if (!answer) return pass(answer);
-  if (!*answer) return fail(Code::timeout, "the node does not answer");
-  return amop::Answer{(*answer)->status, to_bytes((*answer)->payload)};
+  auto answer = TRY(ask(WireType::amop_request, rpc::fisco::encode_amop(message), kClientAnswersWithin));
+  if (!answer) return fail(Code::timeout, "the node does not answer");
+  return amop::Answer{answer->status, to_bytes(answer->payload)};
 }
 
 Result<void> AmopClient::broadcast(const amop::Message& message) {
@@ -119,9 +106,8 @@ Result<void> AmopClient::broadcast(const amop::Message& message) {
 
 Result<std::optional<IncomingAmopMessage>> AmopClient::next(std::chrono::milliseconds within) {
   for (const Time until = Clock::now() + within; inbox_.empty();) {
-    const auto received = receive(until);
-    if (!received) return pass(received);
-    if (!*received) return std::nullopt;
+    const auto received = TRY(receive(until));
+    if (!received) return std::nullopt;
   }
   IncomingAmopMessage first = std::move(inbox_.front());
   inbox_.pop_front();

@@ -285,7 +285,7 @@ void GatewayHub::assign(port::Channel& channel) const {
 }
 
 Result<void> GatewayHub::set_lists(const std::vector<std::string>& allow, const std::vector<std::string>& deny) {
-  if (const auto lists = gateway::AccessLists::parse(allow, deny); !lists) return pass(lists);
+  TRY(gateway::AccessLists::parse(allow, deny));
   const std::lock_guard lock(mutex_);
   config_.allow = allow, config_.deny = deny;
   for (const auto& [id, gateway] : gateways_) assign(*gateway.channel);
@@ -296,10 +296,9 @@ Result<void> GatewayHub::reload_certificates() {
   std::unique_lock lock(mutex_);
   const auto [files, present] = std::pair(config_, tls_);
   lock.unlock();
-  auto next = gateway::read_next_tls(files, *present);
-  if (!next) return pass(next);
+  auto next = TRY(gateway::read_next_tls(files, *present));
   lock.lock();
-  tls_ = std::move(*next);
+  tls_ = std::move(next);
   for (const auto& [id, gateway] : gateways_) assign(*gateway.channel);
   return {};
 }

@@ -67,7 +67,7 @@ class GatewayService final : public Service {
 
 Result<std::unique_ptr<Service>> start_gateway_service(const ServiceConfig& config, const Log& log) {
   auto service = std::make_unique<GatewayService>(config, log);
-  if (const auto started = service->start(); !started) return pass(started);
+  TRY(service->start());
   return service;
 }
 

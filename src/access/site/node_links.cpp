@@ -11,26 +11,23 @@ constexpr std::chrono::seconds kFirstAttemptWithin{2};
 
 Result<void> NodeLinks::open(const ServiceConfig& config, std::size_t threads_per_link, Registry& metrics,
                              const Log& log, const Callbacks& callbacks) {
-  const auto link = link_config(config.link, config.role, Role::node);
-  if (!link) return pass(link);
+  const auto link = TRY(link_config(config.link, config.role, Role::node));
   for (std::size_t node = 0; node < config.nodes.size(); ++node) {
-    auto address = net::parse_host_port(config.nodes[node]);
-    if (!address) return pass(address);
+    auto address = TRY(net::parse_host_port(config.nodes[node]));
     LinkSide side{
         {.build = kVersion, .chain_id = config.chain_id, .follows_groups = true},
         Role::node,
-        *link,
+        link,
         metrics,
         log.with("site"),
         [this, node, on_open = callbacks.on_open](const Peer& peer) { return on_open(node, *dialers_[node], peer); }};
     const bool has_standby = node < config.standbys.size();
     if (has_standby) side.config.silence_ms_max = config.link.silence_ms;
-    dialers_.push_back(std::make_unique<NodeDialer>(std::move(*address), threads_per_link, std::move(side),
+    dialers_.push_back(std::make_unique<NodeDialer>(std::move(address), threads_per_link, std::move(side),
                                                     std::bind_front(callbacks.on_ended, node)));
     if (!has_standby) continue;
-    auto standby = net::parse_host_port(config.standbys[node]);
-    if (!standby) return pass(standby);
-    dialers_.back()->add_standby(std::move(*standby));
+    auto standby = TRY(net::parse_host_port(config.standbys[node]));
+    dialers_.back()->add_standby(std::move(standby));
   }
   return {};
 }
@@ -46,9 +43,8 @@ void NodeLinks::stop() {
 }
 
 Result<void> NodeLinks::reload_certificates(const ServiceConfig& config) {
-  const auto link = link_config(config.link, config.role, Role::node);
-  if (!link) return pass(link);
-  for (const auto& dialer : dialers_) dialer->set_tls(link->tls);
+  const auto link = TRY(link_config(config.link, config.role, Role::node));
+  for (const auto& dialer : dialers_) dialer->set_tls(link.tls);
   return {};
 }
 

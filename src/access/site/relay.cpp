@@ -40,8 +40,7 @@ void Relay::handle(Assignment assignment) {
 }
 
 Result<void> Relay::assign(Assignment assignment) {
-  auto tls = net::TlsContext::from(std::move(assignment.tls), net::TlsPeers::nodes);
-  if (!tls) return pass(tls);
+  auto tls = TRY(net::TlsContext::from(std::move(assignment.tls), net::TlsPeers::nodes));
   if (assignment.groups.empty())
     for (const port::GroupName& name : node_.hello.groups) assignment.groups.push_back({name});
   if (assignment.node_ids.size() != assignment.groups.size() || assignment.groups.size() > members_.size())
@@ -50,9 +49,9 @@ Result<void> Relay::assign(Assignment assignment) {
   const std::vector<AssignedGroup> before = std::exchange(groups_, assignment.groups);
   lock.unlock();
   gateway::Gateway* running = started();
-  if (!running) return start(std::move(assignment), std::move(*tls));
-  running->set_tls(*tls);
-  if (auto set = running->set_lists(assignment.allow, assignment.deny); !set) return set;
+  if (!running) return start(std::move(assignment), std::move(tls));
+  running->set_tls(tls);
+  TRY(running->set_lists(assignment.allow, assignment.deny));
   return follow_groups(*running, before, assignment);
 }
 
@@ -63,7 +62,7 @@ Result<void> Relay::follow_groups(gateway::Gateway& running, const std::vector<A
     const bool was_stopped = place >= before.size() || before[place].is_stopped;
     if (is_stopped == was_stopped) continue;
     if (is_stopped) running.remove_group(name.id);
-    else if (auto added = running.add_group(membership_of(place, assignment)); !added) return added;
+    else TRY(running.add_group(membership_of(place, assignment)));
     if (is_stopped && !shares_metrics_) metrics_.erase("group", name.id);
   }
   return {};
@@ -95,10 +94,9 @@ Result<void> Relay::start(Assignment assignment, std::shared_ptr<const net::TlsC
     return held_elsewhere_.contains(process);
   };
   const std::lock_guard lock(start_mutex_);
-  auto made = gateway::Gateway::start(std::move(config), {assignment.instance, introduce}, std::move(groups), metrics_,
-                                      log_, process_messages(), {dialer_.io(), std::move(tls), is_held_elsewhere});
-  if (!made) return pass(made);
-  gateway_ = std::move(*made);
+  auto made = TRY(gateway::Gateway::start(std::move(config), {assignment.instance, introduce}, std::move(groups), metrics_,
+                                      log_, process_messages(), {dialer_.io(), std::move(tls), is_held_elsewhere}));
+  gateway_ = std::move(made);
   return {};
 }
 

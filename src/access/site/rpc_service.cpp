@@ -56,10 +56,9 @@ class RpcService final : public Service {
       group.is_served = true;
       groups.push_back(group.endpoint);
     }
-    auto server = rpc::Server::start(config_.rpc, std::move(groups), *broker_, metrics_, log_, {},
-                                     [this] { return neighbours(); });
-    if (!server) return pass(server);
-    server_ = std::move(*server);
+    auto server = TRY(rpc::Server::start(config_.rpc, std::move(groups), *broker_, metrics_, log_, {},
+                                     [this] { return neighbours(); }));
+    server_ = std::move(server);
     use_tls_of_first_node();
     add_web3_paths(config_);
     follow_groups();
@@ -207,7 +206,7 @@ class RpcService final : public Service {
 
 Result<std::unique_ptr<Service>> start_rpc_service(const ServiceConfig& config, const Log& log) {
   auto service = std::make_unique<RpcService>(config, log);
-  if (const auto started = service->start(); !started) return pass(started);
+  TRY(service->start());
   return service;
 }
 

@@ -141,20 +141,18 @@ class SiteLink : public std::enable_shared_from_this<SiteLink> {
 }  // namespace
 
 Result<net::LinkConfig> link_config(const LinkSettings& settings, Role own, Role peer) {
-  auto tls = net::TlsContext::from_files(settings.ca_file, settings.cert_file, settings.key_file, net::TlsPeers::nodes,
-                                         {}, {"tlcp", "tls"});
-  if (!tls) return pass(tls);
-  if (const auto valid = (*tls)->check_own_certificate(); !valid)
+  auto tls = TRY(net::TlsContext::from_files(settings.ca_file, settings.cert_file, settings.key_file, net::TlsPeers::nodes,
+                                         {}, {"tlcp", "tls"}));
+  if (const auto valid = tls->check_own_certificate(); !valid)
     return fail(Code::bad_certificate, "[site] certificate {}: {}", settings.cert_file, valid.error().text);
-  const auto certificate = x509::parse_certificate((*tls)->files().certificate.text);
-  if (!certificate) return pass(certificate);
-  if (!is_name_for(own, certificate->name))
+  const auto certificate = TRY(x509::parse_certificate(tls->files().certificate.text));
+  if (!is_name_for(own, certificate.name))
     return fail(Code::bad_certificate,
                 "[site] certificate {} is that of {}; this process needs a name that begins with \"{}\"",
-                settings.cert_file, certificate->name, name_of(own));
+                settings.cert_file, certificate.name, name_of(own));
   const bool has_others = own == Role::rpc || peer == Role::gateway || peer == Role::executor;
   return net::LinkConfig{
-      .tls = std::move(*tls),
+      .tls = std::move(tls),
       .body_bytes_max = port::kBodyBytesMax,
       .queue_bytes_max = 2 * kQueueBytesMax,  // so that the link itself never drops a frame
       .keepalive_ms = kKeepAliveMs,

@@ -117,7 +117,7 @@ Result<void> make_header(const BlockContext& context, std::span<const Transactio
   const auto ran = skip_invalid(config, transactions, block, extra);
   place_receipts(context.head.number, block);
   Bloom bloom;
-  if (auto added = add_roots(context, ran, take_diff, parallel, block, extra, bloom); !added) return added;
+  TRY(add_roots(context, ran, take_diff, parallel, block, extra, bloom));
   block.next_config = precompiled::next_config(config, *block.diff);
   extra.next_config = config_hash(block.next_config ? *block.next_config : config);
   BlockHeader& header = block.header;

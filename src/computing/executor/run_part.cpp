@@ -37,20 +37,18 @@ Result<PartResult> run_part(const BlockContext& context, std::span<const Transac
   for (const std::uint32_t index : part.indices) {
     if ((shared != nullptr && shared->is_exceeded()) || (superseded != nullptr && *superseded)) break;
     journal.begin_transaction();
-    auto receipt = run_transaction(workspace, *context.config, *transactions[index]);
-    if (!receipt) return pass(receipt);
-    const bool fits = budget.admits(index, *receipt);
+    auto receipt = TRY(run_transaction(workspace, *context.config, *transactions[index]));
+    const bool fits = budget.admits(index, receipt);
     const bool is_dropped = part.is_whole ? !fits : part.drops_last && index == part.indices.back();
     journal.end_transaction(!is_dropped);
     if (is_dropped) break;
-    if (shared != nullptr) shared->charge(*receipt);
-    result.receipts.push_back(std::move(*receipt));
+    if (shared != nullptr) shared->charge(receipt);
+    result.receipts.push_back(std::move(receipt));
     if (!fits) break;  // its receipt stays, to show where the block ends
   }
   result.indices.resize(result.receipts.size());
-  auto diff = journal.diff();
-  if (!diff) return pass(diff);
-  result.diff = std::move(*diff);
+  auto diff = TRY(journal.diff());
+  result.diff = std::move(diff);
   result.read_write_set = journal.read_write_set(read_be<std::uint64_t>(context.proposal.bytes.data()));
   return result;
 }

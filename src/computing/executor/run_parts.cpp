@@ -20,11 +20,10 @@ Result<std::uint64_t> run_round(const RunRound& run, SharedBudget* shared, std::
   std::vector<const Part*> pending;
   for (const Task& task : tasks)
     if (!task.result) pending.push_back(&task.part);
-  auto results = run(pending, shared);
-  if (!results) return pass(results);
-  CHECK(results->size() == pending.size());
+  auto results = TRY(run(pending, shared));
+  CHECK(results.size() == pending.size());
   std::uint64_t heaviest = 0;
-  auto next = results->begin();
+  auto next = results.begin();
   for (Task& task : tasks) {
     if (task.result) continue;
     task.result = std::move(*next++);
@@ -126,9 +125,8 @@ Result<PartsOutcome> run_rounds(const GroupConfig& config, std::size_t count,
   SharedBudget speculation(config, kSpeculatedBlocksMax);
   std::size_t repeats = 0;
   for (int round = 0;; ++round) {
-    const auto gas = run_round(run, &speculation, tasks);
-    if (!gas) return pass(gas);
-    outcome.critical_path_gas += *gas;
+    const auto gas = TRY(run_round(run, &speculation, tasks));
+    outcome.critical_path_gas += gas;
     const state::Conflicts conflicts = conflicts_of(tasks);
     if (conflicts.component_count == tasks.size()) break;
     outcome.contended.insert(outcome.contended.end(), conflicts.accounts.begin(), conflicts.accounts.end());
@@ -144,9 +142,8 @@ Result<PartsOutcome> run_rounds(const GroupConfig& config, std::size_t count,
   if (!kept) return outcome;
   if (*kept < count) {
     cut_at(*kept, tasks);
-    const auto gas = run_round(run, nullptr, tasks);
-    if (!gas) return pass(gas);
-    outcome.critical_path_gas += *gas;
+    const auto gas = TRY(run_round(run, nullptr, tasks));
+    outcome.critical_path_gas += gas;
     if (!hold_exactly(tasks, *kept)) return outcome;
   }
   for (Task& task : tasks) outcome.results.push_back(std::move(*task.result));

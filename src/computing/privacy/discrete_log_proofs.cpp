@@ -154,9 +154,8 @@ Result<void> verify(Kind kind, std::span<const BytesView> arguments) {
     (i < shape.point_count ? statement.points : statement.bases).push_back(*element);
   }
   if (has_identity(statement.bases)) return fail(Code::bad_encoding, "a base is the identity");
-  const auto proof = decode_proof(shape, arguments[shape.point_count]);
-  if (!proof) return pass(proof);
-  if (!holds(statement, *proof)) return fail(Code::bad_signature, "the proof is not one for these points and bases");
+  const auto proof = TRY(decode_proof(shape, arguments[shape.point_count]));
+  if (!holds(statement, proof)) return fail(Code::bad_signature, "the proof is not one for these points and bases");
   return {};
 }
 

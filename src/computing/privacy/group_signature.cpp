@@ -61,7 +61,7 @@ Result<void> check_public_key(const Curve& curve, const PublicKey& key) {
 
 Result<void> check_manager_key(const Curve& curve, const Group& group) {
   const auto& [key, secret] = group;
-  if (const auto sound = check_public_key(curve, key); !sound) return sound;
+  TRY(check_public_key(curve, key));
   if (sum_of(curve, {{key.g2, secret.gamma}}) != key.w || sum_of(curve, {{key.u, secret.xi1}}) != key.h ||
       sum_of(curve, {{key.v, secret.xi2}}) != key.h)
     return fail(Code::bad_key, "the manager's key is that of another group");
@@ -166,11 +166,11 @@ std::string encode(const Curve& curve, const Signature& signature) {
 std::size_t signed_size_max(const Curve& curve) { return byte_size(curve.q) - 1; }
 
 Result<void> verify(const Curve& curve, const PublicKey& group, const Signature& signature, std::string_view message) {
-  if (const auto sound = check_message(message); !sound) return sound;
+  TRY(check_message(message));
   // With a part of small order in T1, T2 or T3, the manager would open a signature to nobody's certificate.
   for (const Point* point : {&signature.t1, &signature.t2, &signature.t3})
     if (!is_in_group(curve, *point)) return fail(Code::bad_signature, "a point of the signature is not in the group");
-  if (const auto sound = check_public_key(curve, group); !sound) return sound;
+  TRY(check_public_key(curve, group));
   if (challenge_of(curve, group, signature, message) != signature.c)
     return fail(Code::bad_signature, "no member of the group signed this message");
   return {};
@@ -187,7 +187,7 @@ Group create(const Curve& curve, const RandomSource& random) {
 }
 
 Result<MemberKey> admit(const Curve& curve, const Group& group, const RandomSource& random) {
-  if (const auto sound = check_manager_key(curve, group); !sound) return pass(sound);
+  TRY(check_manager_key(curve, group));
   for (;;) {
     const BigNumber x = random_below(curve.order, random);
     if (const auto exponent = inverse(group.manager_key.gamma + x, curve.order))
@@ -197,12 +197,12 @@ Result<MemberKey> admit(const Curve& curve, const Group& group, const RandomSour
 
 Result<Signature> sign(const Curve& curve, const PublicKey& group, const MemberKey& key, std::string_view message,
                        const RandomSource& random) {
-  if (const auto sound = check_message(message); !sound) return pass(sound);
+  TRY(check_message(message));
   if (message.size() > signed_size_max(curve))
     return fail(Code::bad_request, "a signature of this group covers only {} bytes of a message: sign its hash, in hex",
                 signed_size_max(curve));
   if (message.contains('*')) return fail(Code::bad_request, "FISCO BCOS cannot verify a message with a * in it");
-  if (const auto sound = check_public_key(curve, group); !sound) return pass(sound);
+  TRY(check_public_key(curve, group));
   if (!is_in_group(curve, key.a) || product_of(curve, {{key.a, sum_of(curve, {{group.w, 1}, {group.g2, key.x}})}}) !=
                                         product_of(curve, {{group.g1, group.g2}}))
     return fail(Code::bad_key, "the member's key is that of another group");
@@ -225,8 +225,8 @@ Result<Signature> sign(const Curve& curve, const PublicKey& group, const MemberK
 }
 
 Result<Point> open(const Curve& curve, const Group& group, const Signature& signature, std::string_view message) {
-  if (const auto sound = check_manager_key(curve, group); !sound) return pass(sound);
-  if (const auto holds = verify(curve, group.public_key, signature, message); !holds) return pass(holds);
+  TRY(check_manager_key(curve, group));
+  TRY(verify(curve, group.public_key, signature, message));
   return sum_of(curve,
                 {{signature.t3, 1}, {signature.t1, -group.manager_key.xi1}, {signature.t2, -group.manager_key.xi2}});
 }

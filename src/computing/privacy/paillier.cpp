@@ -23,7 +23,7 @@ Result<Ciphertext> decode(BytesView bytes) {
     return fail(Code::bad_encoding, "{} bytes are no Paillier ciphertext: its length, key and value do not fit",
                 bytes.size());
   Ciphertext ciphertext{from_big_endian(bytes.subspan(2, size)), from_big_endian(bytes.subspan(2 + size))};
-  if (const auto sound = check_modulus(ciphertext.modulus); !sound) return pass(sound);
+  TRY(check_modulus(ciphertext.modulus));
   // A multiple of n, such as zero, would wipe out every sum that it enters.
   if (ciphertext.value >= ciphertext.modulus * ciphertext.modulus || gcd(ciphertext.value, ciphertext.modulus) != 1)
     return fail(Code::bad_encoding, "no value has this Paillier ciphertext");
@@ -44,16 +44,14 @@ BigNumber value_max(const BigNumber& modulus) { return BigNumber(1) << (bit_size
 }  // namespace
 
 Result<Bytes> add(BytesView first, BytesView second) {
-  const auto a = decode(first);
-  if (!a) return pass(a);
-  const auto b = decode(second);
-  if (!b) return pass(b);
-  if (a->modulus != b->modulus) return fail(Code::bad_key, "the ciphertexts are for different keys");
-  return encode({a->modulus, reduced(a->value * b->value, a->modulus * a->modulus)});
+  const auto a = TRY(decode(first));
+  const auto b = TRY(decode(second));
+  if (a.modulus != b.modulus) return fail(Code::bad_key, "the ciphertexts are for different keys");
+  return encode({a.modulus, reduced(a.value * b.value, a.modulus * a.modulus)});
 }
 
 Result<Bytes> encrypt(const BigNumber& modulus, const BigNumber& value, const RandomSource& random) {
-  if (const auto sound = check_modulus(modulus); !sound) return pass(sound);
+  TRY(check_modulus(modulus));
   if (abs(value) > value_max(modulus))
     return fail(Code::too_large, "this key encrypts values of at most {} bits", bit_size(modulus) / 2);
   const BigNumber square = modulus * modulus;
@@ -62,12 +60,11 @@ Result<Bytes> encrypt(const BigNumber& modulus, const BigNumber& value, const Ra
 }
 
 Result<BigNumber> decrypt(const SecretKey& key, BytesView ciphertext) {
-  const auto read = decode(ciphertext);
-  if (!read) return pass(read);
+  const auto read = TRY(decode(ciphertext));
   const BigNumber modulus = key.p * key.q, totient = (key.p - 1) * (key.q - 1);
-  const auto factor = read->modulus == modulus ? inverse(totient, modulus) : std::nullopt;
+  const auto factor = read.modulus == modulus ? inverse(totient, modulus) : std::nullopt;
   if (!factor) return fail(Code::bad_key, "the ciphertext is for another key");
-  BigNumber value = reduced((secret_power(read->value, totient, modulus * modulus) - 1) / modulus * *factor, modulus);
+  BigNumber value = reduced((secret_power(read.value, totient, modulus * modulus) - 1) / modulus * *factor, modulus);
   if (value > modulus / 2) value -= modulus;
   return value;
 }

@@ -133,9 +133,8 @@ std::optional<Record> parameters_in(std::string_view text) {
 }  // namespace
 
 Result<Curve> decode_curve(std::string_view text) {
-  const auto plain = from_base64(text, "the group's parameters", kCurveSizeMax);
-  if (!plain) return pass(plain);
-  const auto record = parameters_in(*plain);
+  const auto plain = TRY(from_base64(text, "the group's parameters", kCurveSizeMax));
+  const auto record = parameters_in(plain);
   const std::string_view type = record ? member(*record, "type") : "";
   if (type.empty()) return fail(Code::bad_encoding, "the group's parameters are not those of a pairing");
   if (type != "a" && type != "a1") return fail(Code::not_supported, "only pairings of the types a and a1 are known");

@@ -72,9 +72,8 @@ std::string encode_record(const Record& record) {
 }
 
 Result<Record> decode_record(std::string_view text, std::string_view what, std::size_t size_max) {
-  const auto json = from_base64(text, what, size_max);
-  if (!json) return pass(json);
-  auto record = parse_object(*json);
+  const auto json = TRY(from_base64(text, what, size_max));
+  auto record = parse_object(json);
   if (!record) return fail(Code::bad_encoding, "{} is not Base64 of a JSON object of texts, each name once", what);
   return std::move(*record);
 }

@@ -72,10 +72,9 @@ class Challenges {
 }  // namespace
 
 Result<Parameters> decode_parameters(std::string_view text) {
-  const auto record = decode_record(text, "the ring's parameters", kParametersSizeMax);
-  if (!record) return pass(record);
-  const auto p = number_in(member(*record, "p")), q = number_in(member(*record, "q")),
-             g = number_in(member(*record, "g"));
+  const auto record = TRY(decode_record(text, "the ring's parameters", kParametersSizeMax));
+  const auto p = number_in(member(record, "p")), q = number_in(member(record, "q")),
+             g = number_in(member(record, "g"));
   if (!p || !q || !g)
     return fail(Code::bad_encoding, "a ring's parameters are p, q and g, of at most {} bits", kPrimeBitsMax);
   Parameters parameters{*p, *q, *g};
@@ -85,18 +84,17 @@ Result<Parameters> decode_parameters(std::string_view text) {
 }
 
 Result<Signature> decode_signature(std::string_view text) {
-  const auto record = decode_record(text, "the ring signature", kSignatureSizeMax);
-  if (!record) return pass(record);
-  const auto count = from_decimal(member(*record, "num"), 16);
+  const auto record = TRY(decode_record(text, "the ring signature", kSignatureSizeMax));
+  const auto count = from_decimal(member(record, "num"), 16);
   // The original accepts a ring without members, for every message.
   if (!count || *count == 0 || *count > kMemberCountMax)
     return fail(Code::bad_encoding, "a ring has 1 to {} members", kMemberCountMax);
-  const auto challenge = number_in(member(*record, "C"), kChallengeBits), tag = number_in(member(*record, "Y"));
+  const auto challenge = number_in(member(record, "C"), kChallengeBits), tag = number_in(member(record, "Y"));
   if (!challenge || !tag) return fail(Code::bad_encoding, "C or Y of the ring signature is no number of its size");
   Signature signature{{}, {}, *challenge, *tag};
   for (std::size_t i = 0; i < count->get_ui(); ++i) {
-    const auto key = number_in(member(*record, fmt::format("pk{}", i)));
-    const auto response = number_in(member(*record, fmt::format("s{}", i)));
+    const auto key = number_in(member(record, fmt::format("pk{}", i)));
+    const auto response = number_in(member(record, fmt::format("s{}", i)));
     if (!key || !response) return fail(Code::bad_encoding, "pk{0} or s{0} of the ring signature is no number", i);
     signature.keys.push_back(*key);
     signature.responses.push_back(*response);
@@ -105,17 +103,15 @@ Result<Signature> decode_signature(std::string_view text) {
 }
 
 Result<SecretKey> decode_secret_key(std::string_view text) {
-  const auto record = decode_record(text, "the ring member's secret key", kParametersSizeMax);
-  if (!record) return pass(record);
-  const auto exponent = number_in(member(*record, "prk_x")), position = from_decimal(member(*record, "pos"), 32);
+  const auto record = TRY(decode_record(text, "the ring member's secret key", kParametersSizeMax));
+  const auto exponent = number_in(member(record, "prk_x")), position = from_decimal(member(record, "pos"), 32);
   if (!exponent || !position) return fail(Code::bad_key, "a ring member's secret key has the numbers prk_x and pos");
   return SecretKey{*exponent, position->get_ui()};
 }
 
 Result<BigNumber> decode_public_key(std::string_view text) {
-  const auto digits = from_base64(text, "the ring member's public key", kParametersSizeMax);
-  if (!digits) return pass(digits);
-  const auto key = number_in(*digits);
+  const auto digits = TRY(from_base64(text, "the ring member's public key", kParametersSizeMax));
+  const auto key = number_in(digits);
   if (!key) return fail(Code::bad_key, "a ring member's public key is Base64 of a decimal number");
   return *key;
 }

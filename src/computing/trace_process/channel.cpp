@@ -43,7 +43,7 @@ Result<void> Channel::send_all(BytesView bytes) const {
     const ssize_t sent = ::send(socket_, bytes.data(), bytes.size(), MSG_NOSIGNAL | MSG_DONTWAIT);
     if (sent > 0) bytes = bytes.subspan(static_cast<std::size_t>(sent));
     else if (!must_wait()) return gone();
-    else if (const auto ready = wait_for(POLLOUT); !ready) return ready;
+    else TRY(wait_for(POLLOUT));
   }
   return {};
 }
@@ -53,7 +53,7 @@ Result<void> Channel::send(BytesView message) const {
     return fail(Code::too_large, "a message of {} bytes", message.size());
   Bytes length;
   append_be(length, static_cast<std::uint32_t>(message.size()));
-  if (const auto sent = send_all(length); !sent) return sent;
+  TRY(send_all(length));
   return send_all(message);
 }
 
@@ -62,21 +62,21 @@ Result<void> Channel::receive(std::span<std::uint8_t> part) const {
     const ssize_t received = ::recv(socket_, part.data(), part.size(), MSG_DONTWAIT);
     if (received > 0) part = part.subspan(static_cast<std::size_t>(received));
     else if (received == 0 || !must_wait()) return gone();
-    else if (const auto ready = wait_for(POLLIN); !ready) return ready;
+    else TRY(wait_for(POLLIN));
   }
   return {};
 }
 
 Result<Bytes> Channel::receive(std::size_t size_max) const {
   std::uint8_t length[4];
-  if (const auto received = receive(std::span(length)); !received) return pass(received);
+  TRY(receive(std::span(length)));
   const auto size = read_be<std::uint32_t>(length);
   if (size > size_max) return fail(Code::too_large, "a message of {} bytes, where {} are allowed", size, size_max);
   Bytes message;
   while (message.size() < size) {
     const std::size_t before = message.size(), part = std::min<std::size_t>(size - before, kPartMax);
     message.resize(before + part);
-    if (const auto received = receive(std::span(message).subspan(before)); !received) return pass(received);
+    TRY(receive(std::span(message).subspan(before)));
   }
   return message;
 }

@@ -6,10 +6,9 @@ namespace hanse::trace_process {
 namespace {
 
 Result<Bytes> rows_of(const ReadRows& question, const state::StateReader& state) {
-  auto found = state.get_all(question.keys);
-  if (!found) return pass(found);
+  auto found = TRY(state.get_all(question.keys));
   Rows rows;
-  for (auto& value : *found) rows.push_back({std::move(value)});
+  for (auto& value : found) rows.push_back({std::move(value)});
   return tars::encode(rows);
 }
 

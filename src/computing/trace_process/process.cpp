@@ -67,18 +67,15 @@ Result<pid_t> start(int socket) {
 
 // Serves the process until it gives its result.
 Result<std::string> talk(const Channel& process, const executor::TraceJob& job, const state::StateReader& state) {
-  if (const auto sent = process.send(tars::encode(message_of(job))); !sent) return pass(sent);
+  TRY(process.send(tars::encode(message_of(job))));
   for (;;) {
-    const auto message = process.receive(kMessageMax);
-    if (!message) return pass(message);
-    const auto question = tars::decode<FromProcess>(*message);
-    if (!question) return pass(question);
-    if (const auto* traced = std::get_if<Traced>(&*question)) return std::string(traced->json);
-    if (const auto* failed = std::get_if<Failed>(&*question))
+    const auto message = TRY(process.receive(kMessageMax));
+    const auto question = TRY(tars::decode<FromProcess>(message));
+    if (const auto* traced = std::get_if<Traced>(&question)) return std::string(traced->json);
+    if (const auto* failed = std::get_if<Failed>(&question))
       return std::unexpected(Error{static_cast<Code>(failed->code), failed->text});
-    const auto answer = answer_to(*question, job.context, state);
-    if (!answer) return pass(answer);
-    if (const auto sent = process.send(**answer); !sent) return pass(sent);
+    const auto answer = TRY(answer_to(question, job.context, state));
+    TRY(process.send(*answer));
   }
 }
 

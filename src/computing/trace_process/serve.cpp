@@ -15,10 +15,9 @@ namespace {
 
 template <class Answer>
 Result<Answer> ask(const Channel& node, const FromProcess& question) {
-  if (const auto sent = node.send(tars::encode(question)); !sent) return pass(sent);
-  const auto answer = node.receive(std::numeric_limits<std::uint32_t>::max());
-  if (!answer) return pass(answer);
-  return tars::decode<Answer>(*answer);
+  TRY(node.send(tars::encode(question)));
+  const auto answer = TRY(node.receive(std::numeric_limits<std::uint32_t>::max()));
+  return tars::decode<Answer>(answer);
 }
 
 // The node's state, row by row. The journal above it keeps what it has read.
@@ -28,16 +27,14 @@ class RemoteState final : public state::StateReader {
 
   Result<std::optional<Bytes>> get(BytesView key) const override {
     const Bytes keys[] = {to_bytes(key)};
-    auto values = get_all(keys);
-    if (!values) return pass(values);
-    return std::move(values->front());
+    auto values = TRY(get_all(keys));
+    return std::move(values.front());
   }
   Result<std::vector<std::optional<Bytes>>> get_all(std::span<const Bytes> keys) const override {
-    auto rows = ask<Rows>(node_, ReadRows{{keys.begin(), keys.end()}});
-    if (!rows) return pass(rows);
-    if (rows->size() != keys.size()) return fail(Code::bad_frame, "{} rows for {} keys", rows->size(), keys.size());
+    auto rows = TRY(ask<Rows>(node_, ReadRows{{keys.begin(), keys.end()}}));
+    if (rows.size() != keys.size()) return fail(Code::bad_frame, "{} rows for {} keys", rows.size(), keys.size());
     std::vector<std::optional<Bytes>> values;
-    for (Row& row : *rows) values.push_back(std::move(row.value));
+    for (Row& row : rows) values.push_back(std::move(row.value));
     return values;
   }
 
@@ -48,9 +45,8 @@ class RemoteState final : public state::StateReader {
 Result<std::string> trace(const Job& job, const Channel& node) {
   std::vector<Transaction> ran;
   for (const EncodedTransaction& encoded : job.ran) {
-    auto tx = decode_stored_transaction(job.config.suite, encoded, encoded.named_sender.value_or(Address{}));
-    if (!tx) return pass(tx);
-    ran.push_back(std::move(*tx));
+    auto tx = TRY(decode_stored_transaction(job.config.suite, encoded, encoded.named_sender.value_or(Address{})));
+    ran.push_back(std::move(tx));
   }
   const executor::BlockContext context{
       .config = &job.config,
@@ -68,10 +64,9 @@ Result<std::string> trace(const Job& job, const Channel& node) {
 }
 
 Result<std::string> trace(const Channel& node) {
-  if (const auto confined = confine(); !confined) return pass(confined);
-  const auto message = node.receive(std::numeric_limits<std::uint32_t>::max());
-  if (!message) return pass(message);
-  const auto job = tars::decode<Job>(*message);
+  TRY(confine());
+  const auto message = TRY(node.receive(std::numeric_limits<std::uint32_t>::max()));
+  const auto job = tars::decode<Job>(message);
   return job ? trace(*job, node) : pass(job);
 }
 

@@ -71,18 +71,16 @@ struct Argument {
 
 Result<Argument> read(abi::Reader& arguments, std::string_view type) {
   if (type == "string" || type == "bytes") {
-    const auto text = arguments.text();
-    if (!text) return pass(text);
-    std::string shown = type == "string" ? std::string(*text) : to_hex0x(as_bytes(*text));
+    const auto text = TRY(arguments.text());
+    std::string shown = type == "string" ? std::string(text) : to_hex0x(as_bytes(text));
     return Argument{shown, shown};
   }
-  const auto number = arguments.number();
-  if (!number) return pass(number);
-  const Hash word = number->to_be();
-  if (type == "uint256") return Argument{number->to_decimal(), number->to_quantity()};
-  if (type == "int256") return Argument{signed_decimal(*number), number->to_quantity()};
+  const auto number = TRY(arguments.number());
+  const Hash word = number.to_be();
+  if (type == "uint256") return Argument{number.to_decimal(), number.to_quantity()};
+  if (type == "int256") return Argument{signed_decimal(number), number.to_quantity()};
   std::string text;
-  if (type == "bool") text = number->is_zero() ? "false" : "true";
+  if (type == "bool") text = number.is_zero() ? "false" : "true";
   else if (type == "address") text = checksum_address(Suite::standard, Address::of(BytesView(word.bytes).last(20)));
   else text = to_hex0x(BytesView(word.bytes).first(static_cast<std::size_t>(std::stoi(std::string(type.substr(5))))));
   return Argument{text, text};

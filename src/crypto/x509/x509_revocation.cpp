@@ -145,10 +145,9 @@ bool revokes(const RevocationList& list, const Certificate& certificate) {
 }
 
 Result<std::vector<RevocationList>> parse_revocation_lists(std::string_view pem) {
-  const auto lists = lists_in(pem);
-  if (!lists) return pass(lists);
+  const auto lists = TRY(lists_in(pem));
   std::vector<RevocationList> out;
-  for (const CrlHandle& list : *lists) {
+  for (const CrlHandle& list : lists) {
     RevocationList& one =
         out.emplace_back(common_name(X509_CRL_get_issuer(list.get())), seconds_of(X509_CRL_get0_lastUpdate(list.get())),
                          seconds_of(X509_CRL_get0_nextUpdate(list.get())));
@@ -161,31 +160,28 @@ Result<std::vector<RevocationList>> parse_revocation_lists(std::string_view pem)
 
 Result<std::string> revoke(const Identity& authority, std::string_view lists, std::span<const std::string> certificates,
                            Validity validity) {
-  const auto issuers = open_issuers(authority);
-  if (!issuers) return pass(issuers);
-  const auto before = lists_in(lists);
-  if (!before) return pass(before);
-  auto left = certificates_in(certificates);
-  if (!left) return pass(left);
+  const auto issuers = TRY(open_issuers(authority));
+  const auto before = TRY(lists_in(lists));
+  auto left = TRY(certificates_in(certificates));
   std::string out;
-  for (const Issuer& issuer : *issuers) {
-    const CrlHandle next = continued_list(issuer, *before, validity);
-    for (X509Handle& one : *left) {
+  for (const Issuer& issuer : issuers) {
+    const CrlHandle next = continued_list(issuer, before, validity);
+    for (X509Handle& one : left) {
       if (X509_verify(one.get(), X509_get0_pubkey(issuer.certificate.get())) != 1) continue;
       const ASN1_INTEGER* const serial = X509_get0_serialNumber(one.get());
       if (!names(next.get(), serial)) name_in(next.get(), serial, seconds_from_now(0).get());
       one.reset();
     }
-    std::erase(*left, nullptr);
+    std::erase(left, nullptr);
     ERR_clear_error();
     const auto text = sign(issuer, next.get());
     if (!text) return text;
     out += *text;
   }
-  if (!left->empty())
+  if (!left.empty())
     return fail(Code::bad_certificate, "{} issued the certificate of {}, and only it can revoke it",
-                common_name(X509_get_issuer_name(left->front().get())),
-                common_name(X509_get_subject_name(left->front().get())));
+                common_name(X509_get_issuer_name(left.front().get())),
+                common_name(X509_get_subject_name(left.front().get())));
   return out;
 }
 
@@ -207,10 +203,9 @@ Result<std::string> merge_revocation_lists(std::string_view lists, std::string_v
 Result<std::string> keep_lists_of(std::string_view authorities, std::string_view lists) {
   const auto signers = read_certificates(authorities);
   if (!signers) return fail(Code::bad_certificate, "no certificate in PEM: {}", signers.error().text);
-  const auto all = lists_in(lists);
-  if (!all) return pass(all);
+  const auto all = TRY(lists_in(lists));
   std::string out;
-  for (const CrlHandle& one : *all)
+  for (const CrlHandle& one : all)
     if (signer_of(one.get(), *signers)) out += to_pem(one.get());
   return out;
 }

@@ -157,17 +157,15 @@ Result<void> Chaincodes::launch(const Package& package, Launch& into) {
     return process ? Result<void>() : pass(process);
   }
   const ServiceAddress& service = package.service;
-  const auto address = net::parse_host_port(package.type == kSampleType ? settings_.own_address : service.address);
-  if (!address) return pass(address);
+  const auto address = TRY(net::parse_host_port(package.type == kSampleType ? settings_.own_address : service.address));
   const TlsIdentity own = service.client_cert.empty()
                               ? settings_.tls
                               : TlsIdentity{{"client_cert", service.client_cert}, {"client_key", service.client_key}};
-  const auto tls = service.needs_tls ? net::grpc_client_tls({"root_cert", service.root_cert},
-                                                            service.domain.empty() ? address->host : service.domain,
+  const auto tls = TRY(service.needs_tls ? net::grpc_client_tls({"root_cert", service.root_cert},
+                                                            service.domain.empty() ? address.host : service.domain,
                                                             own.certificate, own.key)
-                                     : nullptr;
-  if (!tls) return pass(tls);
-  if (!into.client) into.client = std::make_unique<net::GrpcClient>(context_.loop, *address, *tls);
+                                     : nullptr);
+  if (!into.client) into.client = std::make_unique<net::GrpcClient>(context_.loop, address, tls);
   if (package.type == kSampleType) run_sample(into.client->open(kRegister), into.secret_name);
   else dial(package, into);
   return {};

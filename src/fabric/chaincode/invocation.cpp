@@ -53,12 +53,11 @@ Result<Scope> StateRequests::scope_of(const std::string& collection, Access acce
 
 Result<std::string> StateRequests::read(ShimType type, const KeyRequest& request) {
   const bool is_hash = type == ShimType::get_private_data_hash;
-  const auto scope = scope_of(request.collection, is_hash ? Access::hashes : Access::read);
-  if (!scope) return pass(scope);
-  if (const auto good = check_is_text(request.key); !good) return pass(good);
-  if (is_hash && !scope->is_private()) return fail(Code::bad_request, "a hash is asked for without a collection");
+  const auto scope = TRY(scope_of(request.collection, is_hash ? Access::hashes : Access::read));
+  TRY(check_is_text(request.key));
+  if (is_hash && !scope.is_private()) return fail(Code::bad_request, "a hash is asked for without a collection");
   Simulation& simulation = *invocation_.simulation;
-  const StateKey key{*scope, request.key};
+  const StateKey key{scope, request.key};
   if (type == ShimType::get_state_metadata) return encode(MetadataEntries{simulation.metadata(key)});
   return is_hash ? simulation.value_hash(key) : simulation.value(key);
 }
@@ -82,11 +81,10 @@ Result<void> StateRequests::write(ShimType type, WriteRecord record) {
     return fail(Code::not_supported,
                 "purge private data is not enabled, channel application capability of V2_5 or later is required");
   if (is_purge && record.collection.empty()) return fail(Code::bad_request, "only applicable for private data");
-  if (auto good = check_is_text(record.key + " " + record.metadata.value_or(MetadataEntry()).name); !good) return good;
-  const auto scope = scope_of(record.collection, Access::write);
-  if (!scope) return pass(scope);
+  TRY(check_is_text(record.key + " " + record.metadata.value_or(MetadataEntry()).name));
+  const auto scope = TRY(scope_of(record.collection, Access::write));
   Simulation& simulation = *invocation_.simulation;
-  const StateKey key{*scope, std::move(record.key)};
+  const StateKey key{scope, std::move(record.key)};
   if (type == ShimType::put_state_metadata)
     return simulation.put_metadata(key, record.metadata.value_or(MetadataEntry()));
   if (type == ShimType::put_state) return simulation.put(key, std::move(record.value));
@@ -96,23 +94,18 @@ Result<void> StateRequests::write(ShimType type, WriteRecord record) {
 
 Result<Scope> StateRequests::begin_query(const QueryRequest& request, const Page& page) {
   auto scope = scope_of(request.collection, Access::read);
-  if (const auto recorded = scope ? invocation_.simulation->record_query(*scope, is_paginated(page)) : Result<void>();
-      !recorded)
-    return pass(recorded);
+  TRY(scope ? invocation_.simulation->record_query(*scope, is_paginated(page)) : Result<void>());
   return scope;
 }
 
 // A page is one message. A collection has no pages: it gives the first one's rows, and no bookmark.
 Result<std::string> StateRequests::range(const RangeRequest& request) {
   const auto page = decode<Page>(request.page);
-  if (const auto good = check_is_text(request.start_key + " " + request.end_key + " " + page.value_or(Page()).bookmark);
-      !good)
-    return pass(good);
-  const auto scope = page ? begin_query({"", request.collection}, *page) : pass(page);
-  if (!scope) return pass(scope);
+  TRY(check_is_text(request.start_key + " " + request.end_key + " " + page.value_or(Page()).bookmark));
+  const auto scope = TRY(page ? begin_query({"", request.collection}, *page) : pass(page));
   Simulation& simulation = *invocation_.simulation;
-  const bool can_continue = !page->bookmark.empty() && !scope->is_private();
-  Cursor cursor = simulation.range(*scope, can_continue ? page->bookmark : request.start_key, request.end_key);
+  const bool can_continue = !page->bookmark.empty() && !scope.is_private();
+  Cursor cursor = simulation.range(scope, can_continue ? page->bookmark : request.start_key, request.end_key);
   if (!is_paginated(*page)) return begin_iterator(std::move(cursor));
   QueryResponse response{.id = std::to_string(++iterator_count_)};
   std::size_t bytes = 0;
@@ -121,23 +114,22 @@ Result<std::string> StateRequests::range(const RangeRequest& request) {
     if (bytes > kAnswerBytesMax) return too_much();
     response.results.push_back({std::move(*row)});
   }
-  if (scope->is_private()) return encode(response);
+  if (scope.is_private()) return encode(response);
   const std::string bookmark =
       response.results.empty()
           ? ""
-          : simulation.key_after(*scope, decode<KeyValue>(response.results.back().text)->key, request.end_key);
+          : simulation.key_after(scope, decode<KeyValue>(response.results.back().text)->key, request.end_key);
   response.page = encode(PageMetadata{response.results.size(), bookmark});
   return encode(response);
 }
 
 Result<QueryArguments> StateRequests::begin_rich_query(const QueryRequest& request, const Page& page) {
-  const auto scope = begin_query(request, page);
-  if (!scope) return pass(scope);
+  const auto scope = TRY(begin_query(request, page));
   QueryArguments arguments{
-      .scope = *scope, .query = request.query, .count_max = size_of(page), .bookmark = page.bookmark};
+      .scope = scope, .query = request.query, .count_max = size_of(page), .bookmark = page.bookmark};
   if (invocation_.indexes)
     for (const Index& index : *invocation_.indexes)
-      if (index.scope.collection == scope->collection) arguments.indexes.push_back(index.definition);
+      if (index.scope.collection == scope.collection) arguments.indexes.push_back(index.definition);
   return arguments;
 }
 

@@ -40,7 +40,7 @@ std::string address_of(const std::string& host, std::int64_t port) {
 
 Result<void> read_policies(const ConfigGroup& group, const std::string& path, std::map<std::string, PolicyPtr>& all) {
   for (const auto& [name, below] : group.groups)
-    if (auto read = read_policies(below, fmt::format("{}/{}", path, name), all); !read) return read;
+    TRY(read_policies(below, fmt::format("{}/{}", path, name), all));
   for (const auto& [name, entry] : group.policies) {
     const TypedPolicy typed = entry.policy.value_or(TypedPolicy());
     Result<Policy> policy = fail(Code::bad_config, "has unknown policy type: {}", typed.type);
@@ -88,10 +88,9 @@ Result<void> read_organisations(const ConfigGroup& parent, std::vector<Organisat
 Result<std::vector<ConsenterEntry>> consenters_in(const ConfigGroup& orderer, const ConsensusType& type) {
   auto listed = value_in<BftConsenters>(orderer, "Orderers");
   if (type.type == "etcdraft") {
-    const auto metadata = unmarshal<RaftMetadata>(type.metadata, "the metadata of etcdraft");
-    if (!metadata) return pass(metadata);
+    const auto metadata = TRY(unmarshal<RaftMetadata>(type.metadata, "the metadata of etcdraft"));
     listed = BftConsenters();
-    for (const RaftConsenter& one : metadata->consenters)
+    for (const RaftConsenter& one : metadata.consenters)
       listed->consenters.push_back({0, one.host, one.port, "", one.client_tls_cert, one.client_tls_cert});
   } else if (type.type != "BFT") {
     return fail(Code::not_supported, "the consensus type '{}' is not known: use etcdraft or BFT", printable(type.type));
@@ -121,7 +120,7 @@ Result<void> check_keys(const ConfigGroup& group, std::initializer_list<std::str
   for (const auto& [key, value] : group.values) {
     if (std::ranges::count(known, key) == 0)
       return fail(Code::bad_config, "failed to deserialize values: Unexpected key {}", printable(key));
-    if (const auto read = value_in<Empty>(group, key); !read) return pass(read);
+    TRY(value_in<Empty>(group, key));
   }
   return {};
 }
@@ -155,30 +154,27 @@ Result<void> check_shape(const ConfigGroup& root) {
 }
 
 Result<void> read_ordering(const ConfigGroup& orderer, ChannelConfig& config) {
-  if (const auto known = capabilities_in(orderer, "Orderer", {"V1_1", "V1_4_2", "V2_0"}); !known) return pass(known);
-  const auto batch = value_in<BatchSize>(orderer, "BatchSize");
-  if (!batch) return pass(batch);
-  if (batch->max_message_count == 0 || batch->max_message_count > kMessageCountMax || batch->preferred_max_bytes == 0 ||
-      batch->preferred_max_bytes > batch->absolute_max_bytes)
+  TRY(capabilities_in(orderer, "Orderer", {"V1_1", "V1_4_2", "V2_0"}));
+  const auto batch = TRY(value_in<BatchSize>(orderer, "BatchSize"));
+  if (batch.max_message_count == 0 || batch.max_message_count > kMessageCountMax || batch.preferred_max_bytes == 0 ||
+      batch.preferred_max_bytes > batch.absolute_max_bytes)
     return fail(Code::bad_config, "BatchSize needs 1 to {} messages, and preferred bytes from 1 to the absolute ones",
                 kMessageCountMax);
   const auto type = value_in<ConsensusType>(orderer, "ConsensusType");
-  auto consenters = type ? consenters_in(orderer, *type) : pass(type);
-  if (!consenters) return pass(consenters);
-  config.batch = *batch;
+  auto consenters = TRY(type ? consenters_in(orderer, *type) : pass(type));
+  config.batch = batch;
   config.consensus = type->type == "BFT" ? ConsensusKind::pbft : ConsensusKind::raft;
   config.is_in_maintenance = type->state != 0;
-  config.consenters = std::move(*consenters);
+  config.consenters = std::move(consenters);
   return {};
 }
 
 Result<void> read_application(const ConfigGroup& application, ChannelConfig& config) {
   const auto capabilities =
       capabilities_in(application, "Application", {"V1_1", "V1_2", "V1_3", "V1_4_2", "V2_0", "V2_5"});
-  const auto acls = capabilities ? value_in<Acls>(application, "ACLs") : pass(capabilities);
-  if (!acls) return pass(acls);
+  const auto acls = TRY(capabilities ? value_in<Acls>(application, "ACLs") : pass(capabilities));
   config.application_capabilities = *capabilities;
-  config.acls = *acls;
+  config.acls = acls;
   if (config.has_capability("V2_0") || config.has_capability("V2_5")) return {};
   return fail(Code::not_supported, "the channel needs the Application capability V2_0 or V2_5");
 }
@@ -193,10 +189,9 @@ Result<ConfigPtr> ChannelConfig::from(std::string channel_id, Config tree) {
   config->id = std::move(channel_id);
   config->tree = std::move(tree);
   const ConfigGroup& root = config->tree.channel_group;
-  if (const auto good = check_shape(root); !good) return pass(good);
+  TRY(check_shape(root));
   const auto capabilities = capabilities_in(root, "Channel", {"V1_1", "V1_3", "V1_4_2", "V1_4_3", "V2_0", "V3_0"});
-  const auto addresses = capabilities ? value_in<Addresses>(root, "OrdererAddresses") : pass(capabilities);
-  if (!addresses) return pass(addresses);
+  const auto addresses = TRY(capabilities ? value_in<Addresses>(root, "OrdererAddresses") : pass(capabilities));
   std::map<std::string, Msp> msps;
   auto read = read_application(root.groups.at(kApplication), *config);
   if (read) read = read_ordering(root.groups.at(kOrderer), *config);
@@ -207,7 +202,7 @@ Result<ConfigPtr> ChannelConfig::from(std::string channel_id, Config tree) {
   if (config->orderers.empty() || !config->policy("/Channel/Orderer/BlockValidation"))
     return fail(Code::bad_config, "the orderers need an organisation and the policy BlockValidation");
   if (std::ranges::all_of(config->orderers, [](const Organisation& one) { return one.addresses.empty(); }))
-    config->orderers.front().addresses = addresses->addresses;
+    config->orderers.front().addresses = addresses.addresses;
   config->msps = std::make_unique<MspSet>(std::move(msps), capabilities->names.contains("V3_0"));
   return config;
 }

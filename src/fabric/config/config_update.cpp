@@ -38,11 +38,11 @@ Result<void> flatten(const ConfigGroup& group, const std::string& path, Elements
   if (depth > kDepthMax) return fail(Code::bad_request, "groups are nested more than {} deep", kDepthMax);
   all[kGroup + path] = {group.version, group.mod_policy, path, &group};
   for (const auto& [name, value] : group.values) {
-    if (auto good = check_name(name); !good) return good;
+    TRY(check_name(name));
     all[fmt::format("{}{}/{}", kValue, path, name)] = {value.version, value.mod_policy, path, nullptr, &value};
   }
   for (const auto& [name, policy] : group.policies) {
-    if (auto good = check_name(name); !good) return good;
+    TRY(check_name(name));
     all[fmt::format("{}{}/{}", kPolicy, path, name)] = {policy.version, policy.mod_policy, path,
                                                         nullptr,        nullptr,           &policy};
   }
@@ -56,7 +56,7 @@ Result<void> flatten(const ConfigGroup& group, const std::string& path, Elements
 
 Result<Elements> elements_of(const ConfigGroup* root) {
   Elements all;
-  if (const auto good = root ? flatten(*root, "/Channel", all) : Result<void>(); !good) return pass(good);
+  TRY(root ? flatten(*root, "/Channel", all) : Result<void>());
   return all;
 }
 
@@ -128,30 +128,27 @@ Result<Signers> signers_of(const ChannelConfig& config, const ConfigUpdateEnvelo
 }
 
 Result<ConfigGroup> updated_tree(const ChannelConfig& config, std::string_view config_update, const Signers* signers) {
-  const auto update = unmarshal<ConfigUpdate>(config_update, "ConfigUpdate");
-  if (!update) return pass(update);
-  if (update->channel_id != config.id)
+  const auto update = TRY(unmarshal<ConfigUpdate>(config_update, "ConfigUpdate"));
+  if (update.channel_id != config.id)
     return fail(Code::bad_request, "ConfigUpdate for channel '{:.300}' but envelope for channel '{}'",
-                printable(update->channel_id), config.id);
-  auto present = elements_of(&config.tree.channel_group);
-  if (!present) return pass(present);
-  const auto read = elements_of(update->read_set ? &*update->read_set : nullptr);
+                printable(update.channel_id), config.id);
+  auto present = TRY(elements_of(&config.tree.channel_group));
+  const auto read = elements_of(update.read_set ? &*update.read_set : nullptr);
   if (!read) return within("error mapping ReadSet", read.error());
-  if (const auto good = check_reads(*present, *read); !good) return within("error validating ReadSet", good.error());
-  const auto written = elements_of(update->write_set ? &*update->write_set : nullptr);
+  if (const auto good = check_reads(present, *read); !good) return within("error validating ReadSet", good.error());
+  const auto written = elements_of(update.write_set ? &*update.write_set : nullptr);
   if (!written) return within("error mapping WriteSet", written.error());
   Elements changes = *written;
   std::erase_if(changes, [&](const auto& one) {
     return read->contains(one.first) && read->at(one.first).version == one.second.version;
   });
-  if (const auto good = check_changes(config, *present, changes, signers); !good)
+  if (const auto good = check_changes(config, present, changes, signers); !good)
     return within("error validating DeltaSet", good.error());
-  for (const auto& [key, element] : changes) (*present)[key] = element;
-  ConfigGroup tree = assemble(*present, "/Channel");
-  const auto result = elements_of(&tree);
-  if (!result) return pass(result);
+  for (const auto& [key, element] : changes) present[key] = element;
+  ConfigGroup tree = assemble(present, "/Channel");
+  const auto result = TRY(elements_of(&tree));
   for (const auto& [key, element] : *written)
-    if (!result->contains(key))
+    if (!result.contains(key))
       return fail(Code::bad_request,
                   "full config did not verify: writeset contained key {} which did not appear in proposed config", key);
   return tree;
@@ -274,22 +271,20 @@ Result<ConfigPtr> apply_update(const ChannelConfig& config, const Envelope& upda
 
 Result<std::vector<std::string>> preview_update(const ChannelConfig& config, std::string_view config_update) {
   auto tree = updated_tree(config, config_update, nullptr);
-  const auto next = tree ? config_after(config, std::move(*tree)) : pass(tree);
-  if (!next) return pass(next);
+  const auto next = TRY(tree ? config_after(config, std::move(*tree)) : pass(tree));
   std::vector<std::string> lines;
-  list_differences<ConfigGroup>({{"Channel", config.tree.channel_group}}, {{"Channel", (*next)->tree.channel_group}},
+  list_differences<ConfigGroup>({{"Channel", config.tree.channel_group}}, {{"Channel", next->tree.channel_group}},
                                 "/", lines);
   return lines;
 }
 
 Result<ConfigPtr> next_config(const ChannelConfig& config, std::string_view config_envelope, SignatureCache& cache) {
-  const auto envelope = unmarshal<ConfigEnvelope>(config_envelope, "ConfigEnvelope");
-  if (!envelope) return pass(envelope);
-  if (envelope->config.sequence != config.tree.sequence + 1)
+  const auto envelope = TRY(unmarshal<ConfigEnvelope>(config_envelope, "ConfigEnvelope"));
+  if (envelope.config.sequence != config.tree.sequence + 1)
     return fail(Code::bad_request, "config currently at sequence {}, cannot validate config at sequence {}",
-                config.tree.sequence, envelope->config.sequence);
-  auto next = apply_update(config, envelope->last_update.value_or(Envelope()), cache);
-  if (next && (*next)->tree != envelope->config)
+                config.tree.sequence, envelope.config.sequence);
+  auto next = apply_update(config, envelope.last_update.value_or(Envelope()), cache);
+  if (next && (*next)->tree != envelope.config)
     return fail(Code::bad_request, "ConfigEnvelope LastUpdate did not produce the supplied config result");
   return next;
 }

@@ -19,38 +19,37 @@ Result<std::unique_ptr<Consenter>> Consenter::open(kv::KvStore& store, const Ord
                                                    group::GroupLimits limits, ConsenterRoutes routes, Log log) {
   std::unique_ptr<Consenter> self(new Consenter(store, keys, cache, std::move(routes), std::move(log)));
   self->limits_ = limits;
-  if (const auto restored = self->restore(); !restored) return pass(restored);
+  TRY(self->restore());
   self->requested_sync_.number = static_cast<BlockNumber>(self->head_.number);
   return self;
 }
 
 Result<void> Consenter::restore() {
-  auto loaded = blocks_.load();
-  if (!loaded) return pass(loaded);
-  const Identity& voter = keys_.voter(*loaded->config).identity();
-  if (!voter.p256_key && loaded->config->consensus != ConsensusKind::raft)
+  auto loaded = TRY(blocks_.load());
+  const Identity& voter = keys_.voter(*loaded.config).identity();
+  if (!voter.p256_key && loaded.config->consensus != ConsensusKind::raft)
     return fail(Code::bad_key, "under BFT, the key in an orderer's MSP directory must be P-256");
-  group::Restored& restored = loaded->restored;
+  group::Restored& restored = loaded.restored;
   self_ = restored.self = voter.key_id;
   name_ = {restored.config.suite, restored.config.chain_id, restored.config.group_id};
-  config_ = loaded->config;
-  genesis_ = loaded->genesis;
-  head_ = loaded->head;
+  config_ = loaded.config;
+  genesis_ = loaded.genesis;
+  head_ = loaded.head;
   head_proposal_ = restored.head.proposal;
   bodies_.clear();
   waiting_for_bodies_.clear();
   cuts_.clear();
   witnesses_.reset();
-  proposal_envelopes_ = std::move(loaded->proposed);
+  proposal_envelopes_ = std::move(loaded.proposed);
   for (const auto& [proposal, envelopes] : proposal_envelopes_)
     for (const EnvelopeBytes& one : envelopes) bodies_[sha256_of({*one})] = one;
-  for (const BlockSeal& seal : loaded->voted_for) seals_[seal.hash()] = seal;
-  store_id_ = loaded->store_id;
-  stores_ = std::move(loaded->stores);
+  for (const BlockSeal& seal : loaded.voted_for) seals_[seal.hash()] = seal;
+  store_id_ = loaded.store_id;
+  stores_ = std::move(loaded.stores);
   StoreRank& rank = stores_.own_rank;
   if (rank == StoreRank::unconfirmed && height() == 1 && config_->consenters.size() == 1 && keys_.votes_in(*config_)) {
     rank = StoreRank::unwitnessed;
-    if (auto saved = blocks_.save(stores_); !saved) return saved;
+    TRY(blocks_.save(stores_));
   }
   if (rank == StoreRank::unwitnessed) restored.begun_ms = store_id_;
   if ((rank == StoreRank::unconfirmed || rank == StoreRank::later) && restored.records.empty() &&

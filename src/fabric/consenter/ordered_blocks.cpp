@@ -38,11 +38,10 @@ Bytes numbered(std::uint8_t tag, BlockNumber number, BytesView rest = {}) {
 
 template <class T>
 Result<T> read_row(const kv::KvStore& store, const Bytes& key) {
-  auto row = store.get(key);
-  if (!row) return pass(row);
-  const auto plain = !*row                     ? fail(Code::corrupt, "it is missing")
-                     : key[0] == kEnvelopesTag ? kv::unpacked(std::move(**row))
-                                               : std::move(**row);
+  auto row = TRY(store.get(key));
+  const auto plain = !row                     ? fail(Code::corrupt, "it is missing")
+                     : key[0] == kEnvelopesTag ? kv::unpacked(std::move(*row))
+                                               : std::move(*row);
   auto value = plain ? tars::decode<T>(*plain) : pass(plain);
   if (!value) return fail(Code::corrupt, "a row of the orderer's store cannot be read: {}", value.error().text);
   return value;
@@ -76,46 +75,40 @@ Result<OrderedBlocks::Loaded> OrderedBlocks::load() {
   const auto head = beginning ? read_row<BlockSeal>(store_, {kHeadTag}) : pass(beginning);
   const auto config_block = head ? opened_block(head->last_config) : pass(head);
   const auto config = config_block ? ChannelConfig::from(*config_block) : pass(config_block);
-  const auto genesis = config ? decode<Block>(beginning->genesis) : pass(config);
-  if (!genesis) return pass(genesis);
-  Loaded loaded{.config = *config, .head = *head, .genesis = sha256_of({der_of(genesis->header)})};
+  const auto genesis = TRY(config ? decode<Block>(beginning->genesis) : pass(config));
+  Loaded loaded{.config = *config, .head = *head, .genesis = sha256_of({der_of(genesis.header)})};
   group::Restored& restored = loaded.restored;
   restored.config = group_config_of(**config, loaded.genesis);
   restored.head = {0, head->hash(), head->hash()};
   loaded.store_id = beginning->time_ms;
-  const auto has_stores = store_.get(Bytes{kStoresTag});
-  if (!has_stores) return pass(has_stores);
-  auto stores = *has_stores ? read_row<KnownStores>(store_, {kStoresTag}) : KnownStores();
-  if (!stores) return pass(stores);
-  loaded.stores = std::move(*stores);
+  const auto has_stores = TRY(store_.get(Bytes{kStoresTag}));
+  auto stores = TRY(has_stores ? read_row<KnownStores>(store_, {kStoresTag}) : KnownStores());
+  loaded.stores = std::move(stores);
   const auto last = static_cast<BlockNumber>(head->number),
              span = static_cast<BlockNumber>(restored.config.block_limit_span);
   const BlockNumber back = std::max(span, ordering::history_needed((*config)->consensus));
   for (BlockNumber number = std::max<BlockNumber>(1, last - back + 1); number <= last; ++number) {
-    const auto one = ordered(number);
-    if (!one) return pass(one);
-    const ProposalHead& of = one->proposal.head;
+    const auto one = TRY(ordered(number));
+    const ProposalHead& of = one.proposal.head;
     restored.recent.push_back(
-        {number, of.epoch, of.first_view, number > last - span ? one->settled() : std::vector<Hash>()});
+        {number, of.epoch, of.first_view, number > last - span ? one.settled() : std::vector<Hash>()});
     if (number == last)
-      restored.head = {number, one->certificate.proposal, one->certificate.header, of.time_ms, one->certificate};
+      restored.head = {number, one.certificate.proposal, one.certificate.header, of.time_ms, one.certificate};
   }
-  if (const auto read = load_records(loaded); !read) return pass(read);
+  TRY(load_records(loaded));
   return loaded;
 }
 
 Result<void> OrderedBlocks::load_records(Loaded& loaded) {
-  auto log = ledger::ConsensusLog::load(*store_.snapshot());
-  if (!log) return pass(log);
-  log_ = std::move(*log);
+  auto log = TRY(ledger::ConsensusLog::load(*store_.snapshot()));
+  log_ = std::move(log);
   for (const ledger::LogRecord& stored : log_.loaded()) {
     auto kept = tars::decode<KeptRecord>(stored.record);
     if (!kept) return fail(Code::corrupt, "consensus log: record {} cannot be read", stored.position);
     if (const Proposal* proposal = ordering::proposal_in(kept->record)) {
-      auto listed = envelopes(key_of(*proposal));
-      if (!listed) return pass(listed);
+      auto listed = TRY(envelopes(key_of(*proposal)));
       EnvelopeList& list = loaded.proposed[key_of(*proposal)] = {};
-      for (std::string& one : *listed) list.push_back(std::make_shared<const std::string>(std::move(one)));
+      for (std::string& one : listed) list.push_back(std::make_shared<const std::string>(std::move(one)));
       undecided_.insert(key_of(*proposal));
       loaded.voted_for.push_back(kept->seal);
     }
@@ -187,27 +180,24 @@ Result<Block> OrderedBlocks::opened_block(
     const auto genesis = block(0);
     return genesis ? decode<Block>(*genesis) : pass(genesis);
   }
-  auto stored = ordered(static_cast<BlockNumber>(number));
-  if (!stored) return pass(stored);
-  const auto known = find_cached ? find_cached(stored->proposal) : std::nullopt;
-  auto listed = known ? std::vector<std::string>() : envelopes(key_of(stored->proposal));
-  if (!listed) return pass(listed);
+  auto stored = TRY(ordered(static_cast<BlockNumber>(number)));
+  const auto known = find_cached ? find_cached(stored.proposal) : std::nullopt;
+  auto listed = TRY(known ? std::vector<std::string>() : envelopes(key_of(stored.proposal)));
   if (known)
-    for (const EnvelopeBytes& one : *known) listed->push_back(*one);
-  Block block{stored->seal.header(), BlockData(), {std::vector<std::string>(kSlotCount)}};
-  for (std::uint32_t i = 0; i < listed->size(); ++i)
-    if (!std::ranges::binary_search(stored->left_out, i)) block.data->envelopes.push_back(std::move((*listed)[i]));
-  block.metadata.slots[kSignaturesSlot] = std::move(stored->signatures);
-  block.metadata.slots[kLastConfigSlot] = encode(Metadata{encode(LastConfig{stored->seal.last_config})});
+    for (const EnvelopeBytes& one : *known) listed.push_back(*one);
+  Block block{stored.seal.header(), BlockData(), {std::vector<std::string>(kSlotCount)}};
+  for (std::uint32_t i = 0; i < listed.size(); ++i)
+    if (!std::ranges::binary_search(stored.left_out, i)) block.data->envelopes.push_back(std::move(listed[i]));
+  block.metadata.slots[kSignaturesSlot] = std::move(stored.signatures);
+  block.metadata.slots[kLastConfigSlot] = encode(Metadata{encode(LastConfig{stored.seal.last_config})});
   return block;
 }
 
 Result<CertifiedBlock> OrderedBlocks::certified(BlockNumber number) const {
   auto stored = ordered(number);
-  const auto listed = stored ? envelopes(key_of(stored->proposal)) : pass(stored);
-  if (!listed) return pass(listed);
+  const auto listed = TRY(stored ? envelopes(key_of(stored->proposal)) : pass(stored));
   CertifiedBlock block{std::move(stored->proposal), std::move(stored->certificate)};
-  for (const std::string& one : *listed) block.transactions.push_back({.bytes = to_bytes(one)});
+  for (const std::string& one : listed) block.transactions.push_back({.bytes = to_bytes(one)});
   return block;
 }
 

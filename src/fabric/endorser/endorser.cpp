@@ -14,14 +14,13 @@ constexpr std::size_t kRunningMax = 10'000;
 ProposalResponse failure(std::string message) { return {.response = {kFailed, std::move(message)}}; }
 
 Result<std::string> chaincode_of(const OpenedProposal& proposal) {
-  const auto extension = unmarshal<HeaderExtension>(proposal.channel.extension, "ChaincodeHeaderExtension");
-  if (!extension) return pass(extension);
-  if (!extension->chaincode) return fail(Code::bad_request, "ChaincodeHeaderExtension.ChaincodeId is nil");
-  if (extension->chaincode->name.empty())
+  const auto extension = TRY(unmarshal<HeaderExtension>(proposal.channel.extension, "ChaincodeHeaderExtension"));
+  if (!extension.chaincode) return fail(Code::bad_request, "ChaincodeHeaderExtension.ChaincodeId is nil");
+  if (extension.chaincode->name.empty())
     return fail(Code::bad_request, "ChaincodeHeaderExtension.ChaincodeId.Name is empty");
   if (!proposal.spec) return fail(Code::bad_request, "chaincode invocation spec did not contain chaincode spec");
   if (!proposal.spec->input) return fail(Code::bad_request, "chaincode input did not contain any input");
-  return extension->chaincode->name;
+  return extension.chaincode->name;
 }
 
 Result<void> check_header(const OpenedProposal& proposal) {

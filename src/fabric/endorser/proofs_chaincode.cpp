@@ -16,9 +16,8 @@ Result<std::string> check_group_proof(const std::string& genesis_text, const std
     return fail(Code::too_large, "a genesis and a proof have 1 MiB together at most");
   const auto genesis = Genesis::parse(genesis_text, "the genesis");
   const auto read = genesis ? proof::parse_proof(file) : pass(genesis);
-  const auto proven = read ? proof::verify(*genesis, *read) : pass(read);
-  if (!proven) return pass(proven);
-  return proof::facts_json(*proven);
+  const auto proven = TRY(read ? proof::verify(*genesis, *read) : pass(read));
+  return proof::facts_json(proven);
 }
 
 Result<std::string> signed_statement(const Peer& peer, const PeerChannel& channel, const std::string& tx_id) {
@@ -51,7 +50,7 @@ Result<std::string> call_proofs(const Peer& peer, const Invocation& invocation) 
   if (!checks && !states)
     return fail(Code::bad_request,
                 "the functions are CheckGroupProof(genesis, proof) and, for clients, GetStatement(id)");
-  if (const auto may = check_in(peer, channel_id, "_proofs/" + args[0], kReaders, invocation); !may) return pass(may);
+  TRY(check_in(peer, channel_id, "_proofs/" + args[0], kReaders, invocation));
   return checks ? check_group_proof(args[1], args[2]) : signed_statement(peer, *peer.find(channel_id), args[1]);
 }
 

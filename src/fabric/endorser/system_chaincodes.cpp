@@ -24,9 +24,8 @@ Result<std::string> transaction_by_id(const PeerChannel& channel, const std::str
                   bytes.error().text);
   if (wants_block) return bytes;
   // If a block has the id twice, Fabric returns the first transaction. The index points to the valid one.
-  const auto outcome = channel.outcome(location->version.block);
-  if (!outcome) return pass(outcome);
-  const std::vector<TxOutcome>& all = (*outcome)->transactions;
+  const auto outcome = TRY(channel.outcome(location->version.block));
+  const std::vector<TxOutcome>& all = outcome->transactions;
   const auto first = static_cast<std::size_t>(std::ranges::find(all, id, &TxOutcome::tx_id) - all.begin());
   return encode(ProcessedTransaction{decode<Block>(*bytes)->data->envelopes.at(first), all.at(first).code});
 }

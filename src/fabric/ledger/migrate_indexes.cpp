@@ -37,7 +37,7 @@ Result<void> erase_entries(kv::KvStore& store, RowReader& reader) {
       return ++count < kErasuresPerBatch;
     });
     if (count == 0 || !reader.status()) return reader.status();
-    if (auto written = store.write(batch, false); !written) return written;
+    TRY(store.write(batch, false));
   }
 }
 
@@ -55,8 +55,8 @@ Result<void> migrate_indexes(kv::KvStore& store) {
   const auto is_current = [](const auto& stored) { return stored.second.collation == collation_version(); };
   if (!reader.status() || std::ranges::all_of(indexes, is_current)) return reader.status();
   // While entries are being erased, the indexes have no collation, so no release trusts them.
-  if (auto reset = reset_indexes(store, indexes, ""); !reset) return reset;
-  if (auto erased = erase_entries(store, reader); !erased) return erased;
+  TRY(reset_indexes(store, indexes, ""));
+  TRY(erase_entries(store, reader));
   return reset_indexes(store, indexes, collation_version());
 }
 

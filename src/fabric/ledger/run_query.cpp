@@ -34,11 +34,10 @@ class QueryRun {
         reader_(view) {}
 
   Result<QueryResults> run(const std::function<bool()>& is_cancelled) && {
-    if (const auto read = read_bookmark(); !read) return pass(read);
+    TRY(read_bookmark());
     if (plan_.index) {
-      auto indexer = Indexer::compile(*plan_.index);
-      if (!indexer) return pass(indexer);
-      indexer_ = std::move(*indexer);
+      auto indexer = TRY(Indexer::compile(*plan_.index));
+      indexer_ = std::move(indexer);
     }
     scan(choose_source(), is_cancelled);
     add_sorted_rows();
@@ -173,9 +172,8 @@ class QueryRun {
 
 Result<QueryResults> run_query(const LedgerView& view, const QueryArguments& arguments,
                                const std::function<bool()>& is_cancelled) {
-  const auto query = RichQuery::parse(arguments.query);
-  if (!query) return pass(query);
-  return QueryRun(view, arguments, *query).run(is_cancelled);
+  const auto query = TRY(RichQuery::parse(arguments.query));
+  return QueryRun(view, arguments, query).run(is_cancelled);
 }
 
 }  // namespace hanse::fabric

@@ -179,10 +179,9 @@ Result<ChaincodeInterest> Simulation::interest() {
       const auto seen = touched.reads.find(key);
       const bool may_have_policy = seen == touched.reads.end() || seen->second.may_have_policy;
       const auto row = may_have_policy ? reader_.state(as_stored({scope, key})) : std::nullopt;
-      auto policy = unmarshal<SignaturePolicyEnvelope>(key_policy_of(row), "SignaturePolicyEnvelope");
-      if (!policy) return pass(policy);
+      auto policy = TRY(unmarshal<SignaturePolicyEnvelope>(key_policy_of(row), "SignaturePolicyEnvelope"));
       if (key_policy_of(row).empty()) has_plain_key = true;
-      else call.key_policies.push_back(std::move(*policy));
+      else call.key_policies.push_back(std::move(policy));
       if (has_plain_key && !scope.is_private()) call.disregard_namespace_policy = false;
     }
     if (scope.is_private() && (has_plain_key || touched.has_private_reads))
@@ -198,9 +197,8 @@ Result<ChaincodeInterest> Simulation::interest() {
 }
 
 Result<Simulated> Simulation::finish() {
-  auto wanted = interest();
-  if (!wanted) return pass(wanted);
-  Simulated out{.interest = std::move(*wanted)};
+  auto wanted = TRY(interest());
+  Simulated out{.interest = std::move(wanted)};
   ReadWriteSet all;
   for (auto& [scope, touched] : touched_) {
     if (all.namespaces.empty() || all.namespaces.back().name != scope.chaincode)

@@ -31,7 +31,7 @@ Result<void> check_is_any_of(const SignaturePolicy& rule) {
   if (!rule.n_out_of) return {};
   if (rule.n_out_of->n != 1) return reject("signature policy is not an OR concatenation, NOutOf {}", rule.n_out_of->n);
   for (const SignaturePolicy& below : rule.n_out_of->rules)
-    if (auto good = check_is_any_of(below); !good) return good;
+    TRY(check_is_any_of(below));
   return {};
 }
 
@@ -64,7 +64,7 @@ Result<void> check_collections(const DefinitionArgs& definition, const Lifecycle
   std::map<std::string, std::uint64_t> lives;
   for (const CollectionConfig& one : definition.collections->configs) {
     if (!one.collection) return reject("collection config contains unexpected payload type: none");
-    if (auto good = check_collection(*one.collection, *call.channel.config); !good) return good;
+    TRY(check_collection(*one.collection, *call.channel.config));
     if (!lives.emplace(one.collection->name, one.collection->block_to_live).second)
       return reject("collection-name: {} -- found duplicate in collection configuration", one.collection->name);
   }
@@ -165,62 +165,58 @@ ListedDefinition listed(const DefinitionArgs& of) {
 }  // namespace
 
 Result<std::string> approve_definition(const LifecycleCall& call) {
-  const auto definition = definition_in(call, true);
-  if (!definition) return pass(definition);
-  const std::string& name = definition->name;
-  const std::int64_t wanted = definition->sequence, present = call.records.sequence(name);
+  const auto definition = TRY(definition_in(call, true));
+  const std::string& name = definition.name;
+  const std::int64_t wanted = definition.sequence, present = call.records.sequence(name);
   if (wanted == 0 && present == 0) return reject("requested sequence is 0, but first definable sequence number is 1");
   if (wanted < present)
     return reject("currently defined sequence {} is larger than requested sequence {}", present, wanted);
   if (wanted > present + 1)
     return reject("requested sequence {} is larger than the next available sequence number {}", wanted, present + 1);
   if (wanted == present)
-    if (const std::string why = difference(call.records.committed(name).value_or(DefinitionArgs()), *definition);
+    if (const std::string why = difference(call.records.committed(name).value_or(DefinitionArgs()), definition);
         !why.empty())
       return reject(
           "attempted to redefine the current committed sequence ({}) for namespace {} with different parameters: {}",
           wanted, name, why);
   // An organisation can still choose a package for a definition that an older version has committed.
-  if (const auto supported = check_plugins(*definition); !supported && wanted > present) return pass(supported);
+  if (const auto supported = check_plugins(definition); !supported && wanted > present) return pass(supported);
   const auto old = call.records.approved(call.own_msp_id, name, wanted);
-  if (old && difference(*old, *definition).empty() && package_id_of(*old) == package_id_of(*definition))
+  if (old && difference(*old, definition).empty() && package_id_of(*old) == package_id_of(definition))
     return wanted == present
                ? reject("attempted to redefine the current committed sequence ({}) for namespace {}", wanted, name)
                : reject("attempted to redefine uncommitted sequence ({}) for namespace {} with unchanged content",
                         wanted, name);
-  call.records.approve(call.own_msp_id, *definition);
+  call.records.approve(call.own_msp_id, definition);
   return "";
 }
 
 Result<std::string> check_readiness(const LifecycleCall& call) {
   const auto definition = definition_in(call, false);
-  const auto readiness = definition ? readiness_of(*definition, call) : pass(definition);
-  if (!readiness) return pass(readiness);
-  return encode(*readiness);
+  const auto readiness = TRY(definition ? readiness_of(*definition, call) : pass(definition));
+  return encode(readiness);
 }
 
 Result<std::string> commit_definition(const LifecycleCall& call) {
   const auto definition = definition_in(call, true);
-  auto readiness = definition ? readiness_of(*definition, call) : pass(definition);
-  if (!readiness) return pass(readiness);
-  if (const auto supported = check_plugins(*definition); !supported) return pass(supported);
-  if (!readiness->approvals[call.own_msp_id])
+  auto readiness = TRY(definition ? readiness_of(*definition, call) : pass(definition));
+  TRY(check_plugins(*definition));
+  if (!readiness.approvals[call.own_msp_id])
     return reject("chaincode definition not agreed to by this org ({})", call.own_msp_id);
   call.records.commit(*definition);
   return "";
 }
 
 Result<std::string> query_approved(const LifecycleCall& call) {
-  auto asked = decode<DefinitionName>(call.argument);
-  if (!asked) return pass(asked);
-  if (asked->sequence == 0) {
-    asked->sequence = call.records.sequence(asked->name);
-    if (call.records.approved(call.own_msp_id, asked->name, asked->sequence + 1)) ++asked->sequence;
+  auto asked = TRY(decode<DefinitionName>(call.argument));
+  if (asked.sequence == 0) {
+    asked.sequence = call.records.sequence(asked.name);
+    if (call.records.approved(call.own_msp_id, asked.name, asked.sequence + 1)) ++asked.sequence;
   }
-  if (const auto approval = call.records.approved(call.own_msp_id, asked->name, asked->sequence))
+  if (const auto approval = call.records.approved(call.own_msp_id, asked.name, asked.sequence))
     return queried(*approval, approval->source);
   return reject("could not fetch approved chaincode definition (name: '{}', sequence: '{}') on channel '{}'",
-                asked->name, asked->sequence, call.channel.config->id);
+                asked.name, asked.sequence, call.channel.config->id);
 }
 
 Result<std::string> query_all_approved(const LifecycleCall& call) {
@@ -235,10 +231,9 @@ Result<std::string> query_all_approved(const LifecycleCall& call) {
 }
 
 Result<std::string> query_committed(const LifecycleCall& call) {
-  const auto asked = decode<DefinitionName>(call.argument);
-  if (!asked) return pass(asked);
-  const auto definition = call.records.committed(asked->name);
-  if (!definition) return fail(Code::not_found, "namespace {} is not defined", printable(asked->name));
+  const auto asked = TRY(decode<DefinitionName>(call.argument));
+  const auto definition = call.records.committed(asked.name);
+  if (!definition) return fail(Code::not_found, "namespace {} is not defined", printable(asked.name));
   return queried(*definition, approvals_of(*definition, call).approvals);
 }
 

@@ -59,9 +59,8 @@ Result<StaticCollection> collection_in(const Json& json) {
   if (collection.name.empty() || members.empty()) return fail(Code::bad_config, "it needs a name and a policy");
   if (!signers.empty() && !reference.empty())
     return fail(Code::bad_config, "endorsementPolicy has a signaturePolicy or a channelConfigPolicy, not both");
-  const auto member_policy = parse_policy(members);
-  if (!member_policy) return pass(member_policy);
-  collection.members = MemberPolicy{*member_policy};
+  const auto member_policy = TRY(parse_policy(members));
+  collection.members = MemberPolicy{member_policy};
   if (!reference.empty()) collection.endorsement_policy = {.reference = reference};
   if (signers.empty()) return collection;
   const auto policy = parse_policy(signers);
@@ -73,11 +72,10 @@ Result<StaticCollection> collection_in(const Json& json) {
 }  // namespace
 
 Result<CollectionConfigs> parse_collections(std::string_view saved, std::string_view name) {
-  const auto list = parse_json_file(saved, name);
-  if (!list) return pass(list);
-  if (!list->is_array()) return fail(Code::bad_config, "{} is no list of collections in [ and ]", name);
+  const auto list = TRY(parse_json_file(saved, name));
+  if (!list.is_array()) return fail(Code::bad_config, "{} is no list of collections in [ and ]", name);
   CollectionConfigs all;
-  for (const Json& one : *list) {
+  for (const Json& one : list) {
     const auto collection = collection_in(one);
     if (!collection) return within(fmt::format("{}, collection {}", name, all.configs.size() + 1), collection.error());
     all.configs.push_back({*collection});

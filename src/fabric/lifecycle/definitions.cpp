@@ -103,7 +103,7 @@ Result<std::shared_ptr<const Definitions>> Definitions::read(ViewPtr view, const
         package_id_of(records.approved(own_msp_id, name, committed->sequence).value_or(DefinitionArgs()));
     definition.lacks_approval = records.lacks_approval(own_msp_id, name, committed->sequence);
   }
-  if (const auto read = simulation.finish(); !read) return pass(read);
+  TRY(simulation.finish());
   if (!reader.status()) return pass(reader.status());
   return all;
 }

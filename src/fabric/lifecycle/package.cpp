@@ -44,10 +44,9 @@ std::string with_variables(std::string_view text, const std::map<std::string, st
 }
 
 Result<ServiceAddress> service_in(const Files& code, const std::map<std::string, std::string>& variables) {
-  const auto json = json_in(code, "connection.json");
-  if (!json) return pass(json);
-  const auto text = [&](std::string_view name) { return with_variables(text_in(*json, name), variables); };
-  const Json* tls = member_of(*json, "tls_required");
+  const auto json = TRY(json_in(code, "connection.json"));
+  const auto text = [&](std::string_view name) { return with_variables(text_in(json, name), variables); };
+  const Json* tls = member_of(json, "tls_required");
   if (tls && !tls->is_boolean())
     return fail(Code::bad_request, "tls_required in connection.json must be true or false, without quotes");
   ServiceAddress service{std::string(trimmed(text("address"))),
@@ -102,16 +101,14 @@ bool is_made_of(std::string_view name, std::string_view others) {
 }
 
 Result<OpenedPackage> open_package(std::string_view bytes, const std::map<std::string, std::string>& variables) {
-  auto outer = unpack(bytes);
-  if (!outer) return pass(outer);
-  if (!outer->contains("code.tar.gz")) return fail(Code::bad_request, "did not find a code package inside the package");
-  if (!outer->contains("metadata.json"))
+  auto outer = TRY(unpack(bytes));
+  if (!outer.contains("code.tar.gz")) return fail(Code::bad_request, "did not find a code package inside the package");
+  if (!outer.contains("metadata.json"))
     return fail(Code::bad_request, "did not find any package metadata (missing metadata.json)");
-  const auto metadata = json_in(*outer, "metadata.json");
-  if (!metadata) return pass(metadata);
-  Package package{.label = text_in(*metadata, "label"),
-                  .type = in_lower_case(text_in(*metadata, "type")),
-                  .path = text_in(*metadata, "path")};
+  const auto metadata = TRY(json_in(outer, "metadata.json"));
+  Package package{.label = text_in(metadata, "label"),
+                  .type = in_lower_case(text_in(metadata, "type")),
+                  .path = text_in(metadata, "path")};
   if (!is_made_of(package.label, ".+-_") || package.label.size() > kLabelSizeMax)
     return fail(Code::bad_request,
                 "invalid label '{:.200}'. Label must be non-empty, can only consist of alphanumerics, symbols from "
@@ -120,13 +117,11 @@ Result<OpenedPackage> open_package(std::string_view bytes, const std::map<std::s
                 printable(package.label));
   package.id = package.label + ":" + to_hex(sha256_of({bytes}));
   if (package.type == "external") package.type = "ccaas";
-  auto code = unpack((*outer)["code.tar.gz"]);
-  auto indexes = code ? indexes_in(*code) : pass(code);
-  if (!indexes) return pass(indexes);
-  auto service = package.type == "ccaas" ? service_in(*code, variables) : ServiceAddress();
-  if (!service) return pass(service);
-  package.indexes = std::move(*indexes);
-  package.service = std::move(*service);
+  auto code = unpack(outer["code.tar.gz"]);
+  auto indexes = TRY(code ? indexes_in(*code) : pass(code));
+  auto service = TRY(package.type == "ccaas" ? service_in(*code, variables) : ServiceAddress());
+  package.indexes = std::move(indexes);
+  package.service = std::move(service);
   return OpenedPackage{std::move(package), std::move(*code)};
 }
 

@@ -18,9 +18,8 @@ constexpr std::size_t kGenerationSize = 5'000, kIdentityBytesMax = 16u << 10;
 void free_stack(STACK_OF(X509) * stack) { sk_X509_free(stack); }  // not its certificates
 
 Result<x509::X509Handle> read_one(std::string_view pem) {
-  auto all = x509::read_certificates(pem);
-  if (!all) return pass(all);
-  return std::move(all->front());
+  auto all = TRY(x509::read_certificates(pem));
+  return std::move(all.front());
 }
 
 std::string certifiers_of(std::span<const x509::X509Handle> authorities) {
@@ -119,9 +118,8 @@ Result<Msp::Chain> Msp::chain_of(X509* certificate) const {
 
 Result<Unit> Msp::unit_of(const UnitIdentifier& identifier) const {
   const auto authority = read_one(identifier.certificate);
-  const auto chain = authority ? chain_of(authority->get()) : pass(authority);
-  if (!chain) return pass(chain);
-  return Unit{identifier.unit, certifiers_of(*chain)};
+  const auto chain = TRY(authority ? chain_of(authority->get()) : pass(authority));
+  return Unit{identifier.unit, certifiers_of(chain)};
 }
 
 bool Msp::is_revoked(X509* certificate, X509* issuer) const {
@@ -133,20 +131,19 @@ bool Msp::is_revoked(X509* certificate, X509* issuer) const {
 }
 
 Result<void> Msp::validate(X509* certificate, Identity& identity) const {
-  const auto chain = chain_of(certificate);
-  if (!chain) return pass(chain);
-  identity.units = units_in(certificate, certifiers_of(std::span(*chain).subspan(1)));
+  const auto chain = TRY(chain_of(certificate));
+  identity.units = units_in(certificate, certifiers_of(std::span(chain).subspan(1)));
   const auto reject = [&](std::string why) {
     identity.problem = std::move(why);
     return Result<void>();
   };
-  if (X509_check_ca(certificate) == 1 || chain->size() < 2) return reject("a CA certificate cannot be an identity");
-  X509* const issuer = (*chain)[1].get();
+  if (X509_check_ca(certificate) == 1 || chain.size() < 2) return reject("a CA certificate cannot be an identity");
+  X509* const issuer = chain[1].get();
   if (std::ranges::any_of(intermediates_,
                           [&](const auto& one) { return X509_check_issued(issuer, one.get()) == X509_V_OK; }))
     return reject("its issuer has intermediate authorities, and only those issue identities");
-  for (std::size_t i = 0; i + 1 < chain->size(); ++i)
-    if (is_revoked((*chain)[i].get(), (*chain)[i + 1].get())) return reject("the certificate has been revoked");
+  for (std::size_t i = 0; i + 1 < chain.size(); ++i)
+    if (is_revoked(chain[i].get(), chain[i + 1].get())) return reject("the certificate has been revoked");
   if (!units_.empty() && std::ranges::find_first_of(identity.units, units_) == identity.units.end())
     return reject("it is in none of the organisational units of its MSP");
   unsigned roles = bit_of(Role::member), count = 0;
@@ -166,7 +163,7 @@ Result<void> Msp::validate(X509* certificate, Identity& identity) const {
 Result<Identity> Msp::identify(std::string_view pem) const {
   auto identity = read_identity(id(), pem);
   if (!identity) return identity;
-  if (const auto validated = validate(read_one(pem)->get(), *identity); !validated) return pass(validated);
+  TRY(validate(read_one(pem)->get(), *identity));
   return identity;
 }
 
@@ -193,15 +190,14 @@ Result<IdentityPtr> MspSet::identify(const std::string& serialized) const {
   if (!named) return within("could not deserialize a SerializedIdentity", named.error());
   const Msp* msp = find(named->msp_id);
   if (!msp) return fail(Code::not_found, "MSP {:.200} is not defined on channel", printable(named->msp_id));
-  auto identity = msp->identify(named->certificate);
-  if (!identity) return pass(identity);
-  identity->serialized = serialized;
-  if (!allows_ed25519_ && EVP_PKEY_is_a(identity->key.get(), "ED25519") == 1) {
-    identity->problem = "Ed25519 needs the channel capability V3_0";
-    identity->roles = 0;
+  auto identity = TRY(msp->identify(named->certificate));
+  identity.serialized = serialized;
+  if (!allows_ed25519_ && EVP_PKEY_is_a(identity.key.get(), "ED25519") == 1) {
+    identity.problem = "Ed25519 needs the channel capability V3_0";
+    identity.roles = 0;
   }
   lock.lock();
-  return recent_[serialized] = std::make_shared<const Identity>(std::move(*identity));
+  return recent_[serialized] = std::make_shared<const Identity>(std::move(identity));
 }
 
 }  // namespace hanse::fabric

@@ -30,9 +30,8 @@ Result<void> check_folder(const std::string& folder) {
 
 Result<void> read_all(const fs::path& folder, std::vector<std::string>& texts) {
   for (const fs::path& file : msp_files_in(folder)) {
-    auto text = read_pem_file(file);
-    if (!text) return pass(text);
-    texts.push_back(std::move(*text));
+    auto text = TRY(read_pem_file(file));
+    texts.push_back(std::move(text));
   }
   return {};
 }
@@ -50,13 +49,11 @@ Result<UnitIdentifier> unit_in(const YAML::Node& node, const fs::path& folder) {
 }
 
 Result<void> read_units(const fs::path& folder, FabricMspConfig& config) try {
-  const auto text = read_text_file(folder / "config.yaml");
-  if (!text) return pass(text);
-  const YAML::Node root = YAML::Load(*text);
+  const auto text = TRY(read_text_file(folder / "config.yaml"));
+  const YAML::Node root = YAML::Load(text);
   for (const YAML::Node& node : root["OrganizationalUnitIdentifiers"]) {
-    const auto unit = unit_in(node, folder);
-    if (!unit) return pass(unit);
-    config.units.push_back(*unit);
+    const auto unit = TRY(unit_in(node, folder));
+    config.units.push_back(unit);
   }
   const YAML::Node nodes = root["NodeOUs"];
   bool is_enabled = false;
@@ -69,9 +66,8 @@ Result<void> read_units(const fs::path& folder, FabricMspConfig& config) try {
                                   {"AdminOUIdentifier", &units.admin},
                                   {"OrdererOUIdentifier", &units.orderer}}) {
     if (text_in(nodes[key], "OrganizationalUnitIdentifier").empty()) continue;
-    const auto unit = unit_in(nodes[key], folder);
-    if (!unit) return pass(unit);
-    *into = *unit;
+    const auto unit = TRY(unit_in(nodes[key], folder));
+    *into = unit;
   }
   return {};
 } catch (const YAML::Exception& problem) {
@@ -90,7 +86,7 @@ std::set<fs::path> msp_files_in(const fs::path& folder) {
 }
 
 Result<FabricMspConfig> read_msp_folder(const std::string& msp_id, const std::string& folder) {
-  if (const auto there = check_folder(folder); !there) return pass(there);
+  TRY(check_folder(folder));
   FabricMspConfig config{.name = msp_id, .crypto = CryptoConfig{"SHA2", "SHA256"}};
   for (const auto& [name, into] : {std::pair("cacerts", &config.root_certs),
                                    {"intermediatecerts", &config.intermediate_certs},
@@ -98,12 +94,12 @@ Result<FabricMspConfig> read_msp_folder(const std::string& msp_id, const std::st
                                    {"crls", &config.revocation_lists},
                                    {"tlscacerts", &config.tls_root_certs},
                                    {"tlsintermediatecerts", &config.tls_intermediate_certs}})
-    if (const auto read = read_all(fs::path(folder) / name, *into); !read) return pass(read);
+    TRY(read_all(fs::path(folder) / name, *into));
   if (config.root_certs.empty())
     return fail(Code::bad_config, "{} is no MSP folder: it has no certificate in cacerts/", folder);
   std::error_code absent;
   if (fs::exists(fs::path(folder) / "config.yaml", absent))
-    if (const auto read = read_units(folder, config); !read) return pass(read);
+    TRY(read_units(folder, config));
   return config;
 }
 
@@ -127,9 +123,9 @@ Result<FabricMspConfig> read_node_msp(const std::string& msp_id, const std::stri
 
 // Enrolling again leaves the earlier keys in the keystore.
 Result<Signer> read_signer(const std::string& msp_id, const std::string& folder) {
-  if (const auto there = check_folder(folder); !there) return pass(there);
+  TRY(check_folder(folder));
   std::vector<std::string> certificates;
-  if (const auto read = read_all(fs::path(folder) / "signcerts", certificates); !read) return pass(read);
+  TRY(read_all(fs::path(folder) / "signcerts", certificates));
   if (certificates.empty()) return fail(Code::bad_config, "{} has no certificate in signcerts/", folder);
   Result<Signer> signer = fail(Code::bad_key, "there is no key");
   for (const fs::path& file : msp_files_in(fs::path(folder) / "keystore")) {

@@ -155,15 +155,13 @@ void SignatureCache::add(const SignatureCheck& good) {
 }
 
 Result<Signer> Signer::load(const std::string& msp_id, std::string_view certificate, std::string_view key) {
-  auto identity = read_identity(msp_id, certificate);
-  if (!identity) return pass(identity);
-  auto keys = x509::read_keys(key);
-  if (!keys) return pass(keys);
-  EVP_PKEY* const own = keys->front().get();
-  if (EVP_PKEY_eq(own, identity->key.get()) != 1) return fail(Code::bad_key, "the key is not that of the certificate");
+  auto identity = TRY(read_identity(msp_id, certificate));
+  auto keys = TRY(x509::read_keys(key));
+  EVP_PKEY* const own = keys.front().get();
+  if (EVP_PKEY_eq(own, identity.key.get()) != 1) return fail(Code::bad_key, "the key is not that of the certificate");
   Signer signer;
-  signer.identity_ = std::make_shared<const Identity>(std::move(*identity));
-  signer.key_ = std::move(keys->front());
+  signer.identity_ = std::make_shared<const Identity>(std::move(identity));
+  signer.key_ = std::move(keys.front());
   return signer;
 }
 

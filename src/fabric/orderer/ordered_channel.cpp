@@ -23,23 +23,21 @@ OrderedChannel::OrderedChannel(OrdererContext& context, std::string id)
       clock_(context.runtime.steady_ms(), context.runtime.wall_ms()) {}
 
 Result<void> OrderedChannel::open(const Block* joined_with) {
-  auto store = open_channel_store(context_.folder, id_);
-  if (!store) return pass(store);
-  store_ = std::move(*store);
+  auto store = TRY(open_channel_store(context_.folder, id_));
+  store_ = std::move(store);
   kv::WriteBatch batch;
   if (joined_with) batch.put(kJoinedWithKey, as_bytes(encode(*joined_with)));
-  if (auto written = store_->write(batch, true); !written) return written;
+  TRY(store_->write(batch, true));
   const auto row = store_->get(kJoinedWithKey);
   if (row && !*row) return fail(Code::not_found, "its joining was cut short");
   const auto block = row ? decode<Block>(as_text(**row)) : pass(row);
   const auto config = block ? ChannelConfig::from(*block) : pass(block);
-  const auto has_begun = config ? OrderedBlocks::has_begun(*store_) : pass(config);
-  if (!has_begun) return pass(has_begun);
-  if (auto named = check_store_name(id_, (*config)->id); !named) return named;
+  const auto has_begun = TRY(config ? OrderedBlocks::has_begun(*store_) : pass(config));
+  TRY(check_store_name(id_, (*config)->id));
   joined_with_ = *block;
   joined_config_ = *config;
-  if (!*has_begun && block->header.number > 0) return {};
-  const auto begun = *has_begun ? Result<void>() : OrderedBlocks::begin(*store_, *block, context_.runtime.wall_ms());
+  if (!has_begun && block->header.number > 0) return {};
+  const auto begun = has_begun ? Result<void>() : OrderedBlocks::begin(*store_, *block, context_.runtime.wall_ms());
   return begun ? start_consenter() : begun;
 }
 
@@ -47,9 +45,8 @@ Result<void> OrderedChannel::start_consenter() {
   const ConsenterRoutes routes{
       [this](const std::optional<NodeId>& to, BytesView message) { links_->send(to, message); },
       [this](SyncPoint point) { syncs_->push_answer(SyncPoint(point)); }, [this] { wake_followers(); }};
-  auto opened = Consenter::open(*store_, context_.keys, context_.service.signatures.cache(), {}, routes, log_);
-  if (!opened) return pass(opened);
-  consenter_ = std::move(*opened);
+  auto opened = TRY(Consenter::open(*store_, context_.keys, context_.service.signatures.cache(), {}, routes, log_));
+  consenter_ = std::move(opened);
   links_.emplace(context_.dialer, log_, [this](const NodeId& peer, bool is_connected) {
     if (is_connected) heard_ms_[peer] = context_.runtime.steady_ms();
     consenter_->on_peer(peer, is_connected);

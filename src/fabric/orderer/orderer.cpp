@@ -71,9 +71,8 @@ void Orderer::tick() {
 }
 
 Result<void> Orderer::join(const Block& config_block) {
-  const auto config = ChannelConfig::from(config_block);
-  if (!config) return pass(config);
-  const std::string& id = (*config)->id;
+  const auto config = TRY(ChannelConfig::from(config_block));
+  const std::string& id = config->id;
   if (channels_.contains(id)) return fail(Code::in_use, "channel already exists");
   if (config_block.metadata.slots.empty()) return fail(Code::bad_config, "invalid block: does not have metadata");
   const auto channel = std::make_shared<OrderedChannel>(context_, id);
@@ -121,8 +120,7 @@ Result<std::string> Orderer::admit(const ChannelConfig& config, const Envelope& 
   if (!admissible)
     return fail(Code::bad_request, "error applying config update to existing channel '{}': {}", config.id,
                 admissible.error().text);
-  if (const auto supported = check_node_versions(find(config.id).get(), config, **next); !supported)
-    return pass(supported);
+  TRY(check_node_versions(find(config.id).get(), config, **next));
   const Signer& own = context_.keys.identity;
   const Envelope made = own.envelope({HeaderType::config, 0, timestamp_at(wall_ms()), config.id},
                                      encode(ConfigEnvelope{(*next)->tree, envelope}));

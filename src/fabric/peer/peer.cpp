@@ -16,10 +16,9 @@ std::map<std::string, Msp> alone(Msp msp) {
 }
 
 Result<DeliverResponse> filtered_block(const BlockSource& source, std::uint64_t number, const IdentityPtr&) {
-  const auto outcome = static_cast<const PeerChannel&>(source).outcome(number);
-  if (!outcome) return pass(outcome);
+  const auto outcome = TRY(static_cast<const PeerChannel&>(source).outcome(number));
   FilteredBlock block{source.config()->id, number};
-  for (const TxOutcome& tx : (*outcome)->transactions) {
+  for (const TxOutcome& tx : outcome->transactions) {
     FilteredTransaction& shown = block.transactions.emplace_back(FilteredTransaction{tx.tx_id, tx.type, tx.code});
     if (tx.type == HeaderType::endorser_transaction) shown.actions = FilteredActions();
     if (tx.event)
@@ -42,12 +41,11 @@ Result<DeliverResponse> block_with_private_data(const BlockSource& source, std::
   const auto& channel = static_cast<const PeerChannel&>(source);
   auto bytes = channel.block(number);
   const auto block = bytes ? decode<Block>(*bytes) : pass(bytes);
-  const auto outcome = block ? channel.outcome(number) : pass(block);
-  if (!outcome) return pass(outcome);
+  const auto outcome = TRY(block ? channel.outcome(number) : pass(block));
   BlockAndPrivateData all{std::move(*bytes)};
   RowReader reader(*channel.state().view);
-  for (std::size_t i = 0; i < (*outcome)->transactions.size(); ++i) {
-    const TxOutcome& tx = (*outcome)->transactions[i];
+  for (std::size_t i = 0; i < outcome->transactions.size(); ++i) {
+    const TxOutcome& tx = outcome->transactions[i];
     if (tx.code != ValidationCode::valid || tx.type != HeaderType::endorser_transaction) continue;
     PrivateSet set = read_private_set(*decode<ReadWriteSet>(action_in(block->data->envelopes[i]).results), {number, i},
                                       channel.state(), client, reader);
@@ -74,10 +72,9 @@ void Peer::start() {
 
 Result<void> Peer::open(const std::string& channel_id, const Block* genesis) {
   const auto store = open_channel_store(context_.folder, channel_id);
-  auto state = store ? Committer::open(*store, genesis, context_.msp_id()) : pass(store);
-  if (!state) return pass(state);
-  if (auto named = check_store_name(channel_id, state->config->id); !named) return named;
-  channels_[channel_id] = std::make_shared<PeerChannel>(context_, std::move(*state));
+  auto state = TRY(store ? Committer::open(*store, genesis, context_.msp_id()) : pass(store));
+  TRY(check_store_name(channel_id, state.config->id));
+  channels_[channel_id] = std::make_shared<PeerChannel>(context_, std::move(state));
   unopened_.erase(channel_id);
   return {};
 }
@@ -90,9 +87,8 @@ void Peer::tick() {
 }
 
 Result<void> Peer::join(const Block& genesis) {
-  const auto config = ChannelConfig::from(genesis);
-  if (!config) return pass(config);
-  const std::string& id = (*config)->id;
+  const auto config = TRY(ChannelConfig::from(genesis));
+  const std::string& id = config->id;
   if (channels_.contains(id))
     return fail(Code::in_use, "cannot create ledger from genesis block: ledger [{}] already exists with state [ACTIVE]",
                 id);

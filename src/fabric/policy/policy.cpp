@@ -54,7 +54,7 @@ Result<void> check_rule(const SignaturePolicy& rule, std::size_t principal_count
                 *rule.signed_by, principal_count);
   if (rule.n_out_of)
     for (const SignaturePolicy& below : rule.n_out_of->rules)
-      if (auto good = check_rule(below, principal_count); !good) return good;
+      TRY(check_rule(below, principal_count));
   return {};
 }
 
@@ -128,7 +128,7 @@ Result<Policy> Policy::from(const SignaturePolicyEnvelope& envelope) {
   if (!envelope.rule) return fail(Code::bad_config, "the signature policy has no rule");
   if (envelope.identities.size() > kPrincipalCountMax)
     return fail(Code::bad_config, "a signature policy has {} principals at most", kPrincipalCountMax);
-  if (const auto good = check_rule(*envelope.rule, envelope.identities.size()); !good) return pass(good);
+  TRY(check_rule(*envelope.rule, envelope.identities.size()));
   Policy policy;
   policy.rule_ = envelope.rule;
   for (const MspPrincipal& principal : envelope.identities) {

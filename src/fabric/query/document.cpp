@@ -96,7 +96,7 @@ Result<FieldList> parse_field_list(const Json& list, std::string_view member) {
     if (!list.is_array() || (!item.is_string() && !has_direction))
       return fail(Code::bad_request, "`{}` must be a list of fields", member);
     fields.names.push_back(has_direction ? item.begin().key() : item.get<std::string>());
-    if (const auto valid = check_field_name(fields.names.back()); !valid) return pass(valid);
+    TRY(check_field_name(fields.names.back()));
     if (has_direction && item.front() == "desc") ++fields.descending_count;
   }
   return fields;

@@ -13,10 +13,9 @@ Result<IndexDefinition> parse_index(std::string_view text) {
   Json file = parse_object(text).value_or(Json::object());
   Json& index = file["index"];
   if (!index.is_object()) return fail(Code::bad_config, "it is no JSON object with a member `index`");
-  auto fields = parse_field_list(index["fields"], "fields");
-  if (!fields) return pass(fields);
-  if (fields->names.empty()) return fail(Code::bad_config, "the index has no fields");
-  IndexDefinition definition{.field_names = std::move(fields->names)};
+  auto fields = TRY(parse_field_list(index["fields"], "fields"));
+  if (fields.names.empty()) return fail(Code::bad_config, "the index has no fields");
+  IndexDefinition definition{.field_names = std::move(fields.names)};
   if (const Json& filter = index["partial_filter_selector"]; !filter.empty()) definition.filter = filter.dump();
   if (file["ddoc"].is_string()) definition.design_document = without_design_prefix(file["ddoc"].get<std::string>());
   if (file["name"].is_string()) definition.name = file["name"].get<std::string>();
@@ -27,9 +26,8 @@ Result<Indexer> Indexer::compile(const IndexDefinition& definition) {
   Indexer indexer;
   for (const std::string& name : definition.field_names) indexer.paths_.push_back(split_path(name));
   if (definition.filter.empty()) return indexer;
-  auto filter = Selector::compile(parse_object(definition.filter).value_or(Json()));
-  if (!filter) return pass(filter);
-  indexer.filter_ = std::move(*filter);
+  auto filter = TRY(Selector::compile(parse_object(definition.filter).value_or(Json())));
+  indexer.filter_ = std::move(filter);
   return indexer;
 }
 

@@ -43,22 +43,19 @@ Result<RichQuery> RichQuery::parse(std::string_view text) {
     return fail(Code::bad_request, "a query is a JSON object of up to 1 MiB, nested {} deep at most", kJsonDepthMax);
   Json& json = *parsed;
   if (!json["selector"].is_object()) return fail(Code::bad_request, "the query has no object `selector`");
-  auto selector = Selector::compile(json["selector"]);
-  if (!selector) return pass(selector);
-  auto sort = parse_field_list(json["sort"], "sort");
-  if (!sort) return pass(sort);
-  if (sort->descending_count != 0 && sort->descending_count != sort->names.size())
+  auto selector = TRY(Selector::compile(json["selector"]));
+  auto sort = TRY(parse_field_list(json["sort"], "sort"));
+  if (sort.descending_count != 0 && sort.descending_count != sort.names.size())
     return fail(Code::bad_request, "all fields of `sort` must have one direction");
-  auto fields = parse_field_list(json["fields"], "fields");
-  if (!fields) return pass(fields);
+  auto fields = TRY(parse_field_list(json["fields"], "fields"));
   const Json skip = json.value("skip", Json(0));
   if (!skip.is_number_unsigned() && skip != 0) return fail(Code::bad_request, "`skip` must be a non-negative integer");
-  const bool matches_nothing = selects_nothing(json["selector"], *selector);
-  return RichQuery{.selector = std::move(*selector),
+  const bool matches_nothing = selects_nothing(json["selector"], selector);
+  return RichQuery{.selector = std::move(selector),
                    .matches_nothing = matches_nothing,
-                   .sort = std::move(sort->names),
-                   .is_descending = sort->descending_count != 0,
-                   .fields = std::move(fields->names),
+                   .sort = std::move(sort.names),
+                   .is_descending = sort.descending_count != 0,
+                   .fields = std::move(fields.names),
                    .skip = std::min(skip.get<std::size_t>(), kSkipMax),
                    .use_index = parse_use_index(json["use_index"]),
                    .bookmark = json["bookmark"].is_string() ? json["bookmark"].get<std::string>() : ""};

@@ -75,7 +75,7 @@ void negate_leaves(Selector& selector) {
 class SelectorCompiler {
  public:
   Result<Selector> compile(const Json& json, const std::string& field) {
-    if (const auto valid = check_field_name(field); !valid) return pass(valid);
+    TRY(check_field_name(field));
     if (++condition_count_ > kConditionCountMax)
       return fail(Code::bad_request, "a selector has {} conditions at most: use $in for lists", kConditionCountMax);
     if (!json.is_object() || json.empty()) return compile_leaf("$eq", json, field);
@@ -151,9 +151,8 @@ class SelectorCompiler {
     } else if (leaf.kind == Kind::regex) {
       if (++pattern_count_ > kPatternCountMax)
         return fail(Code::bad_request, "a selector has {} of $regex at most", kPatternCountMax);
-      auto regex = Regex::compile(operand.get_ref<const std::string&>());
-      if (!regex) return pass(regex);
-      leaf.regex = std::move(*regex);
+      auto regex = TRY(Regex::compile(operand.get_ref<const std::string&>()));
+      leaf.regex = std::move(regex);
     } else {
       leaf.keys = {comparison_key(leaf, operand)};
     }

@@ -72,20 +72,17 @@ bool lacks_settings(const ChannelFiles& backup, const ChannelFiles& files) {
 
 // A store whose joining has not come as far as block 0 has the number 0 and no hash.
 Result<BackedUpChannel> last_block_of(const ChannelStore& name, const std::string& folder) {
-  auto store = kv::open_rocksdb(folder);
-  if (!store) return pass(store);
+  auto store = TRY(kv::open_rocksdb(folder));
   if (name.role == node::kPeerRole) {
-    const auto view = LedgerView::of(std::move(*store));
-    if (!view) return pass(view);
-    const LedgerHead& head = (*view)->head;
+    const auto view = TRY(LedgerView::of(std::move(store)));
+    const LedgerHead& head = view->head;
     return head.height == 0 ? BackedUpChannel{name}
                             : BackedUpChannel{name, head.height - 1, Hash::of(as_bytes(head.hash))};
   }
-  const auto has_begun = OrderedBlocks::has_begun(**store);
+  const auto has_begun = OrderedBlocks::has_begun(*store);
   if (has_begun && !*has_begun) return BackedUpChannel{name};
-  const auto loaded = has_begun ? OrderedBlocks(**store).load() : pass(has_begun);
-  if (!loaded) return pass(loaded);
-  return BackedUpChannel{name, loaded->head.number, Hash::of(as_bytes(hash_of(loaded->head.header())))};
+  const auto loaded = TRY(has_begun ? OrderedBlocks(*store).load() : pass(has_begun));
+  return BackedUpChannel{name, loaded.head.number, Hash::of(as_bytes(hash_of(loaded.head.header())))};
 }
 
 Result<BackedUpChannel> back_up(const node::NodeConfig& config, const ChannelStore& store, const ChannelFiles& backup) {
@@ -103,13 +100,11 @@ Result<BackedUpChannel> back_up(const node::NodeConfig& config, const ChannelSto
 Result<BackedUpChannels> back_up_stores(const node::NodeConfig& config, const std::vector<ChannelStore>& stores,
                                         const ChannelFiles& backup) {
   if (node::is_encrypted(config))  // after the stores were copied, whose key a rotation may have changed meanwhile
-    if (const auto copied = node::copy_keys_file(node::keys_file_in(config.folder), backup.folder); !copied)
-      return pass(copied);
+    TRY(node::copy_keys_file(node::keys_file_in(config.folder), backup.folder));
   BackedUpChannels all;
   for (const ChannelStore& store : stores) {
-    const auto one = back_up(config, store, backup);
-    if (!one) return pass(one);
-    all.push_back(*one);
+    const auto one = TRY(back_up(config, store, backup));
+    all.push_back(one);
   }
   return all;
 }
@@ -121,31 +116,28 @@ Result<bool> predates_other_consenters(const std::string& folder, const std::opt
   const auto store = kv::open_rocksdb(folder);
   const auto has_begun = store ? OrderedBlocks::has_begun(**store) : pass(store);
   if (!has_begun || !*has_begun) return has_begun;
-  const auto loaded = OrderedBlocks(**store).load();
-  if (!loaded) return pass(loaded);
-  return loaded->config->consenters.size() == 1 && mark->sequence > loaded->config->tree.sequence;
+  const auto loaded = TRY(OrderedBlocks(**store).load());
+  return loaded.config->consenters.size() == 1 && mark->sequence > loaded.config->tree.sequence;
 }
 
 // Returns `restored` with how its orderer comes to vote again. `mark` may know of a later configuration than the store.
 Result<BackedUpChannel> note_votes_lost(BackedUpChannel restored, const std::string& folder,
                                         const std::optional<OrdererMark>& mark, const node::RestoreOptions& options) {
   const auto store = kv::open_rocksdb(folder);
-  const auto has_begun = store ? OrderedBlocks::has_begun(**store) : pass(store);
-  if (!has_begun) return pass(has_begun);
-  if (!*has_begun) return restored;  // it begins as one whose disk was lost
+  const auto has_begun = TRY(store ? OrderedBlocks::has_begun(**store) : pass(store));
+  if (!has_begun) return restored;  // it begins as one whose disk was lost
   OrderedBlocks blocks(**store);
-  const auto loaded = blocks.load();
-  if (!loaded) return pass(loaded);
-  const bool is_mark_current = mark && mark->sequence >= loaded->config->tree.sequence;
-  restored.silent = !options.votes && (is_mark_current ? *mark : mark_for(*loaded->config, true)).is_dispensable;
-  restored.waits_for_members = !restored.silent && loaded->config->consenters.size() > 1;
+  const auto loaded = TRY(blocks.load());
+  const bool is_mark_current = mark && mark->sequence >= loaded.config->tree.sequence;
+  restored.silent = !options.votes && (is_mark_current ? *mark : mark_for(*loaded.config, true)).is_dispensable;
+  restored.waits_for_members = !restored.silent && loaded.config->consenters.size() > 1;
   if (!restored.silent && !restored.waits_for_members) return restored;
   std::random_device entropy;
   group::VotesLostRecord record{std::uint64_t{entropy()} << 32 | (entropy() | 1u)};
   if (restored.waits_for_members)
     record.backup =
-        ordering::RestoredBackup{.number = loaded->restored.head.number, .skips_absent = options.skips_absent};
-  auto recorded = blocks.add_record({loaded->restored.next_position, record}, {}, {});
+        ordering::RestoredBackup{.number = loaded.restored.head.number, .skips_absent = options.skips_absent};
+  auto recorded = blocks.add_record({loaded.restored.next_position, record}, {}, {});
   if (recorded) recorded = (*store)->write({}, true);
   return recorded ? Result<BackedUpChannel>(restored) : pass(recorded);
 }
@@ -170,12 +162,10 @@ Result<BackedUpChannels> restore_all(const ChannelFiles& backup, ConfigFile& fac
   const ChannelFiles files{config.folder};
   BackedUpChannels all;
   for (const ChannelStore& store : missing_stores(backup, files)) {
-    const auto one = restore(backup, facts, config, store, options);
-    if (!one) return pass(one);
-    const auto is_outdated = predates_other_consenters(files.folder_of(store), read_mark(files, store));
-    if (!is_outdated) return pass(is_outdated);
-    if (*is_outdated && !options.skips_absent) node::abandon_filling(files.folder_of(store));
-    else all.push_back(*one);
+    const auto one = TRY(restore(backup, facts, config, store, options));
+    const auto is_outdated = TRY(predates_other_consenters(files.folder_of(store), read_mark(files, store)));
+    if (is_outdated && !options.skips_absent) node::abandon_filling(files.folder_of(store));
+    else all.push_back(one);
   }
   Result<void> done;
   for (const fs::path& package : missing_packages(backup, files))
@@ -199,7 +189,7 @@ Result<void> copy_stores(const ChannelFiles& files, const OpenStores& open, cons
     if (error) return written(error, copy);
     using Opened = Result<std::shared_ptr<kv::KvStore>>;
     const Opened opened = open.contains(store) ? Opened(open.at(store)) : kv::open_rocksdb(files.folder_of(store));
-    if (auto copied = opened ? (*opened)->copy_to(copy) : pass(opened); !copied) return copied;
+    TRY(opened ? (*opened)->copy_to(copy) : pass(opened));
   }
   return {};
 }

@@ -19,13 +19,11 @@ namespace {
 
 Result<std::string> read_client_cas(const RoleSettings& role) {
   const auto config = read_node_msp(role.msp_id, role.msp_folder, role.tls_cert_file);
-  const auto msp = config ? Msp::from(*config) : pass(config);
-  if (!msp) return pass(msp);
-  if (role.client_ca_file.empty()) return msp->tls_authorities();
-  const auto named = read_pem_file(role.client_ca_file);
-  if (!named) return pass(named);
-  if (!x509::read_certificates(*named)) return fail(Code::bad_config, "{} has no PEM certificate", role.client_ca_file);
-  return msp->tls_authorities() + *named + "\n";
+  const auto msp = TRY(config ? Msp::from(*config) : pass(config));
+  if (role.client_ca_file.empty()) return msp.tls_authorities();
+  const auto named = TRY(read_pem_file(role.client_ca_file));
+  if (!x509::read_certificates(named)) return fail(Code::bad_config, "{} has no PEM certificate", role.client_ca_file);
+  return msp.tls_authorities() + named + "\n";
 }
 
 }  // namespace
@@ -35,37 +33,30 @@ Result<Credentials> read_credentials(const RoleSettings& role) {
   auto msp = config ? Msp::from(std::move(*config)) : pass(config);
   const auto signer = msp ? read_signer(role.msp_id, role.msp_folder) : pass(msp);
   const auto tls = signer ? read_tls(role) : pass(signer);
-  const auto server_tls = tls ? net::grpc_server_tls(tls->certificate, tls->key) : pass(tls);
-  if (!server_tls) return pass(server_tls);
+  const auto server_tls = TRY(tls ? net::grpc_server_tls(tls->certificate, tls->key) : pass(tls));
   const auto own = msp->identify(decode<SerializedIdentity>(signer->identity().serialized)->certificate);
   if (!own || !own->is_valid())
     return fail(Code::bad_certificate, "{}: its own MSP refuses the certificate in signcerts/: {}", role.msp_folder,
                 own ? own->problem : own.error().text);
-  if (!role.requires_client_auth) return Credentials{std::move(*msp), *signer, *tls, *server_tls};
-  const auto cas = read_client_cas(role);
-  if (!cas) return pass(cas);
-  const auto mutual_tls =
-      net::grpc_mutual_tls({role.msp_folder + "/tlscacerts and client_ca", *cas}, tls->certificate, tls->key);
-  if (!mutual_tls) return pass(mutual_tls);
-  return Credentials{std::move(*msp), *signer, *tls, *mutual_tls, *cas};
+  if (!role.requires_client_auth) return Credentials{std::move(*msp), *signer, *tls, server_tls};
+  const auto cas = TRY(read_client_cas(role));
+  const auto mutual_tls = TRY(net::grpc_mutual_tls({role.msp_folder + "/tlscacerts and client_ca", cas}, tls->certificate, tls->key));
+  return Credentials{std::move(*msp), *signer, *tls, mutual_tls, cas};
 }
 
 Result<OrdererCredentials> read_orderer_credentials(const Settings& settings) {
   auto own = read_credentials(*settings.orderer);
   const auto by_tls = own ? Signer::from_tls(own->tls.certificate.text, own->tls.key.text) : pass(own);
   if (!by_tls) return own ? within(settings.orderer->tls_key_file, by_tls.error()) : pass(own);
-  const auto admins =
-      settings.admin_ca_file.empty() ? own->msp.tls_authorities() : read_pem_file(settings.admin_ca_file);
-  if (!admins) return pass(admins);
-  if (admins->empty())
+  const auto admins = TRY(settings.admin_ca_file.empty() ? own->msp.tls_authorities() : read_pem_file(settings.admin_ca_file));
+  if (admins.empty())
     return fail(Code::bad_config, "{}/tlscacerts has no certificate: name whose clients may use osnadmin by admin_ca",
                 settings.orderer->msp_folder);
   const net::PemFile authorities{
-      settings.admin_ca_file.empty() ? settings.orderer->msp_folder + "/tlscacerts" : settings.admin_ca_file, *admins};
-  const auto admin_tls = net::TlsContext::from(
-      {.authorities = authorities, .certificate = own->tls.certificate, .key = own->tls.key}, net::TlsPeers::clients);
-  if (!admin_tls) return pass(admin_tls);
-  return OrdererCredentials{std::move(*own), *by_tls, *admin_tls};
+      settings.admin_ca_file.empty() ? settings.orderer->msp_folder + "/tlscacerts" : settings.admin_ca_file, admins};
+  const auto admin_tls = TRY(net::TlsContext::from(
+      {.authorities = authorities, .certificate = own->tls.certificate, .key = own->tls.key}, net::TlsPeers::clients));
+  return OrdererCredentials{std::move(*own), *by_tls, admin_tls};
 }
 
 std::vector<CertificateValidity> certificate_validities(const Settings& settings) {

@@ -108,44 +108,38 @@ std::chrono::microseconds Service::Impl::rest() const {
 
 Result<void> Service::Impl::listen(net::HostPort address, std::shared_ptr<const net::TlsContext> tls,
                                    net::GrpcMethods methods) {
-  auto server = net::GrpcServer::start(loop, {std::move(address), std::move(tls)}, std::move(methods));
-  if (!server) return pass(server);
-  servers.push_back(std::move(*server));
+  auto server = TRY(net::GrpcServer::start(loop, {std::move(address), std::move(tls)}, std::move(methods)));
+  servers.push_back(std::move(server));
   return {};
 }
 
 Result<void> Service::Impl::start_orderer() {
-  const auto own = read_orderer_credentials(settings);
-  if (!own) return pass(own);
-  orderer_dialer.emplace(loop, own->tls, settings.reached_at);
+  const auto own = TRY(read_orderer_credentials(settings));
+  orderer_dialer.emplace(loop, own.tls, settings.reached_at);
   orderer.emplace(OrdererContext{service,
                                runtime,
                                *orderer_dialer,
-                               {own->signer, own->by_tls},
+                               {own.signer, own.by_tls},
                                settings.files.role_folder(node::kOrdererRole),
                                settings.orderer->requires_client_auth,
                                std::bind_front(&Impl::outdated_peers, this)});
-  if (auto listens = listen({settings.listen_host, settings.orderer->port}, own->server_tls, orderer->methods());
-      !listens)
-    return listens;
-  if (settings.orderer->requires_client_auth) orderer_trust.emplace(*servers.back(), *own, service.log);
-  auto server = net::HttpServer::start(
-      io, {.host = settings.listen_host, .port = settings.admin_port, .tls = own->admin_tls, .plain = net::Plain::none},
+  TRY(listen({settings.listen_host, settings.orderer->port}, own.server_tls, orderer->methods()));
+  if (settings.orderer->requires_client_auth) orderer_trust.emplace(*servers.back(), own, service.log);
+  auto server = TRY(net::HttpServer::start(
+      io, {.host = settings.listen_host, .port = settings.admin_port, .tls = own.admin_tls, .plain = net::Plain::none},
       [this](const net::HttpRequest& request, net::HttpReply reply) {
         answer_participation(*orderer, request, std::move(reply));
         update_marks();
-      });
-  if (!server) return pass(server);
-  admin_server = std::move(*server);
+      }));
+  admin_server = std::move(server);
   orderer->start();
-  service.log.info("the Fabric orderer of {} serves on port {}, and osnadmin on {}", own->msp.id(),
+  service.log.info("the Fabric orderer of {} serves on port {}, and osnadmin on {}", own.msp.id(),
                   settings.orderer->port, settings.admin_port);
   return {};
 }
 
 Result<void> Service::Impl::start_peer() {
-  auto own = read_credentials(*settings.peer);
-  if (!own) return pass(own);
+  auto own = TRY(read_credentials(*settings.peer));
   const auto invoke = [this](const Invocation& caller, const std::string& name, ChaincodeInput input,
                              Completed completed) {
     endorser->invoke_for(caller, name, std::move(input), std::move(completed));
@@ -157,23 +151,23 @@ Result<void> Service::Impl::start_peer() {
   queries = runtime.client_jobs();
   chaincodes.emplace(
       ChaincodeSettings{fs::absolute(settings.files.packages_folder()), settings.peer->msp_id,
-                        fmt::format("{}:{}", kChaincodeHost, settings.chaincode_port), own->tls, settings.variables,
+                        fmt::format("{}:{}", kChaincodeHost, settings.chaincode_port), own.tls, settings.variables,
                         settings.builds_chaincode, settings.is_development, settings.chaincode_timeout_ms},
       SessionContext{loop, runtime, *queries, queries_stop.get_token(), invoke}, service.log.with("chaincode"));
   chaincodes->load();
-  peer_dialer.emplace(loop, own->tls, settings.reached_at);
+  peer_dialer.emplace(loop, own.tls, settings.reached_at);
   peer.emplace(
-      PeerContext{service, runtime, *peer_dialer, *chaincodes, own->signer, settings.files.role_folder(node::kPeerRole),
+      PeerContext{service, runtime, *peer_dialer, *chaincodes, own.signer, settings.files.role_folder(node::kPeerRole),
                 settings.peer_address, settings.bootstrap, own_orderer, settings.peer->requires_client_auth},
-      std::move(own->msp));
+      std::move(own.msp));
   endorser.emplace(*peer);
   gateway.emplace(*peer, *endorser,
                   [this](Envelope envelope, auto reply) { orderer->broadcast(std::move(envelope), std::move(reply)); });
   net::GrpcMethods methods = peer->methods();
   methods.merge(endorser->methods());
   methods.merge(gateway->methods());
-  auto listens = listen({settings.listen_host, settings.peer->port}, own->server_tls, std::move(methods));
-  if (listens && settings.peer->requires_client_auth) peer_trust.emplace(*servers.back(), *own, service.log);
+  auto listens = listen({settings.listen_host, settings.peer->port}, own.server_tls, std::move(methods));
+  if (listens && settings.peer->requires_client_auth) peer_trust.emplace(*servers.back(), own, service.log);
   if (listens) listens = listen({kChaincodeHost, settings.chaincode_port}, nullptr, chaincodes->methods());
   if (!listens) return listens;
   peer->start();
@@ -186,15 +180,14 @@ Result<void> Service::Impl::start_peer() {
 Result<void> Service::Impl::join(const std::string& block_file) {
   const auto bytes = read_small_file(block_file);
   const auto block = bytes ? unmarshal<Block>(*bytes, "Block") : pass(bytes);
-  const auto config = block ? ChannelConfig::from(*block) : pass(block);
-  if (!config) return pass(config);
-  const bool orders = orderer && orderer->keys().votes_in(**config);
-  const bool peers = peer && (!orders || ((*config)->organisation(settings.peer->msp_id) && block->header.number == 0));
+  const auto config = TRY(block ? ChannelConfig::from(*block) : pass(block));
+  const bool orders = orderer && orderer->keys().votes_in(*config);
+  const bool peers = peer && (!orders || (config->organisation(settings.peer->msp_id) && block->header.number == 0));
   if (!orders && !peers) return fail(Code::bad_config, "the configuration does not name this orderer as a consenter");
-  auto joined = check_same_channel(orders ? orderer->find((*config)->id).get() : nullptr, *block);
-  if (joined && peers) joined = check_same_channel(peer->find((*config)->id), *block);
-  if (joined && orders && !orderer->find((*config)->id)) joined = orderer->join(*block);
-  if (joined && peers && !peer->find((*config)->id)) joined = peer->join(*block);
+  auto joined = check_same_channel(orders ? orderer->find(config->id).get() : nullptr, *block);
+  if (joined && peers) joined = check_same_channel(peer->find(config->id), *block);
+  if (joined && orders && !orderer->find(config->id)) joined = orderer->join(*block);
+  if (joined && peers && !peer->find(config->id)) joined = peer->join(*block);
   return joined;
 }
 
@@ -289,9 +282,8 @@ void Service::Impl::poll() {
 Result<std::unique_ptr<Service>> Service::start(const std::string& node_folder, node::Runtime& runtime,
                                                 Registry& metrics, const Log& log) {
   if (!has_settings(node_folder)) return nullptr;
-  auto settings = load_settings(node_folder);
-  if (!settings) return pass(settings);
-  auto impl = std::make_unique<Impl>(std::move(*settings), runtime, metrics, log);
+  auto settings = TRY(load_settings(node_folder));
+  auto impl = std::make_unique<Impl>(std::move(settings), runtime, metrics, log);
   Result<void> started;
   impl->loop.run_and_wait([&] {
     ::pthread_setname_np(::pthread_self(), "fabric");

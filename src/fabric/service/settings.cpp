@@ -79,25 +79,24 @@ void read_peer(Reading& in, Settings& out) {
 }  // namespace
 
 Result<Settings> parse_settings(std::string_view saved, const std::string& node_folder) {
-  auto file = ConfigFile::parse(saved, settings_file_in(node_folder));
-  if (!file) return pass(file);
-  Reading in{*file, node_folder, {}};
+  auto file = TRY(ConfigFile::parse(saved, settings_file_in(node_folder)));
+  Reading in{file, node_folder, {}};
   Settings out{{node_folder},
-               file->text_or("fabric", "listen_host", "127.0.0.1"),
-               static_cast<std::int64_t>(in.unwrap(file->number_or("fabric", "time_window_s", 900, 1, 1ull << 32)))};
-  for (const std::string& name : file->keys("addresses"))
+               file.text_or("fabric", "listen_host", "127.0.0.1"),
+               static_cast<std::int64_t>(in.unwrap(file.number_or("fabric", "time_window_s", 900, 1, 1ull << 32)))};
+  for (const std::string& name : file.keys("addresses"))
     out.reached_at[in.address("addresses", name, name)] = in.address("addresses", name, in.text("addresses", name));
   out.peer = in.role("peer", 7051);
   if (out.peer) read_peer(in, out);
   for (const char* section : {"chaincode", "variables"})
-    if (const auto keys = file->keys(section); !out.peer && !keys.empty())
-      return std::unexpected(file->error_at(section, keys.front(), "is for a peer, and the file has no [peer]"));
+    if (const auto keys = file.keys(section); !out.peer && !keys.empty())
+      return std::unexpected(file.error_at(section, keys.front(), "is for a peer, and the file has no [peer]"));
   out.orderer = in.role("orderer", 7050);
   if (out.orderer) {
     out.admin_port = in.port("orderer", "admin_port", out.orderer->port + 3);
-    if (const auto named = file->text_or("orderer", "admin_ca", ""); !named.empty()) out.admin_ca_file = in.path(named);
+    if (const auto named = file.text_or("orderer", "admin_ca", ""); !named.empty()) out.admin_ca_file = in.path(named);
   }
-  if (const auto all_read = file->check_all_read(); !all_read) return pass(all_read);
+  TRY(file.check_all_read());
   if (!in.status) return pass(in.status);
   if (!out.peer && !out.orderer)
     return fail(Code::bad_config, "{} has neither [peer] nor [orderer]", settings_file_in(node_folder));
@@ -111,9 +110,8 @@ Result<Settings> load_settings(const std::string& node_folder) {
 
 Result<TlsIdentity> read_tls(const RoleSettings& role) {
   const auto certificate = read_pem_file(role.tls_cert_file);
-  const auto key = certificate ? read_open_key_file(role.tls_key_file) : certificate;
-  if (!key) return pass(key);
-  return TlsIdentity{{role.tls_cert_file, *certificate}, {role.tls_key_file, *key}};
+  const auto key = TRY(certificate ? read_open_key_file(role.tls_key_file) : certificate);
+  return TlsIdentity{{role.tls_cert_file, *certificate}, {role.tls_key_file, key}};
 }
 
 }  // namespace hanse::fabric

@@ -127,13 +127,11 @@ class Delivery : public std::enable_shared_from_this<Delivery> {
   }
 
   Result<DeliverResponse> whole_block() const {
-    auto bytes = source_->block(next_);
-    if (!bytes) return pass(bytes);
-    if (!seek_.headers_only) return DeliverResponse{.block = std::move(*bytes)};
-    auto block = decode<Block>(*bytes);
-    if (!block) return pass(block);
-    if (last_config_of(*block) != next_) block->data.reset();
-    return DeliverResponse{.block = encode(*block)};
+    auto bytes = TRY(source_->block(next_));
+    if (!seek_.headers_only) return DeliverResponse{.block = std::move(bytes)};
+    auto block = TRY(decode<Block>(bytes));
+    if (last_config_of(block) != next_) block.data.reset();
+    return DeliverResponse{.block = encode(block)};
   }
 
   bool send_next() {

@@ -29,20 +29,18 @@ struct Opened {
 };
 
 Result<ActionPayload> action_of(const OpenedPayload& payload) {
-  const auto transaction = unmarshal<TransactionActions>(payload.data, "Transaction");
-  if (!transaction) return pass(transaction);
-  if (transaction->actions.size() != 1)
-    return fail(Code::bad_request, "it has {} actions instead of one", transaction->actions.size());
-  const TransactionAction& only = transaction->actions.front();
+  const auto transaction = TRY(unmarshal<TransactionActions>(payload.data, "Transaction"));
+  if (transaction.actions.size() != 1)
+    return fail(Code::bad_request, "it has {} actions instead of one", transaction.actions.size());
+  const TransactionAction& only = transaction.actions.front();
   const auto signer = decode<SignatureHeader>(only.header);
   if (!signer || signer->nonce.empty() || signer->creator.empty())
     return fail(Code::bad_request, "its action names no creator or nonce");
   auto action = unmarshal<ActionPayload>(only.payload, "ChaincodeActionPayload");
   if (!action) return action;
   if (!action->action) return fail(Code::bad_request, "it has no endorsed action");
-  const auto response = unmarshal<ResponsePayload>(action->action->response_payload, "ProposalResponsePayload");
-  if (!response) return pass(response);
-  if (response->proposal_hash !=
+  const auto response = TRY(unmarshal<ResponsePayload>(action->action->response_payload, "ProposalResponsePayload"));
+  if (response.proposal_hash !=
       proposal_hash_of({payload.header.channel_header, only.header}, action->proposal_payload))
     return fail(Code::bad_request, "the endorsements are of another proposal");
   return action;

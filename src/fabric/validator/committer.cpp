@@ -82,7 +82,7 @@ Result<void> write_genesis(const LedgerView& empty, const Block& genesis) {
 
 Result<ChannelState> Committer::open(const std::shared_ptr<kv::KvStore>& store, const Block* genesis,
                                      const std::string& own_msp_id) {
-  if (const auto migrated = migrate_indexes(*store); !migrated) return pass(migrated);
+  TRY(migrate_indexes(*store));
   auto view = LedgerView::of(store);
   if (view && (*view)->head.height == 0) {
     if (!genesis) return fail(Code::not_found, "the store has no block");
@@ -94,9 +94,8 @@ Result<ChannelState> Committer::open(const std::shared_ptr<kv::KvStore>& store, 
   RowReader reader(**view);
   const auto block = reader.decoded<Block>(reader.block((*view)->head.last_config).value_or(""));
   const auto config = reader.status() ? ChannelConfig::from(block) : pass(reader.status());
-  const auto definitions = config ? Definitions::read(*view, **config, own_msp_id) : pass(config);
-  if (!definitions) return pass(definitions);
-  return ChannelState{*view, *config, *definitions};
+  const auto definitions = TRY(config ? Definitions::read(*view, **config, own_msp_id) : pass(config));
+  return ChannelState{*view, *config, definitions};
 }
 
 Committer::Committer(ChannelState state, std::string own_msp_id, SignatureCache& cache, node::Runtime& runtime,
@@ -173,7 +172,7 @@ void Committer::handle_jobs(std::vector<Job>& jobs) {
 }
 
 Result<bool> Committer::commit_next() {
-  if (const auto read = refresh(); !read) return pass(read);
+  TRY(refresh());
   if (!validated_) {
     NextBlock next = std::move(blocks_.front());
     blocks_.pop_front();
@@ -197,7 +196,7 @@ Result<bool> Committer::commit_next() {
   LedgerWriter writer(*view);
   add_changes(*validated_, *state_.definitions, own_msp_id_, writer);
   OutcomePtr outcome = add_block(*validated_, view->head, writer);
-  if (const auto written = write(std::move(writer)); !written) return pass(written);
+  TRY(write(std::move(writer)));
   unpublished_.push_back(std::move(outcome));
   if (validated_->next_config) state_.config = validated_->next_config;
   has_old_definitions_ |= validated_->next_config || std::ranges::any_of(validated_->changes, [](const Change& one) {
@@ -243,15 +242,13 @@ Result<void> Committer::write(LedgerWriter writer) {
 
 Result<void> Committer::refresh() {
   if (has_old_view_) {
-    auto view = LedgerView::of(state_.view->store, has_old_indexes_ ? nullptr : state_.view.get());
-    if (!view) return pass(view);
-    state_.view = std::move(*view);
+    auto view = TRY(LedgerView::of(state_.view->store, has_old_indexes_ ? nullptr : state_.view.get()));
+    state_.view = std::move(view);
     has_old_view_ = has_old_indexes_ = false;
   }
   if (has_old_definitions_) {
-    auto definitions = Definitions::read(state_.view, *state_.config, own_msp_id_);
-    if (!definitions) return pass(definitions);
-    state_.definitions = std::move(*definitions);
+    auto definitions = TRY(Definitions::read(state_.view, *state_.config, own_msp_id_));
+    state_.definitions = std::move(definitions);
     has_old_definitions_ = false;
   }
   return {};

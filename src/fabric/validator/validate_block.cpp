@@ -242,7 +242,7 @@ Result<ValidatedBlock> validate_block(Block block, const ChannelState& channel, 
     validated.next_config = std::move(*next);
   }
   SerialPass pass_in_order(*channel.view, validated);
-  if (const auto ran = pass_in_order.run(); !ran) return pass(ran);
+  TRY(pass_in_order.run());
   std::string filter;
   for (const CheckedTransaction& tx : validated.transactions) filter.push_back(static_cast<char>(tx.outcome.code));
   validated.commit_hash = pass_in_order.commit_hash(filter, channel.view->head.commit_hash);

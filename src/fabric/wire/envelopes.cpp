@@ -76,32 +76,23 @@ std::unexpected<Error> within(std::string_view context, const Error& error) {
 }
 
 Result<OpenedPayload> open_payload(std::string_view payload) {
-  auto outer = unmarshal<Payload>(payload, "Payload");
-  if (!outer) return pass(outer);
-  if (!outer->header) return fail(Code::bad_request, "header not set");
-  auto channel = unmarshal<ChannelHeader>(outer->header->channel_header, "ChannelHeader");
-  if (!channel) return pass(channel);
-  auto signer = unmarshal<SignatureHeader>(outer->header->signature_header, "SignatureHeader");
-  if (!signer) return pass(signer);
-  return OpenedPayload{std::move(*outer->header), std::move(*channel), std::move(*signer), std::move(outer->data)};
+  auto outer = TRY(unmarshal<Payload>(payload, "Payload"));
+  if (!outer.header) return fail(Code::bad_request, "header not set");
+  auto channel = TRY(unmarshal<ChannelHeader>(outer.header->channel_header, "ChannelHeader"));
+  auto signer = TRY(unmarshal<SignatureHeader>(outer.header->signature_header, "SignatureHeader"));
+  return OpenedPayload{std::move(*outer.header), std::move(channel), std::move(signer), std::move(outer.data)};
 }
 
 Result<OpenedProposal> open_proposal(SignedProposal proposal) {
-  const auto outer = unmarshal<ChaincodeProposal>(proposal.proposal, "Proposal");
-  if (!outer) return pass(outer);
-  auto header = unmarshal<Header>(outer->header, "Header");
-  if (!header) return pass(header);
-  auto channel = unmarshal<ChannelHeader>(header->channel_header, "ChannelHeader");
-  if (!channel) return pass(channel);
-  auto signer = unmarshal<SignatureHeader>(header->signature_header, "SignatureHeader");
-  if (!signer) return pass(signer);
-  auto payload = unmarshal<ProposalPayload>(outer->payload, "ChaincodeProposalPayload");
-  if (!payload) return pass(payload);
-  auto invocation = unmarshal<InvocationSpec>(payload->input, "ChaincodeInvocationSpec");
-  if (!invocation) return pass(invocation);
-  const bool has_transient = !std::exchange(payload->transient, {}).empty();
-  return OpenedProposal{std::move(proposal), std::move(*header), std::move(*channel),        std::move(*signer),
-                        encode(*payload),    has_transient,      std::move(invocation->spec)};
+  const auto outer = TRY(unmarshal<ChaincodeProposal>(proposal.proposal, "Proposal"));
+  auto header = TRY(unmarshal<Header>(outer.header, "Header"));
+  auto channel = TRY(unmarshal<ChannelHeader>(header.channel_header, "ChannelHeader"));
+  auto signer = TRY(unmarshal<SignatureHeader>(header.signature_header, "SignatureHeader"));
+  auto payload = TRY(unmarshal<ProposalPayload>(outer.payload, "ChaincodeProposalPayload"));
+  auto invocation = TRY(unmarshal<InvocationSpec>(payload.input, "ChaincodeInvocationSpec"));
+  const bool has_transient = !std::exchange(payload.transient, {}).empty();
+  return OpenedProposal{std::move(proposal), std::move(header), std::move(channel),        std::move(signer),
+                        encode(payload),    has_transient,      std::move(invocation.spec)};
 }
 
 std::string transaction_payload(const OpenedProposal& proposal, EndorsedAction action) {
@@ -121,9 +112,8 @@ ChaincodeAction action_in(std::string_view envelope) {
 Result<std::uint64_t> last_config_of(const Block& block) {
   if (block.metadata.slots.empty()) return fail(Code::bad_encoding, "no metadata in block");
   const auto metadata = decode<Metadata>(block.metadata.slots[kSignaturesSlot]);
-  const auto value = metadata ? decode<OrdererBlockMetadata>(metadata->value) : pass(metadata);
-  if (!value) return pass(value);
-  return value->last_config.index;
+  const auto value = TRY(metadata ? decode<OrdererBlockMetadata>(metadata->value) : pass(metadata));
+  return value.last_config.index;
 }
 
 bool is_channel_id(std::string_view text) {

@@ -109,10 +109,9 @@ struct DeviceKey::Impl : std::enable_shared_from_this<Impl> {
 Result<Bytes> DeviceKey::Impl::sign_with(SigningSession& session, const Hash& digest) const {
   if (refusal) return std::unexpected(*refusal);
   if (!session) {
-    auto opened = reference.suite == Suite::sm ? sdf_signing_session(reference.uri, reference.public_key)
-                                               : pkcs11_signing_session(reference.uri);
-    if (!opened) return pass(opened);
-    session = std::move(*opened);
+    auto opened = TRY(reference.suite == Suite::sm ? sdf_signing_session(reference.uri, reference.public_key)
+                                               : pkcs11_signing_session(reference.uri));
+    session = std::move(opened);
   }
   const auto given = session(digest);
   auto signature = given ? wire_signature(reference.suite, reference.public_key, digest, *given) : pass(given);

@@ -56,19 +56,17 @@ Result<DeviceReference> parse_key_uri(std::string_view text) {
   const bool is_sdf = has_scheme(text, "sdf");
   if (!is_sdf && !has_scheme(text, "pkcs11"))
     return fail(Code::bad_config, "the URI of a key begins with pkcs11: (secp256k1) or sdf: (SM2)");
-  auto uri = is_sdf ? parse_sdf_uri(text) : parse_pkcs11_uri(text);
-  if (!uri) return pass(uri);
-  return DeviceReference{is_sdf ? Suite::sm : Suite::standard, std::move(*uri), {}};
+  auto uri = TRY(is_sdf ? parse_sdf_uri(text) : parse_pkcs11_uri(text));
+  return DeviceReference{is_sdf ? Suite::sm : Suite::standard, std::move(uri), {}};
 }
 
 bool is_device_reference(std::string_view text) { return text.contains(kBegin); }
 
 Result<DeviceReference> parse_device_reference(std::string_view text) {
-  const auto lines = lines_of(text);
-  if (!lines) return pass(lines);
-  auto reference = parse_key_uri(*lines->uri);
+  const auto lines = TRY(lines_of(text));
+  auto reference = parse_key_uri(*lines.uri);
   if (!reference) return fail(Code::bad_key, "{}", reference.error().text);
-  const auto key = fixed_from_hex<PublicKey::kSize>(*lines->public_key);
+  const auto key = fixed_from_hex<PublicKey::kSize>(*lines.public_key);
   if (!key) return fail(Code::bad_key, "public_key is not 128 hex digits");
   const bool is_sm = reference->suite == Suite::sm;
   if (!(is_sm ? sm2::is_public_key(*key) : secp256k1::is_public_key(*key)))

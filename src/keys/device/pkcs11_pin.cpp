@@ -98,7 +98,7 @@ Result<void> present_pin(const std::string& device, const std::string& pin_file,
                         .finish();
   auto result = attempt(device, mark, [&]() -> Result<void> {
     const PinFileLock file_lock(pin_file);
-    if (auto allowed = rejections.check(); !allowed) return allowed;
+    TRY(rejections.check());
     auto answer = log_in(pin);
     if (answer) rejections.clear();
     if (answer || answer.error().code != Code::refused) return answer;

@@ -69,16 +69,15 @@ std::string_view name_of(CK_RV code) {
 
 // One for each library, by whichever path it is named: PKCS #11 has one state for a whole process.
 Result<Module*> load(const std::string& path) {
-  const auto library = load_vendor_library(path);
-  if (!library) return pass(library);
-  const auto list = reinterpret_cast<CK_C_GetFunctionList>(::dlsym(*library, "C_GetFunctionList"));
+  const auto library = TRY(load_vendor_library(path));
+  const auto list = reinterpret_cast<CK_C_GetFunctionList>(::dlsym(library, "C_GetFunctionList"));
   CK_FUNCTION_LIST* calls = nullptr;
   if (list == nullptr || list(&calls) != CKR_OK || calls == nullptr)
     return fail(Code::io, "{} is no module of PKCS#11: it has no C_GetFunctionList", printable(path));
   static std::mutex mutex;
   static auto* const all = new std::map<void*, Module>;
   const std::lock_guard lock(mutex);
-  const auto [entry, is_new] = all->try_emplace(*library);
+  const auto [entry, is_new] = all->try_emplace(library);
   if (is_new) entry->second.calls = calls;
   return &entry->second;
 }
@@ -123,11 +122,10 @@ struct Slot {
 
 Result<Slot> find_slot(const CK_FUNCTION_LIST& calls, const DeviceUri& uri) {
   CK_ULONG count = 0;  // asking for the count lets the module look for new slots
-  if (const auto got = checked("C_GetSlotList", calls.C_GetSlotList(CK_TRUE, nullptr, &count)); !got) return pass(got);
+  TRY(checked("C_GetSlotList", calls.C_GetSlotList(CK_TRUE, nullptr, &count)));
   std::vector<CK_SLOT_ID> ids(kSlotsMax);
   count = ids.size();
-  if (const auto got = checked("C_GetSlotList", calls.C_GetSlotList(CK_TRUE, ids.data(), &count)); !got)
-    return pass(got);
+  TRY(checked("C_GetSlotList", calls.C_GetSlotList(CK_TRUE, ids.data(), &count)));
   ids.resize(std::min<std::size_t>(count, kSlotsMax));
   std::vector<Slot> named;
   std::vector<std::string> labels;
@@ -196,28 +194,26 @@ Template& Template::named(const DeviceUri& uri) {
 }
 
 Result<std::unique_ptr<Session>> Session::open(const DeviceUri& uri, bool writes) {
-  const auto module = load(uri.module_path);
-  if (!module) return pass(module);
-  if (const auto ready = acquire(**module, std::min(uri.timeout / 2, kFinalizeWaitMax)); !ready) return pass(ready);
-  std::unique_ptr<Session> session(new Session(**module, uri));
+  const auto module = TRY(load(uri.module_path));
+  TRY(acquire(*module, std::min(uri.timeout / 2, kFinalizeWaitMax)));
+  std::unique_ptr<Session> session(new Session(*module, uri));
   const auto connected = session->connect(writes);
   {
-    const std::lock_guard lock((*module)->mutex);
-    (*module)->is_failing = !connected;
+    const std::lock_guard lock(module->mutex);
+    module->is_failing = !connected;
   }
   if (!connected) return pass(connected);
   return session;
 }
 
 Result<void> Session::connect(bool writes) {
-  const auto slot = find_slot(calls(), uri_);
-  if (!slot) return pass(slot);
+  const auto slot = TRY(find_slot(calls(), uri_));
   CK_SESSION_HANDLE handle = CK_INVALID_HANDLE;
   const CK_FLAGS flags = CKF_SERIAL_SESSION | (writes ? CKF_RW_SESSION : 0);
-  const CK_RV code = calls().C_OpenSession(slot->id, flags, nullptr, nullptr, &handle);
+  const CK_RV code = calls().C_OpenSession(slot.id, flags, nullptr, nullptr, &handle);
   if (code != CKR_OK) return checked("C_OpenSession", code);
   handle_ = handle;
-  return log_in(slot->id, slot->token);
+  return log_in(slot.id, slot.token);
 }
 
 // Nobody logs out: that would hold for all sessions of the process, and closing the last one does it.
@@ -259,9 +255,8 @@ Result<std::optional<CK_OBJECT_HANDLE>> Session::find(CK_OBJECT_CLASS kind) cons
 }
 
 Result<CK_OBJECT_HANDLE> Session::get(CK_OBJECT_CLASS kind) const {
-  const auto found = find(kind);
-  if (!found) return pass(found);
-  if (*found) return **found;
+  const auto found = TRY(find(kind));
+  if (found) return *found;
   const char* const what = kind == CKO_SECRET_KEY ? "AES" : kind == CKO_PUBLIC_KEY ? "public" : "private";
   return fail(Code::not_found, "the token has no {} key with the object and id of the URI", what);
 }

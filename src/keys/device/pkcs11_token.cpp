@@ -39,9 +39,8 @@ Result<void> change_token(const Result<DeviceUri>& uri, std::move_only_function<
   const auto done =
       in_session(uri, true, [change = std::move(change)](const Session& session) mutable -> Result<Bytes> {
         for (const CK_OBJECT_CLASS kind : {CKO_SECRET_KEY, CKO_PRIVATE_KEY, CKO_PUBLIC_KEY}) {
-          const auto found = session.find(kind);
-          if (!found) return pass(found);
-          if (*found) return fail(Code::in_use, "the token has a key of that name already");
+          const auto found = TRY(session.find(kind));
+          if (found) return fail(Code::in_use, "the token has a key of that name already");
         }
         const auto changed = change(session);
         return changed ? Result<Bytes>() : pass(changed);
@@ -51,13 +50,12 @@ Result<void> change_token(const Result<DeviceUri>& uri, std::move_only_function<
 
 // `nonce` is not constant: tokens in FIPS mode put their own there. Without one the token appends its own.
 Result<Bytes> run_gcm(const Session& session, bool encrypts, std::span<std::uint8_t> nonce, Bytes input) {
-  const auto key = session.get(CKO_SECRET_KEY);
-  if (!key) return pass(key);
+  const auto key = TRY(session.get(CKO_SECRET_KEY));
   Bytes purpose = to_bytes("hanse wrapped 1");
   CK_GCM_PARAMS parameters{nonce.data(), nonce.size(), 8 * nonce.size(), purpose.data(), purpose.size(), 8 * kTagSize};
   CK_MECHANISM mechanism{CKM_AES_GCM, &parameters, sizeof parameters};
   const CK_FUNCTION_LIST& calls = session.calls();
-  const CK_RV begun = (encrypts ? calls.C_EncryptInit : calls.C_DecryptInit)(session.handle(), &mechanism, *key);
+  const CK_RV begun = (encrypts ? calls.C_EncryptInit : calls.C_DecryptInit)(session.handle(), &mechanism, key);
   if (begun != CKR_OK) return pass(checked(encrypts ? "C_EncryptInit" : "C_DecryptInit", begun));
   const std::size_t added = kTagSize + (nonce.empty() ? kLongNonceSize : 0);
   const std::size_t input_size = input.size(), expected = encrypts ? input_size + added : input_size - kTagSize;
@@ -147,15 +145,13 @@ Result<void> make_pair_in(const Session& session, const std::optional<KeyPair>& 
 
 // The standard wraps the point in an OCTET STRING; some modules give it bare.
 Result<Bytes> public_key_in(const Session& session) {
-  const auto key = session.get(CKO_PUBLIC_KEY);
-  if (!key) return pass(key);
-  const auto curve = session.attribute(*key, CKA_EC_PARAMS);
+  const auto key = TRY(session.get(CKO_PUBLIC_KEY));
+  const auto curve = session.attribute(key, CKA_EC_PARAMS);
   if (!curve || !equal(*curve, kCurveOid))
     return fail(Code::bad_key, "the token's key is not on the curve secp256k1{}",
                 curve ? "" : ": " + curve.error().text);
-  const auto point = session.attribute(*key, CKA_EC_POINT);
-  if (!point) return pass(point);
-  const BytesView all = *point;
+  const auto point = TRY(session.attribute(key, CKA_EC_POINT));
+  const BytesView all = point;
   const bool is_whole = (all.size() == 65 && all[0] == 0x04) || (all.size() == 67 && equal(all.first(3), kPointHead));
   if (!is_whole || !secp256k1::is_public_key(PublicKey::of(all.last(PublicKey::kSize))))
     return fail(Code::bad_key, "the token's public key is no point of secp256k1");
@@ -234,11 +230,10 @@ Result<PublicKey> pkcs11_public_key(const DeviceUri& uri) {
 }
 
 Result<SigningSession> pkcs11_signing_session(const DeviceUri& uri) {
-  auto opened = Session::open(uri, false);
-  if (!opened) return pass(opened);
-  const auto key = (*opened)->get(CKO_PRIVATE_KEY);
+  auto opened = TRY(Session::open(uri, false));
+  const auto key = opened->get(CKO_PRIVATE_KEY);
   if (!key) return pass(key);
-  return [session = std::move(*opened), key = *key](Hash digest) -> Result<FixedBytes<64>> {
+  return [session = std::move(opened), key = *key](Hash digest) -> Result<FixedBytes<64>> {
     CK_MECHANISM mechanism{CKM_ECDSA, nullptr, 0};
     const CK_RV begun = session->calls().C_SignInit(session->handle(), &mechanism, key);
     if (begun != CKR_OK) return pass(checked("C_SignInit", begun));

@@ -46,16 +46,15 @@ Result<Attributes> attributes_of(std::string_view text, char separator, std::spa
     const std::size_t sign = pair.find('=');
     if (sign == pair.npos) return fail(Code::bad_config, "a part of the URI is not NAME=VALUE");
     const std::string name = in_lower_case(trimmed(pair.substr(0, sign)));
-    if (const auto known = check_name(name, names, separator == ';' ? "before" : "after"); !known) return pass(known);
+    TRY(check_name(name, names, separator == ';' ? "before" : "after"));
     const std::string_view written = trimmed(pair.substr(sign + 1));
     if (written.contains('='))
       return fail(Code::bad_config,
                   "{} of the URI has a second =: attributes are separated by ; before the question mark and by & "
                   "after it, and in a value = is written %3D",
                   name);
-    auto value = decode_attribute(written, name);
-    if (!value) return pass(value);
-    if (!all.emplace(name, std::move(*value)).second) return fail(Code::bad_config, "the URI has {} twice", name);
+    auto value = TRY(decode_attribute(written, name));
+    if (!all.emplace(name, std::move(value)).second) return fail(Code::bad_config, "the URI has {} twice", name);
   }
   return all;
 }
@@ -77,17 +76,15 @@ Result<std::uint64_t> number_of(const Attributes& all, std::string_view name, st
 }
 
 Result<void> read_query(std::string_view text, DeviceUri& uri) {
-  auto query = attributes_of(text, '&', kQueryNames);
-  if (!query) return pass(query);
-  const auto module = absolute_path((*query)["module-path"], "module-path");
-  const auto pin = query->contains("pin-source") ? absolute_path(query->at("pin-source"), "pin-source") : std::string();
+  auto query = TRY(attributes_of(text, '&', kQueryNames));
+  const auto module = absolute_path(query["module-path"], "module-path");
+  const auto pin = query.contains("pin-source") ? absolute_path(query.at("pin-source"), "pin-source") : std::string();
   if (!module || !pin) return pass(module ? pin : module);
-  const auto sessions = number_of(*query, "x-sessions", uri.sessions, 1, DeviceUri::kSessionsMax);
-  const auto timeout = number_of(*query, "x-timeout-ms", uri.timeout.count(), kTimeoutMsMin, kTimeoutMsMax);
+  const auto sessions = number_of(query, "x-sessions", uri.sessions, 1, DeviceUri::kSessionsMax);
+  const auto timeout = number_of(query, "x-timeout-ms", uri.timeout.count(), kTimeoutMsMin, kTimeoutMsMax);
   if (!sessions || !timeout) return pass(sessions ? timeout : sessions);
-  const auto probe = number_of(*query, "x-probe-ms", uri.probe_interval.count(), kProbeMsMin, kProbeMsMax);
-  if (!probe) return pass(probe);
-  uri.probe_interval = std::chrono::milliseconds(*probe);
+  const auto probe = TRY(number_of(query, "x-probe-ms", uri.probe_interval.count(), kProbeMsMin, kProbeMsMax));
+  uri.probe_interval = std::chrono::milliseconds(probe);
   uri.module_path = *module;
   uri.pin_file = *pin;
   uri.sessions = *sessions;
@@ -107,13 +104,12 @@ Result<DeviceUri> parse_device_uri(std::string_view text, std::string_view schem
   if (text.size() > DeviceUri::kSizeMax) return fail(Code::bad_config, "the URI has {} bytes", text.size());
   text = trimmed(text).substr(scheme.size() + 1);
   const std::size_t mark = text.find('?');
-  auto path = attributes_of(text.substr(0, mark), ';', names);
-  if (!path) return pass(path);
+  auto path = TRY(attributes_of(text.substr(0, mark), ';', names));
   if (mark == text.npos)
     return fail(Code::bad_config,
                 "the URI lacks ?module-path=/the/vendor's/library.so; in a shell the whole URI stands in quotes");
-  DeviceUri uri{.path = std::move(*path)};
-  if (const auto read = read_query(text.substr(mark + 1), uri); !read) return pass(read);
+  DeviceUri uri{.path = std::move(path)};
+  TRY(read_query(text.substr(mark + 1), uri));
   if (format_device_uri(uri, scheme).size() > DeviceUri::kSizeMax) return fail(Code::bad_config, "the URI is too long");
   return uri;
 }

@@ -105,21 +105,18 @@ Result<SdfHandle> open_device(OpenDevice& device, const SdfCalls& calls) {
 class SdfSession {
  public:
   static Result<std::unique_ptr<SdfSession>> open(const DeviceUri& uri) {
-    const auto library = load_vendor_library(uri.module_path);
-    if (!library) return pass(library);
-    const auto calls = calls_of(*library, uri.module_path);
-    if (!calls) return pass(calls);
-    OpenDevice& shared = device_of(*library);
-    auto device = open_device(shared, *calls);
-    if (!device) return pass(device);
+    const auto library = TRY(load_vendor_library(uri.module_path));
+    const auto calls = TRY(calls_of(library, uri.module_path));
+    OpenDevice& shared = device_of(library);
+    auto device = TRY(open_device(shared, calls));
     void* handle = nullptr;
-    if (const int code = calls->open_session(device->get(), &handle); code != 0) {
+    if (const int code = calls.open_session(device.get(), &handle); code != 0) {
       const std::lock_guard lock(shared.mutex);  // a device that comes back needs a new handle
-      if (shared.handle.lock() == *device) shared.handle.reset();
+      if (shared.handle.lock() == device) shared.handle.reset();
       return sdf_error("SDF_OpenSession", code);
     }
     const auto index = static_cast<unsigned>(*number_in(uri.path.at("index"), 0, kIndexMax));
-    return std::make_unique<SdfSession>(*calls, std::move(*device), handle, index);
+    return std::make_unique<SdfSession>(calls, std::move(device), handle, index);
   }
 
   SdfSession(const SdfCalls& calls, SdfHandle device, void* handle, unsigned index)
@@ -188,15 +185,14 @@ Result<PublicKey> sdf_public_key(const DeviceUri& uri) {
 }
 
 Result<SigningSession> sdf_signing_session(const DeviceUri& uri, const PublicKey& key) {
-  auto opened = SdfSession::open(uri);
-  if (!opened) return pass(opened);
+  auto opened = TRY(SdfSession::open(uri));
   if (!uri.pin_file.empty()) {
     const auto allowed = present_pin(fmt::format("{} {}", uri.module_path, uri.path.at("index")), uri.pin_file,
-                                     [&](std::string_view password) { return (*opened)->get_right(password); });
+                                     [&](std::string_view password) { return opened->get_right(password); });
     if (!allowed) return pass(allowed);
   }
   const Hash identity = Hasher(Suite::sm).update(sm2::identity_prefix()).update(key).finish();  // Z of GB/T 32918.2
-  return [session = std::move(*opened), identity](const Hash& digest) {
+  return [session = std::move(opened), identity](const Hash& digest) {
     return session->sign(Hasher(Suite::sm).update(identity).update(digest).finish());
   };
 }

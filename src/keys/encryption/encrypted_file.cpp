@@ -37,10 +37,9 @@ Bytes new_header(const Key& key, Layout layout) {
 
 Result<bool> is_zero_from(const ReadAt& read, std::uint64_t offset) {
   for (Bytes piece(kFrameSizeMax);; offset += piece.size()) {
-    const auto got = read(offset, piece);
-    if (!got) return pass(got);
-    if (std::ranges::any_of(std::span(piece).first(*got), [](std::uint8_t byte) { return byte != 0; })) return false;
-    if (*got < piece.size()) return true;
+    const auto got = TRY(read(offset, piece));
+    if (std::ranges::any_of(std::span(piece).first(got), [](std::uint8_t byte) { return byte != 0; })) return false;
+    if (got < piece.size()) return true;
   }
 }
 
@@ -71,11 +70,10 @@ Result<Header> decode_header(BytesView bytes) {
 }
 
 Result<FileKey> key_of_file(BytesView first_bytes, const KeyRing& ring) {
-  const auto header = decode_header(first_bytes);
-  if (!header) return pass(header);
-  const auto key = find_key(ring, header->key);
-  if (!key) return fail(Code::bad_key, "is encrypted under the key {}", to_hex(header->key));
-  return FileKey{*header, derive(key->cipher, key->secret, first_bytes.first(kHeaderSize))};
+  const auto header = TRY(decode_header(first_bytes));
+  const auto key = find_key(ring, header.key);
+  if (!key) return fail(Code::bad_key, "is encrypted under the key {}", to_hex(header.key));
+  return FileKey{header, derive(key->cipher, key->secret, first_bytes.first(kHeaderSize))};
 }
 
 Error about_file(std::string_view path, const Error& error) {
@@ -123,18 +121,16 @@ void Encryptor::finish(Bytes& out) {
 Result<Decryptor> Decryptor::open(ReadAt read, const KeyRing& ring, bool torn_is_empty) {
   Decryptor made(std::move(read));
   std::array<std::uint8_t, kHeaderSize> first{};
-  const auto got = made.read_(0, first);
-  if (!got) return pass(got);
-  const auto key = key_of_file(std::span(first).first(*got), ring);
+  const auto got = TRY(made.read_(0, first));
+  const auto key = key_of_file(std::span(first).first(got), ring);
   if (key) {
     made.header_ = key->header;
     made.gcm_ = std::make_unique<Gcm>(key->header.cipher, key->secret);
     return made;
   }
   if (!torn_is_empty) return pass(key);
-  const auto is_torn = *got < kHeaderSize ? Result<bool>(true) : is_zero_from(made.read_, 0);
-  if (!is_torn) return pass(is_torn);
-  if (!*is_torn) return pass(key);
+  const auto is_torn = TRY(got < kHeaderSize ? Result<bool>(true) : is_zero_from(made.read_, 0));
+  if (!is_torn) return pass(key);
   made.has_ended_ = true;
   return made;
 }
@@ -146,18 +142,17 @@ Result<BytesView> Decryptor::next() {
 
 Result<BytesView> Decryptor::next_chunks() {
   buffer_.resize(kChunksTogether * kStoredChunkSize);
-  const auto got = read_(offset_, buffer_);
-  if (!got) return pass(got);
-  if (*got < buffer_.size() && *got % kStoredChunkSize == 0)
-    return fail(Code::corrupt, "it is cut off at byte {}", offset_ + *got);
+  const auto got = TRY(read_(offset_, buffer_));
+  if (got < buffer_.size() && got % kStoredChunkSize == 0)
+    return fail(Code::corrupt, "it is cut off at byte {}", offset_ + got);
   std::size_t size = 0;
-  const auto opened = open_chunks(*gcm_, offset_, std::span(buffer_).first(*got), [&](BytesView content) {
+  const auto opened = open_chunks(*gcm_, offset_, std::span(buffer_).first(got), [&](BytesView content) {
     std::memmove(buffer_.data() + size, content.data(), content.size());
     size += content.size();
   });
   if (!opened) return pass(opened);
-  offset_ += *got;
-  has_ended_ = *got < buffer_.size();
+  offset_ += got;
+  has_ended_ = got < buffer_.size();
   return BytesView(buffer_).first(size);
 }
 
@@ -176,9 +171,8 @@ Result<BytesView> Decryptor::next_frame() {
   if (!gcm_->open(nonce_at(offset_), std::span(buffer_).first(length + kTagSize)))
     return torn_or_damaged(head.size() + buffer_.size(), "its authentication tag does not hold");
   if (buffer_.back() != kFrameEnd) {  // the content counts where this byte alone was torn off
-    const auto is_torn = is_zero_from(read_, offset_ + head.size() + length + kTagSize);
-    if (!is_torn) return pass(is_torn);
-    if (!*is_torn) return fail(Code::corrupt, "the frame at byte {} was changed: its last byte does not hold", offset_);
+    const auto is_torn = TRY(is_zero_from(read_, offset_ + head.size() + length + kTagSize));
+    if (!is_torn) return fail(Code::corrupt, "the frame at byte {} was changed: its last byte does not hold", offset_);
   }
   offset_ += head.size() + buffer_.size();
   return BytesView(buffer_).first(length);
@@ -187,9 +181,8 @@ Result<BytesView> Decryptor::next_frame() {
 // A power cut may leave a file its new length without the content: zeros from the frame on, or from a sector in it.
 Result<BytesView> Decryptor::torn_or_damaged(std::size_t size, std::string_view what) {
   const std::uint64_t last_sector = (offset_ + size - 1) / kSectorSize * kSectorSize;
-  const auto is_torn = is_zero_from(read_, std::max(offset_, last_sector));
-  if (!is_torn) return pass(is_torn);
-  if (*is_torn) return BytesView();
+  const auto is_torn = TRY(is_zero_from(read_, std::max(offset_, last_sector)));
+  if (is_torn) return BytesView();
   return fail(Code::corrupt, "the frame at byte {} was changed: {}", offset_, what);
 }
 
@@ -228,14 +221,12 @@ Bytes encrypt(const Key& key, BytesView plain) {
 }
 
 Result<Bytes> decrypt(const KeyRing& ring, BytesView stored) {
-  auto decryptor = Decryptor::open(reader_of(stored), ring);
-  if (!decryptor) return pass(decryptor);
-  if (decryptor->header()->layout != Layout::chunks) return fail(Code::corrupt, "it is a log");
+  auto decryptor = TRY(Decryptor::open(reader_of(stored), ring));
+  if (decryptor.header()->layout != Layout::chunks) return fail(Code::corrupt, "it is a log");
   for (Bytes plain;;) {
-    const auto piece = decryptor->next();
-    if (!piece) return pass(piece);
-    if (piece->empty()) return plain;
-    append(plain, *piece);
+    const auto piece = TRY(decryptor.next());
+    if (piece.empty()) return plain;
+    append(plain, piece);
   }
 }
 

@@ -64,13 +64,11 @@ Bytes any_content(std::size_t size) {
 }
 
 Result<Bytes> content_of_log(const Key& key, BytesView stored) {
-  auto log = Decryptor::open(reader_of(stored), {key}, true);
-  if (!log) return pass(log);
+  auto log = TRY(Decryptor::open(reader_of(stored), {key}, true));
   for (Bytes all;;) {
-    const auto piece = log->next();
-    if (!piece) return pass(piece);
-    if (piece->empty()) return all;
-    append(all, *piece);
+    const auto piece = TRY(log.next());
+    if (piece.empty()) return all;
+    append(all, piece);
   }
 }
 

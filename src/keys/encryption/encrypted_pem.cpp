@@ -45,11 +45,10 @@ Result<Bytes> encrypted_bytes_in(std::string_view text) {
 }
 
 Result<std::string> decrypt_pem(const std::string& path, std::string_view text) {
-  const auto keys = keys_for(path);
-  if (!keys) return pass(keys);
+  const auto keys = TRY(keys_for(path));
   const auto stored = encrypted_bytes_in(text);
-  const auto pem = stored ? decrypt(keys->ring, *stored) : stored;
-  if (!pem) return fail(Code::bad_key, "{}", keys->explain(path, pem.error()).text);
+  const auto pem = stored ? decrypt(keys.ring, *stored) : stored;
+  if (!pem) return fail(Code::bad_key, "{}", keys.explain(path, pem.error()).text);
   return std::string(as_text(*pem));
 }
 
@@ -64,9 +63,8 @@ Result<std::string> as_stored(const std::string& path, std::string_view text) {
   // The folder of a service lies in its node's, may go to another machine, and has no config.ini at first.
   if (const fs::path top = *inside.begin(); top != "conf" && top != "groups" && top != "site" && top != inside)
     return std::string(text);
-  const auto keys = load_node_keys(*file);
-  if (!keys) return pass(keys);
-  return encrypt_pem(keys->ring.front(), text);
+  const auto keys = TRY(load_node_keys(*file));
+  return encrypt_pem(keys.ring.front(), text);
 }
 
 }  // namespace hanse::encryption

@@ -50,10 +50,9 @@ Result<std::unique_ptr<DecryptedFile>> DecryptedFile::open(const std::string& pa
   struct stat found{};
   if (file->descriptor_ < 0 || ::fstat(file->descriptor_, &found) != 0)
     return std::unexpected(about_file(path, unreadable().error()));
-  const auto keys = keys_for(path);
-  if (!keys) return pass(keys);
-  auto decryptor = Decryptor::open(reader_of_file(file->descriptor_), keys->ring);
-  if (!decryptor) return std::unexpected(keys->explain(path, decryptor.error()));
+  const auto keys = TRY(keys_for(path));
+  auto decryptor = Decryptor::open(reader_of_file(file->descriptor_), keys.ring);
+  if (!decryptor) return std::unexpected(keys.explain(path, decryptor.error()));
   file->size_ = content_size(static_cast<std::uint64_t>(found.st_size));
   file->decryptor_.emplace(std::move(*decryptor));
   return file;

@@ -30,17 +30,15 @@ Result<Secret> key_of_password(std::string_view password, BytesView salt) {
 }
 
 Result<Bytes> wrap_by_password(const std::string& file, Cipher cipher, const Secret& secret) {
-  const auto password = read_secret_line(file);
-  if (!password) return pass(password);
-  if (password->size() < kPasswordSizeMin)
+  const auto password = TRY(read_secret_line(file));
+  if (password.size() < kPasswordSizeMin)
     return fail(Code::bad_key, "the password in {} has fewer than {} bytes: `openssl rand -hex 32` prints a good one",
                 file, kPasswordSizeMin);
   const Secret salt = random_secret();
-  const auto key = key_of_password(*password, salt);
-  if (!key) return pass(key);
+  const auto key = TRY(key_of_password(password, salt));
   Bytes wrapped(kSealedAt, kPasswordForm);
   std::ranges::copy(salt.bytes, wrapped.begin() + 1);
-  Gcm(cipher, *key).seal({}, secret, wrapped);  // the salt makes a key that is used once
+  Gcm(cipher, key).seal({}, secret, wrapped);  // the salt makes a key that is used once
   return wrapped;
 }
 
@@ -48,10 +46,9 @@ Result<Bytes> unwrap_by_password(const std::string& file, Cipher cipher, BytesVi
   if (wrapped.size() != kPasswordWrappedSize || wrapped[0] != kPasswordForm)
     return fail(Code::bad_key, "it was not wrapped by a password");
   const auto password = read_secret_line(file);
-  const auto key = password ? key_of_password(*password, wrapped.subspan(1, Secret::kSize)) : pass(password);
-  if (!key) return pass(key);
+  const auto key = TRY(password ? key_of_password(*password, wrapped.subspan(1, Secret::kSize)) : pass(password));
   Bytes sealed = to_bytes(wrapped.subspan(kSealedAt));
-  if (!Gcm(cipher, *key).open({}, sealed))
+  if (!Gcm(cipher, key).open({}, sealed))
     return fail(Code::bad_key, "the password is wrong: it is not the one that wrapped this key");
   sealed.resize(Secret::kSize);
   return sealed;

@@ -64,12 +64,11 @@ Result<KeyRing> unwrap_keys(const WrappedKeys& keys) {
   std::unique_lock asking(unwrapped.asking_mutex, std::defer_lock);
   if (!unwrapped.find(keys.wrapped)) asking.lock();
   const auto known = unwrapped.find(keys.wrapped);
-  const auto secret = known ? Result<Secret>(*known) : unwrap(keys.service, keys.cipher, keys.wrapped);
-  if (!secret) return pass(secret);
-  KeyRing ring{{keys.cipher, *secret}};
+  const auto secret = TRY(known ? Result<Secret>(*known) : unwrap(keys.service, keys.cipher, keys.wrapped));
+  KeyRing ring{{keys.cipher, secret}};
   if (ring.front().id() != keys.id)
     return fail(Code::bad_key, "it gives another key: the service has a different one, or [key] was edited");
-  unwrapped.add(keys.wrapped, *secret);
+  unwrapped.add(keys.wrapped, secret);
   if (keys.earlier.empty()) return ring;
   const auto plain = decrypt(ring, keys.earlier);
   const auto earlier = plain ? decode_keys(*plain) : pass(plain);
@@ -93,22 +92,21 @@ std::string to_text(const WrappedKeys& keys) {
 }
 
 Result<WrappedKeys> parse_wrapped_keys(std::string_view saved, const std::string& path) {
-  auto file = ConfigFile::parse(saved, path);
-  if (!file) return pass(file);
+  auto file = TRY(ConfigFile::parse(saved, path));
   WrappedKeys keys;
   for (const ServiceKey& key : kServiceKeys) {
-    const std::string value = file->text_or("service", key.name, "");
+    const std::string value = file.text_or("service", key.name, "");
     keys.service.*key.member = key.is_path && !value.empty() ? (fs::path(path).parent_path() / value).string() : value;
   }
-  const auto cipher = cipher_named(file->text_or("key", "cipher", ""));
-  auto id = hex_of(*file, "id"), wrapped = hex_of(*file, "wrapped"), earlier = hex_of(*file, "earlier");
-  if (const auto known = file->check_all_read(); !known) return pass(known);
+  const auto cipher = cipher_named(file.text_or("key", "cipher", ""));
+  auto id = hex_of(file, "id"), wrapped = hex_of(file, "wrapped"), earlier = hex_of(file, "earlier");
+  TRY(file.check_all_read());
   if (const auto good = check_service(keys.service); !good)
     return fail(Code::bad_config, "{}: [service]: {}", path, good.error().text);
-  if (!cipher) return std::unexpected(file->error_at("key", "cipher", "must be aes-256-gcm or sm4-gcm"));
+  if (!cipher) return std::unexpected(file.error_at("key", "cipher", "must be aes-256-gcm or sm4-gcm"));
   if (!id || !wrapped || !earlier) return pass(!id ? id : !wrapped ? wrapped : earlier);
   if (id->size() != KeyId::kSize || wrapped->empty())
-    return std::unexpected(file->error_at("key", wrapped->empty() ? "wrapped" : "id", "is missing or cut off"));
+    return std::unexpected(file.error_at("key", wrapped->empty() ? "wrapped" : "id", "is missing or cut off"));
   keys.cipher = *cipher;
   keys.id = KeyId::of(*id);
   keys.wrapped = std::move(*wrapped);
@@ -117,15 +115,14 @@ Result<WrappedKeys> parse_wrapped_keys(std::string_view saved, const std::string
 }
 
 Result<WrappedKeys> load_wrapped_keys(const std::string& path) {
-  const auto saved = read_small_file(path);
-  if (!saved) return pass(saved);
+  const auto saved = TRY(read_small_file(path));
   std::error_code ignored;
   const fs::path whole = fs::is_symlink(path, ignored) ? fs::canonical(path, ignored) : fs::absolute(path, ignored);
-  return parse_wrapped_keys(*saved, whole.string());
+  return parse_wrapped_keys(saved, whole.string());
 }
 
 Result<WrappedKeys> wrap_keys(const KeyService& service, const KeyRing& ring) {
-  if (const auto good = check_service(service); !good) return pass(good);
+  TRY(check_service(service));
   if (ring.size() > kKeyCountMax) return fail(Code::too_large, "a node has at most {} keys in its life", kKeyCountMax);
   const Key& key = ring.front();
   auto wrapped = wrap(service, key.cipher, key.secret);
@@ -164,13 +161,12 @@ std::optional<std::string> keys_file_of(const std::string& path) {
 }
 
 Result<NodeKeys> load_node_keys(const std::string& keys_file) {
-  const auto keys = load_wrapped_keys(keys_file);
-  if (!keys) return pass(keys);
-  if (!keys->service.pkcs11.empty()) add_pin_record_directory_of(keys_file);
-  auto ring = unwrap_keys(*keys);
+  const auto keys = TRY(load_wrapped_keys(keys_file));
+  if (!keys.service.pkcs11.empty()) add_pin_record_directory_of(keys_file);
+  auto ring = unwrap_keys(keys);
   if (!ring)
-    return fail(ring.error(), "{}: {} does not unwrap the node's key {}: {}", keys_file, describe(keys->service),
-                to_hex(keys->id), ring.error().text);
+    return fail(ring.error(), "{}: {} does not unwrap the node's key {}: {}", keys_file, describe(keys.service),
+                to_hex(keys.id), ring.error().text);
   return NodeKeys{keys_file, std::move(*ring)};
 }
 

@@ -124,9 +124,8 @@ Result<std::string> transit_field(const TransferResponse& response, const std::s
 }
 
 Result<Bytes> transit_encrypt(const KeyService& service, BytesView plain) {
-  const auto wrapped = call(service, "encrypt", "plaintext", to_base64(as_text(plain)), "ciphertext");
-  if (!wrapped) return pass(wrapped);
-  return to_bytes(*wrapped);
+  const auto wrapped = TRY(call(service, "encrypt", "plaintext", to_base64(as_text(plain)), "ciphertext"));
+  return to_bytes(wrapped);
 }
 
 Result<Bytes> transit_decrypt(const KeyService& service, BytesView wrapped) {

@@ -87,14 +87,12 @@ class SocketLine {
 
   Result<void> take_answers() {
     for (auto pause = kAnswerPause;; pause = {}) {
-      auto message = socket_.receive(pause);
-      if (!message) return pass(message);
-      if (!*message) return {};
-      const std::string_view text = **message;
+      auto message = TRY(socket_.receive(pause));
+      if (!message) return {};
+      const std::string_view text = *message;
       if (wraps_) {
-        const auto wire = rpc::fisco::decode_wire(text);
-        if (!wire) return pass(wire);
-        answer(number_in(wire->sequence), wire->payload);
+        const auto wire = TRY(rpc::fisco::decode_wire(text));
+        answer(number_in(wire.sequence), wire.payload);
       } else if (const auto at = text.find(kId); at != text.npos) {
         answer(number_in(text.substr(at + kId.size())), text);
       }
@@ -137,10 +135,9 @@ Result<std::unique_ptr<Line>> connect_line(net::IoPool& io, Way way, const net::
   if (way == Way::http) return std::make_unique<HttpLine>(io, config);
   std::vector<std::unique_ptr<SocketLine>> lines;
   for (std::size_t i = 0; i < config.connection_count; ++i) {
-    auto socket = net::WebSocketClient::connect({.host = config.host, .port = config.port},
-                                                std::chrono::milliseconds(config.timeout_ms));
-    if (!socket) return pass(socket);
-    lines.push_back(std::make_unique<SocketLine>(std::move(*socket), way == Way::wire_messages));
+    auto socket = TRY(net::WebSocketClient::connect({.host = config.host, .port = config.port},
+                                                std::chrono::milliseconds(config.timeout_ms)));
+    lines.push_back(std::make_unique<SocketLine>(std::move(socket), way == Way::wire_messages));
   }
   return std::make_unique<SocketLines>(std::move(lines));
 }

@@ -32,18 +32,16 @@ Result<LoadReport> bench_web3(Workload workload, LoadRequest options) {
     if (!address) return fail(Code::bad_request, "--token: {}", address.error().text);
     token = *address;
   }
-  auto transactions = prepare_load(workload, options.receivers, token, options.urls, options.count,
-                                   waits ? "eth_sendRawTransactionSync" : "eth_sendRawTransaction");
-  if (!transactions) return pass(transactions);
-  return run_with_services({options.urls, std::move(*transactions), options.rate, options.pids, is_flood, waits, way, options.batch});
+  auto transactions = TRY(prepare_load(workload, options.receivers, token, options.urls, options.count,
+                                   waits ? "eth_sendRawTransactionSync" : "eth_sendRawTransaction"));
+  return run_with_services({options.urls, std::move(transactions), options.rate, options.pids, is_flood, waits, way, options.batch});
 }
 
 Result<LoadReport> bench_native(LoadRequest options) {
   const Way way = take_way(options.urls, Way::wire_messages);
-  auto transactions = prepare_native_load(options.group, options.urls, options.count);
-  if (!transactions) return pass(transactions);
+  auto transactions = TRY(prepare_native_load(options.group, options.urls, options.count));
   return run_with_services({.urls = options.urls,
-              .transactions = std::move(*transactions),
+              .transactions = std::move(transactions),
               .rate = options.rate,
               .pids = options.pids,
               .answers_are_receipts = true,

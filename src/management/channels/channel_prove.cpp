@@ -14,9 +14,8 @@ Result<PolicyPtr> endorsement_policy(LocalNetwork& network, const LocalNode& pee
   const auto answer =
       network.query_peer(peer, {config.id, kLifecycle, {"QueryChaincodeDefinition", encode(DefinitionName{chaincode})}});
   const auto definition = answer ? decode<QueriedDefinition<Approvals>>(*answer) : pass(answer);
-  const auto named = definition ? decode<ApplicationPolicy>(definition->validation_parameter) : pass(definition);
-  if (!named) return pass(named);
-  if (PolicyPtr policy = policy_of(*named, config)) return policy;
+  const auto named = TRY(definition ? decode<ApplicationPolicy>(definition->validation_parameter) : pass(definition));
+  if (PolicyPtr policy = policy_of(named, config)) return policy;
   return fail(Code::bad_config, "the endorsement policy of {} cannot be read", chaincode);
 }
 

@@ -47,15 +47,13 @@ Result<FabricMspConfig> organisation_of(const RoleSettings& role) {
 
 Result<DefinitionArgs> definition_of(const ChaincodePlan& plan) {
   const auto saved = plan.collections_file.empty() ? "[]" : read_small_file(plan.collections_file);
-  const auto collections = saved ? parse_collections(*saved, plan.collections_file) : pass(saved);
-  if (!collections) return pass(collections);
+  const auto collections = TRY(saved ? parse_collections(*saved, plan.collections_file) : pass(saved));
   ApplicationPolicy policy{.reference = "/Channel/Application/Endorsement"};
   if (!plan.policy.empty()) {
-    const auto parsed = parse_policy(plan.policy);
-    if (!parsed) return pass(parsed);
-    policy = {*parsed};
+    const auto parsed = TRY(parse_policy(plan.policy));
+    policy = {parsed};
   }
-  return DefinitionArgs{1, plan.name, plan.version, "", "", encode(policy), *collections, plan.init_required};
+  return DefinitionArgs{1, plan.name, plan.version, "", "", encode(policy), collections, plan.init_required};
 }
 
 Call lifecycle(const std::string& channel_id, const char* function, std::string argument) {
@@ -69,17 +67,16 @@ Result<bool> continue_sequence(LocalNetwork& network, const LocalNode& peer, con
       network.query_peer(peer, lifecycle(channel_id, "QueryChaincodeDefinition", encode(DefinitionName{wanted.name})));
   const std::string named = std::exchange(wanted.version, wanted.version.empty() ? "1" : wanted.version);
   if (!answer && answer.error().code == Code::not_found) return false;
-  const auto present = answer ? decode<QueriedDefinition<Approvals>>(*answer) : pass(answer);
-  if (!present) return pass(present);
-  if (present->collections && !present->collections->configs.empty() && wanted.collections->configs.empty())
+  const auto present = TRY(answer ? decode<QueriedDefinition<Approvals>>(*answer) : pass(answer));
+  if (present.collections && !present.collections->configs.empty() && wanted.collections->configs.empty())
     return fail(Code::bad_request,
                 "{} has private collections, which stay for good: name them again with --collections", wanted.name);
-  const bool is_same = present->endorsement_plugin == "escc" && present->validation_plugin == "vscc" &&
-                       present->validation_parameter == wanted.validation_parameter &&
-                       present->init_required == wanted.init_required && (named.empty() || named == present->version) &&
-                       present->collections.value_or(CollectionConfigs()) == *wanted.collections;
-  wanted.sequence = present->sequence + (is_same ? 0 : 1);
-  if (named.empty()) wanted.version = is_same ? present->version : std::to_string(wanted.sequence);
+  const bool is_same = present.endorsement_plugin == "escc" && present.validation_plugin == "vscc" &&
+                       present.validation_parameter == wanted.validation_parameter &&
+                       present.init_required == wanted.init_required && (named.empty() || named == present.version) &&
+                       present.collections.value_or(CollectionConfigs()) == *wanted.collections;
+  wanted.sequence = present.sequence + (is_same ? 0 : 1);
+  if (named.empty()) wanted.version = is_same ? present.version : std::to_string(wanted.sequence);
   return is_same;
 }
 
@@ -152,44 +149,39 @@ Result<FabricMspConfig> check_organisation(Result<FabricMspConfig> msp, const st
 Result<BftConsenter> consenter_of(const LocalNode& node, std::uint32_t id) {
   const RoleSettings& role = *node.settings.orderer;
   const auto signer = read_signer(role.msp_id, role.msp_folder);
-  const auto tls = signer ? read_tls(role) : pass(signer);
-  if (!tls) return pass(tls);
+  const auto tls = TRY(signer ? read_tls(role) : pass(signer));
   const std::string host = node.settings.peer ? net::parse_host_port(node.settings.peer_address)->host : "localhost";
   return BftConsenter{id,
-                      certified_host(tls->certificate.text, host),
+                      certified_host(tls.certificate.text, host),
                       role.port,
                       role.msp_id,
                       decode<SerializedIdentity>(signer->identity().serialized)->certificate,
-                      tls->certificate.text,
-                      tls->certificate.text};
+                      tls.certificate.text,
+                      tls.certificate.text};
 }
 
 Result<Block> genesis_of(const LocalNetwork& network, ChannelPlan plan) {
   for (const LocalNode& node : network.nodes()) {
     if (const auto& role = node.settings.orderer) {
       const auto msp = organisation_of(*role);
-      const auto consenter =
-          msp ? consenter_of(node, static_cast<std::uint32_t>(plan.consenters.size() + 1)) : pass(msp);
-      if (!consenter) return pass(consenter);
+      const auto consenter = TRY(msp ? consenter_of(node, static_cast<std::uint32_t>(plan.consenters.size() + 1)) : pass(msp));
       if (!plan.consenters.empty() && plan.orderer_msp.name != msp->name)
         return fail(Code::not_supported, "the orderers are of several organisations: make the block with configtxgen");
       plan.orderer_msp = *msp;
-      plan.consenters.push_back(*consenter);
+      plan.consenters.push_back(consenter);
     }
     if (const auto& role = node.settings.peer) {
-      const auto msp = organisation_of(*role);
-      if (!msp) return pass(msp);
+      const auto msp = TRY(organisation_of(*role));
       const auto address = net::parse_host_port(node.settings.peer_address);
-      auto known = std::ranges::find_if(plan.peers, [&](const auto& one) { return one.msp.name == msp->name; });
-      if (known == plan.peers.end()) known = plan.peers.insert(known, {*msp});
+      auto known = std::ranges::find_if(plan.peers, [&](const auto& one) { return one.msp.name == msp.name; });
+      if (known == plan.peers.end()) known = plan.peers.insert(known, {msp});
       known->anchors.push_back({address->host, address->port});
     }
   }
   plan.time_ms = wall_ms();
   Block block = genesis_block(plan);
   const auto config = ChannelConfig::from(block);
-  if (const auto checked = config ? check_consenter_certificates(**config) : pass(config); !checked)
-    return pass(checked);
+  TRY(config ? check_consenter_certificates(**config) : pass(config));
   return block;
 }
 
@@ -198,8 +190,7 @@ Result<std::vector<std::string>> join_nodes(const LocalNetwork& network, const s
   for (const LocalNode& node : network.nodes()) {
     std::error_code ignored;
     fs::create_directories(node.settings.files.join_folder(), ignored);
-    if (const auto written = write_small_file(node.settings.files.join_folder() + name, block, kPublicMode); !written)
-      return pass(written);
+    TRY(write_small_file(node.settings.files.join_folder() + name, block, kPublicMode));
   }
   std::vector<std::string> outcomes;
   Result<void> all_joined;
@@ -219,7 +210,7 @@ Result<CreatedChannel> create_channel(const LocalNetwork& network, const std::st
   const std::string staged = fmt::format("{}/{}{}", folder, plan.id, kUnfinishedBlock);
   std::error_code error;
   if (!fs::exists(staged, error))
-    if (const auto written = stage_genesis(network, plan, joins, staged); !written) return pass(written);
+    TRY(stage_genesis(network, plan, joins, staged));
   const auto bytes = read_small_file(staged);
   const auto block = bytes ? decode<Block>(*bytes) : pass(bytes);
   const auto config = block ? ChannelConfig::from(*block) : pass(block);
@@ -238,20 +229,18 @@ Result<CreatedChannel> create_channel(const LocalNetwork& network, const std::st
 Result<DefinitionArgs> define_chaincode(LocalNetwork& network, const ChaincodePlan& plan) {
   auto definition = definition_of(plan);
   const auto peers = definition ? network.channel_peers(plan.channel_id) : pass(definition);
-  const auto is_committed =
-      peers ? continue_sequence(network, *peers->current, plan.channel_id, *definition) : pass(peers);
-  if (!is_committed) return pass(is_committed);
+  const auto is_committed = TRY(peers ? continue_sequence(network, *peers->current, plan.channel_id, *definition) : pass(peers));
   // An approval can switch an organisation to the package immediately, so all peers must have the package first.
   for (const LocalNode* peer : peers->members)
-    if (const auto installed = install_package(network, *peer, plan); !installed) return pass(installed);
+    TRY(install_package(network, *peer, plan));
   std::set<std::string> organisations;
   const LocalNode* last = peers->current;  // the last peer to approve has all blocks with approvals
   for (const LocalNode* peer : peers->members) {
     if (!organisations.insert(peer->settings.peer->msp_id).second) continue;
-    if (const auto approved = approve_package(network, *peer, plan, *definition); !approved) return pass(approved);
+    TRY(approve_package(network, *peer, plan, *definition));
     last = peer;
   }
-  if (*is_committed) return definition;
+  if (is_committed) return definition;
   const auto committed = commit_chaincode(network, *last, plan.channel_id, *definition);
   return committed ? definition : pass(committed);
 }

@@ -26,7 +26,7 @@ Result<void> for_each_assignment(const Assignments& all,
   for (const std::string& one : all) {
     const std::size_t at = one.find('=');
     if (at == 0 || at == one.npos) return fail(Code::bad_request, "'{}' is not MSPID=VALUE", one);
-    if (auto used = use(one.substr(0, at), one.substr(at + 1)); !used) return used;
+    TRY(use(one.substr(0, at), one.substr(at + 1)));
   }
   return {};
 }
@@ -41,9 +41,8 @@ ConfigGroup* group_of(ConfigGroup& root, const ChannelConfig& config, const std:
 
 // A list that none of the MSP's authorities has signed would be kept, and revoke nobody.
 Result<void> revoke(ConfigGroup& root, const std::string& msp_id, const std::string& file) {
-  const auto pem = read_pem_file(file);
-  if (!pem) return pass(pem);
-  const auto lists = x509::read_revocation_lists(*pem);
+  const auto pem = TRY(read_pem_file(file));
+  const auto lists = x509::read_revocation_lists(pem);
   if (!lists)
     return fail(Code::bad_config, "{} is no revocation list: it lacks -----BEGIN X509 CRL-----, or is damaged", file);
   bool is_found = false;
@@ -59,7 +58,7 @@ Result<void> revoke(ConfigGroup& root, const std::string& msp_id, const std::str
       if (!authorities ||
           !std::ranges::all_of(*lists, [&](const auto& list) { return x509::signer_of(list.get(), *authorities); }))
         return fail(Code::bad_config, "{} is not signed by an authority of {}, and would revoke nobody", file, msp_id);
-      if (std::ranges::count(msp.revocation_lists, *pem) == 0) msp.revocation_lists.push_back(*pem);
+      if (std::ranges::count(msp.revocation_lists, pem) == 0) msp.revocation_lists.push_back(pem);
       set_value(group, "MSP", encode(MspConfig{0, encode(msp)}));
     }
   return is_found ? Result<void>() : fail(Code::not_found, "{} is no organisation of the channel", msp_id);
@@ -115,21 +114,20 @@ Result<void> change_consenters(ConfigGroup& root, const ChannelConfig& config, c
     const auto settings = load_settings(options.added_consenter);
     if (settings && !settings->orderer)
       return fail(Code::bad_config, "{} has no [orderer]", settings_file_in(options.added_consenter));
-    auto added = settings ? consenter_of({options.added_consenter, *settings}, next_id) : pass(settings);
-    if (!added) return pass(added);
-    const std::string address = address_of(*added);
+    auto added = TRY(settings ? consenter_of({options.added_consenter, *settings}, next_id) : pass(settings));
+    const std::string address = address_of(added);
     if (std::ranges::count(all, address, address_of) > 0)
       return fail(Code::in_use, "{0} is a consenter's address already; to give it new keys, add --remove-consenter {0}",
                   address);
-    if (const auto old = std::ranges::find(before, address, address_of); old != before.end()) added->id = old->id;
-    const auto own = std::ranges::find(config.orderers, added->msp_id, &Organisation::msp_id);
+    if (const auto old = std::ranges::find(before, address, address_of); old != before.end()) added.id = old->id;
+    const auto own = std::ranges::find(config.orderers, added.msp_id, &Organisation::msp_id);
     if (own == config.orderers.end())
-      return fail(Code::not_found, "{} is no organisation of the channel's orderers", added->msp_id);
+      return fail(Code::not_found, "{} is no organisation of the channel's orderers", added.msp_id);
     ConfigGroup& group = orderer.groups.at(own->group);
     Addresses endpoints =
         decode<Addresses>(group.values.contains("Endpoints") ? group.values.at("Endpoints").value : "")
             .value_or(Addresses());
-    all.push_back(*added);
+    all.push_back(added);
     endpoints.addresses.push_back(address);
     set_value(group, "Endpoints", encode(endpoints));
   }
@@ -158,8 +156,7 @@ Result<ConfigUpdateEnvelope> update_of(const ChannelConfig& config, const Update
     set_value(root.groups.at(kOrderer), "BatchSize", encode(batch));
   }
   const auto next = ChannelConfig::from(config.id, {0, root});
-  if (const auto sound = next ? check_update_admission(config, **next, wall_ms()) : pass(next); !sound)
-    return pass(sound);
+  TRY(next ? check_update_admission(config, **next, wall_ms()) : pass(next));
   const auto update = compute_update(config.id, config.tree.channel_group, root);
   if (!update) return fail(Code::bad_request, "nothing would change");
   return ConfigUpdateEnvelope{encode(*update)};
@@ -171,13 +168,12 @@ Result<std::vector<Signer>> administrators(const LocalNetwork& network, const Ch
   std::vector<Signer> all;
   const auto named =
       for_each_assignment(options.signers, [&](const std::string& id, const std::string& folder) -> Result<void> {
-        const auto signer = read_signer(id, folder);
-        if (!signer) return pass(signer);
-        const auto known = config.msps->identify(signer->identity().serialized);
+        const auto signer = TRY(read_signer(id, folder));
+        const auto known = config.msps->identify(signer.identity().serialized);
         if (!known || !(*known)->is_valid())
           return fail(Code::refused, "the signature of {} would not count for {}: {}", folder, id,
                       known ? (*known)->problem : known.error().text);
-        all.push_back(*signer);
+        all.push_back(signer);
         return Result<void>();
       });
   if (!named) return pass(named);
@@ -263,9 +259,8 @@ Result<UpdateOutcome> sign_and_send(LocalNetwork& network, const ChannelPeers& p
   const ChannelConfig& config = *peers.config;
   auto update = update_of(config, options);
   const auto changes = update ? list_changes(config, *update, options) : pass(update);
-  const auto signers = changes ? administrators(network, config, options) : pass(changes);
-  if (!signers) return pass(signers);
-  const std::size_t signature_count = add_signatures(*update, *signers);
+  const auto signers = TRY(changes ? administrators(network, config, options) : pass(changes));
+  const std::size_t signature_count = add_signatures(*update, signers);
   const Envelope envelope =
       user_beside(*peers.current->settings.peer, "Admin")
           ->envelope({HeaderType::config_update, 0, timestamp_at(wall_ms()), options.channel_id}, encode(*update));
@@ -273,16 +268,14 @@ Result<UpdateOutcome> sign_and_send(LocalNetwork& network, const ChannelPeers& p
   const auto next = apply_update(config, envelope, cache);
   // The orderer that receives the update may be of an older version, which does not check this.
   if (next)
-    if (const auto checked = check_update_admission(config, **next, wall_ms()); !checked) return pass(checked);
+    TRY(check_update_admission(config, **next, wall_ms()));
   if (!options.out_file.empty()) {
-    if (const auto written = write_small_file(options.out_file, encode(envelope), kPublicMode); !written)
-      return pass(written);
+    TRY(write_small_file(options.out_file, encode(envelope), kPublicMode));
     return UpdateOutcome{next, *changes, signature_count};
   }
   if (!next) return fail(Code::refused, "{}; --out FILE keeps it for other organisations to sign", next.error().text);
-  const auto warning = options.is_forced ? "" : check_update_safety(network, *peers.current, config, **next);
-  if (!warning) return pass(warning);
-  if (!warning->empty()) warn(*warning);
+  const auto warning = TRY(options.is_forced ? "" : check_update_safety(network, *peers.current, config, **next));
+  if (!warning.empty()) warn(warning);
   auto done = network.broadcast(*peers.current, config, envelope);
   if (done) done = wait_for_config(network, peer_to_watch(peers, **next), **next);
   if (!done) return pass(done);

@@ -14,7 +14,7 @@ namespace {
 
 Result<void> make_nodes(const NewChannelOptions& options) {
   if (!admin::node_folders(options.folder))
-    if (auto written = admin::write_chain(options.chain, options.folder); !written) return written;
+    TRY(admin::write_chain(options.chain, options.folder));
   const auto nodes = admin::node_folders(options.folder);
   if (!nodes || !needs_organisations(options.folder, *nodes)) return nodes ? Result<void>() : pass(nodes);
   if (!admin::chain_nodes(options.folder))
@@ -34,26 +34,22 @@ Result<JoinedChannel> new_channel(NewChannelOptions options) {
   if (std::error_code absent; std::filesystem::exists(file, absent))
     return fail(Code::in_use, "{} exists: `hanse channel join {} --dir {}` joins it", file, file, options.folder);
   const auto made = make_nodes(options);
-  const auto network = made ? LocalNetwork::open(options.folder) : pass(made);
-  if (!network) return pass(network);
-  const bool is_bft = options.consensus.empty() ? (*network)->nodes().size() >= 4 : options.consensus == "pbft";
+  const auto network = TRY(made ? LocalNetwork::open(options.folder) : pass(made));
+  const bool is_bft = options.consensus.empty() ? network->nodes().size() >= 4 : options.consensus == "pbft";
   options.channel.consensus = is_bft ? ConsensusKind::pbft : ConsensusKind::raft;
-  const auto created = create_channel(**network, options.folder, options.channel, !options.does_not_join);
-  if (!created) return pass(created);
-  return JoinedChannel{created->config, file, (*network)->nodes(), created->outcomes};
+  const auto created = TRY(create_channel(*network, options.folder, options.channel, !options.does_not_join));
+  return JoinedChannel{created.config, file, network->nodes(), created.outcomes};
 }
 
 Result<JoinedChannel> join_channel(const std::string& file, const std::string& folder) {
-  const auto bytes = read_small_file(file);
-  if (!bytes) return pass(bytes);
-  const auto block = decode<Block>(*bytes);
+  const auto bytes = TRY(read_small_file(file));
+  const auto block = decode<Block>(bytes);
   const auto config = block ? ChannelConfig::from(*block)
                             : fail(Code::bad_encoding, "it is no block; configtxgen and `hanse channel new` write one");
   if (!config) return within(file, config.error());
-  const auto network = LocalNetwork::open(folder);
-  if (!network) return pass(network);
-  const auto outcomes = TRY(join_nodes(**network, *bytes));
-  return JoinedChannel{*config, file, (*network)->nodes(), outcomes};
+  const auto network = TRY(LocalNetwork::open(folder));
+  const auto outcomes = TRY(join_nodes(*network, bytes));
+  return JoinedChannel{*config, file, network->nodes(), outcomes};
 }
 
 Result<ChannelHeights> channel_heights(LocalNetwork& network, const LocalNode& node) {

@@ -17,24 +17,22 @@ namespace {
 namespace fs = std::filesystem;
 
 Result<DefinitionArgs> deploy(LocalNetwork& network, ChaincodePlan plan, std::string package) {
-  const auto opened = open_package(package);
-  if (!opened) return pass(opened);
+  const auto opened = TRY(open_package(package));
   plan.package = std::move(package);
-  plan.package_id = opened->package.id;
+  plan.package_id = opened.package.id;
   return define_chaincode(network, plan);
 }
 
 // The definition names no package, so the next run changes nothing on the channel.
 Result<void> build_and_define(const ChaincodeProgram& program, const Deployment& options, const admin::Notify& report) {
-  const auto network = LocalNetwork::open(options.folder);
-  if (!network) return pass(network);
-  for (const LocalNode* peer : (*network)->peers())
+  const auto network = TRY(LocalNetwork::open(options.folder));
+  for (const LocalNode* peer : network->peers())
     if (!peer->settings.is_development)
       return fail(Code::bad_config, "{}: [chaincode] development is off; `hanse dev --fabric` has it on",
                   settings_file_in(peer->folder));
   report(fmt::format("building {} as {}", options.source, program.type));
   const auto built = build(program, {});
-  const auto defined = built ? define_chaincode(**network, options.plan) : pass(built);
+  const auto defined = built ? define_chaincode(*network, options.plan) : pass(built);
   return defined ? Result<void>() : pass(defined);
 }
 
@@ -64,29 +62,26 @@ Result<DefinitionArgs> deploy_chaincode(const Deployment& options) {
 }
 
 Result<void> run_chaincode(Deployment options, const admin::Notify& report) {
-  const auto type = type_of_source(options.source);
-  if (!type) return pass(type);
+  const auto type = TRY(type_of_source(options.source));
   const TemporaryFolder output("chaincode");
-  const ChaincodeProgram program{*type, fs::absolute(options.source), "", output.path(), true};
+  const ChaincodeProgram program{type, fs::absolute(options.source), "", output.path(), true};
   options.plan.package_id = options.plan.name + ":development";
-  if (const auto defined = build_and_define(program, options, report); !defined) return pass(defined);
+  TRY(build_and_define(program, options, report));
   // No thread may be older than this: a signal would end the program there, and leave the chaincode running.
   const admin::StopSignals stop(true);
   const auto network = LocalNetwork::open(options.folder);
-  const auto peers = network ? (*network)->channel_peers(options.plan.channel_id) : pass(network);
-  if (!peers) return pass(peers);
+  const auto peers = TRY(network ? (*network)->channel_peers(options.plan.channel_id) : pass(network));
   std::vector<ChaincodeProcess> processes;
-  for (const LocalNode* peer : peers->members) {
-    auto process = ChaincodeProcess::start(program, {fmt::format("127.0.0.1:{}", peer->settings.chaincode_port),
-                                                     peer->settings.peer->msp_id, options.plan.package_id});
-    if (!process) return pass(process);
-    processes.push_back(std::move(*process));
+  for (const LocalNode* peer : peers.members) {
+    auto process = TRY(ChaincodeProcess::start(program, {fmt::format("127.0.0.1:{}", peer->settings.chaincode_port),
+                                                     peer->settings.peer->msp_id, options.plan.package_id}));
+    processes.push_back(std::move(process));
   }
   for (Result<bool> is_ready = false; !stop.wait_for(std::chrono::milliseconds(100));) {
     if (std::ranges::any_of(processes, &ChaincodeProcess::has_ended))
       return fail(Code::execution_failed, "the chaincode has ended");
     if (*is_ready) continue;
-    is_ready = has_registered(**network, *peers, options.plan);
+    is_ready = has_registered(**network, peers, options.plan);
     if (!is_ready) return pass(is_ready);
     if (*is_ready)
       report(fmt::format("{} runs for {} peer(s) of {}; after an edit, Ctrl-C and run it again", options.plan.name,
@@ -96,17 +91,15 @@ Result<void> run_chaincode(Deployment options, const admin::Notify& report) {
 }
 
 Result<void> prepare_development(const std::string& home, const NetworkPlan& plan) {
-  const auto nodes = admin::chain_nodes(home);
-  if (!nodes) return pass(nodes);
-  const auto written = needs_organisations(home, *nodes) ? write_organisations(home, *nodes, plan) : Result<void>();
-  const auto network = written ? LocalNetwork::open(home) : pass(written);
-  if (!network) return pass(network);
+  const auto nodes = TRY(admin::chain_nodes(home));
+  const auto written = needs_organisations(home, nodes) ? write_organisations(home, nodes, plan) : Result<void>();
+  const auto network = TRY(written ? LocalNetwork::open(home) : pass(written));
   const auto has_channels = [](const LocalNode& node) { return !node.settings.files.stores().empty(); };
   if (std::error_code absent; fs::exists(fmt::format("{}/{}.block", home, kDefaultChannel), absent) ||
-                              std::ranges::any_of((*network)->nodes(), has_channels))
+                              std::ranges::any_of(network->nodes(), has_channels))
     return {};
-  const ConsensusKind consensus = nodes->size() >= 4 ? ConsensusKind::pbft : ConsensusKind::raft;
-  const auto created = create_channel(**network, home, {.id = kDefaultChannel, .consensus = consensus}, true);
+  const ConsensusKind consensus = nodes.size() >= 4 ? ConsensusKind::pbft : ConsensusKind::raft;
+  const auto created = create_channel(*network, home, {.id = kDefaultChannel, .consensus = consensus}, true);
   return created ? Result<void>() : pass(created);
 }
 

@@ -118,15 +118,13 @@ Result<std::string> read_whole_file(const std::string& path) {
 }
 
 Result<std::unique_ptr<LocalNetwork>> LocalNetwork::open(const std::string& folder) {
-  const auto folders = admin::node_folders(folder);
-  if (!folders) return pass(folders);
+  const auto folders = TRY(admin::node_folders(folder));
   auto network = std::make_unique<LocalNetwork>();
   network->folder_ = folder;
-  for (const std::string& one : *folders) {
+  for (const std::string& one : folders) {
     if (!has_settings(one)) continue;
-    auto settings = load_settings(one);
-    if (!settings) return pass(settings);
-    network->nodes_.push_back({one, std::move(*settings)});
+    auto settings = TRY(load_settings(one));
+    network->nodes_.push_back({one, std::move(settings)});
   }
   if (network->nodes_.empty())
     return fail(Code::not_found, "no node in {} has a fabric.ini: `hanse channel new` makes them", folder);
@@ -186,12 +184,11 @@ Result<std::string> LocalNetwork::call(const LocalNode& from, const Target& to, 
   const RoleSettings& role = settings.peer ? *settings.peer : *settings.orderer;
   const auto tls = read_tls(role);
   const auto msp = tls ? read_node_msp(role.msp_id, role.msp_folder, role.tls_cert_file) : pass(tls);
-  const auto own = msp ? Msp::from(*msp) : pass(msp);
-  if (!own) return pass(own);
+  const auto own = TRY(msp ? Msp::from(*msp) : pass(msp));
   const std::string own_address = settings.peer
                                       ? settings.peer_address
                                       : net::to_text({certified_host(tls->certificate.text, "localhost"), role.port});
-  const Target target = to.address.empty() ? Target{own_address, own->tls_authorities()} : to;
+  const Target target = to.address.empty() ? Target{own_address, own.tls_authorities()} : to;
   auto reached_at = settings.reached_at;
   reached_at[own_address] = net::to_text({net::reachable_host(settings.listen_host), role.port});
   std::promise<Result<std::string>> answered;
@@ -225,9 +222,8 @@ Result<std::string> LocalNetwork::query_address(const LocalNode& from, const std
   const auto answer = admin ? call(from, {address, authorities, what.timeout}, kProcessProposal,
                                    encode(proposal_of(*admin, what).first))
                             : pass(admin);
-  auto response = answer ? decode<ProposalResponse>(*answer) : pass(answer);
-  if (!response) return pass(response);
-  const auto& [status, message, payload] = response->response;
+  auto response = TRY(answer ? decode<ProposalResponse>(*answer) : pass(answer));
+  const auto& [status, message, payload] = response.response;
   if (status < kErrorThreshold) return payload;
   const Error error{.code = status == 404 ? Code::not_found : Code::refused, .cause = chaincode_cause(message)};
   return fail(error, "{}: {}",
@@ -241,26 +237,23 @@ Result<std::string> LocalNetwork::evaluate(const LocalNode& peer, const Call& wh
   const auto answer =
       admin ? call(peer, {}, kEvaluate, encode(ProposalRequest{"", what.channel_id, proposal_of(*admin, what).first}))
             : pass(admin);
-  const auto response = answer ? decode<EvaluateResponse>(*answer) : pass(answer);
-  if (!response) return pass(response);
-  return response->result.payload;
+  const auto response = TRY(answer ? decode<EvaluateResponse>(*answer) : pass(answer));
+  return response.result.payload;
 }
 
 Result<Committed> LocalNetwork::submit(const LocalNode& peer, const Call& what,
                                        const std::vector<std::string>& endorsers) {
-  const auto admin = user_beside(*peer.settings.peer, "Admin");
-  if (!admin) return pass(admin);
-  const auto [proposal, id] = proposal_of(*admin, what);
+  const auto admin = TRY(user_beside(*peer.settings.peer, "Admin"));
+  const auto [proposal, id] = proposal_of(admin, what);
   const auto endorsed = call(peer, {}, kEndorse, encode(ProposalRequest{id, what.channel_id, proposal, endorsers}));
-  auto prepared = endorsed ? decode<EndorseResponse>(*endorsed) : pass(endorsed);
-  if (!prepared) return pass(prepared);
-  Envelope& envelope = prepared->transaction;
-  envelope.signature = admin->sign({envelope.payload});
-  const std::string question = encode(CommitStatusRequest{id, what.channel_id, admin->identity().serialized});
+  auto prepared = TRY(endorsed ? decode<EndorseResponse>(*endorsed) : pass(endorsed));
+  Envelope& envelope = prepared.transaction;
+  envelope.signature = admin.sign({envelope.payload});
+  const std::string question = encode(CommitStatusRequest{id, what.channel_id, admin.identity().serialized});
   auto answer = call(peer, {}, kSubmit, encode(SubmitRequest{id, what.channel_id, envelope}));
   if (!answer) return pass(answer);
   const std::string sent = fmt::format("the transaction {} was sent, and may be committed", id);
-  answer = call(peer, {}, kCommitStatus, encode(SignedRequest{question, admin->sign({question})}),
+  answer = call(peer, {}, kCommitStatus, encode(SignedRequest{question, admin.sign({question})}),
                 fmt::format("{}; {} does not have it yet", sent, admin::folder_name(peer.folder)));
   const auto status = answer ? decode<CommitStatusResponse>(*answer) : pass(answer);
   if (!status) return within(sent, status.error());
@@ -279,29 +272,25 @@ Result<ConfigPtr> LocalNetwork::config(const LocalNode& peer, const std::string&
 Result<std::uint64_t> LocalNetwork::height(const LocalNode& node, const std::string& channel_id) {
   if (node.settings.peer) {
     const auto reported = query_peer(node, {"", "qscc", {"GetChainInfo", channel_id}});
-    const auto info = reported ? decode<BlockchainInfo>(*reported) : pass(reported);
-    if (!info) return pass(info);
-    return info->height;
+    const auto info = TRY(reported ? decode<BlockchainInfo>(*reported) : pass(reported));
+    return info.height;
   }
   const auto own = read_signer(node.settings.orderer->msp_id, node.settings.orderer->msp_folder);
-  const auto tls = own ? read_tls(*node.settings.orderer) : pass(own);
-  if (!tls) return pass(tls);
+  const auto tls = TRY(own ? read_tls(*node.settings.orderer) : pass(own));
   const Envelope seek =
-      seek_envelope(*own, channel_id, Dialer(loop_, *tls, {}).certificate_hash(), seek_newest_header());
+      seek_envelope(*own, channel_id, Dialer(loop_, tls, {}).certificate_hash(), seek_newest_header());
   const auto answer = call(node, {}, kOrdererDeliver, encode(seek));
   const auto response = answer ? decode<DeliverResponse>(*answer) : pass(answer);
   if (response && !response->block)
     return fail(Code::refused, "its orderer answers {}", name_of(response->status.value_or(Status())));
-  const auto block = response ? decode<Block>(*response->block) : pass(response);
-  if (!block) return pass(block);
-  return block->header.number + 1;
+  const auto block = TRY(response ? decode<Block>(*response->block) : pass(response));
+  return block.header.number + 1;
 }
 
 Result<VotersResponse> LocalNetwork::voters_at(const LocalNode& from, const ChannelConfig& config,
                                                const std::string& address) {
-  const auto admin = user_beside(*from.settings.peer, "Admin");
-  if (!admin) return pass(admin);
-  const Envelope request = admin->envelope({.timestamp = timestamp_at(wall_ms()), .channel_id = config.id}, "");
+  const auto admin = TRY(user_beside(*from.settings.peer, "Admin"));
+  const Envelope request = admin.envelope({.timestamp = timestamp_at(wall_ms()), .channel_id = config.id}, "");
   const auto answer =
       call(from, {address, config.tls_authorities(config.orderers), kProbeTimeout}, kGetVoters, encode(request));
   return answer ? decode<VotersResponse>(*answer) : pass(answer);

@@ -134,9 +134,8 @@ fs::path staging_folder(const std::string& chain_folder) {
 // A node with both a standby and a fabric.ini does not start.
 Result<void> check_no_standbys(std::span<const std::string> node_folders) {
   for (const std::string& folder : node_folders) {
-    const auto node = admin::load_node(folder);
-    if (!node) return pass(node);
-    if (node->config.failover.port)
+    const auto node = TRY(admin::load_node(folder));
+    if (node.config.failover.port)
       return fail(
           Code::bad_config,
           "{} has a standby, and a standby cannot take over channels: create the channel on nodes without standbys",

@@ -52,10 +52,9 @@ Result<Visitor> identify(const Services& services, const std::string& owner_toke
 Result<Arguments> arguments_of(const net::HttpRequest& request, const Method& method, std::string_view web3_method) {
   const std::size_t mark = request.target.find('?');
   Json given = parse_query(mark == std::string::npos ? "" : std::string_view(request.target).substr(mark + 1));
-  const auto text = decode_text(request.body, "the request");
-  if (!text) return pass(text);
-  if (!trimmed(*text).empty()) {
-    const auto body = parse_json(*text);
+  const auto text = TRY(decode_text(request.body, "the request"));
+  if (!trimmed(text).empty()) {
+    const auto body = parse_json(text);
     if (!body || !body->is_object())
       return fail(Code::bad_request, "the body is one JSON object{}", body ? "" : ": " + body.error().text);
     given.update(*body);

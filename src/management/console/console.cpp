@@ -118,9 +118,8 @@ Console::Console(std::unique_ptr<Impl> impl) : impl_(std::move(impl)) {}
 Console::~Console() = default;
 
 Result<std::unique_ptr<Console>> Console::start(NodeContext node) {
-  auto tls = tls_of(node.config);
-  if (!tls) return pass(tls);
-  return std::unique_ptr<Console>(new Console(std::make_unique<Impl>(std::move(node), std::move(*tls))));
+  auto tls = TRY(tls_of(node.config));
+  return std::unique_ptr<Console>(new Console(std::make_unique<Impl>(std::move(node), std::move(tls))));
 }
 
 rpc::Pages Console::pages() { return {std::bind_front(&Impl::handle, impl_.get()), kRequestBytesMax, impl_->tls}; }

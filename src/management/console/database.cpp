@@ -113,11 +113,9 @@ Result<void> Database::save_encrypted(bool is_due) {
       (!wrapped || to_hex(wrapped->id) == saved_under_))
     return {};
   const auto keys = encryption::keys_for(path_);
-  const auto image = keys ? image_of(handle_) : pass(keys);
-  if (!image) return pass(image);
+  const auto image = TRY(keys ? image_of(handle_) : pass(keys));
   const encryption::Key& key = keys->ring.front();
-  if (auto written = write_small_file(path_ + ".enc", as_text(encrypt(key, *image)), kSecretMode); !written)
-    return written;
+  TRY(write_small_file(path_ + ".enc", as_text(encrypt(key, image)), kSecretMode));
   saved_under_ = to_hex(key.id()), saved_changes_ = sqlite3_total_changes64(handle_), saved_at_ = now;
   return {};
 }
@@ -131,17 +129,16 @@ Result<std::unique_ptr<Database>> Database::open(const std::string& path) {
   const bool is_encrypted = !path.empty() && encryption::keys_file_of(path);
   if (sqlite3_open(is_encrypted ? ":memory:" : made->path_.c_str(), &made->handle_) != SQLITE_OK)
     return std::unexpected(made->last_error());
-  if (const auto loaded = is_encrypted ? made->load_encrypted() : Result<void>(); !loaded) return pass(loaded);
+  TRY(is_encrypted ? made->load_encrypted() : Result<void>());
   if (!has_run(is_encrypted ? "PRAGMA temp_store = MEMORY; PRAGMA foreign_keys = ON" : kSettings))
     return std::unexpected(made->last_error());
-  const auto stored = made->run("PRAGMA user_version");
-  if (!stored) return pass(stored);
-  const std::int64_t version = stored->at(0).at("user_version");
+  const auto stored = TRY(made->run("PRAGMA user_version"));
+  const std::int64_t version = stored.at(0).at("user_version");
   if (version > kSchemaVersion) return fail(Code::newer_data, "{} was written by a later release", path);
   if (version == 0 && !has_run(kSchema)) return std::unexpected(made->last_error());
   if (!has_run(kReceiverOptionsSchema)) return std::unexpected(made->last_error());
   if (!is_encrypted) return made;
-  if (const auto saved = made->save_encrypted(true); !saved) return pass(saved);
+  TRY(made->save_encrypted(true));
   made->is_encrypted_ = true;
   std::error_code ignored;
   for (const char* ending : {"-wal", "-shm", ""}) std::filesystem::remove(path + ending, ignored);
@@ -176,7 +173,7 @@ Result<Json> Database::run(std::string_view statement, std::initializer_list<Jso
   if (status != SQLITE_DONE) return std::unexpected(last_error());
   if (!is_encrypted_ || sqlite3_stmt_readonly(prepared) != 0) return rows;
   const bool is_due = sqlite3_total_changes64(handle_) != changes_before && !statement.contains(" samples ");
-  if (const auto saved = save_encrypted(is_due); !saved) return pass(saved);
+  TRY(save_encrypted(is_due));
   return rows;
 }
 

@@ -59,10 +59,9 @@ Result<std::string> Users::log_in(const std::string& name, const std::string& pa
   if (const TimeMs wait_ms = throttle_.begin(in_lower_case(name), address, now_ms); wait_ms > 0)
     return fail(Code::rate_limited, "too many wrong passwords: try again in {} s", (wait_ms + 999) / 1000);
   lock.unlock();
-  const auto found = database_.run("SELECT name, password FROM users WHERE name = ?1", {name});
-  if (!found) return pass(found);
+  const auto found = TRY(database_.run("SELECT name, password FROM users WHERE name = ?1", {name}));
   // An unknown name takes as long as a known one.
-  const std::string kept = found->empty() ? std::string(2 * kSaltSize, '-') : found->front().value("password", "");
+  const std::string kept = found.empty() ? std::string(2 * kSaltSize, '-') : found.front().value("password", "");
   const std::string given = salted_hash(password, kept.substr(0, kSaltSize));
   if (given.size() != kept.size() || CRYPTO_memcmp(given.data(), kept.data(), kept.size()) != 0)
     return fail(Code::refused, "the name or the password is wrong");
@@ -73,7 +72,7 @@ Result<std::string> Users::log_in(const std::string& name, const std::string& pa
   auto stored = database_.run("DELETE FROM sessions WHERE until_ms <= ?1", {now_ms});
   if (stored)
     stored = database_.run("INSERT INTO sessions VALUES (?1, ?2, ?3)",
-                           {stored_token(token), found->front().at("name"), until_ms});
+                           {stored_token(token), found.front().at("name"), until_ms});
   return stored ? Result<std::string>(token) : pass(stored);
 }
 
@@ -82,13 +81,11 @@ Result<void> Users::log_out(const std::string& token) {
 }
 
 Result<Visitor> Users::visitor_with(const std::string& token, TimeMs now_ms) {
-  const auto found =
-      database_.run("SELECT name, role FROM sessions JOIN users USING (name) WHERE token = ?1 AND until_ms > ?2",
-                    {stored_token(token), now_ms});
-  if (!found) return pass(found);
-  if (found->empty()) return Visitor();
-  return Visitor{found->front().value("name", ""),
-                 node::console_role(found->front().value("role", "")).value_or(Role::none)};
+  const auto found = TRY(database_.run("SELECT name, role FROM sessions JOIN users USING (name) WHERE token = ?1 AND until_ms > ?2",
+                    {stored_token(token), now_ms}));
+  if (found.empty()) return Visitor();
+  return Visitor{found.front().value("name", ""),
+                 node::console_role(found.front().value("role", "")).value_or(Role::none)};
 }
 
 }  // namespace hanse::console

@@ -15,10 +15,9 @@ BlockNumber claimed_number(const proof::SignedHeader& signed_header) {
 Result<bool> Epochs::follow(const proof::EpochEnd& end) {
   if (std::ranges::binary_search(ends_, claimed_number(end.last))) return false;
   proof::Members next = members_.back();
-  auto last = next.follow(end);
-  if (!last) return pass(last);
-  ends_.push_back(last->header.number);
-  last_end_ = std::make_shared<const Block>(Block{std::move(*last), members_.back().config()});
+  auto last = TRY(next.follow(end));
+  ends_.push_back(last.header.number);
+  last_end_ = std::make_shared<const Block>(Block{std::move(last), members_.back().config()});
   members_.push_back(std::move(next));
   return true;
 }
@@ -26,9 +25,8 @@ Result<bool> Epochs::follow(const proof::EpochEnd& end) {
 Result<BlockPtr> Epochs::check(const proof::SignedHeader& signed_header) const {
   const auto end = std::ranges::lower_bound(ends_, claimed_number(signed_header));
   const proof::Members& members = members_[static_cast<std::size_t>(end - ends_.begin())];
-  auto proven = members.check(signed_header);
-  if (!proven) return pass(proven);
-  return std::make_shared<const Block>(Block{std::move(*proven), members.config()});
+  auto proven = TRY(members.check(signed_header));
+  return std::make_shared<const Block>(Block{std::move(proven), members.config()});
 }
 
 std::size_t Epochs::replay(BytesView records) {

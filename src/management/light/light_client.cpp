@@ -71,16 +71,14 @@ LightClient::~LightClient() = default;
 
 Result<std::unique_ptr<LightClient>> LightClient::start(const LightConfig& config, const Log& log) {
   auto impl = std::make_unique<Impl>();
-  auto upstreams = Upstreams::of(impl->io, config.upstreams, log);
-  if (!upstreams) return pass(upstreams);
-  impl->chain.emplace(config.genesis, std::move(*upstreams), config.is_native, log);
+  auto upstreams = TRY(Upstreams::of(impl->io, config.upstreams, log));
+  impl->chain.emplace(config.genesis, std::move(upstreams), config.is_native, log);
   if (!config.folder.empty())
-    if (const auto opened = impl->chain->open_epoch_file(config.folder); !opened) return pass(opened);
+    TRY(impl->chain->open_epoch_file(config.folder));
   net::HttpServerConfig http{.host = config.host, .port = config.port, .origin_policy = config.allowed};
   http.limits.body_bytes_max = 3 * kTransactionBytesMax;
-  auto server = net::HttpServer::start(impl->io, std::move(http), std::bind_front(&Impl::handle, impl.get()));
-  if (!server) return pass(server);
-  impl->server = std::move(*server);
+  auto server = TRY(net::HttpServer::start(impl->io, std::move(http), std::bind_front(&Impl::handle, impl.get())));
+  impl->server = std::move(server);
   return std::unique_ptr<LightClient>(new LightClient(std::move(impl)));
 }
 

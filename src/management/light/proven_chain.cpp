@@ -31,10 +31,9 @@ std::unexpected<Error> not_asked_for(std::string_view what) {
 
 template <class Fact>
 Result<Fact> fact_of(const Block& block, const proof::Claim& claim) {
-  auto fact = proof::check_claim(block.config.suite, block, claim);
-  if (!fact) return pass(fact);
-  if (!std::holds_alternative<Fact>(*fact)) return not_asked_for("kind of fact");
-  return std::get<Fact>(std::move(*fact));
+  auto fact = TRY(proof::check_claim(block.config.suite, block, claim));
+  if (!std::holds_alternative<Fact>(fact)) return not_asked_for("kind of fact");
+  return std::get<Fact>(std::move(fact));
 }
 
 Result<proof::ProvenTransaction> receipt_fact_of(const Block& block, const proof::Claim& claim, const Hash& hash) {
@@ -67,9 +66,8 @@ ProvenChain::ProvenChain(const Genesis& genesis, Upstreams upstreams, bool is_na
 }
 
 Result<void> ProvenChain::open_epoch_file(const std::string& folder) {
-  auto file = EpochFile::open(fmt::format("{}/epochs-{}", folder, proof::fingerprint_of(genesis_text_)), epochs_, log_);
-  if (!file) return pass(file);
-  file_ = std::move(*file);
+  auto file = TRY(EpochFile::open(fmt::format("{}/epochs-{}", folder, proof::fingerprint_of(genesis_text_)), epochs_, log_));
+  file_ = std::move(file);
   if (epochs_.last_end()) keep(epochs_.last_end());
   log_.info("{} holds the changes up to epoch {}", folder, epochs_.present());
   return {};
@@ -116,7 +114,7 @@ Result<proof::Proof> ProvenChain::fetch_proof(Upstream& upstream, std::string_vi
     const BlockNumber page_end = text.error().block_number;
     const auto page_text = upstream.ask(proof_request(kBlockSubject, number_param(page_end), known));
     const auto page = page_text ? parse(*page_text) : pass(page_text);
-    if (const auto certified = page ? certify(*page) : pass(page); !certified) return pass(certified);
+    TRY(page ? certify(*page) : pass(page));
     if (present_epoch() == known) return fail(Code::bad_encoding, "its page of epochs holds none");
   }
 }
@@ -124,9 +122,8 @@ Result<proof::Proof> ProvenChain::fetch_proof(Upstream& upstream, std::string_vi
 Result<BlockPtr> ProvenChain::certify(const proof::Proof& proof) {
   const std::lock_guard lock(mutex_);
   for (const proof::EpochEnd& end : proof.epochs) {
-    const auto is_new = epochs_.follow(end);
-    if (!is_new) return pass(is_new);
-    if (!*is_new) continue;
+    const auto is_new = TRY(epochs_.follow(end));
+    if (!is_new) continue;
     keep(epochs_.last_end());
     if (const auto saved = file_ ? file_->append(end) : Result<void>(); !saved) {
       log_.error("later epochs are not remembered: {}", saved.error().text);
@@ -217,9 +214,8 @@ Result<GroupConfig> ProvenChain::config_after(const Block& block) {
   if (block.header.number == 0 || config_hash(block.config) == block.extra.next_config) return block.config;
   Bytes key;
   append_be(key, block.config.epoch + 1);
-  const auto planned = row(block, "config", key);
-  if (!planned) return pass(planned);
-  auto next = tars::decode<GroupConfig>(planned->value_or(Bytes()));
+  const auto planned = TRY(row(block, "config", key));
+  auto next = tars::decode<GroupConfig>(planned.value_or(Bytes()));
   if (!next || config_hash(*next) != block.extra.next_config)
     return fail(Code::not_supported,
                 "the configuration after block {} cannot be proved: it may have settings of a later "
@@ -229,23 +225,22 @@ Result<GroupConfig> ProvenChain::config_after(const Block& block) {
 }
 
 Result<AccountProof> ProvenChain::account(const Block& block, const Address& address, std::span<const Hash> slots) {
-  if (const auto provable = check_has_tries(block); !provable) return pass(provable);
+  TRY(check_has_tries(block));
   JsonWriter json;
   json.begin_object().key("kind").text("account").key("address").hex(address).key("slots").begin_array();
   for (const Hash& slot : slots) json.hex(slot);
   const std::string subject = json.end_array().end_object().take();
   return upstreams_.first<AccountProof>([&](Upstream& upstream) -> Result<AccountProof> {
     auto proof = fetch_proof(upstream, subject, number_param(block.header.number));
-    auto fact = proof ? fact_of<proof::ProvenAccount>(block, proof->claim) : pass(proof);
-    if (!fact) return pass(fact);
-    if (fact->address != address) return not_asked_for("account");
-    if (!std::ranges::equal(fact->slots, slots, {}, &std::pair<Hash, Hash>::first)) return not_asked_for("slot");
-    return AccountProof{std::get<proof::AccountClaim>(std::move(proof->claim)), std::move(*fact)};
+    auto fact = TRY(proof ? fact_of<proof::ProvenAccount>(block, proof->claim) : pass(proof));
+    if (fact.address != address) return not_asked_for("account");
+    if (!std::ranges::equal(fact.slots, slots, {}, &std::pair<Hash, Hash>::first)) return not_asked_for("slot");
+    return AccountProof{std::get<proof::AccountClaim>(std::move(proof->claim)), std::move(fact)};
   });
 }
 
 Result<std::optional<Bytes>> ProvenChain::row(const Block& block, std::string_view table, BytesView key) {
-  if (const auto provable = check_has_tries(block); !provable) return pass(provable);
+  TRY(check_has_tries(block));
   const std::string subject = JsonWriter()
                                   .begin_object()
                                   .key("kind")
@@ -258,10 +253,9 @@ Result<std::optional<Bytes>> ProvenChain::row(const Block& block, std::string_vi
                                   .take();
   return upstreams_.first<std::optional<Bytes>>([&](Upstream& upstream) -> Result<std::optional<Bytes>> {
     const auto proof = fetch_proof(upstream, subject, number_param(block.header.number));
-    auto fact = proof ? fact_of<proof::ProvenRow>(block, proof->claim) : pass(proof);
-    if (!fact) return pass(fact);
-    if (fact->table != table || !equal(fact->row, key)) return not_asked_for("row");
-    return std::move(fact->value);
+    auto fact = TRY(proof ? fact_of<proof::ProvenRow>(block, proof->claim) : pass(proof));
+    if (fact.table != table || !equal(fact.row, key)) return not_asked_for("row");
+    return std::move(fact.value);
   });
 }
 
@@ -282,19 +276,17 @@ Result<Bytes> ProvenChain::code(const Block& block, const Address& address, cons
 
 Result<Body> ProvenChain::fetch_web3_body(Upstream& upstream, const Block& block) {
   const auto listed = upstream.ask({"eth_getBlockReceipts", fmt::format("[{}]", number_param(block.header.number))});
-  auto claimed = listed ? read_receipts(*listed) : pass(listed);
-  if (!claimed) return pass(claimed);
-  Body body{{}, std::move(claimed->receipts)};
+  auto claimed = TRY(listed ? read_receipts(*listed) : pass(listed));
+  Body body{{}, std::move(claimed.receipts)};
   const auto asked = upstream.query_many(
       body.receipts.size(),
       [&](std::size_t i) {
-        return Request{"eth_getRawTransactionByHash", fmt::format("[{}]", hex_param(claimed->transactions[i]))};
+        return Request{"eth_getRawTransactionByHash", fmt::format("[{}]", hex_param(claimed.transactions[i]))};
       },
       [&](const std::string& text) -> Result<void> {
         const auto bytes = read_hex(text);
-        auto tx = bytes ? decode_either_kind(block.config.suite, *bytes) : pass(bytes);
-        if (!tx) return pass(tx);
-        body.transactions.push_back(std::move(*tx));
+        auto tx = TRY(bytes ? decode_either_kind(block.config.suite, *bytes) : pass(bytes));
+        body.transactions.push_back(std::move(tx));
         return {};
       });
   if (!asked) return pass(asked);
@@ -306,18 +298,16 @@ Result<Body> ProvenChain::fetch_native_body(Upstream& upstream, const Block& blo
   JsonWriter params;
   params.begin_array().text(block.config.group_id).text("").number(block.header.number).boolean(false).boolean(true);
   const auto listed = upstream.ask({"getBlockByNumber", params.end_array().take()});
-  const auto hashes = listed ? read_transaction_hashes(*listed) : pass(listed);
-  if (!hashes) return pass(hashes);
+  const auto hashes = TRY(listed ? read_transaction_hashes(*listed) : pass(listed));
   Body body;
   const auto asked = upstream.query_many(
-      hashes->size(),
-      [&](std::size_t i) { return proof_request(receipt_subject((*hashes)[i]), kLatest, block.config.epoch); },
+      hashes.size(),
+      [&](std::size_t i) { return proof_request(receipt_subject(hashes[i]), kLatest, block.config.epoch); },
       [&](const std::string& text) -> Result<void> {
         const auto proof = parse(text);
-        auto fact = proof ? receipt_fact_of(block, proof->claim, (*hashes)[body.receipts.size()]) : pass(proof);
-        if (!fact) return pass(fact);
-        body.transactions.push_back(std::move(fact->transaction));
-        body.receipts.push_back(receipt_of(std::move(*fact->receipt)));
+        auto fact = TRY(proof ? receipt_fact_of(block, proof->claim, hashes[body.receipts.size()]) : pass(proof));
+        body.transactions.push_back(std::move(fact.transaction));
+        body.receipts.push_back(receipt_of(std::move(*fact.receipt)));
         return {};
       });
   if (!asked) return pass(asked);
@@ -326,7 +316,7 @@ Result<Body> ProvenChain::fetch_native_body(Upstream& upstream, const Block& blo
 
 Result<std::shared_ptr<const Body>> ProvenChain::body(const Block& block) {
   if (block.header.number == 0) return std::make_shared<const Body>();
-  if (const auto provable = check_has_tries(block); !provable) return pass(provable);
+  TRY(check_has_tries(block));
   {
     const std::lock_guard lock(mutex_);
     for (const auto& [hash, known] : bodies_)
@@ -344,24 +334,21 @@ Result<std::shared_ptr<const Body>> ProvenChain::body(const Block& block) {
 
 Result<Included> ProvenChain::transaction(const Hash& hash) {
   using Shown = std::pair<BlockPtr, proof::ProvenTransaction>;
-  auto shown = upstreams_.first<Shown>([&](Upstream& upstream) -> Result<Shown> {
+  auto shown = TRY(upstreams_.first<Shown>([&](Upstream& upstream) -> Result<Shown> {
     const auto proof = fetch_proof(upstream, receipt_subject(hash), kLatest);
     const auto block = proof ? certify(*proof) : pass(proof);
-    auto fact = block ? receipt_fact_of(**block, proof->claim, hash) : pass(block);
-    if (!fact) return pass(fact);
-    return Shown(*block, std::move(*fact));
-  });
-  if (!shown) return pass(shown);
-  auto& [block, fact] = *shown;
+    auto fact = TRY(block ? receipt_fact_of(**block, proof->claim, hash) : pass(block));
+    return Shown(*block, std::move(fact));
+  }));
+  auto& [block, fact] = shown;
   if (fact.index == 0) {
     Body first{{std::move(fact.transaction)}, {receipt_of(std::move(*fact.receipt))}};
     complete_receipts(*block, first);
     return Included{block, std::move(first.transactions[0]), std::move(first.receipts[0])};
   }
   // The gas that it used and the places of its logs follow from the receipts before it.
-  const auto whole = body(*block);
-  if (!whole) return pass(whole);
-  return Included{block, (*whole)->transactions.at(fact.index), (*whole)->receipts.at(fact.index)};
+  const auto whole = TRY(body(*block));
+  return Included{block, whole->transactions.at(fact.index), whole->receipts.at(fact.index)};
 }
 
 }  // namespace hanse::light

@@ -23,7 +23,7 @@ Result<Row> ProvenState::get(BytesView key) const {
     return change ? change->value.transform([](BytesView value) { return to_bytes(value); }) : std::nullopt;
   }
   if (const auto found = known_.find(to_bytes(key)); found != known_.end()) return found->second;
-  if (const auto allowed = count_read(); !allowed) return pass(allowed);
+  TRY(count_read());
   auto value = read(key);
   if (!value) return value;
   if (*value) bytes_ += (*value)->size();
@@ -38,19 +38,16 @@ Result<Row> ProvenState::read(BytesView key) const {
   if (key[0] == 'c') return read_code(Hash::of(rest));
   if (key[0] == 't') return chain_.row(*block_, as_text(rest.subspan(1, rest[0])), rest.subspan(1u + rest[0]));
   CHECK(key[0] == 's');
-  const auto word = slot(Address::of(rest.first(Address::kSize)), Hash::of(rest.subspan(Address::kSize)));
-  if (!word) return pass(word);
-  return word->is_zero() ? Row() : Row(to_bytes(*word));
+  const auto word = TRY(slot(Address::of(rest.first(Address::kSize)), Hash::of(rest.subspan(Address::kSize))));
+  return word.is_zero() ? Row() : Row(to_bytes(word));
 }
 
 Result<Row> ProvenState::read_account(const Address& address) const {
-  auto found = account(address);
-  if (!found) return pass(found);
+  auto found = TRY(account(address));
   const Hash mark_slot = Hasher(block_->config.suite).update(as_bytes("r")).update(address).finish();  // docs/PROOFS.md
-  const auto mark = slot(proof::kRowsAccount, mark_slot);
-  if (!mark) return pass(mark);
-  found->is_restricted = !mark->is_zero();
-  return *found == state::Account() ? Row() : Row(tars::encode(*found));
+  const auto mark = TRY(slot(proof::kRowsAccount, mark_slot));
+  found.is_restricted = !mark.is_zero();
+  return found == state::Account() ? Row() : Row(tars::encode(found));
 }
 
 Result<Row> ProvenState::read_code(const Hash& code_hash) const {
@@ -64,9 +61,8 @@ Result<state::Account> ProvenState::account(const Address& address) const {
     const Row row = get(state::account_key(address)).value();
     return row ? tars::decode<state::Account>(*row) : state::Account();
   }
-  const auto shown = chain_.account(*block_, address);
-  if (!shown) return pass(shown);
-  const proof::Account& leaf = shown->proven.account;
+  const auto shown = TRY(chain_.account(*block_, address));
+  const proof::Account& leaf = shown.proven.account;
   if (leaf.code_hash == hash_of_nothing(block_->config.suite)) return state::Account{leaf.balance, leaf.nonce, {}};
   code_owners_.emplace(leaf.code_hash, address);
   return state::Account{leaf.balance, leaf.nonce, leaf.code_hash};
@@ -74,23 +70,20 @@ Result<state::Account> ProvenState::account(const Address& address) const {
 
 Result<Hash> ProvenState::slot(const Address& address, const Hash& key) const {
   if (block_->header.number == 0) return Hash();  // a genesis has no contracts
-  const auto shown = chain_.account(*block_, address, {&key, 1});
-  if (!shown) return pass(shown);
-  return shown->proven.slots[0].second;
+  const auto shown = TRY(chain_.account(*block_, address, {&key, 1}));
+  return shown.proven.slots[0].second;
 }
 
 Result<Bytes> ProvenState::code(const Address& address) const {
-  const auto owner = account(address);
-  if (!owner) return pass(owner);
-  return owner->code_hash ? chain_.code(*block_, address, *owner->code_hash) : Bytes();
+  const auto owner = TRY(account(address));
+  return owner.code_hash ? chain_.code(*block_, address, *owner.code_hash) : Bytes();
 }
 
 Result<Hash> ProvenState::block_hash(BlockNumber number) const {
   if (number < 0 || number > block_->header.number) return Hash();
-  if (const auto allowed = count_read(); !allowed) return pass(allowed);
-  const auto block = chain_.block(number);
-  if (!block) return pass(block);
-  return web3_hash_of((*block)->header, (*block)->hash);
+  TRY(count_read());
+  const auto block = TRY(chain_.block(number));
+  return web3_hash_of(block->header, block->hash);
 }
 
 }  // namespace hanse::light

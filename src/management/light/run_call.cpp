@@ -38,23 +38,22 @@ executor::CallRequest request_of(const port::CallContract& call) {
 
 Result<CallReply> run_after(ProvenChain& chain, const BlockPtr& block, const port::CallContract& call,
                             const std::atomic<bool>& is_late, Run run) {
-  const auto config = chain.config_after(*block);
-  if (!config) return pass(config);
-  if ((config->features.bits & ~Features::known().bits) != 0)
+  const auto config = TRY(chain.config_after(*block));
+  if ((config.features.bits & ~Features::known().bits) != 0)
     return fail(Code::not_supported, "the group has features that this release cannot run: upgrade the light client");
-  if (call.chain_id.value_or(config->web3_chain_id) != config->web3_chain_id)
+  if (call.chain_id.value_or(config.web3_chain_id) != config.web3_chain_id)
     return fail(Code::execution_failed, "chainId does not match node's (have={}, want={})", *call.chain_id,
-                config->web3_chain_id);
+                config.web3_chain_id);
   const ProvenState proven(chain, block, is_late);
   std::optional<Error> unread;
-  executor::BlockContext context = context_after(*block, *config, call.in_next_block);
+  executor::BlockContext context = context_after(*block, config, call.in_next_block);
   context.discarded = &is_late;
   context.block_hash = [&](BlockNumber number) {
     const auto hash = unread ? Hash() : proven.block_hash(number);
     if (!hash) unread = hash.error();
     return hash.value_or(Hash());
   };
-  const auto state = executor::OverriddenState::over(proven, config->suite, call.overrides);
+  const auto state = executor::OverriddenState::over(proven, config.suite, call.overrides);
   auto result = state ? run(context, request_of(call), *state) : pass(state);
   if ((unread || !result) && is_late)
     return fail(Code::too_large, "the call takes too long for a light client: ask a node");
@@ -87,13 +86,12 @@ Result<CallReply> run_call(ProvenChain& chain, const port::CallContract& call, c
 }
 
 Result<CallReply> run_estimate(ProvenChain& chain, port::CallContract call, const std::atomic<bool>& is_late) {
-  const auto block = chain.block(call.at);
-  if (!block) return pass(block);
+  const auto block = TRY(chain.block(call.at));
   // Blocks may share a second, and a contract may do more in a new one: a node too asks it in a new one.
-  const TimeMs latest_s = (*block)->header.timestamp_ms / 1000;
+  const TimeMs latest_s = block->header.timestamp_ms / 1000;
   if (call.in_next_block && !call.block.timestamp_s && wall_ms() / 1000 <= latest_s)
     call.block.timestamp_s = static_cast<std::uint64_t>(latest_s) + 1;
-  return run_after(chain, *block, call, is_late, estimate);
+  return run_after(chain, block, call, is_late, estimate);
 }
 
 }  // namespace hanse::light

@@ -103,10 +103,9 @@ Result<void> Upstream::query_many(std::size_t count, const std::function<Request
     const auto letter = Clock::now() < end ? mailbox->take(taken, end) : std::nullopt;
     if (!letter)
       return fail(Code::timeout, "it has answered {} of {} requests in {} s", taken, count, kManyTimeMax.count());
-    const auto outcome = outcome_of(letter->second);
-    if (!outcome) return pass(outcome);
-    if (!*outcome) return std::unexpected(error_of(outcome->error()));
-    if (auto good = take(**outcome); !good) return good;
+    const auto outcome = TRY(outcome_of(letter->second));
+    if (!outcome) return std::unexpected(error_of(outcome.error()));
+    TRY(take(*outcome));
   }
   return {};
 }
@@ -134,9 +133,8 @@ Result<Upstreams> Upstreams::of(net::IoPool& io, std::span<const std::string> ur
   if (urls.empty()) return fail(Code::bad_config, "a light client needs a node to ask");
   Upstreams upstreams;
   for (const std::string& text : urls) {
-    const auto url = net::parse_url(text);
-    if (!url) return pass(url);
-    upstreams.all_.push_back(std::make_unique<Upstream>(io, text, *url, log));
+    const auto url = TRY(net::parse_url(text));
+    upstreams.all_.push_back(std::make_unique<Upstream>(io, text, url, log));
   }
   return upstreams;
 }

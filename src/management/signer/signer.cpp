@@ -212,7 +212,7 @@ Result<std::unique_ptr<Signer>> Signer::start(SignerConfig config, std::map<Addr
   std::unique_ptr<Signer> signer(new Signer(std::make_unique<Impl>()));
   Impl& impl = *signer->impl_;
   impl.keys = std::move(keys);
-  if (const auto set = signer->set_callers(std::move(config.callers)); !set) return pass(set);
+  TRY(signer->set_callers(std::move(config.callers)));
   const std::string log_file = config.folder + "/signed.log";
   impl.log = ::open(log_file.c_str(), O_WRONLY | O_APPEND | O_CREAT | O_CLOEXEC, kSecretMode);
   if (impl.log < 0) return fail(Code::io, "{}: {}", log_file, std::strerror(errno));
@@ -220,9 +220,8 @@ Result<std::unique_ptr<Signer>> Signer::start(SignerConfig config, std::map<Addr
       .host = config.listen_host, .port = config.port, .refusal_fields = kCrossOrigin, .plain = net::Plain::loopback};
   http.limits.body_bytes_max = 3 * kTransactionBytesMax;
   if (!config.cert_file.empty()) {
-    auto tls = net::TlsContext::for_browsers(config.cert_file, config.key_file);
-    if (!tls) return pass(tls);
-    http.tls = std::move(*tls);
+    auto tls = TRY(net::TlsContext::for_browsers(config.cert_file, config.key_file));
+    http.tls = std::move(tls);
   }
   for (const auto& [address, key] : impl.keys) {
     if (!key.device) continue;
@@ -231,9 +230,8 @@ Result<std::unique_ptr<Signer>> Signer::start(SignerConfig config, std::map<Addr
     impl.device_threads.emplace(kDeviceThreads);
     impl.io.at(0).post([&impl] { impl.check_devices(); });
   }
-  auto started = net::HttpServer::start(impl.io, std::move(http), std::bind_front(&Impl::handle, &impl));
-  if (!started) return pass(started);
-  impl.server = std::move(*started);
+  auto started = TRY(net::HttpServer::start(impl.io, std::move(http), std::bind_front(&Impl::handle, &impl)));
+  impl.server = std::move(started);
   return signer;
 }
 

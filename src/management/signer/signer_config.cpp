@@ -32,11 +32,10 @@ Result<Caller> read_caller(ConfigFile& file, const std::string& name) {
   if (!accounts || !receivers) return pass(accounts ? receivers : accounts);
   const auto value_max = U256::from_decimal(file.text_or(section, "value_max", "0"));
   if (!value_max) return std::unexpected(file.error_at(section, "value_max", "must be a number of wei"));
-  const auto is_unlimited = file.flag_or(section, "unlimited", false);
-  if (!is_unlimited) return pass(is_unlimited);
-  if (*is_unlimited && (!receivers->empty() || !value_max->is_zero()))
+  const auto is_unlimited = TRY(file.flag_or(section, "unlimited", false));
+  if (is_unlimited && (!receivers->empty() || !value_max->is_zero()))
     return std::unexpected(file.error_at(section, "unlimited", "does not go with `to` or `value_max`"));
-  return Caller{name, *token_hash, std::move(*accounts), std::move(*receivers), *value_max, *is_unlimited};
+  return Caller{name, *token_hash, std::move(*accounts), std::move(*receivers), *value_max, is_unlimited};
 }
 
 std::string joined_addresses(const std::vector<Address>& addresses) {
@@ -50,26 +49,23 @@ std::string joined_addresses(const std::vector<Address>& addresses) {
 std::string config_file_of(const std::string& folder) { return folder + "/signer.ini"; }
 
 Result<SignerConfig> parse_signer_config(std::string_view text, const std::string& folder) {
-  auto file = ConfigFile::parse(text, config_file_of(folder));
-  if (!file) return pass(file);
+  auto file = TRY(ConfigFile::parse(text, config_file_of(folder)));
   SignerConfig config{.folder = folder};
-  config.listen_host = file->text_or("signer", "listen_host", config.listen_host);
-  const auto port = file->number_or("signer", "port", config.port, 0, 65535);
-  if (!port) return pass(port);
-  config.port = static_cast<std::uint16_t>(*port);
+  config.listen_host = file.text_or("signer", "listen_host", config.listen_host);
+  const auto port = TRY(file.number_or("signer", "port", config.port, 0, 65535));
+  config.port = static_cast<std::uint16_t>(port);
   for (const auto& [key, path] : {std::pair{"certificate", &config.cert_file}, {"key", &config.key_file}})
-    if (const std::string name = file->text_or("signer", key, ""); !name.empty())
+    if (const std::string name = file.text_or("signer", key, ""); !name.empty())
       *path = std::filesystem::path(folder) / name;
   if (config.cert_file.empty() != config.key_file.empty())
-    return std::unexpected(file->error_at("signer", "certificate", "and key go together"));
+    return std::unexpected(file.error_at("signer", "certificate", "and key go together"));
   constexpr std::string_view kCallerPrefix = "caller.";
-  for (const std::string& section : file->sections()) {
+  for (const std::string& section : file.sections()) {
     if (!section.starts_with(kCallerPrefix)) continue;
-    auto caller = read_caller(*file, section.substr(kCallerPrefix.size()));
-    if (!caller) return pass(caller);
-    config.callers.push_back(std::move(*caller));
+    auto caller = TRY(read_caller(file, section.substr(kCallerPrefix.size())));
+    config.callers.push_back(std::move(caller));
   }
-  if (const auto all_read = file->check_all_read(); !all_read) return pass(all_read);
+  TRY(file.check_all_read());
   return config;
 }
 

@@ -169,9 +169,8 @@ TEST(Archive, NamesEachChangedByteAndEachCut) {
   const auto read = [](BytesView bytes) -> Result<void> {
     std::istringstream input{std::string(as_text(bytes))};
     for (RecordReader reader(input, bytes.size());;) {
-      const auto record = reader.next();
-      if (!record) return pass(record);
-      if (std::holds_alternative<FileEnd>(*record)) return {};
+      const auto record = TRY(reader.next());
+      if (std::holds_alternative<FileEnd>(record)) return {};
     }
   };
   ASSERT_TRUE(read(whole));

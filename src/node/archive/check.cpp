@@ -101,11 +101,10 @@ Result<CheckedBlock> check_contents(const GroupConfig& config, proof::ProvenHead
   if (proposal_hash(config.suite, config.chain_id, config.group_id, proposal.head) != proven.extra.proposal ||
       payload_hash_of(config.suite, proposal.payload) != proposal.head.payload_hash)
     return wrong(block, "another proposal than its header names");
-  auto transactions = transactions_of(config.suite, block);
-  if (!transactions) return pass(transactions);
-  std::vector<std::uint32_t> run = places_that_ran(transactions->size(), proven.extra.not_run);
-  CheckedBlock checked{std::move(proven), std::move(*transactions), std::move(run)};
-  if (const auto good = check_roots(config.suite, checked, block); !good) return pass(good);
+  auto transactions = TRY(transactions_of(config.suite, block));
+  std::vector<std::uint32_t> run = places_that_ran(transactions.size(), proven.extra.not_run);
+  CheckedBlock checked{std::move(proven), std::move(transactions), std::move(run)};
+  TRY(check_roots(config.suite, checked, block));
   return checked;
 }
 
@@ -131,10 +130,9 @@ Result<proof::ProvenHeader> BlockChecker::check_header(const Block& block) {
 }
 
 Result<CheckedBlock> BlockChecker::check(const Block& block) {
-  auto proven = check_header(block);
-  if (!proven) return pass(proven);
-  if (depth_ == Depth::headers) return CheckedBlock{std::move(*proven), {}, {}};
-  return check_contents(members_.config(), std::move(*proven), block);  // no epoch changes suite, chain or group
+  auto proven = TRY(check_header(block));
+  if (depth_ == Depth::headers) return CheckedBlock{std::move(proven), {}, {}};
+  return check_contents(members_.config(), std::move(proven), block);  // no epoch changes suite, chain or group
 }
 
 }  // namespace hanse::node::archive

@@ -36,12 +36,11 @@ Result<Summary> check_records(const Origin& origin, const std::string& path, Dep
   BlockChecker checker(origin, depth);
   Summary summary{.file_count = 1};
   const auto take_block = [&](const Block& block) -> Result<void> {
-    const auto checked = checker.check(block);
-    if (!checked) return pass(checked);
-    if (summary.first == 0) summary.first = block.number(), summary.parent_hash = checked->proven.header.parent_hash;
-    summary.last = block.number(), summary.last_hash = checked->proven.hash;
+    const auto checked = TRY(checker.check(block));
+    if (summary.first == 0) summary.first = block.number(), summary.parent_hash = checked.proven.header.parent_hash;
+    summary.last = block.number(), summary.last_hash = checked.proven.hash;
     summary.transaction_count += block.receipts.size();
-    return visit ? visit(block, *checked) : Result<void>();
+    return visit ? visit(block, checked) : Result<void>();
   };
   const auto read = read_file(path, [&](const Record& record) -> Result<bool> {
     Result<void> good;
@@ -79,9 +78,8 @@ Result<std::vector<ListedFile>> list_files(const std::string& folder) {
   std::error_code error;
   for (fs::directory_iterator at(folder, error), end; !error && at != end; at.increment(error)) {
     if (at->path().extension() != kExtension) continue;
-    auto file = listed(at->path());
-    if (!file) return pass(file);
-    files.push_back(std::move(*file));
+    auto file = TRY(listed(at->path()));
+    files.push_back(std::move(file));
   }
   if (error) return fail(Code::io, "{} cannot be read: {}", folder, error.message());
   std::ranges::sort(files, {}, &ListedFile::first);
@@ -102,13 +100,11 @@ Result<void> read_file(const std::string& path, const std::function<Result<bool>
   std::error_code error;
   const std::uintmax_t size = fs::file_size(path, error);  // of regular files only: a pipe would never open
   if (error) return fail(Code::io, "{} cannot be read: {}", path, error.message());
-  const auto header = encryption::header_of_file(path);
-  if (!header) return pass(header);
-  if (*header) {
-    const auto file = encryption::DecryptedFile::open(path);
-    if (!file) return pass(file);
-    const auto read = read_records(path, (*file)->stream(), (*file)->size(), visit);
-    return (*file)->error() ? std::unexpected(*(*file)->error()) : read;
+  const auto header = TRY(encryption::header_of_file(path));
+  if (header) {
+    const auto file = TRY(encryption::DecryptedFile::open(path));
+    const auto read = read_records(path, file->stream(), file->size(), visit);
+    return file->error() ? std::unexpected(*file->error()) : read;
   }
   std::ifstream input(path, std::ios::binary);
   if (!input) return fail(Code::io, "{} cannot be read: {}", path, std::strerror(errno));
@@ -126,14 +122,13 @@ Result<Summary> check_file(const Origin& origin, const ListedFile& file, Depth d
 Result<Summary> check_archive(const Origin& origin, const std::string& file_or_folder) {
   if (std::error_code ignored; !fs::is_directory(file_or_folder, ignored))
     return check_records(origin, file_or_folder, Depth::contents, {});
-  const auto files = list_some_files(file_or_folder);
-  if (!files) return pass(files);
-  for (std::size_t i = 1; i < files->size(); ++i)  // from the names, before hours of reading
-    if (const BlockNumber last = (*files)[i - 1].last; (*files)[i].first != last + 1)
+  const auto files = TRY(list_some_files(file_or_folder));
+  for (std::size_t i = 1; i < files.size(); ++i)  // from the names, before hours of reading
+    if (const BlockNumber last = files[i - 1].last; files[i].first != last + 1)
       return fail(Code::corrupt, "{} has a gap: no file has the blocks {} to {}", file_or_folder, last + 1,
-                  (*files)[i].first - 1);
+                  files[i].first - 1);
   Summary all;
-  for (const ListedFile& file : *files) {
+  for (const ListedFile& file : files) {
     const auto one = check_file(origin, file, Depth::contents);
     if (!one) return one;
     if (all.file_count == 0) all.first = one->first, all.parent_hash = one->parent_hash;

@@ -74,18 +74,16 @@ Result<Record> RecordReader::read_record() {
     return fail(Code::corrupt, "a byte was changed between {} and {}, {}: the checksum does not hold", begin, offset_,
                 position());
   };
-  const auto prefix = read(kPrefixBytes);
-  if (!prefix) return pass(prefix);
-  const auto size = read_be<std::uint32_t>(prefix->data() + 1);
-  if (*prefix != prefix_of(prefix->front(), size)) return changed();
+  const auto prefix = TRY(read(kPrefixBytes));
+  const auto size = read_be<std::uint32_t>(prefix.data() + 1);
+  if (prefix != prefix_of(prefix.front(), size)) return changed();
   if (size > kRecordBytesMax)
     return fail(Code::corrupt, "the record at byte {} has more than {} MiB", begin, kRecordBytesMax >> 20);
-  const auto rest = read(size + Hash::kSize);
-  if (!rest) return pass(rest);
-  const BytesView body = BytesView(*rest).first(size);
-  checksum_ = checksum_after(checksum_, *prefix, body);
-  if (!equal(checksum_, BytesView(*rest).subspan(size))) return changed();
-  auto record = decode_record(prefix->front(), body);
+  const auto rest = TRY(read(size + Hash::kSize));
+  const BytesView body = BytesView(rest).first(size);
+  checksum_ = checksum_after(checksum_, prefix, body);
+  if (!equal(checksum_, BytesView(rest).subspan(size))) return changed();
+  auto record = decode_record(prefix.front(), body);
   if (!record) return fail(Code::corrupt, "the record at byte {} is malformed: {}", begin, record.error().text);
   return record;
 }
@@ -113,15 +111,14 @@ Result<void> RecordReader::check_order(const Record& record) {
 
 Result<Record> RecordReader::next() {
   if (offset_ == 0) {
-    const auto magic = read(kMagic.size());
-    if (!magic) return pass(magic);
-    if (as_text(*magic) != kMagic)
+    const auto magic = TRY(read(kMagic.size()));
+    if (as_text(magic) != kMagic)
       return fail(Code::corrupt, "the file is no archive of this release, or a byte of its first {} was changed",
                   kMagic.size());
   }
   auto record = read_record();
   if (!record) return record;
-  if (const auto in_order = check_order(*record); !in_order) return pass(in_order);
+  TRY(check_order(*record));
   return record;
 }
 

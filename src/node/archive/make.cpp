@@ -54,7 +54,7 @@ Result<File> make_and_lock(const std::string& folder) {
   if (error) return fail(Code::io, "{} cannot be made: {}", folder, error.message());
   for (fs::path at = whole; at != at.root_path() && ::access(at.parent_path().c_str(), R_OK | W_OK) == 0;
        at = at.parent_path())
-    if (const auto synced = sync_path(at.parent_path().string()); !synced) return pass(synced);
+    TRY(sync_path(at.parent_path().string()));
   const std::string path = (whole / kLock).string();
   File lock(std::fopen(path.c_str(), "abe"));
   if (!lock) return not_written(path);
@@ -64,17 +64,13 @@ Result<File> make_and_lock(const std::string& folder) {
 }
 
 Result<Block> read_block(const LedgerView& view, BlockNumber number) {
-  auto signed_header = ledger::signed_header(view, number);
-  if (!signed_header) return pass(signed_header);
-  auto certified = view.certified_block(number);
-  if (!certified) return pass(certified);
-  auto receipts = view.receipts(number);
-  if (!receipts) return pass(receipts);
-  const auto next_config = view.snapshot().get(key_of(Tag::config, number + 1));
-  if (!next_config) return pass(next_config);
-  for (EncodedTransaction& tx : certified->transactions) tx.named_sender.reset();
-  return Block{std::move(*signed_header), std::move(certified->proposal), std::move(certified->transactions),
-               std::move(*receipts), next_config->value_or(Bytes())};
+  auto signed_header = TRY(ledger::signed_header(view, number));
+  auto certified = TRY(view.certified_block(number));
+  auto receipts = TRY(view.receipts(number));
+  const auto next_config = TRY(view.snapshot().get(key_of(Tag::config, number + 1)));
+  for (EncodedTransaction& tx : certified.transactions) tx.named_sender.reset();
+  return Block{std::move(signed_header), std::move(certified.proposal), std::move(certified.transactions),
+               std::move(receipts), next_config.value_or(Bytes())};
 }
 
 // One at a time: ledger::epoch_ends() holds them all, and only as many as fit an answer.
@@ -95,9 +91,8 @@ Result<BlockNumber> write_file(const LedgerView& view, const Origin& origin, con
                                const MakeRequest& request) {
   std::optional<encryption::Encryptor> encryptor;
   if (!request.keys_file.empty()) {
-    const auto keys = encryption::load_node_keys(keys_file_in(request.folder));
-    if (!keys) return pass(keys);
-    encryptor.emplace(keys->ring.front(), encryption::Layout::chunks);
+    const auto keys = TRY(encryption::load_node_keys(keys_file_in(request.folder)));
+    encryptor.emplace(keys.ring.front(), encryption::Layout::chunks);
   }
   const File out(std::fopen(file.path.c_str(), "wbe"));
   if (!out) return not_written(file.path);
@@ -107,13 +102,12 @@ Result<BlockNumber> write_file(const LedgerView& view, const Origin& origin, con
   RecordEncoder encoder;
   std::uint64_t bytes = 0;
   const auto add = [&](const Record& record) -> Result<void> {
-    const auto encoded = encoder.encode(record);
-    if (!encoded) return pass(encoded);
+    const auto encoded = TRY(encoder.encode(record));
     Bytes encrypted;
-    if (encryptor) encryptor->add(*encoded, encrypted);
+    if (encryptor) encryptor->add(encoded, encrypted);
     if (encryptor && std::holds_alternative<FileEnd>(record)) encryptor->finish(encrypted);
-    if (!write(encryptor ? encrypted : *encoded)) return not_written(file.path);
-    if (std::holds_alternative<Block>(record)) bytes += encoded->size();
+    if (!write(encryptor ? encrypted : encoded)) return not_written(file.path);
+    if (std::holds_alternative<Block>(record)) bytes += encoded.size();
     return {};
   };
   Result<void> good = add(FileHead{origin.text, file.first});
@@ -132,13 +126,12 @@ Result<BlockNumber> write_file(const LedgerView& view, const Origin& origin, con
 // That the disk has the file, and that it holds this ledger's blocks up to `last`. Counts those from `first` on.
 Result<Summary> read_back(const LedgerView& view, const Origin& origin, const ListedFile& file, BlockNumber first,
                           BlockNumber last) {
-  if (const auto synced = sync_file(file.path); !synced) return pass(synced);
+  TRY(sync_file(file.path));
   std::uint64_t transaction_count = 0;
   const auto compare = [&](const Block& block, const CheckedBlock& checked) -> Result<void> {
     if (block.number() < first || block.number() > last) return {};
-    const auto own = view.header_hash(block.number());
-    if (!own) return pass(own);
-    if (*own != checked.proven.hash)
+    const auto own = TRY(view.header_hash(block.number()));
+    if (own != checked.proven.hash)
       return fail(Code::corrupt, "its block {} is not this node's: it is of another history", block.number());
     transaction_count += block.receipts.size();
     return {};
@@ -166,7 +159,7 @@ Result<void> check_folder(const Origin& origin, std::span<const ListedFile> file
                           BlockNumber below) {
   for (const ListedFile& file : files) {
     const auto read = read_file(file.path, [&](const Record& head) -> Result<bool> {
-      if (const auto same = check_origin(origin, std::get<FileHead>(head)); !same) return pass(same);
+      TRY(check_origin(origin, std::get<FileHead>(head)));
       return false;
     });
     if (!read) return read;
@@ -200,21 +193,19 @@ Result<Moved> write_archive(ledger::Ledger& ledger, const Origin& origin, const 
       request.keys_file.empty() && std::filesystem::exists(keys_file_in(request.folder), ignored))
     return fail(Code::bad_config, "{} is encrypted, and this node is not: name another folder", request.folder);
   if (!request.keys_file.empty())
-    if (const auto copied = copy_keys_file(request.keys_file, request.folder); !copied) return pass(copied);
-  const auto files = list_files(request.folder);
-  if (!files) return pass(files);
-  if (const auto fits = check_folder(origin, *files, moved.first_whole, request.below); !fits) return pass(fits);
+    TRY(copy_keys_file(request.keys_file, request.folder));
+  const auto files = TRY(list_files(request.folder));
+  TRY(check_folder(origin, files, moved.first_whole, request.below));
   while (moved.first_whole < request.below) {
     const BlockNumber first = moved.first_whole, last = request.below - 1;
-    const auto next = std::ranges::lower_bound(*files, first, {}, &ListedFile::last);
-    const auto file = next == files->end()  ? add_file(*view, origin, request, first, last)
+    const auto next = std::ranges::lower_bound(files, first, {}, &ListedFile::last);
+    const auto file = TRY(next == files.end()  ? add_file(*view, origin, request, first, last)
                       : next->first > first ? add_file(*view, origin, request, first, std::min(last, next->first - 1))
-                                            : read_back(*view, origin, *next, first, std::min(last, next->last));
-    if (!file) return pass(file);
-    if (const auto synced = sync_path(request.folder); !synced) return pass(synced);
-    if (const auto raised = write_first_whole(ledger, file->last + 1, before_move); !raised) return pass(raised);
-    moved.first_whole = file->last + 1, moved.block_count += file->last + 1 - first;
-    ++moved.file_count, moved.transaction_count += file->transaction_count, moved.bytes += file->bytes;
+                                            : read_back(*view, origin, *next, first, std::min(last, next->last)));
+    TRY(sync_path(request.folder));
+    TRY(write_first_whole(ledger, file.last + 1, before_move));
+    moved.first_whole = file.last + 1, moved.block_count += file.last + 1 - first;
+    ++moved.file_count, moved.transaction_count += file.transaction_count, moved.bytes += file.bytes;
   }
   return moved;
 }

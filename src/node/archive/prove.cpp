@@ -28,9 +28,8 @@ class Search {
 
   // False: the rest of the file is not needed.
   Result<bool> operator()(FileHead& head) {
-    auto genesis = Genesis::parse(head.genesis, "its genesis");
-    if (!genesis) return pass(genesis);
-    genesis_ = std::move(*genesis);
+    auto genesis = TRY(Genesis::parse(head.genesis, "its genesis"));
+    genesis_ = std::move(genesis);
     proof_.genesis = genesis_.to_text();
     return true;
   }
@@ -47,7 +46,7 @@ class Search {
   Result<bool> operator()(Block& block) {
     if (request_.block.value_or(block.number()) == block.number() &&
         has_transaction(genesis_.config.suite, block, request_.transaction))
-      if (const auto claimed = claim(block); !claimed) return pass(claimed);
+      TRY(claim(block));
     if (is_found() || request_.block == block.number()) return false;
     if (block.next_config.empty()) return true;
     proof::EpochEnd end{std::move(block.signed_header), std::move(block.next_config)};
@@ -65,13 +64,12 @@ class Search {
     BlockChecker checker(Origin(genesis_), Depth::contents);
     for (const proof::EpochEnd& end : proof_.epochs)
       if (auto followed = checker.follow(end); !followed) return followed;
-    auto checked = checker.check(block);
-    if (!checked) return pass(checked);
+    auto checked = TRY(checker.check(block));
     std::vector<Transaction> ran;
-    for (const std::uint32_t place : checked->run) ran.push_back(std::move(checked->transactions[place]));
+    for (const std::uint32_t place : checked.run) ran.push_back(std::move(checked.transactions[place]));
     const auto found = std::ranges::find(ran, request_.transaction, &Transaction::hash);
     if (found == ran.end()) return {};
-    if (!checked->proven.extra.transactions_trie)
+    if (!checked.proven.extra.transactions_trie)
       return fail(Code::not_supported,
                   "block {} was made before its group had the setting feature_state_trie, and "
                   "commits to no trie of transactions",
@@ -93,11 +91,10 @@ class Search {
 }  // namespace
 
 Result<proof::Proof> prove(const std::string& folder, const ProofRequest& request) {
-  const auto files = list_some_files(folder);
-  if (!files) return pass(files);
+  const auto files = TRY(list_some_files(folder));
   bool has_searched = false;
   std::optional<Error> unread;  // a damaged file does not hide the others
-  for (auto file = files->rbegin(); file != files->rend(); ++file) {
+  for (auto file = files.rbegin(); file != files.rend(); ++file) {
     if (request.block && (*request.block < file->first || *request.block > file->last)) continue;
     has_searched = true;
     Search search(request);
@@ -112,7 +109,7 @@ Result<proof::Proof> prove(const std::string& folder, const ProofRequest& reques
     return fail(Code::not_found, "transaction {} did not run in block {}", to_hex0x(request.transaction),
                 *request.block);
   return fail(Code::not_found, "no file of {} has transaction {}; they go from block {} to {}", folder,
-              to_hex0x(request.transaction), files->front().first, files->back().last);
+              to_hex0x(request.transaction), files.front().first, files.back().last);
 }
 
 }  // namespace hanse::node::archive

@@ -52,9 +52,8 @@ Result<void> write_block(ledger::Ledger& ledger, const kv::WriteBatch& rows, Blo
 // and the node makes them again.
 Result<void> reopen_log_index(ledger::Ledger& ledger, BlockNumber number) {
   const auto stored = ledger.written();
-  const auto sections = ledger::log_sections(*stored, number, std::numeric_limits<BlockNumber>::max());
-  if (!sections) return pass(sections);
-  for (auto section = sections->rbegin(); section != sections->rend(); ++section) {
+  const auto sections = TRY(ledger::log_sections(*stored, number, std::numeric_limits<BlockNumber>::max()));
+  for (auto section = sections.rbegin(); section != sections.rend(); ++section) {
     kv::WriteBatch batch;
     batch.erase(key_of(Tag::log_section, section->last));
     auto done = stored->scan(key_of(Tag::log_page, section->last), key_of(Tag::log_page, section->last + 1),
@@ -79,9 +78,8 @@ Result<void> mind_log_index(ledger::Ledger& ledger, const Block& block) {
 // A ledger that began with a snapshot may have no whole block yet, or no header below its first whole one.
 Result<Hash> hash_before_first_whole(const ledger::LedgerView& view) {
   if (view.first_whole() > view.head().number) return view.head().header;
-  const auto first = view.header(view.first_whole());
-  if (!first) return pass(first);
-  return first->header.parent_hash;
+  const auto first = TRY(view.header(view.first_whole()));
+  return first.header.parent_hash;
 }
 
 // Of the blocks up to `last`, whose hash must be `last_hash`. Certified blocks of another history must not leave a row,
@@ -92,7 +90,7 @@ Result<Summary> restore_file(ledger::Ledger& ledger, const Origin& origin, const
     if (block.number() != last || checked.proven.hash == last_hash) return {};
     return fail(Code::corrupt, "its block {} is not this node's: it is of another history", last);
   };
-  if (const auto linked = check_file(origin, file, Depth::headers, compare); !linked) return linked;
+  TRY(check_file(origin, file, Depth::headers, compare));
   std::uint64_t transaction_count = 0;
   auto summary = check_file(origin, file, Depth::contents, [&](const Block& block, const CheckedBlock& checked) {
     Result<void> good = compare(block, checked);
@@ -109,26 +107,24 @@ Result<Summary> restore_file(ledger::Ledger& ledger, const Origin& origin, const
 
 Result<Moved> restore_archive(ledger::Ledger& ledger, const Origin& origin, const std::string& folder,
                               const BeforeMove& before_move) {
-  const auto files = list_some_files(folder);
-  if (!files) return pass(files);
+  const auto files = TRY(list_some_files(folder));
   Moved moved{.first_whole = first_whole_of(*ledger.view())};
   if (moved.first_whole == 1) return moved;
-  auto last_hash = hash_before_first_whole(*ledger.view());
-  if (!last_hash) return pass(last_hash);
+  auto last_hash = TRY(hash_before_first_whole(*ledger.view()));
   const auto stopped_by = [&](const Error& error) {
     return fail(error, "{}; the node has the blocks from {} on", error.text, moved.first_whole);
   };
-  for (auto file = files->rbegin(); file != files->rend(); ++file) {
+  for (auto file = files.rbegin(); file != files.rend(); ++file) {
     const BlockNumber last = moved.first_whole - 1;
     if (file->first > last) continue;
     if (file->last < last)
       return stopped_by({Code::not_found,
                          fmt::format("{} has a gap: no file has the blocks {} to {}", folder, file->last + 1, last)});
-    const auto restored = restore_file(ledger, origin, *file, last, *last_hash);
+    const auto restored = restore_file(ledger, origin, *file, last, last_hash);
     if (!restored) return stopped_by(restored.error());
     if (const auto lowered = write_first_whole(ledger, file->first, before_move); !lowered)
       return stopped_by(lowered.error());
-    *last_hash = restored->parent_hash;
+    last_hash = restored->parent_hash;
     moved.first_whole = file->first, moved.block_count += last + 1 - file->first;
     ++moved.file_count, moved.transaction_count += restored->transaction_count, moved.bytes += restored->bytes;
   }

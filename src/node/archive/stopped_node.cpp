@@ -19,7 +19,7 @@ namespace {
 namespace fs = std::filesystem;
 
 Result<GroupFolder> chosen_group(const NodeConfig& config, const std::string& id) {
-  if (const auto local = check_ledger_is_local(config); !local) return pass(local);
+  TRY(check_ledger_is_local(config));
   if (config.storage == StorageEngine::memory)
     return fail(Code::not_supported, "{} keeps its blocks in memory: it has no store to work on", config.folder);
   if (id.empty() && config.groups.size() == 1) return config.groups.front();
@@ -49,7 +49,7 @@ Result<void> remove_index(const GroupFolder& group) {
   fs::remove_all(removed, error);
   if (!error && fs::exists(index, error)) {
     fs::rename(index, removed, error);
-    if (auto synced = sync_path(parent.string()); !synced) return synced;
+    TRY(sync_path(parent.string()));
     if (!error) fs::remove_all(removed, error);
   }
   if (error) return fail(Code::io, "{} cannot be removed: {}", index.string(), error.message());
@@ -59,17 +59,15 @@ Result<void> remove_index(const GroupFolder& group) {
 // The store is closed again when it returns.
 template <class Move>
 Result<Outcome> with_ledger(const NodeConfig& config, const GroupFolder& group, const Move& move) {
-  if (const auto readable = kv::check_access(group.data_folder); !readable) return pass(readable);
+  TRY(kv::check_access(group.data_folder));
   if (is_given_up(group.data_folder))
     return fail(Code::not_found, "{} holds no store in use: start the node, and let it catch up first",
                 group.data_folder);
-  const auto genesis = Genesis::load(group.genesis_file);
-  if (!genesis) return pass(genesis);
+  const auto genesis = TRY(Genesis::load(group.genesis_file));
   const std::uint64_t bytes_before = bytes_in(group.data_folder);
-  const auto ledger = open_ledger(group.data_folder, *genesis, config.history_blocks);
-  if (!ledger) return pass(ledger);
-  const Result<Moved> moved = move(**ledger, Origin(*genesis), [&] { return remove_index(group); });
-  (*ledger)->settle();
+  const auto ledger = TRY(open_ledger(group.data_folder, genesis, config.history_blocks));
+  const Result<Moved> moved = move(*ledger, Origin(genesis), [&] { return remove_index(group); });
+  ledger->settle();
   if (!moved) return pass(moved);
   return Outcome{group.id, *moved, bytes_before};
 }
@@ -78,10 +76,9 @@ Result<Outcome> with_ledger(const NodeConfig& config, const GroupFolder& group, 
 
 Result<Outcome> archive_group(const NodeConfig& config, const std::string& group, const std::string& to,
                               Extent extent) {
-  const auto folder = chosen_group(config, group);
-  if (!folder) return pass(folder);
+  const auto folder = TRY(chosen_group(config, group));
   auto outcome =
-      with_ledger(config, *folder, [&](ledger::Ledger& ledger, const Origin& origin, const BeforeMove& before) {
+      with_ledger(config, folder, [&](ledger::Ledger& ledger, const Origin& origin, const BeforeMove& before) {
         return write_archive(ledger, origin,
                              {.folder = to,
                               .below = extent.below.value_or(ledger.view()->head().number - extent.keep + 1),
@@ -89,23 +86,22 @@ Result<Outcome> archive_group(const NodeConfig& config, const std::string& group
                              before);
       });
   if (!outcome) return outcome;
-  if (const auto erased = erase_archived(folder->data_folder, outcome->moved.first_whole); !erased)
+  if (const auto erased = erase_archived(folder.data_folder, outcome->moved.first_whole); !erased)
     return fail(erased.error(),
                 "the blocks below {} are archived, and their space is not free yet: {}; then run "
                 "this command again",
                 outcome->moved.first_whole, erased.error().text);
-  outcome->store_bytes_after = bytes_in(folder->data_folder);
+  outcome->store_bytes_after = bytes_in(folder.data_folder);
   return outcome;
 }
 
 Result<Outcome> restore_group(const NodeConfig& config, const std::string& group, const std::string& from) {
-  const auto folder = chosen_group(config, group);
-  if (!folder) return pass(folder);
+  const auto folder = TRY(chosen_group(config, group));
   auto outcome =
-      with_ledger(config, *folder, [&](ledger::Ledger& ledger, const Origin& origin, const BeforeMove& before) {
+      with_ledger(config, folder, [&](ledger::Ledger& ledger, const Origin& origin, const BeforeMove& before) {
         return restore_archive(ledger, origin, from, before);
       });
-  if (outcome) outcome->store_bytes_after = bytes_in(folder->data_folder);
+  if (outcome) outcome->store_bytes_after = bytes_in(folder.data_folder);
   return outcome;
 }
 

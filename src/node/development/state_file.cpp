@@ -95,19 +95,17 @@ Result<port::AccountOverride> account_in(std::string_view name, const element& f
 Result<SavedState> parse_state(BytesView saved) {
   if (saved.size() > kStateBytesMax) return fail(Code::too_large, "a state of more than {} bytes", kStateBytesMax);
   const bool is_zipped = saved.size() > 2 && saved[0] == 0x1f && saved[1] == 0x8b;
-  const auto text = is_zipped ? unzipped(saved) : decode_text(as_text(saved), "the state");
-  if (!text) return pass(text);
+  const auto text = TRY(is_zipped ? unzipped(saved) : decode_text(as_text(saved), "the state"));
   simdjson::dom::parser parser;
   element document;
   simdjson::dom::object accounts;
-  if (parser.parse(*text).get(document) != simdjson::SUCCESS) return fail(Code::bad_request, "the state is no JSON");
+  if (parser.parse(text).get(document) != simdjson::SUCCESS) return fail(Code::bad_request, "the state is no JSON");
   if (document["accounts"].get(accounts) != simdjson::SUCCESS)
     return fail(Code::bad_request, "the state has no accounts: it is not of the form that anvil saves");
   SavedState state;
   for (const auto [name, fields] : accounts) {
-    auto account = account_in(name, fields);
-    if (!account) return pass(account);
-    state.accounts.push_back(std::move(*account));
+    auto account = TRY(account_in(name, fields));
+    state.accounts.push_back(std::move(account));
   }
   element time;
   if (document["timestamp"].get(time) == simdjson::SUCCESS ||

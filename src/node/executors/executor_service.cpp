@@ -59,9 +59,8 @@ class ExecutorService final : public site::Service {
 }  // namespace
 
 Result<std::unique_ptr<site::Service>> start_executor_service(const site::ServiceConfig& config) {
-  const auto opened = Log::open(config.log);
-  if (!opened) return pass(opened);
-  const Log log = opened->with(site::name_of(config.role));
+  const auto opened = TRY(Log::open(config.log));
+  const Log log = opened.with(site::name_of(config.role));
   auto service = std::make_unique<ExecutorService>(config, log);
   if (const auto started = service->start(); !started) {
     log.error("cannot start: {}", started.error().text);

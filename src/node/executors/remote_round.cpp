@@ -51,7 +51,7 @@ class Round {
       send_queued();
       const std::vector<Task*> own = tasks_to_run_here();
       if (own.empty()) wait();
-      else if (const auto ran = run_here(own); !ran) return pass(ran);
+      else TRY(run_here(own));
     }
     if (const auto pace = slowest().ns_per_gas; pace > 0) block_.ns_per_gas = pace;
     std::vector<executor::PartResult> results;
@@ -185,15 +185,14 @@ class Round {
     const auto began = Clock::now();
     const bool is_disputed = task.job && task.job->state() == RemoteJob::State::disputed;
     executor::SharedBudget* const shared = is_disputed ? nullptr : shared_;
-    auto result = executor::run_part(block_.context, block_.transactions, block_.parent, *task.part, shared,
-                                     task.job ? &task.job->is_agreed() : nullptr);
-    if (!result) return pass(result);
+    auto result = TRY(executor::run_part(block_.context, block_.transactions, block_.parent, *task.part, shared,
+                                     task.job ? &task.job->is_agreed() : nullptr));
     if (task.job && task.job->is_agreed()) return {};
     if (const auto job = std::exchange(task.job, nullptr)) {
       if (shared != nullptr && shared->is_exceeded()) job->abandon();
-      else job->replace(tars::encode(*result));
+      else job->replace(tars::encode(result));
     }
-    task.result = std::move(*result);
+    task.result = std::move(result);
     task.took = Clock::now() - began;
     if (!task.part->indices.empty()) executors_.parts_here.add();
     return {};

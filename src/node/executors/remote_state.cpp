@@ -43,9 +43,8 @@ Result<typename Request::Reply> RemoteState::ask(const Request& request) const {
 }
 
 Result<void> RemoteState::open(RowCache& cache, const StateName& name, bool is_for_block) {
-  auto cached = cache.at(name, is_for_block, [this](const Hash& from) { return ask(GetDiffs{token_, from}); });
-  if (!cached) return pass(cached);
-  cache_ = std::move(*cached);
+  auto cached = TRY(cache.at(name, is_for_block, [this](const Hash& from) { return ask(GetDiffs{token_, from}); }));
+  cache_ = std::move(cached);
   return {};
 }
 
@@ -60,10 +59,9 @@ Result<Done> RemoteState::run(Guessing guessing, std::uint64_t expected_gas,
     const auto ran = Clock::now() - began - (waited_ - waited_before);
     metrics_.cached.add(std::exchange(cache_hits_, 0));
     if (unread_hash_) return std::unexpected(*unread_hash_);
-    const auto right = were_guesses_right();
-    if (!right) return pass(right);
-    if (*right && !result) return pass(result);
-    if (*right) return Done{std::move(*result), us_of(ran), us_of(Clock::now() - began_ - ran)};
+    const auto right = TRY(were_guesses_right());
+    if (right && !result) return pass(result);
+    if (right) return Done{std::move(*result), us_of(ran), us_of(Clock::now() - began_ - ran)};
     metrics_.repeated_runs.add();
   }
 }
@@ -71,7 +69,7 @@ Result<Done> RemoteState::run(Guessing guessing, std::uint64_t expected_gas,
 Result<bool> RemoteState::were_guesses_right() {
   const std::vector<Bytes> keys(guessed_.begin(), guessed_.end());
   guessed_.clear();
-  if (const auto read = fetch(keys); !read) return pass(read);
+  TRY(fetch(keys));
   return std::ranges::none_of(keys, [this](const Bytes& key) { return fetched_.at(key).has_value(); });
 }
 
@@ -93,16 +91,15 @@ std::optional<RemoteState::Value> RemoteState::known(const Bytes& key) const {
 Result<void> RemoteState::fetch(std::span<const Bytes> keys) const {
   while (!keys.empty()) {
     const auto asked = keys.first(std::min(keys.size(), kRowsMax));
-    auto rows = ask(GetRows{token_, {asked.begin(), asked.end()}});
-    if (!rows) return pass(rows);
-    if (rows->empty() || rows->size() > asked.size())
-      return fail(Code::bad_frame, "{} rows for {} keys", rows->size(), asked.size());
-    metrics_.requests.add(), metrics_.fetched.add(rows->size());
-    for (std::size_t i = 0; i < rows->size(); ++i) {
-      if (cache_.rows) cache_.rows->remember(asked[i], (*rows)[i].value, cache_.version);
-      fetched_.insert_or_assign(asked[i], std::move((*rows)[i].value));
+    auto rows = TRY(ask(GetRows{token_, {asked.begin(), asked.end()}}));
+    if (rows.empty() || rows.size() > asked.size())
+      return fail(Code::bad_frame, "{} rows for {} keys", rows.size(), asked.size());
+    metrics_.requests.add(), metrics_.fetched.add(rows.size());
+    for (std::size_t i = 0; i < rows.size(); ++i) {
+      if (cache_.rows) cache_.rows->remember(asked[i], rows[i].value, cache_.version);
+      fetched_.insert_or_assign(asked[i], std::move(rows[i].value));
     }
-    keys = keys.subspan(rows->size());
+    keys = keys.subspan(rows.size());
   }
   return {};
 }
@@ -116,7 +113,7 @@ Result<std::optional<Bytes>> RemoteState::get(BytesView key) const {
     return std::nullopt;
   }
   const auto waited_before = waited_;
-  if (const auto read = fetch({&own, 1}); !read) return pass(read);
+  TRY(fetch({&own, 1}));
   if (is_slot) ++slot_waits_, waited_for_slots_ += waited_ - waited_before;
   return fetched_.at(own);
 }
@@ -129,7 +126,7 @@ Result<std::vector<std::optional<Bytes>>> RemoteState::get_all(std::span<const B
     if (auto value = known(keys[i])) values[i] = std::move(*value);
     else missing.push_back(keys[i]), places.push_back(i);
   }
-  if (const auto read = fetch(missing); !read) return pass(read);
+  TRY(fetch(missing));
   for (std::size_t i = 0; i < places.size(); ++i) values[places[i]] = fetched_.at(missing[i]);
   return values;
 }

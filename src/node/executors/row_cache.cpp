@@ -16,12 +16,11 @@ Result<CachedState> RowCache::at(const StateName& state, bool is_for_block, cons
   const bool is_later = !rows_ || state.number > number_;
   if (!is_later && !is_for_block) return CachedState{};
 
-  const auto diffs = rows_ && is_later ? ask(headers_.front()) : std::vector<BlockDiff>();
-  if (!diffs) return pass(diffs);
-  const bool lead_there = !diffs->empty() && diffs->back().header == state.header &&
-                          std::ranges::all_of(*diffs, [](const BlockDiff& one) { return one.diff.is_well_formed(); });
+  const auto diffs = TRY(rows_ && is_later ? ask(headers_.front()) : std::vector<BlockDiff>());
+  const bool lead_there = !diffs.empty() && diffs.back().header == state.header &&
+                          std::ranges::all_of(diffs, [](const BlockDiff& one) { return one.diff.is_well_formed(); });
   if (lead_there) {
-    for (const auto& [header, diff] : *diffs) rows_->change(diff), headers_.push_front(header);
+    for (const auto& [header, diff] : diffs) rows_->change(diff), headers_.push_front(header);
     headers_.resize(std::min(headers_.size(), kNamedVersionsMax));
   } else {
     rows_ = std::make_shared<ledger::LatestRows>(bytes_max_);

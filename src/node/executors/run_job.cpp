@@ -17,9 +17,8 @@ Result<QueryResult> run_trace(const executor::BlockContext& context, const Query
   const auto end = std::chrono::steady_clock::now() +
                    std::chrono::milliseconds(std::min(query.options.timeout_ms, tracing::kTraceTimeMsMax));
   tracing::TraceBudget budget(tracing::kTraceBytesMax, [end] { return std::chrono::steady_clock::now() > end; });
-  auto json = executor::run({context, query.options, query.block, query.ran, query.index, call}, state, budget);
-  if (!json) return pass(json);
-  return QueryResult{.text = std::move(*json)};
+  auto json = TRY(executor::run({context, query.options, query.block, query.ran, query.index, call}, state, budget));
+  return QueryResult{.text = std::move(json)};
 }
 
 Result<QueryResult> run_estimate(const executor::BlockContext& context, const executor::CallRequest& call,
@@ -37,9 +36,8 @@ Result<QueryResult> run_upon(const executor::BlockContext& context, const Query&
   if (query.kind == Query::Kind::trace) return run_trace(context, query, call ? &*call : nullptr, state);
   if (!call) return fail(Code::bad_request, "a query lacks its call");
   if (query.kind == Query::Kind::estimate) return run_estimate(context, *call, state);
-  auto result = executor::call(context, *call, state);
-  if (!result) return pass(result);
-  return QueryResult{result->status, std::move(result->output), result->gas_used, std::move(result->message)};
+  auto result = TRY(executor::call(context, *call, state));
+  return QueryResult{result.status, std::move(result.output), result.gas_used, std::move(result.message)};
 }
 
 }  // namespace
@@ -47,9 +45,8 @@ Result<QueryResult> run_upon(const executor::BlockContext& context, const Query&
 Result<QueryResult> run_query(const executor::BlockContext& context, const Query& query,
                               const state::StateReader& state) {
   if (query.overrides.empty()) return run_upon(context, query, state);
-  const auto overridden = executor::OverriddenState::over(state, context.config->suite, query.overrides);
-  if (!overridden) return pass(overridden);
-  return run_upon(context, query, *overridden);
+  const auto overridden = TRY(executor::OverriddenState::over(state, context.config->suite, query.overrides));
+  return run_upon(context, query, overridden);
 }
 
 Bytes recover_signers(RecoverSigners request) {

@@ -25,17 +25,15 @@ Result<trace_process::Rows> ServedState::rows(std::span<const Bytes> keys) const
   if (has_ended_) return job_is_over();
   trace_process::Rows rows;
   if (std::ranges::all_of(keys, has_short_value)) {
-    auto values = state_.get_all(keys);
-    if (!values) return pass(values);
-    rows.reserve(values->size());
-    for (auto& value : *values) rows.push_back({std::move(value)});
+    auto values = TRY(state_.get_all(keys));
+    rows.reserve(values.size());
+    for (auto& value : values) rows.push_back({std::move(value)});
     return rows;
   }
   for (std::size_t bytes = 0; rows.size() < keys.size() && bytes < kRowBytesMax;) {
-    auto value = state_.get(keys[rows.size()]);
-    if (!value) return pass(value);
-    bytes += *value ? (*value)->size() : 0;
-    rows.push_back({std::move(*value)});
+    auto value = TRY(state_.get(keys[rows.size()]));
+    bytes += value ? value->size() : 0;
+    rows.push_back({std::move(value)});
   }
   return rows;
 }

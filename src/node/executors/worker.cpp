@@ -156,28 +156,23 @@ class Worker::Session : public std::enable_shared_from_this<Session> {
   }
 
   Result<Done> run(const RunPart& request, const Flag& is_cancelled) {
-    const auto transactions = transactions_of(request);
-    if (!transactions) return pass(transactions);
+    const auto transactions = TRY(transactions_of(request));
     RemoteState state(*node_, request.token, worker_.row_metrics_);
-    if (const auto opened = state.open(*cache_of(request.context), request.context.state, true); !opened)
-      return pass(opened);
+    TRY(state.open(*cache_of(request.context), request.context.state, true));
     const auto context = block_context(request.context, state, is_cancelled);
     return state.run(worker_.config_.guessing, request.expected_gas, [&]() -> Result<Bytes> {
-      const auto result = executor::run_part(context, *transactions, state, request.part);
-      if (!result) return pass(result);
-      return tars::encode(*result);
+      const auto result = TRY(executor::run_part(context, transactions, state, request.part));
+      return tars::encode(result);
     });
   }
 
   Result<Done> run(const RunQuery& request, const Flag& is_cancelled) {
     RemoteState state(*node_, request.token, worker_.row_metrics_);
-    if (const auto opened = state.open(*cache_of(request.context), request.context.state, false); !opened)
-      return pass(opened);
+    TRY(state.open(*cache_of(request.context), request.context.state, false));
     const auto context = block_context(request.context, state, is_cancelled);
     return state.run(worker_.config_.guessing, 0, [&]() -> Result<Bytes> {
-      const auto result = run_query(context, request.query, state);
-      if (!result) return pass(result);
-      return tars::encode(*result);
+      const auto result = TRY(run_query(context, request.query, state));
+      return tars::encode(result);
     });
   }
 

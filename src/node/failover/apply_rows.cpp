@@ -59,7 +59,7 @@ Result<void> apply_rows(kv::KvStore& store, const ReceivedRows& received) {
   const Rows& head = received.head;
   if (head.range) return replace_range(store, head.range->first, head.range->second, received.rows);
   if (received.rows.empty()) return {};
-  if (auto written = store.write(received.rows, false); !written) return written;
+  TRY(store.write(received.rows, false));
   if (head.forgotten_below > store.forgotten_below()) store.forget_below(head.forgotten_below);
   return {};
 }

@@ -39,7 +39,7 @@ Result<void> Pair::Impl::note_parting() {
               row->term);
     StoreMark parted = mark;
     parted.pair = candidate.life;
-    if (auto written = write_mark(own, parted); !written) return written;
+    TRY(write_mark(own, parted));
     mark = parted;
   }
   return {};
@@ -96,9 +96,9 @@ Result<void> Pair::Impl::apply(const ReceivedRows& received) {
     return fail(Code::bad_frame, "rows of the primary were lost or too long");
   if (head.sequence == 1) {
     log.info("copies the stores of {}", known.row->primary);
-    if (auto marked = write_marks(StoreMark::State::incomplete, known.row->term); !marked) return marked;
+    TRY(write_marks(StoreMark::State::incomplete, known.row->term));
   }
-  if (auto written = apply_rows(*stores[head.store], received); !written) return written;
+  TRY(apply_rows(*stores[head.store], received));
   following->sequence = head.sequence;
   if (!head.completes) return {};
   log.info("has a complete copy");

@@ -122,7 +122,7 @@ Result<void> Pair::Impl::write_marks(StoreMark::State state, std::uint64_t term)
   auto store = stores.begin();
   for (auto& [group, mark] : candidate.stores) {
     mark.state = state, mark.term = term, mark.pair = known.row->pair;
-    if (auto written = write_mark(**store++, mark); !written) return written;
+    TRY(write_mark(**store++, mark));
   }
   return {};
 }
@@ -175,15 +175,14 @@ Result<std::unique_ptr<Pair>> Pair::open(PairConfig config, Stores stores, Etcd 
   CHECK(!stores.empty());
   auto impl = std::make_unique<Impl>(std::move(config), stores, std::move(etcd), runtime, metrics, std::move(log));
   for (const auto& [group, store] : std::exchange(stores, {})) {
-    auto mark = read_mark(*store);
-    if (!mark) return pass(mark);
-    if (mark->id == 0 || mark->is_founders != impl->config.founds) {
-      mark->id = impl->prng.next() | 1;
-      mark->is_founders = impl->config.founds;
-      if (mark->term > 0 && mark->state == StoreMark::State::own) mark->state = StoreMark::State::copy;
-      if (const auto written = write_mark(*store, *mark); !written) return pass(written);
+    auto mark = TRY(read_mark(*store));
+    if (mark.id == 0 || mark.is_founders != impl->config.founds) {
+      mark.id = impl->prng.next() | 1;
+      mark.is_founders = impl->config.founds;
+      if (mark.term > 0 && mark.state == StoreMark::State::own) mark.state = StoreMark::State::copy;
+      TRY(write_mark(*store, mark));
     }
-    impl->candidate.stores[group] = *mark;
+    impl->candidate.stores[group] = mark;
   }
   impl->inbox->start(runtime, node::StrandKind::failover, [self = impl.get()] { return self->turn(); });
   return std::unique_ptr<Pair>(new Pair(std::move(impl)));

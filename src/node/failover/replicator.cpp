@@ -39,7 +39,7 @@ std::unique_ptr<kv::KvStore> Replicator::store(std::size_t index) {
 Result<void> Replicator::write(std::size_t index, const kv::WriteBatch& batch, bool sync) {
   if (!batch.empty()) {
     const std::lock_guard writing(writing_[index]);
-    if (auto written = stores_[index]->write(batch, false); !written) return written;
+    TRY(stores_[index]->write(batch, false));
     const std::lock_guard lock(mutex_);
     if (held_) held_->emplace_back(index, batch);
     else send(index, batch);

@@ -28,9 +28,8 @@ void add_once(Certificate one, std::vector<Certificate>& out) {
 Result<void> add_lists(const std::string& file, const std::string& folder, std::vector<Certificate>& out) {
   std::error_code ignored;
   if (!std::filesystem::exists(file, ignored)) return {};
-  const auto lists = x509::load_revocation_lists(file);
-  if (!lists) return pass(lists);
-  for (const x509::RevocationList& one : *lists) {
+  const auto lists = TRY(x509::load_revocation_lists(file));
+  for (const x509::RevocationList& one : lists) {
     for (Certificate& listed : out)
       if (listed.kind == Kind::own)
         if (const auto own = x509::load_own_certificates(listed.file))
@@ -50,21 +49,19 @@ Result<std::vector<Certificate>> certificates_of(const NodeConfig& config) {
   };
   for (const std::string& file : {config.gateway.cert_file, clients.cert_file}) {
     if (!is_new(file)) continue;
-    const auto own = x509::load_own_certificates(file);
-    if (!own) return pass(own);
-    const x509::Certificate first = std::ranges::min(*own, {}, &x509::Certificate::valid_until_s);
+    const auto own = TRY(x509::load_own_certificates(file));
+    const x509::Certificate first = std::ranges::min(own, {}, &x509::Certificate::valid_until_s);
     out.push_back({file, first.valid_until_s * 1000, Kind::own, first.name, config.folder, first.valid_from_s * 1000});
   }
   for (const std::string& file : {config.gateway.ca_file, clients.ca_file}) {
     if (!is_new(file)) continue;
-    const auto authorities = x509::load_certificates(file);
-    if (!authorities) return pass(authorities);
-    for (const x509::Certificate& one : *authorities)
+    const auto authorities = TRY(x509::load_certificates(file));
+    for (const x509::Certificate& one : authorities)
       add_once({file, one.valid_until_s * 1000, Kind::authority, one.name, config.folder, one.valid_from_s * 1000},
                out);
     const std::string lists = net::revocation_file(file);
     if (!is_new(lists)) continue;
-    if (const auto added = add_lists(lists, config.folder, out); !added) return pass(added);
+    TRY(add_lists(lists, config.folder, out));
   }
   return out;
 }

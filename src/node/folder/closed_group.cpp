@@ -7,18 +7,15 @@
 namespace hanse::node {
 
 Result<GroupIdentity> identity_of(const GroupFolder& group, const std::string& genesis_file) {
-  auto genesis = Genesis::load(genesis_file);
-  if (!genesis) return pass(genesis);
-  const auto key = load_key_file(group.key_file);
-  if (!key) return pass(key);
-  return GroupIdentity{std::move(*genesis), *key};
+  auto genesis = TRY(Genesis::load(genesis_file));
+  const auto key = TRY(load_key_file(group.key_file));
+  return GroupIdentity{std::move(genesis), key};
 }
 
 Result<std::unique_ptr<ledger::Ledger>> open_ledger(const std::string& data, const Genesis& genesis,
                                                     BlockNumber history_blocks) {
-  auto store = kv::open_rocksdb(data);
-  if (!store) return pass(store);
-  return ledger::Ledger::open(std::move(*store), genesis, history_blocks);
+  auto store = TRY(kv::open_rocksdb(data));
+  return ledger::Ledger::open(std::move(store), genesis, history_blocks);
 }
 
 Result<void> check_ledger_is_local(const NodeConfig& config) {

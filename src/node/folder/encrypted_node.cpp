@@ -132,9 +132,8 @@ Result<void> write_keys(const NodeConfig& config, const encryption::KeyService& 
       return fail(Code::bad_config,
                   "{} lies in the node's folder, so whoever has the disk has it too: keep it elsewhere", secret);
   }
-  const auto keys = wrap_keys(service, ring);
-  if (!keys) return pass(keys);
-  return write_small_file(fs::weakly_canonical(keys_file_in(config.folder), ignored), to_text(*keys), kSecretMode);
+  const auto keys = TRY(wrap_keys(service, ring));
+  return write_small_file(fs::weakly_canonical(keys_file_in(config.folder), ignored), to_text(keys), kSecretMode);
 }
 
 Result<void> link_keys_file(const NodeConfig& config, const GroupFolder& group) {
@@ -184,13 +183,12 @@ std::vector<EncryptedPart> encrypted_parts(const NodeConfig& config, const NodeK
 
 Result<void> check_encryption(const NodeConfig& config, const Log& log) {
   if (!is_encrypted(config)) return {};
-  const auto keys = encryption::load_node_keys(keys_file_in(config.folder));
-  if (!keys) return pass(keys);
+  const auto keys = TRY(encryption::load_node_keys(keys_file_in(config.folder)));
   for (const GroupFolder& group : config.groups)
     if (group.status == GroupStatus::running)
-      if (auto reached = check_encryption_reaches(config, group); !reached) return reached;
-  log.info("the disk is encrypted with {}", name_of(keys->ring.front().cipher));
-  for (const EncryptedPart& part : parts_of_keys(config, *keys))
+      TRY(check_encryption_reaches(config, group));
+  log.info("the disk is encrypted with {}", name_of(keys.ring.front().cipher));
+  for (const EncryptedPart& part : parts_of_keys(config, keys))
     if (part.state == State::plain || part.state == State::left_out)
       log.warn("{} is not encrypted: {}", part.path,
                part.state == State::plain ? "`hanse encryption rotate` encrypts it" : part.detail);
@@ -211,14 +209,13 @@ Result<void> write_first_key(const NodeConfig& config, const encryption::Encrypt
   // A new key must not take the place of one that is lost: everything would seem to be another node's.
   for (const GroupFolder& group : config.groups)
     if (encryption::is_encrypted_pem(read_text_file(group.key_file).value_or("")))
-      if (const auto keys = encryption::keys_for(group.key_file); !keys) return pass(keys);
+      TRY(encryption::keys_for(group.key_file));
   return write_keys(config, plan.service, {encryption::Key::generate(*plan.cipher)});
 }
 
 Result<void> write_next_key(const NodeConfig& config, const encryption::EncryptionPlan& plan) {
   const auto wrapped = encryption::load_wrapped_keys(keys_file_in(config.folder));
-  auto keys = wrapped ? encryption::load_node_keys(keys_file_in(config.folder)) : pass(wrapped);
-  if (!keys) return pass(keys);
+  auto keys = TRY(wrapped ? encryption::load_node_keys(keys_file_in(config.folder)) : pass(wrapped));
   // With a file that is older than a rotation, the new one would lack the key in use.
   for (const StoreFolder& store : stores_of(config))
     if (const auto state = kv::encryption_of(store.path);
@@ -226,19 +223,18 @@ Result<void> write_next_key(const NodeConfig& config, const encryption::Encrypti
       return pass(state);
   if (const auto key = read_pem_file(config.gateway.key_file); !key && key.error().code == Code::bad_key)
     return pass(key);
-  keys->ring.insert(keys->ring.begin(), encryption::Key::generate(plan.cipher.value_or(wrapped->cipher)));
-  return write_keys(config, plan.service == encryption::KeyService() ? wrapped->service : plan.service, keys->ring);
+  keys.ring.insert(keys.ring.begin(), encryption::Key::generate(plan.cipher.value_or(wrapped->cipher)));
+  return write_keys(config, plan.service == encryption::KeyService() ? wrapped->service : plan.service, keys.ring);
 }
 
 Result<void> encrypt_private_keys(const NodeConfig& config) {
-  const auto keys = encryption::load_node_keys(keys_file_in(config.folder));
-  if (!keys) return pass(keys);
+  const auto keys = TRY(encryption::load_node_keys(keys_file_in(config.folder)));
   for (const GroupFolder& group : config.groups)
-    if (auto linked = link_keys_file(config, group); !linked) return linked;
-  for (const EncryptedPart& part : parts_of_keys(config, *keys)) {
+    TRY(link_keys_file(config, group));
+  for (const EncryptedPart& part : parts_of_keys(config, keys)) {
     if (part.state != State::plain && part.state != State::rotating) continue;
     const auto pem = read_pem_file(part.path);
-    auto written = pem ? write_small_file(part.path, encrypt_pem(keys->ring.front(), *pem), kSecretMode) : pass(pem);
+    auto written = pem ? write_small_file(part.path, encrypt_pem(keys.ring.front(), *pem), kSecretMode) : pass(pem);
     if (!written) return written;
   }
   return {};
@@ -261,16 +257,14 @@ Result<void> encrypt_stores(const NodeConfig& config, bool is_running) {
 
 Result<void> copy_keys_file(const std::string& keys_file, const std::string& to_folder) {
   const std::string copy = keys_file_in(to_folder);
-  const auto wrapped = encryption::load_wrapped_keys(keys_file);
-  if (!wrapped) return pass(wrapped);
+  const auto wrapped = TRY(encryption::load_wrapped_keys(keys_file));
   if (is_present(copy)) {
     const auto there = encryption::load_wrapped_keys(copy);
-    const auto keys = there ? encryption::load_node_keys(keys_file) : pass(there);
-    if (!keys) return pass(keys);
-    if (!find_key(keys->ring, there->id))
+    const auto keys = TRY(there ? encryption::load_node_keys(keys_file) : pass(there));
+    if (!find_key(keys.ring, there->id))
       return fail(Code::bad_key, "{} has a key that this node never had: name a folder of its own", copy);
   }
-  return write_small_file(copy, to_text(*wrapped), kSecretMode);
+  return write_small_file(copy, to_text(wrapped), kSecretMode);
 }
 
 }  // namespace hanse::node

@@ -48,11 +48,11 @@ std::vector<Part> parts_of(const NodeConfig& config) {
 
 Result<void> check_folder_access(const std::string& folder) {
   const uid_t user = user_of(folder);
-  if (auto good = kv::check_access(folder + "/config.ini", user, folder, false); !good) return good;
+  TRY(kv::check_access(folder + "/config.ini", user, folder, false));
   const auto config = load_node_config(folder);
   if (!config) return {};  // for another reason
   for (const Part& part : parts_of(*config))
-    if (auto good = kv::check_access(part.path, user, folder, part.is_written); !good) return good;
+    TRY(kv::check_access(part.path, user, folder, part.is_written));
   return {};
 }
 

@@ -40,9 +40,8 @@ Result<void> check_has_folder(const GroupFolder& group) {
 Result<GroupStatus> read_status(const GroupFolder& group) {
   std::error_code ignored;
   if (!fs::exists(status_file(group), ignored)) return GroupStatus::running;
-  const auto text = read_text_file(status_file(group));
-  if (!text) return pass(text);
-  std::string word(trimmed(one_line(*text)));
+  const auto text = TRY(read_text_file(status_file(group)));
+  std::string word(trimmed(one_line(text)));
   for (char& letter : word) letter = static_cast<char>(std::tolower(static_cast<unsigned char>(letter)));
   const auto* const found = std::ranges::find(kStatusNames, word);
   if (found != kStatusNames.end()) return static_cast<GroupStatus>(found - kStatusNames.begin());
@@ -74,8 +73,7 @@ std::size_t kept_group_count(const NodeConfig& config) {
 Result<std::string> request_groups(const std::string& node_folder) {
   std::random_device device;
   std::string token = fmt::format("{:08x}{:08x}", device(), device());
-  if (const auto asked = write_small_file(node_folder + kRequestFile, token, kPublicMode, false); !asked)
-    return pass(asked);
+  TRY(write_small_file(node_folder + kRequestFile, token, kPublicMode, false));
   return token;
 }
 
@@ -84,10 +82,9 @@ std::string requested_token(const std::string& node_folder) {
 }
 
 Result<GroupsReport> read_groups_report(const std::string& node_folder) {
-  auto file = ConfigFile::load(node_folder + kReportFile);
-  if (!file) return pass(file);
-  GroupsReport report{file->text_or("request", "token", ""), file->text_or("request", "error", ""), {}};
-  for (const std::string& id : file->keys("groups")) report.groups[id] = file->text_or("groups", id, "");
+  auto file = TRY(ConfigFile::load(node_folder + kReportFile));
+  GroupsReport report{file.text_or("request", "token", ""), file.text_or("request", "error", ""), {}};
+  for (const std::string& id : file.keys("groups")) report.groups[id] = file.text_or("groups", id, "");
   return report;
 }
 

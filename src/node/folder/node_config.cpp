@@ -147,9 +147,8 @@ Result<NodeConfig> read_config(ConfigFile& file, const std::string& folder) {
   Reader reader{file};
   for (const std::string& id : file.keys("groups")) {
     GroupFolder& group = config.groups.emplace_back(group_in(id, absolute(folder, *file.find("groups", id))));
-    const auto status = read_status(group);
-    if (!status) return pass(status);
-    group.status = *status;
+    const auto status = TRY(read_status(group));
+    group.status = status;
   }
   const std::size_t count = kept_group_count(config);
   config.memory_budget_mb = memory_budget_mb_default(count);
@@ -182,9 +181,8 @@ GroupFolder group_in(const std::string& id, const std::string& folder) {
 }
 
 Result<NodeConfig> parse_node_config(std::string_view text, const std::string& folder) {
-  auto file = ConfigFile::parse(text, folder + "/config.ini");
-  if (!file) return pass(file);
-  return read_config(*file, folder);
+  auto file = TRY(ConfigFile::parse(text, folder + "/config.ini"));
+  return read_config(file, folder);
 }
 
 Result<NodeConfig> load_node_config(const std::string& folder) {
@@ -193,9 +191,8 @@ Result<NodeConfig> load_node_config(const std::string& folder) {
   if (!fs::exists(path, ignored))
     return fail(Code::io, "{} does not exist; is {} a node's folder (made by `hanse chain new`)?", path.string(),
                 folder);
-  auto file = ConfigFile::load(path.string());
-  if (!file) return pass(file);
-  return read_config(*file, fs::absolute(folder).lexically_normal().string());
+  auto file = TRY(ConfigFile::load(path.string()));
+  return read_config(file, fs::absolute(folder).lexically_normal().string());
 }
 
 std::string to_text(NodeConfig config) {

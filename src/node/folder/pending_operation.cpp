@@ -45,7 +45,7 @@ Result<PendingOperation> PendingOperation::begin(const std::string& node_folder,
   if (!read_small_file(path).value_or("").empty()) return operation;
   if (::write(descriptor, command.data(), command.size()) != std::ssize(command) || ::fsync(descriptor) != 0)
     return fail(Code::io, "{} cannot be written: {}", path, std::strerror(errno));
-  if (const auto synced = sync_path(node_folder); !synced) return pass(synced);
+  TRY(sync_path(node_folder));
   return operation;
 }
 

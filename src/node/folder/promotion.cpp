@@ -22,9 +22,8 @@ constexpr std::uint32_t kAnswerWithinMs = 3'000;
 using StoreAction = std::function<Result<void>(const StorePlace&, std::unique_ptr<kv::KvStore>, const StoreMark&)>;
 
 Result<void> with_store(const NodeConfig& config, const GroupFolder& group, const Log& log, const StoreAction& act) {
-  const auto own = identity_of(group, group.genesis_file);
-  if (!own) return pass(own);
-  const StorePlace place = place_of(config, group, own->genesis, own->key.public_key, {});
+  const auto own = TRY(identity_of(group, group.genesis_file));
+  const StorePlace place = place_of(config, group, own.genesis, own.key.public_key, {});
   auto store = open_store(place, log);
   const auto mark = store ? failover::read_mark(**store) : pass(store);
   return mark ? act(place, std::move(*store), *mark) : pass(mark);
@@ -115,11 +114,10 @@ bool has_pair_marks(const NodeConfig& config) {
 }
 
 Result<void> promote(const NodeConfig& config, bool has_votes) {
-  const auto life = config.failover.port ? life_in_etcd(config.failover) : 0;
-  if (!life) return pass(life);
+  const auto life = TRY(config.failover.port ? life_in_etcd(config.failover) : 0);
   const auto prepare = [&](const StorePlace& place, std::unique_ptr<kv::KvStore> local,
                            const StoreMark& mark) -> Result<void> {
-    if (auto whole = check_has_ledger(place, *local, mark); !whole) return whole;
+    TRY(check_has_ledger(place, *local, mark));
     if (!config.failover.port && mark.id == 0)
       return fail(Code::refused, "{} is not of a pair: it needs no promotion", place.folder);
     if (!has_votes && !can_fetch_again(place))
@@ -135,18 +133,17 @@ Result<void> promote(const NodeConfig& config, bool has_votes) {
   };
   for (const GroupFolder& group : config.groups)
     if (group.status == GroupStatus::running)
-      if (auto prepared = with_store(config, group, Log(), prepare); !prepared) return prepared;
-  return write_small_file(promotion_file(config.folder), fmt::format("{}\n", *life), kPublicMode);
+      TRY(with_store(config, group, Log(), prepare));
+  return write_small_file(promotion_file(config.folder), fmt::format("{}\n", life), kPublicMode);
 }
 
 std::string promotion_file(const std::string& folder) { return folder + "/promote"; }
 
 Result<std::optional<std::uint64_t>> read_promotion(const std::string& folder) {
   if (std::error_code ignored; !std::filesystem::exists(promotion_file(folder), ignored)) return std::nullopt;
-  const auto text = read_small_file(promotion_file(folder));
-  if (!text) return pass(text);
+  const auto text = TRY(read_small_file(promotion_file(folder)));
   std::uint64_t life = 0;
-  if (std::from_chars(text->data(), text->data() + text->size(), life).ec == std::errc()) return life;
+  if (std::from_chars(text.data(), text.data() + text.size(), life).ec == std::errc()) return life;
   return fail(Code::bad_config, "{} is not what `hanse site promote` writes: delete it", promotion_file(folder));
 }
 
@@ -166,7 +163,7 @@ Result<void> leave_pair_if_promoted(const NodeConfig& config, const Log& log) {
       return runs || mark.state == StoreMark::State::own ? failover::erase_mark(*store) : Result<void>();
     };
     if (runs || !is_given_up(group.data_folder))
-      if (auto left = with_store(config, group, log, leave); !left) return left;
+      TRY(with_store(config, group, log, leave));
   }
   return remove_promotion(config.folder);
 }

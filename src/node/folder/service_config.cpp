@@ -94,16 +94,14 @@ Result<ServiceConfig> read_service(ConfigFile& file, const std::string& folder) 
 }  // namespace
 
 Result<ServiceConfig> parse_service_config(std::string_view text, const std::string& folder) {
-  auto file = ConfigFile::parse(text, folder + "/config.ini");
-  if (!file) return pass(file);
-  return read_service(*file, folder);
+  auto file = TRY(ConfigFile::parse(text, folder + "/config.ini"));
+  return read_service(file, folder);
 }
 
 Result<ServiceConfig> load_service_config(const std::string& folder) {
-  auto file = ConfigFile::load((fs::path(folder) / "config.ini").string());
-  if (!file) return pass(file);
+  auto file = TRY(ConfigFile::load((fs::path(folder) / "config.ini").string()));
   std::error_code ignored;
-  return read_service(*file, fs::absolute(folder.empty() ? "." : folder, ignored).lexically_normal().string());
+  return read_service(file, fs::absolute(folder.empty() ? "." : folder, ignored).lexically_normal().string());
 }
 
 std::string to_text(ServiceConfig config) {

@@ -34,19 +34,17 @@ Result<void> sync_tree(const fs::path& root) {
   for (std::vector<fs::path> pending{root}; !pending.empty();) {
     const fs::path path = std::move(pending.back());
     pending.pop_back();
-    if (auto synced = sync_path(path); !synced) return synced;
+    TRY(sync_path(path));
     if (std::error_code ignored; !fs::is_directory(path, ignored)) continue;
-    const auto contents = contents_of(path);
-    if (!contents) return pass(contents);
-    pending.insert(pending.end(), contents->begin(), contents->end());
+    const auto contents = TRY(contents_of(path));
+    pending.insert(pending.end(), contents.begin(), contents.end());
   }
   return {};
 }
 
 Result<void> remove_contents(const fs::path& directory) {
-  const auto contents = contents_of(directory);
-  if (!contents) return pass(contents);
-  for (const fs::path& path : *contents) {
+  const auto contents = TRY(contents_of(directory));
+  for (const fs::path& path : contents) {
     std::error_code error;
     if (path != incomplete_mark(directory)) fs::remove_all(path, error);
     if (error) return fail(Code::io, "{} cannot be removed: {}", path.string(), error.message());
@@ -79,14 +77,13 @@ Result<void> begin_filling(const std::string& directory) {
                 directory, fs::read_symlink(directory, error).string());
   fs::create_directories(incomplete_mark(directory), error);
   if (error) return fail(Code::io, "{} cannot be written: {}", directory, error.message());
-  if (auto synced = sync_path(directory); !synced) return synced;
+  TRY(sync_path(directory));
   return remove_contents(directory);
 }
 
 Result<void> copy_files(const std::string& from, const std::string& directory) {
-  const auto contents = contents_of(from);
-  if (!contents) return pass(contents);
-  for (const fs::path& path : *contents) {
+  const auto contents = TRY(contents_of(from));
+  for (const fs::path& path : contents) {
     const fs::path copy = directory / path.filename();
     std::error_code error;
     if (fs::is_directory(path, error)) continue;
@@ -99,9 +96,9 @@ Result<void> copy_files(const std::string& from, const std::string& directory) {
 }
 
 Result<void> finish_filling(const std::string& directory) {
-  if (auto synced = sync_tree(directory); !synced) return synced;
+  TRY(sync_tree(directory));
   if (const std::string parent = directory + "/.."; ::access(parent.c_str(), R_OK | W_OK) == 0)
-    if (auto synced = sync_path(parent); !synced) return synced;
+    TRY(sync_path(parent));
   if (::rmdir(incomplete_mark(directory).c_str()) != 0)
     return fail(Code::io, "{} cannot be removed: {}", incomplete_mark(directory).string(), std::strerror(errno));
   return sync_path(directory);
@@ -120,7 +117,7 @@ Result<void> copy_file_atomically(const std::string& from, const std::string& to
   if (!error) fs::remove(temporary, error);
   if (!error) fs::copy_file(from, temporary, error);
   if (error) return fail(Code::io, "{} cannot be written: {}", to, error.message());
-  if (auto synced = sync_path(temporary); !synced) return synced;
+  TRY(sync_path(temporary));
   fs::rename(temporary, to, error);
   if (error) return fail(Code::io, "{} cannot be written: {}", to, error.message());
   return sync_path(parent);

@@ -247,16 +247,14 @@ GroupHost::~GroupHost() { stop(); }
 
 Result<std::unique_ptr<GroupHost>> GroupHost::open(GroupHostConfig config, std::unique_ptr<kv::KvStore> store,
                                                    Runtime& runtime, Registry& metrics, const Log& log) {
-  auto opened = ledger::Ledger::open(std::move(store), config.genesis, config.history_blocks,
-                                     config.latest_rows_bytes_max, runtime.wall_ms(), config.trie_bytes_max);
-  if (!opened) return pass(opened);
+  auto opened = TRY(ledger::Ledger::open(std::move(store), config.genesis, config.history_blocks,
+                                     config.latest_rows_bytes_max, runtime.wall_ms(), config.trie_bytes_max));
   constexpr BlockNumber kBlocksRedoneByStandby = 64;  // the node is silent meanwhile
-  if (config.has_standby) (*opened)->save_tries_every(kBlocksRedoneByStandby);
-  auto impl = std::make_unique<Impl>(std::move(config), std::move(*opened), runtime, metrics, log);
+  if (config.has_standby) opened->save_tries_every(kBlocksRedoneByStandby);
+  auto impl = std::make_unique<Impl>(std::move(config), std::move(opened), runtime, metrics, log);
   impl->share_memory(impl->ledger->view()->config());
-  auto restored = restore(*impl->ledger, impl->self, impl->bodies);
-  if (!restored) return pass(restored);
-  impl->core = std::make_unique<group::GroupCore>(std::move(*restored), impl->config.limits);
+  auto restored = TRY(restore(*impl->ledger, impl->self, impl->bodies));
+  impl->core = std::make_unique<group::GroupCore>(std::move(restored), impl->config.limits);
   impl->core_status = impl->core->status();
   return std::unique_ptr<GroupHost>(new GroupHost(std::move(impl)));
 }
@@ -366,13 +364,12 @@ Result<void> GroupHost::append(const ExecutedPtr& block) {
   kv::WriteBatch batch;
   const ordering::Commit vote{block->proposal.head.epoch, 0, number, block->hash, block->block.header_hash};
   const auto of_vote = try_sign(impl_->config.key, ordering::commit_digest(impl_->name, vote));
-  const auto of_header = of_vote ? try_sign(impl_->config.key, block->block.header_hash) : of_vote;
-  if (!of_header) return pass(of_header);
+  const auto of_header = TRY(of_vote ? try_sign(impl_->config.key, block->block.header_hash) : of_vote);
   const IndexedSignature signature{block->proposal.head.proposer, *of_vote};
   add_block(*impl_->ledger, batch, *block, {vote.epoch, vote.view, number, vote.proposal, vote.header, {signature}});
-  const std::vector<IndexedSignature> own{{block->proposal.head.proposer, *of_header}};
+  const std::vector<IndexedSignature> own{{block->proposal.head.proposer, of_header}};
   batch.put(ledger::key_of(ledger::Tag::header_signatures, number), tars::encode(own));
-  if (const auto written = impl_->ledger->write(batch, true); !written) return written;
+  TRY(impl_->ledger->write(batch, true));
   impl_->ledger->publish();
   impl_->release_bodies(*block);
   impl_->metrics.block_number.set(static_cast<double>(number));

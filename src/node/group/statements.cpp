@@ -26,9 +26,8 @@ Result<void> check_proofs(const ordering::Statement& statement) {
 Result<std::vector<Transaction>> transactions_of(const ordering::StatedClaim& claim, Suite suite) {
   std::vector<Transaction> out;
   for (const EncodedTransaction& encoded : claim.transactions) {
-    auto tx = decode_transaction(suite, encoded.kind, encoded.bytes);
-    if (!tx) return pass(tx);
-    out.push_back(std::move(*tx));
+    auto tx = TRY(decode_transaction(suite, encoded.kind, encoded.bytes));
+    out.push_back(std::move(tx));
   }
   if (std::ranges::equal(out, ledger::split_hashes(claim.record.proposal.payload), {}, &Transaction::identity))
     return out;
@@ -40,9 +39,8 @@ Result<std::vector<Transaction>> transactions_of(const ordering::StatedClaim& cl
 
 Result<std::unique_ptr<StoppedGroup>> StoppedGroup::open(std::unique_ptr<ledger::Ledger> ledger, const KeyPair& key) {
   std::unique_ptr<StoppedGroup> out(new StoppedGroup(std::move(ledger), key));
-  auto restored = restore(*out->ledger_, key.public_key, out->bodies_);
-  if (!restored) return pass(restored);
-  out->restored_ = std::move(*restored);
+  auto restored = TRY(restore(*out->ledger_, key.public_key, out->bodies_));
+  out->restored_ = std::move(restored);
   return out;
 }
 
@@ -67,18 +65,16 @@ Result<void> StoppedGroup::write(kv::WriteBatch batch, const ordering::Record& r
 
 Result<SignedStatement> StoppedGroup::make_statement(std::string name, std::vector<ordering::LostLog> lost,
                                                      std::optional<View> view, View step) {
-  auto promise = ordering::promise_of(group::replica_start(restored_), std::move(lost), view, step);
-  if (!promise) return pass(promise);
-  if (promise->record)
-    if (const auto written = write({}, *promise->record); !written) return pass(written);
-  ordering::Statement& statement = promise->statement;
+  auto promise = TRY(ordering::promise_of(group::replica_start(restored_), std::move(lost), view, step));
+  if (promise.record)
+    TRY(write({}, *promise.record));
+  ordering::Statement& statement = promise.statement;
   statement.name = std::move(name);
   for (ordering::StatedClaim& claim : statement.claims)
     for (const Body& body : bodies_.find_all(ledger::split_hashes(claim.record.proposal.payload)))
       claim.transactions.push_back({body->kind, body->encoded, {}});
-  auto signature = try_sign(key_, statement_digest(statement));
-  if (!signature) return pass(signature);
-  return SignedStatement{std::move(statement), std::move(*signature)};
+  auto signature = TRY(try_sign(key_, statement_digest(statement)));
+  return SignedStatement{std::move(statement), std::move(signature)};
 }
 
 Result<void> StoppedGroup::check_signature(const SignedStatement& one) const {
@@ -95,10 +91,9 @@ Result<void> StoppedGroup::check_signature(const SignedStatement& one) const {
 
 // As a vote of this node would stand there.
 Result<void> StoppedGroup::add_claim(kv::WriteBatch& batch, ordering::StatedClaim claim) {
-  const auto transactions = transactions_of(claim, restored_.config.suite);
-  if (!transactions) return pass(transactions);
+  const auto transactions = TRY(transactions_of(claim, restored_.config.suite));
   std::vector<const Transaction*> plain;
-  for (const Transaction& tx : *transactions) plain.push_back(&tx);
+  for (const Transaction& tx : transactions) plain.push_back(&tx);
   ledger_->proposed().add(batch, claim.record.proposal, plain);
   claim.record.proposal.payload.clear();
   const ordering::Record record = std::move(claim.record);
@@ -112,21 +107,20 @@ Result<ordering::RecoveryPoint> StoppedGroup::take_statements(std::span<const Si
   if (!lost) return fail(Code::bad_config, "this node knows what it voted for: it needs no statement of others");
   std::vector<ordering::Statement> plain;
   for (const SignedStatement& one : statements) {
-    if (const auto good = check_signature(one); !good) return pass(good);
-    if (const auto sound = check_config(one.statement.config); !sound) return pass(sound);
+    TRY(check_signature(one));
+    TRY(check_config(one.statement.config));
     plain.push_back(one.statement);
   }
-  auto recovery = ordering::recovery_of(plain, *lost);
-  if (!recovery) return pass(recovery);
+  auto recovery = TRY(ordering::recovery_of(plain, *lost));
   for (const ordering::Statement& statement : plain)
-    if (const auto good = check_proofs(statement); !good) return pass(good);
+    TRY(check_proofs(statement));
   kv::WriteBatch batch;
-  for (ordering::StatedClaim& claim : recovery->claims) {
+  for (ordering::StatedClaim& claim : recovery.claims) {
     if (claim.record.prepared.number <= restored_.head.number) continue;
-    if (const auto added = add_claim(batch, std::move(claim)); !added) return pass(added);
+    TRY(add_claim(batch, std::move(claim)));
   }
-  const auto written = write(std::move(batch), ordering::VotesLostRecord{lost->question, recovery->point});
-  return written ? Result<ordering::RecoveryPoint>(recovery->point) : pass(written);
+  const auto written = write(std::move(batch), ordering::VotesLostRecord{lost->question, recovery.point});
+  return written ? Result<ordering::RecoveryPoint>(recovery.point) : pass(written);
 }
 
 Result<SignedStatement> parse_statement(BytesView encoded) {

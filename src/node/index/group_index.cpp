@@ -35,19 +35,17 @@ Result<void> add_calls(const Node& node, const port::BlockView& block, const Log
     return is_past_limits || code == Code::not_supported ? Result<void>()
                                                          : pass(trace);  // the latter: its state is not kept
   }
-  const auto calls = rpc::list_calls(*trace);
-  if (!calls) return pass(calls);
-  for (const rpc::TracedCall& call : *calls) batch.add(block.header.number, call);
+  const auto calls = TRY(rpc::list_calls(*trace));
+  for (const rpc::TracedCall& call : calls) batch.add(block.header.number, call);
   return {};
 }
 
 Result<void> add_block(const Node& node, const port::BlockView& block, IndexDepth depth, const Log& log,
                        index::Batch& batch) {
   if (block.transactions.empty()) return {};
-  const auto receipts = port::ask(node, port::GetBlockReceipts{block.hash});
-  if (!receipts) return pass(receipts);
-  for (std::size_t i = 0; i < std::min(block.transactions.size(), receipts->size()); ++i)
-    batch.add(block.transactions[i], (*receipts)[i]);
+  const auto receipts = TRY(port::ask(node, port::GetBlockReceipts{block.hash}));
+  for (std::size_t i = 0; i < std::min(block.transactions.size(), receipts.size()); ++i)
+    batch.add(block.transactions[i], receipts[i]);
   return depth == IndexDepth::calls ? add_calls(node, block, log, batch) : Result<void>();
 }
 
@@ -66,12 +64,10 @@ Result<BlockNumber> first_whole_above(const Node& node, BlockNumber missing, Blo
 // The head of an index that has passed over the blocks that the node does not keep.
 Result<index::Head> before_first_whole(const Node& node, const index::Head& head) {
   const auto chain = port::ask(node, port::GetHead{});
-  const auto first = chain ? first_whole_above(node, head.number + 1, chain->number) : pass(chain);
-  if (!first) return pass(first);
-  if (*first > chain->number) return index::Head{head.depth, chain->number, chain->hash};
-  const auto block = port::ask(node, port::GetBlock{*first});
-  if (!block) return pass(block);
-  return index::Head{head.depth, *first - 1, block->header.parent_hash};
+  const auto first = TRY(chain ? first_whole_above(node, head.number + 1, chain->number) : pass(chain));
+  if (first > chain->number) return index::Head{head.depth, chain->number, chain->hash};
+  const auto block = TRY(port::ask(node, port::GetBlock{first}));
+  return index::Head{head.depth, first - 1, block.header.parent_hash};
 }
 
 // That the index has nothing means that there is nothing only if it has read all blocks from `first` on.
@@ -90,13 +86,11 @@ Result<std::pair<std::vector<index::Position>, bool>> search(const kv::Snapshot&
   Position first = request.is_after ? position_of(std::min(request.block, head) + 1) : 0;
   Position end = request.is_after || request.block == 0 ? top : position_of(request.block);
   if (request.is_after) {
-    const auto oldest = oldest_from(rows, request.address, first, end, request.count);
-    if (!oldest) return pass(oldest);
-    end = oldest->empty() ? first : position_of(block_of(oldest->front()) + 1);
+    const auto oldest = TRY(oldest_from(rows, request.address, first, end, request.count));
+    end = oldest.empty() ? first : position_of(block_of(oldest.front()) + 1);
   } else {
-    const auto newest = newest_before(rows, request.address, kAnyPart, end, request.count);
-    if (!newest) return pass(newest);
-    first = newest->positions.empty() ? end : position_of(block_of(newest->positions.back()));
+    const auto newest = TRY(newest_before(rows, request.address, kAnyPart, end, request.count));
+    first = newest.positions.empty() ? end : position_of(block_of(newest.positions.back()));
   }
   auto found = newest_before(rows, request.address, kAnyPart, end, request.count + kTxCountLimitMax, first);
   const auto beyond = request.is_after ? newest_before(rows, request.address, kAnyPart, top, 1, end)
@@ -140,12 +134,11 @@ Result<void> visit_transactions(const Node& node, std::span<const index::Positio
     if (block->header.number != number) block = port::ask(node, port::GetBlock{number});
     if (!block) return pass(block);
     const std::vector<Hash>& hashes = block->transaction_hashes;
-    auto view = index::place_of(position) < hashes.size()
+    auto view = TRY(index::place_of(position) < hashes.size()
                     ? port::ask(node, port::GetTransaction{hashes[index::place_of(position)]})
-                    : port::TransactionView();
-    if (!view) return pass(view);
-    if (!view->receipt) return fail(Code::not_found, "block {} was taken back: ask again", number);
-    if (auto visited = visit(*view); !visited) return visited;
+                    : port::TransactionView());
+    if (!view.receipt) return fail(Code::not_found, "block {} was taken back: ask again", number);
+    TRY(visit(view));
   }
   return {};
 }
@@ -234,24 +227,21 @@ void GroupIndex::serve(std::deque<Job> jobs, const Result<bool>& is_current) {
 
 Result<void> GroupIndex::open_store() {
   store_.reset(), head_.reset();
-  auto opened = config_.folder.empty() ? kv::open_memory() : kv::open_rocksdb(config_.folder, kStoreMemory);
-  if (!opened) return pass(opened);
-  store_ = std::move(*opened);
-  const auto head = index::read_head(*store_->snapshot());
-  if (!head) return pass(head);
-  head_ = *head;
+  auto opened = TRY(config_.folder.empty() ? kv::open_memory() : kv::open_rocksdb(config_.folder, kStoreMemory));
+  store_ = std::move(opened);
+  const auto head = TRY(index::read_head(*store_->snapshot()));
+  head_ = head;
   return {};
 }
 
 Result<void> GroupIndex::reset_index() {
-  const auto genesis = port::ask(node_, port::GetBlock{BlockNumber{0}});
-  if (!genesis) return pass(genesis);
+  const auto genesis = TRY(port::ask(node_, port::GetBlock{BlockNumber{0}}));
   store_.reset();
   std::error_code failed;
   if (!config_.folder.empty()) std::filesystem::remove_all(config_.folder, failed);
   if (failed) return fail(Code::io, "{}: {}", config_.folder, failed.message());
-  if (auto opened = open_store(); !opened) return opened;
-  head_ = {config_.depth, 0, genesis->hash};
+  TRY(open_store());
+  head_ = {config_.depth, 0, genesis.hash};
   return {};
 }
 
@@ -265,15 +255,14 @@ Result<bool> GroupIndex::follow() {
     };
     if (!opened && !can_replace(opened.error().code)) return pass(opened);
   }
-  const auto chain = port::ask(node_, port::GetHead{});
-  if (!chain) return pass(chain);
-  if (head_ && head_->depth == config_.depth && head_->hash == chain->hash) return true;
+  const auto chain = TRY(port::ask(node_, port::GetHead{}));
+  if (head_ && head_->depth == config_.depth && head_->hash == chain.hash) return true;
   const auto known = head_ ? port::ask(node_, port::GetBlock{head_->number}) : port::BlockView();
   if (!known && known.error().code != Code::not_found && known.error().code != Code::not_supported) return pass(known);
   if (!known || head_ != index::Head{config_.depth, known->header.number, known->hash})
-    if (const auto begun = reset_index(); !begun) return pass(begun);
-  if (const auto added = add_blocks(chain->number); !added) return pass(added);
-  return head_->number >= chain->number;
+    TRY(reset_index());
+  TRY(add_blocks(chain.number));
+  return head_->number >= chain.number;
 }
 
 Result<void> GroupIndex::add_blocks(BlockNumber last) {
@@ -283,16 +272,15 @@ Result<void> GroupIndex::add_blocks(BlockNumber last) {
   while (head.number < last && batch.size() < kBatchSizeMax && std::chrono::steady_clock::now() < until) {
     auto block = port::ask(node_, port::GetBlock{head.number + 1, true});
     if (!block && block.error().code == Code::not_supported) {
-      const auto before = before_first_whole(node_, head);
-      if (!before) return pass(before);
-      head = *before;
+      const auto before = TRY(before_first_whole(node_, head));
+      head = before;
       log_.info("the index begins at block {}: this node does not keep earlier ones", head.number + 1);
       if (head.number >= last) break;
       block = port::ask(node_, port::GetBlock{head.number + 1, true});
     }
     if (!block) return pass(block);
     if (block->header.parent_hash != head.hash) break;  // the next look begins anew
-    if (auto added = add_block(node_, *block, config_.depth, log_, batch); !added) return added;
+    TRY(add_block(node_, *block, config_.depth, log_, batch));
     head.number = block->header.number, head.hash = block->hash;
   }
   // Not synced: what a power cut takes is read again.
@@ -322,52 +310,45 @@ Result<void> GroupIndex::read(const Read& read) {
 void GroupIndex::handle(port::SearchTransactions request, port::ReplyTo<port::SearchTransactions> reply) {
   using Page = port::SearchTransactions::Reply;
   answer<port::SearchTransactions>(std::move(reply), [this, request](const kv::Snapshot& rows) -> Result<Page> {
-    const auto found = search(rows, request, head_->number);
-    if (!found) return pass(found);
+    const auto found = TRY(search(rows, request, head_->number));
     // Going back, the last page says that there is more, and the one after it why that is not answered.
     const auto is_whole = request.is_after ? check_indexed_from(node_, std::min(request.block, head_->number) + 1)
-                          : found->second  ? Result<void>()
+                          : found.second  ? Result<void>()
                                            : check_indexed_from(node_, 1);
-    if (!is_whole && (request.is_after || found->first.empty())) return pass(is_whole);
-    auto transactions = transactions_at(node_, found->first);
-    if (!transactions) return pass(transactions);
-    return Page{std::move(*transactions), found->second || !is_whole};
+    if (!is_whole && (request.is_after || found.first.empty())) return pass(is_whole);
+    auto transactions = TRY(transactions_at(node_, found.first));
+    return Page{std::move(transactions), found.second || !is_whole};
   });
 }
 
 void GroupIndex::handle(port::FindByNonce request, port::ReplyTo<port::FindByNonce> reply) {
   answer<port::FindByNonce>(std::move(reply), [this, request](const kv::Snapshot& rows) -> Result<std::optional<Hash>> {
-    const auto position = index::find_nonce(rows, request.sender, request.nonce);
-    if (!position) return pass(position);
-    if (!*position) {
+    const auto position = TRY(index::find_nonce(rows, request.sender, request.nonce));
+    if (!position) {
       const auto is_whole = check_indexed_from(node_, 1);
       if (is_whole) return std::nullopt;
       const auto account = port::ask(node_, port::GetAccount{request.sender});
       if (account && request.nonce >= account->nonce) return std::nullopt;
       return pass(is_whole);
     }
-    const auto hash = hash_at(node_, **position);
-    if (!hash) return pass(hash);
-    return *hash;
+    auto hash = TRY(hash_at(node_, *position));
+    return hash;
   });
 }
 
 void GroupIndex::handle(port::FindCreator request, port::ReplyTo<port::FindCreator> reply) {
   answer<port::FindCreator>(std::move(reply),
                             [this, request](const kv::Snapshot& rows) -> Result<port::FindCreator::Reply> {
-                              const auto creation = index::find_creation(rows, request.contract);
-                              if (!creation) return pass(creation);
-                              const auto account = port::ask(node_, port::GetAccount{request.contract});
-                              if (!account) return pass(account);
-                              if (account->code.empty()) return std::nullopt;
-                              if (!*creation) {
+                              const auto creation = TRY(index::find_creation(rows, request.contract));
+                              const auto account = TRY(port::ask(node_, port::GetAccount{request.contract}));
+                              if (account.code.empty()) return std::nullopt;
+                              if (!creation) {
                                 const auto is_whole = check_indexed_from(node_, 1);
                                 if (!is_whole) return pass(is_whole);
                                 return std::nullopt;
                               }
-                              const auto hash = hash_at(node_, (*creation)->position);
-                              if (!hash) return pass(hash);
-                              return port::FindCreator::Creation{*hash, (*creation)->creator};
+                              const auto hash = TRY(hash_at(node_, creation->position));
+                              return port::FindCreator::Creation{hash, creation->creator};
                             });
 }
 

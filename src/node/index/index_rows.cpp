@@ -55,10 +55,9 @@ void put_head(kv::WriteBatch& rows, const Head& head) {
 }
 
 Result<std::optional<Head>> read_head(const kv::Snapshot& rows) {
-  const auto row = rows.get(key_of(kHeadTag));
-  if (!row) return pass(row);
-  if (!*row || (*row)->size() != 2 + kNumberSize + Hash::kSize || (*row)->front() != kRowsVersion) return std::nullopt;
-  const BytesView bytes = **row;
+  const auto row = TRY(rows.get(key_of(kHeadTag)));
+  if (!row || row->size() != 2 + kNumberSize + Hash::kSize || row->front() != kRowsVersion) return std::nullopt;
+  const BytesView bytes = *row;
   return Head{static_cast<IndexDepth>(bytes[1]), read_be<BlockNumber>(&bytes[2]),
               Hash::of(bytes.subspan(2 + kNumberSize))};
 }
@@ -99,10 +98,9 @@ Result<std::vector<Position>> oldest_from(const kv::Snapshot& rows, const Addres
   std::vector<Position> best;
   for (Position low = first, high = end; low < high && best.size() < count;) {
     const Position middle = low == first && high == end ? end : low + (high - low + 1) / 2;
-    auto found = newest_before(rows, address, kAnyPart, middle, count + 1, first);
-    if (!found) return pass(found);
-    if (found->positions.size() > count) high = found->positions.front();
-    else low = middle, best = std::move(found->positions);
+    auto found = TRY(newest_before(rows, address, kAnyPart, middle, count + 1, first));
+    if (found.positions.size() > count) high = found.positions.front();
+    else low = middle, best = std::move(found.positions);
   }
   return best;
 }
@@ -136,10 +134,9 @@ void put_creation(kv::WriteBatch& rows, const Creation& creation) {
 }
 
 Result<std::optional<Creation>> find_creation(const kv::Snapshot& rows, const Address& contract) {
-  const auto row = rows.get(key_of(kCreationTag, contract));
-  if (!row) return pass(row);
-  if (!*row || (*row)->size() != Address::kSize + kNumberSize) return std::nullopt;
-  return Creation{contract, Address::of(**row), read_be<Position>((*row)->data() + Address::kSize)};
+  const auto row = TRY(rows.get(key_of(kCreationTag, contract)));
+  if (!row || row->size() != Address::kSize + kNumberSize) return std::nullopt;
+  return Creation{contract, Address::of(*row), read_be<Position>(row->data() + Address::kSize)};
 }
 
 Result<std::vector<Creation>> creations_before(const kv::Snapshot& rows, Position before, std::size_t count) {

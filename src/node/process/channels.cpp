@@ -41,12 +41,11 @@ Result<BackedUp> back_up_node(const NodeConfig& config, const std::string& to, b
                       : fabric::copy_stores(files, {}, copy_folder(files.copy_name()));
   };
   Result<BackedUpChannels> channels;
-  const auto groups = write_backup(config, to, copy_group, [&](std::string& facts) -> Result<void> {
+  const auto groups = TRY(write_backup(config, to, copy_group, [&](std::string& facts) -> Result<void> {
     channels = fabric::back_up_channels(config, {to}, copy_channels, facts);
     return channels ? Result<void>() : pass(channels);
-  });
-  if (!groups) return pass(groups);
-  return BackedUp{*groups, *channels};
+  }));
+  return BackedUp{groups, *channels};
 }
 
 Result<BackedUp> restore_node(const std::string& from, const NodeConfig& config, const RestoreOptions& options) {
@@ -56,9 +55,8 @@ Result<BackedUp> restore_node(const std::string& from, const NodeConfig& config,
     return channels ? Result<void>() : pass(channels);
   };
   const bool has_channels = options.group.empty() && fabric::lacks_any_of({from}, {config.folder});
-  const auto groups = restore_backup(from, config, options, has_channels ? restore_channels : nullptr);
-  if (!groups) return pass(groups);
-  return BackedUp{groups->restored, *channels, groups->kept, groups->missing};
+  const auto groups = TRY(restore_backup(from, config, options, has_channels ? restore_channels : nullptr));
+  return BackedUp{groups.restored, *channels, groups.kept, groups.missing};
 }
 
 }  // namespace hanse::node

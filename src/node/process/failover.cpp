@@ -49,9 +49,8 @@ Result<void> Failover::Impl::open_stores(const MemoryShare& memory) {
   std::set<std::string> groups;
   for (const GroupFolder& group : config.groups) {
     if (group.status != GroupStatus::running) continue;
-    const auto host = read_host_config(config, group, memory);
-    if (!host) return pass(host);
-    const StorePlace place = place_of(config, group, host->genesis, host->key.public_key, memory.store);
+    const auto host = TRY(read_host_config(config, group, memory));
+    const StorePlace place = place_of(config, group, host.genesis, host.key.public_key, memory.store);
     auto store = open_store(place, log);
     if (!store && store.error().code != Code::in_use &&
         (is_given_up(place.folder) || store.error().code == Code::corrupt))
@@ -61,7 +60,7 @@ Result<void> Failover::Impl::open_stores(const MemoryShare& memory) {
     if (!store) return pass(store);
     stores[group.id] = std::move(*store);
     folders[group.id] = place.folder;
-    groups.insert(fmt::format("{} {} {}", group.id, to_hex(place.self), to_hex(config_hash(host->genesis.config))));
+    groups.insert(fmt::format("{} {} {}", group.id, to_hex(place.self), to_hex(config_hash(host.genesis.config))));
   }
   if (stores.empty()) return fail(Code::bad_config, "a node with [failover] needs a group that runs");
   identity = fmt::format("{} {} {}", kv::kFormatVersion, std::to_underlying(config.storage), fmt::join(groups, " "));
@@ -70,8 +69,7 @@ Result<void> Failover::Impl::open_stores(const MemoryShare& memory) {
 
 Result<void> Failover::Impl::open_links() {
   const auto link = site::link_config(config.site.link, site::Role::node, site::Role::node);
-  const auto peer = link ? net::parse_host_port(config.failover.peer) : pass(link);
-  if (!peer) return pass(peer);
+  const auto peer = TRY(link ? net::parse_host_port(config.failover.peer) : pass(link));
   const auto side = [&](bool is_dialed) {
     const auto join = [this, is_dialed](const site::Peer& other) {
       if (is_dialed) dialer->set_ready();
@@ -80,10 +78,9 @@ Result<void> Failover::Impl::open_links() {
     return site::LinkSide{
         {.build = kVersion, .chain_id = config.chain_id}, site::Role::node, *link, metrics, log, join};
   };
-  auto listening = site::ServiceListener::start(config.site.listen_host, *config.failover.port, 1, side(false));
-  if (!listening) return pass(listening);
-  listener = std::move(*listening);
-  dialer = std::make_unique<site::NodeDialer>(*peer, 1, side(true));
+  auto listening = TRY(site::ServiceListener::start(config.site.listen_host, *config.failover.port, 1, side(false)));
+  listener = std::move(listening);
+  dialer = std::make_unique<site::NodeDialer>(peer, 1, side(true));
   dialer->start();
   return {};
 }
@@ -93,26 +90,22 @@ Failover::Failover(std::unique_ptr<Impl> impl) : impl_(std::move(impl)) {}
 Result<std::unique_ptr<Failover>> Failover::start(const NodeConfig& config, const MemoryShare& memory, Runtime& runtime,
                                                   Registry& metrics, const Log& log) {
   std::unique_ptr<Impl> impl(new Impl{config, metrics, log.with("failover")});
-  const auto promotion = read_promotion(config.folder);
-  if (!promotion) return pass(promotion);
-  if (const auto opened = impl->open_stores(memory); !opened) return pass(opened);
+  const auto promotion = TRY(read_promotion(config.folder));
+  TRY(impl->open_stores(memory));
   // A start that fails at this port must not have named itself in etcd.
-  if (const auto free = net::check_port_is_free(config.site.listen_host, *config.failover.port); !free)
-    return pass(free);
+  TRY(net::check_port_is_free(config.site.listen_host, *config.failover.port));
   const std::uint32_t silence_ms = config.site.link.silence_ms;
   failover::EtcdClient& etcd = impl->etcd.emplace(etcd_endpoints(config.failover), config.failover.key, silence_ms);
   std::random_device entropy;
-  auto pair =
-      Pair::open({.name = config.name,
+  auto pair = TRY(Pair::open({.name = config.name,
                   .identity = impl->identity,
                   .founds = !config.failover.begins_as_standby,
-                  .promoted_over = *promotion,
+                  .promoted_over = promotion,
                   .silence_ms = silence_ms,
                   .seed = std::uint64_t{entropy()} << 32 | entropy()},
-                 impl->stores, std::bind_front(&failover::EtcdClient::exchange, &etcd), runtime, metrics, impl->log);
-  if (!pair) return pass(pair);
-  impl->pair = std::move(*pair);
-  if (const auto linked = impl->open_links(); !linked) return pass(linked);
+                 impl->stores, std::bind_front(&failover::EtcdClient::exchange, &etcd), runtime, metrics, impl->log));
+  impl->pair = std::move(pair);
+  TRY(impl->open_links());
   wait_for(TimeMs{2} * silence_ms, [&] { return impl->pair->role() != Pair::Role::starting; });
   return std::unique_ptr<Failover>(new Failover(std::move(impl)));
 }
@@ -152,10 +145,9 @@ bool Failover::must_restart() {
 }
 
 Result<void> Failover::reload_certificates() {
-  const auto link = site::link_config(impl_->config.site.link, site::Role::node, site::Role::node);
-  if (!link) return pass(link);
-  impl_->listener->set_tls(link->tls);
-  impl_->dialer->set_tls(link->tls);
+  const auto link = TRY(site::link_config(impl_->config.site.link, site::Role::node, site::Role::node));
+  impl_->listener->set_tls(link.tls);
+  impl_->dialer->set_tls(link.tls);
   return {};
 }
 

@@ -38,9 +38,8 @@ Result<Genesis> read_genesis(const NodeConfig& config, const GroupFolder& group)
 // Which store of a pair has all votes is known only to etcd: one that led last time may have been deposed.
 Result<std::unique_ptr<kv::KvStore>> open_unpaired(const StorePlace& place, const Log& log) {
   auto store = open_store(place, log);
-  const auto mark = store ? failover::read_mark(**store) : pass(store);
-  if (!mark) return pass(mark);
-  if (mark->id == 0) return store;
+  const auto mark = TRY(store ? failover::read_mark(**store) : pass(store));
+  if (mark.id == 0) return store;
   return fail(Code::bad_config,
               "{} is one of a pair's stores, and may lack votes of this node: put [failover] back, or see docs/MAX.md, "
               "\"When neither leads\"",
@@ -51,23 +50,21 @@ Result<std::unique_ptr<kv::KvStore>> open_unpaired(const StorePlace& place, cons
 
 Result<GroupHostConfig> read_host_config(const NodeConfig& config, const GroupFolder& group,
                                          const MemoryShare& memory) {
-  if (const auto restored = check_no_partial_restore(config); !restored) return pass(restored);
-  if (const auto located = check_ledger_location(config, group); !located) return pass(located);
-  auto genesis = read_genesis(config, group);
-  if (!genesis) return pass(genesis);
-  const auto key = load_key_file(group.key_file);
-  if (!key) return pass(key);
-  if (key->suite != genesis->config.suite)
+  TRY(check_no_partial_restore(config));
+  TRY(check_ledger_location(config, group));
+  auto genesis = TRY(read_genesis(config, group));
+  const auto key = TRY(load_key_file(group.key_file));
+  if (key.suite != genesis.config.suite)
     return fail(Code::bad_config, "{} is a key of the other suite than {}", group.key_file, group.genesis_file);
-  if (key->device && genesis->config.rotation)
+  if (key.device && genesis.config.rotation)
     return fail(Code::bad_config,
                 "{} is a key in a device, and the committee of group {} rotates: a seat is claimed with a VRF, which "
                 "needs the secret itself. Give this group a key in a file",
                 group.key_file, group.id);
   group::GroupLimits limits = config.limits;
   limits.pool = bounded(limits.pool, memory);
-  return GroupHostConfig{.key = *key,
-                         .genesis = std::move(*genesis),
+  return GroupHostConfig{.key = key,
+                         .genesis = std::move(genesis),
                          .limits = limits,
                          .history_blocks = config.history_blocks,
                          .spare_bodies_bytes_max = memory.spare_bodies,
@@ -122,7 +119,7 @@ GroupSlot::~GroupSlot() { close(); }
 // A pair's store is open still, so there the next start replaces it.
 Result<std::unique_ptr<GroupHost>> GroupSlot::open_host(const StorePlace& place, const GroupHostConfig& config,
                                                         failover::Pair* pair) {
-  if (const auto taken = install_fetched_store(place.folder); !taken) return pass(taken);
+  TRY(install_fetched_store(place.folder));
   for (bool again = false;; again = true) {
     auto store = pair ? pair->store(name_.id) : open_unpaired(place, log_);
     if (!store) return pass(store);
@@ -130,30 +127,28 @@ Result<std::unique_ptr<GroupHost>> GroupSlot::open_host(const StorePlace& place,
     auto host = store ? GroupHost::open(config, std::move(*store), runtime_, metrics_, log_) : pass(store);
     if (host || again || host.error().code != Code::corrupt || !can_fetch_again(place)) return host;
     log_.error("{}: {}", place.folder, host.error().text);
-    if (const auto given = give_up_store(place.folder, host.error().text); !given) return pass(given);
+    TRY(give_up_store(place.folder, host.error().text));
     if (pair) return host;
   }
 }
 
 Result<void> GroupSlot::start(const NodeConfig& config, const GroupFolder& group, const MemoryShare& memory,
                               Network network, Executors* executors, failover::Pair* pair) {
-  auto of_host = read_host_config(config, group, memory);
-  if (!of_host) return pass(of_host);
-  if (of_host->key.suite != name_.suite)
+  auto of_host = TRY(read_host_config(config, group, memory));
+  if (of_host.key.suite != name_.suite)
     return fail(Code::bad_config, "this process has known a group {} of the other suite: restart the node", name_.id);
   memory_ = memory;
   const std::string data_folder = config.storage == StorageEngine::memory ? "" : group.data_folder;
-  of_host->executors = executors;
-  const StorePlace place = place_of(config, group, of_host->genesis, of_host->key.public_key, memory.store);
-  auto host = data_folder.empty() ? GroupHost::open(*of_host, kv::open_memory(), runtime_, metrics_, log_)
-                                  : open_host(place, *of_host, pair);
-  if (!host) return pass(host);
-  if (!(*host)->view()->config().features.has(Feature::governance))
+  of_host.executors = executors;
+  const StorePlace place = place_of(config, group, of_host.genesis, of_host.key.public_key, memory.store);
+  auto host = TRY(data_folder.empty() ? GroupHost::open(of_host, kv::open_memory(), runtime_, metrics_, log_)
+                                  : open_host(place, of_host, pair));
+  if (!host->view()->config().features.has(Feature::governance))
     log_.warn("{}; `hanse committee new` makes one", kOpenGroup);
   std::optional<SnapshotJoin> join;
   if (config.joining == Joining::snapshot && !data_folder.empty()) join = {data_folder, memory.store};
   running_ =
-      std::make_unique<Running>(std::move(*host), data_folder, config.name, network, runtime_, std::move(join), log_);
+      std::make_unique<Running>(std::move(host), data_folder, config.name, network, runtime_, std::move(join), log_);
   network.facts = [of_process = std::move(network.facts), &genesis = running_->genesis] {
     NetworkFacts facts = of_process();
     facts.other_genesis = genesis.differences();

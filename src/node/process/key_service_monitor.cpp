@@ -11,11 +11,10 @@ constexpr std::chrono::minutes kCheckInterval{60}, kRetryInterval{1};
 
 // Bypasses the process's cache of unwrapped keys.
 Result<void> check_key_service(const std::string& keys_file) {
-  const auto keys = encryption::load_wrapped_keys(keys_file);
-  if (!keys) return pass(keys);
-  const auto secret = encryption::unwrap(keys->service, keys->cipher, keys->wrapped);
+  const auto keys = TRY(encryption::load_wrapped_keys(keys_file));
+  const auto secret = encryption::unwrap(keys.service, keys.cipher, keys.wrapped);
   if (secret) return {};
-  return fail(secret.error(), "{} does not unwrap its key: {}", encryption::describe(keys->service),
+  return fail(secret.error(), "{} does not unwrap its key: {}", encryption::describe(keys.service),
               secret.error().text);
 }
 

@@ -117,15 +117,13 @@ Result<void> NodeProcess::Impl::divide_memory(const NodeConfig& config) {
 }
 
 Result<void> NodeProcess::Impl::open_development(const GroupFolder& group) {
-  const auto of_host = read_host_config(settings, group, memory.of_group);
-  if (!of_host) return pass(of_host);
+  const auto of_host = TRY(read_host_config(settings, group, memory.of_group));
   const Log of_group = log.with("group", group.id);
-  auto chain = DevelopmentChain::open(*of_host, settings.name, *development, threads, metrics, of_group);
-  if (!chain) return pass(chain);
+  auto chain = TRY(DevelopmentChain::open(of_host, settings.name, *development, threads, metrics, of_group));
   development_groups.emplace_back(
-      port::GroupName{group.id, of_host->key.suite},
-      std::make_unique<Development>(std::move(*chain), threads, of_group, development->block_interval_ms));
-  development_index.open({settings.console.index, of_host->key.suite, "", true},
+      port::GroupName{group.id, of_host.key.suite},
+      std::make_unique<Development>(std::move(chain), threads, of_group, development->block_interval_ms));
+  development_index.open({settings.console.index, of_host.key.suite, "", true},
                          port::local<port::NodePort>(*development_groups.back().second), of_group.with("index"));
   return {};
 }
@@ -136,11 +134,10 @@ Result<GroupSlot*> NodeProcess::Impl::slot_for(const GroupFolder& group) {
   if (groups.size() == gateway::kClaimCountMax)
     return fail(Code::bad_config, "more than {} groups: take removed ones out of [groups] and restart the node",
                 gateway::kClaimCountMax);
-  if (const auto present = check_has_folder(group); !present) return pass(present);
-  const auto genesis = Genesis::load(group.genesis_file);
-  if (!genesis) return pass(genesis);
+  TRY(check_has_folder(group));
+  const auto genesis = TRY(Genesis::load(group.genesis_file));
   std::unique_lock lock(groups_mutex);
-  GroupSlot& slot = groups.emplace_back(port::GroupName{group.id, genesis->config.suite}, threads, metrics, log);
+  GroupSlot& slot = groups.emplace_back(port::GroupName{group.id, genesis.config.suite}, threads, metrics, log);
   lock.unlock();
   site_ports->add_group(slot.for_gateway(), slot.for_rpc_services());
   return &slot;
@@ -148,11 +145,10 @@ Result<GroupSlot*> NodeProcess::Impl::slot_for(const GroupFolder& group) {
 
 // Also at the start of the process, before there is a gateway or an RPC server.
 Result<void> NodeProcess::Impl::start_group(const GroupFolder& group) {
-  const auto found = slot_for(group);
-  if (!found) return pass(found);
-  GroupSlot& slot = **found;
+  const auto found = TRY(slot_for(group));
+  GroupSlot& slot = *found;
   if (slot.runs()) return {};
-  if (auto reached = check_encryption_reaches(settings, group); !reached) return reached;
+  TRY(check_encryption_reaches(settings, group));
   std::vector<MemoryShare> taken;
   for (const GroupSlot& other : groups)
     if (other.runs()) taken.push_back(other.memory());
@@ -184,19 +180,18 @@ void NodeProcess::Impl::stop_group(GroupSlot& group) {
 }
 
 Result<void> NodeProcess::Impl::follow_folder(GroupsReport& report) {
-  auto read = load_node_config(settings.folder);
-  if (!read) return pass(read);
+  auto read = TRY(load_node_config(settings.folder));
   if (failover) {
     const auto runs_alike = [&](const GroupFolder& group) {
-      return runs_group(*read, group.id) == runs_group(settings, group.id);
+      return runs_group(read, group.id) == runs_group(settings, group.id);
     };
-    if (std::ranges::all_of(read->groups, runs_alike) && std::ranges::all_of(settings.groups, runs_alike)) return {};
+    if (std::ranges::all_of(read.groups, runs_alike) && std::ranges::all_of(settings.groups, runs_alike)) return {};
     return fail(Code::not_supported, "a node with a standby changes its groups only while both processes are stopped");
   }
-  if (auto divided = divide_memory(*read); !divided) return divided;
-  settings.groups = std::move(read->groups);
-  settings.memory_budget_mb = read->memory_budget_mb;
-  settings.rpc.web3_groups = std::move(read->rpc.web3_groups);
+  TRY(divide_memory(read));
+  settings.groups = std::move(read.groups);
+  settings.memory_budget_mb = read.memory_budget_mb;
+  settings.rpc.web3_groups = std::move(read.rpc.web3_groups);
   for (GroupSlot& group : groups)
     if (group.runs() && !runs_group(settings, group.name().id)) stop_group(group);
   for (GroupFolder& group : settings.groups) {
@@ -279,11 +274,10 @@ Result<void> NodeProcess::Impl::start_gateway(const NodeConfig& config, std::sha
     to_gateway.open(*(gateway = std::move(hub)));
     return site_ports->listen_for_gateways(hello, for_services);
   }
-  auto started = gateway::Gateway::start(p2p, self, {memberships.begin(), memberships.end()}, metrics,
-                                         log.with("gateway"), processes);
-  if (!started) return pass(started);
-  own_gateway = started->get();
-  to_gateway.open(*(gateway = std::move(*started)));
+  auto started = TRY(gateway::Gateway::start(p2p, self, {memberships.begin(), memberships.end()}, metrics,
+                                         log.with("gateway"), processes));
+  own_gateway = started.get();
+  to_gateway.open(*(gateway = std::move(started)));
   return {};
 }
 
@@ -320,11 +314,10 @@ std::vector<console::Ledger> NodeProcess::Impl::ledgers() {
 
 Result<void> NodeProcess::Impl::start_console(const NodeConfig& config) {
   if (fabric) fabric_methods = fabric::console_methods(*fabric);
-  auto started = console::Console::start(
+  auto started = TRY(console::Console::start(
       {config, [this] { return ledgers(); }, [this] { return neighbours(); }, *amop, metrics, log.with("console"),
-       fabric_methods, fabric ? fabric->health() : nullptr});
-  if (!started) return pass(started);
-  console = std::move(*started);
+       fabric_methods, fabric ? fabric->health() : nullptr}));
+  console = std::move(started);
   return {};
 }
 
@@ -337,11 +330,10 @@ Result<void> NodeProcess::Impl::start_rpc(const NodeConfig& config) {
   }
   // With those that do not run: the web3 port must not pass to another ledger while its own is stopped.
   for (const GroupSlot& group : groups) endpoints.push_back(group.for_rpc());
-  auto started = rpc::Server::start(
+  auto started = TRY(rpc::Server::start(
       served_rpc(config), std::move(endpoints), *amop, metrics, log.with("rpc"), std::move(development),
-      [this] { return neighbours(); }, console ? console->pages() : rpc::Pages());
-  if (!started) return pass(started);
-  rpc = std::move(*started);
+      [this] { return neighbours(); }, console ? console->pages() : rpc::Pages()));
+  rpc = std::move(started);
   const auto why_not_ready = [this](const std::string& id) { return fabric->why_not_ready(id); };
   if (fabric) rpc->add_group({.health = fabric->health(), .why_not_ready = why_not_ready});
   for (const GroupSlot& group : groups)
@@ -355,24 +347,22 @@ NodeProcess::~NodeProcess() = default;
 
 Result<void> NodeProcess::Impl::open_all(const NodeConfig& config) {
   if (config.groups.empty()) return fail(Code::bad_config, "a node needs at least one group");
-  if (const auto divided = divide_memory(config); !divided) return divided;
-  if (auto good = check_encryption(config, log); !good) return good;
+  TRY(divide_memory(config));
+  TRY(check_encryption(config, log));
   if (is_encrypted(config)) key_service.emplace(keys_file_in(config.folder));
   site_ports.emplace(settings, metrics, log);
   if (!development) certificates.refresh(settings, metrics);
   if (config.site.executor_port && !development) executors.emplace(config.executors, metrics, log.with("executors"));
-  if (auto alone = check_channels_have_no_standby(config); !alone) return alone;
-  auto channels = fabric::Service::start(config.folder, threads, metrics, log.with("fabric"));
-  if (!channels) return pass(channels);
-  fabric = std::move(*channels);
+  TRY(check_channels_have_no_standby(config));
+  auto channels = TRY(fabric::Service::start(config.folder, threads, metrics, log.with("fabric")));
+  fabric = std::move(channels);
   if (development) return serve(config);
   if (!config.failover.port) {
     const auto left = leave_pair_if_promoted(config, log);
     return left ? serve(config) : left;
   }
-  auto started = Failover::start(settings, memory.of_group, threads, metrics, log);
-  if (!started) return pass(started);
-  failover = std::move(*started);
+  auto started = TRY(Failover::start(settings, memory.of_group, threads, metrics, log));
+  failover = std::move(started);
   if (failover->pair().role() == failover::Pair::Role::primary) return lead();
   log.info("{} stands by with {}", config.name, config.rpc.client_version);
   return failover->serve_console(
@@ -390,7 +380,7 @@ Result<void> NodeProcess::Impl::lead() {
 Result<void> NodeProcess::Impl::serve(const NodeConfig& config) {
   for (const GroupFolder& group : config.groups) {
     if (group.status == GroupStatus::running) {
-      if (auto opened = development ? open_development(group) : start_group(group); !opened) return opened;
+      TRY(development ? open_development(group) : start_group(group));
     } else {
       const auto slot = slot_for(group);
       log.info("group {} is {}{}", group.id, name_of(group.status), slot ? "" : "; " + slot.error().text);
@@ -400,18 +390,17 @@ Result<void> NodeProcess::Impl::serve(const NodeConfig& config) {
   if (development) {  // it is alone
     start_amop(config, {});
   } else {
-    const auto tls = gateway::read_tls(served_gateway(config));
-    if (!tls) return pass(tls);
-    start_amop(config, (*tls)->certificate_hash());
-    if (const auto started = start_gateway(config, *tls); !started) return started;
+    const auto tls = TRY(gateway::read_tls(served_gateway(config)));
+    start_amop(config, tls->certificate_hash());
+    TRY(start_gateway(config, tls));
   }
   if (config.site.rpc_port && !development)
-    if (auto served = serve_rpc_services(config); !served) return served;
+    TRY(serve_rpc_services(config));
   if (executors)
-    if (auto served = site_ports->listen_for_executors(hello, *executors); !served) return served;
+    TRY(site_ports->listen_for_executors(hello, *executors));
   if (config.console.enabled)
-    if (auto started = start_console(config); !started) return started;
-  if (auto started = start_rpc(config); !started) return started;
+    TRY(start_console(config));
+  TRY(start_rpc(config));
   log.info("{} serves {} group(s) with {}: web3 {}, native {}, console {}", config.name,
            std::ranges::count(config.groups, GroupStatus::running, &GroupFolder::status), config.rpc.client_version,
            rpc->web3_port(), rpc->native_port(), rpc->console_port());
@@ -421,9 +410,8 @@ Result<void> NodeProcess::Impl::serve(const NodeConfig& config) {
 Result<std::unique_ptr<NodeProcess>> NodeProcess::start(NodeConfig config, std::optional<DevelopmentPlan> development) {
   auto impl = std::make_unique<Impl>();
   impl->development = std::move(development);
-  auto log = Log::open(config.log);
-  if (!log) return pass(log);
-  impl->log = log->with("node");
+  auto log = TRY(Log::open(config.log));
+  impl->log = log.with("node");
   impl->settings = std::move(config);
   if (const auto opened = impl->open_all(impl->settings); !opened) {
     const Error why = explain(opened.error(), impl->settings.folder);

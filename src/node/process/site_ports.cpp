@@ -15,13 +15,11 @@ using site::Role;
 
 // With one authority for both, another organisation's node could pass for a gateway here and have this node's key sign.
 Result<void> check_authorities_differ(const NodeConfig& config) {
-  const auto of_site = x509::load_certificates(config.site.link.ca_file);
-  if (!of_site) return pass(of_site);
+  const auto of_site = TRY(x509::load_certificates(config.site.link.ca_file));
   for (const std::string& file : {config.gateway.ca_file, served_rpc(config).ca_file}) {
-    const auto outside = x509::load_certificates(file);
-    if (!outside) return pass(outside);
-    for (const x509::Certificate& one : *outside)
-      if (std::ranges::count(*of_site, one.fingerprint, &x509::Certificate::fingerprint) != 0)
+    const auto outside = TRY(x509::load_certificates(file));
+    for (const x509::Certificate& one : outside)
+      if (std::ranges::count(of_site, one.fingerprint, &x509::Certificate::fingerprint) != 0)
         return fail(Code::bad_certificate,
                     "the authority {} stands in [site] ca and in {}: a site needs one of its own, as `hanse site "
                     "split` makes it",
@@ -31,7 +29,7 @@ Result<void> check_authorities_differ(const NodeConfig& config) {
 }
 
 Result<net::LinkConfig> read_link_config(const NodeConfig& config, Role peer) {
-  if (const auto differ = check_authorities_differ(config); !differ) return pass(differ);
+  TRY(check_authorities_differ(config));
   return site::link_config(config.site.link, Role::node, peer);
 }
 
@@ -43,18 +41,15 @@ SitePorts::~SitePorts() = default;
 
 Result<void> SitePorts::listen(Role role, std::uint16_t port, std::size_t thread_count, const site::Hello& hello,
                                Join join) {
-  auto link = read_link_config(config_, role);
-  if (!link) return pass(link);
+  auto link = TRY(read_link_config(config_, role));
   const auto groups = [this] {
     const std::lock_guard lock(mutex_);
     return groups_;
   };
-  auto listener =
-      site::ServiceListener::start(config_.site.listen_host, port, thread_count,
-                                   {hello, role, std::move(*link), metrics_, log_, std::move(join), groups});
-  if (!listener) return pass(listener);
-  log_.info("listens for {} services at port {}", name_of(role), (*listener)->port());
-  listeners_.push_back(std::move(*listener));
+  auto listener = TRY(site::ServiceListener::start(config_.site.listen_host, port, thread_count,
+                                   {hello, role, std::move(link), metrics_, log_, std::move(join), groups}));
+  log_.info("listens for {} services at port {}", name_of(role), listener->port());
+  listeners_.push_back(std::move(listener));
   return {};
 }
 
@@ -72,7 +67,7 @@ Result<void> SitePorts::listen_for_rpc(const site::Hello& hello, site::RpcOffer 
     const std::lock_guard lock(mutex_);
     rpc_hub_ = std::make_unique<site::RpcHub>(std::move(offer), metrics_, log_);
   }
-  if (auto read = read_client_tls(); !read) return read;
+  TRY(read_client_tls());
   return listen(Role::rpc, *config_.site.rpc_port, std::clamp<std::size_t>(core_count() / 4, 2, 8), hello,
                 [this](const site::Peer& peer) {
                   return rpc_hub_->join(peer.channel, peer.name,
@@ -107,18 +102,16 @@ void SitePorts::close() {
 Result<void> SitePorts::read_client_tls() {
   rpc::RpcConfig clients = served_rpc(config_);
   clients.native_port = 0;  // the services have one, whether or not the node does
-  const auto tls = rpc::read_tls(clients);
-  if (!tls) return pass(tls);
-  rpc_hub_->set_client_tls((*tls)->files());
+  const auto tls = TRY(rpc::read_tls(clients));
+  rpc_hub_->set_client_tls(tls->files());
   return {};
 }
 
 Result<void> SitePorts::reload_certificates() {
   if (listeners_.empty()) return {};
-  if (auto read = rpc_hub_ ? read_client_tls() : Result<void>(); !read) return read;
-  const auto link = read_link_config(config_, Role::rpc);
-  if (!link) return pass(link);
-  for (const auto& listener : listeners_) listener->set_tls(link->tls);
+  TRY(rpc_hub_ ? read_client_tls() : Result<void>());
+  const auto link = TRY(read_link_config(config_, Role::rpc));
+  for (const auto& listener : listeners_) listener->set_tls(link.tls);
   return {};
 }
 

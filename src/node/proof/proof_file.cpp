@@ -152,14 +152,13 @@ class Shape final : public nlohmann::json_sax<Json> {
 
 Result<Proof> parse_proof(std::string_view saved) {
   if (saved.size() > kFileBytesMax) return fail(Code::too_large, "a proof has at most {} MiB", kFileBytesMax >> 20);
-  const auto text = decode_text(saved, "the proof");
-  if (!text) return pass(text);
-  if (text->contains('\0'))
+  const auto text = TRY(decode_text(saved, "the proof"));
+  if (text.contains('\0'))
     return fail(Code::bad_encoding, "this is no proof: it holds a zero byte");  // the parser ends there
-  if (Shape shape; !Json::sax_parse(*text, &shape))
+  if (Shape shape; !Json::sax_parse(text, &shape))
     return fail(Code::bad_encoding, "this is no proof: {}", shape.problem);
   Reader reader;
-  Proof proof = reader.proof(Json::parse(*text, nullptr, false));
+  Proof proof = reader.proof(Json::parse(text, nullptr, false));
   if (!reader.problem.empty()) return fail(Code::bad_encoding, "this is no proof: {}", reader.problem);
   return proof;
 }

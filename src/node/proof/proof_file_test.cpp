@@ -16,9 +16,8 @@ namespace {
 
 struct Vectors : testing::Test {
   Result<Proven> check(const nlohmann::json& one, const std::string& text) const {
-    const auto proof = parse_proof(text);
-    if (!proof) return pass(proof);
-    return verify(Genesis::parse(all["geneses"][one["genesis"].get<std::size_t>()].get<std::string>()).value(), *proof);
+    const auto proof = TRY(parse_proof(text));
+    return verify(Genesis::parse(all["geneses"][one["genesis"].get<std::size_t>()].get<std::string>()).value(), proof);
   }
   const nlohmann::json all =
       nlohmann::json::parse(std::ifstream(std::string(kSourceDir) + "/tests/proofs/vectors.json"));

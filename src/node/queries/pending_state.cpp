@@ -31,9 +31,8 @@ Result<state::StateDiff> run_pending(const StatePoint& point, std::span<const Bo
   executor::Rerun block(point.context(), point.state());
   std::uint64_t gas_used = 0;
   for (const Body& tx : transactions) {
-    const auto receipt = block.run(*tx);
-    if (!receipt) return pass(receipt);
-    gas_used += receipt->gas_used;
+    const auto receipt = TRY(block.run(*tx));
+    gas_used += receipt.gas_used;
     if (gas_used >= point.context().config->block_gas_limit || std::chrono::steady_clock::now() > deadline) break;
   }
   return point.unless_unread(block.diff());
@@ -70,12 +69,11 @@ Result<std::unique_ptr<StatePoint>> PendingState::point(const ViewPtr& view, std
 
   const std::lock_guard lock(mutex_);
   if (view_.lock() != view || identities_ != identities || time_ms_ / 1000 != time_ms / 1000) {
-    auto diff = run_pending(**point, transactions);
-    if (!diff) return pass(diff);
+    auto diff = TRY(run_pending(**point, transactions));
     view_ = view;
     identities_ = std::move(identities);
     time_ms_ = time_ms;
-    diff_ = std::make_shared<const state::StateDiff>(std::move(*diff));
+    diff_ = std::make_shared<const state::StateDiff>(std::move(diff));
   }
   (*point)->apply(diff_);
   return point;

@@ -13,30 +13,25 @@ namespace {
 
 Result<BlockNumber> prove_transaction(const ledger::LedgerView& view, const Hash& hash,
                                       proof::TransactionClaim& claim) {
-  const auto place = view.place_of(hash);
-  if (!place) return pass(place);
-  if (!*place && view.first_whole() > 1)
+  const auto place = TRY(view.place_of(hash));
+  if (!place && view.first_whole() > 1)
     return fail(Code::not_found, "{}; if this node joined by snapshot, it knows only those from block {} on",
                 released::kUnknownTransaction, view.first_whole());
-  if (!*place) return fail(Code::not_found, "{}", released::kUnknownTransaction);
-  const BlockNumber number = (*place)->number;
-  const auto header = view.header(number);
-  if (!header) return pass(header);
-  if (const auto extra = tars::decode<HeaderExtra>(header->header.extra_data); !extra || !extra->transactions_trie)
+  if (!place) return fail(Code::not_found, "{}", released::kUnknownTransaction);
+  const BlockNumber number = place->number;
+  const auto header = TRY(view.header(number));
+  if (const auto extra = tars::decode<HeaderExtra>(header.header.extra_data); !extra || !extra->transactions_trie)
     return fail(Code::not_supported,
                 "block {} was made before its group had the setting feature_state_trie, and "
                 "commits to no trie of transactions",
                 number);
-  const auto transactions = transactions_that_ran(view, header->header);
-  if (!transactions) return pass(transactions);
-  const auto receipts = view.receipts(number);
-  if (!receipts) return pass(receipts);
-  claim.index = (*place)->index;
-  if (claim.index < transactions->size() &&
-      (*transactions)[claim.index].hash != hash)  // its first bytes found the place
+  const auto transactions = TRY(transactions_that_ran(view, header.header));
+  const auto receipts = TRY(view.receipts(number));
+  claim.index = place->index;
+  if (claim.index < transactions.size() &&
+      transactions[claim.index].hash != hash)  // its first bytes found the place
     return fail(Code::not_found, "{}", released::kUnknownTransaction);
-  if (auto proved = ledger::prove_transaction(view.config().suite, *transactions, *receipts, claim); !proved)
-    return pass(proved);
+  TRY(ledger::prove_transaction(view.config().suite, transactions, receipts, claim));
   return number;
 }
 
@@ -45,9 +40,8 @@ Result<BlockNumber> prove_transaction(const ledger::LedgerView& view, const Hash
 Result<ledger::PinnedState> Prover::pinned(const ViewPtr& view, BlockNumber number) {
   const std::lock_guard lock(mutex_);
   asked_ = std::chrono::steady_clock::now();
-  const auto root = ledger::trie_root_at(*view, number);
-  if (!root) return pass(root);
-  if (pinned_ && pinned_->number == number && pinned_->tries.root == *root) return *pinned_;
+  const auto root = TRY(ledger::trie_root_at(*view, number));
+  if (pinned_ && pinned_->number == number && pinned_->tries.root == root) return *pinned_;
   pinned_.reset();
   auto made = ledger::pin_state(view, number);
   if (made) pinned_ = *made;
@@ -69,16 +63,12 @@ Result<BlockNumber> Prover::prove_claim(const ViewPtr& view, port::GetProof& req
 }
 
 Result<proof::Proof> Prover::prove(const ViewPtr& view, port::GetProof request) {
-  const auto number = prove_claim(view, request);
-  if (!number) return pass(number);
+  const auto number = TRY(prove_claim(view, request));
   if (request.is_claim_alone) return proof::Proof{.claim = std::move(request.claim)};
-  auto block = ledger::signed_header(*view, *number);
-  if (!block) return pass(block);
-  auto epochs = ledger::epoch_ends(*view, request.first_epoch, *number);
-  if (!epochs) return pass(epochs);
-  auto genesis = view->genesis_text();
-  if (!genesis) return pass(genesis);
-  return proof::Proof{std::move(*genesis), std::move(*epochs), std::move(*block), std::move(request.claim)};
+  auto block = TRY(ledger::signed_header(*view, number));
+  auto epochs = TRY(ledger::epoch_ends(*view, request.first_epoch, number));
+  auto genesis = TRY(view->genesis_text());
+  return proof::Proof{std::move(genesis), std::move(epochs), std::move(block), std::move(request.claim)};
 }
 
 void NodeService::handle(port::GetProof request, port::ReplyTo<port::GetProof> reply) {

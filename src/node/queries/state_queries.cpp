@@ -12,45 +12,38 @@ namespace hanse::node {
 namespace {
 
 Result<state::Account> account_at(const state::StateReader& state, const Address& address) {
-  const auto row = state.get(state::account_key(address));
-  if (!row) return pass(row);
-  if (!*row) return state::Account{};
-  return tars::decode<state::Account>(**row);
+  const auto row = TRY(state.get(state::account_key(address)));
+  if (!row) return state::Account{};
+  return tars::decode<state::Account>(*row);
 }
 
 constexpr std::size_t kDelegationSize = 23;  // EIP-7702: code of an account whose key signs on
 
 Result<Bytes> value_at(const state::StateReader& state, BytesView key) {
-  auto row = state.get(key);
-  if (!row) return pass(row);
-  return *row ? std::move(**row) : Bytes{};
+  auto row = TRY(state.get(key));
+  return row ? std::move(*row) : Bytes{};
 }
 
 Result<port::GetAccount::Reply> read_account(const StatePoint& point, const port::GetAccount& request) {
   const state::StateReader& state = point.state();
-  const auto account = account_at(state, request.address);
-  if (!account) return pass(account);
-  auto code = !account->code_hash ? Result<Bytes>() : value_at(state, state::code_key(*account->code_hash));
-  if (!code) return pass(code);
-  const auto abi = !account->code_hash ? Result<Bytes>() : value_at(state, state::table_key("abi", request.address));
-  if (!abi) return pass(abi);
-  return port::GetAccount::Reply{account->balance, account->nonce, account->nonce, std::move(*code),
-                                 std::string(as_text(*abi))};
+  const auto account = TRY(account_at(state, request.address));
+  auto code = TRY(!account.code_hash ? Result<Bytes>() : value_at(state, state::code_key(*account.code_hash)));
+  const auto abi = TRY(!account.code_hash ? Result<Bytes>() : value_at(state, state::table_key("abi", request.address)));
+  return port::GetAccount::Reply{account.balance, account.nonce, account.nonce, std::move(code),
+                                 std::string(as_text(abi))};
 }
 
 Result<Hash> read_slot(const StatePoint& point, const port::GetStorage& request) {
-  const auto value = value_at(point.state(), state::slot_key(request.address, request.slot));
-  if (!value) return pass(value);
-  return value->size() == Hash::kSize ? Hash::of(*value) : Hash{};
+  const auto value = TRY(value_at(point.state(), state::slot_key(request.address, request.slot)));
+  return value.size() == Hash::kSize ? Hash::of(value) : Hash{};
 }
 
 Result<std::vector<Hash>> read_slots(const StatePoint& point, const port::GetStorageValues& request) {
   std::vector<Hash> values;
   for (const AccessListEntry& account : request.accounts)
     for (const Hash& slot : account.slots) {
-      const auto value = read_slot(point, {account.address, slot});
-      if (!value) return pass(value);
-      values.push_back(*value);
+      const auto value = TRY(read_slot(point, {account.address, slot}));
+      values.push_back(value);
     }
   return values;
 }
@@ -68,16 +61,15 @@ Result<T> run_upon(const StatePoint& point, const state::StateReader& found, con
                    const Run& run) {
   const executor::CallRequest request = executor::call_request(call);
   if (call.overrides.empty()) return point.unless_unread(run(point, request, found));
-  const auto state = executor::OverriddenState::over(found, point.context().config->suite, call.overrides);
-  if (!state) return pass(state);
-  return point.unless_unread(run(point, request, *state));
+  const auto state = TRY(executor::OverriddenState::over(found, point.context().config->suite, call.overrides));
+  return point.unless_unread(run(point, request, state));
 }
 
 Result<std::unique_ptr<StatePoint>> point_of(const GroupHost& host, const ViewPtr& view,
                                              const port::CallContract& call) {
   auto point = StatePoint::at(view, call.at);
   if (!point) return point;
-  if (const auto meant = check_chain(call, view->config()); !meant) return pass(meant);
+  TRY(check_chain(call, view->config()));
   if (call.in_next_block) (*point)->move_to_next_block(host.wall_ms());
   return point;
 }
@@ -85,9 +77,8 @@ Result<std::unique_ptr<StatePoint>> point_of(const GroupHost& host, const ViewPt
 // As run_upon, where the client wants it.
 template <class T, class Run>
 Result<T> run_at(const GroupHost& host, const ViewPtr& view, const port::CallContract& call, const Run& run) {
-  const auto point = point_of(host, view, call);
-  if (!point) return pass(point);
-  return run_upon<T>(**point, (*point)->state(), call, run);
+  const auto point = TRY(point_of(host, view, call));
+  return run_upon<T>(*point, point->state(), call, run);
 }
 
 // Blocks may share a second, and a contract may do more in a new one, as a token with votes does: so the gas of a
@@ -102,7 +93,7 @@ void put_in_new_second(const GroupHost& host, port::CallContract& call) {
 template <class T, class Run>
 auto call_query(const GroupHost& host, Run run) {
   return [&host, run = std::move(run)](StatePoint& point, const port::CallContract& call) -> Result<T> {
-    if (const auto meant = check_chain(call, host.view()->config()); !meant) return pass(meant);
+    TRY(check_chain(call, host.view()->config()));
     if (call.in_next_block && !call.pending) point.move_to_next_block(host.wall_ms());
     return run_upon<T>(point, point.state(), call, run);
   };
@@ -111,22 +102,16 @@ auto call_query(const GroupHost& host, Run run) {
 // As run_upon, between the transactions of a block.
 template <class T, class Run>
 Result<T> run_within_block(const ViewPtr& view, const port::TraceCall& request, const Run& run) {
-  const auto number = resolve(*view, request.call.at);
-  if (!number) return pass(number);
-  const auto header = view->header(*number);
-  if (!header) return pass(header);
-  const auto ran = transactions_that_ran(*view, header->header);
-  if (!ran) return pass(ran);
-  if (*request.transaction_index > ran->size())
+  const auto number = TRY(resolve(*view, request.call.at));
+  const auto header = TRY(view->header(number));
+  const auto ran = TRY(transactions_that_ran(*view, header.header));
+  if (*request.transaction_index > ran.size())
     return fail(Code::not_found, "transaction index {} out of range: block {} has {}", *request.transaction_index,
-                *number, ran->size());
-  if (const auto meant = check_chain(request.call, view->config()); !meant) return pass(meant);
-  const auto point = StatePoint::before(view, *number);
-  if (!point) return pass(point);
-  const auto state =
-      state_after(**point, std::span(*ran).first(*request.transaction_index), request.options.timeout_ms);
-  if (!state) return pass(state);
-  return run_upon<T>(**point, **state, request.call, run);
+                number, ran.size());
+  TRY(check_chain(request.call, view->config()));
+  const auto point = TRY(StatePoint::before(view, number));
+  const auto state = TRY(state_after(*point, std::span(ran).first(*request.transaction_index), request.options.timeout_ms));
+  return run_upon<T>(*point, *state, request.call, run);
 }
 
 using CallAnswer = port::CallContract::Reply;
@@ -140,9 +125,8 @@ using QueryKind = executors::Query::Kind;
 FindQuery query_of(const GroupHost& host, QueryKind kind, port::CallContract call, port::TraceOptions options = {}) {
   return [&host, view = host.view(), kind, call = std::move(call),
           options = std::move(options)]() mutable -> Result<PointedQuery> {
-    auto point = point_of(host, view, call);
-    if (!point) return pass(point);
-    return PointedQuery{std::move(*point),
+    auto point = TRY(point_of(host, view, call));
+    return PointedQuery{std::move(point),
                         {kind, executor::call_request(call), std::move(call.overrides), std::move(options)}};
   };
 }
@@ -246,9 +230,8 @@ void NodeService::handle(port::CallContract request, port::ReplyTo<port::CallCon
   const auto run = [watcher = watcher_](const StatePoint& point, const auto& call,
                                         const auto& state) -> Result<CallAnswer> {
     tracing::ConsoleTracer console;
-    auto result = executor::call(point.context(), call, state, watcher ? &console : nullptr);
-    if (!result) return pass(result);
-    CallAnswer answer = answer_of(point, std::move(*result));
+    auto result = TRY(executor::call(point.context(), call, state, watcher ? &console : nullptr));
+    CallAnswer answer = answer_of(point, std::move(result));
     if (watcher) tell(watcher, call, answer, console);
     return answer;
   };

@@ -38,12 +38,11 @@ Result<std::shared_ptr<const state::StateReader>> state_after(const StatePoint& 
   executor::Rerun rerun(before.context(), before.state());
   for (const Transaction& tx : ran) {
     if (!budget.allows_time()) return std::unexpected(*budget.spent());
-    if (const auto receipt = rerun.run(tx); !receipt) return pass(receipt);
+    TRY(rerun.run(tx));
   }
-  auto diff = rerun.diff();
-  if (!diff) return pass(diff);
+  auto diff = TRY(rerun.diff());
   const std::shared_ptr<const state::StateReader> below(std::shared_ptr<void>(), &before.state());
-  return std::make_shared<const state::Overlay>(below, std::make_shared<const state::StateDiff>(std::move(*diff)));
+  return std::make_shared<const state::Overlay>(below, std::make_shared<const state::StateDiff>(std::move(diff)));
 }
 
 Result<port::CreateAccessList::Reply> create_access_list(const StatePoint& point, const state::StateReader& state,

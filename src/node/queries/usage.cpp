@@ -19,9 +19,8 @@ struct Tally {
 // Whoever passes a native transaction on can change its unsigned fields, so members may store it at different sizes.
 Result<std::size_t> signed_size(Suite suite, EncodedTransaction tx) {
   if (tx.kind == TransactionKind::web3) return tx.bytes.size();
-  const auto parsed = parse_transaction(suite, std::move(tx));
-  if (!parsed) return pass(parsed);
-  return parsed->signed_bytes.size() + parsed->signature.size();
+  const auto parsed = TRY(parse_transaction(suite, std::move(tx)));
+  return parsed.signed_bytes.size() + parsed.signature.size();
 }
 
 std::size_t output_and_logs_size(const Receipt& receipt) {
@@ -31,23 +30,19 @@ std::size_t output_and_logs_size(const Receipt& receipt) {
 }
 
 Result<void> count_block(const ledger::LedgerView& view, BlockNumber number, Tally& tally) {
-  const auto header = view.header(number);
-  if (!header) return pass(header);
-  auto transactions = stored_that_ran(view, header->header);
-  if (!transactions) return pass(transactions);
-  const auto receipts = view.receipts(number);
-  if (!receipts) return pass(receipts);
-  if (receipts->size() != transactions->size())
-    return fail(Code::corrupt, "ledger: block {} has {} receipts for {} transactions", number, receipts->size(),
-                transactions->size());
-  for (std::size_t i = 0; i < receipts->size(); ++i) {
-    ledger::StoredTransaction& tx = (*transactions)[i];
-    const Receipt& receipt = (*receipts)[i];
+  const auto header = TRY(view.header(number));
+  auto transactions = TRY(stored_that_ran(view, header.header));
+  const auto receipts = TRY(view.receipts(number));
+  if (receipts.size() != transactions.size())
+    return fail(Code::corrupt, "ledger: block {} has {} receipts for {} transactions", number, receipts.size(),
+                transactions.size());
+  for (std::size_t i = 0; i < receipts.size(); ++i) {
+    ledger::StoredTransaction& tx = transactions[i];
+    const Receipt& receipt = receipts[i];
     const std::size_t produced = output_and_logs_size(receipt);
     tally.read_bytes += tx.encoded.size() + produced;
-    const auto sent = signed_size(view.config().suite, {tx.kind, std::move(tx.encoded)});
-    if (!sent) return pass(sent);
-    const port::Usage usage{1, receipt.gas_used, *sent, *sent + produced};
+    const auto sent = TRY(signed_size(view.config().suite, {tx.kind, std::move(tx.encoded)}));
+    const port::Usage usage{1, receipt.gas_used, sent, sent + produced};
     tally.total += usage;
     tally.senders[tx.sender] += usage;
   }
@@ -68,7 +63,7 @@ Result<port::GetUsage::Reply> usage_page(const ledger::LedgerView& view, const p
   Tally tally;
   BlockNumber next = request.first;
   while (next <= last && tally.total.transactions < limits.transactions && tally.read_bytes < limits.read_bytes)
-    if (const auto counted = count_block(view, next++, tally); !counted) return pass(counted);
+    TRY(count_block(view, next++, tally));
 
   port::GetUsage::Reply page{.last = next - 1, .total = tally.total};
   if (request.sender) page.senders.emplace_back(*request.sender, tally.senders[*request.sender]);

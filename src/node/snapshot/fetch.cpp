@@ -74,10 +74,9 @@ void Fetch::ask_for_offers() {
 
 Result<void> Fetch::begin() {
   asked_.clear();
-  auto store = routes_.new_store();
-  if (!store) return pass(store);
+  auto store = TRY(routes_.new_store());
   const auto& [offer, ends, block, next_config] = *chosen_;
-  writer_.emplace(std::move(*store), genesis_, number(), trie_bytes_max_);
+  writer_.emplace(std::move(store), genesis_, number(), trie_bytes_max_);
   for (std::size_t i = 0; i < ends.size(); ++i)
     writer_->add_signed(ends[i], offer.epochs[i].last, offer.epochs[i].next_config);
   writer_->add_signed(block, offer.block, next_config.epoch == block.extra.epoch ? BytesView() : offer.next_config);
@@ -140,21 +139,19 @@ Result<void> Fetch::handle_answer(const AskOffer&, Asked&, const Answer& answer)
   Chosen chosen{*answer.offer};
   proof::Members members(genesis_.config);
   for (const proof::EpochEnd& end : chosen.offer.epochs) {
-    auto last = members.follow(end);
-    if (!last) return pass(last);
-    chosen.ends.push_back(std::move(*last));
+    auto last = TRY(members.follow(end));
+    chosen.ends.push_back(std::move(last));
   }
-  auto block = members.check(chosen.offer.block);
-  if (!block) return pass(block);
+  auto block = TRY(members.check(chosen.offer.block));
   auto next = tars::decode<GroupConfig>(chosen.offer.next_config);
   const GroupConfig& group = genesis_.config;
-  if (!next || block->extra.state_root_scheme != kTrieScheme ||
+  if (!next || block.extra.state_root_scheme != kTrieScheme ||
       bound_hash(group.suite, "hanse.config.v1", group.chain_id, group.group_id, chosen.offer.next_config) !=
-          block->extra.next_config)
+          block.extra.next_config)
     return wrong("it offers a block without a trie, or with another configuration");
-  if (auto known = check_config(*next); !known) return known;
+  TRY(check_config(*next));
   if (!chosen_) first_offer_ms_ = now_ms_;
-  chosen.block = std::move(*block), chosen.next_config = std::move(*next);
+  chosen.block = std::move(block), chosen.next_config = std::move(*next);
   if (chosen.block.header.number > number()) chosen_ = std::move(chosen);
   return {};
 }
@@ -164,13 +161,12 @@ Result<void> Fetch::handle_answer(const AskParts&, Asked& asked, const Answer& a
     return wrong("it sends other parts than were asked for");
   std::ranges::reverse(asked.parts);
   for (const commitment::Part& part : answer.parts) {
-    auto checked = commitment::check_part(genesis_.config.suite, asked.parts.back(), part);
-    if (!checked) return pass(checked);
+    auto checked = TRY(commitment::check_part(genesis_.config.suite, asked.parts.back(), part));
     asked.parts.pop_back();
-    store(checked->rows);
-    std::ranges::move(checked->below, std::back_inserter(parts_));
-    std::ranges::copy(checked->marked, std::back_inserter(marked_));
-    std::ranges::copy_if(checked->codes, std::back_inserter(codes_),
+    store(checked.rows);
+    std::ranges::move(checked.below, std::back_inserter(parts_));
+    std::ranges::copy(checked.marked, std::back_inserter(marked_));
+    std::ranges::copy_if(checked.codes, std::back_inserter(codes_),
                          [&](const Hash& hash) { return known_codes_.insert(hash).second; });
   }
   return {};
@@ -192,9 +188,8 @@ Result<void> Fetch::handle_answer(AskBlocks& question, Asked&, const Answer& ans
   if (answer.blocks.empty() || answer.blocks.size() > question.count)
     return wrong("it sends other blocks than were asked for");
   for (const RecentBlock& block : answer.blocks) {
-    const auto nonce_keys = check_recent_block(genesis_.config, number(), next_block_hash_, block);
-    if (!nonce_keys) return pass(nonce_keys);
-    writer_->add_recent(block.header, block.proposal, *nonce_keys);
+    const auto nonce_keys = TRY(check_recent_block(genesis_.config, number(), next_block_hash_, block));
+    writer_->add_recent(block.header, block.proposal, nonce_keys);
     next_block_hash_ = block.header.parent_hash;
     --question.last, --question.count;
   }
@@ -225,7 +220,7 @@ bool Fetch::is_complete() const {
 
 Result<std::unique_ptr<kv::KvStore>> Fetch::finish(TimeMs begun_ms) {
   CHECK(is_complete());
-  if (const auto marked = writer_->add_marks(std::move(marked_)); !marked) return pass(marked);
+  TRY(writer_->add_marks(std::move(marked_)));
   const auto& [offer, ends, block, next_config] = *chosen_;
   return writer_->finish({number(), block.hash, block.extra.proposal, block.header.timestamp_ms,
                           offer.transaction_count, offer.failed_transaction_count},

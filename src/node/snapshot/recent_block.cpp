@@ -32,25 +32,19 @@ BlockNumber recent_block_count(const GroupConfig& config) {
 }
 
 Result<RecentBlock> read_recent_block(const ledger::LedgerView& view, BlockNumber snapshot, BlockNumber number) {
-  auto header = view.header(number);
-  if (!header) return pass(header);
+  auto header = TRY(view.header(number));
   if (!is_remembered(view.config(), snapshot, number)) {
-    const auto head = view.proposal_head(number);
-    if (!head) return pass(head);
-    return RecentBlock{std::move(header->header), {*head, {}}, {}};
+    const auto head = TRY(view.proposal_head(number));
+    return RecentBlock{std::move(header.header), {head, {}}, {}};
   }
-  auto proposal = view.proposal(number);
-  if (!proposal) return pass(proposal);
-  RecentBlock block{std::move(header->header), std::move(*proposal), {}};
-  const auto nonce_keys = view.nonce_keys(number);
-  if (!nonce_keys) return pass(nonce_keys);
-  if (nonce_keys->empty()) return block;
-  auto stored = view.transactions(number);
-  if (!stored) return pass(stored);
-  const auto extra = tars::decode<HeaderExtra>(block.header.extra_data);
-  if (!extra) return pass(extra);
-  erase_not_run(*stored, *extra);
-  for (ledger::StoredTransaction& one : *stored) block.ran.push_back({one.kind, std::move(one.encoded), one.sender});
+  auto proposal = TRY(view.proposal(number));
+  RecentBlock block{std::move(header.header), std::move(proposal), {}};
+  const auto nonce_keys = TRY(view.nonce_keys(number));
+  if (nonce_keys.empty()) return block;
+  auto stored = TRY(view.transactions(number));
+  const auto extra = TRY(tars::decode<HeaderExtra>(block.header.extra_data));
+  erase_not_run(stored, extra);
+  for (ledger::StoredTransaction& one : stored) block.ran.push_back({one.kind, std::move(one.encoded), one.sender});
   return block;
 }
 

@@ -22,14 +22,11 @@ Result<void> add_offer(const ledger::LedgerView& view, Answer& answer) {
     --number, offer.transaction_count -= last->size();
     for (const Receipt& receipt : *last) offer.failed_transaction_count -= receipt.status != 0 ? 1 : 0;
   }
-  if (const auto root = ledger::trie_root_at(view, number); !root) return pass(root);
-  auto block = ledger::signed_header(view, number);
-  if (!block) return pass(block);
-  auto epochs = ledger::epoch_ends(view, 0, number);
-  if (!epochs) return pass(epochs);
-  const auto config = view.config_at(number + 1);
-  if (!config) return pass(config);
-  offer.epochs = std::move(*epochs), offer.block = std::move(*block), offer.next_config = tars::encode(*config);
+  TRY(ledger::trie_root_at(view, number));
+  auto block = TRY(ledger::signed_header(view, number));
+  auto epochs = TRY(ledger::epoch_ends(view, 0, number));
+  const auto config = TRY(view.config_at(number + 1));
+  offer.epochs = std::move(epochs), offer.block = std::move(block), offer.next_config = tars::encode(config);
   answer.offer = std::move(offer);
   return {};
 }
@@ -44,20 +41,18 @@ struct Filler {
 
   Result<void> operator()(const AskParts& asked) {
     for (std::size_t i = 0; i < std::min(asked.parts.size(), kAskedMax) && bytes < bytes_max; ++i) {
-      auto part = commitment::read_part(pinned.tries, *pinned.state, asked.parts[i], bytes_max / 4);
-      if (!part) return pass(part);
-      bytes += part->branch.empty() ? part->leaves.size() : bytes_max / 4;  // so much was read in vain
-      answer.parts.push_back(std::move(*part));
+      auto part = TRY(commitment::read_part(pinned.tries, *pinned.state, asked.parts[i], bytes_max / 4));
+      bytes += part.branch.empty() ? part.leaves.size() : bytes_max / 4;  // so much was read in vain
+      answer.parts.push_back(std::move(part));
     }
     return {};
   }
 
   Result<void> operator()(const AskCodes& asked) {
     for (std::size_t i = 0; i < std::min(asked.hashes.size(), kAskedMax) && bytes < bytes_max; ++i) {
-      auto code = pinned.state->get(state::code_key(asked.hashes[i]));
-      if (!code) return pass(code);
-      if (!*code) return fail(Code::not_found, "no code has this hash");
-      bytes += answer.codes.emplace_back(std::move(**code)).size();
+      auto code = TRY(pinned.state->get(state::code_key(asked.hashes[i])));
+      if (!code) return fail(Code::not_found, "no code has this hash");
+      bytes += answer.codes.emplace_back(std::move(*code)).size();
     }
     return {};
   }
@@ -66,11 +61,10 @@ struct Filler {
     for (BlockNumber number = asked.last;
          number > 0 && answer.blocks.size() < std::min<std::size_t>(asked.count, kAskedMax) && bytes < bytes_max;
          --number) {
-      auto block = read_recent_block(*pinned.view, pinned.number, number);
-      if (!block) return pass(block);
-      bytes += block->proposal.payload.size() + block->header.sealer_list.size() * NodeId::kSize;
-      for (const EncodedTransaction& tx : block->ran) bytes += tx.bytes.size();
-      answer.blocks.push_back(std::move(*block));
+      auto block = TRY(read_recent_block(*pinned.view, pinned.number, number));
+      bytes += block.proposal.payload.size() + block.header.sealer_list.size() * NodeId::kSize;
+      for (const EncodedTransaction& tx : block.ran) bytes += tx.bytes.size();
+      answer.blocks.push_back(std::move(block));
     }
     return {};
   }

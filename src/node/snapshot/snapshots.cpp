@@ -53,9 +53,8 @@ bool is_recovery_record(const ledger::LogRecord& stored) {
 
 // The new ledger keeps a recovery record. Any other record shows votes that it cannot know of.
 Result<void> carry_over_log(const kv::Snapshot& from, ledger::Ledger& to) {
-  const auto log = ledger::ConsensusLog::load(from);
-  if (!log) return pass(log);
-  const auto& records = log->loaded();
+  const auto log = TRY(ledger::ConsensusLog::load(from));
+  const auto& records = log.loaded();
   if (records.empty()) return {};
   if (records.size() == 1 && is_recovery_record(records.front())) {
     kv::WriteBatch batch;
@@ -74,10 +73,10 @@ bool has_recovered_claims(const kv::Snapshot& store) {
 }  // namespace
 
 Result<void> install_fetched_store(const std::string& data_folder) {
-  if (auto removed = remove_folder(partial(data_folder)); !removed) return removed;
+  TRY(remove_folder(partial(data_folder)));
   if (std::error_code ignored; !fs::exists(fetched(data_folder), ignored)) return {};
   if (is_own_volume(data_folder)) return move_to_volume(data_folder);
-  if (auto removed = remove_folder(data_folder); !removed) return removed;
+  TRY(remove_folder(data_folder));
   return rename_folder(fetched(data_folder), data_folder);
 }
 
@@ -137,8 +136,7 @@ void Snapshots::begin_fetch() {
                                },
                                [this]() -> Result<std::unique_ptr<kv::KvStore>> {
                                  began_ms_ = told_ms_ = runtime_.steady_ms();
-                                 if (const auto removed = remove_folder(partial(join_->data_folder)); !removed)
-                                   return pass(removed);
+                                 TRY(remove_folder(partial(join_->data_folder)));
                                  return kv::open_rocksdb(partial(join_->data_folder), join_->memory);
                                },
                                [this](const std::string& text) { log_.info("{}", text); }};
@@ -187,12 +185,10 @@ std::chrono::milliseconds Snapshots::turn() {
 }
 
 Result<void> Snapshots::finish() {
-  auto store = fetch_->finish(host_.ledger().begun_ms());
-  if (!store) return pass(store);
-  auto ledger = ledger::Ledger::open(std::move(*store), host_.config().genesis);
-  if (!ledger) return pass(ledger);
-  if (auto carried = carry_over_log(*host_.ledger().written(), **ledger); !carried) return carried;
-  ledger->reset();
+  auto store = TRY(fetch_->finish(host_.ledger().begun_ms()));
+  auto ledger = TRY(ledger::Ledger::open(std::move(store), host_.config().genesis));
+  TRY(carry_over_log(*host_.ledger().written(), *ledger));
+  ledger.reset();
   log_.info("the state of block {} is here, {} rows in {} ms: the group starts again with it", fetch_->number(),
             fetch_->row_count(), runtime_.steady_ms() - began_ms_);
   return rename_folder(partial(join_->data_folder), fetched(join_->data_folder));

@@ -49,19 +49,18 @@ struct Step {
 };
 
 Result<Step> step(BytesView node, BytesView& path) {
-  const auto items = items_of(node);
-  if (!items) return pass(items);
-  if (items->size() == kBranchItems) {
-    if (path.empty() || !items->back().bytes.empty()) return wrong("a key ends in a branch");
-    const Item& child = (*items)[path.front()];
+  const auto items = TRY(items_of(node));
+  if (items.size() == kBranchItems) {
+    if (path.empty() || !items.back().bytes.empty()) return wrong("a key ends in a branch");
+    const Item& child = items[path.front()];
     path = path.subspan(1);
     return Step{child, {}};
   }
-  const Bytes own = nibbles_of(items->front().bytes);
-  if (items->front().is_node || own.empty() || own[0] > 3 || (own[0] % 2 == 0 && own[1] != 0))
+  const Bytes own = nibbles_of(items.front().bytes);
+  if (items.front().is_node || own.empty() || own[0] > 3 || (own[0] % 2 == 0 && own[1] != 0))
     return wrong("the path in a node of a trie is malformed");
   const BytesView part = BytesView(own).subspan(2 - own[0] % 2);
-  const Item& second = items->back();
+  const Item& second = items.back();
   const bool is_leaf = own[0] >= 2;
   if (second.bytes.empty() || (is_leaf ? second.is_node : part.empty())) return wrong("a node of a trie is empty");
   if (is_leaf) return Step{{}, equal(part, path) ? std::optional(second.bytes) : std::nullopt};
@@ -90,19 +89,17 @@ Result<std::optional<Bytes>> value_in(Suite suite, const Hash& root, BytesView k
       if (!equal(hash_of(suite, node), at.child.bytes))
         return fail(Code::bad_encoding, "node {} of the trie is not the one that stands above it", used - 1);
     }
-    const auto next = step(node, path);
-    if (!next) return pass(next);
-    at = *next;
+    const auto next = TRY(step(node, path));
+    at = next;
   }
   if (used != nodes.size()) return wrong("there are more nodes of the trie than the path needs");
   return at.value ? std::optional(to_bytes(*at.value)) : std::nullopt;
 }
 
 Result<Account> account_in(Suite suite, const Hash& state_root, const Address& address, const Nodes& nodes) {
-  const auto value = value_in(suite, state_root, hash_of(suite, address), nodes);
-  if (!value) return pass(value);
-  if (!*value) return Account{.storage_root = empty_root(suite), .code_hash = hash_of_nothing(suite)};
-  rlp::Reader reader(**value);
+  const auto value = TRY(value_in(suite, state_root, hash_of(suite, address), nodes));
+  if (!value) return Account{.storage_root = empty_root(suite), .code_hash = hash_of_nothing(suite)};
+  rlp::Reader reader(*value);
   reader.enter_list();
   const Account account{reader.read_u64(), reader.read_u256(), reader.read_fixed<32>(), reader.read_fixed<32>(), true};
   reader.leave_list(), reader.finish();
@@ -111,10 +108,9 @@ Result<Account> account_in(Suite suite, const Hash& state_root, const Address& a
 }
 
 Result<Hash> slot_in(Suite suite, const Hash& storage_root, const Hash& slot, const Nodes& nodes) {
-  const auto value = value_in(suite, storage_root, hash_of(suite, slot), nodes);
-  if (!value) return pass(value);
-  if (!*value) return Hash();
-  rlp::Reader reader(**value);
+  const auto value = TRY(value_in(suite, storage_root, hash_of(suite, slot), nodes));
+  if (!value) return Hash();
+  rlp::Reader reader(*value);
   const U256 number = reader.read_u256();
   reader.finish();
   if (reader.failed()) return wrong("the leaf of a slot is malformed");

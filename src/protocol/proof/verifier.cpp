@@ -76,26 +76,22 @@ Result<Fact> check(Suite, const ProvenHeader&, std::monostate) { return Fact(); 
 
 Result<Fact> check(Suite suite, const ProvenHeader& block, const AccountClaim& claim) {
   if (claim.slots.size() > kSlotsMax) return wrong("a proof has at most {} slots", kSlotsMax);
-  const auto account = account_in(suite, block.header.state_root, claim.address, claim.nodes);
-  if (!account) return pass(account);
-  ProvenAccount proven{claim.address, *account, {}};
+  const auto account = TRY(account_in(suite, block.header.state_root, claim.address, claim.nodes));
+  ProvenAccount proven{claim.address, account, {}};
   for (const auto& [slot, nodes] : claim.slots) {
-    const auto value = slot_in(suite, account->storage_root, slot, nodes);
-    if (!value) return pass(value);
-    proven.slots.emplace_back(slot, *value);
+    const auto value = TRY(slot_in(suite, account.storage_root, slot, nodes));
+    proven.slots.emplace_back(slot, value);
   }
   return proven;
 }
 
 Result<Fact> check(Suite suite, const ProvenHeader& block, const RowClaim& claim) {
   if (claim.table.size() > kTableBytesMax) return wrong("the name of a table has at most {} bytes", kTableBytesMax);
-  const auto account = account_in(suite, block.header.state_root, kRowsAccount, claim.account_nodes);
-  if (!account) return pass(account);
+  const auto account = TRY(account_in(suite, block.header.state_root, kRowsAccount, claim.account_nodes));
   const Bytes start{'t', static_cast<std::uint8_t>(claim.table.size())};
   const Hash slot = Hasher(suite).update(start).update(as_bytes(claim.table)).update(claim.row).finish();
-  const auto held = slot_in(suite, account->storage_root, slot, claim.nodes);
-  if (!held) return pass(held);
-  if (*held != (claim.value ? hash_of(suite, *claim.value) : Hash()))
+  const auto held = TRY(slot_in(suite, account.storage_root, slot, claim.nodes));
+  if (held != (claim.value ? hash_of(suite, *claim.value) : Hash()))
     return wrong("the row holds something else than the proof says");
   return ProvenRow{claim.table, claim.row, claim.value};
 }
@@ -103,10 +99,9 @@ Result<Fact> check(Suite suite, const ProvenHeader& block, const RowClaim& claim
 Result<Bytes> leaf_at(Suite suite, const std::optional<Hash>& root, std::uint32_t index, const Nodes& nodes) {
   Bytes key;
   rlp::put_uint(key, std::uint64_t{index});
-  auto leaf = value_in(suite, root.value_or(Hash()), key, nodes);
-  if (!leaf) return pass(leaf);
-  if (!*leaf) return wrong("the block has no transaction {}", index);
-  return std::move(**leaf);
+  auto leaf = TRY(value_in(suite, root.value_or(Hash()), key, nodes));
+  if (!leaf) return wrong("the block has no transaction {}", index);
+  return std::move(*leaf);
 }
 
 Result<Transaction> transaction_in(Suite suite, BytesView leaf) {
@@ -145,14 +140,12 @@ Result<ProvenReceipt> receipt_in(BytesView leaf) {
 
 Result<Fact> check(Suite suite, const ProvenHeader& block, const TransactionClaim& claim) {
   const auto leaf = leaf_at(suite, block.extra.transactions_trie, claim.index, claim.nodes);
-  auto transaction = leaf ? transaction_in(suite, *leaf) : pass(leaf);
-  if (!transaction) return pass(transaction);
-  ProvenTransaction proven{claim.index, std::move(*transaction), {}, claim.log};
+  auto transaction = TRY(leaf ? transaction_in(suite, *leaf) : pass(leaf));
+  ProvenTransaction proven{claim.index, std::move(transaction), {}, claim.log};
   if (claim.receipt_nodes) {
     const auto receipt_leaf = leaf_at(suite, block.extra.receipts_trie, claim.index, *claim.receipt_nodes);
-    auto receipt = receipt_leaf ? receipt_in(*receipt_leaf) : pass(receipt_leaf);
-    if (!receipt) return pass(receipt);
-    proven.receipt = std::move(*receipt);
+    auto receipt = TRY(receipt_leaf ? receipt_in(*receipt_leaf) : pass(receipt_leaf));
+    proven.receipt = std::move(receipt);
   }
   if (claim.log && (!proven.receipt || *claim.log >= proven.receipt->logs.size()))
     return wrong("the transaction has no event {}", *claim.log);
@@ -162,18 +155,16 @@ Result<Fact> check(Suite suite, const ProvenHeader& block, const TransactionClai
 }  // namespace
 
 Result<ProvenHeader> Members::check(const SignedHeader& signed_header) const {
-  auto header = parse_header(signed_header.header, config_);
-  if (!header) return pass(header);
-  auto extra = tars::decode<HeaderExtra>(header->extra_data);
-  if (!extra) return wrong("the extra data of block {} is malformed", header->number);
-  if (extra->epoch != config_.epoch || header->number < first_number_)
+  auto header = TRY(parse_header(signed_header.header, config_));
+  auto extra = tars::decode<HeaderExtra>(header.extra_data);
+  if (!extra) return wrong("the extra data of block {} is malformed", header.number);
+  if (extra->epoch != config_.epoch || header.number < first_number_)
     return wrong("block {} is of epoch {}, and the changes before it lead to epoch {}, which begins with block {}",
-                 header->number, extra->epoch, config_.epoch, first_number_);
+                 header.number, extra->epoch, config_.epoch, first_number_);
   const Hash hash = hash_of(config_.suite, signed_header.header);
-  auto signers = signers_of(config_, {extra->epoch, signed_header.view, header->number, extra->proposal, hash},
-                            signed_header.signatures);
-  if (!signers) return pass(signers);
-  return ProvenHeader{std::move(*header), std::move(*extra), hash, std::move(*signers)};
+  auto signers = TRY(signers_of(config_, {extra->epoch, signed_header.view, header.number, extra->proposal, hash},
+                            signed_header.signatures));
+  return ProvenHeader{std::move(header), std::move(*extra), hash, std::move(signers)};
 }
 
 Result<ProvenHeader> Members::follow(const EpochEnd& end) {
@@ -209,12 +200,10 @@ Result<Proven> verify(const Genesis& genesis, const Proof& proof) {
                 genesis_difference(text, proof.genesis));
   Members members(genesis.config);
   for (const EpochEnd& end : proof.epochs)
-    if (const auto followed = members.follow(end); !followed) return pass(followed);
-  auto block = members.check(proof.block);
-  if (!block) return pass(block);
-  auto fact = check_claim(genesis.config.suite, *block, proof.claim);
-  if (!fact) return pass(fact);
-  return Proven{members.config(), std::move(*block), std::move(*fact)};
+    TRY(members.follow(end));
+  auto block = TRY(members.check(proof.block));
+  auto fact = TRY(check_claim(genesis.config.suite, block, proof.claim));
+  return Proven{members.config(), std::move(block), std::move(fact)};
 }
 
 }  // namespace hanse::proof

@@ -104,7 +104,7 @@ Loss loss_of(const GroupConfig& config, std::span<const LostLog> lost) {
 Result<Promise> promise_of(const Start& start, std::vector<LostLog> lost, std::optional<View> view, View step) {
   std::erase_if(lost, [&](const LostLog& one) { return !is_sealer(start.config, one.node); });  // nobody waits for them
   std::ranges::sort(lost, {}, &LostLog::node);
-  if (const auto may = check_may_state(start, lost); !may) return pass(may);
+  TRY(check_may_state(start, lost));
   const Views views = views_in(start);
   // Who lost its log may have asked for the view above the highest that this replica knows.
   const View lowest = std::max(views.reached + 2, views.promised.value_or(0));
@@ -180,7 +180,7 @@ Result<void> check_same_group(const Statement& one, const Statement& first) {
 
 // `furthest`: the statement with the highest view.
 Result<void> check_agrees(const Statement& one, const Statement& furthest) {
-  if (const auto same = check_same_group(one, furthest); !same) return same;
+  TRY(check_same_group(one, furthest));
   if (one.lost != furthest.lost)
     return fail(
         Code::bad_config,
@@ -259,11 +259,11 @@ Result<Recovery> recovery_of(std::span<const Statement> statements, const LostLo
     return fail(Code::bad_config, "{} knows a group without sealers", name_of(furthest));
   const SealerSet sealers(furthest.config);
   for (const Statement& one : statements) {
-    if (const auto agrees = check_agrees(one, furthest); !agrees) return pass(agrees);
-    if (const auto good = check_alone(one, sealers); !good) return pass(good);
+    TRY(check_agrees(one, furthest));
+    TRY(check_alone(one, sealers));
   }
-  if (const auto named = check_self(furthest, self); !named) return pass(named);
-  if (const auto complete = check_complete(statements, sealers); !complete) return pass(complete);
+  TRY(check_self(furthest, self));
+  TRY(check_complete(statements, sealers));
 
   const BlockNumber decided = decided_by(statements, sealers);
   std::map<BlockNumber, const StatedClaim*> highest;

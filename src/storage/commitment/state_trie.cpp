@@ -58,10 +58,10 @@ class Commit {
   }
 
   Result<TrieDiffPtr> finish() {
-    if (auto folded = fold_slots(); !folded) return pass(folded);
+    TRY(fold_slots());
     sort_by_path(parent_.suite, {}, accounts_);
     const Hash* root = fold_.add({}, parent_.root, accounts_, std::bind_front(&Commit::merge, this));
-    if (auto folded = fold_.finish(); !folded) return pass(folded);
+    TRY(fold_.finish());
     diff_->root = *root;
     diff_->index();
     return diff_;

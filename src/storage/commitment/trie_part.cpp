@@ -32,7 +32,7 @@ class LeafReader {
     if (leaves.size() > bytes_max_) return false;
     if (child.kind == Child::leaf) return add_leaf(child);
     Children children;
-    if (const auto node = descent_.open(child, nibbles, children); !node) return pass(node);
+    TRY(descent_.open(child, nibbles, children));
     nibbles.push_back(0);
     for (const Child& below : children) {
       if (auto fits = add_below(below, below.kind == Child::branch ? nibbles : Bytes()); !fits || !*fits) return fits;
@@ -84,7 +84,7 @@ Result<void> check_hash(Suite suite, const WantedPart& wanted, std::vector<LeafC
     for (const LeafChange* leaf : {&leaves.front(), &leaves.back()})
       if (nibble_at(leaf->path.bytes.data(), at) != nibbles[at]) return wrong("has a leaf that lies elsewhere");
   const BytesView item = fold.add_part(owner, nibbles, leaves);
-  if (auto folded = fold.finish(); !folded) return folded;
+  TRY(fold.finish());
   if (!equal(item, wanted.item)) return wrong("is not the one that the block commits to");
   return {};
 }
@@ -104,7 +104,7 @@ Result<CheckedPart> check_leaves(Suite suite, const WantedPart& wanted, BytesVie
     if (!cursor.is_good || !is_canonical(suite, owner, leaf.key, leaf.value)) return wrong("has a malformed leaf");
     if (leaves.size() > kLeavesMax) return wrong("has too many leaves");
   }
-  if (const auto good = check_hash(suite, wanted, leaves); !good) return pass(good);
+  TRY(check_hash(suite, wanted, leaves));
   std::ranges::sort(leaves, {}, [](const LeafChange& leaf) { return as_text(leaf.key); });
   CheckedPart checked;
   for (const auto& [path, key, value] : leaves) {
@@ -148,7 +148,7 @@ Result<Part> read_part(const Trie& trie, const state::StateReader& state, const 
   Bytes nibbles;
   Children children;
   while (at && at->kind == Child::branch && nibbles.size() + at->key.size() < name.nibbles.size()) {
-    if (const auto node = descent.open(*at, nibbles, children); !node) return pass(node);
+    TRY(descent.open(*at, nibbles, children));
     nibbles.push_back(name.nibbles[nibbles.size()] & 15);
     at = children[nibbles.back()];
   }

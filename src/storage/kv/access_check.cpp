@@ -85,14 +85,13 @@ Result<void> check_access(const std::string& path, uid_t user, const std::string
   fs::path above;
   for (const fs::path& part : asked.parent_path()) {
     above /= part;
-    if (auto good = check_one(above, X_OK, user, all); !good) return good;
+    TRY(check_one(above, X_OK, user, all));
   }
   std::error_code error;
   if (!fs::is_directory(asked, error)) return check_one(asked, is_written ? R_OK | W_OK : R_OK, user, all);
-  if (auto good = check_one(asked, R_OK | W_OK | X_OK, user, all); !good) return good;
+  TRY(check_one(asked, R_OK | W_OK | X_OK, user, all));
   for (fs::directory_iterator at(asked, error), end; !error && at != end; at.increment(error))
-    if (auto good = check_one(at->path(), at->path().filename() == "LOCK" ? R_OK | W_OK : R_OK, user, all); !good)
-      return good;
+    TRY(check_one(at->path(), at->path().filename() == "LOCK" ? R_OK | W_OK : R_OK, user, all));
   return {};
 }
 

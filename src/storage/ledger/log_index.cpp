@@ -54,9 +54,8 @@ class SectionReader {
 
   // Adds the blocks that have the item. False: they are too many to be listed.
   Result<bool> add_blocks(std::uint64_t item, std::vector<BlockNumber>& blocks) {
-    const auto page = page_at(page_of(item));
-    if (!page) return pass(page);
-    const std::vector<std::uint64_t>& words = **page;
+    const auto page = TRY(page_at(page_of(item)));
+    const std::vector<std::uint64_t>& words = *page;
     for (auto word = std::ranges::lower_bound(words, item_part(item)); word != words.end(); ++word) {
       if (item_part(*word) != item_part(item)) break;
       if ((*word & kDistanceMask) == kInMany) return false;
@@ -69,12 +68,11 @@ class SectionReader {
   Result<const std::vector<std::uint64_t>*> page_at(std::uint8_t page) {
     const auto [known, is_new] = pages_.try_emplace(page);
     if (!is_new) return &known->second;
-    const auto row = snapshot_.get(page_key(section_.last, page));
-    if (!row) return pass(row);
-    if (!*row) return &known->second;
-    if ((*row)->size() % sizeof(std::uint64_t) != 0) return damaged(section_.last);
-    for (std::size_t at = 0; at < (*row)->size(); at += sizeof(std::uint64_t))
-      known->second.push_back(read_be<std::uint64_t>((*row)->data() + at));
+    const auto row = TRY(snapshot_.get(page_key(section_.last, page)));
+    if (!row) return &known->second;
+    if (row->size() % sizeof(std::uint64_t) != 0) return damaged(section_.last);
+    for (std::size_t at = 0; at < row->size(); at += sizeof(std::uint64_t))
+      known->second.push_back(read_be<std::uint64_t>(row->data() + at));
     return &known->second;
   }
 
@@ -88,9 +86,8 @@ class SectionReader {
 Result<void> LogIndexer::count(const LedgerView& view) {
   constexpr BlockNumber kHighest = std::numeric_limits<BlockNumber>::max();
   if (!counted_) {
-    const auto sections = log_sections(view.snapshot(), 0, kHighest);
-    if (!sections) return pass(sections);
-    counted_ = sections->empty() ? 0 : sections->back().last;
+    const auto sections = TRY(log_sections(view.snapshot(), 0, kHighest));
+    counted_ = sections.empty() ? 0 : sections.back().last;
     counted_ = std::max(*counted_, view.first_whole() - 1);  // earlier blocks may have filters, but have no receipts
   }
   const BlockNumber head = view.head().number;
@@ -117,14 +114,13 @@ Result<void> LogIndexer::count(const LedgerView& view) {
 
 Result<std::optional<kv::WriteBatch>> LogIndexer::next(const LedgerView& view) {
   if (!is_full_)
-    if (const auto counted = count(view); !counted) return pass(counted);
+    TRY(count(view));
   if (!is_full_) return std::nullopt;
   const LogSection section{blocks_.front(), blocks_.back()};
   std::vector<std::uint64_t> words;
   for (const BlockNumber number : blocks_) {
-    const auto receipts = view.receipts(number);
-    if (!receipts) return pass(receipts);
-    for (const std::uint64_t item : log_items(*receipts))
+    const auto receipts = TRY(view.receipts(number));
+    for (const std::uint64_t item : log_items(receipts))
       words.push_back(item_part(item) | static_cast<std::uint64_t>(number - section.first));
   }
   std::ranges::sort(words);
@@ -166,9 +162,8 @@ Result<std::optional<std::vector<BlockNumber>>> blocks_with(const kv::Snapshot& 
   const auto narrow = [&](const auto& any_of, std::size_t place) -> Result<void> {
     std::vector<BlockNumber> found;
     for (const auto& one : any_of) {
-      const auto listed = reader.add_blocks(log_item(one, place), found);
-      if (!listed) return pass(listed);
-      if (!*listed) return {};
+      const auto listed = TRY(reader.add_blocks(log_item(one, place), found));
+      if (!listed) return {};
     }
     if (any_of.empty()) return {};
     std::ranges::sort(found);
@@ -177,9 +172,9 @@ Result<std::optional<std::vector<BlockNumber>>> blocks_with(const kv::Snapshot& 
     blocks = std::move(found);
     return {};
   };
-  if (const auto done = narrow(query.addresses, 0); !done) return pass(done);
+  TRY(narrow(query.addresses, 0));
   for (std::size_t i = 0; i < query.topics.size(); ++i)
-    if (const auto done = narrow(query.topics[i], i + 1); !done) return pass(done);
+    TRY(narrow(query.topics[i], i + 1));
   return blocks;
 }
 

@@ -20,30 +20,27 @@ class LogSearch {
       : view_(view), query_(query), has_time_(has_time) {}
 
   Result<Entries> run(BlockNumber first, BlockNumber last) {
-    const auto sections = log_sections(view_.snapshot(), first, last);
-    if (!sections) return pass(sections);
-    for (const LogSection& section : *sections) {
+    const auto sections = TRY(log_sections(view_.snapshot(), first, last));
+    for (const LogSection& section : sections) {
       // Blocks that were in an archive when the section was made are in none.
-      if (const auto before = search_filters(first, section.first - 1); !before) return pass(before);
+      TRY(search_filters(first, section.first - 1));
       const auto done = search_section(section, std::max(first, section.first), std::min(last, section.last));
       if (!done) return pass(done);
       first = section.last + 1;
     }
-    if (const auto done = search_filters(first, last); !done) return pass(done);
+    TRY(search_filters(first, last));
     return std::move(entries_);
   }
 
  private:
   Result<void> search_section(const LogSection& section, BlockNumber first, BlockNumber last) {
-    const auto blocks = blocks_with(view_.snapshot(), section, query_);
-    if (!blocks) return pass(blocks);
-    if (!*blocks) return search_filters(first, last);
-    for (const BlockNumber number : **blocks) {
+    const auto blocks = TRY(blocks_with(view_.snapshot(), section, query_));
+    if (!blocks) return search_filters(first, last);
+    for (const BlockNumber number : *blocks) {
       if (number < first || number > last) continue;
-      const auto filter = view_.snapshot().get(key_of(Tag::log_filter, number));
-      if (!filter) return pass(filter);
-      if (!*filter) return fail(Code::corrupt, "ledger: the log filter of block {} is missing", number);
-      if (const auto done = search_block(number, **filter); !done) return done;
+      const auto filter = TRY(view_.snapshot().get(key_of(Tag::log_filter, number)));
+      if (!filter) return fail(Code::corrupt, "ledger: the log filter of block {} is missing", number);
+      if (const auto done = search_block(number, *filter); !done) return done;
     }
     return {};
   }
@@ -66,9 +63,8 @@ class LogSearch {
       return too_much("query takes too long", query_.first + (number - query_.first) / 2);
     if (!may_match(filter, query_)) return {};
     const std::size_t before = entries_.size();
-    const auto receipts = view_.receipts(number);
-    if (!receipts) return pass(receipts);
-    for (const Receipt& receipt : *receipts) {
+    const auto receipts = TRY(view_.receipts(number));
+    for (const Receipt& receipt : receipts) {
       for (std::uint32_t i = 0; i < receipt.logs.size(); ++i) {
         if (!matches(receipt.logs[i], query_)) continue;
         bytes_ += sizeof(LogEntry) + receipt.logs[i].topics.size() * Hash::kSize + receipt.logs[i].data.size();
@@ -90,19 +86,17 @@ class LogSearch {
   }
 
   Result<void> place_from(std::size_t begin, BlockNumber number) {
-    const auto block = view_.header(number);
-    if (!block) return pass(block);
-    const Hash block_hash = web3_hash_of(block->header, block->hash);
-    const auto hashes = view_.run_hashes(number);
-    if (!hashes) return pass(hashes);
+    const auto block = TRY(view_.header(number));
+    const Hash block_hash = web3_hash_of(block.header, block.hash);
+    const auto hashes = TRY(view_.run_hashes(number));
     for (std::size_t i = begin; i < entries_.size(); ++i) {
       port::GetLogs::Entry& entry = entries_[i];
-      if (entry.transaction_index >= hashes->size())
+      if (entry.transaction_index >= hashes.size())
         return fail(Code::corrupt, "ledger: a receipt of block {} names transaction {}", number,
                     entry.transaction_index);
       entry.block_hash = block_hash;
-      entry.block_time_ms = block->header.timestamp_ms;
-      entry.transaction_hash = (*hashes)[entry.transaction_index];
+      entry.block_time_ms = block.header.timestamp_ms;
+      entry.transaction_hash = hashes[entry.transaction_index];
     }
     return {};
   }
@@ -119,7 +113,7 @@ class LogSearch {
 Result<Entries> LedgerView::logs(const port::GetLogs& query, const std::function<bool()>& has_time) const {
   const BlockNumber first = std::max<BlockNumber>(query.first, 0), last = std::min(query.last, head_.number);
   if (first > last) return Entries();
-  if (const auto kept = keeps_whole(std::min(std::max<BlockNumber>(first, 1), last)); !kept) return pass(kept);
+  TRY(keeps_whole(std::min(std::max<BlockNumber>(first, 1), last)));
   return LogSearch(*this, query, has_time).run(first, last);
 }
 

@@ -22,15 +22,14 @@ Result<void> take(Result<proof::Nodes> nodes, proof::Nodes& into) {
 
 Result<void> prove(const commitment::Trie& tries, const state::StateReader&, proof::AccountClaim& claim) {
   for (auto& [slot, nodes] : claim.slots)
-    if (auto taken = take(commitment::storage_proof(tries, claim.address, slot), nodes); !taken) return taken;
+    TRY(take(commitment::storage_proof(tries, claim.address, slot), nodes));
   return take(commitment::account_proof(tries, claim.address), claim.nodes);
 }
 
 Result<void> prove(const commitment::Trie& tries, const state::StateReader& state, proof::RowClaim& claim) {
   const Bytes key = state::table_key(claim.table, claim.row);
-  auto value = state.get(key);
-  if (!value) return pass(value);
-  claim.value = std::move(*value);
+  auto value = TRY(state.get(key));
+  claim.value = std::move(value);
   auto taken = take(commitment::storage_proof(tries, proof::kRowsAccount, hash_of(tries.suite, key)), claim.nodes);
   return taken ? take(commitment::account_proof(tries, proof::kRowsAccount), claim.account_nodes) : taken;
 }
@@ -46,11 +45,9 @@ Result<proof::SignedHeader> signed_header(const LedgerView& view, BlockNumber nu
   if (number == 0)
     return fail(Code::not_supported, "{}, which nobody signs: there are proofs from block 1 on",
                 released::kChainAtGenesis);
-  const auto header = view.header(number);
-  if (!header) return pass(header);
-  auto certificate = view.certificate(number);
-  if (!certificate) return pass(certificate);
-  return proof::SignedHeader{header_message(header->header), certificate->view, std::move(certificate->signatures)};
+  const auto header = TRY(view.header(number));
+  auto certificate = TRY(view.certificate(number));
+  return proof::SignedHeader{header_message(header.header), certificate.view, std::move(certificate.signatures)};
 }
 
 Result<std::vector<proof::EpochEnd>> epoch_ends(const LedgerView& view, Epoch first, BlockNumber number) {
@@ -62,14 +59,13 @@ Result<std::vector<proof::EpochEnd>> epoch_ends(const LedgerView& view, Epoch fi
     const auto config = tars::decode<GroupConfig>(row);
     if (!config) return fail(Code::corrupt, "ledger: the configuration after block {} cannot be read", last);
     if (config->epoch <= reached) return {};  // also a developer's change, which ends no epoch
-    auto header = signed_header(view, last);
-    if (!header) return pass(header);
-    bytes += row.size() + header->header.size() + header->signatures.size() * 150;
+    auto header = TRY(signed_header(view, last));
+    bytes += row.size() + header.header.size() + header.signatures.size() * 150;
     if (bytes > kEpochBytesMax)
       return fail(Code::too_large,
                   "the changes of members are {}{} first, which is of epoch {}, and then from that epoch on",
                   released::kTooManyEpochs, last, reached);
-    ends.push_back({std::move(*header), to_bytes(row)});
+    ends.push_back({std::move(header), to_bytes(row)});
     reached = config->epoch;
     return {};
   };
@@ -81,26 +77,23 @@ Result<std::vector<proof::EpochEnd>> epoch_ends(const LedgerView& view, Epoch fi
 }
 
 Result<PinnedState> pin_state(const std::shared_ptr<const LedgerView>& view, BlockNumber number) {
-  if (const auto kept = view->keeps_state_of(number); !kept) return pass(kept);
+  TRY(view->keeps_state_of(number));
   auto state = std::make_shared<const StateAt>(view, number);
-  auto tries = rebuilt_tries(*view, number, *state);
-  if (!tries) return pass(tries);
-  return PinnedState{view, number, std::move(state), std::move(*tries)};
+  auto tries = TRY(rebuilt_tries(*view, number, *state));
+  return PinnedState{view, number, std::move(state), std::move(tries)};
 }
 
 // A node with the right hash is right, however old: so the latest tries serve for as long as they have the nodes.
 Result<void> prove_state(const std::shared_ptr<const LedgerView>& view, BlockNumber number, proof::Claim& claim,
                          const std::function<Result<PinnedState>()>& pin) {
-  if (auto kept = view->keeps_state_of(number); !kept) return kept;
-  const auto root = trie_root_at(*view, number);
-  if (!root) return pass(root);
+  TRY(view->keeps_state_of(number));
+  const auto root = TRY(trie_root_at(*view, number));
   commitment::Trie tries = view->tries().value_or(commitment::Trie{view->config().suite});
-  tries.root = *root;
+  tries.root = root;
   if (auto proved = prove(tries, StateAt(view, number), claim); proved || proved.error().code != Code::not_found)
     return proved;
-  const auto pinned = pin();
-  if (!pinned) return pass(pinned);
-  return prove(pinned->tries, *pinned->state, claim);
+  const auto pinned = TRY(pin());
+  return prove(pinned.tries, *pinned.state, claim);
 }
 
 Result<void> prove_transaction(Suite suite, std::span<const Transaction> transactions,

@@ -40,10 +40,9 @@ Result<void> SnapshotWriter::add_state(const state::StateDiff& rows) {
     return node ? std::move(node) : stored(key, hash);
   };
   const Hash root = tries_.root().value_or(proof::empty_root(suite));
-  const auto diff = commitment::commit({suite, root, find, {}, tries_.cache().get()}, rows);
-  if (!diff) return pass(diff);
+  const auto diff = TRY(commitment::commit({suite, root, find, {}, tries_.cache().get()}, rows));
   ledger::add_state(batch_, rows);
-  tries_.add_to_first(batch_, number_, **diff);
+  tries_.add_to_first(batch_, number_, *diff);
   return flush();
 }
 
@@ -51,18 +50,16 @@ Result<void> SnapshotWriter::add_marks(std::vector<Address> restricted) {
   std::ranges::sort(restricted);
   state::StateDiff rows;
   for (const Address& address : restricted) {
-    const auto row = store_->get(state::account_key(address));
-    if (!row) return pass(row);
-    auto account = tars::decode<state::Account>(row->value_or(Bytes()));
-    if (!account) return pass(account);
-    account->is_restricted = true;
-    rows.put(state::account_key(address), tars::encode(*account));
+    const auto row = TRY(store_->get(state::account_key(address)));
+    auto account = TRY(tars::decode<state::Account>(row.value_or(Bytes())));
+    account.is_restricted = true;
+    rows.put(state::account_key(address), tars::encode(account));
   }
   return add_state(rows);
 }
 
 Result<void> SnapshotWriter::flush() {
-  if (auto written = store_->write(std::exchange(batch_, {}), false); !written) return written;
+  TRY(store_->write(std::exchange(batch_, {}), false));
   tries_.written();
   return {};
 }
@@ -78,7 +75,7 @@ Result<std::unique_ptr<kv::KvStore>> SnapshotWriter::finish(const Head& head, co
   batch_.put(key_of(Tag::first_whole), number_value(number_ + 1));
   if (begun_ms > 0) batch_.put(key_of(Tag::begun), number_value(begun_ms));
   batch_.put(key_of(Tag::head), tars::encode(head));
-  if (const auto written = store_->write(batch_, true); !written) return pass(written);
+  TRY(store_->write(batch_, true));
   store_->settle();
   return std::move(store_);
 }

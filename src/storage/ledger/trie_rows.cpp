@@ -14,10 +14,9 @@ static_assert(static_cast<std::uint8_t>(Tag::trie_node) == commitment::kNodeTag 
               commitment::kNodeTag == kv::kHashesTag);
 
 Result<std::optional<SavedTries>> saved_in(const LedgerView& view) {
-  const auto row = view.snapshot().get(key_of(Tag::saved_tries));
-  if (!row) return pass(row);
-  if (!*row) return std::nullopt;
-  const auto saved = tars::decode<SavedTries>(**row);
+  const auto row = TRY(view.snapshot().get(key_of(Tag::saved_tries)));
+  if (!row) return std::nullopt;
+  const auto saved = tars::decode<SavedTries>(*row);
   if (!saved || saved->first_changes < 0 || saved->first_changes > saved->number || saved->number > view.head().number)
     return fail(Code::corrupt, "ledger: the row of the saved tries is malformed");
   return *saved;
@@ -63,13 +62,11 @@ state::StateDiff without_past(const state::StateDiff& diff) {
 }  // namespace
 
 Result<void> TrieRows::restore(const LedgerView& view) {
-  const auto saved = saved_in(view);
-  if (!saved) return pass(saved);
-  if (!*saved) return {};
-  const auto tries = rebuilt_tries(view, view.head().number, view);
-  if (!tries) return pass(tries);
-  saved_ = *saved, root_ = tries->root;
-  for (const commitment::TrieDiffPtr& diff : tries->diffs) {
+  const auto saved = TRY(saved_in(view));
+  if (!saved) return {};
+  const auto tries = TRY(rebuilt_tries(view, view.head().number, view));
+  saved_ = saved, root_ = tries.root;
+  for (const commitment::TrieDiffPtr& diff : tries.diffs) {
     unsaved_changes_ =
         diff->key_count + kChangesForABlock * static_cast<std::size_t>(view.head().number - saved_->number);
     cache_->add(*diff);
@@ -110,36 +107,31 @@ void TrieRows::save(kv::WriteBatch& batch, BlockNumber number) {
 }
 
 Result<Hash> trie_root_at(const LedgerView& view, BlockNumber number) {
-  const auto row = view.snapshot().get(key_of(Tag::trie_changes, number));
-  if (!row) return pass(row);
-  if (*row && (*row)->size() >= Hash::kSize) return Hash::of(**row);
-  const auto saved = saved_in(view);
-  if (!saved) return pass(saved);
-  if (!*saved && view.config().features.has(Feature::state_trie))
+  const auto row = TRY(view.snapshot().get(key_of(Tag::trie_changes, number)));
+  if (row && row->size() >= Hash::kSize) return Hash::of(*row);
+  const auto saved = TRY(saved_in(view));
+  if (!saved && view.config().features.has(Feature::state_trie))
     return fail(Code::not_supported, "this group's trie begins with its next block: any transaction makes one");
-  if (!*saved)
+  if (!saved)
     return fail(Code::not_supported,
                 "this group's state has no trie that values can be proved against: its members "
                 "switch one on with the setting feature_state_trie");
   return fail(Code::not_supported, "the state of block {} cannot be proved here: the oldest is that of block {}",
-              number, (*saved)->first_changes);
+              number, saved->first_changes);
 }
 
 Result<commitment::Trie> rebuilt_tries(const LedgerView& view, BlockNumber number, const state::StateReader& state) {
-  const auto root = trie_root_at(view, number);
-  if (!root) return pass(root);
-  const auto saved = saved_in(view);
-  if (!saved) return pass(saved);
-  if (!*saved) return fail(Code::corrupt, "ledger: the row of the saved tries is missing");
+  const auto root = TRY(trie_root_at(view, number));
+  const auto saved = TRY(saved_in(view));
+  if (!saved) return fail(Code::corrupt, "ledger: the row of the saved tries is missing");
   const Suite suite = view.config().suite;
-  commitment::Trie stored{suite, (*saved)->root, stored_nodes(suite, view.snapshot()), {}};
-  if (stored.root == *root) return stored;
-  auto keys = keys_changed(view, std::min(number, (*saved)->number), std::max(number, (*saved)->number));
-  if (!keys) return pass(keys);
-  const auto rows = [&] { return std::vector<BytesView>(keys->begin(), keys->end()); };
-  const auto diff = commitment::commit_keys(commitment::with_read_ahead(stored, rows, rows_in(view)), *keys, state);
+  commitment::Trie stored{suite, saved->root, stored_nodes(suite, view.snapshot()), {}};
+  if (stored.root == root) return stored;
+  auto keys = TRY(keys_changed(view, std::min(number, saved->number), std::max(number, saved->number)));
+  const auto rows = [&] { return std::vector<BytesView>(keys.begin(), keys.end()); };
+  const auto diff = commitment::commit_keys(commitment::with_read_ahead(stored, rows, rows_in(view)), keys, state);
   if (!diff && diff.error().code != Code::not_found) return pass(diff);
-  if (!diff || (*diff)->root != *root)
+  if (!diff || (*diff)->root != root)
     return fail(Code::corrupt, "ledger: the state of block {} does not give the root that it was stored with", number);
   return stored.after(*diff);
 }
@@ -157,11 +149,10 @@ Result<commitment::TrieDiffPtr> commit_after(const LedgerView& view, std::span<c
   };
   if (parent.find || !parent.diffs.empty())
     return commitment::commit(commitment::with_read_ahead(parent, rows, rows_in(view)), diff);
-  auto all = whole_state(view);
-  if (!all) return pass(all);
-  for (const Undecided& ancestor : ancestors) *all = state::StateDiff::merged(*ancestor.diff, *all);
-  *all = without_past(state::StateDiff::merged(diff, *all));
-  return commitment::commit(parent, *all);
+  auto all = TRY(whole_state(view));
+  for (const Undecided& ancestor : ancestors) all = state::StateDiff::merged(*ancestor.diff, all);
+  all = without_past(state::StateDiff::merged(diff, all));
+  return commitment::commit(parent, all);
 }
 
 }  // namespace hanse::ledger

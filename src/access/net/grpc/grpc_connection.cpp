@@ -95,12 +95,11 @@ Result<void> GrpcConnection::take(BytesView received) {
   if (!tls_) return take_plain(received);
   tls_->feed(received);
   for (std::array<std::uint8_t, kRecordBytes> record;;) {
-    const auto count = tls_->read(record);
-    if (!count) return pass(count);
+    const auto count = TRY(tls_->read(record));
     if (!is_ready_ && tls_->is_established()) is_ready_ = true, peer_ = std::make_shared<TlsPeer>(tls_->peer());
     if (tls_->out().size() > 2 * kWriteBytes) return fail(Code::too_large, "the other side does not read");
-    if (*count == 0) return {};
-    if (auto taken = take_plain(BytesView(record).first(*count)); !taken) return taken;
+    if (count == 0) return {};
+    TRY(take_plain(BytesView(record).first(count)));
   }
 }
 

@@ -73,18 +73,15 @@ Result<TlsTrust::Authorities> TlsTrust::read_authorities(const PemFile& file) {
 }
 
 Result<TlsTrust> TlsTrust::from(const TlsFiles& files, TlsPeers peers) {
-  const auto authorities = peers == TlsPeers::browsers ? Result<Authorities>() : read_authorities(files.authorities);
-  if (!authorities) return pass(authorities);
+  const auto authorities = TRY(peers == TlsPeers::browsers ? Result<Authorities>() : read_authorities(files.authorities));
   TlsTrust trust;
   trust.peers_ = peers;
   trust.store_.reset(X509_STORE_new());
   CHECK(trust.store_);
-  for (const auto& one : *authorities) CHECK(X509_STORE_add_cert(trust.store(), one.get()) == 1);
+  for (const auto& one : authorities) CHECK(X509_STORE_add_cert(trust.store(), one.get()) == 1);
   if (files.revocation_lists.path.empty()) return trust;
-  const auto others =
-      files.other_authorities.path.empty() ? Result<Authorities>() : read_authorities(files.other_authorities);
-  if (!others) return pass(others);
-  if (const auto read = trust.read_lists(files.revocation_lists, *authorities, *others); !read) return pass(read);
+  const auto others = TRY(files.other_authorities.path.empty() ? Result<Authorities>() : read_authorities(files.other_authorities));
+  TRY(trust.read_lists(files.revocation_lists, authorities, others));
   return trust;
 }
 

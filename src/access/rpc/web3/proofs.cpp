@@ -20,22 +20,20 @@ Result<std::string> account_json(const proof::AccountClaim& claim, const std::ve
   if (claim.slots.size() != keys.size()) return fail(Code::internal, "the node proved other slots than were requested");
   constexpr Suite kSuite = Suite::standard;
   const Hash root = claim.nodes.empty() ? proof::empty_root(kSuite) : keccak256(claim.nodes.front());
-  const auto account = proof::account_in(kSuite, root, claim.address, claim.nodes);
-  if (!account) return pass(account);
+  const auto account = TRY(proof::account_in(kSuite, root, claim.address, claim.nodes));
   JsonWriter json;
   write_nodes(json.begin_object().key("address").hex(claim.address).key("accountProof"), claim.nodes);
-  json.key("balance").quantity(account->balance).key("nonce").quantity(account->nonce);
-  json.key("codeHash").hex(account->code_hash).key("storageHash").hex(account->storage_root);
+  json.key("balance").quantity(account.balance).key("nonce").quantity(account.nonce);
+  json.key("codeHash").hex(account.code_hash).key("storageHash").hex(account.storage_root);
   json.key("storageProof").begin_array();
   for (std::size_t i = 0; i < keys.size(); ++i) {
     const auto& [slot, nodes] = claim.slots[i];
-    const auto value = proof::slot_in(kSuite, account->storage_root, slot, nodes);
-    if (!value) return pass(value);
+    const auto value = TRY(proof::slot_in(kSuite, account.storage_root, slot, nodes));
     write_nodes(json.begin_object()
                     .key("key")
                     .raw(proof_key_json(slot, keys[i]))
                     .key("value")
-                    .quantity(U256::from_be(*value))
+                    .quantity(U256::from_be(value))
                     .key("proof"),
                 nodes);
     json.end_object();

@@ -104,10 +104,9 @@ Result<std::uint64_t> PreparedCall::choose_limit(std::uint64_t limit) {
   const auto* sender = workspace_.journal.peek_account(message_.from);
   if (message_.authorizations.empty() && (sender == nullptr || sender->code_hash.is_zero())) return limit;
   workspace_.journal.begin_transaction();
-  const auto outcome = run(kEthereumGasCap);
-  if (!outcome) return pass(outcome);
+  const auto outcome = TRY(run(kEthereumGasCap));
   workspace_.journal.end_transaction(false);
-  return outcome->ending == vm::Ending::success ? kEthereumGasCap : limit;
+  return outcome.ending == vm::Ending::success ? kEthereumGasCap : limit;
 }
 
 vm::Outcome PreparedCall::insufficient_funds(std::uint64_t gas) const {

@@ -24,7 +24,7 @@ Result<void> sort(Call& call) {
   const auto size = call.arguments.number(), signature = call.arguments.number();
   if (!size || !signature) return pass(size ? signature : size);
   const std::uint64_t count = size->fits_u64() ? std::min(size->limbs[0], kCountMax) : kCountMax;
-  if (const auto paid = call.charge(count * kNumberGas + memory_gas(count * sizeof(std::uint32_t))); !paid) return paid;
+  TRY(call.charge(count * kNumberGas + memory_gas(count * sizeof(std::uint32_t))));
   std::vector<std::uint32_t> numbers(count);
   std::iota(numbers.rbegin(), numbers.rend(), 1u);
   std::ranges::sort(numbers);

@@ -17,14 +17,13 @@ Length length_in(const Call& call) { return call.callee.depth == 0 ? Length::fla
 
 Result<Committee> committee_of(Call& call) {
   if (!is_governed(call.config)) return Committee{};
-  const auto row = call.row(kCommitteeTable, {}, length_in(call));
-  if (!row) return pass(row);
-  if (!*row) return Committee{};
+  const auto row = TRY(call.row(kCommitteeTable, {}, length_in(call)));
+  if (!row) return Committee{};
   if (PLANTED_IN_COMMITTEE(committee_of_epoch)) {
     static thread_local std::map<Epoch, Bytes> first;
-    return tars::decode<Committee>(first.try_emplace(call.config.epoch, to_bytes(**row)).first->second);
+    return tars::decode<Committee>(first.try_emplace(call.config.epoch, to_bytes(*row)).first->second);
   }
-  return tars::decode<Committee>(**row);
+  return tars::decode<Committee>(*row);
 }
 
 Result<void> set_committee(Call& call, const Committee& committee) {
@@ -32,17 +31,15 @@ Result<void> set_committee(Call& call, const Committee& committee) {
 }
 
 Result<std::uint32_t> governor_weight(Call& call, const Address& account) {
-  const auto committee = committee_of(call);
-  if (!committee) return pass(committee);
-  const Governor* governor = governor_for(*committee, account);
+  const auto committee = TRY(committee_of(call));
+  const Governor* governor = governor_for(committee, account);
   return governor ? governor->weight : 0;
 }
 
 Result<void> answer_is_governor(Call& call) {
-  const auto account = call.arguments.number();
-  if (!account) return pass(account);
+  const auto account = TRY(call.arguments.number());
   const auto committee = committee_of(call);
-  return committee ? answer(call, governor_of(*committee, address_in(*account)) != nullptr) : pass(committee);
+  return committee ? answer(call, governor_of(*committee, address_in(account)) != nullptr) : pass(committee);
 }
 
 }  // namespace hanse::precompiled

@@ -72,17 +72,15 @@ Result<void> take_rules(Committee& committee) {
 Result<void> change_computer(Call& call, Committee& committee, const Address& computer) {
   committee.vote_computer = computer == kCommittee ? Address{} : computer;  // it counts by the rates
   if (committee.vote_computer == Address{}) return {};
-  const auto answer = call.ask(computer, "_committee()", {}, kComputerGas);
-  if (!answer) return pass(answer);
-  if (answer->size() < 32 || address_in(U256::from_be(BytesView(*answer).first(32))) != kCommittee)
+  const auto answer = TRY(call.ask(computer, "_committee()", {}, kComputerGas));
+  if (answer.size() < 32 || address_in(U256::from_be(BytesView(answer).first(32))) != kCommittee)
     return fail(Code::refused, "the vote computer {} asks another committee than {}", to_hex0x(computer),
                 to_hex0x(kCommittee));
   std::vector<Address> all;
   all.reserve(committee.governors.size());
   for (const Governor& governor : committee.governors) all.push_back(governor.account);
-  const auto status = ask_vote_computer(call, computer, all, {});
-  if (!status) return pass(status);
-  if (*status == ProposalStatus::passed) return {};
+  const auto status = TRY(ask_vote_computer(call, computer, all, {}));
+  if (status == ProposalStatus::passed) return {};
   return fail(Code::refused, "the vote computer {} lets nothing pass to which all governors agree", to_hex0x(computer));
 }
 
@@ -97,25 +95,24 @@ Result<void> change_committee(Call& call, Committee& committee, const ProposedCh
   if (change.type == vote_computer) return change_computer(call, committee, change.account);
   if (change.type == threshold) return change_threshold(committee, change);
   if (change.type == rates) committee.rates = {static_cast<std::uint8_t>(std::min(change.weight, 255u)), change.rate};
-  else if (const auto changed = change_governor(committee, change); !changed) return changed;
-  if (const auto sound = check_committee(committee); !sound) return sound;
+  else TRY(change_governor(committee, change));
+  TRY(check_committee(committee));
   return change.type == governor && change.account == kCommitteeRules ? take_rules(committee) : Result<void>();
 }
 
 // After all changes that are about it; none: there is none.
 Result<std::optional<Committee>> changed_committee(Call& call, Changes changes) {
   if (!any_is(changes, Changed::committee)) return std::nullopt;
-  auto committee = committee_of(call);
-  if (!committee) return pass(committee);
+  auto committee = TRY(committee_of(call));
   const auto changed = make_each(changes, Changed::committee, [&](const ProposedChange& change) -> Result<void> {
     const bool is_alone = changes.size() == 1;
     if (change.type == ProposalType::governor && change.account == kCommitteeRules && !is_alone)
       return fail(Code::refused, "the rules of the committee take a proposal of their own");
     if (change.type == ProposalType::vote_computer && !is_alone)  // it may ask who governs
-      if (const auto set = set_committee(call, *committee); !set) return set;
-    return change_committee(call, *committee, change);
+      TRY(set_committee(call, committee));
+    return change_committee(call, committee, change);
   });
-  return changed ? Result<std::optional<Committee>>(std::move(*committee)) : pass(changed);
+  return changed ? Result<std::optional<Committee>>(std::move(committee)) : pass(changed);
 }
 
 MemberRefusal change_member(GroupConfig& config, const ProposedChange& change) {
@@ -147,9 +144,8 @@ Result<void> check_seats(Call& call, Changes changes, const GroupConfig& before,
 // As changed_committee. What a sealer may weigh is asked once all is done.
 Result<std::optional<GroupConfig>> changed_config(Call& call, Changes changes) {
   if (!any_is(changes, Changed::config)) return std::nullopt;
-  const auto before = planned_config(call);
-  if (!before) return pass(before);
-  GroupConfig next = *before;
+  const auto before = TRY(planned_config(call));
+  GroupConfig next = before;
   const auto changed = make_each(changes, Changed::config, [&](const ProposedChange& change) -> Result<void> {
     if (change.type == ProposalType::setting) return change_setting(next, change.name, change.value, call.number + 1);
     const MemberRefusal refusal = change_member(next, change);
@@ -157,10 +153,10 @@ Result<std::optional<GroupConfig>> changed_config(Call& call, Changes changes) {
     return fail(Code::refused, "{} ({})", text_of(refusal), static_cast<std::int64_t>(refusal));
   });
   if (!changed) return pass(changed);
-  if (const auto seats = check_seats(call, changes, *before, next); !seats) return pass(seats);
+  TRY(check_seats(call, changes, before, next));
   const auto bears = make_each(changes, Changed::config, [&](const ProposedChange& change) -> Result<void> {
     const auto node = node_in(change.name);
-    return change.type == ProposalType::node_weight ? check_weight_of(*node, *before, next, call.committee_rules())
+    return change.type == ProposalType::node_weight ? check_weight_of(*node, before, next, call.committee_rules())
                                                     : Result<void>();
   });
   return bears ? Result<std::optional<GroupConfig>>(std::move(next)) : pass(bears);
@@ -192,9 +188,8 @@ Result<std::int64_t> change_permission(Call& call, const ProposedChange& change)
 
 Result<void> change_permissions(Call& call, Changes changes) {
   return make_each(changes, Changed::permissions, [&](const ProposedChange& change) -> Result<void> {
-    const auto code = change_permission(call, change);
-    if (!code) return pass(code);
-    return *code == 0 ? Result<void>() : fail(Code::refused, "it is refused with {}", *code);
+    const auto code = TRY(change_permission(call, change));
+    return code == 0 ? Result<void>() : fail(Code::refused, "it is refused with {}", code);
   });
 }
 
@@ -209,28 +204,24 @@ Result<void> rehearse_changes(Call& call, Changes changes) {
 
 Result<void> check_changes(Call& call, Changes changes) {
   if (changes.size() > 1 || changes.front().type == ProposalType::mint) return rehearse_changes(call, changes);
-  const auto committee = changed_committee(call, changes);
-  if (!committee) return pass(committee);
-  const auto config = changed_config(call, changes);
-  if (!config) return pass(config);
-  if (*config) return check_plan(call, **config);
-  return *committee ? Result<void>() : check_permission(call, changes.front());
+  const auto committee = TRY(changed_committee(call, changes));
+  const auto config = TRY(changed_config(call, changes));
+  if (config) return check_plan(call, *config);
+  return committee ? Result<void>() : check_permission(call, changes.front());
 }
 
 Result<std::int64_t> make_changes(Call& call, Changes changes) {
   if (PLANTED_IN_COMMITTEE(half_a_proposal)) changes = changes.first(1);
-  const auto committee = changed_committee(call, changes);
-  if (!committee) return pass(committee);
-  if (*committee && (*committee)->rules > kNewestCommitteeRules)
+  const auto committee = TRY(changed_committee(call, changes));
+  if (committee && committee->rules > kNewestCommitteeRules)
     return fail(Code::not_supported, "this node knows rules up to {}; a newer version has to run",
                 kNewestCommitteeRules);
-  if (*committee)
-    if (const auto set = set_committee(call, **committee); !set) return pass(set);
-  auto config = changed_config(call, changes);
-  if (!config) return pass(config);
-  if (*config)
-    if (const auto planned = plan_config(call, std::move(**config)); !planned) return pass(planned);
-  if (changes.size() == 1 && !*committee && !*config) return change_permission(call, changes.front());
+  if (committee)
+    TRY(set_committee(call, *committee));
+  auto config = TRY(changed_config(call, changes));
+  if (config)
+    TRY(plan_config(call, std::move(*config)));
+  if (changes.size() == 1 && !committee && !config) return change_permission(call, changes.front());
   const auto permitted = change_permissions(call, changes);
   return permitted ? Result<std::int64_t>(0) : pass(permitted);
 }
@@ -243,10 +234,8 @@ Result<ProposalStatus> ask_vote_computer(Call& call, const Address& computer, st
     for (const Address& account : accounts) items.emplace_back(U256::from_be(account));
     return abi::list(items);
   };
-  const auto answer =
-      call.ask(computer, "determineVoteResult(address[],address[])", {list(agree), list(against)}, kComputerGas);
-  if (!answer) return pass(answer);
-  const U256 number = answer->size() < 32 ? U256() : U256::from_be(BytesView(*answer).first(32));
+  const auto answer = TRY(call.ask(computer, "determineVoteResult(address[],address[])", {list(agree), list(against)}, kComputerGas));
+  const U256 number = answer.size() < 32 ? U256() : U256::from_be(BytesView(answer).first(32));
   if (number == U256(1)) return ProposalStatus::open;
   if (number == U256(2)) return ProposalStatus::passed;
   if (number == U256(3)) return ProposalStatus::rejected;

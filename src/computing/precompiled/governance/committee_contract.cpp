@@ -34,11 +34,10 @@ class Arguments {
   Result<void> propose(std::vector<ProposedChange> changes) {
     const U256 blocks = number();
     if (error_) return std::unexpected(*error_);
-    const auto id = precompiled::propose(
+    const auto id = TRY(precompiled::propose(
         call_, std::move(changes),
-        static_cast<BlockNumber>(std::min(blocks, U256(std::numeric_limits<BlockNumber>::max())).limbs[0]));
-    if (!id) return pass(id);
-    call_.results = abi::encode({U256(*id)});
+        static_cast<BlockNumber>(std::min(blocks, U256(std::numeric_limits<BlockNumber>::max())).limbs[0])));
+    call_.results = abi::encode({U256(id)});
     return {};
   }
 
@@ -163,9 +162,8 @@ Result<ProposedChange> only_used(const GroupConfig& config, const ProposedChange
 }
 
 Result<ProposedChange> change_in(Call& call, abi::Reader& list) {
-  auto members = list.tuple();
-  if (!members) return pass(members);
-  Arguments arguments(call, *members);
+  auto members = TRY(list.tuple());
+  Arguments arguments(call, members);
   ProposedChange change{.type = static_cast<ProposalType>(std::min(arguments.small(), 255u))};
   change.account = arguments.account();
   change.contract = arguments.account();
@@ -181,34 +179,30 @@ Result<ProposedChange> change_in(Call& call, abi::Reader& list) {
 Result<void> check_accounts(Call& call, Changes changes) {
   for (const ProposedChange& change : changes) {
     if (change.type != account_status || change.weight == 0) continue;
-    const auto weight = governor_weight(call, change.account);
-    if (!weight) return pass(weight);
+    const auto weight = TRY(governor_weight(call, change.account));
     const bool leaves = std::ranges::any_of(changes, [&](const ProposedChange& other) {
       return other.type == governor && other.account == change.account && other.weight == 0;
     });
-    if (*weight != 0 && !leaves) return fail(Code::refused, "Should not set governor's status.");
+    if (weight != 0 && !leaves) return fail(Code::refused, "Should not set governor's status.");
   }
   return {};
 }
 
 Result<void> propose_several(Call& call) {
-  auto list = call.list(call.arguments);
-  if (!list) return pass(list);
-  if (list->size > kChangesMax) return fail(Code::refused, "a proposal makes 1 to {} changes", kChangesMax);
+  auto list = TRY(call.list(call.arguments));
+  if (list.size > kChangesMax) return fail(Code::refused, "a proposal makes 1 to {} changes", kChangesMax);
   std::vector<ProposedChange> changes;
-  for (std::size_t i = 0; i < list->size; ++i) {
-    auto change = change_in(call, list->items);
-    if (!change) return pass(change);
-    changes.push_back(std::move(*change));
+  for (std::size_t i = 0; i < list.size; ++i) {
+    auto change = TRY(change_in(call, list.items));
+    changes.push_back(std::move(change));
   }
-  if (const auto can = check_accounts(call, changes); !can) return can;
+  TRY(check_accounts(call, changes));
   return Arguments(call).propose(std::move(changes));
 }
 
 Result<std::uint64_t> id_in(Call& call) {
-  const auto number = call.arguments.number();
-  if (!number) return pass(number);
-  return number->fits_u64() ? number->limbs[0] : 0;  // no proposal has either
+  const auto number = TRY(call.arguments.number());
+  return number.fits_u64() ? number.limbs[0] : 0;  // no proposal has either
 }
 
 Result<void> vote_proposal(Call& call) {
@@ -224,11 +218,9 @@ Result<void> revoke_proposal(Call& call) {
 }
 
 Result<void> get_proposal_type(Call& call) {
-  const auto id = id_in(call);
-  if (!id) return pass(id);
-  const auto proposal = proposal_of(call, *id);
-  if (!proposal) return pass(proposal);
-  return answer(call, *proposal ? static_cast<std::int64_t>(shown_change(**proposal).type) : 0);
+  const auto id = TRY(id_in(call));
+  const auto proposal = TRY(proposal_of(call, id));
+  return answer(call, proposal ? static_cast<std::int64_t>(shown_change(*proposal).type) : 0);
 }
 
 template <const Address& contract>

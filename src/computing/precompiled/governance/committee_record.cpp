@@ -40,15 +40,12 @@ std::vector<abi::Value> members_of(const ProposedChange& change) {
 }
 
 Result<void> get_record(Call& call) {
-  const auto id = call.arguments.number();
-  if (!id) return pass(id);
-  const auto committee = committee_of(call);
-  if (!committee) return pass(committee);
-  const auto found = proposal_of(call, id->fits_u64() ? id->limbs[0] : 0);
-  if (!found) return pass(found);
-  if (!*found) return fail(Code::not_found, "there is no proposal {}", id->to_decimal());
-  const CommitteeProposal& proposal = **found;
-  const Tally tally = tally_shown(proposal, *committee);
+  const auto id = TRY(call.arguments.number());
+  const auto committee = TRY(committee_of(call));
+  const auto found = TRY(proposal_of(call, id.fits_u64() ? id.limbs[0] : 0));
+  if (!found) return fail(Code::not_found, "there is no proposal {}", id.to_decimal());
+  const CommitteeProposal& proposal = *found;
+  const Tally tally = tally_shown(proposal, committee);
   const auto of_votes = [&](const auto& tell) { return list_of(proposal.votes, tell); };
   call.results = abi::encode(
       {list_of(proposal.changes(), [](const auto& change) { return abi::Tail{abi::encode(members_of(change))}; }),
@@ -57,17 +54,16 @@ Result<void> get_record(Call& call) {
        of_votes([](const auto& vote) { return word(vote.voter()); }),
        of_votes([](const auto& vote) { return word(std::uint64_t{vote.agrees}); }),
        of_votes([](const auto& vote) { return word(static_cast<std::uint64_t>(vote.number)); }),
-       of_votes([&](const auto& vote) { return word(std::uint64_t{is_counted(proposal, vote, *committee)}); }),
+       of_votes([&](const auto& vote) { return word(std::uint64_t{is_counted(proposal, vote, committee)}); }),
        word(static_cast<std::uint64_t>(proposal.decided)), word(tally.agreed), word(tally.voted - tally.agreed),
        word(tally.total)});
   return {};
 }
 
 Result<void> get_thresholds(Call& call) {
-  const auto committee = committee_of(call);
-  if (!committee) return pass(committee);
+  const auto committee = TRY(committee_of(call));
   const auto of_each = [&](auto member) {
-    return list_of(committee->thresholds,
+    return list_of(committee.thresholds,
                    [&](const Threshold& threshold) { return word(static_cast<std::uint64_t>(threshold.*member)); });
   };
   call.results = abi::encode({of_each(&Threshold::subject), of_each(&Threshold::agreed)});
@@ -75,10 +71,9 @@ Result<void> get_thresholds(Call& call) {
 }
 
 Result<void> get_signers(Call& call) {
-  const auto committee = committee_of(call);
-  if (!committee) return pass(committee);
+  const auto committee = TRY(committee_of(call));
   std::vector<abi::Value> governors, signers, needed;
-  for (const Governor& governor : committee->governors)
+  for (const Governor& governor : committee.governors)
     for (const Signer& signer : governor.signers) {
       governors.emplace_back(word(governor.account));
       signers.emplace_back(word(signer.account));

@@ -17,21 +17,18 @@ struct Wanted {
 };
 
 Result<Wanted> wanted_by(Call& call) {
-  auto list = call.list(call.arguments);
-  if (!list) return pass(list);
-  if (list->size == 0 || list->size > kSignerCountMax)
+  auto list = TRY(call.list(call.arguments));
+  if (list.size == 0 || list.size > kSignerCountMax)
     return fail(Code::refused, "1 to {} accounts sign for a governor", kSignerCountMax);
   Wanted wanted;
-  for (std::size_t i = 0; i < list->size; ++i) {
-    const auto account = list->items.number();
-    if (!account) return pass(account);
-    wanted.accounts.push_back(address_in(*account));
+  for (std::size_t i = 0; i < list.size; ++i) {
+    const auto account = TRY(list.items.number());
+    wanted.accounts.push_back(address_in(account));
   }
-  const auto needed = call.arguments.number();
-  if (!needed) return pass(needed);
-  if (needed->is_zero() || *needed > U256(list->size))
-    return fail(Code::refused, "{} of {} accounts cannot sign", needed->to_decimal(), list->size);
-  wanted.needed = static_cast<std::uint32_t>(needed->limbs[0]);
+  const auto needed = TRY(call.arguments.number());
+  if (needed.is_zero() || needed > U256(list.size))
+    return fail(Code::refused, "{} of {} accounts cannot sign", needed.to_decimal(), list.size);
+  wanted.needed = static_cast<std::uint32_t>(needed.limbs[0]);
   return wanted;
 }
 
@@ -89,24 +86,22 @@ Bytes signers_changed(const Governor& governor) {
 }  // namespace
 
 Result<void> set_signers(Call& call) {
-  const auto wanted = wanted_by(call);
-  if (!wanted) return pass(wanted);
-  auto committee = committee_of(call);
-  if (!committee) return pass(committee);
+  const auto wanted = TRY(wanted_by(call));
+  auto committee = TRY(committee_of(call));
   const Address& caller = call.callee.from;
-  const Governor* found = governor_for(*committee, caller);
+  const Governor* found = governor_for(committee, caller);
   if (found == nullptr) return fail(Code::refused, "{} signs for no governor of this group", to_hex0x(caller));
-  if (const auto free = check_accounts(*committee, *found, wanted->accounts); !free) return free;
-  Governor& governor = committee->governors[static_cast<std::size_t>(found - committee->governors.data())];
-  const bool is_changed = is_asked_by_enough(governor, {caller, hash_of_wanted(call.config.suite, *wanted)});
+  TRY(check_accounts(committee, *found, wanted.accounts));
+  Governor& governor = committee.governors[static_cast<std::size_t>(found - committee.governors.data())];
+  const bool is_changed = is_asked_by_enough(governor, {caller, hash_of_wanted(call.config.suite, wanted)});
   if (is_changed) {
-    replace_signers(governor, *wanted, ++committee->change);
+    replace_signers(governor, wanted, ++committee.change);
     const auto told = call.log(kCommittee, "signersChanged(address,address[],uint32)", signers_changed(governor));
     if (!told) return told;
   } else {
     call.remark = "other accounts that sign for the governor have to ask for the same";
   }
-  if (const auto set = set_committee(call, *committee); !set) return set;
+  TRY(set_committee(call, committee));
   return answer(call, is_changed);
 }
 

@@ -42,11 +42,10 @@ std::string value_in(GroupConfig config, const ProposedChange& change) {
 }
 
 Result<std::string> deploy_right_of(Call& call, const Address& account) {
-  const auto rule = deploy_rule(call);
-  if (!rule) return pass(rule);
-  if (*rule == AccessRule::none) return std::string();
-  const auto right = call.row(kDeployRightTable, deploy_right_key(*rule, account));
-  return right ? Result<std::string>(text_of_weight(admits(*rule, *right))) : pass(right);
+  const auto rule = TRY(deploy_rule(call));
+  if (rule == AccessRule::none) return std::string();
+  const auto right = call.row(kDeployRightTable, deploy_right_key(rule, account));
+  return right ? Result<std::string>(text_of_weight(admits(rule, *right))) : pass(right);
 }
 
 Result<std::string> permission_of_change(Call& call, const ProposedChange& change) {
@@ -56,12 +55,11 @@ Result<std::string> permission_of_change(Call& call, const ProposedChange& chang
     const auto rule = deploy_rule(call);
     return rule ? Result<std::string>(text_of_weight(static_cast<std::uint64_t>(*rule))) : pass(rule);
   }
-  const auto permissions = permissions_of(call, change.type == administrator ? change.contract : change.account);
-  if (!permissions) return pass(permissions);
-  if (change.type == administrator) return to_hex0x(permissions->admin.value_or(Address{}));
-  if (permissions->frozen_until != 0 && permissions->status != AccountStatus::normal)
-    return fmt::format("frozen until block {}", permissions->frozen_until);
-  return text_of_weight(static_cast<std::uint64_t>(permissions->status));
+  const auto permissions = TRY(permissions_of(call, change.type == administrator ? change.contract : change.account));
+  if (change.type == administrator) return to_hex0x(permissions.admin.value_or(Address{}));
+  if (permissions.frozen_until != 0 && permissions.status != AccountStatus::normal)
+    return fmt::format("frozen until block {}", permissions.frozen_until);
+  return text_of_weight(static_cast<std::uint64_t>(permissions.status));
 }
 
 }  // namespace

@@ -36,18 +36,16 @@ Result<void> of_committee(Call& call, const Tell& tell) {
 }
 
 Result<void> get_info(Call& call) {
-  const auto committee = committee_of(call);
-  if (!committee) return pass(committee);
-  const auto& [voted, agreed] = committee->rates;
+  const auto committee = TRY(committee_of(call));
+  const auto& [voted, agreed] = committee.rates;
   return say(call, {word(std::uint64_t{voted}), word(std::uint64_t{agreed}),
-                    words(committee->governors, &Governor::account), words(committee->governors, &Governor::weight)});
+                    words(committee.governors, &Governor::account), words(committee.governors, &Governor::weight)});
 }
 
 Result<void> get_weight(Call& call) {
-  const auto account = call.arguments.number();
-  if (!account) return pass(account);
+  const auto account = TRY(call.arguments.number());
   return of_committee(call, [&](const Committee& committee) -> std::uint64_t {
-    const Address address = address_in(*account);
+    const Address address = address_in(account);
     if (address == kCommitteeRules && committee.rules > 0) return committee.rules;
     const Governor* governor = governor_of(committee, address);
     return governor ? governor->weight : 0;
@@ -55,14 +53,12 @@ Result<void> get_weight(Call& call) {
 }
 
 Result<std::vector<Address>> addresses_in(Call& call) {
-  auto list = call.list(call.arguments);
-  if (!list) return pass(list);
+  auto list = TRY(call.list(call.arguments));
   std::vector<Address> addresses;
-  addresses.reserve(list->size);
-  for (std::size_t i = 0; i < list->size; ++i) {
-    const auto address = list->items.number();
-    if (!address) return pass(address);
-    addresses.push_back(address_in(*address));
+  addresses.reserve(list.size);
+  for (std::size_t i = 0; i < list.size; ++i) {
+    const auto address = TRY(list.items.number());
+    addresses.push_back(address_in(address));
   }
   return addresses;
 }
@@ -75,9 +71,8 @@ std::uint64_t weight_of_all(const Committee& committee, const std::vector<Addres
 }
 
 Result<void> get_weights(Call& call) {
-  const auto accounts = addresses_in(call);
-  if (!accounts) return pass(accounts);
-  return of_committee(call, [&](const Committee& committee) { return weight_of_all(committee, *accounts); });
+  const auto accounts = TRY(addresses_in(call));
+  return of_committee(call, [&](const Committee& committee) { return weight_of_all(committee, accounts); });
 }
 
 // By the rates, for a proposal that needs no more than half of all weight.
@@ -103,9 +98,8 @@ Result<void> get_agreed_rate(Call& call) {
 
 Result<void> get_owner(Call& call) { return say(call, {word(kCommitteeManager)}); }
 Result<void> is_owner(Call& call) {
-  const auto account = call.arguments.number();
-  if (!account) return pass(account);
-  const Address address = address_in(*account);
+  const auto account = TRY(call.arguments.number());
+  const Address address = address_in(account);
   return answer(call, address == kCommitteeManager || address == call.callee.to);
 }
 Result<void> only_by_proposal(Call&) {
@@ -130,18 +124,16 @@ Voters voters_shown(const CommitteeProposal& proposal, ProposalStatus status, co
 }
 
 Result<Seen> see(Call& call, const Committee& committee, std::uint64_t id) {
-  auto proposal = proposal_of(call, id);
-  if (!proposal) return pass(proposal);
-  if (!*proposal) return Seen{};
-  const ProposalStatus status = status_at(**proposal, committee, call.number);
-  Voters voters = voters_shown(**proposal, status, committee);
-  return Seen{std::move(**proposal), status, std::move(voters)};
+  auto proposal = TRY(proposal_of(call, id));
+  if (!proposal) return Seen{};
+  const ProposalStatus status = status_at(*proposal, committee, call.number);
+  Voters voters = voters_shown(*proposal, status, committee);
+  return Seen{std::move(*proposal), status, std::move(voters)};
 }
 Result<Seen> see_named(Call& call) {
-  const auto id = call.arguments.number();
-  if (!id) return pass(id);
+  const auto id = TRY(call.arguments.number());
   const auto committee = committee_of(call);
-  return committee ? see(call, *committee, id->fits_u64() ? id->limbs[0] : 0) : pass(committee);
+  return committee ? see(call, *committee, id.fits_u64() ? id.limbs[0] : 0) : pass(committee);
 }
 
 std::vector<abi::Value> first_fields(const Seen& seen) {
@@ -160,26 +152,22 @@ std::vector<abi::Value> all_fields(const Seen& seen) {
 
 template <std::vector<abi::Value> (*fields)(const Seen&)>
 Result<void> get_proposal(Call& call) {
-  const auto seen = see_named(call);
-  if (!seen) return pass(seen);
-  call.results = abi::encode(fields(*seen));
+  const auto seen = TRY(see_named(call));
+  call.results = abi::encode(fields(seen));
   return {};
 }
 
 Result<void> get_proposals(Call& call) {
   const auto from = call.arguments.number(), to = call.arguments.number();
   if (!from || !to) return pass(from ? to : from);
-  const auto count = proposal_count(call);
-  if (!count) return pass(count);
-  if (*from > U256(*count)) return fail(Code::not_found, "there are {} proposals", *count);
+  const auto count = TRY(proposal_count(call));
+  if (*from > U256(count)) return fail(Code::not_found, "there are {} proposals", count);
   if (*from > *to) return fail(Code::refused, "the first id is greater than the last");
-  const auto committee = committee_of(call);
-  if (!committee) return pass(committee);
+  const auto committee = TRY(committee_of(call));
   std::vector<abi::Value> list;
-  for (std::uint64_t id = std::max<std::uint64_t>(from->limbs[0], 1); id <= *count && U256(id) <= *to; ++id) {
-    const auto seen = see(call, *committee, id);
-    if (!seen) return pass(seen);
-    list.emplace_back(abi::Tail{abi::encode(all_fields(*seen))});
+  for (std::uint64_t id = std::max<std::uint64_t>(from->limbs[0], 1); id <= count && U256(id) <= *to; ++id) {
+    const auto seen = TRY(see(call, committee, id));
+    list.emplace_back(abi::Tail{abi::encode(all_fields(seen))});
   }
   return say(call, {abi::list(list)});
 }
@@ -190,9 +178,8 @@ Result<void> get_status(Call& call) {
 }
 
 Result<void> refresh_status(Call& call) {
-  const auto id = call.arguments.number();
-  if (!id) return pass(id);
-  const auto status = settle(call, id->fits_u64() ? id->limbs[0] : 0);
+  const auto id = TRY(call.arguments.number());
+  const auto status = settle(call, id.fits_u64() ? id.limbs[0] : 0);
   return status ? answer(call, static_cast<std::int64_t>(*status)) : pass(status);
 }
 
@@ -209,16 +196,14 @@ Result<void> get_last_id(Call& call) {
 }
 
 Result<void> get_vote_computer(Call& call) {
-  const auto committee = committee_of(call);
-  if (!committee) return pass(committee);
-  return say(call, {word(committee->vote_computer == Address{} ? kCommittee : committee->vote_computer)});
+  const auto committee = TRY(committee_of(call));
+  return say(call, {word(committee.vote_computer == Address{} ? kCommittee : committee.vote_computer)});
 }
 
 // What the first change of a proposal is, which no function of the original tells.
 Result<void> get_change(Call& call) {
-  const auto seen = see_named(call);
-  if (!seen) return pass(seen);
-  call.results = abi::encode(members_of(seen->proposal.change));
+  const auto seen = TRY(see_named(call));
+  call.results = abi::encode(members_of(seen.proposal.change));
   return {};
 }
 

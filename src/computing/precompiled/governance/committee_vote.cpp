@@ -37,9 +37,8 @@ Bytes subject_of(ProposalType type, const Address& resource, std::string_view na
 }
 
 Result<std::uint64_t> number_in(Call& call, std::string_view table, BytesView key) {
-  const auto row = call.row(table, key);
-  if (!row) return pass(row);
-  return *row ? read_be<std::uint64_t>((*row)->data()) : 0;
+  const auto row = TRY(call.row(table, key));
+  return row ? read_be<std::uint64_t>(row->data()) : 0;
 }
 
 Result<void> store(Call& call, std::uint64_t id, const CommitteeProposal& proposal) {
@@ -78,20 +77,18 @@ Result<void> record(Call& call, CommitteeProposal& proposal, const Committee& co
         counts(vote, committee) && opinions.at(vote.governor) == (vote.agrees ? Opinion::agrees : Opinion::disagrees);
   if (proposal.status != ProposalStatus::passed) return {};
   for (const ProposedChange& change : proposal.changes()) {
-    auto before = value_before(call, change);
-    if (!before) return pass(before);
-    proposal.replaced.push_back(std::move(*before));
+    auto before = TRY(value_before(call, change));
+    proposal.replaced.push_back(std::move(before));
   }
   return {};
 }
 
 Result<void> count(Call& call, std::uint64_t id, CommitteeProposal& proposal, const Committee& committee) {
-  const auto status = decide(call, proposal, committee);
-  if (!status) return pass(status);
-  proposal.status = *status;
-  if (const auto recorded = record(call, proposal, committee); !recorded) return recorded;
-  if (const auto stored = store(call, id, proposal); !stored) return stored;
-  if (*status != ProposalStatus::passed) return {};
+  const auto status = TRY(decide(call, proposal, committee));
+  proposal.status = status;
+  TRY(record(call, proposal, committee));
+  TRY(store(call, id, proposal));
+  if (status != ProposalStatus::passed) return {};
   const auto code = make_changes(call, proposal.changes());
   if (!code) return fail(code.error(), "it would pass, but cannot be carried out: {}", code.error().text);
   return call.log(kCommitteeManager, "execResult(int256)", abi::encode({abi::signed_number(*code)}));
@@ -121,27 +118,23 @@ struct OpenProposal {
   CommitteeProposal proposal;
 };
 Result<OpenProposal> open_proposal(Call& call, std::uint64_t id) {
-  auto committee = committee_of_caller(call);
-  if (!committee) return pass(committee);
-  auto proposal = proposal_of(call, id);
-  if (!proposal) return pass(proposal);
-  if (!*proposal) return fail(Code::not_found, "there is no proposal {}", id);
-  ProposalStatus status = status_at(**proposal, *committee, call.number);
+  auto committee = TRY(committee_of_caller(call));
+  auto proposal = TRY(proposal_of(call, id));
+  if (!proposal) return fail(Code::not_found, "there is no proposal {}", id);
+  ProposalStatus status = status_at(*proposal, committee, call.number);
   if (PLANTED_IN_COMMITTEE(expiry_forgotten) && status == ProposalStatus::expired) status = ProposalStatus::open;
   if (PLANTED_IN_COMMITTEE(withdrawn_can_pass) && status == ProposalStatus::withdrawn) status = ProposalStatus::open;
   if (status == ProposalStatus::expired)
-    return fail(Code::refused, "proposal {} expired after block {}", id, (*proposal)->deadline);
+    return fail(Code::refused, "proposal {} expired after block {}", id, proposal->deadline);
   if (status != ProposalStatus::open) return fail(Code::refused, "proposal {} is {}", id, text_of(status));
-  return OpenProposal{std::move(*committee), std::move(**proposal)};
+  return OpenProposal{std::move(committee), std::move(*proposal)};
 }
 
 Result<void> check_none_is_open(Call& call, const Committee& committee, BytesView subject) {
-  const auto last = number_in(call, kLastProposals, subject);
-  if (!last) return pass(last);
-  const auto proposal = proposal_of(call, *last);
-  if (!proposal) return pass(proposal);
-  if (!*proposal || status_at(**proposal, committee, call.number) != ProposalStatus::open) return {};
-  return fail(Code::refused, "proposal {} about the same is open until block {}", *last, (*proposal)->deadline);
+  const auto last = TRY(number_in(call, kLastProposals, subject));
+  const auto proposal = TRY(proposal_of(call, last));
+  if (!proposal || status_at(*proposal, committee, call.number) != ProposalStatus::open) return {};
+  return fail(Code::refused, "proposal {} about the same is open until block {}", last, proposal->deadline);
 }
 
 Bytes subject_of(const ProposedChange& change) { return subject_of(change.type, resource_of(change), change.name); }
@@ -152,7 +145,7 @@ Result<void> check_subjects(Call& call, const Committee& committee, Changes chan
     const auto [subject, is_first] = subjects.insert(subject_of(change));
     if (!is_first)
       return fail(Code::refused, "a proposal changes a thing once, and two of its changes are about the same");
-    if (const auto free = check_none_is_open(call, committee, *subject); !free) return free;
+    TRY(check_none_is_open(call, committee, *subject));
   }
   return {};
 }
@@ -162,19 +155,18 @@ Result<void> check_something_changes(Call& call, const Committee& committee, Cha
   if (committee.rules == 0) return {};
   for (const ProposedChange& change : changes) {
     if (change.type == ProposalType::deploy_right && changes.size() > 1) continue;
-    const auto before = value_before(call, change);
-    if (!before) return pass(before);
-    if (*before == value_after(change))
-      return fail(Code::refused, "nothing would change: it is {} already", before->empty() ? "so" : *before);
+    const auto before = TRY(value_before(call, change));
+    if (before == value_after(change))
+      return fail(Code::refused, "nothing would change: it is {} already", before.empty() ? "so" : before);
   }
   return {};
 }
 
 Result<void> store_last(Call& call, std::uint64_t id, Changes changes) {
-  if (const auto counted = call.set_row(kProposals, {}, id_bytes(id)); !counted) return counted;
+  TRY(call.set_row(kProposals, {}, id_bytes(id)));
   for (const ProposedChange& change : changes)
     for (const Bytes& key : {subject_of(change.type, resource_of(change)), subject_of(change)})
-      if (const auto stored = call.set_row(kLastProposals, key, id_bytes(id)); !stored) return stored;
+      TRY(call.set_row(kLastProposals, key, id_bytes(id)));
   return {};
 }
 
@@ -183,10 +175,9 @@ Result<void> store_last(Call& call, std::uint64_t id, Changes changes) {
 Result<std::uint64_t> proposal_count(Call& call) { return number_in(call, kProposals, {}); }
 
 Result<std::optional<CommitteeProposal>> proposal_of(Call& call, std::uint64_t id) {
-  const auto row = call.row(kProposals, id_bytes(id), length_in(call));
-  if (!row) return pass(row);
-  if (!*row) return std::nullopt;
-  return tars::decode<CommitteeProposal>(**row);
+  const auto row = TRY(call.row(kProposals, id_bytes(id), length_in(call)));
+  if (!row) return std::nullopt;
+  return tars::decode<CommitteeProposal>(*row);
 }
 
 Result<std::uint64_t> last_proposal_for(Call& call, ProposalType type, const Address& resource, std::string_view name) {
@@ -198,31 +189,29 @@ Result<std::uint64_t> propose(Call& call, std::vector<ProposedChange> changes, B
     return fail(Code::refused, "a proposal is open for at most {} blocks", kVotingBlocksMax);
   if (changes.empty() || changes.size() > kChangesMax)
     return fail(Code::refused, "a proposal makes 1 to {} changes", kChangesMax);
-  const auto committee = committee_of_caller(call);
-  if (!committee) return pass(committee);
-  if (const auto free = check_subjects(call, *committee, changes); !free) return pass(free);
-  if (const auto can = check_changes(call, changes); !can) return pass(can);
-  if (const auto does = check_something_changes(call, *committee, changes); !does) return pass(does);
+  const auto committee = TRY(committee_of_caller(call));
+  TRY(check_subjects(call, committee, changes));
+  TRY(check_changes(call, changes));
+  TRY(check_something_changes(call, committee, changes));
   const auto count_before = proposal_count(call);
   if (!count_before) return count_before;
   const std::uint64_t id = *count_before + 1;
-  if (const auto stored = store_last(call, id, changes); !stored) return pass(stored);
-  const CommitteeVote own = vote_of(call, *committee, true);
+  TRY(store_last(call, id, changes));
+  const CommitteeVote own = vote_of(call, committee, true);
   CommitteeProposal proposal{
       .change = std::move(changes.front()),
       .proposer = own.governor,
       .deadline = call.number + voting_blocks,
-      .at = committee->change,
+      .at = committee.change,
       .votes = {own},
       .more = {std::make_move_iterator(changes.begin() + 1), std::make_move_iterator(changes.end())}};
-  if (const auto counted = count(call, id, proposal, *committee); !counted) return pass(counted);
+  TRY(count(call, id, proposal, committee));
   return id;
 }
 
 Result<void> vote(Call& call, std::uint64_t id, bool agrees) {
-  auto open = open_proposal(call, id);
-  if (!open) return pass(open);
-  auto& [committee, proposal] = *open;
+  auto open = TRY(open_proposal(call, id));
+  auto& [committee, proposal] = open;
   const CommitteeVote own = vote_of(call, committee, agrees);
   for (const CommitteeVote& vote : proposal.votes)
     if (vote.governor == own.governor && vote.voter() == own.voter() && counts(vote, committee) &&
@@ -237,40 +226,35 @@ Result<void> vote(Call& call, std::uint64_t id, bool agrees) {
 }
 
 Result<void> withdraw(Call& call, std::uint64_t id) {
-  auto open = open_proposal(call, id);
-  if (!open) return pass(open);
-  if (open->proposal.proposer != governor_for(open->committee, voter_in(call))->account)
-    return fail(Code::refused, "only {}, who made it, may withdraw proposal {}", to_hex0x(open->proposal.proposer), id);
-  open->proposal.status = ProposalStatus::withdrawn;
-  if (const auto recorded = record(call, open->proposal, open->committee); !recorded) return recorded;
-  return store(call, id, open->proposal);
+  auto open = TRY(open_proposal(call, id));
+  if (open.proposal.proposer != governor_for(open.committee, voter_in(call))->account)
+    return fail(Code::refused, "only {}, who made it, may withdraw proposal {}", to_hex0x(open.proposal.proposer), id);
+  open.proposal.status = ProposalStatus::withdrawn;
+  TRY(record(call, open.proposal, open.committee));
+  return store(call, id, open.proposal);
 }
 
 Result<void> retract_vote(Call& call, std::uint64_t id) {
-  const auto committee = committee_of_caller(call);
-  if (!committee) return pass(committee);
-  auto found = proposal_of(call, id);
-  if (!found) return pass(found);
-  if (!*found || status_at(**found, *committee, call.number) != ProposalStatus::open) return {};
-  CommitteeProposal& proposal = **found;
-  const auto is_in_favour = [&](const CommitteeVote& vote) { return vote.agrees && counts(vote, *committee); };
+  const auto committee = TRY(committee_of_caller(call));
+  auto found = TRY(proposal_of(call, id));
+  if (!found || status_at(*found, committee, call.number) != ProposalStatus::open) return {};
+  CommitteeProposal& proposal = *found;
+  const auto is_in_favour = [&](const CommitteeVote& vote) { return vote.agrees && counts(vote, committee); };
   const auto is_own = [&](const CommitteeVote& vote) { return is_in_favour(vote) && vote.voter() == voter_in(call); };
   if (std::erase_if(proposal.votes, is_own) == 0) return {};
   if (std::ranges::none_of(proposal.votes, is_in_favour)) proposal.status = ProposalStatus::withdrawn;
-  if (auto recorded = record(call, proposal, *committee); !recorded) return recorded;
+  TRY(record(call, proposal, committee));
   return store(call, id, proposal);
 }
 
 Result<ProposalStatus> settle(Call& call, std::uint64_t id) {
-  const auto committee = committee_of(call);
-  if (!committee) return pass(committee);
-  auto proposal = proposal_of(call, id);
-  if (!proposal) return pass(proposal);
-  if (!*proposal) return fail(Code::not_found, "there is no proposal {}", id);
-  const ProposalStatus status = status_at(**proposal, *committee, call.number);
+  const auto committee = TRY(committee_of(call));
+  auto proposal = TRY(proposal_of(call, id));
+  if (!proposal) return fail(Code::not_found, "there is no proposal {}", id);
+  const ProposalStatus status = status_at(*proposal, committee, call.number);
   if (status != ProposalStatus::open || call.callee.is_static) return status;
-  if (const auto counted = count(call, id, **proposal, *committee); !counted) return pass(counted);
-  return (*proposal)->status;
+  TRY(count(call, id, *proposal, committee));
+  return proposal->status;
 }
 
 }  // namespace hanse::precompiled

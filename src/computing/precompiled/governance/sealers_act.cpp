@@ -24,9 +24,8 @@ Result<std::string> required(ConfigFile& file, const char* section, const char* 
 }
 
 Result<std::uint64_t> required_number(ConfigFile& file, const char* section, const char* key, std::uint64_t max) {
-  const auto text = required(file, section, key);
-  if (!text) return pass(text);
-  const auto number = number_in(*text, 1, max);
+  const auto text = TRY(required(file, section, key));
+  const auto number = number_in(text, 1, max);
   if (number) return *number;
   return std::unexpected(file.error_at(section, key, fmt::format("is a number from 1 to {}", max)));
 }
@@ -45,9 +44,8 @@ Result<void> read_committee(ConfigFile& file, SealersAct& act) {
     const std::string key = fmt::format("governor.{}", i);
     const auto text = file.find(kCommitteeSection, key);
     if (!text) break;
-    const auto governor = read_governor(file, key, *text);
-    if (!governor) return pass(governor);
-    act.governors.push_back(*governor);
+    const auto governor = TRY(read_governor(file, key, *text));
+    act.governors.push_back(governor);
   }
   return {};
 }
@@ -87,9 +85,8 @@ Result<SealersAct> SealersAct::read(ConfigFile& file) {
 }
 
 Result<SealersAct> SealersAct::parse(std::string_view text) {
-  auto file = ConfigFile::parse(text, kAct);
-  if (!file) return pass(file);
-  auto act = read(*file);
+  auto file = TRY(ConfigFile::parse(text, kAct));
+  auto act = read(file);
   if (!act) return act;
   return act->to_text() == text ? std::move(act) : fail(Code::not_canonical, "the act is not written canonically");
 }

@@ -30,9 +30,8 @@ Bytes number_bytes(std::uint64_t number) {
 }
 
 Result<std::uint64_t> act_count(Call& call) {
-  const auto row = call.row(kActs, {});
-  if (!row) return pass(row);
-  return *row ? read_be<std::uint64_t>((*row)->data()) : 0;
+  const auto row = TRY(call.row(kActs, {}));
+  return row ? read_be<std::uint64_t>(row->data()) : 0;
 }
 
 // Refused: to this call there is no such function.
@@ -44,17 +43,15 @@ Result<void> check_known(Call& call) {
 
 // The act that the first argument is, where it is due.
 Result<SealersAct> due_act(Call& call) {
-  const auto text = call.arguments.text();
-  if (!text) return pass(text);
-  if (text->size() > kTextSizeMax) return fail(Code::too_large, "an act has at most {} bytes", kTextSizeMax);
-  auto act = SealersAct::parse(*text);
+  const auto text = TRY(call.arguments.text());
+  if (text.size() > kTextSizeMax) return fail(Code::too_large, "an act has at most {} bytes", kTextSizeMax);
+  auto act = SealersAct::parse(text);
   if (!act) return act;
   if (act->chain_id != call.config.chain_id || act->group_id != call.config.group_id)
     return fail(Code::refused, "the act is for group {} of chain {}", act->group_id, act->chain_id);
-  const auto count = act_count(call);
-  if (!count) return pass(count);
-  if (act->number != *count + 1)
-    return fail(Code::refused, "the act has the number {}, the next one of this group is {}", act->number, *count + 1);
+  const auto count = TRY(act_count(call));
+  if (act->number != count + 1)
+    return fail(Code::refused, "the act has the number {}, the next one of this group is {}", act->number, count + 1);
   if (act->last_block < call.number)
     return fail(Code::refused, "the act could be carried out until block {}", act->last_block);
   if (act->last_block > call.number + kActBlocksMax)
@@ -67,18 +64,15 @@ struct Signed {
 };
 // What the signatures in the second argument weigh.
 Result<Signed> count_signatures(Call& call, const SealersAct& act, const GroupConfig& config) {
-  auto list = call.list(call.arguments);
-  if (!list) return pass(list);
-  if (list->size > kSealerCountMax)
-    return fail(Code::too_large, "{} signatures, a group has at most {} sealers", list->size, kSealerCountMax);
+  auto list = TRY(call.list(call.arguments));
+  if (list.size > kSealerCountMax)
+    return fail(Code::too_large, "{} signatures, a group has at most {} sealers", list.size, kSealerCountMax);
   const Suite suite = call.config.suite;
-  if (const auto paid = call.charge(list->size * (suite == Suite::sm ? kSmSignatureGas : kSignatureGas)); !paid)
-    return pass(paid);
+  TRY(call.charge(list.size * (suite == Suite::sm ? kSmSignatureGas : kSignatureGas)));
   std::vector<BytesView> signatures;
-  for (std::size_t i = 0; i < list->size; ++i) {
-    const auto signature = list->items.text();
-    if (!signature) return pass(signature);
-    signatures.push_back(as_bytes(*signature));
+  for (std::size_t i = 0; i < list.size; ++i) {
+    const auto signature = TRY(list.items.text());
+    signatures.push_back(as_bytes(signature));
   }
   const Electorate electorate = electorate_of(config, act);
   const auto weight = weight_of_signatures(suite, act, electorate, signatures);
@@ -92,18 +86,16 @@ struct Changes {
 
 // As `chain new` makes one. Votes and proposals of an earlier committee count for nothing.
 Result<Changes> new_committee(Call& call, const SealersAct& act, const GroupConfig& before) {
-  const auto last = committee_of(call);
-  if (!last) return pass(last);
-  Committee committee{.governors = act.governors, .change = last->governors.empty() ? 0 : last->change + 1};
+  const auto last = TRY(committee_of(call));
+  Committee committee{.governors = act.governors, .change = last.governors.empty() ? 0 : last.change + 1};
   for (Governor& governor : committee.governors) {
     governor.since = committee.change;
-    const auto permissions = permissions_of(call, governor.account);
-    if (!permissions) return pass(permissions);
-    if (permissions->status_at(call.number) != AccountStatus::normal)
+    const auto permissions = TRY(permissions_of(call, governor.account));
+    if (permissions.status_at(call.number) != AccountStatus::normal)
       return fail(Code::refused, "the account {} is frozen or abolished: it could not vote",
                   to_hex0x(governor.account));
   }
-  if (const auto sound = check_committee(committee); !sound) return pass(sound);
+  TRY(check_committee(committee));
   Changes changes{.committee = std::move(committee), .config = {}};
   if (is_governed(before)) return changes;
   changes.config = before;
@@ -126,15 +118,13 @@ Result<Changes> changes_of(Call& call, const SealersAct& act, const GroupConfig&
 }
 
 Result<void> make_changes(Call& call, const SealersAct& act, const GroupConfig& before) {
-  auto changes = changes_of(call, act, before);
-  if (!changes) return pass(changes);
-  if (changes->committee)
-    if (const auto set = set_committee(call, *changes->committee); !set) return set;
-  if (changes->config)
-    if (const auto planned = plan_config_of_sealers(call, std::move(*changes->config)); !planned) return planned;
+  auto changes = TRY(changes_of(call, act, before));
+  if (changes.committee)
+    TRY(set_committee(call, *changes.committee));
+  if (changes.config)
+    TRY(plan_config_of_sealers(call, std::move(*changes.config)));
   const Bytes number = number_bytes(act.number);
-  if (const auto kept = call.set_row(kActs, number, tars::encode(CarriedOutAct{act.to_text(), call.number})); !kept)
-    return kept;
+  TRY(call.set_row(kActs, number, tars::encode(CarriedOutAct{act.to_text(), call.number})));
   return call.set_row(kActs, {}, number);
 }
 
@@ -146,41 +136,35 @@ Result<void> carry_out(Call& call) {
   const auto sum = before ? count_signatures(call, *act, *before) : pass(before);
   const bool is_signed = sum && sum->weight >= sum->quorum;
   if (is_signed) return make_changes(call, *act, *before);
-  if (const auto known = check_known(call); !known) return known;
+  TRY(check_known(call));
   return sum ? fail(Code::refused, "the signatures weigh {}, it takes {}", sum->weight, sum->quorum) : pass(sum);
 }
 
 // (string act, bytes[] signatures) → (uint256 weight of the signatures, uint256 quorum)
 Result<void> check(Call& call) {
-  if (const auto known = check_known(call); !known) return known;
-  const auto before = planned_config(call);
-  if (!before) return pass(before);
-  const auto act = due_act(call);
-  if (!act) return pass(act);
-  if (const auto changes = changes_of(call, *act, *before); !changes) return pass(changes);
-  const auto sum = count_signatures(call, *act, *before);
-  if (!sum) return pass(sum);
-  call.results = abi::encode({U256(sum->weight), U256(sum->quorum)});
+  TRY(check_known(call));
+  const auto before = TRY(planned_config(call));
+  const auto act = TRY(due_act(call));
+  TRY(changes_of(call, act, before));
+  const auto sum = TRY(count_signatures(call, act, before));
+  call.results = abi::encode({U256(sum.weight), U256(sum.quorum)});
   return {};
 }
 
 Result<void> tell_count(Call& call) {
-  if (const auto known = check_known(call); !known) return known;
+  TRY(check_known(call));
   const auto count = act_count(call);
   return count ? answer(call, static_cast<std::int64_t>(*count)) : pass(count);
 }
 
 // (uint256 number) → (string act, uint256 block that carried it out)
 Result<void> tell_act(Call& call) {
-  if (const auto known = check_known(call); !known) return known;
-  const auto number = call.arguments.number();
-  if (!number) return pass(number);
-  const auto row = call.row(kActs, number->fits_u64() ? number_bytes(number->limbs[0]) : Bytes(8));
-  if (!row) return pass(row);
-  if (!*row) return fail(Code::not_found, "the group has carried out no act {}", number->to_decimal());
-  const auto act = tars::decode<CarriedOutAct>(**row);
-  if (!act) return pass(act);
-  call.results = abi::encode({act->text, U256(static_cast<std::uint64_t>(act->block))});
+  TRY(check_known(call));
+  const auto number = TRY(call.arguments.number());
+  const auto row = TRY(call.row(kActs, number.fits_u64() ? number_bytes(number.limbs[0]) : Bytes(8)));
+  if (!row) return fail(Code::not_found, "the group has carried out no act {}", number.to_decimal());
+  const auto act = TRY(tars::decode<CarriedOutAct>(*row));
+  call.results = abi::encode({act.text, U256(static_cast<std::uint64_t>(act.block))});
   return {};
 }
 

@@ -64,7 +64,7 @@ Result<Hash> proved_value(Call& call) {
     return fail(Code::refused, "the key is not that of the first candidate");
   if (!equal(as_bytes(*input), rotation_input(call.config)) && !PLANTED_IN_ROTATION(replayed_value_taken))
     return fail(Code::refused, "the input is not that of round {} in this group", call.config.rotation->round);
-  if (const auto paid = call.charge(kProofGas); !paid) return pass(paid);
+  TRY(call.charge(kProofGas));
   const auto value = ecvrf::verify(ecvrf::curve_of(call.config.suite), node, as_bytes(*input), as_bytes(*proof));
   if (PLANTED_IN_ROTATION(steered_by_entrant) && value) return hash_of(call.config.suite, as_bytes(*proof));
   if (!value && !PLANTED_IN_ROTATION(forged_value_taken)) return fail(Code::refused, "the proof is wrong");
@@ -77,14 +77,12 @@ Result<void> claim_seat(Call& call) {
     return fail(Code::refused, "only the first candidate may claim a seat");
   if (!is_rotation_due(call.config, call.number) && !PLANTED_IN_ROTATION(early_claim_taken))
     return fail(Code::refused, "no rotation is due");
-  auto next = planned_config(call);
-  if (!next) return pass(next);
-  if (next->rotation->round != call.config.rotation->round || call.callee.from != entrant_account(*next))
+  auto next = TRY(planned_config(call));
+  if (next.rotation->round != call.config.rotation->round || call.callee.from != entrant_account(next))
     return fail(Code::refused, "the turn has ended in this block");
-  const auto value = proved_value(call);
-  if (!value) return pass(value);
-  rotate(*next, *value, call.number);
-  return plan_config_of_sealers(call, std::move(*next));
+  const auto value = TRY(proved_value(call));
+  rotate(next, value, call.number);
+  return plan_config_of_sealers(call, std::move(next));
 }
 
 constexpr Function kFunctions[] = {{kRotateSignature, 0, claim_seat}};

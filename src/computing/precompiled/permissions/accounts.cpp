@@ -26,12 +26,10 @@ struct OwnVote {
 
 Result<OwnVote> own_vote(Call& call, const Wish& wish, std::uint64_t id) {
   if (!wish.is_of_several) return OwnVote{id};
-  const auto committee = committee_of(call);
-  if (!committee) return pass(committee);
-  const auto proposal = proposal_of(call, id);
-  if (!proposal) return pass(proposal);
-  const Governor* governor = governor_for(*committee, call.callee.from);
-  const bool agrees = governor && opinions_on(**proposal, *committee).at(governor->account) == Opinion::agrees;
+  const auto committee = TRY(committee_of(call));
+  const auto proposal = TRY(proposal_of(call, id));
+  const Governor* governor = governor_for(committee, call.callee.from);
+  const bool agrees = governor && opinions_on(*proposal, committee).at(governor->account) == Opinion::agrees;
   return OwnVote{id, agrees};
 }
 
@@ -60,27 +58,24 @@ Result<void> lift(Call& call, const Wish& wish, const Permissions& before) {
 
 // One governor may freeze an account for as long as a vote lasts. After that the committee has to want it.
 Result<void> decide(Call& call, const Wish& wish, const Permissions& before) {
-  const auto id = vote_for(call, wish);
-  if (!id) return pass(id);
-  const auto own = own_vote(call, wish, *id);
-  if (!own) return pass(own);
-  const auto after = permissions_of(call, wish.account);
-  if (!after) return pass(after);
-  if (after->status == wish.status && after->frozen_until == 0) return answer(call, 0);
-  if (!own->is_complete) {
-    call.remark = fmt::format("proposal {} is open: others who sign for the same governor have to agree", *id);
+  const auto id = TRY(vote_for(call, wish));
+  const auto own = TRY(own_vote(call, wish, id));
+  const auto after = TRY(permissions_of(call, wish.account));
+  if (after.status == wish.status && after.frozen_until == 0) return answer(call, 0);
+  if (!own.is_complete) {
+    call.remark = fmt::format("proposal {} is open: others who sign for the same governor have to agree", id);
     return answer(call, kUndecided);
   }
   if (wish.status == AccountStatus::normal && before.frozen_until != 0) return lift(call, wish, before);
   const BlockNumber until = before.frozen_until == 0 ? call.number + kVotingBlocks : before.frozen_until;
   if (wish.status != AccountStatus::frozen || call.number > until) {
-    call.remark = fmt::format("proposal {} is open: other governors have to agree", *id);
+    call.remark = fmt::format("proposal {} is open: other governors have to agree", id);
     return answer(call, kUndecided);
   }
   const auto frozen = set_permissions(call, wish.account, {.status = AccountStatus::frozen, .frozen_until = until});
   if (!frozen) return frozen;
   call.remark =
-      fmt::format("frozen until block {}; for longer, other governors have to agree to proposal {}", until, *id);
+      fmt::format("frozen until block {}; for longer, other governors have to agree to proposal {}", until, id);
   return answer(call, 0);
 }
 
@@ -90,22 +85,20 @@ Result<void> retract_opposite_votes(Call& call, const Wish& wish) {
   for (const AccountStatus status : {AccountStatus::normal, AccountStatus::frozen, AccountStatus::abolished}) {
     if ((status == AccountStatus::normal) == (wish.status == AccountStatus::normal)) continue;
     const ProposedChange change = status_change(wish.account, static_cast<std::uint32_t>(status));
-    const auto id = last_proposal_for(call, change.type, wish.account, change.name);
-    if (!id) return pass(id);
-    if (*id == 0) continue;
-    if (auto retracted = retract_vote(call, *id); !retracted) return retracted;
+    const auto id = TRY(last_proposal_for(call, change.type, wish.account, change.name));
+    if (id == 0) continue;
+    TRY(retract_vote(call, id));
   }
   return {};
 }
 
 Result<void> change_status(Call& call, const Wish& wish) {
-  if (auto retracted = retract_opposite_votes(call, wish); !retracted) return retracted;
-  const auto before = permissions_of(call, wish.account);
-  if (!before) return pass(before);
-  const bool is_confirmed = before->frozen_until == 0, is_lifted = wish.status == AccountStatus::normal;
-  if (before->status_at(call.number) == wish.status && (is_confirmed || is_lifted)) return answer(call, 0);
-  if (is_confirmed || !is_lifted || wish.is_of_several) return decide(call, wish, *before);
-  return lift(call, wish, *before);
+  TRY(retract_opposite_votes(call, wish));
+  const auto before = TRY(permissions_of(call, wish.account));
+  const bool is_confirmed = before.frozen_until == 0, is_lifted = wish.status == AccountStatus::normal;
+  if (before.status_at(call.number) == wish.status && (is_confirmed || is_lifted)) return answer(call, 0);
+  if (is_confirmed || !is_lifted || wish.is_of_several) return decide(call, wish, before);
+  return lift(call, wish, before);
 }
 
 Result<void> set_status(Call& call) {
@@ -119,22 +112,19 @@ Result<void> set_status(Call& call) {
   const Governor* governor = governor_for(*committee, call.callee.from);
   if (governor == nullptr) return answer(call, kNotAuthorised);
   if (*target != 0 && !status->is_zero()) return fail(Code::refused, "Should not set governor's status.");
-  const auto contract = is_contract(call, account);
-  if (!contract) return pass(contract);
-  if (*contract) return answer(call, kIsContract);
+  const auto contract = TRY(is_contract(call, account));
+  if (contract) return answer(call, kIsContract);
   const auto number =
       status->fits_u64() ? static_cast<std::uint32_t>(std::min<std::uint64_t>(status->limbs[0], 255)) : 255;
-  if (const auto sound = check_account_status(call, account, number); !sound) return sound;
+  TRY(check_account_status(call, account, number));
   return change_status(call, {account, static_cast<AccountStatus>(number), governor->signers_needed > 1});
 }
 
 Result<void> get_status(Call& call) {
-  const auto account = call.arguments.number();
-  if (!account) return pass(account);
-  const auto permissions = permissions_of(call, address_in(*account));
-  if (!permissions) return pass(permissions);
+  const auto account = TRY(call.arguments.number());
+  const auto permissions = TRY(permissions_of(call, address_in(account)));
   // What a contract's administrator says about it is asked elsewhere.
-  const auto status = permissions->admin ? AccountStatus::normal : permissions->status_at(call.number);
+  const auto status = permissions.admin ? AccountStatus::normal : permissions.status_at(call.number);
   return answer(call, static_cast<std::int64_t>(status));
 }
 

@@ -28,31 +28,26 @@ Result<Selector> next_method(Call& call) {
 // Of a contract that is there. One that vanished in its first transaction has left a row, and others may come to its
 // address: nobody prepares lists for them.
 Result<Permissions> permissions_at(Call& call, const Address& contract) {
-  const auto there = is_contract(call, contract);
-  if (!there) return pass(there);
-  return *there ? permissions_of(call, contract) : Permissions{};
+  const auto there = TRY(is_contract(call, contract));
+  return there ? permissions_of(call, contract) : Permissions{};
 }
 
 Result<void> get_admin(Call& call) {
-  const auto contract = next_address(call);
-  if (!contract) return pass(contract);
-  const auto permissions = permissions_at(call, *contract);
-  if (!permissions) return pass(permissions);
-  call.results = abi::encode({U256::from_be(permissions->admin.value_or(Address{}))});
+  const auto contract = TRY(next_address(call));
+  const auto permissions = TRY(permissions_at(call, contract));
+  call.results = abi::encode({U256::from_be(permissions.admin.value_or(Address{}))});
   return {};
 }
 
 // `change` gets the contract that the first argument names, and what is known of it, where its administrator calls.
 template <class Change>
 Result<void> as_admin(Call& call, const Change& change) {
-  const auto contract = next_address(call);
-  if (!contract) return pass(contract);
-  auto permissions = permissions_at(call, *contract);
-  if (!permissions) return pass(permissions);
-  if (permissions->admin != call.callee.from) return not_authorised(call);
+  const auto contract = TRY(next_address(call));
+  auto permissions = TRY(permissions_at(call, contract));
+  if (permissions.admin != call.callee.from) return not_authorised(call);
   // It could vanish, and another one of somebody else come to its address.
-  if (call.is_new(*contract)) return fail(Code::refused, "the contract is there once this transaction is over");
-  return answer_code(call, change(*contract, *permissions));
+  if (call.is_new(contract)) return fail(Code::refused, "the contract is there once this transaction is over");
+  return answer_code(call, change(contract, permissions));
 }
 
 Result<std::int64_t> store(Call& call, const Address& contract, const Permissions& permissions) {
@@ -66,7 +61,7 @@ Result<void> set_method_rule(Call& call) {
     const auto rule = call.arguments.number();
     if (!method || !rule) return method ? pass(rule) : pass(method);
     if (*rule > U256(static_cast<std::uint64_t>(AccessRule::deny_list))) return kNoSuchRule;
-    if (const auto set = permissions.set_rule(*method, static_cast<AccessRule>(rule->limbs[0])); !set) return pass(set);
+    TRY(permissions.set_rule(*method, static_cast<AccessRule>(rule->limbs[0])));
     return store(call, contract, permissions);
   });
 }
@@ -85,11 +80,9 @@ Result<void> set_method_right(Call& call) {
     const AccessRule rule = permissions.rule_of(*method);
     if (rule == AccessRule::none) return kNoSuchRule;
     const Bytes key = method_right_key(contract, *method, rule, *account);
-    const auto known = call.row(kMethodRightTable, key);
-    if (!known) return pass(known);
-    if (!*known)
-      if (const auto added = listed(call, contract, *method, rule).insert(as_text(*account)); !added)
-        return pass(added);
+    const auto known = TRY(call.row(kMethodRightTable, key));
+    if (!known)
+      TRY(listed(call, contract, *method, rule).insert(as_text(*account)));
     const auto set = call.set_row(kMethodRightTable, key, Bytes{is_open});
     return set ? Result<std::int64_t>(0) : pass(set);
   });
@@ -100,9 +93,8 @@ Result<void> check_method_right(Call& call) {
   const auto method = next_method(call);
   const auto account = next_address(call);
   if (!contract || !method || !account) return pass(!contract ? contract : account);
-  const auto permissions = permissions_at(call, *contract);
-  if (!permissions) return pass(permissions);
-  const AccessRule rule = permissions->rule_of(*method);
+  const auto permissions = TRY(permissions_at(call, *contract));
+  const AccessRule rule = permissions.rule_of(*method);
   const auto right = call.row(kMethodRightTable, method_right_key(*contract, *method, rule, *account));
   return right ? answer(call, admits(rule, *right)) : pass(right);
 }
@@ -112,16 +104,14 @@ Result<void> get_method_rights(Call& call) {
   const auto contract = next_address(call);
   const auto method = next_method(call);
   if (!contract || !method) return contract ? pass(method) : pass(contract);
-  const auto permissions = permissions_at(call, *contract);
-  if (!permissions) return pass(permissions);
-  const AccessRule rule = permissions->rule_of(*method);
+  const auto permissions = TRY(permissions_at(call, *contract));
+  const AccessRule rule = permissions.rule_of(*method);
   std::vector<std::string> accounts[2];  // closed and opened
   if (rule != AccessRule::none) {
     const auto walked = listed(call, *contract, *method, rule).walk("", [&](const std::string& key) -> Result<bool> {
       const auto account = Address::of(as_bytes(key));
-      const auto right = call.row(kMethodRightTable, method_right_key(*contract, *method, rule, account));
-      if (!right) return pass(right);
-      accounts[admits(AccessRule::allow_list, *right)].push_back(to_hex(account));
+      const auto right = TRY(call.row(kMethodRightTable, method_right_key(*contract, *method, rule, account)));
+      accounts[admits(AccessRule::allow_list, right)].push_back(to_hex(account));
       return true;
     });
     if (!walked) return pass(walked);
@@ -141,10 +131,9 @@ Result<void> no_method_rights(Call& call) {
 template <bool is_flag>
 Result<void> set_contract_status(Call& call) {
   return as_admin(call, [&](const Address& contract, Permissions& permissions) -> Result<std::int64_t> {
-    const auto argument = call.arguments.number();
-    if (!argument) return pass(argument);
-    if (*argument > U256(is_flag ? 1 : 2)) return fail(Code::bad_request, "Unrecognized status type.");
-    const auto status = static_cast<AccountStatus>(argument->limbs[0]);
+    const auto argument = TRY(call.arguments.number());
+    if (argument > U256(is_flag ? 1 : 2)) return fail(Code::bad_request, "Unrecognized status type.");
+    const auto status = static_cast<AccountStatus>(argument.limbs[0]);
     if (permissions.status == AccountStatus::abolished && status != AccountStatus::abolished)
       return fail(Code::refused, "Contract already abolish, should not set any status.");
     permissions.status = status;
@@ -153,19 +142,15 @@ Result<void> set_contract_status(Call& call) {
 }
 
 Result<void> contract_available(Call& call) {
-  const auto contract = next_address(call);
-  if (!contract) return pass(contract);
-  const auto permissions = permissions_at(call, *contract);
-  if (!permissions) return pass(permissions);
-  if (!permissions->admin) return fail(Code::not_found, "Cannot get contract status");
-  return answer(call, permissions->status == AccountStatus::normal);
+  const auto contract = TRY(next_address(call));
+  const auto permissions = TRY(permissions_at(call, contract));
+  if (!permissions.admin) return fail(Code::not_found, "Cannot get contract status");
+  return answer(call, permissions.status == AccountStatus::normal);
 }
 Result<void> contract_is_there(Call& call) {
-  const auto contract = next_address(call);
-  if (!contract) return pass(contract);
-  const auto account = call.account(*contract);
-  if (!account) return pass(account);
-  return (*account)->code_hash.is_zero() ? fail(Code::not_found, "Cannot get contract status") : yes(call);
+  const auto contract = TRY(next_address(call));
+  const auto account = TRY(call.account(contract));
+  return account->code_hash.is_zero() ? fail(Code::not_found, "Cannot get contract status") : yes(call);
 }
 
 Result<void> deploy_type(Call& call) {

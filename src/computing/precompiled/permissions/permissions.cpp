@@ -83,15 +83,13 @@ bool admits(AccessRule rule, const std::optional<BytesView>& right) {
 }
 
 Result<bool> is_contract(Call& call, const Address& address) {
-  const auto account = call.account(address);
-  if (!account) return pass(account);
-  return (*account)->code && !is_delegation((*account)->code->bytes);
+  const auto account = TRY(call.account(address));
+  return account->code && !is_delegation(account->code->bytes);
 }
 
 Result<Permissions> permissions_of(Call& call, const Address& address) {
-  const auto row = call.row(kPermissionTable, address);
-  if (!row) return pass(row);
-  return *row ? tars::decode<Permissions>(**row) : Permissions{};
+  const auto row = TRY(call.row(kPermissionTable, address));
+  return row ? tars::decode<Permissions>(*row) : Permissions{};
 }
 
 Result<void> set_permissions(Call& call, const Address& address, const Permissions& permissions) {
@@ -102,17 +100,15 @@ Result<void> set_permissions(Call& call, const Address& address, const Permissio
 }
 
 Result<AccessRule> deploy_rule(Call& call) {
-  const auto row = call.row(kDeployRightTable, {});
-  if (!row) return pass(row);
-  return *row ? static_cast<AccessRule>((*row)->at(0)) : AccessRule::none;
+  const auto row = TRY(call.row(kDeployRightTable, {}));
+  return row ? static_cast<AccessRule>(row->at(0)) : AccessRule::none;
 }
 
 Result<void> check_deploy_rule(Call& call, std::uint32_t rule) {
   if (rule > static_cast<std::uint32_t>(AccessRule::deny_list))
     return fail(Code::bad_request, "deploy auth type must be 0, 1 or 2.");
-  const auto present = deploy_rule(call);
-  if (!present) return pass(present);
-  return static_cast<std::uint32_t>(*present) == rule ? fail(Code::refused, "the current deploy auth type is the same")
+  const auto present = TRY(deploy_rule(call));
+  return static_cast<std::uint32_t>(present) == rule ? fail(Code::refused, "the current deploy auth type is the same")
                                                       : Result<void>();
 }
 
@@ -124,44 +120,38 @@ Result<std::int64_t> set_deploy_rule(Call& call, std::uint32_t rule) {
 
 // While everybody may deploy there is no list that it could change.
 Result<std::int64_t> set_deploy_right(Call& call, const Address& account, bool is_open) {
-  const auto rule = deploy_rule(call);
-  if (!rule) return pass(rule);
-  if (*rule == AccessRule::none) return 0;
-  return done(call.set_row(kDeployRightTable, deploy_right_key(*rule, account), Bytes{is_open}));
+  const auto rule = TRY(deploy_rule(call));
+  if (rule == AccessRule::none) return 0;
+  return done(call.set_row(kDeployRightTable, deploy_right_key(rule, account), Bytes{is_open}));
 }
 
 Result<void> check_admin(Call& call, const Address& contract, const Address& admin) {
-  const auto there = is_contract(call, contract);
-  if (!there) return pass(there);
-  if (!*there) return fail(Code::not_found, "Contract address not found.");
-  const auto permissions = permissions_of(call, contract);
-  if (!permissions) return pass(permissions);
-  return permissions->admin == admin ? fail(Code::refused, "the account is the admin of the contract already")
+  const auto there = TRY(is_contract(call, contract));
+  if (!there) return fail(Code::not_found, "Contract address not found.");
+  const auto permissions = TRY(permissions_of(call, contract));
+  return permissions.admin == admin ? fail(Code::refused, "the account is the admin of the contract already")
                                      : Result<void>();
 }
 
 Result<std::int64_t> set_admin(Call& call, const Address& contract, const Address& admin) {
-  if (const auto checked = check_admin(call, contract, admin); !checked) return pass(checked);
-  auto permissions = permissions_of(call, contract);
-  if (!permissions) return pass(permissions);
-  permissions->admin = admin;
-  return done(set_permissions(call, contract, *permissions));
+  TRY(check_admin(call, contract, admin));
+  auto permissions = TRY(permissions_of(call, contract));
+  permissions.admin = admin;
+  return done(set_permissions(call, contract, permissions));
 }
 
 Result<void> check_account_status(Call& call, const Address& account, std::uint32_t status) {
   if (status > static_cast<std::uint32_t>(AccountStatus::abolished))
     return fail(Code::bad_request, "Unrecognized status type.");
-  const auto contract = is_contract(call, account);
-  if (!contract) return pass(contract);
-  if (*contract) return fail(Code::refused, "a contract is no account ({})", kIsContract);
-  const auto permissions = permissions_of(call, account);
-  if (!permissions) return pass(permissions);
-  const bool is_final = permissions->status == AccountStatus::abolished;
+  const auto contract = TRY(is_contract(call, account));
+  if (contract) return fail(Code::refused, "a contract is no account ({})", kIsContract);
+  const auto permissions = TRY(permissions_of(call, account));
+  const bool is_final = permissions.status == AccountStatus::abolished;
   return is_final ? fail(Code::refused, "Account already abolish, should not set any status.") : Result<void>();
 }
 
 Result<std::int64_t> set_account_status(Call& call, const Address& account, std::uint32_t status) {
-  if (const auto checked = check_account_status(call, account, status); !checked) return pass(checked);
+  TRY(check_account_status(call, account, status));
   return done(set_permissions(call, account, {.status = static_cast<AccountStatus>(status)}));
 }
 

@@ -41,9 +41,8 @@ std::optional<Code> sender_rejection(const Address& sender, BlockNumber number, 
 
 Result<std::optional<Code>> sender_rejection(const Address& sender, BlockNumber number,
                                              const state::StateReader& state) {
-  const auto row = state.get(state::table_key(kPermissionTable, sender));
-  if (!row) return pass(row);
-  return rejection_in(*row, number);
+  const auto row = TRY(state.get(state::table_key(kPermissionTable, sender)));
+  return rejection_in(row, number);
 }
 
 std::vector<std::pair<Address, Code>> blocked_accounts(const state::StateDiff& diff, BlockNumber number) {
@@ -77,9 +76,8 @@ bool is_fee_exempt(const GroupConfig& config, const Transaction& tx, state::Jour
 
 Result<bool> is_fee_exempt(const GroupConfig& config, const Transaction& tx, const state::StateReader& state) {
   if (!is_governance_call(config, tx)) return false;
-  const auto row = state.get(state::table_key(kCommitteeTable, {}));
-  if (!row) return pass(row);
-  return is_exempt_sender(config, tx, *row);
+  const auto row = TRY(state.get(state::table_key(kCommitteeTable, {})));
+  return is_exempt_sender(config, tx, row);
 }
 
 }  // namespace hanse::precompiled

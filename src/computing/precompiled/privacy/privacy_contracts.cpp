@@ -34,7 +34,7 @@ Result<void> add_ciphertexts(Call& call) {
   const BytesView first = as_bytes(next_text(call)), second = as_bytes(next_text(call));
   if (std::max(first.size(), second.size()) > privacy::paillier::kCiphertextSizeMax)
     return answer(call, kInvalidCiphers);
-  if (const auto paid = call.charge(gas::of_paillier_sum(std::max(first.size(), second.size()))); !paid) return paid;
+  TRY(call.charge(gas::of_paillier_sum(std::max(first.size(), second.size()))));
   const auto sum = privacy::paillier::add(first, second);
   if (!sum) return answer(call, kInvalidCiphers);
   call.results = abi::encode({as_text(*sum)});
@@ -47,7 +47,7 @@ Result<void> add_hex_ciphertexts(Call& call) {
   const std::size_t size = first.size() / 2;
   if (first.size() != second.size() || size > privacy::paillier::kCiphertextSizeMax)
     return answer(call, kInvalidCiphers);
-  if (const auto paid = call.charge(gas::of_paillier_sum(size) + gas::of_decoding(size)); !paid) return paid;
+  TRY(call.charge(gas::of_paillier_sum(size) + gas::of_decoding(size)));
   const auto a = from_hex(first), b = from_hex(second);
   if (!a || !b || a->size() != size) return answer(call, kInvalidCiphers);
   const auto sum = privacy::paillier::add(*a, *b);
@@ -65,13 +65,13 @@ Result<void> verify_group_signature(Call& call) {
   const auto signature_text = next_text(call), message = next_text(call), key_text = next_text(call),
              curve_text = next_text(call);
   const std::size_t size = signature_text.size() + key_text.size() + curve_text.size();
-  if (const auto paid = call.charge(gas::of_decoding(size)); !paid) return paid;
+  TRY(call.charge(gas::of_decoding(size)));
   const auto curve = privacy::pairing::decode_curve(curve_text);
   if (!curve) return answer_with_flag(call, kGroupSignatureFailed);
   const auto key = group::decode_public_key(*curve, key_text);
   const auto signature = group::decode_signature(*curve, signature_text);
   if (!key || !signature) return answer_with_flag(call, kGroupSignatureFailed);
-  if (const auto paid = call.charge(gas::of_group_signature(*curve)); !paid) return paid;
+  TRY(call.charge(gas::of_group_signature(*curve)));
   return answer_with_flag(call, group::verify(*curve, *key, *signature, message) ? 0 : kGroupSignatureFailed);
 }
 
@@ -79,18 +79,17 @@ Result<void> verify_group_signature(Call& call) {
 Result<void> verify_ring_signature(Call& call) {
   namespace ring = privacy::ring;
   const auto signature_text = next_text(call), message = next_text(call), parameters_text = next_text(call);
-  if (const auto paid = call.charge(gas::of_decoding(signature_text.size() + parameters_text.size())); !paid)
-    return paid;
+  TRY(call.charge(gas::of_decoding(signature_text.size() + parameters_text.size())));
   const auto parameters = ring::decode_parameters(parameters_text);
   const auto signature = ring::decode_signature(signature_text);
   if (!parameters || !signature) return answer_with_flag(call, kRingSignatureFailed);
-  if (const auto paid = call.charge(gas::of_ring_signature(*parameters, signature->keys.size())); !paid) return paid;
+  TRY(call.charge(gas::of_ring_signature(*parameters, signature->keys.size())));
   return answer_with_flag(call, ring::verify(*parameters, *signature, message) ? 0 : kRingSignatureFailed);
 }
 
 template <Kind kind>
 Result<void> verify_proof(Call& call) {
-  if (const auto paid = call.charge(gas::of_proof(kind)); !paid) return paid;
+  TRY(call.charge(gas::of_proof(kind)));
   std::array<BytesView, privacy::zkp::shape_of(kind).argument_count()> arguments;
   for (BytesView& argument : arguments) argument = as_bytes(next_text(call));
   call.results = abi::encode({U256(privacy::zkp::verify(kind, arguments).has_value())});
@@ -99,7 +98,7 @@ Result<void> verify_proof(Call& call) {
 
 // → (int code, bytes sum). The original's interface calls the code a bool, which success leaves false.
 Result<void> aggregate_points(Call& call) {
-  if (const auto paid = call.charge(gas::kPointSum); !paid) return paid;
+  TRY(call.charge(gas::kPointSum));
   const std::string_view sum = next_text(call), share = next_text(call);
   const auto a = privacy::ristretto::decode_element(as_bytes(sum));
   const auto b = privacy::ristretto::decode_element(as_bytes(share));

@@ -62,11 +62,9 @@ TimeMs time_of(const std::vector<NodeRequest>& nodes) {
 Result<std::vector<SavedRequest>> load_requests(const std::vector<std::string>& files) {
   std::vector<SavedRequest> requests;
   for (const std::string& file : files) {
-    const auto saved = read_small_file(file);
-    if (!saved) return pass(saved);
-    auto request = read_request(*saved, file);
-    if (!request) return pass(request);
-    requests.push_back({file, std::move(*request)});
+    const auto saved = TRY(read_small_file(file));
+    auto request = TRY(read_request(saved, file));
+    requests.push_back({file, std::move(request)});
   }
   return requests;
 }
@@ -75,7 +73,7 @@ Result<Assembly> assemble(ChainPlan plan, std::vector<SavedRequest> requests) {
   if (requests.empty()) return fail(Code::bad_config, "a chain has at least one node, and no request was named");
   std::ranges::sort(plan.groups, {}, &GroupPlan::id);
   for (const SavedRequest& one : requests)
-    if (const auto good = check_belongs(plan, one); !good) return pass(good);
+    TRY(check_belongs(plan, one));
   for (std::size_t i = 0; i < requests.size(); ++i)
     for (std::size_t j = 0; j < i; ++j)
       if (const std::string why = conflict(requests[j].request, requests[i].request); !why.empty())
@@ -98,9 +96,8 @@ Result<Assembly> assemble(ChainPlan plan, std::vector<SavedRequest> requests) {
     for (const NodeRequest& node : out.nodes) founders.nodes.push_back(node.groups[i].node);
     if (plan.governed)
       for (const NodeRequest* one : organisations) founders.governors.push_back(one->groups[i].governor);
-    auto genesis = planned_genesis(plan, i, founders, time_of(out.nodes));
-    if (!genesis) return pass(genesis);
-    out.chain.groups.push_back(std::move(*genesis));
+    auto genesis = TRY(planned_genesis(plan, i, founders, time_of(out.nodes)));
+    out.chain.groups.push_back(std::move(genesis));
   }
   return out;
 }

@@ -62,7 +62,7 @@ Result<void> check_plan(const ChainPlan& plan) {
   std::set<std::string> ids;
   for (const GroupPlan& group : plan.groups)
     if (!ids.insert(group.id).second) return fail(Code::bad_config, "group {} is given twice", group.id);
-  if (auto good = check_form(plan.site); !good) return good;
+  TRY(check_form(plan.site));
   return check_ports(plan);
 }
 
@@ -102,8 +102,8 @@ Result<Genesis> planned_genesis(const ChainPlan& plan, std::size_t index, const 
   for (const Address& governor : founders.governors) genesis.committee.governors.push_back({governor});
   if (!founders.governors.empty()) config.features.set(Feature::governance);
   if (plan.fund_test_accounts) fund_test_accounts(group.suite, genesis.balances);
-  if (auto good = plan_consensus(plan.consensus, config); !good) return pass(good);
-  if (auto good = check_config(config); !good) return pass(good);
+  TRY(plan_consensus(plan.consensus, config));
+  TRY(check_config(config));
   return genesis;
 }
 

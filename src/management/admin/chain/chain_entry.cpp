@@ -27,15 +27,13 @@ std::string config_file(const node::NodeConfig& node) { return node.folder + "/c
 
 // A node that has voted in one chain must not begin another with the same data.
 Result<void> check_genesis(const node::GroupFolder& group, const Genesis& genesis) {
-  const auto key = load_key_file(group.key_file);
-  if (!key) return pass(key);
-  if (key->suite != genesis.config.suite)
+  const auto key = TRY(load_key_file(group.key_file));
+  if (key.suite != genesis.config.suite)
     return fail(Code::bad_config, "{} is a key of the other suite than group {} has", group.key_file, group.id);
   std::error_code failed;
   if (!std::filesystem::exists(group.data_folder + ".initialised", failed)) return {};
-  const auto old = Genesis::load(group.genesis_file);
-  if (!old) return pass(old);
-  const std::string difference = genesis_difference(old->to_text(), genesis.to_text());
+  const auto old = TRY(Genesis::load(group.genesis_file));
+  const std::string difference = genesis_difference(old.to_text(), genesis.to_text());
   if (difference.empty()) return {};
   return fail(Code::wrong_genesis, "{} holds blocks of group {} that began otherwise ({})", group.data_folder, group.id,
               difference);
@@ -61,22 +59,19 @@ Result<void> set_peers(const node::NodeConfig& node, const std::vector<std::stri
   if (peers == node.gateway.peers && protocols.empty()) return {};
   std::error_code ignored;
   const std::string file = std::filesystem::weakly_canonical(config_file(node), ignored);
-  const auto saved = read_small_file(file);
-  if (!saved) return pass(saved);
+  const auto saved = TRY(read_small_file(file));
   std::vector<ConfigEdit> edits{{"p2p", "peers", fmt::format("{}", fmt::join(peers, ", "))}};
   if (!protocols.empty()) edits.push_back({"p2p", "protocols", protocols});
-  auto text = edit_config(*saved, file, edits);
-  if (!text) return pass(text);
-  change.write(file, std::move(*text), static_cast<unsigned>(std::filesystem::status(file, ignored).permissions()));
+  auto text = TRY(edit_config(saved, file, edits));
+  change.write(file, std::move(text), static_cast<unsigned>(std::filesystem::status(file, ignored).permissions()));
   return {};
 }
 
 // Where each authority has a twin for SM2, every member speaks TLCP.
 Result<std::string> choose_protocols(const node::NodeConfig& node, const std::string& authorities) {
-  const auto all = x509::parse_certificates(authorities);
-  if (!all) return pass(all);
-  const auto twin_count = static_cast<std::size_t>(std::ranges::count(*all, Suite::sm, &x509::Certificate::suite));
-  return 2 * twin_count == all->size() && node.gateway.protocols.empty() ? "tlcp, tls" : "";
+  const auto all = TRY(x509::parse_certificates(authorities));
+  const auto twin_count = static_cast<std::size_t>(std::ranges::count(all, Suite::sm, &x509::Certificate::suite));
+  return 2 * twin_count == all.size() && node.gateway.protocols.empty() ? "tlcp, tls" : "";
 }
 
 // Where others reach it: as its request says, or where it listens. Empty: nobody here knows.
@@ -104,37 +99,32 @@ std::vector<std::string> p2p_addresses(const node::NodeConfig& node) {
 
 // Of all members, and the node's own: whoever invites it may not trust its organisation yet.
 Result<std::string> authorities_for(const node::NodeConfig& node, const Invitation& chain) {
-  const auto own = x509::load_certificate(node.gateway.cert_file);
-  if (!own) return pass(own);
+  const auto own = TRY(x509::load_certificate(node.gateway.cert_file));
   const auto trusted = read_pem_file(node.gateway.ca_file);
   if (!trusted) return trusted;
   Result<std::string> bundle = chain.authorities;
   for (const std::string& one : split_certificates(*trusted)) {
     const auto authority = x509::parse_certificate(one);
-    if (bundle && authority && authority->name == own->issuer) bundle = add_authority(*bundle, one);
+    if (bundle && authority && authority->name == own.issuer) bundle = add_authority(*bundle, one);
   }
   return bundle;
 }
 
 Result<void> enter(const node::NodeConfig& node, const Invitation& chain, CertificateChange& change) {
   for (const node::GroupFolder& group : node.groups) {
-    const auto genesis = genesis_for(node, group, chain);
-    if (!genesis) return pass(genesis);
-    if (auto good = check_genesis(group, **genesis); !good) return good;
-    change.write(group.genesis_file, (*genesis)->to_text(), kPublicMode);
+    const auto genesis = TRY(genesis_for(node, group, chain));
+    TRY(check_genesis(group, *genesis));
+    change.write(group.genesis_file, genesis->to_text(), kPublicMode);
   }
-  const auto authorities = authorities_for(node, chain);
-  if (!authorities) return pass(authorities);
-  change.write(node.gateway.ca_file, *authorities, kPublicMode);
+  const auto authorities = TRY(authorities_for(node, chain));
+  change.write(node.gateway.ca_file, authorities, kPublicMode);
   const std::string of_clients = node.rpc.ca_file.empty() ? "" : read_pem_file(node.rpc.ca_file).value_or("");
-  const auto lists = collect_revocation_lists({node}, *authorities + of_clients, chain.revocation_lists);
-  if (!lists) return pass(lists);
-  change.write(net::revocation_file(node.gateway.ca_file), *lists, kPublicMode);
-  const auto protocols = choose_protocols(node, *authorities);
-  if (!protocols) return pass(protocols);
+  const auto lists = TRY(collect_revocation_lists({node}, authorities + of_clients, chain.revocation_lists));
+  change.write(net::revocation_file(node.gateway.ca_file), lists, kPublicMode);
+  const auto protocols = TRY(choose_protocols(node, authorities));
   std::vector<std::string> others = chain.peers;
   std::erase(others, p2p_address(node));
-  return set_peers(node, others, change, *protocols);
+  return set_peers(node, others, change, protocols);
 }
 
 // The groups of `chain new` or `chain assemble` share one genesis timestamp. Any later group may be private, so it is
@@ -144,10 +134,9 @@ Result<std::vector<Genesis>> invited_groups(const Nodes& nodes, const std::vecto
   TimeMs created_ms = std::numeric_limits<TimeMs>::max();
   for (const node::NodeConfig& node : nodes)
     for (const node::GroupFolder& group : node.groups) {
-      auto genesis = Genesis::load(group.genesis_file);
-      if (!genesis) return pass(genesis);
-      created_ms = std::min(created_ms, genesis->timestamp_ms);
-      if (group.status != node::GroupStatus::removed) known.emplace(group.id, std::move(*genesis));
+      auto genesis = TRY(Genesis::load(group.genesis_file));
+      created_ms = std::min(created_ms, genesis.timestamp_ms);
+      if (group.status != node::GroupStatus::removed) known.emplace(group.id, std::move(genesis));
     }
   for (const std::string& id : named)
     if (!known.contains(id)) return fail(Code::group_not_found, "no node here has the group {}", id);
@@ -164,14 +153,12 @@ Result<std::vector<Genesis>> invited_groups(const Nodes& nodes, const std::vecto
 Result<void> plan_org_trust(const NodeRequest& newcomer, const Nodes& nodes, CertificateChange& change,
                             CertificateReport&) {
   for (const node::NodeConfig& node : nodes) {
-    const auto bundle = read_pem_file(node.gateway.ca_file);
-    if (!bundle) return pass(bundle);
-    const auto more = add_authority(*bundle, newcomer.authority);
-    if (!more) return pass(more);
-    change.write(node.gateway.ca_file, *more, kPublicMode);
+    const auto bundle = TRY(read_pem_file(node.gateway.ca_file));
+    const auto more = TRY(add_authority(bundle, newcomer.authority));
+    change.write(node.gateway.ca_file, more, kPublicMode);
     std::vector<std::string> peers = node.gateway.peers;
     if (std::ranges::find(peers, newcomer.address) == peers.end()) peers.push_back(newcomer.address);
-    if (auto planned = set_peers(node, peers, change); !planned) return planned;
+    TRY(set_peers(node, peers, change));
   }
   return {};
 }
@@ -183,19 +170,16 @@ Result<void> plan_org_distrust(const std::string& folder, const std::string& org
     return authority == organisation || organisation_of(authority) == organisation;
   };
   for (const node::NodeConfig& node : nodes) {
-    const auto own = x509::load_certificate(node.gateway.cert_file);
-    if (!own) return pass(own);
-    if (is_meant(own->issuer))
+    const auto own = TRY(x509::load_certificate(node.gateway.cert_file));
+    if (is_meant(own.issuer))
       return fail(Code::refused, "{} certifies {} itself: without it nobody would let that node in", organisation,
                   node.name);
     std::vector<std::string> peers = node.gateway.peers;
     for (const std::string& address : addresses) std::erase(peers, address);
-    if (auto planned = set_peers(node, peers, change); !planned) return planned;
+    TRY(set_peers(node, peers, change));
   }
-  const auto found =
-      take_out_authorities(nodes, folder, [&](const x509::Certificate& one) { return is_meant(one.name); }, change);
-  if (!found) return pass(found);
-  if (!*found)
+  const auto found = TRY(take_out_authorities(nodes, folder, [&](const x509::Certificate& one) { return is_meant(one.name); }, change));
+  if (!found)
     return fail(Code::not_found, "no authority is called \"{}\"; `hanse certificate show {}` lists them", organisation,
                 folder);
   return {};
@@ -209,37 +193,33 @@ Result<CertificateReport> enter_chain(const std::string& folder, const Invitatio
   return run_pki_change(command,
                         [&](const Nodes& nodes, CertificateChange& change, CertificateReport&) -> Result<void> {
                           for (const node::NodeConfig& node : nodes)
-                            if (auto entered = enter(node, chain, change); !entered) return entered;
+                            TRY(enter(node, chain, change));
                           return {};
                         });
 }
 
 Result<Invitation> invite(const std::string& folder, const std::vector<std::string>& groups) {
-  const auto nodes = nodes_in(folder);
-  if (!nodes) return pass(nodes);
-  auto invited = invited_groups(*nodes, groups);
-  if (!invited) return pass(invited);
-  Invitation chain{.groups = std::move(*invited), .authorities = {}, .peers = {}};
-  for (const node::NodeConfig& node : *nodes) {
+  const auto nodes = TRY(nodes_in(folder));
+  auto invited = TRY(invited_groups(nodes, groups));
+  Invitation chain{.groups = std::move(invited), .authorities = {}, .peers = {}};
+  for (const node::NodeConfig& node : nodes) {
     const auto is_served = [&](const Genesis& one) {
       const node::GroupFolder* group = find_group(node, one.config.group_id);
       return group != nullptr && group->status != node::GroupStatus::removed;
     };
     if (std::ranges::none_of(chain.groups, is_served)) continue;
     const auto trusted = read_pem_file(node.gateway.ca_file);
-    auto merged = trusted ? add_authority(chain.authorities, *trusted) : trusted;
-    if (!merged) return pass(merged);
-    chain.authorities = std::move(*merged);
+    auto merged = TRY(trusted ? add_authority(chain.authorities, *trusted) : trusted);
+    chain.authorities = std::move(merged);
     for (const auto& addresses : {node.gateway.peers, p2p_addresses(node)})
       for (const std::string& address : addresses)
         if (!address.empty() && std::ranges::count(chain.peers, address) == 0) chain.peers.push_back(address);
   }
   if (chain.peers.empty())
     return fail(Code::bad_config, "{} knows no address at which others reach a node: write one into [p2p] peers",
-                config_file(nodes->front()));
-  auto lists = collect_revocation_lists(*nodes, chain.authorities);
-  if (!lists) return pass(lists);
-  chain.revocation_lists = std::move(*lists);
+                config_file(nodes.front()));
+  auto lists = TRY(collect_revocation_lists(nodes, chain.authorities));
+  chain.revocation_lists = std::move(lists);
   return chain;
 }
 

@@ -17,9 +17,8 @@ Result<void> plan_for_own_nodes(const std::vector<LocalNode>& nodes, ChainPlan& 
   const node::NodeConfig& first = nodes.front().config;
   plan.chain_id = first.chain_id;
   for (const node::GroupFolder& group : first.groups) {
-    const auto key = load_key_file(group.key_file);
-    if (!key) return pass(key);
-    plan.groups.push_back({group.id, key->suite});
+    const auto key = TRY(load_key_file(group.key_file));
+    plan.groups.push_back({group.id, key.suite});
   }
   return {};
 }
@@ -27,11 +26,10 @@ Result<void> plan_for_own_nodes(const std::vector<LocalNode>& nodes, ChainPlan& 
 Result<void> check_own_nodes(const std::vector<LocalNode>& nodes, const Invitation& chain) {
   for (const LocalNode& node : nodes)
     for (const node::GroupFolder& group : node.config.groups) {
-      const auto key = load_key_file(group.key_file);
-      if (!key) return pass(key);
+      const auto key = TRY(load_key_file(group.key_file));
       const auto genesis =
           std::ranges::find(chain.groups, group.id, [](const Genesis& one) { return one.config.group_id; });
-      if (genesis == chain.groups.end() || !is_member(genesis->config, key->public_key))
+      if (genesis == chain.groups.end() || !is_member(genesis->config, key.public_key))
         return fail(Code::bad_config, "the request of {} is missing among these: it would have no part in group {}",
                     node.config.name, group.id);
     }
@@ -56,7 +54,7 @@ Result<std::vector<OrganisationGovernor>> create_organisation(const std::string&
                                                               bool sm) {
   std::vector<Suite> suites{Suite::standard};
   if (sm) suites.push_back(Suite::sm);
-  if (const auto written = write_organisation(folder, name, suites); !written) return pass(written);
+  TRY(write_organisation(folder, name, suites));
   std::vector<OrganisationGovernor> governors;
   for (const Suite suite : suites) {
     const std::string file = folder + "/" + governor_file(suite);
@@ -81,66 +79,53 @@ Result<OrganisationNode> create_organisation_node(const Organisation& organisati
 }
 
 Result<AssembledChain> assemble_chain(const AssembleRequest& options) {
-  const auto nodes = load_nodes(options.folder);
-  if (!nodes) return pass(nodes);
-  auto requests = load_requests(options.requests);
-  if (!requests) return pass(requests);
+  const auto nodes = TRY(load_nodes(options.folder));
+  auto requests = TRY(load_requests(options.requests));
   ChainPlan plan = options.plan;
   plan.governed = !options.open && !plan.fund_test_accounts;
-  if (const auto planned = plan_for_own_nodes(*nodes, plan); !planned) return pass(planned);
-  const auto assembly = assemble(std::move(plan), std::move(*requests));
-  if (!assembly) return pass(assembly);
-  if (const auto good = check_own_nodes(*nodes, assembly->chain); !good) return pass(good);
-  const auto entered = enter_chain(options.folder, assembly->chain, options.force);
-  if (!entered) return pass(entered);
-  return AssembledChain{*assembly, *entered};
+  TRY(plan_for_own_nodes(nodes, plan));
+  const auto assembly = TRY(assemble(std::move(plan), std::move(requests)));
+  TRY(check_own_nodes(nodes, assembly.chain));
+  const auto entered = TRY(enter_chain(options.folder, assembly.chain, options.force));
+  return AssembledChain{assembly, entered};
 }
 
 Result<Invitation> write_invitation(const std::string& folder, const std::vector<std::string>& groups,
                                     const std::string& file) {
   auto chain = invite(folder, groups);
   if (!chain) return pass(chain);
-  if (auto written = write_small_file(file, to_text(*chain), kPublicMode); !written) return pass(written);
+  TRY(write_small_file(file, to_text(*chain), kPublicMode));
   return chain;
 }
 
 Result<JoinedChain> join_chain(const std::string& folder, const std::string& file, bool force) {
-  const auto saved = read_small_file(file);
-  if (!saved) return pass(saved);
-  const auto chain = read_invitation(*saved, file);
-  if (!chain) return pass(chain);
-  const auto entered = enter_chain(folder, *chain, force);
-  if (!entered) return pass(entered);
-  return JoinedChain{*chain, *entered};
+  const auto saved = TRY(read_small_file(file));
+  const auto chain = TRY(read_invitation(saved, file));
+  const auto entered = TRY(enter_chain(folder, chain, force));
+  return JoinedChain{chain, entered};
 }
 
 Result<TrustedOrganisation> trust_organisation(const OrganisationTrustRequest& options) {
-  const auto nodes = load_nodes(options.folder);
-  if (!nodes) return pass(nodes);
-  const auto requests = load_requests({options.who});
-  if (!requests) return pass(requests);
-  const NodeRequest& newcomer = requests->front().request;
-  if (newcomer.chain_id != nodes->front().config.chain_id)
+  const auto nodes = TRY(load_nodes(options.folder));
+  const auto requests = TRY(load_requests({options.who}));
+  const NodeRequest& newcomer = requests.front().request;
+  if (newcomer.chain_id != nodes.front().config.chain_id)
     return fail(Code::bad_config, "{} is for chain {}, and this is {}", options.who, newcomer.chain_id,
-                nodes->front().config.chain_id);
-  const auto trusted = trust(options.folder, newcomer);
-  if (!trusted) return pass(trusted);
-  return TrustedOrganisation{newcomer, *nodes, *trusted};
+                nodes.front().config.chain_id);
+  const auto trusted = TRY(trust(options.folder, newcomer));
+  return TrustedOrganisation{newcomer, nodes, trusted};
 }
 
 Result<DistrustedOrganisation> distrust_organisation(const OrganisationTrustRequest& options) {
-  const auto nodes = load_nodes(options.folder);
-  if (!nodes) return pass(nodes);
+  const auto nodes = TRY(load_nodes(options.folder));
   std::string organisation = options.who;
   std::error_code failed;
   if (std::filesystem::is_regular_file(options.who, failed)) {
-    const auto requests = load_requests({options.who});
-    if (!requests) return pass(requests);
-    organisation = requests->front().request.organisation;
+    const auto requests = TRY(load_requests({options.who}));
+    organisation = requests.front().request.organisation;
   }
-  const auto done = distrust(options.folder, organisation, addresses_of(organisation, options), options.force);
-  if (!done) return pass(done);
-  return DistrustedOrganisation{organisation, *nodes, *done};
+  const auto done = TRY(distrust(options.folder, organisation, addresses_of(organisation, options), options.force));
+  return DistrustedOrganisation{organisation, nodes, done};
 }
 
 }  // namespace hanse::admin

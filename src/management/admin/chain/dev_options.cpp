@@ -46,7 +46,7 @@ Result<std::vector<KeyPair>> accounts_of(const DevOptions& options) {
 }
 
 Result<ChainPlan> chain_of(const DevOptions& options, const std::vector<KeyPair>& accounts) {
-  if (const auto alone = check_alone(options); !alone) return pass(alone);
+  TRY(check_alone(options));
   ChainPlan plan = options.plan;
   plan.groups = {{.id = "group0"}};
   plan.balances = balances_of(options, accounts);
@@ -70,9 +70,8 @@ Result<node::DevelopmentPlan> development_of(const DevOptions& options, const st
   const bool is_new = !options.state_file.empty() && !std::filesystem::exists(state_file(options.state_file));
   const std::string& file = options.state_file.empty() ? options.load_file : options.state_file;
   if (file.empty() || is_new) return plan;
-  auto state = read_state(file);
-  if (!state) return pass(state);
-  plan.state = std::move(*state);
+  auto state = TRY(read_state(file));
+  plan.state = std::move(state);
   return plan;
 }
 

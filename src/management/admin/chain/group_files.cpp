@@ -71,20 +71,18 @@ Result<FileWrites> edited_config(const std::string& folder, const ConfigEdits& e
 }
 
 Result<void> edit_config_of(const std::string& folder, const ConfigEdits& edits) {
-  const auto files = edited_config(folder, edits);
-  if (!files) return pass(files);
-  if (files->empty()) return {};
-  return write_small_file(files->front().path, files->front().text, files->front().mode);
+  const auto files = TRY(edited_config(folder, edits));
+  if (files.empty()) return {};
+  return write_small_file(files.front().path, files.front().text, files.front().mode);
 }
 
 // The last line is written again so that the new one follows it: the web3 port belongs to the first standard group.
 Result<ConfigEdits> listing(const std::string& folder, const std::string& id, const std::string& value) {
-  auto file = ConfigFile::load(folder + "/config.ini");
-  if (!file) return pass(file);
-  const std::vector<std::string> listed = file->keys("groups");
+  auto file = TRY(ConfigFile::load(folder + "/config.ini"));
+  const std::vector<std::string> listed = file.keys("groups");
   ConfigEdits edits;
   if (std::ranges::count(listed, id) != 0) return edits;
-  if (!listed.empty()) edits.push_back({"groups", listed.back(), file->find("groups", listed.back())});
+  if (!listed.empty()) edits.push_back({"groups", listed.back(), file.find("groups", listed.back())});
   edits.push_back({"groups", id, value});
   return edits;
 }
@@ -120,23 +118,21 @@ Result<void> check_lets_members_in(const LocalNode& node, const GroupConfig& gro
 }
 
 Result<void> write_group_folder(const LocalNode& node, const std::string& folder, const Genesis& genesis) {
-  const auto keys = founding_keys(node, genesis.config.suite);
-  if (!keys) return pass(keys);
+  const auto keys = TRY(founding_keys(node, genesis.config.suite));
   return write_folder(folder, true, [&](FolderWriter& writer) -> Result<void> {
     writer.file("genesis", genesis.to_text(), kPublicMode);
-    writer.file("node.key", to_pem(keys->node), kSecretMode);
-    if (!keys->governor_link.empty()) writer.link("governor.pem", keys->governor_link);
-    else if (!genesis.committee.governors.empty()) writer.file("governor.pem", to_pem(keys->governor), kSecretMode);
+    writer.file("node.key", to_pem(keys.node), kSecretMode);
+    if (!keys.governor_link.empty()) writer.link("governor.pem", keys.governor_link);
+    else if (!genesis.committee.governors.empty()) writer.file("governor.pem", to_pem(keys.governor), kSecretMode);
     return {};
   });
 }
 
 Result<void> list_at_services(const LocalNode& node, const GroupConfig& group, bool with_web3) {
   for (const site::ServiceConfig& service : services_of(node.config, Role::rpc)) {
-    auto edits = listing(service.folder, group.group_id, group.suite == Suite::sm ? "sm" : "standard");
-    if (!edits) return pass(edits);
-    if (with_web3) std::ranges::copy(web3_listing(service.rpc, group.group_id), std::back_inserter(*edits));
-    if (auto edited = edit_config_of(service.folder, *edits); !edited) return edited;
+    auto edits = TRY(listing(service.folder, group.group_id, group.suite == Suite::sm ? "sm" : "standard"));
+    if (with_web3) std::ranges::copy(web3_listing(service.rpc, group.group_id), std::back_inserter(edits));
+    TRY(edit_config_of(service.folder, edits));
   }
   return {};
 }
@@ -152,8 +148,7 @@ Result<void> await_node(LocalNode& node, const std::string& id, const std::strin
                 is_over ? "has ended" : "does not answer");
   if (!report.error.empty()) return fail(Code::bad_config, "{}: {}", node.name, report.error);
   if (report.groups[id].empty()) return {};
-  if (auto stopped = set_group_status(node, *find_group(node.config, id), GroupStatus::stopped); !stopped)
-    return stopped;
+  TRY(set_group_status(node, *find_group(node.config, id), GroupStatus::stopped));
   return fail(Code::bad_config, "group {} stays stopped on {}: {}", id, node.name, report.groups[id]);
 }
 
@@ -209,9 +204,8 @@ Result<std::optional<GroupFolder>> group_folder(const LocalNode& node, const std
   GroupFolder group = node::group_in(id, node.folder + "/groups/" + id);
   const auto genesis = Genesis::load(group.genesis_file);
   if (!genesis || genesis->config.group_id != id) return std::nullopt;
-  const auto status = read_status(group);
-  if (!status) return pass(status);
-  group.status = *status;
+  const auto status = TRY(read_status(group));
+  group.status = status;
   return group;
 }
 
@@ -220,17 +214,15 @@ Result<void> check_joinable(const LocalNode& node, const Genesis& genesis) {
   if (genesis.config.chain_id != node.config.chain_id)
     return fail(Code::refused, "group {} is of chain {}, and {} of chain {}", id, genesis.config.chain_id, node.name,
                 node.config.chain_id);
-  const auto found = group_folder(node, id);
-  if (!found) return pass(found);
-  const std::optional<GroupFolder>& group = *found;
+  const auto found = TRY(group_folder(node, id));
+  const std::optional<GroupFolder>& group = found;
   if (!group && node.config.groups.size() >= gateway::kClaimCountMax)
     return fail(Code::refused, "{} lists {} groups, which is the most", node.name, node.config.groups.size());
   for (const GroupFolder& listed : node.config.groups)
-    if (auto present = check_has_folder(listed); !present) return present;
+    TRY(check_has_folder(listed));
   if (!group) return check_lets_members_in(node, genesis.config);
-  const auto present = Genesis::load(group->genesis_file);
-  if (!present) return pass(present);
-  const std::string difference = genesis_difference(present->to_text(), genesis.to_text());
+  const auto present = TRY(Genesis::load(group->genesis_file));
+  const std::string difference = genesis_difference(present.to_text(), genesis.to_text());
   if (group->status != GroupStatus::removed && difference.empty()) return {};
   if (group->status != GroupStatus::removed)
     return fail(Code::refused, "{} has a group {} already, with another genesis ({})", node.name, id, difference);
@@ -245,10 +237,9 @@ Result<void> check_joinable(const LocalNode& node, const Genesis& genesis) {
 
 Result<void> write_joined(LocalNode& node, const Genesis& genesis, bool with_web3) {
   const std::string& id = genesis.config.group_id;
-  const auto found = group_folder(node, id);
-  if (!found) return pass(found);
-  const GroupFolder group = found->value_or(node::group_in(id, node.folder + "/groups/" + id));
-  auto done = *found ? Result<void>() : write_group_folder(node, folder_of(group), genesis);
+  const auto found = TRY(group_folder(node, id));
+  const GroupFolder group = found.value_or(node::group_in(id, node.folder + "/groups/" + id));
+  auto done = found ? Result<void>() : write_group_folder(node, folder_of(group), genesis);
   if (done && with_web3) done = edit_config_of(node.folder, web3_listing(node.config.rpc, id));
   if (done) done = set_group_status(node, group, GroupStatus::running);
   return done ? list_at_services(node, genesis.config, with_web3) : done;
@@ -259,23 +250,19 @@ Result<void> set_group_status(LocalNode& node, const GroupFolder& group, GroupSt
   const bool is_kept = status != GroupStatus::removed;
   const bool has_share = was_kept && check_has_folder(group);  // a deleted one gave it up when it was removed
   const std::size_t count = kept_group_count(node.config);
-  auto edits = is_kept ? listing(node.folder, group.id, "groups/" + group.id) : ConfigEdits();
-  if (!edits) return pass(edits);
-  if (is_kept && !was_kept) edits->push_back(budget_for(node.config, count + 1));
-  if (has_share && !is_kept) edits->push_back(budget_for(node.config, count - 1));
-  auto files = edited_config(node.folder, *edits);
-  if (!files) return pass(files);
+  auto edits = TRY(is_kept ? listing(node.folder, group.id, "groups/" + group.id) : ConfigEdits());
+  if (is_kept && !was_kept) edits.push_back(budget_for(node.config, count + 1));
+  if (has_share && !is_kept) edits.push_back(budget_for(node.config, count - 1));
+  auto files = TRY(edited_config(node.folder, edits));
   // The budget covers the group at every moment, and changes only once if the command is repeated.
   if (status != group.status)
-    files->insert(is_kept ? files->end() : files->begin(),
+    files.insert(is_kept ? files.end() : files.begin(),
                   FileWrite{status_file(group), fmt::format("{}\n", name_of(status)), kPublicMode});
   const std::string site = site_of(node.folder);
-  const auto journal = read_site_journal(site);
-  if (!journal) return pass(journal);
-  if (auto written = write_site_journal(site, *journal, *files); !written) return written;
-  auto changed = load_node(node.folder);
-  if (!changed) return pass(changed);
-  node = std::move(*changed);
+  const auto journal = TRY(read_site_journal(site));
+  TRY(write_site_journal(site, journal, files));
+  auto changed = TRY(load_node(node.folder));
+  node = std::move(changed);
   return {};
 }
 
@@ -304,17 +291,17 @@ Result<void> check_pairs_stopped(const std::vector<LocalNode>& nodes) {
 Result<void> apply_group_change(std::vector<LocalNode>& nodes, const std::string& id, const std::string& command,
                                 const std::function<Result<void>(std::size_t index)>& write_files, const Notify& notify) {
   for (const LocalNode& node : nodes)
-    if (auto begun = write_site_journal(site_of(node.folder), {.command = command}); !begun) return begun;
+    TRY(write_site_journal(site_of(node.folder), {.command = command}));
   for (std::size_t i = 0; i < nodes.size(); ++i) {
     if (!check_pairs_stopped({nodes[i]})) continue;
-    if (auto written = write_files(i); !written) return written;
+    TRY(write_files(i));
     CertificateReport report;
     sync_standby(nodes[i].folder, report);
     for (const std::string& step : report.next) notify(fmt::format("next: {}", step));
   }
   auto followed = follow_folders(nodes, id, notify);
   for (const LocalNode& node : nodes)
-    if (auto removed = remove_site_journal(site_of(node.folder)); !removed) return removed;
+    TRY(remove_site_journal(site_of(node.folder)));
   return followed;
 }
 

@@ -69,10 +69,9 @@ std::string to_text(const Invitation& invitation) {
 }
 
 Result<Invitation> read_invitation(std::string_view saved, const std::string& name) {
-  const auto text = decode_text(saved, name);
-  if (!text) return pass(text);
+  const auto text = TRY(decode_text(saved, name));
   Invitation invitation;
-  for (const std::string& one : split_certificates(*text)) {
+  for (const std::string& one : split_certificates(text)) {
     const auto certificate = x509::parse_certificate(one);
     if (!certificate) return fail(Code::bad_certificate, "{}: {}", name, certificate.error().text);
     if (!certificate->authority)
@@ -81,29 +80,26 @@ Result<Invitation> read_invitation(std::string_view saved, const std::string& na
   }
   if (invitation.authorities.empty())
     return fail(Code::bad_config, "{} is no whole invitation: it ends with certificates", name);
-  if (const std::size_t at = text->find("-----BEGIN X509 CRL"); at != text->npos) {
-    auto lists = x509::keep_lists_of(invitation.authorities, std::string_view(*text).substr(at));
+  if (const std::size_t at = text.find("-----BEGIN X509 CRL"); at != text.npos) {
+    auto lists = x509::keep_lists_of(invitation.authorities, std::string_view(text).substr(at));
     if (!lists) return fail(Code::bad_certificate, "{}: {}", name, lists.error().text);
     invitation.revocation_lists = std::move(*lists);
   }
-  for (const auto& [id, own] : split_by_group(std::string_view(*text).substr(0, text->find("-----BEGIN ")))) {
+  for (const auto& [id, own] : split_by_group(std::string_view(text).substr(0, text.find("-----BEGIN ")))) {
     if (id.empty()) {
-      auto file = ConfigFile::parse(own, name);
-      if (!file) return pass(file);
-      auto peers = read_peers(*file);
-      if (!peers) return pass(peers);
-      if (const auto good = file->check_all_read(); !good) return pass(good);
-      invitation.peers = std::move(*peers);
+      auto file = TRY(ConfigFile::parse(own, name));
+      auto peers = TRY(read_peers(file));
+      TRY(file.check_all_read());
+      invitation.peers = std::move(peers);
       continue;
     }
-    auto genesis = Genesis::parse(own, fmt::format("{}, group {}", name, printable(id)));
-    if (!genesis) return pass(genesis);
-    if (genesis->config.group_id != id)
+    auto genesis = TRY(Genesis::parse(own, fmt::format("{}, group {}", name, printable(id))));
+    if (genesis.config.group_id != id)
       return fail(Code::bad_config, "{}: group {} has the genesis of {}", name, printable(id),
-                  genesis->config.group_id);
-    invitation.groups.push_back(std::move(*genesis));
+                  genesis.config.group_id);
+    invitation.groups.push_back(std::move(genesis));
   }
-  if (const auto good = check_groups(invitation.groups, name); !good) return pass(good);
+  TRY(check_groups(invitation.groups, name));
   return invitation;
 }
 

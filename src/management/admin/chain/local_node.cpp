@@ -9,28 +9,24 @@
 namespace hanse::admin {
 
 Result<LocalNode> load_node(const std::string& folder) {
-  auto config = node::load_node_config(folder);
-  if (!config) return pass(config);
-  return LocalNode{process_at(folder, Role::node), std::move(*config)};
+  auto config = TRY(node::load_node_config(folder));
+  return LocalNode{process_at(folder, Role::node), std::move(config)};
 }
 
 Result<LocalNode> load_single_node(const std::string& folder) {
-  const auto folders = node_folders(folder);
-  if (!folders) return pass(folders);
+  const auto folders = TRY(node_folders(folder));
   std::error_code ignored;
   if (!std::filesystem::exists(folder + "/config.ini", ignored))
-    return fail(Code::io, "{} is a chain's folder: name one of its nodes, such as {}", folder, folders->front());
-  return load_node(std::filesystem::weakly_canonical(folders->front(), ignored).string());
+    return fail(Code::io, "{} is a chain's folder: name one of its nodes, such as {}", folder, folders.front());
+  return load_node(std::filesystem::weakly_canonical(folders.front(), ignored).string());
 }
 
 Result<std::vector<LocalNode>> load_nodes(const std::string& folder) {
-  const auto folders = node_folders(folder);
-  if (!folders) return pass(folders);
+  const auto folders = TRY(node_folders(folder));
   std::vector<LocalNode> nodes;
-  for (const std::string& one : *folders) {
-    auto node = load_node(one);
-    if (!node) return pass(node);
-    nodes.push_back(std::move(*node));
+  for (const std::string& one : folders) {
+    auto node = TRY(load_node(one));
+    nodes.push_back(std::move(node));
   }
   return nodes;
 }

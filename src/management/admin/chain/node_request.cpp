@@ -120,9 +120,8 @@ Result<void> check_authority(const NodeRequest& request, const Hash& named, cons
 Result<void> check_signatures(const NodeRequest& request, std::string_view text, Fields& fields,
                               const std::string& name) {
   const auto signer = [&](const RequestedGroup& group, std::string_view section) -> Result<PublicKey> {
-    const auto signature = from_hex(fields.text(section, group.id));
-    if (!signature) return pass(signature);
-    return recover(group.suite, digest_of(request, group, text), *signature);
+    const auto signature = TRY(from_hex(fields.text(section, group.id)));
+    return recover(group.suite, digest_of(request, group, text), signature);
   };
   for (const RequestedGroup& group : request.groups) {
     const auto node = signer(group, "node_signatures"), governor = signer(group, "governor_signatures");
@@ -147,19 +146,17 @@ Result<void> check_organisation_name(std::string_view name) {
 }
 
 Result<void> check_address(std::string_view address) {
-  const auto parsed = net::parse_host_port(address);
-  if (!parsed) return pass(parsed);
+  const auto parsed = TRY(net::parse_host_port(address));
   const auto may_stand = [](char c) { return is_alphanumeric(c) || std::string_view(".-_:%").contains(c); };
-  if (!std::ranges::all_of(parsed->host, may_stand))
+  if (!std::ranges::all_of(parsed.host, may_stand))
     return fail(Code::bad_config, "the host of an address has letters, digits, dots and dashes");
   return {};
 }
 
 Result<std::string> sign_request(const NodeRequest& request, std::span<const GroupKeys> keys) {
   CHECK(keys.size() == request.groups.size() && std::ranges::is_sorted(request.groups, {}, &RequestedGroup::id));
-  const auto authority = x509::parse_certificates(request.authority);
-  if (!authority) return pass(authority);
-  const std::string text = signed_text(request, fingerprint_of(*authority));
+  const auto authority = TRY(x509::parse_certificates(request.authority));
+  const std::string text = signed_text(request, fingerprint_of(authority));
   std::string nodes, governors;
   for (std::size_t i = 0; i < keys.size(); ++i) {
     const RequestedGroup& group = request.groups[i];
@@ -176,18 +173,16 @@ Result<std::string> sign_request(const NodeRequest& request, std::span<const Gro
 }
 
 Result<NodeRequest> read_request(std::string_view saved, const std::string& name) {
-  const auto text = decode_text(saved, name);
-  if (!text) return pass(text);
-  const auto certificates = split_certificates(*text);
+  const auto text = TRY(decode_text(saved, name));
+  const auto certificates = split_certificates(text);
   const std::string authority_text = fmt::format("{}", fmt::join(certificates, ""));
   const bool has_twin = certificates.size() == 2 && x509::suite_of(certificates.back()) == Suite::sm;
   if ((certificates.size() != 1 && !has_twin) ||
-      trimmed(authority_text) != trimmed(std::string_view(*text).substr(text->find(kCertificateBegins))))
+      trimmed(authority_text) != trimmed(std::string_view(text).substr(text.find(kCertificateBegins))))
     return fail(Code::bad_config, "{} is no whole request: it ends with one certificate, and nothing after it", name);
-  auto file = ConfigFile::parse(std::string_view(*text).substr(0, text->find(kCertificateBegins)), name);
-  if (!file) return pass(file);
+  auto file = TRY(ConfigFile::parse(std::string_view(text).substr(0, text.find(kCertificateBegins)), name));
 
-  Fields fields(*file);
+  Fields fields(file);
   NodeRequest request{.chain_id = fields.name("request", "chain"),
                       .organisation = fields.name("request", "organisation"),
                       .node = fields.name("request", "node"),
@@ -195,18 +190,16 @@ Result<NodeRequest> read_request(std::string_view saved, const std::string& name
                       .groups = {},
                       .authority = authority_text};
   const Hash authority = fields.bytes<Hash::kSize>("request", "authority");
-  const auto time = file->number_or("request", "time_ms", 0, 0, std::numeric_limits<TimeMs>::max());
-  if (!time) return pass(time);
-  request.time_ms = static_cast<TimeMs>(*time);
+  const auto time = TRY(file.number_or("request", "time_ms", 0, 0, std::numeric_limits<TimeMs>::max()));
+  request.time_ms = static_cast<TimeMs>(time);
   if (const auto good = check_organisation_name(request.organisation); !good)
     fields.refuse("request", "organisation", good.error().text);
   if (const auto good = check_address(request.address); !good) fields.refuse("request", "address", good.error().text);
-  request.groups = read_groups(*file, fields);
+  request.groups = read_groups(file, fields);
   if (fields.error()) return std::unexpected(*fields.error());
-  if (const auto good = check_authority(request, authority, name); !good) return pass(good);
-  if (const auto good = check_signatures(request, signed_text(request, authority), fields, name); !good)
-    return pass(good);
-  if (const auto good = file->check_all_read(); !good) return pass(good);
+  TRY(check_authority(request, authority, name));
+  TRY(check_signatures(request, signed_text(request, authority), fields, name));
+  TRY(file.check_all_read());
   return request;
 }
 

@@ -104,7 +104,7 @@ Result<std::optional<RequestedNode>> finish_node_request(const Organisation& org
   if (std::error_code ignored; !fs::exists(paths.folder, ignored)) return std::nullopt;
   CertificateChange change;
   change.write(paths.request_file, state[1], kPublicMode);
-  if (const auto written = change.apply({}); !written) return pass(written);
+  TRY(change.apply({}));
   journal.finish();
   return paths;
 }
@@ -114,7 +114,7 @@ Result<std::optional<RequestedNode>> finish_node_request(const Organisation& org
 std::string governor_file(Suite suite) { return suite == Suite::sm ? "governor-sm.pem" : "governor.pem"; }
 
 Result<void> write_organisation(const std::string& folder, const std::string& name, const std::vector<Suite>& suites) {
-  if (auto good = check_organisation_name(name); !good) return good;
+  TRY(check_organisation_name(name));
   return write_folder(folder, true, [&](FolderWriter& writer) -> Result<void> {
     const auto authority =
         write_authority(writer, name + "-ca", x509::Validity::days(kCertificateDays), std::ranges::max(suites));
@@ -129,10 +129,9 @@ Result<Organisation> load_organisation(const std::string& folder) {
   if (!authority)
     return fail(authority.error(), "{} is no organisation's folder, as `hanse org new` makes it: {}", folder,
                 authority.error().text);
-  const auto certificate = x509::parse_certificate(authority->certificate);
-  if (!certificate) return pass(certificate);
-  std::string name = organisation_of(certificate->name);
-  if (const auto good = check_organisation_name(name); !good) return pass(good);
+  const auto certificate = TRY(x509::parse_certificate(authority->certificate));
+  std::string name = organisation_of(certificate.name);
+  TRY(check_organisation_name(name));
   return Organisation{folder, std::move(name), std::move(*authority)};
 }
 
@@ -142,51 +141,44 @@ Result<RequestedNode> request_node(const Organisation& organisation, ChainPlan p
     return fail(Code::bad_config, "\"{}\" is more than a host: --p2p-port names the port", host);
   if (net::reachable_host(host) != host)
     return fail(Code::bad_config, "nobody reaches a node at {}: name the machine's own address", host);
-  auto journal = ChangeJournal::open(organisation.folder, "node-request");
-  if (!journal) return pass(journal);
+  auto journal = TRY(ChangeJournal::open(organisation.folder, "node-request"));
   const std::string operation = "node request --host " + host;
-  const bool is_repeated = journal->pending().value_or(JournalRecord()).operation == operation;
-  const auto resumed = finish_node_request(organisation, *journal);
-  if (!resumed) return pass(resumed);
-  if (const auto& node = *resumed; node && is_repeated) return *node;
-  const auto index = next_index(organisation.folder, first_index);
-  if (!index) return pass(index);
-  plan.node_count = *index + 1;
-  if (const auto good = check_plan(plan); !good) return pass(good);
+  const bool is_repeated = journal.pending().value_or(JournalRecord()).operation == operation;
+  const auto resumed = TRY(finish_node_request(organisation, journal));
+  if (const auto& node = resumed; node && is_repeated) return *node;
+  const auto index = TRY(next_index(organisation.folder, first_index));
+  plan.node_count = index + 1;
+  TRY(check_plan(plan));
   std::ranges::sort(plan.groups, {}, &GroupPlan::id);
-  const auto port = static_cast<std::uint16_t>(plan.p2p_port + *index);
+  const auto port = static_cast<std::uint16_t>(plan.p2p_port + index);
   NodeRequest request{.chain_id = plan.chain_id,
                       .organisation = organisation.name,
-                      .node = node_name(*index),
+                      .node = node_name(index),
                       .address = net::to_text({host, port}),
                       .time_ms = now_ms,
                       .groups = {},
                       .authority = own_certificates(organisation.authority)};
   std::vector<GroupKeys> keys;
   for (const GroupPlan& group : plan.groups) {
-    const auto governor = load_governor(organisation.folder, group.suite);
-    if (!governor) return pass(governor);
-    const auto key = node_key_for(group, node_keys);
-    if (!key) return pass(key);
-    const GroupKeys& own = keys.emplace_back(*key, *governor);
+    const auto governor = TRY(load_governor(organisation.folder, group.suite));
+    const auto key = TRY(node_key_for(group, node_keys));
+    const GroupKeys& own = keys.emplace_back(key, governor);
     request.groups.push_back({.id = group.id,
                               .suite = group.suite,
                               .node = own.node.public_key,
-                              .governor = address_of(group.suite, governor->public_key)});
+                              .governor = address_of(group.suite, governor.public_key)});
   }
   for (std::size_t i = 0; i < keys.size(); ++i)  // what no genesis could say is refused before others have it
-    if (const auto genesis = planned_genesis(plan, i, {{request.groups[i].node}, {}}, now_ms); !genesis)
-      return pass(genesis);
-  const auto text = sign_request(request, keys);
-  if (!text) return pass(text);
-  if (const auto begun = journal->commit(operation, {request.node, *text}); !begun) return pass(begun);
+    TRY(planned_genesis(plan, i, {{request.groups[i].node}, {}}, now_ms));
+  const auto text = TRY(sign_request(request, keys));
+  TRY(journal.commit(operation, {request.node, text}));
   const RequestedNode paths = paths_of_node(organisation, request.node);
   const std::string& folder = paths.folder;
-  const node::NodeConfig config = config_of(organisation, plan, folder, *index, host);
+  const node::NodeConfig config = config_of(organisation, plan, folder, index, host);
   const auto written = write_folder(
       folder, true, [&](FolderWriter& writer) { return write_node(writer, organisation, config, request, keys); });
   if (!written) return pass(written);
-  const auto finished = finish_node_request(organisation, *journal);
+  const auto finished = finish_node_request(organisation, journal);
   return finished ? Result<RequestedNode>(paths) : pass(finished);
 }
 

@@ -41,9 +41,8 @@ Result<void> allow(sdk::AmopClient& client, const TopicRequest& request, const K
     return fail(Code::refused, "{} is not yours: only its owner says who may use it", topic);
   amop::AccessList list{.topic = topic, .version = next_version(rights.version)};
   for (const std::string& name : request.allowed) {
-    const auto address = address_named(request, name);
-    if (!address) return pass(address);
-    list.publishers.push_back(*address);
+    const auto address = TRY(address_named(request, name));
+    list.publishers.push_back(address);
   }
   list.subscribers = list.publishers;
   return client.set_list(key, std::move(list));
@@ -62,21 +61,19 @@ Result<sdk::AmopClient> connect_amop(const TopicRequest& request) {
 Result<std::string> enter_topic(sdk::AmopClient& client, const TopicRequest& request, bool publishes, const Notify& notify) {
   if (!request.is_private()) return request.topic;
   if (request.key.empty()) return fail(Code::bad_request, "the topic is private: name your account with --key");
-  const auto key = find_account(request.accounts, request.key, Suite::standard);
-  if (!key) return pass(key);
-  auto topic = private_name(request, address_of(key->suite, key->public_key));
+  const auto key = TRY(find_account(request.accounts, request.key, Suite::standard));
+  auto topic = private_name(request, address_of(key.suite, key.public_key));
   if (!topic) return topic;
-  const auto rights = client.show_key(*key, *topic);
-  if (!rights) return pass(rights);
+  const auto rights = TRY(client.show_key(key, *topic));
   if (!request.allowed.empty()) {
-    const auto set = allow(client, request, *key, *topic, *rights);
+    const auto set = allow(client, request, key, *topic, rights);
     return set ? topic : pass(set);
   }
-  if (publishes ? rights->publishes : rights->subscribes) return topic;
-  if (rights->version != 0 || publishes)
+  if (publishes ? rights.publishes : rights.subscribes) return topic;
+  if (rights.version != 0 || publishes)
     return fail(
-        Code::refused, "{} may not use {}: {}", to_hex0x(rights->key), *topic,
-        rights->version == 0 ? "its owner has named nobody yet (--allow)" : "its owner's list does not name it");
+        Code::refused, "{} may not use {}: {}", to_hex0x(rights.key), *topic,
+        rights.version == 0 ? "its owner has named nobody yet (--allow)" : "its owner's list does not name it");
   notify(fmt::format("{}: its owner has named nobody yet; messages come once that is done", *topic));
   return topic;
 }

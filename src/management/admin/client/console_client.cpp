@@ -40,9 +40,8 @@ Result<std::string> console_body(const std::vector<std::string>& arguments) {
 
 // Only the primary of a pair serves a console.
 Result<node::NodeConfig> find_console_config(const ConsoleRequest& options, const Notify& notify) {
-  const auto named = load_node(options.folder);
-  if (!named) return pass(named);
-  const LocalNode active = active_member(*named);
+  const auto named = TRY(load_node(options.folder));
+  const LocalNode active = active_member(named);
   if (stands_by(active))
     return fail(Code::refused, "{} is not the primary of its pair: run this command on the primary's machine",
                 active.folder);
@@ -57,10 +56,9 @@ Result<node::NodeConfig> find_console_config(const ConsoleRequest& options, cons
 }  // namespace
 
 Result<std::string> call_console(const ConsoleRequest& options, const Notify& notify) {
-  const auto config = find_console_config(options, notify);
-  if (!config) return pass(config);
-  const auto token = read_text_file(node::console_token_file(config->folder));
-  if (!token && !config->console.enabled)
+  const auto config = TRY(find_console_config(options, notify));
+  const auto token = read_text_file(node::console_token_file(config.folder));
+  if (!token && !config.console.enabled)
     return fail(Code::not_supported,
                 "this node has no console: set [console] enabled = yes in its config.ini and restart it");
   if (!token) return fail(Code::io, "is the node running? {}", token.error().text);
@@ -69,15 +67,14 @@ Result<std::string> call_console(const ConsoleRequest& options, const Notify& no
   };
   if (!std::ranges::all_of(options.method, is_plain))
     return fail(Code::unknown_method, "no such method; `openapi.json` lists them");
-  const auto body = console_body(options.arguments);
-  if (!body) return pass(body);
+  const auto body = TRY(console_body(options.arguments));
   net::IoPool io(1);
-  net::HttpClient client(io, {.host = net::reachable_host(config->rpc.listen_host),
-                              .port = config->rpc.console_port.value_or(0),
+  net::HttpClient client(io, {.host = net::reachable_host(config.rpc.listen_host),
+                              .port = config.rpc.console_port.value_or(0),
                               .connection_count = 1,
                               .timeout_ms = 70'000,
                               .bearer_token = std::string(trimmed(*token))});
-  const auto response = client.post_and_wait("/api/v1/" + options.method, *body);
+  const auto response = client.post_and_wait("/api/v1/" + options.method, body);
   if (!response) return fail(response.error(), "is the node running? {}", response.error().text);
   const auto answer = nlohmann::json::parse(response->body, nullptr, false);
   if (answer.is_discarded()) return fail(Code::refused, "{}", printable(trimmed(response->body)));

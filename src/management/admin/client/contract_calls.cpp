@@ -12,15 +12,14 @@ namespace hanse::admin {
 namespace {
 
 Result<Outcome> sign_and_send(GroupClient& group, const ContractRequest& options, Order order) {
-  const auto key = find_account(options.accounts, options.from, group.suite());
-  if (!key) return pass(key);
-  if (key->suite != group.suite())
+  const auto key = TRY(find_account(options.accounts, options.from, group.suite()));
+  if (key.suite != group.suite())
     return fail(Code::bad_key, "account {} belongs to the other suite; the group is of suite {}", options.from,
                 group.suite() == Suite::sm ? "sm" : "standard");
   const auto value = parse_number(options.value);
   if (!value) return fail(Code::bad_request, "--value {}: {}", options.value, value.error().text);
   order.value = *value;
-  auto outcome = group.send(*key, order);
+  auto outcome = group.send(key, order);
   if (outcome && !outcome->succeeded)
     return fail(Code::execution_failed, "transaction {} failed in block {}: {}", outcome->transaction_hash, outcome->block_number,
                 outcome->message);
@@ -40,46 +39,39 @@ Result<Prepared> prepare(const ContractRequest& options) {
     return fail(Code::bad_request, "give either a function, as \"transfer(address,uint256)\", or --data");
   auto data = from_hex(options.data);
   if (!data) return fail(Code::bad_request, "--data: {}", data.error().text);
-  auto function = options.function.empty() ? AbiFunction() : parse_signature(options.function);
-  if (!function) return pass(function);
-  auto group = connect(options.endpoint);
-  if (!group) return pass(group);
-  Prepared prepared{.group = std::move(*group), .order = {.to = *address, .input = std::move(*data)}};
+  auto function = TRY(options.function.empty() ? AbiFunction() : parse_signature(options.function));
+  auto group = TRY(connect(options.endpoint));
+  Prepared prepared{.group = std::move(group), .order = {.to = *address, .input = std::move(*data)}};
   if (options.function.empty()) return prepared;
-  auto input = encode_call(prepared.group->suite(), *function, options.arguments);
-  if (!input) return pass(input);
-  prepared.function = std::move(*function);
-  prepared.order.input = std::move(*input);
+  auto input = TRY(encode_call(prepared.group->suite(), function, options.arguments));
+  prepared.function = std::move(function);
+  prepared.order.input = std::move(input);
   return prepared;
 }
 
 }  // namespace
 
 Result<Outcome> contract_deploy(const ContractRequest& options) {
-  const auto text = read_text_file(options.file);
-  if (!text) return pass(text);
-  auto code = parse_contract_code(*text, options.contract);
+  const auto text = TRY(read_text_file(options.file));
+  auto code = parse_contract_code(text, options.contract);
   if (!code) return fail(code.error(), "{}: {}", options.file, code.error().text);
   const std::string& types = options.constructor.empty() ? code->constructor : options.constructor;
-  const auto constructor = parse_signature(types);
-  if (!constructor) return pass(constructor);
-  const auto arguments = encode_values(constructor->inputs, options.arguments);
+  const auto constructor = TRY(parse_signature(types));
+  const auto arguments = encode_values(constructor.inputs, options.arguments);
   if (!arguments)
     return fail(arguments.error(), "constructor{}: {}{}", types, arguments.error().text,
                 code->abi.empty() && options.constructor.empty()
                     ? "; give its types, as --constructor \"(string,uint256)\""
                     : "");
   append(code->init_code, *arguments);
-  const auto group = connect(options.endpoint);
-  if (!group) return pass(group);
-  return sign_and_send(**group, options, {.input = std::move(code->init_code), .abi = std::move(code->abi)});
+  const auto group = TRY(connect(options.endpoint));
+  return sign_and_send(*group, options, {.input = std::move(code->init_code), .abi = std::move(code->abi)});
 }
 
 Result<Outcome> contract_send(const ContractRequest& options) {
-  auto prepared = prepare(options);
-  if (!prepared) return pass(prepared);
-  prepared->order.needs_output = options.checks_code;
-  auto outcome = sign_and_send(*prepared->group, options, std::move(prepared->order));
+  auto prepared = TRY(prepare(options));
+  prepared.order.needs_output = options.checks_code;
+  auto outcome = sign_and_send(*prepared.group, options, std::move(prepared.order));
   if (!outcome) return pass(outcome);
   if (const auto why = options.checks_code ? refusal_in(outcome->output) : std::nullopt)
     return fail(Code::refused, "transaction {} was refused in block {}: {}", outcome->transaction_hash,
@@ -88,21 +80,19 @@ Result<Outcome> contract_send(const ContractRequest& options) {
 }
 
 Result<CallOutput> contract_call(const ContractRequest& options) {
-  auto prepared = prepare(options);
-  if (!prepared) return pass(prepared);
+  auto prepared = TRY(prepare(options));
   if (!options.from.empty()) {
     const auto caller = fixed_from_hex<Address::kSize>(options.from);
     if (!caller) return fail(Code::bad_request, "--from of a call is an address: {}", caller.error().text);
-    prepared->order.from = *caller;
+    prepared.order.from = *caller;
   }
-  const auto output = prepared->group->call(prepared->order);
-  if (!output) return pass(output);
-  if (output->empty() && !prepared->function.outputs.empty())
+  const auto output = TRY(prepared.group->call(prepared.order));
+  if (output.empty() && !prepared.function.outputs.empty())
     return fail(Code::not_found, "{} answers nothing: is there a contract at that address?", options.address);
-  const auto values = decode_values(prepared->function.outputs, *output);
-  if (const auto why = values ? std::nullopt : refusal_in(*output)) return fail(Code::refused, "{}", *why);
-  if (!values) return fail(values.error(), "the answer {} is not of the given types: {}", to_hex0x(*output), values.error().text);
-  return CallOutput{*output, *values};
+  const auto values = decode_values(prepared.function.outputs, output);
+  if (const auto why = values ? std::nullopt : refusal_in(output)) return fail(Code::refused, "{}", *why);
+  if (!values) return fail(values.error(), "the answer {} is not of the given types: {}", to_hex0x(output), values.error().text);
+  return CallOutput{output, *values};
 }
 
 }  // namespace hanse::admin

@@ -64,15 +64,13 @@ std::vector<NodeProblem> parse_problems(const std::string& page) {
 bool has_console(const rpc::RpcConfig& config) { return config.console_port.value_or(0) != 0; }
 
 Result<std::vector<NodeProblem>> ask_problems(const rpc::RpcConfig& config) {
-  const auto page = console_page(config, "/problems");
-  if (!page) return pass(page);
-  return page->status == 200 ? parse_problems(page->body) : of_older_node(config);
+  const auto page = TRY(console_page(config, "/problems"));
+  return page.status == 200 ? parse_problems(page.body) : of_older_node(config);
 }
 
 Result<std::string> ask_metrics(const rpc::RpcConfig& config) {
-  auto page = console_page(config, "/metrics");
-  if (!page) return pass(page);
-  return std::move(page->body);
+  auto page = TRY(console_page(config, "/metrics"));
+  return std::move(page.body);
 }
 
 std::map<std::string, std::int64_t> samples_in(std::string_view page, std::string_view metric) {

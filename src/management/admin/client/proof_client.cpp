@@ -76,11 +76,9 @@ struct ProofQuery {
 };
 
 Result<ProofQuery> parse_proof_query(const ProofRequest& request) {
-  const auto subject = subject_of(request);
-  if (!subject) return pass(subject);
-  const auto block = block_param(request.block);
-  if (!block) return pass(block);
-  return ProofQuery{*subject, *block};
+  const auto subject = TRY(subject_of(request));
+  const auto block = TRY(block_param(request.block));
+  return ProofQuery{subject, block};
 }
 
 // A node can answer with a true proof of something else, and a script looks at nothing but the exit status.
@@ -100,7 +98,7 @@ bool matches_query(const proof::Proven& proven, const ProofQuery& query) {
 Result<std::string> ask_for_proof(const ProofRequest& request, const ProofQuery& query) {
   const auto& [subject, block] = query;
   const Endpoint& endpoint = request.endpoint;
-  if (const auto reached = connect(endpoint); !reached) return pass(reached);
+  TRY(connect(endpoint));
   sdk::JsonRpcClient node(url_of(endpoint));
   if (endpoint.group.empty()) return node.call("hanse_getProof", nlohmann::json::array({subject, block}).dump());
   return node.call("getProof", nlohmann::json::array({endpoint.group, subject, block}).dump());
@@ -118,9 +116,8 @@ Result<Genesis> trusted_genesis(const ProofRequest& request, const proof::Proof&
 }
 
 Result<VerifiedProof> verify_trusted(const ProofRequest& request, const proof::Proof& proof, const ProofQuery* query = nullptr) {
-  const auto genesis = trusted_genesis(request, proof);
-  if (!genesis) return pass(genesis);
-  const auto proven = proof::verify(*genesis, proof);
+  const auto genesis = TRY(trusted_genesis(request, proof));
+  const auto proven = proof::verify(genesis, proof);
   if (!proven) return fail(proven.error(), "the proof does not hold: {}", printable(proven.error().text));
   if (query != nullptr && !matches_query(*proven, *query))
     return fail(Code::refused, "the node answered with a proof of something else than was asked: ask another node");
@@ -144,29 +141,26 @@ Result<std::string> read_proof_file(const std::string& path) {
 Result<VerifiedProof> make_proof_file(ProofRequest request) {
   if (std::error_code ignored; std::filesystem::exists(request.file, ignored))
     return fail(Code::io, "{} exists: name another file, or remove it", request.file);
-  const auto query = parse_proof_query(request);
-  if (!query) return pass(query);
-  const auto text = ask_for_proof(request, *query);
-  const auto proof = text ? proof::parse_proof(*text) : pass(text);
-  if (!proof) return pass(proof);
-  request.fingerprint = proof::fingerprint_of(proof->genesis);
-  auto verified = verify_trusted(request, *proof, &*query);
+  const auto query = TRY(parse_proof_query(request));
+  const auto text = ask_for_proof(request, query);
+  const auto proof = TRY(text ? proof::parse_proof(*text) : pass(text));
+  request.fingerprint = proof::fingerprint_of(proof.genesis);
+  auto verified = verify_trusted(request, proof, &query);
   if (!verified) return verified;
   const std::string indented = nlohmann::ordered_json::parse(*text, nullptr, false).dump(1) + "\n";
-  if (const auto written = write_small_file(request.file, indented, kPublicMode); !written) return pass(written);
+  TRY(write_small_file(request.file, indented, kPublicMode));
   return verified;
 }
 
 Result<VerifiedProof> check_proof_file(const ProofRequest& request) {
   const auto saved = read_proof_file(request.file);
-  const auto proof = saved ? proof::parse_proof(*saved) : pass(saved);
-  if (!proof) return pass(proof);
+  const auto proof = TRY(saved ? proof::parse_proof(*saved) : pass(saved));
   if (request.genesis_file.empty() && request.fingerprint.empty())
     return fail(
         Code::bad_request,
         "anybody can make up a group and prove anything in it, so name the group that you "
         "mean: --genesis FILE, or --fingerprint DIGITS, from its members and not from whoever gave you the proof");
-  return verify_trusted(request, *proof);
+  return verify_trusted(request, proof);
 }
 
 }  // namespace hanse::admin

@@ -81,17 +81,16 @@ Result<void> choose_usage_source(UsageRequest& options) {
   if (options.group.empty()) options.group = "group0";
   if (options.folder.empty() && options.url.empty()) options.url = "http://127.0.0.1:20200";
   if (!options.url.empty()) return {};
-  const auto nodes = load_nodes(options.folder);
-  if (!nodes) return pass(nodes);
-  for (const LocalNode& one : *nodes) {
+  const auto nodes = TRY(load_nodes(options.folder));
+  for (const LocalNode& one : nodes) {
     if (!is_node_running(one)) continue;  // another chain may have its port
     options.url = native_url(one.config).value_or("");
     if (!options.url.empty() && answers(options.url, options.group)) return {};
   }
   const auto runs_it = [&](const LocalNode& one) { return runs_group(one.config, options.group); };
-  for (const LocalNode& one : *nodes)
+  for (const LocalNode& one : nodes)
     if (const node::GroupFolder* group = find_group(one.config, options.group);
-        group && std::ranges::none_of(*nodes, runs_it))
+        group && std::ranges::none_of(nodes, runs_it))
       return fail(Code::unreachable, "group {} is {}: `hanse group {} {} {}` brings it back", group->id,
                   name_of(group->status), group->status == node::GroupStatus::stopped ? "start" : "recover",
                   options.folder, group->id);

@@ -26,9 +26,8 @@ Result<std::vector<const node::GroupFolder*>> parts_of_sealers(const LocalGroup&
   for (const LocalNode& node : group.nodes) {
     const node::GroupFolder* part = group.part_of(node);
     if (part == nullptr) continue;
-    const auto key = load_key_file(part->key_file);
-    if (!key) return pass(key);
-    if (group.has_sealer(key->public_key)) parts.push_back(part);
+    const auto key = TRY(load_key_file(part->key_file));
+    if (group.has_sealer(key.public_key)) parts.push_back(part);
   }
   return parts;
 }
@@ -39,10 +38,8 @@ Result<Address> governing_account(const node::GroupFolder& group) {
   const std::string file = governance_key_file(group);
   std::error_code failed;
   if (!std::filesystem::exists(file, failed)) {
-    const auto of_node = load_key_file(group.key_file);
-    if (!of_node) return pass(of_node);
-    if (const auto saved = save_node_key_file(file, to_pem(KeyPair::generate(of_node->suite))); !saved)
-      return pass(saved);
+    const auto of_node = TRY(load_key_file(group.key_file));
+    TRY(save_node_key_file(file, to_pem(KeyPair::generate(of_node.suite))));
   }
   const auto key = load_key_file(file);
   return key ? Result<Address>(address_of(key->suite, key->public_key)) : pass(key);
@@ -51,22 +48,19 @@ Result<Address> governing_account(const node::GroupFolder& group) {
 Result<std::vector<Governor>> choose_governors(const LocalGroup& group, std::span<const std::string> named) {
   std::vector<Governor> governors;
   for (const std::string& text : named) {
-    const auto governor = read_governor(text);
-    if (!governor) return pass(governor);
-    governors.push_back(*governor);
+    const auto governor = TRY(read_governor(text));
+    governors.push_back(governor);
   }
   if (!named.empty()) return governors;
-  const auto parts = parts_of_sealers(group);
-  if (!parts) return pass(parts);
-  if (parts->size() < group.members.sealers.size())
+  const auto parts = TRY(parts_of_sealers(group));
+  if (parts.size() < group.members.sealers.size())
     return fail(Code::refused,
                 "{} of {} sealers are in this folder: name all who are to govern with --governor. `hanse committee "
                 "account DIR` tells each owner his account",
-                parts->size(), group.members.sealers.size());
-  for (const node::GroupFolder* part : *parts) {
-    const auto account = governing_account(*part);
-    if (!account) return pass(account);
-    governors.push_back({*account});
+                parts.size(), group.members.sealers.size());
+  for (const node::GroupFolder* part : parts) {
+    const auto account = TRY(governing_account(*part));
+    governors.push_back({account});
   }
   return governors;
 }

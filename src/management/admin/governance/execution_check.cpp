@@ -32,15 +32,13 @@ nlohmann::json peer_entry(const nlohmann::json& status, const char* list, const 
 
 Result<ExecutionSupport> query_execution_support(const std::string& url, const std::string& group) {
   using nlohmann::json;
-  const auto members = ask_members(url, group);
-  if (!members) return pass(members);
-  const auto response = sdk::JsonRpcClient(url).call("getSyncStatus", json::array({group, ""}).dump());
-  if (!response) return pass(response);
-  const json text = json::parse(*response, nullptr, false);
+  const auto members = TRY(ask_members(url, group));
+  const auto response = TRY(sdk::JsonRpcClient(url).call("getSyncStatus", json::array({group, ""}).dump()));
+  const json text = json::parse(response, nullptr, false);
   const json status = json::parse(text.is_string() ? text.get<std::string>() : "", nullptr, false);
   if (!status.contains("nodeID")) return fail(Code::bad_encoding, "{} returned an invalid sync status", url);
-  std::vector<NodeId> nodes = members->observers;
-  for (const Sealer& sealer : members->sealers) nodes.push_back(sealer.node);
+  std::vector<NodeId> nodes = members.observers;
+  for (const Sealer& sealer : members.sealers) nodes.push_back(sealer.node);
   ExecutionSupport support;
   const bool reports_features = status.contains("peerFeatures");
   for (const NodeId& node : nodes) {
@@ -59,12 +57,11 @@ Result<ExecutionSupport> query_execution_support(const std::string& url, const s
 Result<void> check_members_upgraded(const std::string& url, const std::string& group,
                                     std::span<const ProposedChange> changes) {
   if (std::ranges::count(changes, kExecutionKey, &ProposedChange::name) == 0) return {};
-  const auto support = query_execution_support(url, group);
-  if (!support) return pass(support);
+  const auto support = TRY(query_execution_support(url, group));
   std::string lines;
-  for (const NodeId& node : support->outdated)
+  for (const NodeId& node : support.outdated)
     lines += fmt::format("\n  node {:.16} runs an older version", to_hex(node));
-  for (const NodeId& node : support->unknown)
+  for (const NodeId& node : support.unknown)
     lines += fmt::format("\n  the version of node {:.16} is unknown", to_hex(node));
   if (lines.empty()) return {};
   return fail(Code::refused,
@@ -76,9 +73,8 @@ Result<void> check_members_upgraded(const std::string& url, const std::string& g
 Result<std::string> check_execution_rules(GroupClient& group, std::span<const ProposedChange> changes) {
   const bool mints = std::ranges::count(changes, ProposalType::mint, &ProposedChange::type) > 0;
   if (!mints && std::ranges::none_of(changes, sets_gas_price)) return "";
-  const auto enabled = ask_setting(group, kExecutionKey);
-  if (!enabled) return pass(enabled);
-  if (*enabled == "1") return "";
+  const auto enabled = TRY(ask_setting(group, kExecutionKey));
+  if (enabled == "1") return "";
   if (mints) return fail(Code::not_supported, "this group cannot mint coins yet. {}", kUpgradeAdvice);
   return fmt::format(
       "\nWarning: in this group votes cost gas, so governors without coins cannot vote once there is a price. {} to "

@@ -83,10 +83,9 @@ bool has_voted(const CommitteeProposal& proposal, const Address& account) {
 
 // The output of a transaction that succeeded.
 Result<Bytes> send(GroupClient& group, const KeyPair& key, Bytes input) {
-  const auto sent = group.send(key, {.to = kCommitteeManager, .input = std::move(input)});
-  if (!sent) return pass(sent);
-  if (!sent->succeeded) return fail(Code::refused, "{}", sent->message);
-  return sent->output;
+  const auto sent = TRY(group.send(key, {.to = kCommitteeManager, .input = std::move(input)}));
+  if (!sent.succeeded) return fail(Code::refused, "{}", sent.message);
+  return sent.output;
 }
 
 // Unreadable answers read as zero: the caller sees an unknown proposal.
@@ -136,9 +135,8 @@ class Fields {
 
 // All that was written down about it.
 Result<void> read_record(GroupClient& group, NumberedProposal& found) {
-  const auto answer = ask(group, kProposalManager, "getProposalRecord(uint256)", {U256(found.id)});
-  if (!answer) return pass(answer);
-  Fields fields(*answer);
+  const auto answer = TRY(ask(group, kProposalManager, "getProposalRecord(uint256)", {U256(found.id)}));
+  Fields fields(answer);
   CommitteeProposal& proposal = found.proposal;
   proposal.more = fields.changes();
   if (!proposal.more.empty()) proposal.more.erase(proposal.more.begin());
@@ -191,15 +189,13 @@ Result<std::string> ask_setting(GroupClient& group, std::string_view key) {
 }
 
 Result<bool> is_governed(GroupClient& group) {
-  const auto value = ask_setting(group, "auth_check_status");
-  if (!value) return pass(value);
-  return !value->empty() && *value != "0";
+  const auto value = TRY(ask_setting(group, "auth_check_status"));
+  return !value.empty() && value != "0";
 }
 
 Result<Committee> ask_committee(GroupClient& group) {
-  const auto answer = ask(group, kCommittee, "getCommitteeInfo()", {});
-  if (!answer) return pass(answer);
-  Fields fields(*answer);
+  const auto answer = TRY(ask(group, kCommittee, "getCommitteeInfo()", {}));
+  Fields fields(answer);
   Committee committee;
   committee.rates.voted = static_cast<std::uint8_t>(fields.number());
   committee.rates.agreed = static_cast<std::uint8_t>(fields.number());
@@ -207,9 +203,8 @@ Result<Committee> ask_committee(GroupClient& group) {
   for (std::size_t i = 0; i < std::min(accounts.size(), weights.size()); ++i)
     committee.governors.push_back(
         {precompiled::address_in(accounts[i]), static_cast<std::uint32_t>(weights[i].limbs[0])});
-  const auto rules = ask(group, kCommittee, "getWeight(address)", {word(kCommitteeRules)});
-  if (!rules) return pass(rules);
-  committee.rules = static_cast<std::uint8_t>(Fields(*rules).number());
+  const auto rules = TRY(ask(group, kCommittee, "getWeight(address)", {word(kCommitteeRules)}));
+  committee.rules = static_cast<std::uint8_t>(Fields(rules).number());
   if (committee.rules == 0) return committee;
   const auto read = read_details(group, committee);
   return read ? Result<Committee>(std::move(committee)) : pass(read);
@@ -255,9 +250,8 @@ Result<std::vector<KeyPair>> keys_of(const Signers& signers, const std::string& 
                                      const Committee& committee) {
   std::vector<KeyPair> keys;
   if (!signers.from.empty()) {
-    const auto key = find_account(signers.accounts, signers.from, suite);
-    if (!key) return pass(key);
-    keys.push_back(*key);
+    const auto key = TRY(find_account(signers.accounts, signers.from, suite));
+    keys.push_back(key);
     return keys;
   }
   std::error_code failed;
@@ -265,9 +259,8 @@ Result<std::vector<KeyPair>> keys_of(const Signers& signers, const std::string& 
     for (const node::GroupFolder& each : node.config.groups) {
       const std::string file = governance_key_file(each);
       if (each.id != group || !std::filesystem::exists(file, failed)) continue;
-      const auto key = load_key_file(file);
-      if (!key) return pass(key);
-      if (governor_for(committee, account_of(*key))) keys.push_back(*key);
+      const auto key = TRY(load_key_file(file));
+      if (governor_for(committee, account_of(key))) keys.push_back(key);
     }
   if (!keys.empty()) return keys;
   std::string governors;
@@ -292,25 +285,21 @@ Result<NumberedProposal> vote(GroupClient& group, const Committee& committee, st
 
 Result<std::optional<NumberedProposal>> find_open(GroupClient& group, const Committee& committee,
                                                   const std::vector<ProposedChange>& changes) {
-  const auto count = ask_proposal_count(group);
-  if (!count) return pass(count);
-  for (std::uint64_t id = *count; id > 0 && id + kLookedAt > *count; --id) {
-    auto found = ask_proposal(group, committee, id);
-    if (!found) return pass(found);
-    if (found->proposal.status == ProposalStatus::open && found->proposal.changes() == changes)
-      return std::move(*found);
+  const auto count = TRY(ask_proposal_count(group));
+  for (std::uint64_t id = count; id > 0 && id + kLookedAt > count; --id) {
+    auto found = TRY(ask_proposal(group, committee, id));
+    if (found.proposal.status == ProposalStatus::open && found.proposal.changes() == changes)
+      return found;
   }
   return std::nullopt;
 }
 
 Result<NumberedProposal> propose(GroupClient& group, const Committee& committee, std::span<const KeyPair> keys,
                                  const WantedProposal& wanted) {
-  const auto open = find_open(group, committee, wanted.changes);
-  if (!open) return pass(open);
-  if (*open) return vote(group, committee, keys, {(*open)->id});
-  const auto output = send(group, keys.front(), proposal_input(group.suite(), wanted));
-  if (!output) return pass(output);
-  return vote(group, committee, keys.subspan(1), {Fields(*output).number()});
+  const auto open = TRY(find_open(group, committee, wanted.changes));
+  if (open) return vote(group, committee, keys, {open->id});
+  const auto output = TRY(send(group, keys.front(), proposal_input(group.suite(), wanted)));
+  return vote(group, committee, keys.subspan(1), {Fields(output).number()});
 }
 
 Result<void> withdraw(GroupClient& group, const KeyPair& key, std::uint64_t id) {
@@ -323,11 +312,10 @@ Result<bool> set_signers(GroupClient& group, std::span<const KeyPair> keys, cons
   accounts.reserve(wanted.signers.size());
   for (const Signer& signer : wanted.signers) accounts.emplace_back(word(signer.account));
   for (const KeyPair& key : keys) {
-    const auto output = send(
+    const auto output = TRY(send(
         group, key,
-        input_of(group.suite(), "setSigners(address[],uint32)", {abi::list(accounts), U256(wanted.signers_needed)}));
-    if (!output) return pass(output);
-    if (Fields(*output).number() != 0) return true;
+        input_of(group.suite(), "setSigners(address[],uint32)", {abi::list(accounts), U256(wanted.signers_needed)})));
+    if (Fields(output).number() != 0) return true;
   }
   return false;
 }

@@ -39,10 +39,9 @@ Result<void> add_from_hex(std::vector<Id>& ids, std::string_view option, const s
 Result<Founders> own_founders(const std::vector<LocalNode>& nodes, Suite suite) {
   Founders founders;
   for (const LocalNode& node : nodes) {
-    const auto keys = founding_keys(node, suite);
-    if (!keys) return pass(keys);
-    add_once(founders.nodes, keys->node.public_key);
-    add_once(founders.governors, address_of(suite, keys->governor.public_key));
+    const auto keys = TRY(founding_keys(node, suite));
+    add_once(founders.nodes, keys.node.public_key);
+    add_once(founders.governors, address_of(suite, keys.governor.public_key));
   }
   return founders;
 }
@@ -93,13 +92,12 @@ Result<void> set_in_genesis(Genesis& genesis, const std::string& setting) {
 }
 
 Result<Genesis> founding_genesis(const FoundingRequest& request, const std::vector<LocalNode>& nodes) {
-  const auto founders = all_founders(request, nodes);
-  if (!founders) return pass(founders);
+  const auto founders = TRY(all_founders(request, nodes));
   ChainPlan plan = request.plan;
   plan.chain_id = nodes.front().config.chain_id;
   plan.groups = {{request.id, request.suite()}};
   if (plan.web3_chain_id == 0) plan.web3_chain_id = web3_chain_id_for(plan.chain_id, request.id);
-  auto genesis = planned_genesis(plan, 0, *founders,
+  auto genesis = planned_genesis(plan, 0, founders,
                                  std::chrono::system_clock::now().time_since_epoch() / std::chrono::milliseconds(1));
   if (!genesis) return genesis;
   auto done = add_from_hex(genesis->config.observers, "--observer", request.observers);
@@ -113,7 +111,7 @@ Result<void> check_nodes_take(const FoundingRequest& request, const std::vector<
   if (request.web3 && config.suite == Suite::sm)
     return fail(Code::bad_config, "--web3: Ethereum's clients cannot use a group of the sm suite");
   for (const LocalNode& node : nodes) {
-    if (auto joinable = check_joinable(node, genesis); !joinable) return joinable;
+    TRY(check_joinable(node, genesis));
     for (const node::GroupFolder& group : node.config.groups) {
       const auto other = Genesis::load(group.genesis_file);
       if (other && group.id != config.group_id && config.suite == Suite::standard &&
@@ -207,10 +205,9 @@ Result<void> join_nodes(const FoundingRequest& request, std::vector<LocalNode>& 
                   "{}. Group {} needs no further vote: stop both, run `hanse group join {} {} --no-proposal{}`, and "
                   "start them again",
                   stopped.error().text, id, request.folder, request.file, flags);
-    const auto group = group_folder(node, id);
-    if (!group) return pass(group);
-    const node::GroupFolder folder = group->value_or(node::group_in(id, node.folder + "/groups/" + id));
-    if (auto current = check_pair_may_start_group(node, folder); !current) return current;
+    const auto group = TRY(group_folder(node, id));
+    const node::GroupFolder folder = group.value_or(node::group_in(id, node.folder + "/groups/" + id));
+    TRY(check_pair_may_start_group(node, folder));
   }
   return apply_group_change(nodes, id, request.command(),
                             [&](std::size_t i) { return write_joined(nodes[i], genesis, request.web3); }, notify);
@@ -219,10 +216,9 @@ Result<void> join_nodes(const FoundingRequest& request, std::vector<LocalNode>& 
 Result<FoundedGroup> agree_and_join(const FoundingRequest& request, std::vector<LocalNode>& nodes, const Genesis& genesis,
                               const FoundingCommittee* asked, bool proposes, const Notify& notify) {
   const std::string& id = genesis.config.group_id;
-  const auto agreed = asked ? agree_on(request, *asked, genesis, proposes) : std::optional<NumberedProposal>();
-  if (!agreed) return pass(agreed);
+  const auto agreed = TRY(asked ? agree_on(request, *asked, genesis, proposes) : std::optional<NumberedProposal>());
   FoundedGroup founded{genesis, request.file};
-  if (const std::optional<NumberedProposal>& proposal = *agreed; proposal && asked) {
+  if (const std::optional<NumberedProposal>& proposal = agreed; proposal && asked) {
     const ProposalStatus status = proposal->proposal.status;
     founded.proposal = proposal->id;
     founded.state = fmt::format("proposal {} of {} is {}", proposal->id, asked->group.id, text_of(status));
@@ -266,38 +262,31 @@ Result<FoundedGroup> group_new(const FoundingRequest& given, const Notify& notif
   FoundingRequest request = given;
   pass_over_removed(request, nodes);
   if (!request.plan.has_execution_v2.has_value() && needs_execution_v1(request)) request.plan.has_execution_v2 = false;
-  auto genesis = founding_genesis(request, nodes);
-  if (!genesis) return pass(genesis);
+  auto genesis = TRY(founding_genesis(request, nodes));
   request.file = written_genesis_file(request);
-  if (const auto earlier = Genesis::load(request.file)) genesis->timestamp_ms = earlier->timestamp_ms;
-  if (const auto taken = check_nodes_take(request, nodes, *genesis); !taken) return pass(taken);
+  if (const auto earlier = Genesis::load(request.file)) genesis.timestamp_ms = earlier->timestamp_ms;
+  TRY(check_nodes_take(request, nodes, genesis));
   for (const LocalNode& other : load_nodes(request.folder).value_or(nodes))
-    if (const auto same = find_group(other.config, request.id) ? check_joinable(other, *genesis) : Result<void>();
-        !same)
-      return pass(same);
-  const auto asked = founding_committee(request, nodes.front());
-  if (!asked) return pass(asked);
-  if (const FoundingCommittee* one = asked->get())
-    if (const auto free = find_founding(*one->group.client, one->committee, *genesis); !free) return pass(free);
-  if (const auto written = write_small_file(request.file, genesis->to_text(), kPublicMode); !written)
-    return pass(written);
-  return agree_and_join(request, nodes, *genesis, asked->get(), true, notify);
+    TRY(find_group(other.config, request.id) ? check_joinable(other, genesis) : Result<void>());
+  const auto asked = TRY(founding_committee(request, nodes.front()));
+  if (const FoundingCommittee* one = asked.get())
+    TRY(find_founding(*one->group.client, one->committee, genesis));
+  TRY(write_small_file(request.file, genesis.to_text(), kPublicMode));
+  return agree_and_join(request, nodes, genesis, asked.get(), true, notify);
 }
 
 // Without --node only the founders among the folder's nodes join, if it has any.
 Result<FoundedGroup> group_join(const FoundingRequest& request, const Notify& notify) {
   auto [locks, nodes] = TRY(lock_target_nodes(request, notify));
-  const auto genesis = Genesis::load(request.file);
-  if (!genesis) return pass(genesis);
+  const auto genesis = TRY(Genesis::load(request.file));
   const auto is_outsider = [&](const LocalNode& node) {
-    const auto keys = founding_keys(node, genesis->config.suite);
-    return keys && !is_member(genesis->config, keys->node.public_key);
+    const auto keys = founding_keys(node, genesis.config.suite);
+    return keys && !is_member(genesis.config, keys->node.public_key);
   };
   if (request.nodes.empty() && !std::ranges::all_of(nodes, is_outsider)) std::erase_if(nodes, is_outsider);
-  if (const auto taken = check_nodes_take(request, nodes, *genesis); !taken) return pass(taken);
-  const auto asked = founding_committee(request, nodes.front());
-  if (!asked) return pass(asked);
-  return agree_and_join(request, nodes, *genesis, asked->get(), false, notify);
+  TRY(check_nodes_take(request, nodes, genesis));
+  const auto asked = TRY(founding_committee(request, nodes.front()));
+  return agree_and_join(request, nodes, genesis, asked.get(), false, notify);
 }
 
 // After `new` or `join` gave `first`. The folder is not locked meanwhile: votes may take days, in which the node that
@@ -307,18 +296,16 @@ Result<FoundedGroup> join_once_decided(FoundingRequest request, FoundedGroup fir
   const auto genesis = Genesis::load(request.file);
   const auto nodes = load_nodes(request.folder);
   if (!genesis || !nodes) return genesis ? pass(nodes) : pass(genesis);
-  const auto asked = founding_committee(request, nodes->front());
-  if (!asked) return pass(asked);
-  if (!*asked) return first;
-  GroupClient& client = *(*asked)->group.client;
-  auto found = find_founding(client, (*asked)->committee, *genesis);
-  if (!found) return pass(found);
-  std::optional<NumberedProposal>& proposal = *found;
+  const auto asked = TRY(founding_committee(request, nodes->front()));
+  if (!asked) return first;
+  GroupClient& client = *asked->group.client;
+  auto found = TRY(find_founding(client, asked->committee, *genesis));
+  std::optional<NumberedProposal>& proposal = found;
   if (!proposal) return first;
   if (proposal->proposal.status == ProposalStatus::open) on_wait();
   while (proposal->proposal.status == ProposalStatus::open) {
     std::this_thread::sleep_for(std::chrono::seconds(1));
-    if (auto later = ask_proposal(client, (*asked)->committee, proposal->id)) proposal = std::move(*later);
+    if (auto later = ask_proposal(client, asked->committee, proposal->id)) proposal = std::move(*later);
   }
   return group_join(request, notify);
 }

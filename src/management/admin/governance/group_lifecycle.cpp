@@ -19,9 +19,8 @@ using node::GroupStatus;
 Result<std::vector<GroupFolder>> folders_of_group(const GroupTarget& target, std::vector<LocalNode>& nodes) {
   std::vector<GroupFolder> folders;
   for (LocalNode& node : std::exchange(nodes, {})) {
-    const auto found = group_folder(node, target.id);
-    if (!found) return pass(found);
-    const std::optional<GroupFolder>& group = *found;
+    const auto found = TRY(group_folder(node, target.id));
+    const std::optional<GroupFolder>& group = found;
     if (!group && !target.nodes.empty()) return fail(Code::group_not_found, "{} has no group {}", node.name, target.id);
     if (!group) continue;
     folders.push_back(*group);
@@ -35,9 +34,8 @@ Result<std::vector<GroupFolder>> folders_of_group(const GroupTarget& target, std
 Result<std::set<NodeId>> node_ids_in(const std::vector<GroupFolder>& folders) {
   std::set<NodeId> ids;
   for (const GroupFolder& group : folders) {
-    const auto key = load_key_file(group.key_file);
-    if (!key) return pass(key);
-    ids.insert(key->public_key);
+    const auto key = TRY(load_key_file(group.key_file));
+    ids.insert(key.public_key);
   }
   return ids;
 }
@@ -58,10 +56,9 @@ Result<void> check_may_stop(const GroupTarget& target, const std::vector<GroupFo
   if (!group && !target.force && std::ranges::any_of(target_nodes(target).value_or(std::vector<LocalNode>()), runs_it))
     return fail(Code::refused, "the quorum cannot be checked: {}. --force goes on without that", group.error().text);
   if (!group || target.force || !check_remaining_quorum(target, group->members)) return {};
-  const auto own = node_ids_in(folders);
-  if (!own) return pass(own);
+  const auto own = TRY(node_ids_in(folders));
   std::erase_if(group->members.answering,
-                [&](const NodeId& id) { return own->contains(id) || !group->has_sealer(id); });
+                [&](const NodeId& id) { return own.contains(id) || !group->has_sealer(id); });
   return group->members.answering.empty() ? Result<void>() : check_remaining_quorum(target, group->members);
 }
 
@@ -93,9 +90,8 @@ Result<std::vector<OpenProposal>> take_out_of_group(const GroupTarget& target,
                 "{}. A node must run the group to leave it; if it has left already, use `hanse group stop`",
                 group.error().text);
   if (!leaving) return pass(leaving);
-  const auto order = plan_departures(target, group->members, *leaving);
-  if (!order) return pass(order);
-  if (const auto decides = order->empty() ? Result<void>() : check_decides(*group); !decides) return pass(decides);
+  const auto order = TRY(plan_departures(target, group->members, *leaving));
+  TRY(order.empty() ? Result<void>() : check_decides(*group));
   std::map<NodeId, std::string> urls;
   for (const LocalNode& node : group->nodes) {
     const auto url =
@@ -106,13 +102,11 @@ Result<std::vector<OpenProposal>> take_out_of_group(const GroupTarget& target,
   const auto stays = std::ranges::find_if(
       urls, [&](const auto& one) { return !leaving->contains(one.first) && group->has_sealer(one.first); });
   std::vector<OpenProposal> open;
-  for (const NodeId& id : *order) {
+  for (const NodeId& id : order) {
     const auto way = stays != urls.end() ? stays : urls.find(id);
     if (way == urls.end()) return fail(Code::unreachable, "a node must run group {} to leave it", target.id);
-    const auto changed =
-        change_member({way->second, target.id, id, Step::leave}, {target.from, target.accounts, group->nodes});
-    if (!changed) return pass(changed);
-    if (const std::optional<OpenProposal>& proposal = *changed) open.push_back(*proposal);
+    const auto changed = TRY(change_member({way->second, target.id, id, Step::leave}, {target.from, target.accounts, group->nodes}));
+    if (const std::optional<OpenProposal>& proposal = changed) open.push_back(*proposal);
   }
   return open;
 }
@@ -147,22 +141,19 @@ std::string steps_after_departure(const GroupTarget& target, const std::vector<L
 Result<GroupChange> change_group_status(const GroupTarget& target, GroupVerb verb, const Notify& notify) {
   LockedNodes locked = TRY(lock_target_nodes(target, notify));
   std::vector<LocalNode>& nodes = locked.nodes;
-  const auto folders = folders_of_group(target, nodes);
-  if (!folders) return pass(folders);
+  const auto folders = TRY(folders_of_group(target, nodes));
   if (const auto stopped = check_pairs_stopped(nodes); !stopped && verb != GroupVerb::leave) return pass(stopped);
   std::vector<GroupStatus> wanted;
   for (const LocalNode& node : nodes) {  // all of them before the first is changed
-    const auto status = next_group_status(verb, node, (*folders)[wanted.size()]);
-    if (!status) return pass(status);
-    wanted.push_back(*status);
+    const auto status = TRY(next_group_status(verb, node, folders[wanted.size()]));
+    wanted.push_back(status);
   }
   if (verb == GroupVerb::leave && !resumes_departure(target, nodes)) {
-    const auto open = take_out_of_group(target, *folders);
-    if (!open) return pass(open);
-    if (!open->empty()) return GroupChange{.undecided = *open};
+    const auto open = TRY(take_out_of_group(target, folders));
+    if (!open.empty()) return GroupChange{.undecided = open};
   }
-  auto done = verb == GroupVerb::stop || verb == GroupVerb::remove ? check_may_stop(target, *folders) : Result<void>();
-  const auto write_status = [&](std::size_t i) { return set_group_status(nodes[i], (*folders)[i], wanted[i]); };
+  auto done = verb == GroupVerb::stop || verb == GroupVerb::remove ? check_may_stop(target, folders) : Result<void>();
+  const auto write_status = [&](std::size_t i) { return set_group_status(nodes[i], folders[i], wanted[i]); };
   if (done) done = apply_group_change(nodes, target.id, target.command(), write_status, notify);
   if (!done) return pass(done);
   return GroupChange{list_groups(nodes, target.id), verb == GroupVerb::leave ? steps_after_departure(target, nodes) : ""};
@@ -178,7 +169,7 @@ Result<GroupStatus> next_group_status(GroupVerb verb, const LocalNode& node, con
                 "group {} was removed from {}: `hanse group recover` brings it back, and --node names other nodes",
                 group.id, node.name);
   if (verb == GroupVerb::start) {
-    if (const auto current = check_pair_may_start_group(node, group); !current) return pass(current);
+    TRY(check_pair_may_start_group(node, group));
     return GroupStatus::running;
   }
   if (runs_group(node.config, group.id) &&
@@ -203,7 +194,7 @@ Result<std::vector<NodeId>> plan_departures(const GroupTarget& target, GroupMemb
       return fail(Code::refused,
                   "group {} would have no sealer left: --node names who leaves, and `hanse group remove` ends it",
                   target.id);
-    if (const auto kept = sealed ? check_remaining_quorum(target, members) : Result<void>(); !kept) return pass(kept);
+    TRY(sealed ? check_remaining_quorum(target, members) : Result<void>());
   }
   return order;
 }

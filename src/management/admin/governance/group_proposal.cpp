@@ -53,18 +53,16 @@ std::optional<std::string> founding_words(const ProposedChange& change) {
 Result<std::optional<NumberedProposal>> find_founding(GroupClient& group, const Committee& committee,
                                                       const Genesis& genesis) {
   const std::vector<ProposedChange> changes = founding_changes(genesis);
-  const auto id = ask_last_proposal(group, changes.front());
-  if (!id) return pass(id);
-  if (*id == 0) return std::nullopt;
-  auto found = ask_proposal(group, committee, *id);
-  if (!found) return pass(found);
-  const auto& proposal = found->proposal;
-  if (proposal.changes() == changes) return std::move(*found);
+  const auto id = TRY(ask_last_proposal(group, changes.front()));
+  if (id == 0) return std::nullopt;
+  auto found = TRY(ask_proposal(group, committee, id));
+  const auto& proposal = found.proposal;
+  if (proposal.changes() == changes) return found;
   if (proposal.status != ProposalStatus::open && proposal.status != ProposalStatus::passed) return std::nullopt;
   return fail(Code::refused,
               "the id {} is taken: {} has proposed another genesis for it (proposal {}, {}). Join with that one, or "
               "choose another id",
-              genesis.config.group_id, to_hex0x(proposal.proposer), *id, text_of(proposal.status));
+              genesis.config.group_id, to_hex0x(proposal.proposer), id, text_of(proposal.status));
 }
 
 }  // namespace hanse::admin

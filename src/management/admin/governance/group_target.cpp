@@ -138,19 +138,17 @@ std::vector<ListedNode> list_groups(const std::vector<LocalNode>& nodes, const s
 
 // A node that cannot be read is named, and does not keep the others from being listed.
 Result<GroupListing> group_list(const GroupTarget& target) {
-  const auto folders = node_folders(target.folder);
-  if (!folders) return pass(folders);
+  const auto folders = TRY(node_folders(target.folder));
   std::vector<LocalNode> all;
   std::map<std::string, std::string> errors;
-  for (const std::string& folder : *folders) {
+  for (const std::string& folder : folders) {
     auto node = load_node(folder);
     all.push_back(node ? std::move(*node) : node_with_groups_only(folder));
     if (!node) errors[all.back().name] = node.error().text;
   }
-  const auto nodes = named_among(std::move(all), target);
-  if (!nodes) return pass(nodes);
-  std::erase_if(errors, [&](const auto& one) { return std::ranges::count(*nodes, one.first, &LocalNode::name) == 0; });
-  return GroupListing{.errors = std::move(errors), .proposed = list_proposed_groups(target.folder), .nodes = list_groups(*nodes, "")};
+  const auto nodes = TRY(named_among(std::move(all), target));
+  std::erase_if(errors, [&](const auto& one) { return std::ranges::count(nodes, one.first, &LocalNode::name) == 0; });
+  return GroupListing{.errors = std::move(errors), .proposed = list_proposed_groups(target.folder), .nodes = list_groups(nodes, "")};
 }
 
 }  // namespace hanse::admin

@@ -18,27 +18,23 @@ bool LocalGroup::has_sealer(const NodeId& node) const {
 }
 
 Result<LocalGroup> find_local_group(const std::string& folder, const std::string& id) {
-  auto nodes = load_nodes(folder);
-  if (!nodes) return pass(nodes);
-  const auto running = std::ranges::find_if(*nodes, [&](const LocalNode& node) {
+  auto nodes = TRY(load_nodes(folder));
+  const auto running = std::ranges::find_if(nodes, [&](const LocalNode& node) {
     return is_node_running(node) && (id.empty() || runs_group(node.config, id)) && native_url(node.config);
   });
-  const auto url = running == nodes->end() ? std::nullopt : native_url(running->config);
+  const auto url = running == nodes.end() ? std::nullopt : native_url(running->config);
   if (!url)
     return fail(Code::unreachable, "no node of {} runs {}here with a native RPC port or an RPC service", folder,
                 id.empty() ? "" : "group " + id + " ");
   LocalGroup group{.id = id.empty() ? running->config.groups.front().id : id, .chain_id = running->config.chain_id};
-  auto client = connect_native(*url, group.id);
-  if (!client) return pass(client);
-  auto members = ask_members(*url, group.id);
-  if (!members) return pass(members);
-  const auto status = ask_status(*url, group.id);
-  if (!status) return pass(status);
-  group.nodes = std::move(*nodes);
+  auto client = TRY(connect_native(*url, group.id));
+  auto members = TRY(ask_members(*url, group.id));
+  const auto status = TRY(ask_status(*url, group.id));
+  group.nodes = std::move(nodes);
   group.url = *url;
-  group.client = std::move(*client);
-  group.members = std::move(*members);
-  group.head = status->block_number;
+  group.client = std::move(client);
+  group.members = std::move(members);
+  group.head = status.block_number;
   return group;
 }
 
@@ -48,13 +44,11 @@ Result<std::vector<KeyPair>> keys_of_sealers(const LocalGroup& group) {
     const node::GroupFolder* part = group.part_of(node);
     const auto url = native_url(node.config);
     if (part == nullptr || !is_node_running(node) || !url) continue;
-    const auto client = connect_native(*url, group.id);
-    if (!client) return pass(client);
-    if (const auto count = ask_act_count(**client); !count)
+    const auto client = TRY(connect_native(*url, group.id));
+    if (const auto count = ask_act_count(*client); !count)
       return fail(count.error(), "{}: {}; update all nodes of the group first", node.folder, count.error().text);
-    const auto key = load_key_file(part->key_file);
-    if (!key) return pass(key);
-    if (group.has_sealer(key->public_key)) keys.push_back(*key);
+    const auto key = TRY(load_key_file(part->key_file));
+    if (group.has_sealer(key.public_key)) keys.push_back(key);
   }
   if (!keys.empty()) return keys;
   return fail(Code::not_found, "no sealer of group {} runs in this folder", group.id);

@@ -24,10 +24,9 @@ Bytes input_for(Suite suite, const MemberOrder& order) {
 }
 
 Result<void> change_openly(GroupClient& group, const MemberOrder& order, const Signers& signers) {
-  const auto key = signers.from.empty() ? KeyPair::generate(group.suite())
-                                        : find_account(signers.accounts, signers.from, group.suite());
-  if (!key) return pass(key);
-  const auto sent = group.send(*key, {.to = built_in(0x1003), .input = input_for(group.suite(), order)});
+  const auto key = TRY(signers.from.empty() ? KeyPair::generate(group.suite())
+                                        : find_account(signers.accounts, signers.from, group.suite()));
+  const auto sent = group.send(key, {.to = built_in(0x1003), .input = input_for(group.suite(), order)});
   if (!sent && sent.error().code == Code::insufficient_funds && signers.from.empty())
     return fail(Code::insufficient_funds, "gas has a price in group {}: choose an account that has coins with --from",
                 order.group);
@@ -46,35 +45,29 @@ ProposedChange change_of(const MemberOrder& order) {
 
 // Nobody has to vote about what is so already.
 Result<bool> is_so(const MemberOrder& order) {
-  const auto members = ask_members(order.url, order.group);
-  if (!members) return pass(members);
-  if (order.step == Step::observe) return std::ranges::find(members->observers, order.node) != members->observers.end();
-  const auto sealer = std::ranges::find(members->sealers, order.node, &Sealer::node);
-  return order.step == Step::seal && sealer != members->sealers.end() && sealer->weight == order.weight;
+  const auto members = TRY(ask_members(order.url, order.group));
+  if (order.step == Step::observe) return std::ranges::find(members.observers, order.node) != members.observers.end();
+  const auto sealer = std::ranges::find(members.sealers, order.node, &Sealer::node);
+  return order.step == Step::seal && sealer != members.sealers.end() && sealer->weight == order.weight;
 }
 
 }  // namespace
 
 Result<std::optional<OpenProposal>> change_member(const MemberOrder& order, const Signers& signers) {
-  const auto group = connect_native(order.url, order.group);
-  if (!group) return pass(group);
-  const auto governed = is_governed(**group);
-  if (!governed) return pass(governed);
-  if (!*governed) {
-    const auto changed = change_openly(**group, order, signers);
+  const auto group = TRY(connect_native(order.url, order.group));
+  const auto governed = TRY(is_governed(*group));
+  if (!governed) {
+    const auto changed = change_openly(*group, order, signers);
     return changed ? Result<std::optional<OpenProposal>>(std::nullopt) : pass(changed);
   }
-  const auto done = is_so(order);
-  if (!done) return pass(done);
-  if (*done) return std::nullopt;
-  const auto committee = ask_committee(**group);
-  if (!committee) return pass(committee);
-  const auto keys = keys_of(signers, order.group, (*group)->suite(), *committee);
-  if (!keys) return pass(keys);
-  const auto proposal = propose(**group, *committee, *keys, {{change_of(order)}});
+  const auto done = TRY(is_so(order));
+  if (done) return std::nullopt;
+  const auto committee = TRY(ask_committee(*group));
+  const auto keys = TRY(keys_of(signers, order.group, group->suite(), committee));
+  const auto proposal = propose(*group, committee, keys, {{change_of(order)}});
   if (!proposal) return fail(proposal.error(), "group {}: {}", order.group, proposal.error().text);
   if (proposal->proposal.status == ProposalStatus::passed) return std::nullopt;
-  return OpenProposal{proposal->id, votes_text(*proposal, *committee)};
+  return OpenProposal{proposal->id, votes_text(*proposal, committee)};
 }
 
 }  // namespace hanse::admin

@@ -95,13 +95,10 @@ Result<std::vector<GroupSeat>> seats_of(const MembershipRequest& options, const 
                                      const Subject& subject, Step step = Step::observe) {
   std::vector<GroupSeat> seats;
   for (const std::string& group : groups_concerned(options, nodes, subject, step)) {
-    const auto url = url_of_another(nodes, subject, group);
-    if (!url) return pass(url);
-    const auto id = id_in(subject, group);
-    if (!id) return pass(id);
-    auto members = ask_members(*url, group);
-    if (!members) return pass(members);
-    seats.push_back({group, *id, *url, std::move(*members)});
+    const auto url = TRY(url_of_another(nodes, subject, group));
+    const auto id = TRY(id_in(subject, group));
+    auto members = TRY(ask_members(url, group));
+    seats.push_back({group, id, url, std::move(members)});
   }
   if (seats.empty()) return fail(Code::group_not_found, "the chain has no group {} that runs", options.group);
   if (!subject.local) drop_private_groups(seats);
@@ -130,22 +127,20 @@ Result<void> wait_until_synced(const node::NodeConfig& config, const GroupSeat& 
 }
 
 Result<MembershipResult> apply_step(const MembershipRequest& options, const std::vector<LocalNode>& nodes, const Subject& subject, Step step) {
-  const auto seats = seats_of(options, nodes, subject, step);
-  if (!seats) return pass(seats);
-  for (const GroupSeat& seat : *seats)             // all of them before the first is changed
-    if (const auto good = check_keeps_quorum(options, seat, sealers_after(seat, step, options.weight)); !good) return pass(good);
+  const auto seats = TRY(seats_of(options, nodes, subject, step));
+  for (const GroupSeat& seat : seats)             // all of them before the first is changed
+    TRY(check_keeps_quorum(options, seat, sealers_after(seat, step, options.weight)));
   MembershipResult result{.node = subject.name, .step = step};
-  for (const GroupSeat& seat : *seats) {
+  for (const GroupSeat& seat : seats) {
     if (step == Step::leave && subject.local && !is_member_at(seat)) {  // an interrupted run removed it
       result.groups.push_back({seat, seat.members.sealers, std::nullopt});
       continue;
     }
     if (step == Step::seal && subject.local && !options.force)
-      if (const auto there = wait_until_synced(subject.local->config, seat, subject.name); !there) return pass(there);
+      TRY(wait_until_synced(subject.local->config, seat, subject.name));
     const MemberOrder order{seat.url, seat.group, seat.id, step, options.weight};
-    const auto proposal = change_member(order, {options.from, options.accounts, nodes});
-    if (!proposal) return pass(proposal);
-    result.groups.push_back({seat, sealers_after(seat, step, options.weight), *proposal});
+    const auto proposal = TRY(change_member(order, {options.from, options.accounts, nodes}));
+    result.groups.push_back({seat, sealers_after(seat, step, options.weight), proposal});
   }
   return result;
 }
@@ -161,24 +156,23 @@ std::optional<std::string> half_added_node(const MembershipRequest& options, con
 Result<std::string> create_node(const MembershipRequest& options, ChangeJournal& journal) {
   auto folder = next_node_folder(options.folder);
   if (!folder) return folder;
-  if (const auto begun = journal.commit("node add", {folder_name(*folder)}); !begun) return pass(begun);
+  TRY(journal.commit("node add", {folder_name(*folder)}));
   const auto joining = options.by_snapshot ? node::Joining::snapshot : node::Joining::replay;
   folder = write_new_node(options.folder, options.site, joining, options.group);
   if (!folder) journal.finish();
-  else if (const auto synced = sync_path(options.folder); !synced) return pass(synced);
+  else TRY(sync_path(options.folder));
   return folder;
 }
 
 // A resumed command must not demote a node that seals already.
 Result<MembershipResult> admit_node(const MembershipRequest& options, const std::vector<LocalNode>& nodes, const Subject& subject) {
-  const auto seats = seats_of(options, nodes, subject);
-  if (!seats) return pass(seats);
+  const auto seats = TRY(seats_of(options, nodes, subject));
   const auto seals = [](const GroupSeat& seat) {
     return std::ranges::count(seat.members.sealers, seat.id, &Sealer::node) > 0;
   };
-  if (std::ranges::none_of(*seats, seals)) return apply_step(options, nodes, subject, Step::observe);
+  if (std::ranges::none_of(seats, seals)) return apply_step(options, nodes, subject, Step::observe);
   MembershipResult result{.node = subject.name, .step = Step::seal};
-  for (const GroupSeat& seat : *seats)
+  for (const GroupSeat& seat : seats)
     if (seals(seat)) result.groups.push_back({seat, seat.members.sealers, std::nullopt});
   return result;
 }
@@ -196,34 +190,30 @@ void discard_unless_admitted(const MembershipRequest& options, const std::vector
 
 // Registered before it starts, so that the others let it in at once.
 Result<MembershipResult> add_or_resume_node(const MembershipRequest& options, ChangeJournal& journal, const Notify& notify) {
-  auto nodes = load_nodes(options.folder);
-  if (!nodes) return pass(nodes);
+  auto nodes = TRY(load_nodes(options.folder));
   const auto resumed = half_added_node(options, journal);
   if (resumed) notify("resuming the interrupted `node add` of " + *resumed);
-  const auto folder = resumed ? Result<std::string>(*resumed) : create_node(options, journal);
-  if (!folder) return pass(folder);
-  auto node = load_node(*folder);
-  if (!node) return pass(node);
-  std::erase_if(*nodes, [&](const LocalNode& one) { return one.name == node->name; });
-  Subject subject{node->name, *node, {}};
-  auto changed = admit_node(options, *nodes, subject);
+  const auto folder = TRY(resumed ? Result<std::string>(*resumed) : create_node(options, journal));
+  auto node = TRY(load_node(folder));
+  std::erase_if(nodes, [&](const LocalNode& one) { return one.name == node.name; });
+  Subject subject{node.name, node, {}};
+  auto changed = admit_node(options, nodes, subject);
   if (!changed) {
-    if (!resumed && changed.error().code != Code::timeout) discard_unless_admitted(options, *nodes, *node, journal);
+    if (!resumed && changed.error().code != Code::timeout) discard_unless_admitted(options, nodes, node, journal);
     return pass(changed);
   }
   if (!changed->is_decided()) {
-    changed->unstarted_folder = *folder;
+    changed->unstarted_folder = folder;
     return changed;
   }
-  Processes processes = processes_of_site(*folder);
-  if (const auto started = start_all(processes); !started) return pass(started);
-  subject.local = *node;
-  const auto seats = seats_of(options, *nodes, subject);
-  if (!seats) return pass(seats);
-  for (const GroupSeat& seat : *seats)
-    if (const auto there = wait_until_synced(node->config, seat, subject.name); !there) return pass(there);
+  Processes processes = processes_of_site(folder);
+  TRY(start_all(processes));
+  subject.local = node;
+  const auto seats = TRY(seats_of(options, nodes, subject));
+  for (const GroupSeat& seat : seats)
+    TRY(wait_until_synced(node.config, seat, subject.name));
   if (!options.seals) return changed;
-  return apply_step(options, *nodes, subject, Step::seal);
+  return apply_step(options, nodes, subject, Step::seal);
 }
 
 }  // namespace
@@ -248,32 +238,29 @@ Sealers sealers_after(const GroupSeat& seat, Step step, Weight weight) {
 }
 
 Result<MembershipResult> change_membership(const MembershipRequest& options, Step step) {
-  const auto nodes = load_nodes(options.folder);
-  if (!nodes) return pass(nodes);
-  const auto subject = find_subject(*nodes, options.node);
-  if (!subject) return pass(subject);
-  const bool stops_node = step == Step::leave && subject->local && options.group.empty();
+  const auto nodes = TRY(load_nodes(options.folder));
+  const auto subject = TRY(find_subject(nodes, options.node));
+  const bool stops_node = step == Step::leave && subject.local && options.group.empty();
   if (stops_node && !options.force)
-    if (const auto safe = check_channel_quorums_after_stop(*subject->local); !safe) return pass(safe);
-  auto changed = apply_step(options, *nodes, *subject, step);
+    TRY(check_channel_quorums_after_stop(*subject.local));
+  auto changed = apply_step(options, nodes, subject, step);
   if (!changed) return pass(changed);
   if (!changed->is_decided() || !stops_node) return changed;
-  changed->has_remote_standby = has_remote_member(subject->local->config);
+  changed->has_remote_standby = has_remote_member(subject.local->config);
   // Clients would read old blocks from it. Its services stay if other nodes stand behind them.
-  Processes leaving = processes_of_site(subject->local->folder);
+  Processes leaving = processes_of_site(subject.local->folder);
   if (std::ranges::count(leaving, Role::node, &LocalProcess::role) > 1) {
     leaving.resize(1);
-    std::ranges::move(standbys_in(subject->local->folder), std::back_inserter(leaving));
+    std::ranges::move(standbys_in(subject.local->folder), std::back_inserter(leaving));
   }
   TRY(stop_all(leaving));
   return changed;
 }
 
 Result<MembershipResult> add_chain_node(const MembershipRequest& options, const Notify& notify) {
-  auto journal = ChangeJournal::open(options.folder, "node-add");
-  if (!journal) return pass(journal);
-  auto result = add_or_resume_node(options, *journal, notify);
-  if (result) journal->finish();
+  auto journal = TRY(ChangeJournal::open(options.folder, "node-add"));
+  auto result = add_or_resume_node(options, journal, notify);
+  if (result) journal.finish();
   return result;
 }
 

@@ -34,9 +34,8 @@ Result<void> read_number(const std::string& text, Number& number) {
 }
 
 Result<void> read_account(const std::string& text, Address& account) {
-  const auto address = address_of_text(text);
-  if (!address) return pass(address);
-  account = *address;
+  const auto address = TRY(address_of_text(text));
+  account = address;
   return {};
 }
 
@@ -154,9 +153,8 @@ Result<std::vector<ProposedChange>> read_changes(Words words) {
   for (bool more = true; more;) {
     const auto end = std::ranges::find(words, kAnd);
     const auto size = static_cast<std::size_t>(end - words.begin());
-    auto change = read_change(words.first(size));
-    if (!change) return pass(change);
-    changes.push_back(std::move(*change));
+    auto change = TRY(read_change(words.first(size)));
+    changes.push_back(std::move(change));
     more = end != words.end();
     if (more) words = words.subspan(size + 1);
   }

@@ -22,21 +22,18 @@ struct MemberForecast {
 };
 
 Result<MemberForecast> forecast_members(const GovernedGroup& group, const std::vector<ProposedChange>& changes) {
-  const auto members = ask_members(group.url, group.id);
-  if (!members) return pass(members);
-  const auto setting = ask_setting(*group.client, kSeatsKey);
-  if (!setting) return pass(setting);
+  const auto members = TRY(ask_members(group.url, group.id));
+  const auto setting = TRY(ask_setting(*group.client, kSeatsKey));
   std::size_t seats = Rotation().seats;
-  std::from_chars(setting->data(), setting->data() + setting->size(), seats);
-  return MemberForecast{*members, members_after(*members, seats, changes)};
+  std::from_chars(setting.data(), setting.data() + setting.size(), seats);
+  return MemberForecast{members, members_after(members, seats, changes)};
 }
 
 // Describes what the changes do to the group's fault tolerance. Returns an empty string if they do nothing.
 Result<std::string> effect_on_members(const GovernedGroup& group, const std::vector<ProposedChange>& changes) {
-  const auto forecast = forecast_members(group, changes);
-  if (!forecast) return pass(forecast);
-  if (!forecast->after) return std::string();
-  const GroupMembers &before = forecast->before, &after = *forecast->after;
+  const auto forecast = TRY(forecast_members(group, changes));
+  if (!forecast.after) return std::string();
+  const GroupMembers &before = forecast.before, &after = *forecast.after;
   std::string text;
   if (after.sealers != before.sealers)
     text = fmt::format("  {}\n", change_text(before.sealers, after.sealers, before.voting));
@@ -50,9 +47,8 @@ Result<std::string> effect_of(const GovernedGroup& group, const std::vector<Prop
   std::string text;
   for (const ProposedChange& change : changes) {
     if (change.type != ProposalType::setting) continue;
-    const auto before = ask_setting(*group.client, change.name);
-    if (!before) return pass(before);
-    text += fmt::format("  {}: {} → {}\n", change.name, before->empty() ? "not set" : *before, change.value);
+    const auto before = TRY(ask_setting(*group.client, change.name));
+    text += fmt::format("  {}: {} → {}\n", change.name, before.empty() ? "not set" : before, change.value);
   }
   const auto members = effect_on_members(group, changes);
   return members ? Result<std::string>(text + *members) : pass(members);
@@ -71,9 +67,8 @@ Result<void> check_deciding_vote(const GovernedGroup& group, const precompiled::
   std::vector<Address> voters;
   for (const KeyPair& key : keys) voters.push_back(address_of(key.suite, key.public_key));
   if (!would_pass(proposal, group.committee, voters)) return {};
-  const auto forecast = forecast_members(group, proposal.changes());
-  if (!forecast) return pass(forecast);
-  return forecast->after ? check_quorum(group.id, forecast->after->sealers, *forecast->after) : Result<void>();
+  const auto forecast = TRY(forecast_members(group, proposal.changes()));
+  return forecast.after ? check_quorum(group.id, forecast.after->sealers, *forecast.after) : Result<void>();
 }
 
 std::string describe_other_memberships(std::span<const LocalNode> nodes, const std::string& group,

@@ -22,87 +22,73 @@ Result<std::vector<KeyPair>> signing_keys(const GovernedGroup& group, const Prop
 }  // namespace
 
 Result<GovernedGroup> find_governed_group(const ProposalRequest& request) {
-  auto local = find_local_group(request.folder, request.group);
-  if (!local) return pass(local);
-  GovernedGroup group{.url = local->url, .id = local->id, .client = std::move(local->client)};
-  const auto governed = is_governed(*group.client);
-  if (!governed) return pass(governed);
-  if (!*governed)
+  auto local = TRY(find_local_group(request.folder, request.group));
+  GovernedGroup group{.url = local.url, .id = local.id, .client = std::move(local.client)};
+  const auto governed = TRY(is_governed(*group.client));
+  if (!governed)
     return fail(Code::not_supported, "group {} has no committee: anybody may change its members and settings",
                 group.id);
-  auto committee = ask_committee(*group.client);
-  if (!committee) return pass(committee);
-  group.committee = std::move(*committee);
-  group.nodes = std::move(local->nodes);
+  auto committee = TRY(ask_committee(*group.client));
+  group.committee = std::move(committee);
+  group.nodes = std::move(local.nodes);
   return group;
 }
 
 Result<ProposalReport> proposal_new(const ProposalRequest& request) {
   std::vector<std::string> arguments{request.what};
   arguments.insert(arguments.end(), request.values.begin(), request.values.end());
-  auto changes = read_changes(arguments);
-  if (!changes) return pass(changes);
+  auto changes = TRY(read_changes(arguments));
   const GovernedGroup group = TRY(find_governed_group(request));
-  const bool is_newer = changes->size() > 1 || changes->front().type == ProposalType::threshold ||
-                        changes->front().type == ProposalType::account_status ||
-                        changes->front().type == ProposalType::mint;
+  const bool is_newer = changes.size() > 1 || changes.front().type == ProposalType::threshold ||
+                        changes.front().type == ProposalType::account_status ||
+                        changes.front().type == ProposalType::mint;
   if (is_newer && group.committee.rules == 0)
     return fail(
         Code::not_supported,
         "the committee of group {} is of an older kind, which cannot decide that; once all nodes run this version, "
         "`hanse proposal new {} committee-rules {}` changes it",
         group.id, request.folder, kNewestCommitteeRules);
-  const auto keys = signing_keys(group, request);
-  if (!keys) return pass(keys);
+  const auto keys = TRY(signing_keys(group, request));
   // One vote: a person who proposes decides for himself, not for the others whose keys may lie here.
-  const auto proposer = std::span(*keys).first(1);
+  const auto proposer = std::span(keys).first(1);
   if (!request.force) {
-    if (auto ready = check_members_upgraded(group.url, group.id, *changes); !ready) return pass(ready);
-    const auto open = find_open(*group.client, group.committee, *changes);
-    if (!open) return pass(open);
-    const precompiled::CommitteeProposal fresh{.change = changes->front(),
-                                               .more = {changes->begin() + 1, changes->end()}};
-    if (auto safe = check_deciding_vote(group, *open ? (*open)->proposal : fresh, proposer); !safe)
-      return pass(safe);
+    TRY(check_members_upgraded(group.url, group.id, changes));
+    const auto open = TRY(find_open(*group.client, group.committee, changes));
+    const precompiled::CommitteeProposal fresh{.change = changes.front(),
+                                               .more = {changes.begin() + 1, changes.end()}};
+    TRY(check_deciding_vote(group, open ? open->proposal : fresh, proposer));
   }
-  const auto warning = check_execution_rules(*group.client, *changes);
-  if (!warning) return pass(warning);
-  const auto made = propose(*group.client, group.committee, proposer, {*changes, request.voting_blocks});
-  if (!made) return pass(made);
-  auto report = report_proposal(group, *made, ProposalDetail::effect);
-  if (report) report->warnings = describe_other_memberships(group.nodes, group.id, *changes) + *warning;
+  const auto warning = TRY(check_execution_rules(*group.client, changes));
+  const auto made = TRY(propose(*group.client, group.committee, proposer, {changes, request.voting_blocks}));
+  auto report = report_proposal(group, made, ProposalDetail::effect);
+  if (report) report->warnings = describe_other_memberships(group.nodes, group.id, changes) + warning;
   return report;
 }
 
 Result<ProposalReport> proposal_vote(const ProposalRequest& request) {
   const GovernedGroup group = TRY(find_governed_group(request));
-  const auto keys = signing_keys(group, request);
-  if (!keys) return pass(keys);
-  const auto before = ask_proposal(*group.client, group.committee, request.id);
-  if (!before) return pass(before);
-  if (before->proposal.status != ProposalStatus::open)
-    return fail(Code::refused, "proposal {} is {}", request.id, text_of(before->proposal.status));
+  const auto keys = TRY(signing_keys(group, request));
+  const auto before = TRY(ask_proposal(*group.client, group.committee, request.id));
+  if (before.proposal.status != ProposalStatus::open)
+    return fail(Code::refused, "proposal {} is {}", request.id, text_of(before.proposal.status));
   if (!request.force && !request.disagrees)
-    if (auto safe = check_deciding_vote(group, before->proposal, *keys); !safe) return pass(safe);
-  const auto warning = check_execution_rules(*group.client, before->proposal.changes());
-  if (!warning) return pass(warning);
-  const auto after = vote(*group.client, group.committee, *keys, {request.id, !request.disagrees});
+    TRY(check_deciding_vote(group, before.proposal, keys));
+  const auto warning = TRY(check_execution_rules(*group.client, before.proposal.changes()));
+  const auto after = vote(*group.client, group.committee, keys, {request.id, !request.disagrees});
   auto report = after ? report_proposal(group, *after, ProposalDetail::state) : pass(after);
-  if (report) report->warnings = *warning;
+  if (report) report->warnings = warning;
   return report;
 }
 
 Result<ProposalReport> proposal_withdraw(const ProposalRequest& request) {
   const GovernedGroup group = TRY(find_governed_group(request));
-  const auto keys = signing_keys(group, request);
-  if (!keys) return pass(keys);
-  const auto proposal = ask_proposal(*group.client, group.committee, request.id);
-  if (!proposal) return pass(proposal);
-  const auto proposer = std::ranges::find_if(*keys, [&](const KeyPair& key) {
+  const auto keys = TRY(signing_keys(group, request));
+  const auto proposal = TRY(ask_proposal(*group.client, group.committee, request.id));
+  const auto proposer = std::ranges::find_if(keys, [&](const KeyPair& key) {
     const Governor* governor = governor_for(group.committee, address_of(key.suite, key.public_key));
-    return governor != nullptr && governor->account == proposal->proposal.proposer;
+    return governor != nullptr && governor->account == proposal.proposal.proposer;
   });
-  const auto done = withdraw(*group.client, proposer == keys->end() ? keys->front() : *proposer, request.id);
+  const auto done = withdraw(*group.client, proposer == keys.end() ? keys.front() : *proposer, request.id);
   if (!done) return pass(done);
   const auto after = ask_proposal(*group.client, group.committee, request.id);
   return after ? report_proposal(group, *after, ProposalDetail::state) : pass(after);
@@ -116,10 +102,9 @@ Result<ProposalReport> proposal_show(const ProposalRequest& request) {
 
 Result<ProposalList> proposal_list(const ProposalRequest& request) {
   const GovernedGroup group = TRY(find_governed_group(request));
-  const auto count = ask_proposal_count(*group.client);
-  if (!count) return pass(count);
+  const auto count = TRY(ask_proposal_count(*group.client));
   ProposalList list{group.id, group.committee};
-  for (std::uint64_t id = *count; id > 0 && (request.all || id + kListed > *count); --id) {
+  for (std::uint64_t id = count; id > 0 && (request.all || id + kListed > count); --id) {
     NumberedProposal one = TRY(ask_proposal(*group.client, group.committee, id));
     list.proposals.push_back(std::move(one));
   }
@@ -135,14 +120,13 @@ Result<bool> proposal_signers(const ProposalRequest& request) {
     if (!account) return fail(Code::bad_request, "\"{}\" is no address: {}", text, account.error().text);
     wanted.signers.push_back({*account});
   }
-  auto keys = signing_keys(group, request);
-  if (!keys) return pass(keys);
+  auto keys = TRY(signing_keys(group, request));
   const auto governor_of_key = [&](const KeyPair& key) {
     return governor_for(group.committee, address_of(key.suite, key.public_key));
   };
-  const Governor* own = governor_of_key(keys->front());
-  std::erase_if(*keys, [&](const KeyPair& key) { return governor_of_key(key) != own; });
-  return set_signers(*group.client, *keys, wanted);
+  const Governor* own = governor_of_key(keys.front());
+  std::erase_if(keys, [&](const KeyPair& key) { return governor_of_key(key) != own; });
+  return set_signers(*group.client, keys, wanted);
 }
 
 }  // namespace hanse::admin

@@ -30,20 +30,17 @@ Result<std::string> explain_act(const LocalGroup& group, const SealersAct& act) 
     const Sealers after = sealers_during_suspension(group, act);
     return text + fmt::format("  {}\n", change_text(group.members.sealers, after, group.members.voting));
   }
-  const auto governed = is_governed(*group.client);
-  if (!governed) return pass(governed);
-  if (!*governed) return text + "  so far the group has no committee\n";
-  const auto committee = ask_committee(*group.client);
-  if (!committee) return pass(committee);
-  return text + fmt::format("  so far these govern, and what they proposed ends:{}\n", governors_text(*committee));
+  const auto governed = TRY(is_governed(*group.client));
+  if (!governed) return text + "  so far the group has no committee\n";
+  const auto committee = TRY(ask_committee(*group.client));
+  return text + fmt::format("  so far these govern, and what they proposed ends:{}\n", governors_text(committee));
 }
 
 Result<void> add_signatures(std::span<const KeyPair> keys, SignedAct& act) {
   for (const KeyPair& key : keys) {
     if (act.act.suspends() && key.public_key == act.act.node) continue;
-    auto signature = try_sign(key, digest_of(key.suite, act.act));
-    if (!signature) return pass(signature);
-    act.signatures[key.public_key] = std::move(*signature);
+    auto signature = TRY(try_sign(key, digest_of(key.suite, act.act)));
+    act.signatures[key.public_key] = std::move(signature);
   }
   return {};
 }
@@ -56,55 +53,45 @@ std::string weights_text(const Standing& standing) {
 Result<KeyPair> act_sender(const ActRequest& request, const LocalGroup& group) {
   const Suite suite = group.client->suite();
   if (!request.from.empty()) return find_account(request.accounts, request.from, suite);
-  const auto price = ask_setting(*group.client, "tx_gas_price");
-  if (!price) return pass(price);
-  if (U256::from_quantity(*price).value_or(U256()).is_zero()) return KeyPair::generate(suite);
-  const auto keys = keys_of_sealers(group);
-  if (!keys) return pass(keys);
-  if (keys->empty()) return fail(Code::bad_request, "gas has a price: choose an account that has coins with --from");
-  return keys->front();
+  const auto price = TRY(ask_setting(*group.client, "tx_gas_price"));
+  if (U256::from_quantity(price).value_or(U256()).is_zero()) return KeyPair::generate(suite);
+  const auto keys = TRY(keys_of_sealers(group));
+  if (keys.empty()) return fail(Code::bad_request, "gas has a price: choose an account that has coins with --from");
+  return keys.front();
 }
 
 // `otherwise`: what to do where the signatures are too few.
 Result<ActReport> send_act(const ActRequest& request, const LocalGroup& group, const SignedAct& act, std::string_view otherwise) {
-  const auto standing = check_act(*group.client, act);
-  if (!standing) return pass(standing);
-  if (!standing->is_signed()) return fail(Code::refused, "{}; {}", weights_text(*standing), otherwise);
+  const auto standing = TRY(check_act(*group.client, act));
+  if (!standing.is_signed()) return fail(Code::refused, "{}; {}", weights_text(standing), otherwise);
   if (act.act.suspends() && !request.force)
-    if (auto safe = check_quorum(group.id, sealers_during_suspension(group, act.act), group.members); !safe)
-      return pass(safe);
-  const auto text = explain_act(group, act.act);
-  if (!text) return pass(text);
-  const auto account = act_sender(request, group);
-  if (!account) return pass(account);
-  const auto sent = carry_out(*group.client, *account, act);
-  if (!sent) return pass(sent);
-  const std::string done = fmt::format("carried out in block {}; it holds from the next one on\n", sent->block_number);
-  return ActReport{*text + done, act.act, *standing, sent->block_number};
+    TRY(check_quorum(group.id, sealers_during_suspension(group, act.act), group.members));
+  const auto text = TRY(explain_act(group, act.act));
+  const auto account = TRY(act_sender(request, group));
+  const auto sent = TRY(carry_out(*group.client, account, act));
+  const std::string done = fmt::format("carried out in block {}; it holds from the next one on\n", sent.block_number);
+  return ActReport{text + done, act.act, standing, sent.block_number};
 }
 
 Result<ActReport> save_act(const LocalGroup& group, const SignedAct& act, const std::string& file) {
-  const auto standing = check_act(*group.client, act);
-  if (!standing) return pass(standing);
-  auto text = explain_act(group, act.act);
-  if (!text) return pass(text);
-  if (const auto written = write_small_file(file, act.to_text(), kPublicMode); !written) return pass(written);
-  *text += fmt::format("{}: {}\n", file, weights_text(*standing));
-  *text += standing->is_signed() ? fmt::format("`hanse committee send DIR {}` carries it out\n", file)
+  const auto standing = TRY(check_act(*group.client, act));
+  auto text = TRY(explain_act(group, act.act));
+  TRY(write_small_file(file, act.to_text(), kPublicMode));
+  text += fmt::format("{}: {}\n", file, weights_text(standing));
+  text += standing.is_signed() ? fmt::format("`hanse committee send DIR {}` carries it out\n", file)
                                  : fmt::format("the next operator signs with `hanse committee sign DIR {}`\n", file);
-  return ActReport{std::move(*text), act.act, *standing};
+  return ActReport{std::move(text), act.act, standing};
 }
 
 // Signed with all keys of the folder, then carried out, or written for others to sign.
 Result<ActReport> begin_act(const ActRequest& request, const LocalGroup& group, std::span<const KeyPair> keys, SealersAct what) {
-  const auto count = ask_act_count(*group.client);
-  if (!count) return pass(count);
+  const auto count = TRY(ask_act_count(*group.client));
   what.chain_id = group.chain_id;
   what.group_id = group.id;
-  what.number = *count + 1;
+  what.number = count + 1;
   what.last_block = group.head + request.wait;
   SignedAct act{std::move(what), {}};
-  if (const auto added = add_signatures(keys, act); !added) return pass(added);
+  TRY(add_signatures(keys, act));
   if (!request.file.empty()) return save_act(group, act, request.file);
   return send_act(request, group, act, "--file FILE writes it for other operators to sign");
 }
@@ -124,62 +111,49 @@ Result<NodeId> node_named(const LocalGroup& group, const std::string& name) {
 }  // namespace
 
 Result<ActReport> committee_new(const ActRequest& request) {
-  const auto group = find_local_group(request.folder, request.group);
-  if (!group) return pass(group);
-  const auto keys = keys_of_sealers(*group);
-  if (!keys) return pass(keys);
-  auto governors = choose_governors(*group, request.governors);
-  if (!governors) return pass(governors);
+  const auto group = TRY(find_local_group(request.folder, request.group));
+  const auto keys = TRY(keys_of_sealers(group));
+  auto governors = TRY(choose_governors(group, request.governors));
   SealersAct act;
-  act.governors = std::move(*governors);
-  return begin_act(request, *group, *keys, std::move(act));
+  act.governors = std::move(governors);
+  return begin_act(request, group, keys, std::move(act));
 }
 
 Result<ActReport> node_suspend(const ActRequest& request) {
-  const auto group = find_local_group(request.folder, request.group);
-  if (!group) return pass(group);
-  const auto node = node_named(*group, request.node);
-  if (!node) return pass(node);
-  const auto keys = keys_of_sealers(*group);
-  if (!keys) return pass(keys);
+  const auto group = TRY(find_local_group(request.folder, request.group));
+  const auto node = TRY(node_named(group, request.node));
+  const auto keys = TRY(keys_of_sealers(group));
   SealersAct act;
-  act.node = *node;
+  act.node = node;
   act.blocks = request.blocks;
-  return begin_act(request, *group, *keys, std::move(act));
+  return begin_act(request, group, keys, std::move(act));
 }
 
 Result<ActReport> committee_sign(const ActRequest& request, const std::function<bool(const std::string&)>& confirm) {
-  auto act = load_signed_act(request.file);
-  if (!act) return pass(act);
-  const auto group = find_local_group(request.folder, act->act.group_id);
-  if (!group) return pass(group);
-  const auto keys = keys_of_sealers(*group);
-  if (!keys) return pass(keys);
-  if (const auto sound = check_act(*group->client, *act); !sound) return pass(sound);
-  const auto text = explain_act(*group, act->act);
-  if (!text) return pass(text);
-  if (!request.is_sure && !confirm(*text)) return fail(Code::refused, "nothing was signed");
-  if (const auto added = add_signatures(*keys, *act); !added) return pass(added);
-  return save_act(*group, *act, request.file);
+  auto act = TRY(load_signed_act(request.file));
+  const auto group = TRY(find_local_group(request.folder, act.act.group_id));
+  const auto keys = TRY(keys_of_sealers(group));
+  TRY(check_act(*group.client, act));
+  const auto text = TRY(explain_act(group, act.act));
+  if (!request.is_sure && !confirm(text)) return fail(Code::refused, "nothing was signed");
+  TRY(add_signatures(keys, act));
+  return save_act(group, act, request.file);
 }
 
 Result<ActReport> committee_send(const ActRequest& request) {
-  const auto act = load_signed_acts(request.files);
-  if (!act) return pass(act);
-  const auto group = find_local_group(request.folder, act->act.group_id);
-  return group ? send_act(request, *group, *act, "more operators sign with `hanse committee sign`") : pass(group);
+  const auto act = TRY(load_signed_acts(request.files));
+  const auto group = find_local_group(request.folder, act.act.group_id);
+  return group ? send_act(request, *group, act, "more operators sign with `hanse committee sign`") : pass(group);
 }
 
 Result<std::vector<NodeGovernor>> committee_account(const ActRequest& request) {
-  const auto nodes = load_nodes(request.folder);
-  if (!nodes) return pass(nodes);
+  const auto nodes = TRY(load_nodes(request.folder));
   std::vector<NodeGovernor> accounts;
-  for (const LocalNode& node : *nodes)
+  for (const LocalNode& node : nodes)
     for (const node::GroupFolder& group : node.config.groups) {
       if (!request.group.empty() && group.id != request.group) continue;
-      const auto account = governing_account(group);
-      if (!account) return pass(account);
-      accounts.push_back({group.id, *account, governance_key_file(group)});
+      const auto account = TRY(governing_account(group));
+      accounts.push_back({group.id, account, governance_key_file(group)});
     }
   return accounts;
 }

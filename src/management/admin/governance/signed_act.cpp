@@ -31,19 +31,17 @@ std::string SignedAct::to_text() const {
 }
 
 Result<SignedAct> parse_signed_act(std::string_view saved, const std::string& name) {
-  auto file = ConfigFile::parse(saved, name);
-  if (!file) return pass(file);
-  auto act = SealersAct::read(*file);
-  if (!act) return pass(act);
-  SignedAct all{std::move(*act), {}};
-  for (const std::string& key : file->keys(kSignatures)) {
+  auto file = TRY(ConfigFile::parse(saved, name));
+  auto act = TRY(SealersAct::read(file));
+  SignedAct all{std::move(act), {}};
+  for (const std::string& key : file.keys(kSignatures)) {
     const auto node = fixed_from_hex<NodeId::kSize>(key);
-    const auto signature = from_hex(file->find(kSignatures, key).value_or(""));
+    const auto signature = from_hex(file.find(kSignatures, key).value_or(""));
     if (!node || !signature)
-      return std::unexpected(file->error_at(kSignatures, key, "reads <node id> = <signature>, both in hex"));
+      return std::unexpected(file.error_at(kSignatures, key, "reads <node id> = <signature>, both in hex"));
     all.signatures.emplace(*node, *signature);
   }
-  if (const auto known = file->check_all_read(); !known) return pass(known);
+  TRY(file.check_all_read());
   return all;
 }
 
@@ -75,9 +73,8 @@ Result<std::uint64_t> ask_act_count(GroupClient& group) {
 Result<PastAct> ask_act(GroupClient& group, std::uint64_t number) {
   Bytes input = precompiled::selector(group.suite(), "getAct(uint256)");
   append(input, abi::encode({U256(number)}));
-  const auto answer = group.call({.to = kContractAuth, .input = std::move(input)});
-  if (!answer) return pass(answer);
-  abi::Reader reader(*answer);
+  const auto answer = TRY(group.call({.to = kContractAuth, .input = std::move(input)}));
+  abi::Reader reader(answer);
   const auto text = reader.text();
   const auto block = reader.number();
   if (!text || !block) return text ? pass(block) : pass(text);
@@ -86,10 +83,8 @@ Result<PastAct> ask_act(GroupClient& group, std::uint64_t number) {
 }
 
 Result<Standing> check_act(GroupClient& group, const SignedAct& act) {
-  const auto answer =
-      group.call({.to = kContractAuth, .input = input_of(group.suite(), "checkAct(string,bytes[])", act)});
-  if (!answer) return pass(answer);
-  abi::Reader reader(*answer);
+  const auto answer = TRY(group.call({.to = kContractAuth, .input = input_of(group.suite(), "checkAct(string,bytes[])", act)}));
+  abi::Reader reader(answer);
   const auto weight = reader.number(), quorum = reader.number();
   if (!weight || !quorum) return weight ? pass(quorum) : pass(weight);
   return Standing{weight->limbs[0], quorum->limbs[0]};

@@ -51,16 +51,14 @@ Result<Authority> Authority::open(const AuthorityOptions& options, const std::st
   Authority out;
   out.folder_ = options.folder.empty() ? authority_folder(folder_of_nodes) : options.folder;
   for (const std::string& folder : {folder_of_nodes, out.folder_})
-    if (const auto recovered = recover_journaled_files(folder); !recovered) return pass(recovered);
+    TRY(recover_journaled_files(folder));
   out.password_file_ = options.password_file;
   out.days_ = options.days;
-  auto identity = out.read("ca");
-  if (!identity) return pass(identity);
-  out.identity_ = std::move(*identity);
-  auto certificate = x509::parse_certificate(out.identity_.certificate);
-  if (!certificate) return pass(certificate);
-  out.certificate_ = std::move(*certificate);
-  if (const auto repaired = out.repair_key(); !repaired) return pass(repaired);
+  auto identity = TRY(out.read("ca"));
+  out.identity_ = std::move(identity);
+  auto certificate = TRY(x509::parse_certificate(out.identity_.certificate));
+  out.certificate_ = std::move(certificate);
+  TRY(out.repair_key());
   return out;
 }
 
@@ -85,9 +83,8 @@ Result<x509::Identity> Authority::read(const std::string& name) {
                 (certificate ? key : certificate).error().text);
   if (key->find("ENCRYPTED") != key->npos) {
     if (password_.empty()) {
-      auto password = read_password(password_file_, false);
-      if (!password) return pass(password);
-      password_ = std::move(password->text);
+      auto password = TRY(read_password(password_file_, false));
+      password_ = std::move(password.text);
     }
     key = x509::open_key(*key, password_);
     if (!key) return fail(key.error(), "{}: {}", file(name + ".key"), key.error().text);
@@ -150,27 +147,24 @@ Result<std::vector<std::string>> Authority::issued_to(const std::string& name) c
   std::error_code none;
   for (const auto& entry : fs::directory_iterator(file("issued"), none)) {
     if (entry.path().extension() == ".staged" || entry.path().extension() == ".new") continue;
-    auto pem = read_pem_file(entry.path().string());
-    if (!pem) return pass(pem);
-    const auto certificate = x509::parse_certificate(*pem);
+    auto pem = TRY(read_pem_file(entry.path().string()));
+    const auto certificate = x509::parse_certificate(pem);
     if (certificate && certificate->name == name && certificate->valid_until_s > now_s())
-      out.push_back(std::move(*pem));
+      out.push_back(std::move(pem));
   }
   return out;
 }
 
 Result<std::string> Authority::revoke(const std::vector<std::string>& certificates) {
   std::error_code none;
-  const auto present = fs::exists(file("crl.pem"), none) ? read_pem_file(file("crl.pem")) : Result<std::string>("");
-  if (!present) return pass(present);
+  const auto present = TRY(fs::exists(file("crl.pem"), none) ? read_pem_file(file("crl.pem")) : Result<std::string>(""));
   std::map<std::string, std::vector<std::string>> by_issuer;  // by the name that its files have
   if (certificates.empty()) by_issuer["ca"];
   for (const std::string& pem : certificates) {
-    const auto certificate = x509::parse_certificate(pem);
-    if (!certificate) return pass(certificate);
-    by_issuer[certificate->issuer == name() ? "ca" : certificate->issuer].push_back(pem);
+    const auto certificate = TRY(x509::parse_certificate(pem));
+    by_issuer[certificate.issuer == name() ? "ca" : certificate.issuer].push_back(pem);
   }
-  std::string lists = *present;
+  std::string lists = present;
   for (const auto& [issuer, revoked] : by_issuer) {
     if (issuer.empty() || issuer.find('/') != issuer.npos)
       return fail(Code::bad_certificate, "a certificate names no authority that has issued it");
@@ -178,9 +172,8 @@ Result<std::string> Authority::revoke(const std::vector<std::string>& certificat
     if (!identity)
       return fail(identity.error(), "{} issued one of them, and only it can revoke it: {}", issuer,
                   identity.error().text);
-    const auto list = x509::revoke(*identity, lists, revoked, x509::Validity::days(days_));
-    if (!list) return pass(list);
-    auto merged = x509::merge_revocation_lists(lists, *list);
+    const auto list = TRY(x509::revoke(*identity, lists, revoked, x509::Validity::days(days_)));
+    auto merged = x509::merge_revocation_lists(lists, list);
     if (!merged) return merged;
     lists = std::move(*merged);
   }

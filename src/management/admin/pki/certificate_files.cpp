@@ -25,9 +25,8 @@ Result<net::PemFile> read_next_version(const std::string& path, Result<std::stri
   std::error_code ignored;
   const std::string staged = staged_path(path);
   if (fs::is_empty(staged, ignored)) return net::PemFile();
-  auto text = read(fs::exists(staged, ignored) ? staged : path);
-  if (!text) return pass(text);
-  return net::PemFile{path, std::move(*text)};
+  auto text = TRY(read(fs::exists(staged, ignored) ? staged : path));
+  return net::PemFile{path, std::move(text)};
 }
 
 // `port` is a GatewayConfig or an RpcConfig. The CAs in `other_bundle` share its file of revocation lists.
@@ -44,9 +43,8 @@ Result<std::shared_ptr<const net::TlsContext>> read_staged_tls(const auto& port,
   for (net::PemFile* file :
        {&files.authorities, &files.certificate, &files.key, &files.revocation_lists, &files.other_authorities}) {
     if (file->path.empty()) continue;
-    auto next = read_next_version(file->path, file == &files.key ? read_open_key_file : read_pem_file);
-    if (!next) return pass(next);
-    *file = std::move(*next);
+    auto next = TRY(read_next_version(file->path, file == &files.key ? read_open_key_file : read_pem_file));
+    *file = std::move(next);
   }
   return net::TlsContext::from(std::move(files), peers);
 }
@@ -61,13 +59,11 @@ std::vector<site::ServiceConfig> rpc_services_with_own_tls(const node::NodeConfi
 }  // namespace
 
 Result<Nodes> nodes_in(const std::string& folder) {
-  const auto folders = node_folders(folder);
-  if (!folders) return pass(folders);
+  const auto folders = TRY(node_folders(folder));
   Nodes nodes;
-  for (const std::string& one : *folders) {
-    auto config = node::load_node_config(one);
-    if (!config) return pass(config);
-    nodes.push_back(std::move(*config));
+  for (const std::string& one : folders) {
+    auto config = TRY(node::load_node_config(one));
+    nodes.push_back(std::move(config));
   }
   return nodes;
 }
@@ -92,21 +88,19 @@ Result<CertificateChange> CertificateChange::inverse() const {
   CertificateChange before;
   for (const FileWrite& file : files_) {
     std::error_code ignored;
-    const auto text = fs::exists(file.path, ignored) ? read_small_file(file.path) : Result<std::string>("");
-    if (!text) return pass(text);
-    before.write_as_is(file.path, *text,
+    const auto text = TRY(fs::exists(file.path, ignored) ? read_small_file(file.path) : Result<std::string>(""));
+    before.write_as_is(file.path, text,
                        static_cast<unsigned>(fs::status(file.path, ignored).permissions() & fs::perms::all));
   }
   return before;
 }
 
 Result<void> CertificateChange::apply(const Nodes& nodes) const {
-  const auto plan = plan_staging(files_, "/");
-  if (!plan) return pass(plan);
+  const auto plan = TRY(plan_staging(files_, "/"));
   auto done = stage_files(files_);
   if (done) done = validate_staged_tls(nodes);
-  if (done) done = install_staged(*plan, "/");
-  if (!done) discard_staged(*plan, "/");
+  if (done) done = install_staged(plan, "/");
+  if (!done) discard_staged(plan, "/");
   return done;
 }
 
@@ -116,9 +110,8 @@ Result<std::shared_ptr<const net::TlsContext>> read_staged_p2p_tls(const node::N
 
 Result<void> validate_staged_tls(const Nodes& nodes) {
   for (const node::NodeConfig& node : nodes) {
-    const auto for_nodes = read_staged_p2p_tls(node);
-    if (!for_nodes) return pass(for_nodes);
-    if (!(*for_nodes)->is_own_authority_known())
+    const auto for_nodes = TRY(read_staged_p2p_tls(node));
+    if (!for_nodes->is_own_authority_known())
       return fail(Code::bad_certificate, "none of the authorities in {} issued {}: renew that one first",
                   node.gateway.ca_file, node.gateway.cert_file);
     if (!node.rpc.native_port && !node.site.rpc_port) continue;

@@ -47,22 +47,19 @@ std::vector<std::string> all_bundles(const Nodes& nodes, const std::string& fold
 }
 
 Result<bool> trusts(const Bundles& bundles, const std::string& file, const x509::Certificate& authority) {
-  const auto text = bundles.text(file);
-  if (!text) return pass(text);
-  const auto present = x509::parse_certificates(*text);
+  const auto text = TRY(bundles.text(file));
+  const auto present = x509::parse_certificates(text);
   if (!present) return fail(present.error(), "{}: {}", file, present.error().text);
   return std::ranges::find(*present, authority.fingerprint, &x509::Certificate::fingerprint) != present->end();
 }
 
 // Where it is not there yet. Errors: bad_certificate (no authority's).
 Result<void> add_authority(const std::string& file, const std::string& pem, Bundles& bundles) {
-  const auto parsed = x509::parse_certificate(pem);
-  if (!parsed) return pass(parsed);
-  if (!parsed->authority) return fail(Code::bad_certificate, "{} is no authority", parsed->name);
-  if (!belongs_in(file, parsed->suite)) return {};
-  const auto is_there = trusts(bundles, file, *parsed);
-  if (!is_there) return pass(is_there);
-  if (*is_there) return {};
+  const auto parsed = TRY(x509::parse_certificate(pem));
+  if (!parsed.authority) return fail(Code::bad_certificate, "{} is no authority", parsed.name);
+  if (!belongs_in(file, parsed.suite)) return {};
+  const auto is_there = TRY(trusts(bundles, file, parsed));
+  if (is_there) return {};
   std::string text = *bundles.text(file);
   if (!text.ends_with('\n')) text += '\n';
   bundles.set(file, text + pem);
@@ -76,9 +73,8 @@ bool has_name(const x509::Certificate& certificate, const std::string& name) {
 using IsMeant = std::function<bool(const x509::Certificate&)>;
 
 Result<bool> remove_from_bundle(const std::string& file, const IsMeant& is_meant, Bundles& bundles) {
-  const auto text = bundles.text(file);
-  if (!text) return pass(text);
-  const auto all = x509::split_certificates(*text);
+  const auto text = TRY(bundles.text(file));
+  const auto all = x509::split_certificates(text);
   if (!all) return fail(all.error(), "{}: {}", file, all.error().text);
   std::string rest;
   bool found = false;
@@ -96,9 +92,8 @@ Result<bool> remove_from_bundle(const std::string& file, const IsMeant& is_meant
 Result<std::map<std::string, std::string>> by_list_file(const node::NodeConfig& node, const Bundles& bundles) {
   std::map<std::string, std::string> out;
   for (const std::string& file : bundles_of(node)) {
-    const auto text = bundles.text(file);
-    if (!text) return pass(text);
-    out[net::revocation_file(file)] += *text + '\n';
+    const auto text = TRY(bundles.text(file));
+    out[net::revocation_file(file)] += text + '\n';
   }
   return out;
 }
@@ -110,14 +105,12 @@ Result<std::string> lists_in(const std::string& file) {
 
 // Without the lists of authorities that are not trusted any more.
 Result<void> prune_revocation_lists(const node::NodeConfig& node, const Bundles& bundles, CertificateChange& change) {
-  const auto files = by_list_file(node, bundles);
-  if (!files) return pass(files);
-  for (const auto& [file, authorities] : *files) {
-    const auto present = lists_in(file);
-    if (!present) return pass(present);
-    const auto kept = x509::keep_lists_of(authorities, *present);
+  const auto files = TRY(by_list_file(node, bundles));
+  for (const auto& [file, authorities] : files) {
+    const auto present = TRY(lists_in(file));
+    const auto kept = x509::keep_lists_of(authorities, present);
     if (!kept) return fail(kept.error(), "{}: {}", file, kept.error().text);
-    if (!present->empty()) change.write(file, *kept, kPublicMode);
+    if (!present.empty()) change.write(file, *kept, kPublicMode);
   }
   return {};
 }
@@ -141,21 +134,20 @@ std::vector<std::string> client_bundles_for_successor(const Nodes& nodes, const 
 
 Result<void> plan_trust(const TrustRequest& options, const Nodes& nodes, CertificateChange& change,
                         CertificateReport& report) {
-  const auto pem = read_pem_file(options.file);
-  if (!pem) return pass(pem);
-  const auto authorities = x509::split_certificates(*pem);
+  const auto pem = TRY(read_pem_file(options.file));
+  const auto authorities = x509::split_certificates(pem);
   if (!authorities) return fail(authorities.error(), "{}: {}", options.file, authorities.error().text);
   std::vector<std::string> files = client_bundles(options.folder);
   for (const node::NodeConfig& node : nodes) files.push_back(node.gateway.ca_file);
   Bundles bundles;
   for (const std::string& one : *authorities) {
     for (const std::string& file : files)
-      if (const auto added = add_authority(file, one, bundles); !added) return pass(added);
+      TRY(add_authority(file, one, bundles));
     const x509::Certificate parsed = *x509::parse_certificate(one);
     report.done.push_back(fmt::format("trusted: {} ({:.16}…), until {}", parsed.name, to_hex(parsed.fingerprint),
                                       date_of(parsed.valid_until_s)));
     for (const std::string& file : client_bundles_for_successor(nodes, parsed)) {
-      if (const auto added = add_authority(file, one, bundles); !added) return pass(added);
+      TRY(add_authority(file, one, bundles));
       report.done.push_back(
           fmt::format("{} has the name of your own organisation, so {} accepts its clients", parsed.name, file));
     }
@@ -170,10 +162,9 @@ Result<void> plan_trust(const TrustRequest& options, const Nodes& nodes, Certifi
 Result<std::set<Hash>> authorities_named(const std::string& name, const Nodes& nodes, const std::string& folder) {
   std::set<Hash> found;
   for (const std::string& file : all_bundles(nodes, folder)) {
-    const auto all = x509::load_certificates(file);
-    if (!all) return pass(all);
+    const auto all = TRY(x509::load_certificates(file));
     const x509::Certificate* before = nullptr;
-    for (const x509::Certificate& one : *all) {
+    for (const x509::Certificate& one : all) {
       if (has_name(one, name)) found.insert(one.fingerprint);
       const bool are_twins = before && before->name == one.name && before->suite < one.suite;
       if (are_twins && (has_name(one, name) || has_name(*before, name)))
@@ -186,12 +177,10 @@ Result<std::set<Hash>> authorities_named(const std::string& name, const Nodes& n
 
 Result<void> plan_distrust(const TrustRequest& options, const Nodes& nodes, CertificateChange& change,
                            CertificateReport& report) {
-  const auto meant = authorities_named(options.name, nodes, options.folder);
-  if (!meant) return pass(meant);
-  const auto is_meant = [&](const x509::Certificate& one) { return meant->contains(one.fingerprint); };
-  const auto found = take_out_authorities(nodes, options.folder, is_meant, change);
-  if (!found) return pass(found);
-  if (!*found)
+  const auto meant = TRY(authorities_named(options.name, nodes, options.folder));
+  const auto is_meant = [&](const x509::Certificate& one) { return meant.contains(one.fingerprint); };
+  const auto found = TRY(take_out_authorities(nodes, options.folder, is_meant, change));
+  if (!found)
     return fail(Code::not_found, "no authority is called {}; `hanse certificate show {}` lists them", options.name,
                 options.folder);
   if (nodes.empty())
@@ -207,34 +196,31 @@ Result<void> plan_distrust(const TrustRequest& options, const Nodes& nodes, Cert
 // It is trusted wherever the one before it is.
 Result<void> plan_new_authority(const TrustRequest& options, const Nodes& nodes, CertificateChange& change,
                                 CertificateReport& report) {
-  const auto authority = Authority::open(options.authority, options.folder);
-  if (!authority) return pass(authority);
-  const auto next = authority->replace(options.sm ? Suite::sm : authority->suite(), change);
-  if (!next) return pass(next);
-  const std::vector<x509::Certificate> before = *x509::parse_certificates(authority->certificate());
-  const std::vector<std::string> parts = *x509::split_certificates(next->certificate);
+  const auto authority = TRY(Authority::open(options.authority, options.folder));
+  const auto next = TRY(authority.replace(options.sm ? Suite::sm : authority.suite(), change));
+  const std::vector<x509::Certificate> before = *x509::parse_certificates(authority.certificate());
+  const std::vector<std::string> parts = *x509::split_certificates(next.certificate);
   Bundles bundles;
   for (const std::string& file : all_bundles(nodes, options.folder)) {
     const auto part = std::ranges::find_if(before, [&](const auto& one) { return belongs_in(file, one.suite); });
-    const auto trusted = part == before.end() ? Result<bool>(false) : trusts(bundles, file, *part);
-    if (!trusted) return pass(trusted);
+    const auto trusted = TRY(part == before.end() ? Result<bool>(false) : trusts(bundles, file, *part));
     for (const std::string& one : parts)
-      if (const auto added = *trusted ? add_authority(file, one, bundles) : Result<void>(); !added) return pass(added);
+      TRY(trusted ? add_authority(file, one, bundles) : Result<void>());
   }
   bundles.write(change);
   report.done.push_back(fmt::format("{} issues certificates in place of {}{}",
-                                    x509::parse_certificate(next->certificate)->name, authority->name(),
+                                    x509::parse_certificate(next.certificate)->name, authority.name(),
                                     nodes.empty() ? "" : "; the nodes here trust both"));
   const std::string renewal = nodes.empty() ? "hanse certificate request, issue and install for each node"
                                             : "hanse certificate renew " + options.folder;
   report.next.push_back(
       fmt::format("at your nodes on other machines and at other organisations: hanse certificate trust DIR {}; give "
                   "clients elsewhere the new sdk/ca.crt",
-                  authority->file("ca.crt")));
+                  authority.file("ca.crt")));
   report.next.push_back(
       fmt::format("when all trust it: {}, and hanse client renew {} NAME for each client", renewal, options.folder));
   report.next.push_back(fmt::format("when nobody shows a certificate of the old one: hanse certificate distrust {} {}",
-                                    options.folder, authority->name()));
+                                    options.folder, authority.name()));
   return {};
 }
 
@@ -247,10 +233,9 @@ std::string full_name(const std::string& who, const Nodes& nodes) {
 
 // The certificates in a file, and those that were issued with them.
 Result<std::vector<std::string>> with_other_parts(const std::string& file, const Authority& authority) {
-  const auto pem = read_pem_file(file);
-  if (!pem) return pass(pem);
-  std::vector<std::string> all{*pem};
-  const auto first = x509::parse_certificate(*pem);
+  const auto pem = TRY(read_pem_file(file));
+  std::vector<std::string> all{pem};
+  const auto first = x509::parse_certificate(pem);
   if (!first) return all;
   auto known = authority.issued_to(first->name);
   if (!known) return known;
@@ -273,9 +258,8 @@ Result<std::vector<std::string>> certificates_of(const std::string& who, const N
     found->push_back(std::move(own));
   for (const node::NodeConfig& node : nodes)
     if (node.name == who && fs::exists(node.gateway.cert_file, none)) {
-      auto pem = read_pem_file(node.gateway.cert_file);
-      if (!pem) return pass(pem);
-      found->push_back(std::move(*pem));
+      auto pem = TRY(read_pem_file(node.gateway.cert_file));
+      found->push_back(std::move(pem));
     }
   if (found->empty() && number_in_name(who, Role::node))  // a node that has moved to its machine
     found = authority.issued_to(fmt::format("{}-{}", organisation_of(authority.name()), who));
@@ -289,22 +273,19 @@ Result<std::vector<std::string>> certificates_of(const std::string& who, const N
 
 Result<void> plan_revoke(const TrustRequest& options, const Nodes& nodes, CertificateChange& change,
                          CertificateReport& report) {
-  auto authority = Authority::open(options.authority, options.folder);
-  if (!authority) return pass(authority);
+  auto authority = TRY(Authority::open(options.authority, options.folder));
   std::vector<std::string> certificates;
   for (const std::string& who : options.who) {
-    const auto found = certificates_of(full_name(who, nodes), nodes, options.folder, *authority);
-    if (!found) return pass(found);
-    certificates.insert(certificates.end(), found->begin(), found->end());
+    const auto found = TRY(certificates_of(full_name(who, nodes), nodes, options.folder, authority));
+    certificates.insert(certificates.end(), found.begin(), found.end());
     report.done.push_back(fmt::format("revoked: {}", who));
   }
-  const auto lists = authority->revoke(certificates);
-  if (!lists) return pass(lists);
-  if (options.who.empty()) report.done.push_back(fmt::format("{} signed its revocation list anew", authority->name()));
-  const std::string file = authority->file("crl.pem");
-  for (const std::string& certificate : certificates) authority->keep(certificate, change);
-  change.write(file, *lists, kPublicMode);
-  if (const auto put = nodes.empty() ? Result<void>() : put_lists(nodes, *lists, change); !put) return pass(put);
+  const auto lists = TRY(authority.revoke(certificates));
+  if (options.who.empty()) report.done.push_back(fmt::format("{} signed its revocation list anew", authority.name()));
+  const std::string file = authority.file("crl.pem");
+  for (const std::string& certificate : certificates) authority.keep(certificate, change);
+  change.write(file, lists, kPublicMode);
+  TRY(nodes.empty() ? Result<void>() : put_lists(nodes, lists, change));
   if (nodes.empty()) report.next.emplace_back("there is no node here, so NO NODE ENFORCES THIS LIST YET");
   report.next.push_back(fmt::format(
       "at your nodes on other machines and at other organisations: hanse certificate install DIR {}", file));
@@ -318,9 +299,8 @@ Result<void> plan_revoke(const TrustRequest& options, const Nodes& nodes, Certif
 Result<void> put_lists(const Nodes& nodes, const std::string& lists, CertificateChange& change) {
   bool taken = false;
   for (const node::NodeConfig& node : nodes) {
-    const auto files = by_list_file(node, {});
-    if (!files) return pass(files);
-    for (const auto& [file, authorities] : *files) {
+    const auto files = TRY(by_list_file(node, {}));
+    for (const auto& [file, authorities] : files) {
       const auto ours = x509::keep_lists_of(authorities, lists), present = lists_in(file);
       if (!ours || !present) return pass(ours ? present : ours);
       if (ours->empty()) continue;
@@ -357,7 +337,7 @@ Result<bool> take_out_authorities(const Nodes& nodes, const std::string& folder,
   }
   bundles.write(change);
   for (const node::NodeConfig& node : nodes)
-    if (const auto tidied = prune_revocation_lists(node, bundles, change); !tidied) return pass(tidied);
+    TRY(prune_revocation_lists(node, bundles, change));
   return found;
 }
 

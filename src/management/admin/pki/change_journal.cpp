@@ -69,9 +69,8 @@ Result<int> lock_journal(const std::string& path, int flags, std::chrono::second
 }
 
 Result<JournalContents> read_journal(const std::string& path) {
-  const auto text = read_small_file(path);
-  if (!text) return pass(text);
-  auto contents = parse_journal(*text);
+  const auto text = TRY(read_small_file(path));
+  auto contents = parse_journal(text);
   if (!contents)
     return fail(Code::corrupt, "{} is damaged ({}): look for files named .*.staged, move them into place and delete it",
                 path, contents.error().text);
@@ -80,19 +79,18 @@ Result<JournalContents> read_journal(const std::string& path) {
 
 // Rolls the files of a locked journal back or forward, and returns its pending record.
 Result<std::optional<JournalRecord>> recover_journal(const std::string& path, int descriptor) {
-  auto contents = read_journal(path);
-  if (!contents) return pass(contents);
+  auto contents = TRY(read_journal(path));
   const std::string base = fs::path(path).parent_path();
-  if (contents->prepared) discard_staged(contents->prepared->plan, base);
-  if (::ftruncate(descriptor, static_cast<off_t>(contents->committed_size)) != 0)
+  if (contents.prepared) discard_staged(contents.prepared->plan, base);
+  if (::ftruncate(descriptor, static_cast<off_t>(contents.committed_size)) != 0)
     return fail(Code::io, "{} cannot be written: {}", path, std::strerror(errno));
-  std::optional<JournalRecord>& record = contents->committed;
+  std::optional<JournalRecord>& record = contents.committed;
   if (!record || record->plan.targets.empty()) return record;
-  if (const auto installed = install_staged(record->plan, base); !installed) return pass(installed);
+  TRY(install_staged(record->plan, base));
   // Another command may stage the same paths while this record is pending, so the record must stop listing them.
   record->plan = {};
   const std::string lines = fmt::format("{}{}\n{}\n", kPrepareLine, to_hex(tars::encode(*record)), kCommitLine);
-  if (const auto written = write_and_sync(descriptor, lines, path); !written) return pass(written);
+  TRY(write_and_sync(descriptor, lines, path));
   return record;
 }
 
@@ -145,17 +143,16 @@ Result<ChangeJournal> ChangeJournal::open(const std::string& directory, const st
   const fs::path base = fs::canonical(directory, failed);
   if (failed) return fail(Code::io, "{} cannot be opened: {}", directory, failed.message());
   const std::string path = base / fmt::format("{}{}", topic, kJournalExtension);
-  const auto descriptor = lock_journal(path, O_RDWR | O_CREAT, kJournalLockTimeout);
-  if (!descriptor) return pass(descriptor);
-  auto pending = recover_journal(path, *descriptor);
+  const auto descriptor = TRY(lock_journal(path, O_RDWR | O_CREAT, kJournalLockTimeout));
+  auto pending = recover_journal(path, descriptor);
   if (!pending) {
-    ::close(*descriptor);
+    ::close(descriptor);
     return pass(pending);
   }
-  ChangeJournal journal(path, *descriptor);
+  ChangeJournal journal(path, descriptor);
   journal.pending_ = std::move(*pending);
-  if (const auto owned = inherit_owner(path); !owned) return pass(owned);
-  if (const auto recovered = recover_journaled_files(base); !recovered) return pass(recovered);
+  TRY(inherit_owner(path));
+  TRY(recover_journaled_files(base));
   return journal;
 }
 
@@ -175,9 +172,8 @@ ChangeJournal::~ChangeJournal() {
 Result<void> ChangeJournal::commit(std::string operation, std::vector<std::string> state, const FileWrites& files,
                                    const std::function<Result<void>()>& validate) {
   const std::string base = fs::path(path_).parent_path();
-  auto plan = plan_staging(files, base);
-  if (!plan) return pass(plan);
-  JournalRecord record{std::move(operation), std::move(state), own_command_line(), std::move(*plan)};
+  auto plan = TRY(plan_staging(files, base));
+  JournalRecord record{std::move(operation), std::move(state), own_command_line(), std::move(plan)};
   // Another command, such as `chain start`, may carry out a step of the pending operation.
   if (pending_ && pending_->operation == record.operation) record.command_line = pending_->command_line;
   auto done = write_and_sync(descriptor_, fmt::format("{}{}\n", kPrepareLine, to_hex(tars::encode(record))), path_);
@@ -194,15 +190,14 @@ Result<void> ChangeJournal::commit(std::string operation, std::vector<std::strin
 
 Result<void> recover_journaled_files(const std::string& directory) {
   const auto recover = [](const std::string& path, int descriptor) -> Result<void> {
-    const auto pending = recover_journal(path, descriptor);
-    if (!pending) return pass(pending);
-    if (!*pending) ::unlink(path.c_str());
+    const auto pending = TRY(recover_journal(path, descriptor));
+    if (!pending) ::unlink(path.c_str());
     return {};
   };
   std::error_code failed;
   const fs::path base = fs::canonical(directory, failed);
   if (failed) return {};
-  if (auto recovered = visit_idle_journals(base, O_RDWR, recover); !recovered) return recovered;
+  TRY(visit_idle_journals(base, O_RDWR, recover));
   if (!fs::exists(base / "config.ini", failed)) return {};
   return visit_idle_journals(base.parent_path(), O_RDWR, recover);
 }
@@ -210,9 +205,8 @@ Result<void> recover_journaled_files(const std::string& directory) {
 Result<std::vector<JournalRecord>> interrupted_changes(const std::string& directory) {
   std::vector<JournalRecord> records;
   const auto visited = visit_idle_journals(directory, O_RDONLY, [&](const std::string& path, int) -> Result<void> {
-    const auto contents = read_journal(path);
-    if (!contents) return pass(contents);
-    if (const auto& last = contents->committed ? contents->committed : contents->prepared) records.push_back(*last);
+    const auto contents = TRY(read_journal(path));
+    if (const auto& last = contents.committed ? contents.committed : contents.prepared) records.push_back(*last);
     return {};
   });
   if (!visited) return pass(visited);

@@ -65,12 +65,10 @@ Result<std::string> certify_request(const ClientCertificateRequest& options, con
 Result<void> certify_local_client(ClientCertificateRequest options, const std::string& key, const Nodes& nodes,
                                   CertificateChange& change, CertificateReport& report) {
   options.to = client_folder(options.folder, options.name);
-  const auto authority = Authority::open(options.authority, options.folder);
-  if (!authority) return pass(authority);
-  const bool was_revoked = authority->has_revoked(read_client_certificates(options.to));
-  const auto request = request_for(options.to, options.name, was_revoked ? "" : key, authority->suite(), change);
-  if (!request) return pass(request);
-  const auto certificate = certify_request(options, *authority, *request, nodes, change, report);
+  const auto authority = TRY(Authority::open(options.authority, options.folder));
+  const bool was_revoked = authority.has_revoked(read_client_certificates(options.to));
+  const auto request = TRY(request_for(options.to, options.name, was_revoked ? "" : key, authority.suite(), change));
+  const auto certificate = certify_request(options, authority, request, nodes, change, report);
   return certificate ? Result<void>() : pass(certificate);
 }
 
@@ -98,11 +96,9 @@ Result<void> plan_client_request(const ClientCertificateRequest& options, const 
                                  CertificateReport& report) {
   const std::string key_file = options.to + "/sdk.key", file = options.to + "/sdk.csr";
   std::error_code none;
-  const auto key = fs::exists(key_file, none) ? read_client_keys(options.to) : Result<std::string>("");
-  if (!key) return pass(key);
-  const auto text = request_for(options.to, options.name, *key, options.sm ? Suite::sm : Suite::standard, change);
-  if (!text) return pass(text);
-  change.write(file, *text, kPublicMode);
+  const auto key = TRY(fs::exists(key_file, none) ? read_client_keys(options.to) : Result<std::string>(""));
+  const auto text = TRY(request_for(options.to, options.name, key, options.sm ? Suite::sm : Suite::standard, change));
+  change.write(file, text, kPublicMode);
   report.done.push_back(
       fmt::format("{} asks for a certificate for {}; the key stays in {}", file, options.name, key_file));
   report.next.emplace_back(
@@ -112,15 +108,12 @@ Result<void> plan_client_request(const ClientCertificateRequest& options, const 
 
 Result<void> plan_client_issue(const ClientCertificateRequest& options, const Nodes& nodes, CertificateChange& change,
                                CertificateReport& report) {
-  const auto asked = read_pem_file(options.file);
-  if (!asked) return pass(asked);
-  const auto authority = Authority::open(options.authority, options.folder);
-  if (!authority) return pass(authority);
-  const auto certificate = certify_request(options, *authority, *asked, nodes, change, report);
-  if (!certificate) return pass(certificate);
+  const auto asked = TRY(read_pem_file(options.file));
+  const auto authority = TRY(Authority::open(options.authority, options.folder));
+  const auto certificate = TRY(certify_request(options, authority, asked, nodes, change, report));
   report.next.push_back(
       fmt::format("give the client the certificates in {}, for the folder where its sdk.key is", options.to));
-  return options.force ? Result<void>() : authority->check_key_not_revoked(*certificate);
+  return options.force ? Result<void>() : authority.check_key_not_revoked(certificate);
 }
 
 }  // namespace
@@ -143,7 +136,7 @@ Result<CertificateReport> renew_client_certificate(const ClientCertificateReques
 }
 
 Result<CertificateReport> request_client_certificate(const ClientCertificateRequest& options) {
-  if (const auto created = create_parent_directories(options.to + "/sdk.csr"); !created) return pass(created);
+  TRY(create_parent_directories(options.to + "/sdk.csr"));
   const PkiChange command{
       .folder = options.to, .operation = "client request", .scope = PkiScope::files, .needs_nodes = false};
   return run_pki_change(command, std::bind_front(plan_client_request, options));

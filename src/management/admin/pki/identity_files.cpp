@@ -26,7 +26,7 @@ Result<x509::Identity> write_authority(FolderWriter& writer, std::string_view na
 }
 
 Result<x509::Identity> load_authority(const std::string& folder) {
-  if (const auto recovered = recover_journaled_files(folder); !recovered) return pass(recovered);
+  TRY(recover_journaled_files(folder));
   auto certificate = read_pem_file(folder + "/ca/ca.crt"), key = read_pem_file(folder + "/ca/ca.key");
   if (!certificate || !key)
     return fail(Code::io, "{}; who holds the chain's authority issues the certificate of a new node",
@@ -42,14 +42,13 @@ Result<x509::Identity> load_authority(const std::string& folder) {
 
 Result<void> write_node_identity(FolderWriter& writer, const std::string& node, const x509::Identity& authority,
                                  std::string_view name, std::string_view trusted, x509::Validity validity) {
-  const auto own = x509::issue(authority, name, x509::Usage::node, validity);
-  if (!own) return pass(own);
+  const auto own = TRY(x509::issue(authority, name, x509::Usage::node, validity));
   const std::string at = node.empty() ? "conf/" : node + "/conf/";
   writer.file(at + "ca.crt", trusted, kPublicMode);
-  writer.file(at + "tls.crt", own->certificate, kPublicMode);
-  if (const auto copy = issued_file_name(own->certificate); copy && !node.empty())
-    writer.file("ca/" + *copy, own->certificate, kPublicMode);
-  writer.file(at + "tls.key", own->key, kSecretMode);
+  writer.file(at + "tls.crt", own.certificate, kPublicMode);
+  if (const auto copy = issued_file_name(own.certificate); copy && !node.empty())
+    writer.file("ca/" + *copy, own.certificate, kPublicMode);
+  writer.file(at + "tls.key", own.key, kSecretMode);
   return {};
 }
 
@@ -60,11 +59,10 @@ std::optional<std::string> issued_file_name(std::string_view certificate) {
 }
 
 Result<void> record_node_certificate(const std::string& folder, const std::string& node_folder) {
-  const auto certificate = read_pem_file(node_folder + "/conf/tls.crt");
-  if (!certificate) return pass(certificate);
+  const auto certificate = TRY(read_pem_file(node_folder + "/conf/tls.crt"));
   CertificateChange change;
-  if (const auto name = issued_file_name(*certificate))
-    change.write(folder + "/ca/" + *name, *certificate, kPublicMode);
+  if (const auto name = issued_file_name(certificate))
+    change.write(folder + "/ca/" + *name, certificate, kPublicMode);
   return change.apply({});
 }
 

@@ -21,25 +21,22 @@ namespace {
 
 Result<std::vector<CertificateEntry>> certificates_of_node(const node::NodeConfig& node) {
   const std::string& file = node.gateway.cert_file;
-  const auto own = x509::load_own_certificates(file);
-  if (!own) return pass(own);
+  const auto own = TRY(x509::load_own_certificates(file));
   std::vector<CertificateEntry> rows;
-  for (const x509::Certificate& one : *own)
+  for (const x509::Certificate& one : own)
     rows.push_back({node.name, "node", one.name, one.issuer, one.serial, file, one.valid_until_s, one.suite});
   for (const std::string& bundle : bundles_of(node)) {
-    const auto authorities = x509::load_certificates(bundle);
-    if (!authorities) return pass(authorities);
-    for (const x509::Certificate& one : *authorities)
+    const auto authorities = TRY(x509::load_certificates(bundle));
+    for (const x509::Certificate& one : authorities)
       rows.push_back({node.name, "authority", one.name, one.issuer, one.serial, bundle, one.valid_until_s, one.suite});
     const std::string path = net::revocation_file(bundle);
     std::error_code none;
     if (!std::filesystem::exists(path, none)) continue;
-    const auto lists = x509::load_revocation_lists(path);
-    if (!lists) return pass(lists);
-    for (const x509::RevocationList& one : *lists) {
+    const auto lists = TRY(x509::load_revocation_lists(path));
+    for (const x509::RevocationList& one : lists) {
       rows.push_back(
           {node.name, "revoked", fmt::format("{} certificates", one.serials.size()), one.issuer, "", path, one.next_s});
-      for (std::size_t i = 0; i < own->size(); ++i) rows[i].revoked |= x509::revokes(one, (*own)[i]);
+      for (std::size_t i = 0; i < own.size(); ++i) rows[i].revoked |= x509::revokes(one, own[i]);
     }
   }
   return rows;
@@ -77,56 +74,48 @@ Result<void> plan_node_renewal(const NodeCertificateRequest& options, const Node
   if (nodes.front().failover.begins_as_standby)
     return fail(Code::refused,
                 "a standby has the certificate of its node: hanse certificate renew SITE, then hanse site sync SITE");
-  const auto authority = Authority::open(options.authority, options.folder);
-  if (!authority) return pass(authority);
+  const auto authority = TRY(Authority::open(options.authority, options.folder));
   for (const node::NodeConfig& node : nodes) {
     const std::string before = read_pem_file(node.gateway.cert_file).value_or("");
-    const bool was_revoked = authority->has_revoked(before), is_new = options.new_key || was_revoked;
-    const auto present = is_new ? Result<std::string>(x509::create_key()) : read_open_key_file(node.gateway.key_file);
-    if (!present) return pass(present);
-    const std::string key = x509::complete_key(*present, authority->suite());
-    const auto request = request_of(node, key);
-    if (!request) return pass(request);
-    authority->keep(before, change);
-    const auto certificate = authority->answer(*request, "", x509::Usage::node, change);
-    if (!certificate) return pass(certificate);
-    if (is_new || key != *present) write_key(node, key, change);
-    change.write(node.gateway.cert_file, *certificate + not_renewed(before, *certificate), kPublicMode);
-    report.done.push_back(fmt::format("{}: renewed by {} until {}{}", node.name, authority->name(),
-                                      date_of(x509::parse_certificate(*certificate)->valid_until_s),
+    const bool was_revoked = authority.has_revoked(before), is_new = options.new_key || was_revoked;
+    const auto present = TRY(is_new ? Result<std::string>(x509::create_key()) : read_open_key_file(node.gateway.key_file));
+    const std::string key = x509::complete_key(present, authority.suite());
+    const auto request = TRY(request_of(node, key));
+    authority.keep(before, change);
+    const auto certificate = TRY(authority.answer(request, "", x509::Usage::node, change));
+    if (is_new || key != present) write_key(node, key, change);
+    change.write(node.gateway.cert_file, certificate + not_renewed(before, certificate), kPublicMode);
+    report.done.push_back(fmt::format("{}: renewed by {} until {}{}", node.name, authority.name(),
+                                      date_of(x509::parse_certificate(certificate)->valid_until_s),
                                       was_revoked ? "; it was revoked, and has a new key" : ""));
   }
   return {};
 }
 
 Result<node::NodeConfig> one_node(const std::string& folder) {
-  auto nodes = nodes_in(folder);
-  if (!nodes) return pass(nodes);
-  if (nodes->size() != 1)
-    return fail(Code::bad_config, "{} holds {} nodes; name the folder of one", folder, nodes->size());
-  return std::move(nodes->front());
+  auto nodes = TRY(nodes_in(folder));
+  if (nodes.size() != 1)
+    return fail(Code::bad_config, "{} holds {} nodes; name the folder of one", folder, nodes.size());
+  return std::move(nodes.front());
 }
 
 Result<void> plan_node_request(const NodeCertificateRequest& options, const Nodes&, CertificateChange& change,
                                CertificateReport& report) {
-  const auto node = one_node(options.folder);
-  if (!node) return pass(node);
-  const auto present = read_open_key_file(node->gateway.key_file);
-  if (!present) return pass(present);
-  const std::vector<CertificateEntry> rows = certificates_of_node(*node).value_or(std::vector<CertificateEntry>());
+  const auto node = TRY(one_node(options.folder));
+  const auto present = TRY(read_open_key_file(node.gateway.key_file));
+  const std::vector<CertificateEntry> rows = certificates_of_node(node).value_or(std::vector<CertificateEntry>());
   const bool was_revoked = std::ranges::any_of(rows, &CertificateEntry::revoked);
   // After an earlier request the key no longer fits the revoked certificate, and that request must stay valid.
   const bool needs_new_key =
-      was_revoked && x509::certifies_key(read_pem_file(node->gateway.cert_file).value_or(""), *present);
+      was_revoked && x509::certifies_key(read_pem_file(node.gateway.cert_file).value_or(""), present);
   const std::string kept =
-      needs_new_key ? x509::create_key(x509::suite_of(read_pem_file(node->gateway.cert_file).value_or(""))) : *present;
+      needs_new_key ? x509::create_key(x509::suite_of(read_pem_file(node.gateway.cert_file).value_or(""))) : present;
   const std::string key = x509::complete_key(kept, options.sm ? Suite::sm : Suite::standard);
-  const auto text = request_of(*node, key);
-  if (!text) return pass(text);
-  if (key != *present) write_key(*node, key, change);
-  change.write(options.file, *text, kPublicMode);
+  const auto text = TRY(request_of(node, key));
+  if (key != present) write_key(node, key, change);
+  change.write(options.file, text, kPublicMode);
   report.done.push_back(fmt::format("{} asks for a certificate for {}; the {} stays in its folder", options.file,
-                                    subject_name(*node), was_revoked ? "key was revoked, and a new one" : "key"));
+                                    subject_name(node), was_revoked ? "key was revoked, and a new one" : "key"));
   report.next.push_back(fmt::format(
       "whoever holds the authority: hanse certificate issue DIR {} ANSWER; then: hanse certificate install {} ANSWER",
       options.file, options.folder));
@@ -174,35 +163,32 @@ Result<CertificateReport> request_node_certificate(const NodeCertificateRequest&
 }
 
 Result<CertificateReport> issue_node_certificate(const NodeCertificateRequest& options) {
-  const auto authority = Authority::open(options.authority, options.folder);
-  if (!authority) return pass(authority);
-  const auto asked = read_pem_file(options.file);
-  if (!asked) return pass(asked);
+  const auto authority = TRY(Authority::open(options.authority, options.folder));
+  const auto asked = TRY(read_pem_file(options.file));
   CertificateChange change;
-  const auto certificate = authority->answer(*asked, "", x509::Usage::node, change);
+  const auto certificate = authority.answer(asked, "", x509::Usage::node, change);
   if (!certificate) return fail(certificate.error(), "{}: {}", options.file, certificate.error().text);
-  if (const auto fresh = authority->check_key_not_revoked(*certificate); !fresh && !options.force) return pass(fresh);
+  if (const auto fresh = authority.check_key_not_revoked(*certificate); !fresh && !options.force) return pass(fresh);
   change.write(options.output_file, *certificate, kPublicMode);
-  if (const auto applied = change.apply({}); !applied) return pass(applied);
+  TRY(change.apply({}));
   const x509::Certificate issued = *x509::parse_certificate(*certificate);
   CertificateReport report{
-      {fmt::format("{}: {} certifies {} until {}", options.output_file, authority->name(), issued.name,
+      {fmt::format("{}: {} certifies {} until {}", options.output_file, authority.name(), issued.name,
                    date_of(issued.valid_until_s))},
       {},
       {fmt::format("where the request came from: hanse certificate install DIR {}", options.output_file)}};
-  note_unanswered_parts(*asked, *certificate, report);
+  note_unanswered_parts(asked, *certificate, report);
   return report;
 }
 
 Result<CertificateReport> install_certificate_file(const NodeCertificateRequest& options) {
-  const auto pem = read_pem_file(options.file);
-  if (!pem) return pass(pem);
+  const auto pem = TRY(read_pem_file(options.file));
   PkiChange command{.folder = options.folder, .operation = "certificate install", .force = options.force};
-  if (pem->contains("BEGIN X509 CRL"))
-    return run_pki_change(command, std::bind_front(plan_install_lists, options.file, *pem));
-  if (const auto node = one_node(options.folder); !node) return pass(node);
+  if (pem.contains("BEGIN X509 CRL"))
+    return run_pki_change(command, std::bind_front(plan_install_lists, options.file, pem));
+  TRY(one_node(options.folder));
   command.scope = PkiScope::certificates;
-  return run_pki_change(command, std::bind_front(plan_install_certificate, options.file, *pem));
+  return run_pki_change(command, std::bind_front(plan_install_certificate, options.file, pem));
 }
 
 }  // namespace hanse::admin

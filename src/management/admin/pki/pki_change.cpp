@@ -38,15 +38,14 @@ Result<Nodes> load_affected_nodes(const PkiChange& command) {
   const auto folders = node_folders(command.folder);
   if (!folders) return command.needs_nodes ? Result<Nodes>(pass(folders)) : Nodes();
   for (const std::string& folder : *folders)
-    if (const auto recovered = recover_journaled_files(folder); !recovered) return pass(recovered);
+    TRY(recover_journaled_files(folder));
   auto nodes = nodes_in(command.folder);
   if (!nodes || command.scope != PkiScope::trust) return nodes;
   for (const std::string& folder : *folders)
     for (const LocalProcess& member : nodes_of_site(site_of(folder))) {
       if (includes_node(*nodes, member.folder)) continue;
-      auto config = node::load_node_config(member.folder);
-      if (!config) return pass(config);
-      nodes->push_back(std::move(*config));
+      auto config = TRY(node::load_node_config(member.folder));
+      nodes->push_back(std::move(config));
     }
   return nodes;
 }
@@ -99,34 +98,32 @@ Result<CertificateReport> run_pki_change(const PkiChange& command, const PkiPlan
   const fs::path base = journal_directory(folder);
   const std::string operation =
       base == folder ? command.operation : fmt::format("{} in {}", command.operation, folder.filename().string());
-  auto journal = ChangeJournal::open(base, "certificates");
-  if (!journal) return pass(journal);
+  auto journal = TRY(ChangeJournal::open(base, "certificates"));
   CertificateReport report;
-  if (const auto interrupted = journal->pending()) {
+  if (const auto interrupted = journal.pending()) {
     CertificateReport resumed = resume_pki_change(base, *interrupted);
     if (interrupted->operation != operation) {
       report = {.done = std::move(resumed.done), .next = std::move(resumed.next)};
     } else if (command.runs_once) {
-      journal->finish();
+      journal.finish();
       return resumed;
     }
   }
-  auto nodes = load_affected_nodes(command);
-  if (!nodes) return pass(nodes);
+  auto nodes = TRY(load_affected_nodes(command));
   CertificateChange change;
-  if (const auto planned = plan(*nodes, change, report); !planned) return pass(planned);
-  if (command.scope == PkiScope::trust) note_unchanged_siblings(folder, *nodes, report);
-  if (command.scope == PkiScope::files) nodes->clear();
+  TRY(plan(nodes, change, report));
+  if (command.scope == PkiScope::trust) note_unchanged_siblings(folder, nodes, report);
+  if (command.scope == PkiScope::files) nodes.clear();
   const auto validate = [&] {
-    auto valid = validate_staged_tls(*nodes);
-    return valid && !command.force ? check_staged_trust_keeps_quorums(*nodes, report) : valid;
+    auto valid = validate_staged_tls(nodes);
+    return valid && !command.force ? check_staged_trust_keeps_quorums(nodes, report) : valid;
   };
   const auto committed =
-      journal->commit(operation, encode_resume_state(base, *nodes, report), change.files(), validate);
+      journal.commit(operation, encode_resume_state(base, nodes, report), change.files(), validate);
   if (!committed) return pass(committed);
-  if (command.scope == PkiScope::certificates) report.tell_of_own_certificates(*nodes);
-  else report.tell(*nodes);
-  journal->finish();
+  if (command.scope == PkiScope::certificates) report.tell_of_own_certificates(nodes);
+  else report.tell(nodes);
+  journal.finish();
   return report;
 }
 

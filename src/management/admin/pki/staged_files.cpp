@@ -69,22 +69,20 @@ Result<std::string> stored_text(const FileWrite& file) {
 }
 
 Result<void> stage_file(const FileWrite& file) {
-  const auto text = stored_text(file);
-  if (!text) return pass(text);
+  const auto text = TRY(stored_text(file));
   const std::string path = staged_path(resolve_target(file.path));
   if (path_exists(path)) ::unlink(path.c_str());
   const int descriptor = ::open(path.c_str(), O_WRONLY | O_CREAT | O_EXCL | O_CLOEXEC, file.mode);
   if (descriptor < 0) return fail(Code::io, "{} cannot be written: {}", file.path, std::strerror(errno));
-  auto written = write_and_sync(descriptor, *text, file.path);
+  auto written = write_and_sync(descriptor, text, file.path);
   ::close(descriptor);
   return written ? inherit_owner(path) : written;
 }
 
 Result<void> install_file(const fs::path& target, const Hash& old_digest) {
   const std::string staged = staged_path(target);
-  const auto digest = digest_of_file(target);
-  if (!digest) return pass(digest);
-  if (path_exists(target) && *digest != old_digest)
+  const auto digest = TRY(digest_of_file(target));
+  if (path_exists(target) && digest != old_digest)
     return fail(Code::refused,
                 "{0} was edited during an unfinished change. Merge the change's version, {1}, into it, delete {1} and "
                 "run the command again",
@@ -102,7 +100,7 @@ Result<void> install_file(const fs::path& target, const Hash& old_digest) {
 
 Result<void> sync_directories(const std::set<fs::path>& directories) {
   for (const fs::path& directory : directories)
-    if (auto synced = sync_path(directory); !synced) return synced;
+    TRY(sync_path(directory));
   return {};
 }
 
@@ -119,9 +117,8 @@ Result<StagePlan> plan_staging(const FileWrites& files, const std::string& base)
   for (const FileWrite& file : files) {
     const fs::path target = resolve_target(file.path);
     if (removes_nothing(file) || !seen.insert(target).second) continue;
-    const auto digest = digest_of_file(target);
-    if (!digest) return pass(digest);
-    plan.targets.emplace_back(relative_if_below(target, base), *digest);
+    const auto digest = TRY(digest_of_file(target));
+    plan.targets.emplace_back(relative_if_below(target, base), digest);
     for (const fs::path& directory : missing_directories(target))
       if (seen.insert(directory).second) plan.new_directories.push_back(relative_if_below(directory, base));
   }
@@ -133,8 +130,8 @@ Result<void> stage_files(const FileWrites& files) {
   for (const FileWrite& file : files) {
     if (removes_nothing(file)) continue;
     const fs::path target = resolve_target(file.path);
-    if (auto created = create_parent_directories(target); !created) return created;
-    if (auto staged = stage_file(file); !staged) return staged;
+    TRY(create_parent_directories(target));
+    TRY(stage_file(file));
     changed.insert(target.parent_path());
   }
   return sync_directories(changed);
@@ -146,7 +143,7 @@ Result<void> install_staged(const StagePlan& plan, const std::string& base) {
     const fs::path target = fs::path(base) / path;
     if (path_exists(target.parent_path())) changed.insert(target.parent_path());
     if (!path_exists(staged_path(target))) continue;
-    if (auto installed = install_file(target, old_digest); !installed) return installed;
+    TRY(install_file(target, old_digest));
   }
   return sync_directories(changed);
 }
@@ -162,8 +159,8 @@ Result<void> create_parent_directories(const std::string& file) {
     std::error_code failed;
     fs::create_directory(directory, failed);
     if (failed) return fail(Code::io, "{} cannot be made: {}", directory.string(), failed.message());
-    if (auto owned = inherit_owner(directory); !owned) return owned;
-    if (auto synced = sync_path(directory.parent_path()); !synced) return synced;
+    TRY(inherit_owner(directory));
+    TRY(sync_path(directory.parent_path()));
   }
   return {};
 }

@@ -31,14 +31,13 @@ std::string organisation_of(std::string_view authority) {
 }
 
 Result<std::string> add_authority(std::string_view bundle, std::string_view certificate) {
-  if (const auto first = x509::parse_certificate(certificate); !first) return pass(first);
+  TRY(x509::parse_certificate(certificate));
   std::string text(bundle);
   std::set<Hash> known;
   const std::vector<std::string> present = split_certificates(bundle);
   for (const std::string& each : split_certificates(fmt::format("{}\n{}", bundle, certificate))) {
-    const auto parsed = x509::parse_certificate(each);
-    if (!parsed) return pass(parsed);
-    if (known.insert(parsed->fingerprint).second && std::ranges::count(present, each) == 0)
+    const auto parsed = TRY(x509::parse_certificate(each));
+    if (known.insert(parsed.fingerprint).second && std::ranges::count(present, each) == 0)
       text += (text.empty() || text.ends_with('\n') ? "" : "\n") + each;
   }
   return text;

@@ -73,10 +73,9 @@ std::vector<MemberCertificate> query_session_certificates(const LocalNode& node)
 Result<std::map<NodeId, bool>> predict_acceptance(const LocalNode& node, const std::vector<LocalNode>& local_nodes) {
   std::map<NodeId, bool> accepted;
   const auto current = gateway::read_tls(served_gateway(node.config));
-  const auto next = read_staged_p2p_tls(node.config);
-  if (!next) return pass(next);
+  const auto next = TRY(read_staged_p2p_tls(node.config));
   if (!current) return accepted;  // the change repairs files that the node cannot load
-  const TrustLoss loss = compare_trust((*current)->files(), (*next)->files());
+  const TrustLoss loss = compare_trust((*current)->files(), next->files());
   if (loss.empty()) return accepted;
   if (is_node_running(node)) {
     for (const MemberCertificate& member : query_session_certificates(node))
@@ -84,13 +83,12 @@ Result<std::map<NodeId, bool>> predict_acceptance(const LocalNode& node, const s
     std::vector<std::string> addresses = node.config.gateway.peers;
     for (const LocalNode& local : local_nodes)
       for (const net::HostPort& listener : p2p_listeners(local.config)) std::erase(addresses, dial_address(listener));
-    for (const auto& [id, is_accepted] : gateway::probe_peers(addresses, *current, *next)) accepted[id] = is_accepted;
+    for (const auto& [id, is_accepted] : gateway::probe_peers(addresses, *current, next)) accepted[id] = is_accepted;
   }
   for (const LocalNode& local : local_nodes) {
-    const auto certificate = x509::load_certificate(local.config.gateway.cert_file);
-    if (!certificate) return pass(certificate);
+    const auto certificate = TRY(x509::load_certificate(local.config.gateway.cert_file));
     // validate_staged_tls() has made sure that the CAs of the local nodes stay.
-    const bool is_revoked = loss.certificates.contains({certificate->issuer, certificate->serial});
+    const bool is_revoked = loss.certificates.contains({certificate.issuer, certificate.serial});
     for (const node::GroupFolder& group : local.config.groups)
       if (const auto key = load_key_file(group.key_file)) accepted[key->public_key] = !is_revoked;
   }
@@ -139,10 +137,9 @@ Result<void> check_staged_trust_keeps_quorums(const Nodes& nodes, CertificateRep
   std::set<NodeId> lost;
   bool narrows_trust = false;
   for (const LocalNode& node : local_nodes) {
-    const auto accepted = predict_acceptance(node, local_nodes);
-    if (!accepted) return pass(accepted);
-    narrows_trust = narrows_trust || !accepted->empty();
-    for (const auto& [id, is_accepted] : *accepted)
+    const auto accepted = TRY(predict_acceptance(node, local_nodes));
+    narrows_trust = narrows_trust || !accepted.empty();
+    for (const auto& [id, is_accepted] : accepted)
       if (!is_accepted) lost.insert(id);
   }
   if (!narrows_trust) return {};
@@ -157,18 +154,16 @@ Result<void> check_staged_trust_keeps_quorums(const Nodes& nodes, CertificateRep
 Result<std::vector<std::string>> groups_halted_by_access_lists(const node::NodeConfig& config) {
   std::vector<std::string> halted;
   if (config.gateway.allow.empty() && config.gateway.deny.empty()) return halted;
-  const auto lists = gateway::AccessLists::parse(config.gateway.allow, config.gateway.deny);
-  if (!lists) return pass(lists);
+  const auto lists = TRY(gateway::AccessLists::parse(config.gateway.allow, config.gateway.deny));
   const LocalNode node{process_at(config.folder, Role::node), config};
-  auto groups = query_running_groups({&node, 1});
-  if (!groups) return pass(groups);
-  if (groups->empty()) return halted;
+  auto groups = TRY(query_running_groups({&node, 1}));
+  if (groups.empty()) return halted;
   // One rejected id ends a process's session, and with it the process's part in all groups.
   const std::vector<MemberCertificate> sessions = query_session_certificates(node);
   TrustLoss loss;
   for (const MemberCertificate& member : sessions)
-    if (!lists->check(member.node)) loss.certificates.emplace(member.issuer, member.serial);
-  for (RunningGroup& group : *groups) {
+    if (!lists.check(member.node)) loss.certificates.emplace(member.issuer, member.serial);
+  for (RunningGroup& group : groups) {
     GroupMembers& members = group.members;
     if (standstill(members.sealers, members.answering, members.voting)) continue;
     for (const MemberCertificate& member : sessions)

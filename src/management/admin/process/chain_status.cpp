@@ -63,11 +63,10 @@ std::optional<std::string> why_not_ready(const NodeReport& row, const std::strin
 }  // namespace
 
 Result<ChainStatus> query_chain_status(const std::string& folder, const std::string& group_id, bool checks_readiness) {
-  const auto processes = processes_in(folder);
-  if (!processes) return pass(processes);
+  const auto processes = TRY(processes_in(folder));
   std::vector<std::future<NodeReport>> asked;  // a node that hangs costs its own time only
   Processes services;
-  for (const LocalProcess& one : *processes) {
+  for (const LocalProcess& one : processes) {
     if (one.role == Role::node) asked.push_back(std::async(std::launch::async, query_node, one.folder, group_id));
     else services.push_back(one);
   }

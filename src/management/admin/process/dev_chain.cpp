@@ -14,20 +14,18 @@ namespace hanse::admin {
 namespace {
 
 Result<std::vector<node::NodeConfig>> load_configs(const std::string& folder) {
-  const auto folders = chain_nodes(folder);
-  if (!folders) return pass(folders);
+  const auto folders = TRY(chain_nodes(folder));
   std::vector<node::NodeConfig> configs;
-  for (const std::string& one : *folders) {
-    auto config = node::load_node_config(one);
-    if (!config) return pass(config);
-    if (config->site.has_services())
+  for (const std::string& one : folders) {
+    auto config = TRY(node::load_node_config(one));
+    if (config.site.has_services())
       return fail(Code::bad_config, "{} is a Pro site, which is several processes: `hanse chain start {}` runs it", one,
                   folder);
-    config->rpc.javascript_tracers = true;  // its clients are the developer's
-    if (config->console == node::ConsoleConfig() && config->rpc.console_port)
-      config->console = {.enabled = true, .local_role = node::ConsoleRole::admin, .index = node::IndexDepth::calls};
-    config->console.is_development = true;
-    configs.push_back(std::move(*config));
+    config.rpc.javascript_tracers = true;  // its clients are the developer's
+    if (config.console == node::ConsoleConfig() && config.rpc.console_port)
+      config.console = {.enabled = true, .local_role = node::ConsoleRole::admin, .index = node::IndexDepth::calls};
+    config.console.is_development = true;
+    configs.push_back(std::move(config));
   }
   return configs;
 }
@@ -52,9 +50,8 @@ Result<std::vector<std::unique_ptr<node::NodeProcess>>> start_nodes(
 Result<std::vector<NodeLock>> lock_nodes(const std::vector<node::NodeConfig>& configs) {
   std::vector<NodeLock> locks;
   for (const node::NodeConfig& config : configs) {
-    auto lock = NodeLock::take(config.folder);
-    if (!lock) return pass(lock);
-    locks.push_back(std::move(*lock));
+    auto lock = TRY(NodeLock::take(config.folder));
+    locks.push_back(std::move(lock));
   }
   return locks;
 }
@@ -64,42 +61,35 @@ Result<std::vector<NodeLock>> lock_nodes(const std::vector<node::NodeConfig>& co
 Result<void> run_dev_chain(const DevOptions& options, const DevHooks& hooks, const StopSignals& stop) {
   allow_open_files();
   std::signal(SIGPIPE, SIG_IGN);                        // a peer that went away is an error of one write, not the end
-  const auto accounts = accounts_of(options);
-  if (!accounts) return pass(accounts);
-  const auto plan = chain_of(options, *accounts);
-  if (!plan) return pass(plan);
+  const auto accounts = TRY(accounts_of(options));
+  const auto plan = TRY(chain_of(options, accounts));
   std::optional<TemporaryFolder> temporary;   // goes away with the process when nobody asked to keep it
   if (options.folder.empty()) temporary.emplace("dev");
   const std::string home = temporary ? temporary->path().string() : options.folder;
   if (!chain_nodes(home))
-    if (auto written = write_chain(*plan, home); !written) return pass(written);
+    TRY(write_chain(plan, home));
   if (hooks.before_start) TRY(hooks.before_start(home));
-  const auto configs = load_configs(home);
-  if (!configs) return pass(configs);
-  const auto genesis = Genesis::load(configs->front().groups.front().genesis_file);
-  if (!genesis) return pass(genesis);
-  if (const auto same = check_kept(options, *accounts, *genesis); !same) return pass(same);
-  auto locks = lock_nodes(*configs);
-  if (!locks) return pass(locks);
+  const auto configs = TRY(load_configs(home));
+  const auto genesis = TRY(Genesis::load(configs.front().groups.front().genesis_file));
+  TRY(check_kept(options, accounts, genesis));
+  auto locks = TRY(lock_nodes(configs));
 
   // Alone and in memory it is a developer's own chain; else one like a real one.
   std::optional<node::DevelopmentPlan> development;
   if (options.is_development()) {
-    auto own = development_of(options, *accounts);
-    if (!own) return pass(own);
-    own->watcher = hooks.on_run;
-    development = std::move(*own);
+    auto own = TRY(development_of(options, accounts));
+    own.watcher = hooks.on_run;
+    development = std::move(own);
   }
-  auto nodes = start_nodes(*configs, development);
-  if (!nodes) return pass(nodes);
+  auto nodes = TRY(start_nodes(configs, development));
   if (hooks.after_start) TRY(hooks.after_start(home));
-  for (NodeLock& one : *locks)
-    if (const auto told = one.tell_serving(); !told) return pass(told);
-  if (hooks.on_ready) hooks.on_ready({*accounts, *configs, home, genesis->config.web3_chain_id});
+  for (NodeLock& one : locks)
+    TRY(one.tell_serving());
+  if (hooks.on_ready) hooks.on_ready({accounts, configs, home, genesis.config.web3_chain_id});
   stop.wait();
   const std::string& file = options.file_to_dump();
-  const auto state = file.empty() ? Result<std::string>() : nodes->front()->dump_state();
-  nodes->clear();
+  const auto state = file.empty() ? Result<std::string>() : nodes.front()->dump_state();
+  nodes.clear();
   if (!state) return pass(state);
   return file.empty() ? Result<void>() : write_state(file, *state);
 }

@@ -28,7 +28,7 @@ void notify_systemd(std::string_view state, const Notify& notify) {
 // Serves until a signal ends it (true), or until `goes_on`, which answers when to ask it again, gives no time (false).
 Result<bool> serve_until_stopped(const StopSignals& stop, NodeLock& lock, const Notify& notify, const std::function<void()>& reload,
                                  const std::function<std::optional<std::chrono::milliseconds>()>& goes_on) {
-  if (const auto told = lock.tell_serving(); !told) return pass(told);
+  TRY(lock.tell_serving());
   notify_systemd("READY=1", notify);
   while (const auto pause = goes_on()) {
     const auto signal = stop.wait_for(*pause);
@@ -44,21 +44,19 @@ Result<bool> serve_until_stopped(const StopSignals& stop, NodeLock& lock, const 
 
 // A node begins again (false) when a store can go on in no other way.
 Result<bool> run_once(node::NodeConfig& config, const StopSignals& stop, NodeLock& lock, const Notify& notify) {
-  if (const auto allowed = lock.has_served() ? Result<void>() : check_member_may_start(config); !allowed)
-    return pass(allowed);
-  const auto process = node::NodeProcess::start(config);
-  if (!process) return pass(process);
-  (*process)->answer_group_request();
+  TRY(lock.has_served() ? Result<void>() : check_member_may_start(config));
+  const auto process = TRY(node::NodeProcess::start(config));
+  process->answer_group_request();
   Result<void> followed;
   const auto goes_on = [&] {
-    followed = (*process)->follow_role();
+    followed = process->follow_role();
     if (!followed) return std::optional<std::chrono::milliseconds>();
-    (*process)->answer_group_request();
-    (*process)->answer_copy_requests();
-    return (*process)->must_restart() ? std::nullopt : std::optional((*process)->poll_interval());
+    process->answer_group_request();
+    process->answer_copy_requests();
+    return process->must_restart() ? std::nullopt : std::optional(process->poll_interval());
   };
-  auto ended = serve_until_stopped(stop, lock, notify, [&] { (*process)->reload(); }, goes_on);
-  config = (*process)->config();
+  auto ended = serve_until_stopped(stop, lock, notify, [&] { process->reload(); }, goes_on);
+  config = process->config();
   return followed ? ended : pass(followed);
 }
 
@@ -70,12 +68,10 @@ bool tries_again(const node::NodeConfig& config, const Error& error) {
 bool tries_again(const site::ServiceConfig&, const Error&) { return false; }
 
 Result<bool> run_once(const site::ServiceConfig& config, const StopSignals& stop, NodeLock& lock, const Notify& notify) {
-  const auto service =
-      config.role == Role::executor ? node::start_executor_service(config) : site::Service::start(config);
-  if (!service) return pass(service);
+  const auto service = TRY(config.role == Role::executor ? node::start_executor_service(config) : site::Service::start(config));
   const auto reload = [&] {
-    (*service)->reload();
-    if (const auto read = node::load_service_config(config.folder)) (*service)->add_groups(*read);
+    service->reload();
+    if (const auto read = node::load_service_config(config.folder)) service->add_groups(*read);
     else notify("the groups stay as they are: " + read.error().text);
   };
   return serve_until_stopped(stop, lock, notify, reload, [] { return std::optional(kLookEvery); });

@@ -36,10 +36,9 @@ Result<net::OriginPolicy> origin_policy_of(const LightRequest& options) {
 }  // namespace
 
 Result<void> run_light(LightRequest options, const std::function<void(const RunningLightClient&)>& on_ready) {
-  auto genesis = Genesis::load(options.genesis_file);
-  if (!genesis) return pass(genesis);
+  auto genesis = TRY(Genesis::load(options.genesis_file));
   light::LightConfig& config = options.config;
-  config.genesis = std::move(*genesis);
+  config.genesis = std::move(genesis);
   config.is_native = !options.group.empty();
   const std::string& group = config.genesis.config.group_id;
   if (config.is_native && options.group != group)
@@ -48,18 +47,16 @@ Result<void> run_light(LightRequest options, const std::function<void(const Runn
   if (!config.is_native && config.genesis.config.suite == Suite::sm)
     return fail(Code::bad_request, "a group of the sm suite has no Web3 port: add --group {}, and name native ports",
                 group);
-  auto policy = origin_policy_of(options);
-  if (!policy) return pass(policy);
-  config.allowed = std::move(*policy);
+  auto policy = TRY(origin_policy_of(options));
+  config.allowed = std::move(policy);
   std::signal(SIGPIPE, SIG_IGN);
   const StopSignals stop;
   const auto log = Log::open({});
-  const auto client = log ? light::LightClient::start(config, log->with("light", group)) : pass(log);
-  if (!client) return pass(client);
+  const auto client = TRY(log ? light::LightClient::start(config, log->with("light", group)) : pass(log));
   if (!config.allowed.origins)
     log->with("light", group)
         .warn("any web page can read the chain through this port; --allowed-hosts localhost prevents that");
-  const std::string url = "http://" + net::to_text({config.host, (*client)->port()});
+  const std::string url = "http://" + net::to_text({config.host, client->port()});
   const std::string fingerprint = proof::fingerprint_of(config.genesis.to_text());
   on_ready({group, url, fingerprint});
   stop.wait();

@@ -227,7 +227,7 @@ Result<std::vector<std::string_view>> stop_all(std::span<const LocalProcess> pro
 }
 
 Result<void> restart_process(LocalProcess& process, const StartOptions& options) {
-  if (const auto stopped = stop_all(std::span(&process, 1)); !stopped) return pass(stopped);
+  TRY(stop_all(std::span(&process, 1)));
   process.pid = 0, process.was_running = false;
   const std::vector<std::string> problems = start_each(std::span(&process, 1), options);
   if (problems.front().empty()) return {};
@@ -250,9 +250,8 @@ Result<void> check_restartable(const LocalProcess& process) {
 Result<void> check_program(const std::string& program) {
   const TemporaryFolder folder("program");
   const std::string output = (folder.path() / "output").string();
-  const auto pid = spawn({program, "rpc", "run", "--help"}, output);
-  if (!pid) return pass(pid);
-  if (!holds_within(kStopWithin, [&] { return ::waitpid(*pid, nullptr, WNOHANG) != 0; })) end_child(*pid);
+  const auto pid = TRY(spawn({program, "rpc", "run", "--help"}, output));
+  if (!holds_within(kStopWithin, [&] { return ::waitpid(pid, nullptr, WNOHANG) != 0; })) end_child(pid);
   if (read_small_file(output).value_or("").contains("hanse rpc run")) return {};
   return fail(Code::not_supported, "{} is not a hanse program that can run a site{}", program, last_lines(output));
 }

@@ -35,11 +35,10 @@ bool has_secrets(const std::string& folder) {
 
 Result<KeyPair> open_signer_key(const std::string& path, const std::string& password) {
   if (names_device(path)) return load_key_file(path);
-  const auto text = read_small_file(path);
-  if (!text) return pass(text);
-  if (!needs_password(*text))
+  const auto text = TRY(read_small_file(path));
+  if (!needs_password(text))
     return fail(Code::bad_key, "{} is under no password: `hanse signer add-key --from` puts it under one", path);
-  auto key = parse_key(*text, Suite::standard, password);
+  auto key = parse_key(text, Suite::standard, password);
   if (!key) return fail(Code::bad_key, "{}: {}", path, key.error().text);
   return key;
 }
@@ -49,10 +48,9 @@ Result<SignerKeys> open_signer_keys(const std::string& folder, const std::string
   SignerKeys keys;
   std::error_code failed;
   for (std::filesystem::directory_iterator one(folder + "/keys", failed), end; one != end; one.increment(failed)) {
-    const auto key = open_signer_key(one->path(), password);
-    if (!key) return pass(key);
-    const auto [entry, is_new] = keys.emplace(address_of(key->suite, key->public_key), signer::key_of(*key));
-    if (!is_new && (key->device || entry->second.device))
+    const auto key = TRY(open_signer_key(one->path(), password));
+    const auto [entry, is_new] = keys.emplace(address_of(key.suite, key.public_key), signer::key_of(key));
+    if (!is_new && (key.device || entry->second.device))
       return fail(Code::bad_key, "{}/keys has {} twice: delete the file that is not to sign", folder,
                   to_hex0x(entry->first));
   }
@@ -60,12 +58,11 @@ Result<SignerKeys> open_signer_keys(const std::string& folder, const std::string
 }
 
 Result<std::string> under_password(const SignerOptions& options, const std::string& file, const KeyPair& key) {
-  const auto password = read_password(options.password_file, !has_secrets(options.folder));
-  if (!password) return pass(password);
-  if (password->text.empty()) return fail(Code::bad_key, "the password is empty");
-  if (const auto others = open_signer_keys(options.folder, password->text); !others)
+  const auto password = TRY(read_password(options.password_file, !has_secrets(options.folder)));
+  if (password.text.empty()) return fail(Code::bad_key, "the password is empty");
+  if (const auto others = open_signer_keys(options.folder, password.text); !others)
     return fail(Code::bad_key, "all keys of a signer have one password; {}", others.error().text);
-  return format_key(file, key, password->text);
+  return format_key(file, key, password.text);
 }
 
 Result<std::vector<Address>> signer_addresses(const std::vector<std::string>& texts) {
@@ -83,17 +80,15 @@ Result<std::vector<Address>> signer_addresses(const std::vector<std::string>& te
 // SM2 keys are kept as PEM, which names their curve; a wallet's keystore does not.
 Result<SignerKeyFile> add_signer_key(const SignerOptions& options) {
   const Suite suite = options.sm ? Suite::sm : Suite::standard;
-  const auto key =
-      options.from.empty() ? KeyPair::generate(suite) : find_account(options.accounts, options.from, suite);
-  if (!key) return pass(key);
-  if (const auto signs = key->device ? key->device->probe() : Result<void>(); !signs) return pass(signs);
+  const auto key = TRY(options.from.empty() ? KeyPair::generate(suite) : find_account(options.accounts, options.from, suite));
+  TRY(key.device ? key.device->probe() : Result<void>());
   std::error_code failed;
   std::filesystem::create_directories(options.folder + "/keys", failed);
   if (failed) return fail(Code::io, "{}: {}", options.folder, failed.message());
-  const std::string address = to_hex0x(address_of(key->suite, key->public_key));
-  const char* const ending = key->device ? "device" : key->suite == Suite::sm ? "pem" : "json";
+  const std::string address = to_hex0x(address_of(key.suite, key.public_key));
+  const char* const ending = key.device ? "device" : key.suite == Suite::sm ? "pem" : "json";
   const std::string file = fmt::format("{}/keys/{}.{}", options.folder, address, ending);
-  const auto text = key->device ? to_pem(*key) : under_password(options, file, *key);
+  const auto text = key.device ? to_pem(key) : under_password(options, file, key);
   const auto written = text ? write_small_file(file, *text, kSecretMode) : pass(text);
   if (!written) return pass(written);
   return SignerKeyFile{address, file};
@@ -112,36 +107,32 @@ Result<std::string> allow_caller(const SignerOptions& options) {
   std::string token = to_hex(random);
   const std::string file = signer::config_file_of(options.folder);
   std::error_code ignored;
-  auto text = std::filesystem::exists(file, ignored) ? read_text_file(file)
-                                                     : "[signer]\nlisten_host = 127.0.0.1\nport = 8700\n";
-  if (!text) return pass(text);
-  if (text->contains("[caller." + options.caller + "]"))
+  auto text = TRY(std::filesystem::exists(file, ignored) ? read_text_file(file)
+                                                     : "[signer]\nlisten_host = 127.0.0.1\nport = 8700\n");
+  if (text.contains("[caller." + options.caller + "]"))
     return fail(Code::in_use, "{} has a caller {}: delete its section to replace it", file, options.caller);
-  *text += signer::section_of({options.caller, sha256(as_bytes(token)), std::move(*accounts), std::move(*receivers),
+  text += signer::section_of({options.caller, sha256(as_bytes(token)), std::move(*accounts), std::move(*receivers),
                                *value_max, options.is_unlimited});
-  if (const auto read = signer::parse_signer_config(*text, options.folder); !read) return pass(read);
-  if (const auto written = write_small_file(file, *text, kSecretMode); !written) return pass(written);
+  TRY(signer::parse_signer_config(text, options.folder));
+  TRY(write_small_file(file, text, kSecretMode));
   return token;
 }
 
 Result<void> run_signer(const SignerOptions& options, const std::function<void(const RunningSigner&)>& on_ready,
                         const Notify& notify) {
-  const auto config = signer::load_signer_config(options.folder);
-  if (!config) return pass(config);
+  const auto config = TRY(signer::load_signer_config(options.folder));
   const auto password = has_secrets(options.folder) ? read_password(options.password_file, false) : Password();
-  auto keys = password ? open_signer_keys(options.folder, password->text) : pass(password);
-  if (!keys) return pass(keys);
-  const std::size_t count = keys->size();
+  auto keys = TRY(password ? open_signer_keys(options.folder, password->text) : pass(password));
+  const std::size_t count = keys.size();
   std::signal(SIGPIPE, SIG_IGN);
   const StopSignals stop(true);
-  const auto service = signer::Signer::start(*config, std::move(*keys));
-  if (!service) return pass(service);
+  const auto service = TRY(signer::Signer::start(config, std::move(keys)));
   const std::string url =
-      (config->cert_file.empty() ? "http://" : "https://") + net::to_text({config->listen_host, (*service)->port()});
-  on_ready({url, count, config->callers.size()});
+      (config.cert_file.empty() ? "http://" : "https://") + net::to_text({config.listen_host, service->port()});
+  on_ready({url, count, config.callers.size()});
   while (stop.wait() == SIGHUP) {
     auto read = signer::load_signer_config(options.folder);
-    if (const auto set = read ? (*service)->set_callers(std::move(read->callers)) : pass(read); !set)
+    if (const auto set = read ? service->set_callers(std::move(read->callers)) : pass(read); !set)
       notify("the callers stay as they are: " + set.error().text);
   }
   return {};

@@ -102,9 +102,8 @@ std::optional<LocalProcess> later_leader(const std::string& folder) {
 
 Result<CurrentMember> current_member(const std::string& folder) {
   const auto later = later_leader(folder);
-  auto member = load_node(later ? later->folder : folder);
-  if (!member) return pass(member);
-  CurrentMember current{.node = std::move(*member)};
+  auto member = TRY(load_node(later ? later->folder : folder));
+  CurrentMember current{.node = std::move(member)};
   const auto other = other_member(current.node.folder);
   // A node that has lost all its databases has no newer copy that a command could overlook.
   if (other && !has_any_database(current.node.config) && !has_any_database(other->config)) return current;
@@ -126,9 +125,8 @@ Result<CurrentMember> current_member(const std::string& folder) {
 Result<std::vector<NodeLock>> lock_pair(const std::string& folder) {
   std::vector<NodeLock> locks;
   for (const LocalProcess& member : pair_members(folder)) {
-    auto lock = NodeLock::take(member.folder);
-    if (!lock) return pass(lock);
-    locks.push_back(std::move(*lock));
+    auto lock = TRY(NodeLock::take(member.folder));
+    locks.push_back(std::move(lock));
   }
   return locks;
 }

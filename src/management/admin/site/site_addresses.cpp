@@ -54,20 +54,18 @@ bool ports_collide(const ListenPort& one, const ListenPort& other) {
 
 Result<ProcessConfig> load_process_config(const LocalProcess& process) {
   if (is_node(process.role)) {
-    const auto config = node::load_node_config(process.folder);
-    if (!config) return pass(config);
-    ProcessConfig out{.rpc = config->rpc, .log = config->log, .ports = listen_ports(*config)};
-    if (config->site.has_services()) out.link = config->site.link;
-    if (!config->site.gateway_port) out.p2p_port = config->gateway.listen_port;
+    const auto config = TRY(node::load_node_config(process.folder));
+    ProcessConfig out{.rpc = config.rpc, .log = config.log, .ports = listen_ports(config)};
+    if (config.site.has_services()) out.link = config.site.link;
+    if (!config.site.gateway_port) out.p2p_port = config.gateway.listen_port;
     return out;
   }
-  const auto config = node::load_service_config(process.folder);
-  if (!config) return pass(config);
-  ProcessConfig out{.rpc = config->rpc, .link = config->link, .log = config->log, .nodes = config->nodes};
-  for (const std::uint16_t port : config->p2p_ports)
-    add_listen_port(out.ports, "[p2p] listen_port", config->p2p_host, port);
-  add_rpc_ports(out.ports, config->rpc);
-  if (!config->p2p_ports.empty()) out.p2p_port = config->p2p_ports.front();
+  const auto config = TRY(node::load_service_config(process.folder));
+  ProcessConfig out{.rpc = config.rpc, .link = config.link, .log = config.log, .nodes = config.nodes};
+  for (const std::uint16_t port : config.p2p_ports)
+    add_listen_port(out.ports, "[p2p] listen_port", config.p2p_host, port);
+  add_rpc_ports(out.ports, config.rpc);
+  if (!config.p2p_ports.empty()) out.p2p_port = config.p2p_ports.front();
   return out;
 }
 

@@ -25,9 +25,8 @@ Result<std::string> pem_if_present(const std::string& file) {
 }
 
 Result<site::LinkSettings> link_files_of(const LocalProcess& process) {
-  const auto config = load_process_config(process);
-  if (!config) return pass(config);
-  if (const auto& link = config->link) return *link;
+  const auto config = TRY(load_process_config(process));
+  if (const auto& link = config.link) return *link;
   return fail(Code::bad_config, "{}/config.ini names no port in [site]", process.folder);
 }
 
@@ -42,13 +41,12 @@ std::string certified_name(const LocalProcess& process) {
 Result<SiteAuthority> SiteAuthority::create(const std::string& site_folder, SiteChange& change) {
   const auto config = node::load_node_config(site_folder);
   const auto own = config ? read_pem_file(config->gateway.cert_file) : pass(config);
-  auto identity = x509::create_authority(fmt::format("site{}-ca", index_of(site_folder)), kSiteAuthorityValidity,
-                                         own ? x509::suite_of(*own) : Suite::standard);
-  if (!identity) return pass(identity);
-  change.files.write(site_folder + "/site/ca.key", identity->key, kSecretMode);
+  auto identity = TRY(x509::create_authority(fmt::format("site{}-ca", index_of(site_folder)), kSiteAuthorityValidity,
+                                         own ? x509::suite_of(*own) : Suite::standard));
+  change.files.write(site_folder + "/site/ca.key", identity.key, kSecretMode);
   SiteAuthority authority;
   authority.site_folder_ = site_folder;
-  authority.identity_ = std::move(*identity);
+  authority.identity_ = std::move(identity);
   return authority;
 }
 
@@ -81,45 +79,38 @@ Result<std::string> SiteAuthority::issue(const LocalProcess& process, const std:
 
 Result<void> SiteAuthority::certify(const LocalProcess& process, SiteChange& change) const {
   const std::string key = x509::create_key(x509::suite_of(identity_.certificate));
-  const auto certificate = issue(process, key, kCertificateDays, change);
-  if (!certificate) return pass(certificate);
+  const auto certificate = TRY(issue(process, key, kCertificateDays, change));
   change.new_folders.push_back(process.role == Role::node ? process.folder + "/site" : process.folder);
   change.files.write(process.folder + "/site/ca.crt", identity_.certificate, kPublicMode);
-  change.files.write(process.folder + "/site/tls.crt", *certificate, kPublicMode);
+  change.files.write(process.folder + "/site/tls.crt", certificate, kPublicMode);
   change.files.write(process.folder + "/site/tls.key", key, kSecretMode);
   if (!revocation_list_.empty()) change.files.write(process.folder + "/site/crl.pem", revocation_list_, kPublicMode);
   return {};
 }
 
 Result<void> SiteAuthority::renew(const LocalProcess& process, std::int64_t days, SiteChange& change) const {
-  const auto link = link_files_of(process);
-  if (!link) return pass(link);
-  const auto key = read_open_key_file(link->key_file);
-  if (!key) return pass(key);
-  const auto certificate = issue(process, *key, days, change);
-  if (!certificate) return pass(certificate);
-  change.files.write(link->cert_file, *certificate, kPublicMode);
+  const auto link = TRY(link_files_of(process));
+  const auto key = TRY(read_open_key_file(link.key_file));
+  const auto certificate = TRY(issue(process, key, days, change));
+  change.files.write(link.cert_file, certificate, kPublicMode);
   change.reloads.push_back(process);
-  change.report.done.push_back(fmt::format("{} is valid for {} days", link->cert_file, days));
+  change.report.done.push_back(fmt::format("{} is valid for {} days", link.cert_file, days));
   return {};
 }
 
 Result<void> SiteAuthority::revoke(const std::string& name, SiteChange& change) const {
   const auto issued = read_pem_file(issued_file(name));
   if (!issued) return fail(issued.error(), "the site keeps no certificate of {}: {}", name, issued.error().text);
-  const auto certificates = x509::split_certificates(*issued);
-  if (!certificates) return pass(certificates);
-  const auto list = x509::revoke(identity_, revocation_list_, *certificates, kSiteAuthorityValidity);
-  if (!list) return pass(list);
+  const auto certificates = TRY(x509::split_certificates(*issued));
+  const auto list = TRY(x509::revoke(identity_, revocation_list_, certificates, kSiteAuthorityValidity));
   std::set<std::string> files{site_folder_ + "/site/crl.pem"};
   for (const LocalProcess& process : processes_of_site(site_folder_)) {
     if (process.name == name) continue;
-    const auto link = link_files_of(process);
-    if (!link) return pass(link);
-    files.insert(net::revocation_file(link->ca_file));
+    const auto link = TRY(link_files_of(process));
+    files.insert(net::revocation_file(link.ca_file));
     if (is_node(process.role)) change.reloads.push_back(process);
   }
-  for (const std::string& file : files) change.files.write(file, *list, kPublicMode);
+  for (const std::string& file : files) change.files.write(file, list, kPublicMode);
   change.files.remove(issued_file(name));
   change.report.done.push_back(fmt::format("the certificate of {} is revoked", name));
   return {};

@@ -35,7 +35,7 @@ Result<void> check_possible(const SiteChange& change) {
       return fail(Code::io, "{} exists already: move it away", folder);
   for (const Processes* list : {&change.stops, &change.restarts})
     for (const LocalProcess& process : *list)
-      if (auto good = check_restartable(process); !good) return good;
+      TRY(check_restartable(process));
   return {};
 }
 
@@ -59,7 +59,7 @@ Result<void> start_processes(const SiteJournal& steps) {
     const pid_t pid = running_process(process.folder).value_or(0);
     const bool is_untouched = pid == process.pid;
     if (is_untouched && (pid == 0 || !steps.is_committed)) continue;
-    if (auto started = restart_process(process, options); !started) return started;
+    TRY(restart_process(process, options));
   }
   Processes starts;
   for (const LocalProcess& process : steps.starts) starts.push_back(process_at(process.folder, process.role));
@@ -112,8 +112,8 @@ Result<void> allow_standby_to_start(const std::string& site, SiteJournal& undo) 
 Result<void> undo_change(const std::string& site, SiteJournal undo) {
   std::error_code ignored;
   for (const std::string& folder : undo.retired_folders) fs::remove_all(folder, ignored);
-  if (auto allowed = allow_standby_to_start(site, undo); !allowed) return allowed;
-  if (auto started = start_processes(undo); !started) return started;
+  TRY(allow_standby_to_start(site, undo));
+  TRY(start_processes(undo));
   return remove_site_journal(site);
 }
 
@@ -123,7 +123,7 @@ std::unexpected<Error> describe_failed_change(const Error& cause, const Result<v
 }
 
 Result<void> stop_for_change(const SiteChange& change, const std::string& site) {
-  if (const auto stopped = stop_all(change.stops); !stopped) return pass(stopped);
+  TRY(stop_all(change.stops));
   if (!change.removes_standby) return {};
   // The standby could have taken over since the change was planned. Now that both are stopped, it no longer can.
   const auto home = load_node(site);
@@ -134,7 +134,7 @@ Result<void> stop_for_change(const SiteChange& change, const std::string& site) 
 Result<void> stop_for_resuming(SiteJournal& steps) {
   for (const Processes* list : {&steps.stops, &steps.restarts})
     for (const LocalProcess& process : *list)
-      if (auto ours = check_restartable(process_at(process.folder, process.role)); !ours) return ours;
+      TRY(check_restartable(process_at(process.folder, process.role)));
   for (const LocalProcess& process : steps.stops)
     if (running_process(process.folder) && std::ranges::count(steps.retired_folders, process.folder) == 0 &&
         std::ranges::count(steps.starts, process.folder, &LocalProcess::folder) == 0 &&
@@ -156,7 +156,7 @@ void skip_restarted_nodes(SiteJournal& steps) {
 // The journal is removed even if a process does not start: it must not block the command that would fix the cause.
 Result<CertificateReport> conclude_change(const std::string& site, const SiteJournal& steps, const Result<void>& started) {
   const CertificateReport report = reload_and_retire(steps);
-  if (const auto removed = remove_site_journal(site); !removed) return pass(removed);
+  TRY(remove_site_journal(site));
   if (started) return report;
   return fail(started.error(),
               "{}\n`hanse {}` has changed all its files. Fix the cause, then stop and start the site",
@@ -165,7 +165,7 @@ Result<CertificateReport> conclude_change(const std::string& site, const SiteJou
 
 // Brings back the processes of a command that had not committed. The journal keeps the command's name.
 Result<void> restore_processes(const std::string& site, SiteJournal steps, const Notify& notify) {
-  if (auto allowed = allow_standby_to_start(site, steps); !allowed) return allowed;
+  TRY(allow_standby_to_start(site, steps));
   auto started = start_processes(steps);
   reload_and_retire(steps);
   if (started) started = wait_until_ready(steps.starts, kReadyAfterResumeS);
@@ -175,24 +175,22 @@ Result<void> restore_processes(const std::string& site, SiteJournal steps, const
 
 // Returns a report if the journal's steps have completed `command`.
 Result<std::optional<CertificateReport>> resume_site_journal(const std::string& site, const std::string& command, const Notify& notify) {
-  if (const auto finished = recover_journaled_files(site); !finished) return pass(finished);
-  auto steps = read_site_journal(site);
-  if (!steps) return pass(steps);
-  if (steps->command.empty()) return std::nullopt;
-  if (const auto stopped = stop_for_resuming(*steps); !stopped)
-    return fail(stopped.error(), "the interrupted `hanse {}` cannot be finished: {}", steps->command,
+  TRY(recover_journaled_files(site));
+  auto steps = TRY(read_site_journal(site));
+  if (steps.command.empty()) return std::nullopt;
+  if (const auto stopped = stop_for_resuming(steps); !stopped)
+    return fail(stopped.error(), "the interrupted `hanse {}` cannot be finished: {}", steps.command,
                 stopped.error().text);
-  if (!steps->is_committed) {
-    if (const auto restored = restore_processes(site, *steps, notify); !restored) return pass(restored);
-    if (steps->command != command)
-      notify(fmt::format("warning: `hanse {}` was interrupted in {}: run it again", steps->command, site));
+  if (!steps.is_committed) {
+    TRY(restore_processes(site, steps, notify));
+    if (steps.command != command)
+      notify(fmt::format("warning: `hanse {}` was interrupted in {}: run it again", steps.command, site));
     return std::nullopt;
   }
-  skip_restarted_nodes(*steps);
-  auto report = conclude_change(site, *steps, start_processes(*steps));
-  if (!report) return pass(report);
-  if (steps->command == command) return std::move(*report);
-  notify(fmt::format("finished the interrupted `hanse {}`:\n{}", steps->command, report->text()));
+  skip_restarted_nodes(steps);
+  auto report = TRY(conclude_change(site, steps, start_processes(steps)));
+  if (steps.command == command) return report;
+  notify(fmt::format("finished the interrupted `hanse {}`:\n{}", steps.command, report.text()));
   return std::nullopt;
 }
 
@@ -201,16 +199,14 @@ Result<std::optional<CertificateReport>> resume_site_journal(const std::string& 
 Result<void> SiteChange::edit(const LocalProcess& process, const std::vector<ConfigEdit>& edits) {
   std::error_code failed;
   const std::string file = fs::weakly_canonical(process.folder + "/config.ini", failed).string();
-  const auto saved = read_small_file(file);
-  if (!saved) return pass(saved);
-  auto text = edit_config(*saved, file, edits);
-  if (!text) return pass(text);
+  const auto saved = TRY(read_small_file(file));
+  auto text = TRY(edit_config(saved, file, edits));
   if (is_node(process.role)) {
-    if (const auto read = node::parse_node_config(*text, process.folder); !read) return pass(read);
-  } else if (const auto read = node::parse_service_config(*text, process.folder); !read) {
+    TRY(node::parse_node_config(text, process.folder));
+  } else if (const auto read = node::parse_service_config(text, process.folder); !read) {
     return pass(read);
   }
-  files.write(file, std::move(*text), static_cast<unsigned>(fs::status(file, failed).permissions() & fs::perms::all));
+  files.write(file, std::move(text), static_cast<unsigned>(fs::status(file, failed).permissions() & fs::perms::all));
   return {};
 }
 
@@ -222,16 +218,15 @@ void reload_process(const LocalProcess& process, CertificateReport& report) {
 
 Result<CertificateReport> apply_site_change(Result<SiteChange> change, const std::string& site, const std::string& command, const Notify& notify) {
   if (!change) return pass(change);
-  if (const auto possible = check_possible(*change); !possible) return pass(possible);
+  TRY(check_possible(*change));
   const SiteJournal undo = steps_to_undo(*change, command), steps = steps_to_complete(*change, command);
-  auto old_files = change->files.inverse();
-  if (!old_files) return pass(old_files);
-  if (change->adds_standby) old_files->write(node::promotion_file(site), "0\n", kPublicMode);
+  auto old_files = TRY(change->files.inverse());
+  if (change->adds_standby) old_files.write(node::promotion_file(site), "0\n", kPublicMode);
 
   Processes interrupted = change->stops;
   std::ranges::copy(change->restarts, std::back_inserter(interrupted));
   warn_of_lost_quorums(interrupted, "while the node restarts", notify);
-  if (const auto begun = write_site_journal(site, undo); !begun) return pass(begun);
+  TRY(write_site_journal(site, undo));
   auto committed = stop_for_change(*change, site);
   if (committed) committed = write_site_journal(site, steps, change->files.files());
   if (!committed && read_site_journal(site).value_or(steps).is_committed)
@@ -241,15 +236,15 @@ Result<CertificateReport> apply_site_change(Result<SiteChange> change, const std
 
   const auto started = start_processes(steps);
   if (started || change->removes_standby) return conclude_change(site, steps, started);
-  auto undone = write_site_journal(site, undo, old_files->files());
+  auto undone = write_site_journal(site, undo, old_files.files());
   if (undone) undone = undo_change(site, undo);
   return describe_failed_change(started.error(), undone);
 }
 
 Result<CertificateReport> apply_site_change(Result<SiteChange> change) {
   if (!change) return pass(change);
-  if (const auto possible = check_possible(*change); !possible) return pass(possible);
-  if (const auto written = change->files.apply({}); !written) return pass(written);
+  TRY(check_possible(*change));
+  TRY(change->files.apply({}));
   return reload_and_retire(steps_to_complete(*change, ""));
 }
 

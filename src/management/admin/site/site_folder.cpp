@@ -126,10 +126,9 @@ std::vector<std::string> certified_names(const std::string& site_folder) {
 }
 
 Result<Processes> processes_in(const std::string& folder) {
-  const auto folders = node_folders(folder);
-  if (!folders) return pass(folders);
+  const auto folders = TRY(node_folders(folder));
   Processes all;
-  for (const std::string& one : *folders) {
+  for (const std::string& one : folders) {
     all.push_back(process_at(one, role_of_folder(one)));
     std::ranges::move(standbys_in(one), std::back_inserter(all));
     std::ranges::move(services_in(one), std::back_inserter(all));
@@ -138,11 +137,10 @@ Result<Processes> processes_in(const std::string& folder) {
 }
 
 Result<Processes> sites_in(const std::string& folder) {
-  const auto folders = node_folders(folder);
-  if (!folders) return pass(folders);
+  const auto folders = TRY(node_folders(folder));
   Processes all;
   std::set<std::string> seen;
-  for (const std::string& one : *folders) {
+  for (const std::string& one : folders) {
     if (const Role role = role_of_folder(one); role != Role::node) all.push_back(process_at(one, role));
     else if (const auto [home, is_new] = seen.insert(site_of(one)); is_new)
       std::ranges::move(processes_of_site(*home), std::back_inserter(all));

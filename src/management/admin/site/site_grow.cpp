@@ -32,7 +32,7 @@ void take_site_ports(site::NodeSettings& settings, PortAllocator& ports) {
 
 // The node's config.ini is the last file of a change: should the machine stop before, the node is still an Air node.
 Result<void> put_behind_services(const LocalNode& air, const SiteAuthority& authority, SiteChange& change) {
-  if (auto certified = authority.certify(air, change); !certified) return certified;
+  TRY(authority.certify(air, change));
   change.stops.push_back(air);
   if (air.pid != 0) change.starts.insert(change.starts.begin(), air);
   const auto executor_port = air.config.site.executor_port;
@@ -57,9 +57,8 @@ Result<void> add_node_to(ServiceConfig& service, const node::NodeConfig& config)
   }
   if (service.role != Role::rpc) return {};
   for (const node::GroupFolder& group : config.groups) {
-    const auto key = load_key_file(group.key_file);
-    if (!key) return pass(key);
-    const std::pair entry(group.id, key->suite);
+    const auto key = TRY(load_key_file(group.key_file));
+    const std::pair entry(group.id, key.suite);
     if (std::ranges::count(service.groups, entry) == 0) service.groups.push_back(entry);
   }
   return {};
@@ -77,7 +76,7 @@ Result<ServiceConfig> service_like(const std::vector<LocalNode>& nodes, Role rol
   service.rpc.listen_host = first.rpc.listen_host;
   service.rpc.ca_file = service.rpc.cert_file = service.rpc.key_file = "";
   for (const LocalNode& one : nodes)
-    if (const auto added = add_node_to(service, one.config); !added) return pass(added);
+    TRY(add_node_to(service, one.config));
   for (const LocalProcess& standby : standbys_in(first.folder))
     if (const auto config = node::load_node_config(standby.folder); config && !site_address(*config, role).empty())
       service.standbys.push_back(site_address(*config, role));
@@ -112,8 +111,8 @@ Result<LocalProcess> add_service_folder(const std::string& home, std::size_t num
   }
   change.report.done.push_back(
       fmt::format("{} metrics {}", line, service.rpc.console_port.emplace(ports.take(service.rpc.listen_host))));
-  if (const auto enough = ports.check(); !enough) return pass(enough);
-  if (const auto certified = authority.certify(process, change); !certified) return pass(certified);
+  TRY(ports.check());
+  TRY(authority.certify(process, change));
   change.files.write(folder + "/config.ini", node::to_text(std::move(service)), kPublicMode);
   return process;
 }
@@ -141,13 +140,13 @@ Result<ServiceConfig> open_executor_ports(std::vector<LocalNode> nodes, PortAllo
     return change.edit(one, {{"site", "executor_port", std::to_string(port)}});
   };
   for (LocalNode& one : nodes)
-    if (const auto opened = open(one); !opened) return pass(opened);
+    TRY(open(one));
   auto service = service_like(nodes, Role::executor);
   for (const LocalProcess& process : standbys_in(nodes.front().folder)) {
     auto config = node::load_node_config(process.folder);
     if (!config || !service) return config ? service : pass(config);
     LocalNode standby{process, std::move(*config)};
-    if (const auto opened = open(standby); !opened) return pass(opened);
+    TRY(open(standby));
     service->standbys = {site_address(standby.config, Role::executor)};
   }
   return service;
@@ -174,22 +173,21 @@ Result<void> check_same_chain(const node::NodeConfig& present, const node::NodeC
 Result<void> introduce_node(const std::string& home, const node::NodeConfig& added, PortAllocator& ports,
                             SiteChange& change) {
   for (const LocalProcess& process : services_in(home)) {
-    auto service = node::load_service_config(process.folder);
-    if (!service) return pass(service);
-    if (auto known = add_node_to(*service, added); !known) return known;
-    std::vector<ConfigEdit> edits{{"site", "nodes", fmt::format("{}", fmt::join(service->nodes, ", "))}};
-    if (service->role == Role::gateway) {
-      std::uint16_t& port = service->p2p_ports.back();
-      if (!change.restarts.empty() || std::ranges::count(service->p2p_ports, port) > 1) {
-        port = ports.take(service->p2p_host);
-        note_new_address({service->p2p_host, port}, change);
+    auto service = TRY(node::load_service_config(process.folder));
+    TRY(add_node_to(service, added));
+    std::vector<ConfigEdit> edits{{"site", "nodes", fmt::format("{}", fmt::join(service.nodes, ", "))}};
+    if (service.role == Role::gateway) {
+      std::uint16_t& port = service.p2p_ports.back();
+      if (!change.restarts.empty() || std::ranges::count(service.p2p_ports, port) > 1) {
+        port = ports.take(service.p2p_host);
+        note_new_address({service.p2p_host, port}, change);
       }
-      edits.push_back({"p2p", "listen_port", fmt::format("{}", fmt::join(service->p2p_ports, ", "))});
+      edits.push_back({"p2p", "listen_port", fmt::format("{}", fmt::join(service.p2p_ports, ", "))});
     }
-    for (const auto& [id, suite] : service->groups)
+    for (const auto& [id, suite] : service.groups)
       edits.push_back({"groups", id, suite == Suite::sm ? "sm" : "standard"});
-    if (auto enough = ports.check(); !enough) return enough;
-    if (auto edited = change.edit(process, edits); !edited) return edited;
+    TRY(ports.check());
+    TRY(change.edit(process, edits));
     change.restarts.push_back(process);
   }
   return ports.check();
@@ -211,87 +209,76 @@ void link_folders(const std::string& home, const LocalNode& added, SiteChange& c
 }  // namespace
 
 Result<SiteChange> plan_split(const std::string& node_folder, const SitePlan& plan, PortAllocator::Busy busy) {
-  auto air = load_air_node(node_folder);
-  if (!air) return pass(air);
+  auto air = TRY(load_air_node(node_folder));
   SiteChange change;
-  change.report.done.push_back(air->name + " is a Pro site, with the same keys and data");
-  const auto authority = SiteAuthority::create(air->folder, change);
-  if (!authority) return pass(authority);
-  PortAllocator ports(plan.first_port != 0 ? plan.first_port : default_site_port(air->config),
-                      ports_beside(air->folder), busy);
-  take_site_ports(air->config.site, ports);
+  change.report.done.push_back(air.name + " is a Pro site, with the same keys and data");
+  const auto authority = TRY(SiteAuthority::create(air.folder, change));
+  PortAllocator ports(plan.first_port != 0 ? plan.first_port : default_site_port(air.config),
+                      ports_beside(air.folder), busy);
+  take_site_ports(air.config.site, ports);
   for (const Role role : {Role::rpc, Role::gateway}) {
-    auto service = service_like({*air}, role);
-    if (!service) return pass(service);
+    auto service = TRY(service_like({air}, role));
     for (std::size_t number = 0; number < plan.count_of(role); ++number) {
-      if (number > 0) take_public_ports(*service, ports);
-      const auto process = add_service_folder(air->folder, number, *service, *authority, ports, change);
-      if (!process) return pass(process);
-      if (air->pid != 0) change.starts.push_back(*process);
+      if (number > 0) take_public_ports(service, ports);
+      const auto process = TRY(add_service_folder(air.folder, number, service, authority, ports, change));
+      if (air.pid != 0) change.starts.push_back(process);
     }
   }
-  if (const auto put = put_behind_services(*air, *authority, change); !put) return pass(put);
+  TRY(put_behind_services(air, authority, change));
   return change;
 }
 
 Result<SiteChange> plan_add_service(const std::string& folder, Role role, std::uint16_t first_port,
                                     PortAllocator::Busy busy) {
-  const auto nodes = load_site_nodes(folder);
-  if (!nodes) return pass(nodes);
-  const LocalNode& home = nodes->front();
-  const auto authority = SiteAuthority::open(home.folder);
-  if (!authority) return pass(authority);
+  const auto nodes = TRY(load_site_nodes(folder));
+  const LocalNode& home = nodes.front();
+  const auto authority = TRY(SiteAuthority::open(home.folder));
   std::size_t number = 0, count = 0;
   for (const std::string& name : certified_names(home.folder))
     if (const auto present = number_in_name(name, role)) number = std::max(number, *present + 1), ++count;
   if (count >= kServiceCountMax) return fail(Code::bad_config, "a node takes {} services of a role", kServiceCountMax);
   PortAllocator ports(first_port != 0 ? first_port : default_site_port(home.config), ports_beside(home.folder), busy);
   SiteChange change;
-  auto service = role == Role::executor && !home.config.site.executor_port ? open_executor_ports(*nodes, ports, change)
-                                                                           : model_service(*nodes, role);
-  if (!service) return pass(service);
-  if (has_remote_member(home.config) && service->standbys.empty())
+  auto service = TRY(role == Role::executor && !home.config.site.executor_port ? open_executor_ports(nodes, ports, change)
+                                                                           : model_service(nodes, role));
+  if (has_remote_member(home.config) && service.standbys.empty())
     change.report.next.push_back(
         fmt::format("the standby is on another machine: put the address of its [site] {}_port into the new service's "
                     "[site] standbys",
                     site::name_of(role)));
-  take_public_ports(*service, ports);
-  const auto process = add_service_folder(home.folder, number, *service, *authority, ports, change);
-  if (!process) return pass(process);
+  take_public_ports(service, ports);
+  const auto process = TRY(add_service_folder(home.folder, number, service, authority, ports, change));
   const auto runs_from_here = [](const LocalProcess& one) { return one.pid != 0 && check_restartable(one); };
-  if (std::ranges::any_of(processes_of_site(home.folder), runs_from_here)) change.starts.push_back(*process);
+  if (std::ranges::any_of(processes_of_site(home.folder), runs_from_here)) change.starts.push_back(process);
   else
     change.report.next.push_back(
-        fmt::format("start {} in the same way as the site's other processes", process->folder));
+        fmt::format("start {} in the same way as the site's other processes", process.folder));
   return change;
 }
 
 Result<SiteChange> plan_add_node(const std::string& folder, const std::string& node_folder, std::uint16_t first_port) {
-  const auto nodes = load_site_nodes(folder);
-  if (!nodes) return pass(nodes);
-  const LocalNode& home = nodes->front();
-  auto added = load_air_node(node_folder);
-  if (!added) return pass(added);
-  for (const LocalNode& present : *nodes)
-    if (const auto same = check_same_chain(present.config, added->config); !same) return pass(same);
-  const auto authority = SiteAuthority::open(home.folder);
-  if (!authority) return pass(authority);
-  std::size_t index = index_of(added->folder);
+  const auto nodes = TRY(load_site_nodes(folder));
+  const LocalNode& home = nodes.front();
+  auto added = TRY(load_air_node(node_folder));
+  for (const LocalNode& present : nodes)
+    TRY(check_same_chain(present.config, added.config));
+  const auto authority = TRY(SiteAuthority::open(home.folder));
+  std::size_t index = index_of(added.folder);
   for (const auto names = certified_names(home.folder); std::ranges::count(names, node_name(index)) > 0;) ++index;
-  added->name = node_name(index);
+  added.name = node_name(index);
   std::set<std::uint16_t> taken = ports_beside(home.folder);
-  taken.merge(ports_beside(added->folder));
+  taken.merge(ports_beside(added.folder));
   PortAllocator ports(first_port != 0 ? first_port : default_site_port(home.config), std::move(taken),
                       PortAllocator::Busy::skip);
-  added->config.site.listen_host = home.config.site.listen_host;
-  take_site_ports(added->config.site, ports);
-  if (home.config.site.executor_port) added->config.site.executor_port = ports.take(home.config.site.listen_host);
+  added.config.site.listen_host = home.config.site.listen_host;
+  take_site_ports(added.config.site, ports);
+  if (home.config.site.executor_port) added.config.site.executor_port = ports.take(home.config.site.listen_host);
   SiteChange change;
   change.report.done.push_back(fmt::format("{} is {} of the site {}, whose RPC services take its clients",
-                                           added->folder, added->name, home.name));
-  if (const auto known = introduce_node(home.folder, added->config, ports, change); !known) return pass(known);
-  link_folders(home.folder, *added, change);
-  if (const auto put = put_behind_services(*added, *authority, change); !put) return pass(put);
+                                           added.folder, added.name, home.name));
+  TRY(introduce_node(home.folder, added.config, ports, change));
+  link_folders(home.folder, added, change);
+  TRY(put_behind_services(added, authority, change));
   if (home.pid == 0) change.report.next.push_back("hanse chain start " + home.folder);
   note_remote_processes(home.folder, "add the node to each service's config.ini, and restart it", change);
   return change;

@@ -158,13 +158,11 @@ std::vector<ProcessHealth> health_of(const Processes& processes) {
 
 Result<void> check_ready(const LocalProcess& process) {
   if (!is_serving(process.folder)) return fail(Code::unreachable, "it does not run");
-  const auto config = load_process_config(process);
-  if (!config) return pass(config);
-  if (!has_console(config->rpc)) return {};
-  const auto problems = ask_problems(config->rpc);
-  if (!problems) return pass(problems);
-  const auto found = std::ranges::find_if(*problems, prevents_readiness);
-  if (found == problems->end()) return {};
+  const auto config = TRY(load_process_config(process));
+  if (!has_console(config.rpc)) return {};
+  const auto problems = TRY(ask_problems(config.rpc));
+  const auto found = std::ranges::find_if(problems, prevents_readiness);
+  if (found == problems.end()) return {};
   return fail(Code::unreachable, "{}", found->text);
 }
 
@@ -183,14 +181,13 @@ Result<void> wait_until_ready(const Processes& processes, unsigned within_s) {
 Result<void> check_linked(const LocalProcess& service) {
   const auto config = node::load_service_config(service.folder);
   if (!config || !has_console(config->rpc)) return {};
-  const auto problems = ask_problems(config->rpc);
-  if (!problems) return pass(problems);
+  const auto problems = TRY(ask_problems(config->rpc));
   for (const LocalProcess& process : nodes_of_site(site_of(service.folder))) {
     const auto of_node = node::load_node_config(process.folder);
     const auto place = of_node && is_serving(process.folder) ? place_in_service(*config, *of_node) : std::nullopt;
     if (!place) continue;
     const std::string& address = config->nodes[*place];
-    for (const NodeProblem& one : *problems)
+    for (const NodeProblem& one : problems)
       if (one.name == "site_link" && released::is_about_link_to(one.text, address))
         return fail(Code::unreachable, "{}", one.text);
   }
@@ -198,9 +195,8 @@ Result<void> check_linked(const LocalProcess& service) {
 }
 
 Result<std::vector<ProcessHealth>> site_status(const std::string& folder) {
-  const auto processes = sites_in(folder);
-  if (!processes) return pass(processes);
-  std::vector<ProcessHealth> all = health_of(*processes);
+  const auto processes = TRY(sites_in(folder));
+  std::vector<ProcessHealth> all = health_of(processes);
   std::ranges::stable_sort(all, std::greater(), worst_severity);
   return all;
 }

@@ -57,21 +57,18 @@ Result<SiteJournal> decode_site_journal(const std::string& site, std::string_vie
 }
 
 Result<SiteJournal> read_site_journal(const std::string& site) {
-  const auto record = read_site_record(site);
-  if (!record) return pass(record);
-  return record->state.empty() ? SiteJournal() : decode_site_journal(site, record->state.front());
+  const auto record = TRY(read_site_record(site));
+  return record.state.empty() ? SiteJournal() : decode_site_journal(site, record.state.front());
 }
 
 Result<void> write_site_journal(const std::string& site, const SiteJournal& journal, const FileWrites& files) {
-  auto opened = ChangeJournal::open(site, kSiteTopic);
-  if (!opened) return pass(opened);
-  return opened->commit(journal.command, {encode_site_journal(site, journal)}, files);
+  auto opened = TRY(ChangeJournal::open(site, kSiteTopic));
+  return opened.commit(journal.command, {encode_site_journal(site, journal)}, files);
 }
 
 Result<void> remove_site_journal(const std::string& site) {
-  auto opened = ChangeJournal::open(site, kSiteTopic);
-  if (!opened) return pass(opened);
-  opened->finish();
+  auto opened = TRY(ChangeJournal::open(site, kSiteTopic));
+  opened.finish();
   return {};
 }
 

@@ -61,15 +61,13 @@ Result<std::deque<MergedLine>> log_tail_of(const LocalProcess& process, const st
 }  // namespace
 
 Result<MergedLog> site_log(const std::string& folder, const std::string& call_id, std::size_t line_count_max) {
-  const auto processes = sites_in(folder);
-  if (!processes) return pass(processes);
+  const auto processes = TRY(sites_in(folder));
   const std::string wanted = call_id.empty() ? "" : fmt::format(" call={} ", call_id);
   std::vector<MergedLine> lines;
   bool is_cut = false;
-  for (const LocalProcess& process : *processes) {
-    auto tail = log_tail_of(process, wanted, line_count_max + 1);
-    if (!tail) return pass(tail);
-    std::ranges::move(*tail, std::back_inserter(lines));
+  for (const LocalProcess& process : processes) {
+    auto tail = TRY(log_tail_of(process, wanted, line_count_max + 1));
+    std::ranges::move(tail, std::back_inserter(lines));
     std::ranges::stable_sort(lines, {}, &MergedLine::time);
     if (lines.size() <= line_count_max) continue;
     lines.erase(lines.begin(), lines.end() - static_cast<std::ptrdiff_t>(line_count_max));

@@ -9,16 +9,14 @@
 namespace hanse::admin {
 
 Result<std::vector<LocalNode>> load_site_nodes(const std::string& folder) {
-  const auto named = load_single_node(folder);
-  if (!named) return pass(named);
-  if (!named->config.site.has_services())
+  const auto named = TRY(load_single_node(folder));
+  if (!named.config.site.has_services())
     return fail(Code::bad_config, "{0} is an Air node and has no services; `hanse site split {0}` makes it a site",
                 folder);
   std::vector<LocalNode> nodes;
   for (const LocalProcess& process : nodes_of_site(site_of(folder))) {
-    auto config = node::load_node_config(process.folder);
-    if (!config) return pass(config);
-    nodes.push_back({process, std::move(*config)});
+    auto config = TRY(node::load_node_config(process.folder));
+    nodes.push_back({process, std::move(config)});
   }
   if (nodes.empty()) return fail(Code::bad_config, "{}{} does not lead to a site's folder", folder, kHomeFile);
   return nodes;
@@ -46,14 +44,12 @@ void note_remote_processes(const std::string& site_folder, const std::string& wh
 }
 
 Result<SiteChange> plan_renew(const std::string& folder, std::int64_t days) {
-  const auto nodes = load_site_nodes(folder);
-  if (!nodes) return pass(nodes);
-  const std::string& home = nodes->front().folder;
-  const auto authority = SiteAuthority::open(home);
-  if (!authority) return pass(authority);
+  const auto nodes = TRY(load_site_nodes(folder));
+  const std::string& home = nodes.front().folder;
+  const auto authority = TRY(SiteAuthority::open(home));
   SiteChange change;
   for (const LocalProcess& process : processes_of_site(home))
-    if (const auto renewed = authority->renew(process, days, change); !renewed) return pass(renewed);
+    TRY(authority.renew(process, days, change));
   note_remote_processes(home, "nothing was renewed; replace each with `hanse site add` and `hanse site remove`",
                         change);
   return change;

@@ -27,12 +27,11 @@ Result<void> return_to_air(const LocalNode& pro, const std::string& rpc_file, Si
   if (rpc_file.empty()) {
     change.report.next.emplace_back("no RPC service's folder is here: set the node's [rpc] native_port and web3_port");
   } else {
-    auto file = ConfigFile::load(rpc_file);
-    if (!file) return pass(file);
+    auto file = TRY(ConfigFile::load(rpc_file));
     for (const char* key :
          {"listen_host", "native_port", "web3_port", "plain", "body_bytes_max", "allowed_origins", "allowed_hosts"})
-      if (auto value = file->find("rpc", key)) edits.push_back({"rpc", key, std::move(value)});
-    if (file->find("rpc", "ca"))
+      if (auto value = file.find("rpc", key)) edits.push_back({"rpc", key, std::move(value)});
+    if (file.find("rpc", "ca"))
       return fail(
           Code::refused,
           "{} has its own [rpc] ca, certificate and key: move them to the node first, or it would admit other clients",
@@ -69,11 +68,10 @@ std::vector<ConfigEdit> edits_without(site::ServiceConfig service, std::size_t p
 Result<void> take_out_node(const std::vector<LocalNode>& nodes, const LocalNode& leaving, SiteChange& change) {
   const std::string& home = nodes.front().folder;
   for (const LocalProcess& process : services_in(home)) {
-    const auto service = node::load_service_config(process.folder);
-    if (!service) return pass(service);
-    const auto place = place_in_service(*service, leaving.config);
+    const auto service = TRY(node::load_service_config(process.folder));
+    const auto place = place_in_service(service, leaving.config);
     if (!place) continue;
-    if (auto edited = change.edit(process, edits_without(*service, *place, leaving, nodes)); !edited) return edited;
+    TRY(change.edit(process, edits_without(service, *place, leaving, nodes)));
     change.restarts.push_back(process);
   }
   change.files.remove(fmt::format("{}/site/nodes/{}", home, leaving.name));
@@ -99,63 +97,60 @@ Result<void> take_out_service(const std::string& home, const std::string& name, 
 }  // namespace
 
 Result<SiteChange> plan_remove(const std::string& folder, const std::string& name) {
-  const auto nodes = load_site_nodes(folder);
-  if (!nodes) return pass(nodes);
-  const std::string& home = nodes->front().folder;
-  const std::string own = certified_name(nodes->front());
-  if (name == nodes->front().name || name == own)
+  const auto nodes = TRY(load_site_nodes(folder));
+  const std::string& home = nodes.front().folder;
+  const std::string own = certified_name(nodes.front());
+  if (name == nodes.front().name || name == own)
     return fail(Code::refused, "{} holds the site; `hanse site merge {}` makes it an Air node", name, home);
   const std::vector<std::string> names = certified_names(home);
   const bool is_certified = std::ranges::count(names, name) > 0;
   // An interrupted removal by an older version leaves a process whose certificate is already revoked.
   const bool is_present = std::ranges::count(processes_of_site(home), name, &LocalProcess::name) > 0 ||
-                          (name == kStandbyName && nodes->front().config.failover.port);
+                          (name == kStandbyName && nodes.front().config.failover.port);
   if (!is_certified && !is_present)
     return fail(Code::not_found, "the site has no process \"{}\", but {}", name, some_of(names));
-  const auto authority = SiteAuthority::open(home);
-  if (!authority) return pass(authority);
+  const auto authority = TRY(SiteAuthority::open(home));
   SiteChange change;
-  auto planned = is_certified ? authority->revoke(name, change) : Result<void>();
+  auto planned = is_certified ? authority.revoke(name, change) : Result<void>();
   if (!planned) return pass(planned);
-  const auto leaving = std::ranges::find(*nodes, name, &LocalNode::name);
-  if (leaving != nodes->end()) planned = take_out_node(*nodes, *leaving, change);
-  else if (name == kStandbyName) planned = take_out_standby(nodes->front(), change);
+  const auto leaving = std::ranges::find(nodes, name, &LocalNode::name);
+  if (leaving != nodes.end()) planned = take_out_node(nodes, *leaving, change);
+  else if (name == kStandbyName) planned = take_out_standby(nodes.front(), change);
   else if (!number_in_name(name, Role::node)) planned = take_out_service(home, name, change);
   else
     change.report.next.push_back(name +
                                  " is not on this machine: take it out of each service's config.ini, and restart it");
   if (!planned) return pass(planned);
-  if (name != kStandbyName && has_remote_member(nodes->front().config))
+  if (name != kStandbyName && has_remote_member(nodes.front().config))
     change.report.next.push_back(fmt::format(
         "the standby on another machine still accepts {}: copy {}/site/crl.pem to its site/, and send it SIGHUP", name,
         home));
   for (const std::string& other : names)
     if (number_in_name(other, Role::node) && other != own && other != name &&
-        std::ranges::count(*nodes, other, &LocalNode::name) == 0)
+        std::ranges::count(nodes, other, &LocalNode::name) == 0)
       change.report.next.push_back(fmt::format("copy {}/site/crl.pem to site/ of {}, and send it SIGHUP", home, other));
   return change;
 }
 
 Result<SiteChange> plan_merge(const std::string& node_folder) {
-  const auto nodes = load_site_nodes(node_folder);
-  if (!nodes) return pass(nodes);
-  const LocalNode& home = nodes->front();
+  const auto nodes = TRY(load_site_nodes(node_folder));
+  const LocalNode& home = nodes.front();
   std::error_code ignored;
-  for (const LocalNode& further : std::span(*nodes).subspan(1))
+  for (const LocalNode& further : std::span(nodes).subspan(1))
     if (std::filesystem::equivalent(further.folder, node_folder, ignored))
       return plan_remove(home.folder, further.name);
-  if (nodes->size() > 1)
+  if (nodes.size() > 1)
     return fail(Code::refused, "{} stands behind these services too: first `hanse site remove {} {}`",
-                nodes->back().folder, home.folder, nodes->back().name);
+                nodes.back().folder, home.folder, nodes.back().name);
   SiteChange change;
   change.stops = services_in(home.folder);
   std::string rpc_file;
   for (const LocalProcess& service : change.stops) {
-    if (const auto config = node::load_service_config(service.folder); !config) return pass(config);
+    TRY(node::load_service_config(service.folder));
     change.retired_folders.push_back(service.folder);
     if (service.role == Role::rpc && rpc_file.empty()) rpc_file = service.folder + "/config.ini";
   }
-  if (const auto planned = return_to_air(home, rpc_file, change); !planned) return pass(planned);
+  TRY(return_to_air(home, rpc_file, change));
   note_remote_processes(home.folder, "stop them", change);
   return change;
 }

@@ -63,18 +63,16 @@ Result<std::vector<StandbyFile>> files_for(const node::NodeConfig& home, const n
   for (const auto& [from, to] : std::map(copies.begin(), copies.end())) {
     std::error_code none;
     const fs::file_status status = fs::status(from, none);
-    const auto text = fs::exists(status) ? read_small_file(from) : Result<std::string>("");
-    if (!text) return pass(text);
-    files.push_back({to, *text, static_cast<unsigned>(status.permissions() & fs::perms::all)});
+    const auto text = TRY(fs::exists(status) ? read_small_file(from) : Result<std::string>(""));
+    files.push_back({to, text, static_cast<unsigned>(status.permissions() & fs::perms::all)});
   }
   files.push_back({own.folder + "/config.ini", to_text(std::move(config))});
   return files;
 }
 
 Result<void> write_files_for(const node::NodeConfig& home, const node::NodeConfig& own, SiteChange& change) {
-  auto files = files_for(home, own);
-  if (!files) return pass(files);
-  for (StandbyFile& file : *files) change.files.write_as_is(file.path, std::move(file.text), file.mode);
+  auto files = TRY(files_for(home, own));
+  for (StandbyFile& file : files) change.files.write_as_is(file.path, std::move(file.text), file.mode);
   return {};
 }
 
@@ -102,7 +100,7 @@ Result<node::NodeConfig> standby_beside(const node::NodeConfig& home, PortAlloca
   own.rpc.console_port = ports.take(own.rpc.listen_host);
   own.log = home.log;
   own.log.file = own.folder + "/log/node.log";
-  if (const auto enough = ports.check(); !enough) return pass(enough);
+  TRY(ports.check());
   return own;
 }
 
@@ -124,7 +122,7 @@ bool is_stale_copy(const StandbyFile& file, const node::NodeConfig& own) {
 Result<void> tell_services(const std::string& home, const node::NodeConfig* standby, SiteChange& change) {
   for (const LocalProcess& service : services_in(home)) {
     const auto address = standby ? std::optional(site_address(*standby, service.role)) : std::nullopt;
-    if (auto edited = change.edit(service, {{"site", "standbys", address}}); !edited) return edited;
+    TRY(change.edit(service, {{"site", "standbys", address}}));
     change.restarts.push_back(service);
   }
   note_remote_processes(home,
@@ -137,49 +135,45 @@ Result<void> tell_services(const std::string& home, const node::NodeConfig* stan
 }  // namespace
 
 Result<SiteChange> plan_add_standby(const std::string& folder, const SitePlan& plan, PortAllocator::Busy busy) {
-  auto nodes = load_site_nodes(folder);
-  if (!nodes) return pass(nodes);
-  LocalNode& home = nodes->front();
+  auto nodes = TRY(load_site_nodes(folder));
+  LocalNode& home = nodes.front();
   node::FailoverSettings& failover = home.config.failover;
   if (failover.port) return fail(Code::bad_config, "{} has a standby already", home.folder);
   if (plan.etcd.empty()) return fail(Code::bad_request, "a standby needs etcd to say who leads: --etcd HOST:PORT");
   const auto authority = SiteAuthority::open(home.folder);
-  const auto key = authority ? load_key_file(home.config.groups.front().key_file) : pass(authority);
-  if (!key) return pass(key);
+  const auto key = TRY(authority ? load_key_file(home.config.groups.front().key_file) : pass(authority));
 
   PortAllocator ports(plan.first_port != 0 ? plan.first_port : default_site_port(home.config),
                       ports_beside(home.folder), busy);
   failover = {.port = ports.take(home.config.site.listen_host),
               .etcd = plan.etcd,
-              .key = fmt::format("/hanse/{}/{:.16}/{:08x}", home.config.chain_id, to_hex(key->public_key),
+              .key = fmt::format("/hanse/{}/{:.16}/{:08x}", home.config.chain_id, to_hex(key.public_key),
                                  std::random_device()())};
-  if (const auto alone = node::check_channels_have_no_standby(home.config); !alone) return pass(alone);
-  if (const auto life = home.pid != 0 ? node::life_in_etcd(failover) : 0; !life) return pass(life);
-  const auto own = standby_beside(home.config, ports);
-  if (!own) return pass(own);
-  const LocalProcess standby = process_at(own->folder, Role::standby);
+  TRY(node::check_channels_have_no_standby(home.config));
+  TRY(home.pid != 0 ? node::life_in_etcd(failover) : 0);
+  const auto own = TRY(standby_beside(home.config, ports));
+  const LocalProcess standby = process_at(own.folder, Role::standby);
   SiteChange change{.adds_standby = true};
   change.restarts.push_back(home);
-  auto planned = write_files_for(home.config, *own, change);  // first, so that its own key is encrypted like them
+  auto planned = write_files_for(home.config, own, change);  // first, so that its own key is encrypted like them
   if (planned) planned = authority->certify(standby, change);
-  if (planned) planned = tell_services(home.folder, &*own, change);
+  if (planned) planned = tell_services(home.folder, &own, change);
   if (planned)
     planned =
         change.edit(home, {{"failover", "port", std::to_string(failover.port.value_or(0))},
-                           {"failover", "peer", dial_address({own->site.listen_host, own->failover.port.value_or(0)})},
+                           {"failover", "peer", dial_address({own.site.listen_host, own.failover.port.value_or(0)})},
                            {"failover", "etcd", fmt::format("{}", fmt::join(failover.etcd, ", "))},
                            {"failover", "key", failover.key}});
   if (!planned) return pass(planned);
   if (home.pid != 0) change.starts.push_back(standby);
   change.report.done.push_back(fmt::format("{} stands by for {}, with the metrics port {}", standby.name, home.name,
-                                           own->rpc.console_port.value_or(0)));
+                                           own.rpc.console_port.value_or(0)));
   return change;
 }
 
 Result<SiteChange> plan_sync(const std::string& folder) {
-  const auto nodes = load_site_nodes(folder);
-  if (!nodes) return pass(nodes);
-  const LocalNode& home = nodes->front();
+  const auto nodes = TRY(load_site_nodes(folder));
+  const LocalNode& home = nodes.front();
   const Processes standbys = standbys_in(home.folder);
   if (has_remote_member(home.config))
     return fail(
@@ -188,27 +182,25 @@ Result<SiteChange> plan_sync(const std::string& folder) {
         "changed files there and send it SIGHUP",
         home.name, home.folder, kStandbyName);
   if (standbys.empty()) return fail(Code::not_found, "{} has no folder {}", home.folder, kStandbyName);
-  const auto own = load_paired_standby(home.config);
-  if (!own) return pass(own);
+  const auto own = TRY(load_paired_standby(home.config));
   SiteChange change;
-  if (const auto written = write_files_for(home.config, *own, change); !written) return pass(written);
+  TRY(write_files_for(home.config, own, change));
   change.reloads = standbys;
-  change.report.done.push_back(fmt::format("{} has the files of {}", own->folder, home.name));
-  if (const auto files = files_for(home.config, *own)) note_replaced_lines(*own, files->back().text, change.report);
+  change.report.done.push_back(fmt::format("{} has the files of {}", own.folder, home.name));
+  if (const auto files = files_for(home.config, own)) note_replaced_lines(own, files->back().text, change.report);
   change.report.next.push_back("for more than certificates and lists: hanse site upgrade " + home.folder);
   return change;
 }
 
 Result<void> copy_files_to_standby(const node::NodeConfig& home, CertificateReport& report) {
   const auto own = load_paired_standby(home);
-  const auto files = own ? files_for(home, *own) : pass(own);
-  if (!files) return pass(files);
+  const auto files = TRY(own ? files_for(home, *own) : pass(own));
   CertificateChange change;
-  for (const StandbyFile& file : *files)
+  for (const StandbyFile& file : files)
     if (is_stale_copy(file, *own)) change.write_as_is(file.path, file.text, file.mode);
-  if (auto written = change.apply({}); !written) return written;
+  TRY(change.apply({}));
   report.done.push_back(fmt::format("{} has the files of {}", own->folder, home.name));
-  note_replaced_lines(*own, files->back().text, report);
+  note_replaced_lines(*own, files.back().text, report);
   reload_process({own->name, own->folder}, report);
   return {};
 }
@@ -219,8 +211,8 @@ Result<void> take_out_standby(const LocalNode& home, SiteChange& change) {
   if (home.pid == 0 && has_remote_member(home.config))
     return fail(Code::refused, "{} must run and be the primary, to see that its standby on another machine is stopped",
                 home.name);
-  if (auto could = check_could_start(home); !could) return could;
-  if (auto current = check_may_remove_standby(home); !current) return current;
+  TRY(check_could_start(home));
+  TRY(check_may_remove_standby(home));
   change.stops = standbys_in(home.folder);
   const bool runs_here = !change.stops.empty() && change.stops.front().pid != 0;
   if (!runs_here && (health.is_in_sync || health.links.contains(kStandbyName)))
@@ -230,7 +222,7 @@ Result<void> take_out_standby(const LocalNode& home, SiteChange& change) {
   change.stops.push_back(home);
   change.restarts.push_back(home);
   change.retired_folders.push_back(home.folder + "/" + kStandbyName);
-  if (auto told = tell_services(home.folder, nullptr, change); !told) return told;
+  TRY(tell_services(home.folder, nullptr, change));
   std::vector<ConfigEdit> edits;
   for (const char* key : {"port", "peer", "etcd", "key", "begins_as"}) edits.push_back({"failover", key, std::nullopt});
   return change.edit(home, edits);

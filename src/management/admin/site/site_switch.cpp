@@ -21,16 +21,16 @@ constexpr auto kTakeoverWithin = std::chrono::seconds(5);
 Result<void> withdraw_others(const std::string& promoted) {
   for (const LocalProcess& process : pair_members(promoted))
     if (std::error_code ignored; !std::filesystem::equivalent(process.folder, promoted, ignored))
-      if (auto removed = node::remove_promotion(process.folder); !removed) return removed;
+      TRY(node::remove_promotion(process.folder));
   return {};
 }
 
 Result<void> hand_over(LocalProcess& old, const Processes& both, const StartOptions& options) {
-  if (const auto stopped = stop_all(std::span(&old, 1)); !stopped) return pass(stopped);
+  TRY(stop_all(std::span(&old, 1)));
   const auto until = std::chrono::steady_clock::now() + kTakeoverWithin;
   while (std::ranges::none_of(both, leads) && std::chrono::steady_clock::now() < until)
     std::this_thread::sleep_for(std::chrono::milliseconds(20));
-  if (auto started = restart_process(old, options); !started) return started;
+  TRY(restart_process(old, options));
   if (!leads(old)) return {};
   return fail(Code::timeout, "the standby did not take over, and {} leads again: see its log", old.name);
 }
@@ -43,7 +43,7 @@ void await_standby(const LocalProcess& member, unsigned within_s) {
 }
 
 Result<CertificateReport> finish_switch(const std::string& home, const LocalProcess& old, const Result<void>& handed_over) {
-  if (const auto removed = remove_site_journal(home); !removed) return pass(removed);
+  TRY(remove_site_journal(home));
   if (!handed_over) return pass(handed_over);
   CertificateReport report;
   report.done.push_back(fmt::format("{} has handed over, and stands by as process {}", old.name, old.pid));
@@ -55,11 +55,10 @@ Result<CertificateReport> finish_switch(const std::string& home, const LocalProc
 Result<void> check_could_start(const LocalProcess& process) {
   const auto config = is_node(process.role) ? node::load_node_config(process.folder) : node::NodeConfig();
   if (!config || !config->failover.port) return {};
-  const auto life = node::life_in_etcd(config->failover);
-  if (!life) return pass(life);
-  if (auto answers = node::check_tikv_answers(*config); !answers) return answers;
+  const auto life = TRY(node::life_in_etcd(config->failover));
+  TRY(node::check_tikv_answers(*config));
   const ProcessHealth health = health_of({process}).front();
-  if (*life == 0 && health.leads == true)
+  if (life == 0 && health.leads == true)
     return fail(Code::refused, "nothing was changed, as etcd has lost its data: docs/MAX.md, \"When neither leads\"");
   for (const NodeProblem& one : health.problems)
     if (released::is_cluster_failure(one.text, one.fix))
@@ -90,30 +89,29 @@ Result<CertificateReport> site_switch(const std::string& folder, const StartOpti
   if (primary == health.end())
     return fail(Code::not_found,
                 "{} is no site in which the primary of a pair runs; `hanse site status` says what does", home);
-  if (const auto could = check_could_start(primary->process); !could) return pass(could);
-  if (const auto synced = check_is_synced(both.back()); !synced) return pass(synced);
+  TRY(check_could_start(primary->process));
+  TRY(check_is_synced(both.back()));
   if (!primary->is_in_sync)
     return fail(Code::refused, "the standby of {} is not in step; `hanse site status {}` says why",
                 primary->process.name, home);
   LocalProcess old = primary->process;
-  if (const auto ours = check_restartable(old); !ours) return pass(ours);
+  TRY(check_restartable(old));
   const SiteJournal journal{.command = kSwitchCommand, .old_primary = old.name, .stops = {old}, .starts = {old}};
-  if (const auto written = write_site_journal(home, journal); !written) return pass(written);
+  TRY(write_site_journal(home, journal));
   const auto handed_over = hand_over(old, both, options);
   return finish_switch(home, old, handed_over);
 }
 
 Result<CertificateReport> site_promote(const std::string& folder, bool has_votes) {
-  const auto config = node::load_node_config(folder);
-  if (!config) return pass(config);
+  const auto config = TRY(node::load_node_config(folder));
   for (const LocalProcess& process : pair_members(folder))
     if (process.pid != 0)
       return fail(Code::in_use, "{} runs: stop both processes of the pair first", label_of(process));
   const auto lock = lock_pair(folder);
   if (!lock) return pass(lock);
   const auto other = other_member(folder);
-  const bool is_paired = other && other->config.failover.port && config->failover.port;
-  if (is_paired && node::has_led_later(other->config, *config) && node::has_led_later(*config, other->config))
+  const bool is_paired = other && other->config.failover.port && config.failover.port;
+  if (is_paired && node::has_led_later(other->config, config) && node::has_led_later(config, other->config))
     return fail(Code::refused,
                 "{} and {} each have the newest database of a different group, so neither can be promoted. If the last "
                 "primary lost a database while the pair was in sync, move groups/*/data* of that process away and "
@@ -125,14 +123,14 @@ Result<CertificateReport> site_promote(const std::string& folder, bool has_votes
         "{0} has led later than any store of this process, and what only it has would be lost: promote that one "
         "with --votes, unless it runs alone. If its stores are of no use, move them away first",
         later->folder);
-  if (const auto promoted = node::promote(*config, has_votes); !promoted) return pass(promoted);
-  if (const auto alone = withdraw_others(folder); !alone) return pass(alone);
+  TRY(node::promote(config, has_votes));
+  TRY(withdraw_others(folder));
   CertificateReport report;
-  report.done.push_back(fmt::format("{} leads from its next start on{}", config->name,
+  report.done.push_back(fmt::format("{} leads from its next start on{}", config.name,
                                     has_votes ? "" : ", and votes again once the others have decided more blocks"));
   if (!check_is_synced(process_at(folder, role_of_folder(folder))))
     report.next.push_back("its files differ from the node's: hanse site sync " + site_of(folder));
-  report.next.emplace_back(config->failover.port ? "start it before the other process, whose stores it will overwrite"
+  report.next.emplace_back(config.failover.port ? "start it before the other process, whose stores it will overwrite"
                                                  : "make sure that the other process never starts again");
   return report;
 }

@@ -29,10 +29,10 @@ Result<Processes> choose_for_upgrade(const Processes& all, const std::vector<std
     const auto is_its = [&](const std::string& name) { return name == process.name || name == label_of(process); };
     if (names.empty() ? process.pid == 0 : std::ranges::none_of(names, is_its)) continue;
     std::erase_if(unknown, is_its);
-    if (const auto ours = check_restartable(process); !ours) return pass(ours);
-    if (const auto config = load_process_config(process); !config) return pass(config);
-    if (const auto could = check_could_start(process); !could) return pass(could);
-    if (const auto synced = check_is_synced(process); !synced) return pass(synced);
+    TRY(check_restartable(process));
+    TRY(load_process_config(process));
+    TRY(check_could_start(process));
+    TRY(check_is_synced(process));
     chosen.push_back(process);
   }
   if (!unknown.empty())
@@ -55,24 +55,22 @@ Result<void> upgrade_process(LocalProcess& process, const StartOptions& options,
       .program = options.program.empty() ? "" : std::filesystem::absolute(options.program, ignored).string(),
       .stops = {process},
       .starts = {process}};
-  if (auto written = write_site_journal(site_of(process.folder), journal); !written) return written;
+  TRY(write_site_journal(site_of(process.folder), journal));
   warn_of_lost_quorums({process}, fmt::format("while {} restarts", label_of(process)), notify);
   return restart_process(process, options);
 }
 
 Result<std::vector<ProcessHealth>> upgrade_processes(const std::string& folder, const std::vector<std::string>& names,
                                  const StartOptions& options, const Notify& notify) {
-  const auto all = sites_in(folder);
-  if (!all) return pass(all);
-  auto chosen = choose_for_upgrade(*all, names);
-  if (!chosen) return pass(chosen);
+  const auto all = TRY(sites_in(folder));
+  auto chosen = TRY(choose_for_upgrade(all, names));
   if (!options.program.empty())
     if (const auto fit = check_program(options.program); !fit)
       return fail(fit.error(), "nothing was restarted: {}", fit.error().text);
-  Processes ready = *all;
+  Processes ready = all;
   std::erase_if(ready, [](const LocalProcess& process) { return !check_ready(process); });
-  for (std::size_t i = 0; i < chosen->size(); ++i) {
-    LocalProcess& process = (*chosen)[i];
+  for (std::size_t i = 0; i < chosen.size(); ++i) {
+    LocalProcess& process = chosen[i];
     auto done = upgrade_process(process, options, notify);
     if (done) done = wait_until_ready(ready, options.within_s);
     if (done) continue;
@@ -80,10 +78,10 @@ Result<std::vector<ProcessHealth>> upgrade_processes(const std::string& folder, 
                 "{}\nThe upgrade stopped at {}, which {}. Upgraded before it: {}. Not touched: {}.\n"
                 "To go back: hanse site upgrade {} {} --program OLD_PROGRAM",
                 trimmed(done.error().text), label_of(process), process.pid == 0 ? "does not run" : "runs",
-                labels_of(std::span(*chosen).first(i)), labels_of(std::span(*chosen).subspan(i + 1)), folder,
+                labels_of(std::span(chosen).first(i)), labels_of(std::span(chosen).subspan(i + 1)), folder,
                 label_of(process));
   }
-  return health_of(*chosen);
+  return health_of(chosen);
 }
 
 }  // namespace

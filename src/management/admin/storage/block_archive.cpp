@@ -19,18 +19,17 @@ namespace {
 Result<node::archive::Outcome> move_blocks(
     const ArchiveRequest& request, const Notify& notify, std::string_view verb,
     const std::function<Result<node::archive::Outcome>(const node::NodeConfig&)>& move) {
-  const auto current = current_member(request.node);
-  if (!current) return pass(current);
+  const auto current = TRY(current_member(request.node));
   const auto locks = lock_pair(request.node);
   if (!locks) return pass(locks);
-  if (current->is_stale) return fail(Code::refused, "this node has a standby. {}", current->warning);
-  if (!current->warning.empty()) notify(fmt::format("warning: {}", current->warning));
+  if (current.is_stale) return fail(Code::refused, "this node has a standby. {}", current.warning);
+  if (!current.warning.empty()) notify(fmt::format("warning: {}", current.warning));
   const std::string command =
       fmt::format("hanse archive {}{}", verb, request.group.empty() ? "" : " --group " + request.group);
-  auto operation = node::PendingOperation::begin(current->node.folder, "archive", command);
-  auto outcome = operation ? move(current->node.config) : pass(operation);
+  auto operation = node::PendingOperation::begin(current.node.folder, "archive", command);
+  auto outcome = operation ? move(current.node.config) : pass(operation);
   if (!outcome) return outcome;
-  if (const auto finished = operation->finish(); !finished) return pass(finished);
+  TRY(operation->finish());
   return outcome;
 }
 
@@ -59,15 +58,11 @@ Result<VerifiedProof> archive_prove(const ArchiveRequest& request) {
   if (!hash) return fail(Code::bad_request, "\"{}\" is not the hash of a transaction: {}", typed, hash.error().text);
   if (std::error_code ignored; std::filesystem::exists(request.proof_file, ignored))
     return fail(Code::io, "{} exists: name another file, or remove it", request.proof_file);
-  const auto made =
-      node::archive::prove(request.archive, {*hash, !request.receipt.empty(), request.event, request.block});
-  if (!made) return pass(made);
-  const auto genesis = Genesis::parse(made->genesis, "the archive's genesis");
-  const auto proven = genesis ? proof::verify(*genesis, *made) : pass(genesis);
-  if (!proven) return pass(proven);
-  if (const auto written = write_small_file(request.proof_file, proof::to_json(*made) + "\n", kPublicMode); !written)
-    return pass(written);
-  return VerifiedProof{*proven, proof::fingerprint_of(made->genesis)};
+  const auto made = TRY(node::archive::prove(request.archive, {*hash, !request.receipt.empty(), request.event, request.block}));
+  const auto genesis = Genesis::parse(made.genesis, "the archive's genesis");
+  const auto proven = TRY(genesis ? proof::verify(*genesis, made) : pass(genesis));
+  TRY(write_small_file(request.proof_file, proof::to_json(made) + "\n", kPublicMode));
+  return VerifiedProof{proven, proof::fingerprint_of(made.genesis)};
 }
 
 }  // namespace hanse::admin

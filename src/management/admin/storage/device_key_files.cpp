@@ -29,12 +29,11 @@ Result<DeviceReference> reference_for(const DeviceKeyRequest& request) {
 }
 
 Result<KeyFileInfo> link_key(DeviceReference reference, const std::string& file) {
-  const auto public_key = ask_public_key(reference);
-  if (!public_key) return pass(public_key);
-  reference.public_key = *public_key;
+  const auto public_key = TRY(ask_public_key(reference));
+  reference.public_key = public_key;
   const KeyPair key = key_in_device(std::move(reference));
-  if (const auto signs = key.device->probe(); !signs) return pass(signs);
-  if (const auto saved = save_key_file(file, key); !saved) return pass(saved);
+  TRY(key.device->probe());
+  TRY(save_key_file(file, key));
   return KeyFileInfo{key, file};
 }
 
@@ -46,32 +45,30 @@ Result<void> create_token_key(const DeviceUri& uri, const KeyPair* imported, con
     return pass(present);
   if (present && journal.pending().value_or(JournalRecord()).operation == operation) return {};
   if (!present)
-    if (auto begun = journal.commit(operation); !begun) return begun;
+    TRY(journal.commit(operation));
   auto made = pkcs11_make_signing_key(uri, imported);
   if (!made) journal.finish();
   return made;
 }
 
 Result<KeyFileInfo> create_and_link_key(const DeviceKeyRequest& request, const std::string& operation, ChangeJournal& journal) {
-  auto reference = reference_for(request);
-  if (!reference) return pass(reference);
-  if (reference->suite == Suite::sm)
+  auto reference = TRY(reference_for(request));
+  if (reference.suite == Suite::sm)
     return fail(Code::not_supported,
                 "GM/T 0018 has no function that makes or imports a key inside the device: use the vendor's tool, then "
                 "`hanse key link`");
   std::optional<KeyPair> imported;
   if (!request.from.empty()) {
-    auto key = load_key_file(request.from);
-    if (!key) return pass(key);
-    if (key->device) return fail(Code::bad_key, "{} names a key in a device, which never leaves it", request.from);
-    if (key->suite == Suite::sm) return fail(Code::bad_key, "{} is a key of SM2, which PKCS#11 lacks", request.from);
-    imported = std::move(*key);
+    auto key = TRY(load_key_file(request.from));
+    if (key.device) return fail(Code::bad_key, "{} names a key in a device, which never leaves it", request.from);
+    if (key.suite == Suite::sm) return fail(Code::bad_key, "{} is a key of SM2, which PKCS#11 lacks", request.from);
+    imported = std::move(key);
   }
-  const auto made = create_token_key(reference->uri, imported ? &*imported : nullptr, operation, journal);
+  const auto made = create_token_key(reference.uri, imported ? &*imported : nullptr, operation, journal);
   if (!made && made.error().code == Code::in_use)
     return fail(Code::in_use, "{}: `hanse key link` writes a file for it", made.error().text);
   if (!made) return pass(made);
-  auto linked = link_key(std::move(*reference), request.file);
+  auto linked = link_key(std::move(reference), request.file);
   journal.finish();
   if (!linked)
     return fail(linked.error(),
@@ -92,7 +89,7 @@ Result<void> sign_many(const KeyPair& key, std::size_t count) {
     auto answer = promise.get_future();
     requests.sign_all(items, DeviceKey::Urgency::first,
                       [promise = std::move(promise)](auto made) mutable { promise.set_value(std::move(made)); });
-    if (const auto made = answer.get(); !made) return pass(made);
+    TRY(answer.get());
   }
   return {};
 }
@@ -100,7 +97,7 @@ Result<void> sign_many(const KeyPair& key, std::size_t count) {
 }  // namespace
 
 Result<KeyFileInfo> key_new(const DeviceKeyRequest& request) {
-  if (const auto parsed = parse_key_uri(request.uri); !parsed) return pass(parsed);
+  TRY(parse_key_uri(request.uri));
   std::error_code ignored;
   const std::filesystem::path file = std::filesystem::absolute(request.file, ignored);
   auto journal = ChangeJournal::open(file.parent_path(), file.filename());
@@ -125,19 +122,18 @@ Result<KeyFileInfo> key_show(const DeviceKeyRequest& request) {
 }
 
 Result<DeviceCheck> key_check(const DeviceKeyRequest& request) {
-  const auto key = load_key_file(request.file);
-  if (!key) return pass(key);
-  if (!key->device) return fail(Code::bad_key, "{} holds the key itself: there is no device to check", request.file);
-  const std::size_t sessions = key->device->reference().uri.sessions;
-  if (const auto opened = sign_many(*key, sessions); !opened) return pass(opened);
-  const DeviceKey::Status first = key->device->status();
+  const auto key = TRY(load_key_file(request.file));
+  if (!key.device) return fail(Code::bad_key, "{} holds the key itself: there is no device to check", request.file);
+  const std::size_t sessions = key.device->reference().uri.sessions;
+  TRY(sign_many(key, sessions));
+  const DeviceKey::Status first = key.device->status();
   const auto began = std::chrono::steady_clock::now();
-  if (const auto made = sign_many(*key, request.count); !made) return pass(made);
+  TRY(sign_many(key, request.count));
   const std::chrono::duration<double> took = std::chrono::steady_clock::now() - began;
-  const DeviceKey::Status last = key->device->status();
+  const DeviceKey::Status last = key.device->status();
   const std::uint64_t each_us = (last.busy_us - first.busy_us) / (last.signatures - first.signatures);
   const auto rate = static_cast<std::uint64_t>(static_cast<double>(request.count) / took.count());
-  return DeviceCheck{{*key, request.file}, request.count, sessions, each_us, rate, last.failures};
+  return DeviceCheck{{key, request.file}, request.count, sessions, each_us, rate, last.failures};
 }
 
 }  // namespace hanse::admin

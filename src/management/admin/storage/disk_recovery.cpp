@@ -28,21 +28,18 @@ struct StoppedNode {
 };
 
 Result<StoppedNode> lock_stopped_node(const std::string& folder, const Notify& notify) {
-  auto current = current_member(folder);
-  if (!current) return pass(current);
-  auto locks = lock_pair(folder);
-  if (!locks) return pass(locks);
-  if (!current->is_stale && !current->warning.empty()) notify(fmt::format("warning: {}", current->warning));
-  return StoppedNode{std::move(current->node.config), current->is_stale, std::move(current->warning),
-                     std::move(*locks)};
+  auto current = TRY(current_member(folder));
+  auto locks = TRY(lock_pair(folder));
+  if (!current.is_stale && !current.warning.empty()) notify(fmt::format("warning: {}", current.warning));
+  return StoppedNode{std::move(current.node.config), current.is_stale, std::move(current.warning),
+                     std::move(locks)};
 }
 
 // A stale member must not speak for its node, and a node has not lost a log that its other member still has.
 Result<void> check_speaks_for_pair(const StoppedNode& stopped, const node::GroupFolder& group) {
   if (!stopped.config.failover.port) return {};
-  const auto log = node::inspect_log(stopped.config, group);
-  if (!log) return pass(log);
-  if (log->kind == node::LogState::Kind::intact) {
+  const auto log = TRY(node::inspect_log(stopped.config, group));
+  if (log.kind == node::LogState::Kind::intact) {
     if (!stopped.is_stale) return {};
     return fail(Code::refused, "this node has a standby. {}", stopped.warning);
   }
@@ -66,7 +63,7 @@ Result<node::GroupFolder> group_of(const StoppedNode& stopped, const std::string
   for (const node::GroupFolder& group : config.groups) {
     all += (all.empty() ? "" : ", ") + group.id;
     if (group.id != id && (!id.empty() || config.groups.size() > 1)) continue;
-    if (const auto speaks = check_speaks_for_pair(stopped, group); !speaks) return pass(speaks);
+    TRY(check_speaks_for_pair(stopped, group));
     return group;
   }
   return fail(Code::group_not_found, "say which group with --group: {} has {}", config.folder, all);
@@ -121,7 +118,7 @@ Result<node::GroupRecovery> recover_local_group(const std::vector<StoppedNode>& 
     const node::GroupFolder* group = node::find_group(stopped.config, id);
     if (group == nullptr || (group->status == node::GroupStatus::removed && node::is_given_up(group->data_folder)))
       continue;
-    if (const auto speaks = check_speaks_for_pair(stopped, *group); !speaks) return pass(speaks);
+    TRY(check_speaks_for_pair(stopped, *group));
     members.push_back(&stopped.config);
   }
   return node::recover_group(members, id, loses_blocks);
@@ -140,73 +137,59 @@ Result<std::set<std::string>> groups_to_recover(const std::vector<StoppedNode>& 
 }  // namespace
 
 Result<std::string> name_lost_log(const RecoveryRequest& options, const Notify& notify) {
-  const auto node = lock_stopped_node(options.folder, notify);
-  if (!node) return pass(node);
-  const auto group = group_of(*node, options.group);
-  if (!group) return pass(group);
-  const auto lost = node::find_lost_log(node->config, *group);
-  if (!lost) return pass(lost);
-  if (!*lost)
+  const auto node = TRY(lock_stopped_node(options.folder, notify));
+  const auto group = TRY(group_of(node, options.group));
+  const auto lost = TRY(node::find_lost_log(node.config, group));
+  if (!lost)
     return fail(Code::bad_config,
                 "{} knows what it voted for: `hanse recover collect` writes down what the others need of it",
                 options.folder);
-  return node::to_text(**lost);
+  return node::to_text(*lost);
 }
 
 Result<node::SignedStatement> collect_statement(const RecoveryRequest& options, const Notify& notify) {
-  const auto node = lock_stopped_node(options.folder, notify);
-  if (!node) return pass(node);
-  const auto group = group_of(*node, options.group);
-  if (!group) return pass(group);
-  if (!may_write_statement(options.to, node->config, *group))
+  const auto node = TRY(lock_stopped_node(options.folder, notify));
+  const auto group = TRY(group_of(node, options.group));
+  if (!may_write_statement(options.to, node.config, group))
     return fail(Code::bad_config, "{} is there already: name a file that is not", options.to);
-  auto made = node::make_statement(node->config, *group, options.request);
+  auto made = node::make_statement(node.config, group, options.request);
   if (!made) return pass(made);
-  if (const auto written = write_small_file(options.to, as_text(tars::encode(*made)), kPublicMode); !written)
-    return pass(written);
+  TRY(write_small_file(options.to, as_text(tars::encode(*made)), kPublicMode));
   return made;
 }
 
 Result<AppliedStatements> apply_statements(const RecoveryRequest& options, const Notify& notify) {
   std::vector<node::SignedStatement> statements;
   for (const std::string& file : options.files) {
-    auto one = read_statement(file);
-    if (!one) return pass(one);
-    statements.push_back(std::move(*one));
+    auto one = TRY(read_statement(file));
+    statements.push_back(std::move(one));
   }
-  const auto node = lock_stopped_node(options.folder, notify);
-  if (!node) return pass(node);
-  const auto group = group_of(*node, options.group);
-  if (!group) return pass(group);
-  const auto point = node::take_statements(node->config, *group, statements);
-  if (!point) return pass(point);
-  return AppliedStatements{std::move(statements), *point, node->config.name, promotion_step(node->config)};
+  const auto node = TRY(lock_stopped_node(options.folder, notify));
+  const auto group = TRY(group_of(node, options.group));
+  const auto point = TRY(node::take_statements(node.config, group, statements));
+  return AppliedStatements{std::move(statements), point, node.config.name, promotion_step(node.config)};
 }
 
 // A group that fails does not keep the others from being recovered.
 Result<std::vector<std::string>> recover_chain(const RecoveryRequest& options, const Notify& notify) {
-  const auto folders = chain_nodes(options.folder);
-  if (!folders) return pass(folders);
+  const auto folders = TRY(chain_nodes(options.folder));
   std::vector<StoppedNode> nodes;
-  for (const std::string& folder : *folders) {
-    auto node = lock_stopped_node(folder, notify);
-    if (!node) return pass(node);
-    nodes.push_back(std::move(*node));
+  for (const std::string& folder : folders) {
+    auto node = TRY(lock_stopped_node(folder, notify));
+    nodes.push_back(std::move(node));
   }
-  const auto ids = groups_to_recover(nodes, options);
-  if (!ids) return pass(ids);
-  auto operation = node::PendingOperation::begin(folders->front(), "recover", "hanse recover chain");
-  if (!operation) return pass(operation);
+  const auto ids = TRY(groups_to_recover(nodes, options));
+  auto operation = TRY(node::PendingOperation::begin(folders.front(), "recover", "hanse recover chain"));
   std::vector<std::string> lines;
   std::optional<Code> failure;
-  for (const std::string& id : *ids) {
+  for (const std::string& id : ids) {
     const auto recovery = recover_local_group(nodes, id, options.request.loses_blocks);
     if (!recovery) failure = recovery.error().code;
     lines.push_back(
         fmt::format("{}  {}", id, recovery ? describe_recovery(*recovery) : "NOT RECOVERED: " + recovery.error().text));
   }
   if (failure) return fail(*failure, "{}", fmt::join(lines, "\n"));
-  if (const auto finished = operation->finish(); !finished) return pass(finished);
+  TRY(operation.finish());
   return lines;
 }
 

@@ -17,9 +17,8 @@ encryption::Cipher cipher_of_chain(const ChainPlan& plan) {
 
 Result<void> write_new_keys_file(FolderWriter& writer, const std::string& folder, const encryption::KeyService& service,
                                  encryption::Cipher cipher) {
-  const auto keys = wrap_keys(service, {encryption::Key::generate(cipher)});
-  if (!keys) return pass(keys);
-  writer.file(node::keys_file_in(folder), to_text(*keys), kSecretMode);
+  const auto keys = TRY(wrap_keys(service, {encryption::Key::generate(cipher)}));
+  writer.file(node::keys_file_in(folder), to_text(keys), kSecretMode);
   return {};
 }
 
@@ -27,9 +26,7 @@ Result<void> write_new_keys_file(FolderWriter& writer, const std::string& folder
 
 Result<void> write_keys_files(FolderWriter& writer, const ChainPlan& plan) {
   for (std::size_t i = 0; plan.encryption && i < plan.node_count; ++i)
-    if (auto written = write_new_keys_file(writer, node_name(i), plan.encryption->service, cipher_of_chain(plan));
-        !written)
-      return written;
+    TRY(write_new_keys_file(writer, node_name(i), plan.encryption->service, cipher_of_chain(plan)));
   return {};
 }
 

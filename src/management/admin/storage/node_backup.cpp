@@ -16,18 +16,17 @@ namespace {
 Result<node::BackedUp> back_up_process(const std::string& node_folder, const std::string& to, const Notify& notify) {
   if (stands_by(process_at(node_folder, Role::node)))
     return fail(Code::refused, "{} stands by: back up the primary, on its machine", node_folder);
-  const auto config = node::load_node_config(node_folder);
-  if (!config) return pass(config);
-  if (const auto local = node::check_ledger_is_local(*config); !local) return pass(local);
-  if (config->storage == node::StorageEngine::memory)
+  const auto config = TRY(node::load_node_config(node_folder));
+  TRY(node::check_ledger_is_local(config));
+  if (config.storage == node::StorageEngine::memory)
     return fail(Code::not_supported, "{} keeps its blocks in memory: there is nothing to back up", node_folder);
   Result<node::BackedUp> written;
   if (running_process(node_folder)) {
-    written = node::back_up_node(*config, to, true);
+    written = node::back_up_node(config, to, true);
   } else {
     const auto lock = NodeLock::take(node_folder);  // so that nobody starts it meanwhile
     if (!lock) return pass(lock);
-    written = node::back_up_node(*config, to, false);
+    written = node::back_up_node(config, to, false);
   }
   if (!written) return pass(written);
   const node::ChannelFiles channels{node_folder};
@@ -85,29 +84,26 @@ void warn_of_channels(const node::ChannelFiles& files, const node::BackedUpChann
 }  // namespace
 
 Result<node::BackedUp> back_up(const std::string& node_folder, const std::string& to, const Notify& notify) {
-  const auto current = current_member(node_folder);
-  if (!current) return pass(current);
-  if (!current->warning.empty()) notify(fmt::format("warning: {}", current->warning));
-  return back_up_process(current->node.folder, to, notify);
+  const auto current = TRY(current_member(node_folder));
+  if (!current.warning.empty()) notify(fmt::format("warning: {}", current.warning));
+  return back_up_process(current.node.folder, to, notify);
 }
 
 Result<RestoreReport> restore_backup(const std::string& from, const std::string& node_folder, const node::RestoreOptions& options, const Notify& notify) {
-  const auto config = restore_target(node_folder);
-  if (!config) return pass(config);
-  if (const auto local = node::check_ledger_is_local(*config); !local) return pass(local);
-  if (config->storage == node::StorageEngine::memory)
+  const auto config = TRY(restore_target(node_folder));
+  TRY(node::check_ledger_is_local(config));
+  if (config.storage == node::StorageEngine::memory)
     return fail(Code::not_supported, "{} keeps its blocks in memory: set [storage] engine = rocksdb first",
                 node_folder);
   const auto locks = lock_pair(node_folder);
   if (!locks) return pass(locks);
-  const auto restored = node::restore_node(from, *config, options);
-  if (!restored) return pass(restored);
-  for (const std::string& id : restored->missing)
+  const auto restored = TRY(node::restore_node(from, config, options));
+  for (const std::string& id : restored.missing)
     notify(fmt::format("warning: group {} has no database and is not in this backup: restore another backup, or see "
                "docs/OPERATIONS.md, \"A disk was lost\"",
                id));
-  if (options.group.empty()) warn_of_channels({config->folder}, restored->channels, notify);
-  return RestoreReport{*restored, step_after_restore(*config, restored->groups)};
+  if (options.group.empty()) warn_of_channels({config.folder}, restored.channels, notify);
+  return RestoreReport{restored, step_after_restore(config, restored.groups)};
 }
 
 }  // namespace hanse::admin

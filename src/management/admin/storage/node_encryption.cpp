@@ -62,9 +62,8 @@ class KeysLock {
 Result<std::vector<LocalNode>> with_standby(const LocalNode& home) {
   std::vector<LocalNode> all{home};
   for (const LocalProcess& standby : standbys_in(home.folder)) {
-    auto config = node::load_node_config(standby.folder);
-    if (!config) return pass(config);
-    all.push_back({standby, std::move(*config)});
+    auto config = TRY(node::load_node_config(standby.folder));
+    all.push_back({standby, std::move(config)});
   }
   return all;
 }
@@ -116,9 +115,8 @@ Result<std::vector<NodeLock>> lock_stopped(const std::vector<LocalNode>& both) {
   std::vector<NodeLock> locks;
   for (const LocalNode& one : both) {
     if (one.pid != 0) continue;
-    auto lock = NodeLock::take(one.folder);
-    if (!lock) return pass(lock);
-    locks.push_back(std::move(*lock));
+    auto lock = TRY(NodeLock::take(one.folder));
+    locks.push_back(std::move(lock));
   }
   return locks;
 }
@@ -133,13 +131,12 @@ Result<void> refuse_standby(const LocalNode& one) {
 
 Result<void> begin_encryption(const LocalNode& home, std::optional<encryption::EncryptionPlan> plan) {
   if (node::is_encrypted(home.config)) {
-    const auto keys = encryption::load_wrapped_keys(node::keys_file_in(home.config.folder));
-    if (!keys) return pass(keys);
-    if (!plan || (plan->service == keys->service && plan->cipher.value_or(keys->cipher) == keys->cipher)) return {};
+    const auto keys = TRY(encryption::load_wrapped_keys(node::keys_file_in(home.config.folder)));
+    if (!plan || (plan->service == keys.service && plan->cipher.value_or(keys.cipher) == keys.cipher)) return {};
     return fail(Code::bad_config, "{} is encrypted already, with {} under {}: `hanse encryption rotate` changes that",
-                home.folder, name_of(keys->cipher), describe(keys->service));
+                home.folder, name_of(keys.cipher), describe(keys.service));
   }
-  if (auto is_node = refuse_standby(home); !is_node) return is_node;
+  TRY(refuse_standby(home));
   if (!plan) return fail(Code::bad_config, "name the key service: --password-file, --vault or --pkcs11");
   const auto is_sm = [](const node::GroupFolder& group) {
     const auto genesis = Genesis::load(group.genesis_file);
@@ -155,10 +152,9 @@ Result<std::vector<node::PendingOperation>> begin_operations(const std::vector<L
                                                              std::string_view verb) {
   std::vector<node::PendingOperation> operations;
   for (const LocalNode& home : nodes) {
-    if (const auto restored = node::check_no_partial_restore(home.config); !restored) return pass(restored);
-    auto operation = node::PendingOperation::begin(home.folder, "encryption", fmt::format("hanse encryption {}", verb));
-    if (!operation) return pass(operation);
-    operations.push_back(std::move(*operation));
+    TRY(node::check_no_partial_restore(home.config));
+    auto operation = TRY(node::PendingOperation::begin(home.folder, "encryption", fmt::format("hanse encryption {}", verb)));
+    operations.push_back(std::move(operation));
   }
   return operations;
 }
@@ -172,12 +168,11 @@ void warn_of_remote_standby(const LocalNode& home, const Notify& notify) {
 
 // Until the running node has nothing left under an earlier key, or says why it does not get on.
 Result<void> wait_for_rotation(const LocalNode& one) {
-  const auto keys = encryption::load_node_keys(node::keys_file_in(one.config.folder));
-  if (!keys) return pass(keys);
+  const auto keys = TRY(encryption::load_node_keys(node::keys_file_in(one.config.folder)));
   std::string last;
   for (auto changed = std::chrono::steady_clock::now();; std::this_thread::sleep_for(std::chrono::milliseconds(200))) {
     std::string left;
-    for (const node::EncryptedPart& part : node::encrypted_parts(one.config, *keys))
+    for (const node::EncryptedPart& part : node::encrypted_parts(one.config, keys))
       if (part.state == PartState::rotating) left += fmt::format(" {} {}", part.path, part.detail);
     if (left.empty() || !running_process(one.folder)) return {};
     const auto now = std::chrono::steady_clock::now();
@@ -206,20 +201,17 @@ Result<std::vector<NodeEncryption>> encryption_status(const std::string& folder)
 }
 
 Result<std::vector<NodeEncryption>> encryption_on(const EncryptionRequest& request, const Notify& notify) {
-  const auto nodes = load_nodes(request.folder);
-  if (!nodes) return pass(nodes);
+  const auto nodes = TRY(load_nodes(request.folder));
   std::vector<std::vector<LocalNode>> sites;
-  for (const LocalNode& home : *nodes) {
-    auto both = with_standby(home);
-    if (!both) return pass(both);
-    for (const LocalNode& one : *both)
+  for (const LocalNode& home : nodes) {
+    auto both = TRY(with_standby(home));
+    for (const LocalNode& one : both)
       if (one.pid != 0)
         return fail(Code::in_use, "{} runs: stop it first. The other members go on while one node is encrypted",
                     one.folder);
-    sites.push_back(std::move(*both));
+    sites.push_back(std::move(both));
   }
-  auto operations = begin_operations(*nodes, "on");
-  if (!operations) return pass(operations);
+  auto operations = TRY(begin_operations(nodes, "on"));
   for (const auto& both : sites) {
     const auto lock = KeysLock::take(both.front().folder);
     const auto stopped = lock ? lock_stopped(both) : pass(lock);
@@ -227,24 +219,22 @@ Result<std::vector<NodeEncryption>> encryption_on(const EncryptionRequest& reque
     if (done) done = encrypt_all(both);
     if (!done) return pass(done);
   }
-  for (node::PendingOperation& operation : *operations)
-    if (const auto finished = operation.finish(); !finished) return pass(finished);
-  for (const LocalNode& home : *nodes) warn_of_remote_standby(home, notify);
+  for (node::PendingOperation& operation : operations)
+    TRY(operation.finish());
+  for (const LocalNode& home : nodes) warn_of_remote_standby(home, notify);
   return encryption_status(request.folder);
 }
 
 Result<std::vector<NodeEncryption>> encryption_rotate(const EncryptionRequest& request, const Notify& notify) {
-  const auto nodes = load_nodes(request.folder);
-  if (!nodes) return pass(nodes);
-  for (const LocalNode& home : *nodes) {
-    if (const auto is_node = refuse_standby(home); !is_node) return pass(is_node);
+  const auto nodes = TRY(load_nodes(request.folder));
+  for (const LocalNode& home : nodes) {
+    TRY(refuse_standby(home));
     if (!node::is_encrypted(home.config))
       return fail(Code::bad_config, "{} has no encryption.ini: `hanse encryption on` encrypts a node", home.folder);
   }
-  auto operations = begin_operations(*nodes, "rotate");
-  if (!operations) return pass(operations);
+  auto operations = TRY(begin_operations(nodes, "rotate"));
   std::vector<LocalNode> all;
-  for (const LocalNode& home : *nodes) {
+  for (const LocalNode& home : nodes) {
     const auto lock = KeysLock::take(home.folder);
     const auto both = lock ? with_standby(home) : pass(lock);
     const auto stopped = both ? lock_stopped(*both) : pass(both);
@@ -254,36 +244,34 @@ Result<std::vector<NodeEncryption>> encryption_rotate(const EncryptionRequest& r
     if (!done) return pass(done);
     all.insert(all.end(), both->begin(), both->end());
   }
-  for (node::PendingOperation& operation : *operations)
-    if (const auto finished = operation.finish(); !finished) return pass(finished);
-  for (const LocalNode& home : *nodes) warn_of_remote_standby(home, notify);
+  for (node::PendingOperation& operation : operations)
+    TRY(operation.finish());
+  for (const LocalNode& home : nodes) warn_of_remote_standby(home, notify);
   for (const LocalNode& one : all)
-    if (const auto waited = request.no_wait ? Result<void>() : wait_for_rotation(one); !waited) return pass(waited);
+    TRY(request.no_wait ? Result<void>() : wait_for_rotation(one));
   return encryption_status(request.folder);
 }
 
 Result<void> decrypt_file(const std::string& from, const std::string& to) {
   if (std::error_code ignored; fs::exists(fs::symlink_status(to, ignored)))
     return fail(Code::io, "{} exists: name another file, or remove it", to);
-  const auto header = encryption::header_of_file(from);
-  if (!header) return pass(header);
-  if (!*header) {
+  const auto header = TRY(encryption::header_of_file(from));
+  if (!header) {
     const auto text = read_text_file(from);
     if (!text || !encryption::is_encrypted_pem(*text))
       return fail(Code::bad_request, "{} is no encrypted key and no file of an encrypted archive", from);
     const auto pem = encryption::decrypt_pem(from, *text);
     return pem ? write_small_file(to, *pem, kSecretMode) : pass(pem);
   }
-  const auto file = encryption::DecryptedFile::open(from);
-  if (!file) return pass(file);
+  const auto file = TRY(encryption::DecryptedFile::open(from));
   const std::string partial = to + ".decrypting";
-  if (auto made = write_small_file(partial, "", kSecretMode); !made) return made;
+  TRY(write_small_file(partial, "", kSecretMode));
   std::ofstream out(partial, std::ios::binary);
-  const bool is_written = (out << (*file)->stream().rdbuf() << std::flush).good();
-  if (is_written && !(*file)->error() && ::rename(partial.c_str(), to.c_str()) == 0) return {};
+  const bool is_written = (out << file->stream().rdbuf() << std::flush).good();
+  if (is_written && !file->error() && ::rename(partial.c_str(), to.c_str()) == 0) return {};
   std::error_code ignored;
   fs::remove(partial, ignored);
-  return std::unexpected((*file)->error().value_or(Error{Code::io, to + " cannot be written"}));
+  return std::unexpected(file->error().value_or(Error{Code::io, to + " cannot be written"}));
 }
 
 }  // namespace hanse::admin

@@ -9,9 +9,8 @@ namespace hanse::cli {
 Result<std::vector<GroupPlan>> GroupOptions::parse() const {
   std::vector<GroupPlan> plans;
   for (const std::string& text : groups) {
-    auto group = parse_group(text, sm ? Suite::sm : Suite::standard);
-    if (!group) return pass(group);
-    plans.push_back(std::move(*group));
+    auto group = TRY(parse_group(text, sm ? Suite::sm : Suite::standard));
+    plans.push_back(std::move(group));
   }
   return plans;
 }

@@ -20,25 +20,22 @@ void write_data(JsonWriter& json, const Bytes& data) {
 }
 
 Result<Answer> publish(const TopicRequest& options) {
-  auto client = connect_amop(options);
-  if (!client) return pass(client);
-  const auto topic = enter_topic(*client, options, true, print_notice);
-  if (!topic) return pass(topic);
-  const amop::Message message{*topic, to_bytes(options.text)};
+  auto client = TRY(connect_amop(options));
+  const auto topic = TRY(enter_topic(client, options, true, print_notice));
+  const amop::Message message{topic, to_bytes(options.text)};
   JsonWriter json;
-  json.begin_object().key("topic").text(*topic);
+  json.begin_object().key("topic").text(topic);
   if (options.to_all) {
-    if (const auto sent = client->broadcast(message); !sent) return pass(sent);
+    TRY(client.broadcast(message));
     return Answer{"sent to all who subscribed", json.end_object().take()};
   }
-  const auto answer = client->request(message);
-  if (!answer) return pass(answer);
-  if (answer->status != 0)
-    return fail(Code::refused, "{}: {} (status {})", *topic, printable(as_text(answer->data)), answer->status);
+  const auto answer = TRY(client.request(message));
+  if (answer.status != 0)
+    return fail(Code::refused, "{}: {} (status {})", topic, printable(as_text(answer.data)), answer.status);
   json.key("answer").begin_object();
-  write_data(json, answer->data);
+  write_data(json, answer.data);
   json.end_object().end_object();
-  return Answer{answer->data.empty() ? "delivered" : printable(as_text(answer->data)), json.take()};
+  return Answer{answer.data.empty() ? "delivered" : printable(as_text(answer.data)), json.take()};
 }
 
 void print(const sdk::IncomingAmopMessage& news, Format format) {
@@ -54,20 +51,17 @@ void print(const sdk::IncomingAmopMessage& news, Format format) {
 }
 
 Result<Answer> subscribe(const TopicRequest& options, Format format) {
-  auto client = connect_amop(options);
-  if (!client) return pass(client);
-  const auto topic = enter_topic(*client, options, false, print_notice);
-  if (!topic) return pass(topic);
-  if (const auto subscribed = client->subscribe({*topic}); !subscribed) return pass(subscribed);
-  fmt::print(stderr, "listening to {}; Ctrl-C stops\n", *topic);
+  auto client = TRY(connect_amop(options));
+  const auto topic = TRY(enter_topic(client, options, false, print_notice));
+  TRY(client.subscribe({topic}));
+  fmt::print(stderr, "listening to {}; Ctrl-C stops\n", topic);
   for (std::uint64_t heard = 0; options.count == 0 || heard < options.count;) {
-    const auto news = client->next(kLookEvery);
-    if (!news) return pass(news);
-    if (!*news) continue;
+    const auto news = TRY(client.next(kLookEvery));
+    if (!news) continue;
     ++heard;
-    print(**news, format);
-    if ((*news)->sequence.empty()) continue;
-    if (const auto answered = client->answer(**news, {0, to_bytes(options.text)}); !answered) return pass(answered);
+    print(*news, format);
+    if (news->sequence.empty()) continue;
+    TRY(client.answer(*news, {0, to_bytes(options.text)}));
   }
   return Answer{};
 }

@@ -48,18 +48,17 @@ std::unexpected<Error> with_hint(Error error) {
 
 Result<cli::Answer> chaincode_call(const ChaincodeOptions& options, bool submits) {
   const auto network = LocalNetwork::open(options.folder);
-  const auto peer = network ? (*network)->peer_of(options.organisation, options.plan.channel_id) : pass(network);
-  if (!peer) return pass(peer);
+  const auto peer = TRY(network ? (*network)->peer_of(options.organisation, options.plan.channel_id) : pass(network));
   const Call call{options.plan.channel_id, options.plan.name, options.args, options.is_init};
   const auto shown = [](const std::string& result) {
     return ::isatty(STDOUT_FILENO) != 0 ? printable(result) : result;
   };
   if (!submits) {
-    const auto result = (*network)->evaluate(**peer, call);
+    const auto result = (*network)->evaluate(*peer, call);
     if (!result) return with_hint(result.error());
     return cli::Answer{shown(*result), json_text({{"result", *result}, {"hex", to_hex(as_bytes(*result))}})};
   }
-  const auto done = (*network)->submit(**peer, call);
+  const auto done = (*network)->submit(*peer, call);
   if (!done) return with_hint(done.error());
   return cli::Answer{
       fmt::format("the transaction {} is valid, in block {}\n{}", done->tx_id, done->block_number, shown(done->result)),

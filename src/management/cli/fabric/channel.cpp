@@ -75,11 +75,10 @@ void list_channels(LocalNetwork& network, const LocalNode& node, cli::Answer& an
 }
 
 Result<cli::Answer> channel_list(const std::string& folder) {
-  const auto network = LocalNetwork::open(folder);
-  if (!network) return pass(network);
+  const auto network = TRY(LocalNetwork::open(folder));
   cli::Answer answer;
   Json all = Json::array();
-  for (const LocalNode& node : (*network)->nodes()) list_channels(**network, node, answer, all);
+  for (const LocalNode& node : network->nodes()) list_channels(*network, node, answer, all);
   if (all.empty()) answer.text = "no node serves a channel";
   answer.json = all.dump();
   return answer;

@@ -66,13 +66,12 @@ std::string usage_as_json(const UsageOptions& options, const UsageReport& report
 
 Result<Answer> show_usage(const UsageOptions& options, Format format) {
   if (options.csv && format == Format::json) return fail(Code::bad_request, "choose either --csv or -o json");
-  const auto report = query_usage(options);
-  if (!report) return pass(report);
+  const auto report = TRY(query_usage(options));
   const bool is_for_a_screen = format == Format::text && !options.csv;
-  const std::size_t count = options.top.value_or(is_for_a_screen ? kAccountsOnAScreen : report->accounts.size());
-  const auto rows = top_accounts(*report, options.by, count);
-  if (format == Format::json) return Answer{.json = usage_as_json(options, *report, rows)};
-  return Answer{.text = options.csv ? usage_table(rows, true) : usage_as_text(options, *report, rows)};
+  const std::size_t count = options.top.value_or(is_for_a_screen ? kAccountsOnAScreen : report.accounts.size());
+  const auto rows = top_accounts(report, options.by, count);
+  if (format == Format::json) return Answer{.json = usage_as_json(options, report, rows)};
+  return Answer{.text = options.csv ? usage_table(rows, true) : usage_as_text(options, report, rows)};
 }
 
 std::string why_no_address(const std::string& typed) {

@@ -33,9 +33,8 @@ Bytes system_random(std::size_t size) {
 }
 
 Result<std::vector<std::string>> read_words(const std::string& path) {
-  const auto text = path == "-" ? read_standard_input() : read_text_file(path);
-  if (!text) return pass(text);
-  std::istringstream stream(*text);
+  const auto text = TRY(path == "-" ? read_standard_input() : read_text_file(path));
+  std::istringstream stream(text);
   std::vector<std::string> words;
   constexpr std::string_view kByteOrderMark = "\xef\xbb\xbf";  // of each file that was joined into this one
   for (std::string word; stream >> word;)
@@ -45,10 +44,9 @@ Result<std::vector<std::string>> read_words(const std::string& path) {
 }
 
 Result<std::string> read_joined(const std::string& path) {
-  const auto words = read_words(path);
-  if (!words) return pass(words);
+  const auto words = TRY(read_words(path));
   std::string joined;
-  for (const std::string& word : *words) joined += word;
+  for (const std::string& word : words) joined += word;
   return joined;
 }
 

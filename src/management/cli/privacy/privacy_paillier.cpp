@@ -29,10 +29,9 @@ std::string pem_of_rsa(const RsaKey& key, bool is_secret) {
 }
 
 Result<RsaKey> read_rsa_key(const std::string& path) {
-  const auto pem = read_open_key_file(path);
-  if (!pem) return pass(pem);
-  const PemBuffer buffer(BIO_new_mem_buf(pem->data(), static_cast<int>(pem->size())));
-  RsaKey key((pem->contains("PRIVATE KEY") ? PEM_read_bio_PrivateKey : PEM_read_bio_PUBKEY)(buffer.get(), nullptr,
+  const auto pem = TRY(read_open_key_file(path));
+  const PemBuffer buffer(BIO_new_mem_buf(pem.data(), static_cast<int>(pem.size())));
+  RsaKey key((pem.contains("PRIVATE KEY") ? PEM_read_bio_PrivateKey : PEM_read_bio_PUBKEY)(buffer.get(), nullptr,
                                                                                             nullptr, nullptr));
   ERR_clear_error();
   if (!key || EVP_PKEY_is_a(key.get(), "RSA") != 1)
@@ -88,12 +87,10 @@ Result<Answer> paillier_new(const PrivacyOptions& options) {
 }
 
 Result<Answer> paillier_encrypt(const PrivacyOptions& options) {
-  const auto key = read_rsa_key(options.key_file);
-  if (!key) return pass(key);
-  const auto value = read_plaintext(options.value_file);
-  if (!value) return pass(value);
+  const auto key = TRY(read_rsa_key(options.key_file));
+  const auto value = TRY(read_plaintext(options.value_file));
   return ciphertext_answer(
-      privacy::paillier::encrypt(number_of_rsa(*key, OSSL_PKEY_PARAM_RSA_N), *value, system_random));
+      privacy::paillier::encrypt(number_of_rsa(key, OSSL_PKEY_PARAM_RSA_N), value, system_random));
 }
 
 Result<Answer> paillier_add(const PrivacyOptions& options) {
@@ -103,25 +100,22 @@ Result<Answer> paillier_add(const PrivacyOptions& options) {
     return doubled ? first : doubled;
   });
   for (std::size_t i = 1; sum && i < options.files.size(); ++i) {
-    const auto next = read_decoded(options.files[i], from_hex);
-    if (!next) return pass(next);
-    sum = privacy::paillier::add(*sum, *next);
+    const auto next = TRY(read_decoded(options.files[i], from_hex));
+    sum = privacy::paillier::add(*sum, next);
     if (!sum) return fail(sum.error(), "{} cannot be added: {}", options.files[i], sum.error().text);
   }
   return ciphertext_answer(sum);
 }
 
 Result<Answer> paillier_decrypt(const PrivacyOptions& options) {
-  const auto key = read_rsa_key(options.key_file);
-  if (!key) return pass(key);
-  const privacy::paillier::SecretKey secret{number_of_rsa(*key, OSSL_PKEY_PARAM_RSA_FACTOR1),
-                                            number_of_rsa(*key, OSSL_PKEY_PARAM_RSA_FACTOR2)};
+  const auto key = TRY(read_rsa_key(options.key_file));
+  const privacy::paillier::SecretKey secret{number_of_rsa(key, OSSL_PKEY_PARAM_RSA_FACTOR1),
+                                            number_of_rsa(key, OSSL_PKEY_PARAM_RSA_FACTOR2)};
   if (secret.p < 2 || secret.q < 2)
     return fail(Code::bad_key, "{} is a public key: name the secret one", options.key_file);
   const auto ciphertext = read_decoded(options.file, from_hex);
-  const auto value = ciphertext ? privacy::paillier::decrypt(secret, *ciphertext) : pass(ciphertext);
-  if (!value) return pass(value);
-  return single_value("value", value->get_str());
+  const auto value = TRY(ciphertext ? privacy::paillier::decrypt(secret, *ciphertext) : pass(ciphertext));
+  return single_value("value", value.get_str());
 }
 
 }  // namespace hanse::cli

@@ -33,13 +33,12 @@ Result<ristretto::Scalar> committed_value(std::string_view digits) {
 }
 
 Result<Opening> read_opening(const std::string& path) {
-  const auto words = read_words(path);
-  if (!words) return pass(words);
-  const auto value = committed_value(words->front());
-  const auto blinding = ristretto::decode_scalar(from_hex(words->size() > 1 ? (*words)[1] : "").value_or(Bytes()));
-  if ((words->size() != 2 && words->size() != 4) || !value || !blinding)
+  const auto words = TRY(read_words(path));
+  const auto value = committed_value(words.front());
+  const auto blinding = ristretto::decode_scalar(from_hex(words.size() > 1 ? words[1] : "").value_or(Bytes()));
+  if ((words.size() != 2 && words.size() != 4) || !value || !blinding)
     return fail(Code::bad_encoding, "{} is no opening of a commitment: `hanse crypto zkp commit` writes one", path);
-  return Opening{*value, *blinding, {words->begin() + 2, words->end()}};
+  return Opening{*value, *blinding, {words.begin() + 2, words.end()}};
 }
 
 // Without --base the last one is WeDPR's H, and the others are the generator.
@@ -89,11 +88,10 @@ Result<zkp::Secrets> read_secrets(const zkp::Shape& shape, const std::vector<std
                 shape.blinding_count == 1 ? "one opening" : "three openings");
   zkp::Secrets secrets;
   for (const std::string& file : files) {
-    const auto opening = read_opening(file);
-    if (!opening) return pass(opening);
-    if (const auto fit = check_bases(shape, *opening, file, bases); !fit) return pass(fit);
-    secrets.values.push_back(opening->value);
-    secrets.blindings.push_back(opening->blinding);
+    const auto opening = TRY(read_opening(file));
+    TRY(check_bases(shape, opening, file, bases));
+    secrets.values.push_back(opening.value);
+    secrets.blindings.push_back(opening.blinding);
   }
   if (files.size() == 3 && secrets.values[2] != zkp::third_value(shape.kind, secrets.values[0], secrets.values[1]))
     return fail(Code::bad_request, "the value in {} is not {}", files[2],
@@ -119,26 +117,24 @@ Result<Bytes> read_vrf_secret(const std::string& path) {
 Result<Answer> zkp_commit(const PrivacyOptions& options) {
   const auto bases = chosen_bases(options, 2);
   const auto words = bases ? read_words(options.value_file) : pass(bases);
-  const auto value = words ? committed_value(words->size() == 1 ? std::string_view(words->front()) : "") : pass(words);
-  if (!value) return pass(value);
+  const auto value = TRY(words ? committed_value(words->size() == 1 ? std::string_view(words->front()) : "") : pass(words));
   const ristretto::Scalar blinding = ristretto::random_scalar(system_random);
   const auto written =
       write_new_secret(options.file, fmt::format("{}\n{}\n{}\n{}", words->front(), to_hex0x(blinding.encoding),
                                                  to_hex0x(bases->front().encoding), to_hex0x(bases->back().encoding)));
   if (!written) return pass(written);
-  return single_value("commitment", to_hex0x((*value * bases->front() + blinding * bases->back()).encoding));
+  return single_value("commitment", to_hex0x((value * bases->front() + blinding * bases->back()).encoding));
 }
 
 Result<Answer> zkp_prove(const PrivacyOptions& options) {
   const zkp::Shape& shape = shape_named(options.kind);
   const auto bases = chosen_bases(options, shape.base_count);
   const auto secrets = bases ? read_secrets(shape, options.files, *bases) : pass(bases);
-  const auto arguments = secrets ? zkp::prove(shape.kind, *secrets, *bases, system_random) : pass(secrets);
-  if (!arguments) return pass(arguments);
+  const auto arguments = TRY(secrets ? zkp::prove(shape.kind, *secrets, *bases, system_random) : pass(secrets));
   std::string lines;
   JsonWriter json;
   json.begin_object().key("arguments").begin_array();
-  for (const Bytes& argument : *arguments) {
+  for (const Bytes& argument : arguments) {
     lines += to_hex0x(argument) + '\n';
     json.text(to_hex0x(argument));
   }
@@ -146,37 +142,33 @@ Result<Answer> zkp_prove(const PrivacyOptions& options) {
 }
 
 Result<Answer> zkp_verify(const PrivacyOptions& options) {
-  const auto words = read_words(options.file);
-  if (!words) return pass(words);
+  const auto words = TRY(read_words(options.file));
   std::vector<Bytes> arguments;
-  for (const std::string& word : *words) {
+  for (const std::string& word : words) {
     auto bytes = from_hex(word);
     if (!bytes)
       return fail(Code::bad_hex, "{}, argument {}: {}", options.file, arguments.size() + 1, bytes.error().text);
     arguments.push_back(std::move(*bytes));
   }
   const zkp::Shape& shape = shape_named(options.kind);
-  if (const auto holds = zkp::verify(shape.kind, std::vector<BytesView>(arguments.begin(), arguments.end())); !holds)
-    return pass(holds);
+  TRY(zkp::verify(shape.kind, std::vector<BytesView>(arguments.begin(), arguments.end())));
   // The prover wrote the file, and with bases of its own choice it can prove anything.
-  const auto bases = chosen_bases(options, shape.base_count);
-  if (!bases) return pass(bases);
-  for (std::size_t i = 0; i < bases->size(); ++i)
-    if (!equal(arguments[shape.point_count + 1 + i], (*bases)[i].encoding))
+  const auto bases = TRY(chosen_bases(options, shape.base_count));
+  for (std::size_t i = 0; i < bases.size(); ++i)
+    if (!equal(arguments[shape.point_count + 1 + i], bases[i].encoding))
       return fail(Code::bad_signature, "the proof is for other bases: name those that you trust with --base");
   return Answer{"The proof holds.", R"({"holds":true})"};
 }
 
 Result<Answer> vrf_new(const PrivacyOptions& options) {
   const Bytes secret = system_random(ristretto::kSize);
-  if (const auto written = write_new_secret(options.key_file, to_hex(secret)); !written) return pass(written);
+  TRY(write_new_secret(options.key_file, to_hex(secret)));
   return single_value("public_key", to_hex0x(privacy::vrf::public_key(secret)));
 }
 
 Result<Answer> vrf_prove(const PrivacyOptions& options) {
-  const auto secret = read_vrf_secret(options.key_file);
-  if (!secret) return pass(secret);
-  return single_value("proof", to_hex0x(privacy::vrf::prove(*secret, as_bytes(options.message), system_random)));
+  const auto secret = TRY(read_vrf_secret(options.key_file));
+  return single_value("proof", to_hex0x(privacy::vrf::prove(secret, as_bytes(options.message), system_random)));
 }
 
 Result<Answer> vrf_verify(const PrivacyOptions& options) {

@@ -27,14 +27,11 @@ Result<Value> read_on_curve(const std::string& path, const bbs::Curve& curve,
 }
 
 Result<SignatureGroup> read_signature_group(const std::string& folder, WithManagerKey with_manager_key) {
-  const auto curve = read_decoded(folder + "/parameters", privacy::pairing::decode_curve);
-  if (!curve) return pass(curve);
-  const auto public_key = read_on_curve(folder + "/public.key", *curve, bbs::decode_public_key);
-  if (!public_key) return pass(public_key);
-  if (with_manager_key == WithManagerKey::no) return SignatureGroup{*curve, {*public_key, {}}};
-  const auto manager_key = read_on_curve(folder + "/manager.key", *curve, bbs::decode_manager_key);
-  if (!manager_key) return pass(manager_key);
-  return SignatureGroup{*curve, {*public_key, *manager_key}};
+  const auto curve = TRY(read_decoded(folder + "/parameters", privacy::pairing::decode_curve));
+  const auto public_key = TRY(read_on_curve(folder + "/public.key", curve, bbs::decode_public_key));
+  if (with_manager_key == WithManagerKey::no) return SignatureGroup{curve, {public_key, {}}};
+  const auto manager_key = TRY(read_on_curve(folder + "/manager.key", curve, bbs::decode_manager_key));
+  return SignatureGroup{curve, {public_key, manager_key}};
 }
 
 Result<lsag::Parameters> read_ring_parameters(const PrivacyOptions& options) {
@@ -43,10 +40,9 @@ Result<lsag::Parameters> read_ring_parameters(const PrivacyOptions& options) {
 }
 
 Result<std::vector<privacy::BigNumber>> read_ring_keys(const std::string& path) {
-  const auto words = read_words(path);
-  if (!words) return pass(words);
+  const auto words = TRY(read_words(path));
   std::vector<privacy::BigNumber> keys;
-  for (const std::string& word : *words) {
+  for (const std::string& word : words) {
     const auto key = lsag::decode_public_key(word);
     if (!key) return fail(key.error(), "{}, key {}: {}", path, keys.size(), key.error().text);
     keys.push_back(*key);
@@ -75,28 +71,23 @@ Result<Answer> group_signature_new(const PrivacyOptions& options) {
 
 Result<Answer> group_signature_join(const PrivacyOptions& options) {
   const auto read = read_signature_group(options.folder, WithManagerKey::yes);
-  const auto member = read ? bbs::admit(read->curve, read->keys, system_random) : pass(read);
-  if (!member) return pass(member);
-  const auto written = write_new_secret(options.key_file, bbs::encode(read->curve, read->keys.public_key, *member));
+  const auto member = TRY(read ? bbs::admit(read->curve, read->keys, system_random) : pass(read));
+  const auto written = write_new_secret(options.key_file, bbs::encode(read->curve, read->keys.public_key, member));
   if (!written) return pass(written);
-  return single_value("certificate", bbs::hex_of(read->curve, member->a));
+  return single_value("certificate", bbs::hex_of(read->curve, member.a));
 }
 
 Result<Answer> group_signature_sign(const PrivacyOptions& options) {
   const auto read = read_signature_group(options.folder, WithManagerKey::no);
-  const auto member = read ? read_on_curve(options.key_file, read->curve, bbs::decode_member_key) : pass(read);
-  if (!member) return pass(member);
-  const auto signature = bbs::sign(read->curve, read->keys.public_key, *member, options.message, system_random);
-  if (!signature) return pass(signature);
-  return single_value("signature", bbs::encode(read->curve, *signature));
+  const auto member = TRY(read ? read_on_curve(options.key_file, read->curve, bbs::decode_member_key) : pass(read));
+  const auto signature = TRY(bbs::sign(read->curve, read->keys.public_key, member, options.message, system_random));
+  return single_value("signature", bbs::encode(read->curve, signature));
 }
 
 Result<Answer> group_signature_verify(const PrivacyOptions& options) {
   const auto read = read_signature_group(options.folder, WithManagerKey::no);
-  const auto signature = read ? read_on_curve(options.file, read->curve, bbs::decode_signature) : pass(read);
-  if (!signature) return pass(signature);
-  if (const auto holds = bbs::verify(read->curve, read->keys.public_key, *signature, options.message); !holds)
-    return pass(holds);
+  const auto signature = TRY(read ? read_on_curve(options.file, read->curve, bbs::decode_signature) : pass(read));
+  TRY(bbs::verify(read->curve, read->keys.public_key, signature, options.message));
   const std::size_t covered = std::min(options.message.size(), bbs::signed_size_max(read->curve));
   return Answer{
       covered == options.message.size()
@@ -108,10 +99,8 @@ Result<Answer> group_signature_verify(const PrivacyOptions& options) {
 Result<Answer> group_signature_open(const PrivacyOptions& options) {
   const auto read = read_signature_group(options.folder, WithManagerKey::yes);
   const auto signature = read ? read_on_curve(options.file, read->curve, bbs::decode_signature) : pass(read);
-  const auto certificate =
-      signature ? bbs::open(read->curve, read->keys, *signature, options.message) : pass(signature);
-  if (!certificate) return pass(certificate);
-  return single_value("certificate", bbs::hex_of(read->curve, *certificate));
+  const auto certificate = TRY(signature ? bbs::open(read->curve, read->keys, *signature, options.message) : pass(signature));
+  return single_value("certificate", bbs::hex_of(read->curve, certificate));
 }
 
 Result<Answer> ring_parameters(const PrivacyOptions&) {
@@ -119,36 +108,33 @@ Result<Answer> ring_parameters(const PrivacyOptions&) {
 }
 
 Result<Answer> ring_new(const PrivacyOptions& options) {
-  const auto parameters = read_ring_parameters(options);
-  if (!parameters) return pass(parameters);
-  const lsag::SecretKey key{privacy::random_below(parameters->q, system_random), options.position};
-  if (const auto written = write_new_secret(options.key_file, lsag::encode(key)); !written) return pass(written);
-  return single_value("public_key", lsag::encode_public_key(lsag::public_key(*parameters, key)));
+  const auto parameters = TRY(read_ring_parameters(options));
+  const lsag::SecretKey key{privacy::random_below(parameters.q, system_random), options.position};
+  TRY(write_new_secret(options.key_file, lsag::encode(key)));
+  return single_value("public_key", lsag::encode_public_key(lsag::public_key(parameters, key)));
 }
 
 Result<Answer> ring_sign(const PrivacyOptions& options) {
   const auto parameters = read_ring_parameters(options);
   const auto key = parameters ? read_decoded(options.key_file, lsag::decode_secret_key) : pass(parameters);
   const auto keys = key ? read_ring_keys(options.ring_file) : pass(key);
-  const auto signature = keys ? lsag::sign(*parameters, *keys, *key, options.message, system_random) : pass(keys);
-  if (!signature) return pass(signature);
+  const auto signature = TRY(keys ? lsag::sign(*parameters, *keys, *key, options.message, system_random) : pass(keys));
   fmt::print(stderr, "warning: a ring signature of this format does not hide its signer; a group signature does\n");
-  return single_value("signature", lsag::encode(*signature));
+  return single_value("signature", lsag::encode(signature));
 }
 
 Result<Answer> ring_verify(const PrivacyOptions& options) {
   const auto parameters = read_ring_parameters(options);
   const auto keys = parameters ? read_ring_keys(options.ring_file) : pass(parameters);
-  const auto signature = keys ? read_decoded(options.file, lsag::decode_signature) : pass(keys);
-  if (!signature) return pass(signature);
-  if (signature->keys != *keys)
+  const auto signature = TRY(keys ? read_decoded(options.file, lsag::decode_signature) : pass(keys));
+  if (signature.keys != *keys)
     return fail(Code::bad_signature, "the signature is by another ring than {}", options.ring_file);
-  if (const auto holds = lsag::verify(*parameters, *signature, options.message); !holds) return pass(holds);
-  const auto signer = lsag::signer_of(*parameters, *signature);
+  TRY(lsag::verify(*parameters, signature, options.message));
+  const auto signer = lsag::signer_of(*parameters, signature);
   if (!signer) return fail(Code::bad_key, "the link tag is no member's: the parameters are not those of a prime");
   return Answer{
       fmt::format("The member with key {} of the ring signed it, counted from 0. Everybody can tell that.", *signer),
-      fmt::format(R"({{"holds":true,"signer":{},"tag":"{}"}})", *signer, signature->tag.get_str())};
+      fmt::format(R"({{"holds":true,"signer":{},"tag":"{}"}})", *signer, signature.tag.get_str())};
 }
 
 }  // namespace hanse::cli

@@ -68,9 +68,8 @@ void add_doctor(Commands& commands) {
   auto folder = std::make_shared<std::string>();
   Command& app = commands.add(commands.root(), "doctor", "look for what keeps a node from running, or soon will; exit code 0: nothing",
                                "hanse doctor /tmp/chain", [folder](Format) -> Result<Answer> {
-                                 const auto examined = examine_folder(*folder);
-                                 if (!examined) return pass(examined);
-                                 return render_diagnosis(*examined);
+                                 const auto examined = TRY(examine_folder(*folder));
+                                 return render_diagnosis(examined);
                                });
   app.add_option("DIR", *folder, "the folder of a chain, a node or a service")->required();
 }

@@ -34,21 +34,19 @@ Answer moved_blocks(const node::archive::Outcome& outcome, std::string_view verb
 }
 
 Result<Answer> archive_check(const ArchiveRequest& options) {
-  const auto genesis = Genesis::load(options.genesis_file);
-  if (!genesis) return pass(genesis);
-  const auto all = node::archive::check_archive(node::archive::Origin(*genesis), options.archive);
-  if (!all) return pass(all);
+  const auto genesis = TRY(Genesis::load(options.genesis_file));
+  const auto all = TRY(node::archive::check_archive(node::archive::Origin(genesis), options.archive));
   JsonWriter json;
-  json.begin_object().key("group").text(genesis->config.group_id).key("first").number(all->first);
-  json.key("last").number(all->last).key("last_hash").hex(all->last_hash);
-  json.key("transactions").number(all->transaction_count).key("files").number(all->file_count);
+  json.begin_object().key("group").text(genesis.config.group_id).key("first").number(all.first);
+  json.key("last").number(all.last).key("last_hash").hex(all.last_hash);
+  json.key("transactions").number(all.transaction_count).key("files").number(all.file_count);
   std::string text = fmt::format(
       "{}  the blocks {} to {} hold, with {} transaction(s) and their receipts: {} file(s), {}\nBlock {} has the hash "
       "{}.",
-      genesis->config.group_id, all->first, all->last, all->transaction_count, all->file_count,
-      archive_size(all->bytes), all->last, to_hex0x(all->last_hash));
-  if (all->first > 1) text += fmt::format("\nThe blocks below {} are not here.", all->first);
-  return Answer{std::move(text), json.key("file_bytes").number(all->bytes).end_object().take()};
+      genesis.config.group_id, all.first, all.last, all.transaction_count, all.file_count,
+      archive_size(all.bytes), all.last, to_hex0x(all.last_hash));
+  if (all.first > 1) text += fmt::format("\nThe blocks below {} are not here.", all.first);
+  return Answer{std::move(text), json.key("file_bytes").number(all.bytes).end_object().take()};
 }
 
 // The texts of errors may quote a file that anybody wrote.
@@ -61,10 +59,9 @@ Action archive_action(Result<Answer> (*act)(const ArchiveRequest&), std::shared_
 }
 
 Result<Answer> run_archive_make(const ArchiveRequest& options) {
-  const auto outcome = archive_make(options, print_notice);
-  if (!outcome) return pass(outcome);
-  Answer answer = moved_blocks(*outcome, "archived");
-  if (outcome->moved.first_whole == 1) return answer;
+  const auto outcome = TRY(archive_make(options, print_notice));
+  Answer answer = moved_blocks(outcome, "archived");
+  if (outcome.moved.first_whole == 1) return answer;
   constexpr std::string_view kWarning =
       "a member that replays from the genesis, as a new one or one that lost its store does without `[storage] join = "
       "snapshot`, needs some node that has all blocks; and backups of this node do not hold the archive";
@@ -74,9 +71,8 @@ Result<Answer> run_archive_make(const ArchiveRequest& options) {
 }
 
 Result<Answer> run_archive_restore(const ArchiveRequest& options) {
-  const auto outcome = archive_restore(options, print_notice);
-  if (!outcome) return pass(outcome);
-  return moved_blocks(*outcome, "restored");
+  const auto outcome = TRY(archive_restore(options, print_notice));
+  return moved_blocks(outcome, "restored");
 }
 
 Result<Answer> run_archive_prove(const ArchiveRequest& options) {

@@ -61,7 +61,7 @@ Result<Answer> run_encryption_rotate(const EncryptionRequest& options) {
 }
 
 Result<Answer> encryption_decrypt(const EncryptionRequest& options) {
-  if (const auto done = decrypt_file(options.file, options.to); !done) return pass(done);
+  TRY(decrypt_file(options.file, options.to));
   return Answer{options.to + " is not encrypted: keep it off the node's disk",
                 JsonWriter().begin_object().key("file").text(options.to).end_object().take()};
 }

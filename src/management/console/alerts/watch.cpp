@@ -135,9 +135,8 @@ void Watch::keep(std::string_view statement, std::initializer_list<Json> values)
 }
 
 Result<void> Watch::for_each_row(std::string_view statement, const std::function<void(const Json& row)>& use) {
-  const auto rows = database_.run(statement);
-  if (!rows) return pass(rows);
-  return guarded([&] { return std::ranges::for_each(*rows, use), Result<void>(); });
+  const auto rows = TRY(database_.run(statement));
+  return guarded([&] { return std::ranges::for_each(rows, use), Result<void>(); });
 }
 
 void Watch::keep_sample(const std::string& group, const Series& rates) {

@@ -69,7 +69,7 @@ Result<Json> save_receiver(const Call& call) {
                           arguments.text("login"),
                           std::string(trimmed(arguments.text("secret"))),
                           std::string(trimmed(arguments.text("ca_file")))};
-  if (const auto good = check_receiver(receiver); !good) return pass(good);
+  TRY(check_receiver(receiver));
   const auto saved = call.database.run(
       "INSERT OR REPLACE INTO receivers VALUES (?1, ?2, ?3, ?4, ?5, ?6, ?7, '')",
       {arguments["name"], receiver.kind, receiver.url, arguments.has("level") ? arguments.text("level") : "warning",

@@ -107,11 +107,9 @@ void search_members(const Call& call, const port::GetGroupInfo::Reply& info, std
 }  // namespace
 
 Result<Json> status(const Call& call) {
-  const auto now = call.ask(port::GetStatus{});
-  if (!now) return pass(now);
-  const auto info = call.ask(port::GetGroupInfo{});
-  if (!info) return pass(info);
-  const GroupConfig& config = info->config;
+  const auto now = TRY(call.ask(port::GetStatus{}));
+  const auto info = TRY(call.ask(port::GetGroupInfo{}));
+  const GroupConfig& config = info.config;
   std::uint64_t weight = 0;
   for (const Sealer& sealer : config.sealers) weight += sealer.weight;
   Json raised = Json::array();
@@ -125,27 +123,26 @@ Result<Json> status(const Call& call) {
               {"is_sm", config.suite == Suite::sm},
               {"consensus", name_of(consensus_of(config))},
               {"is_governed", config.features.has(Feature::governance)},
-              {"number", now->number},
-              {"hash", to_hex0x(now->block_hash)},
-              {"epoch", now->epoch},
-              {"view", now->view},
-              {"pending", now->pending},
-              {"transaction_count", now->transaction_count},
-              {"failed_count", now->failed_transaction_count},
+              {"number", now.number},
+              {"hash", to_hex0x(now.block_hash)},
+              {"epoch", now.epoch},
+              {"view", now.view},
+              {"pending", now.pending},
+              {"transaction_count", now.transaction_count},
+              {"failed_count", now.failed_transaction_count},
               {"rate", pace.rate},
               {"latency_ms", pace.latency_ms ? Json(*pace.latency_ms) : Json()},
               {"quorum", quorum_weight(consensus_of(config), weight)},
-              {"members", members_json(*info, *now, names_in(call, *info))},
+              {"members", members_json(info, now, names_in(call, info))},
               {"settings", settings_json(config)},
               {"alerts", std::move(raised)},
               {"indexed", index.depth == node::IndexDepth::off ? Json() : Json(index.number)}};
 }
 
 Result<Json> quorum(const Call& call) {
-  const auto info = call.ask(port::GetGroupInfo{});
-  if (!info) return pass(info);
+  const auto info = TRY(call.ask(port::GetGroupInfo{}));
   const auto weight = static_cast<std::uint64_t>(call.arguments.number_or("weight", 0));
-  return Json{{"quorum", quorum_weight(consensus_of(info->config), weight)}};
+  return Json{{"quorum", quorum_weight(consensus_of(info.config), weight)}};
 }
 
 Result<Json> blocks(const Call& call) {
@@ -195,14 +192,13 @@ Result<Json> block(const Call& call) {
 
 Result<Json> account(const Call& call) {
   const Address address = Address::of(call.arguments.bytes("address"));
-  const auto found = call.ask(port::GetAccount{address});
-  if (!found) return pass(found);
-  Json answer{{"balance", found->balance.to_decimal()},
-              {"nonce", found->nonce},
-              {"code_size", found->code.size()},
+  const auto found = TRY(call.ask(port::GetAccount{address}));
+  Json answer{{"balance", found.balance.to_decimal()},
+              {"nonce", found.nonce},
+              {"code_size", found.code.size()},
               {"creator", nullptr},
               {"created_by", nullptr}};
-  if (found->code.empty()) return answer;
+  if (found.code.empty()) return answer;
   if (const auto creation = port::ask(call.ledger.endpoint.index, port::FindCreator{address}).value_or(std::nullopt))
     answer.update({{"creator", to_hex0x(creation->creator)}, {"created_by", to_hex0x(creation->transaction)}});
   return answer;
@@ -220,12 +216,11 @@ Result<Json> search(const Call& call) {
     add_hit(hits, "block", *number, group);
   if (text.starts_with('/')) add_hit(hits, "path", text, group);
   if (const auto info = call.ask(port::GetGroupInfo{})) search_members(call, *info, lower, hits);
-  const auto named = call.database.run(
+  const auto named = TRY(call.database.run(
       "SELECT address, label FROM labels WHERE ledger = ?1 AND instr(lower(label), ?2) ORDER BY length(label), label "
       "LIMIT 25",
-      {group, lower});
-  if (!named) return pass(named);
-  for (const Json& row : *named) add_hit(hits, "address", row.at("address"), group, row.value("label", ""));
+      {group, lower}));
+  for (const Json& row : named) add_hit(hits, "address", row.at("address"), group, row.value("label", ""));
   return hits;
 }
 
@@ -270,9 +265,8 @@ Result<Json> web3(const Call& call) {
 
 Result<Json> send(const Call& call) {
   const TransactionKind kind = call.arguments.flag("native") ? TransactionKind::native : TransactionKind::web3;
-  const auto hash = call.ask(port::SubmitTransaction{{kind, call.arguments.bytes("transaction")}});
-  if (!hash) return pass(hash);
-  return Json{{"hash", to_hex0x(*hash)}};
+  const auto hash = TRY(call.ask(port::SubmitTransaction{{kind, call.arguments.bytes("transaction")}}));
+  return Json{{"hash", to_hex0x(hash)}};
 }
 
 }  // namespace hanse::console

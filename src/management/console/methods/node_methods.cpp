@@ -22,10 +22,9 @@ Result<Json> run_hanse(const Call& call, const char* noun, const std::string& ve
   if (force) program.argv.emplace_back("--force");
   program.argv.insert(program.argv.end(), {"--", call.node.config.folder});
   std::ranges::copy(more, std::back_inserter(program.argv));
-  const auto end = run_program(program, call.stop);
-  if (!end) return pass(end);
-  auto answer = parse_json(end->output);
-  if (!answer) return fail(Code::io, "hanse {} {}: {}", noun, verb, trimmed(end->errors));
+  const auto end = TRY(run_program(program, call.stop));
+  auto answer = parse_json(end.output);
+  if (!answer) return fail(Code::io, "hanse {} {}: {}", noun, verb, trimmed(end.errors));
   if (answer->contains("error")) return fail(Code::refused, "{}", answer->at("error").value("text", ""));
   return answer;
 }
@@ -85,9 +84,8 @@ Result<Json> groups(const Call& call) {
   if (!call.node.config.console.is_development) return run_hanse(call, "group", "list");
   Json all = Json::array();
   for (const Ledger& ledger : call.node.ledgers()) {
-    const auto info = port::ask(ledger.endpoint.node, port::GetGroupInfo{});
-    if (!info) return pass(info);
-    const std::string digest = to_hex(sha256(as_bytes(info->genesis))).substr(0, 40);
+    const auto info = TRY(port::ask(ledger.endpoint.node, port::GetGroupInfo{}));
+    const std::string digest = to_hex(sha256(as_bytes(info.genesis))).substr(0, 40);
     all.push_back({{"group", ledger.id()}, {"status", "running"}, {"suite", "standard"}, {"digest", digest}});
   }
   return Json{{"groups", std::move(all)}};
@@ -112,12 +110,10 @@ Result<Json> logs(const Call& call) {
   if (file->second.empty())
     return fail(Code::not_supported, "this process logs to standard error: [log] file names a file that can be shown");
   const LogLevel level = parse_log_level(call.arguments.text("level")).value_or(LogLevel::trace);
-  const auto lines =
-      log_tail(file->second, {level, call.arguments.text("text"), static_cast<std::size_t>(page_count(call))});
-  if (!lines) return pass(lines);
+  const auto lines = TRY(log_tail(file->second, {level, call.arguments.text("text"), static_cast<std::size_t>(page_count(call))}));
   Json processes = Json::array();
   for (const auto& [name, path] : files) processes.push_back(name);
-  return Json{{"lines", *lines}, {"processes", std::move(processes)}};
+  return Json{{"lines", lines}, {"processes", std::move(processes)}};
 }
 
 Result<Json> amop_listen(const Call& call) { return call.amop.listen(call.arguments.text("topic")); }

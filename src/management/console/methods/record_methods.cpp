@@ -98,10 +98,9 @@ Result<Json> session(const Call& call) {
 
 Result<Json> log_in(const Call& call) {
   const TimeMs now_ms = wall_ms(), until_ms = now_ms + TimeMs{60'000} * call.node.config.console.session_minutes;
-  const auto token = call.users.log_in(call.arguments.text("name"), call.arguments.text("password"),
-                                       call.visitor.address, now_ms, until_ms);
-  if (!token) return pass(token);
-  return Json{{"token", *token}, {"until_ms", until_ms}};
+  const auto token = TRY(call.users.log_in(call.arguments.text("name"), call.arguments.text("password"),
+                                       call.visitor.address, now_ms, until_ms));
+  return Json{{"token", token}, {"until_ms", until_ms}};
 }
 
 Result<Json> log_out(const Call& call) { return done_unless(call.users.log_out(call.visitor.token)); }
@@ -147,10 +146,9 @@ Result<Json> contract(const Call& call) {
                         {call.ledger.id(), call.arguments["address"], call.arguments.flag("with_source") ? 1 : 0});
   if (!saved) return saved;
   const Address address = Address::of(call.arguments.bytes("address"));
-  const auto deployed = call.ask(port::GetAccount{address});
-  if (!deployed) return pass(deployed);
-  Json answer = saved->empty() ? Json{{"abi", deployed->abi}, {"source", ""}} : saved->front();
-  answer["implementation"] = hex_or_null(implementation_of(call, address, deployed->code));
+  const auto deployed = TRY(call.ask(port::GetAccount{address}));
+  Json answer = saved->empty() ? Json{{"abi", deployed.abi}, {"source", ""}} : saved->front();
+  answer["implementation"] = hex_or_null(implementation_of(call, address, deployed.code));
   return answer;
 }
 

@@ -52,11 +52,10 @@ Json events_about(const Receipt& receipt, const Address& address) {
 
 Result<node::index::Found> newest_in_chain(const Call& call, Position before, std::size_t count) {
   using namespace node::index;
-  const auto head = call.ask(port::GetHead{});
-  if (!head) return pass(head);
+  const auto head = TRY(call.ask(port::GetHead{}));
   const BlockNumber lowest = call.arguments.number_or("block", 1),
                     highest =
-                        std::min({head->number, block_of(before), call.arguments.number_or("block", head->number)});
+                        std::min({head.number, block_of(before), call.arguments.number_or("block", head.number)});
   Found found;
   for (BlockNumber number = highest; number >= lowest; --number) {
     if (highest - number == kBlocksLookedAtMax) return found.older = position_of(number + 1), found;
@@ -99,18 +98,16 @@ Position position_before(const Call& call) {
 
 Result<std::shared_ptr<const std::vector<rpc::TracedCall>>> traced_calls(const Call& call) {
   const Hash hash = Hash::of(call.arguments.bytes("hash"));
-  const auto view = call.ask(port::GetTransaction{hash});
-  if (!view) return pass(view);
-  const std::string name = to_hex(hash) + to_hex(view->block_hash);
+  const auto view = TRY(call.ask(port::GetTransaction{hash}));
+  const std::string name = to_hex(hash) + to_hex(view.block_hash);
   std::unique_lock lock(call.kept.mutex);
   if (call.kept.traced == name) return call.kept.traced_at = std::chrono::steady_clock::now(), call.kept.calls;
   lock.unlock();
   const auto text = call.ask(port::TraceTransaction{hash, {.tracer = port::TracerKind::calls, .timeout_ms = 30'000}});
-  auto calls = text ? rpc::list_calls(*text) : pass(text);
-  if (!calls) return pass(calls);
+  auto calls = TRY(text ? rpc::list_calls(*text) : pass(text));
   lock.lock();
   call.kept.traced = name, call.kept.traced_at = std::chrono::steady_clock::now();
-  return call.kept.calls = std::make_shared<const std::vector<rpc::TracedCall>>(std::move(*calls));
+  return call.kept.calls = std::make_shared<const std::vector<rpc::TracedCall>>(std::move(calls));
 }
 
 }  // namespace
@@ -120,37 +117,35 @@ Result<Json> transactions(const Call& call) {
   if (arguments.has("address") ? arguments.has("block") : arguments.has("only"))
     return fail(Code::bad_request, "`only` goes with `address`, and `block` does not");
   const auto count = static_cast<std::size_t>(page_count(call));
-  const auto found = arguments.has("address") ? newest_of_address(call, position_before(call), count)
-                                              : newest_in_chain(call, position_before(call), count);
-  if (!found) return pass(found);
+  const auto found = TRY(arguments.has("address") ? newest_of_address(call, position_before(call), count)
+                                              : newest_in_chain(call, position_before(call), count));
   Json items = Json::array();
   const auto read = node::visit_transactions(
-      call.ledger.endpoint.node, found->positions, [&](const port::TransactionView& view) -> Result<void> {
+      call.ledger.endpoint.node, found.positions, [&](const port::TransactionView& view) -> Result<void> {
         Json& item = items.emplace_back(transaction_summary(view));
         if (arguments.has("only"))
           item["events"] = events_about(*view.receipt, Address::of(arguments.bytes("address")));
         return {};
       });
   if (!read && read.error().code == Code::not_supported && !items.empty()) {  // the next page says that it is not kept
-    const Position oldest = found->positions[items.size() - 1];
+    const Position oldest = found.positions[items.size() - 1];
     return Json{{"items", std::move(items)}, {"older", oldest}};
   }
   if (!read) return pass(read);
-  return Json{{"items", std::move(items)}, {"older", found->older ? Json(*found->older) : Json()}};
+  return Json{{"items", std::move(items)}, {"older", found.older ? Json(*found.older) : Json()}};
 }
 
 Result<Json> transaction(const Call& call) {
-  const auto view = call.ask(port::GetTransaction{Hash::of(call.arguments.bytes("hash"))});
-  if (!view) return pass(view);
-  const Transaction& tx = view->transaction;
+  const auto view = TRY(call.ask(port::GetTransaction{Hash::of(call.arguments.bytes("hash"))}));
+  const Transaction& tx = view.transaction;
   const bool is_native = tx.kind == TransactionKind::native;
-  Json answer = transaction_summary(*view);
+  Json answer = transaction_summary(view);
   answer.update({{"input", to_hex0x(tx.input)},
                  {"is_native", is_native},
                  {"nonce", is_native ? tx.nonce_text : std::to_string(tx.nonce)},
                  {"gas_limit", tx.gas_limit}});
-  if (!view->receipt) return answer;
-  const Receipt& receipt = *view->receipt;
+  if (!view.receipt) return answer;
+  const Receipt& receipt = *view.receipt;
   Json events = Json::array();
   for (auto i = static_cast<std::size_t>(call.arguments.number_or("from", 0));
        i < receipt.logs.size() && events.size() < kEventsOfPage; ++i)
@@ -163,9 +158,8 @@ Result<Json> transaction(const Call& call) {
 }
 
 Result<Json> trace(const Call& call) {
-  const auto traced = traced_calls(call);
-  if (!traced) return pass(traced);
-  const std::vector<rpc::TracedCall>& calls = **traced;
+  const auto traced = TRY(traced_calls(call));
+  const std::vector<rpc::TracedCall>& calls = *traced;
   Json items = Json::array();
   for (auto i = static_cast<std::size_t>(call.arguments.number_or("from", 0));
        i < calls.size() && std::ssize(items) < page_count(call); ++i) {

@@ -61,11 +61,10 @@ Result<Sums> sums_in(const fs::path& folder) {
   for (fs::recursive_directory_iterator at(folder, error), end; !error && at != end; at.increment(error)) {
     if (at->path().filename() == "lost+found") at.disable_recursion_pending();
     if (at->is_directory() || at->path().filename() == kSums) continue;
-    const auto sum = sum_of(at->path());
-    if (!sum) return pass(sum);
-    sums[at->path().lexically_relative(folder).string()] = *sum;
+    const auto sum = TRY(sum_of(at->path()));
+    sums[at->path().lexically_relative(folder).string()] = sum;
   }
-  if (const auto read = done(error, folder, "read"); !read) return pass(read);
+  TRY(done(error, folder, "read"));
   return sums;
 }
 
@@ -78,10 +77,9 @@ std::string to_text(const Sums& sums) {
 Result<void> check_sums(const fs::path& folder) {
   const auto listed = read_small_file((folder / kSums).string());
   if (!listed) return fail(Code::corrupt, "{} is no whole backup: {}", folder.string(), listed.error().text);
-  const auto found = sums_in(folder);
-  if (!found) return pass(found);
-  if (to_text(*found) == *listed) return {};
-  for (const auto& [name, sum] : *found)
+  const auto found = TRY(sums_in(folder));
+  if (to_text(found) == *listed) return {};
+  for (const auto& [name, sum] : found)
     if (listed->find(fmt::format("{}  {}\n", sum, name)) == listed->npos)
       return fail(Code::corrupt, "{} is damaged: {} is not as {} says", folder.string(), name, kSums);
   return fail(Code::corrupt, "{} is damaged: a file that {} lists is gone", folder.string(), kSums);
@@ -95,24 +93,21 @@ Result<BackedUpGroup> back_up(const NodeConfig& config, const GroupFolder& group
                               std::string& facts) {
   std::error_code error;
   fs::create_directories(to, error);
-  if (const auto made = done(error, to, "made"); !made) return pass(made);
+  TRY(done(error, to, "made"));
   fs::copy(copy_folder(group.data_folder), to / "data", error);
-  if (const auto copied = done(error, to / "data", "written"); !copied) return pass(copied);
+  TRY(done(error, to / "data", "written"));
   for (const auto& [from, name] :
        {std::pair(group.genesis_file, "genesis"), std::pair(group.data_folder + ".config", "data.config")})
     if (fs::exists(from, error)) fs::copy_file(from, to / name, error);
   if (is_encrypted(config))  // after the store, whose key a rotation may have changed meanwhile
-    if (const auto copied = copy_keys_file(keys_file_in(config.folder), to.parent_path().parent_path()); !copied)
-      return pass(copied);
+    TRY(copy_keys_file(keys_file_in(config.folder), to.parent_path().parent_path()));
   if (const auto whole = kv::verify_rocksdb((to / "data").string()); !whole)
     return fail(whole.error(), "no backup was made, as the copy of {} is not whole: {}", group.data_folder,
                 whole.error().text);
-  const auto own = identity_of(group, (to / "genesis").string());
-  if (!own) return pass(own);
-  const auto ledger = open_ledger((to / "data").string(), own->genesis, config.history_blocks);
-  if (!ledger) return pass(ledger);
-  BackedUpGroup out = last_block_of(group.id, **ledger);
-  facts += fmt::format("\n[{}]\nnode = {}\nblock_number = {}\nblock_hash = {}\n", group.id, to_hex(own->key.public_key),
+  const auto own = TRY(identity_of(group, (to / "genesis").string()));
+  const auto ledger = TRY(open_ledger((to / "data").string(), own.genesis, config.history_blocks));
+  BackedUpGroup out = last_block_of(group.id, *ledger);
+  facts += fmt::format("\n[{}]\nnode = {}\nblock_number = {}\nblock_hash = {}\n", group.id, to_hex(own.key.public_key),
                        out.number, to_hex(out.block));
   return out;
 }
@@ -122,7 +117,7 @@ using DirectoryLock = std::unique_ptr<DIR, int (*)(DIR*)>;
 Result<DirectoryLock> lock_destination(const std::string& to) {
   std::error_code error;
   fs::create_directories(to, error);
-  if (const auto made = done(error, to, "made"); !made) return pass(made);
+  TRY(done(error, to, "made"));
   DirectoryLock lock(::opendir(to.c_str()), ::closedir);
   if (!lock) return fail(Code::io, "{} cannot be opened: {}", to, std::strerror(errno));
   if (::flock(::dirfd(lock.get()), LOCK_EX | LOCK_NB) != 0 && errno == EWOULDBLOCK)
@@ -146,12 +141,11 @@ Result<BackedUpGroups> write_backup(const NodeConfig& config, const std::string&
                                     const BackUpMore& more) {
   std::error_code error;
   if (!can_fill(to)) return fail(Code::bad_config, "{} is there already: name a new or empty directory", to);
-  auto operation = PendingOperation::begin(
-      config.folder, "backup", fmt::format("hanse backup {} {}", config.folder, fs::absolute(to, error).string()));
-  if (!operation) return pass(operation);
+  auto operation = TRY(PendingOperation::begin(
+      config.folder, "backup", fmt::format("hanse backup {} {}", config.folder, fs::absolute(to, error).string())));
   const auto lock = lock_destination(to);
   if (!lock) return pass(lock);
-  if (const auto begun = begin_filling(to); !begun) return pass(begun);
+  TRY(begin_filling(to));
   const auto write_all = [&]() -> Result<BackedUpGroups> {
     BackedUpGroups out;
     std::string facts = fmt::format("# What `hanse backup` wrote; `sha256sum -c {}` checks it.\n[backup]\nchain = {}\n",
@@ -161,22 +155,18 @@ Result<BackedUpGroups> write_backup(const NodeConfig& config, const std::string&
       const bool has_run =
           fs::exists(group.data_folder, error) || fs::exists(group.data_folder + ".initialised", error);
       if (group.status == GroupStatus::stopped && !has_run) continue;
-      if (const auto copied = group.status == GroupStatus::running ? copy_store(group) : copy_closed_store(group);
-          !copied)
-        return pass(copied);
+      TRY(group.status == GroupStatus::running ? copy_store(group) : copy_closed_store(group));
       const auto one = back_up(config, group, fs::path(to) / "groups" / group.id, facts);
       fs::remove_all(copy_folder(group.data_folder), error);
       if (!one) return pass(one);
       out.push_back(*one);
     }
-    if (const auto added = more ? more(facts) : Result<void>(); !added) return pass(added);
-    if (const auto written = write_small_file(to + "/" + kFacts, facts, kPublicMode); !written) return pass(written);
-    const auto sums = sums_in(to);
-    if (!sums) return pass(sums);
-    if (const auto written = write_small_file(to + "/" + kSums, to_text(*sums), kPublicMode); !written)
-      return pass(written);
-    if (const auto finished = operation->finish(); !finished) return pass(finished);
-    if (const auto finished = finish_filling(to); !finished) return pass(finished);
+    TRY(more ? more(facts) : Result<void>());
+    TRY(write_small_file(to + "/" + kFacts, facts, kPublicMode));
+    const auto sums = TRY(sums_in(to));
+    TRY(write_small_file(to + "/" + kSums, to_text(sums), kPublicMode));
+    TRY(operation.finish());
+    TRY(finish_filling(to));
     return out;
   };
   auto written = write_all();
@@ -185,7 +175,7 @@ Result<BackedUpGroups> write_backup(const NodeConfig& config, const std::string&
 }
 
 Result<ConfigFile> verify_backup(const std::string& folder) {
-  if (const auto whole = check_sums(folder); !whole) return pass(whole);
+  TRY(check_sums(folder));
   return ConfigFile::load(folder + "/" + kFacts);
 }
 

@@ -37,7 +37,7 @@ Result<void> request_copy(const std::string& data, std::chrono::seconds within) 
   std::error_code error;
   fs::remove_all(copy_folder(data), error);  // of a backup that was broken off
   fs::remove(refused(data), error);
-  if (const auto asked = write_small_file(wanted(data), "", kPublicMode, false); !asked) return asked;
+  TRY(write_small_file(wanted(data), "", kPublicMode, false));
   const auto deadline = std::chrono::steady_clock::now() + within;
   while (fs::exists(wanted(data), error) && std::chrono::steady_clock::now() < deadline)
     std::this_thread::sleep_for(std::chrono::milliseconds(50));

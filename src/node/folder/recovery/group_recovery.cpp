@@ -70,10 +70,9 @@ Result<GroupRecovery> recover_members(InspectedMembers intact, const InspectedMe
     request.lost.push_back(to_text(**log));
   }
   if (is_tolerated) return result;
-  const auto statements = collect_statements(intact, request);
-  if (!statements) return pass(statements);
+  const auto statements = TRY(collect_statements(intact, request));
   for (const InspectedMember& member : needed)
-    if (const auto point = take_statements(*member.config, *member.group, *statements); !point)
+    if (const auto point = take_statements(*member.config, *member.group, statements); !point)
       return error_at(*member.config, point.error());
   return result;
 }

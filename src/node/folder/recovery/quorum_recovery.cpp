@@ -18,22 +18,21 @@ constexpr std::size_t kDigits = 16;
 std::string digits(const NodeId& node) { return to_hex(node).substr(0, kDigits); }
 
 Result<GroupIdentity> identify(const NodeConfig& config, const GroupFolder& group) {
-  if (const auto local = check_ledger_is_local(config); !local) return pass(local);
-  if (const auto restored = check_no_partial_restore(config); !restored) return pass(restored);
-  if (const auto located = check_ledger_location(config, group); !located) return pass(located);
+  TRY(check_ledger_is_local(config));
+  TRY(check_no_partial_restore(config));
+  TRY(check_ledger_location(config, group));
   if (config.storage != StorageEngine::memory) return identity_of(group, group.genesis_file);
   return fail(Code::not_supported, "{} keeps its blocks and votes in memory: it has none that others could need",
               config.folder);
 }
 
 Result<std::unique_ptr<StoppedGroup>> open(const NodeConfig& config, const GroupFolder& group) {
-  const auto own = identify(config, group);
-  if (!own) return pass(own);
+  const auto own = TRY(identify(config, group));
   if (is_given_up(group.data_folder))
     return fail(Code::bad_config, "{} is lost: `hanse recover lost` begins a new one, and says how the others name it",
                 group.data_folder);
-  auto ledger = open_ledger(group.data_folder, own->genesis, config.history_blocks);
-  return ledger ? StoppedGroup::open(std::move(*ledger), own->key) : pass(ledger);
+  auto ledger = open_ledger(group.data_folder, own.genesis, config.history_blocks);
+  return ledger ? StoppedGroup::open(std::move(*ledger), own.key) : pass(ledger);
 }
 
 // The mark names its node by the first digits.
@@ -59,11 +58,10 @@ Result<std::vector<ordering::LostLog>> parse_lost(const GroupConfig& config, con
       continue;
     if (std::ranges::any_of(config.candidates, [&](const Sealer& one) { return text.starts_with(digits(one.node)); }))
       continue;
-    const auto one = parse_lost(config, text);
-    if (!one) return pass(one);
-    if (std::ranges::find(lost, one->node, &ordering::LostLog::node) != lost.end())
-      return fail(Code::bad_config, "{} is named twice", digits(one->node));
-    lost.push_back(*one);
+    const auto one = TRY(parse_lost(config, text));
+    if (std::ranges::find(lost, one.node, &ordering::LostLog::node) != lost.end())
+      return fail(Code::bad_config, "{} is named twice", digits(one.node));
+    lost.push_back(one);
   }
   switch (ordering::loss_of(config, lost)) {
     case ordering::Loss::tolerated:
@@ -91,53 +89,44 @@ std::string to_text(const ordering::LostLog& lost) {
 
 Result<LogState> inspect_log(const NodeConfig& config, const GroupFolder& group) {
   using enum LogState::Kind;
-  const auto own = identify(config, group);
-  if (!own) return pass(own);
+  const auto own = TRY(identify(config, group));
   if (const std::string& data = group.data_folder; is_given_up(data)) {
     std::error_code ignored;
     const bool has_run =
         std::filesystem::exists(data + ".initialised", ignored) || std::filesystem::exists(data + ".lost", ignored);
-    return LogState{has_run ? lost : blank, own->key.public_key};
+    return LogState{has_run ? lost : blank, own.key.public_key};
   }
   const auto stopped = open(config, group);
-  const auto is_new = stopped ? (*stopped)->is_new_to_its_group() : pass(stopped);
-  if (!is_new) return pass(is_new);
-  LogState state{*is_new ? blank : intact, own->key.public_key, (*stopped)->config()};
+  const auto is_new = TRY(stopped ? (*stopped)->is_new_to_its_group() : pass(stopped));
+  LogState state{is_new ? blank : intact, own.key.public_key, (*stopped)->config()};
   if ((*stopped)->lost_log()) state.kind = lost;
   return state;
 }
 
 Result<std::optional<ordering::LostLog>> find_lost_log(const NodeConfig& config, const GroupFolder& group) {
-  const auto own = identify(config, group);
-  if (!own) return pass(own);
-  const StorePlace place{group.data_folder, own->genesis, own->key.public_key};
+  const auto own = TRY(identify(config, group));
+  const StorePlace place{group.data_folder, own.genesis, own.key.public_key};
   if (is_given_up(group.data_folder))
-    if (const auto replaced = replace_store(place, Log()); !replaced) return pass(replaced);
-  const auto stopped = open(config, group);
-  if (!stopped) return pass(stopped);
-  if (const auto lost = (*stopped)->lost_log()) return lost;
-  const auto is_new = (*stopped)->is_new_to_its_group();
-  if (!is_new) return pass(is_new);
-  if (!*is_new) return std::nullopt;
-  const auto question = note_votes_lost((*stopped)->ledger());
-  if (!question) return pass(question);
-  return ordering::LostLog{own->key.public_key, *question};
+    TRY(replace_store(place, Log()));
+  const auto stopped = TRY(open(config, group));
+  if (const auto lost = stopped->lost_log()) return lost;
+  const auto is_new = TRY(stopped->is_new_to_its_group());
+  if (!is_new) return std::nullopt;
+  const auto question = TRY(note_votes_lost(stopped->ledger()));
+  return ordering::LostLog{own.key.public_key, question};
 }
 
 Result<SignedStatement> make_statement(const NodeConfig& config, const GroupFolder& group,
                                        const StatementRequest& request) {
-  const auto stopped = open(config, group);
-  if (!stopped) return pass(stopped);
-  const auto is_new = (*stopped)->is_new_to_its_group();
-  if (!is_new) return pass(is_new);
-  if (*is_new)
+  const auto stopped = TRY(open(config, group));
+  const auto is_new = TRY(stopped->is_new_to_its_group());
+  if (is_new)
     return fail(
         Code::bad_config,
         "{} holds no vote of this node, and it may have cast some: `hanse recover lost` says how the others name it",
         group.data_folder);
-  auto lost = parse_lost((*stopped)->config(), request);
-  if (!lost) return pass(lost);
-  return (*stopped)->make_statement(config.name, std::move(*lost), request.view);
+  auto lost = TRY(parse_lost(stopped->config(), request));
+  return stopped->make_statement(config.name, std::move(lost), request.view);
 }
 
 Result<ordering::RecoveryPoint> take_statements(const NodeConfig& config, const GroupFolder& group,

@@ -28,14 +28,13 @@ Result<void> check_belongs(ConfigFile& facts, const std::string& from, const Nod
   for (const GroupFolder& group : config.groups) {
     const std::string node = facts.text_or(group.id, "node", "");
     if (node.empty() || group.status == GroupStatus::removed) continue;
-    const auto own = identity_of(group, group.genesis_file);
-    if (!own) return pass(own);
-    if (node != to_hex(own->key.public_key))
+    const auto own = TRY(identity_of(group, group.genesis_file));
+    if (node != to_hex(own.key.public_key))
       return fail(
           Code::bad_config,
           "{} is a backup of another node ({:.16}…), this one is {:.16}…: without a backup of its own it fetches "
           "all blocks from the other members",
-          from, node, to_hex(own->key.public_key));
+          from, node, to_hex(own.key.public_key));
     shares_group = true;
   }
   if (std::error_code ignored; shares_group || !fs::exists(from + "/groups", ignored)) return {};
@@ -77,8 +76,7 @@ std::optional<ordering::RestoredBackup> barrier_for(const ledger::LedgerView& vi
 
 Result<BackedUpGroup> fill_store(ConfigFile& facts, const fs::path& from, const NodeConfig& config,
                                  const GroupFolder& group, const RestoreOptions& options) {
-  const auto own = identity_of(group, group.genesis_file);
-  if (!own) return pass(own);
+  const auto own = TRY(identity_of(group, group.genesis_file));
   const fs::path source = from / "groups" / group.id;
   const std::string& data = group.data_folder;
   auto done = copy_files(source / "data", data);
@@ -87,36 +85,33 @@ Result<BackedUpGroup> fill_store(ConfigFile& facts, const fs::path& from, const 
     done = copy_file_atomically(source / "data.config", data + ".config");
   if (done && is_encrypted(config)) done = kv::encrypt_store(data);  // the backup may be older than the encryption
   if (done) done = erase_pair_mark(data);
-  const auto ledger = done ? open_ledger(data, own->genesis, config.history_blocks) : pass(done);
-  if (!ledger) return pass(ledger);
-  const auto view = (*ledger)->view();
+  const auto ledger = TRY(done ? open_ledger(data, own.genesis, config.history_blocks) : pass(done));
+  const auto view = ledger->view();
   BackedUpGroup out{group.id, view->head().number, view->head().header};
   if (to_hex(out.block) != facts.text_or(group.id, "block_hash", ""))
     return fail(Code::corrupt, "{} ends with another block than backup.ini says", source.string());
 
-  const StorePlace place{data, own->genesis, own->key.public_key};
-  if (const auto kept = keep_config(place, view->config()); !kept) return pass(kept);
+  const StorePlace place{data, own.genesis, own.key.public_key};
+  TRY(keep_config(place, view->config()));
   out.silent = !options.votes && can_fetch_again(place);
   const auto barrier = out.silent ? std::nullopt : barrier_for(*view, place, options);
   out.waits_for_members = barrier.has_value();
   if (out.silent || barrier)
-    if (const auto noted = note_votes_lost(**ledger, barrier); !noted) return pass(noted);
+    TRY(note_votes_lost(*ledger, barrier));
   return out;
 }
 
 // The index may describe blocks above the backup. A snapshot or data.lost would replace the restored database.
 Result<void> activate_store(ConfigFile& facts, const GroupFolder& group) {
   const std::string& data = group.data_folder;
-  if (auto written = write_small_file(data + ".initialised", facts.text_or(group.id, "node", ""), kPublicMode);
-      !written)
-    return written;
+  TRY(write_small_file(data + ".initialised", facts.text_or(group.id, "node", ""), kPublicMode));
   for (const std::string& path :
        {folder_of(group) + "/index", data + ".fetched", data + ".restoring", data + ".lost"}) {
     std::error_code error;
     fs::remove_all(path, error);
     if (error) return fail(Code::io, "{} cannot be removed: {}", path, error.message());
   }
-  if (auto synced = sync_path(folder_of(group)); !synced) return synced;
+  TRY(sync_path(folder_of(group)));
   return finish_filling(data);
 }
 
@@ -124,16 +119,15 @@ Result<BackedUpGroups> restore_groups(ConfigFile& facts, const std::string& from
                                       std::span<const GroupFolder> groups, const RestoreOptions& options,
                                       const RestoreMore& more) {
   for (const GroupFolder& group : groups)
-    if (const auto begun = begin_filling(group.data_folder); !begun) return pass(begun);
+    TRY(begin_filling(group.data_folder));
   BackedUpGroups restored;
   for (const GroupFolder& group : groups) {
-    auto one = fill_store(facts, from, config, group, options);
-    if (!one) return pass(one);
-    restored.push_back(std::move(*one));
+    auto one = TRY(fill_store(facts, from, config, group, options));
+    restored.push_back(std::move(one));
   }
-  if (const auto added = more ? more(facts) : Result<void>(); !added) return pass(added);
+  TRY(more ? more(facts) : Result<void>());
   for (const GroupFolder& group : groups)
-    if (const auto activated = activate_store(facts, group); !activated) return pass(activated);
+    TRY(activate_store(facts, group));
   // After a rollback of all members, data.config may be of an epoch above all backups. The node writes it again.
   for (const GroupFolder& group : groups)
     if (std::error_code ignored; options.votes) fs::remove(group.data_folder + ".config", ignored);
@@ -170,31 +164,29 @@ Error nothing_to_restore(const std::string& from, const NodeConfig& config, cons
 
 Result<RestoredGroups> restore_backup(const std::string& from, const NodeConfig& config, const RestoreOptions& options,
                                       const RestoreMore& more) {
-  auto facts = verify_backup(from);
-  if (!facts) return pass(facts);
-  if (const auto belongs = check_belongs(*facts, from, config); !belongs) return pass(belongs);
-  if (const auto named = check_named_group(*facts, from, config, options.group); !named) return pass(named);
+  auto facts = TRY(verify_backup(from));
+  TRY(check_belongs(facts, from, config));
+  TRY(check_named_group(facts, from, config, options.group));
   RestoredGroups out;
   std::vector<GroupFolder> lacking;
   for (const GroupFolder& group : config.groups) {
     if (group.status == GroupStatus::removed || (!options.group.empty() && group.id != options.group)) continue;
     if (!can_fill(group.data_folder)) out.kept.push_back(group.id);
-    else if (!facts->find(group.id, "node")) out.missing.push_back(group.id);
+    else if (!facts.find(group.id, "node")) out.missing.push_back(group.id);
     else lacking.push_back(group);
   }
-  auto operation = PendingOperation::begin(config.folder, kRestoreOperation, restore_command(from, config, options));
-  if (!operation) return pass(operation);
-  if (lacking.empty() && !more && !operation->is_resumed())
+  auto operation = TRY(PendingOperation::begin(config.folder, kRestoreOperation, restore_command(from, config, options)));
+  if (lacking.empty() && !more && !operation.is_resumed())
     return std::unexpected(nothing_to_restore(from, config, out));
-  auto restored = restore_groups(*facts, from, config, lacking, options, more);
+  auto restored = restore_groups(facts, from, config, lacking, options, more);
   if (!restored) {
     for (const GroupFolder& group : lacking) abandon_filling(group.data_folder);
     return pass(restored);
   }
   for (const GroupFolder& group : config.groups)
     if (is_vacant(group.data_folder))
-      if (const auto marked = mark_as_missing(group); !marked) return pass(marked);
-  if (const auto finished = operation->finish(); !finished) return pass(finished);
+      TRY(mark_as_missing(group));
+  TRY(operation.finish());
   out.restored = std::move(*restored);
   return out;
 }

@@ -176,12 +176,11 @@ std::unique_lock<std::mutex> EncryptedFiles::pause_rotation() {
 
 Result<void> EncryptedFiles::copy_beginning(const std::string& from, const std::string& to, std::uint64_t size) {
   std::optional<Decryptor> decryptor;
-  if (auto opened = result_of(open_decryptor(from, decryptor)); !opened) return opened;
-  auto copy = EncryptedCopy::begin(*target(), stored(to), ring().front(), layout_of(to));
-  if (!copy) return pass(copy);
-  if (auto added = copy->add(pieces_of(*decryptor, from), size); !added) return added;
-  if (copy->size < size) return fail(Code::io, "{} is shorter than the store says", stored(from));
-  return copy->finish();
+  TRY(result_of(open_decryptor(from, decryptor)));
+  auto copy = TRY(EncryptedCopy::begin(*target(), stored(to), ring().front(), layout_of(to)));
+  TRY(copy.add(pieces_of(*decryptor, from), size));
+  if (copy.size < size) return fail(Code::io, "{} is shorter than the store says", stored(from));
+  return copy.finish();
 }
 
 // Only a rotation changes the keys.
@@ -192,10 +191,9 @@ Result<void> EncryptedFiles::copy_keys(const std::string& to_folder) {
 }
 
 Result<void> EncryptedFiles::set_keys(const Key& node_key, KeyRing ring) {
-  auto keys = folder_.write_keys(node_key, std::move(ring));
-  if (!keys) return pass(keys);
+  auto keys = TRY(folder_.write_keys(node_key, std::move(ring)));
   const std::lock_guard lock(mutex_);
-  keys_ = std::move(*keys);
+  keys_ = std::move(keys);
   return {};
 }
 
@@ -222,25 +220,24 @@ Result<bool> EncryptedFiles::rewrite(const std::string& name, WrittenFile* log, 
   const IOStatus opened = open_decryptor(name, decryptor);
   if (opened.IsPathNotFound()) return false;
   const Key key = ring().front();
-  auto copy = opened.ok() ? EncryptedCopy::begin(*target(), folder_.path() + kTemporary, key, layout_of(name))
-                          : pass(result_of(opened));
-  if (!copy) return pass(copy);
+  auto copy = TRY(opened.ok() ? EncryptedCopy::begin(*target(), folder_.path() + kTemporary, key, layout_of(name))
+                          : pass(result_of(opened)));
   const EncryptedCopy::Next next = pieces_of(*decryptor, name);
-  auto done = copy->add(next, size_max, stop);
-  if (done) done = log ? copy->sync() : copy->finish();
+  auto done = copy.add(next, size_max, stop);
+  if (done) done = log ? copy.sync() : copy.finish();
   if (!done) return pass(done);
   if (!log) return rename_over(name);
 
   const std::lock_guard syncs(log->sync_mutex);
   const std::lock_guard writes(log->write_mutex);
   done = result_of(log->failure);
-  if (done) done = copy->add(next);
-  if (done && copy->size != log->size) return false;  // it had no header yet when it was opened
-  if (done) done = copy->sync();
+  if (done) done = copy.add(next);
+  if (done && copy.size != log->size) return false;  // it had no header yet when it was opened
+  if (done) done = copy.sync();
   const auto renamed = done ? rename_over(name) : pass(done);
   if (!renamed || !*renamed) return renamed;
   log->key = key.id();
-  if (!log->is_closed) log->file = std::move(copy->file), log->encryptor = std::move(copy->encryptor);
+  if (!log->is_closed) log->file = std::move(copy.file), log->encryptor = std::move(copy.encryptor);
   // What is synced from here on would be lost with the new name.
   if (const auto named = folder_.sync(); !named)
     return log->failure = IOStatus::IOError(named.error().text), pass(named);
@@ -260,9 +257,8 @@ Result<bool> EncryptedFiles::reencrypt_file(const Key& key, const std::string& n
     if (!open->is_closed && open->layout == Layout::chunks) return false;
   }
   if (!open || open->layout == Layout::chunks) {
-    const auto header = folder_.header_of(name);
-    if (!header) return pass(header);
-    if (!*header || (*header)->key == key.id()) return true;
+    const auto header = TRY(folder_.header_of(name));
+    if (!header || header->key == key.id()) return true;
     open.reset();
   }
   std::uint64_t size = 0, free = 0;
@@ -284,7 +280,7 @@ Result<bool> EncryptedFiles::rotate(const encryption::NodeKeys& node, const std:
       return fail(Code::bad_key, "{} lacks the key of {}: put the right file back", node.file, folder_.path());
     KeyRing longer = keys_.ring;
     longer.insert(longer.begin(), Key::generate(node_key.cipher));
-    if (const auto set = set_keys(node_key, std::move(longer)); !set) return pass(set);
+    TRY(set_keys(node_key, std::move(longer)));
   }
   if (keys_.ring.size() == 1) return true;
   const Key key = keys_.ring.front();
@@ -292,7 +288,7 @@ Result<bool> EncryptedFiles::rotate(const encryption::NodeKeys& node, const std:
   std::vector<std::string> names;
   {
     const std::lock_guard lock(mutex_);  // a folder that changes while it is listed may hide a file
-    if (const auto listed = result_of(GetChildren(folder_.path(), {}, &names, nullptr)); !listed) return pass(listed);
+    TRY(result_of(GetChildren(folder_.path(), {}, &names, nullptr)));
   }
   bool is_done = true;
   for (const std::string& name : names) {

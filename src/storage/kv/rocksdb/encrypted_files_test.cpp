@@ -40,10 +40,9 @@ Result<void> put_secret(KvStore& store, std::uint64_t number, bool sync = true) 
 // The rows 0 to the answer - 1 are there, and right.
 Result<std::uint64_t> count_secrets(const KvStore& store) {
   for (std::uint64_t number = 0;; ++number) {
-    const auto value = store.get(secret_key(number));
-    if (!value) return pass(value);
-    if (!*value) return number;
-    if (**value != secret_of(number, 300)) return fail(Code::internal, "row {} is wrong", number);
+    const auto value = TRY(store.get(secret_key(number)));
+    if (!value) return number;
+    if (*value != secret_of(number, 300)) return fail(Code::internal, "row {} is wrong", number);
   }
 }
 

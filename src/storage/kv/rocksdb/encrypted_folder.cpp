@@ -61,7 +61,7 @@ bool EncryptedFolder::is_encrypted() const { return has(kStoreKeys) || has(kConv
 
 Result<std::vector<std::string>> EncryptedFolder::names() const {
   std::vector<std::string> names;
-  if (const auto listed = result_of(disk_.GetChildren(path_, {}, &names, nullptr)); !listed) return pass(listed);
+  TRY(result_of(disk_.GetChildren(path_, {}, &names, nullptr)));
   return names;
 }
 
@@ -96,7 +96,7 @@ Result<StoreKeys> EncryptedFolder::read_keys(const NodeKeys& node, std::string_v
 Result<StoreKeys> EncryptedFolder::write_keys(const Key& node_key, encryption::KeyRing ring,
                                               std::string_view name) const {
   std::string stored(as_text(encrypt(node_key, encode_keys(ring))));
-  if (const auto written = put(name, stored); !written) return pass(written);
+  TRY(put(name, stored));
   return StoreKeys{std::move(ring), node_key.id(), std::move(stored)};
 }
 
@@ -121,7 +121,7 @@ Result<StoreKeys> EncryptedFolder::open_keys(const NodeKeys& node, bool may_begi
 Result<void> EncryptedFolder::write_format_mark() const {
   static const Files kMark = make_format_mark();
   for (const auto& [name, bytes] : kMark)
-    if (auto written = put(name, bytes); !written) return written;
+    TRY(put(name, bytes));
   return {};
 }
 
@@ -132,9 +132,8 @@ Result<std::optional<encryption::Header>> EncryptedFolder::header_of(const std::
   if (opened.IsPathNotFound()) return std::nullopt;
   if (!opened.ok()) return pass(result_of(opened));
   FixedBytes<encryption::kHeaderSize> first;
-  const auto got = reader_of(std::move(file))(0, first.bytes);
-  if (!got) return pass(got);
-  if (*got < first.kSize || first.is_zero()) return std::nullopt;
+  const auto got = TRY(reader_of(std::move(file))(0, first.bytes));
+  if (got < first.kSize || first.is_zero()) return std::nullopt;
   const auto header = encryption::decode_header(first);
   if (!header) return std::unexpected(encryption::about_file(path, header.error()));
   return *header;
@@ -143,17 +142,15 @@ Result<std::optional<encryption::Header>> EncryptedFolder::header_of(const std::
 Result<void> EncryptedFolder::encrypt_file(const Key& key, const std::string& name) const {
   const std::string path = path_ + "/" + name;
   std::unique_ptr<rocksdb::FSSequentialFile> plain;
-  if (auto opened = result_of(disk_.NewSequentialFile(path, {}, &plain, nullptr)); !opened) return opened;
-  auto copy = EncryptedCopy::begin(disk_, path_ + kTemporary, key, layout_of(name));
-  if (!copy) return pass(copy);
+  TRY(result_of(disk_.NewSequentialFile(path, {}, &plain, nullptr)));
+  auto copy = TRY(EncryptedCopy::begin(disk_, path_ + kTemporary, key, layout_of(name)));
   std::string piece(kPieceSize, '\0');
-  auto done = copy->add([&]() -> Result<BytesView> {
+  auto done = copy.add([&]() -> Result<BytesView> {
     rocksdb::Slice got;
-    if (const auto read = result_of(plain->Read(piece.size(), {}, &got, piece.data(), nullptr)); !read)
-      return pass(read);
+    TRY(result_of(plain->Read(piece.size(), {}, &got, piece.data(), nullptr)));
     return as_bytes(got.ToStringView());
   });
-  if (done) done = copy->finish();
+  if (done) done = copy.finish();
   if (done) done = result_of(disk_.RenameFile(path_ + kTemporary, path + kEncryptedSuffix, {}, nullptr));
   return done ? sync() : done;
 }
@@ -165,10 +162,9 @@ Result<void> EncryptedFolder::convert(const NodeKeys& node) const {
   const Key& node_key = node.ring.front();
   const auto keys = has(kConvertingKeys) ? read_keys(node, kConvertingKeys)
                                          : write_keys(node_key, {Key::generate(node_key.cipher)}, kConvertingKeys);
-  const auto all = keys ? names() : pass(keys);
-  if (!all) return pass(all);
+  const auto all = TRY(keys ? names() : pass(keys));
   if (!has(kEncryptedCurrent)) {
-    for (const std::string& name : *all) {
+    for (const std::string& name : all) {
       bool is_folder = false;
       static_cast<void>(disk_.IsDirectory(path_ + "/" + name, {}, &is_folder, nullptr));
       if (is_folder || name == "CURRENT" || !is_plain_file_of_rocksdb(name)) continue;
@@ -190,17 +186,15 @@ Result<StoreEncryption> EncryptedFolder::state(const NodeKeys& node) const {
   if (has(kConvertingKeys)) return StoreEncryption{half_encrypted};
   if (!is_encrypted()) return StoreEncryption{plain};
   const auto keys = open_keys(node, false);
-  const auto all = keys ? names() : pass(keys);
-  if (!all) return pass(all);
+  const auto all = TRY(keys ? names() : pass(keys));
   const bool is_wrapped_anew = keys->wrapped_by == node.ring.front().id();
   StoreEncryption out{is_wrapped_anew && keys->ring.size() == 1 ? encrypted : rotating};
   const encryption::KeyId newest = keys->ring.front().id();
-  for (const std::string& name : *all) {
+  for (const std::string& name : all) {
     if (!name.ends_with(kEncryptedSuffix)) continue;
-    const auto header = header_of(name.substr(0, name.rfind('.')));
-    if (!header) return pass(header);
+    const auto header = TRY(header_of(name.substr(0, name.rfind('.'))));
     ++out.file_count;
-    out.files_left += out.state == rotating && *header && (!is_wrapped_anew || (*header)->key != newest);
+    out.files_left += out.state == rotating && header && (!is_wrapped_anew || header->key != newest);
   }
   if (out.state == rotating)
     static_cast<void>(rocksdb::ReadFileToString(&disk_, path_ + kRotationProblem, &out.problem));
@@ -210,7 +204,7 @@ Result<StoreEncryption> EncryptedFolder::state(const NodeKeys& node) const {
 Result<EncryptedCopy> EncryptedCopy::begin(rocksdb::FileSystem& disk, const std::string& path, const Key& key,
                                            Layout layout) {
   EncryptedCopy copy;
-  if (const auto made = result_of(disk.NewWritableFile(path, {}, &copy.file, nullptr)); !made) return pass(made);
+  TRY(result_of(disk.NewWritableFile(path, {}, &copy.file, nullptr)));
   copy.encryptor = std::make_unique<encryption::Encryptor>(key, layout);
   return copy;
 }
@@ -224,14 +218,13 @@ Result<void> EncryptedCopy::write_stored() {
 Result<void> EncryptedCopy::add(const Next& next, std::uint64_t size_max, const std::stop_token& stop) {
   while (size < size_max) {
     if (stop.stop_requested()) return fail(Code::io, "the store is being closed");
-    const auto piece = next();
-    if (!piece) return pass(piece);
-    if (piece->empty()) break;
-    const auto count = static_cast<std::size_t>(std::min<std::uint64_t>(piece->size(), size_max - size));
-    encryptor->add(piece->first(count), stored_);
+    const auto piece = TRY(next());
+    if (piece.empty()) break;
+    const auto count = static_cast<std::size_t>(std::min<std::uint64_t>(piece.size(), size_max - size));
+    encryptor->add(piece.first(count), stored_);
     size += count;
     if (stored_.size() < kPieceSize) continue;
-    if (auto written = write_stored(); !written) return written;
+    TRY(write_stored());
   }
   return write_stored();
 }

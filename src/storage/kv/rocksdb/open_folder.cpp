@@ -21,13 +21,11 @@ struct FilesAndKeys {
 
 Result<FilesAndKeys> files_of(const std::string& folder, bool may_begin) {
   if (!encryption::keys_file_of(folder) && !on_disk(folder).is_encrypted()) return FilesAndKeys();
-  auto node = encryption::keys_for(folder);
-  if (!node) return pass(node);
-  FilesAndKeys out{nullptr, std::move(*node)};
+  auto node = TRY(encryption::keys_for(folder));
+  FilesAndKeys out{nullptr, std::move(node)};
   const auto opened = with_lock(machine(), folder, [&]() -> Result<void> {
-    auto keys = on_disk(folder).open_keys(out.node, may_begin);
-    if (!keys) return pass(keys);
-    out.files = std::make_shared<EncryptedFiles>(machine().GetFileSystem(), folder, std::move(*keys));
+    auto keys = TRY(on_disk(folder).open_keys(out.node, may_begin));
+    out.files = std::make_shared<EncryptedFiles>(machine().GetFileSystem(), folder, std::move(keys));
     return {};
   });
   if (!opened) return pass(opened);
@@ -37,42 +35,38 @@ Result<FilesAndKeys> files_of(const std::string& folder, bool may_begin) {
 }  // namespace
 
 Result<std::unique_ptr<KvStore>> open_rocksdb(const std::string& folder, const StoreMemory& most) {
-  const auto found = files_of(folder, true);
-  if (!found) return pass(found);
-  auto store = open_rocksdb_on(machine(), folder, most, found->files);
-  if (store && found->files) keep_thread(**store, follow_keys(*found->files, found->node.file));
+  const auto found = TRY(files_of(folder, true));
+  auto store = open_rocksdb_on(machine(), folder, most, found.files);
+  if (store && found.files) keep_thread(**store, follow_keys(*found.files, found.node.file));
   return store;
 }
 
 Result<void> inspect_rocksdb(const std::string& folder) {
-  if (auto good = check_access(folder); !good) return good;
+  TRY(check_access(folder));
   const auto found = files_of(folder, false);
   return found ? inspect_rocksdb_on(machine(), folder, found->files) : pass(found);
 }
 
 Result<void> verify_rocksdb(const std::string& folder) {
-  if (auto good = check_access(folder); !good) return good;
+  TRY(check_access(folder));
   const auto found = files_of(folder, false);
   return found ? inspect_rocksdb_on(machine(), folder, found->files, true) : pass(found);
 }
 
 Result<void> encrypt_store(const std::string& folder) {
-  const auto node = encryption::keys_for(folder);
-  if (!node) return pass(node);
-  return with_lock(machine(), folder, [&] { return on_disk(folder).convert(*node); });
+  const auto node = TRY(encryption::keys_for(folder));
+  return with_lock(machine(), folder, [&] { return on_disk(folder).convert(node); });
 }
 
 // Opening removes the tables that a crash left half written.
 Result<void> reencrypt_store(const std::string& folder) {
-  const auto found = files_of(folder, false);
-  if (!found) return pass(found);
-  if (!found->files) return fail(Code::bad_config, "{} is not encrypted", folder);
-  const auto store = open_rocksdb_on(machine(), folder, {}, found->files);
+  const auto found = TRY(files_of(folder, false));
+  if (!found.files) return fail(Code::bad_config, "{} is not encrypted", folder);
+  const auto store = open_rocksdb_on(machine(), folder, {}, found.files);
   if (!store) return pass(store);
   for (;; std::this_thread::sleep_for(std::chrono::milliseconds(50))) {
-    const auto rotated = found->files->rotate(found->node);
-    if (!rotated) return pass(rotated);
-    if (*rotated) return {};
+    const auto rotated = TRY(found.files->rotate(found.node));
+    if (rotated) return {};
   }
 }
 

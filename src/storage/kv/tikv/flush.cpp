@@ -73,7 +73,7 @@ Result<void> TikvStore::await_replication() {
     hurried = std::exchange(shared_->hurried, false);
   }
   if (synced_ == replicated_ || (hurried && synced_ < sequence_))
-    if (auto synced = sync_journal(); !synced) return synced;
+    TRY(sync_journal());
   const Sequence sequence = synced_;
   journal_->when_replicated([shared = shared_, sequence] {
     const std::lock_guard lock(shared->mutex);
@@ -90,13 +90,13 @@ Result<void> TikvStore::await_replication() {
 Result<void> TikvStore::flush() {
   if (flushed_ == sequence_) return {};
   if (flushed_ == replicated_)
-    if (auto replicated = await_replication(); !replicated) return replicated;
+    TRY(await_replication());
   std::vector<const Batch*> batches;
   {
     const std::shared_lock lock(rows_mutex_);
     batches = overlay_.oldest(replicated_, std::min(kFlushBytes, overlay_bytes_max_ / 4));
   }
-  if (auto put = put_batches(batches); !put) return put;
+  TRY(put_batches(batches));
   const Horizon horizon{batches.back()->sequence, batches.back()->forgotten_below};
   // Only a mark beyond the journal that was opened tells a predecessor that it is deposed.
   if (horizon.sequence > opened_at_) horizons_.emplace_back(Clock::now(), horizon);
@@ -106,17 +106,17 @@ Result<void> TikvStore::flush() {
 
 Result<void> TikvStore::put_batches(std::span<const Batch* const> batches) {
   const Sequence last = batches.back()->sequence;
-  if (auto checked = check_marks(); !checked) return checked;
+  TRY(check_marks());
   announced_ = std::max<Sequence>(announced_, last);
-  if (auto put = put_mark(client_, Space::announced, last); !put) return put;
+  TRY(put_mark(client_, Space::announced, last));
   std::vector<Sequence> pins;  // whoever comes later stands at `last` or behind it
   {
     const std::lock_guard lock(pins_mutex_);
     pins.assign(pins_.begin(), pins_.end());
   }
   const std::vector<NewVersion> versions = versions_of(batches, pins);
-  if (auto put = put_versions(client_, versions, [this] { return is_stopped(); }); !put) return put;
-  if (auto put = put_mark(client_, Space::completed, last); !put) return put;
+  TRY(put_versions(client_, versions, [this] { return is_stopped(); }));
+  TRY(put_mark(client_, Space::completed, last));
   unswept_count_ += 2;  // the marks
   for (const NewVersion& version : versions) unswept_count_ += is_written_once(version.change.key) ? 0 : 1;
   return {};
@@ -142,7 +142,7 @@ Result<void> TikvStore::trim_journal() {
   for (Sequence sequence = trimmed_ + 1; sequence <= flushed; ++sequence) batch.erase(batch_key(sequence));
   batch.put(Bytes{kProgressTag}, encode_progress({flushed, sweep_.position()}));
   const std::lock_guard lock(write_mutex_);
-  if (auto written = journal_->write(batch, false); !written) return written;
+  TRY(journal_->write(batch, false));
   trimmed_ = flushed;
   return {};
 }

@@ -49,20 +49,16 @@ Result<void> read_batches(const Snapshot& journal, Recovered& recovered) {
 }
 
 Result<Recovered> recover(const Snapshot& journal) {
-  const auto identity = journal.get(Bytes{kIdentityTag});
-  if (!identity) return pass(identity);
-  if (!*identity) return begin_store(journal);
-  const auto id = decode_identity(**identity);
-  if (!id) return pass(id);
-  Recovered recovered{.id = *id};
-  const auto row = journal.get(Bytes{kProgressTag});
-  if (!row) return pass(row);
-  if (*row) {
-    auto progress = decode_progress(**row);
-    if (!progress) return pass(progress);
-    recovered.progress = std::move(*progress);
+  const auto identity = TRY(journal.get(Bytes{kIdentityTag}));
+  if (!identity) return begin_store(journal);
+  const auto id = TRY(decode_identity(*identity));
+  Recovered recovered{.id = id};
+  const auto row = TRY(journal.get(Bytes{kProgressTag}));
+  if (row) {
+    auto progress = TRY(decode_progress(*row));
+    recovered.progress = std::move(progress);
   }
-  if (const auto read = read_batches(journal, recovered); !read) return pass(read);
+  TRY(read_batches(journal, recovered));
   return recovered;
 }
 
@@ -72,22 +68,20 @@ Result<std::unique_ptr<KvStore>> open_tuned(const TikvCluster& cluster, std::uni
                                             const StoreMemory& most, const Tuning& tuning) {
   auto recovered = recover(*journal->snapshot());
   if (!recovered) return of_journal(recovered.error());
-  auto client = Client::make(cluster, prefix_of(recovered->id), tuning.timeout);
-  if (!client) return pass(client);
-  const auto marks = read_marks(*client);
-  if (!marks) return pass(marks);
-  if (const auto whole = check_completed(*client, *marks, recovered->progress.flushed); !whole) return pass(whole);
-  if (const Sequence last = recovered->progress.flushed + recovered->batches.size(); marks->announced > last)
-    return client->named(
+  auto client = TRY(Client::make(cluster, prefix_of(recovered->id), tuning.timeout));
+  const auto marks = TRY(read_marks(client));
+  TRY(check_completed(client, marks, recovered->progress.flushed));
+  if (const Sequence last = recovered->progress.flushed + recovered->batches.size(); marks.announced > last)
+    return client.named(
         {Code::corrupt, fmt::format("the journal is older than its rows under {}: it ends with batch {}, "
                                     "they with batch {}; open the journal that was written last",
-                                    client->prefix(), last, marks->announced)});
+                                    client.prefix(), last, marks.announced)});
   if (recovered->is_new) {
     WriteBatch batch;
     batch.put(Bytes{kIdentityTag}, encode_identity(recovered->id));
-    if (const auto written = journal->write(batch, true); !written) return pass(written);
+    TRY(journal->write(batch, true));
   }
-  return std::make_unique<TikvStore>(std::move(*client), std::move(journal), std::move(recovered->progress),
+  return std::make_unique<TikvStore>(std::move(client), std::move(journal), std::move(recovered->progress),
                                      std::move(recovered->batches), most, tuning);
 }
 

@@ -6,9 +6,8 @@ namespace hanse::kv::tikv {
 
 Result<std::unique_ptr<Batch>> Batch::decode(Sequence sequence, Bytes encoded) {
   auto batch = std::make_unique<Batch>(Batch{.sequence = sequence, .encoded = std::move(encoded)});
-  auto changes = decode_changes(batch->encoded);
-  if (!changes) return pass(changes);
-  batch->changes = std::move(*changes);
+  auto changes = TRY(decode_changes(batch->encoded));
+  batch->changes = std::move(changes);
   return batch;
 }
 

@@ -97,14 +97,13 @@ Result<void> TikvStore::confirm(const Result<void>& answer) const {
   if (!answer && answer.error().code != Code::corrupt) return noted(answer.error());
   if (const auto error = broken()) return std::unexpected(*error);
   if (Clock::now() >= marks_seen_at_.load() + tuning_.lease)
-    if (auto checked = check_marks(); !checked) return checked;
+    TRY(check_marks());
   return answer ? answer : break_with(answer.error());
 }
 
 Result<std::optional<Bytes>> TikvStore::read_one(BytesView key, Sequence sequence) const {
-  auto values = read({&key, 1}, sequence);
-  if (!values) return pass(values);
-  return std::move(values->front());
+  auto values = TRY(read({&key, 1}, sequence));
+  return std::move(values.front());
 }
 
 Result<Values> TikvStore::read(std::span<const BytesView> keys, Sequence sequence) const {
@@ -129,7 +128,7 @@ Result<Values> TikvStore::read(std::span<const BytesView> keys, Sequence sequenc
   for (const std::size_t i : missed)
     if (wanted.empty() || !equal(wanted.back(), keys[i])) wanted.push_back(keys[i]);
   std::vector<Fetched> fetched(wanted.size());
-  if (const auto good = confirm(fetch(wanted, flushed, fetched)); !good) return pass(good);
+  TRY(confirm(fetch(wanted, flushed, fetched)));
   std::size_t at = 0;
   for (const std::size_t i : missed) {
     if (!equal(wanted[at], keys[i])) ++at;
@@ -142,15 +141,13 @@ Result<Values> TikvStore::read(std::span<const BytesView> keys, Sequence sequenc
 }
 
 Result<void> TikvStore::fetch(std::span<const BytesView> keys, Sequence sequence, std::span<Fetched> fetched) const {
-  auto newest = newest_versions(client_, keys, sequence);
-  if (!newest) return pass(newest);
+  auto newest = TRY(newest_versions(client_, keys, sequence));
   for (std::size_t i = 0; i < keys.size(); ++i) {
-    std::optional<StoredVersion>& stored = (*newest)[i];
+    std::optional<StoredVersion>& stored = newest[i];
     if (!stored) continue;
     fetched[i].since = stored->version.sequence;
-    auto value = value_of(client_, std::move(*stored), forgotten_below_);
-    if (!value) return pass(value);
-    fetched[i].value = std::move(*value);
+    auto value = TRY(value_of(client_, std::move(*stored), forgotten_below_));
+    fetched[i].value = std::move(value);
   }
   return {};
 }
@@ -169,7 +166,7 @@ Result<void> TikvStore::scan(BytesView first, BytesView last, Sequence sequence,
     }
     RawRange keys{std::move(from), recent.size() == limit ? successor(recent.back().key) : to_bytes(last)};
     if (flushed > 0)
-      if (auto good = confirm(fetch_page(pager, keys, flushed, limit, stored)); !good) return good;
+      TRY(confirm(fetch_page(pager, keys, flushed, limit, stored)));
     std::size_t bytes = 0;
     for (const auto& [key, value] : merged(std::move(recent), std::move(stored), keys.last)) {
       if (!visit(key, *value)) return {};
@@ -185,22 +182,19 @@ Result<void> TikvStore::scan(BytesView first, BytesView last, Sequence sequence,
 
 Result<void> TikvStore::fetch_page(Pager& pager, RawRange& keys, Sequence sequence, std::uint32_t limit,
                                    std::vector<Overlay::Row>& rows) const {
-  auto page =
-      pager.next({versions_from(Space::rows, keys.first, sequence), before_versions(Space::rows, keys.last)}, limit);
-  if (!page) return pass(page);
-  if (page->is_full) {
+  auto page = TRY(pager.next({versions_from(Space::rows, keys.first, sequence), before_versions(Space::rows, keys.last)}, limit));
+  if (page.is_full) {
     // Where only later versions of the last key were met, the next page begins with the one that counts.
-    const Version& reached = page->versions.back().version;
+    const Version& reached = page.versions.back().version;
     keys.last = reached.sequence <= sequence ? successor(reached.key) : reached.key;
-  } else if (page->end) {
-    keys.last = page->end->key;
+  } else if (page.end) {
+    keys.last = page.end->key;
   }
-  for (StoredVersion& stored : page->versions) {
+  for (StoredVersion& stored : page.versions) {
     if (stored.version.sequence > sequence || (!rows.empty() && rows.back().key == stored.version.key)) continue;
     Bytes key = stored.version.key;
-    auto value = value_of(client_, std::move(stored), forgotten_below_);
-    if (!value) return pass(value);
-    rows.push_back({std::move(key), std::move(*value)});
+    auto value = TRY(value_of(client_, std::move(stored), forgotten_below_));
+    rows.push_back({std::move(key), std::move(value)});
   }
   return {};
 }

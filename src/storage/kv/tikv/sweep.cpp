@@ -50,10 +50,9 @@ Result<void> Sweep::advance(std::size_t count, const Horizon& horizon, const std
 }
 
 Result<std::size_t> Sweep::sweep_page(const RawRange& range, const Horizon& horizon) {
-  const auto page = pager_.next(range, kPageRows);
-  if (!page) return pass(page);
+  const auto page = TRY(pager_.next(range, kPageRows));
   std::vector<Bytes> versions;
-  for (const StoredVersion& stored : page->versions) {
+  for (const StoredVersion& stored : page.versions) {
     const Version& version = stored.version;
     if (version.sequence > horizon.sequence) continue;
     const bool is_superseded = newest_ && newest_->space == version.space && newest_->key == version.key &&
@@ -63,13 +62,13 @@ Result<std::size_t> Sweep::sweep_page(const RawRange& range, const Horizon& hori
     // Pieces go first: without their version nothing would lead to them.
     std::vector<Bytes> pieces;
     for (std::uint16_t index = 1; index < version.piece_count; ++index) pieces.push_back(piece_key(version, index));
-    if (auto erased = client_.erase(pieces); !erased) return pass(erased);
+    TRY(client_.erase(pieces));
     versions.push_back(encode_version(version));
   }
-  if (auto erased = client_.erase(versions); !erased) return pass(erased);
-  if (page->is_full) position_ = successor(encode_version(page->versions.back().version));
-  else position_ = page->end ? before_versions(page->end->space, page->end->key) : range.last;
-  return page->versions.size();
+  TRY(client_.erase(versions));
+  if (page.is_full) position_ = successor(encode_version(page.versions.back().version));
+  else position_ = page.end ? before_versions(page.end->space, page.end->key) : range.last;
+  return page.versions.size();
 }
 
 }  // namespace hanse::kv::tikv

@@ -38,7 +38,7 @@ TikvStore::~TikvStore() {
 Result<void> TikvStore::write(const WriteBatch& batch, bool sync) {
   if (const auto error = broken()) return std::unexpected(*error);
   if (!batch.empty())
-    if (auto appended = append(batch); !appended) return appended;
+    TRY(append(batch));
   return sync ? sync_journal() : Result<void>();
 }
 
@@ -58,13 +58,13 @@ Result<void> TikvStore::append(const WriteBatch& batch) {
 
   const std::lock_guard lock(write_mutex_);
   if (encoded.empty()) return journal_->write(local, false);
-  if (auto room = check_room(); !room) return room;
+  TRY(check_room());
   const Sequence sequence = sequence_ + 1;
   local.put(batch_key(sequence), encoded);
   auto kept = Batch::decode(sequence, std::move(encoded));
   CHECK(kept.has_value());
   (*kept)->forgotten_below = forgotten_below_;
-  if (auto written = journal_->write(local, false); !written) return written;
+  TRY(journal_->write(local, false));
   {
     const std::unique_lock rows_lock(rows_mutex_);
     overlay_.add(std::move(*kept));
@@ -89,7 +89,7 @@ Result<void> TikvStore::check_room() const {
 
 Result<void> TikvStore::sync_journal() {
   const Sequence sequence = sequence_;
-  if (auto synced = journal_->write({}, true); !synced) return synced;
+  TRY(journal_->write({}, true));
   for (Sequence known = synced_; known < sequence;)
     if (synced_.compare_exchange_weak(known, sequence)) break;
   return {};

@@ -38,7 +38,7 @@ Result<void> put_versions(const Client& client, std::span<const NewVersion> vers
       bytes += rows.back().key.size() + piece.size();
       if (bytes < kPutBytes && rows.size() < kPutRows) continue;
       if (stopped()) return client.named({Code::io, "the store is being closed"});
-      if (auto put = client.put(rows); !put) return put;
+      TRY(client.put(rows));
       rows.clear();
       bytes = 0;
     }
@@ -54,15 +54,13 @@ Result<std::vector<std::optional<StoredVersion>>> newest_versions(const Client& 
     std::vector<RawRange> ranges;
     ranges.reserve(some.size());
     for (const BytesView key : some) ranges.push_back(range_of(Space::rows, key, sequence));
-    auto rows = client.scan(ranges, 1, Fetch::rows);
-    if (!rows) return pass(rows);
+    auto rows = TRY(client.scan(ranges, 1, Fetch::rows));
     std::size_t at = 0;
-    for (RawRow& row : *rows) {
+    for (RawRow& row : rows) {
       while (!less(row.key, ranges[at].last)) ++at;  // the client has checked that each row is in a range
       if (newest[begin + at]) continue;              // an older version, from the next region
-      auto stored = stored_version(client, std::move(row));
-      if (!stored) return pass(stored);
-      newest[begin + at] = std::move(*stored);
+      auto stored = TRY(stored_version(client, std::move(row)));
+      newest[begin + at] = std::move(stored);
     }
   }
   return newest;
@@ -86,13 +84,12 @@ Result<std::optional<Bytes>> value_of(const Client& client, StoredVersion stored
   for (std::uint16_t index = 1; index < version.piece_count;) {
     const auto count = static_cast<std::uint16_t>(std::min<int>(kPiecesTogether, version.piece_count - index));
     const RawRange range{piece_key(version, index), piece_key(version, static_cast<std::uint16_t>(index + count))};
-    const auto rows = client.scan({&range, 1}, count, Fetch::rows);
-    if (!rows) return pass(rows);
-    if (rows->size() != count) {
+    const auto rows = TRY(client.scan({&range, 1}, count, Fetch::rows));
+    if (rows.size() != count) {
       if (is_forgotten(version, forgotten_below)) return std::nullopt;
       return client.named({Code::corrupt, fmt::format("a value of batch {} lacks a piece", version.sequence)});
     }
-    for (const RawRow& row : *rows) {
+    for (const RawRow& row : rows) {
       const auto piece = decode_piece(row.value, version.sequence);
       if (!piece) return client.named(piece.error());
       append(value, *piece);
@@ -104,14 +101,12 @@ Result<std::optional<Bytes>> value_of(const Client& client, StoredVersion stored
 
 Result<Marks> read_marks(const Client& client) {
   const std::array ranges{range_of(Space::announced, {}, ~Sequence{0}), range_of(Space::completed, {}, ~Sequence{0})};
-  auto rows = client.scan(ranges, 1, Fetch::keys);
-  if (!rows) return pass(rows);
+  auto rows = TRY(client.scan(ranges, 1, Fetch::keys));
   Marks marks;
-  for (RawRow& row : *rows) {
-    const auto stored = stored_version(client, std::move(row));
-    if (!stored) return pass(stored);
-    Sequence& mark = stored->version.space == Space::announced ? marks.announced : marks.completed;
-    mark = std::max(mark, stored->version.sequence);
+  for (RawRow& row : rows) {
+    const auto stored = TRY(stored_version(client, std::move(row)));
+    Sequence& mark = stored.version.space == Space::announced ? marks.announced : marks.completed;
+    mark = std::max(mark, stored.version.sequence);
   }
   return marks;
 }
@@ -129,15 +124,13 @@ Result<Page> Pager::next(RawRange range, std::uint32_t limit) {
     page.end = fences_.front();
     range.last = place_of(*page.end);
   }
-  auto rows = client_.scan({&range, 1}, limit, fetch_);
-  if (!rows) return pass(rows);
-  page.is_full = rows->size() >= limit;
+  auto rows = TRY(client_.scan({&range, 1}, limit, fetch_));
+  page.is_full = rows.size() >= limit;
   std::vector<Version> fences;
-  for (std::size_t i = 0; i < rows->size(); i += i < limit ? 1 : limit) {
-    auto stored = stored_version(client_, std::move((*rows)[i]));
-    if (!stored) return pass(stored);
-    if (i < limit) page.versions.push_back(std::move(*stored));
-    else fences.push_back(std::move(stored->version));
+  for (std::size_t i = 0; i < rows.size(); i += i < limit ? 1 : limit) {
+    auto stored = TRY(stored_version(client_, std::move(rows[i])));
+    if (i < limit) page.versions.push_back(std::move(stored));
+    else fences.push_back(std::move(stored.version));
   }
   fences_.insert(fences_.begin(), fences.begin(), fences.end());
   return page;
