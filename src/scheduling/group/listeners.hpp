@@ -16,8 +16,8 @@ namespace hanse::group {
 class Listeners {
  public:
   struct Audience {
-    bool all = false;          // that are connected
-    std::vector<NodeId> some;  // else
+    bool all = false;          // Send to all connected peers.
+    std::vector<NodeId> some;  // The recipients if `all` is false.
   };
 
   Listeners(const GroupConfig& config, const NodeId& self) { set_config(config, self); }
@@ -54,10 +54,10 @@ class Listeners {
 
  private:
   static constexpr TimeMs kPauseMs = 50, kRegularMs = 2'000;
-  static constexpr BlockNumber kBlocks = 256;  // not a time: on a quiet chain nobody asks for long
+  static constexpr BlockNumber kBlocks = 256;  // Measured in blocks, because requests are rare on an idle chain.
 
   std::set<NodeId> always_;
-  std::map<NodeId, BlockNumber> asked_at_;  // of connected peers: the last block here when they asked
+  std::map<NodeId, BlockNumber> asked_at_;  // The local height at each connected peer's last request.
   BlockNumber appended_ = 0;
   TimeMs told_at_ = 0, all_told_at_ = 0;
   bool has_new_block_ = false;

@@ -1,6 +1,6 @@
 // SPDX-License-Identifier: Apache-2.0
 // Copyright the Hanse authors
-// What connected members say of themselves in their statuses, beside how far they are: for operators alone.
+// Tracks the clocks and voting status that connected members report, for operators.
 #pragma once
 
 #include <algorithm>
@@ -15,7 +15,7 @@ namespace hanse::group {
 
 class PeerNotes {
  public:
-  // `clock_ms`: 0 where it does not say. A message on its way makes our clock seem ahead, by less than anybody minds.
+  // Records a status. `clock_ms` is 0 if the peer reports no time. Latency makes the local clock seem slightly ahead.
   void note(const NodeId& peer, TimeMs clock_ms, bool silent, TimeMs now) {
     const TimeMs ahead = std::clamp(now - std::max<TimeMs>(clock_ms, 0), -kClockAheadMsMax, kClockAheadMsMax);
     peers_[peer] = {clock_ms > 0 ? std::optional(ahead) : std::nullopt, silent};
@@ -27,7 +27,8 @@ class PeerNotes {
     return found != peers_.end() && found->second.silent;
   }
 
-  // Our clock before the middle one of the others; of two middle ones the nearer counts. None: nobody says.
+  // Returns the local clock's lead over the peers' median, or nothing if no peer reports its time. Of two middle
+  // values, the one closer to zero is used.
   std::optional<TimeMs> clock_ahead() const {
     std::vector<TimeMs> all;
     for (const auto& [peer, says] : peers_)
@@ -39,7 +40,7 @@ class PeerNotes {
   }
 
  private:
-  static constexpr TimeMs kClockAheadMsMax = 100ll * 366 * 86'400'000;  // what a peer says is added to other times
+  static constexpr TimeMs kClockAheadMsMax = 100ll * 366 * 86'400'000;  // Prevents overflow from a peer's time.
   struct Says {
     std::optional<TimeMs> clock_ahead;
     bool silent = false;

@@ -1,6 +1,6 @@
 // SPDX-License-Identifier: Apache-2.0
 // Copyright the Hanse authors
-// What the parts of a GroupCore begin with, made from what was durable.
+// Builds the initial state of a GroupCore's components from durable data.
 #pragma once
 
 #include "scheduling/group/group_core.hpp"
@@ -28,8 +28,7 @@ inline ordering::Limits replica_limits(const GroupLimits& limits) {
   return out;
 }
 
-// A node that is no member passes on nothing that its clients would hear of, and has no use for what peers bring: its
-// pool takes no transaction.
+// Returns the pool's configuration. A non-member can neither forward nor use transactions, so its pool accepts none.
 inline GroupConfig pool_config(GroupConfig config, const NodeId& self) {
   if (!is_member(config, self)) config.tx_gas_limit = 0;
   return config;

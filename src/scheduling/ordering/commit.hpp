@@ -1,14 +1,15 @@
 // SPDX-License-Identifier: Apache-2.0
 // Copyright the Hanse authors
-// The vote that every kind of consensus ends with: "this proposal gave this header here, and both are durable". A
-// quorum of equal ones is a Certificate. When a replica may say so, and how much a quorum is, depends on the kind.
+// The final vote of every consensus kind: the proposal produced this header, and both are durable at the voter. A
+// quorum of equal Commits is a Certificate. Each kind defines when a replica may vote and the size of a quorum.
 #pragma once
 
 #include "protocol/proposal.hpp"
 
 namespace hanse::ordering {
 
-struct GroupName {  // what every digest is bound to
+// Every digest is bound to this name.
+struct GroupName {
   Suite suite = Suite::standard;
   std::string chain_id;
   std::string group_id;
