@@ -29,7 +29,7 @@ void BlockWatch::extend(const fabric::Block& block) {
   for (const std::string& envelope : block.data->envelopes) {
     if (block.data->envelopes.size() == 1 && sequence() < history_.changes.size() &&
         envelope == history_.changes[sequence()])
-      ++link.sequence, link.last_config = height();
+      { ++link.sequence; link.last_config = height(); }
     else if (waiting_.erase(envelope) == 0)
       violations_.add("submitted-once", "block {} has an envelope that is flawed, repeated or unknown", height());
   }

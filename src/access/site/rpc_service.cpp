@@ -184,7 +184,7 @@ class RpcService final : public Service {
   }
 
   void tick() {
-    timer_.after(std::chrono::milliseconds(kTickMs), [this] { balancer_.advance(kTickMs), tick(); });
+    timer_.after(std::chrono::milliseconds(kTickMs), [this] { balancer_.advance(kTickMs); tick(); });
   }
 
   const ServiceConfig config_;

@@ -123,7 +123,7 @@ class SiteLink : public std::enable_shared_from_this<SiteLink> {
     if (!was_open) return false;
     side_.log.info("lost the link to {} at {}: {}", link_->peer().name(), link_->remote(), why.text);
     link_up_metric(side_.metrics, label_).add(-1);
-    meters_->queued.set(0), meters_->calls.set(0);
+    meters_->queued.set(0); meters_->calls.set(0);
     return true;
   }
 

@@ -86,7 +86,7 @@ struct Console::Impl {
 void Console::Impl::forget_old() {
   amop.forget_old_topics();
   const std::lock_guard lock(kept.mutex);
-  if (std::chrono::steady_clock::now() - kept.traced_at > kTraceKeptFor) kept.traced.clear(), kept.calls.reset();
+  if (std::chrono::steady_clock::now() - kept.traced_at > kTraceKeptFor) { kept.traced.clear(); kept.calls.reset(); }
 }
 
 void Console::Impl::handle(net::HttpRequest request, net::HttpReply reply) {

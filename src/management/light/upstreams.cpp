@@ -87,7 +87,7 @@ void Upstream::post(const Request& request, net::HttpClient::Callback callback) 
 Result<std::string> Upstream::ask(const Request& request) {
   std::string result;
   const auto asked = query_many(
-      1, [&](std::size_t) { return request; }, [&](const std::string& text) { return result = text, Result<void>(); });
+      1, [&](std::size_t) { return request; }, [&](const std::string& text) { result = text; return Result<void>(); });
   if (!asked) return pass(asked);
   return result;
 }
@@ -116,7 +116,7 @@ void Upstream::report(const Error& error) {
   const Time now = Clock::now();
   if (error.code != Code::refused) demoted_until_ = now + kLastInLine;
   if (error.text == reported_ && now < quiet_until_) return;
-  reported_ = error.text, quiet_until_ = now + kRepeatAfter;
+  reported_ = error.text; quiet_until_ = now + kRepeatAfter;
   if (error.code == Code::refused) return log_.info("upstream {} refuses: {}", name_, error.text);
   if (error.code == Code::older_data) return log_.warn("upstream {} is behind: {}", name_, error.text);
   const bool is_down =

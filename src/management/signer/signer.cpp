@@ -57,7 +57,7 @@ Transaction read_web3(rpc::Params& params) {
 Transaction read_native(rpc::Params& params) {
   Transaction tx = read_fields(params);
   tx.kind = TransactionKind::native;
-  tx.chain_text = params.text(1, "chain"), tx.group_text = params.text(2, "group");
+  tx.chain_text = params.text(1, "chain"); tx.group_text = params.text(2, "group");
   tx.block_limit = params.integer(3, "block limit");
   if (params.has(4)) tx.abi = params.text(4, "abi");
   return tx;
@@ -187,7 +187,7 @@ void Signer::Impl::serve_beside(Caller caller, net::HttpRequest request, net::Ht
   const auto leave = [this] {
     if (--at_devices == 0) at_devices.notify_all();
   };
-  if (++at_devices > kAtDevicesMax || is_stopping) return busy(reply), leave();
+  if (++at_devices > kAtDevicesMax || is_stopping) { busy(reply); return leave(); }
   device_threads->next().post([this, busy, leave, caller = std::move(caller), request = std::move(request),
                                reply = std::move(reply)]() mutable {
     is_stopping ? busy(reply) : serve(caller, request, std::move(reply));

@@ -137,7 +137,7 @@ Result<Summary> read_back(const LedgerView& view, const Origin& origin, const Li
     return {};
   };
   auto summary = check_file(origin, file, Depth::contents, compare);
-  if (summary) summary->last = last, summary->transaction_count = transaction_count;
+  if (summary) { summary->last = last; summary->transaction_count = transaction_count; }
   return summary;
 }
 
@@ -204,8 +204,8 @@ Result<Moved> write_archive(ledger::Ledger& ledger, const Origin& origin, const 
                                             : read_back(*view, origin, *next, first, std::min(last, next->last)));
     TRY(sync_path(request.folder));
     TRY(write_first_whole(ledger, file.last + 1, before_move));
-    moved.first_whole = file.last + 1, moved.block_count += file.last + 1 - first;
-    ++moved.file_count, moved.transaction_count += file.transaction_count, moved.bytes += file.bytes;
+    moved.first_whole = file.last + 1; moved.block_count += file.last + 1 - first;
+    ++moved.file_count; moved.transaction_count += file.transaction_count; moved.bytes += file.bytes;
   }
   return moved;
 }

@@ -41,7 +41,7 @@ struct SentQuery {
     if (!job || !job->is_agreed()) return false;
     const auto ended = std::exchange(job, nullptr);
     auto result = checked_query_result(prepared.query.kind, ended->answer().result);
-    if (!result) return ended->reject(), false;
+    if (!result) { ended->reject(); return false; }
     ended->accept();
     prepared.finish(std::move(result));
     return true;

@@ -87,7 +87,7 @@ class Round {
       const std::size_t own = block_.parallel.threads;
       kept = std::max<std::size_t>(1, heavy.size() * own / (own + executors_.capacity(JobKind::part)));
     }
-    for (std::size_t i = heavy.size(); i-- > kept;) queued_.push_back(heavy[i]), heavy[i]->is_queued = true;
+    for (std::size_t i = heavy.size(); i-- > kept;) { queued_.push_back(heavy[i]); heavy[i]->is_queued = true; }
   }
 
   // What finds no thread waits for one of this round's, if the node executes nothing. Else it is the node's.
@@ -133,7 +133,7 @@ class Round {
     job->accept();
     if (shared_ != nullptr)
       for (const Receipt& receipt : result->receipts) shared_->charge(receipt);
-    block_.run_us += done.run_us, block_.wait_us += done.wait_us;
+    block_.run_us += done.run_us; block_.wait_us += done.wait_us;
     task.result = std::move(*result);
     task.took = *job->answered_after();
     executors_.parts_elsewhere.add();

@@ -14,7 +14,7 @@ constexpr TimeMs kSilencesUntilResigning = 3;
 
 bool Pair::Impl::lead() {
   if (!known.row || known.row->life != candidate.life)
-    return resign(fmt::format("{} has taken over", known.row ? known.row->primary : "nobody")), false;
+    { resign(fmt::format("{} has taken over", known.row ? known.row->primary : "nobody")); return false; }
   bool has_more = false;
   if (standby && !standby->is_lost) {
     const auto sent = replicator->send_range();

@@ -121,7 +121,7 @@ void Pair::Impl::handle_input(Result<Revision>& answer) {
 Result<void> Pair::Impl::write_marks(StoreMark::State state, std::uint64_t term) {
   auto store = stores.begin();
   for (auto& [group, mark] : candidate.stores) {
-    mark.state = state, mark.term = term, mark.pair = known.row->pair;
+    mark.state = state; mark.term = term; mark.pair = known.row->pair;
     TRY(write_mark(**store++, mark));
   }
   return {};

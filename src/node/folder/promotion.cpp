@@ -32,7 +32,7 @@ Result<void> with_store(const NodeConfig& config, const GroupFolder& group, cons
 Result<void> check_has_ledger(const StorePlace& place, const kv::KvStore& store, const StoreMark& mark) {
   bool has_rows = false;
   auto scanned =
-      store.snapshot()->scan({}, Bytes{kv::kFormatTag}, [&](BytesView, BytesView) { return has_rows = true, false; });
+      store.snapshot()->scan({}, Bytes{kv::kFormatTag}, [&](BytesView, BytesView) { has_rows = true; return false; });
   if (!scanned || (has_rows && mark.state != StoreMark::State::incomplete)) return scanned;
   return fail(Code::refused, "{} is {} and cannot lead: promote the other process, or restore a backup", place.folder,
               has_rows ? "half a copy" : "empty");

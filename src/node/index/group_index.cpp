@@ -145,7 +145,7 @@ Result<void> visit_transactions(const Node& node, std::span<const index::Positio
 
 void GroupIndex::open(IndexConfig config, Node node, Log log) {
   if (config.depth == IndexDepth::off) return;
-  config_ = std::move(config), node_ = std::move(node), log_ = std::move(log);
+  config_ = std::move(config); node_ = std::move(node); log_ = std::move(log);
   const std::lock_guard lock(mutex_);
   progress_ = {.depth = config_.depth};
   is_open_ = true;
@@ -205,7 +205,7 @@ void GroupIndex::run() {
     const std::string stall_reason = is_current ? "" : is_current.error().text;
     if (!stall_reason.empty() && stall_reason != progress_.stall_reason && is_open_)
       log_.warn("the index does not go on: {}", stall_reason);
-    if (is_open_) progress_.number = head_ ? head_->number : 0, progress_.stall_reason = stall_reason;
+    if (is_open_) { progress_.number = head_ ? head_->number : 0; progress_.stall_reason = stall_reason; }
     lock.unlock();
     serve(std::move(jobs), is_current);
     lock.lock();
@@ -214,7 +214,7 @@ void GroupIndex::run() {
   lock.unlock();
   serve(std::move(left), fail(Code::unreachable, "the group is stopping"));
   if (store_) store_->settle();
-  store_.reset(), head_.reset();
+  store_.reset(); head_.reset();
 }
 
 void GroupIndex::serve(std::deque<Job> jobs, const Result<bool>& is_current) {
@@ -226,7 +226,7 @@ void GroupIndex::serve(std::deque<Job> jobs, const Result<bool>& is_current) {
 }
 
 Result<void> GroupIndex::open_store() {
-  store_.reset(), head_.reset();
+  store_.reset(); head_.reset();
   auto opened = TRY(config_.folder.empty() ? kv::open_memory() : kv::open_rocksdb(config_.folder, kStoreMemory));
   store_ = std::move(opened);
   const auto head = TRY(index::read_head(*store_->snapshot()));
@@ -281,7 +281,7 @@ Result<void> GroupIndex::add_blocks(BlockNumber last) {
     if (!block) return pass(block);
     if (block->header.parent_hash != head.hash) break;  // the next look begins anew
     TRY(add_block(node_, *block, config_.depth, log_, batch));
-    head.number = block->header.number, head.hash = block->hash;
+    head.number = block->header.number; head.hash = block->hash;
   }
   // Not synced: what a power cut takes is read again.
   auto written = store_->write(std::move(batch).rows(head), false);

@@ -160,7 +160,7 @@ Result<void> NodeProcess::Impl::start_group(const GroupFolder& group) {
   auto started = slot.start(settings, group, *share, network_of(group.id), executors ? &*executors : nullptr,
                             failover ? &failover->pair() : nullptr);
   if (started && own_gateway) started = own_gateway->add_group(slot.for_gateway());
-  if (!started) return slot.stop(), started;
+  if (!started) { slot.stop(); return started; }
   site_ports->with_gateway_hub([&](site::GatewayHub& hub) { hub.start_group(group.id, slot.for_gateway().node_id); });
   if (!rpc) return {};
   rpc->add_group(slot.for_rpc());

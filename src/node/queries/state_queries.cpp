@@ -150,7 +150,7 @@ void tell(const RunWatcher& watcher, const executor::CallRequest& call, const Ca
                    .selector = selector_of(call.input),
                    .gas_used = answer.gas_used,
                    .succeeded = answer.status == 0};
-  if (!report.succeeded) report.output = answer.output, report.message = answer.message;
+  if (!report.succeeded) { report.output = answer.output; report.message = answer.message; }
   if (was_heard) report.console = console.runs().back();
   watcher(report);
 }

@@ -126,7 +126,7 @@ Fault of_part(std::optional<commitment::Owner> owner, void (*change)(commitment:
     for (std::size_t i = 0; i < answer.parts.size(); ++i)
       if (owner ? answer.parts[i].branch.empty() && std::get<AskParts>(question.what).parts[i].owner == *owner
                 : !answer.parts[i].branch.empty())
-        return change(answer.parts[i]), true;
+        { change(answer.parts[i]); return true; }
     return false;
   };
 }
@@ -159,7 +159,7 @@ std::map<std::string, Fault> planted_faults() {
        [](Answer& answer, Question question, TestChain& chain) {
          if (answer.parts.empty()) return false;
          question.number = 3;
-         return answer = Server(2'000).answer(chain.ledger->view(), question, 0), true;
+         answer = Server(2'000).answer(chain.ledger->view(), question, 0); return true;
        }},
       {"parts that nobody asked for",
        [](Answer& answer, auto&&...) {

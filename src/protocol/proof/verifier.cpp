@@ -116,7 +116,7 @@ Result<Transaction> transaction_in(Suite suite, BytesView leaf) {
   if (!to.empty()) tx.to = Address::of(to);
   tx.value = reader.read_u256();
   tx.input = to_bytes(reader.read_bytes());
-  reader.leave_list(), reader.finish();
+  reader.leave_list(); reader.finish();
   if (reader.failed() || (tx.to && to.size() != Address::kSize)) return wrong("the leaf of a transaction is malformed");
   return tx;
 }
@@ -133,7 +133,7 @@ Result<ProvenReceipt> receipt_in(BytesView leaf) {
     reader.leave_list();
     log.data = to_bytes(reader.read_bytes());
   }
-  reader.leave_list(), reader.leave_list(), reader.finish();
+  reader.leave_list(); reader.leave_list(); reader.finish();
   if (reader.failed()) return wrong("the leaf of a receipt is malformed");
   return receipt;
 }
@@ -184,7 +184,7 @@ Result<ProvenHeader> Members::follow(const EpochEnd& end) {
           std::tie(config_.suite, config_.chain_id, config_.group_id))
     return wrong("block {} names a configuration of another group, or a sealer with a weight that none can have",
                  number);
-  config_ = std::move(*next), first_number_ = number + 1;
+  config_ = std::move(*next); first_number_ = number + 1;
   return last;
 }
 

@@ -235,7 +235,7 @@ Result<SiteChange> plan_add_service(const std::string& folder, Role role, std::u
   const auto authority = TRY(SiteAuthority::open(home.folder));
   std::size_t number = 0, count = 0;
   for (const std::string& name : certified_names(home.folder))
-    if (const auto present = number_in_name(name, role)) number = std::max(number, *present + 1), ++count;
+    if (const auto present = number_in_name(name, role)) { number = std::max(number, *present + 1); ++count; }
   if (count >= kServiceCountMax) return fail(Code::bad_config, "a node takes {} services of a role", kServiceCountMax);
   PortAllocator ports(first_port != 0 ? first_port : default_site_port(home.config), ports_beside(home.folder), busy);
   SiteChange change;

@@ -58,15 +58,15 @@ Result<node::index::Found> newest_in_chain(const Call& call, Position before, st
                         std::min({head.number, block_of(before), call.arguments.number_or("block", head.number)});
   Found found;
   for (BlockNumber number = highest; number >= lowest; --number) {
-    if (highest - number == kBlocksLookedAtMax) return found.older = position_of(number + 1), found;
+    if (highest - number == kBlocksLookedAtMax) { found.older = position_of(number + 1); return found; }
     const auto block = call.ask(port::GetBlock{number});
     if (!block && block.error().code == Code::not_supported && number < highest)
-      return found.older = position_of(number + 1) - 1, found;
+      { found.older = position_of(number + 1) - 1; return found; }
     if (!block) return pass(block);
     for (auto place = static_cast<std::uint32_t>(block->transaction_hashes.size()); place-- > 0;) {
       const Position position = position_of(number, place);
       if (position >= before) continue;
-      if (found.positions.size() == count) return found.older = position + 1, found;
+      if (found.positions.size() == count) { found.older = position + 1; return found; }
       found.positions.push_back(position);
     }
   }
@@ -101,12 +101,12 @@ Result<std::shared_ptr<const std::vector<rpc::TracedCall>>> traced_calls(const C
   const auto view = TRY(call.ask(port::GetTransaction{hash}));
   const std::string name = to_hex(hash) + to_hex(view.block_hash);
   std::unique_lock lock(call.kept.mutex);
-  if (call.kept.traced == name) return call.kept.traced_at = std::chrono::steady_clock::now(), call.kept.calls;
+  if (call.kept.traced == name) { call.kept.traced_at = std::chrono::steady_clock::now(); return call.kept.calls; }
   lock.unlock();
   const auto text = call.ask(port::TraceTransaction{hash, {.tracer = port::TracerKind::calls, .timeout_ms = 30'000}});
   auto calls = TRY(text ? rpc::list_calls(*text) : pass(text));
   lock.lock();
-  call.kept.traced = name, call.kept.traced_at = std::chrono::steady_clock::now();
+  call.kept.traced = name; call.kept.traced_at = std::chrono::steady_clock::now();
   return call.kept.calls = std::make_shared<const std::vector<rpc::TracedCall>>(std::move(calls));
 }
 

@@ -115,7 +115,7 @@ bool eventually(const Condition& holds) {
 }
 
 inline bool flushes(KvStore& store) {
-  return eventually([&] { return store.settle(), store.memory().write_buffer_bytes == 0; });
+  return eventually([&] { store.settle(); return store.memory().write_buffer_bytes == 0; });
 }
 
 }  // namespace hanse::kv::tikv
