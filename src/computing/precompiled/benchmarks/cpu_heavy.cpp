@@ -32,10 +32,10 @@ Result<void> sort(Call& call) {
   return {};
 }
 
-constexpr Function kFunctions[] = {{"sort(uint256,uint256)", 0, sort}};
+constexpr Function kCpuHeavyFunctions[] = {{"sort(uint256,uint256)", 0, sort}};
 
 }  // namespace
 
-Contract cpu_heavy() { return {built_in(0x5200), kFunctions, Feature::native_rules}; }
+Contract cpu_heavy() { return {built_in(0x5200), kCpuHeavyFunctions, Feature::native_rules}; }
 
 }  // namespace hanse::precompiled

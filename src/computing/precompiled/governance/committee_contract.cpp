@@ -229,7 +229,7 @@ Result<void> get_contract(Call& call) {
   return {};
 }
 
-constexpr Function kFunctions[] = {
+constexpr Function kCommitteeFunctions[] = {
     {"createUpdateGovernorProposal(address,uint32,uint256)", 0, propose_governor},
     {"createSetRateProposal(uint8,uint8,uint256)", 0, propose_rates},
     {"createUpgradeVoteComputerProposal(address,uint256)", 0, propose_vote_computer},
@@ -252,6 +252,6 @@ constexpr Function kFunctions[] = {
 
 }  // namespace
 
-Contract committee_manager() { return {kCommitteeManager, kFunctions, Feature::governance, kConfigMeeting}; }
+Contract committee_manager() { return {kCommitteeManager, kCommitteeFunctions, Feature::governance, kConfigMeeting}; }
 
 }  // namespace hanse::precompiled

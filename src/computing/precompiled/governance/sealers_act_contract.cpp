@@ -168,7 +168,7 @@ Result<void> tell_act(Call& call) {
   return {};
 }
 
-constexpr Function kFunctions[] = {
+constexpr Function kSealersActFunctions[] = {
     {"carryOutAct(string,bytes[])", 0, carry_out, false, true},
     {"checkAct(string,bytes[])", 0, check, false, true},
     {"actCount()", 0, tell_count, false, true},
@@ -177,6 +177,6 @@ constexpr Function kFunctions[] = {
 
 }  // namespace
 
-Contract sealers_acts() { return {built_in(0x1005), kFunctions, Feature::system_contracts}; }
+Contract sealers_acts() { return {built_in(0x1005), kSealersActFunctions, Feature::system_contracts}; }
 
 }  // namespace hanse::precompiled

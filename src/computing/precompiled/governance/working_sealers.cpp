@@ -85,11 +85,11 @@ Result<void> claim_seat(Call& call) {
   return plan_config_of_sealers(call, std::move(next));
 }
 
-constexpr Function kFunctions[] = {{kRotateSignature, 0, claim_seat}};
+constexpr Function kWorkingSealersFunctions[] = {{kRotateSignature, 0, claim_seat}};
 
 }  // namespace
 
-Contract working_sealer_manager() { return {kWorkingSealerManager, kFunctions, Feature::rpbft, kConfigMeeting}; }
+Contract working_sealer_manager() { return {kWorkingSealerManager, kWorkingSealersFunctions, Feature::rpbft, kConfigMeeting}; }
 
 // A lone candidate has nobody to give way to.
 void end_missed_turn(const GroupConfig& config, BlockNumber number, TimeMs time_ms, state::Journal& journal) {

@@ -131,13 +131,13 @@ Result<void> get_status(Call& call) {
 Result<void> zero(Call& call) { return answer(call, 0); }
 Result<void> no_committee(Call&) { return fail(Code::refused, "Get committee failed."); }
 
-constexpr Function kFunctions[] = {
+constexpr Function kAccountsFunctions[] = {
     {"setAccountStatus(address,uint8)", 0, either<set_status, no_committee>, true},
     {"getAccountStatus(address)", 0, either<get_status, zero>},
 };
 
 }  // namespace
 
-Contract account_manager() { return {built_in(0x10003), kFunctions, Feature::system_contracts}; }
+Contract account_manager() { return {built_in(0x10003), kAccountsFunctions, Feature::system_contracts}; }
 
 }  // namespace hanse::precompiled

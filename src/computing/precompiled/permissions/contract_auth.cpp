@@ -175,7 +175,7 @@ Result<void> not_governed(Call& call) {
 }
 
 // What the committee alone may do, it does without calling here.
-constexpr Function kFunctions[] = {
+constexpr Function kContractAuthFunctions[] = {
     {"getAdmin(address)", 0, either<get_admin, zero>},
     {"resetAdmin(address,address)", 0, not_authorised},
     {"setMethodAuthType(address,bytes4,uint8)", 0, either<set_method_rule, not_authorised>, true},
@@ -196,6 +196,6 @@ constexpr Function kFunctions[] = {
 
 }  // namespace
 
-Contract contract_auth() { return {built_in(0x1005), kFunctions, Feature::system_contracts}; }
+Contract contract_auth() { return {built_in(0x1005), kContractAuthFunctions, Feature::system_contracts}; }
 
 }  // namespace hanse::precompiled
