@@ -1,7 +1,7 @@
 // SPDX-License-Identifier: Apache-2.0
 // Copyright the Hanse authors
-// A chain from the requests of the organisations that begin it. Each of them assembles it by itself: the same requests
-// give the same genesis, in whatever order they are named and whichever machine reads them. A value.
+// Builds a chain from the requests of its founding organisations. Each of them runs this pure function independently:
+// the same requests give the same genesis in any order and on any machine.
 #pragma once
 
 #include "management/admin/chain/chain_config.hpp"
@@ -21,9 +21,8 @@ struct Assembly {
   Invitation chain;                // the peers are all of them
 };
 
-// Every organisation has one vote in the committee, however many nodes it has. Chain and groups of `plan` are those
-// that every request must name; its time and its counts of nodes do not matter. Errors: bad_config, which names the
-// files that do not fit together.
+// Gives each organisation one committee vote, however many nodes it has. Every request must name the chain and groups
+// of `plan`, whose time and node counts are ignored. Errors: bad_config, which names the conflicting files.
 Result<Assembly> assemble(ChainPlan plan, std::vector<SavedRequest> requests);
 
 }  // namespace hanse::admin

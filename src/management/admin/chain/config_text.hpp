@@ -1,6 +1,6 @@
 // SPDX-License-Identifier: Apache-2.0
 // Copyright the Hanse authors
-// Changes to a config.ini that leave everything else as its author wrote it. Values.
+// Pure functions that edit values in a config.ini and preserve the rest of the text.
 #pragma once
 
 #include <optional>
@@ -20,8 +20,8 @@ struct ConfigEdit {
   std::optional<std::string> value;  // none: the key is removed, and its section if that leaves it empty
 };
 
-// Takes and gives a file's bytes. A new key follows that of the edit before it. CRLF and UTF-8's byte-order mark stay;
-// UTF-16 becomes UTF-8. `name` stands in errors: bad_encoding.
+// Applies the edits to a file's bytes. A new key follows the previous edit's key. CRLF and a UTF-8 byte-order mark are
+// preserved; UTF-16 becomes UTF-8. `name` appears in error messages. Errors: bad_encoding.
 Result<std::string> edit_config(std::string_view saved, std::string_view name, const std::vector<ConfigEdit>& edits);
 
 }  // namespace hanse::admin

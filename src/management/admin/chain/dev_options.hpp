@@ -1,7 +1,6 @@
 // SPDX-License-Identifier: Apache-2.0
 // Copyright the Hanse authors
-// What the command line of `hanse dev` asks for, and the chain that follows from it. Names and meanings are anvil's
-// where anvil has the option.
+// The options of `hanse dev`, and the chain derived from them. Options that anvil also has keep its names and meanings.
 #pragma once
 
 #include <optional>
@@ -21,11 +20,11 @@ struct DevOptions {
   std::string folder;  // empty: a temporary one, removed at the end
   bool no_open = false, quiet = false;
 
-  // Of the chain, when it is made.
+  // These apply when the chain is created.
   std::optional<std::uint64_t> chain_id, gas_limit, account_count, balance;
   std::optional<std::string> mnemonic;
 
-  // Of a chain that this process makes alone and keeps in memory.
+  // These apply to a single-node, in-memory chain.
   double block_time_s = 0;
   std::optional<std::uint64_t> timestamp_s;
   std::string state_file, load_file, dump_file;
@@ -40,7 +39,7 @@ struct DevOptions {
 Result<std::vector<KeyPair>> accounts_of(const DevOptions& options);
 Result<ChainPlan> chain_of(const DevOptions& options, const std::vector<KeyPair>& accounts);
 Result<node::DevelopmentPlan> development_of(const DevOptions& options, const std::vector<KeyPair>& accounts);
-// Whether the chain that the folder holds is the one that is asked for.
+// Fails unless the existing chain, whose genesis is `kept`, matches the options.
 Result<void> check_kept(const DevOptions& options, const std::vector<KeyPair>& accounts, const Genesis& kept);
 
 }  // namespace hanse::admin

@@ -1,7 +1,7 @@
 // SPDX-License-Identifier: Apache-2.0
 // Copyright the Hanse authors
-// What `hanse group` changes in the folder of a node, and how a running node is made to follow. Each file is replaced
-// whole, in an order that leaves a folder from which the node starts; a command that was broken off is run again.
+// Changes a node's files for `hanse group` and has a running node apply them. Each file is replaced atomically, in an
+// order that always lets the node start. An interrupted command can be run again.
 #pragma once
 
 #include "management/admin/chain/local_node.hpp"
@@ -11,14 +11,14 @@
 
 namespace hanse::admin {
 
-// With which a node and its owner take part in new groups of a suite: those of an earlier group, or else new ones.
+// The keys that a node and its owner use in new groups of a suite. An earlier group's keys are reused if there are any.
 struct FoundingKeys {
   KeyPair node, governor;
   std::string governor_link;  // the file of an organisation's account, which is not copied
 };
 Result<FoundingKeys> founding_keys(const LocalNode& node, Suite suite);
 
-// Also one that lies in groups/ and is not listed; none: the node has no folder of it.
+// Finds the group, even if it is in groups/ but not listed. Returns nothing if the node has no directory for it.
 Result<std::optional<node::GroupFolder>> group_folder(const LocalNode& node, const std::string& id);
 
 // Errors: refused (the node has another group of that id, has removed this one, or would not let a member in).

@@ -1,9 +1,8 @@
 // SPDX-License-Identifier: Apache-2.0
 // Copyright the Hanse authors
-// What a node has to know to take part in a chain: how each group began, whose certificates its members show, and where
-// they are. Whoever begins a chain assembles it; who joins later is given it by a member, as one text (docs/WIRE.md
-// §4.2). It is not signed: members compare the digest of a genesis by other means, and a wrong address or authority
-// opens no group to anybody. A value.
+// An invitation is what a node needs to join a chain: each group's genesis and the members' CAs and addresses. Founders
+// assemble it; later members receive it as text (docs/WIRE.md §4.2). It is not signed: members compare genesis digests
+// out of band, and a wrong address or CA grants no access to a group.
 #pragma once
 
 #include <string>
@@ -21,11 +20,11 @@ struct Invitation {
 };
 
 std::string to_text(const Invitation& invitation);
-// `name` stands in errors: bad_config, bad_certificate.
+// Parses an invitation. `name` appears in error messages. Errors: bad_config, bad_certificate.
 Result<Invitation> read_invitation(std::string_view saved, const std::string& name);
 
-// The first 40 digits of the SHA-256 of the canonical text, in ten groups of four: short enough to be read out, and too
-// long for somebody in between to find two texts that share it.
+// Returns the first 40 digits of the canonical text's SHA-256, in ten groups of four. That is short enough to read
+// aloud, and too long for a man in the middle to find a collision.
 std::string spoken_digest(const Genesis& genesis);
 
 }  // namespace hanse::admin

@@ -1,8 +1,7 @@
 // SPDX-License-Identifier: Apache-2.0
 // Copyright the Hanse authors
-// How an organisation asks for a node's place in a chain: one text with public things only (docs/WIRE.md §4.1), signed
-// by the node's keys and by the accounts that govern for the organisation. So nobody changes it on its way, and nobody
-// names a key that is another's. A value.
+// An organisation's request to add a node to a chain (docs/WIRE.md §4.1). It holds only public data. The node's keys
+// and the organisation's governor accounts sign it, which prevents tampering and proves possession of the keys.
 #pragma once
 
 #include <span>
@@ -43,9 +42,10 @@ Result<void> check_organisation_name(std::string_view name);
 // host:port, for others to dial. Errors: bad_config.
 Result<void> check_address(std::string_view address);
 
-// Keys stand in the order of the groups. Errors: those of read_request, which reads the text back.
+// Returns the signed text. `keys` is in group order. Errors: those of read_request(), which checks the result.
 Result<std::string> sign_request(const NodeRequest& request, std::span<const GroupKeys> keys);
-// `name` stands in errors: bad_config, bad_certificate, bad_signature (it was changed after it was signed).
+// Parses and verifies a request. `name` appears in error messages. Errors: bad_config, bad_certificate, bad_signature
+// (modified after signing).
 Result<NodeRequest> read_request(std::string_view saved, const std::string& name);
 
 }  // namespace hanse::admin

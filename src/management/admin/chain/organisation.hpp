@@ -21,7 +21,7 @@ struct Organisation {
   x509::Identity authority;
 };
 
-// With an account for each of the suites. Errors: bad_config, io.
+// Creates the directory, with a governor account for each suite. Errors: bad_config, io.
 Result<void> write_organisation(const std::string& folder, const std::string& name, const std::vector<Suite>& suites);
 Result<Organisation> load_organisation(const std::string& folder);
 std::string governor_file(Suite suite);  // "governor.pem"
@@ -29,9 +29,8 @@ std::string governor_file(Suite suite);  // "governor.pem"
 struct RequestedNode {
   std::string folder, request_file;
 };
-// Makes the next node of the organisation, for `plan`'s chain and groups, and the request that it be let in. `host` is
-// where the others reach it. An account that the organisation lacks for the suite of a group is made. Errors:
-// bad_config, io.
+// Creates the organisation's next node for the chain and groups of `plan`, its request to join, and any missing
+// governor account. `host` is where other organisations reach the node. Errors: bad_config, io.
 Result<RequestedNode> request_node(const Organisation& organisation, ChainPlan plan, const std::string& host,
                                    TimeMs now_ms, std::span<const KeyPair> node_keys = {},  // by suite; none: new ones
                                    std::size_t first_index = 0);

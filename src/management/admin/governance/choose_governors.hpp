@@ -1,18 +1,18 @@
 // SPDX-License-Identifier: Apache-2.0
 // Copyright the Hanse authors
-// Who is to govern a group that gets a committee: accounts that somebody names, or the owner of each sealer with a key
-// in that node's folder, as `hanse chain new` makes it.
+// Selects the governors of a new committee: named accounts, or each sealer's owner, whose key is in the node's
+// directory as `hanse chain new` creates it.
 #pragma once
 
 #include "management/admin/governance/local_group.hpp"
 
 namespace hanse::admin {
 
-// The account that governs for a node's owner. Its key is made where there is none.
+// Returns the governor account of a node's owner, and creates its key if it is missing.
 Result<Address> governing_account(const node::GroupFolder& group);
 
-// `named`: ADDRESS or ADDRESS:WEIGHT each; without names the owners of all sealers. Refused: not all of them are in the
-// folder.
+// Each entry of `named` is ADDRESS or ADDRESS:WEIGHT. If it is empty, the owners of all sealers are chosen. Errors:
+// refused (a sealer is not in the directory).
 Result<std::vector<Governor>> choose_governors(const LocalGroup& group, std::span<const std::string> named);
 
 }  // namespace hanse::admin

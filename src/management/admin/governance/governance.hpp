@@ -1,7 +1,6 @@
 // SPDX-License-Identifier: Apache-2.0
 // Copyright the Hanse authors
-// The committee of a group as the commands reach it, and the governance keys that lie in a chain's folder: one for each
-// node, at node<i>/groups/<id>/governor.pem.
+// A client of a group's committee. Each node's governance key is stored at node<i>/groups/<id>/governor.pem.
 #pragma once
 
 #include <span>
@@ -30,8 +29,7 @@ Result<std::uint64_t> ask_proposal_count(GroupClient& group);
 Result<std::uint64_t> ask_last_proposal(GroupClient& group, const ProposedChange& about);  // 0: there was none
 Result<NumberedProposal> ask_proposal(GroupClient& group, const Committee& committee, std::uint64_t id);  // not_found
 
-// Whose keys sign for the committee: one account that is named, or without a name the governors whose keys lie in the
-// folders of `nodes`.
+// Selects the signing keys: one named account, or by default the governor keys in the directories of `nodes`.
 struct Signers {
   std::string from, accounts;  // as for `hanse contract send`
   const std::vector<LocalNode>& nodes;
@@ -55,11 +53,11 @@ struct WantedVote {
   std::uint64_t id = 0;
   bool agrees = true;
 };
-// Keys that have voted are passed over.
+// Votes on the proposal, skipping keys that have already voted.
 Result<NumberedProposal> vote(GroupClient& group, const Committee& committee, std::span<const KeyPair> keys,
                               const WantedVote& wanted);
 Result<void> withdraw(GroupClient& group, const KeyPair& key, std::uint64_t id);
-// Asks for others to sign for the governor of these keys. False: more of its signers have to ask for the same.
+// Requests new signers for the governor of these keys. Returns false if more of its signers must request the same.
 Result<bool> set_signers(GroupClient& group, std::span<const KeyPair> keys, const Governor& wanted);
 
 // "tx_count_limit = 2000", "node 04ab12cd… observes".

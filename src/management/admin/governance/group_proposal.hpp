@@ -14,8 +14,8 @@ namespace hanse::admin {
 std::vector<ProposedChange> founding_changes(const Genesis& genesis);
 std::optional<std::string> founding_words(const ProposedChange& change);  // none: it is about a real account
 
-// The last proposal of this very genesis, whatever became of it; none: the id is free. Errors: refused (a proposal of
-// another genesis has the id).
+// Returns the latest proposal for this genesis, whatever its status, or nothing if the id is free. Errors: refused (a
+// proposal for another genesis has the id).
 Result<std::optional<NumberedProposal>> find_founding(GroupClient& group, const Committee& committee,
                                                       const Genesis& genesis);
 

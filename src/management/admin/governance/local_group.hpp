@@ -22,11 +22,11 @@ struct LocalGroup {
   bool has_sealer(const NodeId& node) const;
 };
 
-// `id` empty: the first group. Errors: unreachable (no node of the folder runs).
+// Finds group `id`, or the first group if `id` is empty. Errors: unreachable (no node of the directory is running).
 Result<LocalGroup> find_local_group(const std::string& folder, const std::string& id);
 
-// The node keys of the folder's sealers that run. Refused: a node of the folder is of a version that cannot carry out
-// acts of the sealers. Whoever signs one says that his node can; one that cannot would be lost to the group.
+// Returns the node keys of the directory's running sealers. Errors: refused, if a local node's version cannot execute
+// sealer acts. Signing an act asserts that the node can; otherwise the group would lose that node.
 Result<std::vector<KeyPair>> keys_of_sealers(const LocalGroup& group);
 
 }  // namespace hanse::admin

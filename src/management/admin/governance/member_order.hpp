@@ -1,6 +1,6 @@
 // SPDX-License-Identifier: Apache-2.0
 // Copyright the Hanse authors
-// One change of a group's members, by whoever may make it: anybody, or the committee that governs the group.
+// Submits one membership change, either directly or through the committee if the group has one.
 #pragma once
 
 #include <optional>
@@ -23,7 +23,8 @@ struct OpenProposal {
   std::string votes;  // how it stands, and who has not voted
 };
 
-// None: it is done. Errors: refused, by the contract or because no key of a governor is here.
+// Returns the open proposal, or nothing if the change is complete. Errors: refused (by the contract, or no governor key
+// is available).
 Result<std::optional<OpenProposal>> change_member(const MemberOrder& order, const Signers& signers);
 
 }  // namespace hanse::admin

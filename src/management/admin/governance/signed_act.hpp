@@ -1,7 +1,7 @@
 // SPDX-License-Identifier: Apache-2.0
 // Copyright the Hanse authors
-// An act of the sealers (computing/precompiled/governance/sealers_act.hpp) on its way from one operator to the next: a text file
-// with the act and the signatures that it has so far, and what a running group says about it.
+// The text file in which operators pass around a sealer act (computing/precompiled/governance/sealers_act.hpp) to
+// collect signatures, and the calls that check and submit the act.
 #pragma once
 
 #include <map>
@@ -23,10 +23,10 @@ struct SignedAct {
 // Errors: io, bad_encoding, bad_config, which names file, line and key.
 Result<SignedAct> parse_signed_act(std::string_view saved, const std::string& name);
 Result<SignedAct> load_signed_act(const std::string& path);
-// Signatures of several files under one act. Refused: another file has another act.
+// Merges the signatures of several files. Errors: refused (the files contain different acts).
 Result<SignedAct> load_signed_acts(const std::vector<std::string>& paths);
 
-// How many acts the group has carried out. not_supported: the node is of a version that knows none.
+// Returns the number of acts that the group has executed. Errors: not_supported (the node's version has no acts).
 Result<std::uint64_t> ask_act_count(GroupClient& group);
 
 struct PastAct {
@@ -39,9 +39,10 @@ struct Standing {
   std::uint64_t weight = 0, quorum = 0;
   bool is_signed() const { return weight >= quorum; }
 };
-// Whether the group would carry it out, signatures aside, and what those weigh. Refused, with the group's reason.
+// Checks that the group would execute the act given enough signatures, and returns the weight of those that it has.
+// Errors: refused, with the group's reason.
 Result<Standing> check_act(GroupClient& group, const SignedAct& act);
-// Waits until it is carried out. Any account may send it.
+// Submits the act and waits until it is executed. Any account may send it.
 Result<Outcome> carry_out(GroupClient& group, const KeyPair& account, const SignedAct& act);
 
 // "a committee governs the group: 0x… with weight 1, …".

@@ -1,6 +1,6 @@
 // SPDX-License-Identifier: Apache-2.0
 // Copyright the Hanse authors
-// Nodes and services as processes: started in process groups of their own, waited for until they serve, stopped.
+// Starts nodes and services in their own process groups, waits until they serve, and stops them.
 #pragma once
 
 #include <span>
@@ -16,21 +16,21 @@ struct StartOptions {
   std::string program;  // empty: this one
 };
 
-// Starts those that do not run, nodes before services, and waits until all serve and are linked with the running
-// processes of their sites. Answers for each why it does not serve; empty: it does. One that fails holds up only its
-// own services, and what serves goes on.
+// Starts the stopped processes, nodes before services, and waits until all serve and are linked to the running
+// processes of their sites. Returns an error text for each process, empty on success. A failed process blocks only its
+// own services; the others keep running.
 std::vector<std::string> start_each(std::span<LocalProcess> processes, const StartOptions& options = {});
-// For a caller that needs all of them: on an error what was started is stopped again.
+// Like start_each(), but on an error it stops the processes that it started.
 Result<void> start_all(std::span<LocalProcess> processes, const StartOptions& options = {});
 
-// Stops RPC services, gateways, executors, standbys, then nodes. Answers for each "not running", "stopped", or "killed"
-// where it did not obey within 15 s. Errors: refused, timeout.
+// Stops RPC services, gateways, executors, standbys, then nodes. Returns "not running", "stopped" or "killed" (no exit
+// within 15 s) for each process. Errors: refused, timeout.
 Result<std::vector<std::string_view>> stop_all(std::span<const LocalProcess> processes);
 
 Result<void> restart_process(LocalProcess& process, const StartOptions& options = {});
-// Refuses a process that systemd or another user runs: started from here it would be neither's.
+// Fails if systemd or another user runs the process, because a restart from here would take it out of their control.
 Result<void> check_restartable(const LocalProcess& process);
-// Refuses a program that does not run here, or that does not know the Pro form.
+// Fails if the binary does not run on this machine or does not support Pro mode.
 Result<void> check_program(const std::string& program);
 
 }  // namespace hanse::admin

@@ -1,7 +1,6 @@
 // SPDX-License-Identifier: Apache-2.0
 // Copyright the Hanse authors
-// Tells the service manager that started this process how it does, as sd_notify(3) describes: one datagram to the
-// socket that NOTIFY_SOCKET names. Without one nothing happens.
+// Implements sd_notify(3): sends one datagram to the service manager at NOTIFY_SOCKET, or nothing if that is unset.
 #pragma once
 
 #include <string_view>
@@ -10,7 +9,7 @@
 
 namespace hanse::admin {
 
-// "READY=1", "STOPPING=1". Errors: io, after a second at most; a node runs as well without being heard.
+// Sends a state such as "READY=1" or "STOPPING=1". Blocks for at most 1 s. Errors: io, which is harmless to the node.
 Result<void> sd_notify(std::string_view state);
 
 }  // namespace hanse::admin

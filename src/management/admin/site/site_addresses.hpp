@@ -1,6 +1,6 @@
 // SPDX-License-Identifier: Apache-2.0
 // Copyright the Hanse authors
-// Where the processes of a folder listen, where a node is reached in either form, and which ports are still free.
+// Finds the addresses of a directory's processes in Air and Pro mode, and allocates free ports.
 #pragma once
 
 #include <set>
@@ -28,22 +28,22 @@ struct ProcessConfig {
 };
 Result<ProcessConfig> load_process_config(const LocalProcess& process);
 
-// The address at which services of this role dial the node; empty: it takes none.
+// Returns the address at which services of this role dial the node, or an empty string if it accepts none.
 std::string site_address(const node::NodeConfig& node, Role role);
-// The node's place in a service's `[site] nodes`.
+// Returns the node's index in a service's `[site] nodes`.
 std::optional<std::size_t> place_in_service(const site::ServiceConfig& service, const node::NodeConfig& node);
-// The services of this role that stand in front of the node, as far as their folders are here.
+// Returns the node's services of this role whose directories are on this machine.
 std::vector<site::ServiceConfig> services_of(const node::NodeConfig& node, Role role);
 
 rpc::RpcConfig client_ports(const node::NodeConfig& node);               // its first RPC service's, or its own
 std::vector<net::HostPort> p2p_listeners(const node::NodeConfig& node);  // its gateways', or its own
 std::string dial_address(const net::HostPort& listener);                 // from this machine
 
-// The ports that this node's folder and those beside it are configured for, with their sites.
+// Returns the ports configured for this node, its sibling directories and their sites.
 std::set<std::uint16_t> ports_beside(const std::string& node_folder);
 std::uint16_t default_site_port(const node::NodeConfig& node);
 
-// Hands out ports one after the other. After the last one it answers 0, and check() fails.
+// Allocates ports in sequence. Once they are exhausted, it returns 0 and check() fails.
 class PortAllocator {
  public:
   enum class Busy : std::uint8_t { skip, take };  // a port at which some program of this machine listens

@@ -1,7 +1,7 @@
 // SPDX-License-Identifier: Apache-2.0
 // Copyright the Hanse authors
-// The authority of a site, whose certificates open nothing but the links between its processes. It plans files
-// (site_folder.hpp) and writes none.
+// A site's CA, whose certificates authenticate only the links between the site's processes. It plans changes to files
+// (site_folder.hpp) and writes nothing itself.
 #pragma once
 
 #include "crypto/x509/x509.hpp"

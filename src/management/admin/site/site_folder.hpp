@@ -48,7 +48,7 @@ std::string label_of(const LocalProcess& process);  // "node0", "node0/rpc1"
 
 std::optional<std::size_t> number_in_name(std::string_view name, Role role);  // 1 of "rpc1"
 Role role_of_folder(const std::string& folder);
-// The folder of the site of a node or service. An Air node, and a service that lies alone, are their own site.
+// Returns the site directory of a node or service. An Air node or a standalone service is its own site.
 std::string site_of(const std::string& folder);
 
 Processes services_in(const std::string& site_folder);        // gateways first, each role by number
@@ -58,9 +58,9 @@ Processes processes_of_site(const std::string& site_folder);  // nodes, the stan
 std::optional<Role> service_role_in(std::string_view name);   // rpc of "rpc1"
 std::vector<std::string> certified_names(const std::string& site_folder);
 
-// What lies in the folder of a chain, a node or a service: each node, followed by its services. Errors: io.
+// Lists the processes in a chain's, node's or service's directory: each node, then its services. Errors: io.
 Result<Processes> processes_in(const std::string& folder);
-// The whole sites that these nodes belong to; of a service's folder only that service. Errors: io.
+// Lists all processes of these nodes' sites. For a service's directory, it lists only that service. Errors: io.
 Result<Processes> sites_in(const std::string& folder);
 
 }  // namespace hanse::admin

@@ -1,7 +1,7 @@
 // SPDX-License-Identifier: Apache-2.0
 // Copyright the Hanse authors
-// How the processes of sites are doing, by their files and their metrics ports. `site status`, `chain status` and
-// `doctor` all say what is found here.
+// Determines the health of a site's processes from their files and metrics ports, for `site status`, `chain status` and
+// `doctor`.
 #pragma once
 
 #include <map>
@@ -26,7 +26,7 @@ struct ProcessHealth {
   std::vector<NodeProblem> problems;
 };
 
-// Asks all at once, so that a process that hangs costs its own time only.
+// Queries the processes in parallel, so an unresponsive process does not delay the other queries.
 std::vector<ProcessHealth> health_of(const Processes& processes);
 Result<void> check_ready(const LocalProcess& process);   // as /readyz; the error says why not
 Result<void> check_linked(const LocalProcess& service);  // to each of its nodes that serves on this machine

@@ -9,9 +9,9 @@
 
 namespace hanse::admin {
 
-// Restarts the named processes, or without names all that run. After each it waits until all that were ready at the
-// beginning are so again; it cannot ask for more, because the upgrade may be what mends the others. The first failure
-// ends it, with an error that says how far it came.
+// Restarts the named processes, or by default all running ones. After each restart it waits only for the processes that
+// were ready at the start, because the upgrade may be what fixes the others. It stops at the first failure, with an
+// error that reports its progress.
 Result<std::vector<ProcessHealth>> site_upgrade(const std::string& folder, const std::vector<std::string>& names,
                             const StartOptions& options, const Notify& notify);
 
