@@ -1,7 +1,7 @@
 // SPDX-License-Identifier: Apache-2.0
 // Copyright the Hanse authors
-// Text for whoever reads a descriptor, from many threads, none of which ever waits for the reader: a program that
-// started this one may read the first lines and no more. What comes faster than it is read is left out, and counted.
+// Writes text to a descriptor from many threads without blocking them, because a parent process may stop reading after
+// the first lines. Text that arrives faster than it is read is dropped and counted.
 #pragma once
 
 #include <condition_variable>

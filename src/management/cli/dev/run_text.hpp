@@ -1,7 +1,7 @@
 // SPDX-License-Identifier: Apache-2.0
 // Copyright the Hanse authors
-// What `hanse dev` prints of a transaction or a call: a line of what it was, one for each line that its contracts said
-// by console.log, and why it failed. What comes from contracts cannot end a line, steer the terminal or pass for ours.
+// Formats a transaction or call for `hanse dev`: a summary, its console.log lines and the reason for a failure. Text
+// from contracts cannot break a line, control the terminal or imitate Hanse's own output.
 #pragma once
 
 #include <string>

@@ -1,7 +1,6 @@
 // SPDX-License-Identifier: Apache-2.0
 // Copyright the Hanse authors
-// What is wrong with a command line that the parser refused, for the person who typed it: the wrong word, and what to
-// write in its place.
+// Turns a parse error into a message that names the wrong argument and suggests a correction.
 #pragma once
 
 #include <string>

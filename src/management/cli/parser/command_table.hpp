@@ -1,7 +1,6 @@
 // SPDX-License-Identifier: Apache-2.0
 // Copyright the Hanse authors
-// The commands as plain values, read from the parser itself: the manual page and what shells complete come from them,
-// so that neither can miss an option.
+// Extracts the commands from the parser as plain values, so that the man page and shell completion miss no option.
 #pragma once
 
 #include <string>
@@ -32,7 +31,7 @@ struct CommandEntry {
   std::vector<std::string> next;     // what may follow in the path: "new", "start", …
 };
 
-// Depth first, in the order in which --help has them. Commands in no group are left out, as there.
+// Lists the commands depth first, in the order of --help. Like --help, it omits commands that have no group.
 std::vector<CommandEntry> command_table(const CLI::App& root);
 
 std::string bash_completion(const std::vector<CommandEntry>& commands);

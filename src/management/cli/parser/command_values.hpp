@@ -1,7 +1,6 @@
 // SPDX-License-Identifier: Apache-2.0
 // Copyright the Hanse authors
-// Values as people type them, of all commands: blanks around them go, and what cannot be meant is refused before the
-// command runs.
+// Trims whitespace from the option values of all commands, and rejects invalid values before a command runs.
 #pragma once
 
 namespace CLI {
@@ -10,7 +9,7 @@ class App;
 
 namespace hanse::cli {
 
-// After all options are declared, before the line is parsed.
+// Call this after declaring all options and before parsing.
 void check_values(CLI::App& app);
 
 }  // namespace hanse::cli

@@ -9,8 +9,8 @@
 
 namespace hanse::cli {
 
-// Which word of `known` somebody meant who typed another one: with a letter wrong, missing, doubled or swapped, in
-// another letter case, without its dashes, or only its beginning. None: no word is near.
+// Returns the word of `known` that was probably meant, or nothing if none is close. It tolerates a wrong, missing,
+// doubled or swapped letter, a different case, missing dashes and a prefix.
 std::optional<std::string> nearest_word(std::string_view typed, const std::vector<std::string>& known);
 
 }  // namespace hanse::cli
