@@ -1,6 +1,6 @@
 // SPDX-License-Identifier: Apache-2.0
 // Copyright the Hanse authors
-// What the world asks of its clients: those of a group (workload.hpp), or of a channel.
+// The interface through which the world drives the clients of a group (workload.hpp) or a channel.
 #pragma once
 
 #include "sim/host.hpp"
@@ -14,7 +14,8 @@ class Clients {
   virtual void act() = 0;  // one client does one thing
   virtual bool finished() const = 0;
   virtual TimeUs next_in() = 0;
-  virtual void submit_last(const Host& host) = 0;  // after the faults, again and again until it is run
+  // Called repeatedly after the faults, until the transaction is executed.
+  virtual void submit_last(const Host& host) = 0;
   virtual bool last_are_run() const = 0;
 };
 

@@ -1,9 +1,9 @@
 // SPDX-License-Identifier: Apache-2.0
 // Copyright the Hanse authors
-// The people of a group that lost more disks than it tolerates (scheduling/ordering/quorum_recovery.hpp). Each
-// stops his node and has its statement made, some of them twice; some start it again too early. Where the statements do
-// not fit together, they make new ones. Then the nodes start, and those whose disks were lost get the statements, one
-// after the other, while the group goes on as soon as it can.
+// Simulates the operators of a group that lost more disks than it tolerates (scheduling/ordering/quorum_recovery.hpp).
+// Each stops a node and creates its statement; some do so twice or restart too early. Inconsistent statements are
+// created again. The nodes then start, and those without disks receive the statements one by one while the group
+// resumes as soon as it can.
 #pragma once
 
 #include <map>

@@ -1,8 +1,8 @@
 // SPDX-License-Identifier: Apache-2.0
 // Copyright the Hanse authors
-// Reads each block of each honest consenter as a peer would get it. There is one block for a number, at every consenter
-// and time; it follows its parent, its signatures satisfy BlockValidation, it keeps the batch size of its
-// configuration, and it holds only envelopes that a client submitted, without a flaw and once.
+// Checks every honest consenter's blocks as a peer would receive them. Each number has one block, across consenters and
+// over time. A block links to its parent, satisfies BlockValidation, respects the configured batch size, and contains
+// only valid envelopes that a client submitted, each once.
 #pragma once
 
 #include "sim/channel/organisations.hpp"

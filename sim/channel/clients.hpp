@@ -1,7 +1,7 @@
 // SPDX-License-Identifier: Apache-2.0
 // Copyright the Hanse authors
-// The clients of a channel: envelopes alone and in bursts, repeated, sent to several orderers or flawed, and changes of
-// the configuration. A pool is lost in a crash, so after the faults they send again what they do not see in a block.
+// Simulates a channel's clients. They send configuration updates and envelopes: singly, in bursts, duplicated, to
+// several orderers or invalid. A crash loses the pool, so after the faults they resend whatever is not in a block.
 #pragma once
 
 #include "sim/channel/channel.hpp"

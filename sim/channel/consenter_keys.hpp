@@ -1,7 +1,7 @@
 // SPDX-License-Identifier: Apache-2.0
 // Copyright the Hanse authors
-// The consenters' keys of P-256, for the checkers and for those that misbehave. Under PBFT a Commit is signed with the
-// seal of its block, which anybody can compute who has the proposal; so all seals are kept here.
+// The consenters' P-256 keys, for the checkers and Byzantine nodes. A PBFT Commit is signed with its block's seal,
+// which any holder of the proposal can compute, so all seals are stored here.
 #pragma once
 
 #include "sim/channel/organisations.hpp"

@@ -1,8 +1,8 @@
 // SPDX-License-Identifier: Apache-2.0
 // Copyright the Hanse authors
-// The product's Consenter behind the edge that fabric/orderer gives it: ticks, links to those whom its configuration or
-// the block that it joined with names, one sync at a time, a new start after a refused write. It learns of its
-// consenter only what that sends, writes and answers.
+// Runs the real Consenter in a simulation of fabric/orderer: ticks, links to the peers in its configuration or join
+// block, one sync at a time, and a restart after a failed write. It observes only the consenter's messages, writes and
+// responses.
 #pragma once
 
 #include "node/runtime/node_clock.hpp"

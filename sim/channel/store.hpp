@@ -1,7 +1,7 @@
 // SPDX-License-Identifier: Apache-2.0
 // Copyright the Hanse authors
-// An orderer's store. The checkers read a sim::Disk, so each batch with a record or a block is also told as one write
-// of such a disk, made from the rows that the consenter really wrote. That disk decides what a crash keeps.
+// An orderer's database. The checkers read a sim::Disk, so each batch with a record or a block is mirrored as one write
+// to such a disk, built from the entries that the consenter wrote. That disk decides what survives a crash.
 #pragma once
 
 #include <deque>
@@ -26,7 +26,7 @@ class Store final : public kv::KvStore {
 
   std::size_t unsynced_count() const { return unsynced_.size(); }
   void make_durable(std::size_t batch_count);
-  void crash(std::size_t told_kept, Prng& prng);  // so many of the unsynced records and blocks stay
+  void crash(std::size_t told_kept, Prng& prng);  // Keeps `told_kept` of the unsynced records and blocks.
 
  private:
   struct Unsynced {

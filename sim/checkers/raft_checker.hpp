@@ -1,7 +1,7 @@
 // SPDX-License-Identifier: Apache-2.0
 // Copyright the Hanse authors
-// The statements of docs/RAFT.md, checked of each message when it leaves a host, with a look at that host's disk. It
-// remembers across crashes and lost disks what a replica may not, and uses none of the core's rules.
+// Checks the invariants of docs/RAFT.md against each outgoing message and its sender's disk. Unlike a replica, the
+// checker keeps its state across crashes and lost disks. It shares no rules with the core.
 #pragma once
 
 #include "sim/checkers/knowledge.hpp"

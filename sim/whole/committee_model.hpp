@@ -1,8 +1,7 @@
 // SPDX-License-Identifier: Apache-2.0
 // Copyright the Hanse authors
-// The rules of a governed group once more, as docs/GOVERNANCE.md tells them ("The committee"), for what the simulated
-// people do. It shares no rule with src/computing/precompiled: where that keeps numbers of changes to know which votes
-// are void, this one drops them when somebody leaves.
+// An independent model of the committee rules in docs/GOVERNANCE.md. It shares no rule with src/computing/precompiled:
+// the contracts detect void votes by change numbers, whereas the model drops the votes when a governor leaves.
 #pragma once
 
 #include <map>
@@ -18,14 +17,14 @@ class CommitteeModel {
   explicit CommitteeModel(const Genesis& genesis);
 
   void begin_block(BlockNumber number);
-  // The number that the contract answers, 0 where it answers none. None: it has to refuse, and nothing changes. Whoever
-  // asks is not frozen: his transaction would not run.
+  // Applies the request and returns the contract's expected result, or 0 if it has none. Returns nothing and changes
+  // nothing if the contract must reject it. The sender must not be frozen, since its transaction would not run.
   std::optional<std::uint64_t> take(const Deed& deed);
 
   bool is_frozen(const Address& account) const;
   ProposalStatus status_of(std::uint64_t id) const;
   Bytes committee_info() const;  // what getCommitteeInfo() answers
-  // Of the configuration for the next block; empty: none.
+  // Describes how the next block's configuration differs from the model. Returns an empty string if they match.
   std::string difference(const GroupConfig& config) const;
 
   struct Counts {

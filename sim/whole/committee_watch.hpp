@@ -1,8 +1,7 @@
 // SPDX-License-Identifier: Apache-2.0
 // Copyright the Hanse authors
-// Holds what became of a governed group against the model of its rules: the answer to each request of the simulated
-// people in the order of the chain, the configuration after each block, and what nodes said about the committee
-// meanwhile.
+// Compares a governed group with the model of its rules: the result of each request in chain order, the configuration
+// after each block, and the nodes' responses to committee queries.
 #pragma once
 
 #include <unordered_map>
@@ -25,7 +24,7 @@ class CommitteeWatch {
     told_[at].push_back({node, proposal, std::move(answer)});  // of getProposalStatus, or getCommitteeInfo
   }
 
-  // Of the serial execution at the end. Does nothing where nobody governs.
+  // These are called during the final serial execution. They do nothing if the group has no committee.
   void begin(const Genesis& genesis);
   void begin_block(BlockNumber number);
   void ran(const Transaction& tx, const Receipt& receipt);

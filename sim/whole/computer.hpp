@@ -1,8 +1,8 @@
 // SPDX-License-Identifier: Apache-2.0
 // Copyright the Hanse authors
-// A computer of a simulated node: a disk that stays, and lives that come and go, each the real group host with the real
-// ledger, state and executor. Where the node has two, a life begins as the product's pair, and has a host once it
-// leads.
+// A machine of a simulated node. Its disk persists across lives (runs of the process), each of which uses the real
+// group host, ledger, state and executor. If the node has two machines, a life starts as a member of the real pair and
+// gets a host once it leads.
 #pragma once
 
 #include <memory>
@@ -24,12 +24,12 @@ class Computer {
   Computer(World& world, Node& node, std::size_t place);
   Computer(const Computer&) = delete;
 
-  void restart_after(TimeUs delay);  // unless it has a life by then
-  void power_fails();                // and comes back after a while
+  void restart_after(TimeUs delay);  // Does nothing if the process is running by then.
+  void power_fails();                // Cuts the power, which returns after a delay.
   void fail_at(Boundary boundary, std::uint64_t countdown) { doom_ = {boundary, countdown}; }
   void forget_doom() { doom_.reset(); }
   void stop_in_order();
-  void switch_off();  // for ever
+  void switch_off();  // Powers off permanently.
 
   bool is_on() const { return life_ && life_->machine.on(); }
   bool has_host() const { return is_on() && life_->service; }

@@ -1,6 +1,6 @@
 // SPDX-License-Identifier: Apache-2.0
 // Copyright the Hanse authors
-// What people ask of a governed group, as they mean it. The contracts hear the same from a transaction.
+// Governance requests as plain values. The contracts receive the same requests as transactions.
 #pragma once
 
 #include <variant>
@@ -36,7 +36,7 @@ struct SealersDecide {
   precompiled::SealersAct act;
   std::vector<NodeId> signers;  // as they signed, some perhaps twice
 };
-// Past the committee: without a vote, or by a contract that somebody calls. Whatever is answered, nothing may change.
+// An attempt to bypass the committee, without a vote or through a contract. Whatever it returns, nothing may change.
 struct PastCommittee {};
 
 struct Deed {

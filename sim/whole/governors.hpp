@@ -1,8 +1,8 @@
 // SPDX-License-Identifier: Apache-2.0
 // Copyright the Hanse authors
-// The people of a governed group, and what each of them asks next: they propose, vote, withdraw, let others sign,
-// decide with the keys of their nodes, and try it past the committee. Some govern, some did or will, and the last one
-// never does.
+// Generates the requests of a governed group's users: they propose, vote, withdraw, delegate signing, sign with node
+// keys and try to bypass the committee. Users are current, past or future governors, except the last, who never
+// governs.
 #pragma once
 
 #include "sim/whole/deeds.hpp"

@@ -1,8 +1,8 @@
 // SPDX-License-Identifier: Apache-2.0
 // Copyright the Hanse authors
-// The power fails everywhere, and some disks do not come back: fewer than a quorum, mostly more than the group
-// tolerates. Then its people carry statements from those that kept theirs to the others, as `hanse recover` does
-// (node/group/statements.hpp), before they start the nodes again.
+// Simulates a total power failure that destroys some disks: fewer than a quorum, but usually more than the group
+// tolerates. Before restarting, operators copy statements from the surviving nodes to the others, as with `hanse
+// recover` (node/group/statements.hpp).
 #pragma once
 
 #include "node/group/statements.hpp"

@@ -1,7 +1,7 @@
 // SPDX-License-Identifier: Apache-2.0
 // Copyright the Hanse authors
-// What joins the two computers of a node: their links, and an etcd. Each of the three lines can be cut alone. A put
-// may land long after its sender has given up, and the moment after one is when computers and lines like to fail.
+// Connects a node's two machines to each other and to a simulated etcd. Each of the three lines can be cut separately.
+// A put may be applied long after its sender timed out, and faults are more likely just after a put.
 #pragma once
 
 #include "node/failover/election.hpp"
@@ -20,9 +20,9 @@ class Pairing {
   failover::Etcd etcd_for(const Computer& computer);
   bool names_primary(const Computer& computer) const;
   void process_ends(const Computer& computer);
-  void cut_links();   // those that stand; new ones may be made
-  void cut_lines();   // some of the three, for a while
-  bool is_in_step();  // and the two disks hold the same rows
+  void cut_links();   // Closes the open links. New links can still be opened.
+  void cut_lines();   // Cuts some of the three lines temporarily.
+  bool is_in_step();  // Also requires both disks to hold the same entries.
 
  private:
   static constexpr std::size_t kBetween = 2;  // the other lines are from each computer to etcd

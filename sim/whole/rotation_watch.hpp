@@ -1,8 +1,8 @@
 // SPDX-License-Identifier: Apache-2.0
 // Copyright the Hanse authors
-// The rules of a rotating committee once more, written from docs/ROTATION.md without protocol/rotation.hpp: which
-// claims must be taken and which refused, when a turn ends, and who works and waits after each block. In a block that
-// also changes members or the rotation's settings it only checks that no wrong claim was taken.
+// An independent model of committee rotation, written from docs/ROTATION.md without protocol/rotation.hpp. It checks
+// which claims are accepted, when a turn ends, and which sealers work or wait after each block. If a block also changes
+// members or rotation settings, it only checks that no invalid claim was accepted.
 #pragma once
 
 #include "protocol/block.hpp"

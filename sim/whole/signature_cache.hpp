@@ -1,8 +1,8 @@
 // SPDX-License-Identifier: Apache-2.0
 // Copyright the Hanse authors
-// All nodes of a simulated chain check the same signatures, and that is half of a seed's time. So hanse-sim is linked
-// such that crypto/suite.hpp answers a question that this thread has asked before from memory (cmake/programs.cmake).
-// The functions are pure and each question reaches them once: no seed takes another course.
+// All simulated nodes verify the same signatures, which takes half of a seed's time. hanse-sim is therefore linked so
+// that calls to crypto/suite.hpp are cached per thread (cmake/programs.cmake). The functions are pure and see each
+// distinct input once, so the cache does not change a seed's outcome.
 #pragma once
 
 #include <optional>
@@ -18,7 +18,7 @@ class AnswerCache {
  public:
   static constexpr std::size_t kCountMax = 20'000;  // of several seeds; beyond it all are forgotten
 
-  // The answer to each question. `compute` gets those that are new, and `key_of` all that an answer may depend on.
+  // Returns a result for each input. `compute` gets the cache misses. `key_of` must cover all that a result depends on.
   template <class Question, class KeyOf, class Compute>
   std::vector<Answer> answer(std::span<const Question> questions, const KeyOf& key_of, const Compute& compute) {
     if (known_.size() > kCountMax) known_.clear();

@@ -1,10 +1,10 @@
 // SPDX-License-Identifier: Apache-2.0
 // Copyright the Hanse authors
-// A node of the Pro form: one RPC service and two gateways stand between it and the world, over links that break. The
-// node's hubs, the channels and the RPC service's balancer are the product's; a gateway's sessions are simulated.
+// A node in Pro mode, behind one RPC service and two gateways on unreliable links. The hubs, channels and the RPC
+// service's balancer are real; the gateways' sessions are simulated.
 //
-// It checks that each call has exactly one answer, in time; that the group hears of each peer as come and gone in turn;
-// and that a subscriber is told every block once and in order, whatever happens to link and node.
+// It checks that each call gets exactly one timely response, that a peer's connect and disconnect events alternate, and
+// that a subscriber receives every block once and in order despite link and node failures.
 #pragma once
 
 #include "access/site/gateway_hub.hpp"

@@ -1,7 +1,7 @@
 // SPDX-License-Identifier: Apache-2.0
 // Copyright the Hanse authors
-// A link inside a simulated site: the product's channel at each end, and frames that arrive late and in order, as over
-// TCP. Once it is cut nothing arrives, and each end notices that in its own time.
+// A link within a simulated site, with a real channel at each end. Frames arrive delayed and in order, as over TCP.
+// After a cut nothing arrives, and each end detects the cut after its own delay.
 #pragma once
 
 #include <array>
@@ -11,7 +11,7 @@
 
 namespace hanse::whole {
 
-// Shared by its site and by the appointments of its frames.
+// The site and the scheduled deliveries of frames share ownership.
 class SiteLink : public std::enable_shared_from_this<SiteLink> {
  public:
   enum Side : std::uint8_t { kNode, kService };
