@@ -23,7 +23,7 @@ void Computer::boot() {
   ++lives_;
   world_.trace("{} starts", name_);
   life_ = std::make_unique<Life>(world_.schedule(), world_.prng(), world_.plan().nodes[node_.number()],
-                                 [this] { look_at_view(); });
+                                 [this] { observe_view(); });
   if (world_.healed()) life_->machine.heal();
   if (node_.pairing()) open_pair();
   else open_host(disk_.open());
@@ -66,7 +66,7 @@ void Computer::open_host(std::unique_ptr<kv::KvStore> store) {
   life_->service = std::make_unique<node::NodeService>(*life_->host, "node");
   const bool stands_for_node = node_.host_opens(*this);
   life_->host->start(network());
-  look_at_view();
+  observe_view();
   if (stands_for_node) world_.joins(node_.number());
 }
 
@@ -106,7 +106,7 @@ void Computer::stop_in_order() {
   node_.host_ends(*this);
   if (life_->host) life_->host->stop();
   if (!is_on()) return;  // the power failed meanwhile
-  look_at_view();
+  observe_view();
   end_life();
   restart_after(between(world_.prng(), 1'000, 300'000));
 }
@@ -144,7 +144,7 @@ node::Network Computer::network() {
           }};
 }
 
-void Computer::look_at_view() {
+void Computer::observe_view() {
   if (!life_->host || !life_->machine.on()) return;
   const auto view = life_->host->view();
   for (BlockNumber number = life_->seen + 1; number <= view->head().number; ++number) {

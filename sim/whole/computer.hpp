@@ -49,7 +49,7 @@ class Computer {
     std::unique_ptr<failover::Pair> pair;
     std::unique_ptr<node::GroupHost> host;
     std::unique_ptr<node::NodeService> service;
-    BlockNumber seen = 0;  // by look_at_view()
+    BlockNumber seen = 0;  // by observe_view()
   };
   struct Doom {
     Boundary boundary = Boundary::before_write;
@@ -65,7 +65,7 @@ class Computer {
   bool passes(Boundary boundary);  // false: the power is off
   void send(NodeNumber to, const node::SharedBytes& message);
   node::Network network();
-  void look_at_view();  // blocks that became visible
+  void observe_view();  // blocks that became visible
   void bury();
 
   World& world_;
