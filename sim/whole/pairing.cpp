@@ -105,7 +105,7 @@ bool Pairing::names_primary(const Computer& computer) const {
   return revision_.row && revision_.row->primary == computer.name();
 }
 
-bool Pairing::is_in_step() {
+bool Pairing::is_in_sync() {
   const auto& both = node_.computers();
   return revision_.row && revision_.row->standby != 0 && both[0]->has_host() != both[1]->has_host() &&
          replicated_rows(both[0]->disk().rows()) == replicated_rows(both[1]->disk().rows());

@@ -209,7 +209,7 @@ bool World::level() const {
   }
   return (chain_.blocks().empty() || chain_.blocks().rbegin()->first == number) &&
          std::ranges::all_of(nodes_,
-                             [](const auto& node) { return !node->pairing() || node->pairing()->is_in_step(); });
+                             [](const auto& node) { return !node->pairing() || node->pairing()->is_in_sync(); });
 }
 
 // The sealers that may vote are no quorum: the others lost their votes, and the committee or the sealers sent away
@@ -247,7 +247,7 @@ std::string World::where_everybody_is() const {
     out += fmt::format(", epoch {} with {} sealers and {} observers, {} peers with up to {}", config.epoch,
                        config.sealers.size(), config.observers.size(), status.core.peers.size(),
                        status.core.highest_known);
-    if (node->pairing() && !node->pairing()->is_in_step()) out += ", its standby is not in step";
+    if (node->pairing() && !node->pairing()->is_in_sync()) out += ", its standby is not in step";
     if (owes_claim(*node)) out += ", has to claim a seat";
   }
   return out;
