@@ -17,7 +17,7 @@ using enum ChangeType;
 
 constexpr std::uint64_t kRecent = 10;    // so many proposals back people vote
 constexpr BlockNumber kLong = 1'000;     // that a proposal is open for
-constexpr TimeUs kPatience = 4'000'000;  // until the sealers help a committee that cannot decide
+constexpr TimeUs kCommitteeStallTimeoutUs = 4'000'000;  // until the sealers help a committee that cannot decide
 
 template <class Value>
 std::optional<Value> row_of(const ledger::LedgerView& view, std::string_view table, BytesView key) {
@@ -217,7 +217,7 @@ std::optional<Governors::Request> Governors::next_return(std::size_t person, con
   for (const KeyPair& key : world_.keys())
     if (!is_member(view.config(), key.public_key)) missing.push_back(to_hex(key.public_key));
   if (missing.empty()) return std::nullopt;
-  if (world_.healed_for() > kPatience && world_.prng().chance(1, 50)) return new_committee(person, view);
+  if (world_.healed_for() > kCommitteeStallTimeoutUs && world_.prng().chance(1, 50)) return new_committee(person, view);
   const auto committee = row_of<Committee>(view, kCommitteeTable, {});
   const hanse::Governor* own = committee ? governor_for(*committee, accounts_[person]) : nullptr;
   if (!own) return std::nullopt;
