@@ -36,7 +36,7 @@ Result<void> write_keys_file_like(FolderWriter& writer, const std::string& node_
   return like ? write_new_keys_file(writer, "", like->service, like->cipher) : pass(like);
 }
 
-std::string encryption_in_words(const ChainPlan& plan) {
+std::string describe_encryption(const ChainPlan& plan) {
   if (!plan.encryption) return {};
   std::string text =
       fmt::format("  the nodes' disks are encrypted with {}, under {}: keep a copy of each encryption.ini\n",

@@ -16,7 +16,7 @@ struct ChainPlan;
 Result<void> write_keys_files(FolderWriter& writer, const ChainPlan& plan);
 Result<void> write_keys_file_like(FolderWriter& writer, const std::string& node_folder);  // a new key, the same service
 
-std::string encryption_in_words(const ChainPlan& plan);  // lines for `chain new`
+std::string describe_encryption(const ChainPlan& plan);  // lines for `chain new`
 
 // As save_key_file(), and encrypted where that is in the folder of an encrypted node.
 Result<void> save_node_key_file(const std::string& path, std::string_view pem);

@@ -63,7 +63,7 @@ std::string as_text(const Options& options, const ChainPlan& plan) {
                 "  a committee governs it, in which each node's owner has one vote: {}/node*/groups/*/governor.pem\n",
                 options.folder)
           : "  it is open: whoever can send transactions may change its members and settings\n";
-  text += encryption_in_words(plan);
+  text += describe_encryption(plan);
   if (plan.console.enabled) text += fmt::format("  console of node0: http://127.0.0.1:{}\n", plan.console_port);
   if (plan.fund_test_accounts) text += "  the ten test accounts have 10,000 each: their keys are public, use them for development only\n";
   return text + fmt::format("next: hanse chain start {}", options.folder);
