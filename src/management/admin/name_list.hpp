@@ -1,6 +1,6 @@
 // SPDX-License-Identifier: Apache-2.0
 // Copyright the Hanse authors
-// Lines that people read, however many nodes, groups and governors they are about.
+// Keeps output short when it concerns many nodes, groups or governors.
 #pragma once
 
 #include <fmt/ranges.h>
@@ -19,7 +19,7 @@ inline std::string some_of(std::span<const std::string> names) {
   return names.size() <= kNamedMax ? first : fmt::format("{} and {} more", first, names.size() - kNamedMax);
 }
 
-// A line and what to do about it, which stands once below several lines that ask for the same.
+// Appends a line and its advice. Lines with the same advice share one copy of it, below them.
 inline void add_advice(std::string& text, std::string_view line, std::string_view advice) {
   if (text.ends_with(advice)) text.resize(text.size() - advice.size());
   text.append(line).append(advice);

@@ -1,6 +1,6 @@
 // SPDX-License-Identifier: Apache-2.0
 // Copyright the Hanse authors
-// What a running process itself finds wrong, asked at its metrics port (access/rpc/monitoring.hpp).
+// Queries the problems that a running process reports on its metrics port (access/rpc/monitoring.hpp).
 #pragma once
 
 #include <map>
@@ -23,16 +23,16 @@ struct NodeProblem {
 bool has_console(const rpc::RpcConfig& config);
 // Errors: not_supported (it serves no such port), unreachable, timeout.
 Result<std::vector<NodeProblem>> ask_problems(const rpc::RpcConfig& config);
-// Of the page's text. One of another version may have more or less in it.
+// Parses the page, which may have more or fewer fields if it comes from another version.
 std::vector<NodeProblem> parse_problems(const std::string& page);
 
 Result<std::string> ask_metrics(const rpc::RpcConfig& config);  // the page; errors as for ask_problems
-// The whole numbers that a metric has on that page, by the value of its first label.
+// Returns a metric's integer samples, keyed by the value of the first label.
 std::map<std::string, std::int64_t> samples_in(std::string_view page, std::string_view metric);
 
 void write_problems(JsonWriter& json, const std::vector<NodeProblem>& problems);  // the member "problems"
 
-// What several processes say in the same words stands once, after their names.
+// Merges identical problems of several processes into one entry that follows their names.
 class ProblemSummary {
  public:
   void add(const std::string& who, const std::vector<NodeProblem>& problems);

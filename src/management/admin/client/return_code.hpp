@@ -1,6 +1,6 @@
 // SPDX-License-Identifier: Apache-2.0
 // Copyright the Hanse authors
-// The built-in contracts of FISCO BCOS refuse with a negative number as their result, and the transaction succeeds.
+// FISCO BCOS's built-in contracts report an error as a negative result, while the transaction succeeds.
 #pragma once
 
 #include <optional>
@@ -10,7 +10,7 @@
 
 namespace hanse::admin {
 
-// "a row has this key (-51506)". None: the output is not one negative number.
+// Returns a text such as "a row has this key (-51506)", or nothing unless the output is one negative number.
 std::optional<std::string> refusal_in(BytesView output);
 
 }  // namespace hanse::admin

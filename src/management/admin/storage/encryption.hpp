@@ -12,13 +12,13 @@ namespace hanse::admin {
 
 struct ChainPlan;
 
-// Both come before the first private key is written, and do nothing where no encryption is asked for.
+// Call both functions before writing the first private key. They do nothing unless encryption is requested.
 Result<void> write_keys_files(FolderWriter& writer, const ChainPlan& plan);
 Result<void> write_keys_file_like(FolderWriter& writer, const std::string& node_folder);  // a new key, the same service
 
 std::string describe_encryption(const ChainPlan& plan);  // lines for `chain new`
 
-// As save_key_file(), and encrypted where that is in the folder of an encrypted node.
+// Like save_key_file(), but encrypts the key if `path` is in an encrypted node's directory.
 Result<void> save_node_key_file(const std::string& path, std::string_view pem);
 
 }  // namespace hanse::admin
