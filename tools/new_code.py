@@ -2,9 +2,13 @@
 # Copyright the Hanse authors
 """What is new in a checkout: the linters and the rules for comments look at that alone. Files that stood at
 BASE improve when a change needs them."""
+import functools
+import os
 import pathlib
 import re
 import subprocess
+import sys
+import tempfile
 from collections.abc import Iterator
 
 BASE = "44a8218"
@@ -19,8 +23,27 @@ def has_base(root: pathlib.Path) -> bool:
     return git(root, "cat-file", "-e", f"{BASE}^{{commit}}").returncode == 0
 
 
+@functools.cache
+def moved_tree(root: pathlib.Path, commit: str = BASE) -> str:
+    """Returns a tree with the files of `commit`, also under each path that they were moved to since.
+
+    One diff across many commits misses the move of a file that has also changed a lot."""
+    listed = git(root, "ls-tree", "-r", commit).stdout.splitlines()
+    entries = {path: entry for entry, path in (line.split("\t") for line in listed)}
+    log = git(root, "log", "--reverse", "--format=", "--name-status", "--diff-filter=R", "-M", "-l0", f"{commit}..")
+    for old, new in re.findall(r"^R\d+\t(.*)\t(.*)", log.stdout, re.MULTILINE):
+        if old in entries:
+            entries.setdefault(new, entries[old])
+    with tempfile.TemporaryDirectory() as directory:
+        environment = {**os.environ, "GIT_INDEX_FILE": f"{directory}/index"}
+        lines = "".join(f"{entry}\t{path}\n" for path, entry in entries.items())
+        subprocess.run(["git", "update-index", "--index-info"], input=lines, text=True, cwd=root, env=environment,
+                       check=True)
+        return subprocess.check_output(["git", "write-tree"], text=True, cwd=root, env=environment).strip()
+
+
 def new_files(root: pathlib.Path) -> list[str]:
-    added = git(root, "diff", "--name-only", "--diff-filter=A", "-M", "-l0", BASE).stdout.splitlines()
+    added = git(root, "diff", "--name-only", "--diff-filter=A", "-M", "-l0", moved_tree(root)).stdout.splitlines()
     untracked = git(root, "ls-files", "-o", "--exclude-standard").stdout.splitlines()
     return sorted(name for name in {*added, *untracked} if (root / name).is_file())
 
@@ -28,7 +51,7 @@ def new_files(root: pathlib.Path) -> list[str]:
 def new_lines(root: pathlib.Path) -> Iterator[tuple[str, int, str]]:
     """(file, line number, text) of each line that BASE did not have."""
     name, number = "", 0
-    for line in git(root, "diff", "-U0", "-M", "-l0", BASE).stdout.splitlines():
+    for line in git(root, "diff", "-U0", "-M", "-l0", moved_tree(root)).stdout.splitlines():
         if line.startswith("+++ "):
             name = line[6:]
         elif place := re.match(r"@@ -\S+ \+(\d+)", line):
@@ -36,3 +59,7 @@ def new_lines(root: pathlib.Path) -> Iterator[tuple[str, int, str]]:
         elif line.startswith("+"):
             yield name, number, line[1:]
             number += 1
+
+
+if __name__ == "__main__":
+    print(moved_tree(pathlib.Path.cwd(), sys.argv[1]))
