@@ -139,8 +139,8 @@ Result<void> read_store(const std::string& data) {
 
 std::string fix_of_missing_store(const std::string& data, const node::NodeConfig& config) {
   if (config.failover.port)
-    return "put it back. Restore no backup while the other member of the pair has the ledger: see docs/MAX.md, \"A "
-           "standby\"";
+    return "put it back. Restore no backup while the other member of the pair has the ledger: see docs/MAX.md, "
+           "\"A standby\"";
   return fmt::format("put it back, or restore a backup; if it is lost for good: mv {0}.initialised {0}.lost", data);
 }
 
