@@ -54,7 +54,13 @@ void ModelHost::crash() {
   core_.reset();
   clock_.reset();
   crash_disk();
-  bodies_.clear(); requested_.clear(); overlays_.clear(); executing_.clear(); executed_last_.reset(); held_.clear(); barriers_.clear();
+  bodies_.clear();
+  requested_.clear();
+  overlays_.clear();
+  executing_.clear();
+  executed_last_.reset();
+  held_.clear();
+  barriers_.clear();
   gates_opened_ = gates_closed_ = promise_gate_ = 0;
 }
 
@@ -211,8 +217,12 @@ TxSummary ModelHost::summary(const ModelTransaction& tx) const {
   const ModelState& state = disk_.head_outcome().state;
   const GroupConfig& config = *world_.plan().configs[state.epoch];
   TxSummary out;
-  out.hash = tx.hash; out.sender = address_of(tx.from); out.kind = tx.kind;
-  out.gas_limit = tx.gas_limit; out.size = 60; out.read_at = disk_.head();
+  out.hash = tx.hash;
+  out.sender = address_of(tx.from);
+  out.kind = tx.kind;
+  out.gas_limit = tx.gas_limit;
+  out.size = 60;
+  out.read_at = disk_.head();
   out.balance_too_low = state.accounts[tx.from].balance < tx.amount;
   const bool remembers = !PLANTED(restart_forgets_run);
   out.in_ledger = remembers && disk_.was_run(tx.hash);
@@ -220,7 +230,8 @@ TxSummary ModelHost::summary(const ModelTransaction& tx) const {
     out.nonce = tx.nonce;
     out.account_nonce = state.accounts[tx.from].nonce;
   } else {
-    out.nonce_key = nonce_key_of(tx); out.block_limit = tx.block_limit;
+    out.nonce_key = nonce_key_of(tx);
+    out.block_limit = tx.block_limit;
     out.nonce_in_ledger = remembers && disk_.nonce_used(out.nonce_key, disk_.head() - config.block_limit_span + 1);
   }
   return out;

@@ -28,9 +28,10 @@ void BlockWatch::extend(const fabric::Block& block) {
   Link link{fabric::hash_of(block.header), sequence(), chain_.back().last_config};
   for (const std::string& envelope : block.data->envelopes) {
     if (block.data->envelopes.size() == 1 && sequence() < history_.changes.size() &&
-        envelope == history_.changes[sequence()])
-      { ++link.sequence; link.last_config = height(); }
-    else if (waiting_.erase(envelope) == 0)
+        envelope == history_.changes[sequence()]) {
+      ++link.sequence;
+      link.last_config = height();
+    } else if (waiting_.erase(envelope) == 0)
       violations_.add("submitted-once", "block {} has an envelope that is flawed, repeated or unknown", height());
   }
   chain_.push_back(std::move(link));

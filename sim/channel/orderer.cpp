@@ -19,7 +19,10 @@ void Orderer::boot() {
   count_boot();
   if (!store_) join();
   const fabric::ConsenterRoutes routes{std::bind_front(&Orderer::send, this),
-                                       [this](fabric::SyncPoint point) { process_->sync_asked = point; begin_sync(); },
+                                       [this](fabric::SyncPoint point) {
+                                         process_->sync_asked = point;
+                                         begin_sync();
+                                       },
                                        [] {}};
   auto opened = fabric::Consenter::open(*store_, keys_of(node_), signature_cache(), world_.plan().limits, routes, {});
   CHECK(opened.has_value());
@@ -35,7 +38,10 @@ void Orderer::crash() {
   if (is_orderly) process_->consenter->stop();
   process_.reset();
   if (is_orderly || world_.prng().chance(1, 2)) disk_.begin_sync();
-  if (is_orderly) { disk_.finish_sync(); store_->make_durable(store_->unsynced_count()); }
+  if (is_orderly) {
+    disk_.finish_sync();
+    store_->make_durable(store_->unsynced_count());
+  }
   store_->crash(crash_disk(), world_.prng());
 }
 

@@ -261,7 +261,8 @@ bool CommitteeModel::make(const Change& change) {
     case node_removal:
       return change_node(change);
     case rates:
-      group_.voted_rate = change.weight; group_.agreed_rate = change.rate;
+      group_.voted_rate = change.weight;
+      group_.agreed_rate = change.rate;
       return is_rate(change.weight, 51) && is_rate(change.rate, 51);
     case threshold: {
       group_.thresholds[change.name] = change.rate;

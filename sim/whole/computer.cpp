@@ -49,7 +49,10 @@ void Computer::follow_role() {
   world_.schedule().after(between(world_.prng(), 1'000, life_->host ? 50'000 : 8'000), [this, life = lives_] {
     if (life != lives_ || !is_on()) return;
     const Role role = life_->machine.is_paused() ? Role::standby : life_->pair->role();
-    if (role == Role::resigned) { world_.probes().hit(Probe::primary_resigned); return stop_in_order(); }
+    if (role == Role::resigned) {
+      world_.probes().hit(Probe::primary_resigned);
+      return stop_in_order();
+    }
     if (role == Role::primary && !life_->host) open_host(life_->pair->store("group"));
     if (is_on()) follow_role();
   });

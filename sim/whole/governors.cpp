@@ -15,8 +15,8 @@ namespace {
 
 using enum ChangeType;
 
-constexpr std::uint64_t kRecent = 10;    // so many proposals back people vote
-constexpr BlockNumber kLong = 1'000;     // that a proposal is open for
+constexpr std::uint64_t kRecent = 10;                   // so many proposals back people vote
+constexpr BlockNumber kLong = 1'000;                    // that a proposal is open for
 constexpr TimeUs kCommitteeStallTimeoutUs = 4'000'000;  // until the sealers help a committee that cannot decide
 
 template <class Value>
@@ -193,16 +193,19 @@ Governors::Request Governors::go_past(std::size_t person, const ledger::LedgerVi
   Request request{kSettings, {}, {accounts_[person], PastCommittee{}}};
   switch (prng.below(forwarder ? 6 : 3)) {
     case 0:
-      request.to = kMembers; request.input = call_of("remove(string)", {some_node()});
+      request.to = kMembers;
+      request.input = call_of("remove(string)", {some_node()});
       break;
     case 1:
-      request.to = kMembers; request.input = call_of("setWeight(string,uint256)", {some_node(), U256(2)});
+      request.to = kMembers;
+      request.input = call_of("setWeight(string,uint256)", {some_node(), U256(2)});
       break;
     case 2:
       request.input = call_of("setValueByKey(string,string)", {"tx_count_limit", std::to_string(prng.between(10, 20))});
       break;
     default:
-      request.to = kCommitteeManager; request.input = call_of("voteProposal(uint256,bool)", {U256(some_id(view)), U256(1)});
+      request.to = kCommitteeManager;
+      request.input = call_of("voteProposal(uint256,bool)", {U256(some_id(view)), U256(1)});
   }
   if (!forwarder || (request.to != kCommitteeManager && prng.chance(1, 2))) return request;
   Bytes input = to_bytes(U256::from_be(request.to).to_be());

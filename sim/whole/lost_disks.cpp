@@ -10,7 +10,10 @@
 namespace hanse::whole {
 
 void LostDisks::happen() {
-  for (const auto& node : world_.nodes()) { node->power_fails(); node->keep_off(true); }
+  for (const auto& node : world_.nodes()) {
+    node->power_fails();
+    node->keep_off(true);
+  }
   world_.schedule().after(1'000, [this] { go_on(); });
 }
 

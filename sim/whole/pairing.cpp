@@ -10,7 +10,8 @@ namespace {
 std::vector<std::pair<Bytes, Bytes>> replicated_rows(const kv::KvStore& store) {
   std::vector<std::pair<Bytes, Bytes>> rows;
   const auto scanned = store.snapshot()->scan({}, Bytes{kv::kFormatTag}, [&](BytesView key, BytesView value) {
-    rows.emplace_back(to_bytes(key), to_bytes(value)); return true;
+    rows.emplace_back(to_bytes(key), to_bytes(value));
+    return true;
   });
   CHECK(scanned);
   return rows;
@@ -18,7 +19,10 @@ std::vector<std::pair<Bytes, Bytes>> replicated_rows(const kv::KvStore& store) {
 
 }  // namespace
 
-Pairing::Pairing(World& world, Node& node) : world_(world), node_(node) { dial_for_ever(0); dial_for_ever(1); }
+Pairing::Pairing(World& world, Node& node) : world_(world), node_(node) {
+  dial_for_ever(0);
+  dial_for_ever(1);
+}
 
 TimeUs Pairing::silence() const { return world_.plan().pair_silence_ms * 1'000; }
 

@@ -28,7 +28,8 @@ std::map<NodeId, Sealer> by_node(const std::vector<Sealer>& sealers) {
 
 void expect_rotation(GroupConfig& config, const Hash& value, BlockNumber number) {
   Rotation& rotation = *config.rotation;
-  rotation.seed = value; rotation.rotated_at = number;
+  rotation.seed = value;
+  rotation.rotated_at = number;
   std::erase_if(rotation.missed, [&](const MissedTurn& one) { return one.last_round == rotation.round; });
   ++rotation.round;
   auto waiting = by_node(sealers_and_candidates(config));

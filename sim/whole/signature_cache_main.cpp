@@ -46,7 +46,10 @@ Certificates cached_read_certificates(std::string_view pem) {
   if (kept == cache.end()) kept = cache.emplace(pem, real_read_certificates(pem)).first;
   if (!kept->second) return pass(kept->second);
   std::vector<x509::X509Handle> shared;
-  for (const x509::X509Handle& one : *kept->second) { X509_up_ref(one.get()); shared.emplace_back(one.get()); }
+  for (const x509::X509Handle& one : *kept->second) {
+    X509_up_ref(one.get());
+    shared.emplace_back(one.get());
+  }
   return shared;
 }
 

@@ -14,7 +14,10 @@ struct CachedSquares {
     const auto square_each = [this](std::span<const int> fresh) {
       std::vector<int> squares;
       squares.reserve(fresh.size());
-      for (const int number : fresh) { computed.push_back(number); squares.push_back(number * number); }
+      for (const int number : fresh) {
+        computed.push_back(number);
+        squares.push_back(number * number);
+      }
       return squares;
     };
     return cache.answer(std::span(numbers), [](int number) { return std::to_string(number); }, square_each);

@@ -57,7 +57,10 @@ class Site::GatewayService final : public site::Endpoint {
     site::FromGatewayWire::notify(node_, site::GatewayReport{{}, {{}}});
     tick();
   }
-  void handle(site::HeldElsewhere told) { held_elsewhere_ = std::move(told.processes); tick(); }
+  void handle(site::HeldElsewhere told) {
+    held_elsewhere_ = std::move(told.processes);
+    tick();
+  }
   void handle(const site::Release& told) {
     site_.world_.probes().hit(Probe::peer_handed_over);
     hold(told.process.bytes[0], false);
@@ -155,7 +158,10 @@ TimeUs Site::time_to_notice() {
 void Site::switch_off() {
   is_off_ = true;
   balancer_.stop();
-  for (const auto& link : links_) { link->close(SiteLink::kNode); link->close(SiteLink::kService); }
+  for (const auto& link : links_) {
+    link->close(SiteLink::kNode);
+    link->close(SiteLink::kService);
+  }
   CHECK(calls_.empty());
 }
 

@@ -1,7 +1,6 @@
 // SPDX-License-Identifier: Apache-2.0
 // Copyright the Hanse authors
 #include "base/base64.hpp"
-
 #include "base/fuzz_target.hpp"
 
 FUZZ_TARGET(base64, .per_byte = 32) {

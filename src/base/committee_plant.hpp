@@ -56,7 +56,10 @@ inline CommitteeName selected_in_committee = CommitteeName::none;  // written on
 
 inline bool select_in_committee(std::string_view text) {
   for (const CommitteePlant& plant : kCommitteePlants)
-    if (plant.text == text) { selected_in_committee = plant.name; return true; }
+    if (plant.text == text) {
+      selected_in_committee = plant.name;
+      return true;
+    }
   return false;
 }
 

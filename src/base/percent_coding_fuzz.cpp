@@ -1,8 +1,7 @@
 // SPDX-License-Identifier: Apache-2.0
 // Copyright the Hanse authors
-#include "base/percent_coding.hpp"
-
 #include "base/fuzz_target.hpp"
+#include "base/percent_coding.hpp"
 
 FUZZ_TARGET(percent_coding, .per_byte = 32) {
   using namespace hanse;

@@ -68,7 +68,10 @@ inline RotationName selected_in_rotation = RotationName::none;  // written once,
 
 inline bool select_in_rotation(std::string_view text) {
   for (const RotationPlant& plant : kRotationPlants)
-    if (plant.text == text) { selected_in_rotation = plant.name; return true; }
+    if (plant.text == text) {
+      selected_in_rotation = plant.name;
+      return true;
+    }
   return false;
 }
 

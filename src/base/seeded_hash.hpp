@@ -27,7 +27,8 @@ inline std::uint64_t seeded_hash(BytesView key, const HashSeed& seed = process_h
   const auto mix = [&] { hash = folded_product(hash ^ seed.words[0], word ^ seed.words[1]); };
   if (key.size() < sizeof word) {
     for (const std::uint8_t byte : key) word = word << 8 | byte;
-    mix(); return hash;
+    mix();
+    return hash;
   }
   for (std::size_t at = 0; at < key.size(); at += sizeof word) {  // the last word may overlap the one before it
     std::memcpy(&word, key.data() + std::min(at, key.size() - sizeof word), sizeof word);

@@ -79,7 +79,8 @@ template <class Key, class T>
 void put_member(Writer& out, int number, const std::map<Key, T>& values) {
   for (const auto& [key, value] : values) {
     const std::size_t begin = out.begin_nested(number);
-    put_item(out, 1, key); put_item(out, 2, value);
+    put_item(out, 1, key);
+    put_item(out, 2, value);
     out.end_nested(begin);
   }
 }

@@ -7,12 +7,12 @@
 #include <openssl/obj_mac.h>
 
 #include "base/check.hpp"
-#include "crypto/simd/chunks.hpp"
+#include "crypto/openssl_handle.hpp"
 #include "crypto/simd/arithmetic/curves.hpp"
+#include "crypto/simd/arithmetic/scalars.hpp"
+#include "crypto/simd/chunks.hpp"
 #include "crypto/simd/known_p256.hpp"
 #include "crypto/simd/repeat_p256.hpp"
-#include "crypto/simd/arithmetic/scalars.hpp"
-#include "crypto/openssl_handle.hpp"
 
 namespace hanse::p256 {
 namespace {

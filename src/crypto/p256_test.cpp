@@ -10,10 +10,10 @@
 #include "base/hex.hpp"
 #include "base/prng.hpp"
 #include "base/uint256.hpp"
+#include "crypto/openssl_handle.hpp"
+#include "crypto/simd/arithmetic/test_numbers.hpp"
 #include "crypto/simd/known_p256.hpp"
 #include "crypto/simd/repeat_p256.hpp"
-#include "crypto/simd/arithmetic/test_numbers.hpp"
-#include "crypto/openssl_handle.hpp"
 
 namespace hanse::p256 {
 namespace {

@@ -1,8 +1,8 @@
 // SPDX-License-Identifier: Apache-2.0
 // Copyright the Hanse authors
-// SM2 signatures (GB/T 32918.2). They are made by a crate behind `bridge/` (about 0.05 ms) and checked over OpenSSL's curve
-// arithmetic (about 0.2 ms; many at once: simd/). The few lines of the check stand here, above EC_POINT, because EVP would
-// build a key object, parse DER and look the algorithm up again for every signature.
+// SM2 signatures (GB/T 32918.2). They are made by a crate behind `bridge/` (about 0.05 ms) and checked over OpenSSL's
+// curve arithmetic (about 0.2 ms; many at once: simd/). The few lines of the check stand here, above EC_POINT, because
+// EVP would build a key object, parse DER and look the algorithm up again for every signature.
 #pragma once
 
 #include <optional>

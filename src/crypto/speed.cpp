@@ -10,9 +10,9 @@
 #include <functional>
 
 #include "base/check.hpp"
-#include "crypto/simd/engine.hpp"
 #include "crypto/openssl_handle.hpp"
 #include "crypto/p256.hpp"
+#include "crypto/simd/engine.hpp"
 
 namespace hanse {
 namespace {

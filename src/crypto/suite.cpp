@@ -10,10 +10,10 @@
 
 #include "base/check.hpp"
 #include "crypto/keccak.hpp"
+#include "crypto/secp256k1_ecdsa.hpp"
 #include "crypto/simd/hash_each.hpp"
 #include "crypto/simd/known_signers.hpp"
 #include "crypto/simd/verify_signers.hpp"
-#include "crypto/secp256k1_ecdsa.hpp"
 #include "crypto/sm2.hpp"
 #include "crypto/sm3.hpp"
 

@@ -40,7 +40,7 @@ Hash keccak256(BytesView data);   // Ethereum's, whatever the suite (EIP-55, RLP
 Hash sm3(BytesView data);
 Hash sha256(BytesView data);
 
-enum class Lanes : std::uint8_t { if_able = 0, none = 1 };   // eight at a time (crypto/simd/), where the CPU can
+enum class Lanes : std::uint8_t { if_able = 0, none = 1 };  // eight at a time (crypto/simd/), where the CPU can
 
 // The hash of each message, in the same place; as many digests as messages.
 void hash_each(Suite suite, std::span<const BytesView> messages, std::span<Hash> digests, Lanes lanes = Lanes::if_able);

@@ -5,10 +5,10 @@
 #include <sys/stat.h>
 #include <unistd.h>
 
-#include "keys/device/device_key.hpp"
 #include "crypto/openssl_key.hpp"
-#include "keys/pem_file.hpp"
+#include "keys/device/device_key.hpp"
 #include "keys/device/pkcs11_pin.hpp"
+#include "keys/pem_file.hpp"
 #include "os/files.hpp"
 
 namespace hanse {

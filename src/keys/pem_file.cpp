@@ -2,7 +2,6 @@
 // Copyright the Hanse authors
 #include "keys/pem_file.hpp"
 
-
 #include "keys/encryption/encrypted_pem.hpp"
 #include "os/files.hpp"
 

@@ -16,7 +16,8 @@ namespace {
 
 class File {
  public:
-  File(const std::string& path, int flags, unsigned mode = 0) : descriptor_(::open(path.c_str(), flags | O_CLOEXEC, mode)) {}
+  File(const std::string& path, int flags, unsigned mode = 0)
+      : descriptor_(::open(path.c_str(), flags | O_CLOEXEC, mode)) {}
   ~File() {
     if (descriptor_ >= 0) ::close(descriptor_);
   }
@@ -52,7 +53,8 @@ Result<std::string> read_small_file(const std::string& path) {
     if (got < 0) return fail(Code::io, "{} cannot be read: {}", path, std::strerror(errno));
     if (got == 0) return text;
     text.append(chunk, static_cast<std::size_t>(got));
-    if (text.size() > kSmallFileSizeMax) return fail(Code::too_large, "{} is longer than {} bytes", path, kSmallFileSizeMax);
+    if (text.size() > kSmallFileSizeMax)
+      return fail(Code::too_large, "{} is longer than {} bytes", path, kSmallFileSizeMax);
   }
 }
 

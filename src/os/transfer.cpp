@@ -146,16 +146,21 @@ class CurlTransfer {
   std::unexpected<Error> classify(CURLcode code, const std::string& message) const {
     const auto reason = static_cast<int>(info(CURLINFO_OS_ERRNO));
     switch (code) {
-      case CURLE_COULDNT_RESOLVE_HOST: return fail(Code::unreachable, "its host is not found: {}", message);
+      case CURLE_COULDNT_RESOLVE_HOST:
+        return fail(Code::unreachable, "its host is not found: {}", message);
       case CURLE_OPERATION_TIMEDOUT:
         return fail(Code::timeout, "it does not answer within {} s", request_.timeout.count());
       case CURLE_PEER_FAILED_VERIFICATION:
-      case CURLE_SSL_CACERT_BADFILE: return fail(Code::bad_certificate, "{}", message);
-      case CURLE_SSL_CONNECT_ERROR: return fail(Code::bad_frame, "TLS: {}", message);
+      case CURLE_SSL_CACERT_BADFILE:
+        return fail(Code::bad_certificate, "{}", message);
+      case CURLE_SSL_CONNECT_ERROR:
+        return fail(Code::bad_frame, "TLS: {}", message);
       case CURLE_UNSUPPORTED_PROTOCOL:
-      case CURLE_WEIRD_SERVER_REPLY: return fail(Code::bad_frame, "its answer is not HTTP");
+      case CURLE_WEIRD_SERVER_REPLY:
+        return fail(Code::bad_frame, "its answer is not HTTP");
       case CURLE_GOT_NOTHING:
-      case CURLE_PARTIAL_FILE: return fail(Code::bad_frame, "its answer is cut off");
+      case CURLE_PARTIAL_FILE:
+        return fail(Code::bad_frame, "its answer is cut off");
       default:
         return fail(Code::unreachable, "it cannot be reached: {}", reason != 0 ? std::strerror(reason) : message);
     }

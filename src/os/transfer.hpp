@@ -27,10 +27,10 @@ struct TransferRequest {
   std::vector<std::string> headers;  // "Name: value"; the caller keeps line breaks out
   std::string body;
   std::optional<MailEnvelope> mail;
-  std::string login;    // NAME:PASSWORD, or empty
-  std::string ca_file;  // Replaces the system's CA bundle. The system's CA directory is still trusted.
-  std::string ca_pem;   // If set, these are the only trusted CAs. An intermediate CA is enough.
-  std::string resolve;  // "HOST:PORT:ADDRESS,ADDRESS" replaces the DNS lookup of that host.
+  std::string login;                   // NAME:PASSWORD, or empty
+  std::string ca_file;                 // Replaces the system's CA bundle. The system's CA directory is still trusted.
+  std::string ca_pem;                  // If set, these are the only trusted CAs. An intermediate CA is enough.
+  std::string resolve;                 // "HOST:PORT:ADDRESS,ADDRESS" replaces the DNS lookup of that host.
   bool uses_curl_environment = false;  // Honours https_proxy and the other proxy variables, and CURL_CA_BUNDLE.
   bool fails_on_http_error = false;    // Makes a status of 400 or more an error.
   std::chrono::seconds timeout{10};    // for the whole transfer

@@ -4,12 +4,12 @@
 
 #include "computing/trace_process/serve.hpp"
 #include "keys/device/pkcs11_pin.hpp"
-#include "management/cli/fabric/commands.hpp"
-#include "management/cli/storage/archive.hpp"
 #include "management/cli/command.hpp"
-#include "management/cli/storage/encryption_command.hpp"
+#include "management/cli/fabric/commands.hpp"
 #include "management/cli/pki/key_command.hpp"
 #include "management/cli/privacy/privacy_command.hpp"
+#include "management/cli/storage/archive.hpp"
+#include "management/cli/storage/encryption_command.hpp"
 
 int main(int argc, char** argv) {
   using namespace hanse::cli;

@@ -38,7 +38,7 @@ struct SignerRequest {
 struct Governor {
   Address account;
   std::uint32_t weight = 1;
-  std::uint64_t since = 0;  // The Committee::change that added this governor. Its older votes are ignored.
+  std::uint64_t since = 0;              // The Committee::change that added this governor. Its older votes are ignored.
   std::vector<Signer> signers;          // The accounts that vote for it. If empty, `account` itself votes.
   std::uint32_t signers_needed = 0;     // How many signers must agree to cast its vote.
   std::vector<SignerRequest> requests;  // Each signer has at most one request.

@@ -47,7 +47,8 @@ void append_transaction_leaf(Bytes& out, const Transaction& tx) {
 
 void append_receipt_leaf(Bytes& out, const Transaction& tx, const Receipt& receipt, const Bloom& bloom) {
   static thread_local Bytes logs, items;  // a block has thousands of receipts
-  logs.clear(); items.clear();
+  logs.clear();
+  items.clear();
   for (const LogEntry& log : receipt.logs) append_log(logs, log);
   rlp::put_uint(items, std::uint64_t{receipt.status == 0});
   rlp::put_uint(items, receipt.cumulative_gas_used);

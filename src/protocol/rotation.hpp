@@ -32,7 +32,7 @@ Result<void> check_rotation(const GroupConfig& config);  // a part of check_conf
 bool is_rotation_due(const GroupConfig& config, BlockNumber number);
 // Returns the account of the entrant's node key, or nothing if there is no candidate.
 std::optional<Address> entrant_account(const GroupConfig& config);
-Hash rotation_input(const GroupConfig& config);                     // Returns the input of the entrant's VRF.
+Hash rotation_input(const GroupConfig& config);  // Returns the input of the entrant's VRF.
 
 // Seats the entrant in block `number` with its VRF output `value`. If the committee is full, the oldest sealer leaves.
 void rotate(GroupConfig& config, const Hash& value, BlockNumber number);

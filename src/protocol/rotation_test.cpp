@@ -56,7 +56,8 @@ TEST(RotatingCommittee, AlliesLoseSeatsByWithholdingValues) {
   const int honest = permille_of_allies(13, false), cheating = permille_of_allies(13, true);
   EXPECT_NEAR(honest, 325, 15);
   EXPECT_LT(cheating, honest);
-  RecordProperty("honest", honest); RecordProperty("cheating", cheating);
+  RecordProperty("honest", honest);
+  RecordProperty("cheating", cheating);
 }
 
 TEST(RotatingCommittee, IsSwitchedOnOnlyWhereItWasAllowed) {

@@ -5,8 +5,8 @@
 #include <algorithm>
 
 #include "base/hex.hpp"
-#include "protocol/transactions/native_transaction.hpp"
 #include "protocol/rotation.hpp"
+#include "protocol/transactions/native_transaction.hpp"
 #include "protocol/transactions/web3_transaction.hpp"
 
 namespace hanse {

@@ -98,7 +98,9 @@ CK_RV encrypt_data(CK_SESSION_HANDLE session, CK_BYTE* input, CK_ULONG size, CK_
 extern "C" [[gnu::visibility("default")]] CK_RV C_GetFunctionList(CK_FUNCTION_LIST** list) {
   static CK_FUNCTION_LIST calls = [] {
     CK_FUNCTION_LIST changed = soft_hsm();
-    changed.C_Initialize = initialize; changed.C_GetSlotList = get_slot_list; changed.C_Sign = sign;
+    changed.C_Initialize = initialize;
+    changed.C_GetSlotList = get_slot_list;
+    changed.C_Sign = sign;
     changed.C_GetTokenInfo = get_token_info;
     changed.C_Login = log_in;
     changed.C_EncryptInit = start_encryption;

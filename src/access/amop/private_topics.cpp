@@ -23,7 +23,8 @@ bool PrivateTopics::may_check(const Party& party) {
     at = checks_of_.emplace(party, net::TokenBucket(limits_.signatures_per_second_of_party, time_of(now_))).first;
   for (net::TokenBucket* bucket : {&at->second, &checks_})
     if (bucket->take(0, time_of(now_)).count() > 0) return false;
-  at->second.take(1, time_of(now_)); checks_.take(1, time_of(now_));
+  at->second.take(1, time_of(now_));
+  checks_.take(1, time_of(now_));
   return true;
 }
 
@@ -129,7 +130,10 @@ std::optional<Address> PrivateTopics::signer(const ProcessId& process, std::uint
   if (!may_check(process)) return std::nullopt;
   const auto found = signer_of(self_.chain_id, topic, challenge, proof.signature);
   signers_in_order_.push_back(name);
-  if (signers_in_order_.size() > kSignersMax) { signers_.erase(signers_in_order_.front()); signers_in_order_.pop_front(); }
+  if (signers_in_order_.size() > kSignersMax) {
+    signers_.erase(signers_in_order_.front());
+    signers_in_order_.pop_front();
+  }
   return signers_[name] = found ? std::optional(*found) : std::nullopt;
 }
 

@@ -100,7 +100,8 @@ void Router::ask_for_lists(const ProcessId& id, TimeMs now, Effects& effects) {
   Process& process = processes_.at(id);
   const TimeMs pause = process.lists_asked_for == process.lists ? kSameListsAgainMs : kListsAgainMs;
   if (process.asked_for_lists && now - *process.asked_for_lists < pause) return;
-  process.asked_for_lists = now; process.lists_asked_for = process.lists;
+  process.asked_for_lists = now;
+  process.lists_asked_for = process.lists;
   send(id, ListsQuestion{}, effects);
 }
 

@@ -10,7 +10,11 @@ Address address_of(const KeyPair& key) { return hanse::address_of(key.suite, key
 // Three processes, of which the first has the owner as its asker.
 class PrivateTopic : public testing::TestWithParam<Suite>, public World {
  protected:
-  PrivateTopic() : World(3, 1) { link_all(); settle(); pass(1); }
+  PrivateTopic() : World(3, 1) {
+    link_all();
+    settle();
+    pass(1);
+  }
 
   void allow(const std::vector<KeyPair>& keys, std::uint64_t version) {
     AccessList list{.topic = topic, .version = version};
@@ -27,7 +31,9 @@ class PrivateTopic : public testing::TestWithParam<Suite>, public World {
   }
   std::int16_t ask() {
     const std::string text = request(0, topic);
-    settle(); answer_all(); settle();
+    settle();
+    answer_all();
+    settle();
     return answers.at(text).status;
   }
 
@@ -74,7 +80,8 @@ TEST_P(PrivateTopic, ANewListTakesThePlaceOfTheLastAndNoOlderOneComesBack) {
   Effects effects;
   EXPECT_EQ(processes[1].router->set_list(kAsker, first, now, effects).error().code, Code::refused);
   processes[0].router->on_message(processes[1].id, encode(Lists{.lists = {first}}), now, effects);
-  restart(1); settle();  // it has kept both
+  restart(1);
+  settle();  // it has kept both
   subscribe(1, member);
   for (int i = 0; i < 10; ++i) EXPECT_EQ(ask(), 0);
   EXPECT_TRUE(processes[1].held.empty());
@@ -85,7 +92,8 @@ TEST_P(PrivateTopic, AProcessThatKeptNothingLearnsTheListsFromOthers) {
   EXPECT_TRUE(show_key(0, kAsker, owner, topic));
   allow({member}, 1);
   processes[1].kept.clear();
-  restart(1); settle();
+  restart(1);
+  settle();
   subscribe(1, member);
   EXPECT_EQ(ask(), 0);
 }
@@ -133,30 +141,40 @@ TEST_P(PrivateTopic, AProcessWithoutSuchAClientIsNotHeard) {
 
 TEST_P(PrivateTopic, AnEarlierReleaseHearsNothingOfItAndGoesOnWithPublicOnes) {
   processes[2].is_earlier = true;
-  restart(2); settle();
+  restart(2);
+  settle();
   EXPECT_TRUE(show_key(0, kAsker, owner, topic));
   subscribe(1, member);
-  join(2, {topic, "t"}); join(1, {"t"});
+  join(2, {topic, "t"});
+  join(1, {"t"});
   allow({member}, 1);
   EXPECT_EQ(ask(), 0);
-  broadcast(0, topic); settle();
+  broadcast(0, topic);
+  settle();
   const std::string all = broadcast(0, "t"), back = broadcast(2, "t");
-  pass(10'000); settle();
+  pass(10'000);
+  settle();
   EXPECT_EQ(times_heard(all), 2u);
   EXPECT_EQ(times_heard(back), 2u);
 }
 
 TEST_P(PrivateTopic, IsNotPassedOn) {
-  cut(0, 1); settle();  // over the third one they still meet
+  cut(0, 1);
+  settle();  // over the third one they still meet
   EXPECT_TRUE(show_key(0, kAsker, owner, topic));
   subscribe(1, member);
   join(1, {"t"});
   allow({member}, 1);
   EXPECT_EQ(ask(), kNoSubscriber);
   const std::string open = request(0, "t");
-  settle(); answer_all(); settle();
+  settle();
+  answer_all();
+  settle();
   EXPECT_EQ(answers.at(open).status, 0);
-  link(0, 1); settle(); pass(10'000); settle();
+  link(0, 1);
+  settle();
+  pass(10'000);
+  settle();
   EXPECT_EQ(ask(), 0);
 }
 

@@ -63,7 +63,8 @@ std::expected<void, Refused> AccessLists::check(const NodeId& node_id) const {
 std::expected<void, Refused> Admission::check(const SessionView& seen_by_peer, const Hello& hello,
                                               const GroupClaim& claim, const NodeId& own_id) const {
   if (claim.node_id == own_id)
-    return refuse(Refusal::own_node_key, "it uses our own node id in group {}: {}", claim.group_id, released::kOneKeyInTwoPlaces);
+    return refuse(Refusal::own_node_key, "it uses our own node id in group {}: {}", claim.group_id,
+                  released::kOneKeyInTwoPlaces);
   const auto proved = verify(claim.suite, claim.node_id, claim_digest(seen_by_peer, hello, claim), claim.proof);
   if (!proved)
     return refuse(Refusal::proof, "node {} did not prove its key for this session in group {}: {}", to_hex(claim.node_id),

@@ -40,7 +40,8 @@ struct Connected {
 TEST(GatewayReload, ARenewedCertificateLeavesTheOpenSessionAsItIs) {
   Connected two;
   two.shared.issue("b");
-  two.copy("b.crt", two.files_of_b); two.copy("b.key", two.files_of_b);
+  two.copy("b.crt", two.files_of_b);
+  two.copy("b.key", two.files_of_b);
   const Hash before = two.a.gateway->neighbours()[1].certificate;
   ASSERT_TRUE(two.b.gateway->reload_certificates());
   EXPECT_TRUE(two.talk("the session goes on"));
@@ -58,7 +59,8 @@ TEST(GatewayReload, AnAuthorityIsReplacedNodeByNode) {
     ASSERT_TRUE(node->gateway->reload_certificates());
   }
   two.shared.issue_by_other_ca("b");
-  two.copy("b.crt", two.files_of_b); two.copy("b.key", two.files_of_b);
+  two.copy("b.crt", two.files_of_b);
+  two.copy("b.key", two.files_of_b);
   ASSERT_TRUE(two.b.gateway->reload_certificates());
   EXPECT_TRUE(two.talk("both authorities are good"));
 
@@ -69,7 +71,8 @@ TEST(GatewayReload, AnAuthorityIsReplacedNodeByNode) {
   EXPECT_EQ(two.a.inboxes["group0"].peer_events, std::vector{true});
 
   two.shared.issue_by_other_ca("a");
-  two.copy("a.crt", two.files_of_a); two.copy("a.key", two.files_of_a);
+  two.copy("a.crt", two.files_of_a);
+  two.copy("a.key", two.files_of_a);
   ASSERT_TRUE(
       two.a.gateway->reload_certificates());  // ends the session under b's old certificate; b comes with its new one
   EXPECT_TRUE(two.a.wait([&] { return two.a.inboxes["group0"].peer_events == std::vector{true, false, true}; }))

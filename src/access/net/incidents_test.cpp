@@ -5,8 +5,8 @@
 
 #include <mutex>
 
-#include "access/net/link/frame.hpp"
 #include "access/net/http/http_server.hpp"
+#include "access/net/link/frame.hpp"
 #include "access/net/raw_client.hpp"
 #include "access/net/tls/test_certificates.hpp"
 #include "access/net/tls/tls.hpp"

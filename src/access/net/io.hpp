@@ -22,7 +22,7 @@ using Rest = std::function<std::chrono::microseconds()>;
 
 class IoLoop {
  public:
-  struct Context;   // io_context.hpp, for the sources of this module
+  struct Context;  // io_context.hpp, for the sources of this module
 
   explicit IoLoop(Rest rest = {});
   ~IoLoop();

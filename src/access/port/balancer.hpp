@@ -58,7 +58,7 @@ class Balancer {
                   std::vector<GroupName> hosted = {});  // If empty, the groups are unchanged.
   void node_down(std::size_t node);                     // ends its channel
   void advance(TimeMs passed_ms);                       // Call this several times per second.
-  void stop();  // Fails all pending and future calls.
+  void stop();                                          // Fails all pending and future calls.
 
  private:
   struct Node {

@@ -24,7 +24,10 @@ struct TwoNodes : testing::Test {
     tell(index, state);
   }
   void tell(std::size_t node, GroupState state) { balancer.set_states(node, {{}, state}); }
-  std::size_t asked_of(std::size_t node) { nodes[node].link->pass_all(); return nodes[node].asked.size(); }
+  std::size_t asked_of(std::size_t node) {
+    nodes[node].link->pass_all();
+    return nodes[node].asked.size();
+  }
   void answer(std::size_t node, Result<EncodedReply> result) {
     ASSERT_EQ(asked_of(node), 1u);
     EXPECT_EQ(nodes[node].asked.front().first.group, 1);
@@ -32,13 +35,18 @@ struct TwoNodes : testing::Test {
     nodes[node].asked.clear();
     nodes[node].link->pass_all();
   }
-  void read() { answers.clear(); client->send(GetStorage(), answers.reply()); }
+  void read() {
+    answers.clear();
+    client->send(GetStorage(), answers.reply());
+  }
   void read_at(std::size_t node, BlockNumber number) {
-    read(); answer(node, EncodedReply{tars::encode(Hash()), number});
+    read();
+    answer(node, EncodedReply{tars::encode(Hash()), number});
   }
   Hash submit() {
     const Bytes bytes = sign_web3_transaction(KeyPair::generate(Suite::standard), {.type = 2, .chain_id = 1});
-    answers.clear(); client->send(SubmitTransaction{{TransactionKind::web3, bytes}}, answers.reply());
+    answers.clear();
+    client->send(SubmitTransaction{{TransactionKind::web3, bytes}}, answers.reply());
     return hash_of(Suite::standard, bytes);
   }
 
@@ -53,7 +61,8 @@ struct TwoNodes : testing::Test {
 TEST_F(TwoNodes, AClientHearsAtOnceThatNoneIsThereOrHasTheGroup) {
   read();
   EXPECT_TRUE(answers.is_one(Code::unreachable));
-  start(0, {1, true}, "group1"); start(1, {1, true}, "group2");
+  start(0, {1, true}, "group1");
+  start(1, {1, true}, "group2");
   read();
   EXPECT_TRUE(answers.is_one(Code::group_not_found));
 }
@@ -68,7 +77,8 @@ TEST_F(TwoNodes, AllCallsGoToOneUntilItStopsServing) {
 }
 
 TEST_F(TwoNodes, ALostReadIsRepeatedOnceTheOtherHasTheBlockThatWasShown) {
-  start(0, {5, true}); start(1, {5, true});
+  start(0, {5, true});
+  start(1, {5, true});
   read_at(0, 7);
   read();
   balancer.node_down(0);
@@ -80,7 +90,8 @@ TEST_F(TwoNodes, ALostReadIsRepeatedOnceTheOtherHasTheBlockThatWasShown) {
 }
 
 TEST_F(TwoNodes, NobodyWaitsLongerThanASecondForOneThatIsBehind) {
-  start(0, {7, true}); start(1, {5, true});
+  start(0, {7, true});
+  start(1, {5, true});
   read_at(0, 7);
   balancer.node_down(0);
   read();
@@ -91,7 +102,8 @@ TEST_F(TwoNodes, NobodyWaitsLongerThanASecondForOneThatIsBehind) {
 }
 
 TEST_F(TwoNodes, KnownAlreadyMeansYesOnlyAfterARepeat) {
-  start(0, {5, true}); start(1, {5, true});
+  start(0, {5, true});
+  start(1, {5, true});
   submit();
   answer(0, fail(Code::already_in_pool, "known"));
   EXPECT_TRUE(answers.is_one(Code::already_in_pool));
@@ -103,7 +115,8 @@ TEST_F(TwoNodes, KnownAlreadyMeansYesOnlyAfterARepeat) {
 }
 
 TEST_F(TwoNodes, ATransactionThatALostNodeHadIsNeverCalledRefused) {
-  start(0, {5, true}); start(1, {5, true});
+  start(0, {5, true});
+  start(1, {5, true});
   submit();
   balancer.node_down(0);
   answer(1, fail(Code::nonce_used, "used"));
@@ -114,7 +127,8 @@ TEST_F(TwoNodes, ATransactionThatALostNodeHadIsNeverCalledRefused) {
 TEST_F(TwoNodes, ASubscriptionWaitsUntilItsNodeIsBackWhereItWas) {
   start(0, {7, true});
   read_at(0, 7);
-  answers.clear(); feed->send(GetStorage(), answers.reply());
+  answers.clear();
+  feed->send(GetStorage(), answers.reply());
   balancer.node_down(0);
   balancer.advance(3'600'000);
   start(0, {6, true});

@@ -52,7 +52,10 @@ void CallLog::record(const Head& head, std::string_view peer, Clock::time_point 
 
 bool CallLog::has_room_for_line(Clock::time_point now) {
   const std::lock_guard lock(mutex_);
-  if (now - second_began_ >= std::chrono::seconds(1)) { second_began_ = now; line_count_ = 0; }
+  if (now - second_began_ >= std::chrono::seconds(1)) {
+    second_began_ = now;
+    line_count_ = 0;
+  }
   return ++line_count_ <= kLinesPerSecondMax;
 }
 

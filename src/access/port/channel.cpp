@@ -23,7 +23,8 @@ void Channel::call(Head head, SharedBytes body, TimeMs timeout_ms, RawReply repl
   const std::size_t bytes = body->size();
   if (bytes > kBodyBytesMax) return reply(too_long(bytes));
   std::unique_lock lock(mutex_);
-  head.kind = FrameKind::call; head.sequence = ++last_sequence_;
+  head.kind = FrameKind::call;
+  head.sequence = ++last_sequence_;
   const bool has_room = pending_.size() < kCallsMax && pending_bytes_ + bytes <= kCallBytesMax;
   if (write_ && has_room && write_(tars::encode(head), std::move(body), delivery)) {
     pending_.emplace(head.sequence, Pending{now_ms_ + timeout_ms, bytes, std::move(reply)});
@@ -74,10 +75,12 @@ RawReply Channel::take(std::uint64_t sequence) {
 
 void Channel::serve_call(const Head& head, BytesView body, const Serve& serve) {
   if (served_ >= kCallsMax || served_bytes_ + body.size() > kCallBytesMax) return answer(head.sequence, link_is_busy());
-  ++served_; served_bytes_ += body.size();
+  ++served_;
+  served_bytes_ += body.size();
   serve(head, body,
         [self = shared_from_this(), sequence = head.sequence, bytes = body.size()](Result<EncodedReply> result) {
-          --self->served_; self->served_bytes_ -= bytes;
+          --self->served_;
+          self->served_bytes_ -= bytes;
           self->answer(sequence, std::move(result));
         });
 }

@@ -91,7 +91,8 @@ TEST(Channel, GivesEachCallExactlyOneAnswerWhichIsItsOwn) {
         if (prng.chance(1, 2)) link.service.channel->call({}, body, 50, answers.emplace_back().reply());
         if (prng.chance(1, 2)) TestLink::pass_one(link.service, link.node);
         if (prng.chance(1, 2)) TestLink::pass_one(link.node, link.service);
-        link.node.is_full = prng.chance(1, 10); link.service.is_full = prng.chance(1, 10);
+        link.node.is_full = prng.chance(1, 10);
+        link.service.is_full = prng.chance(1, 10);
         link.service.channel->advance(1);
         if (prng.chance(1, 200)) (prng.chance(1, 2) ? link.node : link.service).channel->close("cut");
         if (owed.empty() || prng.chance(1, 2)) continue;

@@ -24,7 +24,10 @@ struct TestLink {
 
   TestLink() = default;
   TestLink(const TestLink&) = delete;
-  ~TestLink() { node.channel->close("the test ends"); service.channel->close("the test ends"); }
+  ~TestLink() {
+    node.channel->close("the test ends");
+    service.channel->close("the test ends");
+  }
 
   void pass_all() {
     while (pass_one(node, service) || pass_one(service, node)) {

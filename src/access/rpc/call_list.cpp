@@ -63,7 +63,10 @@ Result<std::vector<TracedCall>> list_calls(const std::string& trace) {
     return fail(Code::bad_encoding, "the trace is no JSON");
   std::vector<TracedCall> calls;
   simdjson::dom::array transactions;
-  if (root.get(transactions) != simdjson::SUCCESS) { add_tree(root, 0, calls); return calls; }
+  if (root.get(transactions) != simdjson::SUCCESS) {
+    add_tree(root, 0, calls);
+    return calls;
+  }
   std::uint32_t place = 0;
   for (const element one : transactions) {
     if (element top; one["result"].get(top) == simdjson::SUCCESS) add_tree(top, place, calls);

@@ -12,8 +12,10 @@ using simdjson::dom::element;
 std::vector<proof::SlotClaim> Params::slot_list_of(const element& value) {
   std::vector<proof::SlotClaim> slots;
   simdjson::dom::array list;
-  if (value.get(list) != simdjson::SUCCESS || list.size() > proof::kSlotsMax)
-    { wrong("slots", fmt::format("a list of at most {} slots expected", proof::kSlotsMax)); return slots; }
+  if (value.get(list) != simdjson::SUCCESS || list.size() > proof::kSlotsMax) {
+    wrong("slots", fmt::format("a list of at most {} slots expected", proof::kSlotsMax));
+    return slots;
+  }
   for (const element item : list) slots.push_back({slot_of(item, "slots"), {}});
   return slots;
 }
@@ -30,7 +32,8 @@ port::GetProof Params::proof_subject(std::size_t place) {
   const auto has = [&](std::string_view name) { return (*subject)[name].error() == simdjson::SUCCESS; };
   const auto member = [&](std::string_view name) {
     if (has(name)) return (*subject)[name].value_unsafe();
-    wrong("subject", fmt::format("an object with \"{}\" expected", name)); return *subject;
+    wrong("subject", fmt::format("an object with \"{}\" expected", name));
+    return *subject;
   };
   const std::string_view kind = text_of(member("kind"), "kind");
   if (kind == "account") {
@@ -45,7 +48,8 @@ port::GetProof Params::proof_subject(std::size_t place) {
     proof::TransactionClaim claim;
     if (kind != "transaction") claim.receipt_nodes.emplace();
     if (kind == "event") claim.log = std::min<std::uint64_t>(quantity64_of(member("log"), "log"), UINT32_MAX);
-    request.claim = std::move(claim); request.transaction = hash_of(member("hash"), "hash");
+    request.claim = std::move(claim);
+    request.transaction = hash_of(member("hash"), "hash");
   } else if (kind != "block") {
     wrong("kind", "block, account, row, transaction, receipt or event expected");
   }

@@ -30,8 +30,8 @@ Error error_of(const simdjson::dom::object& object) {
     const auto custom = output ? abi::custom_error_text(*output) : std::nullopt;
     if (custom) text += ": " + *custom;
   }
-  Error error =
-      released::error_from_rpc(std::in_range<std::int32_t>(code) ? static_cast<std::int32_t>(code) : 0, std::move(text));
+  Error error = released::error_from_rpc(std::in_range<std::int32_t>(code) ? static_cast<std::int32_t>(code) : 0,
+                                         std::move(text));
   if (code == kReverted) error.code = Code::execution_reverted;
   for (const Code kept : {Code::block_limit_failed, Code::insufficient_funds})
     if (code == static_cast<std::int64_t>(kept)) error.code = kept;

@@ -80,7 +80,8 @@ void GatewayHub::start_group(const std::string& group_id, const NodeId& node_id)
   tell_members();
   {
     const std::lock_guard lock(mutex_);
-    groups_[group].node_id = node_id; groups_[group].is_stopped = false;
+    groups_[group].node_id = node_id;
+    groups_[group].is_stopped = false;
     for (const auto& [id, gateway] : gateways_) {
       if (gateway.follows_groups) assign(*gateway.channel);
       else LinkWire::notify(*gateway.channel, Bye{"a group has started, for which this release must link again"});
@@ -287,7 +288,8 @@ void GatewayHub::assign(port::Channel& channel) const {
 Result<void> GatewayHub::set_lists(const std::vector<std::string>& allow, const std::vector<std::string>& deny) {
   TRY(gateway::AccessLists::parse(allow, deny));
   const std::lock_guard lock(mutex_);
-  config_.allow = allow; config_.deny = deny;
+  config_.allow = allow;
+  config_.deny = deny;
   for (const auto& [id, gateway] : gateways_) assign(*gateway.channel);
   return {};
 }

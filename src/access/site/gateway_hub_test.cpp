@@ -17,11 +17,18 @@ struct TestGateway {
     };
     say(GatewayReport{{}, {{}}});
   }
-  void say(const auto& notice) { FromGatewayWire::notify(*link.service.channel, notice); link.pass_all(); }
-  void hold(std::uint8_t peer, bool is_held = true) {
-    say(ProcessChanged{{{peer}}, is_held}); say(PeerChanged{0, {{peer}}, is_held});
+  void say(const auto& notice) {
+    FromGatewayWire::notify(*link.service.channel, notice);
+    link.pass_all();
   }
-  TestGateway& heard() { link.pass_all(); return *this; }
+  void hold(std::uint8_t peer, bool is_held = true) {
+    say(ProcessChanged{{{peer}}, is_held});
+    say(PeerChanged{0, {{peer}}, is_held});
+  }
+  TestGateway& heard() {
+    link.pass_all();
+    return *this;
+  }
 
   void handle(const Send& send) { receivers.push_back(send.to.size()); }
   void handle(const HeldElsewhere& held) { held_elsewhere = held.processes; }
@@ -65,7 +72,10 @@ struct TwoGateways : testing::Test {
 };
 
 TEST_F(TwoGateways, EachGetsOneFrameAndEachPeerOneCopy) {
-  first.hold(1); first.hold(2); second.hold(2); second.hold(3);
+  first.hold(1);
+  first.hold(2);
+  second.hold(2);
+  second.hold(3);
   hub.broadcast("group0", std::make_shared<const Bytes>());
   EXPECT_EQ(first.heard().receivers, std::vector<std::size_t>{2});
   EXPECT_EQ(second.heard().receivers, std::vector<std::size_t>{1});
@@ -73,7 +83,8 @@ TEST_F(TwoGateways, EachGetsOneFrameAndEachPeerOneCopy) {
 }
 
 TEST_F(TwoGateways, ThePeersOfOneThatIsLostAreFreeForTheOtherAndKeepTheirTopics) {
-  first.hold(1); first.hold(2);
+  first.hold(1);
+  first.hold(2);
   EXPECT_EQ(second.heard().held_elsewhere.size(), 2u);
   first.end.reset();
   EXPECT_TRUE(second.heard().held_elsewhere.empty());
@@ -101,7 +112,9 @@ TEST_F(TwoGateways, WhatALostOneMayHaveSwallowedIsSentAgain) {
 }
 
 TEST_F(TwoGateways, ShareThePeers) {
-  first.hold(1); first.hold(2); first.hold(3);
+  first.hold(1);
+  first.hold(2);
+  first.hold(3);
   pass(1'000);
   ASSERT_EQ(first.heard().released, std::vector{1});
   first.hold(1, false);
@@ -112,14 +125,17 @@ TEST_F(TwoGateways, ShareThePeers) {
 }
 
 TEST_F(TwoGateways, APeerThatComesBackToTheSameGatewayIsLeftThere) {
-  first.hold(1); first.hold(2);
+  first.hold(1);
+  first.hold(2);
   pass(60'000);
   EXPECT_EQ(first.heard().released, (std::vector{1, 2}));
 }
 
 TEST_F(TwoGateways, TheNodeHearsNoRemovedMemberEvenBeforeItsGatewaysKnow) {
   members.pop_back();
-  first.say(Received{0, {{3}}}); first.say(Received{0, {{2}}}); first.say(Received{7, {{2}}});
+  first.say(Received{0, {{3}}});
+  first.say(Received{0, {{2}}});
+  first.say(Received{7, {{2}}});
   EXPECT_EQ(events, "m2 ");
   pass(kTickMs);
   EXPECT_EQ(second.heard().members, members);
@@ -127,11 +143,13 @@ TEST_F(TwoGateways, TheNodeHearsNoRemovedMemberEvenBeforeItsGatewaysKnow) {
 
 TEST_F(TwoGateways, AGroupThatStartsAgainHearsOfEachPeerOnce) {
   RelayedGroup later = group();
-  later.group_id = "later"; later.is_stopped = true;
+  later.group_id = "later";
+  later.is_stopped = true;
   hub.add_group(later);
   hub.start_group("later", {{9}});
   EXPECT_TRUE(hub.outlook("later").names.empty()) << "the gateways have not reported on it";
-  first.say(PeerChanged{1, {{1}}, true}); first.say(PeerChanged{1, {{2}}, true});
+  first.say(PeerChanged{1, {{1}}, true});
+  first.say(PeerChanged{1, {{2}}, true});
   hub.stop_group("later");
   first.say(PeerChanged{1, {{1}}, false});
   EXPECT_EQ(std::exchange(events, ""), "+1 +2 ");

@@ -94,8 +94,9 @@ Result<void> Relay::start(Assignment assignment, std::shared_ptr<const net::TlsC
     return held_elsewhere_.contains(process);
   };
   const std::lock_guard lock(start_mutex_);
-  auto made = TRY(gateway::Gateway::start(std::move(config), {assignment.instance, introduce}, std::move(groups), metrics_,
-                                      log_, process_messages(), {dialer_.io(), std::move(tls), is_held_elsewhere}));
+  auto made =
+      TRY(gateway::Gateway::start(std::move(config), {assignment.instance, introduce}, std::move(groups), metrics_,
+                                  log_, process_messages(), {dialer_.io(), std::move(tls), is_held_elsewhere}));
   gateway_ = std::move(made);
   return {};
 }

@@ -57,7 +57,7 @@ class RpcService final : public Service {
       groups.push_back(group.endpoint);
     }
     auto server = TRY(rpc::Server::start(config_.rpc, std::move(groups), *broker_, metrics_, log_, {},
-                                     [this] { return neighbours(); }));
+                                         [this] { return neighbours(); }));
     server_ = std::move(server);
     use_tls_of_first_node();
     add_web3_paths(config_);
@@ -184,7 +184,10 @@ class RpcService final : public Service {
   }
 
   void tick() {
-    timer_.after(std::chrono::milliseconds(kTickMs), [this] { balancer_.advance(kTickMs); tick(); });
+    timer_.after(std::chrono::milliseconds(kTickMs), [this] {
+      balancer_.advance(kTickMs);
+      tick();
+    });
   }
 
   const ServiceConfig config_;

@@ -13,11 +13,11 @@ Result<std::unique_ptr<ServiceListener>> ServiceListener::start(const std::strin
                                                                 std::size_t thread_count, LinkSide side) {
   std::unique_ptr<ServiceListener> made(new ServiceListener(thread_count, std::move(side)));
   auto listener = TRY(net::LinkListener::start(made->io_, host, port, made->side_.config,
-                                           [self = made.get()](const Result<std::shared_ptr<net::Link>>& link) {
-                                             if (link) self->accept(*link);
-                                             else if (link.error().code != Code::unreachable)
-                                               self->log_refusal(link.error().text);
-                                           }));
+                                               [self = made.get()](const Result<std::shared_ptr<net::Link>>& link) {
+                                                 if (link) self->accept(*link);
+                                                 else if (link.error().code != Code::unreachable)
+                                                   self->log_refusal(link.error().text);
+                                               }));
   made->listener_ = std::move(listener);
   publish_expiry(*made->side_.config.tls, made->side_.metrics);
   return made;

@@ -123,7 +123,8 @@ class SiteLink : public std::enable_shared_from_this<SiteLink> {
     if (!was_open) return false;
     side_.log.info("lost the link to {} at {}: {}", link_->peer().name(), link_->remote(), why.text);
     link_up_metric(side_.metrics, label_).add(-1);
-    meters_->queued.set(0); meters_->calls.set(0);
+    meters_->queued.set(0);
+    meters_->calls.set(0);
     return true;
   }
 
@@ -141,8 +142,8 @@ class SiteLink : public std::enable_shared_from_this<SiteLink> {
 }  // namespace
 
 Result<net::LinkConfig> link_config(const LinkSettings& settings, Role own, Role peer) {
-  auto tls = TRY(net::TlsContext::from_files(settings.ca_file, settings.cert_file, settings.key_file, net::TlsPeers::nodes,
-                                         {}, {"tlcp", "tls"}));
+  auto tls = TRY(net::TlsContext::from_files(settings.ca_file, settings.cert_file, settings.key_file,
+                                             net::TlsPeers::nodes, {}, {"tlcp", "tls"}));
   if (const auto valid = tls->check_own_certificate(); !valid)
     return fail(Code::bad_certificate, "[site] certificate {}: {}", settings.cert_file, valid.error().text);
   const auto certificate = TRY(x509::parse_certificate(tls->files().certificate.text));

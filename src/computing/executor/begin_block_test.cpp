@@ -5,9 +5,9 @@
 #include <gtest/gtest.h>
 
 #include "base/hex.hpp"
-#include "computing/executor/chain_fixture.hpp"
 #include "computing/executor/calls/simulate.hpp"
 #include "computing/executor/calls/trace.hpp"
+#include "computing/executor/chain_fixture.hpp"
 #include "computing/vm/assembler.hpp"
 
 namespace hanse::executor {
@@ -24,7 +24,10 @@ struct BeginBlock : testing::Test, Chain {
   // What a contract is told in the next block, or at the last one.
   CallResult ask(const Address& contract, std::uint64_t about, bool at_last = false) const {
     BlockContext where = context();
-    if (at_last) { --where.head.number; where.is_over = true; }
+    if (at_last) {
+      --where.head.number;
+      where.is_over = true;
+    }
     return *call(where, {.to = contract, .input = to_bytes(U256(about).to_be())}, state);
   }
   Bytes hash_of_block(std::uint64_t number) const { return ask(kHashes, number).output; }
@@ -104,10 +107,12 @@ TEST_F(BeginBlock, SimulatedBlocksFindOneAnother) {
   append({});
   port::Simulate request;
   port::Simulate::Call ask_it;
-  ask_it.call.to = kHashes; ask_it.call.input = to_bytes(U256(2).to_be());
+  ask_it.call.to = kHashes;
+  ask_it.call.input = to_bytes(U256(2).to_be());
   request.blocks = {{}, {.calls = {ask_it}}};
   BlockContext where = context();
-  --where.head.number; where.is_over = true;
+  --where.head.number;
+  where.is_over = true;
   tracing::TraceBudget budget{1u << 20, [] { return false; }};
   const auto reply = simulate(where, state, request, budget);
   ASSERT_TRUE(reply && reply->blocks.size() == 2) << reply->why;

@@ -93,7 +93,10 @@ Result<void> add_roots(const BlockContext& context, std::span<const Transaction*
   do_all(parallel, run.size(), {of_state, of_receipts, of_transactions});
   if (!tries) return pass(tries);
   block.tries = std::move(*tries);
-  if (block.tries) { block.header.state_root = block.tries->root; extra.state_root_scheme = kTrieScheme; }
+  if (block.tries) {
+    block.header.state_root = block.tries->root;
+    extra.state_root_scheme = kTrieScheme;
+  }
   return {};
 }
 

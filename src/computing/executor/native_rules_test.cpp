@@ -4,9 +4,9 @@
 #include <gtest/gtest.h>
 
 #include "base/hex.hpp"
-#include "computing/executor/chain_fixture.hpp"
 #include "computing/executor/calls/simulate.hpp"
 #include "computing/executor/calls/trace.hpp"
+#include "computing/executor/chain_fixture.hpp"
 #include "computing/tracing/tracers.hpp"
 #include "computing/vm/assembler.hpp"
 #include "protocol/settings.hpp"
@@ -91,7 +91,8 @@ TEST_P(Rules, ATimeThatACallNamesIsInSeconds) {
 
 // A block of calls has room for more than one transaction, whatever contracts see as its limit.
 TEST_P(Rules, HoldForSimulatedBlocks) {
-  config.tx_gas_limit = 600'000; config.block_gas_limit = 1'000'000;
+  config.tx_gas_limit = 600'000;
+  config.block_gas_limit = 1'000'000;
   const port::Simulate::Call one{.call = {.from = kUser, .to = kContract, .gas_limit = 500'000}};
   tracing::TraceBudget budget(1 << 20, [] { return false; });
   const auto reply =

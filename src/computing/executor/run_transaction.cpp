@@ -7,16 +7,16 @@
 #include "base/check.hpp"
 #include "codec/abi.hpp"
 #include "computing/executor/code_caches.hpp"
-#include "computing/precompiled/precompiled.hpp"
 #include "computing/precompiled/permissions/sender_rules.hpp"
+#include "computing/precompiled/precompiled.hpp"
 #include "computing/vm/tracer.hpp"
-#include "protocol/transactions/any_sender.hpp"
 #include "protocol/committee.hpp"
 #include "protocol/created_address.hpp"
 #include "protocol/fees.hpp"
 #include "protocol/rotation.hpp"
 #include "protocol/settings.hpp"
 #include "protocol/status.hpp"
+#include "protocol/transactions/any_sender.hpp"
 
 namespace hanse::executor {
 namespace {

@@ -2,8 +2,8 @@
 // Copyright the Hanse authors
 #include "base/check.hpp"
 #include "base/hex.hpp"
-#include "computing/precompiled/governance/committee.hpp"
 #include "computing/precompiled/contract.hpp"
+#include "computing/precompiled/governance/committee.hpp"
 #include "computing/precompiled/permissions/permission_gate.hpp"
 #include "computing/precompiled/tables/table_rows.hpp"
 

@@ -65,11 +65,11 @@ Result<void> to_text(Call& call) {
 }
 
 constexpr Function kFunctions[] = {
-    {"stringToS256(string)", 0, from_text<signed_of>},    {"stringToS64(string)", 0, from_text<small_signed_of>},
-    {"stringToU256(string)", 0, from_text<U256::from_text>},  {"stringToAddr(string)", 0, from_text<address_of>},
-    {"stringToBytes32(string)", 0, from_text<word_of>},   {"s256ToString(int256)", 0, to_text<signed_text>},
-    {"s64ToString(int64)", 0, to_text<signed_text>},      {"u256ToString(uint256)", 0, to_text<unsigned_text>},
-    {"addrToString(address)", 0, to_text<address_text>},  {"bytes32ToString(bytes32)", 0, to_text<word_text>},
+    {"stringToS256(string)", 0, from_text<signed_of>},       {"stringToS64(string)", 0, from_text<small_signed_of>},
+    {"stringToU256(string)", 0, from_text<U256::from_text>}, {"stringToAddr(string)", 0, from_text<address_of>},
+    {"stringToBytes32(string)", 0, from_text<word_of>},      {"s256ToString(int256)", 0, to_text<signed_text>},
+    {"s64ToString(int64)", 0, to_text<signed_text>},         {"u256ToString(uint256)", 0, to_text<unsigned_text>},
+    {"addrToString(address)", 0, to_text<address_text>},     {"bytes32ToString(bytes32)", 0, to_text<word_text>},
 };
 
 }  // namespace

@@ -5,11 +5,11 @@
 #include <algorithm>
 #include <map>
 
-#include "computing/precompiled/governance/committee.hpp"
 #include "computing/precompiled/contract.hpp"
+#include "computing/precompiled/governance/committee.hpp"
 #include "computing/precompiled/permissions/permission_gate.hpp"
-#include "computing/precompiled/privacy/privacy_contracts.hpp"
 #include "computing/precompiled/permissions/sender_rules.hpp"
+#include "computing/precompiled/privacy/privacy_contracts.hpp"
 #include "computing/precompiled/tables/table_rows.hpp"
 #include "protocol/rotation.hpp"
 

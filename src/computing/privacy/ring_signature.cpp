@@ -73,8 +73,7 @@ class Challenges {
 
 Result<Parameters> decode_parameters(std::string_view text) {
   const auto record = TRY(decode_record(text, "the ring's parameters", kParametersSizeMax));
-  const auto p = number_in(member(record, "p")), q = number_in(member(record, "q")),
-             g = number_in(member(record, "g"));
+  const auto p = number_in(member(record, "p")), q = number_in(member(record, "q")), g = number_in(member(record, "g"));
   if (!p || !q || !g)
     return fail(Code::bad_encoding, "a ring's parameters are p, q and g, of at most {} bits", kPrimeBitsMax);
   Parameters parameters{*p, *q, *g};

@@ -59,7 +59,8 @@ TEST_F(Traces, ACall) {
 
 // As the ledger has it: what crosses to the process is the encoded form.
 Transaction signed_by(const KeyPair& key, Transaction tx, const GroupConfig& config) {
-  tx.nonce_text = "1"; tx.block_limit = 500;
+  tx.nonce_text = "1";
+  tx.block_limit = 500;
   const Bytes encoded = tx.kind == TransactionKind::web3
                             ? sign_web3_transaction(key, tx)
                             : sign_native_transaction(key, tx, config.chain_id, config.group_id);
@@ -122,7 +123,10 @@ class SlowState final : public state::StateReader {
   SlowState(const state::StateReader& below, std::latch& asked, std::latch& answered)
       : below_(below), asked_(asked), answered_(answered) {}
   Result<std::optional<Bytes>> get(BytesView key) const override {
-    std::call_once(once_, [this] { asked_.count_down(); answered_.wait(); });
+    std::call_once(once_, [this] {
+      asked_.count_down();
+      answered_.wait();
+    });
     return below_.get(key);
   }
 

@@ -58,7 +58,10 @@ void CallTree::log(const LogEntry& entry) {
 }
 
 void CallTree::end(std::uint64_t gas_used, std::string_view error) {
-  if (frames_.empty()) { frames_.push_back(refused_); frames_[0].error = error; }
+  if (frames_.empty()) {
+    frames_.push_back(refused_);
+    frames_[0].error = error;
+  }
   frames_[0].gas = refused_.gas;  // with what the transaction itself costs
   frames_[0].gas_used = gas_used;
   write(frames_[0]);

@@ -14,7 +14,10 @@ std::optional<std::string> console_text(BytesView input);
 
 class ConsoleTracer final : public vm::Tracer {
  public:
-  void begin(const vm::Message&, const vm::BlockInfo&, state::Journal&) override { runs_.emplace_back(); bytes_ = 0; }
+  void begin(const vm::Message&, const vm::BlockInfo&, state::Journal&) override {
+    runs_.emplace_back();
+    bytes_ = 0;
+  }
   bool enter(std::uint8_t opcode, const vm::Callee& frame) override;
   void end(std::uint64_t, std::string_view) override {}
 

@@ -65,8 +65,10 @@ class Script final : public vm::Tracer {
     view_.contracts.pop_back();
     const bool has_output = end.ending != vm::Ending::halted;
     view_.result = {end.gas_used, has_output ? to_bytes(end.output) : Bytes{}, failure_name(opcode, end)};
-    if (view_.contracts.empty()) { view_.run.output = view_.result.output; view_.run.error = view_.result.error; }
-    else if (has_frames_) tell("exit");
+    if (view_.contracts.empty()) {
+      view_.run.output = view_.result.output;
+      view_.run.error = view_.result.error;
+    } else if (has_frames_) tell("exit");
   }
 
   bool instruction(const vm::Instruction& next) override {
@@ -113,7 +115,10 @@ class Script final : public vm::Tracer {
     if (!view_.contracts.empty()) {
       const ScriptView::Contract& caller = view_.contracts.back();
       if (opcode == vm::DELEGATECALL || opcode == vm::CALLCODE) contract.address = caller.address;
-      if (opcode == vm::DELEGATECALL) { contract.caller = caller.caller; contract.value = caller.value; }
+      if (opcode == vm::DELEGATECALL) {
+        contract.caller = caller.caller;
+        contract.value = caller.value;
+      }
     }
     view_.contracts.push_back(std::move(contract));
   }

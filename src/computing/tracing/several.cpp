@@ -73,19 +73,28 @@ class Several final : public vm::Tracer {
     explicit Rehearsals(Several& all) : all_(all) {}
     bool wants_instructions() const override { return true; }
     void begin(const vm::Message& message, const vm::BlockInfo& block, state::Journal& journal) override {
-      each([&](vm::Tracer& one) { one.begin(message, block, journal); return true; });
+      each([&](vm::Tracer& one) {
+        one.begin(message, block, journal);
+        return true;
+      });
     }
     bool enter(std::uint8_t opcode, const vm::Callee& frame) override {
       return each([&](vm::Tracer& one) { return one.enter(opcode, frame); });
     }
     void leave(const vm::FrameEnd& end) override {
-      each([&](vm::Tracer& one) { one.leave(end); return true; });
+      each([&](vm::Tracer& one) {
+        one.leave(end);
+        return true;
+      });
     }
     bool instruction(const vm::Instruction& next) override {
       return each([&](vm::Tracer& one) { return one.instruction(next); });
     }
     void instruction_ran(std::uint64_t gas_cost, vm::Reason reason) override {
-      each([&](vm::Tracer& one) { one.instruction_ran(gas_cost, reason); return true; });
+      each([&](vm::Tracer& one) {
+        one.instruction_ran(gas_cost, reason);
+        return true;
+      });
     }
     void end(std::uint64_t, std::string_view) override {}
 

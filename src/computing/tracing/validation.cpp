@@ -83,8 +83,10 @@ class Validation final : public CallTree {
     const std::uint8_t opcode = next.opcode;
     if (opcode == vm::RETURN || opcode == vm::REVERT) before_ = {};
     // [OP-051]: whether there is code may be asked, but nothing else.
-    if (looks_at_code(before_.opcode) && !(before_.opcode == vm::EXTCODESIZE && opcode == vm::ISZERO))
-      { frame.code_looks.push_back(before_.address); grows(kEntrySize, 0); }
+    if (looks_at_code(before_.opcode) && !(before_.opcode == vm::EXTCODESIZE && opcode == vm::ISZERO)) {
+      frame.code_looks.push_back(before_.address);
+      grows(kEntrySize, 0);
+    }
     // [OP-012]: gas may be read for a call alone.
     if (before_.opcode == vm::GAS && !calls(opcode)) count(frame.opcodes, std::uint8_t{vm::GAS});
     if (opcode != vm::GAS && !ignored_[opcode]) count(frame.opcodes, opcode);

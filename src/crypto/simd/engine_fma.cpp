@@ -1,9 +1,9 @@
 // SPDX-License-Identifier: Apache-2.0
 // Copyright the Hanse authors
 // Compiled for AVX2 and FMA, as engine_of.hpp says.
-#include "crypto/simd/engine_of.hpp"
 #include "crypto/simd/arithmetic/products_fma.hpp"
 #include "crypto/simd/arithmetic/words_fma.hpp"
+#include "crypto/simd/engine_of.hpp"
 
 namespace hanse::lanes {
 namespace {

@@ -1,10 +1,10 @@
 // SPDX-License-Identifier: Apache-2.0
 // Copyright the Hanse authors
 // Compiled for AVX-512 without IFMA, as engine_of.hpp says.
-#include "crypto/simd/engine_of.hpp"
-#include "crypto/simd/hashes_wide.hpp"
 #include "crypto/simd/arithmetic/products_fma.hpp"
 #include "crypto/simd/arithmetic/words_fma512.hpp"
+#include "crypto/simd/engine_of.hpp"
+#include "crypto/simd/hashes_wide.hpp"
 
 namespace hanse::lanes {
 

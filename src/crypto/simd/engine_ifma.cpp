@@ -1,9 +1,9 @@
 // SPDX-License-Identifier: Apache-2.0
 // Copyright the Hanse authors
 // Compiled for AVX-512 IFMA, as engine_of.hpp says.
+#include "crypto/simd/arithmetic/words_ifma.hpp"
 #include "crypto/simd/engine_of.hpp"
 #include "crypto/simd/hashes_wide.hpp"
-#include "crypto/simd/arithmetic/words_ifma.hpp"
 
 namespace hanse::lanes {
 

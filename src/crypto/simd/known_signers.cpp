@@ -6,11 +6,11 @@
 #include <memory>
 #include <mutex>
 
-#include "crypto/simd/arithmetic/curves.hpp"
-#include "crypto/simd/known_p256.hpp"
-#include "crypto/simd/arithmetic/scalars.hpp"
-#include "crypto/simd/verify_signers.hpp"
 #include "crypto/secp256k1_ecdsa.hpp"
+#include "crypto/simd/arithmetic/curves.hpp"
+#include "crypto/simd/arithmetic/scalars.hpp"
+#include "crypto/simd/known_p256.hpp"
+#include "crypto/simd/verify_signers.hpp"
 #include "crypto/sm2.hpp"
 
 namespace hanse::lanes {

@@ -2,10 +2,10 @@
 // Copyright the Hanse authors
 #include "crypto/simd/recover_signers.hpp"
 
+#include "crypto/secp256k1_ecdsa.hpp"
+#include "crypto/simd/arithmetic/scalars.hpp"
 #include "crypto/simd/chunks.hpp"
 #include "crypto/simd/repeat_signers.hpp"
-#include "crypto/simd/arithmetic/scalars.hpp"
-#include "crypto/secp256k1_ecdsa.hpp"
 
 namespace hanse::lanes {
 namespace {

@@ -2,11 +2,11 @@
 // Copyright the Hanse authors
 #include "crypto/simd/verify_signers.hpp"
 
-#include "crypto/simd/chunks.hpp"
 #include "crypto/simd/arithmetic/curves.hpp"
+#include "crypto/simd/arithmetic/scalars.hpp"
+#include "crypto/simd/chunks.hpp"
 #include "crypto/simd/hash_each.hpp"
 #include "crypto/simd/repeat_signers.hpp"
-#include "crypto/simd/arithmetic/scalars.hpp"
 #include "crypto/sm2.hpp"
 
 namespace hanse::lanes {

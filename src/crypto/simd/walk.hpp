@@ -6,8 +6,8 @@
 // A sum says nothing where z is zero: there equal or opposite points met on the way, or it is infinity.
 #pragma once
 
-#include "crypto/simd/eights.hpp"
 #include "crypto/simd/arithmetic/group.hpp"
+#include "crypto/simd/eights.hpp"
 
 namespace hanse::lanes {
 

@@ -12,12 +12,12 @@
 #include <memory>
 #include <random>
 
+#include "crypto/openssl_handle.hpp"
+#include "crypto/simd/arithmetic/words_checked.hpp"
 #include "crypto/simd/engine.hpp"
 #include "crypto/simd/known_sums.hpp"
 #include "crypto/simd/recover_eights.hpp"
 #include "crypto/simd/signer_tables.hpp"
-#include "crypto/simd/arithmetic/words_checked.hpp"
-#include "crypto/openssl_handle.hpp"
 
 namespace hanse::lanes {
 namespace {

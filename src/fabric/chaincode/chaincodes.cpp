@@ -162,9 +162,9 @@ Result<void> Chaincodes::launch(const Package& package, Launch& into) {
                               ? settings_.tls
                               : TlsIdentity{{"client_cert", service.client_cert}, {"client_key", service.client_key}};
   const auto tls = TRY(service.needs_tls ? net::grpc_client_tls({"root_cert", service.root_cert},
-                                                            service.domain.empty() ? address.host : service.domain,
-                                                            own.certificate, own.key)
-                                     : nullptr);
+                                                                service.domain.empty() ? address.host : service.domain,
+                                                                own.certificate, own.key)
+                                         : nullptr);
   if (!into.client) into.client = std::make_unique<net::GrpcClient>(context_.loop, address, tls);
   if (package.type == kSampleType) run_sample(into.client->open(kRegister), into.secret_name);
   else dial(package, into);
@@ -212,7 +212,7 @@ void Chaincodes::serve(const GrpcStreamPtr& stream, const std::string& dialled_f
     if (state->session) state->session->end();
     else if (context_.runtime.steady_ms() - launched.began_ms > kDialTimeoutMs)
       fail_launch(state->package_id, fmt::format("its service at {} does not answer: {}",
-                                             net::to_text(launched.client->address()), status.message));
+                                                 net::to_text(launched.client->address()), status.message));
   };
 }
 

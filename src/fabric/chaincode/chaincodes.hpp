@@ -20,7 +20,7 @@ namespace hanse::fabric {
 struct ChaincodeSettings {
   std::string folder, msp_id;
   std::string own_address;  // The address of this peer's chaincode port.
-  TlsIdentity tls;  // The client certificate for services whose package does not contain one.
+  TlsIdentity tls;          // The client certificate for services whose package does not contain one.
   std::map<std::string, std::string> variables;
   bool builds = false, is_development = false;
   TimeMs timeout_ms = 30'000;

@@ -91,7 +91,7 @@ std::string excerpt_of(std::string_view said, const std::string& source) {
 // Of this process's variables, which may hold its secrets, only those that toolchains need.
 Argv environment_for(const ChaincodeProcess::Peer& peer) {
   Argv all{"CORE_CHAINCODE_ID_NAME=" + peer.name, "CORE_PEER_ADDRESS=" + peer.address,
-            "CORE_PEER_LOCALMSPID=" + peer.msp_id, "CORE_PEER_TLS_ENABLED=false"};
+           "CORE_PEER_LOCALMSPID=" + peer.msp_id, "CORE_PEER_TLS_ENABLED=false"};
   for (const char* name : {"PATH", "HOME", "LANG", "TMPDIR", "JAVA_HOME"})
     if (const char* value = std::getenv(name)) all.push_back(fmt::format("{}={}", name, value));
   return all;
@@ -121,13 +121,13 @@ std::vector<Argv> build_steps(const ChaincodeProgram& program) {
   if (program.type == "java") return java_steps(program.source);
   if (program.type == "node") return node_steps(program);
   Argv argv{"go",
-              "build",
-              "-buildmode=exe",
-              "-buildvcs=false",
-              "-o",
-              program.output + "/chaincode",
-              "--",
-              program.path.empty() ? "." : program.path};
+            "build",
+            "-buildmode=exe",
+            "-buildvcs=false",
+            "-o",
+            program.output + "/chaincode",
+            "--",
+            program.path.empty() ? "." : program.path};
   if (!program.is_edited) argv.insert(argv.begin(), "GOWORK=off");
   return {argv};
 }

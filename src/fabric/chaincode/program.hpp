@@ -13,10 +13,10 @@
 namespace hanse::fabric {
 
 struct ChaincodeProgram {
-  std::string type;  // One of golang, node and java.
-  std::string source;  // The source directory.
-  std::string path;  // The main package of a Go program. Empty means the source directory.
-  std::string output;  // The directory for build output that is kept outside the source.
+  std::string type;        // One of golang, node and java.
+  std::string source;      // The source directory.
+  std::string path;        // The main package of a Go program. Empty means the source directory.
+  std::string output;      // The directory for build output that is kept outside the source.
   bool is_edited = false;  // True if the source is a developer's working directory, not an unpacked package.
 };
 
@@ -36,7 +36,7 @@ class ChaincodeProcess {
  public:
   struct Peer {
     std::string address, msp_id;
-    std::string name;  // The chaincode registers under this name.
+    std::string name;      // The chaincode registers under this name.
     std::string log_file;  // Output is appended to this file. If empty, the process inherits stdout and stderr.
   };
 

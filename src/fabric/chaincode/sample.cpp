@@ -100,7 +100,7 @@ class Sample {
     if (args[0] == "GetAllAssets")
       return list(key, ShimType::get_state_by_range, encode(RangeRequest()), std::make_shared<std::string>());
     send_request(key, ShimType::get_state, encode(KeyRequest{args[1]}),
-        [this, key, args](const std::string& held) { end(key, on_asset(args, held), args[0]); });
+                 [this, key, args](const std::string& held) { end(key, on_asset(args, held), args[0]); });
   }
 
   void list(const Key& key, ShimType type, std::string request, const std::shared_ptr<std::string>& all) {
@@ -119,7 +119,7 @@ class Sample {
     if (effect.writes.records.empty()) return stream_.send(encode(completed));
     completed.event = {.name = function, .payload = effect.writes.records.front().value};
     send_request(key, ShimType::write_batch_state, encode(effect.writes),
-        [this, completed](const std::string&) { stream_.send(encode(completed)); });
+                 [this, completed](const std::string&) { stream_.send(encode(completed)); });
   }
 
   net::GrpcStream& stream_;

@@ -87,14 +87,14 @@ void Session::query(const Key& key, const RunningPtr& running, std::string_view 
     reply(pass(arguments));
     return;
   }
-  context_.queries.post([&context = context_, running = running, view = running->invocation.simulation->view(), page = *page,
-                       arguments = std::move(*arguments), reply = std::move(reply)]() mutable {
+  context_.queries.post([&context = context_, running = running, view = running->invocation.simulation->view(),
+                         page = *page, arguments = std::move(*arguments), reply = std::move(reply)]() mutable {
     const auto is_late = [&] {
       return context.stop.stop_requested() || context.runtime.steady_ms() > running->deadline_ms;
     };
     auto found = run_query(*view, arguments, is_late);
     context.loop.post([running = std::move(running), scope = arguments.scope, page, found = std::move(found),
-                     reply = std::move(reply)]() mutable {
+                       reply = std::move(reply)]() mutable {
       if (found) reply(running->requests.finish_rich_query(scope, page, std::move(*found)));
       else reply(pass(found));
     });

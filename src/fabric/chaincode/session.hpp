@@ -43,7 +43,7 @@ class Session : public std::enable_shared_from_this<Session> {
     Completed completed;
     bool is_waiting = false;  // True while a request of the chaincode is pending.
   };
-  using RunningPtr = std::shared_ptr<Running>;  // A pending request shares ownership.
+  using RunningPtr = std::shared_ptr<Running>;      // A pending request shares ownership.
   using Key = std::pair<std::string, std::string>;  // The channel id and the transaction id.
 
   void reply(const Key& key, ShimType request, Result<std::string> answer);

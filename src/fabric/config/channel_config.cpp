@@ -39,8 +39,7 @@ std::string address_of(const std::string& host, std::int64_t port) {
 }
 
 Result<void> read_policies(const ConfigGroup& group, const std::string& path, std::map<std::string, PolicyPtr>& all) {
-  for (const auto& [name, below] : group.groups)
-    TRY(read_policies(below, fmt::format("{}/{}", path, name), all));
+  for (const auto& [name, below] : group.groups) TRY(read_policies(below, fmt::format("{}/{}", path, name), all));
   for (const auto& [name, entry] : group.policies) {
     const TypedPolicy typed = entry.policy.value_or(TypedPolicy());
     Result<Policy> policy = fail(Code::bad_config, "has unknown policy type: {}", typed.type);

@@ -22,8 +22,8 @@ struct ConsenterEntry {
   std::uint32_t id = 0;  // Set only under BFT.
   std::string address;
   std::string identity;  // A SerializedIdentity. Set only under BFT.
-  PublicKey tls_key;  // The Identity::key_id of its TLS client certificate.
-  PublicKey vote_key;  // The key of `identity` under BFT, and `tls_key` under Raft.
+  PublicKey tls_key;     // The Identity::key_id of its TLS client certificate.
+  PublicKey vote_key;    // The key of `identity` under BFT, and `tls_key` under Raft.
   bool operator==(const ConsenterEntry&) const = default;
 };
 

@@ -273,8 +273,8 @@ Result<std::vector<std::string>> preview_update(const ChannelConfig& config, std
   auto tree = updated_tree(config, config_update, nullptr);
   const auto next = TRY(tree ? config_after(config, std::move(*tree)) : pass(tree));
   std::vector<std::string> lines;
-  list_differences<ConfigGroup>({{"Channel", config.tree.channel_group}}, {{"Channel", next->tree.channel_group}},
-                                "/", lines);
+  list_differences<ConfigGroup>({{"Channel", config.tree.channel_group}}, {{"Channel", next->tree.channel_group}}, "/",
+                                lines);
   return lines;
 }
 

@@ -123,8 +123,7 @@ Result<void> check_update_admission(const ChannelConfig& current, const ChannelC
 
 Result<void> check_consenter_certificates(const ChannelConfig& config) {
   const ConsenterVerifier verifier(config);
-  for (const BftConsenter& one : consenters_of(config))
-    TRY(verifier.verify(one));
+  for (const BftConsenter& one : consenters_of(config)) TRY(verifier.verify(one));
   return {};
 }
 

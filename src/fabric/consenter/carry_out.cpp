@@ -9,9 +9,9 @@
 namespace hanse::fabric {
 namespace {
 
-constexpr std::size_t kMessageBytes = 1u << 20;    // bodies and blocks leave in pieces of about so much
+constexpr std::size_t kMessageBytes = 1u << 20;      // bodies and blocks leave in pieces of about so much
 constexpr std::size_t kResponseBytesMax = 8u << 20;  // who needs more asks again
-constexpr std::size_t kKeptPayloads = 8;           // whose bodies a consenter that is a little behind may ask for
+constexpr std::size_t kKeptPayloads = 8;             // whose bodies a consenter that is a little behind may ask for
 constexpr unsigned kOpenRequestsMax = 4;
 
 }  // namespace
@@ -99,12 +99,13 @@ void Consenter::on(group::Verify& effect) {
   for (const auto& one : effect.checks)
     checks.push_back(vote_check(one.signer, id_of(one.signer), one.digest, one.signature));
   cache_.check(checks);
-  events_.emplace_back(
-      group::Verified{effect.token, std::ranges::all_of(checks, [](const SignatureCheck& one) { return *one.is_valid; })});
+  events_.emplace_back(group::Verified{
+      effect.token, std::ranges::all_of(checks, [](const SignatureCheck& one) { return *one.is_valid; })});
 }
 
 std::optional<EnvelopeList> Consenter::envelopes_of(const Proposal& proposal) const {
-  if (const auto found = proposal_envelopes_.find(key_of(proposal)); found != proposal_envelopes_.end()) return found->second;
+  if (const auto found = proposal_envelopes_.find(key_of(proposal)); found != proposal_envelopes_.end())
+    return found->second;
   EnvelopeList envelopes;
   for (const Hash& hash : group::hashes_of(proposal.payload)) {
     const auto body = bodies_.find(hash);

@@ -19,7 +19,7 @@ namespace hanse::fabric {
 
 struct OrdererKeys {
   Signer identity;  // Signs blocks, and votes under PBFT.
-  Signer tls;  // Signs votes under Raft, whose configuration names no other key.
+  Signer tls;       // Signs votes under Raft, whose configuration names no other key.
   const Signer& voter(const ChannelConfig& config) const {
     return config.consensus == ConsensusKind::raft ? tls : identity;
   }
@@ -151,7 +151,7 @@ class Consenter final : private node::CoreHost {
   std::map<Hash, Proposal> waiting_for_bodies_;
   std::map<Hash, Cut> cuts_;
   std::map<Hash, BlockSeal> seals_;  // The key is the seal's hash.
-  std::set<Hash> unaccepted_;  // The envelopes that the pool has not accepted yet.
+  std::set<Hash> unaccepted_;        // The envelopes that the pool has not accepted yet.
   std::multimap<Hash, Reply> replies_;
 
   StoreId store_id_ = 0;

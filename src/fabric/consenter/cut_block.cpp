@@ -116,7 +116,7 @@ CutBlock cut_block(const ChannelConfig& config, const BlockSeal& parent, std::sp
     const auto glance = is_canonical_envelope(*envelopes[i]) ? glance_at(*envelopes[i]) : std::nullopt;
     const IdentityPtr writer = glance ? config.msps->identify(glance->signer.creator).value_or(nullptr) : nullptr;
     bool is_included = writer && has_one_header(*glance) && glance->channel.channel_id == config.id &&
-                    !is_too_large(*glance, config) && config.check(writers_of(config), writer);
+                       !is_too_large(*glance, config) && config.check(writers_of(config), writer);
     const bool is_config = is_included && glance->channel.type == HeaderType::config;
     if (is_config && envelopes.size() > 1) {
       cut.deferred.push_back(i);

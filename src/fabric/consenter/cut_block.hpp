@@ -23,7 +23,7 @@ struct BlockSeal {
   std::uint64_t last_config = 0;
 
   BlockHeader header() const;  // Returns Fabric's header. That of block 0 has no previous hash.
-  Hash hash() const;  // Returns the hash by which the core knows the header.
+  Hash hash() const;           // Returns the hash by which the core knows the header.
   static void fields(auto& self, auto&& field) {
     field(1, self.number), field(2, self.previous_hash), field(3, self.data_hash), field(4, self.last_config);
   }
@@ -33,7 +33,7 @@ struct CutBlock {
   BlockSeal seal;
   std::vector<std::uint32_t> left_out;  // The indexes of the proposal's envelopes that are not in the block.
   std::vector<std::uint32_t> deferred;  // The subset of `left_out` that waits for a later block.
-  ConfigPtr next_config;  // Null unless the block changes the configuration.
+  ConfigPtr next_config;                // Null unless the block changes the configuration.
 };
 
 // Returns the block for a proposal. An envelope is left out if it exceeds the absolute size limit, if its creator may

@@ -38,8 +38,7 @@ bool Witnesses::is_awaited(const NodeId& consenter, std::uint64_t height) const 
   return consenter != self_ && (found == responses_.end() || found->second.height > height);
 }
 
-bool Witnesses::may_vote(const ChannelConfig& config, std::uint64_t height, bool was_dispensable,
-                            TimeMs now_ms) const {
+bool Witnesses::may_vote(const ChannelConfig& config, std::uint64_t height, bool was_dispensable, TimeMs now_ms) const {
   if (!is_consenter(config, self_)) return false;
   std::size_t caught_up = 0, confirming = 0, objecting = 0;
   TimeMs last_ms = 0;

@@ -39,7 +39,7 @@ Bytes numbered(std::uint8_t tag, BlockNumber number, BytesView rest = {}) {
 template <class T>
 Result<T> read_row(const kv::KvStore& store, const Bytes& key) {
   auto row = TRY(store.get(key));
-  const auto plain = !row                     ? fail(Code::corrupt, "it is missing")
+  const auto plain = !row                      ? fail(Code::corrupt, "it is missing")
                      : key[0] == kEnvelopesTag ? kv::unpacked(std::move(*row))
                                                : std::move(*row);
   auto value = plain ? tars::decode<T>(*plain) : pass(plain);

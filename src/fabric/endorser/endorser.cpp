@@ -100,7 +100,7 @@ Result<void> check_init(const Invocation& invocation) {
 Endorser::Endorser(Peer& peer)
     : peer_(peer),
       received_(peer.context().service.metrics.counter("endorser_proposals_received",
-                                                    "Proposals that this Fabric peer was sent.")) {}
+                                                       "Proposals that this Fabric peer was sent.")) {}
 
 net::GrpcMethods Endorser::methods() {
   return {{kProcessProposal, net::with_request([this](const GrpcStreamPtr& stream, const std::string& request) {
@@ -259,13 +259,13 @@ void Endorser::endorse(const Invocation& invocation, Completion completion, Endo
   peer_.find(invocation.channel.config->id)
       ->private_data()
       .distribute(simulated->private_values, *invocation.channel.definitions,
-              [response = std::move(response), proposal = invocation.proposal,
-               then = std::move(then)](const Result<void>& distribute) mutable {
-                if (distribute) return then(std::move(response));
-                then(failure(
-                    fmt::format("error in simulation: failed to distribute private collection, txID {}, channel {}: {}",
-                                proposal->channel.tx_id, proposal->channel.channel_id, distribute.error().text)));
-              });
+                  [response = std::move(response), proposal = invocation.proposal,
+                   then = std::move(then)](const Result<void>& distribute) mutable {
+                    if (distribute) return then(std::move(response));
+                    then(failure(fmt::format(
+                        "error in simulation: failed to distribute private collection, txID {}, channel {}: {}",
+                        proposal->channel.tx_id, proposal->channel.channel_id, distribute.error().text)));
+                  });
 }
 
 }  // namespace hanse::fabric

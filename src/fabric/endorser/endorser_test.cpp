@@ -69,7 +69,14 @@ class Endorsements : public testing::Test {
   const ServiceContext node_{loop_, signatures_, metrics_};
   Dialer dialer_{loop_, {}, {{"localhost:1", ""}}};  // The orderer has no address, so the peer opens no connection.
   Chaincodes chaincodes_{{}, {loop_, threads_, *jobs_}, {}};
-  Peer peer_{{node_, threads_, dialer_, chaincodes_, network_.signers.at('a'), directory_.path().string(), "", {},
+  Peer peer_{{node_,
+              threads_,
+              dialer_,
+              chaincodes_,
+              network_.signers.at('a'),
+              directory_.path().string(),
+              "",
+              {},
               [](const std::string&) { return SourcePtr(); }},
              Msp::from(network_.plan.peers[0].msp).value()};
   Endorser endorser_{peer_};

@@ -87,11 +87,11 @@ void call_lifecycle(Peer& peer, const Invocation& invocation, std::move_only_fun
   if (!argument) return end(within("could not decode input arg for " + args[0], argument.error()));
   if (function->name != "InstallChaincode") return end(query_packages(peer, function->name, argument->text));
   peer.context().chaincodes.install(std::move(argument->text),
-                                  [&peer, end = std::move(end)](const Result<Package>& package) mutable {
-                                    if (!package) return end(fail(Code::bad_request, "{}", package.error().text));
-                                    for (const auto& [id, channel] : peer.channels()) channel->on_packages_changed();
-                                    end(encode(InstalledChaincode{package->id, package->label}));
-                                  });
+                                    [&peer, end = std::move(end)](const Result<Package>& package) mutable {
+                                      if (!package) return end(fail(Code::bad_request, "{}", package.error().text));
+                                      for (const auto& [id, channel] : peer.channels()) channel->on_packages_changed();
+                                      end(encode(InstalledChaincode{package->id, package->label}));
+                                    });
 }
 
 }  // namespace hanse::fabric

@@ -3,8 +3,8 @@
 // `_proofs` (docs/FABRIC.md, "Between a channel and a group").
 #include "fabric/endorser/statement.hpp"
 #include "fabric/endorser/system_chaincodes.hpp"
-#include "node/proof/proof_file.hpp"
 #include "node/proof/describe_proof.hpp"
+#include "node/proof/proof_file.hpp"
 
 namespace hanse::fabric {
 namespace {

@@ -128,9 +128,9 @@ class PlannerHost : public std::enable_shared_from_this<PlannerHost> {
   void perform(const Planner::Verify& verify) {
     const auto& [endorser, signature] = verify.endorsement;
     context_.service.signatures.check(*channel_.config()->msps, endorser, {verify.payload, endorser}, signature,
-                                   [self = shared_from_this(), peer = verify.peer](IdentityPtr signer) {
-                                     self->step(Planner::Verified{peer, std::move(signer)});
-                                   });
+                                      [self = shared_from_this(), peer = verify.peer](IdentityPtr signer) {
+                                        self->step(Planner::Verified{peer, std::move(signer)});
+                                      });
   }
 
   void perform(const Planner::FindPolicies& find) {
@@ -184,7 +184,8 @@ void Gateway::endorse(const GrpcStreamPtr& stream, ProposalRequest request, bool
                         .has_transient = opened->has_transient,
                         .only_evaluates = only_evaluates};
   std::make_shared<PlannerHost>(peer_.context(), endorser_, *channel, stream,
-                                std::make_shared<const OpenedProposal>(std::move(*opened)), std::move(call), rotation_++)
+                                std::make_shared<const OpenedProposal>(std::move(*opened)), std::move(call),
+                                rotation_++)
       ->report_peers();
 }
 

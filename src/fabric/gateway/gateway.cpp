@@ -24,8 +24,8 @@ struct EventFeed {
     const auto outcome = channel.outcome(next++);
     const auto may = channel.config() == config ? Result<void>() : authorise_again();
     if (!outcome || !may) {
-      stream.finish({may ? GrpcCode::aborted : GrpcCode::permission_denied,
-                            may ? outcome.error().text : may.error().text});
+      stream.finish(
+          {may ? GrpcCode::aborted : GrpcCode::permission_denied, may ? outcome.error().text : may.error().text});
       return false;
     }
     EventsResponse response{.block_number = (*outcome)->number};
@@ -174,8 +174,9 @@ void Gateway::chaincode_events(const GrpcStreamPtr& stream, const SignedRequest&
     return stream->finish({GrpcCode::invalid_argument, "invalid chaincode events request: " + asked.error().text});
   authorise(stream, request, asked->channel_id, asked->identity, "gateway/ChaincodeEvents",
             [this, stream, asked = *asked](PeerChannel& channel) {
-              const auto after =
-                  asked.after_tx_id.empty() ? std::nullopt : RowReader(*channel.state().view).find_tx(asked.after_tx_id);
+              const auto after = asked.after_tx_id.empty()
+                                     ? std::nullopt
+                                     : RowReader(*channel.state().view).find_tx(asked.after_tx_id);
               if (!after && (asked.start.newest || asked.start.oldest))
                 return stream->finish({GrpcCode::invalid_argument,
                                        "invalid start position type: it is a block number or the next commit"});

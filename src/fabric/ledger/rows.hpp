@@ -10,7 +10,7 @@
 namespace hanse::fabric {
 
 enum class RowTag : std::uint8_t {
-  tx_location = 0x84,       // id → TxPlace
+  tx_location = 0x84,    // id → TxPlace
   block = 0x85,          // number → Block, packed
   outcome = 0x86,        // number → BlockOutcome
   state = 0xa0,          // scope, key or its hash → StateRow
@@ -137,8 +137,7 @@ std::string row_key(RowTag tag, std::string_view rest = {});
 std::string row_key(RowTag tag, std::uint64_t number);
 std::string row_key(RowTag tag, const Scope& scope, std::string_view key = {});
 // Returns the prefix that all versions of a key share.
-std::string versions_key(RowTag tag, const Scope& scope,
-                         std::string_view key);
+std::string versions_key(RowTag tag, const Scope& scope, std::string_view key);
 // Returns a key for the tag transient, private_write or missing.
 std::string row_key(RowTag tag, const PrivateRef& ref);
 std::string history_key(const StateKey& key, const Version& version);

@@ -11,8 +11,8 @@ struct QueryArguments {
   Scope scope;
   std::string query;
   std::vector<IndexDefinition> indexes;  // The indexes that the chaincode's package declares for the scope.
-  std::size_t count_max = 1;  // Must be at least 1.
-  std::string bookmark;  // If not empty, it replaces the bookmark inside the query.
+  std::size_t count_max = 1;             // Must be at least 1.
+  std::string bookmark;                  // If not empty, it replaces the bookmark inside the query.
 };
 
 struct QueryRow {

@@ -52,7 +52,9 @@ class RowReader {
   std::optional<StateRow> state(const StateKey& key) {
     return row<StateRow>(row_key(RowTag::state, key.scope, key.key));
   }
-  std::optional<TxLocation> find_tx(std::string_view tx_id) { return row<TxLocation>(row_key(RowTag::tx_location, tx_id)); }
+  std::optional<TxLocation> find_tx(std::string_view tx_id) {
+    return row<TxLocation>(row_key(RowTag::tx_location, tx_id));
+  }
   std::optional<std::string> block(std::uint64_t number);
   std::optional<BlockOutcome> outcome(std::uint64_t number) {
     return row<BlockOutcome>(row_key(RowTag::outcome, number));

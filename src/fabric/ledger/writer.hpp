@@ -16,9 +16,7 @@ class LedgerWriter {
   void put(std::string key, std::string value) { changed_[std::move(key)] = std::move(value); }
   void erase(std::string key) { changed_[std::move(key)] = std::nullopt; }
   // Writes straight to the batch. Unlike with put(), later changes do not see the entry.
-  void add(std::string_view key, std::string_view value) {
-    batch_.put(as_bytes(key), as_bytes(value));
-  }
+  void add(std::string_view key, std::string_view value) { batch_.put(as_bytes(key), as_bytes(value)); }
   void add_block(const Block& block);
   void set_public(const StateKey& key, const std::optional<StateRow>& row);
 

@@ -30,8 +30,7 @@ bool is_chaincode_name(const std::string& name) {
 Result<void> check_is_any_of(const SignaturePolicy& rule) {
   if (!rule.n_out_of) return {};
   if (rule.n_out_of->n != 1) return reject("signature policy is not an OR concatenation, NOutOf {}", rule.n_out_of->n);
-  for (const SignaturePolicy& below : rule.n_out_of->rules)
-    TRY(check_is_any_of(below));
+  for (const SignaturePolicy& below : rule.n_out_of->rules) TRY(check_is_any_of(below));
   return {};
 }
 

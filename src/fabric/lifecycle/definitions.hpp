@@ -14,8 +14,8 @@ PolicyPtr policy_of(const ApplicationPolicy& policy, const ChannelConfig& config
 
 struct Collection {
   StaticCollection config;
-  PolicyPtr members;  // If null, the collection has no members.
-  std::set<std::string> organisations;  // The MSPs that `members` names. Use admits() to authorise a peer.
+  PolicyPtr members;                     // If null, the collection has no members.
+  std::set<std::string> organisations;   // The MSPs that `members` names. Use admits() to authorise a peer.
   std::optional<PolicyPtr> endorsement;  // If not set, the chaincode's policy applies.
 
   bool admits(const IdentityPtr& client) const { return members && members->is_satisfied_by(Signers(client)); }
@@ -34,7 +34,7 @@ struct Definition {
   PolicyPtr endorsement;  // Null if the policy is malformed. No endorsement satisfies it then.
   std::map<std::string, Collection> collections;
   std::optional<std::string> package_id;  // Not set unless this peer's organisation has approved the definition.
-  bool lacks_approval = false;  // True if this peer has only the hashes of its organisation's approval.
+  bool lacks_approval = false;            // True if this peer has only the hashes of its organisation's approval.
 };
 
 struct Definitions {
@@ -43,7 +43,7 @@ struct Definitions {
                                                          const std::string& own_msp_id);
 
   const Definition* find(const std::string& name) const;  // Also finds `_lifecycle`. Returns null if undefined.
-  const Collection* find(const Scope& scope) const;  // Also finds implicit collections.
+  const Collection* find(const Scope& scope) const;       // Also finds implicit collections.
 
   std::map<std::string, Definition> chaincodes;
   std::map<StateKey, Version> sequences;  // Caches the versions of the sequence keys, which every transaction reads.

@@ -41,8 +41,7 @@ TEST(TarArchive, GivesBackWhatWasPackedAndRefusesEveryPartOfIt) {
 TEST(TarArchive, RefusesNamesThatLeadOutOfItsFolder) {
   for (const std::string name : {"../a", "a/../../b", "a/..", "..", "/a", ".//a", "./../a"})
     for (const std::string& tar : {tar_entry(name, '0'), tar_entry("long", 'L', name) + tar_entry("a", '0'),
-                                   tar_entry("pax", 'x', pax_record("path", name)) + tar_entry("a", '0')})
-      {
+                                   tar_entry("pax", 'x', pax_record("path", name)) + tar_entry("a", '0')}) {
       const auto files = unpack(gzip_of(tar));
       ASSERT_FALSE(files) << name;
       EXPECT_EQ(files.error().code, Code::bad_request) << name;

@@ -17,16 +17,16 @@ struct Unit {
 
 struct Identity {
   std::string msp_id, name;  // `name` is the certificate's common name.
-  std::string serialized;  // The SerializedIdentity, exactly as received.
-  Hash fingerprint;  // Independent of the certificate's encoding and signature.
-  std::string problem;  // The reason why the MSP rejects the identity. Empty if it is valid.
-  unsigned roles = 0;  // Has one bit for each Role.
+  std::string serialized;    // The SerializedIdentity, exactly as received.
+  Hash fingerprint;          // Independent of the certificate's encoding and signature.
+  std::string problem;       // The reason why the MSP rejects the identity. Empty if it is valid.
+  unsigned roles = 0;        // Has one bit for each Role.
   std::vector<Unit> units;
   std::int64_t valid_until_s = 0;
   x509::Pkey key;
   std::optional<PublicKey> p256_key;
   std::string other_key;  // The DER SubjectPublicKeyInfo of a key that is not P-256.
-  PublicKey key_id;  // Equals `p256_key`, or hashed_key_id(other_key).
+  PublicKey key_id;       // Equals `p256_key`, or hashed_key_id(other_key).
 
   bool is_valid() const { return problem.empty(); }
   bool has(Role role) const { return (roles >> static_cast<unsigned>(role) & 1) != 0; }

@@ -8,8 +8,8 @@
 #include <filesystem>
 #include <set>
 
-#include "keys/pem_file.hpp"
 #include "fabric/wire/envelopes.hpp"
+#include "keys/pem_file.hpp"
 #include "os/files.hpp"
 
 namespace hanse::fabric {
@@ -98,8 +98,7 @@ Result<FabricMspConfig> read_msp_folder(const std::string& msp_id, const std::st
   if (config.root_certs.empty())
     return fail(Code::bad_config, "{} is no MSP folder: it has no certificate in cacerts/", folder);
   std::error_code absent;
-  if (fs::exists(fs::path(folder) / "config.yaml", absent))
-    TRY(read_units(folder, config));
+  if (fs::exists(fs::path(folder) / "config.yaml", absent)) TRY(read_units(folder, config));
   return config;
 }
 

@@ -52,7 +52,7 @@ class Signer {
   const Identity& identity() const { return *identity_; }
   std::string sign(MessageParts message) const;
   RawSignature sign_digest(const Hash& digest) const;  // Requires a P-256 key.
-  SignatureHeader new_header() const;  // Returns a header with this identity and a random nonce.
+  SignatureHeader new_header() const;                  // Returns a header with this identity and a random nonce.
   Envelope envelope(const ChannelHeader& channel, std::string data) const;
 
  private:

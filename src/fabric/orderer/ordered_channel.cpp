@@ -93,7 +93,8 @@ std::chrono::milliseconds OrderedChannel::sync_once() {
   context_.service.loop.post(
       [weak = weak_from_this(), generation = generation_, point = points.back(), synced = store_->write({}, true)] {
         const auto self = weak.lock();
-        if (self && self->generation_ == generation) synced ? self->consenter_->on_synced(point) : self->fail_with(synced.error());
+        if (self && self->generation_ == generation)
+          synced ? self->consenter_->on_synced(point) : self->fail_with(synced.error());
       });
   return node::kAtOnce;
 }
@@ -133,8 +134,12 @@ void OrderedChannel::request_genesis() {
   const auto& consenters = joined_config_->consenters;
   const std::string& address = consenters[genesis_tries_++ % consenters.size()].address;
   const auto client = context_.dialer.client(address, joined_config_->tls_authorities(joined_config_->orderers));
-  if (!client) { failure_ = client.error().text; return; }
-  const Envelope seek = seek_envelope(context_.keys.identity, id_, context_.dialer.certificate_hash(), seek_blocks(0, 0));
+  if (!client) {
+    failure_ = client.error().text;
+    return;
+  }
+  const Envelope seek =
+      seek_envelope(context_.keys.identity, id_, context_.dialer.certificate_hash(), seek_blocks(0, 0));
   (*client)->call(kOrdererDeliver, encode(seek), std::chrono::seconds(10),
                   [weak = weak_from_this(), generation = generation_, address](const net::GrpcAnswer& answer) {
                     const auto self = weak.lock();
@@ -143,10 +148,12 @@ void OrderedChannel::request_genesis() {
                                                  : fail(Code::unreachable, "{}", answer.error().message);
                     const auto genesis = response ? decode<Block>(response->block.value_or("")) : pass(response);
                     const auto config = genesis ? ChannelConfig::from(*genesis) : pass(genesis);
-                    if (!config || (*config)->id != self->id_ || genesis->header.number != 0)
-                      { self->failure_ = fmt::format(
-                                      "{} does not give block 0: {}", address,
-                                      response ? name_of(response->status.value_or(Status())) : response.error().text); return; }
+                    if (!config || (*config)->id != self->id_ || genesis->header.number != 0) {
+                      self->failure_ =
+                          fmt::format("{} does not give block 0: {}", address,
+                                      response ? name_of(response->status.value_or(Status())) : response.error().text);
+                      return;
+                    }
                     auto begun = OrderedBlocks::begin(*self->store_, *genesis, self->context_.runtime.wall_ms());
                     if (begun) begun = self->start_consenter();
                     if (!begun) self->fail_with(begun.error());

@@ -27,7 +27,7 @@ struct OrdererContext {
 
 struct OrderingStatus {
   std::string relation,
-      status;  // As in osnadmin: consenter or follower; active, onboarding, inactive or failed.
+      status;           // As in osnadmin: consenter or follower; active, onboarding, inactive or failed.
   std::string problem;  // A message for the operator. Empty if there is no problem.
   bool is_of_disk = false;
 };
@@ -55,7 +55,7 @@ class OrderedChannel final : public BlockSource, public std::enable_shared_from_
   std::vector<std::string> outdated_nodes(const ChannelConfig& next) const;
   // Returns the configuration that the orderer joined with while it is still fetching the blocks before it, else null.
   const ConfigPtr& onboarding_config() const { return joined_config_; }
-  const Consenter* consenter() const { return consenter_.get(); }  // Returns null unless it is running.
+  const Consenter* consenter() const { return consenter_.get(); }       // Returns null unless it is running.
   const std::shared_ptr<kv::KvStore>& store() const { return store_; }  // Returns null unless it is open.
   std::size_t waiting_count() const { return consenter_ ? consenter_->status().pending : 0; }
 

@@ -56,7 +56,8 @@ Orderer::~Orderer() {
 }
 
 void Orderer::start() {
-  for (const std::string& id : channels_in(context_.folder)) channels_[id] = std::make_shared<OrderedChannel>(context_, id);
+  for (const std::string& id : channels_in(context_.folder))
+    channels_[id] = std::make_shared<OrderedChannel>(context_, id);
   tick();
 }
 
@@ -213,8 +214,8 @@ net::GrpcMethods Orderer::methods() {
     return config.check(config.is_in_maintenance ? "/Channel/Orderer/Readers" : "/Channel/Readers", reader);
   };
   return {{kBroadcast, [this](const GrpcStreamPtr& stream) { serve_broadcast(stream); }},
-          {kOrdererDeliver, deliver_method(context_.service, {[this](const std::string& id) { return find(id); }, admits,
-                                                           nullptr, context_.requires_client_auth})},
+          {kOrdererDeliver, deliver_method(context_.service, {[this](const std::string& id) { return find(id); },
+                                                              admits, nullptr, context_.requires_client_auth})},
           {kGetVoters, net::with_request(std::bind_front(&Orderer::serve_voters, this))},
           {kStep, serve_step}};
 }

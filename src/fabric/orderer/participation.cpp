@@ -84,12 +84,13 @@ void update(Orderer& orderer, const net::HttpRequest& request, std::move_only_fu
   const std::string& id = payload->channel.channel_id;
   const auto channel = orderer.find(id);
   if (!channel) return reply(rejection(405, "cannot update: channel does not exist"));
-  orderer.broadcast(std::move(*envelope), [id, channel,
-                                           reply = std::move(reply)](const BroadcastResponse& response) mutable {
-    reply(response.status == Status::success
-              ? info_of(id, *channel, 201)
-              : rejection(400, fmt::format("cannot update: failed update config of channel {}: {}", id, response.info)));
-  });
+  orderer.broadcast(
+      std::move(*envelope), [id, channel, reply = std::move(reply)](const BroadcastResponse& response) mutable {
+        reply(response.status == Status::success
+                  ? info_of(id, *channel, 201)
+                  : rejection(400,
+                              fmt::format("cannot update: failed update config of channel {}: {}", id, response.info)));
+      });
 }
 
 net::HttpResponse fetch(const OrderedChannel& channel, std::string_view which) {
@@ -112,7 +113,8 @@ net::HttpResponse of_channel(Orderer& orderer, const net::HttpRequest& request, 
   if (!path.empty() && !path.starts_with("/blocks/")) return rejection(404, "there is no such path");
   if (request.method != "GET" && (request.method != "DELETE" || !path.empty()))
     return not_allowed(request, path.empty() ? "GET, DELETE" : "GET");
-  if (!is_channel_id(id)) return rejection(400, fmt::format("invalid channel ID: '{}' contains illegal characters", id));
+  if (!is_channel_id(id))
+    return rejection(400, fmt::format("invalid channel ID: '{}' contains illegal characters", id));
   if (request.method == "DELETE") {
     const auto removed = orderer.remove(id);
     if (removed) return {.status = 204, .content_type = ""};

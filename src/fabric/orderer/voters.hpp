@@ -12,7 +12,7 @@ inline constexpr const char* kGetVoters = "/hanse.Orderer/Voters";
 
 struct VotersResponse {
   std::vector<std::string> vote_keys;  // Empty if the orderer is not ordering the channel.
-  std::string identity;  // The SerializedIdentity with which the orderer signs blocks.
+  std::string identity;                // The SerializedIdentity with which the orderer signs blocks.
   static void fields(auto& self, auto&& field) {
     field(1, self.vote_keys);
     field(2, self.identity);

@@ -52,7 +52,10 @@ void BlockPuller::choose_source() {
   for (const RemotePeer& one : discovery_.alive())
     if (one.status.height > next_) sources.emplace_back(one.status.address, one.client);
   if (failure_count_ >= sources.size()) is_served_ = false;
-  if (sources.empty()) { problem_ = "the configuration names no orderer's address"; return; }
+  if (sources.empty()) {
+    problem_ = "the configuration names no orderer's address";
+    return;
+  }
   const auto& [address, peer] = sources[rotation_ % sources.size()];
   const auto client = peer ? peer : context_.dialer.client(address, config.tls_authorities(config.orderers));
   source_ = address;

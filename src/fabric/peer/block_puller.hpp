@@ -47,7 +47,7 @@ class BlockPuller {
   GrpcStreamPtr stream_;
   std::string source_, problem_;
   std::uint64_t next_, requested_up_to_ = 0;
-  std::size_t rotation_ = 0;  // Selects the source. 0 is the local orderer.
+  std::size_t rotation_ = 0;       // Selects the source. 0 is the local orderer.
   std::size_t failure_count_ = 0;  // Counts the sources that have failed in a row.
   TimeMs heard_ms_ = 0;
   bool awaits_header_ = false, is_served_ = false;

@@ -87,20 +87,21 @@ void PeerDiscovery::probe(const std::string& address, Contact& contact, const st
 }
 
 void PeerDiscovery::on_probe_result(const std::string& address, const IdentityPtr& peer, std::string_view status,
-                      const std::string& problem) {
+                                    const std::string& problem) {
   Contact& contact = contacts_.at(address);
   const PeerStatus reported = decode<PeerStatus>(status).value_or(PeerStatus());
   --contact.pending_count;
-  contact.is_self = peer && peer->fingerprint == context_.signer.identity().fingerprint && reported.address == context_.address;
+  contact.is_self =
+      peer && peer->fingerprint == context_.signer.identity().fingerprint && reported.address == context_.address;
   const bool is_there = peer && !contact.is_self && reported.address == address;
-  if (is_there && !contact.remote.identity)
-    log_.info("the peer {} of {} is at {}", peer->name, peer->msp_id, address);
+  if (is_there && !contact.remote.identity) log_.info("the peer {} of {} is at {}", peer->name, peer->msp_id, address);
   if (!peer && contact.problem != problem) log_.warn("the peer at {} is not reached: {}", address, problem);
   contact.problem = peer ? "" : problem;
   contact.remote.identity = is_there ? peer : nullptr;
   contact.remote.status = reported;
   if (peer) learn(reported.address);
-  for (const std::string& other : std::span(reported.others).first(std::min(reported.others.size(), kOthersMax))) learn(other);
+  for (const std::string& other : std::span(reported.others).first(std::min(reported.others.size(), kOthersMax)))
+    learn(other);
 }
 
 std::string PeerDiscovery::answer(const IdentityPtr& peer, const PeerStatus& reported) {
@@ -124,10 +125,10 @@ std::vector<RemotePeer> PeerDiscovery::alive() const {
 
 std::string PeerDiscovery::signed_message(std::string data) const {
   return encode(context_.signer.envelope({.type = kPeerMessage,
-                                        .timestamp = timestamp_at(wall_ms()),
-                                        .channel_id = config_->id,
-                                        .tls_cert_hash = context_.dialer.certificate_hash()},
-                                       std::move(data)));
+                                          .timestamp = timestamp_at(wall_ms()),
+                                          .channel_id = config_->id,
+                                          .tls_cert_hash = context_.dialer.certificate_hash()},
+                                         std::move(data)));
 }
 
 void PeerDiscovery::open(std::string_view message, const Hash* shown, Opened then) const {

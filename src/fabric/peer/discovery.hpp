@@ -54,7 +54,7 @@ class PeerDiscovery {
 
  private:
   struct Contact {
-    RemotePeer remote;  // Its identity is null while the peer is unresponsive.
+    RemotePeer remote;           // Its identity is null while the peer is unresponsive.
     unsigned pending_count = 0;  // Counts the probes in progress.
     bool is_self = false;
     TimeMs heard_of_ms = 0;
@@ -63,7 +63,8 @@ class PeerDiscovery {
 
   void learn(const std::string& address);
   void probe(const std::string& address, Contact& contact, const std::function<void()>& then = {});
-  void on_probe_result(const std::string& address, const IdentityPtr& peer, std::string_view status, const std::string& problem);
+  void on_probe_result(const std::string& address, const IdentityPtr& peer, std::string_view status,
+                       const std::string& problem);
 
   PeerContext& context_;
   const Log log_;

@@ -57,7 +57,8 @@ Result<DeliverResponse> block_with_private_data(const BlockSource& source, std::
 
 }  // namespace
 
-Peer::Peer(PeerContext context, Msp own_msp) : context_(std::move(context)), own_msp_(alone(std::move(own_msp)), true) {}
+Peer::Peer(PeerContext context, Msp own_msp)
+    : context_(std::move(context)), own_msp_(alone(std::move(own_msp)), true) {}
 
 Peer::~Peer() {
   for (const auto& [id, channel] : channels_) channel->stop();
@@ -121,34 +122,35 @@ net::GrpcHandler Peer::for_peers(FromPeer handle) {
 
 net::GrpcMethods Peer::methods() {
   const auto deliver = [this](const std::string& resource, decltype(DeliverRules::render) render) {
-    return deliver_method(
-        context_.service, {[this](const std::string& id) { return channels_.contains(id) ? channels_.at(id) : nullptr; },
-                        [resource](const ChannelConfig& config, const IdentityPtr& reader) {
-                          return config.check_access(resource, kReaders, reader);
-                        },
-                        std::move(render), context_.requires_client_auth});
+    return deliver_method(context_.service, {[this](const std::string& id) {
+                                               return channels_.contains(id) ? channels_.at(id) : nullptr;
+                                             },
+                                             [resource](const ChannelConfig& config, const IdentityPtr& reader) {
+                                               return config.check_access(resource, kReaders, reader);
+                                             },
+                                             std::move(render), context_.requires_client_auth});
   };
-  return {
-      {kPeerDeliver, deliver("event/Block", nullptr)},
-      {"/protos.Deliver/DeliverFiltered", deliver("event/FilteredBlock", filtered_block)},
-      {"/protos.Deliver/DeliverWithPrivateData", deliver("event/Block", block_with_private_data)},
-      {kProbePeer, for_peers([](PeerChannel& channel, const IdentityPtr& peer, const std::string& data,
-                           const GrpcStreamPtr& stream) {
-         const PeerStatus reported = decode<PeerStatus>(data).value_or(PeerStatus());
-         channel.when_current(reported.waits ? reported.height : 0, [&channel, peer, reported, stream] {
-           net::answer(*stream, channel.discovery().answer(peer, reported));
-         });
-       })},
-      {kFetchPrivate,
-       for_peers([](PeerChannel& channel, const IdentityPtr& peer, const std::string& data,
-                    const GrpcStreamPtr& stream) { net::answer(*stream, channel.private_data().handle_fetch(peer, data)); })},
-      {kPushPrivate,
-       for_peers([](PeerChannel& channel, const IdentityPtr&, const std::string& data, const GrpcStreamPtr& stream) {
-         channel.private_data().handle_push(data, [stream](const Result<void>& kept) {
-           net::answer(*stream,
-                       kept ? net::GrpcAnswer() : grpc_failure(GrpcCode::failed_precondition, kept.error().text));
-         });
-       })}};
+  return {{kPeerDeliver, deliver("event/Block", nullptr)},
+          {"/protos.Deliver/DeliverFiltered", deliver("event/FilteredBlock", filtered_block)},
+          {"/protos.Deliver/DeliverWithPrivateData", deliver("event/Block", block_with_private_data)},
+          {kProbePeer, for_peers([](PeerChannel& channel, const IdentityPtr& peer, const std::string& data,
+                                    const GrpcStreamPtr& stream) {
+             const PeerStatus reported = decode<PeerStatus>(data).value_or(PeerStatus());
+             channel.when_current(reported.waits ? reported.height : 0, [&channel, peer, reported, stream] {
+               net::answer(*stream, channel.discovery().answer(peer, reported));
+             });
+           })},
+          {kFetchPrivate, for_peers([](PeerChannel& channel, const IdentityPtr& peer, const std::string& data,
+                                       const GrpcStreamPtr& stream) {
+             net::answer(*stream, channel.private_data().handle_fetch(peer, data));
+           })},
+          {kPushPrivate, for_peers([](PeerChannel& channel, const IdentityPtr&, const std::string& data,
+                                      const GrpcStreamPtr& stream) {
+             channel.private_data().handle_push(data, [stream](const Result<void>& kept) {
+               net::answer(*stream,
+                           kept ? net::GrpcAnswer() : grpc_failure(GrpcCode::failed_precondition, kept.error().text));
+             });
+           })}};
 }
 
 }  // namespace hanse::fabric

@@ -17,8 +17,8 @@ PeerChannel::PeerChannel(PeerContext& context, ChannelState state)
     : context_(context),
       log_(context.service.log.with("peer", state.config->id)),
       state_(std::move(state)),
-      height_gauge_(context.service.metrics.gauge("ledger_blockchain_height", "Blocks of a Fabric channel at this peer.",
-                                               {{"channel", state_.config->id}})),
+      height_gauge_(context.service.metrics.gauge(
+          "ledger_blockchain_height", "Blocks of a Fabric channel at this peer.", {{"channel", state_.config->id}})),
       discovery_(context, log_, [this] { return status(); }),
       committer_(state_, context.msp_id(), context.service.signatures.cache(), context.runtime, routes()),
       private_data_(context, state_, discovery_, committer_),

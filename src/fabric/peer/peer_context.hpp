@@ -14,7 +14,7 @@ struct PeerContext {
   Chaincodes& chaincodes;
   Signer signer;
   std::string folder;
-  std::string address;  // Other peers reach this peer at this address.
+  std::string address;                 // Other peers reach this peer at this address.
   std::vector<std::string> bootstrap;  // Peers to contact in addition to the anchor peers.
   // Must be set. Returns null if this node does not order the channel.
   std::function<SourcePtr(const std::string& channel_id)> own_orderer;

@@ -15,7 +15,9 @@ bool Planner::Candidate::runs(const std::string& chaincode) const {
 }
 
 bool Planner::Candidate::is_eligible(const Requirement& requirement) const {
-  const auto is_member = [&](const PolicyPtr& members) { return members && members->is_satisfied_by(Signers(peer.identity)); };
+  const auto is_member = [&](const PolicyPtr& members) {
+    return members && members->is_satisfied_by(Signers(peer.identity));
+  };
   return state != State::failed &&
          std::ranges::all_of(requirement.chaincodes, [&](const std::string& name) { return runs(name); }) &&
          std::ranges::all_of(requirement.memberships, is_member) &&
@@ -86,9 +88,10 @@ std::optional<Planner::Effect> Planner::handle(PoliciesFound& event) {
     if (call.no_private_reads) collections.insert(collections.end(), call.collections.begin(), call.collections.end());
   return failure(
       GrpcCode::failed_precondition,
-      fmt::format("requires endorsement from organisation(s) that are not in the distribution policy of the private "
-                  "data collection(s): [{}]; retry specifying trusted endorsing organizations to protect transient data",
-                  fmt::join(collections, " ")));
+      fmt::format(
+          "requires endorsement from organisation(s) that are not in the distribution policy of the private "
+          "data collection(s): [{}]; retry specifying trusted endorsing organizations to protect transient data",
+          fmt::join(collections, " ")));
 }
 
 std::optional<Planner::Effect> Planner::handle_error(std::size_t peer, const PeerError& error) {

@@ -15,8 +15,9 @@ std::optional<std::vector<std::size_t>> choose_endorsers(std::span<const Identit
     Signers signers;
     for (const std::size_t one : chosen)
       if (one != left_out) signers.add(candidates[one]);
-    return !signers.all().empty() &&
-           std::ranges::all_of(policies, [&](const PolicyPtr& policy) { return policy && policy->is_satisfied_by(signers); });
+    return !signers.all().empty() && std::ranges::all_of(policies, [&](const PolicyPtr& policy) {
+      return policy && policy->is_satisfied_by(signers);
+    });
   };
   if (!suffices_without(candidates.size())) return std::nullopt;
   for (std::size_t one = candidates.size(); one-- > 0;)

@@ -53,15 +53,14 @@ Result<void> check_rule(const SignaturePolicy& rule, std::size_t principal_count
     return fail(Code::bad_config, "identity index out of range, requested {}, but identities length is {}",
                 *rule.signed_by, principal_count);
   if (rule.n_out_of)
-    for (const SignaturePolicy& below : rule.n_out_of->rules)
-      TRY(check_rule(below, principal_count));
+    for (const SignaturePolicy& below : rule.n_out_of->rules) TRY(check_rule(below, principal_count));
   return {};
 }
 
 // Greedy and in order, as in Fabric: a rule takes the first signer that fits, and all rules are tried even when enough
 // hold. A better search would accept transactions that other peers refuse.
-bool assign_signers(const SignaturePolicy& rule, std::span<const Principal> principals, std::span<const IdentityPtr> signers,
-               Used& used) {
+bool assign_signers(const SignaturePolicy& rule, std::span<const Principal> principals,
+                    std::span<const IdentityPtr> signers, Used& used) {
   if (rule.signed_by) {
     for (std::size_t i = 0; i < signers.size(); ++i)
       if (!used[i] && principals[*rule.signed_by].is(*signers[i])) {

@@ -45,7 +45,7 @@ class Policy {
 
   bool is_satisfied_by(const Signers& signers) const;
   Result<void> check(const Signers& signers) const;  // Fails with refused and Fabric's message unless satisfied.
-  std::string text() const;  // Returns a text such as "OutOf(2, 'Org1MSP.peer', …)".
+  std::string text() const;                          // Returns a text such as "OutOf(2, 'Org1MSP.peer', …)".
   const std::vector<Principal>& principals() const { return principals_; }
 
  private:

@@ -86,7 +86,8 @@ TEST(Policy, CountsTheGroupsBelowAnImplicitOne) {
 TEST(Policy, RefusesRulesThatNameNobody) {
   for (const SignaturePolicy& rule : {SignaturePolicy{}, SignaturePolicy{1}, SignaturePolicy{-1}})
     EXPECT_FALSE(Policy::from({0, rule, {principal_of("A", Role::peer)}}));
-  EXPECT_FALSE(Policy::from(n_out_of(1, {{PrincipalKind::role, "\xff"}})).value().is_satisfied_by(signed_by({member("A", 1)})));
+  EXPECT_FALSE(
+      Policy::from(n_out_of(1, {{PrincipalKind::role, "\xff"}})).value().is_satisfied_by(signed_by({member("A", 1)})));
 }
 
 // Whoever writes a key chooses its policy, and every peer reads that for each later write.
@@ -94,7 +95,9 @@ TEST(Policy, BoundsWhatItsPrincipalsCost) {
   EXPECT_FALSE(Policy::from({0, SignaturePolicy{0}, std::vector<MspPrincipal>(100'000)}));
   const auto combined_holds = [](std::size_t count) {
     const CombinedPrincipal all{std::vector(count, principal_of("A", Role::peer))};
-    return Policy::from(n_out_of(1, {{PrincipalKind::combined, encode(all)}})).value().is_satisfied_by(Signers(member("A", 1)));
+    return Policy::from(n_out_of(1, {{PrincipalKind::combined, encode(all)}}))
+        .value()
+        .is_satisfied_by(Signers(member("A", 1)));
   };
   EXPECT_TRUE(combined_holds(3));
   EXPECT_FALSE(combined_holds(1000));

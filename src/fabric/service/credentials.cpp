@@ -5,11 +5,11 @@
 #include <filesystem>
 #include <map>
 
-#include "keys/certificate_files.hpp"
-#include "keys/pem_file.hpp"
 #include "crypto/x509/x509.hpp"
 #include "fabric/msp/msp_folder.hpp"
 #include "fabric/wire/envelopes.hpp"
+#include "keys/certificate_files.hpp"
+#include "keys/pem_file.hpp"
 
 namespace hanse::fabric {
 
@@ -40,7 +40,8 @@ Result<Credentials> read_credentials(const RoleSettings& role) {
                 own ? own->problem : own.error().text);
   if (!role.requires_client_auth) return Credentials{std::move(*msp), *signer, *tls, server_tls};
   const auto cas = TRY(read_client_cas(role));
-  const auto mutual_tls = TRY(net::grpc_mutual_tls({role.msp_folder + "/tlscacerts and client_ca", cas}, tls->certificate, tls->key));
+  const auto mutual_tls =
+      TRY(net::grpc_mutual_tls({role.msp_folder + "/tlscacerts and client_ca", cas}, tls->certificate, tls->key));
   return Credentials{std::move(*msp), *signer, *tls, mutual_tls, cas};
 }
 
@@ -48,7 +49,8 @@ Result<OrdererCredentials> read_orderer_credentials(const Settings& settings) {
   auto own = read_credentials(*settings.orderer);
   const auto by_tls = own ? Signer::from_tls(own->tls.certificate.text, own->tls.key.text) : pass(own);
   if (!by_tls) return own ? within(settings.orderer->tls_key_file, by_tls.error()) : pass(own);
-  const auto admins = TRY(settings.admin_ca_file.empty() ? own->msp.tls_authorities() : read_pem_file(settings.admin_ca_file));
+  const auto admins =
+      TRY(settings.admin_ca_file.empty() ? own->msp.tls_authorities() : read_pem_file(settings.admin_ca_file));
   if (admins.empty())
     return fail(Code::bad_config, "{}/tlscacerts has no certificate: name whose clients may use osnadmin by admin_ca",
                 settings.orderer->msp_folder);

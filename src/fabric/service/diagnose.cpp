@@ -27,7 +27,7 @@ void add(const port::Problem& problem, const char* subject, ChannelDiagnosis& ou
 
 // `lacking` names what would have to be there for the role's channels to be served.
 void check_unserved(const node::ChannelFiles& files, std::string_view role, const std::string& lacking,
-                      ChannelDiagnosis& out) {
+                    ChannelDiagnosis& out) {
   if (std::ranges::count(files.stores(), role, &node::ChannelStore::role) == 0) return;
   out.findings.push_back(
       {false, "config",

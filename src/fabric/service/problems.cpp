@@ -119,11 +119,12 @@ ChannelProblems problems_of(const Roles& roles) {
 void ProblemReport::publish(const ChannelProblems& problems, TimeMs steady_ms) {
   for (const auto& [id, found] : problems) {
     if (reported_.contains(id)) continue;
-    Reported& reported = reported_.emplace(id, Reported{node::HealthLog(id.empty() ? log_ : log_.with("fabric", id))}).first->second;
+    Reported& reported =
+        reported_.emplace(id, Reported{node::HealthLog(id.empty() ? log_ : log_.with("fabric", id))}).first->second;
     for (const ProblemKind kind : id.empty() ? std::span<const ProblemKind>(kOfNode) : kOfChannel)
-      reported.gauges[kind] = &metrics_.gauge("hanse_channel_problem",
-                                          "1 while the node finds this wrong with a Fabric channel (docs/FABRIC.md).",
-                                          {{"channel", id}, {"problem", std::string(name_of(kind))}});
+      reported.gauges[kind] = &metrics_.gauge(
+          "hanse_channel_problem", "1 while the node finds this wrong with a Fabric channel (docs/FABRIC.md).",
+          {{"channel", id}, {"problem", std::string(name_of(kind))}});
   }
   for (auto& [id, reported] : reported_) {
     const std::vector<Problem> found = problems.contains(id) ? problems.at(id) : std::vector<Problem>();

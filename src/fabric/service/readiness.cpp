@@ -62,7 +62,7 @@ std::string why_not_ready(const Roles& roles, const std::string& channel_id, std
 
 // Just after a start or a join nobody has told the node how far the channel is, so the first answer waits.
 std::map<std::string, std::string> Readiness::evaluate(const Roles& roles, const ChannelProblems& problems,
-                                                    TimeMs steady_ms) {
+                                                       TimeMs steady_ms) {
   std::string of_node;
   for (const CertificateValidity& one : certificates_)
     if (const auto problem = expiry_problem(one, wall_ms());

@@ -117,12 +117,12 @@ Result<void> Service::Impl::start_orderer() {
   const auto own = TRY(read_orderer_credentials(settings));
   orderer_dialer.emplace(loop, own.tls, settings.reached_at);
   orderer.emplace(OrdererContext{service,
-                               runtime,
-                               *orderer_dialer,
-                               {own.signer, own.by_tls},
-                               settings.files.role_folder(node::kOrdererRole),
-                               settings.orderer->requires_client_auth,
-                               std::bind_front(&Impl::outdated_peers, this)});
+                                 runtime,
+                                 *orderer_dialer,
+                                 {own.signer, own.by_tls},
+                                 settings.files.role_folder(node::kOrdererRole),
+                                 settings.orderer->requires_client_auth,
+                                 std::bind_front(&Impl::outdated_peers, this)});
   TRY(listen({settings.listen_host, settings.orderer->port}, own.server_tls, orderer->methods()));
   if (settings.orderer->requires_client_auth) orderer_trust.emplace(*servers.back(), own, service.log);
   auto server = TRY(net::HttpServer::start(
@@ -134,7 +134,7 @@ Result<void> Service::Impl::start_orderer() {
   admin_server = std::move(server);
   orderer->start();
   service.log.info("the Fabric orderer of {} serves on port {}, and osnadmin on {}", own.msp.id(),
-                  settings.orderer->port, settings.admin_port);
+                   settings.orderer->port, settings.admin_port);
   return {};
 }
 
@@ -158,7 +158,7 @@ Result<void> Service::Impl::start_peer() {
   peer_dialer.emplace(loop, own.tls, settings.reached_at);
   peer.emplace(
       PeerContext{service, runtime, *peer_dialer, *chaincodes, own.signer, settings.files.role_folder(node::kPeerRole),
-                settings.peer_address, settings.bootstrap, own_orderer, settings.peer->requires_client_auth},
+                  settings.peer_address, settings.bootstrap, own_orderer, settings.peer->requires_client_auth},
       std::move(own.msp));
   endorser.emplace(*peer);
   gateway.emplace(*peer, *endorser,
@@ -199,8 +199,8 @@ void Service::Impl::join_waiting() {
     if (file.extension() == ".refused")
       if (const auto why = read_small_file(file))
         rejections.push_back({port::ProblemKind::behind, port::Severity::warning,
-                            "a channel was not joined: " + printable(*why),
-                            fmt::format("mend that and `hanse channel join` again; or rm {}", file.string())});
+                              "a channel was not joined: " + printable(*why),
+                              fmt::format("mend that and `hanse channel join` again; or rm {}", file.string())});
     if (file.extension() != ".block") continue;
     const fs::path rejection = fs::path(file).replace_extension("refused");
     fs::remove(rejection, ignored);

@@ -92,7 +92,8 @@ std::optional<Version> version_of(const std::optional<StateRow>& row) {
   return row ? std::optional(row->version) : std::nullopt;
 }
 
-void record_keys(const Scope& scope, auto& set, const Definitions& definitions, RowReader& reader, CheckedTransaction& tx) {
+void record_keys(const Scope& scope, auto& set, const Definitions& definitions, RowReader& reader,
+                 CheckedTransaction& tx) {
   std::map<std::string, RecordedWrite> writes;
   for (KeyWrite& write : set.writes) {
     write.is_purge &= scope.is_private();
@@ -118,7 +119,8 @@ void record_keys(const Scope& scope, auto& set, const Definitions& definitions, 
   for (auto& [key, recorded] : writes) tx.writes.push_back(std::move(recorded));
 }
 
-bool record_results(const ReadWriteSet& results, const Definitions& definitions, RowReader& reader, CheckedTransaction& tx) {
+bool record_results(const ReadWriteSet& results, const Definitions& definitions, RowReader& reader,
+                    CheckedTransaction& tx) {
   std::set<Scope> seen;
   for (const NamespaceSet& one : results.namespaces) {
     auto set = decode<KeySet>(one.set);
@@ -187,7 +189,7 @@ std::string function_in(const std::string& proposal_payload) {
 }
 
 bool check_action(const Opened& opened, const Signers& endorsers, const Definitions& definitions, RowReader& reader,
-                    CheckedTransaction& tx) {
+                  CheckedTransaction& tx) {
   const auto extension = decode<HeaderExtension>(opened.payload.channel.extension);
   if (!extension) return tx.reject(bad_header_extension, "the extension of its header cannot be read");
   const std::string answer = decode<ResponsePayload>(opened.action.action->response_payload)->action;
@@ -211,8 +213,8 @@ bool check_action(const Opened& opened, const Signers& endorsers, const Definiti
   return check_policies(definitions, endorsers, tx);
 }
 
-bool check_signed(Opened& opened, std::span<const SignatureCheck> checks, const ChannelState& state,
-                    RowReader& reader, CheckedTransaction& tx) {
+bool check_signed(Opened& opened, std::span<const SignatureCheck> checks, const ChannelState& state, RowReader& reader,
+                  CheckedTransaction& tx) {
   const ChannelHeader& channel = opened.payload.channel;
   if (!*checks[0].is_valid) return tx.reject(bad_creator_signature, "its creator did not sign it");
   if (channel.type == HeaderType::config_update)
@@ -252,8 +254,8 @@ std::string describe_key(const StateKey& key) {
                      shown(key.scope.collection));
 }
 
-Result<void> check_transactions(std::span<const std::string> envelopes, const ChannelState& channel, SignatureCache& cache,
-                     std::span<CheckedTransaction> out) {
+Result<void> check_transactions(std::span<const std::string> envelopes, const ChannelState& channel,
+                                SignatureCache& cache, std::span<CheckedTransaction> out) {
   std::vector<Opened> opened(envelopes.size());
   std::vector<SignatureCheck> checks;
   for (std::size_t i = 0; i < envelopes.size(); ++i)

@@ -35,8 +35,8 @@ struct CheckedTransaction {
 
 // Writes one result per envelope to `out`. An invalid transaction is not an error: this fails only if the database
 // does.
-Result<void> check_transactions(std::span<const std::string> envelopes, const ChannelState& channel, SignatureCache& cache,
-                     std::span<CheckedTransaction> out);
+Result<void> check_transactions(std::span<const std::string> envelopes, const ChannelState& channel,
+                                SignatureCache& cache, std::span<CheckedTransaction> out);
 
 std::string describe_key(const StateKey& key);
 

@@ -1,8 +1,8 @@
 // SPDX-License-Identifier: Apache-2.0
 // Copyright the Hanse authors
-#include <gtest/gtest.h>
-
 #include "fabric/validator/check_transactions.hpp"
+
+#include <gtest/gtest.h>
 
 namespace hanse::fabric {
 namespace {

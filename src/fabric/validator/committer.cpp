@@ -68,8 +68,8 @@ Result<void> write_genesis(const LedgerView& empty, const Block& genesis) {
   ValidatedBlock validated{genesis, {CheckedTransaction{}}};
   const auto payload = open_payload(decode<Envelope>(genesis.data->envelopes.front())->payload);
   validated.transactions.front().outcome = {.tx_id = payload->channel.tx_id,
-                                         .type = HeaderType::config,
-                                         .time_s = payload->channel.timestamp.value_or(Timestamp()).seconds};
+                                            .type = HeaderType::config,
+                                            .time_s = payload->channel.timestamp.value_or(Timestamp()).seconds};
   validated.block.metadata.slots.resize(kSlotCount);
   validated.block.metadata.slots[kFilterSlot] = std::string(1, 0);
   LedgerWriter writer(empty);
@@ -131,7 +131,7 @@ std::chrono::milliseconds Committer::run_once() {
   if (!done) return kTryAgain;
   if (!unbuilt_.empty() || (*can_continue && !blocks_.empty())) return node::kAtOnce;
   return *can_continue ? node::kUntilWoken
-                  : std::chrono::milliseconds(std::max<TimeMs>(waits_until_ms_ - runtime_.steady_ms(), 1));
+                       : std::chrono::milliseconds(std::max<TimeMs>(waits_until_ms_ - runtime_.steady_ms(), 1));
 }
 
 void Committer::handle_jobs(std::vector<Job>& jobs) {

@@ -21,7 +21,7 @@ struct CommitterRoutes {
   // Requests missing private data. The block waits up to two seconds for a Fetched job.
   std::function<void(std::vector<PrivateRef>)> fetch;
   std::function<void(const Error&)> rejected;  // Reports an invalid block. Later queued blocks are dropped.
-  std::function<void(std::string)> failing;  // Reports a database error, or "" after recovery.
+  std::function<void(std::string)> failing;    // Reports a database error, or "" after recovery.
 };
 
 class Committer {

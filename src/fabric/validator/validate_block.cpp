@@ -104,15 +104,15 @@ class SerialPass {
                                          : change->row ? std::optional(change->version)
                                                        : std::nullopt;
       tx.reject(ValidationCode::mvcc_read_conflict,
-                       fmt::format("it read {} {}, which has changed and stands {}: endorse it again",
-                                   describe_key(read.key), describe(read.read), describe(now)));
+                fmt::format("it read {} {}, which has changed and stands {}: endorse it again", describe_key(read.key),
+                            describe(read.read), describe(now)));
       return;
     }
     for (const auto& [scope, range] : tx.ranges) {
       if (range_is_current(scope, range)) continue;
       tx.reject(ValidationCode::phantom_read_conflict,
-                         fmt::format("the range that it read from {} on has changed: endorse it again",
-                                     describe_key({scope, range.start_key})));
+                fmt::format("the range that it read from {} on has changed: endorse it again",
+                            describe_key({scope, range.start_key})));
       return;
     }
   }
@@ -211,14 +211,14 @@ Result<void> check_block(const Block& block, const ChannelState& channel, Signat
   if (!block.data || !std::ranges::all_of(block.data->envelopes, is_canonical_envelope) ||
       hash_of(*block.data) != block.header.data_hash)
     return fail(Code::refused, "the transactions of block {} are not those of its header", block.header.number);
-  if (block.metadata.slots.empty() ||
-      !channel.config->policy("/Channel/Orderer/BlockValidation")->is_satisfied_by(signers_of(block, *channel.config, cache)))
+  if (block.metadata.slots.empty() || !channel.config->policy("/Channel/Orderer/BlockValidation")
+                                           ->is_satisfied_by(signers_of(block, *channel.config, cache)))
     return fail(Code::refused, "the signatures of block {} do not satisfy BlockValidation", block.header.number);
   return {};
 }
 
 Result<ValidatedBlock> validate_block(Block block, const ChannelState& channel, SignatureCache& cache,
-                                node::Runtime& runtime) {
+                                      node::Runtime& runtime) {
   CHECK(block.data);
   const std::span<const std::string> envelopes = block.data->envelopes;  // they stay where they are
   ValidatedBlock validated{std::move(block)};
@@ -226,8 +226,8 @@ Result<ValidatedBlock> validate_block(Block block, const ChannelState& channel, 
   std::vector<Result<void>> pieces((envelopes.size() + kTxsPerBatch - 1) / kTxsPerBatch);
   runtime.for_each(pieces.size(), [&](std::size_t piece) {
     const std::size_t first = piece * kTxsPerBatch, count = std::min(kTxsPerBatch, envelopes.size() - first);
-    pieces[piece] =
-        check_transactions(envelopes.subspan(first, count), channel, cache, std::span(validated.transactions).subspan(first, count));
+    pieces[piece] = check_transactions(envelopes.subspan(first, count), channel, cache,
+                                       std::span(validated.transactions).subspan(first, count));
   });
   for (const Result<void>& piece : pieces)
     if (!piece) return pass(piece);

@@ -19,7 +19,7 @@ struct ValidatedBlock {
   Block block;  // Its metadata includes the transaction filter and the commit hash.
   std::vector<CheckedTransaction> transactions;
   std::vector<Change> changes;  // The writes of the valid transactions, in order.
-  ConfigPtr next_config;  // Null unless this is a configuration block.
+  ConfigPtr next_config;        // Null unless this is a configuration block.
   std::string commit_hash;
 
   PrivateRef ref_of(const Change& change) const;
@@ -30,6 +30,6 @@ Result<void> check_block(const Block& block, const ChannelState& channel, Signat
 
 // Validates a block without writing it. Errors: those of the database, refused (an invalid configuration transaction).
 Result<ValidatedBlock> validate_block(Block block, const ChannelState& channel, SignatureCache& cache,
-                                node::Runtime& runtime);
+                                      node::Runtime& runtime);
 
 }  // namespace hanse::fabric

@@ -92,7 +92,7 @@ Result<OpenedProposal> open_proposal(SignedProposal proposal) {
   auto invocation = TRY(unmarshal<InvocationSpec>(payload.input, "ChaincodeInvocationSpec"));
   const bool has_transient = !std::exchange(payload.transient, {}).empty();
   return OpenedProposal{std::move(proposal), std::move(header), std::move(channel),        std::move(signer),
-                        encode(payload),    has_transient,      std::move(invocation.spec)};
+                        encode(payload),     has_transient,     std::move(invocation.spec)};
 }
 
 std::string transaction_payload(const OpenedProposal& proposal, EndorsedAction action) {

@@ -110,7 +110,7 @@ Result<Bytes> DeviceKey::Impl::sign_with(SigningSession& session, const Hash& di
   if (refusal) return std::unexpected(*refusal);
   if (!session) {
     auto opened = TRY(reference.suite == Suite::sm ? sdf_signing_session(reference.uri, reference.public_key)
-                                               : pkcs11_signing_session(reference.uri));
+                                                   : pkcs11_signing_session(reference.uri));
     session = std::move(opened);
   }
   const auto given = session(digest);
@@ -221,7 +221,8 @@ void DeviceKey::Impl::supervise(Completions& completions) {
   const auto timeout_ms = reference.uri.timeout.count();
   for (Worker& worker : workers) {
     if (worker.is_stuck || !worker.deadline || now < *worker.deadline) continue;
-    const Error error = with_key_name({Code::timeout, fmt::format("the device has not answered for {} ms", timeout_ms)});
+    const Error error =
+        with_key_name({Code::timeout, fmt::format("the device has not answered for {} ms", timeout_ms)});
     worker.is_stuck = true;
     ++status.failures;
     completions.add(worker.done, std::unexpected(error));
@@ -229,9 +230,9 @@ void DeviceKey::Impl::supervise(Completions& completions) {
   }
   for (auto& queue : queues)
     for (; !queue.empty() && queue.front().deadline <= now; queue.pop_front(), ++status.failures)
-      completions.add(
-          queue.front().done,
-          std::unexpected(with_key_name({Code::rate_limited, fmt::format("no session was free for {} ms", timeout_ms)})));
+      completions.add(queue.front().done,
+                      std::unexpected(with_key_name(
+                          {Code::rate_limited, fmt::format("no session was free for {} ms", timeout_ms)})));
   for (Worker& worker : workers)
     if (worker.has_ended) worker.thread.join();
   workers.remove_if([](const Worker& worker) { return worker.has_ended; });

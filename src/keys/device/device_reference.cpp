@@ -8,9 +8,9 @@
 #include "base/lower_case.hpp"
 #include "base/text_encoding.hpp"
 #include "base/uint256.hpp"
-#include "keys/device/sdf_device.hpp"
 #include "crypto/secp256k1_ecdsa.hpp"
 #include "crypto/sm2.hpp"
+#include "keys/device/sdf_device.hpp"
 
 namespace hanse {
 namespace {

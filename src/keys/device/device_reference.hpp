@@ -9,8 +9,8 @@
 // device.
 #pragma once
 
-#include "keys/device/pkcs11_uri.hpp"
 #include "crypto/suite.hpp"
+#include "keys/device/pkcs11_uri.hpp"
 
 namespace hanse {
 

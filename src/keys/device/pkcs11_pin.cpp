@@ -16,8 +16,8 @@
 #include <thread>
 
 #include "base/text_encoding.hpp"
-#include "keys/device/pin_rejections.hpp"
 #include "crypto/suite.hpp"
+#include "keys/device/pin_rejections.hpp"
 #include "os/files.hpp"
 
 namespace hanse {

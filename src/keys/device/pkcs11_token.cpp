@@ -9,8 +9,8 @@
 #include <future>
 
 #include "base/check.hpp"
-#include "keys/device/pkcs11_session.hpp"
 #include "crypto/secp256k1_ecdsa.hpp"
+#include "keys/device/pkcs11_session.hpp"
 
 namespace hanse {
 namespace {

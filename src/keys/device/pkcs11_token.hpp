@@ -11,8 +11,8 @@
 #include <string_view>
 #include <thread>
 
-#include "keys/device/pkcs11_uri.hpp"
 #include "crypto/suite.hpp"
+#include "keys/device/pkcs11_uri.hpp"
 
 namespace hanse {
 

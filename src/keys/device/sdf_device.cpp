@@ -10,8 +10,8 @@
 
 #include "base/config_file.hpp"
 #include "base/text_encoding.hpp"
-#include "keys/device/pkcs11_pin.hpp"
 #include "crypto/sm2.hpp"
+#include "keys/device/pkcs11_pin.hpp"
 #include "keys/device/vendor_library.hpp"
 
 namespace hanse {

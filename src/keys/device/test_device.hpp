@@ -4,9 +4,9 @@
 #pragma once
 
 #include "keys/device/device_key.hpp"
-#include "keys/key_file.hpp"
 #include "keys/device/pkcs11_test_token.hpp"
 #include "keys/device/pkcs11_token.hpp"
+#include "keys/key_file.hpp"
 #include "os/files.hpp"
 
 namespace hanse {

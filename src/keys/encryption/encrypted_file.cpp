@@ -27,7 +27,9 @@ Bytes new_header(const Key& key, Layout layout) {
   Bytes header(kHeaderSize);
   const auto put = [&](std::size_t at, BytesView bytes) { std::ranges::copy(bytes, &header[at]); };
   put(0, as_bytes(kEncryptedMagic));
-  header[8] = kFileVersion; header[9] = static_cast<std::uint8_t>(key.cipher); header[10] = static_cast<std::uint8_t>(layout);
+  header[8] = kFileVersion;
+  header[9] = static_cast<std::uint8_t>(key.cipher);
+  header[10] = static_cast<std::uint8_t>(layout);
   put(kKeyIdAt, key.id());
   put(kKeyIdAt + KeyId::kSize, FixedBytes<kSaltSize>::of(random_secret()));
   put(kChecksumAt, checksum_of(header));

@@ -1,10 +1,10 @@
 // SPDX-License-Identifier: Apache-2.0
 // Copyright the Hanse authors
 #include "base/fuzz_target.hpp"
+#include "crypto/suite.hpp"
 #include "keys/encryption/encrypted_pem.hpp"
 #include "keys/encryption/node_keys.hpp"
 #include "keys/encryption/vault_transit.hpp"
-#include "crypto/suite.hpp"
 
 namespace hanse::encryption {
 namespace {

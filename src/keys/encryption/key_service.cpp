@@ -5,9 +5,9 @@
 #include <openssl/evp.h>
 
 #include "base/text_encoding.hpp"
-#include "keys/encryption/vault_transit.hpp"
 #include "crypto/openssl_handle.hpp"
 #include "keys/device/pkcs11_token.hpp"
+#include "keys/encryption/vault_transit.hpp"
 #include "os/files.hpp"
 
 namespace hanse::encryption {

@@ -118,9 +118,10 @@ Result<std::string> transit_field(const TransferResponse& response, const std::s
   std::ranges::replace_if(reasons, [](char c) { return c == '\n' || c == '\t'; }, ' ');
   const char* const hint = response.status == 403       ? " (the token is wrong, has expired, or may not use this key)"
                            : response.status / 100 == 3 ? " (no redirection is followed: name the active server)"
-                                                      : "";
+                                                        : "";
   return fail(response.status / 100 == 4 ? Code::bad_key : Code::unreachable, "it answers with the status {}{}: {}",
-              response.status, hint, reasons.empty() ? "no reason given" : printable(trimmed(reasons).substr(0, kShownMax)));
+              response.status, hint,
+              reasons.empty() ? "no reason given" : printable(trimmed(reasons).substr(0, kShownMax)));
 }
 
 Result<Bytes> transit_encrypt(const KeyService& service, BytesView plain) {

@@ -136,7 +136,7 @@ Result<std::unique_ptr<Line>> connect_line(net::IoPool& io, Way way, const net::
   std::vector<std::unique_ptr<SocketLine>> lines;
   for (std::size_t i = 0; i < config.connection_count; ++i) {
     auto socket = TRY(net::WebSocketClient::connect({.host = config.host, .port = config.port},
-                                                std::chrono::milliseconds(config.timeout_ms)));
+                                                    std::chrono::milliseconds(config.timeout_ms)));
     lines.push_back(std::make_unique<SocketLine>(std::move(socket), way == Way::wire_messages));
   }
   return std::make_unique<SocketLines>(std::move(lines));

@@ -9,8 +9,8 @@
 #include "base/cores.hpp"
 #include "base/hex.hpp"
 #include "codec/abi.hpp"
-#include "management/bench/bench_setup.hpp"
 #include "management/admin/chain/test_accounts.hpp"
+#include "management/bench/bench_setup.hpp"
 
 namespace hanse::bench {
 namespace {
@@ -58,9 +58,10 @@ Result<std::vector<sdk::Account>> native_senders(sdk::JsonRpcClient& client, con
   const bool is_free = !parsed.contains("value") || parsed["value"] == "0x0";
   std::vector<sdk::Account> senders;
   for (std::size_t i = 0; i < kUsers; ++i) {
-    const auto account =
-        is_free ? sdk::Account::generate(terms.suite)
-                : sdk::Account::from_hex(terms.suite, admin::kTestAccountSecrets[i % std::size(admin::kTestAccountSecrets)]);
+    const auto account = is_free
+                             ? sdk::Account::generate(terms.suite)
+                             : sdk::Account::from_hex(
+                                   terms.suite, admin::kTestAccountSecrets[i % std::size(admin::kTestAccountSecrets)]);
     if (!account) return pass(account);
     senders.push_back(*account);
   }

@@ -23,8 +23,8 @@ Result<LoadReport> run_with_services(LoadPlan plan) {
 
 Result<LoadReport> bench_web3(Workload workload, LoadRequest options) {
   const Way way = take_way(options.urls, Way::web_socket);
-  // At a given rate the receipt itself is waited for: asking for blocks every few milliseconds would load the nodes and be
-  // measured with them.
+  // At a given rate the receipt itself is waited for: asking for blocks every few milliseconds would load the nodes and
+  // be measured with them.
   const bool is_flood = workload == Workload::flood, waits = options.rate > 0 && !is_flood && options.batch == 1;
   std::optional<Address> token;
   if (!options.token.empty()) {
@@ -33,19 +33,20 @@ Result<LoadReport> bench_web3(Workload workload, LoadRequest options) {
     token = *address;
   }
   auto transactions = TRY(prepare_load(workload, options.receivers, token, options.urls, options.count,
-                                   waits ? "eth_sendRawTransactionSync" : "eth_sendRawTransaction"));
-  return run_with_services({options.urls, std::move(transactions), options.rate, options.pids, is_flood, waits, way, options.batch});
+                                       waits ? "eth_sendRawTransactionSync" : "eth_sendRawTransaction"));
+  return run_with_services(
+      {options.urls, std::move(transactions), options.rate, options.pids, is_flood, waits, way, options.batch});
 }
 
 Result<LoadReport> bench_native(LoadRequest options) {
   const Way way = take_way(options.urls, Way::wire_messages);
   auto transactions = TRY(prepare_native_load(options.group, options.urls, options.count));
   return run_with_services({.urls = options.urls,
-              .transactions = std::move(transactions),
-              .rate = options.rate,
-              .pids = options.pids,
-              .answers_are_receipts = true,
-              .way = way});
+                            .transactions = std::move(transactions),
+                            .rate = options.rate,
+                            .pids = options.pids,
+                            .answers_are_receipts = true,
+                            .way = way});
 }
 
 }  // namespace hanse::bench

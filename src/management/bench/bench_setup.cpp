@@ -14,8 +14,8 @@
 #include "base/hex.hpp"
 #include "codec/abi.hpp"
 #include "codec/json_writer.hpp"
-#include "management/bench/bench_erc20.hpp"
 #include "management/admin/chain/test_accounts.hpp"
+#include "management/bench/bench_erc20.hpp"
 
 namespace hanse::bench {
 namespace {

@@ -7,8 +7,8 @@
 #include <set>
 #include <sstream>
 
-#include "management/bench/bench_load.hpp"
 #include "management/admin/site/site_folder.hpp"
+#include "management/bench/bench_load.hpp"
 
 namespace hanse::bench {
 

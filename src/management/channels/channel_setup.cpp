@@ -24,7 +24,8 @@ namespace {
 
 namespace fs = std::filesystem;
 
-constexpr std::chrono::milliseconds kJoinWithin = std::chrono::seconds(30), kPollInterval = std::chrono::milliseconds(10);
+constexpr std::chrono::milliseconds kJoinWithin = std::chrono::seconds(30),
+                                    kPollInterval = std::chrono::milliseconds(10);
 
 Result<void> wait_for_joining(const fs::path& file, const std::string& node_folder) {
   std::error_code ignored;
@@ -101,7 +102,7 @@ Result<void> approve_package(LocalNetwork& network, const LocalNode& peer, const
   approval.source = {{}, TextValue{plan.package_id}};
   const auto is_approved = [&] {
     const auto answer = network.query_peer(peer, lifecycle(plan.channel_id, "QueryApprovedChaincodeDefinition",
-                                                    encode(DefinitionName{plan.name, approval.sequence})));
+                                                           encode(DefinitionName{plan.name, approval.sequence})));
     const auto old = decode<QueriedDefinition<ChaincodeSource>>(answer.value_or(""));
     return old && old->last.package_id && old->last.package_id->text == plan.package_id &&
            old->version == approval.version && old->validation_parameter == approval.validation_parameter &&
@@ -164,7 +165,8 @@ Result<Block> genesis_of(const LocalNetwork& network, ChannelPlan plan) {
   for (const LocalNode& node : network.nodes()) {
     if (const auto& role = node.settings.orderer) {
       const auto msp = organisation_of(*role);
-      const auto consenter = TRY(msp ? consenter_of(node, static_cast<std::uint32_t>(plan.consenters.size() + 1)) : pass(msp));
+      const auto consenter =
+          TRY(msp ? consenter_of(node, static_cast<std::uint32_t>(plan.consenters.size() + 1)) : pass(msp));
       if (!plan.consenters.empty() && plan.orderer_msp.name != msp->name)
         return fail(Code::not_supported, "the orderers are of several organisations: make the block with configtxgen");
       plan.orderer_msp = *msp;
@@ -209,8 +211,7 @@ Result<CreatedChannel> create_channel(const LocalNetwork& network, const std::st
                                       bool joins) {
   const std::string staged = fmt::format("{}/{}{}", folder, plan.id, kUnfinishedBlock);
   std::error_code error;
-  if (!fs::exists(staged, error))
-    TRY(stage_genesis(network, plan, joins, staged));
+  if (!fs::exists(staged, error)) TRY(stage_genesis(network, plan, joins, staged));
   const auto bytes = read_small_file(staged);
   const auto block = bytes ? decode<Block>(*bytes) : pass(bytes);
   const auto config = block ? ChannelConfig::from(*block) : pass(block);
@@ -229,10 +230,10 @@ Result<CreatedChannel> create_channel(const LocalNetwork& network, const std::st
 Result<DefinitionArgs> define_chaincode(LocalNetwork& network, const ChaincodePlan& plan) {
   auto definition = definition_of(plan);
   const auto peers = definition ? network.channel_peers(plan.channel_id) : pass(definition);
-  const auto is_committed = TRY(peers ? continue_sequence(network, *peers->current, plan.channel_id, *definition) : pass(peers));
+  const auto is_committed =
+      TRY(peers ? continue_sequence(network, *peers->current, plan.channel_id, *definition) : pass(peers));
   // An approval can switch an organisation to the package immediately, so all peers must have the package first.
-  for (const LocalNode* peer : peers->members)
-    TRY(install_package(network, *peer, plan));
+  for (const LocalNode* peer : peers->members) TRY(install_package(network, *peer, plan));
   std::set<std::string> organisations;
   const LocalNode* last = peers->current;  // the last peer to approve has all blocks with approvals
   for (const LocalNode* peer : peers->members) {

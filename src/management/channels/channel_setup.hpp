@@ -2,8 +2,8 @@
 // Copyright the Hanse authors
 // The steps that create a channel from the nodes in a directory and define a chaincode on it.
 #pragma once
-#include "management/channels/local_network.hpp"
 #include "fabric/config/genesis.hpp"
+#include "management/channels/local_network.hpp"
 
 namespace hanse::fabric {
 
@@ -30,9 +30,9 @@ Result<CreatedChannel> create_channel(const LocalNetwork& network, const std::st
 
 struct ChaincodePlan {
   std::string channel_id = kDefaultChannel, name;
-  std::string package;  // The bytes of the package to install, if any.
+  std::string package;     // The bytes of the package to install, if any.
   std::string package_id;  // The package id to approve.
-  std::string policy;  // A text for parse_policy(). If empty, the channel's policy applies.
+  std::string policy;      // A text for parse_policy(). If empty, the channel's policy applies.
   std::string collections_file;
   std::string version;  // Defaults to the committed version if nothing else changes, else to the sequence.
   bool init_required = false;

@@ -4,15 +4,15 @@
 
 #include <thread>
 
-#include "keys/pem_file.hpp"
 #include "crypto/x509/x509_text.hpp"
-#include "management/channels/channel_setup.hpp"
-#include "management/channels/update_safety.hpp"
 #include "fabric/config/config_update.hpp"
 #include "fabric/config/update_admission.hpp"
 #include "fabric/msp/msp_folder.hpp"
 #include "fabric/wire/envelopes.hpp"
+#include "keys/pem_file.hpp"
 #include "management/admin/process/node_process.hpp"
+#include "management/channels/channel_setup.hpp"
+#include "management/channels/update_safety.hpp"
 #include "os/files.hpp"
 
 namespace hanse::fabric {
@@ -185,7 +185,7 @@ Result<std::vector<Signer>> administrators(const LocalNetwork& network, const Ch
 
 // Whoever signs a file sees what it does, and signs none that can never be sent.
 Result<std::vector<std::string>> list_changes(const ChannelConfig& config, const ConfigUpdateEnvelope& update,
-                                     const UpdateOptions& options) {
+                                              const UpdateOptions& options) {
   auto lines = preview_update(config, update.config_update);
   if (!lines && options.from_file.empty()) return pass(lines);
   if (!lines)
@@ -267,8 +267,7 @@ Result<UpdateOutcome> sign_and_send(LocalNetwork& network, const ChannelPeers& p
   SignatureCache cache;
   const auto next = apply_update(config, envelope, cache);
   // The orderer that receives the update may be of an older version, which does not check this.
-  if (next)
-    TRY(check_update_admission(config, **next, wall_ms()));
+  if (next) TRY(check_update_admission(config, **next, wall_ms()));
   if (!options.out_file.empty()) {
     TRY(write_small_file(options.out_file, encode(envelope), kPublicMode));
     return UpdateOutcome{next, *changes, signature_count};

@@ -24,8 +24,8 @@ struct UpdateOutcome {
   bool was_already_applied = false;
 };
 
-// Signs the update as each available administrator. Writes it to `out_file` if that is set. Otherwise sends it and waits
-// until a local peer has committed it. Repeating the channel's latest update succeeds without sending anything.
+// Signs the update as each available administrator. Writes it to `out_file` if that is set. Otherwise sends it and
+// waits until a local peer has committed it. Repeating the channel's latest update succeeds without sending anything.
 Result<UpdateOutcome> update_channel(const UpdateOptions& options, const admin::Notify& warn);
 
 }  // namespace hanse::fabric

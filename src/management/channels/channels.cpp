@@ -13,8 +13,7 @@ namespace hanse::fabric {
 namespace {
 
 Result<void> make_nodes(const NewChannelOptions& options) {
-  if (!admin::node_folders(options.folder))
-    TRY(admin::write_chain(options.chain, options.folder));
+  if (!admin::node_folders(options.folder)) TRY(admin::write_chain(options.chain, options.folder));
   const auto nodes = admin::node_folders(options.folder);
   if (!nodes || !needs_organisations(options.folder, *nodes)) return nodes ? Result<void>() : pass(nodes);
   if (!admin::chain_nodes(options.folder))

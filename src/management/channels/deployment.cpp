@@ -74,7 +74,7 @@ Result<void> run_chaincode(Deployment options, const admin::Notify& report) {
   std::vector<ChaincodeProcess> processes;
   for (const LocalNode* peer : peers.members) {
     auto process = TRY(ChaincodeProcess::start(program, {fmt::format("127.0.0.1:{}", peer->settings.chaincode_port),
-                                                     peer->settings.peer->msp_id, options.plan.package_id}));
+                                                         peer->settings.peer->msp_id, options.plan.package_id}));
     processes.push_back(std::move(process));
   }
   for (Result<bool> is_ready = false; !stop.wait_for(std::chrono::milliseconds(100));) {
@@ -85,7 +85,7 @@ Result<void> run_chaincode(Deployment options, const admin::Notify& report) {
     if (!is_ready) return pass(is_ready);
     if (*is_ready)
       report(fmt::format("{} runs for {} peer(s) of {}; after an edit, Ctrl-C and run it again", options.plan.name,
-                      processes.size(), options.plan.channel_id));
+                         processes.size(), options.plan.channel_id));
   }
   return {};
 }
@@ -106,7 +106,8 @@ Result<void> prepare_development(const std::string& home, const NetworkPlan& pla
 Result<ConfigPtr> deploy_sample(LocalNetwork& network) {
   const LocalNode* peer = TRY(network.peer_of("", kDefaultChannel));
   ConfigPtr config = TRY(network.config(*peer, kDefaultChannel));
-  if (!network.query_peer(*peer, {kDefaultChannel, "_lifecycle", {"QueryChaincodeDefinition", encode(DefinitionName{"basic"})}}))
+  if (!network.query_peer(
+          *peer, {kDefaultChannel, "_lifecycle", {"QueryChaincodeDefinition", encode(DefinitionName{"basic"})}}))
     TRY(deploy(network, {.name = "basic"}, make_package(kSampleType, kSampleType, {})));
   return config;
 }

@@ -217,7 +217,7 @@ Result<std::string> LocalNetwork::call(const LocalNode& from, const Target& to, 
 }
 
 Result<std::string> LocalNetwork::query_address(const LocalNode& from, const std::string& address,
-                                         const std::string& authorities, const Call& what) {
+                                                const std::string& authorities, const Call& what) {
   const auto admin = user_beside(*from.settings.peer, "Admin");
   const auto answer = admin ? call(from, {address, authorities, what.timeout}, kProcessProposal,
                                    encode(proposal_of(*admin, what).first))
@@ -226,11 +226,12 @@ Result<std::string> LocalNetwork::query_address(const LocalNode& from, const std
   const auto& [status, message, payload] = response.response;
   if (status < kErrorThreshold) return payload;
   const Error error{.code = status == 404 ? Code::not_found : Code::refused, .cause = chaincode_cause(message)};
-  return fail(error, "{}: {}",
-              address.empty() ? from.settings.peer->msp_id : address, printable_lines(message));
+  return fail(error, "{}: {}", address.empty() ? from.settings.peer->msp_id : address, printable_lines(message));
 }
 
-Result<std::string> LocalNetwork::query_peer(const LocalNode& peer, const Call& what) { return query_address(peer, "", "", what); }
+Result<std::string> LocalNetwork::query_peer(const LocalNode& peer, const Call& what) {
+  return query_address(peer, "", "", what);
+}
 
 Result<std::string> LocalNetwork::evaluate(const LocalNode& peer, const Call& what) {
   const auto admin = user_beside(*peer.settings.peer, "Admin");

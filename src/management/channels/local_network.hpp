@@ -22,8 +22,8 @@ struct Call {
 };
 
 struct ChannelPeers {
-  ConfigPtr config;  // The newest configuration that a local peer has.
-  const LocalNode* current = nullptr;  // A peer that has `config`.
+  ConfigPtr config;                       // The newest configuration that a local peer has.
+  const LocalNode* current = nullptr;     // A peer that has `config`.
   std::vector<const LocalNode*> members;  // The joined local peers whose organisations are in `config`.
 };
 
@@ -65,7 +65,7 @@ class LocalNetwork {
   Result<std::uint64_t> height(const LocalNode& node, const std::string& channel_id);
   Result<void> broadcast(const LocalNode& from, const ChannelConfig& config, const Envelope& envelope);
   Result<std::string> query_address(const LocalNode& from, const std::string& address, const std::string& authorities,
-                             const Call& call);
+                                    const Call& call);
   // Queries an orderer. Errors: unreachable, not_supported (an older version), refused (it has not joined, for
   // example).
   Result<VotersResponse> voters_at(const LocalNode& from, const ChannelConfig& config, const std::string& address);

@@ -112,8 +112,8 @@ Command& Commands::noun(const std::string& name, const std::string& description)
   return root_.add_noun(name, description);
 }
 
-Command& Commands::add(Command& parent, const std::string& verb, const std::string& description, const std::string& example,
-                        Action action) {
+Command& Commands::add(Command& parent, const std::string& verb, const std::string& description,
+                       const std::string& example, Action action) {
   Command& command = parent.add_subcommand(verb, description);
   CLI::App* app = &command.parser();
   app->footer("Example:\n  " + example);

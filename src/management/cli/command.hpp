@@ -53,11 +53,11 @@ class Commands {
   ~Commands();
 
   Command& noun(const std::string& name, const std::string& description);
-  Command& root();      // for verbs without a noun
-  // The action runs after parsing, so it shares its options with the returned Command: by a shared_ptr, whose second owner is
-  // the action.
+  Command& root();  // for verbs without a noun
+  // The action runs after parsing, so it shares its options with the returned Command: by a shared_ptr, whose second
+  // owner is the action.
   Command& add(Command& parent, const std::string& verb, const std::string& description, const std::string& example,
-                Action action);
+               Action action);
 
   int run(int argc, const char* const* argv);
 
@@ -70,17 +70,17 @@ class Commands {
 
 // Each adds its commands; one file each.
 void add_chain_new(Commands& commands, Command& chain);
-void add_chain_run(Commands& commands, Command& chain);       // start, stop
+void add_chain_run(Commands& commands, Command& chain);  // start, stop
 void add_chain_status(Commands& commands, Command& chain);
 void add_chain_assemble(Commands& commands, Command& chain);  // assemble, invite, join
 void add_node_run(Commands& commands, Command& node);
 void add_service_run(Commands& commands);  // rpc run, gateway run
 void add_site(Commands& commands);
 void add_node_request(Commands& commands, Command& node);
-void add_node_members(Commands& commands, Command& node);     // add, promote, demote, remove
-void add_proposal(Commands& commands);                         // of a governed group
-void add_org(Commands& commands);                              // new, trust, distrust
-void add_committee(Commands& commands, Command& node);        // committee …, node suspend
+void add_node_members(Commands& commands, Command& node);  // add, promote, demote, remove
+void add_proposal(Commands& commands);                     // of a governed group
+void add_org(Commands& commands);                          // new, trust, distrust
+void add_committee(Commands& commands, Command& node);     // committee …, node suspend
 void add_group(Commands& commands);
 void add_account(Commands& commands);
 void add_certificate(Commands& commands);

@@ -31,18 +31,24 @@ bool AmopTester::subscribe() {
   std::unique_lock lock(inbox_->mutex);
   for (const auto& [name, topic] : inbox_->topics) names.push_back(name);
   lock.unlock();
-  if (names.empty()) { client_.reset(); return true; }
+  if (names.empty()) {
+    client_.reset();
+    return true;
+  }
   if (!client_) {
     const auto answer = [inbox = inbox_, &broker = broker_](std::uint64_t number, const amop::Message& message,
                                                             amop::Read read) {
-      inbox->add(message); read();
+      inbox->add(message);
+      read();
       std::unique_lock lock(inbox->mutex);
       const auto client = inbox->client.lock();
       lock.unlock();
       if (client) broker.answer(*client, number, {.data = to_bytes("received by the console")});
     };
-    client_ = broker_.join(
-        {answer, [inbox = inbox_](const amop::Message& message, amop::Read read) { inbox->add(message); read(); }});
+    client_ = broker_.join({answer, [inbox = inbox_](const amop::Message& message, amop::Read read) {
+                              inbox->add(message);
+                              read();
+                            }});
     lock.lock();
     inbox_->client = client_;
     lock.unlock();
@@ -73,13 +79,20 @@ void AmopTester::forget_old_topics() {
   const std::size_t gone =
       std::erase_if(inbox_->topics, [&](const auto& one) { return one.second.asked_at < too_old; });
   lock.unlock();
-  if (gone > 0 && !subscribe()) { client_.reset(); lock.lock(); inbox_->topics.clear(); }
+  if (gone > 0 && !subscribe()) {
+    client_.reset();
+    lock.lock();
+    inbox_->topics.clear();
+  }
 }
 
 Result<Json> AmopTester::publish(amop::Message message, bool to_all) {
   const auto client = broker_.join({[](std::uint64_t, const amop::Message&, amop::Read read) { read(); },
                                     [](const amop::Message&, amop::Read read) { read(); }});
-  if (to_all) { broker_.broadcast(*client, std::move(message)); return Json::object(); }
+  if (to_all) {
+    broker_.broadcast(*client, std::move(message));
+    return Json::object();
+  }
   // Second owner: the callback. One that is dropped breaks no promise, so nothing throws.
   const auto promise = std::make_shared<std::promise<amop::Answer>>();
   auto future = promise->get_future();

@@ -110,12 +110,14 @@ Json read_alternative(std::string_view& rest) {
   if (skip_sign(rest, "{")) return read_members(rest);
   if (skip_sign(rest, "[")) {
     Json list{{"type", "array"}, {"items", read_shape(rest)}};
-    expect_sign(rest, "]"); return list;
+    expect_sign(rest, "]");
+    return list;
   }
   if (skip_sign(rest, "'")) {
     Json texts{{"type", "string"}, {"enum", Json::array({read_word(rest)})}};
     while (skip_sign(rest, "'|'")) texts["enum"].push_back(read_word(rest));
-    expect_sign(rest, "'"); return texts;
+    expect_sign(rest, "'");
+    return texts;
   }
   const std::string word = read_word(rest);
   if (word == "any") return Json::object();

@@ -45,7 +45,10 @@ Result<Visitor> identify(const Services& services, const std::string& owner_toke
   if (token.empty()) visitor->role = is_local(request) ? services.node.config.console.local_role : Role::none;
   else if (sha256(as_bytes(token)) == sha256(as_bytes(owner_token))) visitor->role = Role::admin;
   else visitor = services.users.visitor_with(token, wall_ms());
-  if (visitor) { visitor->address = address_of(request); visitor->token = token; }
+  if (visitor) {
+    visitor->address = address_of(request);
+    visitor->token = token;
+  }
   return visitor;
 }
 

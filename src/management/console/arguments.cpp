@@ -29,8 +29,7 @@ Result<Json> checked_text(std::string_view text, std::size_t size_max, bool is_o
 
 Result<Json> checked_hex(std::string_view text, std::optional<std::size_t> size) {
   const auto bytes = TRY(from_hex(text));
-  if (size && bytes.size() != size)
-    return fail(Code::bad_hex, "{} bytes of hex expected, got {}", *size, bytes.size());
+  if (size && bytes.size() != size) return fail(Code::bad_hex, "{} bytes of hex expected, got {}", *size, bytes.size());
   return to_hex0x(bytes);
 }
 

@@ -38,9 +38,10 @@ std::unique_ptr<Database> open_database(const NodeContext& node, std::vector<Fin
   auto opened = Database::open(node.config.storage == node::StorageEngine::memory ? "" : folder + "/console.db");
   if (opened) return std::move(*opened);
   node.log.error("users, labels and receivers are missing: {}", opened.error().text);
-  startup_findings.push_back({"database", "console", true, "",
-                      "users, labels and receivers are missing, and new ones are not kept: " + opened.error().text,
-                      "put that file right or move it away, and restart the node"});
+  startup_findings.push_back(
+      {"database", "console", true, "",
+       "users, labels and receivers are missing, and new ones are not kept: " + opened.error().text,
+       "put that file right or move it away, and restart the node"});
   return std::move(Database::open("").value());
 }
 
@@ -86,7 +87,10 @@ struct Console::Impl {
 void Console::Impl::forget_old() {
   amop.forget_old_topics();
   const std::lock_guard lock(kept.mutex);
-  if (std::chrono::steady_clock::now() - kept.traced_at > kTraceKeptFor) { kept.traced.clear(); kept.calls.reset(); }
+  if (std::chrono::steady_clock::now() - kept.traced_at > kTraceKeptFor) {
+    kept.traced.clear();
+    kept.calls.reset();
+  }
 }
 
 void Console::Impl::handle(net::HttpRequest request, net::HttpReply reply) {

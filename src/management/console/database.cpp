@@ -116,7 +116,9 @@ Result<void> Database::save_encrypted(bool is_due) {
   const auto image = TRY(keys ? image_of(handle_) : pass(keys));
   const encryption::Key& key = keys->ring.front();
   TRY(write_small_file(path_ + ".enc", as_text(encrypt(key, image)), kSecretMode));
-  saved_under_ = to_hex(key.id()); saved_changes_ = sqlite3_total_changes64(handle_); saved_at_ = now;
+  saved_under_ = to_hex(key.id());
+  saved_changes_ = sqlite3_total_changes64(handle_);
+  saved_at_ = now;
   return {};
 }
 

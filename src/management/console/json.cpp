@@ -18,8 +18,10 @@ bool is_within_bounds(std::string_view text) {
     const char c = text[i];
     if (c == '"') is_in_text = !is_in_text;
     else if (is_in_text) i += c == '\\' ? 1 : 0;
-    else if (c == '[' || c == '{') { ++depth; ++values; }
-    else if (c == ']' || c == '}') --depth;
+    else if (c == '[' || c == '{') {
+      ++depth;
+      ++values;
+    } else if (c == ']' || c == '}') --depth;
     else if (c == ',') ++values;
   }
   return depth <= kJsonDepthMax && values <= kJsonValuesMax;

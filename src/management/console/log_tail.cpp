@@ -25,7 +25,8 @@ void read_backwards(std::ifstream& file, const LogFilter& filter, std::streamoff
   for (std::streamoff end = file.tellg(); end > 0 && bytes_left > 0 && lines.size() < filter.count;) {
     const std::streamoff size = std::min(end, kChunkBytes);
     std::string chunk(static_cast<std::size_t>(size), '\0');
-    end -= size; bytes_left -= size;
+    end -= size;
+    bytes_left -= size;
     if (!file.seekg(end).read(chunk.data(), size)) return;
     chunk += begun;
     if (end == 0) chunk.insert(0, "\n");

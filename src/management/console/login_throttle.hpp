@@ -23,7 +23,8 @@ class LoginThrottle {
     const std::string of_name = "name " + name, of_address = "address " + address;
     if (const TimeMs wait_ms = std::max(wait_of(of_name, now_ms), wait_of(of_address, now_ms)); wait_ms > 0)
       return wait_ms;
-    count(tries_[of_name], kName, now_ms); count(tries_[of_address], kAddress, now_ms);
+    count(tries_[of_name], kName, now_ms);
+    count(tries_[of_address], kAddress, now_ms);
     return 0;
   }
 

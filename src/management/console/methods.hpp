@@ -9,10 +9,10 @@
 #include "access/rpc/jsonrpc.hpp"
 #include "access/site/config.hpp"
 #include "base/metrics.hpp"
+#include "management/console/alerts/watch.hpp"
 #include "management/console/amop_tester.hpp"
 #include "management/console/arguments.hpp"
 #include "management/console/users.hpp"
-#include "management/console/alerts/watch.hpp"
 
 namespace hanse::console {
 

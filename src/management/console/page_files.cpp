@@ -99,7 +99,10 @@ net::HttpResponse compiler_file(const net::HttpRequest& request, std::string_vie
         fmt::format("\"{}-{}\"", size, fs::last_write_time(file, failed).time_since_epoch().count());
     net::HttpResponse response{.content_type = media_type(name),
                                .fields = {{"ETag", tag}, {"Cache-Control", "no-cache"}}};
-    if (request.field("If-None-Match") == tag) { response.status = 304; return response; }
+    if (request.field("If-None-Match") == tag) {
+      response.status = 304;
+      return response;
+    }
     response.body.resize(size);
     if (std::ifstream(file, std::ios::binary).read(response.body.data(), std::ssize(response.body))) return response;
   }

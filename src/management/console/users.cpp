@@ -81,8 +81,9 @@ Result<void> Users::log_out(const std::string& token) {
 }
 
 Result<Visitor> Users::visitor_with(const std::string& token, TimeMs now_ms) {
-  const auto found = TRY(database_.run("SELECT name, role FROM sessions JOIN users USING (name) WHERE token = ?1 AND until_ms > ?2",
-                    {stored_token(token), now_ms}));
+  const auto found =
+      TRY(database_.run("SELECT name, role FROM sessions JOIN users USING (name) WHERE token = ?1 AND until_ms > ?2",
+                        {stored_token(token), now_ms}));
   if (found.empty()) return Visitor();
   return Visitor{found.front().value("name", ""),
                  node::console_role(found.front().value("role", "")).value_or(Role::none)};

@@ -73,8 +73,7 @@ Result<std::unique_ptr<LightClient>> LightClient::start(const LightConfig& confi
   auto impl = std::make_unique<Impl>();
   auto upstreams = TRY(Upstreams::of(impl->io, config.upstreams, log));
   impl->chain.emplace(config.genesis, std::move(upstreams), config.is_native, log);
-  if (!config.folder.empty())
-    TRY(impl->chain->open_epoch_file(config.folder));
+  if (!config.folder.empty()) TRY(impl->chain->open_epoch_file(config.folder));
   net::HttpServerConfig http{.host = config.host, .port = config.port, .origin_policy = config.allowed};
   http.limits.body_bytes_max = 3 * kTransactionBytesMax;
   auto server = TRY(net::HttpServer::start(impl->io, std::move(http), std::bind_front(&Impl::handle, impl.get())));

@@ -103,9 +103,9 @@ Outcome native_send_transaction(const Context& context, Params& params) {
   const GroupConfig& config = context.chain.first_config();
   const auto tx = decode_transaction(config.suite, TransactionKind::native, bytes);
   if (!tx) return native_refusal(tx.error());
-  const Outcome sent =
-      forward_to_all(context, {"sendTransaction",
-                        JsonWriter().begin_array().text(config.group_id).text("").hex(bytes).end_array().take(), true});
+  const Outcome sent = forward_to_all(
+      context, {"sendTransaction",
+                JsonWriter().begin_array().text(config.group_id).text("").hex(bytes).end_array().take(), true});
   return sent ? native_receipt(context, tx->hash) : sent;
 }
 

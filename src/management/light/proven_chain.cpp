@@ -6,8 +6,8 @@
 #include "codec/json_writer.hpp"
 #include "codec/tars.hpp"
 #include "management/light/upstream_answer.hpp"
-#include "node/proof/proof_file.hpp"
 #include "node/proof/describe_proof.hpp"
+#include "node/proof/proof_file.hpp"
 #include "protocol/ethereum_header.hpp"
 #include "storage/ledger/genesis_block.hpp"
 
@@ -66,7 +66,8 @@ ProvenChain::ProvenChain(const Genesis& genesis, Upstreams upstreams, bool is_na
 }
 
 Result<void> ProvenChain::open_epoch_file(const std::string& folder) {
-  auto file = TRY(EpochFile::open(fmt::format("{}/epochs-{}", folder, proof::fingerprint_of(genesis_text_)), epochs_, log_));
+  auto file =
+      TRY(EpochFile::open(fmt::format("{}/epochs-{}", folder, proof::fingerprint_of(genesis_text_)), epochs_, log_));
   file_ = std::move(file);
   if (epochs_.last_end()) keep(epochs_.last_end());
   log_.info("{} holds the changes up to epoch {}", folder, epochs_.present());

@@ -71,7 +71,8 @@ TEST(ProvenState, EndsAtItsBoundsOfReadsAndTime) {
 
 TEST(BlockBody, HoldsOnlyWithAllTransactionsAndReceiptsInTheirOrder) {
   ServedChain served(Suite::standard);
-  served.node.append(1); served.node.append(1);
+  served.node.append(1);
+  served.node.append(1);
   for (const BlockNumber number : {1, 2}) {  // of Web3 transactions, and of native ones
     const BlockPtr block = served.chain->block(number).value();
     Body real{{}, served.node.ledger->view()->receipts(number).value()};
@@ -83,7 +84,10 @@ TEST(BlockBody, HoldsOnlyWithAllTransactionsAndReceiptsInTheirOrder) {
     EXPECT_EQ(checked.receipts[2].first_log_index, 2u);
     EXPECT_EQ(checked.transactions[0].gas_limit, number == 1 ? 21'000u : 0);  // a native leaf has none
     for (void (*spoil)(Body&) : std::initializer_list<void (*)(Body&)>{
-             [](Body& body) { body.transactions.pop_back(); body.receipts.pop_back(); },
+             [](Body& body) {
+               body.transactions.pop_back();
+               body.receipts.pop_back();
+             },
              [](Body& body) { body.receipts.pop_back(); },
              [](Body& body) { std::swap(body.transactions[0], body.transactions[1]); },
              [](Body& body) { body.receipts[0].status = 1; },

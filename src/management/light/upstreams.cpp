@@ -87,13 +87,17 @@ void Upstream::post(const Request& request, net::HttpClient::Callback callback) 
 Result<std::string> Upstream::ask(const Request& request) {
   std::string result;
   const auto asked = query_many(
-      1, [&](std::size_t) { return request; }, [&](const std::string& text) { result = text; return Result<void>(); });
+      1, [&](std::size_t) { return request; },
+      [&](const std::string& text) {
+        result = text;
+        return Result<void>();
+      });
   if (!asked) return pass(asked);
   return result;
 }
 
 Result<void> Upstream::query_many(std::size_t count, const std::function<Request(std::size_t)>& request,
-                                const std::function<Result<void>(const std::string&)>& take) {
+                                  const std::function<Result<void>(const std::string&)>& take) {
   const auto mailbox = std::make_shared<Mailbox>(kAnswerBytesMax);
   const Time end = Clock::now() + kManyTimeMax;
   for (std::size_t taken = 0, sent = 0; taken < count; ++taken) {
@@ -116,7 +120,8 @@ void Upstream::report(const Error& error) {
   const Time now = Clock::now();
   if (error.code != Code::refused) demoted_until_ = now + kLastInLine;
   if (error.text == reported_ && now < quiet_until_) return;
-  reported_ = error.text; quiet_until_ = now + kRepeatAfter;
+  reported_ = error.text;
+  quiet_until_ = now + kRepeatAfter;
   if (error.code == Code::refused) return log_.info("upstream {} refuses: {}", name_, error.text);
   if (error.code == Code::older_data) return log_.warn("upstream {} is behind: {}", name_, error.text);
   const bool is_down =
@@ -140,7 +145,7 @@ Result<Upstreams> Upstreams::of(net::IoPool& io, std::span<const std::string> ur
 }
 
 Result<void> Upstreams::query_all(const Request& request,
-                                const std::function<Result<void>(Upstream&, const rpc::Outcome&)>& take) const {
+                                  const std::function<Result<void>(Upstream&, const rpc::Outcome&)>& take) const {
   const auto mailbox = std::make_shared<Mailbox>(all_.size() * kAnswerBytesMax);
   std::vector<bool> is_awaited;
   for (const auto& upstream : all_) {

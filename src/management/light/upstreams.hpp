@@ -30,7 +30,7 @@ class Upstream {
   Result<std::string> ask(const Request& request);
   // Sends `count` requests, several at a time, and passes the results to `take` in order. Stops at the first error.
   Result<void> query_many(std::size_t count, const std::function<Request(std::size_t)>& request,
-                        const std::function<Result<void>(const std::string&)>& take);
+                          const std::function<Result<void>(const std::string&)>& take);
 
   // Logs the error and demotes the upstream. `refused` may be the client's fault and is only logged; not_found is
   // ignored.
@@ -74,7 +74,7 @@ class Upstreams {
   // Queries all upstreams concurrently and passes each response to `take`. Once `take` accepts one, the others get one
   // more second, unless they were unresponsive last time. Fails like first() if no response is accepted.
   Result<void> query_all(const Request& request,
-                       const std::function<Result<void>(Upstream&, const rpc::Outcome&)>& take) const;
+                         const std::function<Result<void>(Upstream&, const rpc::Outcome&)>& take) const;
 
  private:
   std::vector<Upstream*> by_priority() const;

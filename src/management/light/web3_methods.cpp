@@ -310,11 +310,12 @@ std::unexpected<rpc::RpcError> refusal_of(const Error& error) {
 
 Outcome forward_to_all(const Context& context, const Request& request) {
   std::optional<rpc::RpcError> refusal;
-  const auto sent = context.chain.upstreams().query_all(request, [&](Upstream&, const Outcome& outcome) -> Result<void> {
-    if (outcome) return {};
-    if (!refusal) refusal = outcome.error();
-    return std::unexpected(error_of(outcome.error()));
-  });
+  const auto sent =
+      context.chain.upstreams().query_all(request, [&](Upstream&, const Outcome& outcome) -> Result<void> {
+        if (outcome) return {};
+        if (!refusal) refusal = outcome.error();
+        return std::unexpected(error_of(outcome.error()));
+      });
   if (sent) return "null";
   return refusal ? std::unexpected(*refusal) : refusal_of(sent.error());
 }

@@ -57,7 +57,8 @@ Transaction read_web3(rpc::Params& params) {
 Transaction read_native(rpc::Params& params) {
   Transaction tx = read_fields(params);
   tx.kind = TransactionKind::native;
-  tx.chain_text = params.text(1, "chain"); tx.group_text = params.text(2, "group");
+  tx.chain_text = params.text(1, "chain");
+  tx.group_text = params.text(2, "group");
   tx.block_limit = params.integer(3, "block limit");
   if (params.has(4)) tx.abi = params.text(4, "abi");
   return tx;
@@ -155,7 +156,8 @@ rpc::Outcome Signer::Impl::answer(const Caller& caller, const std::string& peer,
 void Signer::Impl::check_devices() {
   for (const auto& [address, key] : keys) {
     const auto trouble = key.device ? key.device->status().trouble : std::nullopt;
-    if (trouble && failing_keys.insert(address).second) fmt::print(stderr, "{}: {}\n", to_hex0x(address), trouble->text);
+    if (trouble && failing_keys.insert(address).second)
+      fmt::print(stderr, "{}: {}\n", to_hex0x(address), trouble->text);
     if (!trouble && failing_keys.erase(address) > 0)
       fmt::print(stderr, "{}: its device signs again\n", to_hex0x(address));
   }
@@ -187,7 +189,10 @@ void Signer::Impl::serve_beside(Caller caller, net::HttpRequest request, net::Ht
   const auto leave = [this] {
     if (--at_devices == 0) at_devices.notify_all();
   };
-  if (++at_devices > kAtDevicesMax || is_stopping) { busy(reply); return leave(); }
+  if (++at_devices > kAtDevicesMax || is_stopping) {
+    busy(reply);
+    return leave();
+  }
   device_threads->next().post([this, busy, leave, caller = std::move(caller), request = std::move(request),
                                reply = std::move(reply)]() mutable {
     is_stopping ? busy(reply) : serve(caller, request, std::move(reply));

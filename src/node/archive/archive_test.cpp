@@ -41,7 +41,10 @@ void put_bytes(const std::string& path, BytesView bytes) { std::ofstream(path, s
 // With right checksums.
 void rewrite(const std::string& from, const std::string& to, const std::function<void(std::vector<Record>&)>& change) {
   std::vector<Record> records;
-  ASSERT_TRUE(read_file(from, [&](Record& record) -> Result<bool> { records.push_back(record); return true; }));
+  ASSERT_TRUE(read_file(from, [&](Record& record) -> Result<bool> {
+    records.push_back(record);
+    return true;
+  }));
   change(records);
   RecordEncoder encoder;
   Bytes bytes;
@@ -79,7 +82,10 @@ struct OldChain {
     Rows all;
     CHECK(chain.ledger->written()
               ->scan({}, Bytes{0xff},
-                     [&](BytesView key, BytesView value) { all[to_bytes(key)] = to_bytes(value); return true; })
+                     [&](BytesView key, BytesView value) {
+                       all[to_bytes(key)] = to_bytes(value);
+                       return true;
+                     })
               .has_value());
     return all;
   }
@@ -290,7 +296,10 @@ TEST(Archive, TheLogIndexPassesOverArchivedBlocksAndTakesThemInWhenTheyAreBack) 
   OldChain old;
   const auto first_indexed = [&] { return ledger::log_sections(old.view()->snapshot(), 0, 1'000).value().at(0).first; };
   port::GetLogs query;
-  query.first = 0; query.last = 1'000; query.limit = 100; query.topics = {{old.chain.transaction(5, 0).hash}};
+  query.first = 0;
+  query.last = 1'000;
+  query.limit = 100;
+  query.topics = {{old.chain.transaction(5, 0).hash}};
   ASSERT_TRUE(old.make());
   old.index_logs();
   EXPECT_EQ(first_indexed(), kOld + 1);
@@ -310,7 +319,10 @@ TEST(Archive, LogsOfBlocksInNoSectionAreFound) {
   ASSERT_TRUE(old.chain.ledger->write(batch, false));
   old.chain.crash();
   port::GetLogs query;
-  query.first = 0; query.last = 1'000; query.limit = 100; query.topics = {{old.chain.transaction(8, 0).hash}};
+  query.first = 0;
+  query.last = 1'000;
+  query.limit = 100;
+  query.topics = {{old.chain.transaction(8, 0).hash}};
   EXPECT_EQ(old.view()->logs(query).value().size(), 1u);
 }
 

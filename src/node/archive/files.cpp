@@ -37,8 +37,12 @@ Result<Summary> check_records(const Origin& origin, const std::string& path, Dep
   Summary summary{.file_count = 1};
   const auto take_block = [&](const Block& block) -> Result<void> {
     const auto checked = TRY(checker.check(block));
-    if (summary.first == 0) { summary.first = block.number(); summary.parent_hash = checked.proven.header.parent_hash; }
-    summary.last = block.number(); summary.last_hash = checked.proven.hash;
+    if (summary.first == 0) {
+      summary.first = block.number();
+      summary.parent_hash = checked.proven.header.parent_hash;
+    }
+    summary.last = block.number();
+    summary.last_hash = checked.proven.hash;
     summary.transaction_count += block.receipts.size();
     return visit ? visit(block, checked) : Result<void>();
   };
@@ -131,11 +135,16 @@ Result<Summary> check_archive(const Origin& origin, const std::string& file_or_f
   for (const ListedFile& file : files) {
     const auto one = check_file(origin, file, Depth::contents);
     if (!one) return one;
-    if (all.file_count == 0) { all.first = one->first; all.parent_hash = one->parent_hash; }
-    else if (one->parent_hash != all.last_hash)
+    if (all.file_count == 0) {
+      all.first = one->first;
+      all.parent_hash = one->parent_hash;
+    } else if (one->parent_hash != all.last_hash)
       return fail(Code::corrupt, "{}: block {} has another parent than the block before it", file.path, one->first);
-    all.last = one->last; all.last_hash = one->last_hash;
-    ++all.file_count; all.transaction_count += one->transaction_count; all.bytes += one->bytes;
+    all.last = one->last;
+    all.last_hash = one->last_hash;
+    ++all.file_count;
+    all.transaction_count += one->transaction_count;
+    all.bytes += one->bytes;
   }
   return all;
 }

@@ -51,7 +51,9 @@ Result<Bytes> RecordEncoder::encode(const Record& record) {
   Bytes out = checksum_ ? Bytes() : to_bytes(as_bytes(kMagic));
   checksum_ = checksum_after(checksum_.value_or(Hash()), prefix, body);
   out.reserve(out.size() + prefix.size() + body.size() + Hash::kSize);
-  append(out, prefix); append(out, body); append(out, *checksum_);
+  append(out, prefix);
+  append(out, body);
+  append(out, *checksum_);
   return out;
 }
 

@@ -47,7 +47,8 @@ FUZZ_TARGET(archive_block, .per_byte = 512, .fixed = 8u << 20) {
   block->proposal.payload.clear();
   for (const EncodedTransaction& encoded : block->transactions) {
     const Transaction tx = decode_transaction(config.suite, encoded.kind, encoded.bytes).value_or(Transaction());
-    append(block->proposal.payload, tx.identity); hashes.push_back(tx.hash);
+    append(block->proposal.payload, tx.identity);
+    hashes.push_back(tx.hash);
   }
   block->proposal.head.payload_hash = payload_hash_of(config.suite, block->proposal.payload);
   proof::ProvenHeader proven;

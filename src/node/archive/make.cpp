@@ -137,7 +137,10 @@ Result<Summary> read_back(const LedgerView& view, const Origin& origin, const Li
     return {};
   };
   auto summary = check_file(origin, file, Depth::contents, compare);
-  if (summary) { summary->last = last; summary->transaction_count = transaction_count; }
+  if (summary) {
+    summary->last = last;
+    summary->transaction_count = transaction_count;
+  }
   return summary;
 }
 
@@ -192,20 +195,23 @@ Result<Moved> write_archive(ledger::Ledger& ledger, const Origin& origin, const 
   if (std::error_code ignored;
       request.keys_file.empty() && std::filesystem::exists(keys_file_in(request.folder), ignored))
     return fail(Code::bad_config, "{} is encrypted, and this node is not: name another folder", request.folder);
-  if (!request.keys_file.empty())
-    TRY(copy_keys_file(request.keys_file, request.folder));
+  if (!request.keys_file.empty()) TRY(copy_keys_file(request.keys_file, request.folder));
   const auto files = TRY(list_files(request.folder));
   TRY(check_folder(origin, files, moved.first_whole, request.below));
   while (moved.first_whole < request.below) {
     const BlockNumber first = moved.first_whole, last = request.below - 1;
     const auto next = std::ranges::lower_bound(files, first, {}, &ListedFile::last);
-    const auto file = TRY(next == files.end()  ? add_file(*view, origin, request, first, last)
-                      : next->first > first ? add_file(*view, origin, request, first, std::min(last, next->first - 1))
-                                            : read_back(*view, origin, *next, first, std::min(last, next->last)));
+    const auto file =
+        TRY(next == files.end()   ? add_file(*view, origin, request, first, last)
+            : next->first > first ? add_file(*view, origin, request, first, std::min(last, next->first - 1))
+                                  : read_back(*view, origin, *next, first, std::min(last, next->last)));
     TRY(sync_path(request.folder));
     TRY(write_first_whole(ledger, file.last + 1, before_move));
-    moved.first_whole = file.last + 1; moved.block_count += file.last + 1 - first;
-    ++moved.file_count; moved.transaction_count += file.transaction_count; moved.bytes += file.bytes;
+    moved.first_whole = file.last + 1;
+    moved.block_count += file.last + 1 - first;
+    ++moved.file_count;
+    moved.transaction_count += file.transaction_count;
+    moved.bytes += file.bytes;
   }
   return moved;
 }

@@ -78,7 +78,8 @@ class Search {
     if (request_.with_receipt || request_.event) claim.receipt_nodes.emplace();
     if (auto proved = ledger::prove_transaction(genesis_.config.suite, ran, block.receipts, claim); !proved)
       return proved;
-    proof_.block = block.signed_header; proof_.claim = std::move(claim);
+    proof_.block = block.signed_header;
+    proof_.claim = std::move(claim);
     return {};
   }
 

@@ -36,8 +36,11 @@ kv::WriteBatch rows_of_block(Suite suite, const Block& block, const CheckedBlock
 Result<void> write_block(ledger::Ledger& ledger, const kv::WriteBatch& rows, BlockNumber number) {
   const auto stored = ledger.written();
   kv::WriteBatch batch;
-  Result<void> good = stored->scan(key_of(Tag::body, number), key_of(Tag::body, number + 1),
-                                   [&](BytesView key, BytesView) { batch.erase(key); return true; });
+  Result<void> good =
+      stored->scan(key_of(Tag::body, number), key_of(Tag::body, number + 1), [&](BytesView key, BytesView) {
+        batch.erase(key);
+        return true;
+      });
   rows.for_each([&](BytesView key, const std::optional<BytesView>& value) {
     const Tag tag = static_cast<Tag>(key[0]);
     if (tag == Tag::body || tag == Tag::receipt) return batch.put(key, *value);
@@ -57,7 +60,10 @@ Result<void> reopen_log_index(ledger::Ledger& ledger, BlockNumber number) {
     kv::WriteBatch batch;
     batch.erase(key_of(Tag::log_section, section->last));
     auto done = stored->scan(key_of(Tag::log_page, section->last), key_of(Tag::log_page, section->last + 1),
-                             [&](BytesView key, BytesView) { batch.erase(key); return true; });
+                             [&](BytesView key, BytesView) {
+                               batch.erase(key);
+                               return true;
+                             });
     if (done) done = ledger.write(batch, false);
     if (!done) return done;
   }
@@ -125,8 +131,11 @@ Result<Moved> restore_archive(ledger::Ledger& ledger, const Origin& origin, cons
     if (const auto lowered = write_first_whole(ledger, file->first, before_move); !lowered)
       return stopped_by(lowered.error());
     last_hash = restored->parent_hash;
-    moved.first_whole = file->first; moved.block_count += last + 1 - file->first;
-    ++moved.file_count; moved.transaction_count += restored->transaction_count; moved.bytes += restored->bytes;
+    moved.first_whole = file->first;
+    moved.block_count += last + 1 - file->first;
+    ++moved.file_count;
+    moved.transaction_count += restored->transaction_count;
+    moved.bytes += restored->bytes;
   }
   return moved;
 }

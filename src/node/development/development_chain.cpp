@@ -14,9 +14,9 @@
 #include "node/development/known_contracts.hpp"
 #include "node/group/admission/summarize.hpp"
 #include "node/queries/state_point.hpp"
-#include "protocol/transactions/any_sender.hpp"
 #include "protocol/settings.hpp"
 #include "protocol/status.hpp"
+#include "protocol/transactions/any_sender.hpp"
 #include "scheduling/group/payload.hpp"
 #include "storage/state/journal.hpp"
 

@@ -12,7 +12,8 @@ constexpr char kDeployer[] =
     "7fffffffffffffffffffffffffffffffffffffffffffffffffffffffffffffffe03601600081602082378035828234f58015156039578182fd"
     "5b8082525050506014600cf3";
 
-// Of tests/conformance/ethereum/web3/contracts/Multicall.sol, by solc 0.8.37 with optimizer runs 200 and no metadata, as tests/conformance/ethereum/web3 checks.
+// Of tests/conformance/ethereum/web3/contracts/Multicall.sol, by solc 0.8.37 with optimizer runs 200 and no metadata,
+// as tests/conformance/ethereum/web3 checks.
 constexpr char kMulticall[] =
     "6080604052600436106100ef575f3560e01c80634d2301cc11610087578063a8b0574e11610057578063a8b0574e1461021f578063bce38b"
     "d714610239578063c3077fa91461024c578063ee82ac5e1461025f575f5ffd5b80634d2301cc146101c157806372425d9d146101e8578063"

@@ -124,9 +124,15 @@ Result<std::string> state_text(const ledger::LedgerView& view) {
   const auto write = [&](BytesView key, BytesView row) -> bool {
     const Address address = *state::account_in(key);
     const auto account = tars::decode<state::Account>(row);
-    if (!account) { error = account.error(); return false; }
+    if (!account) {
+      error = account.error();
+      return false;
+    }
     const auto code = account->code_hash ? view.get(state::code_key(*account->code_hash)) : std::optional<Bytes>();
-    if (!code) { error = code.error(); return false; }
+    if (!code) {
+      error = code.error();
+      return false;
+    }
     json.key(to_hex0x(address)).begin_object().key("nonce").number(account->nonce);
     json.key("balance")
         .quantity(account->balance)

@@ -159,7 +159,8 @@ std::size_t Executors::capacity(JobKind kind) const {
   const std::lock_guard lock(mutex_);
   for (const auto& link : links_) {
     const std::size_t free = free_threads(*link, kind, now);
-    sum += free; most = std::max(most, free);
+    sum += free;
+    most = std::max(most, free);
   }
   return settings.check == site::ExecutorSettings::Check::once ? sum : std::min(sum / 2, sum - most);
 }

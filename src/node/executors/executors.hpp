@@ -25,12 +25,12 @@ struct Thresholds {
   std::uint64_t block_gas_min = 2'000'000;      // A block is offloaded if its expected gas exceeds this,
   std::uint64_t transaction_gas_min = 200'000;  // plus this per transaction (four token transfers).
   std::uint64_t part_gas_min = 500'000;
-  std::uint64_t share_gas_min = 50'000'000;  // Per partition, if one thread gets several in sequence.
-  std::size_t signers_min = 32;              // Per job.
-  std::size_t large_batch = 256;             // Offloaded even if admission is not saturated.
-  std::chrono::milliseconds grace_period{50};    // Added to twice the time that other jobs took.
-  std::chrono::milliseconds rest{1'000};     // The backoff. Doubles per consecutive failure, up to 64 times.
-  bool backs_off = true;                     // Pause offloading if executors mostly wait for state.
+  std::uint64_t share_gas_min = 50'000'000;    // Per partition, if one thread gets several in sequence.
+  std::size_t signers_min = 32;                // Per job.
+  std::size_t large_batch = 256;               // Offloaded even if admission is not saturated.
+  std::chrono::milliseconds grace_period{50};  // Added to twice the time that other jobs took.
+  std::chrono::milliseconds rest{1'000};       // The backoff. Doubles per consecutive failure, up to 64 times.
+  bool backs_off = true;                       // Pause offloading if executors mostly wait for state.
 };
 
 // The link to one executor. The mutex of Executors guards its non-const members.

@@ -27,7 +27,8 @@ TEST(ServedState, GivesOnlyRowsOfTheStateAndOnlySoMany) {
 
 TEST(Executors, ATokenServesOnlyTheExecutorThatHasItsJob) {
   TestSite site(kOnce);
-  site.add(); site.add();
+  site.add();
+  site.add();
   const state::MapState state;
   const Seats seats = site.node.reserve(JobKind::part);
   ASSERT_EQ(seats.at(0)->name, "executor0");
@@ -68,7 +69,8 @@ struct SignedBatch {
       encoded.push_back({tx.kind, sign_native_transaction(key, tx, "chain0", "group0")});
       signers.emplace_back(address_of(suite, key.public_key));
     }
-    encoded[3].bytes.resize(5); signers[3].reset();
+    encoded[3].bytes.resize(5);
+    signers[3].reset();
   }
   std::vector<std::optional<Address>> recovered_at(Executors& node, std::size_t own_threads = 1) const {
     std::vector<const EncodedTransaction*> pointers;
@@ -93,7 +95,8 @@ TEST(RemoteSigners, ExecutorsFindThemInBothSuites) {
 }
 
 TEST(RemoteSigners, ANodeThatExecutesKeepsItsShareAndAsksOnlyOtherMachines) {
-  TestSite site({site::ExecutorSettings::Check::once, true}, {.signers_min = 2, .grace_period = kSendEverything.grace_period});
+  TestSite site({site::ExecutorSettings::Check::once, true},
+                {.signers_min = 2, .grace_period = kSendEverything.grace_period});
   site.add({}, {.machine = this_machine()});
   EXPECT_FALSE(RemoteSigners::pay_off(&site.node, 1'000, true));
   site.add({}, {.machine = "another"});
@@ -105,7 +108,8 @@ TEST(RemoteSigners, ANodeThatExecutesKeepsItsShareAndAsksOnlyOtherMachines) {
 
 TEST(RemoteSigners, AFalseSignerIsFound) {
   TestSite site(kTwice);
-  site.add(); site.add(changing<Bytes>([](Bytes& signers) { signers[0] ^= 1; }));
+  site.add();
+  site.add(changing<Bytes>([](Bytes& signers) { signers[0] ^= 1; }));
   const SignedBatch batch;
   EXPECT_EQ(batch.recovered_at(site.node), batch.signers);
   EXPECT_TRUE(site.problems(port::Severity::error).starts_with("executor1 gave a wrong result"));
@@ -162,7 +166,8 @@ struct TestQueries : TestBlocks {
 
 TEST(RemoteQueries, ExecutorsEmptyTheQueueWhileTheNodesThreadsAreBusy) {
   TestQueries site(kTwice);
-  site.add(); site.add();
+  site.add();
+  site.add();
   std::vector<std::future<Result<QueryResult>>> answers(20);
   for (auto& answer : answers) answer = site.ask();
   for (auto& answer : answers) EXPECT_EQ(answer.get().value(), site.local());
@@ -171,7 +176,8 @@ TEST(RemoteQueries, ExecutorsEmptyTheQueueWhileTheNodesThreadsAreBusy) {
 
 TEST(RemoteQueries, AFalseAnswerNeverReachesTheClient) {
   TestQueries site(kTwice);
-  site.add(changing<QueryResult>([](QueryResult& result) { result.output.back() ^= 1; })); site.add();
+  site.add(changing<QueryResult>([](QueryResult& result) { result.output.back() ^= 1; }));
+  site.add();
   auto answer = site.ask();
   site.run_a_client_job();
   EXPECT_EQ(answer.get().value(), site.local());

@@ -50,8 +50,12 @@ FUZZ_TARGET(executor_messages, .per_byte = 512, .fixed = 1u << 20) {
   take_part_result(input);
   if (const auto request = tars::decode<GetRows>(input)) answer_rows(*request);
   if (const auto trace = checked_query_result(Query::Kind::trace, input)) CHECK(trace->status == 0);
-  read_message<Done>(input); read_message<Ready>(input); read_message<GetDiffs>(input);
-  read_message<RunPart>(input); read_message<RunQuery>(input); read_message<RecoverSigners>(input);
+  read_message<Done>(input);
+  read_message<Ready>(input);
+  read_message<GetDiffs>(input);
+  read_message<RunPart>(input);
+  read_message<RunQuery>(input);
+  read_message<RecoverSigners>(input);
 }
 
 }  // namespace hanse::node::executors

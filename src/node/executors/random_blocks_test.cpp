@@ -40,11 +40,14 @@ class RandomTree {
   void add_block() {
     const bool is_fork = prng().chance(1, 8);
     const State parent = is_fork ? states_[prng().below(states_.size())] : states_.back();
-    load_.config = parent.config; load_.last_header = parent.header; load_.number = parent.number;
+    load_.config = parent.config;
+    load_.last_header = parent.header;
+    load_.number = parent.number;
     std::vector<Transaction> transactions(prng().between(1, 20));
     for (Transaction& tx : transactions) {
       tx = load_.any();
-      tx.gas_limit = 300'000; tx.gas_price = parent.config.gas_price;
+      tx.gas_limit = 300'000;
+      tx.gas_price = parent.config.gas_price;
     }
     const auto pointers = executor::pointers_to(transactions);
     const executor::BlockContext context = load_.context();
@@ -55,7 +58,8 @@ class RandomTree {
     if (block) {
       ASSERT_TRUE(executor::is_bit_equal(*block, serial));
       ++(block->serial_reason ? seen_.whole : seen_.in_parts);
-      seen_.cut += serial.run.size() < transactions.size(); seen_.forks += is_fork;
+      seen_.cut += serial.run.size() < transactions.size();
+      seen_.forks += is_fork;
       seen_.configured += serial.next_config.has_value();
     }
     states_.push_back({serial.next_config.value_or(parent.config), serial.header_hash, parent.number + 1,
@@ -67,8 +71,10 @@ class RandomTree {
     for (const JobOutcome outcome : {JobOutcome::failed, JobOutcome::late, JobOutcome::malformed, JobOutcome::wrong})
       ASSERT_EQ(site_.jobs(JobKind::part, outcome), 0u) << kJobOutcomes.at(static_cast<std::size_t>(outcome));
     seen_.parts_elsewhere += site_.node.parts_elsewhere.value();
-    for (const TestExecutor& one : site_.linked)
-      { seen_.cached_rows += one.rows.cached.value(); seen_.repeated_runs += one.rows.repeated_runs.value(); }
+    for (const TestExecutor& one : site_.linked) {
+      seen_.cached_rows += one.rows.cached.value();
+      seen_.repeated_runs += one.rows.repeated_runs.value();
+    }
   }
 
  private:

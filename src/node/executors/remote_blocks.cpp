@@ -36,7 +36,10 @@ Result<executor::ExecutedBlock> RemoteBlocks::execute(const executor::BlockConte
 std::size_t RemoteBlocks::threads_for(BlockNumber number, std::span<const Transaction* const> transactions,
                                       const executor::ParallelExecution& parallel) const {
   const Thresholds& thresholds = executors_.thresholds;
-  const auto stays = [](Counter& reason) { reason.add(); return std::size_t{0}; };
+  const auto stays = [](Counter& reason) {
+    reason.add();
+    return std::size_t{0};
+  };
   std::uint64_t gas = 0;
   for (const Transaction* tx : transactions) gas += parallel.gas_history.expected_gas(*tx);
   if (gas <= thresholds.block_gas_min + transactions.size() * thresholds.transaction_gas_min)

@@ -42,7 +42,8 @@ TEST(RemoteBlocks, TransfersStayAtTheNode) {
 
 TEST(RemoteBlocks, AFewHeavyTransactionsGoOutOnceTheyAreKnown) {
   TestBlocks site({site::ExecutorSettings::Check::once, true}, kUsual);
-  site.add(); site.add();
+  site.add();
+  site.add();
   ASSERT_TRUE(site.append(site.calls(3, kHeavySteps)));
   EXPECT_EQ(site.node.parts_elsewhere.value(), 0u);
   ASSERT_TRUE(site.append(site.calls(3, kHeavySteps)));
@@ -145,7 +146,10 @@ TEST(RemoteBlocks, WithoutAPairTheNodeWorksAndWarns) {
 
 TEST(RemoteBlocks, TheNodeRunsThePartOfAnExecutorThatDies) {
   TestBlocks site(kOnce);
-  site.add([&](Bytes&) { site.linked.front().kill(); return false; });
+  site.add([&](Bytes&) {
+    site.linked.front().kill();
+    return false;
+  });
   site.add();
   ASSERT_TRUE(site.append(site.calls(4)));
   EXPECT_EQ(site.parts(JobOutcome::failed), 1u);
@@ -156,7 +160,8 @@ TEST(RemoteBlocks, TheNodeRunsThePartOfAnExecutorThatDies) {
 TEST(RemoteBlocks, ASilentExecutorIsOvertakenAndRests) {
   for (const auto& settings : {kOnce, kTwice}) {
     Thresholds thresholds = kSendEverything;
-    thresholds.grace_period = std::chrono::milliseconds(10); thresholds.rest = std::chrono::hours(1);
+    thresholds.grace_period = std::chrono::milliseconds(10);
+    thresholds.rest = std::chrono::hours(1);
     TestBlocks site(settings, thresholds);
     TestExecutor& silent = site.add(lose_answer);
     if (settings == kTwice) site.add();
@@ -171,7 +176,10 @@ TEST(RemoteBlocks, ASilentExecutorIsOvertakenAndRests) {
 TEST(RemoteBlocks, ABlockThatNobodyWantsDoesNotWaitForExecutors) {
   for (const bool stops : {false, true}) {
     TestBlocks site(kOnce);
-    site.add([&](Bytes&) { (stops ? site.stopping : site.discarded) = true; return false; });
+    site.add([&](Bytes&) {
+      (stops ? site.stopping : site.discarded) = true;
+      return false;
+    });
     EXPECT_FALSE(site.execute(site.calls(4)));
     EXPECT_EQ(site.parts(JobOutcome::cancelled), 1u);
     const auto rows = site.linked.front().ask(GetRows{1, {to_bytes(state::account_key(site.contract))}});
@@ -187,7 +195,8 @@ TEST(RemoteBlocks, ALiarIsFoundAndGetsNoMoreWork) {
   for (const Lie& lie : lies)
     for (const bool is_first : {false, true}) {
       TestBlocks site(kTwice);
-      site.add(is_first ? changing(lie) : nullptr); site.add(is_first ? nullptr : changing(lie));
+      site.add(is_first ? changing(lie) : nullptr);
+      site.add(is_first ? nullptr : changing(lie));
       ASSERT_TRUE(site.append(site.calls(4)));
       EXPECT_EQ(site.problems(port::Severity::error),
                 fmt::format("executor{} gave a wrong result and gets no more work", is_first ? 0 : 1));
@@ -244,7 +253,10 @@ TEST(RemoteBlocks, PartsThatDoNotEndAtTheCutAreNotJoined) {
   TestBlocks site(kOnce);
   int answers = 0;
   site.add(changing<PartResult>([&](PartResult& result) {
-             if (++answers == 3) { result.indices.clear(); result.receipts.clear(); }
+             if (++answers == 3) {
+               result.indices.clear();
+               result.receipts.clear();
+             }
            }),
            {.threads = 2});
   site.chain.config.block_gas_limit = 200'000;
@@ -268,7 +280,10 @@ TEST(RemoteBlocks, GarbledAnswersCrashNothing) {
       site.add();
       executor::MixedLoad load(seed);
       std::vector<Transaction> transactions(6);
-      for (Transaction& tx : transactions) { tx = load.any(); tx.encoded = to_bytes(tx.hash); }
+      for (Transaction& tx : transactions) {
+        tx = load.any();
+        tx.encoded = to_bytes(tx.hash);
+      }
       const auto pointers = executor::pointers_to(transactions);
       executor::BlockContext context = load.context();
       context.commit = [](const state::StateDiff& diff) { return commitment::commit({Suite::standard}, diff); };

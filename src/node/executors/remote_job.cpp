@@ -15,9 +15,10 @@ void RemoteJob::send(const port::Head& head, const port::SharedBytes& body, cons
   sent_at_ = Clock::now();
   for (Attempt& attempt : attempts_) {
     if (state) executors_.serve(*attempt.link, token_, state);
-    attempt.link->channel->call(
-        head, body, timeout.count(),
-        [self = shared_from_this(), &attempt](const Result<port::EncodedReply>& reply) { self->handle_reply(attempt, reply); });
+    attempt.link->channel->call(head, body, timeout.count(),
+                                [self = shared_from_this(), &attempt](const Result<port::EncodedReply>& reply) {
+                                  self->handle_reply(attempt, reply);
+                                });
   }
 }
 

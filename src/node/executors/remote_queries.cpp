@@ -13,7 +13,7 @@ using std::chrono::milliseconds;
 
 constexpr std::uint64_t kSlowGasPerMs = 30'000;
 constexpr std::uint64_t kEstimateRuns = 4;             // of the whole gas limit; most runs take a small part of it
-constexpr int kQueryGraceFactor = 20;                     // times the grace period, because queries yield to blocks
+constexpr int kQueryGraceFactor = 20;                  // times the grace period, because queries yield to blocks
 constexpr std::size_t kShortResultBytes = 256u << 10;  // a longer one would hold up the link's thread
 
 milliseconds time_for(const GroupConfig& config, const Query& query) {
@@ -41,7 +41,10 @@ struct SentQuery {
     if (!job || !job->is_agreed()) return false;
     const auto ended = std::exchange(job, nullptr);
     auto result = checked_query_result(prepared.query.kind, ended->answer().result);
-    if (!result) { ended->reject(); return false; }
+    if (!result) {
+      ended->reject();
+      return false;
+    }
     ended->accept();
     prepared.finish(std::move(result));
     return true;

@@ -14,7 +14,7 @@ constexpr auto kLookEvery =
     std::chrono::milliseconds(5);  // whether the block is still wanted, and whether a part is late
 constexpr auto kPartTimeout = std::chrono::seconds(120);  // an executor that never answers has its thread back then
 constexpr double kSlowNsPerGas = 20;                      // plain code takes 1 or 2
-constexpr int kLoneGraceFactor = 5;                         // times as much where no other part has ended to compare with
+constexpr int kLoneGraceFactor = 5;                       // times as much where no other part has ended to compare with
 
 // Shared with the jobs, whose replies may come after the round.
 struct Wakeup {
@@ -87,7 +87,10 @@ class Round {
       const std::size_t own = block_.parallel.threads;
       kept = std::max<std::size_t>(1, heavy.size() * own / (own + executors_.capacity(JobKind::part)));
     }
-    for (std::size_t i = heavy.size(); i-- > kept;) { queued_.push_back(heavy[i]); heavy[i]->is_queued = true; }
+    for (std::size_t i = heavy.size(); i-- > kept;) {
+      queued_.push_back(heavy[i]);
+      heavy[i]->is_queued = true;
+    }
   }
 
   // What finds no thread waits for one of this round's, if the node executes nothing. Else it is the node's.
@@ -133,7 +136,8 @@ class Round {
     job->accept();
     if (shared_ != nullptr)
       for (const Receipt& receipt : result->receipts) shared_->charge(receipt);
-    block_.run_us += done.run_us; block_.wait_us += done.wait_us;
+    block_.run_us += done.run_us;
+    block_.wait_us += done.wait_us;
     task.result = std::move(*result);
     task.took = *job->answered_after();
     executors_.parts_elsewhere.add();
@@ -186,7 +190,7 @@ class Round {
     const bool is_disputed = task.job && task.job->state() == RemoteJob::State::disputed;
     executor::SharedBudget* const shared = is_disputed ? nullptr : shared_;
     auto result = TRY(executor::run_part(block_.context, block_.transactions, block_.parent, *task.part, shared,
-                                     task.job ? &task.job->is_agreed() : nullptr));
+                                         task.job ? &task.job->is_agreed() : nullptr));
     if (task.job && task.job->is_agreed()) return {};
     if (const auto job = std::exchange(task.job, nullptr)) {
       if (shared != nullptr && shared->is_exceeded()) job->abandon();

@@ -21,7 +21,7 @@ struct BlockInRounds {
   std::uint64_t run_us = 0, wait_us = 0;  // Totals over the accepted results of executors.
 };
 
-// Implements executor::RunRound. It fails only on a local error, or if the block is no longer needed.
+// Implements executor::RunRound. It fails only on a local error, or if the block is obsolete.
 Result<std::vector<executor::PartResult>> run_round(BlockInRounds& block, std::span<const executor::Part* const> parts,
                                                     executor::SharedBudget* shared);
 

@@ -94,7 +94,8 @@ Result<void> RemoteState::fetch(std::span<const Bytes> keys) const {
     auto rows = TRY(ask(GetRows{token_, {asked.begin(), asked.end()}}));
     if (rows.empty() || rows.size() > asked.size())
       return fail(Code::bad_frame, "{} rows for {} keys", rows.size(), asked.size());
-    metrics_.requests.add(); metrics_.fetched.add(rows.size());
+    metrics_.requests.add();
+    metrics_.fetched.add(rows.size());
     for (std::size_t i = 0; i < rows.size(); ++i) {
       if (cache_.rows) cache_.rows->remember(asked[i], rows[i].value, cache_.version);
       fetched_.insert_or_assign(asked[i], std::move(rows[i].value));
@@ -114,7 +115,10 @@ Result<std::optional<Bytes>> RemoteState::get(BytesView key) const {
   }
   const auto waited_before = waited_;
   TRY(fetch({&own, 1}));
-  if (is_slot) { ++slot_waits_; waited_for_slots_ += waited_ - waited_before; }
+  if (is_slot) {
+    ++slot_waits_;
+    waited_for_slots_ += waited_ - waited_before;
+  }
   return fetched_.at(own);
 }
 
@@ -124,7 +128,10 @@ Result<std::vector<std::optional<Bytes>>> RemoteState::get_all(std::span<const B
   std::vector<std::size_t> places;
   for (std::size_t i = 0; i < keys.size(); ++i) {
     if (auto value = known(keys[i])) values[i] = std::move(*value);
-    else { missing.push_back(keys[i]); places.push_back(i); }
+    else {
+      missing.push_back(keys[i]);
+      places.push_back(i);
+    }
   }
   TRY(fetch(missing));
   for (std::size_t i = 0; i < places.size(); ++i) values[places[i]] = fetched_.at(missing[i]);

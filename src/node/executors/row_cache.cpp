@@ -20,7 +20,10 @@ Result<CachedState> RowCache::at(const StateName& state, bool is_for_block, cons
   const bool lead_there = !diffs.empty() && diffs.back().header == state.header &&
                           std::ranges::all_of(diffs, [](const BlockDiff& one) { return one.diff.is_well_formed(); });
   if (lead_there) {
-    for (const auto& [header, diff] : diffs) { rows_->change(diff); headers_.push_front(header); }
+    for (const auto& [header, diff] : diffs) {
+      rows_->change(diff);
+      headers_.push_front(header);
+    }
     headers_.resize(std::min(headers_.size(), kNamedVersionsMax));
   } else {
     rows_ = std::make_shared<ledger::LatestRows>(bytes_max_);

@@ -56,8 +56,10 @@ Bytes recover_signers(RecoverSigners request) {
     std::vector<UnverifiedTransaction> parsed;
     std::vector<std::size_t> places;
     for (std::size_t i = first; i < std::min(count, first + kSignersTogether); ++i)
-      if (auto one = parse_transaction(request.suite, std::move(request.transactions[i])))
-        { parsed.push_back(std::move(*one)); places.push_back(i); }
+      if (auto one = parse_transaction(request.suite, std::move(request.transactions[i]))) {
+        parsed.push_back(std::move(*one));
+        places.push_back(i);
+      }
     put_hashes(request.suite, parsed);
     const auto transactions = with_signers(request.suite, parsed);
     for (std::size_t i = 0; i < places.size(); ++i)

@@ -103,8 +103,10 @@ class TestExecutor {
                                        });
       CHECK(taken.has_value());
     }
-    at_node_.reset(); at_executor_.reset();
-    to_executor_->close("the link has ended"); to_node->close("the link has ended");
+    at_node_.reset();
+    at_executor_.reset();
+    to_executor_->close("the link has ended");
+    to_node->close("the link has ended");
   }
 
   std::mutex mutex_;

@@ -13,8 +13,10 @@ constexpr TimeMs kSilencesUntilResigning = 3;
 }  // namespace
 
 bool Pair::Impl::lead() {
-  if (!known.row || known.row->life != candidate.life)
-    { resign(fmt::format("{} has taken over", known.row ? known.row->primary : "nobody")); return false; }
+  if (!known.row || known.row->life != candidate.life) {
+    resign(fmt::format("{} has taken over", known.row ? known.row->primary : "nobody"));
+    return false;
+  }
   bool has_more = false;
   if (standby && !standby->is_lost) {
     const auto sent = replicator->send_range();

@@ -58,7 +58,8 @@ void Pair::Impl::act_on(Decision decision) {
       candidate.lost_copy = 0;
       Role starting = Role::starting;
       role.compare_exchange_strong(starting, Role::standby);
-      if (!dialed) return static_cast<void>(failure_reason = fmt::format("no link to {}, which led last", known.row->primary));
+      if (!dialed)
+        return static_cast<void>(failure_reason = fmt::format("no link to {}, which led last", known.row->primary));
       following = {.copy = prng.next() | 1, .heard_ms = now_ms};
       return ReplicationWire::notify(*dialed, Follow{{following->copy}, known.row->life, config.identity});
     }

@@ -18,7 +18,7 @@ struct PairRow {
   std::uint64_t life = 0;                        // The random incarnation ID that the primary chose at startup.
   std::uint64_t standby = 0;                     // The ID of the copy that is in sync, or 0.
   std::map<std::string, std::uint64_t> holders;  // For each group, the ID of the database with all the node's votes.
-  std::uint64_t pair = 0;  // The first primary's `life`. It changes if the pair is created again.
+  std::uint64_t pair = 0;                        // The first primary's `life`. It changes if the pair is created again.
   bool operator==(const PairRow&) const = default;
 };
 
@@ -44,7 +44,7 @@ struct Candidate {
 struct Decision {
   enum class Kind : std::uint8_t { wait, follow, put, lead };
   Kind kind = Kind::wait;
-  PairRow row = {};          // The value to write, for Kind::put.
+  PairRow row = {};                 // The value to write, for Kind::put.
   std::string failure_reason = {};  // The reason, for Kind::wait.
 };
 

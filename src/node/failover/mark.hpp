@@ -9,7 +9,7 @@ namespace hanse::failover {
 
 struct StoreMark {
   enum class State : std::uint8_t { own, copy, incomplete };  // a primary's, a standby's, or half overwritten
-  std::uint64_t id = 0;  // Chosen once at random; 0 if the database was never in a pair.
+  std::uint64_t id = 0;    // Chosen once at random; 0 if the database was never in a pair.
   std::uint64_t term = 0;  // The term of the last primary that wrote to the database.
   State state = State::own;
   std::uint64_t pair = 0;    // That primary's PairRow::pair.

@@ -9,7 +9,8 @@ namespace {
 
 // No message reaches the store's mark, and after one with a range the store has exactly its rows there.
 FUZZ_TARGET(replication, .per_byte = 512) {
-  static_cast<void>(tars::decode<Follow>(input)); static_cast<void>(tars::decode<End>(input));
+  static_cast<void>(tars::decode<Follow>(input));
+  static_cast<void>(tars::decode<End>(input));
   auto rows = tars::decode<Rows>(input);
   const auto received = rows ? receive_rows(std::move(*rows)) : pass(rows);
   if (!received) return;
@@ -20,7 +21,10 @@ FUZZ_TARGET(replication, .per_byte = 512) {
   CHECK(read_mark(*store).value().id == 7);
   if (const auto& range = received->head.range) {
     std::size_t count = 0;
-    CHECK(store->snapshot()->scan(range->first, range->second, [&](BytesView, BytesView) { ++count; return true; }));
+    CHECK(store->snapshot()->scan(range->first, range->second, [&](BytesView, BytesView) {
+      ++count;
+      return true;
+    }));
     CHECK(count == received->rows.count());
   }
 }

@@ -121,7 +121,9 @@ void Pair::Impl::handle_input(Result<Revision>& answer) {
 Result<void> Pair::Impl::write_marks(StoreMark::State state, std::uint64_t term) {
   auto store = stores.begin();
   for (auto& [group, mark] : candidate.stores) {
-    mark.state = state; mark.term = term; mark.pair = known.row->pair;
+    mark.state = state;
+    mark.term = term;
+    mark.pair = known.row->pair;
     TRY(write_mark(**store++, mark));
   }
   return {};
@@ -146,9 +148,9 @@ void Pair::Impl::publish() {
              : "bring etcd back: without it nobody can take over, and a primary that loses its standby stops"});
   if (!is_in_sync) {
     const bool copies = following ? following->sequence > 0 : copy != 0;
-    const std::string why = copies            ? "it is still copying, or etcd has not noted that it is done"
+    const std::string why = copies                   ? "it is still copying, or etcd has not noted that it is done"
                             : failure_reason.empty() ? "it does not follow the primary"
-                                              : failure_reason;
+                                                     : failure_reason;
     found.push_back({port::ProblemKind::failover, leads ? Severity::warning : Severity::not_ready,
                      "the standby could not take over: " + why,
                      copies  ? "wait"

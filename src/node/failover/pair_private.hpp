@@ -76,7 +76,7 @@ struct Pair::Impl {
   Candidate candidate;
   TimeMs now_ms = 0, asked_ms = 0;
   bool is_asking = false;
-  Revision known;                        // the newest row that was read
+  Revision known;  // the newest row that was read
   // The revision at which a write was attempted. Until the revision changes, that write may still be applied.
   std::optional<std::int64_t> doubtful;
   std::string etcd_error, failure_reason;

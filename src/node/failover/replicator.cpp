@@ -87,17 +87,27 @@ Result<bool> Replicator::send_range() {
   Bytes end = last;
   std::size_t bytes = 0;
   const auto scanned = snapshot->scan(next_key_, last, [&](BytesView key, BytesView value) {
-    if (bytes >= range_bytes_) { end = to_bytes(key); return false; }
+    if (bytes >= range_bytes_) {
+      end = to_bytes(key);
+      return false;
+    }
     bytes += key.size() + value.size();
-    rows.put(key, value); return true;
+    rows.put(key, value);
+    return true;
   });
 
   const std::lock_guard lock(mutex_);
   const auto newer = std::move(*held_);
   held_.reset();
-  if (!scanned) { channel_.reset(); return pass(scanned); }
+  if (!scanned) {
+    channel_.reset();
+    return pass(scanned);
+  }
   Rows message{.range = std::pair(next_key_, end)};
-  if (end == last) { ++next_store_; end.clear(); }
+  if (end == last) {
+    ++next_store_;
+    end.clear();
+  }
   next_key_ = std::move(end);
   message.completes = next_store_ == stores_.size();
   // A batch that was written before the snapshot has been sent, so the stores are whole with this message.
@@ -119,8 +129,10 @@ void Replicator::acknowledge(const Stored& stored) {
     if (!channel_ || stored.copy != status_.copy || stored.sequence > status_.sent) return;
     for (; status_.acknowledged < stored.sequence; ++status_.acknowledged, sizes_.pop_front())
       status_.unacknowledged_bytes -= sizes_.front();
-    if (!status_.counts && complete_at_ && status_.acknowledged >= *complete_at_)
-      { status_.counts = true; in_sync_at_ = status_.sent; }
+    if (!status_.counts && complete_at_ && status_.acknowledged >= *complete_at_) {
+      status_.counts = true;
+      in_sync_at_ = status_.sent;
+    }
     status_.is_in_sync = status_.counts && (status_.acknowledged >= in_sync_at_ || PLANTED(in_step_too_early));
   }
   call_waiters();

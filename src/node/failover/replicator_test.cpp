@@ -50,7 +50,8 @@ struct Replicated : testing::Test {
   std::atomic<std::uint64_t> sequence = 0;
   std::shared_ptr<port::Channel> channel =
       std::make_shared<port::Channel>([this](BytesView head, const port::SharedBytes& body, port::Delivery) {
-        ReplicationWire::serve(*this, tars::decode<port::Head>(head).value(), *body, {}); return true;
+        ReplicationWire::serve(*this, tars::decode<port::Head>(head).value(), *body, {});
+        return true;
       });
 };
 

@@ -41,7 +41,10 @@ inline std::vector<std::string> items_of(std::string_view text) {
 using Wrong = std::optional<std::string>;
 
 struct Text {
-  Wrong read(const std::string& text, std::string& out) const { out = text; return std::nullopt; }
+  Wrong read(const std::string& text, std::string& out) const {
+    out = text;
+    return std::nullopt;
+  }
   std::optional<std::string> write(const std::string& value) const { return value; }
   std::string values() const { return "text"; }
 };

@@ -185,8 +185,7 @@ Result<void> check_encryption(const NodeConfig& config, const Log& log) {
   if (!is_encrypted(config)) return {};
   const auto keys = TRY(encryption::load_node_keys(keys_file_in(config.folder)));
   for (const GroupFolder& group : config.groups)
-    if (group.status == GroupStatus::running)
-      TRY(check_encryption_reaches(config, group));
+    if (group.status == GroupStatus::running) TRY(check_encryption_reaches(config, group));
   log.info("the disk is encrypted with {}", name_of(keys.ring.front().cipher));
   for (const EncryptedPart& part : parts_of_keys(config, keys))
     if (part.state == State::plain || part.state == State::left_out)
@@ -229,8 +228,7 @@ Result<void> write_next_key(const NodeConfig& config, const encryption::Encrypti
 
 Result<void> encrypt_private_keys(const NodeConfig& config) {
   const auto keys = TRY(encryption::load_node_keys(keys_file_in(config.folder)));
-  for (const GroupFolder& group : config.groups)
-    TRY(link_keys_file(config, group));
+  for (const GroupFolder& group : config.groups) TRY(link_keys_file(config, group));
   for (const EncryptedPart& part : parts_of_keys(config, keys)) {
     if (part.state != State::plain && part.state != State::rotating) continue;
     const auto pem = read_pem_file(part.path);

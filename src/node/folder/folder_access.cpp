@@ -51,8 +51,7 @@ Result<void> check_folder_access(const std::string& folder) {
   TRY(kv::check_access(folder + "/config.ini", user, folder, false));
   const auto config = load_node_config(folder);
   if (!config) return {};  // for another reason
-  for (const Part& part : parts_of(*config))
-    TRY(kv::check_access(part.path, user, folder, part.is_written));
+  for (const Part& part : parts_of(*config)) TRY(kv::check_access(part.path, user, folder, part.is_written));
   return {};
 }
 

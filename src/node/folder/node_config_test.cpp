@@ -73,7 +73,8 @@ TEST(NodeConfig, ReadsBackWhatItWrote) {
   config.gateway.deny = {std::string(128, 'a')};
   config.rpc.web3_port = 8552;
   config.rpc.native_port = 0;
-  config.rpc.key_file = "/elsewhere/ssl.key"; config.rpc.plain = net::Plain::all;
+  config.rpc.key_file = "/elsewhere/ssl.key";
+  config.rpc.plain = net::Plain::all;
   config.storage = StorageEngine::memory;
   config.log.level = LogLevel::debug;
   config.log.file = "/chain/node0/log/node.log";

@@ -54,7 +54,6 @@ bool takes_writes(const std::string& folder);
 // question of its VotesLostRecord. With `backup` it may also vote once it has the blocks of all other members.
 Result<std::uint64_t> note_votes_lost(ledger::Ledger& ledger, std::optional<ordering::RestoredBackup> backup = {});
 
-
 // There is no store, or a mark that says not to use it.
 bool is_given_up(const std::string& folder);
 

@@ -31,8 +31,10 @@ Result<void> with_store(const NodeConfig& config, const GroupFolder& group, cons
 
 Result<void> check_has_ledger(const StorePlace& place, const kv::KvStore& store, const StoreMark& mark) {
   bool has_rows = false;
-  auto scanned =
-      store.snapshot()->scan({}, Bytes{kv::kFormatTag}, [&](BytesView, BytesView) { has_rows = true; return false; });
+  auto scanned = store.snapshot()->scan({}, Bytes{kv::kFormatTag}, [&](BytesView, BytesView) {
+    has_rows = true;
+    return false;
+  });
   if (!scanned || (has_rows && mark.state != StoreMark::State::incomplete)) return scanned;
   return fail(Code::refused, "{} is {} and cannot lead: promote the other process, or restore a backup", place.folder,
               has_rows ? "half a copy" : "empty");
@@ -132,8 +134,7 @@ Result<void> promote(const NodeConfig& config, bool has_votes) {
     return noted ? Result<void>() : pass(noted);
   };
   for (const GroupFolder& group : config.groups)
-    if (group.status == GroupStatus::running)
-      TRY(with_store(config, group, Log(), prepare));
+    if (group.status == GroupStatus::running) TRY(with_store(config, group, Log(), prepare));
   return write_small_file(promotion_file(config.folder), fmt::format("{}\n", life), kPublicMode);
 }
 
@@ -162,8 +163,7 @@ Result<void> leave_pair_if_promoted(const NodeConfig& config, const Log& log) {
     const auto leave = [&](const StorePlace&, std::unique_ptr<kv::KvStore> store, const StoreMark& mark) {
       return runs || mark.state == StoreMark::State::own ? failover::erase_mark(*store) : Result<void>();
     };
-    if (runs || !is_given_up(group.data_folder))
-      TRY(with_store(config, group, log, leave));
+    if (runs || !is_given_up(group.data_folder)) TRY(with_store(config, group, log, leave));
   }
   return remove_promotion(config.folder);
 }

@@ -97,8 +97,7 @@ Result<void> copy_files(const std::string& from, const std::string& directory) {
 
 Result<void> finish_filling(const std::string& directory) {
   TRY(sync_tree(directory));
-  if (const std::string parent = directory + "/.."; ::access(parent.c_str(), R_OK | W_OK) == 0)
-    TRY(sync_path(parent));
+  if (const std::string parent = directory + "/.."; ::access(parent.c_str(), R_OK | W_OK) == 0) TRY(sync_path(parent));
   if (::rmdir(incomplete_mark(directory).c_str()) != 0)
     return fail(Code::io, "{} cannot be removed: {}", incomplete_mark(directory).string(), std::strerror(errno));
   return sync_path(directory);

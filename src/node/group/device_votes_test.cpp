@@ -17,7 +17,8 @@ struct VotesAtADevice {
   }
   std::string released() {
     std::string text;
-    while (const auto vote = votes.pop_ready()) text += fmt::format("{}{} ", vote->after_ticket, as_text(vote->signature));
+    while (const auto vote = votes.pop_ready())
+      text += fmt::format("{}{} ", vote->after_ticket, as_text(vote->signature));
     return text;
   }
 

@@ -248,7 +248,7 @@ GroupHost::~GroupHost() { stop(); }
 Result<std::unique_ptr<GroupHost>> GroupHost::open(GroupHostConfig config, std::unique_ptr<kv::KvStore> store,
                                                    Runtime& runtime, Registry& metrics, const Log& log) {
   auto opened = TRY(ledger::Ledger::open(std::move(store), config.genesis, config.history_blocks,
-                                     config.latest_rows_bytes_max, runtime.wall_ms(), config.trie_bytes_max));
+                                         config.latest_rows_bytes_max, runtime.wall_ms(), config.trie_bytes_max));
   constexpr BlockNumber kBlocksRedoneByStandby = 64;  // the node is silent meanwhile
   if (config.has_standby) opened->save_tries_every(kBlocksRedoneByStandby);
   auto impl = std::make_unique<Impl>(std::move(config), std::move(opened), runtime, metrics, log);

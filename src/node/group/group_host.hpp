@@ -16,8 +16,8 @@
 
 #include "base/log.hpp"
 #include "base/metrics.hpp"
-#include "node/group/body_store.hpp"
 #include "node/group/admission/client_waiters.hpp"
+#include "node/group/body_store.hpp"
 #include "node/group/peers/network.hpp"
 #include "node/runtime/runtime.hpp"
 #include "protocol/ports/health_port.hpp"

@@ -7,8 +7,8 @@
 
 #include "base/metrics.hpp"
 #include "keys/device/device_requests.hpp"
-#include "node/group/peers/envelope.hpp"
 #include "node/group/header_signatures.hpp"
+#include "node/group/peers/envelope.hpp"
 #include "node/group/peers/peers.hpp"
 
 namespace hanse::node {
@@ -42,7 +42,7 @@ class HeaderExchange {
  private:
   void sign_by_device(const std::map<BlockNumber, Hash>& own);
   void publish(const SignedHeaders& own, HeaderSignatures::Kept kept);  // in a job
-  void check(const HeaderSignatures::Kept& kept);                      // in a job
+  void check(const HeaderSignatures::Kept& kept);                       // in a job
   void forward(const SignedHeaders& headers);
 
   const KeyPair& key_;

@@ -17,7 +17,7 @@ class SeatClaims {
 
  private:
   SharedBytes message_;
-  Epoch epoch_ = 0;  // The epoch in which the claim was created.
+  Epoch epoch_ = 0;              // The epoch in which the claim was created.
   BlockNumber block_limit_ = 0;  // The last block that may include the claim.
   TimeMs sent_ms_ = 0;
 };

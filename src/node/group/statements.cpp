@@ -66,8 +66,7 @@ Result<void> StoppedGroup::write(kv::WriteBatch batch, const ordering::Record& r
 Result<SignedStatement> StoppedGroup::make_statement(std::string name, std::vector<ordering::LostLog> lost,
                                                      std::optional<View> view, View step) {
   auto promise = TRY(ordering::promise_of(group::replica_start(restored_), std::move(lost), view, step));
-  if (promise.record)
-    TRY(write({}, *promise.record));
+  if (promise.record) TRY(write({}, *promise.record));
   ordering::Statement& statement = promise.statement;
   statement.name = std::move(name);
   for (ordering::StatedClaim& claim : statement.claims)
@@ -112,8 +111,7 @@ Result<ordering::RecoveryPoint> StoppedGroup::take_statements(std::span<const Si
     plain.push_back(one.statement);
   }
   auto recovery = TRY(ordering::recovery_of(plain, *lost));
-  for (const ordering::Statement& statement : plain)
-    TRY(check_proofs(statement));
+  for (const ordering::Statement& statement : plain) TRY(check_proofs(statement));
   kv::WriteBatch batch;
   for (ordering::StatedClaim& claim : recovery.claims) {
     if (claim.record.prepared.number <= restored_.head.number) continue;

@@ -48,7 +48,7 @@ void add_block(ledger::Ledger& ledger, kv::WriteBatch& batch, const ExecutedProp
 struct WriterCallbacks {                                                // on the writer's strands
   std::function<void(std::span<const ExecutedPtr>)> published;          // visible through Ledger::view() now
   std::function<void(std::uint64_t ticket, BlockNumber appended)> durable;   // the highest of each; 0: none new
-  std::function<void(const std::optional<Error>& error)> failing;       // none: writes succeed again
+  std::function<void(const std::optional<Error>& error)> failing;            // none: writes succeed again
 };
 
 class Writer {

@@ -135,8 +135,8 @@ Result<void> visit_transactions(const Node& node, std::span<const index::Positio
     if (!block) return pass(block);
     const std::vector<Hash>& hashes = block->transaction_hashes;
     auto view = TRY(index::place_of(position) < hashes.size()
-                    ? port::ask(node, port::GetTransaction{hashes[index::place_of(position)]})
-                    : port::TransactionView());
+                        ? port::ask(node, port::GetTransaction{hashes[index::place_of(position)]})
+                        : port::TransactionView());
     if (!view.receipt) return fail(Code::not_found, "block {} was taken back: ask again", number);
     TRY(visit(view));
   }
@@ -145,7 +145,9 @@ Result<void> visit_transactions(const Node& node, std::span<const index::Positio
 
 void GroupIndex::open(IndexConfig config, Node node, Log log) {
   if (config.depth == IndexDepth::off) return;
-  config_ = std::move(config); node_ = std::move(node); log_ = std::move(log);
+  config_ = std::move(config);
+  node_ = std::move(node);
+  log_ = std::move(log);
   const std::lock_guard lock(mutex_);
   progress_ = {.depth = config_.depth};
   is_open_ = true;
@@ -205,7 +207,10 @@ void GroupIndex::run() {
     const std::string stall_reason = is_current ? "" : is_current.error().text;
     if (!stall_reason.empty() && stall_reason != progress_.stall_reason && is_open_)
       log_.warn("the index does not go on: {}", stall_reason);
-    if (is_open_) { progress_.number = head_ ? head_->number : 0; progress_.stall_reason = stall_reason; }
+    if (is_open_) {
+      progress_.number = head_ ? head_->number : 0;
+      progress_.stall_reason = stall_reason;
+    }
     lock.unlock();
     serve(std::move(jobs), is_current);
     lock.lock();
@@ -214,7 +219,8 @@ void GroupIndex::run() {
   lock.unlock();
   serve(std::move(left), fail(Code::unreachable, "the group is stopping"));
   if (store_) store_->settle();
-  store_.reset(); head_.reset();
+  store_.reset();
+  head_.reset();
 }
 
 void GroupIndex::serve(std::deque<Job> jobs, const Result<bool>& is_current) {
@@ -226,7 +232,8 @@ void GroupIndex::serve(std::deque<Job> jobs, const Result<bool>& is_current) {
 }
 
 Result<void> GroupIndex::open_store() {
-  store_.reset(); head_.reset();
+  store_.reset();
+  head_.reset();
   auto opened = TRY(config_.folder.empty() ? kv::open_memory() : kv::open_rocksdb(config_.folder, kStoreMemory));
   store_ = std::move(opened);
   const auto head = TRY(index::read_head(*store_->snapshot()));
@@ -259,8 +266,7 @@ Result<bool> GroupIndex::follow() {
   if (head_ && head_->depth == config_.depth && head_->hash == chain.hash) return true;
   const auto known = head_ ? port::ask(node_, port::GetBlock{head_->number}) : port::BlockView();
   if (!known && known.error().code != Code::not_found && known.error().code != Code::not_supported) return pass(known);
-  if (!known || head_ != index::Head{config_.depth, known->header.number, known->hash})
-    TRY(reset_index());
+  if (!known || head_ != index::Head{config_.depth, known->header.number, known->hash}) TRY(reset_index());
   TRY(add_blocks(chain.number));
   return head_->number >= chain.number;
 }
@@ -281,7 +287,8 @@ Result<void> GroupIndex::add_blocks(BlockNumber last) {
     if (!block) return pass(block);
     if (block->header.parent_hash != head.hash) break;  // the next look begins anew
     TRY(add_block(node_, *block, config_.depth, log_, batch));
-    head.number = block->header.number; head.hash = block->hash;
+    head.number = block->header.number;
+    head.hash = block->hash;
   }
   // Not synced: what a power cut takes is read again.
   auto written = store_->write(std::move(batch).rows(head), false);
@@ -313,7 +320,7 @@ void GroupIndex::handle(port::SearchTransactions request, port::ReplyTo<port::Se
     const auto found = TRY(search(rows, request, head_->number));
     // Going back, the last page says that there is more, and the one after it why that is not answered.
     const auto is_whole = request.is_after ? check_indexed_from(node_, std::min(request.block, head_->number) + 1)
-                          : found.second  ? Result<void>()
+                          : found.second   ? Result<void>()
                                            : check_indexed_from(node_, 1);
     if (!is_whole && (request.is_after || found.first.empty())) return pass(is_whole);
     auto transactions = TRY(transactions_at(node_, found.first));

@@ -63,7 +63,10 @@ void Batch::add(const Transaction& tx, const Receipt& receipt) {
   for (const LogEntry& log : receipt.logs) {
     const auto parties = parties_of(log);
     touch(log.address, position, parties ? kEmitted | kInTransfer : kEmitted);
-    if (parties) { touch(parties->from, position, kInTransfer); touch(parties->to, position, kInTransfer); }
+    if (parties) {
+      touch(parties->from, position, kInTransfer);
+      touch(parties->to, position, kInTransfer);
+    }
   }
 }
 

@@ -84,7 +84,10 @@ Result<Found> newest_before(const kv::Snapshot& rows, const Address& address, un
       const Position position = entry >> kPartBits;
       if (position < first) return false;
       const bool is_wanted = position < before && (entry & parts) != 0;
-      if (has_looked_enough || (is_wanted && found.positions.size() == count)) { found.older = position + 1; return false; }
+      if (has_looked_enough || (is_wanted && found.positions.size() == count)) {
+        found.older = position + 1;
+        return false;
+      }
       if (is_wanted) found.positions.push_back(position);
     }
     return true;
@@ -100,7 +103,10 @@ Result<std::vector<Position>> oldest_from(const kv::Snapshot& rows, const Addres
     const Position middle = low == first && high == end ? end : low + (high - low + 1) / 2;
     auto found = TRY(newest_before(rows, address, kAnyPart, middle, count + 1, first));
     if (found.positions.size() > count) high = found.positions.front();
-    else { low = middle; best = std::move(found.positions); }
+    else {
+      low = middle;
+      best = std::move(found.positions);
+    }
   }
   return best;
 }
@@ -109,7 +115,10 @@ void put_nonces(kv::WriteBatch& rows, const Address& sender, std::span<const Non
   for (Bytes row; !nonces.empty(); row.clear()) {
     const auto run = nonces.first(std::min(nonces.size(), kRunMax / 2));
     row.reserve(2 * run.size() * kNumberSize);
-    for (const NonceAt& one : run) { append_be(row, one.nonce); append_be(row, one.position); }
+    for (const NonceAt& one : run) {
+      append_be(row, one.nonce);
+      append_be(row, one.position);
+    }
     rows.put(key_of(kNoncesTag, sender, run.front().nonce), row);
     nonces = nonces.subspan(run.size());
   }

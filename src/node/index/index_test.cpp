@@ -29,12 +29,16 @@ struct Indexed {
       tx.nonce = sent[tx.sender].size();
       Receipt receipt{.block_number = number, .transaction_index = place};
       sent[tx.sender].push_back(position);
-      all[tx.sender].insert(position); all[*tx.to].insert(position);
+      all[tx.sender].insert(position);
+      all[*tx.to].insert(position);
       for (std::uint64_t logs = random() % 16 == 0 ? 3 : 0; logs > 0; --logs) {
         const Address token = numbered(5), from = numbered(random() % 9), to = numbered(random() % 9);
         receipt.logs.push_back(
             {token, {keccak256(as_bytes("Transfer(address,address,uint256)")), topic_of(from), topic_of(to)}});
-        for (const Address& party : {token, from, to}) { all[party].insert(position); transfers[party].insert(position); }
+        for (const Address& party : {token, from, to}) {
+          all[party].insert(position);
+          transfers[party].insert(position);
+        }
       }
       batch.add(tx, receipt);
     }

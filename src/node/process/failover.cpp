@@ -98,12 +98,13 @@ Result<std::unique_ptr<Failover>> Failover::start(const NodeConfig& config, cons
   failover::EtcdClient& etcd = impl->etcd.emplace(etcd_endpoints(config.failover), config.failover.key, silence_ms);
   std::random_device entropy;
   auto pair = TRY(Pair::open({.name = config.name,
-                  .identity = impl->identity,
-                  .founds = !config.failover.begins_as_standby,
-                  .promoted_over = promotion,
-                  .silence_ms = silence_ms,
-                  .seed = std::uint64_t{entropy()} << 32 | entropy()},
-                 impl->stores, std::bind_front(&failover::EtcdClient::exchange, &etcd), runtime, metrics, impl->log));
+                              .identity = impl->identity,
+                              .founds = !config.failover.begins_as_standby,
+                              .promoted_over = promotion,
+                              .silence_ms = silence_ms,
+                              .seed = std::uint64_t{entropy()} << 32 | entropy()},
+                             impl->stores, std::bind_front(&failover::EtcdClient::exchange, &etcd), runtime, metrics,
+                             impl->log));
   impl->pair = std::move(pair);
   TRY(impl->open_links());
   wait_for(TimeMs{2} * silence_ms, [&] { return impl->pair->role() != Pair::Role::starting; });

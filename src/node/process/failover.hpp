@@ -22,7 +22,7 @@ class Failover {
   failover::Pair& pair();
   Result<void> serve_console(std::function<std::vector<port::Problem>()> other_problems);
   Result<void> start_leading();  // Releases the console port.
-  bool must_restart();       // Returns true if the process has resigned or a database has failed.
+  bool must_restart();           // Returns true if the process has resigned or a database has failed.
   Result<void> reload_certificates();
 
  private:

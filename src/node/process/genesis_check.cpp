@@ -31,7 +31,10 @@ GenesisCheck::GenesisCheck(const Genesis& genesis, Send send, OnPeer notify_grou
 void GenesisCheck::on_peer(const NodeId& peer, bool is_connected) {
   std::unique_lock lock(mutex_);
   if (is_connected) connected_.insert(peer);
-  else { connected_.erase(peer); differences_.erase(peer); }
+  else {
+    connected_.erase(peer);
+    differences_.erase(peer);
+  }
   const bool differs = differences_.contains(peer);
   lock.unlock();
   if (is_connected) send_({&peer, 1}, differs ? text_ : digest_);

@@ -10,7 +10,8 @@ namespace {
 FUZZ_TARGET(genesis_check, .per_byte = 256) {
   int answers = 0;
   GenesisCheck check({}, [&](std::span<const NodeId>, const SharedBytes&) { ++answers; }, [](const NodeId&, bool) {});
-  check.passes({}, input); check.passes({}, input);
+  check.passes({}, input);
+  check.passes({}, input);
   CHECK(answers <= 1);
   for (const auto& [peer, words] : check.differences()) CHECK(words.size() <= 400 && !words.contains('\n'));
 }

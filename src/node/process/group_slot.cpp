@@ -3,10 +3,10 @@
 #include "node/process/group_slot.hpp"
 
 #include "keys/key_file.hpp"
-#include "node/folder/recovery/copy_request.hpp"
 #include "node/folder/group_status.hpp"
 #include "node/folder/ledger_location.hpp"
 #include "node/folder/open_store.hpp"
+#include "node/folder/recovery/copy_request.hpp"
 #include "node/process/genesis_check.hpp"
 #include "node/queries/node_service.hpp"
 #include "node/runtime/threads.hpp"
@@ -142,7 +142,7 @@ Result<void> GroupSlot::start(const NodeConfig& config, const GroupFolder& group
   of_host.executors = executors;
   const StorePlace place = place_of(config, group, of_host.genesis, of_host.key.public_key, memory.store);
   auto host = TRY(data_folder.empty() ? GroupHost::open(of_host, kv::open_memory(), runtime_, metrics_, log_)
-                                  : open_host(place, of_host, pair));
+                                      : open_host(place, of_host, pair));
   if (!host->view()->config().features.has(Feature::governance))
     log_.warn("{}; `hanse committee new` makes one", kOpenGroup);
   std::optional<SnapshotJoin> join;

@@ -29,10 +29,10 @@ class GroupSlot {
   // given, it must be the primary, and it provides the group's database.
   Result<void> start(const NodeConfig& config, const GroupFolder& group, const MemoryShare& memory, Network network,
                      Executors* executors, failover::Pair* pair);
-  void dismiss_clients();   // Called at process shutdown.
-  void close();             // Called at process shutdown.
-  void stop();              // Frees the group's threads, files and memory, and fails waiting requests with the reason.
-  bool must_restart();  // See NodeProcess::must_restart().
+  void dismiss_clients();  // Called at process shutdown.
+  void close();            // Called at process shutdown.
+  void stop();             // Frees the group's threads, files and memory, and fails waiting requests with the reason.
+  bool must_restart();     // See NodeProcess::must_restart().
   void answer_copy_request();
   const MemoryShare& memory() const { return memory_; }
 

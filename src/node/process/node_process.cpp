@@ -9,7 +9,6 @@
 #include "computing/executor/code_caches.hpp"
 #include "fabric/service/service.hpp"
 #include "management/console/console.hpp"
-#include "node/process/fabric_pages.hpp"
 #include "node/development/development.hpp"
 #include "node/executors/executors.hpp"
 #include "node/folder/encrypted_node.hpp"
@@ -18,6 +17,7 @@
 #include "node/folder/promotion.hpp"
 #include "node/process/certificates_in_use.hpp"
 #include "node/process/channels.hpp"
+#include "node/process/fabric_pages.hpp"
 #include "node/process/failover.hpp"
 #include "node/process/group_slot.hpp"
 #include "node/process/key_service_monitor.hpp"
@@ -93,7 +93,7 @@ struct NodeProcess::Impl {
   LifetimeGuard<gateway::PeerNetwork> to_gateway;
   std::optional<amop::Amop> amop;
   std::unique_ptr<gateway::PeerNetwork> gateway;
-  gateway::Gateway* own_gateway = nullptr;    // the same, unless it has gateway services
+  gateway::Gateway* own_gateway = nullptr;  // the same, unless it has gateway services
   std::vector<console::Method> fabric_methods;
   std::unique_ptr<console::Console> console;  // null: it is off
   std::unique_ptr<rpc::Server> rpc;
@@ -160,7 +160,10 @@ Result<void> NodeProcess::Impl::start_group(const GroupFolder& group) {
   auto started = slot.start(settings, group, *share, network_of(group.id), executors ? &*executors : nullptr,
                             failover ? &failover->pair() : nullptr);
   if (started && own_gateway) started = own_gateway->add_group(slot.for_gateway());
-  if (!started) { slot.stop(); return started; }
+  if (!started) {
+    slot.stop();
+    return started;
+  }
   site_ports->with_gateway_hub([&](site::GatewayHub& hub) { hub.start_group(group.id, slot.for_gateway().node_id); });
   if (!rpc) return {};
   rpc->add_group(slot.for_rpc());
@@ -275,7 +278,7 @@ Result<void> NodeProcess::Impl::start_gateway(const NodeConfig& config, std::sha
     return site_ports->listen_for_gateways(hello, for_services);
   }
   auto started = TRY(gateway::Gateway::start(p2p, self, {memberships.begin(), memberships.end()}, metrics,
-                                         log.with("gateway"), processes));
+                                             log.with("gateway"), processes));
   own_gateway = started.get();
   to_gateway.open(*(gateway = std::move(started)));
   return {};
@@ -314,9 +317,9 @@ std::vector<console::Ledger> NodeProcess::Impl::ledgers() {
 
 Result<void> NodeProcess::Impl::start_console(const NodeConfig& config) {
   if (fabric) fabric_methods = fabric::console_methods(*fabric);
-  auto started = TRY(console::Console::start(
-      {config, [this] { return ledgers(); }, [this] { return neighbours(); }, *amop, metrics, log.with("console"),
-       fabric_methods, fabric ? fabric->health() : nullptr}));
+  auto started =
+      TRY(console::Console::start({config, [this] { return ledgers(); }, [this] { return neighbours(); }, *amop,
+                                   metrics, log.with("console"), fabric_methods, fabric ? fabric->health() : nullptr}));
   console = std::move(started);
   return {};
 }
@@ -394,12 +397,9 @@ Result<void> NodeProcess::Impl::serve(const NodeConfig& config) {
     start_amop(config, tls->certificate_hash());
     TRY(start_gateway(config, tls));
   }
-  if (config.site.rpc_port && !development)
-    TRY(serve_rpc_services(config));
-  if (executors)
-    TRY(site_ports->listen_for_executors(hello, *executors));
-  if (config.console.enabled)
-    TRY(start_console(config));
+  if (config.site.rpc_port && !development) TRY(serve_rpc_services(config));
+  if (executors) TRY(site_ports->listen_for_executors(hello, *executors));
+  if (config.console.enabled) TRY(start_console(config));
   TRY(start_rpc(config));
   log.info("{} serves {} group(s) with {}: web3 {}, native {}, console {}", config.name,
            std::ranges::count(config.groups, GroupStatus::running, &GroupFolder::status), config.rpc.client_version,

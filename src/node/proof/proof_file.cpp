@@ -112,7 +112,8 @@ class Reader {
     if (kind == "receipt") return transaction(value, {"kind", "index", "nodes", "receiptNodes"});
     if (kind == "event") return transaction(value, {"kind", "index", "nodes", "receiptNodes", "log"});
     if (kind != "block") refuse("the kind of its claim is unknown");
-    has_members(value, {"kind"}); return Claim();
+    has_members(value, {"kind"});
+    return Claim();
   }
 };
 
@@ -129,8 +130,14 @@ class Shape final : public nlohmann::json_sax<Json> {
   bool binary(binary_t&) override { return count(); }
   bool start_object(std::size_t) override { return enter(); }
   bool start_array(std::size_t) override { return enter(); }
-  bool end_object() override { names_.pop_back(); return true; }
-  bool end_array() override { names_.pop_back(); return true; }
+  bool end_object() override {
+    names_.pop_back();
+    return true;
+  }
+  bool end_array() override {
+    names_.pop_back();
+    return true;
+  }
   bool key(string_t& name) override { return holds(names_.back().insert(name).second, "a member stands twice"); }
   bool parse_error(std::size_t at, const std::string&, const Json::exception&) override {
     return holds(false, fmt::format("it is no JSON from byte {} on, or is cut off there", at));
@@ -141,7 +148,8 @@ class Shape final : public nlohmann::json_sax<Json> {
   bool holds(bool good, std::string_view otherwise) { return good || (problem = otherwise, false); }
   bool count() { return holds(++values_ <= kValuesMax, "it has more than two million values"); }
   bool enter() {
-    names_.emplace_back(); return count() && holds(names_.size() <= kDepthMax, "it is nested too deeply");
+    names_.emplace_back();
+    return count() && holds(names_.size() <= kDepthMax, "it is nested too deeply");
   }
 
   std::vector<std::set<std::string>> names_;  // of the objects and lists that are open

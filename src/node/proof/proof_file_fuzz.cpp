@@ -1,8 +1,8 @@
 // SPDX-License-Identifier: Apache-2.0
 // Copyright the Hanse authors
 #include "base/fuzz_target.hpp"
-#include "node/proof/proof_file.hpp"
 #include "node/proof/describe_proof.hpp"
+#include "node/proof/proof_file.hpp"
 
 namespace hanse::proof {
 namespace {
@@ -15,7 +15,8 @@ FUZZ_TARGET(proof_file, .per_byte = 256, .fixed = 8u << 20) {
   CHECK(to_json(parse_proof(again).value()) == again);
   const auto genesis = Genesis::parse(proof->genesis);
   if (!genesis) return;
-  if (const auto proven = verify(*genesis, *proof)) CHECK(!describe_proven(*proven).empty() && !facts_json(*proven).empty());
+  if (const auto proven = verify(*genesis, *proof))
+    CHECK(!describe_proven(*proven).empty() && !facts_json(*proven).empty());
 }
 
 // Behind the signatures, which a fuzzer cannot make: the first node is the root of all three tries.

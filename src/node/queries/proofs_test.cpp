@@ -63,7 +63,8 @@ TEST(Proofs, ACrashLeavesFewBlocksToRedoWhereTriesAreSavedByBlocks) {
 
 TEST(Proofs, ShowATransactionOfEitherKindWithItsEvent) {
   TestChain chain;
-  chain.append(1); chain.append(1);
+  chain.append(1);
+  chain.append(1);
   Prover prover;
   for (const BlockNumber number : {1, 2}) {
     const Transaction tx = chain.transaction(number, 1);

@@ -20,7 +20,10 @@ void run_anywhere(executors::RemoteQueries& remote, FindQuery find, port::OneRep
   remote.run([find = std::move(find), reply = std::move(reply),
               answer_of]() mutable -> std::optional<executors::PreparedQuery> {
     auto found = find();
-    if (!found) { reply(pass(found)); return std::nullopt; }
+    if (!found) {
+      reply(pass(found));
+      return std::nullopt;
+    }
     const StatePoint& point = *found->point;
     auto finish = [point = std::move(found->point), reply = std::move(reply),
                    answer_of](Result<executors::QueryResult> result) mutable {

@@ -70,7 +70,8 @@ class HostWithExecutors : public testing::Test {
 };
 
 TEST_F(HostWithExecutors, TheyRecoverSignersAndRunBlocks) {
-  site_.add(); site_.add();
+  site_.add();
+  site_.add();
   for (std::uint64_t nonce = 0; nonce < 3; ++nonce) {
     const auto decided = send(3, nonce, steps(10));
     EXPECT_EQ(decided.transaction.sender, address_of(Suite::standard, key(3).public_key));
@@ -79,7 +80,8 @@ TEST_F(HostWithExecutors, TheyRecoverSignersAndRunBlocks) {
   EXPECT_EQ(site_.node.parts_elsewhere.value(), 3u);
   EXPECT_EQ(site_.jobs(JobKind::signers, JobOutcome::done), 6u);
   EncodedTransaction forged = signed_by(3, 3, steps(10));
-  std::fill(forged.bytes.end() - 16, forged.bytes.end(), 0xff); *(forged.bytes.end() - 32) = 0xff;
+  std::fill(forged.bytes.end() - 16, forged.bytes.end(), 0xff);
+  *(forged.bytes.end() - 32) = 0xff;
   EXPECT_FALSE(ask(port::SubmitTransaction{forged}));
   host_->stop();
   std::uint64_t serial_count = 0;
@@ -112,7 +114,8 @@ TEST_F(HostWithExecutors, QueriesHaveTheSameAnswersThere) {
   };
   const auto here = all();
   EXPECT_EQ(std::set(here.begin(), here.end()).size(), here.size());
-  site_.add(); site_.add({}, {.guessing = executors::Guessing::always});
+  site_.add();
+  site_.add({}, {.guessing = executors::Guessing::always});
   EXPECT_EQ(all(), here);
   EXPECT_EQ(site_.jobs(JobKind::query, JobOutcome::done), 2 * (here.size() - 2));
 }

@@ -28,7 +28,8 @@ Result<port::GetAccount::Reply> read_account(const StatePoint& point, const port
   const state::StateReader& state = point.state();
   const auto account = TRY(account_at(state, request.address));
   auto code = TRY(!account.code_hash ? Result<Bytes>() : value_at(state, state::code_key(*account.code_hash)));
-  const auto abi = TRY(!account.code_hash ? Result<Bytes>() : value_at(state, state::table_key("abi", request.address)));
+  const auto abi =
+      TRY(!account.code_hash ? Result<Bytes>() : value_at(state, state::table_key("abi", request.address)));
   return port::GetAccount::Reply{account.balance, account.nonce, account.nonce, std::move(code),
                                  std::string(as_text(abi))};
 }
@@ -110,7 +111,8 @@ Result<T> run_within_block(const ViewPtr& view, const port::TraceCall& request, 
                 number, ran.size());
   TRY(check_chain(request.call, view->config()));
   const auto point = TRY(StatePoint::before(view, number));
-  const auto state = TRY(state_after(*point, std::span(ran).first(*request.transaction_index), request.options.timeout_ms));
+  const auto state =
+      TRY(state_after(*point, std::span(ran).first(*request.transaction_index), request.options.timeout_ms));
   return run_upon<T>(*point, *state, request.call, run);
 }
 
@@ -150,7 +152,10 @@ void tell(const RunWatcher& watcher, const executor::CallRequest& call, const Ca
                    .selector = selector_of(call.input),
                    .gas_used = answer.gas_used,
                    .succeeded = answer.status == 0};
-  if (!report.succeeded) { report.output = answer.output; report.message = answer.message; }
+  if (!report.succeeded) {
+    report.output = answer.output;
+    report.message = answer.message;
+  }
   if (was_heard) report.console = console.runs().back();
   watcher(report);
 }

@@ -33,7 +33,11 @@ class TestChain {
     auto store = kv::open_memory();
     kv::WriteBatch rows;
     CHECK(ledger->written()
-              ->scan({}, Bytes{0xff}, [&](BytesView row, BytesView value) { rows.put(row, value); return true; })
+              ->scan({}, Bytes{0xff},
+                     [&](BytesView row, BytesView value) {
+                       rows.put(row, value);
+                       return true;
+                     })
               .has_value());
     CHECK(store->write(rows, false).has_value());
     open(std::move(store));
@@ -78,8 +82,11 @@ class TestChain {
   Transaction transaction(BlockNumber number, std::uint64_t index) const {
     const bool is_native = number % 2 == 0 || key.suite == Suite::sm;
     Transaction tx{.kind = is_native ? TransactionKind::native : TransactionKind::web3, .to = Address{{9}}};
-    tx.nonce = 3 * static_cast<std::uint64_t>(number) + index; tx.nonce_text = std::to_string(tx.nonce);
-    tx.chain_id = 20'200; tx.gas_limit = 21'000; tx.input = {0xff};
+    tx.nonce = 3 * static_cast<std::uint64_t>(number) + index;
+    tx.nonce_text = std::to_string(tx.nonce);
+    tx.chain_id = 20'200;
+    tx.gas_limit = 21'000;
+    tx.input = {0xff};
     return decode_transaction(
                key.suite, tx.kind,
                is_native ? sign_native_transaction(key, tx, "chain0", "group0") : sign_web3_transaction(key, tx))

@@ -90,12 +90,16 @@ Result<void> Fetch::begin() {
 
 // `share`: among so many questions the parts that wait are divided.
 bool Fetch::ask_next(const NodeId& peer, std::size_t share) {
-  if (!codes_.empty()) { ask(peer, AskCodes{take_last(codes_, kAskedMax)}); return true; }
+  if (!codes_.empty()) {
+    ask(peer, AskCodes{take_last(codes_, kAskedMax)});
+    return true;
+  }
   if (parts_.empty()) return false;
   auto parts = take_last(parts_, std::clamp<std::size_t>(parts_.size() / share, 1, kAskedMax));
   AskParts question;
   for (const commitment::WantedPart& part : parts) question.parts.push_back(part.name);
-  ask(peer, std::move(question), std::move(parts)); return true;
+  ask(peer, std::move(question), std::move(parts));
+  return true;
 }
 
 void Fetch::ask(const NodeId& peer, decltype(Question::what) what, std::vector<commitment::WantedPart> parts) {
@@ -125,9 +129,10 @@ void Fetch::on_answer(const NodeId& from, const Answer& answer) {
   if (found == asked_.end() || found->second.peer != from || failure_) return;
   Asked asked = std::move(asked_.extract(found).mapped());
   answered_last_ = from;
-  const auto taken = answer.refusal.empty() ? std::visit([&](auto& question) { return handle_answer(question, asked, answer); },
-                                                         asked.question.what)
-                                            : wrong("it says: " + answer.refusal);
+  const auto taken =
+      answer.refusal.empty()
+          ? std::visit([&](auto& question) { return handle_answer(question, asked, answer); }, asked.question.what)
+          : wrong("it says: " + answer.refusal);
   if (!taken) drop(from, taken.error().text);
   const bool is_over = std::holds_alternative<AskOffer>(asked.question.what) ||
                        (std::holds_alternative<AskRefused>(asked.question.what) && answer.refused.empty());
@@ -151,7 +156,8 @@ Result<void> Fetch::handle_answer(const AskOffer&, Asked&, const Answer& answer)
     return wrong("it offers a block without a trie, or with another configuration");
   TRY(check_config(*next));
   if (!chosen_) first_offer_ms_ = now_ms_;
-  chosen.block = std::move(block); chosen.next_config = std::move(*next);
+  chosen.block = std::move(block);
+  chosen.next_config = std::move(*next);
   if (chosen.block.header.number > number()) chosen_ = std::move(chosen);
   return {};
 }
@@ -191,9 +197,11 @@ Result<void> Fetch::handle_answer(AskBlocks& question, Asked&, const Answer& ans
     const auto nonce_keys = TRY(check_recent_block(genesis_.config, number(), next_block_hash_, block));
     writer_->add_recent(block.header, block.proposal, nonce_keys);
     next_block_hash_ = block.header.parent_hash;
-    --question.last; --question.count;
+    --question.last;
+    --question.count;
   }
-  store({}); return Result<void>();
+  store({});
+  return Result<void>();
 }
 
 Result<void> Fetch::handle_answer(AskRefused& question, Asked&, const Answer& answer) {
@@ -203,9 +211,11 @@ Result<void> Fetch::handle_answer(AskRefused& question, Asked&, const Answer& an
     return wrong("it names too many refused transactions, or a part of one");
   Bytes last = to_bytes(BytesView(answer.refused).last(ledger::kRefusedBytes));
   if (as_text(last) <= as_text(question.after)) return wrong("its refused transactions are out of order");
-  refused_count_ += count; question.after = std::move(last);
+  refused_count_ += count;
+  question.after = std::move(last);
   writer_->add_refused(answer.refused);
-  store({}); return Result<void>();
+  store({});
+  return Result<void>();
 }
 
 void Fetch::store(const state::StateDiff& rows) {

@@ -18,7 +18,7 @@ namespace hanse::node::snapshot {
 struct FetchRoutes {
   std::function<void(const NodeId& to, const Question& question)> ask;
   std::function<Result<std::unique_ptr<kv::KvStore>>()> new_store;  // Creates an empty database.
-  std::function<void(const std::string& text)> log_message;                // Reports to the operator.
+  std::function<void(const std::string& text)> log_message;         // Reports to the operator.
 };
 
 class Fetch {

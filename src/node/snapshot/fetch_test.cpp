@@ -125,8 +125,10 @@ Fault of_part(std::optional<commitment::Owner> owner, void (*change)(commitment:
   return [=](Answer& answer, const Question& question, auto&) {
     for (std::size_t i = 0; i < answer.parts.size(); ++i)
       if (owner ? answer.parts[i].branch.empty() && std::get<AskParts>(question.what).parts[i].owner == *owner
-                : !answer.parts[i].branch.empty())
-        { change(answer.parts[i]); return true; }
+                : !answer.parts[i].branch.empty()) {
+        change(answer.parts[i]);
+        return true;
+      }
     return false;
   };
 }
@@ -159,7 +161,8 @@ std::map<std::string, Fault> planted_faults() {
        [](Answer& answer, Question question, TestChain& chain) {
          if (answer.parts.empty()) return false;
          question.number = 3;
-         answer = Server(2'000).answer(chain.ledger->view(), question, 0); return true;
+         answer = Server(2'000).answer(chain.ledger->view(), question, 0);
+         return true;
        }},
       {"parts that nobody asked for",
        [](Answer& answer, auto&&...) {

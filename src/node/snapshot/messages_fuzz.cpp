@@ -24,7 +24,10 @@ FUZZ_TARGET(snapshot_messages, .per_byte = 512, .fixed = 8u << 20) {
             check_recent_block(genesis.config, 1, header_hash(Suite::standard, block.header), block))
       CHECK(nonce_keys->size() <= Hash::kSize * block.ran.size());
   Fetch fetch(genesis, 0, {[](const auto&, const auto&) {}, nullptr, [](const auto&) {}});
-  fetch.on_peer({}, true); fetch.advance(0); fetch.on_answer({}, *answer); fetch.advance(1'000);
+  fetch.on_peer({}, true);
+  fetch.advance(0);
+  fetch.on_answer({}, *answer);
+  fetch.advance(1'000);
   CHECK(fetch.number() == 0);
 }
 

@@ -19,14 +19,17 @@ Result<void> add_offer(const ledger::LedgerView& view, Answer& answer) {
   BlockNumber number = head.number;
   if (const auto last = view.receipts(number);
       last && number > 1 && view.keeps_state_of(number - 1) && ledger::trie_root_at(view, number - 1)) {
-    --number; offer.transaction_count -= last->size();
+    --number;
+    offer.transaction_count -= last->size();
     for (const Receipt& receipt : *last) offer.failed_transaction_count -= receipt.status != 0 ? 1 : 0;
   }
   TRY(ledger::trie_root_at(view, number));
   auto block = TRY(ledger::signed_header(view, number));
   auto epochs = TRY(ledger::epoch_ends(view, 0, number));
   const auto config = TRY(view.config_at(number + 1));
-  offer.epochs = std::move(epochs); offer.block = std::move(block); offer.next_config = tars::encode(config);
+  offer.epochs = std::move(epochs);
+  offer.block = std::move(block);
+  offer.next_config = tars::encode(config);
   answer.offer = std::move(offer);
   return {};
 }
@@ -71,7 +74,9 @@ struct Filler {
 
   Result<void> operator()(const AskRefused& asked) {
     Bytes first = ledger::key_of(ledger::Tag::refused), end = first;
-    append(first, asked.after); first.push_back(0); ++end[0];
+    append(first, asked.after);
+    first.push_back(0);
+    ++end[0];
     return pinned.view->snapshot().scan(first, end, [&](BytesView key, BytesView) {
       append(answer.refused, key.subspan(1));
       return answer.refused.size() < bytes_max;

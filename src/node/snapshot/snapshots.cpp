@@ -110,7 +110,10 @@ void Snapshots::on_peer(const NodeId& peer, bool is_connected) {
 
 bool Snapshots::passes(const NodeId& from, Bytes& message) {
   const std::uint8_t kind = message.empty() ? 0 : message[0];
-  if (kind == snapshot::kQuestionKind) { serve(from, message); return false; }
+  if (kind == snapshot::kQuestionKind) {
+    serve(from, message);
+    return false;
+  }
   if (kind != snapshot::kAnswerKind) return !is_fetching_;
   if (is_fetching_) static_cast<void>(inputs_.push({from, std::move(message)}));
   return false;
@@ -161,22 +164,34 @@ std::chrono::milliseconds Snapshots::turn() {
   inputs_.take_all(inputs);
   if (!fetch_) return kUntilWoken;
   const TimeMs now_ms = runtime_.steady_ms();  // before the work: it makes no peer late
-  for (const Input& input : inputs) { handle_input(input); fetch_->advance(now_ms); }
+  for (const Input& input : inputs) {
+    handle_input(input);
+    fetch_->advance(now_ms);
+  }
   fetch_->advance(now_ms);
   if (fetch_->number() > 0 && told_ms_ > 0 && now_ms - told_ms_ > kTellEveryMs) {
     told_ms_ = now_ms;
     log_.info("{} rows of the state of block {} are here", fetch_->row_count(), fetch_->number());
   }
   std::optional<Error> failure = fetch_->failure();
-  if (host_.view()->head().number > 0)
-    { failure = {Code::refused, "this node has made a block"}; attempts_ = kAttemptsMax; }
+  if (host_.view()->head().number > 0) {
+    failure = {Code::refused, "this node has made a block"};
+    attempts_ = kAttemptsMax;
+  }
   if (!failure && fetch_->is_complete()) {
     const auto finished = finish();
-    if (finished) { fetch_.reset(); is_fetched_ = true; return kUntilWoken; }
+    if (finished) {
+      fetch_.reset();
+      is_fetched_ = true;
+      return kUntilWoken;
+    }
     failure = finished.error();
   }
   if (!failure) return std::chrono::milliseconds(100);
-  if (attempts_ < kAttemptsMax) { begin_fetch(); return std::chrono::milliseconds(1'000); }
+  if (attempts_ < kAttemptsMax) {
+    begin_fetch();
+    return std::chrono::milliseconds(1'000);
+  }
   log_.warn("no snapshot is to be had ({}): all blocks are fetched and run instead", failure->text);
   fetch_.reset();
   if (const auto removed = remove_folder(partial(join_->data_folder)); !removed) log_.warn("{}", removed.error().text);

@@ -26,11 +26,15 @@ Result<std::vector<Item>> items_of(BytesView node) {
       continue;
     }
     const std::uint8_t* const begin = reader.position();
-    reader.enter_list(); reader.read_bytes(); reader.read_bytes(); reader.leave_list();  // only a leaf is that short
+    reader.enter_list();
+    reader.read_bytes();
+    reader.read_bytes();
+    reader.leave_list();  // only a leaf is that short
     items.push_back({{begin, reader.position()}, true});
     if (items.back().bytes.size() >= Hash::kSize) return wrong("a long node of a trie stands inside another");
   }
-  reader.leave_list(); reader.finish();
+  reader.leave_list();
+  reader.finish();
   if (reader.failed() || (items.size() != 2 && items.size() != kBranchItems))
     return wrong("a node of a trie is no branch, extension or leaf");
   return items;
@@ -38,7 +42,10 @@ Result<std::vector<Item>> items_of(BytesView node) {
 
 Bytes nibbles_of(BytesView bytes) {
   Bytes nibbles;
-  for (const std::uint8_t byte : bytes) { nibbles.push_back(byte >> 4); nibbles.push_back(byte & 15); }
+  for (const std::uint8_t byte : bytes) {
+    nibbles.push_back(byte >> 4);
+    nibbles.push_back(byte & 15);
+  }
   return nibbles;
 }
 
@@ -102,7 +109,8 @@ Result<Account> account_in(Suite suite, const Hash& state_root, const Address& a
   rlp::Reader reader(*value);
   reader.enter_list();
   const Account account{reader.read_u64(), reader.read_u256(), reader.read_fixed<32>(), reader.read_fixed<32>(), true};
-  reader.leave_list(); reader.finish();
+  reader.leave_list();
+  reader.finish();
   if (reader.failed()) return wrong("the leaf of an account is malformed");
   return account;
 }

@@ -116,7 +116,8 @@ Result<Transaction> transaction_in(Suite suite, BytesView leaf) {
   if (!to.empty()) tx.to = Address::of(to);
   tx.value = reader.read_u256();
   tx.input = to_bytes(reader.read_bytes());
-  reader.leave_list(); reader.finish();
+  reader.leave_list();
+  reader.finish();
   if (reader.failed() || (tx.to && to.size() != Address::kSize)) return wrong("the leaf of a transaction is malformed");
   return tx;
 }
@@ -133,7 +134,9 @@ Result<ProvenReceipt> receipt_in(BytesView leaf) {
     reader.leave_list();
     log.data = to_bytes(reader.read_bytes());
   }
-  reader.leave_list(); reader.leave_list(); reader.finish();
+  reader.leave_list();
+  reader.leave_list();
+  reader.finish();
   if (reader.failed()) return wrong("the leaf of a receipt is malformed");
   return receipt;
 }
@@ -163,7 +166,7 @@ Result<ProvenHeader> Members::check(const SignedHeader& signed_header) const {
                  header.number, extra->epoch, config_.epoch, first_number_);
   const Hash hash = hash_of(config_.suite, signed_header.header);
   auto signers = TRY(signers_of(config_, {extra->epoch, signed_header.view, header.number, extra->proposal, hash},
-                            signed_header.signatures));
+                                signed_header.signatures));
   return ProvenHeader{std::move(header), std::move(*extra), hash, std::move(signers)};
 }
 
@@ -184,7 +187,8 @@ Result<ProvenHeader> Members::follow(const EpochEnd& end) {
           std::tie(config_.suite, config_.chain_id, config_.group_id))
     return wrong("block {} names a configuration of another group, or a sealer with a weight that none can have",
                  number);
-  config_ = std::move(*next); first_number_ = number + 1;
+  config_ = std::move(*next);
+  first_number_ = number + 1;
   return last;
 }
 
@@ -199,8 +203,7 @@ Result<Proven> verify(const Genesis& genesis, const Proof& proof) {
     return fail(Code::wrong_genesis, "the proof is of a group with another genesis: {:.400}",
                 genesis_difference(text, proof.genesis));
   Members members(genesis.config);
-  for (const EpochEnd& end : proof.epochs)
-    TRY(members.follow(end));
+  for (const EpochEnd& end : proof.epochs) TRY(members.follow(end));
   auto block = TRY(members.check(proof.block));
   auto fact = TRY(check_claim(genesis.config.suite, block, proof.claim));
   return Proven{members.config(), std::move(block), std::move(fact)};

@@ -4,8 +4,8 @@
 // member (import time, attribute, extra data, and in v0 value, gas and fees) nothing that executes may depend.
 #pragma once
 
-#include "protocol/transactions/tars_native.hpp"
 #include "protocol/transaction.hpp"
+#include "protocol/transactions/tars_native.hpp"
 
 namespace hanse {
 

@@ -41,8 +41,10 @@ class EarlyVotes {
     for (auto& [sender, kept] : senders_)
       for (VoteReceived& vote : std::exchange(kept.votes, {})) {
         const bool is_due = number_of(vote.message) <= last;
-        if (is_due) { kept.bytes -= bytes_of(vote); due.push_back(std::move(vote)); }
-        else kept.votes.push_back(std::move(vote));
+        if (is_due) {
+          kept.bytes -= bytes_of(vote);
+          due.push_back(std::move(vote));
+        } else kept.votes.push_back(std::move(vote));
       }
     std::erase_if(senders_, [](const auto& one) { return one.second.votes.empty(); });
     return due;

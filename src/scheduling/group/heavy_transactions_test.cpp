@@ -14,7 +14,10 @@ constexpr std::uint64_t kGas = 3'000'000'000;
 struct HeavyCluster : Cluster {
   explicit HeavyCluster(TimeMs ms) : Cluster(4), heavy_ms(ms) {
     config().tx_gas_limit = config().block_gas_limit = kGas;
-    for (std::size_t i = 0; i < 4; ++i) { (*this)[i].restored.config = config(); boot(i); }
+    for (std::size_t i = 0; i < 4; ++i) {
+      (*this)[i].restored.config = config();
+      boot(i);
+    }
     tick(20);
   }
   // FISCO BCOS's clients name no limit.

@@ -9,7 +9,10 @@ namespace {
 Cluster three_under_raft(std::size_t observers = 0) {
   Cluster cluster(3, observers);
   choose_consensus(cluster.config().features, ConsensusKind::raft);
-  for (std::size_t i = 0; i < 3 + observers; ++i) { cluster[i].restored.config = cluster.config(); cluster.boot(i); }
+  for (std::size_t i = 0; i < 3 + observers; ++i) {
+    cluster[i].restored.config = cluster.config();
+    cluster.boot(i);
+  }
   cluster.tick(100);
   return cluster;
 }
@@ -18,7 +21,10 @@ TEST(RaftGroup, ABusyLeaderGetsWhatOnlyAFollowerHolds) {
   Cluster cluster = three_under_raft();
   cluster[1].bodies[transfer(0).hash] = transfer(0);
   cluster.hear_of(1, 2, {transfer(0)});
-  for (std::uint64_t i = 1; i <= 50; ++i) { cluster.submit(0, {transfer(i)}); cluster.tick(10); }
+  for (std::uint64_t i = 1; i <= 50; ++i) {
+    cluster.submit(0, {transfer(i)});
+    cluster.tick(10);
+  }
   EXPECT_EQ(cluster[1].core->status().pending, 0u);
   EXPECT_EQ(cluster[1].core->status().view, 1u);
 }
@@ -51,7 +57,10 @@ TEST(RaftGroup, ABlankDiskGivesNoVoteBeforeItHasSeenTheBlocks) {
 TEST(RaftGroup, ALeaderWhoseExecutionHangsGivesWay) {
   Cluster cluster = three_under_raft();
   cluster[0].execution_ms = 1'000'000;
-  for (std::uint64_t i = 1; i <= 2; ++i) { cluster.submit(1, {transfer(i)}); cluster.tick(1'500); }
+  for (std::uint64_t i = 1; i <= 2; ++i) {
+    cluster.submit(1, {transfer(i)});
+    cluster.tick(1'500);
+  }
   EXPECT_EQ(cluster[1].core->status().decided, 2);
 }
 

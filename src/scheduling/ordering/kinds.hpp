@@ -26,15 +26,15 @@ bool is_signed(const Message& message);
 Hash digest_of(const GroupName& group, const Message& message);
 const Proposal* proposal_in(const Message& message);
 
-// A replica's progress. The host uses it to skip verifying the signatures of votes that are no longer needed.
+// A replica's progress. The host uses it to skip verifying the signatures of votes that are obsolete.
 struct Settled {
   Epoch epoch = 0;
   View view = 0;
   BlockNumber decided = 0;
   BlockNumber prepared = 0;  // in that view
 };
-bool is_redundant_vote(const Settled& settled, const Message& message);     // The message can have no effect.
-bool is_stale_vote(const Settled& settled, const Message& message);  // It only shows that its sender may be behind.
+bool is_redundant_vote(const Settled& settled, const Message& message);  // The message can have no effect.
+bool is_stale_vote(const Settled& settled, const Message& message);      // It only shows that its sender may be behind.
 
 // The point from which a replica that lost its log may vote again (quorum_recovery.hpp).
 struct RecoveryPoint {

@@ -52,7 +52,10 @@ Views views_in(const Start& start) {
   for (const Record& record : start.records)
     if (const auto* view = std::get_if<ViewRecord>(&record); view && view->epoch == start.config.epoch)
       out.last = *view;
-  if (out.last && out.last->stated_from) { out.promised = out.last->view; out.reached = *out.last->stated_from; }
+  if (out.last && out.last->stated_from) {
+    out.promised = out.last->view;
+    out.reached = *out.last->stated_from;
+  }
   for (const Record& record : start.records) {
     const auto [epoch, view] = epoch_and_view(record);
     if (epoch == start.config.epoch && view != out.promised) out.reached = std::max(out.reached, view);

@@ -112,7 +112,7 @@ class Replica {
   virtual BlockNumber prepared() const { return decided_.number; }
   // Describes a sealer's fault that this consensus kind does not tolerate, if one was seen.
   virtual std::string misconduct() const { return {}; }
-  virtual std::size_t kept() const = 0;                  // Counts the messages, certificates and proposals in memory.
+  virtual std::size_t kept() const = 0;  // Counts the messages, certificates and proposals in memory.
 
   // Undecided proposals: by hash, and the undecided ancestors of a proposal, nearest first.
   const Proposal* find(const Hash& proposal) const;

@@ -67,20 +67,23 @@ class OneObserver : public testing::Test {
 };
 
 TEST_F(OneObserver, AsksItsNearestSource) {
-  hears(2, 1, 0); hears(3, 1, 0);
+  hears(2, 1, 0);
+  hears(3, 1, 0);
   EXPECT_TRUE(sync_.fetch(0, false).empty());
   hears(1, 1, 10);
   EXPECT_EQ(sync_.fetch(10, false), (Requests{{node(1), 1, 1}}));
 }
 
 TEST_F(OneObserver, AsksTheNextSourceWhenTheNearestIsGone) {
-  hears(2, 1, 0); hears(3, 1, 0);
+  hears(2, 1, 0);
+  hears(3, 1, 0);
   sync_.on_peer(node(1), false);
   EXPECT_EQ(sync_.fetch(20, false), (Requests{{node(2), 1, 1}}));
 }
 
 TEST_F(OneObserver, PassesOverASourceThatStandsStill) {
-  hears(1, 1, 0); hears(2, 1, 0);
+  hears(1, 1, 0);
+  hears(2, 1, 0);
   EXPECT_EQ(sync_.fetch(0, false).size(), 1u);
   sync_.on_decided(1);
   hears(2, 2, 100);
@@ -90,12 +93,14 @@ TEST_F(OneObserver, PassesOverASourceThatStandsStill) {
   hears(2, 3, 2'100);
   EXPECT_EQ(sync_.fetch(2'100, false), (Requests{{node(2), 3, 1}}));  // no longer the second
   sync_.on_decided(3);
-  hears(1, 4, 2'200); hears(2, 4, 2'200);
+  hears(1, 4, 2'200);
+  hears(2, 4, 2'200);
   EXPECT_EQ(sync_.fetch(2'200, false), (Requests{{node(1), 4, 1}}));  // it goes on
 }
 
 TEST_F(OneObserver, WaitsASecondForASlowSource) {
-  hears(1, 1, 0); hears(2, 1, 0);
+  hears(1, 1, 0);
+  hears(2, 1, 0);
   EXPECT_EQ(sync_.fetch(0, false), (Requests{{node(1), 1, 1}}));
   EXPECT_TRUE(sync_.fetch(999, false).empty());
   EXPECT_EQ(sync_.fetch(1'000, false), (Requests{{node(2), 1, 1}}));

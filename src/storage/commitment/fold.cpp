@@ -79,7 +79,8 @@ TrieUpdate::~TrieUpdate() {
 }
 
 const Hash* TrieUpdate::add(const Owner& owner, const Hash& root, std::span<const LeafChange> changes, Merge merge) {
-  owner_ = owner; merge_ = std::move(merge);
+  owner_ = owner;
+  merge_ = std::move(merge);
   const Hash& empty = proof::empty_root(trie_.suite);
   const NodeKey key(owner);
   Draft draft{.layout = RowLayout(true)};
@@ -93,7 +94,8 @@ const Hash* TrieUpdate::add(const Owner& owner, const Hash& root, std::span<cons
 }
 
 BytesView TrieUpdate::add_part(const Owner& owner, BytesView nibbles, std::span<const LeafChange> leaves) {
-  owner_ = owner; merge_ = {};
+  owner_ = owner;
+  merge_ = {};
   std::ranges::copy(nibbles, nibbles_.begin());
   Child part;
   fold(part, nibbles.size(), leaves);
@@ -112,7 +114,10 @@ Result<void> TrieUpdate::finish() {
 bool TrieUpdate::load(BytesView key, const std::uint8_t* hash, Draft& draft) {
   if (error_) return false;
   auto node = trie_.node(key, hash);
-  if (!node) { error_ = node.error(); return false; }
+  if (!node) {
+    error_ = node.error();
+    return false;
+  }
   draft.was = std::move(*node);
   return draft.layout.read(*draft.was);
 }
@@ -168,7 +173,12 @@ void TrieUpdate::fold(Child& at, std::size_t depth, Changes changes) {
 void TrieUpdate::fold_leaf(Child& at, const LeafChange& change) {
   at.value = merge_ ? merge_(change, at.value) : change.value;
   if (at.value.empty()) at = {};
-  else { at.kind = Child::leaf; at.item = {}; at.key = change.key; at.hash = change.path.bytes.data(); }
+  else {
+    at.kind = Child::leaf;
+    at.item = {};
+    at.key = change.key;
+    at.hash = change.path.bytes.data();
+  }
 }
 
 // `pushed_down` stood where the branch is put, and becomes its child.
@@ -244,7 +254,8 @@ std::pair<const Node*, int> TrieUpdate::write(BytesView key, Draft& draft, std::
   std::uint8_t *item = is_top ? rlp : put_list_head(rlp, items), *tail = rlp + size;
   std::size_t next = 0;
   const auto copy_up_to = [&](std::size_t end) {
-    item = put_bytes(item, old.items(next, end)); tail = put_bytes(tail, old.tails(next, end));
+    item = put_bytes(item, old.items(next, end));
+    tail = put_bytes(tail, old.tails(next, end));
     next = end + 1;
   };
   int below = -1;
@@ -257,18 +268,36 @@ std::pair<const Node*, int> TrieUpdate::write(BytesView key, Draft& draft, std::
   }
   copy_up_to(old.count());
   if (is_top) plan_.copy(rlp + 1, below, node->hash.bytes.data());
-  else { *item = kEmptyItem; plan_.hash({rlp, size}, below + 1, node->hash.bytes.data()); }
+  else {
+    *item = kEmptyItem;
+    plan_.hash({rlp, size}, below + 1, node->hash.bytes.data());
+  }
   return {node, below + 1};
 }
 
 // Answers the height after which the item is complete.
 int TrieUpdate::write_item(const Child& child, BytesView leaf_node, std::uint8_t* out) {
-  if (child.kind == Child::none) { *out = kEmptyItem; return -1; }
-  if (!child.item.empty()) { put_bytes(out, child.item); return -1; }
-  if (child.kind == Child::leaf && leaf_node.size() < Hash::kSize) { put_bytes(out, leaf_node); return -1; }
+  if (child.kind == Child::none) {
+    *out = kEmptyItem;
+    return -1;
+  }
+  if (!child.item.empty()) {
+    put_bytes(out, child.item);
+    return -1;
+  }
+  if (child.kind == Child::leaf && leaf_node.size() < Hash::kSize) {
+    put_bytes(out, leaf_node);
+    return -1;
+  }
   *out++ = kHashItem;
-  if (child.kind == Child::leaf) { plan_.hash(leaf_node, 0, out); return 0; }
-  if (child.key.empty()) { plan_.copy(child.hash, child.height, out); return child.height; }
+  if (child.kind == Child::leaf) {
+    plan_.hash(leaf_node, 0, out);
+    return 0;
+  }
+  if (child.key.empty()) {
+    plan_.copy(child.hash, child.height, out);
+    return child.height;
+  }
   const auto extension = plan_.extension(child.key);
   plan_.copy(child.hash, child.height, extension.last(Hash::kSize).data());
   plan_.hash(extension, child.height + 1, out);

@@ -89,15 +89,19 @@ void HashPlan::run() {
     std::array<std::size_t, 9> next{};
     for (const auto& [node, hole] : height.nodes) ++next[size_class(node) + 1];
     for (std::size_t i = 1; i < next.size(); ++i) next[i] += next[i - 1];
-    messages.resize(next.back()); holes.resize(next.back()); digests.resize(next.back());
+    messages.resize(next.back());
+    holes.resize(next.back());
+    digests.resize(next.back());
     for (const auto& [node, hole] : height.nodes) {
       const std::size_t place = next[size_class(node)]++;
-      messages[place] = node; holes[place] = hole;
+      messages[place] = node;
+      holes[place] = hole;
     }
     hash_each(suite_, messages, digests);
     for (std::size_t i = 0; i < digests.size(); ++i) std::memcpy(holes[i], digests[i].bytes.data(), Hash::kSize);
     for (const auto& [from, into] : height.copies) std::memcpy(into, from, Hash::kSize);
-    height.nodes.clear(); height.copies.clear();
+    height.nodes.clear();
+    height.copies.clear();
   }
 }
 

@@ -67,7 +67,8 @@ class ListTrie {
       *out++ = count == 0 ? kEmptyItem : kHashItem;
       if (count == 0) continue;
       height = std::max(height, 1 + write(rest.first(count), depth + 1, out));
-      rest = rest.subspan(count); out += Hash::kSize;
+      rest = rest.subspan(count);
+      out += Hash::kSize;
     }
     return planned(leaves, node, height, into);
   }
@@ -100,8 +101,12 @@ Messages transaction_leaves(std::span<const Transaction* const> transactions) {
   Messages leaves;
   std::size_t bytes = 0;
   for (const Transaction* tx : transactions) bytes += tx->encoded.size();
-  leaves.bytes.reserve(bytes); leaves.ends.reserve(transactions.size());
-  for (const Transaction* tx : transactions) { append_transaction_leaf(leaves.bytes, *tx); leaves.end_one(); }
+  leaves.bytes.reserve(bytes);
+  leaves.ends.reserve(transactions.size());
+  for (const Transaction* tx : transactions) {
+    append_transaction_leaf(leaves.bytes, *tx);
+    leaves.end_one();
+  }
   return leaves;
 }
 

@@ -17,7 +17,10 @@ NodeKey::NodeKey(const Owner& owner) : NodeKey(owner, {}) { bytes_[size_ - 1] = 
 NodeKey::NodeKey(const Owner& owner, BytesView nibbles) {
   bytes_[size_++] = kNodeTag;
   bytes_[size_++] = owner ? 1 : 0;
-  if (owner) { put_bytes(&bytes_[size_], *owner); size_ += Address::kSize; }
+  if (owner) {
+    put_bytes(&bytes_[size_], *owner);
+    size_ += Address::kSize;
+  }
   for (std::size_t i = 0; i < nibbles.size(); i += 2)
     bytes_[size_++] = static_cast<std::uint8_t>(nibbles[i] << 4 | (i + 1 < nibbles.size() ? nibbles[i + 1] : 0));
   bytes_[size_++] = static_cast<std::uint8_t>(nibbles.size());

@@ -67,7 +67,7 @@ class Node {
   bool has_one_owner() const { return owners_.load(std::memory_order_acquire) == 1; }
   std::size_t lines() const { return lines_for(key_size_, row_size_); }
 
-  BytesView rlp() const;                // of a branch
+  BytesView rlp() const;  // of a branch
   // Decodes the children; a top node has only the first. Returns false if the row is malformed.
   bool read(Children& children) const;
 

@@ -93,15 +93,19 @@ void NodeCache::insert(const TrieDiff::Written& written, Replaced& replaced) {
 
 NodeCache::Entry NodeCache::entry_for(const TrieDiff::Written& written) {
   const std::size_t lines = written.node->lines();
-  nodes_bytes_ += bytes_of(lines); unsaved_bytes_ += bytes_of(lines);
+  nodes_bytes_ += bytes_of(lines);
+  unsaved_bytes_ += bytes_of(lines);
   return {written.key_hash, written.node, static_cast<std::uint32_t>(lines), next_save_};
 }
 
 void NodeCache::replace(const Entry& entry, Entry next, Replaced& replaced) {
   const std::size_t bytes = bytes_of(entry.lines);
-  nodes_bytes_ -= bytes; replaced.bytes += bytes;
+  nodes_bytes_ -= bytes;
+  replaced.bytes += bytes;
   if (entry.save == next_save_) unsaved_bytes_ -= bytes;
-  std::swap(entry.node, next.node); std::swap(entry.lines, next.lines); std::swap(entry.save, next.save);
+  std::swap(entry.node, next.node);
+  std::swap(entry.lines, next.lines);
+  std::swap(entry.save, next.save);
   replaced.entries.push_back(std::move(next));
 }
 
@@ -113,7 +117,8 @@ std::vector<NodePtr> NodeCache::take_unsaved() {
   std::vector<NodePtr> nodes;
   nodes.reserve(unsaved.size());
   for (const auto& [key, node] : unsaved) nodes.emplace_back(node);
-  ++next_save_; unsaved_bytes_ = 0;
+  ++next_save_;
+  unsaved_bytes_ = 0;
   return nodes;
 }
 
@@ -126,7 +131,10 @@ void NodeCache::trim() {
       trail_bytes_ -= trail_.front().bytes;
       forgotten.push_back(std::move(trail_.front()));
     }
-    if (nodes_bytes_ > nodes_bytes_max_ && nodes_bytes_ != unsaved_bytes_) { evict(next_save_ - 1); evict(next_save_); }
+    if (nodes_bytes_ > nodes_bytes_max_ && nodes_bytes_ != unsaved_bytes_) {
+      evict(next_save_ - 1);
+      evict(next_save_);
+    }
   }
   SpareNodes spare;
   for (Replaced& replaced : forgotten)

@@ -17,7 +17,10 @@ using Entries = std::map<Bytes, Bytes>;  // keys as nibbles
 
 inline Bytes nibbles_of(BytesView key) {
   Bytes nibbles;
-  for (const std::uint8_t byte : key) { nibbles.push_back(byte >> 4); nibbles.push_back(byte & 15); }
+  for (const std::uint8_t byte : key) {
+    nibbles.push_back(byte >> 4);
+    nibbles.push_back(byte & 15);
+  }
   return nibbles;
 }
 
@@ -39,9 +42,11 @@ inline Bytes node_of(Suite suite, Entries::const_iterator first, Entries::const_
   const auto shared =
       static_cast<std::size_t>(std::ranges::mismatch(first->first, std::prev(end)->first).in1 - first->first.begin());
   if (std::next(first) == end) {
-    put_path(items, BytesView(first->first).subspan(depth), 2); rlp::put_bytes(items, first->second);
+    put_path(items, BytesView(first->first).subspan(depth), 2);
+    rlp::put_bytes(items, first->second);
   } else if (shared > depth) {
-    put_path(items, BytesView(first->first).subspan(depth, shared - depth), 0); put_child(first, end, shared);
+    put_path(items, BytesView(first->first).subspan(depth, shared - depth), 0);
+    put_child(first, end, shared);
   } else {
     for (int x = 0; x <= 16; ++x) {
       const auto next = std::find_if(first, end, [&](const auto& entry) { return entry.first[depth] > x; });
@@ -76,7 +81,8 @@ inline Hash state_root(Suite suite, const std::map<Bytes, Bytes>& rows) {
   for (const auto& [address, account] : accounts) {
     if (account.nonce == 0 && account.balance.is_zero() && !account.code_hash && !slots.contains(address)) continue;
     Bytes items;
-    rlp::put_uint(items, account.nonce); rlp::put_uint(items, account.balance);
+    rlp::put_uint(items, account.nonce);
+    rlp::put_uint(items, account.balance);
     rlp::put_bytes(items, root_of(suite, slots[address]));
     rlp::put_bytes(items, account.code_hash.value_or(hash_of_nothing(suite)));
     rlp::put_list(leaves[nibbles_of(hash_of(suite, address))], items);

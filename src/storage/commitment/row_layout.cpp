@@ -33,10 +33,12 @@ RowLayout::RowLayout(bool is_top)
       items_{0, 1, 2, 3, 4, 5, 6, 7, 8, 9, 10, 11, 12, 13, 14, 15, 16} {}
 
 bool RowLayout::read(const Node& node) {
-  row_ = node.row().data(); count_ = node.is_top() ? 1 : 16;
+  row_ = node.row().data();
+  count_ = node.is_top() ? 1 : 16;
   Cursor rest{node.row()};
   const std::size_t size = rest.number(2);
-  leaves = static_cast<unsigned>(rest.number(2)); extended = static_cast<unsigned>(rest.number(2));
+  leaves = static_cast<unsigned>(rest.number(2));
+  extended = static_cast<unsigned>(rest.number(2));
   rest.take(size);
   if (!rest.is_good) return false;
   const std::size_t end = kRowHeadSize + size;
@@ -45,10 +47,12 @@ bool RowLayout::read(const Node& node) {
   for (std::size_t x = 0; x < count_; ++x) {
     if (at >= end) return false;
     const std::size_t item_size = kItemSizes[row_[at]];
-    there |= unsigned{item_size != 1} << x; hashed |= unsigned{item_size == kHashItemSize} << x;
+    there |= unsigned{item_size != 1} << x;
+    hashed |= unsigned{item_size == kHashItemSize} << x;
     items_[x] = static_cast<std::uint32_t>(std::exchange(at, at + item_size));
   }
-  items_[count_] = static_cast<std::uint32_t>(at); present = there;
+  items_[count_] = static_cast<std::uint32_t>(at);
+  present = there;
   if (at > end || ((leaves | extended) & ~there) != 0 || (there & ~hashed & ~leaves) != 0) return false;
 
   std::array<std::uint32_t, 16> sizes{};

@@ -37,7 +37,10 @@ struct Cursor {
   bool is_good = true;
 
   BytesView take(std::size_t size) {
-    if (size > rest.size()) { is_good = false; return rest = {}; }
+    if (size > rest.size()) {
+      is_good = false;
+      return rest = {};
+    }
     return std::exchange(rest, rest.subspan(size)).first(size);
   }
   std::size_t number(std::size_t size) {

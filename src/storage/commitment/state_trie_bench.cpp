@@ -27,7 +27,8 @@ void change_accounts(benchmark::State& bench) {
   const auto add = [&](const state::StateDiff& block) {
     const TrieDiffPtr diff = commit(trie, block).value();
     trie.root = diff->root;
-    cache.add(*diff); cache.trim();
+    cache.add(*diff);
+    cache.trim();
   };
   add(block_of(all, 1));
   Prng prng(1);

@@ -81,14 +81,18 @@ TEST(StateTrie, ReadsTheNodesOfAChangeLevelByLevel) {
   }
   std::size_t alone = 0, together = 0;
   Trie counted = tries.trie;
-  counted.find = [&](BytesView key, const Hash& hash) { ++alone; return tries.trie.find(key, hash); };
+  counted.find = [&](BytesView key, const Hash& hash) {
+    ++alone;
+    return tries.trie.find(key, hash);
+  };
   const Hash root = commit(counted, changes).value()->root;
   EXPECT_GT(std::exchange(alone, 0), 200u);
 
   const ReadRows read = [&](std::span<const Bytes> wanted) {
     std::vector<std::optional<Bytes>> rows;
     for (const Bytes& key : wanted) rows.emplace_back(tries.rows.at(key));
-    ++together; return rows;
+    ++together;
+    return rows;
   };
   const auto rows = [&] { return keys; };
   EXPECT_EQ(commit(with_read_ahead(counted, rows, read), changes).value()->root, root);
@@ -124,7 +128,8 @@ TEST(StateTrie, GoesForwardAndBackByTheKeysThatChanged) {
   RandomState random(7, 40);
   StoredTries early, late;
   const state::StateDiff first = random.next_block(80);
-  early.add(first); late.add(first);
+  early.add(first);
+  late.add(first);
   const state::MapState early_state = random.state;
   std::vector<Bytes> keys;
   for (int block = 0; block < 10; ++block) ASSERT_TRUE(split_keys(late.add(random.next_block(9))->keys, keys));
@@ -145,13 +150,15 @@ TEST(NodeCache, EvictsOnlyWhatIsSavedAndRemembersWhatWasJustReplaced) {
   StoredTries tries;
   NodeCache cache(16u << 10);
   const TrieDiffPtr first = tries.add(random.next_block(2'000));
-  cache.add(*first); cache.trim();
+  cache.add(*first);
+  cache.trim();
   ASSERT_TRUE(cache.must_save());
   for (const auto& [node, key_hash, was] : first->nodes) ASSERT_TRUE(cache.find(node->key(), node->hash));
   EXPECT_EQ(cache.take_unsaved().size(), first->nodes.size());
   cache.trim();
   EXPECT_LE(cache.bytes(), 16u << 10);
-  cache.add(*tries.add({{to_bytes(state::account_key({})), tars::encode(state::Account{1})}})); cache.trim();
+  cache.add(*tries.add({{to_bytes(state::account_key({})), tars::encode(state::Account{1})}}));
+  cache.trim();
   EXPECT_TRUE(cache.find(NodeKey({}), first->root));
   EXPECT_TRUE(cache.find(NodeKey({}), tries.trie.root));
 }
@@ -167,7 +174,9 @@ TEST(NodeCache, ReusesTheMemoryOfReplacedNodesThatNobodyHolds) {
     const TrieDiffPtr second = commit(trie.after(first), random.next_block(30)).value();
     ASSERT_EQ(second->root, random.root()) << block;
     trie.root = second->root;
-    cache.add(*first); cache.add(*second); cache.trim();
+    cache.add(*first);
+    cache.add(*second);
+    cache.trim();
     held.emplace_back(first->nodes.back().node, to_bytes(first->nodes.back().node->row()));
     SpareNodes spare = cache.take_spare();
     spare_max = std::max(spare_max, spare.bytes());
@@ -198,7 +207,8 @@ TEST(NodeCache, ReadersThatAreBehindSeeWholeNodesWhileBlocksAreAdded) {
   });
   for (int block = 0; block < 1'000; ++block) {
     const TrieDiffPtr diff = commit(trie, random.next_block(30)).value();
-    cache.add(*diff); cache.trim();
+    cache.add(*diff);
+    cache.trim();
     const std::lock_guard lock(mutex);
     roots.push_back(trie.root = diff->root);
   }
@@ -214,7 +224,10 @@ TEST(SpareNodes, GivesTheMemoryOfANodeWithAsManyLines) {
   EXPECT_NE(spare.make(key, 300).get(), address);
   EXPECT_EQ(spare.make(key, 190).get(), address);
   EXPECT_EQ(spare.bytes(), 0u);
-  for (int i = 0; i < 10; ++i) { spare.add(Node::make(key, 0), 1); spare.add(Node::make(key, 50), 2); }
+  for (int i = 0; i < 10; ++i) {
+    spare.add(Node::make(key, 0), 1);
+    spare.add(Node::make(key, 50), 2);
+  }
   spare.shrink_to(15 * kLineBytes);
   EXPECT_EQ(spare.bytes(), 15 * kLineBytes);
 }
@@ -239,7 +252,10 @@ TEST(ListTrie, HasTheReferencesRootAndProvesEachItem) {
 }
 
 struct TriePart : testing::Test {
-  TriePart() { tries.add(random.next_block(900)); tries.add(random.next_block(900)); }
+  TriePart() {
+    tries.add(random.next_block(900));
+    tries.add(random.next_block(900));
+  }
   // Shows each part of the state with what was wanted.
   void each_part(std::size_t bytes, const auto& visit) {
     for (std::vector wanted{whole_trie({}, tries.trie.root)}; !wanted.empty();) {
@@ -265,7 +281,8 @@ TEST_F(TriePart, AllTogetherAreTheState) {
     });
     for (const Address& address : marked) {
       state::Account account = copy.account(address);
-      account.is_restricted = true; copy.put(address, account);
+      account.is_restricted = true;
+      copy.put(address, account);
     }
     std::erase_if(random.state.rows, [](const auto& row) { return row.first[0] == 'c'; });
     EXPECT_EQ(copy.rows, random.state.rows) << bytes;
@@ -282,7 +299,8 @@ TEST_F(TriePart, WithAnyByteWrongOrMissingOrTwiceIsRefused) {
         EXPECT_FALSE(check_part(Suite::standard, wanted, changed)) << at;
       }
       Part cut = part, twice = part;
-      (cut.*member).pop_back(); append(twice.*member, part.*member);
+      (cut.*member).pop_back();
+      append(twice.*member, part.*member);
       EXPECT_FALSE(check_part(Suite::standard, wanted, cut));
       EXPECT_FALSE(check_part(Suite::standard, wanted, twice));
     }

@@ -19,7 +19,10 @@ class TrieDiff {
   };
 
   ~TrieDiff() {
-    for (const Written& written : nodes) { fetch(written.node.get()); fetch(written.was.get()); }
+    for (const Written& written : nodes) {
+      fetch(written.node.get());
+      fetch(written.was.get());
+    }
   }
 
   void index() { index_.make(nodes); }  // Call this once `nodes` is complete.

@@ -46,11 +46,15 @@ class LeafReader {
  private:
   Result<bool> add_leaf(const Child& leaf) {
     append_sized(leaves, leaf.key);
-    if (rows_ == nullptr) { append_sized(leaves, leaf.value); return true; }
+    if (rows_ == nullptr) {
+      append_sized(leaves, leaf.value);
+      return true;
+    }
     const auto row = leaf.key[0] == kMarkTag ? std::optional(to_bytes(kMarkValue)) : rows_->get(leaf.key);
     if (!row) return pass(row);
     if (!*row) return fail(Code::corrupt, "the state lacks a row that its trie has");
-    append_sized(leaves, **row); return true;
+    append_sized(leaves, **row);
+    return true;
   }
 
   Descent& descent_;
@@ -109,7 +113,8 @@ Result<CheckedPart> check_leaves(Suite suite, const WantedPart& wanted, BytesVie
   CheckedPart checked;
   for (const auto& [path, key, value] : leaves) {
     if (!owner) add_account(Address::of(key), AccountLeaf::of(value), checked);
-    else if (!is_rows_trie(owner)) checked.rows.put(state::slot_key(*owner, Hash::of(key)), U256::from_be(value).to_be());
+    else if (!is_rows_trie(owner))
+      checked.rows.put(state::slot_key(*owner, Hash::of(key)), U256::from_be(value).to_be());
     else if (key[0] == kMarkTag) checked.marked.push_back(Address::of(key.subspan(1)));
     else checked.rows.put(key, value);
   }
@@ -131,7 +136,12 @@ Result<CheckedPart> check_branch(Suite suite, const WantedPart& wanted, const Pa
   for (reader.enter_list(); reader.more(); ++name.nibbles.back()) {
     const std::uint8_t* const begin = reader.position();
     if (!reader.next_is_list()) reader.read_bytes();
-    else { reader.enter_list(); reader.read_bytes(); reader.read_bytes(); reader.leave_list(); }
+    else {
+      reader.enter_list();
+      reader.read_bytes();
+      reader.read_bytes();
+      reader.leave_list();
+    }
     if (reader.position() > begin + 1) checked.below.push_back({name, {begin, reader.position()}});
   }
   if (reader.failed() || name.nibbles.back() != 17) return wrong("shows another node as its branch");

@@ -25,7 +25,8 @@ Bytes random_bytes(std::uint64_t seed, std::size_t size) {
 }
 Bytes account_key(std::uint64_t number) {
   Bytes key = random_bytes(number, 21);
-  key[0] = 0x61; return key;
+  key[0] = 0x61;
+  return key;
 }
 
 // Of each block 1,000 accounts, and as many transactions in rows of sixteen.

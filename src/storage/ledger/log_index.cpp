@@ -113,8 +113,7 @@ Result<void> LogIndexer::count(const LedgerView& view) {
 }
 
 Result<std::optional<kv::WriteBatch>> LogIndexer::next(const LedgerView& view) {
-  if (!is_full_)
-    TRY(count(view));
+  if (!is_full_) TRY(count(view));
   if (!is_full_) return std::nullopt;
   const LogSection section{blocks_.front(), blocks_.back()};
   std::vector<std::uint64_t> words;
@@ -173,8 +172,7 @@ Result<std::optional<std::vector<BlockNumber>>> blocks_with(const kv::Snapshot& 
     return {};
   };
   TRY(narrow(query.addresses, 0));
-  for (std::size_t i = 0; i < query.topics.size(); ++i)
-    TRY(narrow(query.topics[i], i + 1));
+  for (std::size_t i = 0; i < query.topics.size(); ++i) TRY(narrow(query.topics[i], i + 1));
   return blocks;
 }
 

@@ -21,8 +21,7 @@ Result<void> take(Result<proof::Nodes> nodes, proof::Nodes& into) {
 }
 
 Result<void> prove(const commitment::Trie& tries, const state::StateReader&, proof::AccountClaim& claim) {
-  for (auto& [slot, nodes] : claim.slots)
-    TRY(take(commitment::storage_proof(tries, claim.address, slot), nodes));
+  for (auto& [slot, nodes] : claim.slots) TRY(take(commitment::storage_proof(tries, claim.address, slot), nodes));
   return take(commitment::account_proof(tries, claim.address), claim.nodes);
 }
 

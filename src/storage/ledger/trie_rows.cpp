@@ -65,7 +65,8 @@ Result<void> TrieRows::restore(const LedgerView& view) {
   const auto saved = TRY(saved_in(view));
   if (!saved) return {};
   const auto tries = TRY(rebuilt_tries(view, view.head().number, view));
-  saved_ = saved; root_ = tries.root;
+  saved_ = saved;
+  root_ = tries.root;
   for (const commitment::TrieDiffPtr& diff : tries.diffs) {
     unsaved_changes_ =
         diff->key_count + kChangesForABlock * static_cast<std::size_t>(view.head().number - saved_->number);
@@ -78,7 +79,10 @@ Result<void> TrieRows::restore(const LedgerView& view) {
 void TrieRows::add(kv::WriteBatch& batch, BlockNumber number, const commitment::TrieDiff& diff,
                    BytesView earlier_keys) {
   Bytes row = to_bytes(diff.root);
-  if (saved_) { append(row, earlier_keys); append(row, diff.keys); }  // the first tries are saved at once
+  if (saved_) {
+    append(row, earlier_keys);
+    append(row, diff.keys);
+  }  // the first tries are saved at once
   batch.put(key_of(Tag::trie_changes, number), row);
   root_ = diff.root;
   unsaved_changes_ += diff.key_count + kChangesForABlock;

@@ -28,7 +28,7 @@ struct Account {
   U256 balance;
   std::uint64_t nonce = 0;
   std::optional<Hash> code_hash;      // none: no code
-  bool is_restricted = false;         // rows of the state restrict what it sends or who calls it; no rule of this module
+  bool is_restricted = false;  // rows of the state restrict what it sends or who calls it; no rule of this module
   bool operator==(const Account&) const = default;
   static void fields(auto& self, auto&& field) {
     field(1, self.balance), field(2, self.nonce), field(3, self.code_hash), field(4, self.is_restricted);

@@ -22,8 +22,11 @@ void keep_alive(int descriptor) {
   const auto set = [descriptor](int level, int name, int value) {
     ::setsockopt(descriptor, level, name, &value, sizeof value);
   };
-  set(IPPROTO_TCP, TCP_NODELAY, 1); set(SOL_SOCKET, SO_KEEPALIVE, 1);
-  set(IPPROTO_TCP, TCP_KEEPIDLE, 10); set(IPPROTO_TCP, TCP_KEEPINTVL, 5); set(IPPROTO_TCP, TCP_USER_TIMEOUT, 30'000);
+  set(IPPROTO_TCP, TCP_NODELAY, 1);
+  set(SOL_SOCKET, SO_KEEPALIVE, 1);
+  set(IPPROTO_TCP, TCP_KEEPIDLE, 10);
+  set(IPPROTO_TCP, TCP_KEEPINTVL, 5);
+  set(IPPROTO_TCP, TCP_USER_TIMEOUT, 30'000);
 }
 
 }  // namespace
@@ -48,8 +51,12 @@ GrpcConnection::GrpcConnection(IoLoop& loop, TlsRole role, std::shared_ptr<GrpcS
 
 GrpcConnection::~GrpcConnection() {
   for (const auto& [id, stream] : streams_) stream->connection_ = nullptr;
-  for (const auto& [id, stream] : streams_)
-    { stream->on_message = {}; stream->on_half_close = {}; stream->on_drained = {}; stream->on_end = {}; }
+  for (const auto& [id, stream] : streams_) {
+    stream->on_message = {};
+    stream->on_half_close = {};
+    stream->on_drained = {};
+    stream->on_end = {};
+  }
   nghttp2_session_del(session_);
   shared_->connections.erase(this);
 }
@@ -84,7 +91,10 @@ void GrpcConnection::read() {
     if (self->is_closed_) return;
     if (error || self->shared_->has_stopped) return self->close("the connection was closed");
     const auto taken = self->take(BytesView(self->received_).first(count));
-    if (!taken) { self->flush(); return self->close(taken.error().text); }
+    if (!taken) {
+      self->flush();
+      return self->close(taken.error().text);
+    }
     if (!self->is_watching_ && self->incoming_bytes_ > 0) self->watch();
     self->flush_soon();
     self->read();
@@ -96,7 +106,10 @@ Result<void> GrpcConnection::take(BytesView received) {
   tls_->feed(received);
   for (std::array<std::uint8_t, kRecordBytes> record;;) {
     const auto count = TRY(tls_->read(record));
-    if (!is_ready_ && tls_->is_established()) { is_ready_ = true; peer_ = std::make_shared<TlsPeer>(tls_->peer()); }
+    if (!is_ready_ && tls_->is_established()) {
+      is_ready_ = true;
+      peer_ = std::make_shared<TlsPeer>(tls_->peer());
+    }
     if (tls_->out().size() > 2 * kWriteBytes) return fail(Code::too_large, "the other side does not read");
     if (count == 0) return {};
     TRY(take_plain(BytesView(record).first(count)));
@@ -119,7 +132,8 @@ void GrpcConnection::flush_soon() {
 
 void GrpcConnection::flush() {
   if (is_closed_ || is_writing_ || !socket_.is_open()) return;
-  plain_.clear(); sending_.clear();
+  plain_.clear();
+  sending_.clear();
   while (is_ready_ && plain_.size() < kWriteBytes) {
     const std::uint8_t* data = nullptr;
     const ssize_t count = nghttp2_session_mem_send(session_, &data);

@@ -135,7 +135,9 @@ GrpcStreamPtr GrpcConnection::open(const std::string& path, std::optional<std::c
 
 GrpcStreamPtr GrpcConnection::add(std::int32_t id) {
   auto stream = std::make_shared<GrpcStream>();
-  stream->connection_ = this; stream->id_ = id; stream->peer_ = peer_;
+  stream->connection_ = this;
+  stream->id_ = id;
+  stream->peer_ = peer_;
   return streams_[id] = stream;
 }
 
@@ -145,7 +147,8 @@ GrpcStreamPtr GrpcConnection::find(std::int32_t id) const {
 }
 
 std::string GrpcConnection::take_incoming(GrpcStream& stream) {
-  shared_->incoming_bytes -= stream.in_.size(); incoming_bytes_ -= stream.in_.size();
+  shared_->incoming_bytes -= stream.in_.size();
+  incoming_bytes_ -= stream.in_.size();
   if (is_server_) stream.deadline_.reset();
   return std::exchange(stream.in_, {});
 }
@@ -157,9 +160,13 @@ void GrpcConnection::end(GrpcStream& stream, const GrpcStatus& otherwise) {
   take_incoming(stream);
   unread_bytes_ -= stream.queued_bytes();
   stream.connection_ = nullptr;
-  stream.out_.clear(); stream.out_.shrink_to_fit(); stream.out_sent_ = 0;
+  stream.out_.clear();
+  stream.out_.shrink_to_fit();
+  stream.out_sent_ = 0;
   if (const auto on_end = std::exchange(stream.on_end, {})) on_end(stream.final_status_.value_or(otherwise));
-  stream.on_message = {}; stream.on_half_close = {}; stream.on_drained = {};
+  stream.on_message = {};
+  stream.on_half_close = {};
+  stream.on_drained = {};
 }
 
 void GrpcConnection::on_header(GrpcStream& stream, std::string_view name, std::string_view value) const {
@@ -173,7 +180,10 @@ void GrpcConnection::on_header(GrpcStream& stream, std::string_view name, std::s
   auto code = static_cast<std::uint8_t>(GrpcCode::unknown);
   if (name == "grpc-message") stream.final_status_->message = percent_decode(value);
   else if (is_details) stream.final_status_->details = from_base64(value).value_or("");
-  else { std::from_chars(value.begin(), value.end(), code); stream.final_status_->code = static_cast<GrpcCode>(code); }
+  else {
+    std::from_chars(value.begin(), value.end(), code);
+    stream.final_status_->code = static_cast<GrpcCode>(code);
+  }
 }
 
 void GrpcConnection::on_frame(const nghttp2_frame& frame) {
@@ -200,8 +210,10 @@ void GrpcConnection::on_data(GrpcStream& stream, std::string_view data) {
   };
   const auto take_up_to = [&](std::size_t size) {
     const std::string_view part = data.substr(0, size - std::min(size, stream.in_.size()));
-    stream.in_.append(part); data.remove_prefix(part.size());
-    shared_->incoming_bytes += part.size(); incoming_bytes_ += part.size();
+    stream.in_.append(part);
+    data.remove_prefix(part.size());
+    shared_->incoming_bytes += part.size();
+    incoming_bytes_ += part.size();
     return stream.in_.size() >= size;
   };
   while (is_server_ ? stream.is_open() : !stream.is_cancelled_) {
@@ -226,9 +238,11 @@ void GrpcConnection::on_data(GrpcStream& stream, std::string_view data) {
 ssize_t GrpcConnection::give_data(GrpcStream& stream, std::span<std::uint8_t> into, std::uint32_t& flags) {
   const std::size_t count = std::min(into.size(), stream.queued_bytes());
   std::memcpy(into.data(), stream.out_.data() + stream.out_sent_, count);
-  stream.out_sent_ += count; unread_bytes_ -= count;
+  stream.out_sent_ += count;
+  unread_bytes_ -= count;
   if (stream.queued_bytes() > 0) return static_cast<ssize_t>(count);
-  stream.out_.clear(); stream.out_sent_ = 0;
+  stream.out_.clear();
+  stream.out_sent_ = 0;
   if (stream.out_.capacity() > kKeptBytesMax) stream.out_.shrink_to_fit();
   if (!stream.last_status_) {
     if (count > 0 && stream.on_drained) drained_.push_back(find(stream.id_));

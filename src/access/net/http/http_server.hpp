@@ -13,8 +13,8 @@
 
 #include "access/net/http/http_message.hpp"
 #include "access/net/http/http_parse.hpp"
-#include "access/net/io.hpp"
 #include "access/net/http/origin_policy.hpp"
+#include "access/net/io.hpp"
 #include "access/net/tls/tls.hpp"
 #include "access/net/websocket/web_socket.hpp"
 #include "base/result.hpp"

@@ -19,8 +19,8 @@
 #include <optional>
 #include <string>
 
-#include "access/net/link/frame.hpp"
 #include "access/net/io.hpp"
+#include "access/net/link/frame.hpp"
 #include "access/net/tls/tls.hpp"
 
 namespace hanse::net {

@@ -15,7 +15,11 @@ using Protocols = std::vector<std::string>;
 using Context = std::shared_ptr<const TlsContext>;
 
 struct Tlcp : testing::Test {
-  Tlcp() { files.issue("a"); files.issue("b"); files.issue_client("sdk"); }
+  Tlcp() {
+    files.issue("a");
+    files.issue("b");
+    files.issue_client("sdk");
+  }
 
   Result<Context> read(const std::string& name, const Protocols& protocols, TlsPeers peers = TlsPeers::nodes) const {
     return TlsContext::from_files(files.path("ca.crt"), files.path(name + ".crt"), files.path(name + ".key"), peers, {},

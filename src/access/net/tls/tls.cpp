@@ -173,7 +173,8 @@ std::vector<Hash> TlsContext::certificate_hashes() const {
 
 Result<void> TlsContext::check_own_certificate() const {
   for (const Offer& offer : offers_)
-    if (const TlsVerifyResult verdict = judge_own(*trust_, *own_, offer.protocol, TlsTrust::Time::counts); !verdict.good())
+    if (const TlsVerifyResult verdict = judge_own(*trust_, *own_, offer.protocol, TlsTrust::Time::counts);
+        !verdict.good())
       return std::unexpected(verdict.explain());
   return {};
 }

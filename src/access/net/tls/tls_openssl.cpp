@@ -44,8 +44,9 @@ int on_verified(int good, X509_STORE_CTX* check) {
   const auto* ssl = static_cast<SSL*>(X509_STORE_CTX_get_ex_data(check, SSL_get_ex_data_X509_STORE_CTX_idx()));
   auto& pipe = *static_cast<TlsPipe*>(SSL_get_app_data(ssl));
   if (good && X509_STORE_CTX_get_error_depth(check) > 0) return good;
-  const TlsVerifyResult verdict = good ? pipe.trust->verify_peer(X509_STORE_CTX_get0_chain(check))
-                                  : TlsVerifyResult{X509_STORE_CTX_get_error(check), X509_STORE_CTX_get_current_cert(check)};
+  const TlsVerifyResult verdict =
+      good ? pipe.trust->verify_peer(X509_STORE_CTX_get0_chain(check))
+           : TlsVerifyResult{X509_STORE_CTX_get_error(check), X509_STORE_CTX_get_current_cert(check)};
   if (verdict.good()) return good;
   X509_STORE_CTX_set_error(check, verdict.code);
   pipe.certificate_problem = verdict.explain();

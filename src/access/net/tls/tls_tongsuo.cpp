@@ -47,7 +47,9 @@ class TongsuoSession final : public TlsSession {
   bool renew_key() override { return hanse_sm_renew_key(session_.get()) == 1; }
   void close() override { hanse_sm_close(session_.get()); }
   bool is_established() const override { return hanse_sm_is_established(session_.get()) == 1; }
-  TlsVerifyResult reverify_peer() override { return shown_.empty() ? TlsVerifyResult() : verify_peer(TlsTrust::Time::does_not_count); }
+  TlsVerifyResult reverify_peer() override {
+    return shown_.empty() ? TlsVerifyResult() : verify_peer(TlsTrust::Time::does_not_count);
+  }
   const X509* peer_certificate() const override { return shown_.empty() ? nullptr : shown_.front().get(); }
   std::string suite() const override {
     if (const TlcpSuite* suite = tlcp_suite()) return std::string(suite->name);

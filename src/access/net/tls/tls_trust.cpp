@@ -73,14 +73,16 @@ Result<TlsTrust::Authorities> TlsTrust::read_authorities(const PemFile& file) {
 }
 
 Result<TlsTrust> TlsTrust::from(const TlsFiles& files, TlsPeers peers) {
-  const auto authorities = TRY(peers == TlsPeers::browsers ? Result<Authorities>() : read_authorities(files.authorities));
+  const auto authorities =
+      TRY(peers == TlsPeers::browsers ? Result<Authorities>() : read_authorities(files.authorities));
   TlsTrust trust;
   trust.peers_ = peers;
   trust.store_.reset(X509_STORE_new());
   CHECK(trust.store_);
   for (const auto& one : authorities) CHECK(X509_STORE_add_cert(trust.store(), one.get()) == 1);
   if (files.revocation_lists.path.empty()) return trust;
-  const auto others = TRY(files.other_authorities.path.empty() ? Result<Authorities>() : read_authorities(files.other_authorities));
+  const auto others =
+      TRY(files.other_authorities.path.empty() ? Result<Authorities>() : read_authorities(files.other_authorities));
   TRY(trust.read_lists(files.revocation_lists, authorities, others));
   return trust;
 }
@@ -140,21 +142,21 @@ TlsVerifyResult TlsTrust::verify_issuers(X509* certificate, STACK_OF(X509) * oth
   const bool good = X509_verify_cert(check.get()) == 1;
   const int code = X509_STORE_CTX_get_error(check.get());
   const TlsVerifyResult verdict = good ? find_revoked(X509_STORE_CTX_get0_chain(check.get()))
-                                  : TlsVerifyResult{code == X509_V_OK ? X509_V_ERR_UNSPECIFIED : code,
-                                               X509_STORE_CTX_get_current_cert(check.get())};
+                                       : TlsVerifyResult{code == X509_V_OK ? X509_V_ERR_UNSPECIFIED : code,
+                                                         X509_STORE_CTX_get_current_cert(check.get())};
   ERR_clear_error();
   return verdict;
 }
 
 TlsVerifyResult TlsTrust::verify_issuers(X509* certificate, std::span<const x509::X509Handle> others, Time time,
-                                   int purpose) const {
+                                         int purpose) const {
   const OpensslHandle<STACK_OF(X509), free_stack> stack(sk_X509_new_null());
   for (const x509::X509Handle& one : others) CHECK(sk_X509_push(stack.get(), one.get()) > 0);
   return verify_issuers(certificate, stack.get(), time, purpose);
 }
 
 TlsVerifyResult TlsTrust::verify_sm(std::span<const x509::X509Handle> shown, TlsRole role, Encryption encryption,
-                              Time time) const {
+                                    Time time) const {
   X509* const first = shown.front().get();
   if (!is_for_signing(first)) return {X509_V_ERR_KEYUSAGE_NO_DIGITAL_SIGNATURE, first};
   const int purpose = role == TlsRole::dialed ? X509_PURPOSE_SSL_SERVER : X509_PURPOSE_SSL_CLIENT;

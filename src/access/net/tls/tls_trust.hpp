@@ -40,10 +40,11 @@ class TlsTrust {
   // Verifies a certificate's chain, revocation status and usage. `others` are the certificates presented with it.
   TlsVerifyResult verify_peer(X509* certificate, STACK_OF(X509) * others, Time time) const;
   // Verifies the certificates of an SM2 handshake, the signing certificate first. `role` is this side's role.
-  TlsVerifyResult verify_sm(std::span<const x509::X509Handle> shown, TlsRole role, Encryption encryption, Time time) const;
+  TlsVerifyResult verify_sm(std::span<const x509::X509Handle> shown, TlsRole role, Encryption encryption,
+                            Time time) const;
   // Verifies the chain to a CA and its revocation status. Every certificate must allow `purpose`, an X509_PURPOSE_….
   TlsVerifyResult verify_issuers(X509* certificate, std::span<const x509::X509Handle> others, Time time,
-                           int purpose = 0) const;
+                                 int purpose = 0) const;
   TlsVerifyResult verify_usage(X509* certificate) const;
 
  private:

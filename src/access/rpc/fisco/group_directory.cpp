@@ -34,7 +34,10 @@ void GroupDirectory::remove(std::string_view group_id) {
   std::erase_if(next.groups, [&](const Group& one) { return one.group_id == group_id; });
   const Snapshot before = std::exchange(groups_, std::make_shared<const Groups>(std::move(next)));
   lock.unlock();
-  if (const Group* gone = before->find(group_id)) { gone->events->stop(); gone->news->stop(); }
+  if (const Group* gone = before->find(group_id)) {
+    gone->events->stop();
+    gone->news->stop();
+  }
 }
 
 GroupDirectory::Snapshot GroupDirectory::snapshot() const {

@@ -74,7 +74,8 @@ std::string block_page(const WholeBlock& whole, std::uint64_t page, std::size_t 
                     begin = end - std::min(end, size);
   JsonWriter json, receipts;
   write_block_summary(json.begin_object().key("fullblock").begin_object(), whole);
-  json.key("transactions").begin_array(); receipts.begin_array();
+  json.key("transactions").begin_array();
+  receipts.begin_array();
   for (std::size_t i = begin; i < end; ++i) {
     Transaction tx = whole.block.transactions[i];
     tx.input.resize(std::min(tx.input.size(), kSelectorSize));
@@ -87,7 +88,8 @@ std::string block_page(const WholeBlock& whole, std::uint64_t page, std::size_t 
 
 std::string search_page(const port::SearchTransactions& request, const port::SearchTransactions::Reply& page) {
   JsonWriter json, receipts;
-  json.begin_object().key("txs").begin_array(); receipts.begin_array();
+  json.begin_object().key("txs").begin_array();
+  receipts.begin_array();
   for (const port::TransactionView& one : page.found) {
     const Place place = place_of(*one.receipt, one);
     write_transaction(json, one.transaction, &*one.receipt, &place);

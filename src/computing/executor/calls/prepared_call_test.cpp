@@ -4,9 +4,9 @@
 
 #include <gtest/gtest.h>
 
-#include "computing/executor/chain_fixture.hpp"
 #include "computing/executor/calls/simulate.hpp"
 #include "computing/executor/calls/trace.hpp"
+#include "computing/executor/chain_fixture.hpp"
 #include "computing/vm/assembler.hpp"
 
 namespace hanse::executor {

@@ -216,11 +216,9 @@ Result<std::int64_t> make_changes(Call& call, Changes changes) {
   if (committee && committee->rules > kNewestCommitteeRules)
     return fail(Code::not_supported, "this node knows rules up to {}; a newer version has to run",
                 kNewestCommitteeRules);
-  if (committee)
-    TRY(set_committee(call, *committee));
+  if (committee) TRY(set_committee(call, *committee));
   auto config = TRY(changed_config(call, changes));
-  if (config)
-    TRY(plan_config(call, std::move(*config)));
+  if (config) TRY(plan_config(call, std::move(*config)));
   if (changes.size() == 1 && !committee && !config) return change_permission(call, changes.front());
   const auto permitted = change_permissions(call, changes);
   return permitted ? Result<std::int64_t>(0) : pass(permitted);
@@ -234,7 +232,8 @@ Result<ProposalStatus> ask_vote_computer(Call& call, const Address& computer, st
     for (const Address& account : accounts) items.emplace_back(U256::from_be(account));
     return abi::list(items);
   };
-  const auto answer = TRY(call.ask(computer, "determineVoteResult(address[],address[])", {list(agree), list(against)}, kComputerGas));
+  const auto answer =
+      TRY(call.ask(computer, "determineVoteResult(address[],address[])", {list(agree), list(against)}, kComputerGas));
   const U256 number = answer.size() < 32 ? U256() : U256::from_be(BytesView(answer).first(32));
   if (number == U256(1)) return ProposalStatus::open;
   if (number == U256(2)) return ProposalStatus::passed;

@@ -119,10 +119,12 @@ Result<ProposedChange> only_used(const GroupConfig& config, const ProposedChange
   ProposedChange change{.type = given.type};
   switch (given.type) {
     case governor:
-      change.account = given.account; change.weight = given.weight;
+      change.account = given.account;
+      change.weight = given.weight;
       return change;
     case rates:
-      change.weight = given.weight; change.rate = given.rate;
+      change.weight = given.weight;
+      change.rate = given.rate;
       return change;
     case vote_computer:
       change.account = given.account;
@@ -131,16 +133,21 @@ Result<ProposedChange> only_used(const GroupConfig& config, const ProposedChange
       change.weight = given.weight;
       return change;
     case deploy_right:
-      change.account = given.account; change.adds = given.adds;
+      change.account = given.account;
+      change.adds = given.adds;
       return change;
     case administrator:
-      change.account = given.account; change.contract = given.contract;
+      change.account = given.account;
+      change.contract = given.contract;
       return change;
     case setting:
-      change.name = in_lower_case(given.name); change.value = given.value;
+      change.name = in_lower_case(given.name);
+      change.value = given.value;
       return change;
     case node_weight:
-      change.name = in_lower_case(given.name); change.weight = given.weight; change.adds = given.adds;
+      change.name = in_lower_case(given.name);
+      change.weight = given.weight;
+      change.adds = given.adds;
       return change;
     case node_removal:
       change.name = in_lower_case(given.name);
@@ -148,7 +155,8 @@ Result<ProposedChange> only_used(const GroupConfig& config, const ProposedChange
     case account_status:
       return status_change(given.account, given.weight);
     case threshold:
-      change.name = in_lower_case(given.name); change.rate = given.rate;
+      change.name = in_lower_case(given.name);
+      change.rate = given.rate;
       return change;
     case mint:
       if (!config.features.has(Feature::execution_v2)) break;

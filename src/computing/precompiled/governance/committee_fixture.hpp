@@ -5,8 +5,8 @@
 
 #include "base/hex.hpp"
 #include "codec/tars.hpp"
-#include "computing/precompiled/governance/committee_proposal.hpp"
 #include "computing/precompiled/contract_fixture.hpp"
+#include "computing/precompiled/governance/committee_proposal.hpp"
 
 namespace hanse::precompiled {
 

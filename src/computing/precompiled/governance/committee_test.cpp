@@ -319,7 +319,10 @@ TEST_P(CommitteeVotes, VotesCastTwiceLateByStrangersOrAfterLeavingChangeNothing)
         const bool agrees = random.chance(2, 3),
                    may = votes.status == open && model.weights.contains(who) && !votes.cast.contains(who);
         ASSERT_EQ(vote(who, id, agrees), may) << seed << ", step " << step << ": " << refusal;
-        if (may) { votes.cast[who] = agrees; model.count(votes); }
+        if (may) {
+          votes.cast[who] = agrees;
+          model.count(votes);
+        }
       }
       for (const auto& [id, votes] : model.proposals) ASSERT_EQ(status(id), votes.status) << seed << ", step " << step;
     }

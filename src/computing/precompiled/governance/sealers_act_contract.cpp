@@ -12,8 +12,8 @@
 #include "computing/precompiled/governance/committee.hpp"
 #include "computing/precompiled/governance/configuration.hpp"
 #include "computing/precompiled/governance/members.hpp"
-#include "computing/precompiled/permissions/permissions.hpp"
 #include "computing/precompiled/governance/sealers_act.hpp"
+#include "computing/precompiled/permissions/permissions.hpp"
 #include "protocol/settings.hpp"
 
 namespace hanse::precompiled {
@@ -119,10 +119,8 @@ Result<Changes> changes_of(Call& call, const SealersAct& act, const GroupConfig&
 
 Result<void> make_changes(Call& call, const SealersAct& act, const GroupConfig& before) {
   auto changes = TRY(changes_of(call, act, before));
-  if (changes.committee)
-    TRY(set_committee(call, *changes.committee));
-  if (changes.config)
-    TRY(plan_config_of_sealers(call, std::move(*changes.config)));
+  if (changes.committee) TRY(set_committee(call, *changes.committee));
+  if (changes.config) TRY(plan_config_of_sealers(call, std::move(*changes.config)));
   const Bytes number = number_bytes(act.number);
   TRY(call.set_row(kActs, number, tars::encode(CarriedOutAct{act.to_text(), call.number})));
   return call.set_row(kActs, {}, number);

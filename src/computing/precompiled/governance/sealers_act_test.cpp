@@ -4,8 +4,8 @@
 
 #include "base/hex.hpp"
 #include "codec/tars.hpp"
-#include "computing/precompiled/governance/committee.hpp"
 #include "computing/precompiled/contract_fixture.hpp"
+#include "computing/precompiled/governance/committee.hpp"
 #include "computing/precompiled/governance/members.hpp"
 #include "protocol/settings.hpp"
 

@@ -89,7 +89,9 @@ constexpr Function kWorkingSealersFunctions[] = {{kRotateSignature, 0, claim_sea
 
 }  // namespace
 
-Contract working_sealer_manager() { return {kWorkingSealerManager, kWorkingSealersFunctions, Feature::rpbft, kConfigMeeting}; }
+Contract working_sealer_manager() {
+  return {kWorkingSealerManager, kWorkingSealersFunctions, Feature::rpbft, kConfigMeeting};
+}
 
 // A lone candidate has nobody to give way to.
 void end_missed_turn(const GroupConfig& config, BlockNumber number, TimeMs time_ms, state::Journal& journal) {

@@ -1,8 +1,8 @@
 // SPDX-License-Identifier: Apache-2.0
 // Copyright the Hanse authors
 #include "codec/tars.hpp"
-#include "computing/precompiled/governance/committee_proposal.hpp"
 #include "computing/precompiled/contract_fixture.hpp"
+#include "computing/precompiled/governance/committee_proposal.hpp"
 #include "computing/precompiled/permissions/permissions.hpp"
 #include "protocol/status.hpp"
 
@@ -41,7 +41,8 @@ struct Accounts : ContractFixture {
     const Bytes input = call_of(suite, "setAccountStatus(address,uint8)", {U256::from_be(account), U256(status)});
     const vm::Outcome outcome = send(from, kAccounts, input);
     const bool is_done = outcome.ending == vm::Ending::success;
-    refusal = is_done ? "" : why(outcome); remark = is_done ? outcome.text : "";
+    refusal = is_done ? "" : why(outcome);
+    remark = is_done ? outcome.text : "";
     return is_done ? static_cast<std::int64_t>(U256::from_be(outcome.output).limbs[0]) : INT64_MIN;
   }
   std::int64_t status() { return code(kAccounts, "getAccountStatus(address)", {U256::from_be(kUser)}); }

@@ -3,8 +3,8 @@
 // ContractAuth: who may deploy, and what a contract's administrator decides about it. Texts and codes are the
 // original's. Where nobody governs, whoever asks may do everything, and nobody administers a contract.
 #include "base/hex.hpp"
-#include "computing/precompiled/tables/ordered_keys.hpp"
 #include "computing/precompiled/permissions/permissions.hpp"
+#include "computing/precompiled/tables/ordered_keys.hpp"
 
 namespace hanse::precompiled {
 namespace {
@@ -81,8 +81,7 @@ Result<void> set_method_right(Call& call) {
     if (rule == AccessRule::none) return kNoSuchRule;
     const Bytes key = method_right_key(contract, *method, rule, *account);
     const auto known = TRY(call.row(kMethodRightTable, key));
-    if (!known)
-      TRY(listed(call, contract, *method, rule).insert(as_text(*account)));
+    if (!known) TRY(listed(call, contract, *method, rule).insert(as_text(*account)));
     const auto set = call.set_row(kMethodRightTable, key, Bytes{is_open});
     return set ? Result<std::int64_t>(0) : pass(set);
   });

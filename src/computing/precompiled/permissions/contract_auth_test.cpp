@@ -254,7 +254,8 @@ TEST_P(ContractAuth, ANewContractHasNoRulesInItsFirstTransaction) {
   deploy(kAdmin, fresh);
   vm::Message second = message(kContractAuth);
   const Bytes input = call_of(suite, kSetRule, {word(fresh), method(1), 1});
-  second.input = input; second.from = kAdmin;
+  second.input = input;
+  second.from = kAdmin;
   EXPECT_EQ(start(second)->ending, vm::Ending::reverted);
   EXPECT_EQ(code_as(kAdmin, kSetRule, {word(fresh), method(1), 1}), 0);
 }

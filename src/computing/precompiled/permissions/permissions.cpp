@@ -109,7 +109,7 @@ Result<void> check_deploy_rule(Call& call, std::uint32_t rule) {
     return fail(Code::bad_request, "deploy auth type must be 0, 1 or 2.");
   const auto present = TRY(deploy_rule(call));
   return static_cast<std::uint32_t>(present) == rule ? fail(Code::refused, "the current deploy auth type is the same")
-                                                      : Result<void>();
+                                                     : Result<void>();
 }
 
 Result<std::int64_t> set_deploy_rule(Call& call, std::uint32_t rule) {
@@ -130,7 +130,7 @@ Result<void> check_admin(Call& call, const Address& contract, const Address& adm
   if (!there) return fail(Code::not_found, "Contract address not found.");
   const auto permissions = TRY(permissions_of(call, contract));
   return permissions.admin == admin ? fail(Code::refused, "the account is the admin of the contract already")
-                                     : Result<void>();
+                                    : Result<void>();
 }
 
 Result<std::int64_t> set_admin(Call& call, const Address& contract, const Address& admin) {

@@ -9,8 +9,8 @@
 #include <cstdlib>
 
 #include "base/hex.hpp"
-#include "crypto/simd/engine.hpp"
 #include "crypto/simd/arithmetic/scalars.hpp"
+#include "crypto/simd/engine.hpp"
 
 namespace hanse::lanes {
 

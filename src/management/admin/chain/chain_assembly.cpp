@@ -72,8 +72,7 @@ Result<std::vector<SavedRequest>> load_requests(const std::vector<std::string>& 
 Result<Assembly> assemble(ChainPlan plan, std::vector<SavedRequest> requests) {
   if (requests.empty()) return fail(Code::bad_config, "a chain has at least one node, and no request was named");
   std::ranges::sort(plan.groups, {}, &GroupPlan::id);
-  for (const SavedRequest& one : requests)
-    TRY(check_belongs(plan, one));
+  for (const SavedRequest& one : requests) TRY(check_belongs(plan, one));
   for (std::size_t i = 0; i < requests.size(); ++i)
     for (std::size_t j = 0; j < i; ++j)
       if (const std::string why = conflict(requests[j].request, requests[i].request); !why.empty())

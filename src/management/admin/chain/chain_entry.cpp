@@ -8,15 +8,15 @@
 #include <map>
 
 #include "access/net/address.hpp"
+#include "crypto/x509/x509.hpp"
 #include "keys/certificate_files.hpp"
 #include "keys/key_file.hpp"
 #include "keys/pem_file.hpp"
-#include "crypto/x509/x509.hpp"
-#include "management/admin/pki/certificate_trust.hpp"
 #include "management/admin/chain/config_text.hpp"
+#include "management/admin/pki/certificate_trust.hpp"
 #include "management/admin/pki/pki_change.hpp"
-#include "management/admin/site/site_addresses.hpp"
 #include "management/admin/pki/trust_bundle.hpp"
+#include "management/admin/site/site_addresses.hpp"
 #include "node/folder/group_status.hpp"
 #include "os/files.hpp"
 
@@ -178,7 +178,8 @@ Result<void> plan_org_distrust(const std::string& folder, const std::string& org
     for (const std::string& address : addresses) std::erase(peers, address);
     TRY(set_peers(node, peers, change));
   }
-  const auto found = TRY(take_out_authorities(nodes, folder, [&](const x509::Certificate& one) { return is_meant(one.name); }, change));
+  const auto found = TRY(
+      take_out_authorities(nodes, folder, [&](const x509::Certificate& one) { return is_meant(one.name); }, change));
   if (!found)
     return fail(Code::not_found, "no authority is called \"{}\"; `hanse certificate show {}` lists them", organisation,
                 folder);
@@ -192,8 +193,7 @@ Result<CertificateReport> enter_chain(const std::string& folder, const Invitatio
       .folder = folder, .operation = "chain assemble or join", .scope = PkiScope::membership, .force = force};
   return run_pki_change(command,
                         [&](const Nodes& nodes, CertificateChange& change, CertificateReport&) -> Result<void> {
-                          for (const node::NodeConfig& node : nodes)
-                            TRY(enter(node, chain, change));
+                          for (const node::NodeConfig& node : nodes) TRY(enter(node, chain, change));
                           return {};
                         });
 }

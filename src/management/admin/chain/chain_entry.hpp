@@ -4,10 +4,10 @@
 // and the peers to dial ([p2p] peers).
 #pragma once
 
-#include "management/admin/pki/certificate_files.hpp"
 #include "management/admin/chain/invitation.hpp"
 #include "management/admin/chain/local_node.hpp"
 #include "management/admin/chain/node_request.hpp"
+#include "management/admin/pki/certificate_files.hpp"
 
 namespace hanse::admin {
 

@@ -8,10 +8,10 @@
 #include <fstream>
 
 #include "access/net/tls/tls.hpp"
-#include "keys/certificate_files.hpp"
-#include "keys/key_file.hpp"
 #include "crypto/x509/x509.hpp"
 #include "crypto/x509/x509_revocation.hpp"
+#include "keys/certificate_files.hpp"
+#include "keys/key_file.hpp"
 #include "management/admin/chain/config_text.hpp"
 #include "management/admin/chain/new_node.hpp"
 #include "management/admin/chain/test_organisations.hpp"

@@ -13,9 +13,9 @@
 
 #include "keys/key_file.hpp"
 #include "management/admin/chain/chain_config.hpp"
-#include "management/admin/storage/encryption.hpp"
 #include "management/admin/pki/identity_files.hpp"
 #include "management/admin/site/site_standby.hpp"
+#include "management/admin/storage/encryption.hpp"
 #include "os/files.hpp"
 
 namespace hanse::admin {

@@ -18,8 +18,8 @@
 #include <vector>
 
 #include "base/result.hpp"
-#include "keys/encryption/key_service.hpp"
 #include "crypto/suite.hpp"
+#include "keys/encryption/key_service.hpp"
 #include "node/folder/node_config.hpp"
 #include "protocol/consensus_kind.hpp"
 

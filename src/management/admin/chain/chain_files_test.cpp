@@ -10,9 +10,9 @@
 
 #include "base/hex.hpp"
 #include "base/temporary_folder.hpp"
+#include "crypto/x509/x509.hpp"
 #include "keys/certificate_files.hpp"
 #include "keys/key_file.hpp"
-#include "crypto/x509/x509.hpp"
 #include "management/admin/chain/new_node.hpp"
 #include "os/files.hpp"
 #include "protocol/genesis.hpp"

@@ -1,8 +1,9 @@
 // SPDX-License-Identifier: Apache-2.0
 // Copyright the Hanse authors
+#include "management/admin/chain/consortium.hpp"
+
 #include <gtest/gtest.h>
 
-#include "management/admin/chain/consortium.hpp"
 #include "management/admin/chain/test_organisations.hpp"
 
 namespace hanse::admin {

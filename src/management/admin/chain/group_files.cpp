@@ -12,17 +12,17 @@
 #include "access/gateway/admission.hpp"
 #include "base/config_file.hpp"
 #include "keys/device/device_key.hpp"
-#include "management/admin/pki/certificate_files.hpp"
 #include "management/admin/chain/config_text.hpp"
-#include "management/admin/storage/encryption.hpp"
-#include "management/admin/pki/folder_writer.hpp"
-#include "management/admin/governance/governance.hpp"
-#include "management/admin/client/node_client.hpp"
-#include "management/admin/site/node_pair.hpp"
-#include "management/admin/process/node_process.hpp"
 #include "management/admin/chain/organisation.hpp"
+#include "management/admin/client/node_client.hpp"
+#include "management/admin/governance/governance.hpp"
+#include "management/admin/pki/certificate_files.hpp"
+#include "management/admin/pki/folder_writer.hpp"
+#include "management/admin/process/node_process.hpp"
+#include "management/admin/site/node_pair.hpp"
 #include "management/admin/site/site_addresses.hpp"
 #include "management/admin/site/site_journal.hpp"
+#include "management/admin/storage/encryption.hpp"
 #include "node/folder/memory_budget.hpp"
 #include "os/files.hpp"
 
@@ -160,7 +160,7 @@ void await_services(const LocalNode& node, const std::string& id, const Notify& 
     const auto url = service.rpc.native_port ? native_url({.rpc = service.rpc}) : std::nullopt;
     if (node.pid != 0 && url && !comes_true(kServiceFollowsWithin, [&] { return answers(*url, id); }))
       notify(fmt::format("{} does not serve group {} yet; a service of an older release needs a restart for it",
-                 service.folder, id));
+                         service.folder, id));
   }
 }
 
@@ -218,8 +218,7 @@ Result<void> check_joinable(const LocalNode& node, const Genesis& genesis) {
   const std::optional<GroupFolder>& group = found;
   if (!group && node.config.groups.size() >= gateway::kClaimCountMax)
     return fail(Code::refused, "{} lists {} groups, which is the most", node.name, node.config.groups.size());
-  for (const GroupFolder& listed : node.config.groups)
-    TRY(check_has_folder(listed));
+  for (const GroupFolder& listed : node.config.groups) TRY(check_has_folder(listed));
   if (!group) return check_lets_members_in(node, genesis.config);
   const auto present = TRY(Genesis::load(group->genesis_file));
   const std::string difference = genesis_difference(present.to_text(), genesis.to_text());
@@ -257,7 +256,7 @@ Result<void> set_group_status(LocalNode& node, const GroupFolder& group, GroupSt
   // The budget covers the group at every moment, and changes only once if the command is repeated.
   if (status != group.status)
     files.insert(is_kept ? files.end() : files.begin(),
-                  FileWrite{status_file(group), fmt::format("{}\n", name_of(status)), kPublicMode});
+                 FileWrite{status_file(group), fmt::format("{}\n", name_of(status)), kPublicMode});
   const std::string site = site_of(node.folder);
   const auto journal = TRY(read_site_journal(site));
   TRY(write_site_journal(site, journal, files));
@@ -289,9 +288,9 @@ Result<void> check_pairs_stopped(const std::vector<LocalNode>& nodes) {
 }
 
 Result<void> apply_group_change(std::vector<LocalNode>& nodes, const std::string& id, const std::string& command,
-                                const std::function<Result<void>(std::size_t index)>& write_files, const Notify& notify) {
-  for (const LocalNode& node : nodes)
-    TRY(write_site_journal(site_of(node.folder), {.command = command}));
+                                const std::function<Result<void>(std::size_t index)>& write_files,
+                                const Notify& notify) {
+  for (const LocalNode& node : nodes) TRY(write_site_journal(site_of(node.folder), {.command = command}));
   for (std::size_t i = 0; i < nodes.size(); ++i) {
     if (!check_pairs_stopped({nodes[i]})) continue;
     TRY(write_files(i));
@@ -300,8 +299,7 @@ Result<void> apply_group_change(std::vector<LocalNode>& nodes, const std::string
     for (const std::string& step : report.next) notify(fmt::format("next: {}", step));
   }
   auto followed = follow_folders(nodes, id, notify);
-  for (const LocalNode& node : nodes)
-    TRY(remove_site_journal(site_of(node.folder)));
+  for (const LocalNode& node : nodes) TRY(remove_site_journal(site_of(node.folder)));
   return followed;
 }
 

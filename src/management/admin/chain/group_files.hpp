@@ -5,9 +5,9 @@
 #pragma once
 
 #include "management/admin/chain/local_node.hpp"
+#include "management/admin/notify.hpp"
 #include "node/folder/group_status.hpp"
 #include "protocol/genesis.hpp"
-#include "management/admin/notify.hpp"
 
 namespace hanse::admin {
 
@@ -35,6 +35,7 @@ Result<void> check_pairs_stopped(const std::vector<LocalNode>& nodes);
 // services have followed. Until then the sites' journals name `command`. If the group `id` cannot start, it is left
 // stopped, so that it does not keep its node from starting. Pairs that run are skipped.
 Result<void> apply_group_change(std::vector<LocalNode>& nodes, const std::string& id, const std::string& command,
-                                const std::function<Result<void>(std::size_t index)>& write_files, const Notify& notify);
+                                const std::function<Result<void>(std::size_t index)>& write_files,
+                                const Notify& notify);
 
 }  // namespace hanse::admin

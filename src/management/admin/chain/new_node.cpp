@@ -10,11 +10,11 @@
 #include "access/net/tls/tls.hpp"
 #include "keys/key_file.hpp"
 #include "keys/pem_file.hpp"
-#include "management/admin/pki/certificate_trust.hpp"
 #include "management/admin/chain/chain_config.hpp"
-#include "management/admin/storage/encryption.hpp"
+#include "management/admin/pki/certificate_trust.hpp"
 #include "management/admin/pki/identity_files.hpp"
 #include "management/admin/site/site_plans.hpp"
+#include "management/admin/storage/encryption.hpp"
 #include "os/files.hpp"
 
 namespace hanse::admin {

@@ -10,8 +10,8 @@
 #include "base/config_file.hpp"
 #include "base/hex.hpp"
 #include "base/text_encoding.hpp"
-#include "keys/device/device_key.hpp"
 #include "crypto/x509/x509.hpp"
+#include "keys/device/device_key.hpp"
 #include "management/admin/pki/trust_bundle.hpp"
 #include "protocol/bound_hash.hpp"
 

@@ -7,11 +7,11 @@
 
 #include "access/net/address.hpp"
 #include "keys/key_file.hpp"
-#include "management/admin/pki/certificate_files.hpp"
 #include "management/admin/chain/chain_config.hpp"
+#include "management/admin/chain/node_request.hpp"
+#include "management/admin/pki/certificate_files.hpp"
 #include "management/admin/pki/change_journal.hpp"
 #include "management/admin/pki/identity_files.hpp"
-#include "management/admin/chain/node_request.hpp"
 #include "management/admin/pki/trust_bundle.hpp"
 #include "os/files.hpp"
 

@@ -102,8 +102,8 @@ Result<KeyPair> find_account(const std::string& folder, const std::string& name,
                 2 * Address::kSize);
   auto key = load_key_file(name);
   if (key || key.error().code == Code::io) return key;
-  return fail(key.error(), "{}; `hanse account import {}` reads other forms, and asks for a password",
-              key.error().text, name);
+  return fail(key.error(), "{}; `hanse account import {}` reads other forms, and asks for a password", key.error().text,
+              name);
 }
 
 }  // namespace hanse::admin

@@ -58,7 +58,8 @@ Result<sdk::AmopClient> connect_amop(const TopicRequest& request) {
 }
 
 // Shows the key of a private topic, and sets its list where one was given. Answers the topic's whole name.
-Result<std::string> enter_topic(sdk::AmopClient& client, const TopicRequest& request, bool publishes, const Notify& notify) {
+Result<std::string> enter_topic(sdk::AmopClient& client, const TopicRequest& request, bool publishes,
+                                const Notify& notify) {
   if (!request.is_private()) return request.topic;
   if (request.key.empty()) return fail(Code::bad_request, "the topic is private: name your account with --key");
   const auto key = TRY(find_account(request.accounts, request.key, Suite::standard));
@@ -71,9 +72,8 @@ Result<std::string> enter_topic(sdk::AmopClient& client, const TopicRequest& req
   }
   if (publishes ? rights.publishes : rights.subscribes) return topic;
   if (rights.version != 0 || publishes)
-    return fail(
-        Code::refused, "{} may not use {}: {}", to_hex0x(rights.key), *topic,
-        rights.version == 0 ? "its owner has named nobody yet (--allow)" : "its owner's list does not name it");
+    return fail(Code::refused, "{} may not use {}: {}", to_hex0x(rights.key), *topic,
+                rights.version == 0 ? "its owner has named nobody yet (--allow)" : "its owner's list does not name it");
   notify(fmt::format("{}: its owner has named nobody yet; messages come once that is done", *topic));
   return topic;
 }

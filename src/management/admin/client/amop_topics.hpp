@@ -24,6 +24,7 @@ struct TopicRequest {
 Result<sdk::AmopClient> connect_amop(const TopicRequest& request);
 // Returns the topic's full name. For a private topic it first authenticates with `key`, and replaces the access list if
 // `allowed` is set. Errors: refused.
-Result<std::string> enter_topic(sdk::AmopClient& client, const TopicRequest& request, bool publishes, const Notify& notify);
+Result<std::string> enter_topic(sdk::AmopClient& client, const TopicRequest& request, bool publishes,
+                                const Notify& notify);
 
 }  // namespace hanse::admin

@@ -47,9 +47,9 @@ Result<node::NodeConfig> find_console_config(const ConsoleRequest& options, cons
                 active.folder);
   if (active.config.failover.port)
     notify(fmt::format(
-               "note: this is the console of {}. Each member of a pair has its own users, tokens and alert settings: "
-               "repeat changes to them after `hanse site switch`",
-               active.config.name));
+        "note: this is the console of {}. Each member of a pair has its own users, tokens and alert settings: "
+        "repeat changes to them after `hanse site switch`",
+        active.config.name));
   return active.config;
 }
 

@@ -21,8 +21,8 @@ Result<Outcome> sign_and_send(GroupClient& group, const ContractRequest& options
   order.value = *value;
   auto outcome = group.send(key, order);
   if (outcome && !outcome->succeeded)
-    return fail(Code::execution_failed, "transaction {} failed in block {}: {}", outcome->transaction_hash, outcome->block_number,
-                outcome->message);
+    return fail(Code::execution_failed, "transaction {} failed in block {}: {}", outcome->transaction_hash,
+                outcome->block_number, outcome->message);
   return outcome;
 }
 
@@ -91,7 +91,8 @@ Result<CallOutput> contract_call(const ContractRequest& options) {
     return fail(Code::not_found, "{} answers nothing: is there a contract at that address?", options.address);
   const auto values = decode_values(prepared.function.outputs, output);
   if (const auto why = values ? std::nullopt : refusal_in(output)) return fail(Code::refused, "{}", *why);
-  if (!values) return fail(values.error(), "the answer {} is not of the given types: {}", to_hex0x(output), values.error().text);
+  if (!values)
+    return fail(values.error(), "the answer {} is not of the given types: {}", to_hex0x(output), values.error().text);
   return CallOutput{output, *values};
 }
 

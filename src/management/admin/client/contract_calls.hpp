@@ -12,8 +12,8 @@ struct ContractRequest {
   Endpoint endpoint;
   std::string accounts = default_account_folder();
   std::string from, value = "0";
-  std::string file, contract, constructor;        // deploy
-  std::string address, function, data;            // call, send
+  std::string file, contract, constructor;  // deploy
+  std::string address, function, data;      // call, send
   std::vector<std::string> arguments;
   bool checks_code = false;  // send
 };

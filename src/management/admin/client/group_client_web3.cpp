@@ -7,8 +7,8 @@
 #include "base/hex.hpp"
 #include "codec/json_writer.hpp"
 #include "keys/device/device_key.hpp"
-#include "management/admin/governance/governance.hpp"
 #include "management/admin/client/group_client.hpp"
+#include "management/admin/governance/governance.hpp"
 
 namespace hanse::admin {
 namespace {
@@ -120,8 +120,7 @@ Result<std::unique_ptr<GroupClient>> connect_web3(const std::string& url) {
   sdk::Web3Client client(url);
   const auto chain_id = client.chain_id();
   if (!chain_id && chain_id.error().cause == Cause::unknown_method)
-    return fail(chain_id.error(), "{} is no Web3 port; a native one needs --group ID ({})", url,
-                chain_id.error().text);
+    return fail(chain_id.error(), "{} is no Web3 port; a native one needs --group ID ({})", url, chain_id.error().text);
   if (!chain_id) return pass(chain_id);
   return std::make_unique<Web3GroupClient>(std::move(client), *chain_id);
 }

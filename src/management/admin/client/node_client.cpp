@@ -10,9 +10,9 @@
 #include "base/hex.hpp"
 #include "computing/precompiled/governance/members.hpp"
 #include "keys/key_file.hpp"
-#include "management/admin/site/node_pair.hpp"
 #include "management/admin/client/node_problems.hpp"
 #include "management/admin/process/node_process.hpp"
+#include "management/admin/site/node_pair.hpp"
 #include "management/admin/site/site_addresses.hpp"
 #include "node/folder/group_status.hpp"
 

@@ -12,8 +12,8 @@
 #include "base/lower_case.hpp"
 #include "base/text_encoding.hpp"
 #include "management/admin/client/abi_text.hpp"
-#include "node/proof/proof_file.hpp"
 #include "node/proof/describe_proof.hpp"
+#include "node/proof/proof_file.hpp"
 #include "os/files.hpp"
 #include "protocol/checksum_address.hpp"
 
@@ -115,7 +115,8 @@ Result<Genesis> trusted_genesis(const ProofRequest& request, const proof::Proof&
   return Genesis::parse(proof.genesis, "the proof's genesis");
 }
 
-Result<VerifiedProof> verify_trusted(const ProofRequest& request, const proof::Proof& proof, const ProofQuery* query = nullptr) {
+Result<VerifiedProof> verify_trusted(const ProofRequest& request, const proof::Proof& proof,
+                                     const ProofQuery* query = nullptr) {
   const auto genesis = TRY(trusted_genesis(request, proof));
   const auto proven = proof::verify(genesis, proof);
   if (!proven) return fail(proven.error(), "the proof does not hold: {}", printable(proven.error().text));

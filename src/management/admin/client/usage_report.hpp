@@ -18,9 +18,9 @@ struct UsageColumn {
 };
 
 inline constexpr UsageColumn kUsageColumns[] = {{"transactions", "transactions", &port::Usage::transactions},
-                                         {"gas", "gas", &port::Usage::gas},
-                                         {"sent_bytes", "sentBytes", &port::Usage::sent_bytes},
-                                         {"stored_bytes", "storedBytes", &port::Usage::stored_bytes}};
+                                                {"gas", "gas", &port::Usage::gas},
+                                                {"sent_bytes", "sentBytes", &port::Usage::sent_bytes},
+                                                {"stored_bytes", "storedBytes", &port::Usage::stored_bytes}};
 
 struct UsageRequest {
   std::string folder, group, url, account;

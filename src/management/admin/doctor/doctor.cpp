@@ -6,11 +6,11 @@
 #include <future>
 
 #include "management/admin/chain/chain_files.hpp"
+#include "management/admin/client/node_client.hpp"
 #include "management/admin/doctor/doctor_changes.hpp"
 #include "management/admin/governance/governance.hpp"
-#include "management/admin/client/node_client.hpp"
-#include "management/admin/site/node_pair.hpp"
 #include "management/admin/process/node_process.hpp"
+#include "management/admin/site/node_pair.hpp"
 #include "management/admin/site/site_addresses.hpp"
 #include "node/folder/folder_access.hpp"
 #include "node/folder/group_status.hpp"

@@ -6,14 +6,14 @@
 #include <filesystem>
 #include <set>
 
+#include "crypto/x509/x509_keys.hpp"
 #include "keys/certificate_files.hpp"
 #include "keys/pem_file.hpp"
-#include "crypto/x509/x509_keys.hpp"
-#include "management/admin/pki/authority_files.hpp"
 #include "management/admin/chain/chain_files.hpp"
+#include "management/admin/pki/authority_files.hpp"
 #include "management/admin/pki/change_journal.hpp"
-#include "management/admin/site/site_folder.hpp"
 #include "management/admin/pki/trust_quorum.hpp"
+#include "management/admin/site/site_folder.hpp"
 
 namespace hanse::admin {
 namespace {

@@ -16,10 +16,10 @@
 #include "access/net/http/http_client.hpp"
 #include "access/rpc/server.hpp"
 #include "access/sdk/client.hpp"
-#include "management/admin/doctor/doctor.hpp"
-#include "management/admin/name_list.hpp"
 #include "management/admin/client/node_client.hpp"
 #include "management/admin/client/node_problems.hpp"
+#include "management/admin/doctor/doctor.hpp"
+#include "management/admin/name_list.hpp"
 #include "management/admin/site/site_addresses.hpp"
 #include "management/admin/site/site_standby.hpp"
 

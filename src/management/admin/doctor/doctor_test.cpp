@@ -12,8 +12,8 @@
 
 #include "base/hex.hpp"
 #include "base/temporary_folder.hpp"
-#include "keys/key_file.hpp"
 #include "crypto/x509/x509.hpp"
+#include "keys/key_file.hpp"
 #include "management/admin/chain/chain_files.hpp"
 #include "os/files.hpp"
 #include "storage/kv/format.hpp"

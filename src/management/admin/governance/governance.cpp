@@ -288,8 +288,7 @@ Result<std::optional<NumberedProposal>> find_open(GroupClient& group, const Comm
   const auto count = TRY(ask_proposal_count(group));
   for (std::uint64_t id = count; id > 0 && id + kLookedAt > count; --id) {
     auto found = TRY(ask_proposal(group, committee, id));
-    if (found.proposal.status == ProposalStatus::open && found.proposal.changes() == changes)
-      return found;
+    if (found.proposal.status == ProposalStatus::open && found.proposal.changes() == changes) return found;
   }
   return std::nullopt;
 }

@@ -7,8 +7,8 @@
 
 #include "computing/precompiled/governance/committee_proposal.hpp"
 #include "keys/key_file.hpp"
-#include "management/admin/client/group_client.hpp"
 #include "management/admin/chain/local_node.hpp"
+#include "management/admin/client/group_client.hpp"
 
 namespace hanse::admin {
 

@@ -106,7 +106,8 @@ Result<Genesis> founding_genesis(const FoundingRequest& request, const std::vect
   return done ? Genesis::parse(genesis->to_text()) : pass(done);
 }
 
-Result<void> check_nodes_take(const FoundingRequest& request, const std::vector<LocalNode>& nodes, const Genesis& genesis) {
+Result<void> check_nodes_take(const FoundingRequest& request, const std::vector<LocalNode>& nodes,
+                              const Genesis& genesis) {
   const GroupConfig& config = genesis.config;
   if (request.web3 && config.suite == Suite::sm)
     return fail(Code::bad_config, "--web3: Ethereum's clients cannot use a group of the sm suite");
@@ -194,7 +195,8 @@ std::string advice_to_outsiders(const std::vector<LocalNode>& nodes, const Group
 }
 
 // A pair votes for a group while it runs, and joins the group while it is stopped.
-Result<void> join_nodes(const FoundingRequest& request, std::vector<LocalNode>& nodes, const Genesis& genesis, const Notify& notify) {
+Result<void> join_nodes(const FoundingRequest& request, std::vector<LocalNode>& nodes, const Genesis& genesis,
+                        const Notify& notify) {
   const std::string& id = genesis.config.group_id;
   std::string flags = request.web3 ? " --web3" : "";
   for (const std::string& name : request.nodes) flags += " --node " + name;
@@ -209,12 +211,14 @@ Result<void> join_nodes(const FoundingRequest& request, std::vector<LocalNode>& 
     const node::GroupFolder folder = group.value_or(node::group_in(id, node.folder + "/groups/" + id));
     TRY(check_pair_may_start_group(node, folder));
   }
-  return apply_group_change(nodes, id, request.command(),
-                            [&](std::size_t i) { return write_joined(nodes[i], genesis, request.web3); }, notify);
+  return apply_group_change(
+      nodes, id, request.command(), [&](std::size_t i) { return write_joined(nodes[i], genesis, request.web3); },
+      notify);
 }
 
-Result<FoundedGroup> agree_and_join(const FoundingRequest& request, std::vector<LocalNode>& nodes, const Genesis& genesis,
-                              const FoundingCommittee* asked, bool proposes, const Notify& notify) {
+Result<FoundedGroup> agree_and_join(const FoundingRequest& request, std::vector<LocalNode>& nodes,
+                                    const Genesis& genesis, const FoundingCommittee* asked, bool proposes,
+                                    const Notify& notify) {
   const std::string& id = genesis.config.group_id;
   const auto agreed = TRY(asked ? agree_on(request, *asked, genesis, proposes) : std::optional<NumberedProposal>());
   FoundedGroup founded{genesis, request.file};
@@ -269,8 +273,7 @@ Result<FoundedGroup> group_new(const FoundingRequest& given, const Notify& notif
   for (const LocalNode& other : load_nodes(request.folder).value_or(nodes))
     TRY(find_group(other.config, request.id) ? check_joinable(other, genesis) : Result<void>());
   const auto asked = TRY(founding_committee(request, nodes.front()));
-  if (const FoundingCommittee* one = asked.get())
-    TRY(find_founding(*one->group.client, one->committee, genesis));
+  if (const FoundingCommittee* one = asked.get()) TRY(find_founding(*one->group.client, one->committee, genesis));
   TRY(write_small_file(request.file, genesis.to_text(), kPublicMode));
   return agree_and_join(request, nodes, genesis, asked.get(), true, notify);
 }
@@ -291,7 +294,8 @@ Result<FoundedGroup> group_join(const FoundingRequest& request, const Notify& no
 
 // After `new` or `join` gave `first`. The folder is not locked meanwhile: votes may take days, in which the node that
 // is asked may also restart.
-Result<FoundedGroup> join_once_decided(FoundingRequest request, FoundedGroup first, const std::function<void()>& on_wait, const Notify& notify) {
+Result<FoundedGroup> join_once_decided(FoundingRequest request, FoundedGroup first,
+                                       const std::function<void()>& on_wait, const Notify& notify) {
   if (request.file.empty()) request.file = written_genesis_file(request);
   const auto genesis = Genesis::load(request.file);
   const auto nodes = load_nodes(request.folder);

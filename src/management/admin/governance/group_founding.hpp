@@ -36,6 +36,7 @@ Result<FoundedGroup> group_new(const FoundingRequest& given, const Notify& notif
 Result<FoundedGroup> group_join(const FoundingRequest& request, const Notify& notify);
 // Blocks until the proposal is decided, then joins. Calls `on_wait` first if the proposal is open. Returns `first` if
 // there is no proposal.
-Result<FoundedGroup> join_once_decided(FoundingRequest request, FoundedGroup first, const std::function<void()>& on_wait, const Notify& notify);
+Result<FoundedGroup> join_once_decided(FoundingRequest request, FoundedGroup first,
+                                       const std::function<void()>& on_wait, const Notify& notify);
 
 }  // namespace hanse::admin

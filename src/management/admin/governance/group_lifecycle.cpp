@@ -57,8 +57,7 @@ Result<void> check_may_stop(const GroupTarget& target, const std::vector<GroupFo
     return fail(Code::refused, "the quorum cannot be checked: {}. --force goes on without that", group.error().text);
   if (!group || target.force || !check_remaining_quorum(target, group->members)) return {};
   const auto own = TRY(node_ids_in(folders));
-  std::erase_if(group->members.answering,
-                [&](const NodeId& id) { return own.contains(id) || !group->has_sealer(id); });
+  std::erase_if(group->members.answering, [&](const NodeId& id) { return own.contains(id) || !group->has_sealer(id); });
   return group->members.answering.empty() ? Result<void>() : check_remaining_quorum(target, group->members);
 }
 
@@ -105,7 +104,8 @@ Result<std::vector<OpenProposal>> take_out_of_group(const GroupTarget& target,
   for (const NodeId& id : order) {
     const auto way = stays != urls.end() ? stays : urls.find(id);
     if (way == urls.end()) return fail(Code::unreachable, "a node must run group {} to leave it", target.id);
-    const auto changed = TRY(change_member({way->second, target.id, id, Step::leave}, {target.from, target.accounts, group->nodes}));
+    const auto changed =
+        TRY(change_member({way->second, target.id, id, Step::leave}, {target.from, target.accounts, group->nodes}));
     if (const std::optional<OpenProposal>& proposal = changed) open.push_back(*proposal);
   }
   return open;
@@ -156,7 +156,8 @@ Result<GroupChange> change_group_status(const GroupTarget& target, GroupVerb ver
   const auto write_status = [&](std::size_t i) { return set_group_status(nodes[i], folders[i], wanted[i]); };
   if (done) done = apply_group_change(nodes, target.id, target.command(), write_status, notify);
   if (!done) return pass(done);
-  return GroupChange{list_groups(nodes, target.id), verb == GroupVerb::leave ? steps_after_departure(target, nodes) : ""};
+  return GroupChange{list_groups(nodes, target.id),
+                     verb == GroupVerb::leave ? steps_after_departure(target, nodes) : ""};
 }
 
 Result<GroupStatus> next_group_status(GroupVerb verb, const LocalNode& node, const GroupFolder& group) {
@@ -185,7 +186,7 @@ Result<GroupStatus> next_group_status(GroupVerb verb, const LocalNode& node, con
 
 // Those of `leaving` that are members, if the group goes on after each of them.
 Result<std::vector<NodeId>> plan_departures(const GroupTarget& target, GroupMembers members,
-                                       const std::set<NodeId>& leaving) {
+                                            const std::set<NodeId>& leaving) {
   std::vector<NodeId> order;
   for (const NodeId& id : leaving) {
     const bool sealed = std::erase_if(members.sealers, [&](const Sealer& one) { return one.node == id; }) != 0;

@@ -23,6 +23,6 @@ Result<GroupChange> change_group_status(const GroupTarget& target, GroupVerb ver
 Result<node::GroupStatus> next_group_status(GroupVerb verb, const LocalNode& node, const node::GroupFolder& group);
 // Returns the members among `leaving`. Errors: refused, if no sealer or, without `force`, no quorum would remain.
 Result<std::vector<NodeId>> plan_departures(const GroupTarget& target, GroupMembers members,
-                                       const std::set<NodeId>& leaving);
+                                            const std::set<NodeId>& leaving);
 
 }  // namespace hanse::admin

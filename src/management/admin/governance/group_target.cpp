@@ -148,7 +148,8 @@ Result<GroupListing> group_list(const GroupTarget& target) {
   }
   const auto nodes = TRY(named_among(std::move(all), target));
   std::erase_if(errors, [&](const auto& one) { return std::ranges::count(nodes, one.first, &LocalNode::name) == 0; });
-  return GroupListing{.errors = std::move(errors), .proposed = list_proposed_groups(target.folder), .nodes = list_groups(nodes, "")};
+  return GroupListing{
+      .errors = std::move(errors), .proposed = list_proposed_groups(target.folder), .nodes = list_groups(nodes, "")};
 }
 
 }  // namespace hanse::admin

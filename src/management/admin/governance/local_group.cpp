@@ -5,8 +5,8 @@
 #include <algorithm>
 #include <filesystem>
 
-#include "management/admin/site/node_pair.hpp"
 #include "management/admin/governance/signed_act.hpp"
+#include "management/admin/site/node_pair.hpp"
 #include "node/folder/group_status.hpp"
 
 namespace hanse::admin {

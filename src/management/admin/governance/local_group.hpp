@@ -5,8 +5,8 @@
 
 #include <memory>
 
-#include "management/admin/governance/governance.hpp"
 #include "management/admin/client/node_client.hpp"
+#include "management/admin/governance/governance.hpp"
 
 namespace hanse::admin {
 

@@ -25,7 +25,7 @@ Bytes input_for(Suite suite, const MemberOrder& order) {
 
 Result<void> change_openly(GroupClient& group, const MemberOrder& order, const Signers& signers) {
   const auto key = TRY(signers.from.empty() ? KeyPair::generate(group.suite())
-                                        : find_account(signers.accounts, signers.from, group.suite()));
+                                            : find_account(signers.accounts, signers.from, group.suite()));
   const auto sent = group.send(key, {.to = built_in(0x1003), .input = input_for(group.suite(), order)});
   if (!sent && sent.error().code == Code::insufficient_funds && signers.from.empty())
     return fail(Code::insufficient_funds, "gas has a price in group {}: choose an account that has coins with --from",

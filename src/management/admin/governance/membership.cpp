@@ -33,16 +33,19 @@ constexpr auto kLookEvery = std::chrono::milliseconds(100);
 constexpr auto kNoProgressFor = std::chrono::seconds(60);
 
 struct Subject {
-  std::string name;                   // for a person
-  std::optional<LocalNode> local;     // none: it runs elsewhere
-  NodeId id;                          // of one that runs elsewhere
+  std::string name;                // for a person
+  std::optional<LocalNode> local;  // none: it runs elsewhere
+  NodeId id;                       // of one that runs elsewhere
 };
 
 Result<Subject> find_subject(const std::vector<LocalNode>& nodes, const std::string& name) {
   for (const LocalNode& node : nodes)
     if (name == node.name || name == std::to_string(index_of(node.folder))) return Subject{node.name, node, {}};
   const auto id = fixed_from_hex<NodeId::kSize>(name);
-  if (!id) return fail(Code::not_found, "\"{}\" is neither a node of this chain's folder, as node4, nor the {} digits of a node id", name, 2 * NodeId::kSize);
+  if (!id)
+    return fail(Code::not_found,
+                "\"{}\" is neither a node of this chain's folder, as node4, nor the {} digits of a node id", name,
+                2 * NodeId::kSize);
   return Subject{name.substr(0, 16), std::nullopt, *id};
 }
 
@@ -92,7 +95,7 @@ std::vector<std::string> groups_concerned(const MembershipRequest& options, cons
 bool is_member_at(const GroupSeat& seat) { return member_ids(seat.members).contains(seat.id); }
 
 Result<std::vector<GroupSeat>> seats_of(const MembershipRequest& options, const std::vector<LocalNode>& nodes,
-                                     const Subject& subject, Step step = Step::observe) {
+                                        const Subject& subject, Step step = Step::observe) {
   std::vector<GroupSeat> seats;
   for (const std::string& group : groups_concerned(options, nodes, subject, step)) {
     const auto url = TRY(url_of_another(nodes, subject, group));
@@ -113,7 +116,8 @@ Result<void> check_keeps_quorum(const MembershipRequest& options, const GroupSea
 // Until it has the block that the others had a moment ago, as long as it comes nearer.
 Result<void> wait_until_synced(const node::NodeConfig& config, const GroupSeat& seat, const std::string& name) {
   BlockNumber reached = -1, head = std::numeric_limits<BlockNumber>::max();
-  for (auto deadline = Clock::now() + kNoProgressFor; Clock::now() < deadline; std::this_thread::sleep_for(kLookEvery)) {
+  for (auto deadline = Clock::now() + kNoProgressFor; Clock::now() < deadline;
+       std::this_thread::sleep_for(kLookEvery)) {
     const auto others = ask_status(seat.url, seat.group);
     const auto own = ask_own_status(config, native_url(config).value_or(""), seat.group);
     if (!own || !others) continue;
@@ -126,9 +130,10 @@ Result<void> wait_until_synced(const node::NodeConfig& config, const GroupSeat& 
               seat.group);
 }
 
-Result<MembershipResult> apply_step(const MembershipRequest& options, const std::vector<LocalNode>& nodes, const Subject& subject, Step step) {
+Result<MembershipResult> apply_step(const MembershipRequest& options, const std::vector<LocalNode>& nodes,
+                                    const Subject& subject, Step step) {
   const auto seats = TRY(seats_of(options, nodes, subject, step));
-  for (const GroupSeat& seat : seats)             // all of them before the first is changed
+  for (const GroupSeat& seat : seats)  // all of them before the first is changed
     TRY(check_keeps_quorum(options, seat, sealers_after(seat, step, options.weight)));
   MembershipResult result{.node = subject.name, .step = step};
   for (const GroupSeat& seat : seats) {
@@ -165,7 +170,8 @@ Result<std::string> create_node(const MembershipRequest& options, ChangeJournal&
 }
 
 // A resumed command must not demote a node that seals already.
-Result<MembershipResult> admit_node(const MembershipRequest& options, const std::vector<LocalNode>& nodes, const Subject& subject) {
+Result<MembershipResult> admit_node(const MembershipRequest& options, const std::vector<LocalNode>& nodes,
+                                    const Subject& subject) {
   const auto seats = TRY(seats_of(options, nodes, subject));
   const auto seals = [](const GroupSeat& seat) {
     return std::ranges::count(seat.members.sealers, seat.id, &Sealer::node) > 0;
@@ -178,8 +184,8 @@ Result<MembershipResult> admit_node(const MembershipRequest& options, const std:
 }
 
 // A node that a group has admitted keeps its keys, and the command can be resumed.
-void discard_unless_admitted(const MembershipRequest& options, const std::vector<LocalNode>& nodes, const LocalNode& added,
-                             ChangeJournal& journal) {
+void discard_unless_admitted(const MembershipRequest& options, const std::vector<LocalNode>& nodes,
+                             const LocalNode& added, ChangeJournal& journal) {
   for (const GroupSeat& seat : seats_of(options, nodes, {added.name, added, {}}).value_or(std::vector<GroupSeat>()))
     if (std::ranges::count(seat.members.observers, seat.id) > 0) return;
   std::error_code ignored;
@@ -189,7 +195,8 @@ void discard_unless_admitted(const MembershipRequest& options, const std::vector
 }
 
 // Registered before it starts, so that the others let it in at once.
-Result<MembershipResult> add_or_resume_node(const MembershipRequest& options, ChangeJournal& journal, const Notify& notify) {
+Result<MembershipResult> add_or_resume_node(const MembershipRequest& options, ChangeJournal& journal,
+                                            const Notify& notify) {
   auto nodes = TRY(load_nodes(options.folder));
   const auto resumed = half_added_node(options, journal);
   if (resumed) notify("resuming the interrupted `node add` of " + *resumed);
@@ -210,8 +217,7 @@ Result<MembershipResult> add_or_resume_node(const MembershipRequest& options, Ch
   TRY(start_all(processes));
   subject.local = node;
   const auto seats = TRY(seats_of(options, nodes, subject));
-  for (const GroupSeat& seat : seats)
-    TRY(wait_until_synced(node.config, seat, subject.name));
+  for (const GroupSeat& seat : seats) TRY(wait_until_synced(node.config, seat, subject.name));
   if (!options.seals) return changed;
   return apply_step(options, nodes, subject, Step::seal);
 }
@@ -241,8 +247,7 @@ Result<MembershipResult> change_membership(const MembershipRequest& options, Ste
   const auto nodes = TRY(load_nodes(options.folder));
   const auto subject = TRY(find_subject(nodes, options.node));
   const bool stops_node = step == Step::leave && subject.local && options.group.empty();
-  if (stops_node && !options.force)
-    TRY(check_channel_quorums_after_stop(*subject.local));
+  if (stops_node && !options.force) TRY(check_channel_quorums_after_stop(*subject.local));
   auto changed = apply_step(options, nodes, subject, step);
   if (!changed) return pass(changed);
   if (!changed->is_decided() || !stops_node) return changed;

@@ -1,8 +1,8 @@
 // SPDX-License-Identifier: Apache-2.0
 // Copyright the Hanse authors
-#include <gtest/gtest.h>
-
 #include "management/admin/governance/membership.hpp"
+
+#include <gtest/gtest.h>
 
 namespace hanse::admin {
 namespace {

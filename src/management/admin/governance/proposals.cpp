@@ -54,8 +54,7 @@ Result<ProposalReport> proposal_new(const ProposalRequest& request) {
   if (!request.force) {
     TRY(check_members_upgraded(group.url, group.id, changes));
     const auto open = TRY(find_open(*group.client, group.committee, changes));
-    const precompiled::CommitteeProposal fresh{.change = changes.front(),
-                                               .more = {changes.begin() + 1, changes.end()}};
+    const precompiled::CommitteeProposal fresh{.change = changes.front(), .more = {changes.begin() + 1, changes.end()}};
     TRY(check_deciding_vote(group, open ? open->proposal : fresh, proposer));
   }
   const auto warning = TRY(check_execution_rules(*group.client, changes));
@@ -71,8 +70,7 @@ Result<ProposalReport> proposal_vote(const ProposalRequest& request) {
   const auto before = TRY(ask_proposal(*group.client, group.committee, request.id));
   if (before.proposal.status != ProposalStatus::open)
     return fail(Code::refused, "proposal {} is {}", request.id, text_of(before.proposal.status));
-  if (!request.force && !request.disagrees)
-    TRY(check_deciding_vote(group, before.proposal, keys));
+  if (!request.force && !request.disagrees) TRY(check_deciding_vote(group, before.proposal, keys));
   const auto warning = TRY(check_execution_rules(*group.client, before.proposal.changes()));
   const auto after = vote(*group.client, group.committee, keys, {request.id, !request.disagrees});
   auto report = after ? report_proposal(group, *after, ProposalDetail::state) : pass(after);

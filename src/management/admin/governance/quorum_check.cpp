@@ -6,8 +6,8 @@
 #include <filesystem>
 #include <map>
 
-#include "management/admin/site/node_pair.hpp"
 #include "management/admin/client/node_problems.hpp"
+#include "management/admin/site/node_pair.hpp"
 #include "node/folder/group_status.hpp"
 
 namespace hanse::admin {

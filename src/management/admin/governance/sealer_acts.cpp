@@ -61,7 +61,8 @@ Result<KeyPair> act_sender(const ActRequest& request, const LocalGroup& group) {
 }
 
 // `otherwise`: what to do where the signatures are too few.
-Result<ActReport> send_act(const ActRequest& request, const LocalGroup& group, const SignedAct& act, std::string_view otherwise) {
+Result<ActReport> send_act(const ActRequest& request, const LocalGroup& group, const SignedAct& act,
+                           std::string_view otherwise) {
   const auto standing = TRY(check_act(*group.client, act));
   if (!standing.is_signed()) return fail(Code::refused, "{}; {}", weights_text(standing), otherwise);
   if (act.act.suspends() && !request.force)
@@ -79,12 +80,13 @@ Result<ActReport> save_act(const LocalGroup& group, const SignedAct& act, const 
   TRY(write_small_file(file, act.to_text(), kPublicMode));
   text += fmt::format("{}: {}\n", file, weights_text(standing));
   text += standing.is_signed() ? fmt::format("`hanse committee send DIR {}` carries it out\n", file)
-                                 : fmt::format("the next operator signs with `hanse committee sign DIR {}`\n", file);
+                               : fmt::format("the next operator signs with `hanse committee sign DIR {}`\n", file);
   return ActReport{std::move(text), act.act, standing};
 }
 
 // Signed with all keys of the folder, then carried out, or written for others to sign.
-Result<ActReport> begin_act(const ActRequest& request, const LocalGroup& group, std::span<const KeyPair> keys, SealersAct what) {
+Result<ActReport> begin_act(const ActRequest& request, const LocalGroup& group, std::span<const KeyPair> keys,
+                            SealersAct what) {
   const auto count = TRY(ask_act_count(*group.client));
   what.chain_id = group.chain_id;
   what.group_id = group.id;

@@ -83,7 +83,8 @@ Result<PastAct> ask_act(GroupClient& group, std::uint64_t number) {
 }
 
 Result<Standing> check_act(GroupClient& group, const SignedAct& act) {
-  const auto answer = TRY(group.call({.to = kContractAuth, .input = input_of(group.suite(), "checkAct(string,bytes[])", act)}));
+  const auto answer =
+      TRY(group.call({.to = kContractAuth, .input = input_of(group.suite(), "checkAct(string,bytes[])", act)}));
   abi::Reader reader(answer);
   const auto weight = reader.number(), quorum = reader.number();
   if (!weight || !quorum) return weight ? pass(quorum) : pass(weight);

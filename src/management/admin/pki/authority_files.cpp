@@ -8,9 +8,9 @@
 #include <filesystem>
 #include <map>
 
+#include "crypto/x509/x509_keys.hpp"
 #include "keys/certificate_files.hpp"
 #include "keys/pem_file.hpp"
-#include "crypto/x509/x509_keys.hpp"
 #include "management/admin/pki/change_journal.hpp"
 #include "management/admin/pki/identity_files.hpp"
 #include "management/admin/pki/password.hpp"
@@ -50,8 +50,7 @@ std::string authority_folder(const std::string& folder) {
 Result<Authority> Authority::open(const AuthorityOptions& options, const std::string& folder_of_nodes) {
   Authority out;
   out.folder_ = options.folder.empty() ? authority_folder(folder_of_nodes) : options.folder;
-  for (const std::string& folder : {folder_of_nodes, out.folder_})
-    TRY(recover_journaled_files(folder));
+  for (const std::string& folder : {folder_of_nodes, out.folder_}) TRY(recover_journaled_files(folder));
   out.password_file_ = options.password_file;
   out.days_ = options.days;
   auto identity = TRY(out.read("ca"));
@@ -149,15 +148,15 @@ Result<std::vector<std::string>> Authority::issued_to(const std::string& name) c
     if (entry.path().extension() == ".staged" || entry.path().extension() == ".new") continue;
     auto pem = TRY(read_pem_file(entry.path().string()));
     const auto certificate = x509::parse_certificate(pem);
-    if (certificate && certificate->name == name && certificate->valid_until_s > now_s())
-      out.push_back(std::move(pem));
+    if (certificate && certificate->name == name && certificate->valid_until_s > now_s()) out.push_back(std::move(pem));
   }
   return out;
 }
 
 Result<std::string> Authority::revoke(const std::vector<std::string>& certificates) {
   std::error_code none;
-  const auto present = TRY(fs::exists(file("crl.pem"), none) ? read_pem_file(file("crl.pem")) : Result<std::string>(""));
+  const auto present =
+      TRY(fs::exists(file("crl.pem"), none) ? read_pem_file(file("crl.pem")) : Result<std::string>(""));
   std::map<std::string, std::vector<std::string>> by_issuer;  // by the name that its files have
   if (certificates.empty()) by_issuer["ca"];
   for (const std::string& pem : certificates) {

@@ -11,10 +11,10 @@
 #include "base/hex.hpp"
 #include "keys/certificate_files.hpp"
 #include "keys/pem_file.hpp"
+#include "management/admin/governance/quorum_check.hpp"
 #include "management/admin/pki/authority_files.hpp"
 #include "management/admin/pki/client_files.hpp"
 #include "management/admin/pki/pki_change.hpp"
-#include "management/admin/governance/quorum_check.hpp"
 #include "management/admin/pki/trust_bundle.hpp"
 #include "os/files.hpp"
 
@@ -141,8 +141,7 @@ Result<void> plan_trust(const TrustRequest& options, const Nodes& nodes, Certifi
   for (const node::NodeConfig& node : nodes) files.push_back(node.gateway.ca_file);
   Bundles bundles;
   for (const std::string& one : *authorities) {
-    for (const std::string& file : files)
-      TRY(add_authority(file, one, bundles));
+    for (const std::string& file : files) TRY(add_authority(file, one, bundles));
     const x509::Certificate parsed = *x509::parse_certificate(one);
     report.done.push_back(fmt::format("trusted: {} ({:.16}…), until {}", parsed.name, to_hex(parsed.fingerprint),
                                       date_of(parsed.valid_until_s)));
@@ -204,8 +203,7 @@ Result<void> plan_new_authority(const TrustRequest& options, const Nodes& nodes,
   for (const std::string& file : all_bundles(nodes, options.folder)) {
     const auto part = std::ranges::find_if(before, [&](const auto& one) { return belongs_in(file, one.suite); });
     const auto trusted = TRY(part == before.end() ? Result<bool>(false) : trusts(bundles, file, *part));
-    for (const std::string& one : parts)
-      TRY(trusted ? add_authority(file, one, bundles) : Result<void>());
+    for (const std::string& one : parts) TRY(trusted ? add_authority(file, one, bundles) : Result<void>());
   }
   bundles.write(change);
   report.done.push_back(fmt::format("{} issues certificates in place of {}{}",
@@ -336,8 +334,7 @@ Result<bool> take_out_authorities(const Nodes& nodes, const std::string& folder,
     found |= *taken;
   }
   bundles.write(change);
-  for (const node::NodeConfig& node : nodes)
-    TRY(prune_revocation_lists(node, bundles, change));
+  for (const node::NodeConfig& node : nodes) TRY(prune_revocation_lists(node, bundles, change));
   return found;
 }
 

@@ -46,8 +46,9 @@ Result<std::string> authorities_for_client(const std::string& folder, const Node
 }
 
 // Certifies the request and writes to `options.to` all that an SDK needs except the key. Returns the certificate.
-Result<std::string> certify_request(const ClientCertificateRequest& options, const Authority& authority, const std::string& request,
-                                 const Nodes& nodes, CertificateChange& change, CertificateReport& report) {
+Result<std::string> certify_request(const ClientCertificateRequest& options, const Authority& authority,
+                                    const std::string& request, const Nodes& nodes, CertificateChange& change,
+                                    CertificateReport& report) {
   authority.keep(read_client_certificates(options.to), change);
   auto certificate = authority.answer(request, options.name, x509::Usage::client, change);
   if (!certificate) return certificate;

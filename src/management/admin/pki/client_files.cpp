@@ -6,8 +6,8 @@
 #include <array>
 #include <filesystem>
 
-#include "keys/pem_file.hpp"
 #include "crypto/x509/x509.hpp"
+#include "keys/pem_file.hpp"
 #include "os/files.hpp"
 
 namespace hanse::admin {

@@ -61,8 +61,7 @@ std::optional<std::string> issued_file_name(std::string_view certificate) {
 Result<void> record_node_certificate(const std::string& folder, const std::string& node_folder) {
   const auto certificate = TRY(read_pem_file(node_folder + "/conf/tls.crt"));
   CertificateChange change;
-  if (const auto name = issued_file_name(certificate))
-    change.write(folder + "/ca/" + *name, certificate, kPublicMode);
+  if (const auto name = issued_file_name(certificate)) change.write(folder + "/ca/" + *name, certificate, kPublicMode);
   return change.apply({});
 }
 

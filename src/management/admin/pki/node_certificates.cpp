@@ -78,7 +78,8 @@ Result<void> plan_node_renewal(const NodeCertificateRequest& options, const Node
   for (const node::NodeConfig& node : nodes) {
     const std::string before = read_pem_file(node.gateway.cert_file).value_or("");
     const bool was_revoked = authority.has_revoked(before), is_new = options.new_key || was_revoked;
-    const auto present = TRY(is_new ? Result<std::string>(x509::create_key()) : read_open_key_file(node.gateway.key_file));
+    const auto present =
+        TRY(is_new ? Result<std::string>(x509::create_key()) : read_open_key_file(node.gateway.key_file));
     const std::string key = x509::complete_key(present, authority.suite());
     const auto request = TRY(request_of(node, key));
     authority.keep(before, change);
@@ -124,8 +125,7 @@ Result<void> plan_node_request(const NodeCertificateRequest& options, const Node
 
 Result<void> plan_install_lists(const std::string& file, const std::string& pem, const Nodes& nodes,
                                 CertificateChange& change, CertificateReport& report) {
-  if (const auto put = put_lists(nodes, pem, change); !put)
-    return fail(put.error(), "{}: {}", file, put.error().text);
+  if (const auto put = put_lists(nodes, pem, change); !put) return fail(put.error(), "{}: {}", file, put.error().text);
   report.done.push_back(fmt::format("{}: what it revokes is refused", file));
   return {};
 }

@@ -9,8 +9,8 @@
 
 #include "management/admin/chain/chain_files.hpp"
 #include "management/admin/pki/change_journal.hpp"
-#include "management/admin/site/site_folder.hpp"
 #include "management/admin/pki/trust_quorum.hpp"
+#include "management/admin/site/site_folder.hpp"
 
 namespace hanse::admin {
 namespace {
@@ -37,8 +37,7 @@ bool includes_node(const Nodes& nodes, const std::string& folder) {
 Result<Nodes> load_affected_nodes(const PkiChange& command) {
   const auto folders = node_folders(command.folder);
   if (!folders) return command.needs_nodes ? Result<Nodes>(pass(folders)) : Nodes();
-  for (const std::string& folder : *folders)
-    TRY(recover_journaled_files(folder));
+  for (const std::string& folder : *folders) TRY(recover_journaled_files(folder));
   auto nodes = nodes_in(command.folder);
   if (!nodes || command.scope != PkiScope::trust) return nodes;
   for (const std::string& folder : *folders)
@@ -118,8 +117,7 @@ Result<CertificateReport> run_pki_change(const PkiChange& command, const PkiPlan
     auto valid = validate_staged_tls(nodes);
     return valid && !command.force ? check_staged_trust_keeps_quorums(nodes, report) : valid;
   };
-  const auto committed =
-      journal.commit(operation, encode_resume_state(base, nodes, report), change.files(), validate);
+  const auto committed = journal.commit(operation, encode_resume_state(base, nodes, report), change.files(), validate);
   if (!committed) return pass(committed);
   if (command.scope == PkiScope::certificates) report.tell_of_own_certificates(nodes);
   else report.tell(nodes);

@@ -12,9 +12,9 @@
 #include <filesystem>
 #include <set>
 
+#include "crypto/suite.hpp"
 #include "keys/encryption/encrypted_pem.hpp"
 #include "keys/encryption/node_keys.hpp"
-#include "crypto/suite.hpp"
 #include "node/folder/open_store.hpp"
 #include "os/files.hpp"
 
@@ -99,8 +99,7 @@ Result<void> install_file(const fs::path& target, const Hash& old_digest) {
 }
 
 Result<void> sync_directories(const std::set<fs::path>& directories) {
-  for (const fs::path& directory : directories)
-    TRY(sync_path(directory));
+  for (const fs::path& directory : directories) TRY(sync_path(directory));
   return {};
 }
 

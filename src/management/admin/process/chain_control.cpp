@@ -15,8 +15,7 @@ namespace {
 // A site must not start from half of a change. A failure here holds up no other site.
 void resume_site_commands(const std::string& folder, const Notify& notify) {
   for (const std::string& node : node_folders(folder).value_or(std::vector<std::string>())) {
-    if (const auto recovered = recover_journaled_files(node); !recovered)
-      notify("warning: " + recovered.error().text);
+    if (const auto recovered = recover_journaled_files(node); !recovered) notify("warning: " + recovered.error().text);
     const std::string site = site_of(node);
     if (!find_unfinished_command(site)) continue;
     const auto resumed = lock_sites({site}, "chain start DIR", notify);

@@ -12,7 +12,7 @@ struct NodeReport {
   std::string folder;
   std::optional<node::NodeConfig> config;  // none: it cannot be read
   std::optional<pid_t> pid;
-  std::optional<NodeStatus> status;        // none: does not run, or does not answer
+  std::optional<NodeStatus> status;  // none: does not run, or does not answer
   std::string problem;
   std::vector<NodeProblem> problems;  // that the node itself finds
 };

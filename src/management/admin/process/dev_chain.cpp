@@ -60,14 +60,13 @@ Result<std::vector<NodeLock>> lock_nodes(const std::vector<node::NodeConfig>& co
 
 Result<void> run_dev_chain(const DevOptions& options, const DevHooks& hooks, const StopSignals& stop) {
   allow_open_files();
-  std::signal(SIGPIPE, SIG_IGN);                        // a peer that went away is an error of one write, not the end
+  std::signal(SIGPIPE, SIG_IGN);  // a peer that went away is an error of one write, not the end
   const auto accounts = TRY(accounts_of(options));
   const auto plan = TRY(chain_of(options, accounts));
-  std::optional<TemporaryFolder> temporary;   // goes away with the process when nobody asked to keep it
+  std::optional<TemporaryFolder> temporary;  // goes away with the process when nobody asked to keep it
   if (options.folder.empty()) temporary.emplace("dev");
   const std::string home = temporary ? temporary->path().string() : options.folder;
-  if (!chain_nodes(home))
-    TRY(write_chain(plan, home));
+  if (!chain_nodes(home)) TRY(write_chain(plan, home));
   if (hooks.before_start) TRY(hooks.before_start(home));
   const auto configs = TRY(load_configs(home));
   const auto genesis = TRY(Genesis::load(configs.front().groups.front().genesis_file));
@@ -83,8 +82,7 @@ Result<void> run_dev_chain(const DevOptions& options, const DevHooks& hooks, con
   }
   auto nodes = TRY(start_nodes(configs, development));
   if (hooks.after_start) TRY(hooks.after_start(home));
-  for (NodeLock& one : locks)
-    TRY(one.tell_serving());
+  for (NodeLock& one : locks) TRY(one.tell_serving());
   if (hooks.on_ready) hooks.on_ready({accounts, configs, home, genesis.config.web3_chain_id});
   stop.wait();
   const std::string& file = options.file_to_dump();

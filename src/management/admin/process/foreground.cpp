@@ -26,7 +26,8 @@ void notify_systemd(std::string_view state, const Notify& notify) {
 }
 
 // Serves until a signal ends it (true), or until `goes_on`, which answers when to ask it again, gives no time (false).
-Result<bool> serve_until_stopped(const StopSignals& stop, NodeLock& lock, const Notify& notify, const std::function<void()>& reload,
+Result<bool> serve_until_stopped(const StopSignals& stop, NodeLock& lock, const Notify& notify,
+                                 const std::function<void()>& reload,
                                  const std::function<std::optional<std::chrono::milliseconds>()>& goes_on) {
   TRY(lock.tell_serving());
   notify_systemd("READY=1", notify);
@@ -67,8 +68,10 @@ bool tries_again(const node::NodeConfig& config, const Error& error) {
 }
 bool tries_again(const site::ServiceConfig&, const Error&) { return false; }
 
-Result<bool> run_once(const site::ServiceConfig& config, const StopSignals& stop, NodeLock& lock, const Notify& notify) {
-  const auto service = TRY(config.role == Role::executor ? node::start_executor_service(config) : site::Service::start(config));
+Result<bool> run_once(const site::ServiceConfig& config, const StopSignals& stop, NodeLock& lock,
+                      const Notify& notify) {
+  const auto service =
+      TRY(config.role == Role::executor ? node::start_executor_service(config) : site::Service::start(config));
   const auto reload = [&] {
     service->reload();
     if (const auto read = node::load_service_config(config.folder)) service->add_groups(*read);
@@ -98,8 +101,7 @@ Result<void> run_folder(Result<Config> config, const std::string& folder, const 
 
 Result<void> run_node(const std::string& folder, const Notify& notify) {
   // An interrupted command may have replaced a key and not yet its certificate.
-  if (const auto recovered = recover_journaled_files(folder); !recovered)
-    notify("warning: " + recovered.error().text);
+  if (const auto recovered = recover_journaled_files(folder); !recovered) notify("warning: " + recovered.error().text);
   return run_folder(node::load_node_config(folder), folder, notify);
 }
 

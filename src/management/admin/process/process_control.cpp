@@ -228,7 +228,8 @@ Result<std::vector<std::string_view>> stop_all(std::span<const LocalProcess> pro
 
 Result<void> restart_process(LocalProcess& process, const StartOptions& options) {
   TRY(stop_all(std::span(&process, 1)));
-  process.pid = 0; process.was_running = false;
+  process.pid = 0;
+  process.was_running = false;
   const std::vector<std::string> problems = start_each(std::span(&process, 1), options);
   if (problems.front().empty()) return {};
   return fail(Code::internal, "{} {}", label_of(process), problems.front());

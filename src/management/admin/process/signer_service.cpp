@@ -80,7 +80,8 @@ Result<std::vector<Address>> signer_addresses(const std::vector<std::string>& te
 // SM2 keys are kept as PEM, which names their curve; a wallet's keystore does not.
 Result<SignerKeyFile> add_signer_key(const SignerOptions& options) {
   const Suite suite = options.sm ? Suite::sm : Suite::standard;
-  const auto key = TRY(options.from.empty() ? KeyPair::generate(suite) : find_account(options.accounts, options.from, suite));
+  const auto key =
+      TRY(options.from.empty() ? KeyPair::generate(suite) : find_account(options.accounts, options.from, suite));
   TRY(key.device ? key.device->probe() : Result<void>());
   std::error_code failed;
   std::filesystem::create_directories(options.folder + "/keys", failed);
@@ -108,11 +109,11 @@ Result<std::string> allow_caller(const SignerOptions& options) {
   const std::string file = signer::config_file_of(options.folder);
   std::error_code ignored;
   auto text = TRY(std::filesystem::exists(file, ignored) ? read_text_file(file)
-                                                     : "[signer]\nlisten_host = 127.0.0.1\nport = 8700\n");
+                                                         : "[signer]\nlisten_host = 127.0.0.1\nport = 8700\n");
   if (text.contains("[caller." + options.caller + "]"))
     return fail(Code::in_use, "{} has a caller {}: delete its section to replace it", file, options.caller);
   text += signer::section_of({options.caller, sha256(as_bytes(token)), std::move(*accounts), std::move(*receivers),
-                               *value_max, options.is_unlimited});
+                              *value_max, options.is_unlimited});
   TRY(signer::parse_signer_config(text, options.folder));
   TRY(write_small_file(file, text, kSecretMode));
   return token;

@@ -5,9 +5,9 @@
 #include <algorithm>
 
 #include "keys/key_file.hpp"
-#include "management/admin/site/node_pair.hpp"
 #include "management/admin/client/node_problems.hpp"
 #include "management/admin/governance/quorum_check.hpp"
+#include "management/admin/site/node_pair.hpp"
 #include "node/folder/group_status.hpp"
 
 namespace hanse::admin {

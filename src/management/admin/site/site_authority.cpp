@@ -5,9 +5,9 @@
 #include <filesystem>
 
 #include "access/net/tls/tls.hpp"
+#include "crypto/x509/x509_revocation.hpp"
 #include "keys/certificate_files.hpp"
 #include "keys/pem_file.hpp"
-#include "crypto/x509/x509_revocation.hpp"
 #include "management/admin/chain/chain_config.hpp"
 #include "management/admin/pki/identity_files.hpp"
 #include "management/admin/site/site_addresses.hpp"
@@ -42,7 +42,7 @@ Result<SiteAuthority> SiteAuthority::create(const std::string& site_folder, Site
   const auto config = node::load_node_config(site_folder);
   const auto own = config ? read_pem_file(config->gateway.cert_file) : pass(config);
   auto identity = TRY(x509::create_authority(fmt::format("site{}-ca", index_of(site_folder)), kSiteAuthorityValidity,
-                                         own ? x509::suite_of(*own) : Suite::standard));
+                                             own ? x509::suite_of(*own) : Suite::standard));
   change.files.write(site_folder + "/site/ca.key", identity.key, kSecretMode);
   SiteAuthority authority;
   authority.site_folder_ = site_folder;

@@ -13,11 +13,11 @@
 #include "base/text_encoding.hpp"
 #include "management/admin/pki/change_journal.hpp"
 #include "management/admin/process/node_process.hpp"
-#include "management/admin/site/pair_checks.hpp"
 #include "management/admin/process/process_control.hpp"
+#include "management/admin/process/stop_warning.hpp"
+#include "management/admin/site/pair_checks.hpp"
 #include "management/admin/site/site_health.hpp"
 #include "management/admin/site/site_journal.hpp"
-#include "management/admin/process/stop_warning.hpp"
 #include "node/folder/promotion.hpp"
 #include "os/files.hpp"
 
@@ -34,8 +34,7 @@ Result<void> check_possible(const SiteChange& change) {
     if (fs::exists(fs::symlink_status(folder, ignored)))
       return fail(Code::io, "{} exists already: move it away", folder);
   for (const Processes* list : {&change.stops, &change.restarts})
-    for (const LocalProcess& process : *list)
-      TRY(check_restartable(process));
+    for (const LocalProcess& process : *list) TRY(check_restartable(process));
   return {};
 }
 
@@ -133,8 +132,7 @@ Result<void> stop_for_change(const SiteChange& change, const std::string& site) 
 // Processes may have been started since the command was interrupted, also by systemd.
 Result<void> stop_for_resuming(SiteJournal& steps) {
   for (const Processes* list : {&steps.stops, &steps.restarts})
-    for (const LocalProcess& process : *list)
-      TRY(check_restartable(process_at(process.folder, process.role)));
+    for (const LocalProcess& process : *list) TRY(check_restartable(process_at(process.folder, process.role)));
   for (const LocalProcess& process : steps.stops)
     if (running_process(process.folder) && std::ranges::count(steps.retired_folders, process.folder) == 0 &&
         std::ranges::count(steps.starts, process.folder, &LocalProcess::folder) == 0 &&
@@ -154,12 +152,12 @@ void skip_restarted_nodes(SiteJournal& steps) {
 }
 
 // The journal is removed even if a process does not start: it must not block the command that would fix the cause.
-Result<CertificateReport> conclude_change(const std::string& site, const SiteJournal& steps, const Result<void>& started) {
+Result<CertificateReport> conclude_change(const std::string& site, const SiteJournal& steps,
+                                          const Result<void>& started) {
   const CertificateReport report = reload_and_retire(steps);
   TRY(remove_site_journal(site));
   if (started) return report;
-  return fail(started.error(),
-              "{}\n`hanse {}` has changed all its files. Fix the cause, then stop and start the site",
+  return fail(started.error(), "{}\n`hanse {}` has changed all its files. Fix the cause, then stop and start the site",
               trimmed(started.error().text), steps.command);
 }
 
@@ -174,7 +172,8 @@ Result<void> restore_processes(const std::string& site, SiteJournal steps, const
 }
 
 // Returns a report if the journal's steps have completed `command`.
-Result<std::optional<CertificateReport>> resume_site_journal(const std::string& site, const std::string& command, const Notify& notify) {
+Result<std::optional<CertificateReport>> resume_site_journal(const std::string& site, const std::string& command,
+                                                             const Notify& notify) {
   TRY(recover_journaled_files(site));
   auto steps = TRY(read_site_journal(site));
   if (steps.command.empty()) return std::nullopt;
@@ -216,7 +215,8 @@ void reload_process(const LocalProcess& process, CertificateReport& report) {
   else if (pid) report.next.push_back(fmt::format("{} runs as another user: sudo kill -HUP {}", process.name, *pid));
 }
 
-Result<CertificateReport> apply_site_change(Result<SiteChange> change, const std::string& site, const std::string& command, const Notify& notify) {
+Result<CertificateReport> apply_site_change(Result<SiteChange> change, const std::string& site,
+                                            const std::string& command, const Notify& notify) {
   if (!change) return pass(change);
   TRY(check_possible(*change));
   const SiteJournal undo = steps_to_undo(*change, command), steps = steps_to_complete(*change, command);

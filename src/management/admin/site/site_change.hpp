@@ -6,10 +6,10 @@
 
 #include <set>
 
-#include "management/admin/pki/certificate_files.hpp"
 #include "management/admin/chain/config_text.hpp"
-#include "management/admin/site/site_folder.hpp"
 #include "management/admin/notify.hpp"
+#include "management/admin/pki/certificate_files.hpp"
+#include "management/admin/site/site_folder.hpp"
 
 namespace hanse::admin {
 
@@ -35,7 +35,8 @@ void reload_process(const LocalProcess& process, CertificateReport& report);
 
 // Carries out the change as `command`, such as "site add rpc DIR", under the journal of the directory `site`. If a
 // process does not start, the files are put back and the processes that ran before run again.
-Result<CertificateReport> apply_site_change(Result<SiteChange> change, const std::string& site, const std::string& command, const Notify& notify);
+Result<CertificateReport> apply_site_change(Result<SiteChange> change, const std::string& site,
+                                            const std::string& command, const Notify& notify);
 // Carries out a change that stops and starts no process, without a journal: while a site is being created.
 Result<CertificateReport> apply_site_change(Result<SiteChange> change);
 
@@ -56,7 +57,8 @@ class SiteLocks {
   std::vector<int> descriptors_;
 };
 
-// Locks the sites for `command` and carries out the steps left in their journals. Errors: in_use, and those of the steps.
+// Locks the sites for `command` and carries out the steps left in their journals. Errors: in_use, and those of the
+// steps.
 Result<SiteLocks> lock_sites(const std::set<std::string>& sites, const std::string& command, const Notify& notify);
 
 }  // namespace hanse::admin

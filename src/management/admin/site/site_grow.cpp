@@ -7,8 +7,8 @@
 
 #include "keys/key_file.hpp"
 #include "management/admin/chain/chain_config.hpp"
-#include "management/admin/site/node_pair.hpp"
 #include "management/admin/process/process_control.hpp"
+#include "management/admin/site/node_pair.hpp"
 #include "management/admin/site/site_authority.hpp"
 #include "management/admin/site/site_plans.hpp"
 #include "os/files.hpp"
@@ -75,8 +75,7 @@ Result<ServiceConfig> service_like(const std::vector<LocalNode>& nodes, Role rol
   if (role == Role::rpc) service.rpc = first.rpc;
   service.rpc.listen_host = first.rpc.listen_host;
   service.rpc.ca_file = service.rpc.cert_file = service.rpc.key_file = "";
-  for (const LocalNode& one : nodes)
-    TRY(add_node_to(service, one.config));
+  for (const LocalNode& one : nodes) TRY(add_node_to(service, one.config));
   for (const LocalProcess& standby : standbys_in(first.folder))
     if (const auto config = node::load_node_config(standby.folder); config && !site_address(*config, role).empty())
       service.standbys.push_back(site_address(*config, role));
@@ -139,8 +138,7 @@ Result<ServiceConfig> open_executor_ports(std::vector<LocalNode> nodes, PortAllo
     const std::uint16_t port = settings.executor_port.emplace(ports.take(settings.listen_host));
     return change.edit(one, {{"site", "executor_port", std::to_string(port)}});
   };
-  for (LocalNode& one : nodes)
-    TRY(open(one));
+  for (LocalNode& one : nodes) TRY(open(one));
   auto service = service_like(nodes, Role::executor);
   for (const LocalProcess& process : standbys_in(nodes.front().folder)) {
     auto config = node::load_node_config(process.folder);
@@ -213,8 +211,8 @@ Result<SiteChange> plan_split(const std::string& node_folder, const SitePlan& pl
   SiteChange change;
   change.report.done.push_back(air.name + " is a Pro site, with the same keys and data");
   const auto authority = TRY(SiteAuthority::create(air.folder, change));
-  PortAllocator ports(plan.first_port != 0 ? plan.first_port : default_site_port(air.config),
-                      ports_beside(air.folder), busy);
+  PortAllocator ports(plan.first_port != 0 ? plan.first_port : default_site_port(air.config), ports_beside(air.folder),
+                      busy);
   take_site_ports(air.config.site, ports);
   for (const Role role : {Role::rpc, Role::gateway}) {
     auto service = TRY(service_like({air}, role));
@@ -235,12 +233,16 @@ Result<SiteChange> plan_add_service(const std::string& folder, Role role, std::u
   const auto authority = TRY(SiteAuthority::open(home.folder));
   std::size_t number = 0, count = 0;
   for (const std::string& name : certified_names(home.folder))
-    if (const auto present = number_in_name(name, role)) { number = std::max(number, *present + 1); ++count; }
+    if (const auto present = number_in_name(name, role)) {
+      number = std::max(number, *present + 1);
+      ++count;
+    }
   if (count >= kServiceCountMax) return fail(Code::bad_config, "a node takes {} services of a role", kServiceCountMax);
   PortAllocator ports(first_port != 0 ? first_port : default_site_port(home.config), ports_beside(home.folder), busy);
   SiteChange change;
-  auto service = TRY(role == Role::executor && !home.config.site.executor_port ? open_executor_ports(nodes, ports, change)
-                                                                           : model_service(nodes, role));
+  auto service =
+      TRY(role == Role::executor && !home.config.site.executor_port ? open_executor_ports(nodes, ports, change)
+                                                                    : model_service(nodes, role));
   if (has_remote_member(home.config) && service.standbys.empty())
     change.report.next.push_back(
         fmt::format("the standby is on another machine: put the address of its [site] {}_port into the new service's "
@@ -251,8 +253,7 @@ Result<SiteChange> plan_add_service(const std::string& folder, Role role, std::u
   const auto runs_from_here = [](const LocalProcess& one) { return one.pid != 0 && check_restartable(one); };
   if (std::ranges::any_of(processes_of_site(home.folder), runs_from_here)) change.starts.push_back(process);
   else
-    change.report.next.push_back(
-        fmt::format("start {} in the same way as the site's other processes", process.folder));
+    change.report.next.push_back(fmt::format("start {} in the same way as the site's other processes", process.folder));
   return change;
 }
 
@@ -260,8 +261,7 @@ Result<SiteChange> plan_add_node(const std::string& folder, const std::string& n
   const auto nodes = TRY(load_site_nodes(folder));
   const LocalNode& home = nodes.front();
   auto added = TRY(load_air_node(node_folder));
-  for (const LocalNode& present : nodes)
-    TRY(check_same_chain(present.config, added.config));
+  for (const LocalNode& present : nodes) TRY(check_same_chain(present.config, added.config));
   const auto authority = TRY(SiteAuthority::open(home.folder));
   std::size_t index = index_of(added.folder);
   for (const auto names = certified_names(home.folder); std::ranges::count(names, node_name(index)) > 0;) ++index;
@@ -274,8 +274,8 @@ Result<SiteChange> plan_add_node(const std::string& folder, const std::string& n
   take_site_ports(added.config.site, ports);
   if (home.config.site.executor_port) added.config.site.executor_port = ports.take(home.config.site.listen_host);
   SiteChange change;
-  change.report.done.push_back(fmt::format("{} is {} of the site {}, whose RPC services take its clients",
-                                           added.folder, added.name, home.name));
+  change.report.done.push_back(
+      fmt::format("{} is {} of the site {}, whose RPC services take its clients", added.folder, added.name, home.name));
   TRY(introduce_node(home.folder, added.config, ports, change));
   link_folders(home.folder, added, change);
   TRY(put_behind_services(added, authority, change));

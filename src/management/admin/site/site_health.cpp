@@ -9,8 +9,8 @@
 
 #include "crypto/x509/x509.hpp"
 #include "keys/certificate_files.hpp"
-#include "management/admin/pki/certificate_files.hpp"
 #include "management/admin/name_list.hpp"
+#include "management/admin/pki/certificate_files.hpp"
 #include "management/admin/process/node_process.hpp"
 #include "management/admin/site/site_journal.hpp"
 #include "management/admin/site/site_standby.hpp"

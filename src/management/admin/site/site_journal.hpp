@@ -9,8 +9,8 @@
 #pragma once
 
 #include "management/admin/client/node_problems.hpp"
-#include "management/admin/site/site_folder.hpp"
 #include "management/admin/pki/staged_files.hpp"
+#include "management/admin/site/site_folder.hpp"
 
 namespace hanse::admin {
 

@@ -48,8 +48,7 @@ Result<SiteChange> plan_renew(const std::string& folder, std::int64_t days) {
   const std::string& home = nodes.front().folder;
   const auto authority = TRY(SiteAuthority::open(home));
   SiteChange change;
-  for (const LocalProcess& process : processes_of_site(home))
-    TRY(authority.renew(process, days, change));
+  for (const LocalProcess& process : processes_of_site(home)) TRY(authority.renew(process, days, change));
   note_remote_processes(home, "nothing was renewed; replace each with `hanse site add` and `hanse site remove`",
                         change);
   return change;

@@ -48,12 +48,18 @@ std::string find_journal_site(const std::string& folder, const std::string& comm
 
 Result<SiteChange> plan_site_change(SiteVerb verb, const SiteRequest& request) {
   switch (verb) {
-    case SiteVerb::split: return plan_split(request.folder, request.plan);
-    case SiteVerb::merge: return plan_merge(request.folder);
-    case SiteVerb::add: return plan_addition(request);
-    case SiteVerb::sync: return plan_sync(request.folder);
-    case SiteVerb::remove: return plan_remove(request.folder, request.name);
-    case SiteVerb::renew: return plan_renew(request.folder, request.days);
+    case SiteVerb::split:
+      return plan_split(request.folder, request.plan);
+    case SiteVerb::merge:
+      return plan_merge(request.folder);
+    case SiteVerb::add:
+      return plan_addition(request);
+    case SiteVerb::sync:
+      return plan_sync(request.folder);
+    case SiteVerb::remove:
+      return plan_remove(request.folder, request.name);
+    case SiteVerb::renew:
+      return plan_renew(request.folder, request.days);
   }
   std::unreachable();
 }

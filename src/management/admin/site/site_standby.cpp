@@ -31,10 +31,14 @@ struct StandbyFile {
 // All that the standby has of its node. It keeps what belongs to its own machine: addresses, the site's files, the log.
 Result<std::vector<StandbyFile>> files_for(const node::NodeConfig& home, const node::NodeConfig& own) {
   node::NodeConfig config = home;
-  config.folder = own.folder; config.name = own.name;
-  config.site = own.site; config.failover = own.failover; config.log = own.log;
+  config.folder = own.folder;
+  config.name = own.name;
+  config.site = own.site;
+  config.failover = own.failover;
+  config.log = own.log;
   config.rpc.listen_host = own.rpc.listen_host;
-  config.rpc.native_port = own.rpc.native_port; config.rpc.web3_port = own.rpc.web3_port;
+  config.rpc.native_port = own.rpc.native_port;
+  config.rpc.web3_port = own.rpc.web3_port;
   config.rpc.console_port = own.rpc.console_port;
 
   std::vector<std::pair<std::string, std::string>> copies;  // from, to

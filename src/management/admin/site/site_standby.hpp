@@ -3,8 +3,8 @@
 // A site's standby: a second folder for its first node, with the same keys and its own ports and stores (docs/MAX.md).
 #pragma once
 
-#include "management/admin/site/node_pair.hpp"
 #include "management/admin/process/process_control.hpp"
+#include "management/admin/site/node_pair.hpp"
 #include "management/admin/site/site_plans.hpp"
 
 namespace hanse::admin {

@@ -42,7 +42,8 @@ void await_standby(const LocalProcess& member, unsigned within_s) {
     std::this_thread::sleep_for(std::chrono::milliseconds(50));
 }
 
-Result<CertificateReport> finish_switch(const std::string& home, const LocalProcess& old, const Result<void>& handed_over) {
+Result<CertificateReport> finish_switch(const std::string& home, const LocalProcess& old,
+                                        const Result<void>& handed_over) {
   TRY(remove_site_journal(home));
   if (!handed_over) return pass(handed_over);
   CertificateReport report;
@@ -131,7 +132,7 @@ Result<CertificateReport> site_promote(const std::string& folder, bool has_votes
   if (!check_is_synced(process_at(folder, role_of_folder(folder))))
     report.next.push_back("its files differ from the node's: hanse site sync " + site_of(folder));
   report.next.emplace_back(config.failover.port ? "start it before the other process, whose stores it will overwrite"
-                                                 : "make sure that the other process never starts again");
+                                                : "make sure that the other process never starts again");
   return report;
 }
 

@@ -6,10 +6,10 @@
 
 #include "base/text_encoding.hpp"
 #include "management/admin/name_list.hpp"
+#include "management/admin/process/stop_warning.hpp"
 #include "management/admin/site/site_health.hpp"
 #include "management/admin/site/site_journal.hpp"
 #include "management/admin/site/site_standby.hpp"
-#include "management/admin/process/stop_warning.hpp"
 
 namespace hanse::admin {
 namespace {
@@ -61,7 +61,7 @@ Result<void> upgrade_process(LocalProcess& process, const StartOptions& options,
 }
 
 Result<std::vector<ProcessHealth>> upgrade_processes(const std::string& folder, const std::vector<std::string>& names,
-                                 const StartOptions& options, const Notify& notify) {
+                                                     const StartOptions& options, const Notify& notify) {
   const auto all = TRY(sites_in(folder));
   auto chosen = TRY(choose_for_upgrade(all, names));
   if (!options.program.empty())
@@ -87,7 +87,7 @@ Result<std::vector<ProcessHealth>> upgrade_processes(const std::string& folder, 
 }  // namespace
 
 Result<std::vector<ProcessHealth>> site_upgrade(const std::string& folder, const std::vector<std::string>& names,
-                            const StartOptions& options, const Notify& notify) {
+                                                const StartOptions& options, const Notify& notify) {
   std::set<std::string> sites;
   for (const LocalProcess& process : sites_in(folder).value_or(Processes())) sites.insert(site_of(process.folder));
   const SiteLocks locks = TRY(lock_sites(sites, kUpgradeCommand, notify));

@@ -3,8 +3,8 @@
 // A rolling restart: nodes, then gateways, then RPC services, and of a chain one site after the other.
 #pragma once
 
-#include "management/admin/process/process_control.hpp"
 #include "management/admin/notify.hpp"
+#include "management/admin/process/process_control.hpp"
 #include "management/admin/site/site_health.hpp"
 
 namespace hanse::admin {
@@ -13,6 +13,6 @@ namespace hanse::admin {
 // were ready at the start, because the upgrade may be what fixes the others. It stops at the first failure, with an
 // error that reports its progress.
 Result<std::vector<ProcessHealth>> site_upgrade(const std::string& folder, const std::vector<std::string>& names,
-                            const StartOptions& options, const Notify& notify);
+                                                const StartOptions& options, const Notify& notify);
 
 }  // namespace hanse::admin

@@ -58,7 +58,8 @@ Result<VerifiedProof> archive_prove(const ArchiveRequest& request) {
   if (!hash) return fail(Code::bad_request, "\"{}\" is not the hash of a transaction: {}", typed, hash.error().text);
   if (std::error_code ignored; std::filesystem::exists(request.proof_file, ignored))
     return fail(Code::io, "{} exists: name another file, or remove it", request.proof_file);
-  const auto made = TRY(node::archive::prove(request.archive, {*hash, !request.receipt.empty(), request.event, request.block}));
+  const auto made =
+      TRY(node::archive::prove(request.archive, {*hash, !request.receipt.empty(), request.event, request.block}));
   const auto genesis = Genesis::parse(made.genesis, "the archive's genesis");
   const auto proven = TRY(genesis ? proof::verify(*genesis, made) : pass(genesis));
   TRY(write_small_file(request.proof_file, proof::to_json(made) + "\n", kPublicMode));

@@ -44,14 +44,14 @@ Result<void> create_token_key(const DeviceUri& uri, const KeyPair* imported, con
   if (!present && present.error().code != Code::not_found && present.error().code != Code::bad_key)
     return pass(present);
   if (present && journal.pending().value_or(JournalRecord()).operation == operation) return {};
-  if (!present)
-    TRY(journal.commit(operation));
+  if (!present) TRY(journal.commit(operation));
   auto made = pkcs11_make_signing_key(uri, imported);
   if (!made) journal.finish();
   return made;
 }
 
-Result<KeyFileInfo> create_and_link_key(const DeviceKeyRequest& request, const std::string& operation, ChangeJournal& journal) {
+Result<KeyFileInfo> create_and_link_key(const DeviceKeyRequest& request, const std::string& operation,
+                                        ChangeJournal& journal) {
   auto reference = TRY(reference_for(request));
   if (reference.suite == Suite::sm)
     return fail(Code::not_supported,
@@ -71,8 +71,7 @@ Result<KeyFileInfo> create_and_link_key(const DeviceKeyRequest& request, const s
   auto linked = link_key(std::move(reference), request.file);
   journal.finish();
   if (!linked)
-    return fail(linked.error(),
-                "the token has the key, and `hanse key link` writes the file once this is mended: {}",
+    return fail(linked.error(), "the token has the key, and `hanse key link` writes the file once this is mended: {}",
                 linked.error().text);
   linked->imported_from = request.from;
   return linked;
@@ -102,8 +101,7 @@ Result<KeyFileInfo> key_new(const DeviceKeyRequest& request) {
   const std::filesystem::path file = std::filesystem::absolute(request.file, ignored);
   auto journal = ChangeJournal::open(file.parent_path(), file.filename());
   if (!journal)
-    return fail(journal.error(), "{} cannot be written into: {}", file.parent_path().string(),
-                journal.error().text);
+    return fail(journal.error(), "{} cannot be written into: {}", file.parent_path().string(), journal.error().text);
   const std::string operation = fmt::format("key new {} {}", request.uri, request.from);
   if (journal->pending().value_or(JournalRecord()).operation != operation || !std::filesystem::exists(file, ignored))
     return create_and_link_key(request, operation, *journal);

@@ -31,8 +31,7 @@ Result<StoppedNode> lock_stopped_node(const std::string& folder, const Notify& n
   auto current = TRY(current_member(folder));
   auto locks = TRY(lock_pair(folder));
   if (!current.is_stale && !current.warning.empty()) notify(fmt::format("warning: {}", current.warning));
-  return StoppedNode{std::move(current.node.config), current.is_stale, std::move(current.warning),
-                     std::move(locks)};
+  return StoppedNode{std::move(current.node.config), current.is_stale, std::move(current.warning), std::move(locks)};
 }
 
 // A stale member must not speak for its node, and a node has not lost a log that its other member still has.

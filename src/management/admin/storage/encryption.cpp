@@ -1,9 +1,10 @@
 // SPDX-License-Identifier: Apache-2.0
 // Copyright the Hanse authors
+#include "management/admin/storage/encryption.hpp"
+
 #include "keys/encryption/encrypted_pem.hpp"
 #include "management/admin/chain/chain_config.hpp"
 #include "management/admin/chain/chain_files.hpp"
-#include "management/admin/storage/encryption.hpp"
 #include "node/folder/encrypted_node.hpp"
 #include "os/files.hpp"
 

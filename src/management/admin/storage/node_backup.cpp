@@ -70,15 +70,15 @@ Result<node::NodeConfig> restore_target(const std::string& node_folder) {
 void warn_of_channels(const node::ChannelFiles& files, const node::BackedUpChannels& restored, const Notify& notify) {
   for (const node::ChannelStore& store : files.lost())
     notify(fmt::format(
-               "warning: {} was not restored: the backup lacks it, or predates the channel's other consenters. Restore "
-               "a newer backup, or join the channel again: see docs/FABRIC.md, \"Backups\"",
-               files.folder_of(store)));
+        "warning: {} was not restored: the backup lacks it, or predates the channel's other consenters. Restore "
+        "a newer backup, or join the channel again: see docs/FABRIC.md, \"Backups\"",
+        files.folder_of(store)));
   for (const node::BackedUpChannel& one : restored)
     if (one.store.role == node::kOrdererRole && !one.silent && !one.waits_for_members)
       notify(fmt::format(
-                 "warning: the orderer of channel {} waits for no other consenter. If consenters were added after the "
-                 "backup, do not start it: see docs/FABRIC.md, \"Backups\"",
-                 one.store.id));
+          "warning: the orderer of channel {} waits for no other consenter. If consenters were added after the "
+          "backup, do not start it: see docs/FABRIC.md, \"Backups\"",
+          one.store.id));
 }
 
 }  // namespace
@@ -89,7 +89,8 @@ Result<node::BackedUp> back_up(const std::string& node_folder, const std::string
   return back_up_process(current.node.folder, to, notify);
 }
 
-Result<RestoreReport> restore_backup(const std::string& from, const std::string& node_folder, const node::RestoreOptions& options, const Notify& notify) {
+Result<RestoreReport> restore_backup(const std::string& from, const std::string& node_folder,
+                                     const node::RestoreOptions& options, const Notify& notify) {
   const auto config = TRY(restore_target(node_folder));
   TRY(node::check_ledger_is_local(config));
   if (config.storage == node::StorageEngine::memory)
@@ -99,9 +100,10 @@ Result<RestoreReport> restore_backup(const std::string& from, const std::string&
   if (!locks) return pass(locks);
   const auto restored = TRY(node::restore_node(from, config, options));
   for (const std::string& id : restored.missing)
-    notify(fmt::format("warning: group {} has no database and is not in this backup: restore another backup, or see "
-               "docs/OPERATIONS.md, \"A disk was lost\"",
-               id));
+    notify(
+        fmt::format("warning: group {} has no database and is not in this backup: restore another backup, or see "
+                    "docs/OPERATIONS.md, \"A disk was lost\"",
+                    id));
   if (options.group.empty()) warn_of_channels({config.folder}, restored.channels, notify);
   return RestoreReport{restored, step_after_restore(config, restored.groups)};
 }

@@ -153,7 +153,8 @@ Result<std::vector<node::PendingOperation>> begin_operations(const std::vector<L
   std::vector<node::PendingOperation> operations;
   for (const LocalNode& home : nodes) {
     TRY(node::check_no_partial_restore(home.config));
-    auto operation = TRY(node::PendingOperation::begin(home.folder, "encryption", fmt::format("hanse encryption {}", verb)));
+    auto operation =
+        TRY(node::PendingOperation::begin(home.folder, "encryption", fmt::format("hanse encryption {}", verb)));
     operations.push_back(std::move(operation));
   }
   return operations;
@@ -161,9 +162,10 @@ Result<std::vector<node::PendingOperation>> begin_operations(const std::vector<L
 
 void warn_of_remote_standby(const LocalNode& home, const Notify& notify) {
   if (!has_remote_member(home.config) || home.config.failover.begins_as_standby) return;
-  notify(fmt::format("warning: the standby of {} is on another machine and was not changed: copy encryption.ini and the "
-             "private keys there, stop it, and run `hanse encryption on` for its directory",
-             home.config.name));
+  notify(
+      fmt::format("warning: the standby of {} is on another machine and was not changed: copy encryption.ini and the "
+                  "private keys there, stop it, and run `hanse encryption on` for its directory",
+                  home.config.name));
 }
 
 // Until the running node has nothing left under an earlier key, or says why it does not get on.
@@ -219,8 +221,7 @@ Result<std::vector<NodeEncryption>> encryption_on(const EncryptionRequest& reque
     if (done) done = encrypt_all(both);
     if (!done) return pass(done);
   }
-  for (node::PendingOperation& operation : operations)
-    TRY(operation.finish());
+  for (node::PendingOperation& operation : operations) TRY(operation.finish());
   for (const LocalNode& home : nodes) warn_of_remote_standby(home, notify);
   return encryption_status(request.folder);
 }
@@ -244,11 +245,9 @@ Result<std::vector<NodeEncryption>> encryption_rotate(const EncryptionRequest& r
     if (!done) return pass(done);
     all.insert(all.end(), both->begin(), both->end());
   }
-  for (node::PendingOperation& operation : operations)
-    TRY(operation.finish());
+  for (node::PendingOperation& operation : operations) TRY(operation.finish());
   for (const LocalNode& home : nodes) warn_of_remote_standby(home, notify);
-  for (const LocalNode& one : all)
-    TRY(request.no_wait ? Result<void>() : wait_for_rotation(one));
+  for (const LocalNode& one : all) TRY(request.no_wait ? Result<void>() : wait_for_rotation(one));
   return encryption_status(request.folder);
 }
 

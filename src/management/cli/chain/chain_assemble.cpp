@@ -29,9 +29,9 @@ std::string groups_text(const Invitation& chain) {
 
 Result<Answer> chain_assemble(const AssembleRequest& options) {
   const auto [assembly, report] = TRY(assemble_chain(options));
-  Answer answer{
-      fmt::format("{}: chain {} of {} nodes\n", options.folder, assembly.chain.groups.front().config.chain_id, assembly.nodes.size()),
-      {}};
+  Answer answer{fmt::format("{}: chain {} of {} nodes\n", options.folder, assembly.chain.groups.front().config.chain_id,
+                            assembly.nodes.size()),
+                {}};
   JsonWriter json;
   json.begin_object();
   write_groups(json, assembly.chain);

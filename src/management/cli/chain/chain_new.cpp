@@ -1,9 +1,9 @@
 // SPDX-License-Identifier: Apache-2.0
 // Copyright the Hanse authors
 #include "codec/json_writer.hpp"
+#include "management/admin/storage/encryption.hpp"
 #include "management/cli/chain/chain_options.hpp"
 #include "management/cli/command.hpp"
-#include "management/admin/storage/encryption.hpp"
 #include "management/cli/storage/encryption_command.hpp"
 
 namespace hanse::cli {
@@ -93,7 +93,9 @@ void add_chain_new(Commands& commands, Command& chain) {
                    [options](Format) { return chain_new(*options); });
   ChainPlan& plan = options->plan;
   app.add_option("DIR", options->folder, "a folder that is absent or empty")->required();
-  app.add_option("--nodes", plan.node_count, "how many nodes")->check(Range(std::size_t{1}, kNodeCountMax))->capture_default_str();
+  app.add_option("--nodes", plan.node_count, "how many nodes")
+      ->check(Range(std::size_t{1}, kNodeCountMax))
+      ->capture_default_str();
   add_group_options(app, options->groups, plan);
   add_genesis_options(app, plan, options->open);
   add_port_options(app, plan);

@@ -80,10 +80,10 @@ void add_chain_run(Commands& commands, Command& chain) {
   };
   auto options = std::make_shared<Options>();
   Command& start = commands.add(chain, "start",
-                                 "start the nodes and services that do not run, and wait until they answer; one that "
-                                 "fails is named and holds up no other",
-                                 "hanse chain start /tmp/chain",
-                                 [options](Format) { return chain_start(options->folder, options->wait_s); });
+                                "start the nodes and services that do not run, and wait until they answer; one that "
+                                "fails is named and holds up no other",
+                                "hanse chain start /tmp/chain",
+                                [options](Format) { return chain_start(options->folder, options->wait_s); });
   start.add_option("DIR", options->folder, "the folder of a chain, a node or a service")->required();
   start.add_option("--wait", options->wait_s, "seconds until a node must answer")->capture_default_str();
   Command& stop =

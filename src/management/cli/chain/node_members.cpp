@@ -51,7 +51,8 @@ std::string membership_json(const MembershipResult& result) {
 
 void add_node_members(Commands& commands, Command& node) {
   const auto add = [&](const std::string& verb, const std::string& description, const std::string& example,
-                       Result<MembershipResult> (*run)(const MembershipRequest&)) -> std::pair<Command&, std::shared_ptr<MembershipRequest>> {
+                       Result<MembershipResult> (*run)(
+                           const MembershipRequest&)) -> std::pair<Command&, std::shared_ptr<MembershipRequest>> {
     auto options = std::make_shared<MembershipRequest>();
     Command& app = commands.add(node, verb, description, example, [options, run](Format) -> Result<Answer> {
       const auto result = TRY(run(*options));
@@ -66,26 +67,32 @@ void add_node_members(Commands& commands, Command& node) {
     app.add_option("--accounts", options->accounts, "the folder that keeps the accounts")->capture_default_str();
     return {app, std::move(options)};
   };
-  const auto add_named = [&](const std::string& verb, const std::string& description, Result<MembershipResult> (*run)(const MembershipRequest&)) {
+  const auto add_named = [&](const std::string& verb, const std::string& description,
+                             Result<MembershipResult> (*run)(const MembershipRequest&)) {
     auto [app, options] = add(verb, description, fmt::format("hanse node {} /tmp/chain node4", verb), run);
     app.add_option("NODE", options->node, "node4, or the id of a node that runs elsewhere")->required();
     app.add_flag("--force", options->force, kForceHelp);
     return std::pair<Command&, std::shared_ptr<MembershipRequest>>(app, options);
   };
   {
-    auto [app, options] = add("add", "make one more node, let it observe the chain's groups, start it and wait until it has the blocks",
-                              "hanse node add /tmp/chain --seal",
-                              [](const MembershipRequest& each) { return add_chain_node(each, print_notice); });
+    auto [app, options] =
+        add("add", "make one more node, let it observe the chain's groups, start it and wait until it has the blocks",
+            "hanse node add /tmp/chain --seal",
+            [](const MembershipRequest& each) { return add_chain_node(each, print_notice); });
     app.add_flag("--seal", options->seals, "let it seal as soon as it has the blocks");
     app.add_flag("--snapshot", options->by_snapshot,
                  "let it take the state of a recent block instead of running all blocks");
     add_form_options(app, options->site, "that of the first node");
   }
   {
-    auto [app, options] = add_named("promote", "let an observer seal", [](const MembershipRequest& each) { return change_membership(each, Step::seal); });
-    app.add_option("--weight", options->weight, "of its vote")->check(Range(Weight{1}, kSealerWeightMax))->capture_default_str();
+    auto [app, options] = add_named("promote", "let an observer seal",
+                                    [](const MembershipRequest& each) { return change_membership(each, Step::seal); });
+    app.add_option("--weight", options->weight, "of its vote")
+        ->check(Range(Weight{1}, kSealerWeightMax))
+        ->capture_default_str();
   }
-  add_named("demote", "let a sealer observe", [](const MembershipRequest& each) { return change_membership(each, Step::observe); });
+  add_named("demote", "let a sealer observe",
+            [](const MembershipRequest& each) { return change_membership(each, Step::observe); });
   add_named("remove", "take a node out of the chain and stop it; its folder stays",
             [](const MembershipRequest& each) { return change_membership(each, Step::leave); });
 }

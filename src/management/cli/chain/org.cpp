@@ -105,9 +105,9 @@ void add_org(Commands& commands) {
   Command& org = commands.noun("org", "an organisation among others: its own keys, and whom its nodes trust");
   auto fresh = std::make_shared<NewOptions>();
   Command& app = commands.add(org, "new",
-                               "make an organisation's folder: its own authority, the account that governs for it, "
-                               "the identity of its programs",
-                               "hanse org new /tmp/bank-a --name bank-a", [fresh](Format) { return org_new(*fresh); });
+                              "make an organisation's folder: its own authority, the account that governs for it, "
+                              "the identity of its programs",
+                              "hanse org new /tmp/bank-a --name bank-a", [fresh](Format) { return org_new(*fresh); });
   app.add_option("DIR", fresh->folder, "a folder that is absent or empty")->required();
   app.add_option("--name", fresh->name, "by which the others know it")->required();
   app.add_flag("--sm", fresh->sm, "also an account for groups with SM2 and SM3");

@@ -9,8 +9,8 @@
 #include "codec/json_writer.hpp"
 #include "keys/pem_file.hpp"
 #include "management/admin/client/account_store.hpp"
-#include "management/cli/command.hpp"
 #include "management/admin/pki/password.hpp"
+#include "management/cli/command.hpp"
 #include "os/files.hpp"
 
 namespace hanse::cli {
@@ -115,17 +115,17 @@ void add_account(Commands& commands) {
     return app;
   };
   Command& fresh = add("new", "make an account", "hanse account new",
-                        [options](Format) { return keep(*options, KeyPair::generate(options->suite())); });
+                       [options](Format) { return keep(*options, KeyPair::generate(options->suite())); });
   fresh.add_flag("--sm", options->sm, "an SM2 key, for groups of the sm suite");
   add("list", "the accounts that are kept", "hanse account list -o json", [options](Format) { return account_list(*options); });
   Command& import = add("import", "keep an account whose key exists",
-                         "hanse account import 0x….p12\n  echo $KEY | hanse account import -",
-                         [options](Format) { return account_import(*options); });
+                        "hanse account import 0x….p12\n  echo $KEY | hanse account import -",
+                        [options](Format) { return account_import(*options); });
   import.add_option("FILE", options->file, "PEM, PKCS#12, a keystore, or 64 hex digits; - for standard input")
       ->required();
   import.add_flag("--sm", options->sm, "the hex digits or the keystore hold an SM2 key");
   Command& out = add("export", "write an account for other programs", "hanse account export 0x… account.p12",
-                      [options](Format) { return account_export(*options); });
+                     [options](Format) { return account_export(*options); });
   out.add_option("ACCOUNT", options->name, "an address, or the name of a PEM file")->required();
   out.add_option("FILE", options->file,
                  "account.pem, .p12 (PKCS#12, as FISCO BCOS's console) or .json (as Ethereum's wallets)")

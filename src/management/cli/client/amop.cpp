@@ -87,17 +87,17 @@ void add_amop(Commands& commands) {
   Command& noun = commands.noun("amop", "messages between clients by topic, on any node of the chain");
   const auto sent = std::make_shared<TopicRequest>(), heard = std::make_shared<TopicRequest>();
   Command& publishing = commands.add(noun, "publish", "send a message to a subscriber, and show what it answers",
-                                      "hanse amop publish orders \"100 t of rye\"\n"
-                                      "  hanse amop publish orders \"100 t of rye\" --key test0 --allow test1",
-                                      [sent](Format) { return publish(*sent); });
+                                     "hanse amop publish orders \"100 t of rye\"\n"
+                                     "  hanse amop publish orders \"100 t of rye\" --key test0 --allow test1",
+                                     [sent](Format) { return publish(*sent); });
   publishing.add_option("TOPIC", sent->topic, "its name")->required();
   publishing.add_option(kMessage, sent->text, "the message")->required();
   publishing.add_flag("--all", sent->to_all, "to all subscribers, who do not answer");
   add_shared(publishing, *sent);
   Command& listening = commands.add(noun, "subscribe", "print the messages of a topic as they come",
-                                     "hanse amop subscribe orders\n"
-                                     "  hanse amop subscribe orders --key test1 --owner test0",
-                                     [heard](Format format) { return subscribe(*heard, format); });
+                                    "hanse amop subscribe orders\n"
+                                    "  hanse amop subscribe orders --key test1 --owner test0",
+                                    [heard](Format format) { return subscribe(*heard, format); });
   listening.add_option("TOPIC", heard->topic, "its name")->required();
   listening.add_option("--answer", heard->text, "what whoever asks is told; without it that the message came");
   listening.add_option("--count", heard->count, "end after so many messages; without it with Ctrl-C");

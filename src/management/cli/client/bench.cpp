@@ -60,14 +60,16 @@ void add_bench(Commands& commands) {
   const auto add = [&](const char* verb, const char* description, const char* urls, auto action) {
     const auto options = std::make_shared<LoadRequest>();
     options->urls = {urls};
-    Command& app = commands.add(noun, verb, description, fmt::format("hanse bench {} --rpc {} --txs 20000 -o json", verb, urls),
-                                 [action, options](Format) { return render_with(render_load, action(*options)); });
+    Command& app =
+        commands.add(noun, verb, description, fmt::format("hanse bench {} --rpc {} --txs 20000 -o json", verb, urls),
+                     [action, options](Format) { return render_with(render_load, action(*options)); });
     app.add_option("--rpc", options->urls,
                    "ports of the entry nodes, which take transactions in turn; ws:// sends them over WebSockets")
         ->delimiter(',')
         ->capture_default_str();
     app.add_option("--txs", options->count, "how many transactions; they are signed before the clock starts")
-        ->check(Range(std::size_t{1}, kTransactionsMax))->capture_default_str();
+        ->check(Range(std::size_t{1}, kTransactionsMax))
+        ->capture_default_str();
     app.add_option("--rate", options->rate, "transactions a second; without it as fast as they are committed")
         ->check(Range(0.1, 1e6));
     app.add_option("--pids", options->pids,
@@ -76,13 +78,17 @@ void add_bench(Commands& commands) {
     return std::pair<Command*, std::shared_ptr<LoadRequest>>(&app, options);
   };
   const auto add_web3 = [&](Workload workload, const char* verb, const char* description) {
-    const auto [app, options] = add(verb, description, "http://127.0.0.1:8545", [workload](const LoadRequest& given) { return bench::bench_web3(workload, given); });
+    const auto [app, options] = add(verb, description, "http://127.0.0.1:8545", [workload](const LoadRequest& given) {
+      return bench::bench_web3(workload, given);
+    });
     app->add_option("--receivers", options->receivers.count, "among how many accounts transfers go round")
-        ->check(Range(std::uint64_t{1}, kReceiversMax))->capture_default_str();
+        ->check(Range(std::uint64_t{1}, kReceiversMax))
+        ->capture_default_str();
     app->add_option("--batch", options->batch, "transactions in one request")
         ->check(Range(std::size_t{1}, kBatchMax))
         ->capture_default_str();
-    app->add_option("--first-receiver", options->receivers.first, "number of the first of them: others were given something before")
+    app->add_option("--first-receiver", options->receivers.first,
+                    "number of the first of them: others were given something before")
         ->check(Range(std::uint64_t{0}, kReceiversMax * kReceiversMax));
     if (workload == Workload::erc20)
       app->add_option("--token", options->token,
@@ -92,12 +98,13 @@ void add_bench(Commands& commands) {
   add_web3(Workload::erc20, "erc20", "deploy a token and transfer it");
   add_web3(Workload::precompiled, "precompiled", "transfers within a contract that is built in (DagTransfer)");
   add_web3(Workload::flood, "flood", "a transaction of each of many accounts that own nothing; what a busy node refuses is counted");
-  const auto [native, options] = add("native", "the same contract as FISCO BCOS clients call it, in either suite", "http://127.0.0.1:20200", bench::bench_native);
+  const auto [native, options] = add("native", "the same contract as FISCO BCOS clients call it, in either suite",
+                                     "http://127.0.0.1:20200", bench::bench_native);
   native->add_option("--group", options->group, "the group")->capture_default_str();
 
   const auto seconds = std::make_shared<double>(1);
-  Command& crypto = commands.add(noun, "crypto", "what signatures and hashes cost on this CPU, in lanes and one by one", "hanse bench crypto -o json",
-                                  [seconds](Format) { return bench_crypto(*seconds); });
+  Command& crypto = commands.add(noun, "crypto", "what signatures and hashes cost on this CPU, in lanes and one by one",
+                                 "hanse bench crypto -o json", [seconds](Format) { return bench_crypto(*seconds); });
   crypto.add_option("--seconds", *seconds, "for each operation")->check(Range(0.01, 60.0))->capture_default_str();
 }
 

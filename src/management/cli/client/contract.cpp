@@ -55,11 +55,11 @@ void add_contract(Commands& commands) {
   auto options = std::make_shared<ContractRequest>();
   Command& noun = commands.noun("contract", "deploy and use contracts");
   Command& deploying = commands.add(noun, "deploy", "create a contract and wait until that is decided",
-                                     "hanse contract deploy Token.json Coin 1000 --from test0",
-                                     [options](Format) { return render_with(render_outcome, contract_deploy(*options)); });
+                                    "hanse contract deploy Token.json Coin 1000 --from test0", [options](Format) {
+                                      return render_with(render_outcome, contract_deploy(*options));
+                                    });
   deploying.add_option("FILE", options->file, "hex of the init code, or a compiler's JSON")->required();
-  deploying.add_word_list(kVerbatim, options->arguments,
-                "values of the constructor; arrays as [a,b], tuples as (a,b)");
+  deploying.add_word_list(kVerbatim, options->arguments, "values of the constructor; arrays as [a,b], tuples as (a,b)");
   deploying.add_option("--contract", options->contract, "which one of FILE, where a compiler wrote several");
   deploying.add_option("--constructor", options->constructor,
                        "the constructor's types, as \"(string,uint256)\"; needed where FILE has no ABI");
@@ -67,15 +67,15 @@ void add_contract(Commands& commands) {
   add_endpoint(deploying, *options);
 
   Command& calling = commands.add(noun, "call", "ask a contract, without effect",
-                                   "hanse contract call 0x5fbd… \"balanceOf(address)(uint256)\" 0xf39f…",
-                                   [options](Format) { return render_with(render_call, contract_call(*options)); });
+                                  "hanse contract call 0x5fbd… \"balanceOf(address)(uint256)\" 0xf39f…",
+                                  [options](Format) { return render_with(render_call, contract_call(*options)); });
   add_target(calling, *options);
   add_endpoint(calling, *options);
   calling.add_option("--from", options->from, "the address that the contract sees as its caller")->excludes("--group");
 
   Command& sending = commands.add(noun, "send", "send a transaction to a contract and wait until it is decided",
-                                   "hanse contract send 0x5fbd… \"transfer(address,uint256)\" 0x7099… 100 --from test0",
-                                   [options](Format) { return render_with(render_outcome, contract_send(*options)); });
+                                  "hanse contract send 0x5fbd… \"transfer(address,uint256)\" 0x7099… 100 --from test0",
+                                  [options](Format) { return render_with(render_outcome, contract_send(*options)); });
   add_target(sending, *options);
   add_signer(sending, *options);
   add_endpoint(sending, *options);

@@ -2,6 +2,7 @@
 // Copyright the Hanse authors
 // hanse proof make, check.
 #include "management/cli/client/proof.hpp"
+
 #include "node/proof/describe_proof.hpp"
 
 namespace hanse::cli {
@@ -20,11 +21,15 @@ void add_subject_options(Command& app, ProofRequest& options) {
   app.add_flag("--numeric", options.is_numeric, "the table's keys are numbers")->needs(table);
   Option* block =
       app.add_option("--block", options.block, "after this block, by number or hash")->capture_default_str();
-  Option* transaction =
-      app.add_option("--tx", options.transaction, "that the transaction with this hash is in a block")
-          ->excludes(account)->excludes(table)->excludes(block);
+  Option* transaction = app.add_option("--tx", options.transaction, "that the transaction with this hash is in a block")
+                            ->excludes(account)
+                            ->excludes(table)
+                            ->excludes(block);
   Option* receipt = app.add_option("--receipt", options.receipt, "that too, whether it succeeded, and its events")
-                             ->excludes(account)->excludes(table)->excludes(block)->excludes(transaction);
+                        ->excludes(account)
+                        ->excludes(table)
+                        ->excludes(block)
+                        ->excludes(transaction);
   app.add_option("--event", options.event, "only this one of them, counted from 0")->needs(receipt);
 }
 
@@ -33,7 +38,8 @@ void add_subject_options(Command& app, ProofRequest& options) {
 Result<Answer> render_proof(const Result<VerifiedProof>& verified, const std::string& written_file) {
   if (!verified) return pass(verified);
   const auto& [proven, fingerprint] = *verified;
-  std::string text = fmt::format("{}\nThe genesis has the fingerprint {}.", proof::describe_proven(proven), fingerprint);
+  std::string text =
+      fmt::format("{}\nThe genesis has the fingerprint {}.", proof::describe_proven(proven), fingerprint);
   if (!written_file.empty())
     text += fmt::format(
         "\n\nThe proof is in {}. Whoever has the group's genesis checks it without a node:\n"
@@ -58,8 +64,8 @@ void add_proof(Commands& commands) {
   make.add_option("--group", options->endpoint.group, "use the FISCO BCOS port and this group");
 
   Command& check = commands.add(noun, "check", "checks a proof without a node, and says what it proves",
-                                 "hanse proof check paid.json --genesis node0/groups/group0/genesis",
-                                 [=](Format) { return render_proof(check_proof_file(*options), ""); });
+                                "hanse proof check paid.json --genesis node0/groups/group0/genesis",
+                                [=](Format) { return render_proof(check_proof_file(*options), ""); });
   check.add_option("FILE", options->file)->required();
   Option* genesis = check.add_option("--genesis", options->genesis_file, "the group's genesis file");
   check.add_option("--fingerprint", options->fingerprint, "or the 40 digits by which its members know it")

@@ -6,8 +6,8 @@
 
 #include "base/hex.hpp"
 #include "management/admin/client/abi_text.hpp"
-#include "management/cli/command.hpp"
 #include "management/admin/client/group_client.hpp"
+#include "management/cli/command.hpp"
 
 namespace hanse::cli {
 namespace {
@@ -57,7 +57,7 @@ void add_show(Commands& commands, const char* noun, const char* description, con
   auto options = std::make_shared<Options>();
   options->name = std::move(otherwise);
   Command& app = commands.add(commands.noun(noun, description), "show", description, example,
-                               [=](Format) { return show(*options, read, ask); });
+                              [=](Format) { return show(*options, read, ask); });
   Option* name = app.add_option(argument, options->name);
   options->name.empty() ? name->required() : name->capture_default_str();
   app.add_option("--rpc", options->endpoint.url, "a node's address; without it http://127.0.0.1:8545, with --group :20200");

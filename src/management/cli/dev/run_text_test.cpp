@@ -25,7 +25,9 @@ RunReport transaction() {
 }
 std::string reason_of(Bytes output, std::string message = "reverted") {
   RunReport run = transaction();
-  run.succeeded = false; run.output = std::move(output); run.message = std::move(message);
+  run.succeeded = false;
+  run.output = std::move(output);
+  run.message = std::move(message);
   const std::string text = text_of(run);
   return text.substr(text.find('\n') + 1);
 }

@@ -88,11 +88,12 @@ Result<cli::Answer> finish_development(const std::string& home) {
 void add_chaincode(cli::Commands& commands) {
   cli::Command& chaincode = commands.noun("chaincode", "a chaincode on a channel of Hyperledger Fabric");
   const auto options = std::make_shared<ChaincodeOptions>();
-  cli::Command& run = commands.add(chaincode, "run",
-                               "build a chaincode in Go, JavaScript or Java, define it, and run it for the peers of "
-                               "`hanse dev --fabric` until Ctrl-C",
-                               "hanse chaincode run ./chaincode-go --name assets --dir /tmp/dev",
-                               [options](cli::Format) { return chaincode_run(*options); });
+  cli::Command& run =
+      commands.add(chaincode, "run",
+                   "build a chaincode in Go, JavaScript or Java, define it, and run it for the peers of "
+                   "`hanse dev --fabric` until Ctrl-C",
+                   "hanse chaincode run ./chaincode-go --name assets --dir /tmp/dev",
+                   [options](cli::Format) { return chaincode_run(*options); });
   cli::Command& deployment = commands.add(
       chaincode, "deploy", "install a package, approve it for each organisation of the folder, and commit it",
       "hanse chaincode deploy basic.tar.gz --name basic --dir /tmp/chain",
@@ -120,13 +121,14 @@ void add_chaincode(cli::Commands& commands) {
   deployment.add_flag("--init-required", options->plan.init_required,
                       "nothing runs before `hanse chaincode invoke --init` has, once for each version");
   cli::Command& invoke = commands.add(chaincode, "invoke", "send a transaction, and wait until it is committed",
-                                  "hanse chaincode invoke basic TransferAsset asset1 Riga --dir /tmp/chain",
-                                  [options](cli::Format) { return chaincode_call(*options, true); });
+                                      "hanse chaincode invoke basic TransferAsset asset1 Riga --dir /tmp/chain",
+                                      [options](cli::Format) { return chaincode_call(*options, true); });
   cli::Command& query = commands.add(chaincode, "query", "run a function at one peer, and change nothing",
-                                 "hanse chaincode query basic GetAllAssets --dir /tmp/chain",
-                                 [options](cli::Format) { return chaincode_call(*options, false); });
+                                     "hanse chaincode query basic GetAllAssets --dir /tmp/chain",
+                                     [options](cli::Format) { return chaincode_call(*options, false); });
   invoke.add_flag_callback(
-      "--init", [options, &invoke] {
+      "--init",
+      [options, &invoke] {
         options->is_init = true;
         invoke.get_option(cli::kVerbatim)->required(false);
       },

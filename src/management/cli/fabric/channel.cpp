@@ -87,10 +87,10 @@ Result<cli::Answer> channel_list(const std::string& folder) {
 void add_channel_new(cli::Commands& commands, cli::Command& channel) {
   const auto options = std::make_shared<NewChannelOptions>();
   cli::Command& app = commands.add(channel, "new",
-                               "make a channel of all nodes of a folder, and join it; also the nodes and their "
-                               "organisations, where there are none",
-                               "hanse channel new mychannel --dir /tmp/chain --nodes 4",
-                               [options](cli::Format) { return channel_new(*options); });
+                                   "make a channel of all nodes of a folder, and join it; also the nodes and their "
+                                   "organisations, where there are none",
+                                   "hanse channel new mychannel --dir /tmp/chain --nodes 4",
+                                   [options](cli::Format) { return channel_new(*options); });
   app.add_option("NAME", options->channel.id, "of the channel")->required();
   app.add_option("--dir", options->folder, "a chain's folder, or one that is absent")->required();
   app.add_option("--nodes", options->chain.node_count,
@@ -192,8 +192,8 @@ void add_channel(cli::Commands& commands) {
   add_channel_new(commands, channel);
   const auto names = std::make_shared<std::pair<std::string, std::string>>();
   cli::Command& join = commands.add(channel, "join", "join the peers and orderers of a folder to a channel",
-                                "hanse channel join mychannel.block --dir /tmp/chain/node0",
-                                [names](cli::Format) { return channel_join(names->first, names->second); });
+                                    "hanse channel join mychannel.block --dir /tmp/chain/node0",
+                                    [names](cli::Format) { return channel_join(names->first, names->second); });
   join.add_option("BLOCK", names->first, "the channel's first block; for an orderer also a later configuration")
       ->required();
   join.add_option("--dir", names->second, "a chain's folder, or a node's")->required();

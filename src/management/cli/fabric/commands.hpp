@@ -7,8 +7,8 @@
 
 namespace hanse::fabric {
 
-void add_channel(cli::Commands& commands);  // Adds channel new, join, update, list and prove.
+void add_channel(cli::Commands& commands);    // Adds channel new, join, update, list and prove.
 void add_chaincode(cli::Commands& commands);  // Adds chaincode run, deploy, invoke and query.
-cli::DevExtension dev_extension();  // Returns the --fabric option of `hanse dev`.
+cli::DevExtension dev_extension();            // Returns the --fabric option of `hanse dev`.
 
 }  // namespace hanse::fabric

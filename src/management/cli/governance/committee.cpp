@@ -90,9 +90,11 @@ struct Added {
 
 void add_committee(Commands& commands, Command& node) {
   Command& noun = commands.noun("committee", "who governs a group, where the owners of its sealers decide it");
-  const auto add = [&](Command& parent, const char* verb, const char* description, const char* example, auto run, auto to_answer) {
+  const auto add = [&](Command& parent, const char* verb, const char* description, const char* example, auto run,
+                       auto to_answer) {
     auto options = std::make_shared<ActRequest>();
-    Command& app = commands.add(parent, verb, description, example, [=](Format) { return render_with(to_answer, run(*options)); });
+    Command& app =
+        commands.add(parent, verb, description, example, [=](Format) { return render_with(to_answer, run(*options)); });
     app.add_option("DIR", options->folder, "the chain's or a node's folder")->required();
     return Added{app, std::move(options)};
   };
@@ -104,14 +106,15 @@ void add_committee(Commands& commands, Command& node) {
                   "an account that governs, as ADDRESS or ADDRESS:WEIGHT; without it the owner of each sealer does")
       ->allow_extra_args(false);
   add(noun, "show", "who governs, which nodes are suspended, and what the sealers' owners decided",
-      "hanse committee show /tmp/chain",
-      query_committee_state, render_committee)
+      "hanse committee show /tmp/chain", query_committee_state, render_committee)
       .takes_group();
   add(noun, "account", "the account that governs for a node's owner; made where there is none",
       "hanse committee account /tmp/chain/node2", committee_account, render_governor_accounts)
       .takes_group();
-  const Added signing = add(noun, "sign", "sign what another operator wrote with --file, with the node keys in DIR",
-                            "hanse committee sign /tmp/chain/node2 act.txt", [](const ActRequest& request) { return committee_sign(request, confirm_signature); }, render_act);
+  const Added signing = add(
+      noun, "sign", "sign what another operator wrote with --file, with the node keys in DIR",
+      "hanse committee sign /tmp/chain/node2 act.txt",
+      [](const ActRequest& request) { return committee_sign(request, confirm_signature); }, render_act);
   signing.app.add_option("FILE", signing.options->file, "the act")->required();
   signing.app.add_flag("--yes", signing.options->is_sure, "ask nothing");
   const Added sending = add(noun, "send", "carry out what enough operators signed",

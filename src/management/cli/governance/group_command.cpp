@@ -154,9 +154,9 @@ void add_status_verb(Commands& commands, Command& group, GroupVerb verb, const s
                      const std::string& description) {
   const auto target = std::make_shared<GroupTarget>();
   target->verb = name;
-  Command& app = commands.add(
-      group, name, description, fmt::format("hanse group {} /tmp/chain trade --node node3", name),
-      [target, verb](Format) { return run_status_change(*target, verb); });
+  Command& app =
+      commands.add(group, name, description, fmt::format("hanse group {} /tmp/chain trade --node node3", name),
+                   [target, verb](Format) { return run_status_change(*target, verb); });
   add_target_options(app, *target);
   app.add_option("GROUP", target->id, "the group's id")->required();
   if (verb == GroupVerb::leave) add_signer_options(app, *target);
@@ -184,20 +184,20 @@ void add_group_founding(Commands& commands, Command& group) {
   const auto options = std::make_shared<FoundingRequest>();
   const auto add = [&](const std::string& verb, const std::string& description, const std::string& arguments,
                        auto run) {
-    Command& app = commands.add(
-        group, verb, description, fmt::format("hanse group {} {}", verb, arguments), [options, verb, run](Format) {
-          options->verb = verb;
-          return run(*options);
-        });
+    Command& app = commands.add(group, verb, description, fmt::format("hanse group {} {}", verb, arguments),
+                                [options, verb, run](Format) {
+                                  options->verb = verb;
+                                  return run(*options);
+                                });
     add_target_options(app, *options);
     return &app;
   };
   Command* key =
       add("key", "what another organisation needs to name these nodes in a new group", "./bank-b", show_founders);
   Command* found = add("new", "found a group, and start it on these nodes once it is agreed on",
-                        "/tmp/chain trade --consensus raft", std::bind_front(run_founding, group_new));
+                       "/tmp/chain trade --consensus raft", std::bind_front(run_founding, group_new));
   Command* join = add("join", "vote for a group, and start it on these nodes once it is agreed on",
-                       "./bank-b trade.genesis", std::bind_front(run_founding, group_join));
+                      "./bank-b trade.genesis", std::bind_front(run_founding, group_join));
   add_founding_options(*found, *options);
   join->add_option("FILE", options->file, "the group's genesis")->required();
   for (Command* app : {key, found}) app->add_flag("--sm", options->sm, "the group uses SM2 and SM3");

@@ -1,9 +1,10 @@
 // SPDX-License-Identifier: Apache-2.0
 // Copyright the Hanse authors
+#include "management/cli/governance/group_usage.hpp"
+
 #include "base/hex.hpp"
 #include "codec/json_writer.hpp"
 #include "management/admin/client/usage_report.hpp"
-#include "management/cli/governance/group_usage.hpp"
 
 namespace hanse::cli {
 namespace {
@@ -84,8 +85,8 @@ std::string why_no_address(const std::string& typed) {
 void add_group_usage(Commands& commands, Command& group) {
   auto options = std::make_shared<UsageOptions>();
   Command& app = commands.add(group, "usage", "transactions, gas, traffic and storage of a group and its accounts",
-                               "hanse group usage /tmp/chain group0 --from-block 1000 --top 10",
-                               [options](Format format) { return show_usage(*options, format); });
+                              "hanse group usage /tmp/chain group0 --from-block 1000 --top 10",
+                              [options](Format format) { return show_usage(*options, format); });
   const Range block(BlockNumber{0}, std::numeric_limits<BlockNumber>::max());
   std::vector<std::string> columns;
   for (const UsageColumn& column : kUsageColumns) columns.emplace_back(column.name);

@@ -167,9 +167,10 @@ Answer render_governors(const GovernedGroup& group) {
 void add_proposal(Commands& commands) {
   auto options = std::make_shared<ProposalRequest>();
   Command& noun = commands.noun("proposal", "what the committee of a group decides: members, settings, permissions");
-  const auto add = [&](const char* verb, const char* description, const char* example,
-                       auto run, auto to_answer, bool signs, bool takes_id) -> Command& {
-    Command& app = commands.add(noun, verb, description, example, [=](Format) { return render_with(to_answer, run(*options)); });
+  const auto add = [&](const char* verb, const char* description, const char* example, auto run, auto to_answer,
+                       bool signs, bool takes_id) -> Command& {
+    Command& app =
+        commands.add(noun, verb, description, example, [=](Format) { return render_with(to_answer, run(*options)); });
     app.add_option("DIR", options->folder, "the chain's or a node's folder")->required();
     if (takes_id) app.add_option("ID", options->id, "the proposal's number")->required();
     app.add_option("--group", options->group, "the group; without it the first");
@@ -180,8 +181,8 @@ void add_proposal(Commands& commands) {
     return app;
   };
   Command& fresh = add("new", "propose a change, or several that are made together, and agree to it",
-                        "hanse proposal new /tmp/chain setting tx_count_limit 2000 and setting tx_gas_limit 500000000",
-                        proposal_new, render_proposal, true, false);
+                       "hanse proposal new /tmp/chain setting tx_count_limit 2000 and setting tx_gas_limit 500000000",
+                       proposal_new, render_proposal, true, false);
   fresh.add_option("CHANGE", options->what, help_of_changes())->required()->one_of(names_of_changes());
   fresh.add_option("VALUES", options->values, "as CHANGE says; after `and` comes another change")
       ->required()
@@ -201,15 +202,15 @@ void add_proposal(Commands& commands) {
       proposal_show, render_proposal, false, true);
   add("governors", "who governs, and which thresholds are set", "hanse proposal governors /tmp/chain",
       find_governed_group, render_governors, false, false);
-  Command& signers =
-      add("signers", "let several accounts sign for one's own governor, which no others have to agree to",
-          "hanse proposal signers /tmp/chain/node0 0x… 0x… 0x… --needed 2", proposal_signers, render_signers, true, false);
+  Command& signers = add(
+      "signers", "let several accounts sign for one's own governor, which no others have to agree to",
+      "hanse proposal signers /tmp/chain/node0 0x… 0x… 0x… --needed 2", proposal_signers, render_signers, true, false);
   signers.add_option("ACCOUNTS", options->values, "who signs")
       ->required()
       ->expected(1, static_cast<int>(kSignerCountMax));
   signers.add_option("--needed", options->needed, "so many of them make up the vote")->capture_default_str();
-  add("withdraw", "take back a proposal of one's own", "hanse proposal withdraw /tmp/chain 3", proposal_withdraw, render_proposal, true,
-      true);
+  add("withdraw", "take back a proposal of one's own", "hanse proposal withdraw /tmp/chain 3", proposal_withdraw,
+      render_proposal, true, true);
 }
 
 }  // namespace hanse::cli

@@ -12,7 +12,7 @@ namespace {
 std::vector<CommandEntry> table() {
   Commands commands;
   Command& app = commands.add(commands.noun("thing", "a thing"), "do", "it's [done]",
-                               "hanse thing do\n  hanse thing do x", [](Format) -> Result<Answer> { return Answer{}; });
+                              "hanse thing do\n  hanse thing do x", [](Format) -> Result<Answer> { return Answer{}; });
   std::string folder;
   int port = 8545;
   bool flag = false;

@@ -27,7 +27,8 @@ std::size_t distance(std::string_view a, std::string_view b) {
       row[j] = std::min({last[j] + 1, row[j - 1] + 1, last[j - 1] + (a[i - 1] != b[j - 1])});
       if (i > 1 && j > 1 && a[i - 1] == b[j - 2] && a[i - 2] == b[j - 1]) row[j] = std::min(row[j], before[j - 2] + 1);
     }
-    before.swap(last); last.swap(row);
+    before.swap(last);
+    last.swap(row);
   }
   return last[b.size()];
 }
@@ -46,7 +47,8 @@ std::optional<std::string> nearest_word(std::string_view typed, const std::vecto
     if (!begins && longer - shorter > allowed) continue;  // also whatever is far too long to compare
     const std::size_t changes = begins ? std::min<std::size_t>(1, longer - shorter) : distance(letters, other);
     if ((changes > allowed && !begins) || (nearest != nullptr && changes >= least)) continue;
-    nearest = &word; least = changes;
+    nearest = &word;
+    least = changes;
   }
   return nearest == nullptr ? std::nullopt : std::optional(*nearest);
 }

@@ -1,11 +1,12 @@
 // SPDX-License-Identifier: Apache-2.0
 // Copyright the Hanse authors
 // hanse key new, link, show, check.
+#include "management/cli/pki/key_command.hpp"
+
 #include "base/hex.hpp"
 #include "codec/json_writer.hpp"
 #include "keys/device/device_key.hpp"
 #include "management/admin/storage/device_key_files.hpp"
-#include "management/cli/pki/key_command.hpp"
 
 namespace hanse::cli {
 namespace {
@@ -34,8 +35,7 @@ Answer render_device_check(const DeviceCheck& check) {
   const auto& [info, count, sessions, each_us, rate, failures] = check;
   JsonWriter json;
   std::string text = describe_key(info.key, info.file, json);
-  text += fmt::format("{} signatures hold: {} µs each, {} a second in {} session(s)\n", count, each_us, rate,
-                      sessions);
+  text += fmt::format("{} signatures hold: {} µs each, {} a second in {} session(s)\n", count, each_us, rate, sessions);
   if (failures > 0) text += fmt::format("{} call(s) failed and were repeated\n", failures);
   json.key("signatures").number(count).key("microseconds_each").number(each_us).key("per_second").number(rate);
   json.key("failures").number(failures);
@@ -47,26 +47,27 @@ Answer render_device_check(const DeviceCheck& check) {
 void add_key(Commands& commands) {
   Command& noun = commands.noun("key", "keys in a device, by PKCS#11 or SDF: their files stand in for any key file");
   const auto options = std::make_shared<DeviceKeyRequest>();
-  const auto add = [&](const char* verb, const char* description, const char* example,
-                       auto run, auto to_answer) -> Command& {
-    return commands.add(noun, verb, description, example, [=](Format) { return render_with(to_answer, run(*options)); });
+  const auto add = [&](const char* verb, const char* description, const char* example, auto run,
+                       auto to_answer) -> Command& {
+    return commands.add(noun, verb, description, example,
+                        [=](Format) { return render_with(to_answer, run(*options)); });
   };
   Command& fresh =
       add("new", "make a key on a PKCS#11 token, and write the file that names it",
           "hanse key new 'pkcs11:token=bank;object=node0?module-path=/usr/lib/p11.so&pin-source=/etc/pin' node.key",
           key_new, render_key);
-  Command& linking =
-      add("link", "write the file that names a key which a device has",
-          "hanse key link 'sdf:index=1?module-path=/usr/lib/sdf.so&pin-source=/etc/pin' node.key", key_link, render_key);
+  Command& linking = add("link", "write the file that names a key which a device has",
+                         "hanse key link 'sdf:index=1?module-path=/usr/lib/sdf.so&pin-source=/etc/pin' node.key",
+                         key_link, render_key);
   for (Command* app : {&fresh, &linking}) {
     app->add_option("URI", options->uri, "the key, the vendor's library and the file of the PIN")->required();
     app->add_option("FILE", options->file, "to write; it holds no secret")->required();
   }
   fresh.add_option("--from", options->from, "a key file whose key the token is to take, in place of a new one");
-  Command& showing =
-      add("show", "node id and address of a key file, and where its key is", "hanse key show node.key", key_show, render_key);
-  Command& checking =
-      add("check", "let the device sign, verify it, and say how fast it is", "hanse key check node.key", key_check, render_device_check);
+  Command& showing = add("show", "node id and address of a key file, and where its key is", "hanse key show node.key",
+                         key_show, render_key);
+  Command& checking = add("check", "let the device sign, verify it, and say how fast it is", "hanse key check node.key",
+                          key_check, render_device_check);
   for (Command* app : {&showing, &checking}) app->add_option("FILE", options->file, "a key file")->required();
   checking.add_option("--count", options->count, "so many signatures")
       ->check(Range(1, 1'000'000))

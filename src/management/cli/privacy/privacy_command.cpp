@@ -15,7 +15,7 @@ class Scheme {
 
   // `rest` follows the verb in the example.
   Command& verb(const std::string& name, const std::string& description, const std::string& rest,
-                 Result<Answer> (*action)(const PrivacyOptions&)) {
+                Result<Answer> (*action)(const PrivacyOptions&)) {
     return commands_.add(app_, name, description, fmt::format("hanse crypto {} {} {}", app_.get_name(), name, rest),
                          [action, shared = options](Format) { return action(*shared); });
   }
@@ -36,7 +36,7 @@ void add_paillier_verbs(Scheme scheme) {
   make.add_option("--bits", options.modulus_bits)->one_of_numbers({2048, 4096})->capture_default_str();
 
   Command& encrypt = scheme.verb("encrypt", "prints the ciphertext of a whole number",
-                                  "score.txt --key chair/public.pem > first.hex", paillier_encrypt);
+                                 "score.txt --key chair/public.pem > first.hex", paillier_encrypt);
   encrypt.add_option("FILE", options.value_file, kValueHelp);
   encrypt.add_option("--key", options.key_file, "the public key")->required();
 
@@ -67,7 +67,7 @@ void add_group_signature_verbs(Scheme scheme) {
       .add_option("FILE", options.key_file)
       ->required();
   Command& sign = verb("sign", "prints a signature that hides the member", "jury approved --key ann.key > signature",
-                        group_signature_sign);
+                       group_signature_sign);
   sign.add_option(kMessage, options.message)->required();
   sign.add_option("--key", options.key_file, "the member's key")->required();
   for (Command* app :
@@ -103,16 +103,15 @@ void add_ring_verbs(Scheme scheme) {
 void add_zkp_verbs(Scheme scheme) {
   PrivacyOptions& options = *scheme.options;
   Command& commit = scheme.verb("commit", "prints a commitment to a value and writes its secret opening",
-                                 "bid.opening bid.txt", zkp_commit);
+                                "bid.opening bid.txt", zkp_commit);
   commit.add_option("OPENING", options.file)->required();
   commit.add_option("FILE", options.value_file, kValueHelp);
   Command& prove = scheme.verb("prove", "prints the contract's arguments, one a line",
-                                "sum a.opening b.opening total.opening > proof", zkp_prove);
+                               "sum a.opening b.opening total.opening > proof", zkp_prove);
   Command& verify = scheme.verb("verify", "checks such arguments", "sum proof", zkp_verify);
   std::vector<std::string> kinds;
   for (const auto& shape : privacy::zkp::kShapes) kinds.emplace_back(shape.name);
-  for (Command* app : {&prove, &verify})
-    app->add_option("KIND", options.kind)->required()->one_of_ignoring_case(kinds);
+  for (Command* app : {&prove, &verify}) app->add_option("KIND", options.kind)->required()->one_of_ignoring_case(kinds);
   prove.add_option("OPENINGS", options.files, "three for either, sum and product; else one")->required();
   verify.add_option("FILE", options.file, "- is standard input")->required();
   for (Command* app : {&commit, &prove, &verify})

@@ -32,7 +32,7 @@ Result<RsaKey> read_rsa_key(const std::string& path) {
   const auto pem = TRY(read_open_key_file(path));
   const PemBuffer buffer(BIO_new_mem_buf(pem.data(), static_cast<int>(pem.size())));
   RsaKey key((pem.contains("PRIVATE KEY") ? PEM_read_bio_PrivateKey : PEM_read_bio_PUBKEY)(buffer.get(), nullptr,
-                                                                                            nullptr, nullptr));
+                                                                                           nullptr, nullptr));
   ERR_clear_error();
   if (!key || EVP_PKEY_is_a(key.get(), "RSA") != 1)
     return fail(Code::bad_key, "{} is no Paillier key: `hanse crypto paillier new` makes one", path);
@@ -89,8 +89,7 @@ Result<Answer> paillier_new(const PrivacyOptions& options) {
 Result<Answer> paillier_encrypt(const PrivacyOptions& options) {
   const auto key = TRY(read_rsa_key(options.key_file));
   const auto value = TRY(read_plaintext(options.value_file));
-  return ciphertext_answer(
-      privacy::paillier::encrypt(number_of_rsa(key, OSSL_PKEY_PARAM_RSA_N), value, system_random));
+  return ciphertext_answer(privacy::paillier::encrypt(number_of_rsa(key, OSSL_PKEY_PARAM_RSA_N), value, system_random));
 }
 
 Result<Answer> paillier_add(const PrivacyOptions& options) {

@@ -117,7 +117,8 @@ Result<Bytes> read_vrf_secret(const std::string& path) {
 Result<Answer> zkp_commit(const PrivacyOptions& options) {
   const auto bases = chosen_bases(options, 2);
   const auto words = bases ? read_words(options.value_file) : pass(bases);
-  const auto value = TRY(words ? committed_value(words->size() == 1 ? std::string_view(words->front()) : "") : pass(words));
+  const auto value =
+      TRY(words ? committed_value(words->size() == 1 ? std::string_view(words->front()) : "") : pass(words));
   const ristretto::Scalar blinding = ristretto::random_scalar(system_random);
   const auto written =
       write_new_secret(options.file, fmt::format("{}\n{}\n{}\n{}", words->front(), to_hex0x(blinding.encoding),

@@ -99,7 +99,8 @@ Result<Answer> group_signature_verify(const PrivacyOptions& options) {
 Result<Answer> group_signature_open(const PrivacyOptions& options) {
   const auto read = read_signature_group(options.folder, WithManagerKey::yes);
   const auto signature = read ? read_on_curve(options.file, read->curve, bbs::decode_signature) : pass(read);
-  const auto certificate = TRY(signature ? bbs::open(read->curve, read->keys, *signature, options.message) : pass(signature));
+  const auto certificate =
+      TRY(signature ? bbs::open(read->curve, read->keys, *signature, options.message) : pass(signature));
   return single_value("certificate", bbs::hex_of(read->curve, certificate));
 }
 

@@ -66,11 +66,12 @@ Answer render_diagnosis(const std::vector<Examined>& nodes) {
 
 void add_doctor(Commands& commands) {
   auto folder = std::make_shared<std::string>();
-  Command& app = commands.add(commands.root(), "doctor", "look for what keeps a node from running, or soon will; exit code 0: nothing",
-                               "hanse doctor /tmp/chain", [folder](Format) -> Result<Answer> {
-                                 const auto examined = TRY(examine_folder(*folder));
-                                 return render_diagnosis(examined);
-                               });
+  Command& app = commands.add(commands.root(), "doctor",
+                              "look for what keeps a node from running, or soon will; exit code 0: nothing",
+                              "hanse doctor /tmp/chain", [folder](Format) -> Result<Answer> {
+                                const auto examined = TRY(examine_folder(*folder));
+                                return render_diagnosis(examined);
+                              });
   app.add_option("DIR", *folder, "the folder of a chain, a node or a service")->required();
 }
 

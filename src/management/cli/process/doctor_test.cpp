@@ -1,10 +1,10 @@
 // SPDX-License-Identifier: Apache-2.0
 // Copyright the Hanse authors
+#include "management/cli/process/doctor.hpp"
+
 #include <gtest/gtest.h>
 
 #include <algorithm>
-
-#include "management/cli/process/doctor.hpp"
 
 namespace hanse::cli {
 namespace {

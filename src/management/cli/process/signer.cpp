@@ -36,11 +36,11 @@ void add_signer(Commands& commands) {
   Command& noun = commands.noun("signer", "a service that keeps keys and signs for callers, apart from any node");
   const auto options = std::make_shared<SignerOptions>();
   Command& adding = commands.add(noun, "add-key", "put a key into a signer's folder, under its password",
-                                  "hanse signer add-key /tmp/signer --from governor.pem",
-                                  [options](Format) { return signer_add_key(*options); });
+                                 "hanse signer add-key /tmp/signer --from governor.pem",
+                                 [options](Format) { return signer_add_key(*options); });
   Command& allowing = commands.add(noun, "allow", "give a caller a token and its rights",
-                                    "hanse signer allow /tmp/signer payments --as 0xf39f… --to 0x5fbd…",
-                                    [options](Format) { return signer_allow(*options); });
+                                   "hanse signer allow /tmp/signer payments --as 0xf39f… --to 0x5fbd…",
+                                   [options](Format) { return signer_allow(*options); });
   Command& running =
       commands.add(noun, "run", "run the service until SIGINT or SIGTERM; SIGHUP reads the callers again",
                    "hanse signer run /tmp/signer", [options](Format format) { return signer_run(*options, format); });

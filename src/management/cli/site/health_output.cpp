@@ -1,10 +1,11 @@
 // SPDX-License-Identifier: Apache-2.0
 // Copyright the Hanse authors
+#include "management/cli/site/health_output.hpp"
+
 #include <algorithm>
 
 #include "management/admin/chain/chain_files.hpp"
 #include "management/admin/site/site_health.hpp"
-#include "management/cli/site/health_output.hpp"
 
 namespace hanse::cli {
 namespace {

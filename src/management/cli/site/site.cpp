@@ -66,21 +66,17 @@ Result<Answer> show_log(const SiteOptions& options) {
 }
 
 void add_site_changes(Commands& commands, Command& noun, const std::shared_ptr<SiteOptions>& options) {
-  const auto add = [&](const char* verb, const char* description, const char* example,
-                       SiteVerb change) -> Command& {
-    return commands.add(noun, verb, description, example, [options, change](Format) {
-      return answer_from(change_site(change, *options, print_notice));
-    });
+  const auto add = [&](const char* verb, const char* description, const char* example, SiteVerb change) -> Command& {
+    return commands.add(noun, verb, description, example,
+                        [options, change](Format) { return answer_from(change_site(change, *options, print_notice)); });
   };
   Command& split = add("split", "turn an Air node into a Pro site with the same keys, data and ports",
-                        "hanse site split /tmp/chain/node0 --rpcs 2 --gateways 2",
-                        SiteVerb::split);
+                       "hanse site split /tmp/chain/node0 --rpcs 2 --gateways 2", SiteVerb::split);
   split.add_option("NODE", options->folder, "the node's folder")->required();
   add_site_options(split, options->plan);
 
-  Command& merge =
-      add("merge", "turn a Pro site back into an Air node, with the ports of its first services",
-          "hanse site merge /tmp/chain/node0", SiteVerb::merge);
+  Command& merge = add("merge", "turn a Pro site back into an Air node, with the ports of its first services",
+                       "hanse site merge /tmp/chain/node0", SiteVerb::merge);
   merge.add_option("NODE", options->folder, "the node's folder")->required();
 
   Command& more =
@@ -97,32 +93,27 @@ void add_site_changes(Commands& commands, Command& noun, const std::shared_ptr<S
   add_site_port_option(more, options->plan);
   add_etcd_option(more, options->plan);
 
-  Command& sync =
-      add("sync", "give the standby the node's present settings, certificates and groups",
-          "hanse site sync /tmp/chain/node0", SiteVerb::sync);
+  Command& sync = add("sync", "give the standby the node's present settings, certificates and groups",
+                      "hanse site sync /tmp/chain/node0", SiteVerb::sync);
   sync.add_option("SITE", options->folder, kSiteHelp)->required();
 
   Command& less =
       add("remove", "stop a service or the standby and revoke its certificate; an added node becomes an Air node again",
-          "hanse site remove /tmp/chain/node0 rpc1",
-          SiteVerb::remove);
+          "hanse site remove /tmp/chain/node0 rpc1", SiteVerb::remove);
   less.add_option("SITE", options->folder, kSiteHelp)->required();
   less.add_option("NAME", options->name, "the process, such as rpc1")->required();
 
   Command& renew = add("renew", "renew the certificates of the links inside a site, without a restart",
-                        "hanse site renew /tmp/chain/node0",
-                        SiteVerb::renew);
+                       "hanse site renew /tmp/chain/node0", SiteVerb::renew);
   renew.add_option("SITE", options->folder, kSiteHelp)->required();
-  renew.add_option("--days", options->days, "how long they are valid")
-      ->check(Range(1, 36'500))
-      ->capture_default_str();
+  renew.add_option("--days", options->days, "how long they are valid")->check(Range(1, 36'500))->capture_default_str();
 }
 
 void add_site_failover(Commands& commands, Command& noun, const std::shared_ptr<SiteOptions>& options) {
   Command& change = commands.add(noun, "switch", "let the standby take over; the primary restarts and stands by",
-                                  "hanse site switch /tmp/chain/node0", [options](Format) {
-                                    return answer_from(site_switch(options->folder, options->start, print_notice));
-                                  });
+                                 "hanse site switch /tmp/chain/node0", [options](Format) {
+                                   return answer_from(site_switch(options->folder, options->start, print_notice));
+                                 });
   change.add_option("SITE", options->folder, "the site's folder, or on a machine of its own the standby's")->required();
 
   Command& promote =
@@ -141,7 +132,8 @@ void add_site(Commands& commands) {
   Command& noun = commands.noun("site", "the Pro and Max forms: a node with its services and its standby");
   Command& status =
       commands.add(noun, "status", "a line for each process, the worst first; exit code 0: nothing is wrong",
-                   "hanse site status /tmp/chain/node0", [options](Format) { return render_with(render_status, site_status(options->folder)); });
+                   "hanse site status /tmp/chain/node0",
+                   [options](Format) { return render_with(render_status, site_status(options->folder)); });
   status.add_option("DIR", options->folder, kSitesHelp)->required();
   add_site_changes(commands, noun, options);
   add_site_failover(commands, noun, options);
@@ -149,16 +141,19 @@ void add_site(Commands& commands) {
   Command& upgrade = commands.add(
       noun, "upgrade", "restart standbys, nodes and services one at a time, each once the last is ready",
       "hanse site upgrade /tmp/chain/node0\n  hanse site upgrade /tmp/chain/node0 rpc1 --program ./hanse-new",
-      [options](Format) { return render_with(render_processes, site_upgrade(options->folder, options->names, options->start, print_notice)); });
+      [options](Format) {
+        return render_with(render_processes,
+                           site_upgrade(options->folder, options->names, options->start, print_notice));
+      });
   upgrade.add_option("DIR", options->folder, kSitesHelp)->required();
   upgrade.add_option("NAME", options->names, "only these processes; without a name all that run");
   upgrade.add_option("--program", options->start.program,
                      "the path of the program that they are to run; without it this one");
   upgrade.add_option("--wait", options->start.within_s, "seconds until a process must be ready")->capture_default_str();
 
-  Command& logs = commands.add(
-      noun, "log", "the logs of a site's processes, merged by time", "hanse site log /tmp/chain/node0 --call order-17",
-      [options](Format) { return show_log(*options); });
+  Command& logs =
+      commands.add(noun, "log", "the logs of a site's processes, merged by time",
+                   "hanse site log /tmp/chain/node0 --call order-17", [options](Format) { return show_log(*options); });
   logs.add_option("DIR", options->folder, kSitesHelp)->required();
   logs.add_option("--call", options->call_id, "only the lines of the request with this id");
   logs.add_option("--lines", options->line_count_max, "how many of the last lines")

@@ -1,11 +1,12 @@
 // SPDX-License-Identifier: Apache-2.0
 // Copyright the Hanse authors
+#include "management/cli/storage/archive.hpp"
+
 #include "base/hex.hpp"
 #include "base/text_encoding.hpp"
 #include "codec/json_writer.hpp"
 #include "management/admin/storage/block_archive.hpp"
 #include "management/cli/client/proof.hpp"
-#include "management/cli/storage/archive.hpp"
 #include "node/archive/files.hpp"
 
 namespace hanse::cli {
@@ -43,8 +44,8 @@ Result<Answer> archive_check(const ArchiveRequest& options) {
   std::string text = fmt::format(
       "{}  the blocks {} to {} hold, with {} transaction(s) and their receipts: {} file(s), {}\nBlock {} has the hash "
       "{}.",
-      genesis.config.group_id, all.first, all.last, all.transaction_count, all.file_count,
-      archive_size(all.bytes), all.last, to_hex0x(all.last_hash));
+      genesis.config.group_id, all.first, all.last, all.transaction_count, all.file_count, archive_size(all.bytes),
+      all.last, to_hex0x(all.last_hash));
   if (all.first > 1) text += fmt::format("\nThe blocks below {} are not here.", all.first);
   return Answer{std::move(text), json.key("file_bytes").number(all.bytes).end_object().take()};
 }
@@ -91,29 +92,29 @@ void add_archive(Commands& commands) {
   };
 
   Command& make = commands.add(noun, "make", "moves the transactions and receipts of old blocks into files",
-                                "hanse archive make /tmp/chain/node0 --to /mnt/archive/group0 --keep 100000",
-                                archive_action(run_archive_make, options));
+                               "hanse archive make /tmp/chain/node0 --to /mnt/archive/group0 --keep 100000",
+                               archive_action(run_archive_make, options));
   of_node(make);
   make.add_option("--to", options->archive, "a folder for this group's files, which may hold earlier ones")->required();
   Option* below = make.add_option("--below", options->below, "the first block that stays")->check(number);
   make.add_option("--keep", options->keep, "or how many of the last blocks stay")->check(number)->excludes(below);
 
   Command& check = commands.add(noun, "check", "checks an archive without a node",
-                                 "hanse archive check /mnt/archive/group0 --genesis node0/groups/group0/genesis",
-                                 archive_action(archive_check, options));
+                                "hanse archive check /mnt/archive/group0 --genesis node0/groups/group0/genesis",
+                                archive_action(archive_check, options));
   check.add_option("FILE_OR_DIR", options->archive, "one file, or a folder of them")->required();
   check.add_option("--genesis", options->genesis_file, "the group's genesis file")->required();
 
   Command& restored = commands.add(noun, "restore", "checks an archive, and brings its blocks back into a node",
-                                    "hanse archive restore /tmp/chain/node0 --from /mnt/archive/group0",
-                                    archive_action(run_archive_restore, options));
+                                   "hanse archive restore /tmp/chain/node0 --from /mnt/archive/group0",
+                                   archive_action(run_archive_restore, options));
   of_node(restored);
   restored.add_option("--from", options->archive, "what `hanse archive make` wrote, on any node of the group")
       ->required();
 
   Command& prove = commands.add(noun, "prove", "makes the proof of a transaction from an archive alone",
-                                 "hanse archive prove /mnt/archive/group0 paid.json --receipt 0x88df… --block 120",
-                                 archive_action(run_archive_prove, options));
+                                "hanse archive prove /mnt/archive/group0 paid.json --receipt 0x88df… --block 120",
+                                archive_action(run_archive_prove, options));
   prove.add_option("DIR", options->archive, "the archive's folder")->required();
   prove.add_option("PROOF_FILE", options->proof_file, "a file that is not there yet")->required();
   Option* tx = prove.add_option("--tx", options->transaction, "that the transaction with this hash is in a block");

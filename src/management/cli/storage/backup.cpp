@@ -50,7 +50,8 @@ Result<Answer> run_backup(const std::string& node_folder, const std::string& to)
   return render_backup(written, to, "backed up");
 }
 
-Result<Answer> run_restore(const std::string& from, const std::string& node_folder, const node::RestoreOptions& options) {
+Result<Answer> run_restore(const std::string& from, const std::string& node_folder,
+                           const node::RestoreOptions& options) {
   const RestoreReport restored = TRY(restore_backup(from, node_folder, options, print_notice));
   Answer answer = render_backup(restored.contents, node_folder, "restored");
   answer.text += restored.next_step;
@@ -66,15 +67,15 @@ void add_backup(Commands& commands) {
   };
   auto options = std::make_shared<Options>();
   Command& backup = commands.add(commands.root(), "backup",
-                                  "copy the blocks of a node, which may run, into a new folder, and check the copy",
-                                  "hanse backup /tmp/chain/node0 /mnt/backups/node0-monday",
-                                  [options](Format) { return run_backup(options->node, options->backup); });
+                                 "copy the blocks of a node, which may run, into a new folder, and check the copy",
+                                 "hanse backup /tmp/chain/node0 /mnt/backups/node0-monday",
+                                 [options](Format) { return run_backup(options->node, options->backup); });
   backup.add_option("DIR", options->node, "the node's folder")->required();
   backup.add_option("TO", options->backup, "a new or empty directory, on another disk")->required();
   Command& restored = commands.add(commands.root(), "restore", "let a node that lost its blocks begin from its backup",
-                                    "hanse restore /mnt/backups/node0-monday /tmp/chain/node0", [options](Format) {
-                                      return run_restore(options->backup, options->node, options->restore);
-                                    });
+                                   "hanse restore /mnt/backups/node0-monday /tmp/chain/node0", [options](Format) {
+                                     return run_restore(options->backup, options->node, options->restore);
+                                   });
   restored.add_option("FROM", options->backup, "what `hanse backup` wrote")->required();
   restored.add_option("DIR", options->node, "the node's folder, with its keys; the node does not run")->required();
   restored.add_option("--group", options->restore.group, "restore only this group, instead of all missing databases");

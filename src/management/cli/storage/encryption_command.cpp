@@ -1,11 +1,12 @@
 // SPDX-License-Identifier: Apache-2.0
 // Copyright the Hanse authors
+#include "management/cli/storage/encryption_command.hpp"
+
 #include <filesystem>
 
 #include "base/hex.hpp"
 #include "codec/json_writer.hpp"
 #include "management/admin/storage/node_encryption.hpp"
-#include "management/cli/storage/encryption_command.hpp"
 
 namespace hanse::cli {
 namespace {
@@ -104,29 +105,29 @@ void add_encryption(Commands& commands) {
   constexpr const char* kFolderHelp = "the folder of a node, or of a chain";
 
   Command& on = commands.add(noun, "on", "encrypt a stopped node; run it again if it was cut short",
-                              "hanse encryption on /tmp/chain/node0 --password-file /run/keys/hanse",
-                              [options](Format) { return run_encryption_on(*options); });
+                             "hanse encryption on /tmp/chain/node0 --password-file /run/keys/hanse",
+                             [options](Format) { return run_encryption_on(*options); });
   on.add_option("DIR", options->folder, kFolderHelp)->required();
   add_encryption_options(on, "", options->plan);
 
   Command& rotate = commands.add(noun, "rotate", "encrypt everything again under new keys, also while the node runs",
-                                  "hanse encryption rotate /tmp/chain/node0\n"
-                                  "  hanse encryption rotate /tmp/chain/node0 --password-file /run/keys/hanse-2",
-                                  [options](Format) { return run_encryption_rotate(*options); });
+                                 "hanse encryption rotate /tmp/chain/node0\n"
+                                 "  hanse encryption rotate /tmp/chain/node0 --password-file /run/keys/hanse-2",
+                                 [options](Format) { return run_encryption_rotate(*options); });
   rotate.add_option("DIR", options->folder, kFolderHelp)->required();
   add_encryption_options(rotate, "", options->plan);
   rotate.add_flag("--no-wait", options->no_wait,
                   "leave a running node to it; `hanse encryption status` shows how far it is");
 
-  Command& status = commands.add(
-      noun, "status", "what is encrypted, under which key, and whether the key service gives it",
-      "hanse encryption status /tmp/chain", [options](Format) { return render_with(render_encryption, encryption_status(options->folder)); });
+  Command& status =
+      commands.add(noun, "status", "what is encrypted, under which key, and whether the key service gives it",
+                   "hanse encryption status /tmp/chain",
+                   [options](Format) { return render_with(render_encryption, encryption_status(options->folder)); });
   status.add_option("DIR", options->folder, kFolderHelp)->required();
 
-  Command& decrypt =
-      commands.add(noun, "decrypt", "write a private key or a file of an archive without its encryption",
-                   "hanse encryption decrypt /tmp/chain/node0/groups/group0/governor.pem governor.pem",
-                   [options](Format) { return encryption_decrypt(*options); });
+  Command& decrypt = commands.add(noun, "decrypt", "write a private key or a file of an archive without its encryption",
+                                  "hanse encryption decrypt /tmp/chain/node0/groups/group0/governor.pem governor.pem",
+                                  [options](Format) { return encryption_decrypt(*options); });
   decrypt.add_option("FILE", options->file, "in the folder of its node or archive")->required();
   decrypt.add_option("TO", options->to, "a file that is not there yet")->required();
 }

@@ -75,11 +75,12 @@ void add_recover(Commands& commands) {
   chain->add_option("DIR", options->folder, "the chain's folder")->required();
   may_lose_blocks(chain);
   Command* lost = add("lost", "on a node that lost its disk: print how the others have to name it",
-                       "hanse recover lost /tmp/chain/node2", run_recover_lost);
+                      "hanse recover lost /tmp/chain/node2", run_recover_lost);
   lost->add_option("DIR", options->folder, of_node)->required();
-  Command* state = add(
-      "collect", "on each other node: write down what it may have voted for; it never votes below that again",
-      "hanse recover collect /tmp/chain/node0 --lost 0a1b2c3d4e5f6071-8899aabbccddeeff --to node0.statement", run_recover_collect);
+  Command* state =
+      add("collect", "on each other node: write down what it may have voted for; it never votes below that again",
+          "hanse recover collect /tmp/chain/node0 --lost 0a1b2c3d4e5f6071-8899aabbccddeeff --to node0.statement",
+          run_recover_collect);
   state->add_option("DIR", options->folder, of_node)->required();
   state->add_option("--lost", options->request.lost, "what `hanse recover lost` printed; once for each such node")
       ->required()
@@ -88,7 +89,7 @@ void add_recover(Commands& commands) {
   state->add_option("--view", options->request.view, "the view that others go on in, where `apply` asks for it");
   may_lose_blocks(state);
   Command* taken = add("apply", "on a node that lost its disk: take what all others wrote down; then start it",
-                        "hanse recover apply /tmp/chain/node2 node0.statement node1.statement", run_recover_apply);
+                       "hanse recover apply /tmp/chain/node2 node0.statement node1.statement", run_recover_apply);
   taken->add_option("DIR", options->folder, of_node)->required();
   taken->add_option("FILES", options->files, "of all sealers that have their disks")->required();
 }

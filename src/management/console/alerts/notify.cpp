@@ -117,11 +117,15 @@ std::string quoted_printable(std::string_view text) {
   std::string out;
   std::size_t column = 0;
   for (const unsigned char c : text) {
-    if (c != '\n' && column >= kLineMax) { out += "=\r\n"; column = 0; }
+    if (c != '\n' && column >= kLineMax) {
+      out += "=\r\n";
+      column = 0;
+    }
     const std::string letter = c == '\n'                          ? "\r\n"
                                : c >= ' ' && c < 0x7f && c != '=' ? std::string(1, static_cast<char>(c))
                                                                   : fmt::format("={:02X}", c);
-    out += letter; column = c == '\n' ? 0 : column + letter.size();
+    out += letter;
+    column = c == '\n' ? 0 : column + letter.size();
   }
   return out;
 }

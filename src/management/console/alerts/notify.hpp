@@ -28,7 +28,7 @@ Json alert_json(const Alert& alert);
 std::size_t alerts_per_message(const Receiver& receiver, const std::string& node_name, std::span<const Alert> changes);
 // Returns the request that sends the changes that fit, and says how many are left. `changes` must not be empty.
 TransferRequest notification(const Receiver& receiver, const std::string& node_name, std::span<const Alert> changes,
-                     TimeMs now_ms);
+                             TimeMs now_ms);
 // Sends the request and waits. Errors: unreachable, with libcurl's or the chat service's message.
 Result<void> notify(const TransferRequest& notification, const std::stop_token& stop);
 

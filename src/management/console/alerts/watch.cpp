@@ -61,8 +61,10 @@ void Watch::run() {
   ::pthread_setname_np(::pthread_self(), "hanse-watch");
   // What was raised when the node stopped is raised again if it still holds.
   keep("UPDATE alerts SET until_ms = ?1 WHERE until_ms IS NULL", {wall_ms()});
-  do { poll_node(); on_poll_(); }
-  while (pause_for(kWatchInterval, stop_));
+  do {
+    poll_node();
+    on_poll_();
+  } while (pause_for(kWatchInterval, stop_));
 }
 
 void Watch::poll_node() {
@@ -136,7 +138,10 @@ void Watch::keep(std::string_view statement, std::initializer_list<Json> values)
 
 Result<void> Watch::for_each_row(std::string_view statement, const std::function<void(const Json& row)>& use) {
   const auto rows = TRY(database_.run(statement));
-  return guarded([&] { std::ranges::for_each(rows, use); return Result<void>(); });
+  return guarded([&] {
+    std::ranges::for_each(rows, use);
+    return Result<void>();
+  });
 }
 
 void Watch::keep_sample(const std::string& group, const Series& rates) {

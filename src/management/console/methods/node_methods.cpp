@@ -110,7 +110,8 @@ Result<Json> logs(const Call& call) {
   if (file->second.empty())
     return fail(Code::not_supported, "this process logs to standard error: [log] file names a file that can be shown");
   const LogLevel level = parse_log_level(call.arguments.text("level")).value_or(LogLevel::trace);
-  const auto lines = TRY(log_tail(file->second, {level, call.arguments.text("text"), static_cast<std::size_t>(page_count(call))}));
+  const auto lines =
+      TRY(log_tail(file->second, {level, call.arguments.text("text"), static_cast<std::size_t>(page_count(call))}));
   Json processes = Json::array();
   for (const auto& [name, path] : files) processes.push_back(name);
   return Json{{"lines", lines}, {"processes", std::move(processes)}};

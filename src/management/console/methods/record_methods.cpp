@@ -99,7 +99,7 @@ Result<Json> session(const Call& call) {
 Result<Json> log_in(const Call& call) {
   const TimeMs now_ms = wall_ms(), until_ms = now_ms + TimeMs{60'000} * call.node.config.console.session_minutes;
   const auto token = TRY(call.users.log_in(call.arguments.text("name"), call.arguments.text("password"),
-                                       call.visitor.address, now_ms, until_ms));
+                                           call.visitor.address, now_ms, until_ms));
   return Json{{"token", token}, {"until_ms", until_ms}};
 }
 

@@ -54,19 +54,26 @@ Result<node::index::Found> newest_in_chain(const Call& call, Position before, st
   using namespace node::index;
   const auto head = TRY(call.ask(port::GetHead{}));
   const BlockNumber lowest = call.arguments.number_or("block", 1),
-                    highest =
-                        std::min({head.number, block_of(before), call.arguments.number_or("block", head.number)});
+                    highest = std::min({head.number, block_of(before), call.arguments.number_or("block", head.number)});
   Found found;
   for (BlockNumber number = highest; number >= lowest; --number) {
-    if (highest - number == kBlocksLookedAtMax) { found.older = position_of(number + 1); return found; }
+    if (highest - number == kBlocksLookedAtMax) {
+      found.older = position_of(number + 1);
+      return found;
+    }
     const auto block = call.ask(port::GetBlock{number});
-    if (!block && block.error().code == Code::not_supported && number < highest)
-      { found.older = position_of(number + 1) - 1; return found; }
+    if (!block && block.error().code == Code::not_supported && number < highest) {
+      found.older = position_of(number + 1) - 1;
+      return found;
+    }
     if (!block) return pass(block);
     for (auto place = static_cast<std::uint32_t>(block->transaction_hashes.size()); place-- > 0;) {
       const Position position = position_of(number, place);
       if (position >= before) continue;
-      if (found.positions.size() == count) { found.older = position + 1; return found; }
+      if (found.positions.size() == count) {
+        found.older = position + 1;
+        return found;
+      }
       found.positions.push_back(position);
     }
   }
@@ -101,12 +108,16 @@ Result<std::shared_ptr<const std::vector<rpc::TracedCall>>> traced_calls(const C
   const auto view = TRY(call.ask(port::GetTransaction{hash}));
   const std::string name = to_hex(hash) + to_hex(view.block_hash);
   std::unique_lock lock(call.kept.mutex);
-  if (call.kept.traced == name) { call.kept.traced_at = std::chrono::steady_clock::now(); return call.kept.calls; }
+  if (call.kept.traced == name) {
+    call.kept.traced_at = std::chrono::steady_clock::now();
+    return call.kept.calls;
+  }
   lock.unlock();
   const auto text = call.ask(port::TraceTransaction{hash, {.tracer = port::TracerKind::calls, .timeout_ms = 30'000}});
   auto calls = TRY(text ? rpc::list_calls(*text) : pass(text));
   lock.lock();
-  call.kept.traced = name; call.kept.traced_at = std::chrono::steady_clock::now();
+  call.kept.traced = name;
+  call.kept.traced_at = std::chrono::steady_clock::now();
   return call.kept.calls = std::make_shared<const std::vector<rpc::TracedCall>>(std::move(calls));
 }
 
@@ -118,7 +129,7 @@ Result<Json> transactions(const Call& call) {
     return fail(Code::bad_request, "`only` goes with `address`, and `block` does not");
   const auto count = static_cast<std::size_t>(page_count(call));
   const auto found = TRY(arguments.has("address") ? newest_of_address(call, position_before(call), count)
-                                              : newest_in_chain(call, position_before(call), count));
+                                                  : newest_in_chain(call, position_before(call), count));
   Json items = Json::array();
   const auto read = node::visit_transactions(
       call.ledger.endpoint.node, found.positions, [&](const port::TransactionView& view) -> Result<void> {

@@ -106,8 +106,7 @@ Result<LogState> inspect_log(const NodeConfig& config, const GroupFolder& group)
 Result<std::optional<ordering::LostLog>> find_lost_log(const NodeConfig& config, const GroupFolder& group) {
   const auto own = TRY(identify(config, group));
   const StorePlace place{group.data_folder, own.genesis, own.key.public_key};
-  if (is_given_up(group.data_folder))
-    TRY(replace_store(place, Log()));
+  if (is_given_up(group.data_folder)) TRY(replace_store(place, Log()));
   const auto stopped = TRY(open(config, group));
   if (const auto lost = stopped->lost_log()) return lost;
   const auto is_new = TRY(stopped->is_new_to_its_group());

@@ -48,11 +48,15 @@ class QuorumRecovery : public testing::Test {
   // Block 1 is prepared with this transaction, and only node 1 of those that have their logs has committed to it.
   Transaction commit_to_block_1() const {
     Transaction tx;
-    tx.type = 2; tx.chain_id = genesis.config.web3_chain_id; tx.gas_limit = 21'000; tx.to = Address();
+    tx.type = 2;
+    tx.chain_id = genesis.config.web3_chain_id;
+    tx.gas_limit = 21'000;
+    tx.to = Address();
     tx = *decode_transaction(Suite::standard, TransactionKind::web3, sign_web3_transaction(keys[0], tx));
     pbft::PreparedRecord record;
     ProposalHead& head = record.proposal.head;
-    head.number = 1; head.payload_hash = payload_hash_of(Suite::standard, tx.identity);
+    head.number = 1;
+    head.payload_hash = payload_hash_of(Suite::standard, tx.identity);
     record.prepared = {
         0, 2, 1, proposal_hash(Suite::standard, genesis.config.chain_id, genesis.config.group_id, head), {}};
     const ordering::GroupName name{Suite::standard, genesis.config.chain_id, genesis.config.group_id};

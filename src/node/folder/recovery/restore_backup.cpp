@@ -96,8 +96,7 @@ Result<BackedUpGroup> fill_store(ConfigFile& facts, const fs::path& from, const 
   out.silent = !options.votes && can_fetch_again(place);
   const auto barrier = out.silent ? std::nullopt : barrier_for(*view, place, options);
   out.waits_for_members = barrier.has_value();
-  if (out.silent || barrier)
-    TRY(note_votes_lost(*ledger, barrier));
+  if (out.silent || barrier) TRY(note_votes_lost(*ledger, barrier));
   return out;
 }
 
@@ -118,16 +117,14 @@ Result<void> activate_store(ConfigFile& facts, const GroupFolder& group) {
 Result<BackedUpGroups> restore_groups(ConfigFile& facts, const std::string& from, const NodeConfig& config,
                                       std::span<const GroupFolder> groups, const RestoreOptions& options,
                                       const RestoreMore& more) {
-  for (const GroupFolder& group : groups)
-    TRY(begin_filling(group.data_folder));
+  for (const GroupFolder& group : groups) TRY(begin_filling(group.data_folder));
   BackedUpGroups restored;
   for (const GroupFolder& group : groups) {
     auto one = TRY(fill_store(facts, from, config, group, options));
     restored.push_back(std::move(one));
   }
   TRY(more ? more(facts) : Result<void>());
-  for (const GroupFolder& group : groups)
-    TRY(activate_store(facts, group));
+  for (const GroupFolder& group : groups) TRY(activate_store(facts, group));
   // After a rollback of all members, data.config may be of an epoch above all backups. The node writes it again.
   for (const GroupFolder& group : groups)
     if (std::error_code ignored; options.votes) fs::remove(group.data_folder + ".config", ignored);
@@ -175,7 +172,8 @@ Result<RestoredGroups> restore_backup(const std::string& from, const NodeConfig&
     else if (!facts.find(group.id, "node")) out.missing.push_back(group.id);
     else lacking.push_back(group);
   }
-  auto operation = TRY(PendingOperation::begin(config.folder, kRestoreOperation, restore_command(from, config, options)));
+  auto operation =
+      TRY(PendingOperation::begin(config.folder, kRestoreOperation, restore_command(from, config, options)));
   if (lacking.empty() && !more && !operation.is_resumed())
     return std::unexpected(nothing_to_restore(from, config, out));
   auto restored = restore_groups(facts, from, config, lacking, options, more);
@@ -184,8 +182,7 @@ Result<RestoredGroups> restore_backup(const std::string& from, const NodeConfig&
     return pass(restored);
   }
   for (const GroupFolder& group : config.groups)
-    if (is_vacant(group.data_folder))
-      TRY(mark_as_missing(group));
+    if (is_vacant(group.data_folder)) TRY(mark_as_missing(group));
   TRY(operation.finish());
   out.restored = std::move(*restored);
   return out;

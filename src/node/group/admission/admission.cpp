@@ -9,8 +9,8 @@
 #include <span>
 
 #include "node/executors/remote_signers.hpp"
-#include "node/group/read_ahead.hpp"
 #include "node/group/admission/summarize.hpp"
+#include "node/group/read_ahead.hpp"
 
 namespace hanse::node {
 namespace {

@@ -13,10 +13,10 @@
 #include <variant>
 
 #include "base/log.hpp"
-#include "node/group/body_store.hpp"
-#include "node/group/health/group_metrics.hpp"
 #include "node/group/admission/likely_sender.hpp"
 #include "node/group/admission/saturation.hpp"
+#include "node/group/body_store.hpp"
+#include "node/group/health/group_metrics.hpp"
 #include "node/runtime/strand_queue.hpp"
 #include "scheduling/group/events.hpp"
 #include "storage/ledger/ledger.hpp"

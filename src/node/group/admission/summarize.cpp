@@ -7,9 +7,9 @@
 #include "base/plant.hpp"
 #include "codec/tars.hpp"
 #include "computing/precompiled/permissions/sender_rules.hpp"
-#include "protocol/transactions/any_sender.hpp"
 #include "protocol/fees.hpp"
 #include "protocol/rotation.hpp"
+#include "protocol/transactions/any_sender.hpp"
 
 namespace hanse::node {
 namespace {

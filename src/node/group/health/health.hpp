@@ -17,8 +17,8 @@ struct HealthInputs {
   const GroupConfig& config;  // The configuration of the next block.
   NodeId self;
   const group::GroupStatus& core;
-  TimeMs last_block_ms = 0;  // The timestamp of the last block.
-  TimeMs now_ms = 0;  // Wall-clock time.
+  TimeMs last_block_ms = 0;          // The timestamp of the last block.
+  TimeMs now_ms = 0;                 // Wall-clock time.
   std::optional<Error> store_error;  // Set if writes fail or a read found corruption.
   std::optional<kv::DiskRoom> room;  // Set if the disk has too little space for the largest compaction.
   NetworkFacts network;
@@ -30,7 +30,7 @@ struct HealthInputs {
 struct Health {
   std::vector<port::Problem> problems;  // Sorted with the most severe first.
   bool ready = true;
-  std::size_t voting = 0;  // The number of sealers that vote, including this node.
+  std::size_t voting = 0;   // The number of sealers that vote, including this node.
   std::int64_t margin = 0;  // The weight that may still fail. If negative, the weight that a quorum lacks.
 };
 

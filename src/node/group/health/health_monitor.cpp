@@ -46,16 +46,16 @@ Health HealthMonitor::health(const group::GroupStatus& core) const {
   const auto room = low_disk_space_;
   lock.unlock();
   return evaluate_health({.config = view->config(),
-                .self = key_.public_key,
-                .core = core,
-                .last_block_ms = view->head().time_ms,
-                .now_ms = runtime_.wall_ms(),
-                .store_error = store_error(),
-                .room = room,
-                .network = peers_.facts(),
-                .store_outage = ledger_.away(),
-                .has_key_in_device = key_.device != nullptr,
-                .device_error = key_.device ? key_.device->status().trouble : std::nullopt});
+                          .self = key_.public_key,
+                          .core = core,
+                          .last_block_ms = view->head().time_ms,
+                          .now_ms = runtime_.wall_ms(),
+                          .store_error = store_error(),
+                          .room = room,
+                          .network = peers_.facts(),
+                          .store_outage = ledger_.away(),
+                          .has_key_in_device = key_.device != nullptr,
+                          .device_error = key_.device ? key_.device->status().trouble : std::nullopt});
 }
 
 void HealthMonitor::report_corruption() {

@@ -16,7 +16,10 @@ namespace hanse::ordering::pbft {
 void Pbft::restore(const std::vector<Record>& records) {
   for (const auto& record : records) {
     if (const auto* lost = std::get_if<VotesLostRecord>(&record)) lost_.emplace(lost->question, lost->recovery);
-    if (const auto* view = std::get_if<ViewRecord>(&record)) { lost_.reset(); earlier_life_ = view->earlier_life; }
+    if (const auto* view = std::get_if<ViewRecord>(&record)) {
+      lost_.reset();
+      earlier_life_ = view->earlier_life;
+    }
   }
   const bool recovers = lost_ && lost_->recovery();
   for (const auto& record : records) {

@@ -24,7 +24,9 @@ std::optional<PreparedCertificate> PrepareVotes::quorum(const SealerSet& sealers
   }
   if (sum < sealers.quorum()) return std::nullopt;
   const auto& any = votes_.at(certificate.signatures.front().node).vote;
-  certificate.view = view; certificate.number = any.number; certificate.proposal = proposal;
+  certificate.view = view;
+  certificate.number = any.number;
+  certificate.proposal = proposal;
   return certificate;
 }
 

@@ -25,8 +25,10 @@ TimeMs heartbeat_ms(const Limits& limits) {
 void Raft::enter_term(Term term, std::optional<NodeIndex> voted_for, Effects& effects) {
   term_ = term;
   voted_for_ = voted_for;
-  leader_.reset(); heard_at_.reset();
-  pre_votes_.clear(); votes_.clear();
+  leader_.reset();
+  heard_at_.reset();
+  pre_votes_.clear();
+  votes_.clear();
   failed_terms_ = std::min(failed_terms_ + 1, 20);
   term_entered_at_ = awake_ms_;
   election_at_ = awake_ms_ + election_timeout() + stagger();
@@ -98,7 +100,8 @@ void Raft::lead(Effects& effects) {
   if (PLANTED(raft_leader_drops_log)) log_.clear();
   if (log_.size() > 1) PROBE(raft_several_inherited);
   leader_ = Leader{*self_index_, log_end().number};
-  pre_votes_.clear(); votes_.clear();
+  pre_votes_.clear();
+  votes_.clear();
   for (NodeIndex node = 0; node < sealers_.size(); ++node) peers_[node] = {.heard_at = awake_ms_};
   effects.push_back(Note{fmt::format("leads term {} of epoch {}: decided {}, {} proposed again", term_, epoch(),
                                      decided_.number, log_.size())});

@@ -167,7 +167,8 @@ void Raft::commit_entries(BlockNumber stored, Effects& effects) {
   if (log_term_ != term_ && may_adopt_log(stored, leader_->inherited)) {
     if (log_end().number > stored) PROBE(raft_log_cut);
     log_term_ = term_;
-    log_.clear(); successor_.reset();
+    log_.clear();
+    successor_.reset();
     persist_term(effects);
     forget_unreferenced(effects);
   }
@@ -175,7 +176,8 @@ void Raft::commit_entries(BlockNumber stored, Effects& effects) {
   for (BlockNumber number = decided_.number + 1; number <= stored; ++number) {
     Entry& entry = *slots_[number].entry;
     if (entry.stage == Stage::committed && awake_ms_ - entry.committed_at < limits_.resend_ms) continue;
-    entry.stage = Stage::committed; entry.committed_at = awake_ms_;
+    entry.stage = Stage::committed;
+    entry.committed_at = awake_ms_;
     const Logged& logged = log_[number] = {entry.proposal, executed(entry.proposal)->header};
     broadcast(Commit{epoch(), term_, number, logged.proposal, logged.header}, effects);
   }
@@ -194,7 +196,9 @@ bool Raft::decide_next(Effects& effects) {
   const Known known = std::move(known_.extract(certificate.proposal).mapped());
   const ProposalHead& head = known.proposal.head;
   decided_ = {number, certificate.proposal, certificate.header, head.time_ms, certificate};
-  decided_at_ = awake_ms_; failed_terms_ = 0; last_proposer_ = head.proposer;
+  decided_at_ = awake_ms_;
+  failed_terms_ = 0;
+  last_proposer_ = head.proposer;
   slots_.erase(slot);
   if (const auto logged = log_.extract(number); logged && logged.mapped().proposal != certificate.proposal)
     log_.clear();
@@ -211,8 +215,13 @@ void Raft::switch_epoch(const ProposalHead& last, const GroupConfig& next, Effec
   begin_epoch(next, effects);
   for (const auto& [token, pending] : std::exchange(verifying_, {}))
     effects.push_back(RefuseCertified{pending.second.number});
-  slots_.clear(); log_.clear(); peers_.clear(); misconduct_.clear(); successor_.reset();
-  log_term_ = 0; last_proposer_ = 0;
+  slots_.clear();
+  log_.clear();
+  peers_.clear();
+  misconduct_.clear();
+  successor_.reset();
+  log_term_ = 0;
+  last_proposer_ = 0;
   if (lost_) lost_->answers.clear();
   enter_term(0, std::nullopt, effects);
   failed_terms_ = 0;

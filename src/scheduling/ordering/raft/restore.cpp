@@ -18,7 +18,10 @@ Raft::Raft(const Start& start, Limits limits) : Replica(start, limits) {
     lost_.reset();
     if (state->epoch > epoch()) fault_ = Condition::halted;  // start() says why
     if (state->epoch != epoch()) continue;
-    term_ = state->term; voted_for_ = state->voted_for; log_term_ = state->log_term; successor_ = state->successor;
+    term_ = state->term;
+    voted_for_ = state->voted_for;
+    log_term_ = state->log_term;
+    successor_ = state->successor;
   }
   if (PLANTED(raft_vote_forgotten)) voted_for_.reset();
   if (!lost_) restore_log(start.records);
@@ -72,7 +75,10 @@ std::optional<Term> Raft::term_min() const {
   if (!lost_) return std::nullopt;
   WeightSum sum = 0;
   Term highest = 0;
-  for (const auto& [node, term] : lost_->answers) { sum += sealers_.weight(node); highest = std::max(highest, term); }
+  for (const auto& [node, term] : lost_->answers) {
+    sum += sealers_.weight(node);
+    highest = std::max(highest, term);
+  }
   return sum > sealers_.faulty_max() ? std::optional(highest + 1) : std::nullopt;
 }
 

@@ -31,7 +31,10 @@ void CompactionPace::wait() {
   const auto now = Clock::now();
   if (now - looked_at_ < kLookEvery) return;
   looked_at_ = now;
-  if (now - fitted_at_ >= kFitEvery) { fitted_at_ = now; fit_to_disk(); }
+  if (now - fitted_at_ >= kFitEvery) {
+    fitted_at_ = now;
+    fit_to_disk();
+  }
   while (is_behind() && !diagnosis_.broken()) std::this_thread::sleep_for(kLookEvery);
 }
 

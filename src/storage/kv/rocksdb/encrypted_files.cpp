@@ -58,7 +58,8 @@ IOStatus EncryptedFiles::open_table(const std::string& name, OpenTable& out) {
   const auto key = got ? key_of_file(std::span(first).first(*got), keys_.ring) : pass(got);
   if (!key) return status_about(stored(name), key.error());
   const std::lock_guard readers(out.mutex);
-  out.read = std::move(read); out.key = *key;
+  out.read = std::move(read);
+  out.key = *key;
   return IOStatus::OK();
 }
 
@@ -126,8 +127,10 @@ IOStatus EncryptedFiles::GetFileSize(const std::string& name, const Options& opt
   }
   {
     const std::lock_guard lock(mutex_);
-    if (const auto known = written_.find(name); known != written_.end())
-      { *size = known->second->size; return IOStatus::OK(); }
+    if (const auto known = written_.find(name); known != written_.end()) {
+      *size = known->second->size;
+      return IOStatus::OK();
+    }
   }
   *size = 0;
   std::optional<Decryptor> decryptor;
@@ -155,7 +158,8 @@ IOStatus EncryptedFiles::DeleteFile(const std::string& name, const Options& opti
 IOStatus EncryptedFiles::RenameFile(const std::string& from, const std::string& to, const Options& options,
                                     Context* context) {
   const std::lock_guard lock(mutex_);
-  forget(from); forget(to);
+  forget(from);
+  forget(to);
   ++rename_count_;
   return target()->RenameFile(stored(from), stored(to), options, context);
 }
@@ -221,7 +225,7 @@ Result<bool> EncryptedFiles::rewrite(const std::string& name, WrittenFile* log, 
   if (opened.IsPathNotFound()) return false;
   const Key key = ring().front();
   auto copy = TRY(opened.ok() ? EncryptedCopy::begin(*target(), folder_.path() + kTemporary, key, layout_of(name))
-                          : pass(result_of(opened)));
+                              : pass(result_of(opened)));
   const EncryptedCopy::Next next = pieces_of(*decryptor, name);
   auto done = copy.add(next, size_max, stop);
   if (done) done = log ? copy.sync() : copy.finish();
@@ -237,10 +241,15 @@ Result<bool> EncryptedFiles::rewrite(const std::string& name, WrittenFile* log, 
   const auto renamed = done ? rename_over(name) : pass(done);
   if (!renamed || !*renamed) return renamed;
   log->key = key.id();
-  if (!log->is_closed) { log->file = std::move(copy.file); log->encryptor = std::move(copy.encryptor); }
+  if (!log->is_closed) {
+    log->file = std::move(copy.file);
+    log->encryptor = std::move(copy.encryptor);
+  }
   // What is synced from here on would be lost with the new name.
-  if (const auto named = folder_.sync(); !named)
-    { log->failure = IOStatus::IOError(named.error().text); return pass(named); }
+  if (const auto named = folder_.sync(); !named) {
+    log->failure = IOStatus::IOError(named.error().text);
+    return pass(named);
+  }
   return true;
 }
 

@@ -28,7 +28,8 @@ Bytes secret_of(std::uint64_t number, std::size_t size) {
 }
 Bytes secret_key(std::uint64_t number) {
   Bytes key = secret_of(~number, 21);
-  key[0] = 0x61; return key;
+  key[0] = 0x61;
+  return key;
 }
 
 Result<void> put_secret(KvStore& store, std::uint64_t number, bool sync = true) {

@@ -120,8 +120,7 @@ Result<StoreKeys> EncryptedFolder::open_keys(const NodeKeys& node, bool may_begi
 
 Result<void> EncryptedFolder::write_format_mark() const {
   static const Files kMark = make_format_mark();
-  for (const auto& [name, bytes] : kMark)
-    TRY(put(name, bytes));
+  for (const auto& [name, bytes] : kMark) TRY(put(name, bytes));
   return {};
 }
 

@@ -42,8 +42,10 @@ void sort_from(std::size_t at, std::span<Head> heads, const rocksdb::MemTableRep
     for (Head& head : heads) {
       const BytesView key = key_of(head.entry);
       std::uint8_t next[8] = {};
-      if (at < key.size())
-        { std::ranges::copy(key.subspan(at, std::min(sizeof next, key.size() - at)), next); has_more = true; }
+      if (at < key.size()) {
+        std::ranges::copy(key.subspan(at, std::min(sizeof next, key.size() - at)), next);
+        has_more = true;
+      }
       head.word = read_be<std::uint64_t>(next);
     }
   if (!has_more) {
@@ -132,7 +134,10 @@ class HashedRows final : public rocksdb::MemTableRep {
     const auto hash = static_cast<std::uint32_t>(shared_->keys.hash(group_of(key)));
     Slot& slot = table_.load(std::memory_order_relaxed)->find(hash);
     const Link before{slot.newest.load(std::memory_order_relaxed)};
-    if (before.older == nullptr) { slot.hash = hash; ++key_count_; }
+    if (before.older == nullptr) {
+      slot.hash = hash;
+      ++key_count_;
+    }
     if (shared_->keys.are_versioned) note_date(slot, key, before.older != nullptr);
     std::memcpy(entry - sizeof before, &before, sizeof before);
     slot.newest.store(entry, std::memory_order_release);
@@ -227,7 +232,10 @@ class HashedRows final : public rocksdb::MemTableRep {
       if (!ordered_->Valid()) go_to_last_hashed();
     }
     void Seek(const Slice& wanted, const char* entry) override {
-      if (rows_.is_ordered(key_in(wanted))) { is_hashed_ = false; return ordered_->Seek(wanted, entry); }
+      if (rows_.is_ordered(key_in(wanted))) {
+        is_hashed_ = false;
+        return ordered_->Seek(wanted, entry);
+      }
       sort();
       go_to(count_if_before([&](const char* row) { return rows_.compare_(row, wanted) < 0; }));
     }
@@ -250,7 +258,10 @@ class HashedRows final : public rocksdb::MemTableRep {
 
    private:
     void sort() {
-      if (!is_sorted_) { hashed_ = rows_.sorted(); is_sorted_ = true; }
+      if (!is_sorted_) {
+        hashed_ = rows_.sorted();
+        is_sorted_ = true;
+      }
     }
     void go_to(std::size_t at) {
       at_ = at;
@@ -362,7 +373,8 @@ class HashedRows final : public rocksdb::MemTableRep {
       const char* newest = from.newest.load(std::memory_order_relaxed);
       if (newest == nullptr) continue;
       Slot& to = table->find(from.hash);
-      to.hash = from.hash; to.date = from.date;
+      to.hash = from.hash;
+      to.date = from.date;
       to.newest.store(newest, std::memory_order_relaxed);
     }
     table_.store(table, std::memory_order_release);

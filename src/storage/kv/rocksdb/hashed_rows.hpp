@@ -15,7 +15,7 @@ namespace hanse::kv {
 
 struct HashedKeys {
   unsigned first_ordered =
-      0x100;               // Keys whose first byte is at least this value go into a skip list, for ordered reads.
+      0x100;                   // Keys whose first byte is at least this value go into a skip list, for ordered reads.
   bool are_versioned = false;  // Keys end in a block number (Rows::dated). The versions of a key are kept together.
   std::uint64_t (*hash)(BytesView) = [](BytesView key) { return seeded_hash(key); };
 };

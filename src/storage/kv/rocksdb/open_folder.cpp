@@ -76,6 +76,8 @@ Result<StoreEncryption> encryption_of(const std::string& folder) {
   return node ? on_disk(folder).state(*node) : pass(node);
 }
 
-bool contains_store(const std::string& folder) { return on_disk(folder).has("/LOCK") || on_disk(folder).has("/CURRENT"); }
+bool contains_store(const std::string& folder) {
+  return on_disk(folder).has("/LOCK") || on_disk(folder).has("/CURRENT");
+}
 
 }  // namespace hanse::kv

@@ -35,7 +35,10 @@ struct Node {
   bool open() {
     store.reset();
     auto opened = open_test_store(env, cipher, kLittle);
-    if (!opened) { error = opened.error(); return false; }
+    if (!opened) {
+      error = opened.error();
+      return false;
+    }
     store = std::move(*opened);
     return true;
   }
@@ -47,7 +50,10 @@ struct Node {
     const std::uint64_t log_syncs = disk.log_syncs();
     env.run_own_work();
     EXPECT_EQ(disk.log_syncs(), log_syncs) << "if it fails, RocksDB ends the process at the next sync";
-    if (done && number % 4 == 3) { done = store->write({}, true).has_value(); synced = done ? number + 1 : synced; }
+    if (done && number % 4 == 3) {
+      done = store->write({}, true).has_value();
+      synced = done ? number + 1 : synced;
+    }
     return done;
   }
   // Batches 0 to count() - 1 are there, all of them, and nothing else.
@@ -159,7 +165,8 @@ TEST_F(ACompaction, ThatHasNoRoomStopsNoWrites) {
         batch.put(key(0x84, end, written), value);
       }
       ASSERT_TRUE(node.store->write(batch, true)) << written;
-      env.run_own_work(); env.run_own_work();
+      env.run_own_work();
+      env.run_own_work();
     }
   };
   ASSERT_TRUE(node.open());

@@ -72,8 +72,7 @@ Result<void> TikvStore::await_replication() {
     const std::lock_guard lock(shared_->mutex);
     hurried = std::exchange(shared_->hurried, false);
   }
-  if (synced_ == replicated_ || (hurried && synced_ < sequence_))
-    TRY(sync_journal());
+  if (synced_ == replicated_ || (hurried && synced_ < sequence_)) TRY(sync_journal());
   const Sequence sequence = synced_;
   journal_->when_replicated([shared = shared_, sequence] {
     const std::lock_guard lock(shared->mutex);
@@ -89,8 +88,7 @@ Result<void> TikvStore::await_replication() {
 
 Result<void> TikvStore::flush() {
   if (flushed_ == sequence_) return {};
-  if (flushed_ == replicated_)
-    TRY(await_replication());
+  if (flushed_ == replicated_) TRY(await_replication());
   std::vector<const Batch*> batches;
   {
     const std::shared_lock lock(rows_mutex_);

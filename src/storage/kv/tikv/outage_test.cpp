@@ -61,7 +61,10 @@ TEST_F(Outage, TheServerIsKilledBeforeAndAfterEachWriteOfAFlushAndItsSweep) {
     cluster_.start({"-dir", folder_.path(), "-die-at", std::to_string(step)});
     ASSERT_TRUE(store->write(second, true));
     const auto is_over = [&] { return !cluster_.runs() || store->memory().write_buffer_bytes == 0; };
-    ASSERT_TRUE(eventually([&] { store->settle(); return is_over(); }));
+    ASSERT_TRUE(eventually([&] {
+      store->settle();
+      return is_over();
+    }));
     died = !cluster_.runs();
     cluster_.start(on_disk());
     ASSERT_EQ(standby_listing(), expected);

@@ -42,7 +42,8 @@ class Overlay {
   std::size_t bytes() const { return bytes_; }
 
  private:
-  using VersionedKey = std::pair<std::string_view, Sequence>;  // the key, and the complement of the sequence: newest first
+  using VersionedKey =
+      std::pair<std::string_view, Sequence>;  // the key, and the complement of the sequence: newest first
 
   std::deque<std::unique_ptr<Batch>> batches_;
   std::map<VersionedKey, std::optional<BytesView>> entries_;

@@ -96,8 +96,7 @@ Result<std::optional<Bytes>> TikvStore::get(BytesView key) const {
 Result<void> TikvStore::confirm(const Result<void>& answer) const {
   if (!answer && answer.error().code != Code::corrupt) return noted(answer.error());
   if (const auto error = broken()) return std::unexpected(*error);
-  if (Clock::now() >= marks_seen_at_.load() + tuning_.lease)
-    TRY(check_marks());
+  if (Clock::now() >= marks_seen_at_.load() + tuning_.lease) TRY(check_marks());
   return answer ? answer : break_with(answer.error());
 }
 
@@ -165,8 +164,7 @@ Result<void> TikvStore::scan(BytesView first, BytesView last, Sequence sequence,
       recent = overlay_.range(from, last, sequence, limit);
     }
     RawRange keys{std::move(from), recent.size() == limit ? successor(recent.back().key) : to_bytes(last)};
-    if (flushed > 0)
-      TRY(confirm(fetch_page(pager, keys, flushed, limit, stored)));
+    if (flushed > 0) TRY(confirm(fetch_page(pager, keys, flushed, limit, stored)));
     std::size_t bytes = 0;
     for (const auto& [key, value] : merged(std::move(recent), std::move(stored), keys.last)) {
       if (!visit(key, *value)) return {};
@@ -182,7 +180,8 @@ Result<void> TikvStore::scan(BytesView first, BytesView last, Sequence sequence,
 
 Result<void> TikvStore::fetch_page(Pager& pager, RawRange& keys, Sequence sequence, std::uint32_t limit,
                                    std::vector<Overlay::Row>& rows) const {
-  auto page = TRY(pager.next({versions_from(Space::rows, keys.first, sequence), before_versions(Space::rows, keys.last)}, limit));
+  auto page = TRY(
+      pager.next({versions_from(Space::rows, keys.first, sequence), before_versions(Space::rows, keys.last)}, limit));
   if (page.is_full) {
     // Where only later versions of the last key were met, the next page begins with the one that counts.
     const Version& reached = page.versions.back().version;

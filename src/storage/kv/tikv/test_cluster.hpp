@@ -47,7 +47,8 @@ class TestCluster {
   void kill() {
     if (runs()) kill_and_reap(pid_);
     if (input_ >= 0) ::close(input_);
-    pid_ = 0; input_ = -1;
+    pid_ = 0;
+    input_ = -1;
   }
   bool runs() {
     if (pid_ != 0 && ::waitpid(pid_, nullptr, WNOHANG) != 0) pid_ = 0;

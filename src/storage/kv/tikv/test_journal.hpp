@@ -115,7 +115,10 @@ bool eventually(const Condition& holds) {
 }
 
 inline bool flushes(KvStore& store) {
-  return eventually([&] { store.settle(); return store.memory().write_buffer_bytes == 0; });
+  return eventually([&] {
+    store.settle();
+    return store.memory().write_buffer_bytes == 0;
+  });
 }
 
 }  // namespace hanse::kv::tikv

@@ -37,8 +37,7 @@ TikvStore::~TikvStore() {
 
 Result<void> TikvStore::write(const WriteBatch& batch, bool sync) {
   if (const auto error = broken()) return std::unexpected(*error);
-  if (!batch.empty())
-    TRY(append(batch));
+  if (!batch.empty()) TRY(append(batch));
   return sync ? sync_journal() : Result<void>();
 }
 

@@ -316,7 +316,11 @@ void run_against_memory(const TikvCluster& cluster, std::uint64_t seed) {
     if (prng.chance(1, 4)) snapshots.emplace_back(store->snapshot(), model->snapshot());
     if (snapshots.size() > 3) snapshots.erase(snapshots.begin() + static_cast<int>(prng.below(4)));
     if (prng.chance(1, 8)) store->settle();
-    if (prng.chance(1, 60)) { snapshots.clear(); store.reset(); store = opened(try_open(cluster, disk, tuning, most)); }
+    if (prng.chance(1, 60)) {
+      snapshots.clear();
+      store.reset();
+      store = opened(try_open(cluster, disk, tuning, most));
+    }
     const Bytes key = random_key(prng);
     ASSERT_EQ(store->get(key).value(), model->get(key).value());
     if (snapshots.empty()) continue;
@@ -378,7 +382,10 @@ TEST(TikvLong, DISABLED_TenMillionRowsAreReadBack) {
     for (std::uint64_t i = first; i < std::min(row_count, first + kBatchRows); ++i) batch.put(key_of(i), value_of(i));
     ASSERT_TRUE(eventually([&] { return store->write(batch, true).has_value(); }));
   }
-  ASSERT_TRUE(eventually([&] { store->settle(); return store->memory().write_buffer_bytes < 1u << 20; }));
+  ASSERT_TRUE(eventually([&] {
+    store->settle();
+    return store->memory().write_buffer_bytes < 1u << 20;
+  }));
   report("written and flushed", row_count);
   store.reset();
   store = open();
@@ -399,7 +406,8 @@ TEST(TikvLong, DISABLED_TenMillionRowsAreReadBack) {
       Values expected;
       while (keys.size() < together) {
         const std::uint64_t number = prng.below(row_count);
-        keys.push_back(key_of(number)); expected.emplace_back(value_of(number));
+        keys.push_back(key_of(number));
+        expected.emplace_back(value_of(number));
       }
       ASSERT_EQ(snapshot->get_all(keys).value(), expected);
     }

@@ -43,7 +43,7 @@ Result<void> put_mark(const Client& client, Space space, Sequence sequence);
 
 struct Page {
   std::vector<StoredVersion> versions;
-  bool is_full = false;        // more may follow directly behind the last one
+  bool is_full = false;  // more may follow directly behind the last one
   // A page that is not full is complete below this key, or for the whole range if this is unset.
   std::optional<Version> end;
 };
