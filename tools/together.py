@@ -30,6 +30,7 @@ ANONYMOUS = re.compile(r"^namespace \{.*?^\} +// namespace$", re.MULTILINE | re.
 INCLUDE = re.compile(r'^#include "(.*)"', re.MULTILINE)
 # A macro that is defined above an include configures that library.
 SETTING = re.compile(r"^#define (.*)(?=(?s:.*)\n#include)", re.MULTILINE)
+DIRECTIVE = re.compile(r"^using enum .*", re.MULTILINE)
 # Unqualified calls, types and constants. Local variables hide outer names, so they cannot be affected.
 USED = re.compile(r"(?<![.>:\w])(?:\w+(?=[(<])|k?[A-Z]\w+)")
 
@@ -59,7 +60,7 @@ class Unit:
     local: set[str]     # names that the sources define for themselves
     used: set[str]
     headers: frozenset[pathlib.Path]
-    settings: list[str]
+    settings: list[str]     # macros and directives that stay in effect for the following sources
 
     def affects(self, other: "Unit") -> bool:
         return bool(self.local & other.used) or any(
@@ -83,7 +84,7 @@ def read_source(source: str) -> Unit:
     defined = defined_in(text)
     local = defined.difference(*map(declared_by, headers)) | defined_in("\n".join(ANONYMOUS.findall(text)))
     used = defined | set(USED.findall(NO_CODE.sub("", text)))
-    settings = SETTING.findall(text)
+    settings = SETTING.findall(text) + DIRECTIVE.findall(text)
     return Unit([source], len(text), local - set(settings), used, headers, settings)
 
 

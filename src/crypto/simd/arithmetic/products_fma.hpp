@@ -11,6 +11,7 @@
 
 #include "crypto/simd/arithmetic/doubles.hpp"
 #include "crypto/simd/arithmetic/field.hpp"
+#include "crypto/simd/eights.hpp"
 
 namespace hanse::lanes {
 namespace fma {
