@@ -64,7 +64,9 @@ TEST_P(LanesRepeatSigners, AreForgottenWhenManyOthersSignMeanwhile) {
   count(one, 8), count(other, 8);
   for (int i = 0; i < 10'000; ++i) {
     count(any_key());
-    if (i % 1'000 == 0) EXPECT_TRUE(has_table(one)) << i;
+    if (i % 1'000 == 0) {
+      EXPECT_TRUE(has_table(one)) << i;
+    }
   }
   EXPECT_FALSE(has_table(other));
 }

@@ -378,7 +378,9 @@ TEST_F(TxPoolTest, NativeSendersSitOutNoMoreThanLetsAllOfTheirsRun) {
   for (std::uint64_t id = 1; id <= kCount;) {
     const std::vector<Hash> sealed = seal(1000, 3'000'000'000);
     const std::pair heavy(Address(), std::uint64_t{3'000'000'000});
-    if (id > 1) ASSERT_LE(sealed.size(), 1u) << "by what the last one used";
+    if (id > 1) {
+      ASSERT_LE(sealed.size(), 1u) << "by what the last one used";
+    }
     const auto run = sealed.empty() ? sealed : std::vector{sealed.front()};
     ASSERT_TRUE(decide(head_ + 1000, run, {}, run).empty()) << id << " at " << head_;
     if (run.empty()) continue;

@@ -210,7 +210,10 @@ TEST(Tls, HalfAMessageAfterTheHandshakeEndsTheSession) {
   SSL_CTX_set_num_tickets(b->native(), 1);
   SSL_CTX_set_max_send_fragment(b->native(), 512);
   Pair pair(a, b);
-  while (!pair.client.is_established()) pair.step(pair.server, pair.client), pair.step(pair.client, pair.server);
+  while (!pair.client.is_established()) {
+    ASSERT_TRUE(pair.step(pair.server, pair.client));
+    ASSERT_TRUE(pair.step(pair.client, pair.server));
+  }
   Bytes& sent = pair.server.out();
   const std::size_t first = 5u + read_be<std::uint16_t>(sent.data() + 3);
   ASSERT_LT(first, sent.size());

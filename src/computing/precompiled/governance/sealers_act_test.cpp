@@ -245,7 +245,9 @@ TEST_P(GovernedSealers, ASuspendedSealerComesBackByItself) {
     EXPECT_FALSE(seals(3)) << left;
     EXPECT_TRUE(is_observer(config, keys[3].public_key));
     EXPECT_TRUE(setting_of(config, "suspended." + id(3))) << "everybody can read it";
-    if (left > 1) EXPECT_FALSE(carry_out(suspension(2, 3), {0, 1, 3})) << "the rest would be no quorum of the four";
+    if (left > 1) {
+      EXPECT_FALSE(carry_out(suspension(2, 3), {0, 1, 3})) << "the rest would be no quorum of the four";
+    }
     next_block();
   }
   EXPECT_TRUE(seals(3));
