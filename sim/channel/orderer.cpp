@@ -67,7 +67,7 @@ void Orderer::happen(const sim::Happening& what) {
   if (const auto* submitted = std::get_if<sim::EnvelopeSubmitted>(&what)) {
     if (!honest_) envelopes_.insert(fabric::sha256_of({submitted->envelope}));
     std::vector<fabric::Consenter::Submission> one;
-    one.push_back({submitted->envelope, [](Result<void>) {}});
+    one.push_back({submitted->envelope, [](const Result<void>&) {}});
     process_->consenter->submit(std::move(one));
   }
 }

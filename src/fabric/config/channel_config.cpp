@@ -207,7 +207,7 @@ Result<ConfigPtr> ChannelConfig::from(std::string channel_id, Config tree) {
 }
 
 Result<ConfigPtr> ChannelConfig::from(const Block& block) {
-  const auto no_config = fail(Code::bad_config, "block is not a config block");
+  auto no_config = fail(Code::bad_config, "block is not a config block");
   if (!block.data || block.data->envelopes.size() != 1) return no_config;
   const auto envelope = decode<Envelope>(block.data->envelopes.front());
   auto payload = envelope ? open_payload(envelope->payload) : pass(envelope);

@@ -60,7 +60,7 @@ void Consenter::vote_if_confirmed(const group::Tick& tick) {
   std::vector<Submission> waiting;
   for (const Hash& hash : core_->waiting(std::nullopt).pending)
     if (const auto body = bodies_.find(hash); body != bodies_.end())
-      waiting.push_back({*body->second, [](Result<void>) {}});
+      waiting.push_back({*body->second, [](const Result<void>&) {}});
   stores_.own_rank = StoreRank::first;
   save_stores();
   if (failure_) return;

@@ -25,7 +25,7 @@ Result<std::string> signed_statement(const Peer& peer, const PeerChannel& channe
   if (!location) return fail(Code::not_found, "this peer knows no transaction with that id");
   const auto outcome = channel.outcome(location->version.block);
   const auto bytes = outcome ? channel.block(location->version.block) : pass(outcome);
-  const auto genesis = bytes ? channel.block(0) : bytes;
+  auto genesis = bytes ? channel.block(0) : bytes;
   if (!genesis) return genesis;
   const TxOutcome& tx = (*outcome)->transactions.at(location->version.tx);
   if (tx.code != ValidationCode::valid || tx.type != HeaderType::endorser_transaction)

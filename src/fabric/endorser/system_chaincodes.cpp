@@ -17,8 +17,8 @@ std::unexpected<Error> reject(fmt::format_string<Args...> text, Args&&... args) 
 
 Result<std::string> transaction_by_id(const PeerChannel& channel, const std::string& id, bool wants_block) {
   const auto location = RowReader(*channel.state().view).find_tx(id);
-  const auto bytes = location ? channel.block(location->version.block)
-                              : fail(Code::not_found, "no such transaction ID [{}] in index", id);
+  auto bytes = location ? channel.block(location->version.block)
+                        : fail(Code::not_found, "no such transaction ID [{}] in index", id);
   if (!bytes)
     return reject("Failed to get {} {}, error {}", wants_block ? "block for txID" : "transaction with id", id,
                   bytes.error().text);

@@ -52,7 +52,7 @@ Result<std::string> relative_name(std::string_view name) {
 }
 
 Result<Files> read_tar(std::string_view tar) {
-  const auto damaged = fail(Code::bad_encoding, "error inspecting next tar header: it is no .tar.gz, or is cut off");
+  auto damaged = fail(Code::bad_encoding, "error inspecting next tar header: it is no .tar.gz, or is cut off");
   Files files;
   if (tar.size() < kBlock) return files;
   const std::unique_ptr<::archive, int (*)(::archive*)> reader(archive_read_new(), archive_read_free);

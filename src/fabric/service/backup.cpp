@@ -114,7 +114,7 @@ Result<BackedUpChannels> back_up_stores(const node::NodeConfig& config, const st
 Result<bool> predates_other_consenters(const std::string& folder, const std::optional<OrdererMark>& mark) {
   if (!mark || (!mark->is_shared && !mark->is_dispensable)) return false;
   const auto store = kv::open_rocksdb(folder);
-  const auto has_begun = store ? OrderedBlocks::has_begun(**store) : pass(store);
+  auto has_begun = store ? OrderedBlocks::has_begun(**store) : pass(store);
   if (!has_begun || !*has_begun) return has_begun;
   const auto loaded = TRY(OrderedBlocks(**store).load());
   return loaded.config->consenters.size() == 1 && mark->sequence > loaded.config->tree.sequence;

@@ -104,7 +104,8 @@ TEST(DeviceKey, PresentsAWrongPasswordOnceForAllSessionsAndProbes) {
   const TestDevice device(Suite::sm);
   device.write("pin", "4711-wrong");
   const KeyPair key = device.key();
-  for (std::size_t i = 0; i < 4; ++i) key.device->request(numbered_digest(i), DeviceKey::Urgency::first, [](auto) {});
+  for (std::size_t i = 0; i < 4; ++i)
+    key.device->request(numbered_digest(i), DeviceKey::Urgency::first, [](const auto&) {});
   const std::string text = key.device->probe().error().text;
   EXPECT_TRUE(text.contains("is refused") && !text.contains("4711-wrong")) << text;
   const std::uint64_t failures = key.device->status().failures;
@@ -204,7 +205,7 @@ TEST(DeviceKey, ServesWhatIsUrgentFirstAndBoundsTheRest) {
   for (std::size_t i = 0; i < DeviceKey::kWaitingMax + 10; ++i)
     key.request(numbered_digest(i), DeviceKey::Urgency::later, [&](const auto& one) { ++(one ? made : refused); });
   EXPECT_GE(refused, 9u);
-  key.request({}, DeviceKey::Urgency::first, [&](auto) { made_before_urgent.set_value(made); });
+  key.request({}, DeviceKey::Urgency::first, [&](const auto&) { made_before_urgent.set_value(made); });
   device.set_mode("");
   EXPECT_LE(made_before_urgent.get_future().get(), 1u);
 }
@@ -215,7 +216,7 @@ TEST(DeviceRequests, DropsWhatIsNotAnsweredWhenItCloses) {
   device.set_mode("block");
   const auto held = std::make_shared<int>(0);
   DeviceRequests requests;
-  requests.sign_all({{{key, numbered_digest(1)}}}, DeviceKey::Urgency::first, [held](auto) { ++*held; });
+  requests.sign_all({{{key, numbered_digest(1)}}}, DeviceKey::Urgency::first, [held](const auto&) { ++*held; });
   requests.close();
   EXPECT_EQ(held.use_count(), 1);
   device.set_mode("");

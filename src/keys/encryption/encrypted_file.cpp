@@ -200,7 +200,7 @@ Result<std::size_t> read_chunks(const FileKey& key, const ReadAt& read, std::uin
   const std::uint64_t from = kHeaderSize + offset / kChunkSize * kStoredChunkSize;
   const std::size_t stored_size = (skipped + into.size() + kChunkSize - 1) / kChunkSize * kStoredChunkSize;
   const auto stored = std::make_unique_for_overwrite<std::uint8_t[]>(stored_size);
-  const auto got = read(from, {stored.get(), stored_size});
+  auto got = read(from, {stored.get(), stored_size});
   if (!got) return got;
   Gcm gcm(key.header.cipher, key.secret);
   const auto opened = open_chunks(gcm, from, {stored.get(), *got}, [&](BytesView content) {

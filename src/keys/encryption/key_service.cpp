@@ -94,7 +94,7 @@ Result<Secret> unwrap(const KeyService& service, Cipher cipher, BytesView wrappe
 }
 
 Result<std::string> read_secret_line(const std::string& path) {
-  const auto text = read_text_file(path);
+  auto text = read_text_file(path);
   if (!text) return text;
   const std::string_view rest = trimmed(*text);
   if (rest.empty()) return fail(Code::bad_key, "{} is empty", path);

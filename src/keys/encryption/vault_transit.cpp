@@ -48,7 +48,7 @@ std::unexpected<Error> explain_failure(const TransferError& failure) {
 Result<std::string> call(const KeyService& service, std::string_view verb, std::string_view field,
                          std::string_view value, const std::string& response_field) {
   const auto url = parse_transit_url(service.vault_url);
-  const auto token = url ? read_secret_line(service.vault_token_file) : pass(url);
+  auto token = url ? read_secret_line(service.vault_token_file) : pass(url);
   if (!token) return token;
   if (!is_plain_word(*token))
     return fail(Code::bad_key, "{} holds no token: it has blanks, quotes or letters beyond ASCII",

@@ -133,7 +133,7 @@ Result<Summary> check_archive(const Origin& origin, const std::string& file_or_f
                   files[i].first - 1);
   Summary all;
   for (const ListedFile& file : files) {
-    const auto one = check_file(origin, file, Depth::contents);
+    auto one = check_file(origin, file, Depth::contents);
     if (!one) return one;
     if (all.file_count == 0) {
       all.first = one->first;

@@ -66,6 +66,7 @@ class Search {
       if (auto followed = checker.follow(end); !followed) return followed;
     auto checked = TRY(checker.check(block));
     std::vector<Transaction> ran;
+    ran.reserve(checked.run.size());
     for (const std::uint32_t place : checked.run) ran.push_back(std::move(checked.transactions[place]));
     const auto found = std::ranges::find(ran, request_.transaction, &Transaction::hash);
     if (found == ran.end()) return {};

@@ -15,7 +15,7 @@ constexpr std::array<std::uint8_t, 2> kMarkKey{kv::kFormatTag, 'p'};
 Result<StoreMark> read_mark(const kv::KvStore& store) {
   const auto row = TRY(store.get(kMarkKey));
   if (!row) return StoreMark();
-  const auto mark = tars::decode<StoreMark>(*row);
+  auto mark = tars::decode<StoreMark>(*row);
   if (!mark || mark->state > StoreMark::State::incomplete)
     return fail(Code::corrupt, "the row that tells a standby's store from a primary's is malformed");
   return mark;

@@ -20,18 +20,18 @@ TEST(ReleasedMessages, AByeHasACause) {
 TEST(ReleasedMessages, AnRpcErrorHasACause) {
   const struct {
     std::int32_t rpc_code;
-    const char* message;
     Cause cause;
+    const char* message;
   } cases[] = {
-      {-32601, "any wording", Cause::unknown_method},
-      {-32005, "group group7 does not exist on this node", Cause::unknown_group},
-      {-32005, "limit exceeded", Cause::unspecified},
-      {-32000, "txpool is full", Cause::web3_pool_full},
-      {3, "execution reverted: txpool is full", Cause::unspecified},
-      {-32000, "block 0 is the genesis, which nobody signs: there are proofs from block 1 on", Cause::chain_at_genesis},
-      {-32005, "too many for one answer: ask for block ", Cause::unspecified},
-      {-32005, "too many for one answer: ask for block -1 first", Cause::unspecified},
-      {-32005, "too many for one answer: ask for block 99999999999999999999 first", Cause::unspecified},
+      {-32601, Cause::unknown_method, "any wording"},
+      {-32005, Cause::unknown_group, "group group7 does not exist on this node"},
+      {-32005, Cause::unspecified, "limit exceeded"},
+      {-32000, Cause::web3_pool_full, "txpool is full"},
+      {3, Cause::unspecified, "execution reverted: txpool is full"},
+      {-32000, Cause::chain_at_genesis, "block 0 is the genesis, which nobody signs: there are proofs from block 1 on"},
+      {-32005, Cause::unspecified, "too many for one answer: ask for block "},
+      {-32005, Cause::unspecified, "too many for one answer: ask for block -1 first"},
+      {-32005, Cause::unspecified, "too many for one answer: ask for block 99999999999999999999 first"},
   };
   for (const auto& one : cases) EXPECT_EQ(error_from_rpc(one.rpc_code, one.message).cause, one.cause) << one.message;
 }

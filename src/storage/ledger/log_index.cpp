@@ -92,7 +92,7 @@ Result<void> LogIndexer::count(const LedgerView& view) {
   }
   const BlockNumber head = view.head().number;
   Result<void> good;
-  const auto scanned = view.snapshot().scan(
+  auto scanned = view.snapshot().scan(
       key_of(Tag::log_filter, *counted_ + 1), key_of(Tag::log_filter, head + 1), [&](BytesView key, BytesView filter) {
         if (key.size() != kNumberedKeySize) {
           good = fail(Code::corrupt, "ledger: a key of {} bytes for a log filter", key.size());

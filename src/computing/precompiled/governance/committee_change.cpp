@@ -30,7 +30,7 @@ template <class Make>
 Result<void> make_each(Changes changes, Changed kind, const Make& make) {
   for (std::size_t i = 0; i < changes.size(); ++i) {
     if (changed_by(changes[i]) != kind) continue;
-    const Result<void> made = make(changes[i]);
+    Result<void> made = make(changes[i]);
     if (made) continue;
     if (changes.size() == 1) return made;
     return fail(made.error(), "change {}: {}", i + 1, made.error().text);

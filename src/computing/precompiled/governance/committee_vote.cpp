@@ -193,7 +193,7 @@ Result<std::uint64_t> propose(Call& call, std::vector<ProposedChange> changes, B
   TRY(check_subjects(call, committee, changes));
   TRY(check_changes(call, changes));
   TRY(check_something_changes(call, committee, changes));
-  const auto count_before = proposal_count(call);
+  auto count_before = proposal_count(call);
   if (!count_before) return count_before;
   const std::uint64_t id = *count_before + 1;
   TRY(store_last(call, id, changes));

@@ -36,7 +36,7 @@ Result<OwnVote> own_vote(Call& call, const Wish& wish, std::uint64_t id) {
 // The proposal on which the caller's vote for it stands: the open one, or a new one.
 Result<std::uint64_t> vote_for(Call& call, const Wish& wish) {
   ProposedChange change = status_change(wish.account, static_cast<std::uint32_t>(wish.status));
-  const auto last = last_proposal_for(call, change.type, wish.account, change.name);
+  auto last = last_proposal_for(call, change.type, wish.account, change.name);
   if (!last) return last;
   const auto proposal = proposal_of(call, *last);
   const auto committee = committee_of(call);
@@ -72,7 +72,7 @@ Result<void> decide(Call& call, const Wish& wish, const Permissions& before) {
     call.remark = fmt::format("proposal {} is open: other governors have to agree", id);
     return answer(call, kUndecided);
   }
-  const auto frozen = set_permissions(call, wish.account, {.status = AccountStatus::frozen, .frozen_until = until});
+  auto frozen = set_permissions(call, wish.account, {.status = AccountStatus::frozen, .frozen_until = until});
   if (!frozen) return frozen;
   call.remark =
       fmt::format("frozen until block {}; for longer, other governors have to agree to proposal {}", until, id);

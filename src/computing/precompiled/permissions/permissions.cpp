@@ -94,7 +94,7 @@ Result<Permissions> permissions_of(Call& call, const Address& address) {
 
 Result<void> set_permissions(Call& call, const Address& address, const Permissions& permissions) {
   Bytes row = tars::encode(permissions);
-  const auto set = call.set_row(kPermissionTable, address, row.empty() ? std::nullopt : std::optional(std::move(row)));
+  auto set = call.set_row(kPermissionTable, address, row.empty() ? std::nullopt : std::optional(std::move(row)));
   if (!set) return set;
   return call.set_restricted(address, permissions.status != AccountStatus::normal || !permissions.rules.empty());
 }

@@ -37,7 +37,13 @@ struct TwoSites : TemporaryFolder {
   }
   node::NodeConfig config(const std::string& name) const { return node::load_node_config(at(name)).value(); }
   site::ServiceConfig service(const std::string& name) const { return node::load_service_config(at(name)).value(); }
-  std::string status() const { return site_status(at("")).value().text; }
+  std::string status() const {
+    const auto processes = site_status(at("")).value();
+    std::string text;
+    for (const ProcessHealth& health : processes)
+      for (const NodeProblem& problem : health.problems) text += problem.text + '\n' + problem.fix + '\n';
+    return text;
+  }
 };
 
 // Empty: the change was made.
@@ -156,11 +162,16 @@ TEST(Sites, LogsAreMergedByTimeAcrossRotatedFiles) {
   chain.write("node0/log/node.log", "2030-01-01T00:00:02.000Z info call=a second\n");
   chain.write("node0/rpc1/log/node.1.log", "2030-01-01T00:00:01.000Z info call=a first\n");
   chain.write("node0/rpc1/log/node.log", "2030-01-01T00:00:03.000Z info call=ab third\n");
-  EXPECT_EQ(site_log(chain.at("node0"), "a", 9).value().text,
-            "2030-01-01T00:00:01.000Z node0/rpc1      info call=a first\n"
-            "2030-01-01T00:00:02.000Z node0           info call=a second\n");
-  EXPECT_EQ(site_log(chain.at("node0"), "", 1).value().text,
-            "(--lines shows earlier lines)\n2030-01-01T00:00:03.000Z node0/rpc1      info call=ab third\n");
+  const auto merged = [&](const std::string& call_id, std::size_t line_count_max) {
+    const MergedLog log = site_log(chain.at("node0"), call_id, line_count_max).value();
+    std::string text = log.is_cut ? "cut\n" : "";
+    for (const MergedLine& line : log.lines) text += fmt::format("{} {} {}\n", line.time, line.process, line.text);
+    return text;
+  };
+  EXPECT_EQ(merged("a", 9),
+            "2030-01-01T00:00:01.000Z node0/rpc1 info call=a first\n"
+            "2030-01-01T00:00:02.000Z node0 info call=a second\n");
+  EXPECT_EQ(merged("", 1), "cut\n2030-01-01T00:00:03.000Z node0/rpc1 info call=ab third\n");
 }
 
 }  // namespace

@@ -19,7 +19,7 @@ struct Parsed {
 Parsed parse(const std::string& line) {
   Parsed parsed;
   CLI::App parser;
-  Command parser.parser);
+  Command app(parser);
   app.add_option("FIRST", parsed.first)->required();
   app.add_option("--from", parsed.from);
   app.add_word_list("WORDS", parsed.words, "any number of them");

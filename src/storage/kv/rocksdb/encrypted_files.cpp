@@ -238,7 +238,7 @@ Result<bool> EncryptedFiles::rewrite(const std::string& name, WrittenFile* log, 
   if (done) done = copy.add(next);
   if (done && copy.size != log->size) return false;  // it had no header yet when it was opened
   if (done) done = copy.sync();
-  const auto renamed = done ? rename_over(name) : pass(done);
+  auto renamed = done ? rename_over(name) : pass(done);
   if (!renamed || !*renamed) return renamed;
   log->key = key.id();
   if (!log->is_closed) {
