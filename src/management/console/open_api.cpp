@@ -94,7 +94,7 @@ Json components() {
 }  // namespace
 
 Result<Json> open_api(const Call& call) {
-  const auto discovered = parse_json(call_web3(call, "rpc.discover", Json()));
+  auto discovered = parse_json(call_web3(call, "rpc.discover", Json()));
   if (!discovered) return discovered;
   Json paths;
   for (const Method* one : methods_of(call.node)) paths[fmt::format("/api/v1/{}", one->name)] = path_item(*one);

@@ -181,7 +181,7 @@ Result<BlockPtr> ProvenChain::block(const port::BlockRef& wanted) {
 Result<BlockPtr> ProvenChain::block_by_number(BlockNumber number) {
   if (number == 0) return genesis_block_;
   if (number > head()->header.number) {
-    const auto newest = latest();
+    auto newest = latest();
     if (!newest) return newest;
     if (number > (*newest)->header.number)
       return fail(Code::not_found, "no upstream shows block {}: the latest is {}", number, (*newest)->header.number);

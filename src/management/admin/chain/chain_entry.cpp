@@ -100,7 +100,7 @@ std::vector<std::string> p2p_addresses(const node::NodeConfig& node) {
 // Of all members, and the node's own: whoever invites it may not trust its organisation yet.
 Result<std::string> authorities_for(const node::NodeConfig& node, const Invitation& chain) {
   const auto own = TRY(x509::load_certificate(node.gateway.cert_file));
-  const auto trusted = read_pem_file(node.gateway.ca_file);
+  auto trusted = read_pem_file(node.gateway.ca_file);
   if (!trusted) return trusted;
   Result<std::string> bundle = chain.authorities;
   for (const std::string& one : split_certificates(*trusted)) {

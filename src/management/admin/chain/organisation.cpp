@@ -77,7 +77,7 @@ node::NodeConfig config_of(const Organisation& organisation, const ChainPlan& pl
 Result<void> write_node(FolderWriter& writer, const Organisation& organisation, const node::NodeConfig& config,
                         const NodeRequest& request, const std::vector<GroupKeys>& keys) {
   const std::string& trusted = organisation.authority.certificate;
-  const auto written = write_node_identity(writer, "", organisation.authority, config.name, trusted,
+  auto written = write_node_identity(writer, "", organisation.authority, config.name, trusted,
                                            x509::Validity::days(kCertificateDays));
   if (!written) return written;
   writer.file(kClientAuthority, trusted, kPublicMode);

@@ -30,7 +30,7 @@ Result<std::string> console_body(const std::vector<std::string>& arguments) {
   for (const std::string& argument : arguments) {
     const std::size_t sign = argument.find('=');
     if (sign == std::string::npos) return fail(Code::bad_request, "\"{}\" is not NAME=VALUE", printable(argument));
-    const auto value = console_value(argument.substr(0, sign), argument.substr(sign + 1));
+    auto value = console_value(argument.substr(0, sign), argument.substr(sign + 1));
     if (!value) return value;
     if (!is_utf8(*value)) return fail(Code::bad_encoding, "{} is no UTF-8", printable(argument.substr(0, sign)));
     body[argument.substr(0, sign)] = *value;

@@ -17,7 +17,7 @@ Result<x509::Identity> write_authority(FolderWriter& writer, std::string_view na
   if (!authority) return authority;
   writer.file("ca/ca.crt", authority->certificate, kPublicMode);
   writer.file("ca/ca.key", authority->key, kSecretMode);
-  const auto sdk = x509::issue(*authority, "sdk", x509::Usage::client, validity);
+  auto sdk = x509::issue(*authority, "sdk", x509::Usage::client, validity);
   if (!sdk) return sdk;
   if (const auto copy = issued_file_name(sdk->certificate)) writer.file("ca/" + *copy, sdk->certificate, kPublicMode);
   for (const ClientFile& file : client_files(authority->certificate, sdk->certificate, sdk->key))

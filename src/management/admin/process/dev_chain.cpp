@@ -33,6 +33,7 @@ Result<std::vector<node::NodeConfig>> load_configs(const std::string& folder) {
 Result<std::vector<std::unique_ptr<node::NodeProcess>>> start_nodes(
     const std::vector<node::NodeConfig>& configs, const std::optional<node::DevelopmentPlan>& development) {
   std::vector<std::future<Result<std::unique_ptr<node::NodeProcess>>>> starting;
+  starting.reserve(configs.size());
   for (const node::NodeConfig& config : configs)
     starting.push_back(std::async(std::launch::async,
                                   [&config, &development] { return node::NodeProcess::start(config, development); }));

@@ -154,7 +154,7 @@ void skip_restarted_nodes(SiteJournal& steps) {
 // The journal is removed even if a process does not start: it must not block the command that would fix the cause.
 Result<CertificateReport> conclude_change(const std::string& site, const SiteJournal& steps,
                                           const Result<void>& started) {
-  const CertificateReport report = reload_and_retire(steps);
+  CertificateReport report = reload_and_retire(steps);
   TRY(remove_site_journal(site));
   if (started) return report;
   return fail(started.error(), "{}\n`hanse {}` has changed all its files. Fix the cause, then stop and start the site",

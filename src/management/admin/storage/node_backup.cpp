@@ -57,7 +57,7 @@ std::string step_after_restore(const node::NodeConfig& config, const node::Backe
 Result<node::NodeConfig> restore_target(const std::string& node_folder) {
   const auto later = later_leader(node_folder);
   auto named = node::load_node_config(node_folder);
-  const auto leader = named && later ? node::load_node_config(later->folder) : named;
+  auto leader = named && later ? node::load_node_config(later->folder) : named;
   if (!leader) return leader;
   const auto is_lost = [&](const node::GroupFolder& group) {
     const node::GroupFolder* copy = node::find_group(*named, group.id);

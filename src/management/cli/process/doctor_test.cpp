@@ -12,6 +12,7 @@ namespace {
 TEST(Doctor, SaysOnceWhatManyNodesHaveInCommon) {
   const Finding common{true, "no_quorum", "nothing is decided", "start the others"};
   std::vector<Examined> nodes;
+  nodes.reserve(50);
   for (int i = 0; i < 50; ++i)
     nodes.push_back({.name = fmt::format("node{}", i), .findings = {common}, .runs = true, .notes = {"an open group"}});
   nodes[3].findings.push_back({false, "disk", "it is nearly full", "free some space"});

@@ -82,7 +82,7 @@ Result<Json> save_receiver(const Call& call) {
 Result<Json> remove_receiver(const Call& call) { return remove_named(call, "receivers"); }
 
 Result<Json> test_receiver(const Call& call) {
-  const auto found = call.database.run(std::string(kSelectReceivers) + " WHERE name = ?1", {call.arguments["name"]});
+  auto found = call.database.run(std::string(kSelectReceivers) + " WHERE name = ?1", {call.arguments["name"]});
   if (!found) return found;
   if (found->empty()) return fail(Code::not_found, "none of the receivers is called {}", call.arguments.text("name"));
   const Alert test{{.key = "test", .kind = "test", .text = "a test: alerts of this node arrive here"}, wall_ms(), true};

@@ -141,7 +141,7 @@ Result<Json> set_label(const Call& call) {
 }
 
 Result<Json> contract(const Call& call) {
-  const auto saved =
+  auto saved =
       call.database.run("SELECT abi, iif(?3, source, '') AS source FROM contracts WHERE ledger = ?1 AND address = ?2",
                         {call.ledger.id(), call.arguments["address"], call.arguments.flag("with_source") ? 1 : 0});
   if (!saved) return saved;
@@ -165,7 +165,7 @@ Result<Json> sources(const Call& call) {
 }
 
 Result<Json> source(const Call& call) {
-  const auto found = call.database.run("SELECT * FROM sources WHERE name = ?1", {call.arguments["name"]});
+  auto found = call.database.run("SELECT * FROM sources WHERE name = ?1", {call.arguments["name"]});
   if (!found) return found;
   if (found->empty()) return fail(Code::not_found, "none of the sources is called {}", call.arguments.text("name"));
   return found->front();
