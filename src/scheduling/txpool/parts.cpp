@@ -49,7 +49,6 @@ std::optional<Code> TxPool::Parts::refusal(const TxSummary& tx, const Place& pla
     if (tx.nonce < place.account_nonce) return Code::nonce_used;
     if (place.rival && (place.rival->listed || !outbids(tx, place.rival->tx, is_later)))
       return has_replaced(*place.rival, tx.hash) ? Code::replaced : Code::already_accepted;
-    if (replaced.contains(tx.hash)) return Code::replaced;
     if (tx.nonce - place.account_nonce > limits.nonce_gap_max)  // behind a full backlog, trying again later helps
       return place.sender != nullptr && place.sender->waiting_count >= limits.per_sender_max ? Code::pool_full
                                                                                              : Code::nonce_too_high;
@@ -114,10 +113,7 @@ void TxPool::Parts::start_waiting(Entry& entry, bool from_client) {
     native_nonces[entry.tx.nonce_key].waiting = &entry;
     by_block_limit.insert(entry);
   }
-  if (outbid_one != nullptr) {
-    remember_replaced(outbid_one->tx.hash);
-    refuse(*outbid_one, Code::nonce_used, outbid);  // its place is taken: the sender is never without one
-  }
+  if (outbid_one) refuse(*outbid_one, Code::nonce_used, outbid);  // its place is taken: the sender is never without one
   settle(entry);
   if (!funds.reserve(entry)) evict_overdrafts_after(entry);
 }

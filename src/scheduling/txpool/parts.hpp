@@ -5,7 +5,6 @@
 
 #include <boost/unordered/unordered_flat_map.hpp>
 #include <boost/unordered/unordered_flat_set.hpp>
-#include <deque>
 #include <map>
 #include <memory>
 #include <set>
@@ -56,10 +55,6 @@ struct TxPool::Parts {
   Refusals outbid;
   Funds funds;
   std::vector<Hash> missed_replacements;
-  // The last limits.count_max transactions that were replaced in this pool. They stay rejected even if the replacement
-  // is evicted or expires. Hashes that peers report are not added: a Byzantine peer could block any transaction.
-  Hashes replaced;
-  std::deque<Hash> replaced_by_age;
 
   // A backlog must not cost the entrant of a rotating committee its turn. One of its transactions at a time is taken by
   // a full pool, and sealed first.
@@ -111,7 +106,6 @@ struct TxPool::Parts {
   void refuse_used_nonces(const DecidedBlock& block, std::span<const std::pair<Address, std::uint64_t>> nonces,
                           Refusals& refusals);
 
-  void remember_replaced(const Hash& hash);
   // A peer gossiped `tx`, which lost against `rival`. The peer may not know `rival` yet.
   void note_outdated_gossip(const TxSummary& tx, Entry& rival);
   void evict_blocked(const std::map<Address, Code>& blocked, Refusals& refusals);

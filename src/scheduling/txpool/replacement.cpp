@@ -8,13 +8,6 @@
 
 namespace hanse::txpool {
 
-void TxPool::Parts::remember_replaced(const Hash& hash) {
-  if (replaced.insert(hash).second) replaced_by_age.push_back(hash);
-  if (replaced_by_age.size() <= limits.count_max) return;
-  replaced.erase(replaced_by_age.front());
-  replaced_by_age.pop_front();
-}
-
 void TxPool::Parts::note_outdated_gossip(const TxSummary& tx, Entry& rival) {
   constexpr TimeMs kRepeatPauseMs = 1'000;
   if (rival.listed) return;

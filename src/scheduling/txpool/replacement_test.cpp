@@ -22,20 +22,6 @@ TEST_F(Replacement, NoEarlierTransactionComesBack) {
   EXPECT_EQ(pool().histories(hashes({3}), now_).at(0).replaced, hashes({2, 1}));
 }
 
-TEST_F(Replacement, OriginalsStayRejectedAfterTheReplacementIsEvicted) {
-  for (const std::uint64_t id : {1, 2, 3}) ASSERT_EQ(client(offering(web3(id, 7, 0), id, id)), std::nullopt);
-  pool().invalidate({.invalid = {{hash_at(3), Code::sender_frozen}}});
-  EXPECT_EQ(client(offering(web3(1, 7, 0), 1, 1)), Code::replaced);
-  EXPECT_EQ(gossip(offering(web3(2, 7, 0), 2, 2)), Code::replaced);
-  EXPECT_EQ(client(offering(web3(3, 7, 0), 3, 3)), std::nullopt);
-}
-
-TEST_F(Replacement, TheOriginalStaysRejectedAfterTheReplacementExpires) {
-  for (const std::uint64_t id : {1, 2}) ASSERT_EQ(client(web3(id, 7, 0)), std::nullopt);
-  ASSERT_EQ(pool().expire(now_ + PoolLimits().expiry_ms).size(), 1U);
-  EXPECT_EQ(client(web3(1, 7, 0)), Code::replaced);
-}
-
 TEST_F(Replacement, ANodeThatOnlySawTheReplacementRejectsTheOriginal) {
   ASSERT_EQ(from_peer(2, 500, hashes({1})), std::nullopt);
   EXPECT_EQ(client(web3(1, 7, 0)), Code::replaced);
