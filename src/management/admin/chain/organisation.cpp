@@ -78,7 +78,7 @@ Result<void> write_node(FolderWriter& writer, const Organisation& organisation, 
                         const NodeRequest& request, const std::vector<GroupKeys>& keys) {
   const std::string& trusted = organisation.authority.certificate;
   auto written = write_node_identity(writer, "", organisation.authority, config.name, trusted,
-                                           x509::Validity::days(kCertificateDays));
+                                     x509::Validity::days(kCertificateDays));
   if (!written) return written;
   writer.file(kClientAuthority, trusted, kPublicMode);
   for (std::size_t i = 0; i < keys.size(); ++i) {
