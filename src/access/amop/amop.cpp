@@ -4,12 +4,19 @@
 
 #include <atomic>
 #include <chrono>
+#include <filesystem>
 #include <mutex>
 #include <random>
+#include <string>
+#include <vector>
 
-#include "access/amop/kept_lists.hpp"
+#include "access/amop/peer_message.hpp"
 #include "access/amop/router.hpp"
 #include "access/net/io.hpp"
+#include "base/hex.hpp"
+#include "codec/tars.hpp"
+#include "crypto/suite.hpp"
+#include "os/files.hpp"
 
 namespace hanse::amop {
 namespace {
@@ -19,6 +26,33 @@ constexpr std::size_t kWaitingBytesMax = 64u << 20;  // of one process or of all
 constexpr std::size_t kSubscribingBytesMax = 16u << 20;  // and of topics, without which a client hears nothing
 constexpr std::size_t kMessageCost = 1024;           // beside its bytes
 constexpr std::string_view kTooManyWait = "this node's message queue is full";
+
+namespace fs = std::filesystem;
+constexpr std::string_view kListExtension = ".list";
+
+// Persists the access lists of private topics, one per file, so that a restarted node accepts no older version.
+// The file is not synced: after a power failure, other nodes resend the list.
+Result<void> save_list(const std::string& folder, const SignedList& list) {
+  if (folder.empty()) return {};
+  std::error_code failed;
+  fs::create_directories(folder, failed);
+  const std::string name = to_hex(sha256(as_bytes(list.list.topic))) + std::string(kListExtension);
+  return write_small_file((fs::path(folder) / name).string(), as_text(tars::encode(list)), kPublicMode, false);
+}
+
+// Returns the readable lists without verifying their signatures.
+std::vector<SignedList> load_lists(const std::string& folder) {
+  std::vector<SignedList> lists;
+  if (folder.empty()) return lists;
+  std::error_code ignored;  // The directory is created with the first list.
+  for (const auto& entry : fs::directory_iterator(folder, ignored)) {
+    if (entry.path().extension() != kListExtension) continue;
+    const auto bytes = read_small_file(entry.path().string());
+    auto list = bytes ? decode_signed_list(as_bytes(*bytes)) : pass(bytes);
+    if (list) lists.push_back(std::move(*list));
+  }
+  return lists;
+}
 
 std::uint64_t random_instance() {
   std::random_device device;
@@ -61,10 +95,10 @@ struct Amop::Parts : std::enable_shared_from_this<Parts> {
   Parts(Registry& metrics, RouterLimits limits, Send to_process, Identity own, const std::string& lists_folder)
       : send(std::move(to_process)),
         self(std::move(own)),
-        kept_lists(lists_folder),
+        list_directory(lists_folder),
         router(instance, limits, self),
         counters(counters_of(metrics)) {
-    for (SignedList& list : kept_lists.load()) router.restore(std::move(list));
+    for (SignedList& list : load_lists(list_directory)) router.restore(std::move(list));
   }
 
   // Any thread. Once the Amop is gone there is no loop, and nothing is done.
@@ -96,7 +130,7 @@ struct Amop::Parts : std::enable_shared_from_this<Parts> {
   const Send send;
   const Identity self;
   const std::uint64_t instance = random_instance();
-  const KeptLists kept_lists;
+  const std::string list_directory;  // An empty path disables persistence.
   Router router;
   std::map<ClientId, Listener> listeners;
   std::map<std::uint64_t, Answered> askers;
@@ -129,7 +163,7 @@ void Amop::Parts::carry_out(AnswerTo& effect) {
 
 // A list that is not kept still counts until the node stops, and the others tell it again.
 void Amop::Parts::carry_out(KeepList& effect) {
-  if (!kept_lists.keep(effect.list)) count(Count::list_not_kept);
+  if (!save_list(list_directory, effect.list)) count(Count::list_not_kept);
 }
 
 void Amop::Parts::tick() {

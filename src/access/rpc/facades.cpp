@@ -2,7 +2,6 @@
 // Copyright the Hanse authors
 #include "access/rpc/facades.hpp"
 
-#include "access/rpc/fisco/group_news.hpp"
 #include "access/rpc/fisco/handlers.hpp"
 #include "access/rpc/web3/filters.hpp"
 #include "access/rpc/web3/handlers.hpp"

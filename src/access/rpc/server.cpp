@@ -5,7 +5,6 @@
 #include <algorithm>
 #include <future>
 
-#include "access/net/http/http_server.hpp"
 #include "access/net/rate_limit.hpp"
 #include "access/port/call_id.hpp"
 #include "access/rpc/facades.hpp"

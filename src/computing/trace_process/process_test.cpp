@@ -15,7 +15,6 @@
 #include <mutex>
 
 #include "computing/executor/chain_fixture.hpp"
-#include "computing/trace_process/confine.hpp"
 #include "computing/trace_process/serve.hpp"
 #include "computing/vm/assembler.hpp"
 

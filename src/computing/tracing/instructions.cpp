@@ -5,7 +5,6 @@
 
 #include "base/hex.hpp"
 #include "computing/tracing/names.hpp"
-#include "computing/tracing/refund_counter.hpp"
 #include "computing/tracing/tracers.hpp"
 
 namespace hanse::tracing {

@@ -6,7 +6,6 @@
 #include <set>
 
 #include "base/hex.hpp"
-#include "computing/tracing/delegate.hpp"
 #include "computing/tracing/names.hpp"
 #include "computing/tracing/tracers.hpp"
 #include "protocol/authority.hpp"

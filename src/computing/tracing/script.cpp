@@ -1,16 +1,78 @@
 // SPDX-License-Identifier: Apache-2.0
 // Copyright the Hanse authors
 // Runs a client's JavaScript tracer with geth's callbacks. Use it only in a sandbox (computing/trace_process).
+#include <string>
+#include <vector>
 
 #include "computing/tracing/names.hpp"
-#include "computing/tracing/refund_counter.hpp"
-#include "computing/tracing/rehearsal.hpp"
 #include "computing/tracing/script_host.hpp"
+#include "computing/tracing/trace_budget.hpp"
+#include "computing/tracing/tracers.hpp"
+#include "computing/vm/tracer.hpp"
 
 namespace hanse::tracing {
 namespace {
 
 constexpr std::size_t kMemoryMax = 256u << 20;
+
+// Records each instruction's cost and failure in a preliminary run. geth's tracers receive both before an instruction
+// executes, but our VM knows them only afterwards.
+class Rehearsal final : public vm::Tracer {
+ public:
+  struct Failure {
+    std::size_t place = 0;  // of the instruction in the run
+    std::string error;
+    bool before_it_runs = false;
+  };
+
+  explicit Rehearsal(TraceBudget& budget) : budget_(budget) {}
+
+  bool wants_instructions() const override { return true; }
+
+  void begin(const vm::Message&, const vm::BlockInfo&, state::Journal&) override {
+    costs_.clear();
+    failures_.clear();
+    next_failure_ = 0;
+    is_failing_ = false;
+  }
+
+  bool enter(std::uint8_t, const vm::Callee&) override { return budget_.allows(costs_.size() * sizeof(std::uint64_t)); }
+
+  void leave(const vm::FrameEnd& end) override {
+    if (is_failing_) failures_.back().error = failure_name(vm::CALL, end);
+    is_failing_ = false;
+  }
+
+  bool instruction(const vm::Instruction& next) override {
+    opcode_ = next.opcode;
+    return budget_.allows(costs_.size() * sizeof(std::uint64_t));
+  }
+
+  void instruction_ran(std::uint64_t gas_cost, vm::Reason reason) override {
+    is_failing_ = reason != vm::Reason::none || opcode_ == vm::REVERT;
+    if (is_failing_) failures_.push_back({costs_.size(), {}, fails_before_it_runs(reason)});
+    costs_.push_back(gas_cost);
+  }
+
+  void end(std::uint64_t, std::string_view) override {}
+
+  std::uint64_t cost(std::size_t place) const { return place < costs_.size() ? costs_[place] : 0; }
+
+  // Returns the instruction's failure, or null. Calls must follow execution order.
+  const Failure* failure(std::size_t place) {
+    while (next_failure_ < failures_.size() && failures_[next_failure_].place < place) ++next_failure_;
+    const bool is_there = next_failure_ < failures_.size() && failures_[next_failure_].place == place;
+    return is_there ? &failures_[next_failure_] : nullptr;
+  }
+
+ private:
+  TraceBudget& budget_;
+  std::vector<std::uint64_t> costs_;
+  std::vector<Failure> failures_;  // in the order of the run
+  std::size_t next_failure_ = 0;
+  std::uint8_t opcode_ = 0;
+  bool is_failing_ = false;  // the last instruction; its frame will tell why
+};
 
 class Script final : public vm::Tracer {
  public:

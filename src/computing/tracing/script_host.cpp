@@ -6,7 +6,6 @@
 #include <array>
 
 #include "base/hex.hpp"
-#include "computing/tracing/memory_slice.hpp"
 #include "computing/tracing/names.hpp"
 #include "protocol/created_address.hpp"
 

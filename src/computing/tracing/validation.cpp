@@ -8,8 +8,8 @@
 
 #include "base/hex.hpp"
 #include "computing/tracing/call_tree.hpp"
-#include "computing/tracing/memory_slice.hpp"
 #include "computing/tracing/names.hpp"
+#include "computing/tracing/tracers.hpp"
 
 namespace hanse::tracing {
 namespace {

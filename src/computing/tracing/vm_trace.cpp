@@ -3,7 +3,6 @@
 // Parity's vmTrace: the instructions of each frame with their effects, and inner frames nested in the instruction that
 // started them. An instruction's effects are visible only at the next one of its frame, so its JSON object stays open
 // until then.
-#include "computing/tracing/delegate.hpp"
 #include "computing/tracing/names.hpp"
 #include "computing/tracing/tracers.hpp"
 

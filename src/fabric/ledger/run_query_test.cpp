@@ -4,7 +4,6 @@
 
 #include <gtest/gtest.h>
 
-#include "fabric/ledger/migrate_indexes.hpp"
 #include "fabric/ledger/writer.hpp"
 #include "fabric/wire/envelopes.hpp"
 

@@ -3,14 +3,33 @@
 // Simulates a transaction on a view and records its read-write set, without changing the ledger. As in Fabric, a
 // transaction does not see its own writes. Not thread-safe.
 #pragma once
+
 #include <deque>
 #include <set>
 
-#include "fabric/ledger/range_summary.hpp"
 #include "fabric/ledger/view.hpp"
 #include "fabric/wire/shim.hpp"
+#include "fabric/wire/transaction.hpp"
 
 namespace hanse::fabric {
+
+// Records the result of a range query for phantom detection. Up to `degree` reads are kept as keys and versions. More
+// are summarised as the top level of a Merkle tree, exactly as in Fabric.
+class RangeDigest {
+ public:
+  static constexpr std::uint32_t kDegree = 50;
+
+  explicit RangeDigest(std::uint32_t degree = kDegree) : degree_(degree) {}
+  void add(KeyRead read);
+  void finish(RangeQuery& into) &&;  // Sets either `reads` or `summary`, or neither if nothing was read.
+
+ private:
+  void add_leaf();
+
+  std::uint32_t degree_;
+  RangeReads pending_;
+  std::vector<std::vector<std::string>> levels_;
+};
 
 // Returns the next encoded result, or nothing at the end. A cursor must not outlive its simulation.
 using Cursor = std::function<std::optional<std::string>()>;

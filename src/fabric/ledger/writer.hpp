@@ -2,8 +2,10 @@
 // Copyright the Hanse authors
 // Collects changes to a view in one write batch and keeps the indexes up to date. Later changes see earlier ones.
 #pragma once
+
 #include "fabric/ledger/view.hpp"
 #include "fabric/wire/block.hpp"
+#include "storage/kv/kv_store.hpp"
 
 namespace hanse::fabric {
 
@@ -48,5 +50,11 @@ class LedgerWriter {
       indexers_;  // By index id. A shared_ptr allows the incomplete type.
   kv::WriteBatch batch_;
 };
+
+// Index entries are valid only for the collation that wrote them.
+//
+// If any index has another collation than this build, erases all entries and marks all indexes as unbuilt. Call it
+// before the store's first view is taken. After an interruption, the next call finishes the work. Errors: io, corrupt.
+Result<void> migrate_indexes(kv::KvStore& store);
 
 }  // namespace hanse::fabric

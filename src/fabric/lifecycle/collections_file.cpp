@@ -5,7 +5,7 @@
 #include <limits>
 
 #include "fabric/lifecycle/json_file.hpp"
-#include "fabric/policy/policy_text.hpp"
+#include "fabric/policy/policy.hpp"
 #include "fabric/wire/envelopes.hpp"
 
 namespace hanse::fabric {

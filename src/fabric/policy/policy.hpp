@@ -5,6 +5,7 @@
 #pragma once
 
 #include "fabric/msp/identity.hpp"
+#include "fabric/wire/configuration.hpp"
 
 namespace hanse::fabric {
 
@@ -61,5 +62,8 @@ using PolicyPtr = std::shared_ptr<const Policy>;  // Shared by configurations, p
 
 MspPrincipal principal_of(const std::string& msp_id, Role role);
 SignaturePolicyEnvelope n_out_of(std::size_t n, std::vector<MspPrincipal> principals);
+
+// Parses the text form of a signature policy: AND('Org1MSP.peer', OR('Org2MSP.member', OutOf(2, …))).
+Result<SignaturePolicyEnvelope> parse_policy(std::string_view text);  // Fails with bad_config if malformed.
 
 }  // namespace hanse::fabric

@@ -4,7 +4,6 @@
 // accepted can be judged and put into words.
 #include "base/fuzz_target.hpp"
 #include "fabric/policy/policy.hpp"
-#include "fabric/policy/policy_text.hpp"
 
 FUZZ_TARGET(fabric_policy, .per_byte = 512, .fixed = 4u << 20) {
   using namespace hanse::fabric;

@@ -4,8 +4,6 @@
 
 #include <gtest/gtest.h>
 
-#include "fabric/policy/policy_text.hpp"
-
 namespace hanse::fabric {
 namespace {
 

@@ -13,7 +13,7 @@
 #include "fabric/wire/envelopes.hpp"
 #include "node/folder/encrypted_node.hpp"
 #include "node/folder/open_store.hpp"
-#include "node/folder/recovery/copy_request.hpp"
+#include "node/folder/recovery/backup.hpp"
 #include "node/folder/store_directory.hpp"
 #include "storage/kv/store_encryption.hpp"
 #include "storage/kv/verify_store.hpp"

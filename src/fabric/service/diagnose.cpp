@@ -6,7 +6,7 @@
 
 #include <filesystem>
 
-#include "fabric/service/unfinished_setup.hpp"
+#include "fabric/service/settings.hpp"
 
 namespace hanse::fabric {
 namespace {

@@ -2,8 +2,10 @@
 // Copyright the Hanse authors
 // Finds problems of running channels and reports them in the log and the metrics. Use it only on the loop.
 #pragma once
+
 #include "fabric/orderer/orderer.hpp"
 #include "fabric/peer/peer.hpp"
+#include "fabric/service/credentials.hpp"
 #include "node/group/health/health.hpp"
 
 namespace hanse::fabric {
@@ -36,6 +38,21 @@ class ProblemReport {
   const Log log_;
   std::map<std::string, Reported> reported_;  // Also keeps channels that the node has left.
   std::map<std::string, Gauge*> quorum_margins_;
+};
+
+// Decides whether a load balancer may send a channel's clients to this node. Use it only on the loop.
+class Readiness {
+ public:
+  // `certificates` must outlive this object.
+  explicit Readiness(std::span<const CertificateValidity> certificates) : certificates_(certificates) {}
+
+  // Returns why each channel is not ready, with one line per reason: an error in `problems`, a role that has not yet
+  // connected or caught up, or a certificate of this node outside its validity period.
+  std::map<std::string, std::string> evaluate(const Roles& roles, const ChannelProblems& problems, TimeMs steady_ms);
+
+ private:
+  std::span<const CertificateValidity> certificates_;
+  std::map<std::string, TimeMs> settled_at_ms_;
 };
 
 }  // namespace hanse::fabric

@@ -5,15 +5,16 @@
 #include <pthread.h>
 
 #include <filesystem>
+#include <set>
 
 #include "access/net/http/http_server.hpp"
 #include "base/text_encoding.hpp"
 #include "fabric/gateway/gateway.hpp"
 #include "fabric/service/backup.hpp"
-#include "fabric/service/client_trust.hpp"
+#include "fabric/service/credentials.hpp"
 #include "fabric/service/diagnose.hpp"
 #include "fabric/service/marks.hpp"
-#include "fabric/service/readiness.hpp"
+#include "fabric/service/problems.hpp"
 #include "fabric/service/waiting_packages.hpp"
 #include "os/files.hpp"
 
@@ -23,6 +24,40 @@ namespace {
 namespace fs = std::filesystem;
 
 constexpr auto kPollInterval = std::chrono::milliseconds(250);
+
+// The CAs that a port with client_auth trusts. As in Fabric, they include the TLS CAs of all organisations on the
+// role's channels, so they change with each join and configuration update. Used on the loop only.
+class ClientTrust {
+ public:
+  // `server` must outlive this object.
+  ClientTrust(net::GrpcServer& server, const Credentials& own, Log log)
+      : server_(server), tls_(own.tls), own_cas_(own.client_cas), log_(std::move(log)) {}
+
+  // Makes new connections trust the CAs of `configs`, ignoring null entries. Cheap if they have not changed.
+  void update(std::vector<ConfigPtr> configs) {
+    std::erase(configs, nullptr);
+    if (configs == configs_) return;
+    configs_ = std::move(configs);
+    std::set<std::string> bundles;
+    for (const ConfigPtr& config : configs_)
+      for (const auto* organisations : {&config->peers, &config->orderers})
+        for (const Organisation& one : *organisations) bundles.insert(config->tls_authorities({one}));
+    std::string cas = own_cas_;
+    // One organisation's malformed certificate must not lock out the others.
+    for (const std::string& bundle : bundles)
+      if (x509::read_certificates(bundle)) cas += bundle;
+    const auto tls = net::grpc_mutual_tls({"the TLS CAs of the channels", cas}, tls_.certificate, tls_.key);
+    if (tls) server_.set_tls(*tls);
+    else log_.error("cannot update the client_auth CAs; still trusting the previous ones: {}", tls.error().text);
+  }
+
+ private:
+  net::GrpcServer& server_;
+  const TlsIdentity tls_;
+  const std::string own_cas_;
+  const Log log_;
+  std::vector<ConfigPtr> configs_;
+};
 
 // Fails if the joined channel already has a different block with this number.
 Result<void> check_same_channel(const BlockSource* joined, const Block& block) {

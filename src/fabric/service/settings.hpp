@@ -3,9 +3,11 @@
 // fabric.ini, beside a node's config.ini: with it the node is a Fabric peer, an orderer, or both
 // (docs/operate/fabric-network.md).
 #pragma once
+
 #include <map>
 #include <optional>
 #include <string>
+#include <string_view>
 #include <vector>
 
 #include "fabric/transport/transport.hpp"
@@ -51,5 +53,14 @@ Result<Settings> load_settings(const std::string& node_folder);
 Result<Settings> parse_settings(std::string_view saved, const std::string& node_folder);
 
 Result<TlsIdentity> read_tls(const RoleSettings& role);
+
+// The files by which an interrupted `hanse channel new` resumes, and by which `hanse doctor` recognises it.
+//
+// A directory in the chain's organizations/ with the fabric.ini of each node, named after the node. It is removed once
+// all nodes have theirs.
+inline constexpr const char* kStagedSettings = "unfinished";
+
+// The chain's directory has a new channel's first block under this suffix until all nodes have been given the block.
+inline constexpr std::string_view kUnfinishedBlock = ".block.joining";
 
 }  // namespace hanse::fabric

@@ -4,7 +4,6 @@
 
 #include <algorithm>
 
-#include "fabric/ledger/migrate_indexes.hpp"
 #include "fabric/wire/envelopes.hpp"
 
 namespace hanse::fabric {

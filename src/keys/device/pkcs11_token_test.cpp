@@ -5,7 +5,6 @@
 #include <gtest/gtest.h>
 
 #include "base/test_savings.hpp"
-#include "keys/device/pin_rejections.hpp"
 #include "keys/device/pkcs11_pin.hpp"
 #include "keys/device/pkcs11_test_token.hpp"
 #include "os/files.hpp"

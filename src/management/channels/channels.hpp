@@ -2,8 +2,10 @@
 // Copyright the Hanse authors
 // Creates, joins and lists the channels of the nodes in a chain's or a node's directory.
 #pragma once
+
 #include "management/admin/chain/chain_files.hpp"
 #include "management/channels/channel_setup.hpp"
+#include "management/channels/local_network.hpp"
 #include "management/channels/organisations.hpp"
 
 namespace hanse::fabric {
@@ -34,5 +36,16 @@ Result<JoinedChannel> join_channel(const std::string& file, const std::string& f
 // the peer does not list its channels.
 using ChannelHeights = std::map<std::string, Result<std::uint64_t>>;
 Result<ChannelHeights> channel_heights(LocalNetwork& network, const LocalNode& node);
+
+// Proves the result of a channel's transaction to a contract of a group.
+struct TransactionProof {
+  std::string statement;                                         // An ABI-encoded Statement.
+  std::vector<std::pair<IdentityPtr, RawSignature>> signatures;  // Every signer has a P-256 key.
+};
+
+// Requests the statement from a local peer, and signatures of the same statement from the anchor peers. Fails with
+// unreachable if the signers do not satisfy the chaincode's endorsement policy.
+Result<TransactionProof> prove_transaction(LocalNetwork& network, const std::string& channel_id,
+                                           const std::string& tx_id);
 
 }  // namespace hanse::fabric

@@ -8,7 +8,6 @@
 #include "base/check.hpp"
 #include "crypto/x509/x509_text.hpp"
 #include "fabric/service/settings.hpp"
-#include "fabric/service/unfinished_setup.hpp"
 #include "management/admin/chain/local_node.hpp"
 #include "management/admin/pki/folder_writer.hpp"
 #include "os/files.hpp"

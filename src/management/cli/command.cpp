@@ -11,7 +11,6 @@
 #include "access/rpc/version.hpp"
 #include "codec/json_writer.hpp"
 #include "management/cli/parser/command_errors.hpp"
-#include "management/cli/parser/command_values.hpp"
 
 namespace hanse::cli {
 namespace {

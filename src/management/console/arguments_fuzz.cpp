@@ -2,7 +2,7 @@
 // Copyright the Hanse authors
 #include "base/fuzz_target.hpp"
 #include "management/console/arguments.hpp"
-#include "management/console/explorer_links.hpp"
+#include "management/console/page_files.hpp"
 
 // Arguments that are accepted, from a query or a body, are accepted again as they were read.
 FUZZ_TARGET(console_arguments, .per_byte = 512) {

@@ -6,7 +6,6 @@
 
 #include "access/net/tls/tls.hpp"
 #include "management/console/api.hpp"
-#include "management/console/explorer_links.hpp"
 #include "management/console/page_files.hpp"
 #include "os/files.hpp"
 

@@ -6,11 +6,11 @@
 
 #include "base/temporary_folder.hpp"
 #include "keys/encryption/node_keys.hpp"
-#include "management/console/alerts/alert_queue.hpp"
+#include "management/console/alerts/alert_sender.hpp"
 #include "management/console/alerts/notify.hpp"
 #include "management/console/arguments.hpp"
-#include "management/console/explorer_links.hpp"
 #include "management/console/log_tail.hpp"
+#include "management/console/page_files.hpp"
 #include "management/console/users.hpp"
 #include "os/files.hpp"
 

@@ -5,7 +5,6 @@
 #include <sqlite3.h>
 
 #include <filesystem>
-#include <tuple>
 
 #include "base/hex.hpp"
 #include "keys/encryption/file_stream.hpp"

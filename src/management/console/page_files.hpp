@@ -5,6 +5,8 @@
 #pragma once
 
 #include <optional>
+#include <string>
+#include <string_view>
 #include <vector>
 
 #include "access/net/http/http_message.hpp"
@@ -20,5 +22,11 @@ net::HttpResponse page_file(const net::HttpRequest& request, std::string_view pa
 net::HttpResponse compiler_file(const net::HttpRequest& request, std::string_view path);  // reads the disk
 
 net::HttpResponse plain_response(int status, std::string_view text);
+
+// The links that wallets build from the URL of a block explorer (EIP-3091).
+//
+// Returns the console's URL for /tx/HASH, /block/NUMBER, /block/HASH, /address/ADDRESS and /token/ADDRESS, and nothing
+// for other paths. The path may start with /groups/ID, as on the Web3 port; otherwise it refers to `group`.
+std::optional<std::string> explorer_location(std::string_view path, std::string_view group);
 
 }  // namespace hanse::console

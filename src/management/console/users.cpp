@@ -2,10 +2,12 @@
 // Copyright the Hanse authors
 #include "management/console/users.hpp"
 
+#include <arpa/inet.h>
 #include <openssl/crypto.h>
 #include <openssl/evp.h>
 #include <openssl/rand.h>
 
+#include "access/net/address.hpp"
 #include "base/check.hpp"
 #include "base/lower_case.hpp"
 
@@ -14,6 +16,20 @@ namespace {
 
 constexpr std::size_t kPasswordSizeMin = 10;
 constexpr std::size_t kSaltSize = 64;  // hex digits, in front of the hash
+
+bool is_loopback(const std::string& host) {
+  constexpr std::uint32_t kLoopbackNetwork = 127;
+  const std::string plain = host.starts_with("::ffff:") ? host.substr(7) : host;
+  in_addr address{};
+  return host == "::1" ||
+         (::inet_pton(AF_INET, plain.c_str(), &address) == 1 && ntohl(address.s_addr) >> 24 == kLoopbackNetwork);
+}
+
+std::string host_in(std::string_view authority) {
+  auto parsed = net::parse_host_port(authority);
+  if (!parsed) parsed = net::parse_host_port(std::string(authority) + ":80");
+  return parsed ? parsed->host : "";
+}
 
 // Uses a low-memory OWASP setting (16 MiB, five passes), because several workers may hash concurrently.
 std::string salted_hash(const std::string& password, std::string_view salt) {
@@ -27,6 +43,27 @@ std::string salted_hash(const std::string& password, std::string_view salt) {
 std::string stored_token(const std::string& token) { return to_hex(sha256(as_bytes(token))); }
 
 }  // namespace
+
+std::string address_of(const net::HttpRequest& request) { return host_in(request.peer); }
+
+bool is_private(const net::HttpRequest& request, const std::string& listen_host) {
+  const std::string address = address_of(request);
+  return request.has_tls || is_loopback(address) || address == listen_host;
+}
+
+bool is_cross_site(const net::HttpRequest& request) {
+  const std::string_view site = request.field("Sec-Fetch-Site"), origin = request.field("Origin");
+  if (!site.empty()) return site != "same-origin" && site != "none";
+  return !origin.empty() && !origin.ends_with("://" + std::string(request.field("Host")));
+}
+
+bool is_local(const net::HttpRequest& request) {
+  for (const char* const name : {"Forwarded", "X-Forwarded-For", "X-Real-IP", "Via"})
+    if (!request.field(name).empty()) return false;
+  const std::string host = host_in(request.field("Host"));
+  return !is_cross_site(request) && is_loopback(address_of(request)) &&
+         (is_loopback(host) || net::equal_ignoring_case(host, "localhost"));
+}
 
 std::string new_token() {
   Hash token;

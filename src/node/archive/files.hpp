@@ -6,6 +6,7 @@
 #include <functional>
 
 #include "node/archive/check.hpp"
+#include "storage/ledger/ledger.hpp"
 
 namespace hanse::node::archive {
 
@@ -37,5 +38,29 @@ Result<Summary> check_file(const Origin& origin, const ListedFile& file, Depth d
 
 // Verifies one file of any name, or all files of a directory, which must cover consecutive blocks.
 Result<Summary> check_archive(const Origin& origin, const std::string& file_or_folder);
+
+// Shared by archiving and restoring. Both move Tag::first_whole, the first complete block of a stopped node's ledger,
+// one file at a time. The ledger's views do not see the change, so reopen the ledger before further use.
+struct Moved {
+  BlockNumber first_whole = 1;                                     // The ledger's new value.
+  BlockNumber block_count = 0;                                     // The number of blocks archived or restored.
+  std::uint64_t file_count = 0, transaction_count = 0, bytes = 0;  // of the files with those blocks
+};
+
+// Is called before each change of first_whole. An error prevents the change.
+using BeforeMove = std::function<Result<void>()>;
+
+inline BlockNumber first_whole_of(const ledger::LedgerView& view) {
+  return std::max<BlockNumber>(view.first_whole(), 1);
+}
+
+// Sets first_whole. This write and all earlier ones are durable on return.
+inline Result<void> write_first_whole(ledger::Ledger& ledger, BlockNumber number, const BeforeMove& before_move) {
+  if (before_move) TRY(before_move());
+  kv::WriteBatch batch;
+  if (number > 1) batch.put(ledger::key_of(ledger::Tag::first_whole), ledger::number_value(number));
+  else batch.erase(ledger::key_of(ledger::Tag::first_whole));
+  return ledger.write(batch, true);
+}
 
 }  // namespace hanse::node::archive

@@ -11,7 +11,6 @@
 #include <cstring>
 #include <filesystem>
 
-#include "node/archive/files.hpp"
 #include "node/folder/encrypted_node.hpp"
 #include "node/snapshot/recent_block.hpp"
 #include "os/files.hpp"

@@ -6,7 +6,7 @@
 #pragma once
 
 #include "node/archive/check.hpp"
-#include "node/archive/moved.hpp"
+#include "node/archive/files.hpp"
 
 namespace hanse::node::archive {
 

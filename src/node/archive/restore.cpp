@@ -5,7 +5,6 @@
 #include <limits>
 
 #include "codec/tars.hpp"
-#include "node/archive/files.hpp"
 #include "storage/ledger/log_index.hpp"
 
 namespace hanse::node::archive {

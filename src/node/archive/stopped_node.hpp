@@ -4,7 +4,7 @@
 // deleted before first_whole changes, and the node rebuilds it from that block.
 #pragma once
 
-#include "node/archive/moved.hpp"
+#include "node/archive/files.hpp"
 #include "node/folder/node_config.hpp"
 
 namespace hanse::node::archive {

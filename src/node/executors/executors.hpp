@@ -11,7 +11,6 @@
 #include "access/site/config.hpp"
 #include "access/site/endpoint.hpp"
 #include "node/executors/metrics.hpp"
-#include "node/executors/recent_diffs.hpp"
 #include "node/executors/served_state.hpp"
 #include "protocol/ports/health_port.hpp"
 

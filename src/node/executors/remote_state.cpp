@@ -12,6 +12,8 @@ constexpr int kGuessingRunsMax = 3;
 constexpr std::size_t kSlotWaitsMin = 4;  // fewer are not worth the risk of a second run
 constexpr int kWaitShare = 4;             // guess once waits exceed 1/kWaitShare of the run
 
+constexpr std::size_t kNamedVersionsMax = 64;
+
 Counter& rows_from(Registry& registry, const char* source) {
   return registry.counter("hanse_executor_rows_total", "State entries read by jobs, by source.", {{"from", source}});
 }
@@ -22,6 +24,30 @@ std::uint32_t us_of(std::chrono::steady_clock::duration time) {
 }
 
 }  // namespace
+
+Result<CachedState> RowCache::at(const StateName& state, bool is_for_block, const AskDiffs& ask) {
+  const std::lock_guard lock(mutex_);
+  if (const auto known = std::ranges::find(headers_, state.header); known != headers_.end())
+    return CachedState{rows_, rows_->newest() - static_cast<std::size_t>(known - headers_.begin())};
+  const bool is_later = !rows_ || state.number > number_;
+  if (!is_later && !is_for_block) return CachedState{};
+
+  const auto diffs = TRY(rows_ && is_later ? ask(headers_.front()) : std::vector<BlockDiff>());
+  const bool lead_there = !diffs.empty() && diffs.back().header == state.header &&
+                          std::ranges::all_of(diffs, [](const BlockDiff& one) { return one.diff.is_well_formed(); });
+  if (lead_there) {
+    for (const auto& [header, diff] : diffs) {
+      rows_->change(diff);
+      headers_.push_front(header);
+    }
+    headers_.resize(std::min(headers_.size(), kNamedVersionsMax));
+  } else {
+    rows_ = std::make_shared<ledger::LatestRows>(bytes_max_);
+    headers_ = {state.header};
+  }
+  number_ = state.number;
+  return CachedState{rows_, rows_->newest()};
+}
 
 RowMetrics::RowMetrics(Registry& registry)
     : cached(rows_from(registry, "cache")),

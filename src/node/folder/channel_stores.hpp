@@ -32,7 +32,7 @@ struct ChannelFiles {
   std::string packages_folder() const { return data_folder() + "/packages"; }
   std::string join_folder() const { return data_folder() + "/join"; }
   std::string install_folder() const { return data_folder() + "/install"; }
-  std::string copy_name() const { return data_folder() + "/stores"; }  // Names all databases in copy_request.hpp.
+  std::string copy_name() const { return data_folder() + "/stores"; }  // Names all databases in recovery/backup.hpp.
 
   // A marker file records that the node joined a channel. It is outside the data directory, so as to survive its loss.
   std::string marks_folder() const { return folder + "/fabric.joined"; }

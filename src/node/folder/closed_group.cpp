@@ -2,9 +2,37 @@
 // Copyright the Hanse authors
 #include "node/folder/closed_group.hpp"
 
+#include <filesystem>
+
+#include "base/hex.hpp"
 #include "keys/key_file.hpp"
+#include "node/folder/channel_stores.hpp"
+#include "node/folder/group_status.hpp"
+#include "node/folder/paths.hpp"
+#include "node/folder/pending_operation.hpp"
+#include "node/folder/store_directory.hpp"
+#include "os/files.hpp"
 
 namespace hanse::node {
+namespace {
+
+namespace fs = std::filesystem;
+
+bool was_used(const std::string& store) {
+  return path_exists(store + "/CURRENT") || path_exists(store + ".initialised") || path_exists(store + ".lost");
+}
+
+// Returns true if the directory has a database of the same genesis that was written under the same node key.
+bool has_ledger_of(const fs::path& directory, const GroupFolder& group) {
+  auto writer = read_small_file(directory / "data.initialised");
+  if (!writer) writer = read_small_file(directory / "journal.initialised");
+  const auto genesis = writer ? Genesis::load(directory / "genesis") : pass(writer);
+  if (!genesis || genesis->config.group_id != group.id) return false;
+  const auto own = identity_of(group, group.genesis_file);
+  return own && *writer == to_hex(own->key.public_key) && own->genesis.to_text() == genesis->to_text();
+}
+
+}  // namespace
 
 Result<GroupIdentity> identity_of(const GroupFolder& group, const std::string& genesis_file) {
   auto genesis = TRY(Genesis::load(genesis_file));
@@ -21,6 +49,44 @@ Result<std::unique_ptr<ledger::Ledger>> open_ledger(const std::string& data, con
 Result<void> check_ledger_is_local(const NodeConfig& config) {
   if (config.storage != StorageEngine::tikv) return {};
   return fail(Code::not_supported, "{} stores its ledger in TiKV; this command requires RocksDB", config.folder);
+}
+
+Result<void> check_ledger_location(const NodeConfig& config, const GroupFolder& group) {
+  if (config.storage != StorageEngine::memory && was_used(group.data_folder)) return {};
+  const fs::path directory = folder_of(group);
+  if (was_used(directory / "data"))
+    return fail(Code::bad_config, "this node's ledger is in {}/data; set [storage] engine back to rocksdb",
+                directory.string());
+  if (was_used(directory / "journal"))
+    return fail(Code::bad_config, "this node's ledger is in TiKV; set [storage] engine back to tikv");
+  for (const fs::path& parent : {fs::path(config.folder) / "groups", directory.parent_path()}) {
+    std::error_code error;
+    for (fs::directory_iterator at(parent, error), end; !error && at != end; at.increment(error))
+      if (has_ledger_of(at->path(), group))
+        return fail(
+            Code::bad_config,
+            "the ledger of group {} is in {}, but [groups] points to {}; correct the path or move the whole directory",
+            group.id, at->path().string(), directory.string());
+  }
+  return {};
+}
+
+Result<void> check_no_partial_restore(const NodeConfig& config) {
+  for (const InterruptedOperation& operation : interrupted_operations(config.folder))
+    if (operation.name == kRestoreOperation)
+      return fail(Code::bad_config, "`{}` was interrupted: run it again, or delete {} to abandon it", operation.command,
+                  operation.file);
+  std::vector<std::string> stores;
+  const ChannelFiles channels{config.folder};
+  for (const ChannelStore& store : channels.stores()) stores.push_back(channels.folder_of(store));
+  for (const GroupFolder& group : config.groups)
+    if (std::error_code ignored; !fs::exists(group.data_folder + ".fetched", ignored))  // the node finishes a snapshot
+      stores.push_back(group.data_folder);
+  for (const std::string& store : stores)
+    if (is_incomplete(store))
+      return fail(Code::bad_config,
+                  "the restore of {} was interrupted: run `hanse restore` again, or empty that directory", store);
+  return {};
 }
 
 }  // namespace hanse::node

@@ -1,6 +1,6 @@
 // SPDX-License-Identifier: Apache-2.0
 // Copyright the Hanse authors
-// Lets commands open a group of a stopped node.
+// Opens and checks a group that is not running.
 #pragma once
 
 #include <memory>
@@ -25,5 +25,13 @@ Result<std::unique_ptr<ledger::Ledger>> open_ledger(const std::string& data, con
 
 // Fails with not_supported if the ledger is in TiKV. Call it before working on a database's files.
 Result<void> check_ledger_is_local(const NodeConfig& config);
+
+// Checks that keep a node from starting a second history beside a ledger that it already has. They change nothing.
+//
+// Errors: bad_config, if [storage] engine or the group's line in [groups] leads away from the group's ledger.
+Result<void> check_ledger_location(const NodeConfig& config, const GroupFolder& group);
+
+// Errors: bad_config, if `hanse restore` was interrupted in this node's directory.
+Result<void> check_no_partial_restore(const NodeConfig& config);
 
 }  // namespace hanse::node

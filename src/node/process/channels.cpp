@@ -5,7 +5,7 @@
 #include "fabric/service/backup.hpp"
 #include "fabric/service/diagnose.hpp"
 #include "fabric/service/service.hpp"
-#include "node/folder/recovery/copy_request.hpp"
+#include "node/folder/recovery/backup.hpp"
 
 namespace hanse::node {
 namespace {

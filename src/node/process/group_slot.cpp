@@ -3,9 +3,9 @@
 #include "node/process/group_slot.hpp"
 
 #include "keys/key_file.hpp"
+#include "node/folder/closed_group.hpp"
 #include "node/folder/group_status.hpp"
-#include "node/folder/ledger_location.hpp"
-#include "node/folder/recovery/copy_request.hpp"
+#include "node/folder/recovery/backup.hpp"
 #include "node/process/genesis_check.hpp"
 #include "node/queries/node_service.hpp"
 #include "node/runtime/threads.hpp"

@@ -35,7 +35,7 @@ class NodeProcess {
   // nothing. Call it every poll_interval(). Errors: those of start().
   Result<void> follow_role();
   std::chrono::milliseconds poll_interval() const;
-  // Serves pending requests for database copies (copy_request.hpp). Call it periodically.
+  // Serves pending requests for database copies (recovery/backup.hpp). Call it periodically.
   void answer_copy_requests();
 
   // Starts and stops groups if a command has requested it (group_status.hpp). Call it periodically.

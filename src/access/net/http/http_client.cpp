@@ -6,7 +6,6 @@
 #include <deque>
 #include <future>
 
-#include "access/net/address.hpp"
 #include "access/net/connect.hpp"
 
 namespace hanse::net {

@@ -3,7 +3,6 @@
 #include "access/net/websocket/web_socket_client.hpp"
 
 #include <boost/asio/connect.hpp>
-#include <tuple>
 
 #include "access/net/io_context.hpp"
 

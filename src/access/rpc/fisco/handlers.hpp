@@ -35,13 +35,11 @@ void get_pending_tx_size(const Group& group, Params& params, Reply reply);
 void get_total_transaction_count(const Group& group, Params& params, Reply reply);
 void get_node_list_by_type(const Group& group, Params& params, Reply reply);
 void get_system_config(const Group& group, Params& params, Reply reply);
+void get_group_usage(const Group& group, Params& params, Reply reply);
 
 // consensus_status.cpp
 void get_consensus_status(const Group& group, Params& params, Reply reply);
 void get_sync_status(const Group& group, Params& params, Reply reply);
-
-// usage.cpp
-void get_group_usage(const Group& group, Params& params, Reply reply);
 
 // group_info.cpp
 void get_group_info(const Group& group, Params& params, Reply reply);

@@ -5,16 +5,38 @@
 #pragma once
 
 #include <memory>
+#include <mutex>
 #include <vector>
 
 #include "access/rpc/fisco/event_news.hpp"
-#include "access/rpc/fisco/group_directory.hpp"
 #include "access/rpc/fisco/group_news.hpp"
+#include "access/rpc/fisco/groups.hpp"
 #include "access/rpc/fisco/mailbox.hpp"
 #include "access/rpc/fisco/wire_message.hpp"
 #include "access/rpc/jsonrpc.hpp"
+#include "access/rpc/listener.hpp"
 
 namespace hanse::rpc::fisco {
+
+// Tracks the groups served by the native API, and notifies clients of new ones. It is thread-safe.
+class GroupDirectory {
+ public:
+  using Snapshot = std::shared_ptr<const Groups>;  // shared with the requests that began under it
+
+  GroupDirectory(std::uint32_t receipt_timeout_ms, Neighbours neighbours);
+
+  void add(const GroupEndpoint& endpoint);
+  void remove(std::string_view group_id);
+  Snapshot snapshot() const;
+  // Returns the current groups and subscribes the client to later ones.
+  Snapshot follow(std::weak_ptr<const Listener> client);
+
+ private:
+  const std::uint32_t receipt_timeout_ms_;
+  mutable std::mutex mutex_;
+  Snapshot groups_;
+  std::vector<std::weak_ptr<const Listener>> clients_;
+};
 
 // What the sessions of a port share.
 struct Served {

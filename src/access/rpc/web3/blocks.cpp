@@ -3,6 +3,7 @@
 #include "access/rpc/web3/errors.hpp"
 #include "access/rpc/web3/handlers.hpp"
 #include "access/rpc/web3/whole_block.hpp"
+#include "codec/rlp.hpp"
 
 namespace hanse::rpc::web3 {
 namespace {
@@ -23,6 +24,50 @@ void count_in_block(const Group& group, Params& params, Reply reply, std::uint64
                      if (view) reply(JsonWriter().quantity(count(*view)).take());
                      else reply(null_or_error(view.error()));
                    });
+}
+
+Bytes raw_header(const WholeBlock& whole) {
+  return encode_ethereum_header(whole.block.header, shown_head(whole), bloom_of(whole.receipts), shown_mix_hash(whole));
+}
+
+std::string raw_header_json(const WholeBlock& whole) { return JsonWriter().hex(raw_header(whole)).take(); }
+
+std::string raw_block_json(const WholeBlock& whole) {
+  Bytes transactions;
+  for (const Transaction& tx : whole.block.transactions) {
+    Bytes leaf;
+    append_transaction_leaf(leaf, tx);
+    // EIP-2718: a legacy transaction is a list, and a typed one is a string.
+    if (tx.kind == TransactionKind::web3 && tx.type == 0) append(transactions, leaf);
+    else rlp::put_bytes(transactions, leaf);
+  }
+  Bytes items = raw_header(whole);
+  rlp::put_list(items, transactions);
+  rlp::put_list_head(items, 0);  // uncles
+  rlp::put_list_head(items, 0);  // withdrawals
+  Bytes block;
+  rlp::put_list(block, items);
+  return JsonWriter().hex(block).take();
+}
+
+std::string raw_receipts_json(const WholeBlock& whole) {
+  JsonWriter json;
+  json.begin_array();
+  for (std::size_t i = 0; i < std::min(whole.receipts.size(), whole.block.transactions.size()); ++i) {
+    const Receipt& receipt = whole.receipts[i];
+    Bytes leaf;
+    append_receipt_leaf(leaf, whole.block.transactions[i], receipt, bloom_of({&receipt, 1}));
+    json.hex(leaf);
+  }
+  return json.end_array().take();
+}
+
+void get_raw(const Group& group, Params& params, Reply reply, bool with_transactions,
+             std::string (*write)(const WholeBlock&)) {
+  const port::BlockRef block = params.block_ref(0, "block");
+  if (params.is_pending(0)) params.refuse("the pending block has no binary encoding", kServerError);
+  if (params.ok()) with_whole_block(group.node, block, with_transactions, std::move(reply), write);
+  else reply(params.refusal());
 }
 
 }  // namespace
@@ -76,6 +121,19 @@ void get_block_transaction_count(const Group& group, Params& params, Reply reply
 
 void get_uncle_count(const Group& group, Params& params, Reply reply) {
   count_in_block(group, params, std::move(reply), [](const port::BlockView&) { return std::uint64_t{0}; });
+}
+
+// Headers, blocks and receipts in Ethereum's binary encodings.
+void get_raw_header(const Group& group, Params& params, Reply reply) {
+  get_raw(group, params, std::move(reply), false, raw_header_json);
+}
+
+void get_raw_block(const Group& group, Params& params, Reply reply) {
+  get_raw(group, params, std::move(reply), true, raw_block_json);
+}
+
+void get_raw_receipts(const Group& group, Params& params, Reply reply) {
+  get_raw(group, params, std::move(reply), true, raw_receipts_json);
 }
 
 }  // namespace hanse::rpc::web3

@@ -4,7 +4,6 @@
 #pragma once
 
 #include "access/rpc/answer.hpp"
-#include "base/result.hpp"
 #include "protocol/ports/node_port.hpp"
 
 namespace hanse::rpc::web3 {

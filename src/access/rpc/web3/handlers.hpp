@@ -34,6 +34,8 @@ void no_address(const Group& group, Params& params, Reply reply);  // the zero a
 void nothing(const Group& group, Params& params, Reply reply);     // null
 void empty_list(const Group& group, Params& params, Reply reply);
 void block_number(const Group& group, Params& params, Reply reply);
+void fork_config(const Group& group, Params& params, Reply reply);
+void capabilities(const Group& group, Params& params, Reply reply);
 
 // fees.cpp
 void gas_price(const Group& group, Params& params, Reply reply);
@@ -71,15 +73,6 @@ void fill_transaction(const Group& group, Params& params, Reply reply);
 using TransactionUser = std::move_only_function<void(port::UnsignedTransaction transaction, Reply reply)>;
 void with_defaults(const Group& group, TransactionParam param, Reply reply, TransactionUser use);
 
-// raw_blocks.cpp
-void get_raw_header(const Group& group, Params& params, Reply reply);
-void get_raw_block(const Group& group, Params& params, Reply reply);
-void get_raw_receipts(const Group& group, Params& params, Reply reply);
-
-// capabilities.cpp
-void fork_config(const Group& group, Params& params, Reply reply);
-void capabilities(const Group& group, Params& params, Reply reply);
-
 // replay.cpp
 void replay_call(const Group& group, Params& params, Reply reply);
 void replay_raw_transaction(const Group& group, Params& params, Reply reply);
@@ -105,6 +98,9 @@ void get_header(const Group& group, Params& params, Reply reply);
 void get_block_receipts(const Group& group, Params& params, Reply reply);
 void get_block_transaction_count(const Group& group, Params& params, Reply reply);
 void get_uncle_count(const Group& group, Params& params, Reply reply);
+void get_raw_header(const Group& group, Params& params, Reply reply);
+void get_raw_block(const Group& group, Params& params, Reply reply);
+void get_raw_receipts(const Group& group, Params& params, Reply reply);
 
 // debug.cpp
 void trace_transaction(const Group& group, Params& params, Reply reply);

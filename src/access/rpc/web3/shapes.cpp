@@ -4,7 +4,6 @@
 
 #include "base/hex.hpp"
 #include "protocol/created_address.hpp"
-#include "protocol/ethereum_header.hpp"
 #include "protocol/transactions/web3_transaction.hpp"
 
 namespace hanse::rpc::web3 {

@@ -4,11 +4,7 @@
 // leading zeros, times are seconds.
 #pragma once
 
-#include <optional>
-#include <span>
-
 #include "codec/json_writer.hpp"
-#include "protocol/bloom.hpp"
 #include "protocol/ethereum_header.hpp"
 #include "protocol/ports/node_port.hpp"
 

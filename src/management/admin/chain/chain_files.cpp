@@ -8,7 +8,6 @@
 #include <charconv>
 #include <chrono>
 #include <filesystem>
-#include <map>
 #include <ranges>
 
 #include "keys/key_file.hpp"

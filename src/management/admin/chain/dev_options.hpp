@@ -9,6 +9,7 @@
 
 #include "management/admin/chain/chain_files.hpp"
 #include "node/development/development_plan.hpp"
+#include "node/development/state_file.hpp"
 
 namespace hanse::admin {
 
@@ -41,5 +42,10 @@ Result<ChainPlan> chain_of(const DevOptions& options, const std::vector<KeyPair>
 Result<node::DevelopmentPlan> development_of(const DevOptions& options, const std::vector<KeyPair>& accounts);
 // Fails unless the existing chain, whose genesis is `kept`, matches the options.
 Result<void> check_kept(const DevOptions& options, const std::vector<KeyPair>& accounts, const Genesis& kept);
+
+// State files are named as in anvil: if the path is a directory, the file is state.json in it.
+std::string state_file(const std::string& path);
+Result<node::SavedState> read_state(const std::string& path);              // errors name the file
+Result<void> write_state(const std::string& path, std::string_view text);  // whole, or not at all
 
 }  // namespace hanse::admin

@@ -6,7 +6,6 @@
 // or (1,"text, with a comma").
 #pragma once
 
-#include <optional>
 #include <string>
 #include <string_view>
 #include <vector>

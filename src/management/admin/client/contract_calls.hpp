@@ -3,6 +3,10 @@
 // Deploys and calls contracts with arguments given as text.
 #pragma once
 
+#include <optional>
+#include <string>
+
+#include "base/bytes.hpp"
 #include "management/admin/client/account_store.hpp"
 #include "management/admin/client/group_client.hpp"
 
@@ -29,5 +33,10 @@ Result<Outcome> contract_deploy(const ContractRequest& options);
 Result<Outcome> contract_send(const ContractRequest& options);
 // Calls a function without a transaction and decodes its output.
 Result<CallOutput> contract_call(const ContractRequest& options);
+
+// FISCO BCOS's built-in contracts report an error as a negative result, while the transaction succeeds.
+//
+// Returns a text such as "key already exists (-51506)", or nothing unless the output is one negative number.
+std::optional<std::string> refusal_in(BytesView output);
 
 }  // namespace hanse::admin

@@ -2,7 +2,6 @@
 // Copyright the Hanse authors
 #include "management/admin/doctor/doctor.hpp"
 
-#include <filesystem>
 #include <future>
 
 #include "management/admin/chain/chain_files.hpp"

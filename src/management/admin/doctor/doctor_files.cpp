@@ -6,7 +6,6 @@
 
 #include <filesystem>
 
-#include "access/net/tls/tls.hpp"
 #include "base/hex.hpp"
 #include "crypto/x509/x509.hpp"
 #include "keys/device/device_key.hpp"
@@ -16,12 +15,12 @@
 #include "management/admin/governance/governance.hpp"
 #include "management/admin/site/node_pair.hpp"
 #include "node/folder/certificates.hpp"
+#include "node/folder/closed_group.hpp"
 #include "node/folder/encrypted_node.hpp"
 #include "node/folder/group_status.hpp"
-#include "node/folder/ledger_location.hpp"
 #include "node/folder/paths.hpp"
 #include "node/folder/pending_operation.hpp"
-#include "node/folder/recovery/copy_request.hpp"
+#include "node/folder/recovery/backup.hpp"
 #include "node/group/health/expiry.hpp"
 #include "os/files.hpp"
 #include "protocol/genesis.hpp"

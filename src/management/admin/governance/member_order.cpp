@@ -7,7 +7,7 @@
 #include "base/hex.hpp"
 #include "management/admin/client/account_store.hpp"
 #include "management/admin/client/node_client.hpp"
-#include "management/admin/client/return_code.hpp"
+#include "management/admin/client/contract_calls.hpp"
 
 namespace hanse::admin {
 namespace {

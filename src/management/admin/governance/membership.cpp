@@ -11,7 +11,6 @@
 #include "keys/key_file.hpp"
 #include "management/admin/chain/local_node.hpp"
 #include "management/admin/chain/new_node.hpp"
-#include "management/admin/governance/member_change.hpp"
 #include "management/admin/governance/quorum_check.hpp"
 #include "management/admin/pki/change_journal.hpp"
 #include "management/admin/process/process_control.hpp"

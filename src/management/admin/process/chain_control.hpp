@@ -1,10 +1,12 @@
 // SPDX-License-Identifier: Apache-2.0
 // Copyright the Hanse authors
-// Starts and stops all processes in the directory of a chain, a node or a service.
+// Starts, stops and queries all processes in the directory of a chain, a node or a service.
 #pragma once
 
+#include "management/admin/client/node_client.hpp"
 #include "management/admin/notify.hpp"
 #include "management/admin/process/process_control.hpp"
+#include "management/admin/site/site_health.hpp"
 
 namespace hanse::admin {
 
@@ -22,5 +24,25 @@ struct StoppedChain {
 };
 // Warns of each quorum that will be lost, then stops the processes regardless.
 Result<StoppedChain> stop_chain(const std::string& folder, const Notify& notify);
+
+struct NodeReport {
+  std::string folder;
+  std::optional<node::NodeConfig> config;  // none: it cannot be read
+  std::optional<pid_t> pid;
+  std::optional<NodeStatus> status;  // none: does not run, or does not answer
+  std::string problem;
+  std::vector<NodeProblem> problems;  // that the node itself finds
+};
+
+// The state of the nodes and services in a directory.
+struct ChainStatus {
+  std::vector<NodeReport> nodes;
+  std::vector<ProcessHealth> services;
+  // Set if readiness was checked and no node could commit a transaction. It has one cause for each node.
+  std::optional<std::vector<std::string>> not_ready;
+};
+
+// Queries all processes in parallel. An empty `group_id` means each node's first running group.
+Result<ChainStatus> query_chain_status(const std::string& folder, const std::string& group_id, bool checks_readiness);
 
 }  // namespace hanse::admin

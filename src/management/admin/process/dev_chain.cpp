@@ -6,7 +6,6 @@
 #include <future>
 
 #include "base/temporary_folder.hpp"
-#include "management/admin/chain/state_files.hpp"
 #include "node/process/node_process.hpp"
 #include "protocol/genesis.hpp"
 

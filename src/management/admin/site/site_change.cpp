@@ -14,7 +14,6 @@
 #include "management/admin/pki/change_journal.hpp"
 #include "management/admin/process/node_process.hpp"
 #include "management/admin/process/process_control.hpp"
-#include "management/admin/process/stop_warning.hpp"
 #include "management/admin/site/pair_checks.hpp"
 #include "management/admin/site/site_health.hpp"
 #include "management/admin/site/site_journal.hpp"

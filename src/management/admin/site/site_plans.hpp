@@ -1,11 +1,12 @@
 // SPDX-License-Identifier: Apache-2.0
 // Copyright the Hanse authors
-// What each command that changes a site would do. These functions read folders and change nothing; site_change.hpp
+// What each command that changes a site would do. The plan_ functions only read directories; site_change.hpp
 // carries their plans out. A `first_port` of 0 stands for default_site_port().
 #pragma once
 
 #include "management/admin/chain/chain_files.hpp"
 #include "management/admin/chain/local_node.hpp"
+#include "management/admin/pki/identity_files.hpp"
 #include "management/admin/site/site_addresses.hpp"
 #include "management/admin/site/site_change.hpp"
 
@@ -31,5 +32,20 @@ Result<void> make_site(const std::string& node_folder, const SitePlan& plan, Por
 Result<std::vector<LocalNode>> load_site_nodes(const std::string& folder);
 // Tells the operator what is left to do for processes whose folders are on other machines.
 void note_remote_processes(const std::string& site_folder, const std::string& what, SiteChange& change);
+
+enum class SiteVerb : std::uint8_t { split, merge, add, sync, remove, renew };
+
+struct SiteRequest {
+  std::string folder;
+  std::string role;         // add: rpc, gateway, executor, standby or node
+  std::string node_folder;  // add: the Air node
+  std::string name;         // remove: the process
+  SitePlan plan;
+  std::int64_t days = kCertificateDays;  // renew
+};
+
+// The entry point for changes to the processes and certificates of a site.
+// Locks the site, plans the change and applies it. Repeating an interrupted request completes it.
+Result<CertificateReport> change_site(SiteVerb verb, const SiteRequest& request, const Notify& notify);
 
 }  // namespace hanse::admin

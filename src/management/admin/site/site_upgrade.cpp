@@ -6,7 +6,6 @@
 
 #include "base/text_encoding.hpp"
 #include "management/admin/name_list.hpp"
-#include "management/admin/process/stop_warning.hpp"
 #include "management/admin/site/site_journal.hpp"
 #include "management/admin/site/site_standby.hpp"
 

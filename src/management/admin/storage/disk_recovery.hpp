@@ -5,7 +5,7 @@
 #pragma once
 
 #include "management/admin/notify.hpp"
-#include "node/folder/recovery/group_recovery.hpp"
+#include "node/folder/recovery/quorum_recovery.hpp"
 
 namespace hanse::admin {
 

@@ -7,7 +7,6 @@
 #include "management/admin/site/node_pair.hpp"
 #include "node/folder/closed_group.hpp"
 #include "node/folder/group_status.hpp"
-#include "node/folder/ledger_location.hpp"
 #include "node/folder/open_store.hpp"
 
 namespace hanse::admin {

@@ -17,7 +17,7 @@
 #include "management/admin/site/site_change.hpp"
 #include "management/admin/site/site_standby.hpp"
 #include "management/console/database.hpp"
-#include "node/folder/ledger_location.hpp"
+#include "node/folder/closed_group.hpp"
 #include "node/folder/paths.hpp"
 #include "node/folder/pending_operation.hpp"
 #include "os/files.hpp"

@@ -1,9 +1,8 @@
 // SPDX-License-Identifier: Apache-2.0
 // Copyright the Hanse authors
-#include "management/admin/process/chain_status.hpp"
-
 #include "codec/json_writer.hpp"
 #include "management/admin/chain/chain_files.hpp"
+#include "management/admin/process/chain_control.hpp"
 #include "management/cli/command.hpp"
 #include "management/cli/site/health_output.hpp"
 

@@ -4,7 +4,6 @@
 #include "base/hex.hpp"
 #include "fabric/query/collation.hpp"
 #include "management/admin/process/node_process.hpp"
-#include "management/channels/channel_prove.hpp"
 #include "management/channels/channel_update.hpp"
 #include "management/channels/channels.hpp"
 #include "management/cli/chain/chain_options.hpp"

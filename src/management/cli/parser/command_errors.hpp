@@ -20,4 +20,9 @@ struct UsageError {
 // `root` has just thrown `problem`.
 UsageError usage_error(const CLI::App& root, const CLI::ParseError& problem);
 
+// Trims whitespace from the option values of all commands, and rejects invalid values before a command runs.
+//
+// Call this after declaring all options and before parsing.
+void check_values(CLI::App& app);
+
 }  // namespace hanse::cli

@@ -3,7 +3,7 @@
 // The command line of `hanse site`.
 #include "base/text_encoding.hpp"
 #include "management/admin/site/site_log.hpp"
-#include "management/admin/site/site_request.hpp"
+#include "management/admin/site/site_plans.hpp"
 #include "management/admin/site/site_standby.hpp"
 #include "management/admin/site/site_upgrade.hpp"
 #include "management/cli/chain/chain_options.hpp"

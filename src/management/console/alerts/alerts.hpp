@@ -4,11 +4,27 @@
 // that persists becomes an alert, which ends when the finding disappears.
 #pragma once
 
-#include "management/console/alerts/series.hpp"
+#include <map>
+#include <optional>
+#include <string>
+#include <string_view>
+
 #include "protocol/ports/health_port.hpp"
 #include "protocol/ports/node_port.hpp"
 
 namespace hanse::console {
+
+using Series = std::map<std::string, double, std::less<>>;  // by name and labels: hanse_view{group="group0"}
+
+// Parses the text of /metrics into values.
+Series parse_series(std::string_view page);  // Omits histogram buckets.
+
+// Returns the series that match a PromQL-style selector: a metric name, with any required labels in braces.
+Series selected(const Series& all, std::string_view selector);
+std::optional<double> sum_of(const Series& all, std::string_view selector);  // none: there is no such series
+
+// Returns `now` with each counter replaced by its rate per second. Counters missing from `before` are omitted.
+Series with_rates(const Series& now, const Series& before, double seconds);
 
 struct Finding {
   std::string key;   // Stable for as long as the problem lasts.

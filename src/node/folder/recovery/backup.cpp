@@ -12,12 +12,12 @@
 #include <cstring>
 #include <filesystem>
 #include <map>
+#include <thread>
 
 #include "base/hex.hpp"
 #include "node/folder/closed_group.hpp"
 #include "node/folder/encrypted_node.hpp"
 #include "node/folder/pending_operation.hpp"
-#include "node/folder/recovery/copy_request.hpp"
 #include "node/folder/store_directory.hpp"
 #include "os/files.hpp"
 #include "storage/kv/verify_store.hpp"
@@ -118,6 +118,9 @@ Result<DirectoryLock> lock_destination(const std::string& to) {
   return lock;
 }
 
+std::string wanted_file(const std::string& data) { return data + ".copy.wanted"; }
+std::string refused_file(const std::string& data) { return data + ".copy.refused"; }
+
 }  // namespace
 
 Result<void> copy_closed_store(const GroupFolder& group) {
@@ -169,6 +172,42 @@ Result<BackedUpGroups> write_backup(const NodeConfig& config, const std::string&
 Result<ConfigFile> verify_backup(const std::string& folder) {
   TRY(check_sums(folder));
   return ConfigFile::load(folder + "/" + kFacts);
+}
+
+std::string copy_folder(const std::string& data_folder) { return data_folder + ".copy"; }
+
+Result<void> answer_copy_request(const std::string& data,
+                                 const std::function<Result<void>(const std::string& to)>& copy) {
+  std::error_code error;
+  if (!fs::exists(wanted_file(data), error)) return {};
+  const std::string unfinished = copy_folder(data) + ".unfinished";
+  fs::remove_all(unfinished, error);
+  auto copied = copy(unfinished);
+  if (copied) fs::rename(unfinished, copy_folder(data), error);
+  if (copied && error) copied = fail(Code::io, "cannot rename {}: {}", unfinished, error.message());
+  const auto told = copied ? copied : write_small_file(refused_file(data), copied.error().text, kPublicMode, false);
+  fs::remove(wanted_file(data), error);
+  return copied ? told : copied;
+}
+
+Result<void> request_copy(const std::string& data, std::chrono::seconds within) {
+  std::error_code error;
+  fs::remove_all(copy_folder(data), error);  // left by an interrupted backup
+  fs::remove(refused_file(data), error);
+  TRY(write_small_file(wanted_file(data), "", kPublicMode, false));
+  const auto deadline = std::chrono::steady_clock::now() + within;
+  while (fs::exists(wanted_file(data), error) && std::chrono::steady_clock::now() < deadline)
+    std::this_thread::sleep_for(std::chrono::milliseconds(50));
+  if (fs::exists(copy_folder(data), error)) return {};
+  if (const auto why = read_small_file(refused_file(data))) {
+    fs::remove(refused_file(data), error);
+    return fail(Code::io, "the node cannot copy {}: {}", data, *why);
+  }
+  fs::remove(wanted_file(data), error);
+  return fail(
+      Code::timeout,
+      "the node did not copy {} within {} s; it may be hung or too old for online backups, so stop it and try again",
+      data, within.count());
 }
 
 }  // namespace hanse::node

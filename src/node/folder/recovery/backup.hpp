@@ -9,11 +9,13 @@
 //   fabric.ini, fabric/…, fabric.joined/…   of a node with channels (fabric/service/backup.hpp)
 #pragma once
 
+#include <chrono>
 #include <functional>
 #include <string>
 #include <vector>
 
 #include "base/config_file.hpp"
+#include "base/result.hpp"
 #include "node/folder/node_config.hpp"
 
 namespace hanse::node {
@@ -42,5 +44,20 @@ Result<ConfigFile> verify_backup(const std::string& folder);
 
 // Copies a database that no process has open to copy_folder().
 Result<void> copy_closed_store(const GroupFolder& group);
+
+// Lets a command request a database copy from a running node, since only the node can read an open database
+// consistently. A request requires write access to the node's directory.
+//
+//   data.copy.wanted     the request
+//   data.copy            a point-in-time copy, which uses more disk space as the node continues
+//   data.copy.refused    the reason, if no copy was made
+std::string copy_folder(const std::string& data_folder);
+
+// Serves a pending request, if any. The node calls it periodically. Fails if the requested copy could not be made.
+Result<void> answer_copy_request(const std::string& data_folder,
+                                 const std::function<Result<void>(const std::string& to)>& copy);
+
+// Requests a copy and waits until copy_folder() exists. Errors: timeout, or the failure that the node reports.
+Result<void> request_copy(const std::string& data_folder, std::chrono::seconds within);
 
 }  // namespace hanse::node

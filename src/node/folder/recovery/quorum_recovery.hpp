@@ -40,4 +40,20 @@ Result<SignedStatement> make_statement(const NodeConfig& config, const GroupFold
 Result<ordering::RecoveryPoint> take_statements(const NodeConfig& config, const GroupFolder& group,
                                                 std::span<const SignedStatement> statements);
 
+struct GroupRecovery {
+  enum class Outcome : std::uint8_t {
+    unused,  // no member has voted yet
+    intact,
+    tolerated,  // the members in `lost` return by themselves
+    recovered,
+  };
+  Outcome outcome = Outcome::intact;
+  std::vector<const NodeConfig*> lost = {};
+};
+
+// Runs all the steps for one group whose stopped members are on this machine.
+// Each of `nodes` lists the group. Nothing is changed unless some member has an intact log, and it may be repeated
+// after an interruption. `loses_blocks` is as in StatementRequest. An error names the node that caused it.
+Result<GroupRecovery> recover_group(std::span<const NodeConfig* const> nodes, const std::string& id, bool loses_blocks);
+
 }  // namespace hanse::node
