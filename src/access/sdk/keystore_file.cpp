@@ -117,8 +117,7 @@ std::string to_keystore(const KeyPair& key, std::string_view password) {
       .name = "scrypt", .salt = random_bytes(32), .cost = kScryptCost, .block = kScryptBlock, .lanes = 1};
   const auto derived = derive(how, password);
   CHECK(derived.has_value());
-  Iv iv;
-  CHECK(RAND_bytes(iv.bytes.data(), static_cast<int>(iv.bytes.size())) == 1);
+  const Iv iv = Iv::of(random_bytes(Iv::kSize));
   const SecretKey ciphertext = cipher(*derived, iv, key.secret);
   JsonWriter json;
   json.begin_object().key("version").number(std::uint64_t{3}).key("id").text(random_uuid());
@@ -142,17 +141,16 @@ Result<KeyPair> key_from_keystore(std::string_view json, std::string_view passwo
       crypto["cipher"].get(name) != SUCCESS || name != "aes-128-ctr")
     return fail(Code::bad_key, "unsupported keystore: expected version 3 with aes-128-ctr");
   const auto how = TRY(derivation_of(crypto));
-  const auto ciphertext = hex_of(crypto, "/ciphertext"), iv = hex_of(crypto, "/cipherparams/iv"),
-             check = hex_of(crypto, "/mac");
-  for (const auto* part : {&ciphertext, &iv, &check})
-    if (!*part) return pass(*part);
-  if (ciphertext->size() != SecretKey::kSize || iv->size() != Iv::kSize)
+  const Bytes ciphertext = TRY(hex_of(crypto, "/ciphertext"));
+  const Bytes iv = TRY(hex_of(crypto, "/cipherparams/iv"));
+  const Bytes check = TRY(hex_of(crypto, "/mac"));
+  if (ciphertext.size() != SecretKey::kSize || iv.size() != Iv::kSize)
     return fail(Code::bad_key, "the keystore has a {}-byte key and a {}-byte IV; expected 32 and 16 bytes",
-                ciphertext->size(), iv->size());
+                ciphertext.size(), iv.size());
   const auto derived = TRY(derive(how, password));
-  if (!equal(check_of(derived, *ciphertext), *check))
+  if (!equal(check_of(derived, ciphertext), check))
     return fail(Code::bad_key, "the password is wrong, or the file is damaged");
-  return KeyPair::from_secret(suite, cipher(derived, Iv::of(*iv), *ciphertext));
+  return KeyPair::from_secret(suite, cipher(derived, Iv::of(iv), ciphertext));
 }
 
 }  // namespace hanse::sdk

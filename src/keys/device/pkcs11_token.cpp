@@ -94,17 +94,16 @@ enum class NonceSource : std::uint8_t {
 Result<Bytes> wrap_in(const Session& session, const Bytes& plain, NonceSource source) {
   Bytes nonce(source == NonceSource::token_appends ? 0 : kNonceSize);
   if (source == NonceSource::caller) CHECK(RAND_bytes(nonce.data(), kNonceSize) == 1);
-  auto sealed = run_gcm(session, true, nonce, plain);
-  if (!sealed) return sealed;
+  auto sealed = TRY(run_gcm(session, true, nonce, plain));
   if (source == NonceSource::token_appends) {
-    nonce = to_bytes(BytesView(*sealed).last(kLongNonceSize));
-    sealed->resize(plain.size() + kTagSize);
+    nonce = to_bytes(BytesView(sealed).last(kLongNonceSize));
+    sealed.resize(plain.size() + kTagSize);
   }
   // Two ciphertexts under one nonce would disclose both secrets.
   if (nonce == Bytes(nonce.size())) return fail(Code::unreachable, "the token did not generate a nonce");
   Bytes wrapped(1 + nonce.size(), source == NonceSource::token_appends ? kLongNonceForm : kShortNonceForm);
   std::ranges::copy(nonce, wrapped.begin() + 1);
-  append(wrapped, *sealed);
+  append(wrapped, sealed);
   const auto again = unwrap_in(session, wrapped);
   if (again && *again == plain) return wrapped;
   return fail(Code::unreachable, "the token cannot unwrap the key that it just wrapped: {}",

@@ -110,12 +110,11 @@ Result<DeviceUri> parse_device_uri(std::string_view text, std::string_view schem
 }
 
 Result<DeviceUri> parse_pkcs11_uri(std::string_view text) {
-  auto uri = parse_device_uri(text, "pkcs11", kTokenNames);
-  if (!uri) return uri;
-  if (!uri->path.contains("object") && !uri->path.contains("id"))
+  auto uri = TRY(parse_device_uri(text, "pkcs11", kTokenNames));
+  if (!uri.path.contains("object") && !uri.path.contains("id"))
     return fail(Code::bad_config, "the URI does not identify a key; add object=LABEL or id=%01");
-  TRY(number_of(uri->path, "slot-id", 0, 0, std::numeric_limits<std::uint64_t>::max()));
-  uri->path.erase("type");  // Tools print it, but the operation determines the object class.
+  TRY(number_of(uri.path, "slot-id", 0, 0, std::numeric_limits<std::uint64_t>::max()));
+  uri.path.erase("type");  // Tools print it, but the operation determines the object class.
   return uri;
 }
 

@@ -51,14 +51,13 @@ bool is_state_key(BytesView key) {
 Result<executor::PartResult> checked_part_result(const GroupConfig& config,
                                                  std::span<const Transaction* const> transactions,
                                                  const executor::Part& part, BytesView encoded) {
-  auto result = executor::decode_part_result(part, encoded);
-  if (!result) return result;
-  if (part.is_whole && result->indices.empty() && !part.indices.empty())
+  auto result = TRY(executor::decode_part_result(part, encoded));
+  if (part.is_whole && result.indices.empty() && !part.indices.empty())
     return fail(Code::bad_encoding, "the block's first transaction was not executed");
-  for (std::size_t i = 0; i < result->indices.size(); ++i)
-    if (!is_possible(config, *transactions[result->indices[i]], result->receipts[i]))
+  for (std::size_t i = 0; i < result.indices.size(); ++i)
+    if (!is_possible(config, *transactions[result.indices[i]], result.receipts[i]))
       return fail(Code::bad_encoding, "a partition has a receipt that is invalid for its transaction");
-  if (!has_rows_of_state(config.suite, result->diff))
+  if (!has_rows_of_state(config.suite, result.diff))
     return fail(Code::bad_encoding, "a partition writes an invalid state entry");
   return result;
 }

@@ -81,6 +81,12 @@ void write_head(JsonWriter& json, const BlockHeader& header) {
   json.end_array();
 }
 
+void write_proof(JsonWriter& json, const Proof& proof) {
+  json.begin_array();
+  for (const std::string& item : proof) json.text(item);
+  json.end_array();
+}
+
 }  // namespace
 
 Proof proof_of(Suite suite, const std::vector<Hash>& leaves, std::size_t index) {
@@ -91,12 +97,6 @@ Proof proof_of(Suite suite, const std::vector<Hash>& leaves, std::size_t index) 
   }
   if (proof.empty()) proof.push_back(to_hex(leaves[index]));     // a single leaf is the root
   return proof;
-}
-
-void write_proof(JsonWriter& json, const Proof& proof) {
-  json.begin_array();
-  for (const std::string& item : proof) json.text(item);
-  json.end_array();
 }
 
 void write_transaction(JsonWriter& json, const Transaction& tx, const GroupNames& names, TimeMs block_time_ms,

@@ -14,7 +14,6 @@ namespace hanse::rpc::fisco {
 // (docs/internals/wire.md).
 using Proof = std::vector<std::string>;
 Proof proof_of(Suite suite, const std::vector<Hash>& leaves, std::size_t index);
-void write_proof(JsonWriter& json, const Proof& proof);
 
 struct Proofs {
   Proof transaction, receipt;

@@ -247,11 +247,10 @@ Result<Bytes> encode_value(const AbiType& type, std::string_view text) {
       append_word(out, U256(text == "true"));
       return out;
     case Kind::address: {
-      const auto address = fixed_from_hex<Address::kSize>(text);
-      if (!address) return fail(Code::bad_request, "invalid address \"{}\": {}", text, address.error().text);
+      const Address address = TRY(parse_address(text));
       if (const std::string wrong = wrong_checksum(text); !wrong.empty()) return fail(Code::bad_request, "{}", wrong);
       out.resize(kWord - Address::kSize);
-      append(out, *address);
+      append(out, address);
       return out;
     }
     case Kind::fixed_bytes:
@@ -314,6 +313,12 @@ Result<AbiFunction> parse_signature(std::string_view text) {
 
 Result<U256> parse_number(std::string_view text) {
   return text.starts_with("0x") || text.starts_with("0X") ? U256::from_quantity(text) : U256::from_decimal(text);
+}
+
+Result<Address> parse_address(std::string_view text) {
+  auto address = fixed_from_hex<Address::kSize>(text);
+  if (!address) return fail(Code::bad_request, "invalid address \"{}\": {}", text, address.error().text);
+  return address;
 }
 
 Result<Bytes> encode_values(const std::vector<AbiType>& types, const std::vector<std::string>& values) {

@@ -37,7 +37,8 @@ struct AbiFunction {
 // "name(inputs)" or "name(inputs)(outputs)". Errors: bad_request.
 Result<AbiFunction> parse_signature(std::string_view text);
 
-Result<U256> parse_number(std::string_view text);  // decimal, or hexadecimal after 0x
+Result<U256> parse_number(std::string_view text);      // decimal, or hexadecimal after 0x
+Result<Address> parse_address(std::string_view text);  // Ignores the checksum. Errors: bad_request.
 
 // Without a selector. Errors: bad_request (count or text of the values).
 Result<Bytes> encode_values(const std::vector<AbiType>& types, const std::vector<std::string>& values);

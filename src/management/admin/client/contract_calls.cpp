@@ -36,15 +36,14 @@ struct Prepared {
 };
 
 Result<Prepared> prepare(const ContractRequest& options) {
-  const auto address = fixed_from_hex<Address::kSize>(options.address);
-  if (!address) return fail(Code::bad_request, "invalid address \"{}\": {}", options.address, address.error().text);
+  const Address address = TRY(parse_address(options.address));
   if (options.function.empty() == options.data.empty())
     return fail(Code::bad_request, "specify either a function, such as \"transfer(address,uint256)\", or --data");
   auto data = from_hex(options.data);
   if (!data) return fail(Code::bad_request, "--data: {}", data.error().text);
   auto function = TRY(options.function.empty() ? AbiFunction() : parse_signature(options.function));
   auto group = TRY(connect(options.endpoint));
-  Prepared prepared{.group = std::move(group), .order = {.to = *address, .input = std::move(*data)}};
+  Prepared prepared{.group = std::move(group), .order = {.to = address, .input = std::move(*data)}};
   if (options.function.empty()) return prepared;
   auto input = TRY(encode_call(prepared.group->suite(), function, options.arguments));
   prepared.function = std::move(function);

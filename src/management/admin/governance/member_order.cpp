@@ -6,8 +6,8 @@
 
 #include "base/hex.hpp"
 #include "management/admin/client/account_store.hpp"
-#include "management/admin/client/node_client.hpp"
 #include "management/admin/client/contract_calls.hpp"
+#include "management/admin/client/node_client.hpp"
 
 namespace hanse::admin {
 namespace {

@@ -5,8 +5,8 @@
 #include <algorithm>
 #include <limits>
 
-#include "base/hex.hpp"
 #include "base/lower_case.hpp"
+#include "management/admin/client/abi_text.hpp"
 
 namespace hanse::admin {
 namespace {
@@ -29,9 +29,7 @@ Result<void> read_number(const std::string& text, Number& number) {
 }
 
 Result<void> read_account(const std::string& text, Address& account) {
-  const auto address = fixed_from_hex<Address::kSize>(text);
-  if (!address) return fail(Code::bad_request, "invalid address \"{}\": {}", text, address.error().text);
-  account = *address;
+  account = TRY(parse_address(text));
   return {};
 }
 

@@ -6,6 +6,7 @@
 #include <nlohmann/json.hpp>
 
 #include "base/hex.hpp"
+#include "management/admin/client/abi_text.hpp"
 #include "management/admin/client/node_client.hpp"
 #include "management/admin/governance/execution_check.hpp"
 #include "management/admin/governance/local_group.hpp"
@@ -67,8 +68,7 @@ Result<std::vector<KeyPair>> signing_keys(const GovernedGroup& group, const Prop
   return keys_of({request.from, request.accounts, group.nodes}, group.id, group.client->suite(), group.committee);
 }
 
-}  // namespace
-
+// Fails with Code::refused if the votes of `keys` would pass the proposal and leave the group without a quorum.
 Result<void> check_deciding_vote(const GovernedGroup& group, const precompiled::CommitteeProposal& proposal,
                                  std::span<const KeyPair> keys) {
   std::vector<Address> voters;
@@ -78,6 +78,7 @@ Result<void> check_deciding_vote(const GovernedGroup& group, const precompiled::
   return forecast.after ? check_quorum(group.id, forecast.after->sealers, *forecast.after) : Result<void>();
 }
 
+// Returns a line for each other group that a node remains in after `changes` remove it from `group`.
 std::string describe_other_memberships(std::span<const LocalNode> nodes, const std::string& group,
                                        const std::vector<ProposedChange>& changes) {
   if (std::ranges::count(changes, ProposalType::node_removal, &ProposedChange::type) == 0) return "";
@@ -97,6 +98,8 @@ std::string describe_other_memberships(std::span<const LocalNode> nodes, const s
   return text;
 }
 
+// Works out what a proposal would do to its group, and when its votes were cast.
+// Queries the group for as much as `detail` needs.
 Result<ProposalReport> report_proposal(const GovernedGroup& group, const NumberedProposal& one, ProposalDetail detail) {
   ProposalReport report{one, group.committee, detail};
   if (detail != ProposalDetail::state && one.proposal.status == ProposalStatus::open)
@@ -106,6 +109,8 @@ Result<ProposalReport> report_proposal(const GovernedGroup& group, const Numbere
     if (vote.number != 0) report.block_times_ms[vote.number] = query_block_time_ms(*group.client, vote.number);
   return report;
 }
+
+}  // namespace
 
 Result<GovernedGroup> find_governed_group(const ProposalRequest& request) {
   auto local = TRY(find_local_group(request.folder, request.group));
@@ -192,11 +197,7 @@ Result<ProposalList> proposal_list(const ProposalRequest& request) {
 Result<bool> proposal_signers(const ProposalRequest& request) {
   const GovernedGroup group = TRY(find_governed_group(request));
   Governor wanted{.signers_needed = request.needed};
-  for (const std::string& text : request.values) {
-    const auto account = fixed_from_hex<Address::kSize>(text);
-    if (!account) return fail(Code::bad_request, "invalid address \"{}\": {}", text, account.error().text);
-    wanted.signers.push_back({*account});
-  }
+  for (const std::string& text : request.values) wanted.signers.push_back({TRY(parse_address(text))});
   auto keys = TRY(signing_keys(group, request));
   const auto governor_of_key = [&](const KeyPair& key) {
     return governor_for(group.committee, address_of(key.suite, key.public_key));

@@ -29,16 +29,6 @@ struct ProposalReport {
   std::string warnings;
 };
 
-// Fails with Code::refused if the votes of `keys` would pass the proposal and leave the group without a quorum.
-Result<void> check_deciding_vote(const GovernedGroup& group, const precompiled::CommitteeProposal& proposal,
-                                 std::span<const KeyPair> keys);
-// Returns a line for each other group that a node remains in after `changes` remove it from `group`.
-std::string describe_other_memberships(std::span<const LocalNode> nodes, const std::string& group,
-                                       const std::vector<ProposedChange>& changes);
-// Works out what a proposal would do to its group, and when its votes were cast.
-// Queries the group for as much as `detail` needs.
-Result<ProposalReport> report_proposal(const GovernedGroup& group, const NumberedProposal& one, ProposalDetail detail);
-
 struct ProposalRequest {
   std::string folder, group, from;
   std::string accounts = default_account_folder();

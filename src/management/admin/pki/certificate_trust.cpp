@@ -239,16 +239,15 @@ Result<std::vector<std::string>> certificates_of(const std::string& who, const N
                                                  const Authority& authority) {
   std::error_code none;
   if (fs::is_regular_file(who, none)) return with_other_parts(who, authority);
-  auto found = authority.issued_to(who);
-  if (!found) return found;
+  auto found = TRY(authority.issued_to(who));
   if (std::string own = read_client_certificates(client_folder(folder, who)); !own.empty())
-    found->push_back(std::move(own));
+    found.push_back(std::move(own));
   for (const node::NodeConfig& node : nodes)
     if (node.name == who && fs::exists(node.gateway.cert_file, none))
-      found->push_back(TRY(read_pem_file(node.gateway.cert_file)));
-  if (found->empty() && number_in_name(who, Role::node))  // a node that has moved to its machine
-    found = authority.issued_to(fmt::format("{}-{}", organisation_of(authority.name()), who));
-  if (found && found->empty())
+      found.push_back(TRY(read_pem_file(node.gateway.cert_file)));
+  if (found.empty() && number_in_name(who, Role::node))  // a node that has moved to its machine
+    found = TRY(authority.issued_to(fmt::format("{}-{}", organisation_of(authority.name()), who)));
+  if (found.empty())
     return fail(Code::not_found, "{} is not a file, or a node or client known to CA {}; specify its certificate file",
                 who, authority.name());
   return found;

@@ -12,6 +12,7 @@
 #include "base/hex.hpp"
 #include "keys/device/device_key.hpp"
 #include "keys/device/pkcs11_pin.hpp"
+#include "management/admin/client/abi_text.hpp"
 #include "management/admin/pki/password.hpp"
 #include "management/admin/process/node_process.hpp"
 #include "management/signer/signer.hpp"
@@ -67,11 +68,7 @@ Result<std::string> encrypt_signer_key(const SignerOptions& options, const std::
 
 Result<std::vector<Address>> signer_addresses(const std::vector<std::string>& texts) {
   std::vector<Address> all;
-  for (const std::string& text : texts) {
-    const auto address = fixed_from_hex<Address::kSize>(text);
-    if (!address) return fail(Code::bad_request, "invalid address \"{}\": {}", text, address.error().text);
-    all.push_back(*address);
-  }
+  for (const std::string& text : texts) all.push_back(TRY(parse_address(text)));
   return all;
 }
 
