@@ -178,7 +178,7 @@ class ChosenFactors {
 
 // With G, 2 G, 32 G or -G as the key, entries of the two tables meet in a sum.
 TEST_F(P256Verification, SaysTheSameBeforeAndAfterAKeyHasItsTable) {
-  if (lanes::engines().empty()) GTEST_SKIP() << "this CPU has no lanes";
+  if (lanes::engines().empty()) GTEST_SKIP() << "this CPU lacks the required SIMD instructions";
   const U256 last = ChosenFactors(U256(1)).negated(U256(1));
   for (const U256& secret : {U256(1), U256(2), U256(32), last, number()}) {
     const ChosenFactors key(secret);
@@ -204,7 +204,7 @@ TEST_F(P256Verification, SaysTheSameBeforeAndAfterAKeyHasItsTable) {
 }
 
 TEST_F(P256Verification, ManySignaturesOfFewKeysAreCheckedByTheirCombs) {
-  if (lanes::engines().empty()) GTEST_SKIP() << "this CPU has no lanes";
+  if (lanes::engines().empty()) GTEST_SKIP() << "this CPU lacks the required SIMD instructions";
   prng_ = Prng(12);  // the tables of other tests' keys are still there
   const ChosenFactors keys[] = {ChosenFactors(number()), ChosenFactors(number()), ChosenFactors(number())};
   ASSERT_FALSE(keys[0].has_combs());

@@ -29,7 +29,7 @@ class Vectors : public testing::Test {
   void SetUp() override {
     const char* shared = std::getenv("HANSE_SHARED");
     folder_ = std::filesystem::path(shared ? shared : std::string(kSourceDir) + "/../shared") / "data/crypto-vectors";
-    if (!std::filesystem::exists(folder_)) GTEST_SKIP() << "left out: no vectors in " << folder_;
+    if (!std::filesystem::exists(folder_)) GTEST_SKIP() << "no test vectors in " << folder_;
   }
   std::ifstream open(const std::string& name) const {
     std::ifstream file(folder_ / name);

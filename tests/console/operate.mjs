@@ -198,7 +198,7 @@ export const run = () => withChain({ funded: false, args: ['--console', 'admin']
     await stopNodes(page, chain, told);
     if (hasSmallDisk) await fillDisk(page, newTab, chain);
     chain.run('certificate', 'renew', chain.node(0), '--days', '5');
-    await see(alertOf(page, 'certificate'), /expires in \d days/);
+    await see(alertOf(page, 'certificate'), /expires in \d days?/);
   });
   await search(page, '1');
   await see(page.locator('[data-signers]'), /weight [34] \/ 4/);

@@ -182,7 +182,7 @@ await accept('archive', { nodes: 1, room: 1, consensus: 'raft' }, async chain =>
   while (Number((await send(url, late)).blockNumber) < below + kept);
   chain.stop();
 
-  refuses('restarts and joining nodes need', 'make', node0, '--to', archive, '--keep', `${kept - 1}`);
+  refuses('must be kept for restarts and joining nodes', 'make', node0, '--to', archive, '--keep', `${kept - 1}`);
   const before = bytesIn(data);
   same(chain.json('archive', 'make', node0, '--to', archive, '--below', '2').blocks, 1);
   await makeWithKills(node0, '--to', archive, '--below', `${below - 2}`);

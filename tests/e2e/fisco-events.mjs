@@ -8,7 +8,7 @@ const { accept, assert, option, sleep, until } = await import('./harness/chain.m
 
 const events = option('events', 10_000), seconds = option('seconds', 300);
 const missing = build();
-assert(!missing, `left out: ${missing}`);
+assert(!missing, `cannot run: ${missing}`);
 await accept('fisco-events', {}, async chain => {
   const whole = () => until('all are connected', 60_000, () => chain.status().every(node => node.peers === 3));
   chain.start();

@@ -178,7 +178,7 @@ async function twoDisksLost(chain) {
     return to;
   });
   const refused = run('recover', 'apply', folder(chain, 2), files[0]);
-  assert(refused.status === 1 && /the statement of \w+ is missing/.test(refused.text), `one statement of two: ${refused.text}`);
+  assert(refused.status === 1 && /the statement from \w+ is missing/.test(refused.text), `one statement of two: ${refused.text}`);
   const digests = [2, 3].map(i => chain.json('recover', 'apply', folder(chain, i), ...files).digest);
   assert(digests[0] === digests[1], `they took different statements: ${digests}`);
   chain.run('chain', 'start', chain.dir);
@@ -191,7 +191,7 @@ async function twoDisksLost(chain) {
   lose(0, 2);
   run('recover', 'lost', folder(chain, 2));
   const old = run('recover', 'apply', folder(chain, 2), ...files);
-  assert(old.status === 1 && /a different loss/.test(old.text), `statements of the last time: ${old.text}`);
+  assert(old.status === 1 && /a different recovery/.test(old.text), `statements of the last time: ${old.text}`);
   chain.run('recover', 'chain', chain.dir);
   chain.run('chain', 'start', chain.dir);
   await ready(chain, 0, 1, 2, 3);

@@ -165,7 +165,7 @@ await accept('proofs, a group that votes for them', { funded: false, args: ['--s
   expectRefusal('feature_state_trie', ...make('none', '--account', before.contractAddress));
   chain.run('proposal', 'new', chain.dir, 'setting', 'feature_state_trie', '1');
   chain.run('proposal', 'vote', chain.dir, '1');
-  expectRefusal('is built with its next block', ...make('none', '--account', before.contractAddress));
+  expectRefusal('will be built in the next block', ...make('none', '--account', before.contractAddress));
   const after = await deploy(chain.web3(0));
   for (const life of ['first', 'second']) {
     const { epoch, fact } = chain.json(...make(life, '--account', before.contractAddress, '--slot', '1'));

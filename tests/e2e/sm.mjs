@@ -54,7 +54,7 @@ async function downgrade(chain) {
   restart(chain, ['tlcp', 'tlcp', 'tlcp', 'tls']);
   await peers(chain, 2, 2, 2, 0);
   await pays(chain);
-  await until('both sides say why', 20_000, () => /the peer uses tls, which `protocols` does not allow/.test(nodeLog(chain, 0)) &&
+  await until('both sides say why', 20_000, () => /the peer uses tls, which is not listed in `protocols`/.test(nodeLog(chain, 0)) &&
     /the peer rejected the TLS protocol/.test(nodeLog(chain, 3)));
   const [welcome, refused] = [0, 1].map(i => connectTls('127.0.0.1', chain.ports.rpc + i, join(chain.dir, 'sdk')));
   await served(welcome);

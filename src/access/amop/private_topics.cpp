@@ -38,7 +38,7 @@ Result<bool> PrivateTopics::take(const Party& from, SignedList list) {
       return fail(Code::refused, "this node already has version {} of the access list for {}; version {} is outdated",
                   present.list.version, list.list.topic, list.list.version);
   } else if (lists_.size() >= limits_.lists_max || brought_[source] >= limits_.lists_of_process_max) {
-    return fail(Code::rate_limited, "this node has reached its limit of private topics");
+    return fail(Code::rate_limited, "too many private topics on this node");
   }
   if (!may_check(from)) return fail(Code::rate_limited, "too many signatures to verify; retry in a second");
   auto checked = TRY(check_list(self_.chain_id, std::move(list)));

@@ -187,7 +187,7 @@ void Session::on_revision(bool is_hello, BytesView body) {
   if (body.size() < sizeof(std::uint64_t))
     return refuse({Refusal::broken, "the peer's group update has no revision number"});
   if (revision_rate_.take(1, std::chrono::steady_clock::now()).count() != 0)
-    return refuse({Refusal::broken, "the peer updates its groups too often"});
+    return refuse({Refusal::broken, "the peer sent too many group updates"});
   std::optional<Hello> hello;
   if (is_hello) {
     auto decoded = decode_hello(body.subspan(sizeof(std::uint64_t)));

@@ -105,7 +105,9 @@ Result<Derivation> derivation_of(const simdjson::dom::element& crypto) {
   read(crypto, "/kdfparams/p", how.lanes);
   read(crypto, "/kdfparams/c", how.rounds);
   if (size != DerivedKey::kSize || hash != "hmac-sha256")
-    return fail(Code::bad_key, "the keystore derives {} bytes with {}; expected 32 bytes with hmac-sha256", size, hash);
+    return fail(Code::bad_key,
+                "unsupported keystore key derivation: {} bytes with {}; expected 32 bytes with hmac-sha256", size,
+                hash);
   return how;
 }
 

@@ -86,7 +86,7 @@ void GatewayHub::start_group(const std::string& group_id, const NodeId& node_id)
       if (gateway.follows_groups) assign(*gateway.channel);
       else
         LinkWire::notify(*gateway.channel,
-                         Bye{"a group has started; this gateway's release must reconnect to serve it"});
+                         Bye{"this gateway runs an older release and must reconnect to serve a new group"});
     }
   }
   // Replay the routes that remain: a gateway may not yet have reported them lost when the group last stopped.

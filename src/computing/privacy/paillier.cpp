@@ -27,7 +27,7 @@ Result<Ciphertext> decode(BytesView bytes) {
   TRY(check_modulus(ciphertext.modulus));
   // A multiple of n, such as zero, would wipe out every sum that it enters.
   if (ciphertext.value >= ciphertext.modulus * ciphertext.modulus || gcd(ciphertext.value, ciphertext.modulus) != 1)
-    return fail(Code::bad_encoding, "invalid Paillier ciphertext: it is not the encryption of any value");
+    return fail(Code::bad_encoding, "invalid Paillier ciphertext: it does not encode a value");
   return ciphertext;
 }
 

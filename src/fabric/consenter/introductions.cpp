@@ -27,9 +27,11 @@ void Consenter::handle(const NodeId& from, const Introduction& introduction) {
   }
   if (introduction.is_request) introduce(from, false);
   const bool is_new_objection = witnesses_ && witnesses_->record_response(from, introduction, now_ms_);
-  if (is_new_objection)
+  if (is_new_objection) {
+    const auto sender = std::ranges::find(config_->consenters, from, &ConsenterEntry::vote_key);
     log_.warn("consenter {} reports that this orderer had an earlier database; its voting history is lost",
-              id_of(from));
+              sender == config_->consenters.end() ? "(removed)" : sender->address);
+  }
   run();
 }
 

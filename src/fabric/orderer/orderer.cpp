@@ -38,8 +38,7 @@ Result<void> check_writer(const ChannelConfig& config, const Envelope& envelope,
 Result<void> check_node_versions(const OrderedChannel* channel, const ChannelConfig& config,
                                  const ChannelConfig& next) {
   if (has_non_p256_consenter(config) || !has_non_p256_consenter(next)) return {};
-  if (!channel || !channel->is_ordering())
-    return fail(Code::unreachable, "this orderer is not currently ordering the channel");
+  if (!channel || !channel->is_ordering()) return fail(Code::unreachable, "this orderer is not active on the channel");
   const std::vector<std::string> outdated = channel->outdated_nodes(next);
   if (outdated.empty()) return {};
   return fail(Code::bad_request,

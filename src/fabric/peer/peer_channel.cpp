@@ -166,7 +166,7 @@ std::vector<port::Problem> PeerChannel::problems() const {
     all.push_back(
         {ProblemKind::behind, Severity::warning,
          fmt::format(
-             "at least {} private values are missing from collection {} of {}; no connected peer has supplied them",
+             "at least {} private value(s) missing from collection {} of {}; no connected peer has supplied them",
              count, scope.collection, scope.chaincode),
          "start a member peer that has the values; if none exists, they are lost: overwrite or delete the keys"});
   for (const auto& [name, definition] : state_.definitions->chaincodes)

@@ -54,7 +54,8 @@ void check_votes(const OrderedChannel& channel, std::vector<Problem>& out) {
          fmt::format("no quorum: only {} of {} consenters are voting; {} more connected but not voting", voting,
                      config.consenters.size(), silent),
          is_silent || !core.silent.empty()
-             ? "restart stopped or hung orderers; if all are running, put back a non-voting one's original database"
+             ? "restart stopped or hung orderers; if all are running, put back the original database of a non-voting "
+               "orderer"
              : "restart stopped or hung orderers; if all are running, check their logs for connection errors"});
   if (core.waits_ms >= kStalledAfterMs)
     out.push_back(
@@ -184,10 +185,10 @@ void ProblemReport::publish(const ChannelProblems& problems, TimeMs steady_ms) {
 void ProblemReport::update_quorum_margins(const Orderer& orderer) {
   for (const auto& [id, channel] : orderer.channels())
     if (!quorum_margins_.contains(id))
-      quorum_margins_[id] = &metrics_.gauge(
-          "hanse_channel_quorum_margin",
-          "Voting consenters of a Fabric channel minus its quorum. Negative if this orderer does not order it.",
-          {{"channel", id}});
+      quorum_margins_[id] = &metrics_.gauge("hanse_channel_quorum_margin",
+                                            "Voting consenters of a Fabric channel minus its quorum. Negative if this "
+                                            "orderer is not active on the channel.",
+                                            {{"channel", id}});
   for (const auto& [id, gauge] : quorum_margins_) {
     const auto channel = orderer.find(id);
     const ConfigPtr config = channel ? channel->config() : nullptr;

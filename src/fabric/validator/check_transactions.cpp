@@ -146,7 +146,7 @@ bool check_policies(const Definitions& definitions, const Signers& endorsers, Ch
   const auto satisfies = [&](const Policy* policy, const auto& whose) {
     if (policy && policy->is_satisfied_by(endorsers)) return true;
     return tx.reject(endorsement_policy_failure, fmt::format("{} requires {}, but the endorsers are [{}]", whose(),
-                                                             policy ? policy->text() : "a policy that cannot be read",
+                                                             policy ? policy->text() : "an unreadable policy",
                                                              fmt::join(tx.outcome.endorsers, ", ")));
   };
   std::set<std::string_view> key_policies;

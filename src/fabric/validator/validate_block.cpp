@@ -235,7 +235,7 @@ Result<ValidatedBlock> validate_block(Block block, const ChannelState& channel, 
     if (tx.outcome.type != HeaderType::config) continue;
     auto next = tx.is_valid() && envelopes.size() == 1
                     ? next_config(*channel.config, tx.config, cache)
-                    : fail(Code::refused, "it must be validly signed and alone in its block");
+                    : fail(Code::refused, "it must have a valid signature and be the only transaction in its block");
     if (!next)
       return fail(Code::refused, "invalid configuration in block {}: {}", validated.block.header.number,
                   next.error().text);

@@ -31,7 +31,8 @@ bool signs_again(const KeyPair& key) {
 class KeyInDevice : public testing::TestWithParam<Suite> {
  protected:
   void SetUp() override {
-    if (GetParam() == Suite::standard && TestToken::is_foreign()) GTEST_SKIP() << "SoftHSM is of another architecture";
+    if (GetParam() == Suite::standard && TestToken::is_foreign())
+      GTEST_SKIP() << "SoftHSM was built for a different architecture";
     device.emplace(GetParam());
   }
   std::optional<TestDevice> device;
@@ -133,7 +134,7 @@ TEST(DeviceKey, ProbesAsOftenAsItsUriSays) {
 class VendorToken : public testing::Test {
  protected:
   void SetUp() override {
-    if (TestToken::is_foreign()) GTEST_SKIP() << "SoftHSM is of another architecture";
+    if (TestToken::is_foreign()) GTEST_SKIP() << "SoftHSM was built for a different architecture";
     device.emplace(Suite::standard);
     aes_key =
         fmt::format("pkcs11:object=disk?module-path={}&pin-source={}", device->path("device.so"), device->path("pin"));

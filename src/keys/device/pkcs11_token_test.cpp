@@ -90,7 +90,7 @@ TEST(PinRejections, UseAnotherDirectoryWhenThatOfThePinCannotBeWritten) {
 }
 
 TEST(Pkcs11Token, UnwrapsOnlyWhatItsKeyWrapped) {
-  if (TestToken::is_foreign()) GTEST_SKIP() << "SoftHSM is of another architecture";
+  if (TestToken::is_foreign()) GTEST_SKIP() << "SoftHSM was built for a different architecture";
   const TestToken token;
   ASSERT_TRUE(pkcs11_make_wrapping_key(token.uri("disk")));
   ASSERT_TRUE(pkcs11_make_wrapping_key(token.uri("other")));
@@ -112,7 +112,7 @@ TEST(Pkcs11Token, UnwrapsOnlyWhatItsKeyWrapped) {
 }
 
 TEST(Pkcs11Token, NamesWhatIsMissing) {
-  if (TestToken::is_foreign()) GTEST_SKIP() << "SoftHSM is of another architecture";
+  if (TestToken::is_foreign()) GTEST_SKIP() << "SoftHSM was built for a different architecture";
   const TestToken token;
   const auto error_of = [](const std::string& uri) { return pkcs11_wrap(uri, Bytes(4)).error().text; };
   const std::string module = std::string("?module-path=") + TestToken::kModule;
@@ -126,7 +126,7 @@ TEST(Pkcs11Token, NamesWhatIsMissing) {
 }
 
 TEST(Pkcs11Token, KeepsKeysThatItMadeOrWasGiven) {
-  if (TestToken::is_foreign()) GTEST_SKIP() << "SoftHSM is of another architecture";
+  if (TestToken::is_foreign()) GTEST_SKIP() << "SoftHSM was built for a different architecture";
   const TestToken token;
   const KeyPair given = KeyPair::generate(Suite::standard);
   for (const KeyPair* imported : {&given, static_cast<const KeyPair*>(nullptr)}) {

@@ -88,7 +88,7 @@ TEST_F(AnEncryptedNode, StoresPrivateKeysEncryptedAndReadsThemByTheirPaths) {
 }
 
 TEST(KeyService, OfATokenUnwrapsOnlyUnderItsOwnKey) {
-  if (TestToken::is_foreign()) GTEST_SKIP() << "SoftHSM is of another architecture";
+  if (TestToken::is_foreign()) GTEST_SKIP() << "SoftHSM was built for a different architecture";
   const TestToken token;
   for (const char* name : {"disk", "other"}) ASSERT_TRUE(pkcs11_make_wrapping_key(token.uri(name)));
   const Secret secret = random_secret();

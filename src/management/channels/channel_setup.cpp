@@ -198,9 +198,9 @@ Result<std::vector<std::string>> join_nodes(const LocalNetwork& network, const s
     const bool runs = admin::is_serving(node.folder);
     const auto joined = runs ? wait_for_joining(node.settings.files.join_folder() + name, node.folder) : Result<void>();
     if (all_joined) all_joined = joined;
-    outcomes.emplace_back(runs ? "joined" : "joins at its next start");
+    outcomes.emplace_back(runs ? "joined" : "will join at its next start");
     if (excludes_orderer(block, node.settings))
-      outcomes.back() += "; its orderer joins only with a configuration block that names its key";
+      outcomes.back() += "; to join its orderer, use a config block that lists it as a consenter";
   }
   return all_joined ? Result<std::vector<std::string>>(outcomes) : pass(all_joined);
 }

@@ -67,7 +67,7 @@ TEST(JoinChannel, LeavesTheBlockForAStoppedNode) {
   EXPECT_TRUE(created.outcomes.empty());
 
   const JoinedChannel joined = join_channel(created.block_file, options.folder).value();
-  EXPECT_EQ(joined.outcomes, std::vector<std::string>{"joins at its next start"});
+  EXPECT_EQ(joined.outcomes, std::vector<std::string>{"will join at its next start"});
   EXPECT_FALSE(std::filesystem::is_empty(joined.nodes.front().settings.files.join_folder()));
 }
 

@@ -86,7 +86,7 @@ Result<void> run_chaincode(Deployment options, const admin::Notify& report) {
     is_ready = has_registered(*network, peers, options.plan);
     if (!is_ready) return pass(is_ready);
     if (*is_ready)
-      report(fmt::format("{} is running for {} peer(s) of {}; to apply an edit, press Ctrl-C and run it again",
+      report(fmt::format("{} is running for {} peer(s) of {}; after changing the code, press Ctrl-C and run it again",
                          options.plan.name, processes.size(), options.plan.channel_id));
   }
   return {};

@@ -234,7 +234,7 @@ TEST(Archive, NamesAGapAnotherHistoryAndAnotherGroup) {
   fs::copy_file(other.files()[1].path, second.path, fs::copy_options::overwrite_existing);
   EXPECT_TRUE(refuses(check_archive(old.origin(), old.path()), "parent hash"));
   fs::copy_file(old.files()[0].path, second.path, fs::copy_options::overwrite_existing);
-  EXPECT_TRUE(refuses(check_archive(old.origin(), old.path()), "contrary to its name"));
+  EXPECT_TRUE(refuses(check_archive(old.origin(), old.path()), "does not match its name"));
   fs::remove(second.path);
   const std::string gap = fmt::format("blocks {} to {} are missing", second.first, second.last);
   EXPECT_TRUE(refuses(check_archive(old.origin(), old.path()), gap));

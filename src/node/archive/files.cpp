@@ -114,7 +114,7 @@ Result<void> read_file(const std::string& path, const std::function<Result<bool>
 Result<Summary> check_file(const Origin& origin, const ListedFile& file, Depth depth, const BlockVisitor& visit) {
   auto summary = check_records(origin, file.path, depth, visit);
   if (summary && (summary->first != file.first || summary->last != file.last))
-    return fail(Code::corrupt, "{} contains blocks {} to {}, contrary to its name", file.path, summary->first,
+    return fail(Code::corrupt, "{} contains blocks {} to {}, which does not match its name", file.path, summary->first,
                 summary->last);
   return summary;
 }

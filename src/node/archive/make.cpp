@@ -179,10 +179,10 @@ Result<Moved> write_archive(ledger::Ledger& ledger, const Origin& origin, const 
   Moved moved{.first_whole = first_whole_of(*view)};
   if (request.below <= moved.first_whole) return moved;
   if (const BlockNumber below_max = std::max<BlockNumber>(head - kept + 1, 1); request.below > below_max)
-    return fail(
-        Code::bad_request,
-        "restarts and joining nodes need the last {} blocks (latest: {}); use --keep {} or more, or --below {} or less",
-        kept, head, kept, below_max);
+    return fail(Code::bad_request,
+                "the last {} blocks must be kept for restarts and joining nodes (latest: {}); use --keep {} or more, "
+                "or --below {} or less",
+                kept, head, kept, below_max);
   const auto lock = TRY(make_and_lock(request.folder));
   if (std::error_code ignored;
       request.keys_file.empty() && std::filesystem::exists(keys_file_in(request.folder), ignored))

@@ -35,7 +35,7 @@ class JobMetrics {
       run_seconds_.all[kind] = &registry.histogram(
           "hanse_executor_run_seconds", "Run time of executor jobs, excluding waits.", kSecondsBounds, labels);
       wait_seconds_.all[kind] = &registry.histogram(
-          "hanse_executor_wait_seconds", "Time that executor jobs lost waiting for state.", kSecondsBounds, labels);
+          "hanse_executor_wait_seconds", "Time that executor jobs spent waiting for state.", kSecondsBounds, labels);
     }
   }
 

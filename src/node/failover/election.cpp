@@ -51,8 +51,8 @@ Decision decide(const Candidate& candidate, const std::optional<PairRow>& row) {
            : foreign) = group;
   if (held.empty()) return {Decision::Kind::follow};
   if (foreign.empty()) return claim(candidate, *row, term);
-  return wait_because(
-      fmt::format("the latest votes of group {} are here, but the other process has those of {}", held, foreign));
+  return wait_because(fmt::format(
+      "this process has the latest votes for group {}, but the other process has the latest for {}", held, foreign));
 }
 
 }  // namespace hanse::failover

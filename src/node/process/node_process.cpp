@@ -153,7 +153,7 @@ Result<void> NodeProcess::Impl::start_group(const GroupFolder& group) {
   const auto share = memory.share_beside(taken);
   if (!share)
     return fail(Code::bad_config,
-                "other groups use up the memory budget; raise [limits] memory_budget_mb or restart the node to "
+                "other groups have used up the memory budget; raise [limits] memory_budget_mb or restart the node to "
                 "redistribute it");
   auto started = slot.start(settings, group, *share, network_of(group.id), executors ? &*executors : nullptr,
                             failover ? &failover->pair() : nullptr);

@@ -67,9 +67,9 @@ Result<void> check_may_state(const Start& start, std::span<const LostLog> lost) 
   const bool silent = lost_log_in(start.self, start.records).has_value();
   for (const Record& record : start.records) {
     if (epoch_and_view(record).first > start.config.epoch)
-      return fail(Code::bad_config,
-                  "the consensus log has votes from a later epoch than the ledger; list this node among those that "
-                  "lost their logs");
+      return fail(
+          Code::bad_config,
+          "the consensus log has votes from a later epoch than the ledger; list this node as having lost its log");
   }
   const SealerSet sealers(start.config);
   if (!sealers.index_of(start.self))
@@ -190,7 +190,7 @@ Result<void> check_agrees(const Statement& one, const Statement& furthest) {
                 name_of(one), name_of(furthest));
   if (one.view != furthest.view)
     return fail(Code::bad_config,
-                "{} resumes in view {}, but {} in view {}; recreate the statement of {} with --view {}", name_of(one),
+                "{} resumes in view {}, but {} in view {}; recreate the statement from {} with --view {}", name_of(one),
                 one.view, name_of(furthest), furthest.view, name_of(one), furthest.view);
   if (one.decided == furthest.decided && one.header != furthest.header)
     return fail(Code::bad_config, "{} and {} have different blocks at height {}", name_of(one), name_of(furthest),
@@ -211,8 +211,8 @@ Result<void> check_self(const Statement& one, const LostLog& self) {
                 digits(self.node));
   if (named->question == self.question) return {};
   return fail(Code::bad_config,
-              "the statements refer to a different loss of this node's log; the other sealers must recreate them with "
-              "the identifier that this node reports now");
+              "the statements were created for a different recovery of this node; the other sealers must recreate them "
+              "with the identifier that this node reports now");
 }
 
 Result<void> check_complete(std::span<const Statement> statements, const SealerSet& sealers) {
@@ -225,7 +225,7 @@ Result<void> check_complete(std::span<const Statement> statements, const SealerS
   }
   if (missing.empty()) return {};
   return fail(Code::bad_config,
-              "the statement of {} is missing. If a sealer cannot create one, all other statements must list it as "
+              "the statement from {} is missing. If a sealer cannot create one, all other statements must list it as "
               "having lost its log",
               missing);
 }

@@ -122,7 +122,7 @@ TEST(QuorumRecovery, WhatDoesNotFitIsRefusedWithTheReason) {
   EXPECT_EQ(refusal({first, second}), "taken");
   EXPECT_NE(refusal({first}).find("is missing"), std::string::npos);
   EXPECT_NE(refusal({first, first, second}).find("two statements"), std::string::npos);
-  EXPECT_NE(refusal({first, second}, {node(2), 5}).find("a different loss"), std::string::npos);
+  EXPECT_NE(refusal({first, second}, {node(2), 5}).find("a different recovery"), std::string::npos);
   EXPECT_NE(refusal({first, second}, {node(0), 77}).find("do not list this node"), std::string::npos);
   const auto changed = [&](auto change) {
     Statement other = second;

@@ -73,7 +73,7 @@ Result<void> check_one(const fs::path& path, int wanted, uid_t user, const fs::p
                               : found.st_uid != user  ? fmt::format("chown -R {} {}", name, whole.string())
                                                       : fmt::format("chmod -R u+rwX {}", whole.string());
   return fail(Code::io,
-              "{} belongs to {} and has mode {:03o}, so user {}, who runs {}, cannot access it; run '{}' as root",
+              "{} belongs to {} and has mode {:03o}, so user {}, which runs {}, cannot access it; run '{}' as root",
               path.string(), name_of(found.st_uid), found.st_mode & 0777, name,
               user == ::geteuid() ? "this command" : "the node", command);
 }

@@ -39,7 +39,7 @@ std::string said_to_nobody(const std::string& path) {
 class AccessCheck : public testing::Test {
  protected:
   void SetUp() override {
-    if (::geteuid() != 0) GTEST_SKIP() << "left out: giving files to another user needs root";
+    if (::geteuid() != 0) GTEST_SKIP() << "changing file ownership requires root";
     std::filesystem::create_directories(data_);
     for (const char* name : {"/000012.sst", "/LOCK"})
       std::ofstream(data_ + name) << "rows", give(data_ + name, kNobody, 0600);

@@ -342,7 +342,7 @@ class SmallDisk : public testing::Test {
  protected:
   void SetUp() override {
     if (mount("tmpfs", folder_.path().c_str(), "tmpfs", 0, "size=600m,nr_inodes=40") != 0)
-      GTEST_SKIP() << "left out: mounting a small disk needs root";
+      GTEST_SKIP() << "mounting a small disk requires root";
     mounted_ = true;
   }
   void TearDown() override {

@@ -293,14 +293,14 @@ bool takes_every_workload() { return std::getenv("HANSE_EVERY_WORKLOAD") != null
 
 TEST_P(Crash, NorWithAes) {
   if (!takes_every_workload() && GetParam() != logs_that_follow_one_another)
-    GTEST_SKIP() << "too slow for every run: ./dev accept encryption runs this workload";
+    GTEST_SKIP() << "too slow to run by default; ./dev accept encryption runs this workload";
   cipher_ = encryption::Cipher::aes;
   run_all(6);
 }
 
 TEST_P(Crash, NorWithSm4) {
   if (!takes_every_workload() && GetParam() != consensus_log_only)
-    GTEST_SKIP() << "too slow for every run: ./dev accept encryption runs this workload";
+    GTEST_SKIP() << "too slow to run by default; ./dev accept encryption runs this workload";
   cipher_ = encryption::Cipher::sm4;
   run_all(6);
 }

@@ -115,7 +115,7 @@ Result<Hash> trie_root_at(const LedgerView& view, BlockNumber number) {
   const auto saved = TRY(saved_in(view));
   if (!saved && view.config().features.has(Feature::state_trie))
     return fail(Code::not_supported,
-                "this group's state trie is built with its next block; send any transaction to produce one");
+                "this group's state trie will be built in the next block; send any transaction to produce one");
   if (!saved)
     return fail(
         Code::not_supported,

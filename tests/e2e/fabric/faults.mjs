@@ -153,7 +153,7 @@ async function onTheDisk(run) {
   chain.start();
   await chain.jsonLater('channel', 'join', join(chain.dir, 'mychannel.block'), '--dir', node);
   // Which package it approved was private to the organisation, and so to this peer.
-  await reports("chaincode probe: the organisation's approval is missing", `at least 1 private values are missing from collection ${kOwn} of probe`);
+  await reports("chaincode probe: the organisation's approval is missing", `at least 1 private value(s) missing from collection ${kOwn} of probe`);
   const definition = { name: 'probe', version: '1', sequence: 1, ...kDefinition };
   await until('it has caught up, and approves again', kWithinMs, () => approve(network, own, definition, network.probe.package.id));
   await run.agree();

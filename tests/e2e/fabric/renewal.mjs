@@ -54,7 +54,7 @@ export const run = () => acceptChannel('fabric, renewal', { nodes: 4 }, async (c
   await page('/problems', /cannot join a channel/);
   rmSync(join(node, 'fabric/join/text.refused'));
   const joins = file => chain.run('channel', 'join', file, '--dir', node), latest = join(chain.dir, 'latest.block');
-  assert.match(joins(descriptor.block), /its orderer joins only with a configuration block that names its key/);
+  assert.match(joins(descriptor.block), /to join its orderer, use a config block that lists it as a consenter/);
   const network = new Network(descriptor);
   try {
     const { block } = await network.orderers[0].deliver(network.seek({ start: 'newest', stop: 'newest' })).first();

@@ -147,7 +147,7 @@ void GrpcConnection::flush() {
   for (const GrpcStreamPtr& stream : std::exchange(drained_, {}))
     if (stream->is_open() && stream->on_drained) stream->on_drained();
   if (sending_.empty()) {
-    if (nghttp2_session_want_read(session_) == 0) close("the connection has ended");
+    if (nghttp2_session_want_read(session_) == 0) close("the connection is closed");
     return;
   }
   is_writing_ = true;

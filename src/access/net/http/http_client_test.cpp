@@ -43,7 +43,7 @@ TEST(HttpClient, ResolvesNames) {
 TEST(HttpClient, ReachesAServerByItsIpv6Address) {
   IoPool io(1);
   auto server = HttpServer::start(io, {.host = "::1"}, kEcho);
-  if (!server) GTEST_SKIP() << "left out: this machine has no IPv6: " << server.error().text;
+  if (!server) GTEST_SKIP() << "this machine does not support IPv6: " << server.error().text;
   HttpClient client(io, {.host = "::1", .port = (*server)->port()});
   EXPECT_TRUE(client.post_and_wait("/", "x"));
 }

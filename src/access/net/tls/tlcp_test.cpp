@@ -95,7 +95,7 @@ TEST_F(Tlcp, AHelloMayComeByteByByte) {
 
 TEST_F(Tlcp, APortRefusesWhatItsProtocolsLack) {
   const auto [at_client, at_server] = Pair(context("a", {"tls"}), context("b", {"tlcp"})).handshake();
-  EXPECT_EQ(problem_of(at_server), "the peer uses tls, which `protocols` does not allow on this port");
+  EXPECT_EQ(problem_of(at_server), "the peer uses tls, which is not listed in `protocols` for this port");
   EXPECT_TRUE(problem_of(at_client).starts_with("the peer rejected the TLS protocol")) << problem_of(at_client);
   EXPECT_FALSE(Pair(context("a", {"tls"}), context("b", {"tlcp", "tls-sm"})).handshake().second);
   EXPECT_FALSE(Pair(context("a", {"ECC_SM4_CBC_SM3"}), context("b", {"ECDHE_SM4_GCM_SM3"})).handshake().second);

@@ -216,7 +216,7 @@ Result<void> TlsEngine::begin_by_hello() {
   pipe_.in = {};
   pipe_.out = refusal_of(*protocol);
   return fail(Code::bad_certificate, "the peer uses {}, {}", name_of(*protocol),
-              origin_->own_->shown_in(*protocol) ? "which `protocols` does not allow on this port"
+              origin_->own_->shown_in(*protocol) ? "which is not listed in `protocols` for this port"
                                                  : "for which this port has no certificate");
 }
 

@@ -23,7 +23,7 @@ struct Search {
 
 void try_next(const std::shared_ptr<Search>& search) {  // The pending call also owns the search.
   if (search->slots.empty())
-    return search->reply(refuse(kServerError, "cannot find the storage slot in which the token keeps this value"));
+    return search->reply(refuse(kServerError, "cannot find the token's storage slot for this value"));
   const Hash slot = search->slots.back();
   search->slots.pop_back();
   port::CallContract call = search->getter;

@@ -31,7 +31,7 @@ Result<std::string> run_transaction(const TraceJob& job, const state::StateReade
                                     tracing::TraceBudget& budget) {
   const std::size_t index = *job.index;
   if (index >= job.ran.size())
-    return fail(Code::not_found, "transaction index out of range: the block has {} transactions", job.ran.size());
+    return fail(Code::not_found, "transaction index out of range: the block has {} transaction(s)", job.ran.size());
   JsonWriter json;
   tracing::RunPlace place{
       .block = job.block, .transaction = job.ran[index].hash, .number = job.context.head.number, .index = index};

@@ -214,8 +214,7 @@ Result<Invitation> invite(const std::string& folder, const std::vector<std::stri
         if (!address.empty() && std::ranges::count(chain.peers, address) == 0) chain.peers.push_back(address);
   }
   if (chain.peers.empty())
-    return fail(Code::bad_config,
-                "{} has no address at which other organisations can reach a node; add one to [p2p] peers",
+    return fail(Code::bad_config, "{} lists no node address that other organisations can reach; add one to [p2p] peers",
                 config_file(nodes.front()));
   chain.revocation_lists = TRY(collect_revocation_lists(nodes, chain.authorities));
   return chain;

@@ -30,7 +30,8 @@ Result<void> check_own_nodes(const std::vector<LocalNode>& nodes, const Invitati
       const auto genesis =
           std::ranges::find(chain.groups, group.id, [](const Genesis& one) { return one.config.group_id; });
       if (genesis == chain.groups.end() || !is_member(genesis->config, key.public_key))
-        return fail(Code::bad_config, "the request of {} is missing, so the node would not be a member of group {}",
+        return fail(Code::bad_config,
+                    "the request file for {} is missing, so the node would not be a member of group {}",
                     node.config.name, group.id);
     }
   return {};

@@ -252,9 +252,10 @@ Result<void> set_group_status(LocalNode& node, const GroupFolder& group, GroupSt
 Result<void> check_follows_folder(const LocalNode& node) {
   struct stat folder{};
   if (::stat(node.folder.c_str(), &folder) == 0 && folder.st_uid != ::geteuid())
-    return fail(Code::refused,
-                "{} belongs to another user, who could not read the new files; run the command with sudo -u '#{}'",
-                node.folder, folder.st_uid);
+    return fail(
+        Code::refused,
+        "{} belongs to another user, who would be unable to read the new files; run the command with sudo -u '#{}'",
+        node.folder, folder.st_uid);
   if (node.config.failover.port) return {};  // check_pairs_stopped() covers it
   poll_until(kServiceFollowsWithin, [&] { return !running_process(node.folder) || is_serving(node.folder); });
   if (!running_process(node.folder) || node::read_groups_report(node.folder)) return {};

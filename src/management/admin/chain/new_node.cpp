@@ -129,7 +129,7 @@ Result<void> write_all(FolderWriter& writer, const std::string& chain_folder, co
 Result<std::string> next_node_folder(const std::string& chain_folder) {
   const auto folders = TRY(chain_nodes(chain_folder));
   if (folders.size() >= kNodeCountMax)
-    return fail(Code::bad_config, "{} already has {} nodes and cannot hold more", chain_folder, folders.size());
+    return fail(Code::bad_config, "{} already has the maximum of {} nodes", chain_folder, folders.size());
   return (fs::path(folders.front()).parent_path() / node_name(index_of(folders.back()) + 1)).string();
 }
 

@@ -213,7 +213,7 @@ Result<Bytes> encode_array(const AbiType& type, std::string_view text) {
     return fail(Code::bad_request, "invalid array \"{}\": expected [a,b,c]", text);
   const auto values = elements_of(text);
   if (!type.open && values.size() != type.size)
-    return fail(Code::bad_request, "\"{}\": expected {} elements, got {}", text, type.size, values.size());
+    return fail(Code::bad_request, "\"{}\": expected {} element(s), got {}", text, type.size, values.size());
   Bytes out;
   if (type.open) append_word(out, U256(values.size()));
   const auto elements =
@@ -227,7 +227,7 @@ Result<Bytes> encode_tuple(const AbiType& type, std::string_view text) {
     return fail(Code::bad_request, "invalid tuple \"{}\": expected (a,b,c)", text);
   const auto values = elements_of(text);
   if (values.size() != type.size)
-    return fail(Code::bad_request, "\"{}\": expected {} members, got {}", text, type.size, values.size());
+    return fail(Code::bad_request, "\"{}\": expected {} member(s), got {}", text, type.size, values.size());
   return encode_sequence(pointers_to(type.element), {values.begin(), values.end()});
 }
 
@@ -323,7 +323,7 @@ Result<Address> parse_address(std::string_view text) {
 
 Result<Bytes> encode_values(const std::vector<AbiType>& types, const std::vector<std::string>& values) {
   if (types.size() != values.size())
-    return fail(Code::bad_request, "expected {} values, got {}", types.size(), values.size());
+    return fail(Code::bad_request, "expected {} value(s), got {}", types.size(), values.size());
   return encode_sequence(pointers_to(types), {values.begin(), values.end()});
 }
 

@@ -153,10 +153,9 @@ std::string fix_of_missing_store(const std::string& data, const node::NodeConfig
     return "put the directory back; do not restore a backup while the other member of the pair has the ledger (see "
            "docs/operate/high-availability.md)";
   return fmt::format(
-      "put the directory back, or restore a backup. Warning: giving up the data is safe only if a quorum of other "
+      "put the directory back, or restore a backup. Warning: discarding the data is safe only if a quorum of other "
       "sealers is running with intact data; otherwise the group stalls and blocks may be lost (see `hanse recover`). "
-      "To download the ledger from peers: mv "
-      "{0}.initialised {0}.lost",
+      "To download the ledger from peers: mv {0}.initialised {0}.lost",
       data);
 }
 

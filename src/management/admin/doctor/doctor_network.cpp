@@ -115,10 +115,9 @@ void look_at_ports(const Patient& node, Findings& out) {
       out.push_back({true, "port", fmt::format("the node is running but does not respond at {}: {}", at, problem),
                      "check the node's log, then restart the node", runbook_for("health")});
     else
-      out.push_back(
-          {true, "port", fmt::format("cannot listen on {}: {}", at, problem),
-           fmt::format("stop the process that uses the port (ss -ltnp 'sport = :{}') or change the port in {}",
-                       port.number, i < of_config ? "config.ini" : "fabric.ini")});
+      out.push_back({true, "port", fmt::format("cannot listen on {}: {}", at, problem),
+                     fmt::format("stop the process using the port (ss -ltnp 'sport = :{}') or change the port in {}",
+                                 port.number, i < of_config ? "config.ini" : "fabric.ini")});
   }
   if (node.pid) ask_health(node.config, out);
 }

@@ -46,7 +46,7 @@ Findings findings_in_site(const ProcessHealth& health, const Examined& owner) {
     if (const auto free = net::check_port_is_free(port.host, port.number); !free)
       out.push_back(
           {true, "port", fmt::format("{}: {}", port.key, free.error().text),
-           fmt::format("stop the process that uses the port (ss -ltnp 'sport = :{}') or change the port in config.ini",
+           fmt::format("stop the process using the port (ss -ltnp 'sport = :{}') or change the port in config.ini",
                        port.number)});
   return out;
 }

@@ -142,7 +142,7 @@ TEST(Doctor, AKeyThatOthersMayRead) {
 }
 
 TEST(Doctor, AFileThatTheOwnerOfTheNodesFolderMayNotRead) {
-  if (::geteuid() != 0) GTEST_SKIP() << "left out: giving files to another user needs root";
+  if (::geteuid() != 0) GTEST_SKIP() << "changing file ownership requires root";
   constexpr uid_t kNobody = 65'534;
   const Chain chain;
   fs::permissions(chain.temporary.path(), fs::perms(0711));
@@ -155,7 +155,7 @@ TEST(Doctor, AFileThatTheOwnerOfTheNodesFolderMayNotRead) {
     const std::string path = chain.folder(0) + file;
     ASSERT_EQ(::chown(path.c_str(), 0, 0), 0);
     fs::permissions(path, fs::perms(0600));
-    EXPECT_TRUE(has(found(), path + " belongs to root and has mode 600, so user nobody, who runs the node"));
+    EXPECT_TRUE(has(found(), path + " belongs to root and has mode 600, so user nobody, which runs the node"));
     EXPECT_TRUE(has(found(), "'chown -R nobody " + chain.folder(0) + "'"));
     ASSERT_EQ(::chown(path.c_str(), kNobody, kNobody), 0);
   }

@@ -98,7 +98,7 @@ std::string words_of(const precompiled::CommitteeProposal& proposal) {
 
 std::string headline_of(const precompiled::CommitteeProposal& proposal) {
   if (proposal.more.size() < kNamedMax) return words_of(proposal);
-  return fmt::format("{}; and {} more changes", words_of(proposal.change), proposal.more.size());
+  return fmt::format("{}; and {} more change(s)", words_of(proposal.change), proposal.more.size());
 }
 
 std::vector<std::string> missing_votes(const NumberedProposal& one, const Committee& committee) {

@@ -33,7 +33,7 @@ TEST(GovernanceText, StaysReadableWithFiftyGovernorsAndTwentyChanges) {
   one.proposal.change = {.type = ProposalType::setting, .name = "tx_count_limit", .value = "2000"};
   EXPECT_EQ(headline_of(one.proposal), "tx_count_limit = 2000");
   one.proposal.more.assign(19, one.proposal.change);
-  EXPECT_EQ(headline_of(one.proposal), "tx_count_limit = 2000; and 19 more changes");
+  EXPECT_EQ(headline_of(one.proposal), "tx_count_limit = 2000; and 19 more change(s)");
 }
 
 }  // namespace

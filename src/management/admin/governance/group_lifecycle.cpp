@@ -173,8 +173,9 @@ Result<GroupStatus> next_group_status(GroupVerb verb, const LocalNode& node, con
     return fail(Code::refused, "{} is the last running group on {}; use `hanse chain stop` or `hanse node remove`",
                 group.id, node.name);
   if (verb != GroupVerb::remove && node.pid != 0 && node.config.storage == node::StorageEngine::memory)
-    return fail(Code::refused, "{} stores blocks in memory and would lose those of {}; the group can only be removed",
-                node.name, group.id);
+    return fail(Code::refused,
+                "{} stores blocks in memory and would lose the ledger of {}; the group can only be removed", node.name,
+                group.id);
   return verb == GroupVerb::remove || is_removed ? GroupStatus::removed : GroupStatus::stopped;
 }
 

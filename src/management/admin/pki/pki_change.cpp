@@ -54,8 +54,8 @@ void note_unchanged_siblings(const fs::path& folder, const Nodes& nodes, Certifi
   for (const std::string& sibling : chain_nodes(folder.parent_path()).value_or(std::vector<std::string>()))
     if (!includes_node(nodes, sibling)) names.push_back(folder_name(sibling));
   if (!names.empty())
-    report.next.push_back(fmt::format("{} did not get this change: run the command for {}", fmt::join(names, ", "),
-                                      folder.parent_path().string()));
+    report.next.push_back(fmt::format("this change was not applied to {}: run the command for {}",
+                                      fmt::join(names, ", "), folder.parent_path().string()));
 }
 
 std::vector<std::string> encode_resume_state(const fs::path& base, const Nodes& nodes,

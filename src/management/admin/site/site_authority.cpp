@@ -87,7 +87,7 @@ Result<void> SiteAuthority::renew(const LocalProcess& process, std::int64_t days
   const auto certificate = TRY(issue(process, key, days, change));
   change.files.write(link.cert_file, certificate, kPublicMode);
   change.reloads.push_back(process);
-  change.report.done.push_back(fmt::format("{} is valid for {} days", link.cert_file, days));
+  change.report.done.push_back(fmt::format("{} is valid for {} day(s)", link.cert_file, days));
   return {};
 }
 

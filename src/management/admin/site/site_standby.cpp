@@ -206,8 +206,7 @@ Result<void> copy_files_to_standby(const node::NodeConfig& home, CertificateRepo
 Result<void> take_out_standby(const LocalNode& home, SiteChange& change) {
   const ProcessHealth health = health_of({home}).front();
   if (home.pid == 0 && has_remote_member(home.config))
-    return fail(Code::refused,
-                "{} must be running as the primary to confirm that its standby on another machine is stopped",
+    return fail(Code::refused, "{} must be running as the primary to confirm that its remote standby is stopped",
                 home.name);
   TRY(check_could_start(home));
   TRY(check_may_remove_standby(home));

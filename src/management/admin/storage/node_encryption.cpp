@@ -41,9 +41,10 @@ class KeysLock {
     if (lock->descriptor_ < 0 || ::fstat(lock->descriptor_, &found) != 0)
       return fail(Code::io, "cannot open {}: {}", folder, std::strerror(errno));
     if (::geteuid() == 0 && found.st_uid != 0)
-      return fail(Code::refused,
-                  "the node could not read files that root writes to {}; run: sudo -u '#{}' hanse encryption …", folder,
-                  found.st_uid);
+      return fail(
+          Code::refused,
+          "the node would be unable to read files that root writes to {}; run: sudo -u '#{}' hanse encryption …",
+          folder, found.st_uid);
     if (::flock(lock->descriptor_, LOCK_EX | LOCK_NB) != 0)
       return fail(Code::in_use, "another command is changing {}; wait for it to finish", folder);
     return lock;

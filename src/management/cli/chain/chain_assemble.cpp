@@ -29,9 +29,10 @@ std::string groups_text(const Invitation& chain) {
 
 Result<Answer> chain_assemble(const AssembleRequest& options) {
   const auto [assembly, report] = TRY(assemble_chain(options));
-  Answer answer{fmt::format("{}: chain {} with {} nodes\n", options.folder,
-                            assembly.chain.groups.front().config.chain_id, assembly.nodes.size()),
-                {}};
+  Answer answer{
+      fmt::format("{}: chain {} with {} node{}\n", options.folder, assembly.chain.groups.front().config.chain_id,
+                  assembly.nodes.size(), assembly.nodes.size() == 1 ? "" : "s"),
+      {}};
   JsonWriter json;
   json.begin_object();
   write_groups(json, assembly.chain);
@@ -93,7 +94,7 @@ void add_chain_assemble(Commands& commands, Command& chain) {
       "create a multi-organisation chain from all node requests; every organisation runs this with the same options",
       "hanse chain assemble /tmp/bank-a /tmp/bank-a/*.request", [options](Format) { return chain_assemble(*options); });
   app.add_option("DIR", options->folder, "your organisation's directory")->required();
-  app.add_option("REQUESTS", options->requests, "request files of all nodes, including yours, in any order")
+  app.add_option("REQUESTS", options->requests, "request files for all nodes, including yours, in any order")
       ->required();
   add_genesis_options(app, options->plan, options->open);
   app.add_flag("--force", options->force, kForceHelp);

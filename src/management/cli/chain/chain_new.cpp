@@ -40,7 +40,8 @@ std::string as_json(const Options& options, const ChainPlan& plan) {
 }
 
 std::string as_text(const Options& options, const ChainPlan& plan) {
-  std::string text = fmt::format("{}: chain {} with {} nodes\n", options.folder, plan.chain_id, plan.node_count);
+  std::string text = fmt::format("{}: chain {} with {} node{}\n", options.folder, plan.chain_id, plan.node_count,
+                                 plan.node_count == 1 ? "" : "s");
   for (const GroupPlan& group : plan.groups)
     text += fmt::format("  group {}, suite {}, {} rules, consensus {}\n", group.id,
                         group.suite == Suite::sm ? "sm" : "standard", rules_of(plan), name_of(plan.consensus.kind));

@@ -45,17 +45,17 @@ void add_genesis_options(Command& app, ChainPlan& plan, bool& open) {
       ->default_str("trie");
   app.add_option_function(
          "--execution", [&plan](const std::string& name) { plan.has_execution_v2 = name == "v2"; },
-         "execution rules; use v1 if a member's release lacks this option (v1 is the default with --state-root "
-         "write-set)")
+         "execution rules; use v1 if any member runs an older release without this option (v1 is the default with "
+         "--state-root write-set)")
       ->one_of_ignoring_case({"v1", "v2"})
       ->default_str("v2");
   app.add_option("--web3-chain-id", plan.web3_chain_id,
-                 "Ethereum chain ID (EIP-155) of the first group; each further group adds 1")
+                 "Ethereum chain ID (EIP-155) of the first group; incremented for each additional group")
       ->capture_default_str();
   app.add_flag("--native", plan.native_rules, kNativeHelp);
   app.add_flag("--fund-test-accounts", plan.fund_test_accounts,
                "fund each account of the public test mnemonic with 10,000 coins; implies --open");
-  app.add_flag("--open", open, "create no committee, so any account can change members and settings");
+  app.add_flag("--open", open, "do not create a committee, so that any account can change members and settings");
   app.add_option("--empty-blocks", plan.empty_blocks,
                  "number of empty blocks to produce, one per second, after a block with transactions; for tools that "
                  "wait for confirmations")
@@ -65,7 +65,7 @@ void add_genesis_options(Command& app, ChainPlan& plan, bool& open) {
 
 void add_port_options(Command& app, ChainPlan& plan) {
   const Range port(1, 65535);
-  app.add_option("--p2p-port", plan.p2p_port, "P2P port of node0; node i uses this port + i")
+  app.add_option("--p2p-port", plan.p2p_port, "base P2P port; node i listens on this port + i")
       ->check(port)
       ->capture_default_str();
   app.add_option("--rpc-port", plan.rpc_port, "FISCO BCOS JSON-RPC port")->check(port)->capture_default_str();

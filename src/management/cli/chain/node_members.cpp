@@ -61,7 +61,7 @@ void add_node_members(Commands& commands, Command& node) {
     app.add_option("DIR", options->folder, "chain directory")->required();
     app.add_option("--group", options->group, "change only this group (default: all groups)");
     app.add_option("--from", options->from,
-                   "signing account, as for `hanse contract send` (default: the governance keys in DIR, or a new "
+                   "signing account, as in `hanse contract send` (default: the governance keys in DIR, or a new "
                    "account if the group has no committee)");
     app.add_option("--accounts", options->accounts, "directory of account keys")->capture_default_str();
     return {app, std::move(options)};

@@ -116,10 +116,10 @@ void add_org(Commands& commands) {
     made.add_option("ORGANISATION", options->who, who)->required();
     return made;
   };
-  add("trust", "accept connections from another organisation's nodes; needs no restart",
-      "hanse org trust /tmp/bank-a bank-e-node0.request", "request file of one of the organisation's nodes", org_trust);
+  add("trust", "accept connections from another organisation's nodes, without a restart",
+      "hanse org trust /tmp/bank-a bank-e-node0.request", "any node request file from the organisation", org_trust);
   add("distrust", "reject another organisation's connections and close its sessions",
-      "hanse org distrust /tmp/bank-a bank-e", "organisation name, or request file of one of its nodes", org_distrust)
+      "hanse org distrust /tmp/bank-a bank-e", "organisation name, or any of its node request files", org_distrust)
       .add_flag("--force", options->force, kForceHelp);
 }
 

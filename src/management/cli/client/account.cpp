@@ -120,7 +120,7 @@ void add_account(Commands& commands) {
   import
       .add_option("FILE", options->file, "key file (PEM, PKCS#12, keystore or 64 hex digits), or - for standard input")
       ->required();
-  import.add_flag("--sm", options->sm, "treat the hex digits or keystore as an SM2 key");
+  import.add_flag("--sm", options->sm, "import as an SM2 key; needed only for raw hex keys and keystores");
   Command& out = add("export", "export an account for use in other tools", "hanse account export 0x… account.p12",
                      [options](Format) { return account_export(*options); });
   out.add_option("ACCOUNT", options->name, "account address or PEM file")->required();

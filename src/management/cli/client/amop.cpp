@@ -69,7 +69,7 @@ Result<Answer> subscribe(const TopicRequest& options, Format format) {
 void add_shared(Command& app, TopicRequest& options) {
   app.add_option("--rpc", options.url, "URL of a node's FISCO BCOS endpoint")->capture_default_str();
   app.add_option("--key", options.key,
-                 "use a private topic with this account: a stored address, a key file, or test0 to test9");
+                 "account to use for a private topic: a stored address, a key file, or test0 to test9");
   app.add_option("--owner", options.owner, "address or account that owns the private topic (default: yours)");
   app.add_option("--allow", options.allowed,
                  "address or account allowed to use your private topic; repeatable; replaces the previous list")

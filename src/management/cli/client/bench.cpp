@@ -73,7 +73,7 @@ void add_bench(Commands& commands) {
     app.add_option("--rate", options->rate, "transactions per second (default: as fast as the chain commits)")
         ->check(Range(0.1, 1e6));
     app.add_option("--pids", options->pids,
-                   "process IDs of the nodes, to report their CPU time and that of their services")
+                   "process IDs of the nodes, for reporting CPU time, including their services")
         ->delimiter(',');
     return std::pair<Command*, std::shared_ptr<LoadRequest>>(&app, options);
   };

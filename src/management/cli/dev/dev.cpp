@@ -125,7 +125,7 @@ Result<Answer> dev(DevOptions options, const DevExtension& extension, Format for
 void declare(Command& app, DevOptions& options) {
   ChainPlan& plan = options.plan;
   app.add_option("--nodes", plan.node_count,
-                 "number of nodes; more than one runs real consensus and disables the development RPC methods")
+                 "number of nodes; multiple nodes run real consensus, without the development RPC methods")
       ->check(Range(std::size_t{1}, kNodeCountMax))
       ->capture_default_str();
   app.add_flag("--native", plan.native_rules, kNativeHelp);
@@ -138,7 +138,7 @@ void declare(Command& app, DevOptions& options) {
   app.add_option("--mnemonic", options.mnemonic, "mnemonic to derive the accounts from (m/44'/60'/0'/0/i)");
   app.add_option("--gas-limit", options.gas_limit, "block gas limit (default: 1000000000)");
   app.add_option("--timestamp", options.timestamp_s,
-                 "Unix time of the first block, in seconds; the clock runs from there")
+                 "Unix time of the first block, in seconds; the clock advances from this time")
       ->check(Range(std::uint64_t{0}, kSecondsMax));
   app.add_option("--block-time", options.block_time_s,
                  "mine blocks at this interval, in seconds (default: mine each transaction immediately)")

@@ -39,7 +39,7 @@ void LiveOutput::write(std::string_view lines) {
       dropped_ += static_cast<std::size_t>(std::ranges::count(lines, '\n'));
       return;
     }
-    if (dropped_ > 0) waiting_ += fmt::format("… {} lines omitted\n", std::exchange(dropped_, 0));
+    if (dropped_ > 0) waiting_ += fmt::format("… {} line(s) omitted\n", std::exchange(dropped_, 0));
     waiting_ += lines;
   }
   changed_.notify_one();

@@ -145,20 +145,19 @@ cli::DevExtension dev_extension() {
     NetworkPlan plan{.is_development = true};
   };
   const auto wanted = std::make_shared<Wanted>();  // the parser and each step hold it
-  return {
-      [wanted](cli::Command& app) {
-        cli::Option* flag = app.add_flag(
-            "--fabric", wanted->is_wanted,
-            "also create a Fabric channel with sample chaincode; uses at least two nodes, one per organisation");
-        app.add_option(
-               "--fabric-port", wanted->plan.first_port,
-               "orderer port of node0; the peer, chaincode and osnadmin ports follow, and each further node adds 2000")
-            ->check(cli::Range(1, 65'532))
-            ->capture_default_str()
-            ->needs(flag);
-      },
-      [wanted] { return wanted->is_wanted; },
-      [wanted](const std::string& home) { return prepare_development(home, wanted->plan); }, finish_development};
+  return {[wanted](cli::Command& app) {
+            cli::Option* flag = app.add_flag(
+                "--fabric", wanted->is_wanted,
+                "also create a Fabric channel with sample chaincode; uses at least two nodes, one per organisation");
+            app.add_option("--fabric-port", wanted->plan.first_port,
+                           "orderer port of node0; the peer, chaincode and osnadmin use the next three ports, and "
+                           "nodes are 2000 apart")
+                ->check(cli::Range(1, 65'532))
+                ->capture_default_str()
+                ->needs(flag);
+          },
+          [wanted] { return wanted->is_wanted; },
+          [wanted](const std::string& home) { return prepare_development(home, wanted->plan); }, finish_development};
 }
 
 }  // namespace hanse::fabric

@@ -103,7 +103,7 @@ void add_channel_new(cli::Commands& commands, cli::Command& channel) {
       ->capture_default_str();
   app.add_option(
          "--fabric-port", options->network.first_port,
-         "orderer port of node0; the peer, chaincode and osnadmin ports follow, and each further node adds 2000")
+         "orderer port of node0; the peer, chaincode and osnadmin use the next three ports, and nodes are 2000 apart")
       ->check(cli::Range(1, 65'532))
       ->capture_default_str();
   app.add_flag("--no-join", options->does_not_join, "only write NAME.block, for osnadmin and `peer channel join`");

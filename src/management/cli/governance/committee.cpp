@@ -72,7 +72,7 @@ struct ActCommand {
 
   void add_group_option() const { app.add_option("--group", options->group, "group ID (default: the first group)"); }
   void add_sender_options() const {
-    app.add_option("--from", options->from, "sending account, as for `hanse contract send` (default: a new account)");
+    app.add_option("--from", options->from, "sending account, as in `hanse contract send` (default: a new account)");
     app.add_option("--accounts", options->accounts, "directory of account keys")->capture_default_str();
   }
   void add_new_act_options() const {
@@ -121,7 +121,7 @@ void add_committee(Commands& commands, Command& node) {
   signing.app.add_flag("--yes", signing.options->is_sure, "do not ask for confirmation");
   const ActCommand sending = add(noun, "send", "submit an act that has enough signatures",
                                  "hanse committee send /tmp/chain/node2 act.txt", committee_send, render_act);
-  sending.app.add_option("FILES", sending.options->files, "act file, or separately signed copies of it")->required();
+  sending.app.add_option("FILES", sending.options->files, "one or more signed copies of the act file")->required();
   sending.add_sender_options();
   sending.app.add_flag("--force", sending.options->force, kForceHelp);
   const ActCommand suspending =

@@ -147,7 +147,7 @@ void add_target_options(Command& app, GroupTarget& target) {
 
 void add_signer_options(Command& app, GroupTarget& target) {
   app.add_option("--from", target.from,
-                 "signing account, as for `hanse contract send` (default: the governance keys in DIR)");
+                 "signing account, as in `hanse contract send` (default: the governance keys in DIR)");
   app.add_option("--accounts", target.accounts, "directory of account keys")->capture_default_str();
 }
 
@@ -222,7 +222,7 @@ void add_group(Commands& commands) {
                      *target);
   add_group_founding(commands, group);
   add_status_verb(commands, group, GroupVerb::start, "start", "start a stopped group");
-  add_status_verb(commands, group, GroupVerb::stop, "stop", "stop a group on local nodes, which remain members");
+  add_status_verb(commands, group, GroupVerb::stop, "stop", "stop a group on local nodes without leaving it");
   add_status_verb(commands, group, GroupVerb::leave, "leave",
                   "remove local nodes from a group, then stop the group on them");
   add_status_verb(commands, group, GroupVerb::remove, "remove",

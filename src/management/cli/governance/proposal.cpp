@@ -176,7 +176,7 @@ void add_proposal(Commands& commands) {
     app.add_option("--group", options->group, "group ID (default: the first group)");
     if (!signs) return app;
     app.add_option("--from", options->from,
-                   "signing account, as for `hanse contract send` (default: the governance keys in DIR)");
+                   "signing account, as in `hanse contract send` (default: the governance keys in DIR)");
     app.add_option("--accounts", options->accounts, "directory of account keys")->capture_default_str();
     return app;
   };
@@ -184,7 +184,7 @@ void add_proposal(Commands& commands) {
                        "hanse proposal new /tmp/chain setting tx_count_limit 2000 and setting tx_gas_limit 500000000",
                        proposal_new, render_proposal, true, false);
   fresh.add_option("CHANGE", options->what, help_of_changes())->required()->one_of(names_of_changes());
-  fresh.add_option("VALUES", options->values, "arguments of CHANGE; separate further changes with `and`")
+  fresh.add_option("VALUES", options->values, "arguments for CHANGE; separate multiple changes with `and`")
       ->required()
       ->expected(1, kWordsMax);
   fresh.add_option("--blocks", options->voting_blocks, "voting period, in blocks")
@@ -201,7 +201,7 @@ void add_proposal(Commands& commands) {
       false, true);
   add("governors", "show the governors and voting thresholds", "hanse proposal governors /tmp/chain",
       find_governed_group, render_governors, false, false);
-  Command& signers = add("signers", "make your governor a multi-signature account; needs no committee vote",
+  Command& signers = add("signers", "make your governor a multi-signature account, without a committee vote",
                          "hanse proposal signers /tmp/chain/node0 0x… 0x… 0x… --needed 2", proposal_signers,
                          render_signers, true, false);
   signers.add_option("ACCOUNTS", options->values, "signer addresses")

@@ -64,7 +64,7 @@ void add_certificate_trust(Commands& commands, Command& certificate) {
       ->required();
   Command& replaced = add("new-authority", "start a CA rotation by creating a new CA alongside the current one",
                           "hanse certificate new-authority ./mychain", rotate_authority);
-  replaced.add_flag("--sm", options->sm, "also issue TLCP certificates; implied if the current CA does");
+  replaced.add_flag("--sm", options->sm, "also issue TLCP certificates (default if the current CA issues them)");
   add_authority_options(replaced, options->authority);
 }
 
@@ -98,7 +98,7 @@ void add_certificate(Commands& commands) {
                         "hanse certificate issue ./mychain node7.csr node7.crt", issue_node_certificate);
   issued.add_option("REQUEST", options->file, "file from `hanse certificate request`")->required();
   issued.add_option("FILE", options->output_file, "certificate file to create")->required();
-  issued.add_flag("--force", options->force, "certify the key even if it belongs to a revoked certificate");
+  issued.add_flag("--force", options->force, "issue the certificate even if the key has been revoked");
   add_authority_options(issued, options->authority);
   Command& installed = add("install", "install an issued certificate or revocation lists",
                            "hanse certificate install ./node0 node0.crt", install_certificate_file);
@@ -134,7 +134,7 @@ void add_client(Commands& commands) {
   issued.add_option("REQUEST", options->file, "file from `hanse client request`")->required();
   issued.add_option("FOLDER", options->to, "output directory for ca.crt and sdk.crt")->required();
   issued.add_option("--name", options->name, "override the name in the request");
-  issued.add_flag("--force", options->force, "certify the key even if it belongs to a revoked certificate");
+  issued.add_flag("--force", options->force, "issue the certificate even if the key has been revoked");
   add_authority_options(issued, options->authority);
 }
 

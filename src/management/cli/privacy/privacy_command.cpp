@@ -74,7 +74,7 @@ void add_group_signature_verbs(Scheme scheme) {
                        &verb("open", "reveal the signer's certificate using the manager key", "jury signature approved",
                              group_signature_open)}) {
     app->add_option("FILE", options.file, "signature file, or - for standard input")->required();
-    app->add_option(kMessage, options.message, "message that the signature covers")->required();
+    app->add_option(kMessage, options.message, "message that was signed")->required();
   }
 }
 
@@ -91,7 +91,7 @@ void add_ring_verbs(Scheme scheme) {
                                 "signature approved --ring ring", ring_verify);
   verify.add_option("FILE", options.file, "signature file, or - for standard input")->required();
   for (Command* app : {&sign, &verify}) {
-    app->add_option(kMessage, options.message, "message that the signature covers")->required();
+    app->add_option(kMessage, options.message, "message that was signed")->required();
     app->add_option("--ring", options.ring_file, "file with the members' public keys, one per line")->required();
   }
   for (Command* app : {&make, &sign, &verify})
@@ -103,7 +103,7 @@ void add_zkp_verbs(Scheme scheme) {
   PrivacyOptions& options = *scheme.options;
   Command& commit =
       scheme.verb("commit", "commit to a value and save the secret opening", "bid.opening bid.txt", zkp_commit);
-  commit.add_option("OPENING", options.file, "file to create for the secret opening")->required();
+  commit.add_option("OPENING", options.file, "output file for the secret opening")->required();
   commit.add_option("FILE", options.value_file, kValueHelp);
   Command& prove = scheme.verb("prove", "create a proof and print it as contract arguments, one per line",
                                "sum a.opening b.opening total.opening > proof", zkp_prove);
@@ -116,8 +116,9 @@ void add_zkp_verbs(Scheme scheme) {
       ->required();
   verify.add_option("FILE", options.file, "proof file, or - for standard input")->required();
   for (Command* app : {&commit, &prove, &verify})
-    app->add_option("--base", options.bases,
-                    "base point in hex; repeat in the contract's order (default: WeDPR's bases)")
+    app->add_option(
+           "--base", options.bases,
+           "base point in hex; repeat for each base, in the order the contract expects (default: WeDPR's bases)")
         ->allow_extra_args(false);
 }
 
@@ -130,7 +131,7 @@ void add_vrf_verbs(Scheme scheme) {
   prove.add_option(kMessage, options.message, "VRF input")->required();
   prove.add_option("--key", options.key_file, "private key file")->required();
   Command& verify =
-      scheme.verb("verify", "verify a proof and print its random value", "round-7 0xc4b7… 0x3c0b…", vrf_verify);
+      scheme.verb("verify", "verify a proof and print the VRF output", "round-7 0xc4b7… 0x3c0b…", vrf_verify);
   verify.add_option(kMessage, options.message, "VRF input")->required();
   verify.add_option("PUBLIC_KEY", options.public_key, "public key in hex")->required();
   verify.add_option("PROOF", options.proof, "proof in hex")->required();

@@ -23,7 +23,7 @@ void add_console(Commands& commands) {
                               "  hanse console /tmp/chain/node0 alerts",
                               [options](Format) { return console_command(*options); });
   app.add_option("DIR", options->folder, "node directory")->required();
-  app.add_option("METHOD", options->method, "method under /api/v1, as listed in openapi.json")->required();
+  app.add_option("METHOD", options->method, "API method under /api/v1, as listed in openapi.json")->required();
   app.add_option(kVerbatim, options->arguments,
                  "parameters as NAME=VALUE; NAME=@FILE reads a file, password=- prompts, and @@ escapes @");
 }

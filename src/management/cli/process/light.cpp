@@ -37,7 +37,7 @@ void add_light(Commands& commands) {
       ->delimiter(',');
   run.add_option("--allowed-hosts", options->hosts, "host names that clients may use besides localhost; * allows all")
       ->delimiter(',');
-  run.add_option("--dir", config.folder, "directory that caches membership changes across restarts");
+  run.add_option("--dir", config.folder, "directory for caching membership changes across restarts");
 }
 
 }  // namespace hanse::cli

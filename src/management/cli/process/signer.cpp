@@ -33,7 +33,7 @@ Result<Answer> signer_run(const SignerOptions& options, Format format) {
 }  // namespace
 
 void add_signer(Commands& commands) {
-  Command& noun = commands.noun("signer", "run a signing service that keeps keys away from nodes and applications");
+  Command& noun = commands.noun("signer", "run a signing service that keeps keys separate from nodes and applications");
   const auto options = std::make_shared<SignerOptions>();
   Command& adding = commands.add(noun, "add-key", "add a key, encrypted with the signer's password",
                                  "hanse signer add-key /tmp/signer --from governor.pem",

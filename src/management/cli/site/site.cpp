@@ -75,8 +75,9 @@ void add_site_changes(Commands& commands, Command& noun, const std::shared_ptr<S
   split.add_option("NODE", options->folder, "node directory")->required();
   add_site_options(split, options->plan);
 
-  Command& merge = add("merge", "convert a Pro site to an Air node, keeping the ports of its first services",
-                       "hanse site merge /tmp/chain/node0", SiteVerb::merge);
+  Command& merge =
+      add("merge", "convert a Pro site to an Air node, reusing the ports of its first RPC service and gateway",
+          "hanse site merge /tmp/chain/node0", SiteVerb::merge);
   merge.add_option("NODE", options->folder, "node directory")->required();
 
   Command& more =

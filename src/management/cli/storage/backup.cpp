@@ -77,7 +77,7 @@ void add_backup(Commands& commands) {
       "--votes", options->restore.votes,
       "resume voting from the newest backup; use only when restoring every member of the group or channel");
   restored.add_flag("--skip-absent", options->restore.skips_absent,
-                    "do not wait for sealers that will never return; blocks that only they have are lost");
+                    "do not wait for permanently lost sealers; blocks stored only on them are lost");
 }
 
 }  // namespace hanse::cli

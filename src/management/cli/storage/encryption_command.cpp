@@ -116,7 +116,7 @@ void add_encryption(Commands& commands) {
   rotate.add_option("DIR", options->folder, kFolderHelp)->required();
   add_encryption_options(rotate, "", options->plan);
   rotate.add_flag("--no-wait", options->no_wait,
-                  "let a running node rotate in the background; follow it with `hanse encryption status`");
+                  "do not wait for a running node to finish; check progress with `hanse encryption status`");
 
   Command& status =
       commands.add(noun, "status", "show what is encrypted, with which key, and whether the key is available",

@@ -47,11 +47,13 @@ std::optional<ExpiryProblem> expiry_problem(const Certificate& certificate, Time
         fmt::format("to keep using this node, run `hanse certificate renew {} --new-key`", certificate.folder)};
   if (now_ms < certificate.from_ms)
     return ExpiryProblem{true,
-                         fmt::format("{} is not valid yet: its validity starts in {} days by the local clock", subject,
-                                     (certificate.from_ms - now_ms) / kDayMs + 1),
+                         fmt::format("{} is not valid yet: it becomes valid in {} day(s), according to the local clock",
+                                     subject, (certificate.from_ms - now_ms) / kDayMs + 1),
                          "check the system clock; if it is correct, request a new certificate"};
   if (left >= kWarnMs) return {};
-  if (left > 0) return ExpiryProblem{false, fmt::format("{} expires in {} days", subject, left / kDayMs), fix};
+  if (left > 0)
+    return ExpiryProblem{
+        false, fmt::format("{} expires in {} day{}", subject, left / kDayMs, left / kDayMs == 1 ? "" : "s"), fix};
   const auto date = fmt::gmtime(static_cast<std::time_t>(certificate.until_ms / 1000));
   return ExpiryProblem{certificate.kind != Kind::revocation_list,
                        fmt::format("{} expired on {:%FT%TZ}: {}", subject, date, consequence), fix};

@@ -271,7 +271,7 @@ void HealthLog::update(const std::vector<Problem>& problems, TimeMs now_ms) {
     if (!seen.since) seen.since = now_ms;
     if (seen.is_logged || now_ms - *seen.since < kLastsMs) continue;
     seen.is_logged = true;
-    const std::string line = fmt::format("{}: {}. To do: {}", port::kProblemNames[kind], found->text, found->fix);
+    const std::string line = fmt::format("{}: {}. Fix: {}", port::kProblemNames[kind], found->text, found->fix);
     if (found->severity == Severity::warning) log_.warn("{}", line);
     else log_.error("{}", line);
   }

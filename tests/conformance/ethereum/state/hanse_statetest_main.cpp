@@ -43,7 +43,7 @@ class Printer {
   bool end() const {
     if (form_ == Form::json) std::cout << "\n]\n" << std::flush;
     std::ostream& out = form_ == Form::json ? std::cerr : std::cout;  // so that the array stands alone
-    for (const auto& [reason, count] : left_out_) out << count << " left out: " << reason << '\n';
+    for (const auto& [reason, count] : left_out_) out << count << " skipped: " << reason << '\n';
     out << passed_ << " passed, " << failed_ << " failed" << std::endl;
     return failed_ == 0;
   }
