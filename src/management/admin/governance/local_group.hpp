@@ -6,6 +6,7 @@
 #include <memory>
 
 #include "management/admin/client/node_client.hpp"
+#include "management/admin/governance/governance.hpp"
 
 namespace hanse::admin {
 
