@@ -71,6 +71,8 @@ async function cycle() {
   client.running.catch(() => {});   // end() tells
   await eventually('load on group0', () => client.told.length > 20);
   const before = resources(0), lost = String(await chain.all(peersLost)), pids = String(await chain.all(i => pidIn(folder(i))));
+  const budgetIn = metrics => /^hanse_memory_budget_bytes (.+)$/m.exec(metrics)[1];
+  const budget = budgetIn(await page(0, '/metrics'));
   let foundingMs = 0;
   for (const [n, id] of ids.entries()) {
     const suite = n % 2 ? ['--sm'] : [], { sealers, governors } = await group('key', folder(3), ...suite), began = now();
@@ -103,7 +105,7 @@ async function cycle() {
   const metrics = await page(0, '/metrics'), after = resources(0);
   console.log(`${ids.length} groups, the slowest founded in ${Math.round(foundingMs)} ms; ${client.told.length} transfers of group0, the slowest in ${Math.round(client.longest)} ms`);
   console.table({ before, most, after });
-  assert(!/group="g\d/.test(metrics) && metrics.includes(`hanse_memory_budget_bytes ${384 << 20}`), 'the metrics show a removed group');
+  assert(!/group="g\d/.test(metrics) && budgetIn(metrics) === budget, 'the metrics show a removed group');
   assert(after.threads === before.threads && most.files > 0 && after.files === 0, 'threads or files stay');
   const group0Mib = [...metrics.matchAll(/^hanse_memory_bytes\{.*\} (.*)$/gm)].reduce((sum, line) => sum + line[1] / 2 ** 20, 0);
   assert(after.mib - before.mib - group0Mib < (most.mib - before.mib) / 2, `memory stays, beside ${group0Mib} MiB of group0`);

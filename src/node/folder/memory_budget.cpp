@@ -10,7 +10,8 @@ namespace hanse::node {
 namespace {
 
 constexpr std::size_t kMiB = 1u << 20;
-constexpr std::size_t kDefaultMb = 384;
+constexpr std::size_t kDefaultMbMin = 384, kDefaultMbMax = 16 * 1024;
+constexpr std::size_t kEvenPartMax = 66 * kMiB;
 constexpr std::size_t kRestOfProcess = 80 * kMiB;
 constexpr std::size_t kRestOfGroup = 16 * kMiB;
 constexpr std::size_t kCodePart = 16;                // one in so many
@@ -21,11 +22,14 @@ constexpr std::size_t kFromPeers = 2;                // peers may bring that man
 constexpr std::size_t kRounding = 2 * kMiB;          // budgets are whole MiB
 
 MemoryShare share_of(std::size_t bytes) {
-  const std::size_t part = bytes / 4;
-  return {.store = {.cache_bytes = part, .write_buffer_bytes = part},
-          .pool = part,
+  const std::size_t quarter = bytes / 4;
+  const std::size_t part = std::min(quarter, kEvenPartMax);
+  const std::size_t excess = quarter - part;
+  return {.store = {.cache_bytes = part + excess / 4, .write_buffer_bytes = part + excess / 4},
+          .pool = quarter,
           .spare_bodies = part - part / 4,
-          .latest_rows = part / 4};
+          .latest_rows = part / 4,
+          .state = 3 * excess - excess / 4 * 2};
 }
 std::size_t bytes_of(const MemoryShare& share) { return 4 * share.pool; }
 
@@ -36,7 +40,10 @@ std::size_t memory_budget_mb_min(std::size_t group_count) {
   return (without_code * kCodePart / (kCodePart - 1) + kMiB - 1) / kMiB;
 }
 
-std::size_t memory_budget_mb_default(std::size_t group_count) { return std::max(kDefaultMb, memory_budget_mb_min(group_count)); }
+std::size_t memory_budget_mb_default(std::size_t group_count, std::size_t machine_bytes) {
+  const std::size_t for_one_group = std::clamp(machine_bytes / 8 / kMiB, kDefaultMbMin, kDefaultMbMax);
+  return for_one_group + memory_budget_mb_min(group_count) - memory_budget_mb_min(1);
+}
 
 MemoryBudget MemoryBudget::divide(std::size_t total_mb, std::size_t group_count) {
   CHECK(group_count > 0 && total_mb >= memory_budget_mb_min(group_count));

@@ -16,23 +16,30 @@
 //             clients that ask for what they just sent), and a quarter as much for accounts and slots (the next block
 //             reads many of them again). The tries of a state take two thirds of what the bodies have.
 //
+// Beyond a share of 264 MiB, bodies and recent rows gain nothing. The pool keeps its quarter of the excess, the store's
+// blocks and write buffers get a sixteenth each, and the remainder caches the state.
+//
 // Outgoing messages are bounded by [p2p] queue_bytes_max of each peer and stand outside: they are there while a line is
 // slow.
 #pragma once
 
+#include "os/memory.hpp"
 #include "scheduling/txpool/txpool.hpp"
 #include "storage/kv/kv_store.hpp"
 
 namespace hanse::node {
 
 std::size_t memory_budget_mb_min(std::size_t group_count);       // with less the largest transaction would fit no pool
-std::size_t memory_budget_mb_default(std::size_t group_count);   // 384, and more where so many groups need it
+// Returns the budget of a node that has none configured: an eighth of the machine's memory, between 384 MiB and 16 GiB,
+// plus the minimum share of each further group. Running groups can therefore keep their shares when a group is added.
+std::size_t memory_budget_mb_default(std::size_t group_count, std::size_t machine_bytes = memory_limit_bytes());
 
 struct MemoryShare {                                          // of one group, in bytes
   kv::StoreMemory store;
   std::size_t pool = 0;
   std::size_t spare_bodies = 0;
   std::size_t latest_rows = 0;
+  std::size_t state = 0;
 };
 
 struct MemoryBudget {

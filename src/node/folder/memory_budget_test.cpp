@@ -14,8 +14,8 @@ constexpr std::size_t kMiB = 1u << 20;
 std::size_t sum(const MemoryBudget& budget) {
   const MemoryShare& share = budget.of_group;
   return budget.rest + budget.code +
-         budget.group_count * (share.store.cache_bytes + share.store.write_buffer_bytes + share.pool + share.spare_bodies +
-                               share.latest_rows);
+         budget.group_count * (share.store.cache_bytes + share.store.write_buffer_bytes + share.pool +
+                               share.spare_bodies + share.latest_rows + share.state);
 }
 
 TEST(MemoryBudget, IsNeverExceededAndHardlyWastedHoweverManyGroupsShareIt) {
@@ -42,9 +42,28 @@ TEST(MemoryBudget, GivesTheSmallestShareRoomForTheLargestTransactionAndAFewBlock
 
 TEST(MemoryBudget, LeavesTheDefaultPoolAsItIs) {
   const txpool::PoolLimits limits;
-  const txpool::PoolLimits in_budget = bounded(limits, MemoryBudget::divide(memory_budget_mb_default(1), 1).of_group);
+  const txpool::PoolLimits in_budget =
+      bounded(limits, MemoryBudget::divide(memory_budget_mb_default(1, 0), 1).of_group);
   EXPECT_EQ(in_budget.count_max, limits.count_max);
   EXPECT_GE(in_budget.bytes_max, limits.count_max * 1'024);
+}
+
+TEST(MemoryBudget, DefaultsToAnEighthOfTheMachineAndGivesMostOfThatToTheState) {
+  EXPECT_EQ(memory_budget_mb_default(1, 1'024 * kMiB), 384u);
+  EXPECT_EQ(memory_budget_mb_default(1, 32'768 * kMiB), 4'096u);
+  EXPECT_EQ(memory_budget_mb_default(1, 1'048'576 * kMiB), 16'384u);
+  EXPECT_EQ(MemoryBudget::divide(384, 1).of_group.state, 0u);
+  EXPECT_GT(MemoryBudget::divide(4'096, 1).of_group.state, 2'048 * kMiB);
+}
+
+TEST(MemoryBudget, DefaultLeavesSpaceForGroupsThatStartLater) {
+  std::vector<MemoryShare> running;
+  for (std::size_t count = 1; count <= 128; ++count) {
+    const auto budget = MemoryBudget::divide(memory_budget_mb_default(count, 23'456 * kMiB), count);
+    const auto share = budget.share_beside(running);
+    ASSERT_TRUE(share) << count;
+    running.push_back(*share);
+  }
 }
 
 TEST(MemoryBudget, OnlyLowersWhatTheConfigurationAllows) {

@@ -104,7 +104,7 @@ void for_each_key(auto& config, auto&& key) {
   key("tikv", "key", config.tikv.key_file, path, "Required with `ca`. Private key for `certificate`.");
   log_keys(config.log, path, key);
 
-  key("limits", "memory_budget_mb", config.memory_budget_mb, Number{memory_budget_mb_min(1), 1u << 24, "MiB"}, "Memory budget of the process. The default and the minimum increase with the number of groups.");
+  key("limits", "memory_budget_mb", config.memory_budget_mb, Number{memory_budget_mb_min(1), 1u << 24, "MiB"}, "Memory budget of the process. If unset, it is an eighth of the machine's or cgroup's memory, between 384 MiB and 16 GiB. That default and the minimum increase with the number of groups.");
   key("limits", "pool_count_max", limits.pool.count_max, Number{1, 10'000'000, "transactions"}, "Maximum number of transactions in each group's pool. The memory budget may lower this limit.");
   key("limits", "pool_bytes_max", limits.pool.bytes_max, Number{kMiB, 64 * kGiB, "bytes"}, "Maximum size of each group's transaction pool. The memory budget may lower this limit.");
   key("limits", "view_timeout_ms", limits.view_timeout_ms, Number{50, static_cast<std::uint64_t>(limits.view_timeout_ms_max), "ms"}, "How long to wait for a leader that makes no progress before replacing it.");
@@ -149,7 +149,6 @@ Result<NodeConfig> read_config(ConfigFile& file, const std::string& folder) {
     group.status = TRY(read_status(group));
   }
   const std::size_t count = kept_group_count(config);
-  config.memory_budget_mb = memory_budget_mb_default(count);
   for_each_key(config, reader);
   reader.refuse_unknown_keys();
   if (config.groups.empty())
@@ -164,7 +163,7 @@ Result<NodeConfig> read_config(ConfigFile& file, const std::string& folder) {
     reader.refuse("console", "enabled", "requires [rpc] console_port");
   if (config.console.cert_file.empty() != config.console.key_file.empty())
     reader.refuse("console", config.console.key_file.empty() ? "key" : "certificate", "is missing");
-  if (const std::size_t mb = *config.memory_budget_mb, min = memory_budget_mb_min(count); mb < min)
+  if (const std::size_t min = memory_budget_mb_min(count), mb = config.memory_budget_mb.value_or(min); mb < min)
     reader.refuse("limits", "memory_budget_mb",
                   fmt::format("= {} is too small: {} group(s) need at least {}", mb, count, min));
   if (reader.error) return std::unexpected(*reader.error);
@@ -193,7 +192,6 @@ Result<NodeConfig> load_node_config(const std::string& folder) {
 }
 
 std::string to_text(NodeConfig config) {
-  if (!config.memory_budget_mb) config.memory_budget_mb = memory_budget_mb_default(config.groups.size());
   const Path path{config.folder};
   std::string text = "[groups]\n";
   for (const GroupFolder& group : config.groups)
@@ -227,7 +225,6 @@ rpc::RpcConfig served_rpc(const NodeConfig& config) {
 
 std::string config_page() {
   NodeConfig config;
-  config.memory_budget_mb = memory_budget_mb_default(1);
   std::string text =
       "# Configuration reference\n\nThis page lists the keys of a node's `config.ini`, a [service's "
       "`config.ini`](#service-configuration) and [`encryption.ini`](#encryptionini). See [Run a "

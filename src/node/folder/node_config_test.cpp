@@ -30,7 +30,7 @@ TEST(NodeConfig, HasDefaultsForAllButGroupsAndCertificates) {
   EXPECT_EQ(config->rpc.listen_host, "127.0.0.1");
   EXPECT_FALSE(config->rpc.web3_port.has_value());
   EXPECT_EQ(config->storage, StorageEngine::rocksdb);
-  EXPECT_EQ(config->memory_budget_mb, 384u);
+  EXPECT_FALSE(config->memory_budget_mb);
 }
 
 TEST(NodeConfig, AsksForAMemoryBudgetThatItsGroupsCanLiveWith) {
@@ -38,8 +38,8 @@ TEST(NodeConfig, AsksForAMemoryBudgetThatItsGroupsCanLiveWith) {
   for (int i = 1; i < 10; ++i) text.insert(text.find("[p2p]"), fmt::format("group{} = groups/group{}\n", i, i));
   const auto by_itself = parse_node_config(text, "/n");
   ASSERT_TRUE(by_itself.has_value()) << by_itself.error().text;
-  EXPECT_EQ(by_itself->memory_budget_mb, memory_budget_mb_default(10));
-  EXPECT_GT(memory_budget_mb_default(10), 384u);
+  EXPECT_FALSE(by_itself->memory_budget_mb);
+  EXPECT_GE(memory_budget_mb_default(10, 0), memory_budget_mb_min(10));
   const auto too_little = parse_node_config(text + "[limits]\nmemory_budget_mb = 384\n", "/n");
   ASSERT_FALSE(too_little.has_value());
   EXPECT_NE(too_little.error().text.find(fmt::format("10 group(s) need at least {}", memory_budget_mb_min(10))),

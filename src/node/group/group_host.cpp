@@ -34,6 +34,22 @@ bool confirms_rest(const group::PeerMessage& message, const group::GroupStatus& 
          config.empty_blocks == 0;
 }
 
+Result<std::unique_ptr<ledger::Ledger>> open_ledger(const GroupHostConfig& config, std::unique_ptr<kv::KvStore> store,
+                                                    TimeMs now_ms) {
+  const auto checkpoint = TRY(store->get(key_of(ledger::Tag::saved_tries)));
+  const bool has_tries = checkpoint || config.genesis.config.features.has(Feature::state_trie);
+  const std::size_t for_tries = has_tries ? config.state_cache_bytes : 0;
+  auto opened = TRY(ledger::Ledger::open(std::move(store), config.genesis, config.history_blocks,
+                                         config.latest_rows_bytes_max + config.state_cache_bytes - for_tries, now_ms,
+                                         config.trie_bytes_max + for_tries));
+  constexpr BlockNumber kBlocksRedoneByStandby = 64;  // The node does not vote meanwhile.
+  if (config.has_standby) opened->save_tries_every(kBlocksRedoneByStandby);
+  // A partial checkpoint changes the format version, which describes only the local copy of a database.
+  if (config.has_standby || config.has_remote_store) opened->save_tries_atomically(config.trie_bytes_max);
+  if (checkpoint && for_tries > 0 && !config.has_remote_store) opened->preload_tries();
+  return opened;
+}
+
 }  // namespace
 
 GroupHost::Impl::Impl(GroupHostConfig given, std::unique_ptr<ledger::Ledger> opened, Runtime& runtime,
@@ -247,10 +263,7 @@ GroupHost::~GroupHost() { stop(); }
 
 Result<std::unique_ptr<GroupHost>> GroupHost::open(GroupHostConfig config, std::unique_ptr<kv::KvStore> store,
                                                    Runtime& runtime, Registry& metrics, const Log& log) {
-  auto opened = TRY(ledger::Ledger::open(std::move(store), config.genesis, config.history_blocks,
-                                         config.latest_rows_bytes_max, runtime.wall_ms(), config.trie_bytes_max));
-  constexpr BlockNumber kBlocksRedoneByStandby = 64;  // the node is silent meanwhile
-  if (config.has_standby) opened->save_tries_every(kBlocksRedoneByStandby);
+  auto opened = TRY(open_ledger(config, std::move(store), runtime.wall_ms()));
   auto impl = std::make_unique<Impl>(std::move(config), std::move(opened), runtime, metrics, log);
   impl->share_memory(impl->ledger->view()->config());
   auto restored = TRY(restore(*impl->ledger, impl->self, impl->bodies));

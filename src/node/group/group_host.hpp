@@ -38,6 +38,9 @@ struct GroupHostConfig {
   std::size_t spare_bodies_bytes_max = 128u << 20;   // of bodies that are in the ledger already
   std::size_t latest_rows_bytes_max = 16u << 20;     // of accounts and slots that were read not long ago
   std::size_t trie_bytes_max = 32u << 20;  // of the state's tries; where there are some, the spare bodies give it up
+  // Further memory for the state. It goes to the trie cache, or to `latest_rows_bytes_max` in a group without tries.
+  std::size_t state_cache_bytes = 0;
+  bool has_remote_store = false;
   bool has_standby = false;
   Executors* executors = nullptr;  // of the process, which outlive the host; null: it has none
 };

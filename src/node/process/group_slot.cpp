@@ -68,6 +68,8 @@ Result<GroupHostConfig> read_host_config(const NodeConfig& config, const GroupFo
                          .spare_bodies_bytes_max = memory.spare_bodies,
                          .latest_rows_bytes_max = memory.latest_rows,
                          .trie_bytes_max = memory.spare_bodies / 3 * 2,
+                         .state_cache_bytes = memory.state,
+                         .has_remote_store = config.storage == StorageEngine::tikv,
                          .has_standby = config.failover.port.has_value()};
 }
 

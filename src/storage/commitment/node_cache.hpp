@@ -1,10 +1,11 @@
 // SPDX-License-Identifier: Apache-2.0
 // Copyright the Hanse authors
-// A write-back cache of the decided state's trie nodes. Dirty nodes are saved periodically in one batch, so a node that
-// changes in every block is written once per save. A dirty node cannot be evicted.
+// A write-back cache of the decided state's trie nodes. Dirty nodes are saved by periodic checkpoints, so a node that
+// changes in every block is written once per checkpoint. A node cannot be evicted until it has been saved.
 //
-// The nodes that the last blocks replaced are kept for a while, for readers that are a little behind. One thread
-// changes the cache, any may read it.
+// The cache holds the newest node for each key, with the version that created it. The nodes that the last blocks
+// replaced are kept for a while, for readers that are a little behind. One thread adds diffs, saves and trims. Any
+// thread may read and preload.
 #pragma once
 
 #include <boost/unordered/unordered_flat_set.hpp>
@@ -19,12 +20,15 @@ namespace hanse::commitment {
 
 class NodeCache {
  public:
-  explicit NodeCache(std::size_t bytes_max)
-      : nodes_bytes_max_(bytes_max - bytes_max / 8 - bytes_max / 16),
-        trail_bytes_max_(bytes_max / 8),
-        spare_bytes_max_(bytes_max / 16) {}
+  using Version = std::uint64_t;  // The number of diffs added so far.
+
+  explicit NodeCache(std::size_t bytes_max);
 
   NodePtr find(BytesView key, const Hash& hash) const;  // Returns null on a miss.
+  // Returns the deepest cached node on a path, or null if there is none or it has changed since `version`.
+  NodePtr find_deepest(const Owner& owner, const Hash& path, Version version) const;
+  // Returns at least those nodes of a recent version that had not been saved then, or null if some are gone.
+  TrieDiffPtr unsaved_at(Version version) const;
   // Prefetches the nodes with these key hashes into the CPU cache, and returns how many were found.
   std::size_t prefetch(std::span<const std::uint64_t> key_hashes) const;
   std::size_t bytes() const;
@@ -33,17 +37,24 @@ class NodeCache {
   void add_spare(SpareNodes more) const;
 
   void add(const TrieDiff& diff);
-  bool must_save() const { return nodes_bytes_ > nodes_bytes_max_ && unsaved_bytes_ > nodes_bytes_max_ / 4; }
-  // Returns the dirty nodes, sorted by key. The caller must write them before its next trim().
+  // Adds stored nodes of the trie at any version, except those whose key a diff has changed. Returns false, and adds
+  // nothing, once the cache is nearly full or has evicted a node.
+  bool preload(std::span<const NodePtr> nodes);
+  Version version() const { return version_; }
+  std::size_t unsaved_bytes() const { return unsaved_bytes_; }
+  // A third of the cache is left for the nodes that change while the checkpoint is being written.
+  bool must_save() const { return unsaved_bytes_ > nodes_bytes_max_ / 3 * 2; }
+  // Returns the dirty nodes. Each comes after all nodes that it refers to, and deleted nodes come last.
   std::vector<NodePtr> take_unsaved();
-  void trim();  // Evicts saved nodes until the cache is within its limit.
+  void mark_saved(Version version);  // Call this once the nodes taken at `version` have been written.
+  void trim();  // Evicts the saved nodes that changed longest ago until the cache is within its limit.
 
  private:
   struct Entry {
     std::uint64_t key_hash;
     mutable NodePtr node;  // replaced only by one with the same key
-    mutable std::uint32_t lines;
-    mutable std::uint32_t save;  // The number of the save that writes this node.
+    mutable std::uint64_t lines : 24;
+    mutable Version version : 40;
   };
   // A bare hash is equal to each key that has it.
   struct Hasher : HashedKey::Hasher {
@@ -75,18 +86,23 @@ class NodeCache {
     std::size_t bytes = 0;
   };
   void insert(const TrieDiff::Written& written, Replaced& replaced);
-  Entry entry_for(const TrieDiff::Written& written);  // and counts its bytes
-  void replace(const Entry& entry, Entry next, Replaced& replaced);
-  void evict(std::uint32_t saved_before);
+  void replace(const Entry& entry, const NodePtr& next, Replaced& replaced);
+  void count_unsaved(const Node& node);
+  void evict();
 
-  const std::size_t nodes_bytes_max_, trail_bytes_max_, spare_bytes_max_;
+  const std::size_t trail_bytes_max_, spare_bytes_max_, nodes_bytes_max_;
   mutable std::shared_mutex mutex_;
   boost::unordered_flat_set<Entry, Hasher, Equal> nodes_;
   std::deque<Replaced> trail_;
   mutable std::mutex spare_mutex_;
   mutable SpareNodes spare_;
   std::size_t nodes_bytes_ = 0, unsaved_bytes_ = 0, trail_bytes_ = 0;
-  std::uint32_t next_save_ = 1;
+  Version version_ = 0;
+  Version taken_ = 0;     // Entries up to this version have been handed to a checkpoint.
+  Version saved_ = 0;     // Entries up to this version are in the database.
+  Version saved_at_ = 0;  // The version at which the last checkpoint was complete.
+  bool has_evicted_ = false;
+  bool may_evict_ = true;  // False from an eviction that found nothing until the next checkpoint.
 };
 
 }  // namespace hanse::commitment

@@ -156,6 +156,9 @@ TEST(NodeCache, EvictsOnlyWhatIsSavedAndRemembersWhatWasJustReplaced) {
   for (const auto& [node, key_hash, was] : first->nodes) ASSERT_TRUE(cache.find(node->key(), node->hash));
   EXPECT_EQ(cache.take_unsaved().size(), first->nodes.size());
   cache.trim();
+  EXPECT_GT(cache.bytes(), 16u << 10);
+  cache.mark_saved(cache.version());
+  cache.trim();
   EXPECT_LE(cache.bytes(), 16u << 10);
   cache.add(*tries.add({{to_bytes(state::account_key({})), tars::encode(state::Account{1})}}));
   cache.trim();

@@ -10,6 +10,8 @@ namespace hanse::kv {
 
 constexpr std::uint32_t kFormatVersion = 4;
 constexpr std::uint32_t kPackedFormatVersion = 6;  // the same, from a store's first packed row on (packed_rows.hpp)
+// Format 4 while a checkpoint of the state trie is partly written (storage/ledger/trie_rows.hpp).
+constexpr std::uint32_t kPartialCheckpointFormatVersion = 7;
 constexpr std::uint8_t kFormatTag = 0xff;  // the row's key; it begins only keys that describe one copy of a store
 
 // Rows that are written once each, which a store may keep apart from those that change, by the first byte of their
@@ -36,6 +38,7 @@ constexpr std::uint8_t kHashesTag = 0x96;
 // shape), io.
 Result<void> check_format(KvStore& store, const std::string& where);
 
+void put_format(WriteBatch& batch, std::uint32_t version);
 Result<void> check_format_row(BytesView row, const std::string& where);  // newer_data, older_data, corrupt
 
 }  // namespace hanse::kv

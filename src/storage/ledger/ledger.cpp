@@ -122,6 +122,10 @@ std::shared_ptr<const LedgerView> Ledger::view() const {
   return view_;
 }
 
+void Ledger::preload_tries() {
+  preloader_ = std::jthread([this](const std::stop_token& stop) { tries_.preload(*view(), stop); });
+}
+
 void Ledger::add(kv::WriteBatch& batch, const BlockRows& block) {
   add(batch, block,
       rows_of({block.header.number, config_->suite, block.transactions, block.run, block.receipts, block.diff}));
@@ -181,6 +185,7 @@ Result<void> Ledger::amend(const state::StateDiff& diff, const std::optional<Gro
 
 // A block that was added and never written must not have its tries saved.
 void Ledger::settle() {
+  preloader_ = {};
   kv::WriteBatch batch;
   if (view()->head().number == head_.number) tries_.save(batch, head_.number);
   if (!batch.empty() && !write(batch, true)) return;
@@ -191,8 +196,9 @@ void Ledger::publish() {
   tries_.written();
   const BlockNumber oldest_state = std::max(history_.begin, head_.number - std::min(history_.blocks, head_.number));
   store_->forget_below(static_cast<std::uint64_t>(oldest_state) + 1);
-  auto next = std::make_shared<const LedgerView>(store_, head_, config_, oldest_state, latest_,
-                                                 LedgerView::Kept{first_whole_, tries_.root(), tries_.cache()});
+  auto next = std::make_shared<const LedgerView>(
+      store_, head_, config_, oldest_state, latest_,
+      LedgerView::Kept{first_whole_, tries_.root(), tries_.cache(), tries_.cache()->version()});
   const std::lock_guard lock(view_mutex_);
   view_.swap(next);
 }

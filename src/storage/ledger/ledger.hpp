@@ -9,6 +9,7 @@
 #pragma once
 
 #include <mutex>
+#include <thread>
 
 #include "storage/ledger/consensus_log.hpp"
 #include "storage/ledger/genesis_block.hpp"
@@ -57,6 +58,8 @@ class Ledger {
 
   // The writer's.
   void save_tries_every(BlockNumber blocks) { tries_.save_every(blocks); }  // at least; a start redoes those since
+  void save_tries_atomically(std::size_t bytes_max) { tries_.save_atomically(bytes_max); }
+  void preload_tries();  // Starts a thread that fills the trie cache from the database.
   void add(kv::WriteBatch& batch, const BlockRows& block, RunRows of_run);  // block.header.number = last added + 1
   void add(kv::WriteBatch& batch, const BlockRows& block);                  // makes the rows of the run itself
   TimeMs begun_ms() const { return begun_ms_; }                             // 0: unknown
@@ -92,6 +95,7 @@ class Ledger {
   TimeMs begun_ms_ = 0;
   mutable std::mutex view_mutex_;
   std::shared_ptr<const LedgerView> view_;            // readers share it while the next one is published
+  std::jthread preloader_;
 };
 
 }  // namespace hanse::ledger

@@ -5,6 +5,7 @@
 #include "codec/tars.hpp"
 #include "protocol/ethereum_header.hpp"
 #include "protocol/ports/released_messages.hpp"
+#include "storage/commitment/cached_state.hpp"
 #include "storage/ledger/trie_rows.hpp"
 
 namespace hanse::ledger {
@@ -243,6 +244,13 @@ std::optional<commitment::Trie> LedgerView::tries() const {
   return commitment::Trie{config_->suite, *kept_.trie_root, find, {}, kept_.nodes.get()};
 }
 
+std::optional<commitment::Trie> LedgerView::pinned_tries() const {
+  if (!kept_.trie_root) return std::nullopt;
+  const auto unsaved = kept_.nodes->unsaved_at(kept_.nodes_version);
+  if (!unsaved) return std::nullopt;
+  return commitment::Trie{config_->suite, *kept_.trie_root, stored_nodes(config_->suite, *snapshot_), {unsaved}};
+}
+
 Result<void> LedgerView::keeps_state_of(BlockNumber number) const {
   if (number < 0 || number > head_.number)
     return fail(Code::not_found, "block {} does not exist; the latest block is {}", number, head_.number);
@@ -252,8 +260,18 @@ Result<void> LedgerView::keeps_state_of(BlockNumber number) const {
               number, oldest);
 }
 
+// The trie cache is the larger one, but a lookup costs a hash. An account is read on admission and again on execution,
+// so it is copied to the faster cache. A slot is copied in one block of eight, which favours those that are read often.
+std::optional<LatestRows::Value> LedgerView::cached(BytesView state_key) const {
+  if (auto known = latest_->find(state_key, version_); known || !kept_.trie_root) return known;
+  auto known = commitment::read_cached(config_->suite, *kept_.nodes, kept_.nodes_version, state_key);
+  if (known && (state::account_in(state_key) || (state_key.back() + version_) % 8 == 0))
+    latest_->remember(state_key, *known, version_);
+  return known;
+}
+
 Result<std::optional<Bytes>> LedgerView::get(BytesView state_key) const {
-  if (auto known = latest_->find(state_key, version_)) return std::move(*known);
+  if (auto known = cached(state_key)) return std::move(*known);
   auto value = snapshot_->get(state_key);
   if (value) latest_->remember(state_key, *value, version_);
   return value;
@@ -264,7 +282,7 @@ Result<kv::Values> LedgerView::get_all(std::span<const Bytes> state_keys) const 
   std::vector<std::size_t> places;                // of those that the store is asked for
   std::vector<Bytes> unknown;
   for (std::size_t i = 0; i < state_keys.size(); ++i) {
-    if (auto known = latest_->find(state_keys[i], version_)) values[i] = std::move(*known);
+    if (auto known = cached(state_keys[i])) values[i] = std::move(*known);
     else places.push_back(i), unknown.push_back(state_keys[i]);
   }
   if (unknown.empty()) return values;

@@ -24,6 +24,7 @@ class LedgerView final : public state::StateReader {
     BlockNumber first_whole;                             // Tag::first_whole
     std::optional<Hash> trie_root;                       // none: the ledger has no tries
     std::shared_ptr<const commitment::NodeCache> nodes;  // shared with the ledger
+    commitment::NodeCache::Version nodes_version;
   };
 
   // `store` is shared: a reader may still hold a view while its group is being stopped.
@@ -78,6 +79,8 @@ class LedgerView final : public state::StateReader {
 
   // Those after head().number, valid with this view. Their nodes go when the chain has moved on a few blocks.
   std::optional<commitment::Trie> tries() const;
+  // The same tries, readable for as long as this view lives. Unset if the chain has already moved on too far.
+  std::optional<commitment::Trie> pinned_tries() const;
 
   // Whether StateAt (state_history.hpp) can answer for that block. Errors: not_found, not_supported.
   Result<void> keeps_state_of(BlockNumber number) const;
@@ -89,6 +92,7 @@ class LedgerView final : public state::StateReader {
   const kv::Snapshot& snapshot() const { return *snapshot_; }
 
  private:
+  std::optional<LatestRows::Value> cached(BytesView state_key) const;
   Result<Bytes> row(Tag tag, BlockNumber number, std::string_view what) const;
   // The values in the rows of a tag that belong to one block, in order, until an error.
   Result<void> each_sized(Tag tag, BlockNumber number, const std::function<Result<void>(BytesView value)>& visit) const;

@@ -2,7 +2,10 @@
 // Copyright the Hanse authors
 #include "storage/ledger/trie_rows.hpp"
 
+#include <limits>
+
 #include "codec/tars.hpp"
+#include "storage/commitment/cached_state.hpp"
 #include "storage/commitment/nodes_on_ways.hpp"
 #include "storage/kv/format.hpp"
 #include "storage/ledger/ledger_view.hpp"
@@ -13,11 +16,21 @@ namespace {
 static_assert(static_cast<std::uint8_t>(Tag::trie_node) == commitment::kNodeTag &&
               commitment::kNodeTag == kv::kHashesTag);
 
+constexpr std::size_t kChangesForABlock = 64;  // Reading a block's entry counts as this many changed keys.
+constexpr std::size_t kStepBytesMin = 256u << 10;
+constexpr std::size_t kAllBytes = std::numeric_limits<std::size_t>::max();
+
+// Bounds the time and memory that rebuilding the tries takes after a crash. A changed key needs up to 1 KiB.
+std::size_t changes_max_for(std::size_t cache_bytes) {
+  return std::clamp<std::size_t>(cache_bytes / 1'024, std::min<std::size_t>(cache_bytes / 64, 500'000), 2'000'000);
+}
+
 Result<std::optional<SavedTries>> saved_in(const LedgerView& view) {
   const auto row = TRY(view.snapshot().get(key_of(Tag::saved_tries)));
   if (!row) return std::nullopt;
   const auto saved = tars::decode<SavedTries>(*row);
-  if (!saved || saved->first_changes < 0 || saved->first_changes > saved->number || saved->number > view.head().number)
+  if (!saved || saved->first_changes < 0 || saved->first_changes > saved->number ||
+      saved->number > view.head().number || saved->partial > view.head().number)
     return fail(Code::corrupt, "ledger: the state trie checkpoint is malformed");
   return *saved;
 }
@@ -58,7 +71,20 @@ state::StateDiff without_past(const state::StateDiff& diff) {
   return out;
 }
 
+// Reads stored nodes without checking their hashes, which a partly written checkpoint leaves stale.
+commitment::FindNode unchecked_nodes(const LedgerView& view) {
+  return [&view](BytesView key, const Hash&) -> Result<commitment::NodePtr> {
+    const auto row = TRY(view.snapshot().get(key));
+    return row ? commitment::Node::parse(view.config().suite, key, *row) : nullptr;
+  };
+}
+
 }  // namespace
+
+TrieRows::TrieRows(std::size_t bytes_max)
+    : cache_(std::make_shared<commitment::NodeCache>(bytes_max)),
+      changes_max_(changes_max_for(bytes_max)),
+      step_bytes_min_(std::min(bytes_max / 64, kStepBytesMin)) {}
 
 Result<void> TrieRows::restore(const LedgerView& view) {
   const auto saved = TRY(saved_in(view));
@@ -75,6 +101,10 @@ Result<void> TrieRows::restore(const LedgerView& view) {
   return {};
 }
 
+void TrieRows::preload(const LedgerView& view, const std::stop_token& stop) const {
+  if (const auto tries = view.pinned_tries()) commitment::preload(*tries, rows_in(view), *cache_, stop);
+}
+
 void TrieRows::add(kv::WriteBatch& batch, BlockNumber number, const commitment::TrieDiff& diff,
                    BytesView earlier_keys) {
   Bytes row = to_bytes(diff.root);
@@ -86,8 +116,19 @@ void TrieRows::add(kv::WriteBatch& batch, BlockNumber number, const commitment::
   root_ = diff.root;
   unsaved_changes_ += diff.key_count + kChangesForABlock;
   cache_->add(diff);
-  const bool is_due = !saved_ || (blocks_max_ && number - saved_->number >= *blocks_max_);
-  if (is_due || cache_->must_save() || unsaved_changes_ > changes_max_) save(batch, number);
+  if (!checkpoint_ && is_checkpoint_due(number)) start_checkpoint(number);
+  if (!checkpoint_) return;
+  // A checkpoint advances twice as fast as blocks change nodes, so it ends before the cache fills up with dirty nodes.
+  std::size_t step_bytes = step_bytes_min_;
+  for (const auto& written : diff.nodes) step_bytes += 2 * written.node->lines() * commitment::kLineBytes;
+  continue_checkpoint(batch, !saved_ || atomic_bytes_max_ ? kAllBytes : step_bytes);
+}
+
+bool TrieRows::is_checkpoint_due(BlockNumber number) const {
+  if (!saved_ || saved_->partial) return true;
+  if (blocks_max_ && number - saved_->number >= *blocks_max_) return true;
+  if (atomic_bytes_max_ && cache_->unsaved_bytes() > *atomic_bytes_max_) return true;
+  return cache_->must_save() || unsaved_changes_ > changes_max_;
 }
 
 void TrieRows::add_to_first(kv::WriteBatch& batch, BlockNumber number, const commitment::TrieDiff& diff) {
@@ -98,15 +139,50 @@ void TrieRows::add_to_first(kv::WriteBatch& batch, BlockNumber number, const com
 }
 
 void TrieRows::save(kv::WriteBatch& batch, BlockNumber number) {
-  if (std::exchange(unsaved_changes_, 0) == 0) return;
-  for (const commitment::NodePtr& node : cache_->take_unsaved()) {
-    if (node->is_gone()) batch.erase(node->key());
-    else batch.put(node->key(), node->row());
+  continue_checkpoint(batch, kAllBytes);
+  if (unsaved_changes_ == 0) return;
+  start_checkpoint(number);
+  continue_checkpoint(batch, kAllBytes);
+}
+
+void TrieRows::start_checkpoint(BlockNumber number) {
+  checkpoint_ = Checkpoint{number, root_.value_or(Hash()), cache_->version(), cache_->take_unsaved()};
+  unsaved_changes_ = 0;
+}
+
+void TrieRows::continue_checkpoint(kv::WriteBatch& batch, std::size_t bytes_max) {
+  if (!checkpoint_) return;
+  constexpr std::size_t kAhead = 8, kLinesAhead = 6;
+  auto& [number, root, version, nodes, next] = *checkpoint_;
+  for (std::size_t bytes = 0; next < nodes.size() && !nodes[next]->is_gone(); ++next) {
+    if (saved_ && bytes >= bytes_max) {
+      if (saved_->partial != number) put_saved(batch, {saved_->number, saved_->root, saved_->first_changes, number});
+      return;
+    }
+    if (next + kAhead < nodes.size()) commitment::fetch(nodes[next + kAhead].get(), kLinesAhead);
+    const commitment::NodePtr node = std::move(nodes[next]);
+    batch.put(node->key(), node->row());
+    bytes += node->lines() * commitment::kLineBytes;
   }
+  for (; next < nodes.size(); ++next) batch.erase(nodes[next]->key());
   BlockNumber first = saved_ ? saved_->first_changes : number;
   for (; first < number - kProvableBlocks; ++first) batch.erase(key_of(Tag::trie_changes, first));
-  saved_ = {number, root_.value_or(Hash()), first};
-  batch.put(key_of(Tag::saved_tries), tars::encode(*saved_));
+  put_saved(batch, {number, root, first});
+  finished_ = version;
+  checkpoint_.reset();
+}
+
+// Releases without partial checkpoints would mistake one for corruption. The format version makes them reject it.
+void TrieRows::put_saved(kv::WriteBatch& batch, const SavedTries& saved) {
+  if (saved_ && !atomic_bytes_max_ && saved_->partial.has_value() != saved.partial.has_value())
+    kv::put_format(batch, saved.partial ? kv::kPartialCheckpointFormatVersion : kv::kFormatVersion);
+  saved_ = saved;
+  batch.put(key_of(Tag::saved_tries), tars::encode(saved));
+}
+
+void TrieRows::written() {
+  if (const auto version = std::exchange(finished_, std::nullopt)) cache_->mark_saved(*version);
+  cache_->trim();
 }
 
 Result<Hash> trie_root_at(const LedgerView& view, BlockNumber number) {
@@ -130,15 +206,22 @@ Result<commitment::Trie> rebuilt_tries(const LedgerView& view, BlockNumber numbe
   const auto saved = TRY(saved_in(view));
   if (!saved) return fail(Code::corrupt, "ledger: the state trie checkpoint is missing");
   const Suite suite = view.config().suite;
-  commitment::Trie stored{suite, saved->root, stored_nodes(suite, view.snapshot()), {}};
-  if (stored.root == root) return stored;
-  auto keys = TRY(keys_changed(view, std::min(number, saved->number), std::max(number, saved->number)));
+  const BlockNumber head = view.head().number;
+  const auto latest = head - number < number - saved->number ? view.pinned_tries() : std::nullopt;
+  const auto base = latest.value_or(commitment::Trie{suite, saved->root, stored_nodes(suite, view.snapshot()), {}});
+  const bool is_partial = !latest && saved->partial;
+  if (base.root == root && !is_partial) return base;
+  const BlockNumber first = latest ? number : std::min(number, saved->number);
+  const BlockNumber last = latest ? head : std::max(number, saved->partial.value_or(saved->number));
+  const auto keys = TRY(keys_changed(view, first, last));
+  commitment::Trie source = base;
+  if (is_partial) source.find = unchecked_nodes(view);
   const auto rows = [&] { return std::vector<BytesView>(keys.begin(), keys.end()); };
-  const auto diff = commitment::commit_keys(commitment::with_read_ahead(stored, rows, rows_in(view)), keys, state);
+  const auto diff = commitment::commit_keys(commitment::with_read_ahead(source, rows, rows_in(view)), keys, state);
   if (!diff && diff.error().code != Code::not_found) return pass(diff);
   if (!diff || (*diff)->root != root)
     return fail(Code::corrupt, "ledger: the state of block {} does not match its stored state root", number);
-  return stored.after(*diff);
+  return base.after(*diff);
 }
 
 Result<commitment::TrieDiffPtr> commit_after(const LedgerView& view, std::span<const Undecided> ancestors,

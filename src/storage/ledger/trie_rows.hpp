@@ -1,9 +1,15 @@
 // SPDX-License-Identifier: Apache-2.0
 // Copyright the Hanse authors
-// Persists the state tries (docs/internals/storage.md §1). Nodes are saved periodically in one batch, and each block in
-// between records only its changed keys. Applying those keys to the saved tries gives the tries of any block whose
-// state is readable: the last block after a crash, or an earlier one for a proof or snapshot.
+// Persists the state tries (docs/internals/storage.md §1). Periodic checkpoints save the nodes, and each block records
+// only its changed keys. Applying those keys to the saved tries gives the tries of any block whose state is readable:
+// the last block after a crash, or an earlier one for a proof or snapshot.
+//
+// A large checkpoint is spread over the batches of several blocks. It writes children before their parents and deletes
+// nodes last, so the stored nodes always lead to every leaf that has not changed. Meanwhile a stored hash can be stale,
+// but only on the path of a changed key, where rebuilding computes it again.
 #pragma once
+
+#include <stop_token>
 
 #include "storage/commitment/node_cache.hpp"
 #include "storage/commitment/state_trie.hpp"
@@ -18,9 +24,10 @@ constexpr BlockNumber kProvableBlocks = 1'024;  // Changed keys are kept for at 
 struct SavedTries {
   BlockNumber number = 0;
   Hash root;
-  BlockNumber first_changes = 0;  // the oldest block whose keys are kept
+  BlockNumber first_changes = 0;       // the oldest block whose keys are kept
+  std::optional<BlockNumber> partial;  // The block of a later checkpoint that is only partly written.
   static void fields(auto& self, auto&& field) {
-    field(1, self.number), field(2, self.root), field(3, self.first_changes);
+    field(1, self.number), field(2, self.root), field(3, self.first_changes), field(4, self.partial);
   }
 };
 
@@ -37,10 +44,11 @@ commitment::FindNode stored_nodes(Suite suite, const Rows& rows) {
 // The writer's side.
 class TrieRows {
  public:
-  explicit TrieRows(std::size_t bytes_max)
-      : cache_(std::make_shared<commitment::NodeCache>(bytes_max)), changes_max_(bytes_max / kBytesForAChange) {}
+  explicit TrieRows(std::size_t bytes_max);
 
   Result<void> restore(const LedgerView& view);  // Rebuilds the tries of the view's last block.
+  // Fills the cache from the database. Any thread may call it, while blocks are being added.
+  void preload(const LedgerView& view, const std::stop_token& stop) const;
 
   const std::optional<Hash>& root() const { return root_; }  // none: the ledger has no tries
   std::shared_ptr<const commitment::NodeCache> cache() const { return cache_; }
@@ -49,26 +57,42 @@ class TrieRows {
   void add(kv::WriteBatch& batch, BlockNumber number, const commitment::TrieDiff& diff, BytesView earlier_keys = {});
   // Adds part of the initial state. That state is never rebuilt, so its keys are not recorded.
   void add_to_first(kv::WriteBatch& batch, BlockNumber number, const commitment::TrieDiff& diff);
-  void save(kv::WriteBatch& batch, BlockNumber number);  // if anything is unsaved
+  void save(kv::WriteBatch& batch, BlockNumber number);  // Adds everything that is unsaved to this one batch.
   void save_every(BlockNumber blocks) { blocks_max_ = blocks; }
-  void written() { cache_->trim(); }  // Call this once everything added has been written.
+  // Writes each checkpoint in one batch, and starts one whenever this many bytes are unsaved.
+  void save_atomically(std::size_t bytes_max) { atomic_bytes_max_ = bytes_max; }
+  void written();  // Call this once everything added has been written.
 
  private:
-  // The memory budget also bounds the work of a restart: about half a million changes with the usual budget.
-  static constexpr std::size_t kBytesForAChange = 64, kChangesForABlock = 64;
+  struct Checkpoint {
+    BlockNumber number = 0;
+    Hash root;
+    commitment::NodeCache::Version version = 0;
+    std::vector<commitment::NodePtr> nodes;
+    std::size_t written_count = 0;
+  };
+  bool is_checkpoint_due(BlockNumber number) const;
+  void start_checkpoint(BlockNumber number);
+  void continue_checkpoint(kv::WriteBatch& batch, std::size_t bytes_max);
+  void put_saved(kv::WriteBatch& batch, const SavedTries& saved);
 
   const std::shared_ptr<commitment::NodeCache> cache_;  // views share it
   const std::size_t changes_max_;
+  const std::size_t step_bytes_min_;  // Each block writes at least this much of a checkpoint.
   std::optional<BlockNumber> blocks_max_;
+  std::optional<std::size_t> atomic_bytes_max_;
   std::optional<Hash> root_;
   std::optional<SavedTries> saved_;
+  std::optional<Checkpoint> checkpoint_;                    // The checkpoint in progress.
+  std::optional<commitment::NodeCache::Version> finished_;  // The checkpoint that the unwritten batch completes.
   std::size_t unsaved_changes_ = 0;
 };
 
 // Returns the trie root after a block. Fails with not_supported if the ledger has no tries for that block.
 Result<Hash> trie_root_at(const LedgerView& view, BlockNumber number);
 // Rebuilds a block's tries from the view alone, so that they stay readable as the chain advances. `state` must be the
-// block's state. It takes a few microseconds per key changed between the block and the last save.
+// block's state. It takes a few microseconds per key changed between the block and either the last checkpoint or
+// the last block, whichever is nearer.
 Result<commitment::Trie> rebuilt_tries(const LedgerView& view, BlockNumber number, const state::StateReader& state);
 
 // A block that was executed on the view's state, and may never be decided.

@@ -8,6 +8,7 @@
 #include "base/check.hpp"
 #include "base/hex.hpp"
 #include "management/admin/chain/test_accounts.hpp"
+#include "node/folder/memory_budget.hpp"
 #include "protocol/rotation.hpp"
 
 namespace hanse::admin {
@@ -129,6 +130,10 @@ node::NodeConfig planned_config(const ChainPlan& plan, const std::string& folder
     config.rpc.allowed = {.origins = any, .hosts = any};
   }
   config.console = plan.console;
+  constexpr std::size_t kNodesPerMachine = 4;  // Their default budgets add up to half of the memory.
+  if (plan.node_count > kNodesPerMachine)
+    config.memory_budget_mb =
+        node::memory_budget_mb_default(plan.groups.size(), memory_limit_bytes() / plan.node_count * kNodesPerMachine);
   config.storage = plan.storage;
   config.history_blocks = plan.history_blocks;
   if (!plan.log_file.empty()) config.log.file = folder + "/" + plan.log_file;

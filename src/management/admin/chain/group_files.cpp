@@ -235,8 +235,9 @@ Result<void> set_group_status(LocalNode& node, const GroupFolder& group, GroupSt
   const bool has_share = was_kept && check_has_folder(group);  // a deleted group no longer has a share
   const std::size_t count = kept_group_count(node.config);
   auto edits = TRY(is_kept ? listing(node.folder, group.id, "groups/" + group.id) : ConfigEdits());
-  if (is_kept && !was_kept) edits.push_back(budget_for(node.config, count + 1));
-  if (has_share && !is_kept) edits.push_back(budget_for(node.config, count - 1));
+  const bool has_budget = node.config.memory_budget_mb.has_value();  // The default follows the number of groups.
+  if (has_budget && is_kept && !was_kept) edits.push_back(budget_for(node.config, count + 1));
+  if (has_budget && has_share && !is_kept) edits.push_back(budget_for(node.config, count - 1));
   auto files = TRY(edited_config(node.folder, edits));
   // The budget covers the group at every moment, and changes only once if the command is repeated.
   if (status != group.status)

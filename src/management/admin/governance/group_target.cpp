@@ -9,6 +9,7 @@
 #include "management/admin/governance/group_proposal.hpp"
 #include "management/admin/governance/local_group.hpp"
 #include "management/admin/site/node_pair.hpp"
+#include "node/folder/memory_budget.hpp"
 
 namespace hanse::admin {
 namespace {
@@ -129,7 +130,8 @@ Result<LockedNodes> lock_target_nodes(const GroupTarget& target, const Notify& n
 std::vector<ListedNode> list_groups(const std::vector<LocalNode>& nodes, const std::string& id) {
   std::vector<ListedNode> listed;
   for (const LocalNode& node : nodes) {
-    listed.push_back({node.name, node.config.memory_budget_mb});
+    const std::size_t default_mb = node::memory_budget_mb_default(kept_group_count(node.config));
+    listed.push_back({node.name, node.config.memory_budget_mb.value_or(default_mb)});
     for (const GroupFolder& group : node.config.groups)
       if (id.empty() || group.id == id) listed.back().groups.push_back(inspect_group(node, group));
   }

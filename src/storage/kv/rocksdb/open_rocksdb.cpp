@@ -36,9 +36,10 @@ namespace {
 constexpr std::size_t kTogether = 32;                     // keys that are looked for at once, as RocksDB does it
 constexpr int kCacheShardBits = 3;                        // an eighth of the cache each: more than what one table keeps in one block
 constexpr int kYoungTables = 8;                           // then they become one with the next level, which is written again
-constexpr int kDatedTables = 3;                           // the same of dated rows: a read looks into all of them
+constexpr int kDatedTables = 6;                           // the same of dated rows: a read looks into all of them
 constexpr int kWriteBuffers = 4;                          // of a family; what they hold together is bounded before
-constexpr std::size_t kLogBytesMax = 48u << 20;            // then the oldest write buffer is flushed
+// The limit of the write-ahead log, at which the oldest write buffer is flushed, grows with the write buffers.
+constexpr std::size_t kLogBytesMin = 48u << 20, kLogBytesMax = 128u << 20;
 constexpr std::size_t kArenaBlockBytes = 256u << 10;      // of write buffers; some families grow slowly
 constexpr std::size_t kBlockBytes = 8u << 10;             // of tables
 constexpr std::size_t kSmallBlockBytes = 4u << 10;        // where a read wants one row of a block
@@ -336,7 +337,7 @@ rocksdb::Options options_with(rocksdb::Env& env, const std::shared_ptr<Diagnosis
   options.arena_block_size = kArenaBlockBytes;
   options.allow_concurrent_memtable_write = false;  // one thread writes
   options.memtable_factory = hashed_rows({.first_ordered = kFirstOrderedTag});
-  options.max_total_wal_size = kLogBytesMax;
+  options.max_total_wal_size = std::clamp(most.write_buffer_bytes / 2, kLogBytesMin, kLogBytesMax);
   options.level_compaction_dynamic_level_bytes = true;
   options.level0_file_num_compaction_trigger = kYoungTables;
   options.level0_slowdown_writes_trigger = options.level0_stop_writes_trigger = std::numeric_limits<int>::max();
@@ -344,7 +345,7 @@ rocksdb::Options options_with(rocksdb::Env& env, const std::shared_ptr<Diagnosis
   // Reads of the state find something nearly always, and the lowest level has nine rows of ten. So the other filters
   // are small enough to stay in the cache, however large the state is.
   options.optimize_filters_for_hits = true;
-  options.compression = rocksdb::kZSTD;
+  options.compression = rocksdb::kLZ4Compression;
   options.bytes_per_sync = kSyncEveryBytes;
   options.wal_bytes_per_sync = kSyncEveryBytes;
   options.max_background_jobs = 2;
@@ -363,13 +364,18 @@ rocksdb::ColumnFamilyOptions options_of(const std::string& name, const rocksdb::
                                         const std::shared_ptr<const std::atomic<std::uint64_t>>& forgotten_below) {
   const Rows rows = Families::rows_in(name);
   rocksdb::ColumnFamilyOptions family(options);
-  if (Families::holds_hashes(name)) family.compression = rocksdb::kNoCompression;
+  if (Families::holds_hashes(name)) {
+    family.compression = rocksdb::kNoCompression;
+    family.memtable_factory = hashed_rows({});
+  }
   if (rows != Rows::changing) {
     family.compaction_style = rocksdb::kCompactionStyleUniversal;
     family.compaction_options_universal.allow_trivial_move = true;
     family.optimize_filters_for_hits = false;
   }
   if (rows == Rows::rising) {
+    family.compression = rocksdb::kZSTD;  // These entries are most of the database, and are compressed only once.
+    family.compression_opts.level = 1;
     table.filter_policy.reset();
     family.memtable_factory = std::make_shared<rocksdb::SkipListFactory>();
     // Each row of a batch is looked for from the one before it on.
