@@ -3,6 +3,7 @@
 //! revm's transaction steps and frames, driven by a loop of our own in which the host has a say at each frame. The steps
 //! are those of `Handler::run_without_catch_error`, cut at the frame loop: compare them at each version of revm.
 use crate::abi::*;
+use crate::fast_path;
 use crate::machine::*;
 use crate::trace;
 use core::ptr::null;
@@ -107,11 +108,20 @@ impl Vm {
         }
     }
 
+    /// Not inlined, so that the fast path has the CPU registers to itself.
+    #[inline(never)]
     fn run(&mut self) -> Result<Pause, Fault> {
         if self.traces(trace::INSTRUCTIONS) {
             return self.run_told();
         }
-        Ok(self.engine.frame_run()?)
+        let (ctx, instructions, _, frames) = self.engine.all_mut();
+        let interpreter = &mut frames.get().interpreter;
+        loop {
+            fast_path::advance(interpreter);
+            if let Err(end) = interpreter.step(instructions.instruction_table(), instructions.gas_table(), ctx) {
+                return self.pause(end);
+            }
+        }
     }
 
     /// Gives a result to the frame that waits for it, or back when none does.

@@ -145,6 +145,20 @@ impl Vm {
         self.engine.ctx.journaled_state.move_to(at);
     }
 
+    /// Completes revm's `frame_run` after an instruction has stopped the current frame with `end`.
+    pub fn pause(&mut self, end: InstructionResult) -> Result<Pause, Fault> {
+        let frame = self.engine.frame_stack.get();
+        if frame.interpreter.bytecode.action.is_none() {
+            frame.interpreter.halt(end);
+        }
+        let action = frame.interpreter.take_next_action();
+        let next: Pause = frame.process_next_action::<_, Fault>(&mut self.engine.ctx, action)?;
+        if next.is_result() {
+            frame.set_finished(true);
+        }
+        Ok(next)
+    }
+
     /// Forgets whatever ran, finished or not; the host undoes its journal itself.
     pub fn reset(&mut self) {
         self.outcome = None;

@@ -68,7 +68,7 @@ impl Vm {
         let frame = frames.get();
         let interpreter = &mut frame.interpreter;
         let depth = frame.depth as u32;
-        let action = loop {
+        let end = loop {
             if !tell_instruction(&at, interpreter, depth) {
                 return Err(stopped());
             }
@@ -77,17 +77,10 @@ impl Vm {
             let cost = cost_of(interpreter, gas_before);
             (at.table.instruction_ran)(at.host, cost, ran.err().map_or(0, halt_code));
             if let Err(end) = ran {
-                if interpreter.bytecode.action().is_none() {
-                    interpreter.halt(end);
-                }
-                break interpreter.take_next_action();
+                break end;
             }
         };
-        let next: Pause = frame.process_next_action::<_, Fault>(ctx, action)?;
-        if next.is_result() {
-            frame.set_finished(true);
-        }
-        Ok(next)
+        self.pause(end)
     }
 
     pub fn tell_entered(&mut self, opcode: u8, frame: &FrameInit) -> Result<(), Fault> {

@@ -77,7 +77,8 @@ fn vm_for(config: &Config, spec: SpecId, at: HostRef) -> Box<Vm> {
 
 #[no_mangle]
 pub extern "C" fn bridge_vm_new(config: &Config, table: &'static HostTable, host: *mut c_void) -> *mut Vm {
-    let Some(spec) = SpecId::try_from_u8(config.spec) else { return core::ptr::null_mut() };
+    let supported = SpecId::try_from_u8(config.spec).filter(|spec| spec.is_enabled_in(SpecId::SHANGHAI));
+    let Some(spec) = supported else { return core::ptr::null_mut() };
     let at = HostRef { table, host };
     let spare = if config.brief != 0 { SPARE.take() } else { None };
     let mut vm = spare.filter(|vm| vm.suits(config, spec)).unwrap_or_else(|| vm_for(config, spec, at));

@@ -1,8 +1,9 @@
 // SPDX-License-Identifier: Apache-2.0
 // Copyright the Hanse authors
-// Any bytes as a contract's code: it ends within its gas, without a fault, and the same twice.
+// Any bytes as a contract's code: it ends within its gas, without a fault, and the same without the fast path.
 #include "base/fuzz_target.hpp"
 #include "computing/vm/evm.hpp"
+#include "computing/vm/null_tracer.hpp"
 #include "storage/state/map_state.hpp"
 
 namespace hanse::vm {
@@ -16,12 +17,13 @@ struct Ended {
   state::StateDiff diff;
 };
 
-Ended run(const state::MapState& state, const Message& message) {
+Ended run(const state::MapState& state, const Message& message, Tracer* tracer) {
   const BlockInfo block{.chain_id = 1, .tx_gas_limit_max = 1 << 20, .gas_limit = 1 << 20, .number = 7};
   const Contracts contracts;
   state::CodeCache codes(analyse_code, 1 << 16);
   state::Journal journal(Suite::standard, state, codes);
   Evm evm(block, journal, contracts);
+  evm.trace(tracer);
   journal.begin_transaction();
   auto ended = evm.transact(message);
   CHECK(ended.has_value());
@@ -33,7 +35,9 @@ Ended run(const state::MapState& state, const Message& message) {
 }
 
 void run_twice(const state::MapState& state, const Message& message) {
-  const Ended first = run(state, message), second = run(state, message);
+  NullTracer tracer;
+  const Ended first = run(state, message, nullptr), second = run(state, message, &tracer);
+  CHECK(first.outcome.reason == second.outcome.reason);
   CHECK(first.outcome.ending == second.outcome.ending && first.outcome.gas_used == second.outcome.gas_used);
   CHECK(first.outcome.output == second.outcome.output && first.diff == second.diff);
 }

@@ -79,6 +79,7 @@ void tstore(void* host, const bridge_address* at, const bridge_word* key, const 
 void log(void* host, const bridge_address* at, const bridge_hash* topics, std::size_t topic_count,
          const std::uint8_t* data, std::size_t size) {
   LogEntry entry{.address = address_at(at)};
+  entry.topics.reserve(topic_count);
   for (std::size_t i = 0; i < topic_count; ++i) entry.topics.push_back(same_bytes<Hash>(topics[i]));
   entry.data = to_bytes(BytesView(data, size));
   if (Tracer* tracer = tracer_of(host)) tracer->log(entry);
