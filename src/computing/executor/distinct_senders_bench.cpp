@@ -9,6 +9,7 @@
 #include "computing/executor/chain_fixture.hpp"
 #include "computing/executor/token.hpp"
 #include "storage/state/flat_map.hpp"
+#include "storage/state/overlay_stack.hpp"
 
 namespace hanse::executor {
 namespace {
@@ -31,7 +32,7 @@ struct HashedState final : state::StateReader {
 
 struct Load {
   Chain chain;
-  std::shared_ptr<HashedState> stored = std::make_shared<HashedState>();  // also owned by the lowest overlay
+  HashedState stored;
   std::vector<Transaction> transfers;
   std::vector<const Transaction*> order;  // shuffled, because a node's transactions are scattered in memory
 
@@ -40,14 +41,14 @@ struct Load {
     chain.config.features.set(Feature::execution_v2);
     const auto deployment = chain.web3(address(kHolders), std::nullopt, 0, token::deployment(0));
     const Address contract = *chain.append({deployment}).receipts[0].contract_address;
-    for (const auto& [key, value] : chain.state.rows) stored->rows.insert(key, value);
+    for (const auto& [key, value] : chain.state.rows) stored.rows.insert(key, value);
     Prng prng(1);
     transfers.reserve(kHolders);
     for (std::uint32_t i = 0; i < kHolders; ++i) {
       Bytes preimage = token::padded(address(i));
       append(preimage, Hash());
       const auto key = state::slot_key(contract, hash_of(Suite::standard, preimage));
-      stored->rows.insert(to_bytes(key), to_bytes(U256(100).to_be()));
+      stored.rows.insert(to_bytes(key), to_bytes(U256(100).to_be()));
       const Address to = address(static_cast<std::uint32_t>(prng.below(kHolders)));
       transfers.push_back(chain.web3(address(i), contract, 0, token::transfer(to, 1)));
       transfers.back().encoded.resize(170);
@@ -56,7 +57,9 @@ struct Load {
     }
   }
 
-  ExecutedBlock execute(std::size_t index, const state::StateReader& parent, ParallelExecution* parallel) const {
+  ExecutedBlock execute(std::size_t index, std::vector<const state::StateDiff*> ancestors,
+                        ParallelExecution* parallel) const {
+    const state::OverlayStack parent(stored, std::move(ancestors));
     BlockContext context = chain.context();
     context.commit = [](const state::StateDiff&) { return commitment::TrieDiffPtr(); };
     auto block = execute_block(context, std::span(order).subspan(index * kBlockSize, kBlockSize), parent, parallel);
@@ -67,21 +70,21 @@ struct Load {
 
 void Erc20DistinctSenders(benchmark::State& run) {
   static const Load load;
-  std::shared_ptr<const state::StateReader> parent = load.stored;
-  for (std::size_t i = 0; i < kAncestors; ++i)
-    parent = std::make_shared<state::Overlay>(parent, load.execute(i, *parent, nullptr).diff);
+  const auto first = load.execute(0, {}, nullptr).diff;
+  const auto second = load.execute(1, {first.get()}, nullptr).diff;
   ParallelExecution parallel{.threads = static_cast<std::size_t>(run.range(0))};
   parallel.for_each = [](std::size_t count, const auto& each) {
     for (std::size_t i = 0; i < count; ++i) each(i);
   };
-  load.stored->reads = 0;
+  load.stored.reads = 0;
   std::size_t blocks = 0;
   for (auto _ : run) {
-    const auto block = load.execute(kAncestors + blocks++ % (kHolders / kBlockSize - kAncestors), *parent, &parallel);
+    const std::size_t index = kAncestors + blocks++ % (kHolders / kBlockSize - kAncestors);
+    const auto block = load.execute(index, {second.get(), first.get()}, &parallel);
     CHECK(block.parts == parallel.threads);
   }
   run.SetItemsProcessed(run.iterations() * kBlockSize);
-  run.counters["reads_per_tx"] = static_cast<double>(load.stored->reads) / static_cast<double>(blocks * kBlockSize);
+  run.counters["reads_per_tx"] = static_cast<double>(load.stored.reads) / static_cast<double>(blocks * kBlockSize);
 }
 BENCHMARK(Erc20DistinctSenders)->Arg(1)->Arg(2)->Unit(benchmark::kMillisecond);
 

@@ -14,6 +14,7 @@
 #include "node/executors/remote_blocks.hpp"
 #include "storage/ledger/rows.hpp"
 #include "storage/ledger/trie_rows.hpp"
+#include "storage/state/overlay_stack.hpp"
 
 namespace hanse::node {
 namespace {
@@ -62,12 +63,12 @@ executor::BlockContext context_of(const ExecutionJob& job, Unread& unread) {
   return context;
 }
 
-std::shared_ptr<const state::StateReader> parent_state(const ExecutionJob& job) {
-  std::shared_ptr<const state::StateReader> state = job.view;
-  if (PLANTED(ancestors_left_out)) return state;
-  for (auto ancestor = job.ancestors.rbegin(); ancestor != job.ancestors.rend(); ++ancestor)
-    state = std::make_shared<state::Overlay>(std::move(state), (*ancestor)->block.diff);
-  return state;
+state::OverlayStack parent_state(const ExecutionJob& job) {
+  if (PLANTED(ancestors_left_out)) return {*job.view, {}};
+  std::vector<const state::StateDiff*> diffs;
+  diffs.reserve(job.ancestors.size());
+  for (const ExecutedPtr& ancestor : job.ancestors) diffs.push_back(ancestor->block.diff.get());
+  return {*job.view, std::move(diffs)};
 }
 
 // Not of senders alone: an account that delegated to a contract (EIP-7702) creates others when anybody calls it.
@@ -146,8 +147,8 @@ bool Execution::execute(ExecutionJob& job) {
   const auto state = parent_state(job);
   Unread unread;
   const executor::BlockContext context = context_of(job, unread);
-  auto block = remote_ ? remote_->execute(context, transactions, *state, parallel_)
-                       : executor::execute_block(context, transactions, *state, &parallel_);
+  auto block = remote_ ? remote_->execute(context, transactions, state, parallel_)
+                       : executor::execute_block(context, transactions, state, &parallel_);
   if (*job.discarded || (!block && stopping_)) return true;
   if (unread.error() && !PLANTED(unread_is_zero)) block = std::unexpected(*unread.error());
   if (!block) {
