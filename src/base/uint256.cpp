@@ -61,6 +61,7 @@ std::string U256::to_decimal() const {
 }
 
 std::string U256::to_quantity() const {
+  if (is_zero()) return "0x0";  // The usual gas price, which every receipt hashes.
   if (fits_u64()) return fmt::format("{:#x}", limbs[0]);
   const std::string digits = to_hex(to_be());
   const std::size_t first = std::min(digits.find_first_not_of('0'), digits.size() - 1);

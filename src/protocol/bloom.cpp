@@ -30,6 +30,11 @@ LogHashes::LogHashes(std::span<const Receipt> receipts) {
     if (is_new) messages.push_back(item);
     items_.push_back(place->second);
   };
+  std::size_t count = 0;
+  for (const Receipt& receipt : receipts)
+    for (const LogEntry& log : receipt.logs) count += 1 + log.topics.size();
+  items_.reserve(count);
+  places.reserve(count / 2);  // Addresses and event signatures repeat.
   ends_.reserve(receipts.size());
   for (const Receipt& receipt : receipts) {
     for (const LogEntry& log : receipt.logs) {

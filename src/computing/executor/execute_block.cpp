@@ -7,6 +7,7 @@
 
 #include "computing/executor/begin_block.hpp"
 #include "computing/executor/make_header.hpp"
+#include "computing/executor/prefetch.hpp"
 #include "computing/executor/run_parts.hpp"
 #include "computing/executor/run_transaction.hpp"
 #include "computing/precompiled/precompiled.hpp"
@@ -22,8 +23,10 @@ Result<ExecutedBlock> execute_serially(const BlockContext& context, std::span<co
   begin_block(context, workspace.journal);
   read_ahead(workspace.journal, transactions);
   ExecutedBlock block;
+  block.receipts.reserve(transactions.size());
   BlockBudget budget(*context.config);
   for (const Transaction* transaction : transactions) {
+    prefetch_after(transactions, block.receipts.size());
     workspace.journal.begin_transaction();
     auto receipt = run_told(workspace, *context.config, *transaction, context.tracer);
     if (!receipt) return pass(receipt);
@@ -67,8 +70,10 @@ struct ParallelRun {
   Result<ExecutedBlock> run() const {
     auto block = in_parts();
     if (!block) return block;
-    for (std::size_t index = 0; index < block->receipts.size(); ++index)
+    for (std::size_t index = 0; index < block->receipts.size(); ++index) {
+      prefetch_after(transactions, block->run[index]);
       parallel.gas_history.record(*transactions[block->run[index]], block->receipts[index].gas_used);
+    }
     return block;
   }
 

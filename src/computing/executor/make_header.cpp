@@ -5,6 +5,7 @@
 #include <initializer_list>
 
 #include "codec/tars.hpp"
+#include "computing/executor/prefetch.hpp"
 #include "computing/executor/run_transaction.hpp"
 #include "computing/precompiled/precompiled.hpp"
 #include "protocol/ethereum_header.hpp"
@@ -88,7 +89,9 @@ Result<void> add_roots(const BlockContext& context, std::span<const Transaction*
   };
   const auto of_transactions = [&] {
     block.header.transactions_root = root_of_transactions(suite, run);
-    if (context.commit) extra.transactions_trie = commitment::list_root(suite, commitment::transaction_leaves(run));
+    if (!context.commit) return;
+    for (const Transaction* tx : run) prefetch(tx->encoded.data(), tx->encoded.size());
+    extra.transactions_trie = commitment::list_root(suite, commitment::transaction_leaves(run));
   };
   run_jobs(parallel, run.size(), {of_state, of_receipts, of_transactions});
   if (!tries) return pass(tries);

@@ -5,6 +5,7 @@
 #include <algorithm>
 #include <numeric>
 
+#include "computing/executor/prefetch.hpp"
 #include "storage/state/flat_map.hpp"
 
 namespace hanse::executor {
@@ -99,8 +100,10 @@ std::vector<std::vector<std::uint32_t>> partition(std::span<const Transaction* c
   if (parts_max < 2) return {};
   Parties parties(2 * transactions.size());
   std::vector<std::uint32_t> party_of(transactions.size());
-  for (std::size_t index = 0; index < transactions.size(); ++index)
+  for (std::size_t index = 0; index < transactions.size(); ++index) {
+    prefetch_after(transactions, index);
     party_of[index] = parties_of(*transactions[index], parties, contention, number, declared);
+  }
   std::vector<std::uint64_t> weights(parties.size());
   for (std::size_t index = 0; index < transactions.size(); ++index) {
     party_of[index] = parties.root(party_of[index]);

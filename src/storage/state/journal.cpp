@@ -116,11 +116,15 @@ Journal::AccountState* Journal::read_account(const Address& address) {
 void Journal::read_ahead(std::span<const Address> addresses) {
   FlatMap<Address, bool> unknown;
   std::vector<Bytes> keys;
+  unknown.reserve(addresses.size());
+  keys.reserve(addresses.size());
   for (const Address& address : addresses) {
     if (unknown.find(address) != kAbsent || find_known(address) != nullptr) continue;
     unknown.insert(address, true);
     keys.push_back(to_bytes(account_key(address)));
   }
+  account_index_.reserve(accounts_.size() + keys.size() + 1);  // The proposer's account follows.
+  slots_.reserve(slots_.size() + addresses.size());  // A token transfer names two accounts and reads two slots.
   const auto rows = parent_.get_all(keys);
   if (!rows) return fault(rows.error());
   for (std::size_t i = 0; i < unknown.size() && !error_; ++i) take_account(unknown.entries()[i].key, (*rows)[i]);

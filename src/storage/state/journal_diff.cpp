@@ -73,7 +73,9 @@ void Journal::diff_slots(const InOrder& accounts, StateDiff& diff) const {
     changed.clear();
     for (std::uint32_t at = account->first_slot; at != kAbsent; at = slots_[at].next_of_account)
       if (slots_[at].current != slots_[at].parent) changed.emplace_back(slots_.entries()[at].key.key, &slots_[at]);
-    std::ranges::sort(changed);
+    std::ranges::sort(changed, [](const auto& a, const auto& b) {
+      return a.first.limbs[3] != b.first.limbs[3] ? a.first.limbs[3] < b.first.limbs[3] : a.first < b.first;
+    });
     for (const auto& [key, slot] : changed) {
       const Hash parent = slot->parent.to_be();
       const auto before = slot->parent.is_zero() ? std::nullopt : StateDiff::Before(parent);
