@@ -49,7 +49,7 @@ contract BenchToken {
         return true;
     }
 
-    function _transfer(address from, address to, uint256 value) private {
+    function _transfer(address from, address to, uint256 value) internal {
         if (to == address(0)) revert InvalidReceiver(to);
         uint256 balance = balanceOf[from];
         if (balance < value) revert InsufficientBalance(from, balance, value);

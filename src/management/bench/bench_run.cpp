@@ -5,7 +5,13 @@
 namespace hanse::bench {
 namespace {
 
-// If all URLs are ws://, selects WebSockets for transactions and rewrites the URLs to http:// for other requests.
+Result<LoadReport> run_with_services(LoadPlan plan) {
+  plan.pids = with_services(plan.pids);
+  return run_load(plan);
+}
+
+}  // namespace
+
 Way extract_transport(std::vector<std::string>& urls, Way of_sockets) {
   const auto is_socket = [](const std::string& url) { return url.starts_with("ws://"); };
   const bool all = std::ranges::all_of(urls, is_socket);
@@ -13,13 +19,6 @@ Way extract_transport(std::vector<std::string>& urls, Way of_sockets) {
     if (all) url.replace(0, 2, "http");
   return all ? of_sockets : Way::http;
 }
-
-Result<LoadReport> run_with_services(LoadPlan plan) {
-  plan.pids = with_services(plan.pids);
-  return run_load(plan);
-}
-
-}  // namespace
 
 Result<LoadReport> bench_web3(Workload workload, LoadRequest options) {
   const Way way = extract_transport(options.urls, Way::web_socket);

@@ -1,6 +1,6 @@
 // SPDX-License-Identifier: Apache-2.0
 // Copyright the Hanse authors
-// The entry points of the load generator: each prepares transactions, sends them and measures the result.
+// The best-case workloads, with a small state: each prepares transactions, sends them and measures the result.
 #pragma once
 
 #include "management/bench/bench_setup.hpp"
@@ -17,6 +17,9 @@ struct LoadRequest {
   std::string group = "group0";
   std::size_t batch = 1;
 };
+
+// If all URLs are ws://, selects WebSockets for transactions and rewrites the URLs to http:// for other requests.
+Way extract_transport(std::vector<std::string>& urls, Way of_sockets);
 
 // Runs a workload through Ethereum JSON-RPC. Errors: those of prepare_load() and run_load().
 Result<LoadReport> bench_web3(Workload workload, LoadRequest options);

@@ -3,17 +3,14 @@
 #include "management/bench/bench_setup.hpp"
 
 #include <ranges>
-#include <thread>
 
 #include "access/sdk/account.hpp"
 #include "access/sdk/client.hpp"
-#include "access/sdk/jsonrpc_text.hpp"
 #include "base/check.hpp"
-#include "base/cores.hpp"
 #include "base/hex.hpp"
 #include "codec/abi.hpp"
-#include "codec/json_writer.hpp"
 #include "management/admin/chain/test_accounts.hpp"
+#include "management/bench/bench_calls.hpp"
 #include "management/bench/bench_erc20.hpp"
 
 namespace hanse::bench {
@@ -23,7 +20,6 @@ constexpr std::size_t kSendersMin = 16;
 constexpr std::uint64_t kJump = 15'485'863;          // a prime above any count of receivers
 constexpr std::uint64_t kTransferGas = 21'000, kTokenTransferGas = 100'000;
 constexpr std::uint64_t kTokensEach = 1'000'000'000'000;
-constexpr std::uint32_t kDecidedWithinMs = 30'000;
 
 struct Sender {
   sdk::Account account;
@@ -63,14 +59,6 @@ std::vector<Sender> make_senders(std::size_t node_count) {
     senders.push_back({*account});
   }
   return senders;
-}
-
-Result<sdk::Web3Receipt> send_and_wait(sdk::Web3Client& client, const sdk::Account& from, const sdk::Web3Order& order) {
-  const auto hash = TRY(client.send_raw(sdk::sign_web3(from, order)));
-  auto receipt = client.wait_receipt(hash, kDecidedWithinMs);
-  if (receipt && !receipt->succeeded)
-    return fail(Code::execution_failed, "a setup transaction failed: {}", receipt->json);
-  return receipt;
 }
 
 // Answers the number of the block that funded the last.
@@ -114,12 +102,6 @@ Result<BlockNumber> deploy_token(sdk::Web3Client& client, const std::vector<Send
   if (!receipt.contract_address) return fail(Code::bad_encoding, "the deployment receipt has no contract address");
   terms.token = *receipt.contract_address;
   return receipt.block_number;
-}
-
-Bytes contract_call(std::string_view signature, std::initializer_list<abi::Value> arguments) {
-  Bytes call = to_bytes(BytesView(keccak256(as_bytes(signature))).first(4));
-  append(call, abi::encode(arguments));
-  return call;
 }
 
 // The first sender gives each of the others enough for its part of `count` transfers.
@@ -168,18 +150,6 @@ Result<BlockNumber> add_users(sdk::Web3Client& client, const std::vector<Sender>
   return block;
 }
 
-// Other nodes may be a block behind the one that answered.
-Result<void> wait_for_block(const std::string& url, BlockNumber number) {
-  sdk::Web3Client client(url);
-  const auto deadline = std::chrono::steady_clock::now() + std::chrono::milliseconds(kDecidedWithinMs);
-  while (std::chrono::steady_clock::now() < deadline) {
-    const auto head = TRY(client.block_number());
-    if (head >= number) return {};
-    std::this_thread::sleep_for(std::chrono::milliseconds(5));
-  }
-  return fail(Code::timeout, "{} did not reach block {} within {} ms", url, number, kDecidedWithinMs);
-}
-
 SignedTransaction sign_one(const Terms& terms, const Sender& sender, std::uint64_t nonce, std::size_t place) {
   sdk::Web3Order order{.chain_id = terms.chain_id, .nonce = nonce, .fee = terms.fee};
   const Address to = receiver(terms.receivers, place);
@@ -197,10 +167,7 @@ SignedTransaction sign_one(const Terms& terms, const Sender& sender, std::uint64
     order.value = U256(terms.workload == Workload::transfer);
     order.gas_limit = kTransferGas;
   }
-  const Bytes bytes = sdk::sign_web3(sender.account, order);
-  JsonWriter params(16 + 2 * bytes.size());
-  params.begin_array().hex(bytes).end_array();
-  return {sdk::request_text(terms.method, params.take()), sdk::web3_transaction_hash(bytes)};
+  return sign_request(sender.account, order, terms.method);
 }
 
 // Senders of a flood are known by their place: nothing that one of them sends waits for another transaction of it.
@@ -212,14 +179,7 @@ SignedTransaction sign_place(const Terms& terms, const std::vector<Sender>& send
 
 std::vector<SignedTransaction> sign_all(const Terms& terms, const std::vector<Sender>& senders, std::size_t count) {
   std::vector<SignedTransaction> transactions(count);
-  const std::size_t thread_count = core_count();
-  std::vector<std::jthread> threads;
-  for (std::size_t thread = 0; thread < thread_count; ++thread) {
-    threads.emplace_back([&, thread] {
-      for (std::size_t i = thread; i < count; i += thread_count) transactions[i] = sign_place(terms, senders, i);
-    });
-  }
-  threads.clear();                                   // joins
+  for_each_in_parallel(count, [&](std::size_t i) { transactions[i] = sign_place(terms, senders, i); });
   return transactions;
 }
 

@@ -75,7 +75,12 @@ Words in_order(const CLI::App& root, const Words& words) {
   }
   const auto verbs = app->get_subcommands({});
   const bool asks_for_help = at < words.size() && (words[at] == "--help" || words[at] == "-h");
-  if (app != &root && verbs.size() < 2 && !asks_for_help) {
+  const bool omits_verb = at == words.size() || words[at].starts_with('-');
+  // `hanse bench` is short for `hanse bench run`.
+  if (command == Words{"bench"} && omits_verb && !asks_for_help) {
+    command.emplace_back("run");
+    command.insert(command.end(), output.begin(), output.end());
+  } else if (app != &root && verbs.size() < 2 && !asks_for_help) {
     if (!verbs.empty()) command.push_back(verbs.front()->get_name());
     command.insert(command.end(), output.begin(), output.end());
   }
