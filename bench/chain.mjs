@@ -1,18 +1,20 @@
 #!/usr/bin/env node
 // SPDX-License-Identifier: Apache-2.0
 // Copyright the Hanse authors
-// The chain beside what it is compared with, in one run and in turn: the four-node chain (transfers, ERC-20,
-// a built-in contract), what its signatures alone would cost, CometBFT with four validators (unsigned key-value pairs), and
-// one node beside one anvil.
-// Prints a table of medians with the lowest and highest of all rounds; everything listens on loopback only.
-//   --rounds 5 --txs 20000 --seconds 8      what a peer needs and is not there (go, ../shared/yardsticks) is left out
+// Hanse with the default configuration, distinct senders and a million accounts, in rounds that alternate with CometBFT
+// (four validators, unsigned key-value pairs) and anvil. The best case, with 16 senders and a small state, follows.
+// Prints medians with the range of the rounds. Everything listens on loopback only.
+//   --rounds 5 --txs 20000 --seconds 8      a comparison is skipped without its tools (go, ../shared/yardsticks)
+//   --accounts 1000000 --batch 10           the state is prepared once and cached (state-cache.mjs)
+//   --only 'TEXT|TEXT'                      only the workloads whose names contain one of these
 //   --form pro                              instead: that form beside Air (forms.mjs)
 import { execFileSync, spawnSync } from 'node:child_process';
 import { cpus, loadavg } from 'node:os';
-import { existsSync, mkdirSync, writeFileSync } from 'node:fs';
+import { existsSync, mkdirSync, readFileSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { hanse as program, option, root } from '../tests/e2e/harness/chain.mjs';
-import { columns, measureChain, summary, table } from './figures.mjs';
+import { columns, isSelected, measureChain, summary, table, total } from './figures.mjs';
+import { conditions, withSession } from './session.mjs';
 
 if (option('form', 'air') !== 'air') {
   await import('./forms.mjs');
@@ -29,57 +31,79 @@ const results = new Map();   // what → figures of each round
 function note(what, figures) {
   if (!results.has(what)) results.set(what, []);
   results.get(what).push(figures);
-  console.error(`${what}: ${JSON.stringify(figures)}`);
+  console.error(`${what}: ${JSON.stringify(figures, Object.keys(columns))}`);
 }
 
-async function hanse(what, nodes, workload, ...args) {
-  note(what, await measureChain(nodes, workload, ...args));
+// Measures a workload after one warm-up run. `compare` runs after each round.
+async function realistic(what, { nodes = 4, workload, count = txs, rate = 0 }, compare = () => {}) {
+  if (!isSelected(what)) return;
+  await withSession({ nodes, senders: (rounds + 1) * count }, async session => {
+    await session.run(workload, count, rate);
+    for (let round = 0; round < rounds; ++round) {
+      note(what, await session.run(workload, count, rate));
+      compare();
+    }
+    Object.assign(results.get(what).at(-1), await session.finish());
+  });
 }
+
+async function bestCase(what, workload) {
+  for (let round = 0; round < rounds && isSelected(what); ++round) note(what, await measureChain(4, workload, '--txs', String(txs)));
+}
+
+// The bytes sent on all interfaces, as `hanse bench run` counts them.
+const networkBytes = () => total([...readFileSync('/proc/net/dev', 'utf8').matchAll(/:\s*(?:\d+\s+){8}(\d+)/g)], match => Number(match[1]));
+const skipped = new Set();
 
 function signatures() {
-  const { operations } = JSON.parse(execFileSync(program, ['bench', 'crypto', '--seconds', '0.5', '-o', 'json'], { encoding: 'utf8' }));
+  const { operations } = JSON.parse(execFileSync(program, ['bench', 'crypto', '--seconds', '0.1', '-o', 'json'], { encoding: 'utf8' }));
   const us = operations.find(one => one.operation === 'secp256k1 recover').one_by_one_ns / 1000;
   note('signature recovery only, four nodes', { cpu: 4 * us, rate: cpus().length * 1e6 / (4 * us) });
 }
 
-function cometbft() {
+function cometbft(what, rate, connections, batch) {
   const bin = join(folder, 'bin');
-  if (!existsSync(yardsticks) || spawnSync('go', ['version']).status !== 0) return false;
+  if (!existsSync(yardsticks) || spawnSync('go', ['version']).status !== 0) {
+    skipped.add('CometBFT skipped: requires go and ../shared/yardsticks');
+    return;
+  }
   if (!existsSync(join(bin, 'bftload'))) {
     execFileSync('go', ['install', kCometBft], { env: { ...process.env, GOBIN: bin }, stdio: 'inherit' });
     execFileSync('go', ['build', '-o', join(bin, 'bftload'), '.'], { cwd: join(yardsticks, 'cometbft/loader'), stdio: 'inherit' });
   }
-  const run = (what, rate, connections, batch) => {
-    const report = JSON.parse(execFileSync('bash', [join(yardsticks, 'cometbft/run'), 'bench', 'fast', String(seconds), String(rate), '250', 'broadcast_tx_sync', String(connections), String(batch)],
-      { env: { ...process.env, BIN: bin }, encoding: 'utf8' }));
-    note(what, { cpu: report.cpu_us_per_tx_all4, rate: report.committed_per_s_over_commit_span, p50: report.latency_ms.p50, p99: report.latency_ms.p99, written: report.write_bytes_per_tx_per_node, rss: report.max_rss_mib });
-  };
-  run('CometBFT ×4, unsigned', 0, 2, 10);
-  run('CometBFT ×4, 100 tx/s', 100, 1, 1);
-  return true;
+  const before = networkBytes();
+  const report = JSON.parse(execFileSync('bash', [join(yardsticks, 'cometbft/run'), 'bench', 'fast', String(seconds), String(rate), '250', 'broadcast_tx_sync', String(connections), String(batch)],
+    { env: { ...process.env, BIN: bin }, encoding: 'utf8' }));
+  note(what, {
+    cpu: report.cpu_us_per_tx_all4, rate: report.committed_per_s_over_commit_span, p50: report.latency_ms.p50, p99: report.latency_ms.p99,
+    written: report.write_bytes_per_tx_per_node, network: (networkBytes() - before) / report.committed, rss: report.max_rss_mib,
+  });
 }
 
 function anvil() {
   // The program itself, not npm's script that starts it: its CPU time is what is measured.
   const bin = ['amd64', 'arm64'].map(cpu => join(root, `bench/node_modules/@foundry-rs/anvil-linux-${cpu}/bin/anvil`)).find(existsSync);
-  if (!existsSync(yardsticks) || !bin) return false;
+  if (!existsSync(yardsticks) || !bin) {
+    skipped.add('anvil skipped: requires ../shared/yardsticks and ./dev setup bench chain');
+    return;
+  }
+  const before = networkBytes();
   const report = JSON.parse(execFileSync('node', [join(yardsticks, 'anvil/anvil.mjs'), bin, '8000'], { cwd: join(root, 'bench'), encoding: 'utf8' }));
-  note('anvil, one node, in memory', { cpu: report.cpu_us_per_tx, rate: report.tx_per_s });
-  return true;
+  note('anvil, one node, in memory', { cpu: report.cpu_us_per_tx, rate: report.tx_per_s, network: (networkBytes() - before) / report.mined });
 }
 
-for (let round = 0; round < rounds; ++round) {
-  await hanse('Hanse ×4, transfers', 4, 'transfer', '--txs', String(txs));
-  const peer = cometbft();
-  await hanse('Hanse ×4, ERC-20', 4, 'erc20', '--txs', String(txs));
-  await hanse('Hanse ×4, built-in contract', 4, 'precompiled', '--txs', String(txs));
+await realistic('Hanse ×4, ERC-20', { workload: 'erc20' }, () => {
+  cometbft('CometBFT ×4, unsigned', 0, 2, 10);
   signatures();
-  await hanse('Hanse ×4, 100 tx/s', 4, 'transfer', '--rate', '100', '--txs', String(100 * seconds));
-  const other = anvil();
-  await hanse('Hanse ×1, transfers', 1, 'transfer', '--txs', String(txs));
-  if (round === 0 && !peer) console.error('CometBFT skipped: requires go and ../shared/yardsticks');
-  if (round === 0 && !other) console.error('anvil skipped: requires ../shared/yardsticks');
-}
+});
+await realistic('Hanse ×4, transfers', { workload: 'transfer' });
+await realistic('Hanse ×4, Zipf token', { workload: 'zipf' });
+await realistic('Hanse ×4, swaps', { workload: 'swap' });
+await realistic('Hanse ×4, 100 tx/s', { workload: 'transfer', count: 100 * seconds, rate: 100 }, () => cometbft('CometBFT ×4, 100 tx/s', 100, 1, 1));
+await realistic('Hanse ×1, transfers', { nodes: 1, workload: 'transfer' }, anvil);
+await bestCase('Hanse ×4, best case, transfers', 'transfer');
+await bestCase('Hanse ×4, best case, ERC-20', 'erc20');
+await bestCase('Hanse ×4, best case, built-in contract', 'precompiled');
 
 const ratio = (a, b, key) => results.has(a) && results.has(b)
   ? summary(results.get(a).map((figures, i) => figures[key] / results.get(b)[i]?.[key]), 2) : '';
@@ -87,11 +111,18 @@ const rows = [...results].map(([what, all]) => [what, ...Object.entries(columns)
 const ratios = [
   ['tx/s of ERC-20 ÷ signature recovery only', 'Hanse ×4, ERC-20', 'signature recovery only, four nodes', 'rate'],
   ['CPU of ERC-20 ÷ signature recovery only', 'Hanse ×4, ERC-20', 'signature recovery only, four nodes', 'cpu'],
+  ['tx/s of ERC-20 ÷ CometBFT', 'Hanse ×4, ERC-20', 'CometBFT ×4, unsigned', 'rate'],
   ['tx/s of transfers ÷ CometBFT', 'Hanse ×4, transfers', 'CometBFT ×4, unsigned', 'rate'],
   ['p50 at 100 tx/s ÷ CometBFT', 'Hanse ×4, 100 tx/s', 'CometBFT ×4, 100 tx/s', 'p50'],
   ['tx/s of one node ÷ anvil', 'Hanse ×1, transfers', 'anvil, one node, in memory', 'rate'],
   ['CPU of anvil ÷ one node', 'anvil, one node, in memory', 'Hanse ×1, transfers', 'cpu'],
 ].map(([title, a, b, key]) => [title, ratio(a, b, key)]).filter(([, text]) => text !== '');
 const report = `${table(['', ...Object.values(columns).map(([title]) => title)], rows)}\n\n${table(['per-round ratio', 'median (min–max)'], ratios)}`;
-writeFileSync(join(folder, 'chain.json'), JSON.stringify({ at: new Date().toISOString(), load: loadavg(), results: Object.fromEntries(results) }, null, 1));
-console.log(report);
+writeFileSync(join(folder, 'chain.json'), JSON.stringify({ at: new Date().toISOString(), load: loadavg(), conditions, results: Object.fromEntries(results) }, null, 1));
+console.log(`${report}
+
+${conditions}
+Its bytes written cover all runs, a final flush and the compactions. The best case (16 senders, 1,000 recipients, single
+requests), CometBFT and anvil (10 senders) start empty, and their bytes written lack the final flush.
+Network bytes are all traffic on this machine, including clients and TCP headers.`);
+for (const line of skipped) console.error(line);

@@ -4,7 +4,7 @@
 import { execFileSync } from 'node:child_process';
 import { readFileSync } from 'node:fs';
 import { join } from 'node:path';
-import { Chain, root } from '../tests/e2e/harness/chain.mjs';
+import { Chain, option, root } from '../tests/e2e/harness/chain.mjs';
 
 const status = (pid, key) => Number(readFileSync(`/proc/${pid}/status`, 'utf8').match(new RegExp(`^${key}:\\s+(\\d+)`, 'm'))[1]);
 export const rssMiB = pid => status(pid, 'VmRSS') / 1024;
@@ -24,7 +24,8 @@ export function summary(values, digits) {
 }
 // The median, and the interval in which it lies with 95 %: so many values from either end are outside. Fewer than six tell none.
 export function withInterval(values) {
-  const sorted = values.toSorted((a, b) => a - b), n = sorted.length;
+  const sorted = values.filter(Number.isFinite).sort((a, b) => a - b), n = sorted.length;
+  if (n === 0) return '';
   let outside = 0;
   for (let chance = 0.5 ** n, sum = chance; sum <= 0.025; sum += chance) { chance *= (n - outside) / (outside + 1); ++outside; }
   return median(values).toFixed(2) + (outside ? ` (${sorted[outside - 1].toFixed(2)}–${sorted[n - outside].toFixed(2)})` : '');
@@ -33,10 +34,12 @@ export const releasedProgram = commit => execFileSync(join(root, 'tests/released
 // What this script prints when it is called with `one WHAT`, and its chains are those of another hanse program.
 export const inProcessOf = (program, what) => JSON.parse(execFileSync(process.argv[0], [process.argv[1], 'one', JSON.stringify(what)],
   { env: { ...process.env, HANSE: program }, encoding: 'utf8' }));
+// Whether `--only TEXT` selects this workload. Alternatives are separated by |.
+export const isSelected = name => option('only', '').split('|').some(text => name.includes(text));
 export const table = (titles, rows) => [titles, titles.map(() => '---'), ...rows].map(row => `| ${row.join(' | ')} |`).join('\n');
 
 // What is told of a chain under load: the title and the decimal places of each figure.
-export const columns = { cpu: ['CPU µs/tx', 0], rate: ['tx/s', 0], p50: ['p50 ms', 1], p99: ['p99 ms', 1], written: ['bytes written/tx per node', 0], rss: ['RSS MiB', 0], generator: ['generator µs/tx', 0] };
+export const columns = { cpu: ['CPU µs/tx', 0], rate: ['tx/s', 0], p50: ['p50 ms', 1], p99: ['p99 ms', 1], written: ['bytes written/tx per node', 0], peers: ['bytes to peers/tx per node', 0], network: ['network bytes/tx', 0], rss: ['RSS MiB', 0], generator: ['generator µs/tx', 0] };
 
 // A new chain of so many nodes, or of these options of Chain.make, under a workload of `hanse bench`.
 export async function measureChain(nodes, workload, ...args) {

@@ -3,13 +3,15 @@
 // Copyright the Hanse authors
 // What each thread of one node takes for a transaction, this build beside an earlier one, in turn. The slowest thread whose work
 // cannot be shared out bounds the node on any number of cores. Then what a node of four takes while nothing happens.
-//   --release 44a8218   --rounds 6   --txs 60000
+//   --release 1303555a   --rounds 6   --txs 60000   --accounts 1000000   --batch 10
+//   --only 'TEXT|TEXT': the workloads whose names contain one of these
 import { readdirSync, readFileSync } from 'node:fs';
 import { Chain, hanse, now, option, sleep } from '../tests/e2e/harness/chain.mjs';
-import { inProcessOf, median, releasedProgram, table, total, withInterval } from './figures.mjs';
+import { inProcessOf, isSelected, median, releasedProgram, table, total, withInterval } from './figures.mjs';
+import { compareBuilds, conditions } from './session.mjs';
 
-const [release, rounds, txs] = [option('release', '44a8218'), option('rounds', 6), option('txs', 60_000)];
-const single = ['writer', 'sync', 'group'], columns = [...single, 'execution', 'admission', 'work', 'network', 'all'];
+const [release, rounds, txs] = [option('release', '1303555a'), option('rounds', 6), option('txs', 60_000)];
+const single = ['writer', 'sync', 'group'], columns = [...single, 'execution', 'admission', 'work', 'network', 'rocksdb:high', 'rocksdb:low', 'all'];
 
 // Microseconds so far, by the name of the threads.
 function timesOf(pid) {
@@ -51,13 +53,26 @@ if (process.argv[2] === 'one') {
 const builds = [[release, releasedProgram(release)], ['this build', hanse]];
 const ceiling = times => 1e6 / Math.max(...single.map(name => times[name]));
 const rows = [], lines = [];
-for (const workload of ['transfer', 'erc20']) {
-  const runs = [[], []];
-  for (let round = 0; round < rounds; ++round)
-    for (const i of round % 2 ? [1, 0] : [0, 1]) runs[i].push(inProcessOf(builds[i][1], [workload, txs]));
+
+// `runs` has the times of each round, for each of the two builds.
+function addRows(workload, runs) {
   for (const [i, all] of runs.entries())
     rows.push([`${workload}, ${builds[i][0]}`, ...columns.map(name => median(all.map(one => one[name])).toFixed(1)), median(all.map(ceiling)).toFixed(0)]);
   lines.push(`${workload} throughput ceiling, this build ÷ ${release}: ${withInterval(runs[1].map((one, round) => ceiling(one) / ceiling(runs[0][round])))}`);
 }
-for (const [name, program] of builds) lines.push(`idle node, ${name}: ${inProcessOf(program, []).toFixed(1)} ms of CPU per second`);
-console.log(`${table(['CPU µs/tx by thread', ...columns, 'ceiling, tx/s'], rows)}\n\n${lines.join('\n')}`);
+
+for (const workload of ['erc20', 'transfer', 'zipf', 'swap']) {
+  if (!isSelected(`distinct senders, ${workload}`)) continue;
+  const results = await compareBuilds(builds.map(([, program]) => program), { nodes: 1, workload, txs, rounds });
+  const timesIn = ({ threads, cpu }) => ({ ...Object.fromEntries(columns.map(name => [name, threads[name] ?? 0])), all: cpu });
+  addRows(`distinct senders, ${workload}`, results.map(result => result.map(timesIn)));
+}
+for (const workload of ['transfer', 'erc20']) {
+  if (!isSelected(`best case, ${workload}`)) continue;
+  const runs = [[], []];
+  for (let round = 0; round < rounds; ++round)
+    for (const i of round % 2 ? [1, 0] : [0, 1]) runs[i].push(inProcessOf(builds[i][1], [workload, txs]));
+  addRows(`best case, ${workload}`, runs);
+}
+for (const [name, program] of isSelected('idle node') ? builds : []) lines.push(`idle node, ${name}: ${inProcessOf(program, []).toFixed(1)} ms of CPU per second`);
+console.log(`${table(['CPU µs/tx by thread', ...columns, 'ceiling, tx/s'], rows)}\n\n${lines.join('\n')}\n\n${conditions}`);

@@ -75,13 +75,15 @@ export class Chain {
   /** @type {string} */ dir;
   /** @type {number} */ count;
   /** @type {Record<string, number>} */ ports;
+  program = hanse; // The binary that creates and runs the chain.
   startedServers;
 
   // `room`: for so many nodes that join later, whose ports follow. Without `funded` nobody has coins, and a committee governs.
   // With `--form pro` every program that makes a chain gives each node two RPC services and two gateways, with `--form max`
   // also two executors, a standby and TiKV; `--consensus` is its kind. With `--tlcp` its nodes have SM2 certificates and dial with TLCP.
-  static async make({ nodes = 4, room = 0, funded = true, args = [], form = option('form', 'air'), consensus = option('consensus', 'pbft') } = {}) {
+  static async make({ nodes = 4, room = 0, funded = true, args = [], program = hanse, form = option('form', 'air'), consensus = option('consensus', 'pbft') } = {}) {
     const chain = new Chain();
+    chain.program = program;
     chain.form = form;
     chain.dir = join(mkdtempSync(join(tmpdir(), 'hanse-')), 'chain');
     chain.count = nodes;
@@ -99,10 +101,10 @@ export class Chain {
     return chain;
   }
   async servers(tikvFlags) { return this.startedServers ??= await (await import('./site/servers.mjs')).startServers(join(this.dir, '..'), tikvFlags); }
-  run(...args) { return execFileSync(hanse, args, { encoding: 'utf8', stdio: ['ignore', 'pipe', 'pipe'] }); }
+  run(...args) { return execFileSync(this.program, args, { encoding: 'utf8', stdio: ['ignore', 'pipe', 'pipe'] }); }
   json(...args) { return JSON.parse(this.run(...args, '-o', 'json')); }
   // As json(), while this program goes on with the rest.
-  async jsonLater(...args) { return JSON.parse((await promisify(execFile)(hanse, [...args, '-o', 'json'])).stdout); }
+  async jsonLater(...args) { return JSON.parse((await promisify(execFile)(this.program, [...args, '-o', 'json'])).stdout); }
   start() {
     noteStarted(this);
     this.run('chain', 'start', this.dir);
@@ -111,7 +113,7 @@ export class Chain {
   pids() { return this.status().map(node => node.pid); }
   // The nodes and services of the Pro sites in a folder. `site status` fails while one of them is unwell, and still tells.
   processes(folder = this.dir) {
-    const { stdout, stderr } = spawnSync(hanse, ['site', 'status', folder, '-o', 'json'], { encoding: 'utf8' });
+    const { stdout, stderr } = spawnSync(this.program, ['site', 'status', folder, '-o', 'json'], { encoding: 'utf8' });
     assert(stdout.includes('"processes"'), `site status: ${stdout}${stderr}`);
     return JSON.parse(stdout).processes.sort((a, b) => a.folder.localeCompare(b.folder));
   }
@@ -123,7 +125,7 @@ export class Chain {
   all(call) { return Promise.all(Array.from({ length: this.count }, (_, i) => call(i))); }
   // One node as a child of this program, so that it can be started alone, or by another build.
   // What it writes past its log goes where `chain start` puts it.
-  startNode(i, program = hanse) {
+  startNode(i, program = this.program) {
     noteStarted(this);
     mkdirSync(join(this.dir, `node${i}/log`), { recursive: true });
     const output = openSync(join(this.dir, `node${i}/log/node.out`), 'w');
