@@ -2,9 +2,10 @@
 // Copyright the Hanse authors
 // The first five minutes: a four-process chain, OpenZeppelin's ERC-20, 2,000 transfers through two nodes, the leader
 // killed in the middle; at the end all four nodes must tell the same. Exit code 0 only if everything holds.
+// A few seconds at full speed follow, with a new sender for every transfer.   --txs 20000
 import { readFileSync } from "node:fs";
 import { Contract, ContractFactory, Interface, JsonRpcProvider, Transaction, keccak256 } from "ethers";
-import { Chain, accounts, sleep } from "../e2e/harness/chain.mjs";
+import { Chain, accounts, option, sleep } from "../e2e/harness/chain.mjs";
 import { longestGapAfter, percentile, sendAll } from "./load.mjs";
 import { compileToken } from "./token.mjs";
 
@@ -14,6 +15,7 @@ const MAY_BE_KILLED = [2, 3];            // the leader among them; clients of th
 const ACCOUNTS = 10;
 const TRANSFERS = 2000;
 const RATE_PER_SECOND = 200;
+const FULL_SPEED_TRANSFERS = option("txs", 20_000);
 const FIRST_BALANCE = 1_000_000n;
 
 const say = (text) => console.log(text);
@@ -87,6 +89,17 @@ async function checkBalances(providers, wallets, token, balances) {
   }
 }
 
+// The state has as many accounts as there are transfers. `hanse bench run` verifies the receipts and sampled balances.
+async function runAtFullSpeed(chain, urls) {
+  const count = String(FULL_SPEED_TRANSFERS);
+  say(`6  Creating ${count} accounts, then sending ${count} ERC-20 transfers at full speed, each from a new sender`);
+  const report = await chain.jsonLater("bench", "run", "--rpc", urls.join(","), "--pids", chain.allPids().join(","),
+    "--accounts", count, "--txs", count, "--batch", "10");
+  const head = await chain.agree(60_000);
+  say(`7  Verified ${report.verified.receipts} receipts; all nodes agree on block ${head.block_number}\n`);
+  return report;
+}
+
 async function story(chain) {
   chain.start();
   say(`1  Started ${NODES} nodes in ${chain.dir}${chain.form === "air" ? "" : ", each behind two RPC services and two gateways"}`);
@@ -110,14 +123,18 @@ async function story(chain) {
   say(`4  All nodes agree on block ${head.block_number}, hash ${head.block_hash.slice(0, 18)}…, ` +
     `state root ${head.state_root.slice(0, 18)}…`);
   await checkBalances(providers, wallets, token, balances);
-  say(`5  Verified ${ACCOUNTS} balances and ${TRANSFERS} transfers on all ${NODES} nodes\n`);
+  say(`5  Verified ${ACCOUNTS} balances and ${TRANSFERS} transfers on all ${NODES} nodes`);
   for (const provider of providers) provider.destroy();
+  const fast = await runAtFullSpeed(chain, urls);
 
   const row = (name, value) => say(`   ${name.padEnd(34)}${value}`);
+  say("At full speed, with distinct senders");
+  row("throughput", `${fast.tps.toFixed(0)} tx/s for ${fast.seconds.toFixed(1)} s`);
+  row("CPU per transaction, all nodes", `${fast.cpu_us_per_tx.toFixed(0)} µs`);
+  say(`Paced at ${RATE_PER_SECOND} tx/s, with the leader killed`);
   row("blocks", head.block_number - blockBefore);
-  row("throughput", `${(TRANSFERS / load.seconds).toFixed(0)} tx/s`);
   row("latency p50 / p99", `${percentile(load.latencies, 0.5).toFixed(1)} / ${percentile(load.latencies, 0.99).toFixed(1)} ms`);
-  row("CPU per transaction, all nodes", `${(cpu / TRANSFERS).toFixed(0)} µs`);
+  row("CPU per block, all nodes", `${(cpu / 1000 / (head.block_number - blockBefore)).toFixed(1)} ms`);
   row("longest block gap after the kill", `${longestGapAfter(load.blockTimes, killed.at).toFixed(0)} ms`);
 }
 

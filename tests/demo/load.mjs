@@ -82,7 +82,6 @@ export async function sendAll(signed, urls, entryOf, ratePerSecond, halfway, tim
   const missing = entries.flatMap((entry) => [...entry.sentAt.keys()]);
   if (missing.length > 0) throw new Error(`${missing.length} transactions were accepted but not committed, including ${missing[0]}`);
   return {
-    seconds: (Math.max(...entries.map((entry) => entry.blockTimes.at(-1))) - began) / 1000,
     latencies: entries.flatMap((entry) => entry.latencies).sort((a, b) => a - b),
     blockTimes: entries[0].blockTimes,
   };
