@@ -13,7 +13,7 @@ import subprocess
 from typing import NamedTuple
 
 ROOT = pathlib.Path(__file__).resolve().parent.parent
-PROGRAM = ROOT / "build/release/hanse"
+PROGRAM = ROOT / "build" / os.environ.get("HANSE_PRESET", "release") / "hanse"
 SUMMARY = "consortium ledger shared by several organisations"
 DESCRIPTION = "Works with Ethereum, FISCO BCOS and Hyperledger Fabric clients."
 # A system has these in the version of its glibc; every other library can be carried.
