@@ -12,6 +12,7 @@
 #include "base/check.hpp"
 #include "crypto/openssl_handle.hpp"
 #include "crypto/p256.hpp"
+#include "crypto/signature_hints.hpp"
 #include "crypto/simd/engine.hpp"
 
 namespace hanse {
@@ -27,7 +28,8 @@ double thread_ns() {
 }
 
 // Both paths in turn, each as often in a round as fills its part of the time.
-Speed measure(std::string_view operation, double seconds, const std::function<void(Lanes)>& batch) {
+Speed measure(std::string_view operation, double seconds, const std::function<void(Lanes)>& batch,
+              std::size_t batch_size = kBatch) {
   constexpr Lanes kPaths[] = {Lanes::if_able, Lanes::none};
   std::vector<double> of[2];
   int times[2];
@@ -41,7 +43,7 @@ Speed measure(std::string_view operation, double seconds, const std::function<vo
     for (int path = 0; path < 2; ++path) {
       const double begin = thread_ns();
       for (int i = 0; i < times[path]; ++i) batch(kPaths[path]);
-      of[path].push_back((thread_ns() - begin) / times[path] / kBatch);
+      of[path].push_back((thread_ns() - begin) / times[path] / static_cast<double>(batch_size));
     }
   for (auto& figures : of) std::ranges::nth_element(figures, figures.begin() + kRounds / 2);
   return {operation, of[0][kRounds / 2], of[1][kRounds / 2]};
@@ -53,22 +55,47 @@ struct Signed {
   std::vector<Bytes> signatures;
 };
 
-// Batches of so many keys in turn. Tables of SM2 keys that sign again and again are kept, and forgotten while 2,048 others sign.
-Speed measure_signers(std::string_view operation, Suite suite, std::size_t key_count, double seconds) {
-  Signed from(key_count);
+// Fills `from`, and returns views of it.
+std::vector<SignedDigest> sign_with_new_keys(Suite suite, Signed& from) {
   std::vector<SignedDigest> all;
-  for (std::size_t i = 0; i < key_count; ++i) {
+  for (std::size_t i = 0; i < from.digests.size(); ++i) {
     const KeyPair key = KeyPair::generate(suite);
     from.digests[i] = hash_of(suite, key.public_key);
     from.signatures[i] = sign(key, from.digests[i]);
     all.push_back({from.digests[i], from.signatures[i]});
   }
+  return all;
+}
+
+// Batches of so many keys in turn. Tables of SM2 keys that sign again and again are kept, and forgotten while 2,048
+// others sign.
+Speed measure_signers(std::string_view operation, Suite suite, std::size_t key_count, double seconds) {
+  Signed from(key_count);
+  const std::vector<SignedDigest> all = sign_with_new_keys(suite, from);
   std::size_t next = 0;
   return measure(operation, seconds, [&](Lanes lanes) {
     const auto keys = recover_all(suite, std::span(all).subspan(next, kBatch), lanes);
     CHECK(std::ranges::all_of(keys, [](const auto& key) { return key.has_value(); }));
     next = (next + kBatch) % key_count;
   });
+}
+
+// A gossip message of different senders, with the hints that its first node found.
+Speed measure_hinted(std::string_view operation, Suite suite, double seconds) {
+  constexpr std::size_t kMessageSize = 100;
+  Signed from(kMessageSize);
+  const std::vector<SignedDigest> all = sign_with_new_keys(suite, from);
+  std::vector<HintSlot> hints(kMessageSize, {.is_wanted = true});
+  std::ignore = recover_all(suite, all, hints);
+  for (HintSlot& hint : hints) {
+    hint.is_wanted = false;
+    if (hint.found) hint.offered = &*hint.found;
+  }
+  const auto verify_message = [&](Lanes lanes) {
+    const auto keys = lanes == Lanes::none ? recover_all(suite, all, lanes) : recover_all(suite, all, hints);
+    CHECK(std::ranges::all_of(keys, [](const auto& key) { return key.has_value(); }));
+  };
+  return measure(operation, seconds, verify_message, kMessageSize);
 }
 
 // Votes of a few sealers: their keys are known.
@@ -123,9 +150,14 @@ Speed measure_hashes(Suite suite, double seconds) {
 std::vector<Speed> measure_crypto(double seconds_each) {
   return {measure_signers("secp256k1 recover", Suite::standard, kBatch, seconds_each),
           measure_signers("SM2 verify", Suite::sm, 128 * kBatch, seconds_each),
-          measure_signers("SM2 verify, returning key", Suite::sm, kBatch, seconds_each), measure_p256(seconds_each),
-          measure_sealers(Suite::standard, seconds_each), measure_sealers(Suite::sm, seconds_each),
-          measure_hashes(Suite::standard, seconds_each), measure_hashes(Suite::sm, seconds_each)};
+          measure_signers("SM2 verify, returning key", Suite::sm, kBatch, seconds_each),
+          measure_p256(seconds_each),
+          measure_sealers(Suite::standard, seconds_each),
+          measure_sealers(Suite::sm, seconds_each),
+          measure_hashes(Suite::standard, seconds_each),
+          measure_hashes(Suite::sm, seconds_each),
+          measure_hinted("secp256k1 batch of 100", Suite::standard, seconds_each),
+          measure_hinted("SM2 batch of 100", Suite::sm, seconds_each)};
 }
 
 std::string_view name_of_lanes() { return lanes::engines().empty() ? "none" : lanes::engines().front().name; }

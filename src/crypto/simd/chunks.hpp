@@ -24,6 +24,12 @@ inline void put(EightNumbers& numbers, std::size_t lane, const U256& number) {
   for (std::size_t w = 0; w < 4; ++w) numbers[w][lane] = number.limbs[w];
 }
 
+inline U256 number_in(const EightNumbers& numbers, std::size_t lane) {
+  U256 number;
+  for (std::size_t w = 0; w < 4; ++w) number.limbs[w] = numbers[w][lane];
+  return number;
+}
+
 // Made once, by whichever engine comes first: it is the same.
 const GeneratorTable& generator_table(Group group, const Engine& engine);
 const SignerTable& generator_combs(Group group, const Engine& engine);

@@ -29,6 +29,7 @@ struct Factors {
 struct RecoverEight {
   alignas(64) EightNumbers x;                         // below p
   Factors factors;
+  EightNumbers y;                                     // out: of P
   std::uint64_t key[kLanes][8];                       // out: x then y, lowest word first
   std::uint8_t y_is_odd;                              // of P
   std::uint8_t in_use;
@@ -39,6 +40,8 @@ struct RecoverEight {
 struct VerifyEight {
   alignas(64) EightNumbers key_x, key_y, x;           // below p
   Factors factors;
+  EightNumbers y;  // out: of the sum, on secp256k1 or if the call's first eight has `wants_y`
+  bool wants_y;
   std::uint8_t y_is_odd;                              // of the sum, on secp256k1 alone
   std::uint8_t in_use;
   std::uint8_t good;                                  // out: lanes whose signature holds; the others show nothing
@@ -82,6 +85,22 @@ struct KnownSum {
   std::uint64_t x[4];                                 // below p
   std::uint64_t y[4], zzz[4];                         // out, of secp256k1 alone: the sum's y is their quotient
   bool good;                                          // out: it has that x; otherwise this shows nothing
+};
+
+// An affine point: x then y, lowest word first, in the form of the field. A coordinate may exceed p.
+struct PointRow {
+  alignas(64) std::uint64_t words[8];
+};
+
+// Requests sums[i] = points[first[i]] + points[second[i]] for all i < kLanes * eight_count. The points must be on the
+// curve, and must not overlap the sums.
+struct PairAdditions {
+  static constexpr std::size_t kEightsMax = 128;
+  const PointRow* points;
+  const std::uint32_t *first, *second;
+  std::size_t eight_count;
+  PointRow* sums;
+  std::uint8_t* infinite;  // Output for each eight: the lanes whose sum is the point at infinity.
 };
 
 // A sponge of eight messages: 25 words of eight lanes.

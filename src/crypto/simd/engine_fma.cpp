@@ -44,6 +44,7 @@ template <int kBits>
 
 }  // namespace
 
-constinit const Engine kFmaEngine = EngineOf<FmaWords, TowardsZero, KeccakWord, Sm3Word>::make("AVX2 with FMA", 5, 2, 5);
+constinit const Engine kFmaEngine =
+    EngineOf<FmaWords, TowardsZero, KeccakWord, Sm3Word>::make("AVX2 with FMA", 5, 2, 5, 12);
 
 }  // namespace hanse::lanes

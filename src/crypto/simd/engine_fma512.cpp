@@ -9,6 +9,7 @@
 namespace hanse::lanes {
 
 constinit const Engine kWideFmaEngine =
-    EngineOf<WideFmaWords, TowardsZero, WideKeccakWord<EightDoubles>, WideSm3Word<EightDoubles>>::make("AVX-512", 5, 1, 3);
+    EngineOf<WideFmaWords, TowardsZero, WideKeccakWord<EightDoubles>, WideSm3Word<EightDoubles>>::make("AVX-512", 5, 1,
+                                                                                                       3, 16);
 
 }  // namespace hanse::lanes

@@ -10,6 +10,6 @@ namespace hanse::lanes {
 struct AnyRounding {};
 
 constinit const Engine kIfmaEngine =
-    EngineOf<IfmaWords, AnyRounding, WideKeccakWord<Ifma>, WideSm3Word<Ifma>>::make("AVX-512 IFMA", 2, 1, 3);
+    EngineOf<IfmaWords, AnyRounding, WideKeccakWord<Ifma>, WideSm3Word<Ifma>>::make("AVX-512 IFMA", 2, 1, 3, 32);
 
 }  // namespace hanse::lanes

@@ -5,6 +5,7 @@
 // linker keeps one copy of such a function, and it could be this one.
 #pragma once
 
+#include "crypto/simd/batch/pair_sums.hpp"
 #include "crypto/simd/engine.hpp"
 #include "crypto/simd/keccak_lanes.hpp"
 #include "crypto/simd/known_sums.hpp"
@@ -70,15 +71,26 @@ struct EngineOf {
     else if (group == Group::p256) KnownSums<Field<W, P256>>::add(sum);
     else KnownSums<Field<W, Sm2>>::add(sum);
   }
+  static void add_pairs(Group group, const PairAdditions& job) {
+    [[maybe_unused]] const Rounding rounding;
+    const auto add = [&]<class C>() {
+      PairSums<Field<W, C>> sums;
+      sums.add(job);
+    };
+    if (group == Group::secp256k1) add.template operator()<Secp256k1>();
+    else add.template operator()<Sm2>();
+  }
   static void absorb(KeccakEight& states) {
     for (std::size_t lane = 0; lane < kLanes; lane += sizeof(KeccakWord) / 8) absorb_lanes<KeccakWord>(states, lane);
   }
   static void compress(Sm3Sixteen& sixteen) {
     for (std::size_t lane = 0; lane < 2 * kLanes; lane += sizeof(Sm3Word) / 4) compress_lanes<Sm3Word>(sixteen, lane);
   }
-  static consteval Engine make(std::string_view name, std::size_t recovered_min, std::size_t verified_min, std::size_t hashes_min) {
-    return {name,         recovered_min,      verified_min, hashes_min, recover,   verify<Sm2>, verify<P256>,
-            verify_again, make_signer_tables, make_table,   make_known, add_known, absorb,      compress};
+  static consteval Engine make(std::string_view name, std::size_t recovered_min, std::size_t verified_min,
+                               std::size_t hashes_min, std::size_t hinted_min) {
+    return {name,         recovered_min, verified_min,       hashes_min, hinted_min, recover,   verify<Sm2>,
+            verify<P256>, verify_again,  make_signer_tables, make_table, make_known, add_known, add_pairs,
+            absorb,       compress};
   }
 };
 

@@ -40,6 +40,7 @@ class EightsRecovery {
   static void put_keys(RecoverEight& eight, const Lanes& lanes) {
     const AffinePoints<K> key = EightsWalk<K>::affine(lanes.sum);
     eight.good = static_cast<Mask>(lanes.good & ~is_zero(lanes.sum.z) & is_on_curve(key));
+    store_plain(lanes.p.y, eight.y);
     W words[8];
     to_words(canonical(key.x), words);
     to_words(canonical(key.y), words + 4);

@@ -4,6 +4,7 @@
 
 #include "crypto/secp256k1_ecdsa.hpp"
 #include "crypto/simd/arithmetic/scalars.hpp"
+#include "crypto/simd/batch/hinted_batch.hpp"
 #include "crypto/simd/chunks.hpp"
 #include "crypto/simd/repeat_signers.hpp"
 
@@ -60,6 +61,7 @@ void recover_chunk(std::span<const Equation> equations, std::span<const SignedDi
     const RecoverEight& eight = eights[i / kLanes];
     if ((eight.good >> (i % kLanes) & 1) == 0) continue;
     out.keys[equations[i].index] = key_of(eight.key[i % kLanes]);
+    out.point_y[equations[i].index] = number_in(eight.y, i % kLanes);
     ++out.by_lanes;
   }
 }
@@ -86,20 +88,50 @@ void try_known_signers(std::span<const Equation> equations, std::span<const Sign
   for (std::size_t i = 0; i < equations.size(); ++i) {
     if ((eights[i / kLanes].good >> (i % kLanes) & 1) == 0) continue;
     out.keys[equations[i].index] = equations[i].known->key;
+    out.point_y[equations[i].index] = number_in(eights[i / kLanes].y, i % kLanes);
     ++out.by_lanes;
   }
 }
 
+// The same equation with the key and R from hints. Only the point that recovery would use may be R: its x is r, and its
+// y has the parity of the recovery ID.
+void try_hinted_keys(std::span<const Equation> equations, std::span<const SignedDigest> signatures, HintedBatch& batch,
+                     RecoveredSigners& out) {
+  std::vector<U256> inverses;
+  for (const Equation& one : equations)
+    if (batch.offered(one.index)) inverses.push_back(one.s);
+  if (inverses.size() < batch.size_min()) return;
+  invert_all(inverses);
+  for (std::size_t next = 0; const Equation& one : equations) {
+    const SignatureHint* hint = batch.offered(one.index);
+    if (!hint) continue;
+    const U256& inverse = inverses[next++];
+    const CurvePoint point{one.r, U256::from_be(hint->y)};
+    const bool is_odd = (point.y.limbs[0] & 1) != 0;
+    if (!hint->key || is_odd != one.y_is_odd) {
+      batch.reject(one.index);
+      continue;
+    }
+    batch.add(one.index,
+              {point, point_of_key(*hint->key), product(digest_in(one, signatures), inverse), product(one.r, inverse)});
+  }
+  batch.verify(out);
+}
+
 }  // namespace
 
-RecoveredSigners recover_signers(std::span<const SignedDigest> signatures, const Engine& engine) {
+RecoveredSigners recover_signers(std::span<const SignedDigest> signatures, const Engine& engine,
+                                 std::span<HintSlot> hints) {
   static RepeatSigners<Address> repeat(Group::secp256k1);
   RecoveredSigners out;
   out.keys.resize(signatures.size(), fail(Code::bad_signature, "unchecked"));
+  out.point_y.resize(signatures.size());
+  HintedBatch batch(Group::secp256k1, signatures, hints, engine);
   std::vector<Equation> equations;
   equations.reserve(signatures.size());
   std::vector<std::optional<Address>> names(signatures.size());
-  std::ranges::transform(signatures, names.begin(), &SignedDigest::named_signer);
+  for (std::size_t i = 0; i < signatures.size(); ++i)
+    if (!batch.skips_table(i)) names[i] = signatures[i].named_signer;
   auto known = repeat.find_all(names);
   for (std::size_t i = 0; i < signatures.size(); ++i) {
     const SignedDigest& one = signatures[i];
@@ -114,14 +146,22 @@ RecoveredSigners recover_signers(std::span<const SignedDigest> signatures, const
   in_chunks(std::span<const Equation>(equations.begin(), others.begin()), known_min,
             [&](std::span<const Equation> chunk) { try_known_signers(chunk, signatures, engine, out); });
   std::erase_if(equations, [&](const Equation& one) { return out.keys[one.index].has_value(); });   // another may have signed
-  in_chunks(std::span<const Equation>(equations), engine.recovered_min,
+  try_hinted_keys(equations, signatures, batch, out);
+  const auto unchecked =
+      std::ranges::partition(equations, [&](const Equation& one) { return out.keys[one.index].has_value(); });
+  in_chunks(std::span<const Equation>(unchecked), engine.recovered_min,
             [&](std::span<const Equation> chunk) { recover_chunk(chunk, signatures, engine, out); });
   std::vector<RepeatSigners<Address>::Named> counted;
   for (const Equation& one : equations)
-    if (const auto& name = signatures[one.index].named_signer; name && out.keys[one.index]) counted.push_back({*name, *out.keys[one.index]});
+    if (const auto& name = names[one.index]; name && out.keys[one.index])
+      counted.push_back({*name, *out.keys[one.index]});
   repeat.count(counted, engine);
   for (std::size_t i = 0; i < signatures.size(); ++i)
     if (!out.keys[i]) out.keys[i] = secp256k1::recover(signatures[i].digest, signatures[i].signature, signatures[i].low_s_only);
+  for (const Equation& one : unchecked)
+    if (batch.needs_y(one.index) && out.keys[one.index] && !out.point_y[one.index])
+      out.point_y[one.index] = SerialCurve::of(Group::secp256k1).find_y(one.r, one.y_is_odd);
+  batch.finish(out);
   return out;
 }
 

@@ -7,17 +7,20 @@
 #include <span>
 #include <vector>
 
+#include "base/uint256.hpp"
+#include "crypto/signature_hints.hpp"
 #include "crypto/simd/engine.hpp"
-#include "crypto/suite.hpp"
 
 namespace hanse::lanes {
 
 struct RecoveredSigners {
   std::vector<Result<PublicKey>> keys;
   std::size_t by_lanes = 0;                           // how many of them the lanes found
+  std::vector<std::optional<U256>> point_y;           // The y of each valid signature's point R, if it was computed.
 };
 
 // The key of each signature. From any thread.
-RecoveredSigners recover_signers(std::span<const SignedDigest> signatures, const Engine& engine);
+RecoveredSigners recover_signers(std::span<const SignedDigest> signatures, const Engine& engine,
+                                 std::span<HintSlot> hints = {});
 
 }  // namespace hanse::lanes

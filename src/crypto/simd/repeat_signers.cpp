@@ -69,7 +69,10 @@ template <class Id>
 RepeatSigners<Id>::Signer& RepeatSigners<Id>::signer(const Id& id) {
   if (const auto at = recent_.find(id); at != recent_.end()) return at->second;
   Signer known;
-  if (auto from_before = before_.extract(id)) known = std::move(from_before.mapped());
+  if (const auto at = before_.find(id); at != before_.end()) {
+    known = std::move(at->second);
+    before_.erase(at);
+  }
   if (recent_.size() == kRecentMax) begin_generation();
   return recent_[id] = std::move(known);
 }
@@ -77,7 +80,8 @@ RepeatSigners<Id>::Signer& RepeatSigners<Id>::signer(const Id& id) {
 template <class Id>
 void RepeatSigners<Id>::begin_generation() {
   for (const auto& forgotten : before_) table_count_ -= forgotten.second.known != nullptr;
-  before_ = std::exchange(recent_, {});
+  before_.swap(recent_);
+  recent_.clear();
   refused_count_ = 0;
 }
 

@@ -5,12 +5,13 @@
 
 #include <algorithm>
 #include <array>
-#include <map>
+#include <boost/unordered/unordered_flat_map.hpp>
 #include <memory>
 #include <mutex>
 #include <span>
 #include <utility>
 
+#include "base/seeded_hash.hpp"
 #include "crypto/simd/engine.hpp"
 #include "crypto/suite.hpp"
 
@@ -42,13 +43,17 @@ class RepeatSigners {
     std::uint32_t signatures = 0;                     // without a table
     SignerPtr known;
   };
+  struct IdHash {  // Seeded, because peers choose the IDs.
+    std::size_t operator()(const Id& id) const { return seeded_hash(id); }
+  };
   Signer& signer(const Id& id);
   void begin_generation();
 
   const Group group_;
   std::mutex mutex_;
   std::size_t table_count_ = 0, refused_count_ = 0;
-  std::map<Id, Signer> recent_, before_;              // who does not sign while many others do is forgotten; peers choose names
+  // A key that does not sign while many others do is forgotten.
+  boost::unordered_flat_map<Id, Signer, IdHash> recent_, before_;
 };
 
 // For each lane of signatures whose `known` signers have tables; lanes without one have the last one's.

@@ -49,11 +49,10 @@ class SignerTables : EightsWalk<K> {
       this->lanes[i].sum = sum;
       eights[i].good = static_cast<Mask>(eights[i].in_use & ~spoilt & has_x(sum, eights[i].x));
     }
+    if (!K::kIsMontgomery || eights[0].wants_y) this->store_y(eights, count);
     if constexpr (!K::kIsMontgomery) {                // secp256k1, whose signatures name the parity of y
-      this->invert_sums(count);
       for (std::size_t i = 0; i < count; ++i) {
-        const auto y = canonical(Walk::affine(this->lanes[i].sum).y);
-        const Mask is_even = is_zero(y.limb[0] & K::Words::all(1));
+        const Mask is_even = is_zero(K::Words::load(eights[i].y[0]) & K::Words::all(1));
         eights[i].good = static_cast<Mask>(eights[i].good & (is_even ^ eights[i].y_is_odd));
       }
     }

@@ -26,6 +26,7 @@ class EightsVerification {
     walk_.add_up(eights, count, generator);
     for (std::size_t i = 0; i < count; ++i)
       eights[i].good = static_cast<Mask>(walk_.lanes[i].good & has_x(walk_.lanes[i].sum, eights[i].x));
+    if (eights[0].wants_y) walk_.store_y(eights, count);
   }
 
  private:

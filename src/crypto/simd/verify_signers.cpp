@@ -4,6 +4,7 @@
 
 #include "crypto/simd/arithmetic/curves.hpp"
 #include "crypto/simd/arithmetic/scalars.hpp"
+#include "crypto/simd/batch/hinted_batch.hpp"
 #include "crypto/simd/chunks.hpp"
 #include "crypto/simd/hash_each.hpp"
 #include "crypto/simd/repeat_signers.hpp"
@@ -56,9 +57,11 @@ std::vector<Hash> hashes_to_sign(std::span<const Equation> equations, std::span<
 }
 
 // All of a chunk have known keys, or none has.
-void verify_chunk(std::span<const Equation> equations, std::span<const SignedDigest> signatures, const Engine& engine, RecoveredSigners& out) {
+void verify_chunk(std::span<const Equation> equations, std::span<const SignedDigest> signatures, const Engine& engine,
+                  bool wants_y, RecoveredSigners& out) {
   const auto hashes = hashes_to_sign(equations, signatures, engine);
   VerifyEight eights[kEightsMax] = {};
+  eights[0].wants_y = wants_y;
   for (std::size_t i = 0; i < equations.size(); ++i) {
     const Equation& one = equations[i];
     VerifyEight& eight = eights[i / kLanes];
@@ -77,8 +80,24 @@ void verify_chunk(std::span<const Equation> equations, std::span<const SignedDig
   for (std::size_t i = 0; i < equations.size(); ++i) {
     if ((eights[i / kLanes].good >> (i % kLanes) & 1) == 0) continue;
     out.keys[equations[i].index] = PublicKey::of(signatures[equations[i].index].signature.subspan(64));
+    if (wants_y) out.point_y[equations[i].index] = number_in(eights[i / kLanes].y, i % kLanes);
     ++out.by_lanes;
   }
+}
+
+// A hint supplies the y of the point whose x the signature determines.
+void try_hinted_points(std::span<Equation> equations, std::span<const SignedDigest> signatures, const Engine& engine,
+                       HintedBatch& batch, RecoveredSigners& out) {
+  const std::span<const Equation> hinted =
+      std::ranges::partition(equations, [&](const Equation& one) { return !batch.offered(one.index); });
+  if (hinted.size() < batch.size_min()) return;
+  const auto hashes = hashes_to_sign(hinted, signatures, engine);
+  for (std::size_t i = 0; i < hinted.size(); ++i) {
+    const Equation& one = hinted[i];
+    const CurvePoint point{one.own.x(hashes[i]), U256::from_be(batch.offered(one.index)->y)};
+    batch.add(one.index, {point, {one.key_x, one.key_y}, one.own.s, one.own.times_key()});
+  }
+  batch.verify(out);
 }
 
 }  // namespace
@@ -91,15 +110,18 @@ std::optional<Sm2Equation> Sm2Equation::of(BytesView r_and_s) {
 U256 Sm2Equation::times_key() const { return sum(r, s); }
 U256 Sm2Equation::x(const Hash& e) const { return difference(r, sum(U256::from_be(e), U256(0))); }
 
-RecoveredSigners verify_signers(std::span<const SignedDigest> signatures, const Engine& engine) {
+RecoveredSigners verify_signers(std::span<const SignedDigest> signatures, const Engine& engine,
+                                std::span<HintSlot> hints) {
   static RepeatSigners<PublicKey> repeat(Group::sm2);
   RecoveredSigners out;
   out.keys.resize(signatures.size(), fail(Code::bad_signature, "unchecked"));
+  out.point_y.resize(signatures.size());
+  HintedBatch batch(Group::sm2, signatures, hints, engine);
   std::vector<Equation> equations;
   equations.reserve(signatures.size());
   std::vector<std::optional<PublicKey>> names(signatures.size());
   for (std::size_t i = 0; i < signatures.size(); ++i)
-    if (const BytesView wire = signatures[i].signature; wire.size() == kSignatureSize)
+    if (const BytesView wire = signatures[i].signature; wire.size() == kSignatureSize && !batch.skips_table(i))
       names[i] = PublicKey::of(wire.subspan(64));
   auto known = repeat.find_all(names);
   for (std::size_t i = 0; i < signatures.size(); ++i) {
@@ -110,15 +132,20 @@ RecoveredSigners verify_signers(std::span<const SignedDigest> signatures, const 
     if (own && key_x < kPrime && key_y < kPrime) equations.push_back({i, *own, key_x, key_y, std::move(known[i])});
   }
   const auto firsts = std::ranges::partition(equations, [](const Equation& one) { return one.known != nullptr; });
-  const auto verify = [&](std::span<const Equation> chunk) { verify_chunk(chunk, signatures, engine, out); };
+  try_hinted_points(firsts, signatures, engine, batch, out);
+  const auto unchecked =
+      std::ranges::partition(firsts, [&](const Equation& one) { return out.keys[one.index].has_value(); });
+  const bool wants_y = std::ranges::any_of(equations, [&](const Equation& one) { return batch.needs_y(one.index); });
+  const auto verify = [&](std::span<const Equation> chunk) { verify_chunk(chunk, signatures, engine, wants_y, out); };
   in_chunks(std::span<const Equation>(equations.begin(), firsts.begin()), 1, verify);
-  in_chunks(std::span<const Equation>(firsts), engine.verified_min, verify);
+  in_chunks(std::span<const Equation>(unchecked), wants_y ? 1 : engine.verified_min, verify);
   std::vector<RepeatSigners<PublicKey>::Named> counted;
   for (const Equation& one : firsts)
-    if (const auto& key = out.keys[one.index]) counted.push_back({*key, *key});
+    if (const auto& key = out.keys[one.index]; key && names[one.index]) counted.push_back({*key, *key});
   repeat.count(counted, engine);
   for (std::size_t i = 0; i < signatures.size(); ++i)
     if (!out.keys[i]) out.keys[i] = sm2::recover(signatures[i].digest, signatures[i].signature);
+  batch.finish(out);
   return out;
 }
 

@@ -20,6 +20,7 @@ struct Sm2Equation {
 };
 
 // The key of each signature that holds; what the lanes do not find right is the library's. From any thread.
-RecoveredSigners verify_signers(std::span<const SignedDigest> signatures, const Engine& engine);
+RecoveredSigners verify_signers(std::span<const SignedDigest> signatures, const Engine& engine,
+                                std::span<HintSlot> hints = {});
 
 }  // namespace hanse::lanes

@@ -120,6 +120,17 @@ TEST_P(LanesSm2, OfMutatedSignaturesSayWhatTheLibrarySays) {
 // Keys that are small multiples of G, with small factors: on the way to the sum equal and opposite points meet, and it may
 // end at infinity. The digest cannot be chosen for them, so none of these holds; but the sum for n - k times a key does.
 TEST_P(LanesSm2, WhereEqualAndOppositePointsMeetSayWhatTheLibrarySays) {
+  // Other tests also sign with these keys. Two generations of new signers evict the tables that they left.
+  static std::uint64_t other_secret = 1u << 20;
+  for (int round = 0; round < 32; ++round) {
+    std::vector<Bytes> signatures(64);
+    std::vector<SignedDigest> views;
+    for (Bytes& signature : signatures) {
+      signature = sign(*KeyPair::from_secret(Suite::sm, U256(++other_secret).to_be()), Hash());
+      views.push_back({Hash(), signature});
+    }
+    verify_signers(views, GetParam());
+  }
   std::vector<Signed> batch;
   for (std::uint64_t secret : {1, 2, 3, 16, 17, 512})
     for (std::uint64_t s : {1, 2, 15, 16, 17, 32, 511, 513})

@@ -11,13 +11,19 @@
 
 namespace hanse::lanes {
 
-// (x, y) -> (beta x, y) multiplies a point of secp256k1 by lambda; beta is a cube root of 1 (Gallant, Lambert, Vanstone 2001).
-inline constexpr Words256 kBeta{{0xc1396c28719501ee, 0x9cf0497512f58995, 0x6e64479eac3434e9, 0x7ae96a2b657c0710}};
-
 template <class K>
 Element<K, 1> load(const EightNumbers& numbers) {
   using W = typename K::Words;
   return from_words<K>(W::load(numbers[0]), W::load(numbers[1]), W::load(numbers[2]), W::load(numbers[3]));
+}
+// Stores the numbers below p that `element` stands for, out of the form of the field.
+template <class K>
+void store_plain(Element<K, 1> element, EightNumbers& numbers) {
+  constexpr std::uint64_t kOne[4] = {1};
+  if constexpr (K::kIsMontgomery) element = multiply(element, in_all<K>(kOne));
+  typename K::Words words[4];
+  to_words(canonical(element), words);
+  for (int w = 0; w < 4; ++w) words[w].store(numbers[w]);
 }
 template <class K>
 AffinePoints<K> generator() { return {constant<K, K::Curve::kGenerator[0]>(), constant<K, K::Curve::kGenerator[1]>()}; }
@@ -51,6 +57,12 @@ class EightsWalk {
   static AffinePoints<K> affine(const JacobianPoints<K>& p) {
     const auto zz = square(p.z);
     return {multiply(p.x, zz), multiply(p.y, multiply(p.z, zz))};
+  }
+
+  // Stores the y of each sum. Leaves z inverted.
+  void store_y(VerifyEight* eights, std::size_t count) {
+    invert_sums(count);
+    for (std::size_t i = 0; i < count; ++i) store_plain(affine(lanes[i].sum).y, eights[i].y);
   }
 
   void make_generator_table(GeneratorTable& table) { put_multiples(generator<K>(), table.rows); }

@@ -14,6 +14,7 @@
 
 #include "crypto/openssl_handle.hpp"
 #include "crypto/simd/arithmetic/words_checked.hpp"
+#include "crypto/simd/batch/pair_sums.hpp"
 #include "crypto/simd/engine.hpp"
 #include "crypto/simd/known_sums.hpp"
 #include "crypto/simd/recover_eights.hpp"
@@ -123,6 +124,29 @@ TYPED_TEST(LanesGroup, EqualAndOppositePointsLeaveAZeroZForever) {
       }
     }
   }
+}
+
+TYPED_TEST(LanesGroup, AddsEqualOppositeAndDifferentPairs) {
+  using K = typename TestFixture::K;
+  using C = typename TestFixture::Curve;
+  const auto row_of = [](std::uint64_t factor, W::Mask negative) {
+    const auto point = in_all_lanes<K>(times_generator<C>(scalar(factor)));
+    W words[8];
+    to_words(canonical(point.x), words);
+    to_words(canonical(negate(point.y, negative)), words + 4);
+    PointRow row;
+    for (int w = 0; w < 8; ++w) row.words[w] = words[w].word[0];
+    return row;
+  };
+  const PointRow points[] = {row_of(1, 0xff), row_of(1, 0), row_of(2, 0), row_of(3, 0)};
+  const std::uint32_t first[kLanes] = {0, 1, 1, 1, 2, 2, 3, 3};
+  const std::uint32_t second[kLanes] = {1, 1, 2, 3, 1, 2, 2, 3};
+  PointRow sums[kLanes];
+  std::uint8_t infinite = 0;
+  std::make_unique<PairSums<K>>()->add({points, first, second, 1, sums, &infinite});
+  EXPECT_EQ(infinite, 1);
+  for (std::size_t lane = 1; lane < kLanes; ++lane)
+    EXPECT_TRUE(std::ranges::equal(sums[lane].words, row_of(first[lane] + second[lane], 0).words)) << lane;
 }
 
 template <class C>

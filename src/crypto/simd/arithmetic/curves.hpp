@@ -64,6 +64,10 @@ struct Secp256k1 {
   static constexpr int kForm = 0;                     // a number x stands as x 2^kForm mod p
 };
 
+// (x, y) -> (beta x, y) multiplies a point of secp256k1 by lambda; beta is a cube root of 1 (Gallant, Lambert, Vanstone
+// 2001).
+inline constexpr Words256 kBeta{{0xc1396c28719501ee, 0x9cf0497512f58995, 0x6e64479eac3434e9, 0x7ae96a2b657c0710}};
+
 // GB/T 32918.5: p = 2^256 - 2^224 - 2^96 + 2^64 - 1.
 struct Sm2 {
   static constexpr Words256 kPrime{{~0ull, 0xffffffff00000000, ~0ull, 0xfffffffeffffffff}};

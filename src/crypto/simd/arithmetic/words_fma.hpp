@@ -91,10 +91,12 @@ inline void transpose(__m256i& a, __m256i& b, __m256i& c, __m256i& d) {
   }
 }
 inline void store_rows(const FmaWords (&words)[8], std::uint64_t* rows) {
+#pragma GCC unroll 2
   for (int w = 0; w < 8; w += 4) {
     FmaWords four[4] = {words[w], words[w + 1], words[w + 2], words[w + 3]};
     transpose(four[0].first, four[1].first, four[2].first, four[3].first);
     transpose(four[0].last, four[1].last, four[2].last, four[3].last);
+#pragma GCC unroll 4
     for (int i = 0; i < 4; ++i) FmaWords::put_four(four[i].first, rows + 8 * i + w), FmaWords::put_four(four[i].last, rows + 8 * (4 + i) + w);
   }
 }
