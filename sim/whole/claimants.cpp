@@ -60,6 +60,7 @@ void start_false_claims(World& world) {
 bool is_withheld(const World& world, NodeNumber from, const Bytes& message) {
   if (!world.plan().nodes[from].withholds || world.healed() || !as_text(message).contains("rpbft-seat/")) return false;
   const auto envelope = node::decode_envelope(message);
+  if (envelope && std::holds_alternative<node::HintedBodies>(*envelope)) return true;  // Only gossip has hints.
   const auto* peer = envelope ? std::get_if<group::PeerMessage>(&*envelope) : nullptr;
   const auto* bodies = peer ? std::get_if<group::Bodies>(peer) : nullptr;
   return bodies && !bodies->asked;

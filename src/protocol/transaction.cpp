@@ -6,6 +6,7 @@
 
 #include "base/hex.hpp"
 #include "protocol/rotation.hpp"
+#include "protocol/transactions/hinted_signers.hpp"
 #include "protocol/transactions/native_transaction.hpp"
 #include "protocol/transactions/web3_transaction.hpp"
 
@@ -98,6 +99,11 @@ void put_sender(Suite suite, Transaction& tx, const Address& sender) {
 }
 
 std::vector<Result<Transaction>> with_signers(Suite suite, std::span<UnverifiedTransaction> hashed) {
+  return with_signers(suite, hashed, {});
+}
+
+std::vector<Result<Transaction>> with_signers(Suite suite, std::span<UnverifiedTransaction> hashed,
+                                              std::span<HintSlot> hints) {
   std::vector<BytesView> messages;
   for (const UnverifiedTransaction& one : hashed)
     if (one.tx.kind == TransactionKind::web3) messages.push_back(one.signed_bytes);   // else the hash is what was signed
@@ -106,7 +112,7 @@ std::vector<Result<Transaction>> with_signers(Suite suite, std::span<UnverifiedT
   std::vector<SignedDigest> signatures;
   for (std::size_t next = 0; const UnverifiedTransaction& one : hashed)
     signatures.push_back({one.tx.kind == TransactionKind::web3 ? hashes[next++] : one.tx.hash, one.signature, true, one.named_sender});
-  const auto signers = recover_all(suite, signatures);
+  const auto signers = recover_all(suite, signatures, hints);
 
   const PublicKey nobody;
   messages.clear();

@@ -10,12 +10,19 @@ const text = (tag, value) => Buffer.concat([head(tag, 7), be(Buffer.byteLength(v
 const bytes = (tag, value) => Buffer.concat([head(tag, 13), head(0, 0), head(0, 2), be(value.length, 4), value]);
 const struct = (tag, ...fields) => Buffer.concat([head(tag, 10), ...fields, head(0, 11)]);
 
+const standardSuite = {
+  hash: ethers.keccak256,
+  sign(key, hash) {
+    const { r, s, yParity } = key.sign(hash);
+    return Buffer.from(r.slice(2) + s.slice(2) + (yParity ? '01' : '00'), 'hex');
+  },
+};
+
 // → { hash, encoded }, hex. `nonce` is any text that was not used before.
-export function signNative(key, { blockLimit, nonce, to, input, chain = 'chain0', group = 'group0' }) {
+export function signNative(key, { blockLimit, nonce, to, input, chain = 'chain0', group = 'group0' }, suite = standardSuite) {
   const data = Buffer.from(input.slice(2), 'hex');
-  const hash = ethers.keccak256(Buffer.concat([be(0, 4), Buffer.from(chain + group), be(blockLimit, 8), Buffer.from(nonce + to), data]));
-  const { r, s, yParity } = key.sign(hash);
-  const signature = Buffer.from(r.slice(2) + s.slice(2) + (yParity ? '01' : '00'), 'hex');
+  const hash = suite.hash(Buffer.concat([be(0, 4), Buffer.from(chain + group), be(blockLimit, 8), Buffer.from(nonce + to), data]));
+  const signature = suite.sign(key, hash);
   const encoded = Buffer.concat([
     struct(1, number(1, 0), text(2, chain), text(3, group), number(4, blockLimit), text(5, nonce), text(6, to), bytes(7, data)),
     bytes(2, Buffer.from(hash.slice(2), 'hex')), bytes(3, signature)]);

@@ -8,6 +8,7 @@
 #include <numeric>
 #include <span>
 
+#include "base/hex.hpp"
 #include "computing/executor/begin_block.hpp"
 #include "node/executors/remote_signers.hpp"
 #include "node/group/admission/summarize.hpp"
@@ -24,6 +25,8 @@ constexpr std::size_t kBatchPerThread = 128;
 // One in so many is a client's, also where peers bring enough: clients would else wait half a minute under overload.
 constexpr std::size_t kClientPart = 4;
 constexpr std::size_t kLanes = 8, kTogetherMax = 64;  // signers that are checked at once share their inversions
+// Hinted signatures cost less in larger batches, so they are spread over threads only in pieces of these sizes.
+constexpr std::size_t kHintedPieceMin = 96, kHintedPieceMax = 512;
 constexpr auto kTryAgain = std::chrono::milliseconds(1);
 constexpr auto kLookForRoom = std::chrono::milliseconds(10);
 
@@ -49,9 +52,11 @@ std::size_t bytes_in(std::span<const EncodedTransaction> transactions) {
 std::size_t bytes_in(const AdmissionJob& job) {
   std::size_t bytes = 0;
   for_each_list(job, [&](auto list) { bytes += bytes_in(list); });
-  if (const auto* peer = std::get_if<AdmitFromPeer>(&job))
+  if (const auto* peer = std::get_if<AdmitFromPeer>(&job)) {
+    bytes += peer->hints.size() * sizeof(TransactionHint);
     for (const TxHistory& history : peer->bodies.histories)
       bytes += sizeof(history) + history.replaced.size() * Hash::kSize;
+  }
   if (const auto* blocks = std::get_if<AdmitBlocks>(&job))
     for (const CertifiedBlock& block : blocks->reply.blocks) bytes += block.proposal.payload.size();
   return bytes;
@@ -172,9 +177,15 @@ void Admission::take(std::vector<AdmissionJob>& jobs) {
     for_each_list(job, [&](auto list) {
       for (EncodedTransaction& tx : list) items.push_back({&tx, in_block, {}, {}});
     });
+    if (const auto* peer = std::get_if<AdmitFromPeer>(&job))
+      offer_hints(*peer, std::span(items).last(count_in(job)), begin_ms);
     ends.push_back(items.size());
   }
   const auto view = ledger_.view();
+  // While this node sees only a few transactions at a time, so do its peers, and they could not use hints.
+  if (items.size() >= kHintedBatchMin && view->config().sealers.size() > 1)
+    for (std::size_t i = 0; i < jobs.size(); ++i)
+      if (std::holds_alternative<AdmitFromClient>(jobs[i])) items[ends[i] - 1].hint.is_wanted = true;
   if (executors::RemoteSigners::pay_off(executors_, items.size(), saturation_.is_saturated()))
     admit_with_executors(items, *view);
   else admit(items, *view);
@@ -191,12 +202,57 @@ void Admission::take(std::vector<AdmissionJob>& jobs) {
         group::TransactionsAdmitted{std::exchange(from_clients_, {}), {}, false, saturation_.is_saturated()});
 }
 
+void Admission::offer_hints(const AdmitFromPeer& job, std::span<Item> items, TimeMs now_ms) const {
+  if (hint_bans_.contains(job.from, now_ms)) {
+    metrics_.hints_ignored.add(job.hints.size());
+    return;
+  }
+  for (const TransactionHint& one : job.hints) items[one.index].hint.offered = &one.hint;
+}
+
+void Admission::record_hint_outcomes(const NodeId& peer, std::span<const Item> items) {
+  const auto count = [&](HintOutcome outcome) {
+    return static_cast<std::uint64_t>(
+        std::ranges::count(items, outcome, [](const Item& item) { return item.hint.outcome; }));
+  };
+  metrics_.hints_accepted.add(count(HintOutcome::accepted));
+  const std::uint64_t wrong = count(HintOutcome::wrong);
+  if (wrong == 0) return;
+  metrics_.hints_wrong.add(wrong);
+  const TimeMs now_ms = runtime_.steady_ms();
+  if (hint_bans_.contains(peer, now_ms)) return;
+  hint_bans_.add(peer, now_ms);
+  log_.warn("peer {} sent a wrong signature hint, so it is faulty or Byzantine; ignoring its hints for {} minutes",
+            to_hex(peer).substr(0, 16), HintBans::kDurationMs / 60'000);
+}
+
+// Returns the length of the longest prefix that ends with a hinted item and consists mostly of hinted items.
+std::size_t Admission::count_hinted_prefix(std::span<const Item> items) {
+  std::size_t length = 0;
+  std::size_t hinted = 0;
+  for (std::size_t i = 0; i < items.size(); ++i) {
+    if (!items[i].hint.offered) continue;
+    ++hinted;
+    if (hinted >= kHintedBatchMin && 2 * hinted > i) length = i + 1;
+  }
+  return length;
+}
+
+// Peers' transactions come first, so the hinted messages that were waiting together share batches.
 void Admission::admit(std::span<Item> items, const ledger::LedgerView& view) const {
-  runtime_.for_each_piece(items.size(), kLanes, kTogetherMax, [&](std::size_t from, std::size_t end) {
-    const std::span<Item> piece = items.subspan(from, end - from);
-    decode(piece);
-    check(piece, view);
-  });
+  const auto admit_in_pieces = [&](std::span<Item> part, std::size_t step, std::size_t piece_max) {
+    runtime_.for_each_piece(part.size(), step, piece_max, [&](std::size_t from, std::size_t end) {
+      const std::span<Item> piece = part.subspan(from, end - from);
+      decode(piece);
+      check(piece, view);
+    });
+  };
+  const std::size_t hinted = count_hinted_prefix(items);
+  const std::size_t threads = std::min<std::size_t>(hinted / kHintedPieceMin, runtime_.worker_limits().threads);
+  const std::size_t pieces = std::max(threads, hinted / kHintedPieceMax + 1);
+  const std::size_t piece_size = (hinted + pieces - 1) / pieces;
+  admit_in_pieces(items.first(hinted), piece_size, piece_size);
+  admit_in_pieces(items.subspan(hinted), kLanes, kTogetherMax);
 }
 
 // The node admits its own share while the executors work on theirs.
@@ -252,8 +308,11 @@ void Admission::decode(std::span<Item> items) const {
     if (count < i) waiting[count] = waiting[i], parsed[count] = std::move(parsed[i]);
     ++count;
   }
-  auto transactions = with_signers(suite_, std::span(parsed).first(count));
+  std::vector<HintSlot> hints(count);
+  for (std::size_t i = 0; i < count; ++i) hints[i] = waiting[i]->hint;
+  auto transactions = with_signers(suite_, std::span(parsed).first(count), hints);
   for (std::size_t i = 0; i < count; ++i) {
+    waiting[i]->hint = hints[i];
     if (transactions[i]) waiting[i]->body = std::make_shared<const Transaction>(std::move(*transactions[i]));
     else waiting[i]->body = pass(transactions[i]);
   }
@@ -286,11 +345,13 @@ void Admission::finish(AdmitFromClient& job, std::span<Item> items) {
   const bool good = item.body.has_value();
   job.decoded(std::move(item.body));                // the waiter stands before the core answers
   if (!good) return;
+  if (item.hint.found) outgoing_hints_.add(item.summary.hash, *item.hint.found);
   likely_sender_.note(item.summary.sender);
   from_clients_.push_back(std::move(item.summary));
 }
 
 void Admission::finish(AdmitFromPeer& job, std::span<Item> items) {
+  record_hint_outcomes(job.from, items);
   std::vector<Body> bodies;
   std::vector<TxSummary> summaries;
   bodies.reserve(items.size()), summaries.reserve(items.size());

@@ -13,7 +13,9 @@
 #include <variant>
 
 #include "base/log.hpp"
+#include "node/group/admission/hint_bans.hpp"
 #include "node/group/admission/likely_sender.hpp"
+#include "node/group/admission/outgoing_hints.hpp"
 #include "node/group/admission/saturation.hpp"
 #include "node/group/body_store.hpp"
 #include "node/group/health/group_metrics.hpp"
@@ -33,6 +35,7 @@ struct AdmitFromClient {
 struct AdmitFromPeer {
   NodeId from;
   group::Bodies bodies;
+  std::vector<TransactionHint> hints = {};  // Each index is that of a transaction in `bodies`.
 };
 struct AdmitBlocks {
   NodeId from;
@@ -62,6 +65,7 @@ class Admission {
   void stop();                             // what waits and has room is still admitted; nothing more is taken
   // Takes it, unless too many jobs or bytes wait already.
   [[nodiscard]] bool push(AdmissionJob&& job);
+  OutgoingHints& outgoing_hints() { return outgoing_hints_; }
 
  private:
   struct Item {
@@ -70,10 +74,14 @@ class Admission {
     Result<Body> body;
     TxSummary summary;
     std::optional<Address> signer;  // as executors found it
+    HintSlot hint;
   };
   std::chrono::milliseconds turn();
   void refuse_clients(TimeMs now_ms, const Error& error);   // who wait for room no longer than until then
   void take(std::vector<AdmissionJob>& jobs);
+  void offer_hints(const AdmitFromPeer& job, std::span<Item> items, TimeMs now_ms) const;
+  void record_hint_outcomes(const NodeId& peer, std::span<const Item> items);
+  static std::size_t count_hinted_prefix(std::span<const Item> items);
   void admit(std::span<Item> items, const ledger::LedgerView& view) const;
   void admit_with_executors(std::span<Item> items, const ledger::LedgerView& view) const;
   void decode(std::span<Item> items) const;
@@ -93,6 +101,8 @@ class Admission {
   Log log_;
   Executors* const executors_;  // outlive this; null: the process has none
   LikelySender likely_sender_;
+  OutgoingHints outgoing_hints_;
+  HintBans hint_bans_;
   Saturation saturation_;
   std::vector<TxSummary> from_clients_;  // of the batch, not yet told to the core
   std::deque<AdmissionJob> from_clients_waiting_, from_peers_waiting_;

@@ -50,6 +50,9 @@ struct GroupMetrics {
             "hanse_dropped_messages_total",
             "Peer messages dropped as invalid, or because an incoming or outgoing queue was full.", labels)),
         view_changes(registry.counter("hanse_view_changes_total", "Consensus view changes.", labels)),
+        hints_accepted(signature_hints(registry, "accepted")),
+        hints_wrong(signature_hints(registry, "wrong")),
+        hints_ignored(signature_hints(registry, "ignored")),
         block_seconds(registry.histogram("hanse_block_seconds", "Time from proposing a block to writing it.",
                                          kSecondsBounds, labels)),
         votes_sent(
@@ -88,6 +91,7 @@ struct GroupMetrics {
       &code_bytes;
   Counter &transactions, &failed_transactions, &blocks_in_parts, &refused_transactions, &dropped_messages,
       &view_changes;
+  Counter &hints_accepted, &hints_wrong, &hints_ignored;
   Histogram& block_seconds;
   Counter& votes_sent;
   Gauge &ready, &sealers_voting, &quorum_margin, &undecided_seconds, &last_block_time, &clock_ahead;
@@ -102,6 +106,11 @@ struct GroupMetrics {
   Counter& peer_bytes(Registry& registry, std::string direction) {
     return registry.counter("hanse_peer_bytes_total", "Bytes exchanged with the group's peers, by direction.",
                             {labels.front(), {"direction", std::move(direction)}});
+  }
+  Counter& signature_hints(Registry& registry, std::string result) {
+    return registry.counter("hanse_signature_hints_total",
+                            "Peers' signature hints: accepted in a batch, wrong, or ignored after a wrong one.",
+                            {labels.front(), {"result", std::move(result)}});
   }
   Gauge& memory_of(Registry& registry, std::string part) {
     return registry.gauge(kMemoryBytes, kMemoryBytesHelp, {labels.front(), {"part", std::move(part)}});

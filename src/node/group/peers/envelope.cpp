@@ -37,13 +37,15 @@ struct BorrowedTransaction {   // as EncodedTransaction
   std::optional<Address> named_sender;
   static void fields(auto& self, auto&& field) { field(1, self.kind), field(2, self.bytes), field(3, self.named_sender); }
 };
-struct BorrowedBodies {        // as group::Bodies
+struct BorrowedBodies {  // as HintedBodies
   std::vector<BorrowedTransaction> transactions;
   bool asked = false;
   TimeMs submitted_ms = 0;
   std::vector<TxHistory> histories;
+  std::vector<TransactionHint> hints;
   static void fields(auto& self, auto&& field) {
     field(1, self.transactions), field(2, self.asked), field(3, self.submitted_ms), field(4, self.histories);
+    field(5, self.hints);
   }
 };
 
@@ -85,6 +87,18 @@ Result<Envelope> decode_peer(BytesView body) {
   TRY(check_bounds(message));
   return group::PeerMessage(std::move(message));
 }
+template <>
+Result<Envelope> decode_peer<group::Bodies>(BytesView body) {
+  auto message = TRY(tars::decode<HintedBodies>(body, kItemsBytesMax));
+  TRY(check_bounds(message.bodies));
+  if (message.hints.empty()) return group::PeerMessage(std::move(message.bodies));
+  const std::size_t count = message.bodies.transactions.size();
+  TRY(check_count(message.hints.size(), count, "hints"));
+  for (const TransactionHint& hint : message.hints)
+    if (hint.index >= count)
+      return fail(Code::bad_encoding, "the message has {} transactions, but a hint for index {}", count, hint.index);
+  return message;
+}
 
 // The decoder of alternative `index` of a variant, chosen at run time.
 template <class Variant>
@@ -114,8 +128,8 @@ Bytes encode_peer(const group::PeerMessage& message) {
 Bytes encode_signed_headers(const SignedHeaders& headers) { return framed(kSignedHeaders, headers); }
 
 Bytes encode_bodies(std::span<const std::shared_ptr<const Transaction>> transactions, bool asked, TimeMs submitted_ms,
-                    std::vector<TxHistory> histories) {
-  BorrowedBodies bodies{{}, asked, submitted_ms, std::move(histories)};
+                    std::vector<TxHistory> histories, std::vector<TransactionHint> hints) {
+  BorrowedBodies bodies{{}, asked, submitted_ms, std::move(histories), std::move(hints)};
   bodies.transactions.reserve(transactions.size());
   for (const auto& tx : transactions) bodies.transactions.push_back({tx->kind, tx->encoded, tx->sender});
   const auto kind = static_cast<std::uint8_t>(kFirstPeer + group::PeerMessage(group::Bodies{}).index());

@@ -7,6 +7,7 @@
 
 #include <span>
 
+#include "protocol/transactions/hinted_signers.hpp"
 #include "scheduling/group/events.hpp"
 
 namespace hanse::node {
@@ -30,7 +31,17 @@ struct SignedHeaders {
   static void fields(auto& self, auto&& field) { field(1, self.signatures); }
 };
 
-using Envelope = std::variant<SignedVote, group::PeerMessage, SignedHeaders>;
+// A Bodies message with at least one signature hint. The core never sees hints, and older nodes skip their tag.
+struct HintedBodies {
+  group::Bodies bodies;
+  std::vector<TransactionHint> hints;
+  static void fields(auto& self, auto&& field) {
+    group::Bodies::fields(self.bodies, field);
+    field(5, self.hints);
+  }
+};
+
+using Envelope = std::variant<SignedVote, group::PeerMessage, SignedHeaders, HintedBodies>;
 
 constexpr std::size_t kEnvelopeBytesMax = 32u << 20;
 constexpr std::size_t kBodiesCountMax = 10'000;         // hashes of a BodyRequest, transactions of Bodies
@@ -47,7 +58,8 @@ Bytes encode_signed_headers(const SignedHeaders& headers);
 
 // Bodies without the copies that a Bodies value would need.
 Bytes encode_bodies(std::span<const std::shared_ptr<const Transaction>> transactions, bool asked,
-                    TimeMs submitted_ms = 0, std::vector<TxHistory> histories = {});
+                    TimeMs submitted_ms = 0, std::vector<TxHistory> histories = {},
+                    std::vector<TransactionHint> hints = {});
 
 // Errors: bad_frame (unknown kind, empty), too_large, bad_encoding.
 Result<Envelope> decode_envelope(BytesView bytes);

@@ -1,6 +1,7 @@
 // SPDX-License-Identifier: Apache-2.0
 // Copyright the Hanse authors
 #include "base/fuzz_target.hpp"
+#include "codec/tars.hpp"
 #include "node/group/peers/envelope.hpp"
 
 namespace hanse::node {
@@ -9,6 +10,12 @@ namespace {
 Bytes encoded(const Envelope& envelope) {
   if (const auto* vote = std::get_if<SignedVote>(&envelope)) return encode_vote(vote->message, vote->signature);
   if (const auto* message = std::get_if<group::PeerMessage>(&envelope)) return encode_peer(*message);
+  if (const auto* hinted = std::get_if<HintedBodies>(&envelope)) {
+    for (const TransactionHint& hint : hinted->hints) CHECK(hint.index < hinted->bodies.transactions.size());
+    Bytes bytes = encode_peer(group::Bodies{});  // Only the kind.
+    tars::encode_to(bytes, *hinted);
+    return bytes;
+  }
   return encode_signed_headers(std::get<SignedHeaders>(envelope));
 }
 

@@ -90,6 +90,8 @@ void Incoming::route(Decoded& message) {
     routes_.to_core(group::VoteReceived{message.from, std::move(vote->message), std::move(vote->signature)});
   } else if (auto* headers = std::get_if<SignedHeaders>(&envelope)) {
     routes_.signed_headers(message.from, std::move(*headers));
+  } else if (auto* hinted = std::get_if<HintedBodies>(&envelope)) {
+    routes_.to_admission(AdmitFromPeer{message.from, std::move(hinted->bodies), std::move(hinted->hints)});
   } else {
     auto& peer = std::get<group::PeerMessage>(envelope);
     if (auto* bodies = std::get_if<group::Bodies>(&peer)) routes_.to_admission(AdmitFromPeer{message.from, std::move(*bodies)});

@@ -4,6 +4,7 @@
 
 #include <algorithm>
 
+#include "node/group/admission/outgoing_hints.hpp"
 #include "node/group/peers/envelope.hpp"
 #include "protocol/rotation.hpp"
 #include "scheduling/sync/sources.hpp"
@@ -73,7 +74,7 @@ void Peers::send_to_listeners(SharedBytes bytes) const {
     send_to(listeners, std::move(bytes));
 }
 
-void Peers::gossip(const group::Gossip& gossip) const {
+void Peers::gossip(const group::Gossip& gossip, OutgoingHints& hints) const {
   const std::vector<Body> found = bodies_.find_all(gossip.hashes);
   const auto entrant = imminent_entrant(*ledger_.view());
   for (std::size_t first = 0; first < found.size();) {
@@ -82,7 +83,7 @@ void Peers::gossip(const group::Gossip& gossip) const {
       bytes += found[last++]->encoded.size();
     const auto batch = std::span(found).subspan(first, last - first);
     const auto message = std::make_shared<const Bytes>(
-        encode_bodies(batch, false, gossip.submitted_ms, histories_of(batch, gossip.histories)));
+        encode_bodies(batch, false, gossip.submitted_ms, histories_of(batch, gossip.histories), hints.take(batch)));
     send_to_sealers(message);
     if (entrant && *entrant != self_) send(*entrant, message);
     first = last;

@@ -20,6 +20,8 @@
 
 namespace hanse::node {
 
+class OutgoingHints;
+
 class Peers {
  public:
   // The referenced objects must outlive this one, and its jobs must end before it is destroyed.
@@ -37,7 +39,7 @@ class Peers {
   void broadcast(SharedBytes bytes) const;
   void send_to_sealers(SharedBytes bytes) const;
   void send_to_listeners(SharedBytes bytes) const;  // Sends to the observers that this node serves.
-  void gossip(const group::Gossip& gossip) const;
+  void gossip(const group::Gossip& gossip, OutgoingHints& hints) const;
 
   // Both drop a request that exceeds the limits. Its sender retries.
   void serve_bodies(const NodeId& from, const group::BodyRequest& request);

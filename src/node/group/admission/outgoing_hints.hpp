@@ -1,0 +1,41 @@
+// SPDX-License-Identifier: Apache-2.0
+// Copyright the Hanse authors
+// Keeps the signature hints of clients' transactions from admission until they are gossiped. Thread-safe.
+#pragma once
+
+#include "node/group/body_store.hpp"
+#include "protocol/transactions/hinted_signers.hpp"
+
+namespace hanse::node {
+
+class OutgoingHints {
+ public:
+  static constexpr std::size_t kCountMax = 8'192;
+
+  // The hints of transactions that the pool rejects are never taken, so a full table is cleared.
+  void add(const Hash& identity, const SignatureHint& hint) {
+    const std::lock_guard lock(mutex_);
+    if (hints_.size() == kCountMax) hints_.clear();
+    hints_[identity] = hint;
+  }
+
+  // Removes and returns the hints for a message with these transactions.
+  std::vector<TransactionHint> take(std::span<const Body> bodies) {
+    std::vector<TransactionHint> taken;
+    const std::lock_guard lock(mutex_);
+    taken.reserve(std::min(bodies.size(), hints_.size()));
+    for (std::uint32_t i = 0; i < bodies.size(); ++i) {
+      const auto found = hints_.find(bodies[i]->identity);
+      if (found == hints_.end()) continue;
+      taken.push_back({i, found->second});
+      hints_.erase(found);
+    }
+    return taken;
+  }
+
+ private:
+  std::mutex mutex_;
+  boost::unordered_flat_map<Hash, SignatureHint, std::hash<Hash>> hints_;
+};
+
+}  // namespace hanse::node
