@@ -3,7 +3,7 @@
 #include "crypto/simd/batch/modulus.hpp"
 
 #ifdef __x86_64__
-#include <x86gprintrin.h>
+#include <immintrin.h>
 #endif
 
 #include "crypto/simd/arithmetic/scalars.hpp"
