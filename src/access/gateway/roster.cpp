@@ -35,7 +35,7 @@ bool share_a_node(const Session& a, const Session& b) {
 Roster::Roster(GatewayConfig config, NodeIdentity node, ProcessMessages processes, InSite site, Registry& metrics,
                Log log)
     : io_(site.io ? std::move(site.io)
-                  : std::make_shared<net::IoPool>(std::clamp<std::size_t>(core_count() / 4, 2, 8))),
+                  : std::make_shared<net::IoPool>(std::clamp<std::size_t>(core_count() / 4, 1, 8))),
       is_held_elsewhere_(std::move(site.is_held_elsewhere)),
       local_(std::move(config), std::move(processes)),
       metrics_(metrics),

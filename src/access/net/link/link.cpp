@@ -114,7 +114,8 @@ void Link::tick() {
     static const auto kNothing = std::make_shared<const FrameBody>(std::make_shared<const Bytes>());   // shared by all
     send({}, kNothing);
   }
-  loop_.after(kTick, [weak = weak_from_this()] {
+  socket.ticker.expires_at(now + kTick - now.time_since_epoch() % kTick);  // one wake-up serves all links of a loop
+  socket.ticker.async_wait([weak = weak_from_this()](ErrorCode) {
     if (const auto self = weak.lock()) self->tick();
   });
 }
@@ -277,12 +278,15 @@ void Link::flush() {
   if (closed_ || writing_) return;
   if (established_) encrypt_queue();
   if (engine_.out().empty()) return;
-  writing_ = true;
+  const bool is_all = engine_.out().size() < kOutBytesMax;  // encrypt_queue() emptied the queues
   socket_->outgoing.clear();
   socket_->outgoing.swap(engine_.out());
   socket_->said = Clock::now();
   config_.counters->bytes_out.fetch_add(socket_->outgoing.size(), std::memory_order_relaxed);
-  asio::async_write(socket_->tcp, asio::buffer(socket_->outgoing),
+  const std::size_t sent = is_all ? socket_->try_send() : 0;
+  if (sent == socket_->outgoing.size()) return;
+  writing_ = true;
+  asio::async_write(socket_->tcp, asio::buffer(socket_->outgoing) + sent,
                     [self = shared_from_this()](ErrorCode error, std::size_t) {
                       self->writing_ = false;
                       if (self->closed_) return;

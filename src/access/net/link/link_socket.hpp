@@ -6,6 +6,7 @@
 #include <netinet/tcp.h>
 #include <sys/socket.h>
 
+#include <boost/asio/steady_timer.hpp>
 #include <chrono>
 
 #include "access/net/address.hpp"
@@ -27,7 +28,15 @@ struct Link::Socket {
     return error ? "a disconnected peer" : to_text({endpoint.address().to_string(), endpoint.port()});
   }
 
+  // Returns how many bytes of `outgoing` the kernel took without blocking. Unlike an asynchronous write, this needs no
+  // pass through the event loop. After an error it returns 0, and the next write fails too.
+  std::size_t try_send() {
+    const auto sent = ::send(tcp.native_handle(), outgoing.data(), outgoing.size(), MSG_DONTWAIT | MSG_NOSIGNAL);
+    return sent < 0 ? 0 : static_cast<std::size_t>(sent);
+  }
+
   Tcp::socket tcp;
+  asio::steady_timer ticker{tcp.get_executor()};
   Bytes ciphertext = Bytes(64u << 10);   // as it came
   Bytes plaintext = Bytes(16u << 10);    // one record
   Bytes outgoing;                        // ciphertext that is being written

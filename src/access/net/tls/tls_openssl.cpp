@@ -70,7 +70,9 @@ class OpensslSession final : public TlsSession {
     return status_of(SSL_do_handshake(ssl_.get()));
   }
   Status read(std::span<std::uint8_t> plaintext, std::size_t& count) override {
-    ERR_clear_error();
+    if (pipe_.in.empty() && SSL_has_pending(ssl_.get()) == 0 && SSL_get_shutdown(ssl_.get()) == 0 && is_established())
+      return Status::wants_more;  // every message ends with such a call
+    if (ERR_peek_error() != 0) ERR_clear_error();
     return status_of(SSL_read_ex(ssl_.get(), plaintext.data(), plaintext.size(), &count));
   }
   int reason_code() const override {
@@ -146,7 +148,8 @@ Result<std::unique_ptr<TlsMethod>> openssl_method(const TlsCredentials& own, con
     SSL_CTX_set_verify(context, SSL_VERIFY_PEER | SSL_VERIFY_FAIL_IF_NO_PEER_CERT, on_verified);
   SSL_CTX_set_session_cache_mode(context, SSL_SESS_CACHE_OFF);
   SSL_CTX_set_num_tickets(context, 0);
-  SSL_CTX_set_mode(context, SSL_MODE_RELEASE_BUFFERS);
+  if (peers != TlsPeers::nodes)
+    SSL_CTX_set_mode(context, SSL_MODE_RELEASE_BUFFERS);  // clients are many, and often idle
   SSL_CTX_set1_cert_store(context, trust.store());
   bool used = SSL_CTX_use_certificate(context, own.standard.certificate.get()) == 1 &&
               SSL_CTX_use_PrivateKey(context, own.standard.key.get()) == 1;
