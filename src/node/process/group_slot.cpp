@@ -245,7 +245,9 @@ site::RelayedGroup GroupSlot::for_gateway() {
   membership.on_message = [this](const NodeId& from, Bytes message) {
     guard_.use([&](Running& group) {
       if (!group.genesis.passes(from, message) || !group.snapshots.passes(from, message)) return;
-      const RunInline here;
+      constexpr std::size_t kInlineBytesMax = 2u << 10;  // more work would hold up the other peers' messages
+      std::optional<RunInline> here;
+      if (message.size() <= kInlineBytesMax) here.emplace();
       group.host->on_message(from, std::move(message));
     });
   };

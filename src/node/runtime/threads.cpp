@@ -4,19 +4,18 @@
 
 #include <pthread.h>
 #include <sys/resource.h>
-#include <tbb/parallel_for.h>
-#include <tbb/task_group.h>
 #include <unistd.h>
 
-#include <atomic>
 #include <condition_variable>
 #include <mutex>
 #include <optional>
 #include <thread>
+#include <utility>
 #include <vector>
 
 #include "base/cores.hpp"
 #include "node/runtime/client_jobs.hpp"
+#include "node/runtime/strand_load.hpp"
 
 namespace hanse::node {
 namespace {
@@ -34,86 +33,89 @@ const char* name_of(StrandKind kind) {  // as `top -H` shows it
   return kNames.at(std::to_underlying(kind));
 }
 
-// The turns of one strand, taken by its own thread and by others in passing.
+// The turns of one strand, taken by its own thread and by others in passing. Whichever thread is taking a turn also
+// sees to the wake-ups that arrive meanwhile, so the strand's thread is only woken when it can run.
 class Turns {
  public:
   explicit Turns(Turn turn) : turn_(std::move(turn)) {}
 
-  bool wake() { return !woken_.exchange(true); }        // false: the turn that an earlier call asked for has not begun
-  bool has_little_to_do() const {                       // its last turns took less time than it has rested since
-    return Clock::now().time_since_epoch().count() - ended_ > took_;
+  // Returns true if the caller must call take_in_passing().
+  bool wake(bool can_pass) {
+    Lock lock(mutex_);
+    if (std::exchange(woken_, true) || running_) return false;
+    if (can_pass && load_.is_light()) return true;
+    due_ = kNow;
+    unlock_and_notify(lock);
+    return false;
   }
 
   void run(bool takes_others) {  // the strand's own thread
-    for (bool last = false; !last;) {
-      last = sleep();
-      const Clock::time_point begun = Clock::now();
-      for (bool again = true; again;) {
-        std::optional<RunInline> others;
-        if (takes_others) others.emplace();
-        const std::lock_guard lock(taken_);
-        const milliseconds wait = take();
-        again = wait == kAtOnce;
-        over_ = last && !again;
-        if (!again) rest(wait, begun);
-      }
+    for (bool over = false; !over;) {
+      std::optional<RunInline> others;
+      if (takes_others) others.emplace();
+      Lock lock(mutex_);
+      sleep(lock);
+      const bool last = stopping_;
+      over = take(lock) != kAtOnce && last;
     }
   }
+
   void take_in_passing() {
-    const std::unique_lock lock(taken_, std::try_to_lock);
-    if (!lock) return call();                           // the turn that is being taken may have begun before wake()
-    if (over_ || !woken_) return;
-    const Clock::time_point begun = Clock::now();
-    milliseconds wait = take();
-    for (int more = 2; wait == kAtOnce && more > 0; --more) wait = take();   // mostly one, that finds nothing left to do
-    rest(wait, begun);
+    Lock lock(mutex_);
+    if (running_ || stopping_ || !woken_) return;
+    take(lock);
+    for (int more = 3; due_ == kNow && more > 0 && !stopping_; --more) take(lock);
+    unlock_and_notify(lock);
   }
 
-  void call() {
-    change([this] { called_ = true; });
-  }  // the strand's own thread
-  void stop() { change([this] { stopping_ = true; }); }
+  void stop() {
+    Lock lock(mutex_);
+    stopping_ = true;
+    unlock_and_notify(lock);
+  }
 
  private:
-  using Clock = std::chrono::steady_clock;
+  using Clock = StrandLoad::Clock;
+  using Lock = std::unique_lock<std::mutex>;
+  static constexpr Clock::time_point kNow = Clock::time_point::min(), kNever = Clock::time_point::max();
 
-  milliseconds take() {
+  milliseconds take(Lock& lock) {
     woken_ = false;
-    return turn_();
-  }
-  void rest(milliseconds wait, Clock::time_point begun) {
-    const Clock::time_point now = Clock::now(), due = wait == kUntilWoken ? Clock::time_point::max() : now + wait;
-    took_ = (now - begun).count(), ended_ = now.time_since_epoch().count();
-    const std::lock_guard lock(mutex_);
-    if (std::exchange(due_, due) > due) changed_.notify_one();
-  }
-  bool sleep() {                                        // true: the next turn is the last, if it does not ask for another at once
-    std::unique_lock lock(mutex_);
-    while (!called_ && !stopping_ && Clock::now() < due_) {
-      if (due_ == Clock::time_point::max()) changed_.wait(lock);
-      else changed_.wait_until(lock, due_);
-    }
-    called_ = false;
-    return stopping_;
-  }
-  template <class Change>
-  void change(const Change& change) {
-    {
-      const std::lock_guard lock(mutex_);
-      change();
-    }
-    changed_.notify_one();
+    running_ = true;
+    lock.unlock();
+    const Clock::time_point begin = Clock::now();
+    const milliseconds wait = turn_();
+    const Clock::time_point end = Clock::now();
+    lock.lock();
+    running_ = false;
+    load_.add(begin, end);
+    if (woken_ || wait == kAtOnce) due_ = kNow;
+    else due_ = wait == kUntilWoken ? kNever : end + wait;
+    return wait;
   }
 
-  std::atomic<bool> woken_{false};
-  std::atomic<Clock::rep> took_{0}, ended_{0};
-  std::mutex taken_;                                    // the two below, and the turn itself
+  void sleep(Lock& lock) {
+    while (running_ || (!stopping_ && Clock::now() < due_)) {
+      const Clock::time_point until = running_ ? kNever : due_;
+      sleeps_until_ = until;
+      if (until == kNever) changed_.wait(lock);
+      else changed_.wait_until(lock, until);
+    }
+    sleeps_until_ = kNow;
+  }
+
+  void unlock_and_notify(Lock& lock) {
+    const bool would_oversleep = stopping_ || due_ < sleeps_until_;
+    lock.unlock();
+    if (would_oversleep) changed_.notify_one();
+  }
+
   const Turn turn_;
-  bool over_ = false;
-  std::mutex mutex_;                                    // what follows
+  std::mutex mutex_;  // Guards the members below. It is not held during a turn.
   std::condition_variable changed_;
-  Clock::time_point due_ = Clock::time_point::max();
-  bool called_ = false, stopping_ = false;
+  StrandLoad load_;
+  Clock::time_point due_ = kNever, sleeps_until_ = kNow;
+  bool woken_ = false, running_ = false, stopping_ = false;
 };
 
 // What RunInline collects on a thread.
@@ -133,9 +135,7 @@ class ThreadStrand final : public Strand {
   ~ThreadStrand() override { stop(); }
 
   void wake() override {
-    if (!turns_->wake()) return;
-    if (may_pass_ && is_passing && turns_->has_little_to_do()) woken_in_passing.push_back(turns_);
-    else turns_->call();
+    if (turns_->wake(may_pass_ && is_passing)) woken_in_passing.push_back(turns_);
   }
 
   void stop() override {
@@ -150,55 +150,38 @@ class ThreadStrand final : public Strand {
   std::thread thread_;
 };
 
-// Orders what TBB orders already, in a way that the thread sanitizer sees; one for all work, because a job may read nothing
-// of its own before.
-std::atomic<std::size_t> handed_over{0};
-
-// A thread of TBB's yields from its first piece of work on. Ours that wait for pieces run some of them, and do not.
-thread_local int pieces_waited_for = 0;
-struct WaitsForPieces {
-  WaitsForPieces() { ++pieces_waited_for; }
-  ~WaitsForPieces() { --pieces_waited_for; }
-};
-void yield_if_of_the_arena() {
-  static thread_local bool yields = false;
-  if (yields || pieces_waited_for > 0) return;
-  yields = true;
+void start_worker() {
   pthread_setname_np(pthread_self(), "work");
   yield_to_consensus();
 }
 
-class ArenaJobs final : public Jobs {
+class PoolJobs final : public Jobs {
  public:
-  explicit ArenaJobs(tbb::task_arena& arena) : arena_(arena) {}
-  ~ArenaJobs() noexcept override { wait(); }
+  explicit PoolJobs(WorkerPool& pool) : pool_(pool) {}
+  ~PoolJobs() override { wait(); }
 
   void post(std::move_only_function<void()> job) override {
-    handed_over.load(std::memory_order_acquire);
-    tbb::task_handle task = jobs_.defer(Once{{}, std::move(job)});
-    handed_over.fetch_add(1, std::memory_order_release);
-    arena_.enqueue(std::move(task));
+    {
+      const std::lock_guard lock(mutex_);
+      ++unfinished_;
+    }
+    pool_.post([this, job = std::move(job)]() mutable {
+      job();
+      job = nullptr;  // its captures must not outlive wait()
+      const std::lock_guard lock(mutex_);
+      if (--unfinished_ == 0) finished_.notify_all();
+    });
   }
   void wait() override {
-    const WaitsForPieces here;
-    jobs_.wait();
+    std::unique_lock lock(mutex_);
+    finished_.wait(lock, [this] { return unfinished_ == 0; });
   }
 
  private:
-  struct Gone {                           // TBB gives the memory of what is gone to another thread's next job
-    ~Gone() { handed_over.fetch_add(1, std::memory_order_release); }
-  };
-  struct Once {                           // TBB calls its copy as a constant, and exactly once
-    Gone after_job;
-    mutable std::move_only_function<void()> job;
-    void operator()() const {
-      handed_over.load(std::memory_order_acquire);
-      yield_if_of_the_arena();
-      job();
-    }
-  };
-  tbb::task_arena& arena_;
-  tbb::task_group jobs_;
+  WorkerPool& pool_;
+  std::mutex mutex_;
+  std::condition_variable finished_;
+  std::size_t unfinished_ = 0;
 };
 
 }  // namespace
@@ -211,23 +194,19 @@ RunInline::~RunInline() {
   is_passing = false;
 }
 
-Threads::Threads()
-    : threads_of_both_(tbb::global_control::max_allowed_parallelism,
-                       2 * static_cast<std::size_t>(tbb::info::default_concurrency())) {}
+Threads::Threads() : workers_(core_count(), start_worker), block_workers_(core_count(), start_worker) {}
 
 std::unique_ptr<Strand> Threads::strand(StrandKind kind, Turn turn) {
   return std::make_unique<ThreadStrand>(kind, std::move(turn));
 }
 
-std::unique_ptr<Jobs> Threads::jobs() { return std::make_unique<ArenaJobs>(arena_); }
+std::unique_ptr<Jobs> Threads::jobs() { return std::make_unique<PoolJobs>(workers_); }
 std::unique_ptr<Jobs> Threads::client_jobs() {
   return std::make_unique<ClientJobs>(client_threads());
 }
 std::size_t Threads::client_threads() { return std::max<std::size_t>(1, core_count() / 2); }
 
-Runtime::WorkerLimits Threads::worker_limits() const {
-  return {.threads = static_cast<std::size_t>(arena_.max_concurrency())};
-}
+Runtime::WorkerLimits Threads::worker_limits() const { return {.threads = workers_.concurrency()}; }
 
 TimeMs Threads::steady_ms() const {
   return duration_cast<milliseconds>(std::chrono::steady_clock::now().time_since_epoch()).count();
@@ -236,29 +215,11 @@ TimeMs Threads::wall_ms() const {
   return duration_cast<milliseconds>(std::chrono::system_clock::now().time_since_epoch()).count() + wall_ahead_ms_;
 }
 
-// Isolated, so that a caller that waits for its last item does not start on somebody's long job.
-void Threads::spread_in(tbb::task_arena& arena, std::size_t count, const std::function<void(std::size_t)>& each) {
-  const auto one = [&](std::size_t i) {
-    handed_over.load(std::memory_order_acquire);
-    yield_if_of_the_arena();
-    each(i);
-    handed_over.fetch_add(1, std::memory_order_release);
-  };
-  const auto all = [&] {
-    handed_over.load(std::memory_order_acquire);
-    tbb::this_task_arena::isolate([&] { tbb::parallel_for(std::size_t{0}, count, one); });
-  };
-  const WaitsForPieces here;
-  handed_over.fetch_add(1, std::memory_order_release);
-  arena.execute(all);
-  handed_over.load(std::memory_order_acquire);
-}
-
 void Threads::spread(std::size_t count, const std::function<void(std::size_t)>& each) {
-  spread_in(arena_, count, each);
+  workers_.for_each(count, each);
 }
 void Threads::at_once(std::size_t count, const std::function<void(std::size_t)>& each) {
-  spread_in(blocks_, count, each);
+  block_workers_.for_each(count, each);
 }
 
 }  // namespace hanse::node

@@ -1,16 +1,14 @@
 // SPDX-License-Identifier: Apache-2.0
 // Copyright the Hanse authors
-// The production Runtime: a thread per strand, the system clocks, and two TBB arenas shared by all groups. Blocks have
-// their own arena, because they may execute for seconds while votes and transactions need verifying. It must outlive
-// the hosts that use it.
+// The production Runtime: a thread per strand, the system clocks, and two worker pools shared by all groups. Blocks
+// have their own pool, because they may execute for seconds while votes and transactions need verifying. It must
+// outlive the hosts that use it.
 #pragma once
-
-#include <tbb/global_control.h>
-#include <tbb/task_arena.h>
 
 #include <atomic>
 
 #include "node/runtime/runtime.hpp"
+#include "node/runtime/worker_pool.hpp"
 
 namespace hanse::node {
 
@@ -45,10 +43,8 @@ class Threads final : public Runtime {
 
  private:
   void spread(std::size_t count, const std::function<void(std::size_t)>& each) override;
-  static void spread_in(tbb::task_arena& arena, std::size_t count, const std::function<void(std::size_t)>& each);
 
-  const tbb::global_control threads_of_both_;
-  tbb::task_arena arena_, blocks_;
+  WorkerPool workers_, block_workers_;
   std::atomic<TimeMs> wall_ahead_ms_{0};
 };
 

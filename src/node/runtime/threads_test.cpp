@@ -10,6 +10,7 @@
 #include <thread>
 
 #include "node/runtime/client_jobs.hpp"
+#include "node/runtime/strand_load.hpp"
 #include "node/runtime/strand_queue.hpp"
 
 namespace hanse::node {
@@ -96,6 +97,41 @@ TEST(Strand, GetsItsTurnFromAThreadThatWokeItRunInline) {
     turns.clear();
   }
   EXPECT_TRUE(turns.empty()) << "none after stop()";
+}
+
+TEST(Strand, ThatIsWokenDuringInlineTurnsGoesBackToItsOwnThread) {
+  Threads threads;
+  std::promise<std::thread::id> last;
+  int turns = 0;
+  std::unique_ptr<Strand> strand;
+  strand = threads.strand(StrandKind::group, [&] {
+    if (++turns < 10) strand->wake();
+    if (turns == 10) last.set_value(std::this_thread::get_id());
+    return kUntilWoken;
+  });
+  {
+    const RunInline here;
+    strand->wake();
+  }
+  EXPECT_NE(last.get_future().get(), std::this_thread::get_id());
+}
+
+TEST(StrandLoad, IsLightAfterShortBurstsOnly) {
+  StrandLoad load;
+  StrandLoad::Clock::time_point now;
+  const auto run = [&](int tasks, int idle_us, int busy_us) {
+    for (int i = 0; i < tasks; ++i) {
+      const auto begin = now + std::chrono::microseconds(idle_us);
+      now = begin + std::chrono::microseconds(busy_us);
+      load.add(begin, now);
+    }
+    return load.is_light();
+  };
+  EXPECT_TRUE(run(8, 0, 100)) << "a burst";
+  EXPECT_TRUE(run(1'000, 60, 40));
+  EXPECT_FALSE(run(1'000, 40, 60)) << "busy for more than half of the time";
+  EXPECT_TRUE(run(1, 5'000, 100)) << "a short pause ends an overload of any length";
+  EXPECT_FALSE(run(1, 1'000'000, 2'000)) << "a long task";
 }
 
 TEST(ClientJobs, ThatTakeLongHoldNothingElseUp) {

@@ -34,10 +34,11 @@ void Incoming::push(const NodeId& from, Bytes message) {
 
 std::chrono::milliseconds Incoming::turn() {
   if (routes_.core_is_behind()) return kTryAgain;
-  messages_.clear();
+  bool has_more = false;
   {
     const std::lock_guard lock(mutex_);
     inbox_.take(messages_);
+    has_more = !inbox_.empty();
   }
   if (messages_.empty()) return kUntilWoken;
   std::vector<Decoded> decoded;
@@ -51,7 +52,8 @@ std::chrono::milliseconds Incoming::turn() {
   else for (std::size_t i = 0; i < messages_.size(); ++i) decode(i);
   check_votes(decoded);
   for (Decoded& message : decoded) route(message);
-  return kAtOnce;
+  messages_.clear();
+  return has_more ? kAtOnce : kUntilWoken;
 }
 
 void Incoming::check_votes(std::vector<Decoded>& messages) const {
