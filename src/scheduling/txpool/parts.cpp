@@ -16,7 +16,7 @@ TxPool::Parts::Place TxPool::Parts::place_of(const TxSummary& tx) {
   Place place{nullptr, std::max(tx.account_nonce, recent_nonces.after(tx.sender)), nullptr};
   const auto found = senders.find(tx.sender);
   if (found == senders.end()) return place;
-  place.sender = &found->second;
+  place.sender = found->second.get();
   place.account_nonce = std::max(place.account_nonce, place.sender->account_nonce);
   const auto slot = place.sender->slots.find(tx.nonce);
   if (slot != place.sender->slots.end()) place.rival = slot->second.waiting;
@@ -90,7 +90,8 @@ Entry& TxPool::Parts::hold(const TxSummary& tx, const Place& place) {
   entry.since = now;
   entry.age = next_age++;
   if (tx.kind == TransactionKind::web3) {
-    entry.sender = place.sender ? place.sender : &senders[tx.sender];
+    entry.sender =
+        place.sender ? place.sender : senders.emplace(tx.sender, std::make_unique<Sender>()).first->second.get();
     entry.sender->raise(place.account_nonce);
   }
   if (listed.contains(tx.hash)) list(entry);
@@ -269,8 +270,8 @@ void TxPool::Parts::refuse_used_nonces(const DecidedBlock& block,
     const auto sender = senders.find(address);
     if (sender == senders.end()) continue;
     std::vector<Entry*> used;
-    for (const auto& [slot_nonce, slot] : sender->second.slots) {
-      if (slot_nonce >= sender->second.account_nonce) break;
+    for (const auto& [slot_nonce, slot] : sender->second->slots) {
+      if (slot_nonce >= sender->second->account_nonce) break;
       if (slot.waiting) used.push_back(slot.waiting);
     }
     for (Entry* entry : used) refuse(*entry, Code::nonce_used, refusals);

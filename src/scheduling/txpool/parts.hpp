@@ -39,7 +39,7 @@ struct TxPool::Parts {
   ByHash<std::unique_ptr<Entry>> entries;                 // held
   std::unordered_map<Hash, std::vector<Hash>> proposals;  // live ones
   ByHash<std::uint32_t> listed;                           // by how many live proposals; also of hashes not held
-  std::unordered_map<Address, Sender> senders;            // of held web3 transactions
+  boost::unordered_flat_map<Address, std::unique_ptr<Sender>, std::hash<Address>> senders;  // of held web3 transactions
   ByHash<NonceSlot> native_nonces;                        // of held native transactions
 
   Order<&Entry::in_by_age, age_key> by_age;  // waiting

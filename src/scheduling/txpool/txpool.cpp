@@ -93,8 +93,8 @@ Refusals TxPool::decided(const DecidedBlock& block, const Hash& proposal, std::s
   parts.recent_nonces.add(nonces);
   for (const auto& [address, nonce] : nonces)
     if (const auto sender = parts.senders.find(address); sender != parts.senders.end()) {
-      sender->second.raise(nonce);
-      parts.settle_sender(address, sender->second, nonce);
+      sender->second->raise(nonce);
+      parts.settle_sender(address, *sender->second, nonce);
     }
   for (const Hash& hash : block.hashes)
     if (Entry* entry = parts.held(hash)) parts.forget(*entry, true);
@@ -237,7 +237,7 @@ std::vector<Hash> TxPool::that_follow(std::span<const Hash> ancestors, std::vect
     const TxSummary& tx = *find(hash);
     if (tx.kind == TransactionKind::native) return false;
     std::uint64_t& nonce = next[tx.sender];
-    nonce = std::max(nonce, parts_->senders.at(tx.sender).account_nonce);
+    nonce = std::max(nonce, parts_->held(hash)->sender->account_nonce);
     if (tx.nonce != nonce) return true;
     ++nonce;
     return false;
@@ -304,7 +304,7 @@ Waiting TxPool::waiting(const std::optional<Address>& sender) const {
   if (!sender) {
     for (Entry& entry : parts_->by_age) add(entry.tx);
   } else if (const auto found = parts_->senders.find(*sender); found != parts_->senders.end()) {
-    for (const auto& [nonce, slot] : found->second.slots)
+    for (const auto& [nonce, slot] : found->second->slots)
       if (slot.waiting) add(slot.waiting->tx);
   }
   return out;
@@ -313,8 +313,8 @@ Waiting TxPool::waiting(const std::optional<Address>& sender) const {
 std::uint64_t TxPool::pending_nonce(const Address& sender, std::uint64_t account_nonce) const {
   const auto found = parts_->senders.find(sender);
   if (found == parts_->senders.end()) return account_nonce;
-  std::uint64_t nonce = std::max(account_nonce, found->second.account_nonce);
-  for (auto slot = found->second.slots.find(nonce); slot != found->second.slots.end() && slot->first == nonce; ++slot)
+  std::uint64_t nonce = std::max(account_nonce, found->second->account_nonce);
+  for (auto slot = found->second->slots.find(nonce); slot != found->second->slots.end() && slot->first == nonce; ++slot)
     ++nonce;
   return nonce;
 }
