@@ -11,6 +11,7 @@
 #include "scheduling/group/considering.hpp"
 #include "scheduling/group/early_votes.hpp"
 #include "scheduling/group/empty_blocks.hpp"
+#include "scheduling/group/gossip_batch.hpp"
 #include "scheduling/group/group_core.hpp"
 #include "scheduling/group/idle_gossip.hpp"
 #include "scheduling/group/listeners.hpp"
@@ -74,6 +75,7 @@ struct GroupCore::Parts {
   template <class HostEffect>
   void answer(HostEffect& effect, Effects& effects) {
     if constexpr (std::is_same_v<HostEffect, Halt>) halt_reason = effect.reason;
+    if constexpr (std::is_same_v<HostEffect, SendVote>) gossip(gossip_batch.take(), effects);
     effects.push_back(std::move(effect));
   }
 
@@ -82,6 +84,7 @@ struct GroupCore::Parts {
   bool feed_certified();
   bool feed_early_votes();
   void gossip(std::vector<Hash> hashes, Effects& effects) const;
+  void gossip_if_due(Effects& effects);
   bool is_paced() const;
   bool seal();
   bool others_pause() const;
@@ -118,6 +121,7 @@ struct GroupCore::Parts {
   TimeMs overshoot = 0;  // as in Tick
   BlockFill fill;
   BlockPacing pacing;
+  GossipBatch gossip_batch;
   IdleGossip idle_gossip;
   std::string halt_reason;
 };

@@ -37,6 +37,7 @@ void GroupCore::step(const Event& event, Effects& effects) {
 }
 
 void GroupCore::stop(Effects& effects) {
+  parts_->gossip(parts_->gossip_batch.take(), effects);
   parts_->replica->stop(parts_->asked);
   parts_->carry_out(effects);
 }
@@ -44,6 +45,8 @@ void GroupCore::stop(Effects& effects) {
 // ------------------------------------------------------------------------------------------------------------- events
 
 void GroupCore::Parts::on(const Tick& tick, Effects& effects) {
+  gossip(gossip_batch.take(), effects);  // with the time at which they were accepted
+  gossip_batch.on_tick();
   now = std::max(now, tick.now_ms);
   replica->set_overshoot(overshoot = tick.overshoot_ms);
   if (decided_at == 0) decided_at = now;
@@ -64,6 +67,12 @@ void GroupCore::Parts::gossip(std::vector<Hash> hashes, Effects& effects) const 
   if (hashes.empty()) return;
   auto histories = pool.histories(hashes, now);
   effects.push_back(Gossip{std::move(hashes), now, std::move(histories)});
+}
+
+void GroupCore::Parts::gossip_if_due(Effects& effects) {
+  if (gossip_batch.empty()) return;
+  if (gossip_batch.is_due(replica->config().sealers.size()) || !replica->undecided_in_flight())
+    gossip(gossip_batch.take(), effects);
 }
 
 // Since when there is something for a leader to propose.
@@ -134,7 +143,8 @@ void GroupCore::Parts::on(const TransactionsAdmitted& event, Effects& effects) {
   // The same transaction may stand here several times. Clients are told by its hash: that it was taken comes first.
   if (!accepted.empty()) effects.push_back(Accepted{accepted, from_client});
   std::ranges::move(refused, std::back_inserter(effects));
-  gossip(from_client ? std::move(accepted) : pool.take_missed_replacements(), effects);
+  if (from_client) gossip_batch.add(accepted);
+  else gossip(pool.take_missed_replacements(), effects);
 }
 
 void GroupCore::Parts::on(const PeerReceived& event, Effects& effects) {
@@ -261,6 +271,7 @@ void GroupCore::Parts::settle(Effects& effects) {
     for (const auto& proposal : considering.passed(*replica, pool, empty_blocks))
       replica->on_considered(proposal, asked);
   } while (!asked.empty() || feed_certified() || feed_early_votes() || seal());
+  gossip_if_due(effects);
   fetch(effects);
   for (const auto& [hash, code] : pool.take_outbid()) effects.push_back(Verdict{hash, code});
   release_bodies(effects);

@@ -7,6 +7,7 @@
 #include <cstdlib>
 #include <map>
 #include <optional>
+#include <set>
 #include <vector>
 
 #include "protocol/types.hpp"
@@ -17,35 +18,35 @@ class PeerNotes {
  public:
   // Records a status. `clock_ms` is 0 if the peer reports no time. Latency makes the local clock seem slightly ahead.
   void note(const NodeId& peer, TimeMs clock_ms, bool silent, TimeMs now) {
-    const TimeMs ahead = std::clamp(now - std::max<TimeMs>(clock_ms, 0), -kClockAheadMsMax, kClockAheadMsMax);
-    peers_[peer] = {clock_ms > 0 ? std::optional(ahead) : std::nullopt, silent};
+    forget(peer);
+    if (silent) silent_.insert(peer);
+    if (clock_ms <= 0) return;
+    const TimeMs ahead = std::clamp(now - clock_ms, -kClockAheadMsMax, kClockAheadMsMax);
+    leads_[peer] = ahead;
+    sorted_leads_.insert(std::ranges::lower_bound(sorted_leads_, ahead), ahead);
   }
-  void forget(const NodeId& peer) { peers_.erase(peer); }
+  void forget(const NodeId& peer) {
+    silent_.erase(peer);
+    if (const auto lead = leads_.extract(peer))
+      sorted_leads_.erase(std::ranges::lower_bound(sorted_leads_, lead.mapped()));
+  }
 
-  bool is_silent(const NodeId& peer) const {
-    const auto found = peers_.find(peer);
-    return found != peers_.end() && found->second.silent;
-  }
+  bool is_silent(const NodeId& peer) const { return silent_.contains(peer); }
 
   // Returns the local clock's lead over the peers' median, or nothing if no peer reports its time. Of two middle
   // values, the one closer to zero is used.
   std::optional<TimeMs> clock_ahead() const {
-    std::vector<TimeMs> all;
-    for (const auto& [peer, says] : peers_)
-      if (says.clock_ahead) all.push_back(*says.clock_ahead);
+    const std::vector<TimeMs>& all = sorted_leads_;
     if (all.empty()) return std::nullopt;
-    std::ranges::sort(all);
     const TimeMs low = all[(all.size() - 1) / 2], high = all[all.size() / 2];
     return std::abs(low) < std::abs(high) ? low : high;
   }
 
  private:
   static constexpr TimeMs kClockAheadMsMax = 100ll * 366 * 86'400'000;  // Prevents overflow from a peer's time.
-  struct Says {
-    std::optional<TimeMs> clock_ahead;
-    bool silent = false;
-  };
-  std::map<NodeId, Says> peers_;
+  std::set<NodeId> silent_;
+  std::map<NodeId, TimeMs> leads_;    // The local clock's lead over each peer that reports its time.
+  std::vector<TimeMs> sorted_leads_;  // The same values. The host reads their median after every message.
 };
 
 }  // namespace hanse::group

@@ -273,6 +273,7 @@ bool Sync::behind() const {
 
 std::vector<PeerHead> Sync::peers() const {
   std::vector<PeerHead> heads;
+  heads.reserve(peers_.size());
   for (const auto& [id, peer] : peers_)
     if (peer.connected) heads.push_back({id, peer.number, peer.header, peer.first_whole, peer.supported_features});
   return heads;

@@ -300,11 +300,11 @@ bool Pbft::decide_next(Effects& effects) {
   auto at = slots_.find(number);
   if (is_halted() || at == slots_.end() || !at->second.certificate) return false;
   if (PLANTED(abort_forgets_decision) && !in_view_) return false;
-  const Certificate certificate = *at->second.certificate;
-  auto it = known_.find(certificate.proposal);
+  auto it = known_.find(at->second.certificate->proposal);
   if (it == known_.end() || !it->second.executed) return false;
-  const Known known = it->second;
-  if (!check_header(certificate, known.executed->header, effects)) return false;
+  const Certificate certificate = *at->second.certificate;
+  if (!check_header(certificate, it->second.executed->header, effects)) return false;
+  const Known known = std::move(it->second);
   if (!in_view_) PROBE(decided_out_of_view);
   if (certificate.view < view_) PROBE(result_of_an_old_view);
   decided_ = {number, certificate.proposal, certificate.header, known.proposal.head.time_ms, certificate};
@@ -366,6 +366,7 @@ void Pbft::on_proposed(const Hash& hash, const Proposal& proposal, Effects& effe
   Slot& slot = slots_[proposal.head.number];
   slot.proposal = hash;
   slot.my_pre_prepare = PrePrepare{view_, proposal};
+  slot.resend_rounds = 0;
   send_covered(*slot.my_pre_prepare, proposal.head.number, effects);
   advance(effects);
 }

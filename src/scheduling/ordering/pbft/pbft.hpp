@@ -66,6 +66,7 @@ class Pbft final : public Replica {
     std::optional<Hash> proposal;
     std::optional<PreparedCertificate> prepared;
     std::optional<PrePrepare> my_pre_prepare;
+    std::size_t resend_rounds = 0;  // since my_pre_prepare was first sent
     std::optional<Hash> my_prepare;
     std::optional<Commit> my_commit;
   };

@@ -4,6 +4,7 @@
 #include <fmt/format.h>
 
 #include <algorithm>
+#include <bit>
 
 #include "base/check.hpp"
 #include "base/plant.hpp"
@@ -11,6 +12,17 @@
 #include "scheduling/ordering/pbft/pbft.hpp"
 
 namespace hanse::ordering::pbft {
+namespace {
+
+// A large proposal is far more often slow than lost, and sending it to every sealer in every round would slow it
+// further. So its first copy waits in proportion to the bytes that it costs, and later copies back off exponentially.
+bool is_proposal_resent(std::size_t bytes_to_all, std::size_t round) {
+  constexpr std::size_t kBytesPerRound = 48u << 10;
+  const std::size_t first_round = bytes_to_all / kBytesPerRound;
+  return first_round == 0 || (round % first_round == 0 && std::has_single_bit(round / first_round));
+}
+
+}  // namespace
 
 // --------------------------------------------------------------------------------------------------- leaving a view
 
@@ -422,8 +434,12 @@ void Pbft::resend(Effects& effects) {
     return;
   }
   if (now_ - progress_at_ < limits_.resend_ms) return;
-  for (const auto& [number, slot] : slots_) {
-    if (slot.my_pre_prepare) broadcast(*slot.my_pre_prepare, effects);
+  for (auto& [number, slot] : slots_) {
+    if (slot.my_pre_prepare) {
+      const std::size_t bytes_to_all = slot.my_pre_prepare->proposal.payload.size() * (sealers_.size() - 1);
+      ++slot.resend_rounds;
+      if (is_proposal_resent(bytes_to_all, slot.resend_rounds)) broadcast(*slot.my_pre_prepare, effects);
+    }
     if (slot.my_prepare) broadcast(Prepare{epoch(), view_, number, *slot.my_prepare}, effects);
     if (slot.my_commit) broadcast(*slot.my_commit, effects);
   }

@@ -13,6 +13,9 @@ void PrepareVotes::add(NodeIndex from, const Prepare& vote, const Bytes& signatu
 
 std::optional<PreparedCertificate> PrepareVotes::quorum(const SealerSet& sealers, View view,
                                                         const Hash& proposal) const {
+  WeightSum voters = 0;  // asked after every vote, so copy no signature before a quorum is possible
+  for (const auto& [from, one] : votes_) voters += sealers.weight(from);
+  if (voters < sealers.quorum()) return std::nullopt;
   PreparedCertificate certificate;
   WeightSum sum = 0;
   for (const auto& [from, one] : votes_) {
