@@ -275,6 +275,7 @@ async function leftovers() {
 await accept('lifecycle', { funded: false }, async made => {
   chain = made;
   writeFileSync(join(chain.dir, 'contract.hex'), '0x6006600c60003960066000f3600035600055');
+  chain.configure(2, 'limits', 'memory_budget_mb', 384);   // The other nodes have the default budget.
   chain.start();
   for (const stage of older ? ['earlierRelease'] : option('stages', 'cycle,founders,mistakes,crashes,leftovers').split(',')) {
     await { cycle, founders, mistakes, crashes, leftovers, earlierRelease }[stage]();

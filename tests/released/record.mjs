@@ -29,10 +29,11 @@ async function inCopy(use) {
 // Every key that a configuration can have, as the release's own text of it gives them, and those that it leaves out.
 function configure(chain) {
   const file = join(chain.dir, 'node1/config.ini'), text = readFileSync(file, 'utf8');
-  const others = { deny: 'ab'.repeat(64), level: 'debug', history_blocks: 'all', memory_budget_mb: 800, view_timeout_ms: 700, pool_count_max: 9000,
+  const others = { deny: 'ab'.repeat(64), level: 'debug', history_blocks: 'all', view_timeout_ms: 700, pool_count_max: 9000,
     pool_bytes_max: 100_000_000, body_bytes_max: 9_000_000, plain: 'all', frame_bytes_max: 30_000_000, queue_bytes_max: 60_000_000, peer_bytes_per_second_max: 900_000_000 };
   const changed = Object.entries(others).reduce((all, [key, value]) => all.replace(new RegExp(`^${key} = .*$`, 'm'), `${key} = ${value}`), text);
   writeFileSync(file, changed.replace('\nplain', '\nca = conf/ca.crt\ncertificate = conf/tls.crt\nkey = conf/tls.key\nplain'));
+  chain.configure(1, 'limits', 'memory_budget_mb', 800);
 }
 
 // A key of each suite, in every form that `hanse account` writes.

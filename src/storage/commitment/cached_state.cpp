@@ -112,9 +112,10 @@ CachedValue read_cached(Suite suite, const NodeCache& cache, NodeCache::Version 
 }
 
 // Follows hashes from the root instead of scanning, because an interrupted checkpoint can leave unreachable nodes.
+// Going depth first reads neighbouring keys while their block is still in the database's cache.
 void preload(const Trie& trie, const ReadRows& read, NodeCache& cache, const std::stop_token& stop) {
   constexpr std::size_t kBatchSize = 256;
-  std::deque<NodePtr> parents;
+  std::vector<NodePtr> parents;
   NodeReferences next;
   next.add(NodeKey(Owner()), trie.root);
   while (!next.keys.empty() && !stop.stop_requested()) {
@@ -128,8 +129,8 @@ void preload(const Trie& trie, const ReadRows& read, NodeCache& cache, const std
       else if (auto unsaved = trie.node(next.keys[i], next.hashes[i].bytes.data())) parents.push_back(*unsaved);
     }
     if (!cache.preload(loaded)) return;
-    for (next = {}; !parents.empty() && next.keys.size() < kBatchSize; parents.pop_front())
-      next.add_children(*parents.front());
+    for (next = {}; !parents.empty() && next.keys.size() < kBatchSize; parents.pop_back())
+      next.add_children(*parents.back());
   }
 }
 

@@ -16,7 +16,7 @@ namespace hanse::commitment {
 std::optional<std::optional<Bytes>> read_cached(Suite suite, const NodeCache& cache, NodeCache::Version version,
                                                 BytesView state_key);
 
-// Loads the stored nodes of `trie` into the cache, upper levels first, until the cache is full, a read fails or a stop
+// Loads the stored nodes of `trie` into the cache until the cache is full, a read fails or a stop
 // is requested. `trie` must be the state at some version of the cache, and `read` must read the database as it was
 // then.
 void preload(const Trie& trie, const ReadRows& read, NodeCache& cache, const std::stop_token& stop);

@@ -46,21 +46,33 @@ NodePtr NodeCache::find(BytesView key, const Hash& hash) const {
   return nullptr;
 }
 
-// Paths are hashes, so hardly any branch is more than three levels below the last full level of the largest trie. The
-// search goes upwards from there, because a lookup that misses touches much less memory than one that hits.
+// Paths are hashes, so the cache's size tells at which depth most of the largest trie's paths end. The search goes
+// upwards from there, because a lookup that misses touches much less memory than one that hits. Deeper levels are tried
+// only if the path does not end in a leaf.
 NodePtr NodeCache::find_deepest(const Owner& owner, const Hash& path, Version version) const {
+  constexpr int kTop = -1, kDeeperLevels = 3;
   std::array<std::uint8_t, 16> nibbles;
   for (std::size_t i = 0; i < nibbles.size(); ++i) nibbles[i] = nibble_at(path.bytes.data(), i);
+  const auto search = [&](int deepest, int shallowest) -> const Entry* {
+    for (int depth = deepest; depth >= shallowest; --depth) {
+      const NodeKey key = depth == kTop ? NodeKey(owner) : NodeKey(owner, BytesView(nibbles).first(depth));
+      const auto found = nodes_.find(HashedKey(key).hash);
+      if (found == nodes_.end()) continue;
+      fetch(found->node.get(), std::min<std::size_t>(found->lines, kFetchedLinesMax));
+      if (!found->node->is_gone() && equal(found->node->key(), key)) return &*found;
+    }
+    return nullptr;
+  };
+  const auto ends_in_leaf = [&](const Node& node) {
+    const unsigned leaves = read_be<std::uint16_t>(node.row().data() + 2);
+    return (leaves >> (node.is_top() ? 0 : nibbles[node.key().back()]) & 1) != 0;
+  };
   const std::shared_lock lock(mutex_);
-  for (int depth = static_cast<int>(std::bit_width(nodes_.size())) / 4 + 3; depth >= -1; --depth) {
-    const NodeKey key = depth < 0 ? NodeKey(owner) : NodeKey(owner, {nibbles.data(), static_cast<std::size_t>(depth)});
-    const auto found = nodes_.find(HashedKey(key).hash);
-    if (found == nodes_.end()) continue;
-    if (found->version > version) return nullptr;
-    fetch(found->node.get(), std::min<std::size_t>(found->lines, kFetchedLinesMax));
-    if (!found->node->is_gone() && equal(found->node->key(), key)) return found->node;
-  }
-  return nullptr;
+  const int usual_depth = static_cast<int>(std::bit_width(nodes_.size()) + 2) / 4;
+  const Entry* found = search(usual_depth, kTop);
+  if (found != nullptr && !ends_in_leaf(*found->node))
+    if (const Entry* deeper = search(usual_depth + kDeeperLevels, usual_depth + 1)) found = deeper;
+  return found != nullptr && found->version <= version ? found->node : nullptr;
 }
 
 TrieDiffPtr NodeCache::unsaved_at(Version version) const {

@@ -23,12 +23,11 @@ void put_packed(WriteBatch& batch, BytesView key, BytesView value) {
   const int size = LZ4_compress_default(reinterpret_cast<const char*>(value.data()), row.get() + kHeadBytes,
                                         static_cast<int>(value.size()), static_cast<int>(room));
   if (size == 0) return batch.put(key, value);
-  Bytes head{0}, version;
+  Bytes head{0};
   append_be(head, static_cast<std::uint32_t>(value.size()));
   std::ranges::copy(head, row.get());
   batch.put(key, as_bytes({row.get(), kHeadBytes + static_cast<std::size_t>(size)}));
-  append_be(version, kPackedFormatVersion);
-  batch.put(Bytes{kFormatTag}, version);
+  put_format(batch, kPackedFormatVersion);
 }
 
 Result<Bytes> unpacked(Bytes row) {
