@@ -29,7 +29,7 @@ async function counters(chain) {
     const text = await (await fetch(`${chain.console(i)}/metrics`)).text();
     const metric = name => Number(text.match(new RegExp(`^hanse_${name}.* (\\S+)$`, 'm'))[1]);
     assert(metric('view_changes_total') === 0, 'the leader changed during the run');
-    return { sent: metric('gateway_bytes_total.*"out"'), number: metric('block_number') };
+    return { sent: metric('gateway_bytes_total.*"out"'), number: metric('block_number'), committed: metric('transactions_total') };
   });
 }
 
@@ -38,7 +38,15 @@ async function measure(chain, ...args) {
   const pids = chain.pids(), before = await counters(chain), cpuBefore = pids.map(cpuUs);
   const report = await chain.jsonLater('bench', 'transfer', '--rpc', pids.map((_, i) => chain.web3(i)).join(','), ...args.map(String));
   const cpu = pids.map((pid, i) => cpuUs(pid) - cpuBefore[i]), after = await counters(chain);
-  return { ...report, cpu, sent: after.map((one, i) => one.sent - before[i].sent), blocks: after[0].number - before[0].number };
+  const growth = key => after.map((one, i) => one[key] - before[i][key]);
+  return { tps: report.tps, cpu, sent: growth('sent'), blocks: growth('number')[0], committed: growth('committed')[0] };
+}
+
+// The generator first funds its senders, with one block each. A run of one transaction shows what that costs.
+async function measureWithoutSetup(chain, count) {
+  const setup = await measure(chain, '--txs', 1), all = await measure(chain, '--txs', count + 1);
+  const rest = key => all[key].map((used, i) => used - setup[key][i]);
+  return { tps: all.tps, cpu: rest('cpu'), sent: rest('sent'), blocks: all.blocks - setup.blocks, committed: count };
 }
 
 function cells(load, leader, count) {
@@ -57,10 +65,10 @@ for (const nodes of sizes) {
     chain.start();
     await until('all nodes are connected', 60_000, async () => (await chain.all(i => status(chain, i))).every(one => one.connectedNodeList === nodes - 1));
     const leader = (await status(chain, 0)).leaderIndex;
-    await measure(chain, '--txs', 200); // warms up caches and the tables of signers
+    await chain.jsonLater('bench', 'transfer', '--rpc', chain.web3(0), '--txs', '200'); // warms up caches
     // The machine's work per block grows with the square of the group's size.
     const rate = Math.min(100, Math.ceil(1600 / nodes ** 2));
-    const light = await measure(chain, '--rate', rate, '--txs', rate * seconds), full = await measure(chain, '--txs', Math.ceil(txs / nodes));
+    const light = await measure(chain, '--rate', rate, '--txs', rate * seconds), full = await measureWithoutSetup(chain, Math.ceil(txs / nodes));
     lightRows.push([...cells(light, leader, light.blocks), rate]);
     fullRows.push([...cells(full, leader, full.committed), full.tps.toFixed(0)]);
   } finally { chain.end(); }
