@@ -114,6 +114,7 @@ const stages = {
 await requireStrace();
 for (const name of option('stages', Object.keys(stages).join(',')).split(',')) {
   await accept(`interrupted-sites ${name}`, { nodes: ['nodes', 'groups'].includes(name) ? 2 : 1 }, async chain => {
+    chain.configure(0, 'limits', 'memory_budget_mb', 384);   // Group commands edit only an explicit budget.
     const site = await Pair.prepare(chain);
     chain.run(...site.split);
     chain.start();

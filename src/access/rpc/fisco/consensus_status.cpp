@@ -65,15 +65,22 @@ std::string latest_known(const Status& status) {
   return peer == status.peers.end() ? "" : to_hex(peer->header);
 }
 
-// For each connected peer that reports them, the features that its version can run.
+void write_features(JsonWriter& json, Features features) {
+  json.key("features").begin_array();
+  for (const NamedFeature& one : kFeatures)
+    if (features.has(one.feature)) json.text(one.name);
+  json.end_array();
+}
+
+// The features that this node can run, and those of each connected peer that reports them.
 void write_peer_features(JsonWriter& json, const Status& status) {
+  write_features(json, Features::known());
   json.key("peerFeatures").begin_array();
   for (const PeerHead& peer : status.peers) {
     if (peer.supported_features == 0) continue;
-    json.begin_object().key("nodeID").bare_hex(peer.node).key("features").begin_array();
-    for (const NamedFeature& one : kFeatures)
-      if (Features{peer.supported_features}.has(one.feature)) json.text(one.name);
-    json.end_array().end_object();
+    json.begin_object().key("nodeID").bare_hex(peer.node);
+    write_features(json, {peer.supported_features});
+    json.end_object();
   }
   json.end_array();
 }

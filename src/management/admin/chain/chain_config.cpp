@@ -89,10 +89,10 @@ Result<Genesis> planned_genesis(const ChainPlan& plan, std::size_t index, const 
   config.web3_chain_id = plan.web3_chain_id + index;
   config.suite = group.suite;
   config.features = Features::newest();
-  // A group without state tries must run on older releases, which also lack these two features.
+  // A group without state tries must run on older releases, which also lack these two features and all later ones.
   if (!plan.has_tries) config.features.bits &= ~(std::uint64_t{1} << std::to_underlying(Feature::privacy_contracts));
   if (!plan.has_execution_v2.value_or(plan.has_tries))
-    config.features.bits &= ~(std::uint64_t{1} << std::to_underlying(Feature::execution_v2));
+    config.features.bits &= (std::uint64_t{1} << std::to_underlying(Feature::execution_v2)) - 1;
   if (plan.native_rules) config.features.set(Feature::native_rules);
   if (plan.has_tries) config.features.set(Feature::state_trie);
   if (plan.has_tries && !plan.native_rules && group.suite == Suite::standard)

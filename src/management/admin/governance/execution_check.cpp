@@ -30,7 +30,8 @@ nlohmann::json peer_entry(const nlohmann::json& status, const char* list, const 
 
 }  // namespace
 
-Result<ExecutionSupport> query_execution_support(const std::string& url, const std::string& group) {
+Result<FeatureSupport> query_feature_support(const std::string& url, const std::string& group,
+                                             const NamedFeature& feature) {
   using nlohmann::json;
   const auto members = TRY(ask_members(url, group));
   const auto response = TRY(sdk::JsonRpcClient(url).call("getSyncStatus", json::array({group, ""}).dump()));
@@ -39,35 +40,40 @@ Result<ExecutionSupport> query_execution_support(const std::string& url, const s
   if (!status.contains("nodeID")) return fail(Code::bad_encoding, "{} returned an invalid sync status", url);
   std::vector<NodeId> nodes = members.observers;
   for (const Sealer& sealer : members.sealers) nodes.push_back(sealer.node);
-  ExecutionSupport support;
+  FeatureSupport support;
   const bool reports_features = status.contains("peerFeatures");
+  // The versions that report only their peers' features support execution_v2, and nothing later.
+  const json own = status.value("features", reports_features ? json::array({"execution_v2"}) : json::array());
   for (const NodeId& node : nodes) {
-    const json features = peer_entry(status, "peerFeatures", node).value("features", json::array());
-    if (status["nodeID"] == to_hex(node)) {
-      if (!reports_features) support.outdated.push_back(node);
-    } else if (!reports_features || peer_entry(status, "peers", node).empty()) {
+    const bool is_queried = status["nodeID"] == to_hex(node);
+    const json features = is_queried ? own : peer_entry(status, "peerFeatures", node).value("features", json::array());
+    if (!is_queried && (!reports_features || peer_entry(status, "peers", node).empty()))
       support.unknown.push_back(node);
-    } else if (std::find(features.begin(), features.end(), "execution_v2") == features.end()) {
+    else if (std::find(features.begin(), features.end(), json(feature.name)) == features.end())
       support.outdated.push_back(node);
-    }
   }
   return support;
 }
 
 Result<void> check_members_upgraded(const std::string& url, const std::string& group,
                                     std::span<const ProposedChange> changes) {
-  if (std::ranges::count(changes, kExecutionKey, &ProposedChange::name) == 0) return {};
-  const auto support = TRY(query_execution_support(url, group));
-  std::string lines;
-  for (const NodeId& node : support.outdated)
-    lines += fmt::format("\n  node {:.16} runs an older version", to_hex(node));
-  for (const NodeId& node : support.unknown)
-    lines += fmt::format("\n  the version of node {:.16} is unknown", to_hex(node));
-  if (lines.empty()) return {};
-  return fail(Code::refused,
-              "older versions halt at the block that proposes {}. Upgrade and start all members of group {} first, or "
-              "use --force:{}",
-              kExecutionKey, group, lines);
+  for (const NamedFeature& feature : kReportedFeatures) {
+    const std::string key = fmt::format("feature_{}", feature.name);
+    if (std::ranges::count(changes, key, &ProposedChange::name) == 0) continue;
+    const auto support = TRY(query_feature_support(url, group, feature));
+    std::string lines;
+    for (const NodeId& node : support.outdated)
+      lines += fmt::format("\n  node {:.16} runs an older version", to_hex(node));
+    for (const NodeId& node : support.unknown)
+      lines += fmt::format("\n  the version of node {:.16} is unknown", to_hex(node));
+    if (lines.empty()) continue;
+    return fail(
+        Code::refused,
+        "older versions halt at the block that proposes {}. Upgrade and start all members of group {} first, or "
+        "use --force:{}",
+        key, group, lines);
+  }
+  return {};
 }
 
 Result<std::string> check_execution_rules(GroupClient& group, std::span<const ProposedChange> changes) {

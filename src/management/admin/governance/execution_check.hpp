@@ -11,14 +11,18 @@ namespace hanse::admin {
 // string. Fails if they mint coins in a group that cannot.
 Result<std::string> check_execution_rules(GroupClient& group, std::span<const ProposedChange> changes);
 
-struct ExecutionSupport {
-  std::vector<NodeId> outdated;  // run a version without the rules v2
+// Nodes report which features they support since execution_v2, so only that feature and later ones can be checked.
+constexpr auto kReportedFeatures = std::span(kFeatures).subspan<std::to_underlying(Feature::execution_v2)>();
+
+struct FeatureSupport {
+  std::vector<NodeId> outdated;  // run a version without the feature
   std::vector<NodeId> unknown;   // not connected to the queried node
 };
-// Returns the members of a group that are not known to support the rules v2. `url` is a node's native port.
-Result<ExecutionSupport> query_execution_support(const std::string& url, const std::string& group);
+// Returns the members of a group that are not known to support a feature. `url` is a node's native port.
+Result<FeatureSupport> query_feature_support(const std::string& url, const std::string& group,
+                                             const NamedFeature& feature);
 
-// Fails if the changes enable the rules v2 while a member may not support them. Such a node would halt.
+// Fails if the changes enable a feature while a member may not support it. Such a node would halt.
 Result<void> check_members_upgraded(const std::string& url, const std::string& group,
                                     std::span<const ProposedChange> changes);
 

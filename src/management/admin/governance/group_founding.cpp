@@ -245,12 +245,19 @@ std::string written_genesis_file(const FoundingRequest& request) {
 }
 
 // During an upgrade, a new group gets the rules that all members can run. A repeated command keeps its first choice.
-bool needs_execution_v1(const FoundingRequest& request) {
-  if (const auto earlier = Genesis::load(written_genesis_file(request)))
-    return !earlier->config.features.has(Feature::execution_v2);
-  const auto group = find_local_group(request.folder, "");
-  const auto support = group ? query_execution_support(group->url, group->id) : pass(group);
-  return support && !support->outdated.empty();
+Features unsupported_features(const FoundingRequest& request) {
+  const auto earlier = Genesis::load(written_genesis_file(request));
+  const auto is_unsupported = [&](const NamedFeature& one) {
+    if (one.feature == Feature::execution_v2 && request.plan.has_execution_v2.has_value()) return false;
+    if (earlier) return !earlier->config.features.has(one.feature);
+    const auto group = find_local_group(request.folder, "");
+    const auto support = group ? query_feature_support(group->url, group->id, one) : pass(group);
+    return support && !support->outdated.empty();
+  };
+  Features unsupported;
+  for (const NamedFeature& one : kReportedFeatures)
+    if (!one.is_chosen && is_unsupported(one)) unsupported.set(one.feature);
+  return unsupported;
 }
 
 }  // namespace
@@ -266,8 +273,10 @@ Result<FoundedGroup> group_new(const FoundingRequest& given, const Notify& notif
   auto [locks, nodes] = TRY(lock_target_nodes(given, notify));
   FoundingRequest request = given;
   skip_removed_nodes(request, nodes);
-  if (!request.plan.has_execution_v2.has_value() && needs_execution_v1(request)) request.plan.has_execution_v2 = false;
+  const Features unsupported = unsupported_features(request);
+  if (unsupported.has(Feature::execution_v2)) request.plan.has_execution_v2 = false;
   auto genesis = TRY(founding_genesis(request, nodes));
+  genesis.config.features.bits &= ~unsupported.bits;
   request.file = written_genesis_file(request);
   if (const auto earlier = Genesis::load(request.file)) genesis.timestamp_ms = earlier->timestamp_ms;
   TRY(check_nodes_can_join(request, nodes, genesis));
