@@ -6,21 +6,14 @@
 #include "node/folder/closed_group.hpp"
 #include "node/folder/group_status.hpp"
 #include "node/folder/recovery/backup.hpp"
+#include "node/process/allocator.hpp"
 #include "node/process/genesis_check.hpp"
 #include "node/queries/node_service.hpp"
 #include "node/runtime/threads.hpp"
 #include "node/snapshot/snapshots.hpp"
 
-// Null in a program that is built without jemalloc.
-extern "C" [[gnu::weak]] int mallctl(const char* name, void* old, std::size_t* old_size, void* next, std::size_t size);
-
 namespace hanse::node {
 namespace {
-
-// jemalloc frees pages only when an arena is used, which those of ended threads may never be. 4096 means all arenas.
-void release_free_memory() {
-  if (mallctl != nullptr) mallctl("arena.4096.purge", nullptr, nullptr, nullptr, 0);
-}
 
 Result<Genesis> read_genesis(const NodeConfig& config, const GroupFolder& group) {
   auto genesis = TRY(Genesis::load(group.genesis_file));

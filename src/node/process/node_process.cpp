@@ -15,6 +15,7 @@
 #include "node/folder/folder_access.hpp"
 #include "node/folder/group_status.hpp"
 #include "node/folder/promotion.hpp"
+#include "node/process/allocator.hpp"
 #include "node/process/certificates_in_use.hpp"
 #include "node/process/channels.hpp"
 #include "node/process/fabric_pages.hpp"
@@ -106,6 +107,8 @@ Result<void> NodeProcess::Impl::divide_memory(const NodeConfig& config) {
     return fail(Code::bad_config, "memory_budget_mb = {} is too small: {} group(s) need at least {}", total_mb, count,
                 memory_budget_mb_min(count));
   memory = MemoryBudget::divide(total_mb, count);
+  constexpr std::size_t kHugePagesMbMin = 1'024;
+  if (total_mb >= kHugePagesMbMin) use_huge_pages();
   // The arena's, and for each group its execution strand and those for its clients.
   const std::size_t executing = threads.worker_limits().threads + count * (1 + Threads::client_threads());
   executor::bound_code_caches(memory.code / executing);

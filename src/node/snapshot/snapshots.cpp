@@ -137,7 +137,8 @@ void Snapshots::begin_fetch() {
                                },
                                [this](const std::string& text) { log_.info("{}", text); }};
   // The host's pool and bodies are empty meanwhile, so the tries may have their memory.
-  const std::size_t trie_bytes = host_.config().spare_bodies_bytes_max + host_.config().trie_bytes_max;
+  const std::size_t trie_bytes =
+      host_.config().spare_bodies_bytes_max + host_.config().trie_bytes_max + host_.config().state_cache_bytes / 8;
   fetch_ = std::make_unique<snapshot::Fetch>(host_.config().genesis, trie_bytes, std::move(routes), ++attempts_ << 48);
   for (const NodeId& peer : connected_) fetch_->on_peer(peer, true);
 }

@@ -19,6 +19,13 @@ Result<T> decode_row(BytesView value, BlockNumber number, std::string_view what)
   return decoded;
 }
 
+// A genesis balance of zero stores an empty account, which has no leaf. The trie cache reports it as absent, and a read
+// from the database must agree.
+void omit_empty_account(BytesView key, std::optional<Bytes>& value) {
+  static const Bytes kEmpty = tars::encode(state::Account());
+  if (value == kEmpty && state::account_in(key)) value.reset();
+}
+
 }  // namespace
 
 LedgerView::LedgerView(std::shared_ptr<const kv::KvStore> store, Head head, std::shared_ptr<const GroupConfig> config,
@@ -273,6 +280,7 @@ std::optional<LatestRows::Value> LedgerView::cached(BytesView state_key) const {
 Result<std::optional<Bytes>> LedgerView::get(BytesView state_key) const {
   if (auto known = cached(state_key)) return std::move(*known);
   auto value = snapshot_->get(state_key);
+  if (value && kept_.trie_root) omit_empty_account(state_key, *value);
   if (value) latest_->remember(state_key, *value, version_);
   return value;
 }
@@ -288,6 +296,7 @@ Result<kv::Values> LedgerView::get_all(std::span<const Bytes> state_keys) const 
   if (unknown.empty()) return values;
   auto read = TRY(snapshot_->get_all(unknown));
   for (std::size_t i = 0; i < places.size(); ++i) {
+    if (kept_.trie_root) omit_empty_account(unknown[i], read[i]);
     latest_->remember(unknown[i], read[i], version_);
     values[places[i]] = std::move(read[i]);
   }

@@ -57,7 +57,8 @@ Result<std::vector<proof::EpochEnd>> epoch_ends(const LedgerView& view, Epoch fi
     bytes += row.size() + header.header.size() + header.signatures.size() * 150;
     if (bytes > kEpochBytesMax)
       return fail(Code::too_large,
-                  "the membership changes are {}{} first (epoch {}), then repeat the request starting from that epoch",
+                  "cannot return all membership changes; there are {}{} first (epoch {}), then repeat the request "
+                  "starting from that epoch",
                   released::kTooManyEpochs, last, reached);
     ends.push_back({std::move(header), to_bytes(row)});
     reached = config->epoch;

@@ -174,7 +174,7 @@ void TrieRows::continue_checkpoint(kv::WriteBatch& batch, std::size_t bytes_max)
 
 // Releases without partial checkpoints would mistake one for corruption. The format version makes them reject it.
 void TrieRows::put_saved(kv::WriteBatch& batch, const SavedTries& saved) {
-  if (saved_ && !atomic_bytes_max_ && saved_->partial.has_value() != saved.partial.has_value())
+  if (saved_ && !atomic_bytes_max_)
     kv::put_format(batch, saved.partial ? kv::kPartialCheckpointFormatVersion : kv::kFormatVersion);
   saved_ = saved;
   batch.put(key_of(Tag::saved_tries), tars::encode(saved));

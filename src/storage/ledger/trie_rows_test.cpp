@@ -69,9 +69,9 @@ struct TrieLedger {
 
 TEST(TrieCheckpoint, SurvivesACrashAtAnyStepAndRepeatedCrashes) {
   int interrupted_count = 0;
-  for (std::uint64_t seed = 0; seed < 16; ++seed) {
+  for (std::uint64_t seed = 0; seed < 64; ++seed) {
     SCOPED_TRACE(seed);
-    TrieLedger chain(seed, 4 + 12 * seed, (8 + 4 * seed) << 10);
+    TrieLedger chain(seed, 4 + 3 * seed, (8 + seed) << 10);
     Prng prng(seed);
     for (int block = 0; block < 80; ++block) {
       chain.append(block % 10 == 0 ? 60 : prng.below(3));
@@ -140,6 +140,16 @@ TEST(CachedState, AgreesWithTheFlatStateOfOldAndNewViews) {
       chain.ledger->preload_tries();
     }
   }
+}
+
+TEST(CachedState, AZeroGenesisBalanceIsAbsentOnACacheMissToo) {
+  Genesis genesis = genesis_of(0);
+  genesis.config.features.set(Feature::state_trie);
+  const auto open_view = [&] { return Ledger::open(kv::open_memory(), genesis).value()->view(); };
+  const std::vector<Bytes> keys{to_bytes(state::account_key(address(1)))};
+  ASSERT_TRUE(open_view()->snapshot().get(keys[0]).value());
+  EXPECT_FALSE(open_view()->get(keys[0]).value());
+  EXPECT_FALSE(open_view()->get_all(keys).value().at(0));
 }
 
 TEST(CachedState, AnswersReadsAfterAPreload) {

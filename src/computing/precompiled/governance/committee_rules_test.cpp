@@ -13,7 +13,10 @@ using enum ProposalStatus;
 // Any call of a governor or a stranger, directly or through a contract that governs too.
 struct CommitteeRules : CommitteeVotes {
   // The recorded state holds configurations, and those versions had no such feature.
-  CommitteeRules() { config.features.bits &= ~(1ull << static_cast<int>(Feature::privacy_contracts)); }
+  CommitteeRules() {
+    config.features.bits &= ~(1ull << static_cast<int>(Feature::privacy_contracts));
+    config.features.bits &= (2ull << static_cast<int>(Feature::execution_v2)) - 1;  // nor any later feature
+  }
 
   const Address proxy = proxy_of(kCommitteeManager, vm::CALL);
   Bytes told;  // all that was answered

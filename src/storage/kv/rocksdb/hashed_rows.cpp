@@ -21,6 +21,12 @@ constexpr std::size_t kDateSize = 8;
 constexpr std::size_t kIteratorBytes = 128;
 constexpr std::size_t kFewestSlots = 1'024;
 constexpr std::size_t kCacheLine = 64;
+constexpr std::size_t kAhead = 12;  // A flush visits entries in random order, and prefetches this far ahead.
+
+void prefetch(const char* entry) {
+  __builtin_prefetch(entry);
+  __builtin_prefetch(entry + kCacheLine);
+}
 
 // An entry is what RocksDB wrote: size, key, sequence number and kind in eight bytes, size, value.
 BytesView key_in(const Slice& internal) {
@@ -37,7 +43,9 @@ void sort_from(std::size_t at, std::span<Head> heads, const rocksdb::MemTableRep
   constexpr std::size_t kFew = 8, kLongest = 128;
   bool has_more = false;
   if (heads.size() > kFew && at < kLongest)
-    for (Head& head : heads) {
+    for (std::size_t i = 0; i < heads.size(); ++i) {
+      if (i + kAhead < heads.size()) prefetch(heads[i + kAhead].entry);
+      Head& head = heads[i];
       const BytesView key = key_of(head.entry);
       std::uint8_t next[8] = {};
       if (at < key.size()) {
@@ -261,6 +269,7 @@ class HashedRows final : public rocksdb::MemTableRep {
       }
     }
     void go_to(std::size_t at) {
+      if (at + kAhead < hashed_.size()) prefetch(hashed_[at + kAhead].entry);
       at_ = at;
       is_hashed_ = at < hashed_.size();
       if (!is_hashed_) ordered_->SeekToFirst();
@@ -327,8 +336,11 @@ class HashedRows final : public rocksdb::MemTableRep {
     if (table == nullptr) return rows;
     rows.reserve(row_count_.load(std::memory_order_relaxed));
     for (std::size_t at = 0; at <= table->mask; ++at)
-      for (const char* row = table->slots[at].newest.load(std::memory_order_acquire); row != nullptr; row = older(row))
-        rows.push_back({0, row});
+      if (const char* row = table->slots[at].newest.load(std::memory_order_acquire)) rows.push_back({0, row});
+    for (std::size_t i = 0; i < rows.size(); ++i) {
+      if (i + kAhead < rows.size()) prefetch(rows[i + kAhead].entry - sizeof(Link));
+      if (const char* row = older(rows[i].entry)) rows.push_back({0, row});
+    }
     sort_from(0, rows, compare_);
     return rows;
   }
