@@ -340,12 +340,12 @@ void Admission::check(std::span<Item> items, const ledger::LedgerView& view) con
 
 void Admission::finish(AdmitFromClient& job, std::span<Item> items) {
   Item& item = items.front();
+  if (item.body && item.hint.found) outgoing_hints_.add(**item.body, *item.hint.found);
   if (!item.body) metrics_.refused_transactions.add();
   else bodies_.add({&*item.body, 1});
   const bool good = item.body.has_value();
   job.decoded(std::move(item.body));                // the waiter stands before the core answers
   if (!good) return;
-  if (item.hint.found) outgoing_hints_.add(item.summary.hash, *item.hint.found);
   likely_sender_.note(item.summary.sender);
   from_clients_.push_back(std::move(item.summary));
 }

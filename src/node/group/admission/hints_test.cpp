@@ -132,12 +132,22 @@ TEST(HintedBodies, MustContainTheTransactionsOfTheirHints) {
   EXPECT_EQ(decode_envelope(encode_bodies(bodies, false, 0, {}, {{0, {}}, {0, {}}})).error().code, Code::too_large);
 }
 
+// All of these have the same identity, as a native transaction has with different signatures.
+Body with_encoding(std::size_t number) {
+  return std::make_shared<const Transaction>(Transaction{.encoded = to_bytes(ledger::hash(number))});
+}
+
+TEST(OutgoingHints, AreNotSentWithAnotherSignatureOfTheSameTransaction) {
+  OutgoingHints hints;
+  hints.add(*with_encoding(1), {});
+  const Body other[] = {with_encoding(2)};
+  EXPECT_TRUE(hints.take(other).empty());
+}
+
 TEST(OutgoingHints, AreTakenOnceAndBounded) {
   OutgoingHints hints;
-  for (std::size_t i = 0; i <= OutgoingHints::kCountMax; ++i) hints.add(ledger::hash(i), {});
-  const Body bodies[] = {
-      std::make_shared<const Transaction>(Transaction{.identity = ledger::hash(0)}),
-      std::make_shared<const Transaction>(Transaction{.identity = ledger::hash(OutgoingHints::kCountMax)})};
+  for (std::size_t i = 0; i <= OutgoingHints::kCountMax; ++i) hints.add(*with_encoding(i), {});
+  const Body bodies[] = {with_encoding(0), with_encoding(OutgoingHints::kCountMax)};
   EXPECT_EQ(hints.take(bodies), (std::vector<TransactionHint>{{1, {}}}));
   EXPECT_TRUE(hints.take(bodies).empty());
 }

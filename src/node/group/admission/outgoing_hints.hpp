@@ -3,6 +3,7 @@
 // Keeps the signature hints of clients' transactions from admission until they are gossiped. Thread-safe.
 #pragma once
 
+#include "base/seeded_hash.hpp"
 #include "node/group/body_store.hpp"
 #include "protocol/transactions/hinted_signers.hpp"
 
@@ -13,10 +14,10 @@ class OutgoingHints {
   static constexpr std::size_t kCountMax = 8'192;
 
   // The hints of transactions that the pool rejects are never taken, so a full table is cleared.
-  void add(const Hash& identity, const SignatureHint& hint) {
+  void add(const Transaction& transaction, const SignatureHint& hint) {
     const std::lock_guard lock(mutex_);
     if (hints_.size() == kCountMax) hints_.clear();
-    hints_[identity] = hint;
+    hints_[seeded_hash(transaction.encoded)] = hint;
   }
 
   // Removes and returns the hints for a message with these transactions.
@@ -25,7 +26,7 @@ class OutgoingHints {
     const std::lock_guard lock(mutex_);
     taken.reserve(std::min(bodies.size(), hints_.size()));
     for (std::uint32_t i = 0; i < bodies.size(); ++i) {
-      const auto found = hints_.find(bodies[i]->identity);
+      const auto found = hints_.find(seeded_hash(bodies[i]->encoded));
       if (found == hints_.end()) continue;
       taken.push_back({i, found->second});
       hints_.erase(found);
@@ -35,7 +36,8 @@ class OutgoingHints {
 
  private:
   std::mutex mutex_;
-  boost::unordered_flat_map<Hash, SignatureHint, std::hash<Hash>> hints_;
+  // The key covers the whole encoding, because the identity of a native transaction omits its signature.
+  boost::unordered_flat_map<std::uint64_t, SignatureHint> hints_;
 };
 
 }  // namespace hanse::node
