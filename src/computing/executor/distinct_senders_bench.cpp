@@ -78,7 +78,7 @@ void Erc20DistinctSenders(benchmark::State& run) {
   };
   load.stored.reads = 0;
   std::size_t blocks = 0;
-  for (auto _ : run) {
+  while (run.KeepRunning()) {
     const std::size_t index = kAncestors + blocks++ % (kHolders / kBlockSize - kAncestors);
     const auto block = load.execute(index, {second.get(), first.get()}, &parallel);
     CHECK(block.parts == parallel.threads);

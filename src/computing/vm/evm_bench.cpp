@@ -21,7 +21,7 @@ void Workload(benchmark::State& run, const char* function, std::uint64_t n) {
   const Contracts contracts;
   const Bytes input = workloads::input(function, n);
   std::uint64_t gas_used = 0;
-  for (auto _ : run) {
+  while (run.KeepRunning()) {
     ++block.number;  // It seeds `hashes`, whose results must not come from a cache.
     state::Journal journal(Suite::standard, state, codes);
     Evm evm(block, journal, contracts);

@@ -64,7 +64,7 @@ class Turns {
     Lock lock(mutex_);
     if (running_ || stopping_ || !woken_) return;
     take(lock);
-    for (int more = 3; due_ == kNow && more > 0 && !stopping_; --more) take(lock);
+    for (int more = 3; due_ == kNow && more > 0 && !stopping_ && load_.is_light(); --more) take(lock);
     unlock_and_notify(lock);
   }
 

@@ -29,7 +29,7 @@ void WorkerPool::post(Job job) {
   unlock_and_wake(lock, 1);
 }
 
-void WorkerPool::Loop::run() {
+void WorkerPool::Loop::run() noexcept {
   for (std::size_t i = next++; i < count; i = next++) each(i);
 }
 

@@ -40,7 +40,7 @@ class WorkerPool {
     std::condition_variable helpers_left;
 
     std::size_t unclaimed() const { return count - std::min(count, next.load()); }
-    void run();
+    void run() noexcept;
   };
   using Lock = std::unique_lock<std::mutex>;
 

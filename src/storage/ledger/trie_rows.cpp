@@ -208,7 +208,7 @@ Result<commitment::Trie> rebuilt_tries(const LedgerView& view, BlockNumber numbe
   const Suite suite = view.config().suite;
   const BlockNumber head = view.head().number;
   const auto latest = head - number < number - saved->number ? view.pinned_tries() : std::nullopt;
-  const auto base = latest.value_or(commitment::Trie{suite, saved->root, stored_nodes(suite, view.snapshot()), {}});
+  auto base = latest.value_or(commitment::Trie{suite, saved->root, stored_nodes(suite, view.snapshot()), {}});
   const bool is_partial = !latest && saved->partial;
   if (base.root == root && !is_partial) return base;
   const BlockNumber first = latest ? number : std::min(number, saved->number);

@@ -30,7 +30,7 @@ class BatchArithmetic : public testing::TestWithParam<Suite> {
 
   const TestSigner signer_{GetParam()};
   const SerialCurve& curve_ = signer_.curve;
-  std::mt19937_64 random_{2};
+  std::mt19937_64 random_{2};  // NOLINT(bugprone-random-generator-seed): the test must be repeatable
 };
 INSTANTIATE_TEST_SUITE_P(, BatchArithmetic, testing::Values(Suite::standard, Suite::sm),
                          [](const auto& suite) { return suite.param == Suite::sm ? "SM2" : "secp256k1"; });

@@ -130,7 +130,7 @@ class BatchSignatures : public testing::TestWithParam<Suite> {
   }
 
   const TestSigner signer_{GetParam()};
-  std::mt19937_64 random_{1};
+  std::mt19937_64 random_{1};  // NOLINT(bugprone-random-generator-seed): the test must be repeatable
   std::vector<KnownMultiple> points_;
   std::vector<KnownMultiple> related_;  // Their sums are often equal or opposite.
   std::size_t related_percent_ = 0;

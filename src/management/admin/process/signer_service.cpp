@@ -68,6 +68,7 @@ Result<std::string> encrypt_signer_key(const SignerOptions& options, const std::
 
 Result<std::vector<Address>> signer_addresses(const std::vector<std::string>& texts) {
   std::vector<Address> all;
+  all.reserve(texts.size());
   for (const std::string& text : texts) all.push_back(TRY(parse_address(text)));
   return all;
 }

@@ -111,8 +111,7 @@ void add_load_options(Command& app, LoadRequest& options) {
       ->capture_default_str();
   app.add_option("--rate", options.rate, "transactions per second (default: as fast as the chain commits)")
       ->check(Range(0.1, 1e6));
-  app.add_option("--pids", options.pids,
-                 "process IDs of the nodes, for reporting CPU time, including their services")
+  app.add_option("--pids", options.pids, "process IDs of the nodes, for reporting CPU time, including their services")
       ->delimiter(',');
 }
 

@@ -36,7 +36,7 @@ namespace {
 constexpr std::size_t kTogether = 32;                     // keys that are looked for at once, as RocksDB does it
 constexpr int kCacheShardBits = 3;                        // an eighth of the cache each: more than what one table keeps in one block
 constexpr int kYoungTables = 8;                           // then they become one with the next level, which is written again
-constexpr int kDatedTables = 6;                           // the same of dated rows: a read looks into all of them
+constexpr int kDatedTables = 3;                           // the same of dated rows: a read looks into all of them
 constexpr int kWriteBuffers = 4;                          // of a family; what they hold together is bounded before
 // The limit of the write-ahead log, at which the oldest write buffer is flushed, grows with the write buffers.
 constexpr std::size_t kLogBytesMin = 48u << 20, kLogBytesMax = 128u << 20;
@@ -386,7 +386,8 @@ rocksdb::ColumnFamilyOptions options_of(const std::string& name, const rocksdb::
     family.compaction_filter_factory = std::make_shared<ForgetDatedNow>(forgotten_below);
     family.prefix_extractor = std::make_shared<const WithoutDate>();
     family.memtable_factory = hashed_rows({.are_versioned = true});
-    family.level0_file_num_compaction_trigger = kDatedTables;
+    const bool has_large_budget = options.max_total_wal_size > kLogBytesMin;  // Then more filters stay cached.
+    family.level0_file_num_compaction_trigger = has_large_budget ? 2 * kDatedTables : kDatedTables;
     table.whole_key_filtering = false;
   }
   // A filter that does not stay in the cache is read again for each lookup, which takes longer than the lookup. So a
