@@ -64,6 +64,7 @@ export async function freePorts(from, count, choices = 200) {
   for (let base = from + Math.floor(Math.random() * choices) * 16; ; base += 16) {
     const all = await Promise.all(Array.from({ length: count }, async (_, i) => await reserve(base + i) && free(base + i)));
     if (all.every(Boolean)) return base;
+    for (const server of reservations.splice(-count)) server.close();   // The next range may overlap this one.
   }
 }
 
