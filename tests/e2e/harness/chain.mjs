@@ -43,17 +43,6 @@ export async function rpc(url, method, ...params) {
   return reply.result;
 }
 
-// Tests run in parallel, and bind their ports some time after choosing them. An abstract Unix socket reserves each port
-// until this process ends or has reserved many more.
-const reservations = [];
-function reserve(port) {
-  if (reservations.length >= 400) reservations.shift().close();
-  return new Promise(done => {
-    const server = createServer().unref().once('error', () => done(false));
-    reservations.push(server.listen(`\0hanse-test-port-${port}`, () => done(true)));
-  });
-}
-
 // Neighbouring ports that nobody listens on, from `from` on; below 32768, where outgoing connections begin.
 // None of those that `fetch` refuses to call (10080 is one).
 export async function freePorts(from, count, choices = 200) {
@@ -62,9 +51,8 @@ export async function freePorts(from, count, choices = 200) {
     server.listen(port, '127.0.0.1');
   });
   for (let base = from + Math.floor(Math.random() * choices) * 16; ; base += 16) {
-    const all = await Promise.all(Array.from({ length: count }, async (_, i) => await reserve(base + i) && free(base + i)));
+    const all = await Promise.all(Array.from({ length: count }, (_, i) => free(base + i)));
     if (all.every(Boolean)) return base;
-    for (const server of reservations.splice(-count)) server.close();   // The next range may overlap this one.
   }
 }
 
