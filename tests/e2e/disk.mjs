@@ -184,6 +184,8 @@ await accept('disk', {}, async chain => {
     execFileSync('mount', ['-t', 'tmpfs', '-o', 'size=600m,nr_inodes=200', 'tmpfs', folder]);
     for (const [name, text] of kept) writeFileSync(join(folder, name), text, { mode: name.endsWith('.key') ? 0o600 : 0o644 });
   } else skip('a full disk', 'mounting a small disk needs root');
+  // The stages write just enough to fill the write buffers of this budget.
+  for (let i = 0; i < chain.count; i++) chain.configure(i, 'limits', 'memory_budget_mb', 384);
   try {
     chain.start();
     await decide(chain, 0, 3);
