@@ -30,6 +30,8 @@ enum class Feature : std::uint8_t {
       15,  // group and ring signatures, Paillier sums, zero-knowledge proofs (docs/reference/privacy-formats.md)
   execution_v2 =
       16,  // blocks skip invalid transactions, governance is free, coins can be minted (docs/develop/transactions.md)
+  messages_v2 = 17,  // built-in contracts revert with the current wording of their errors
+  wasm = 18,         // WebAssembly contracts (docs/reference/wasm.md)
 };
 
 struct NamedFeature {
@@ -55,6 +57,8 @@ constexpr NamedFeature kFeatures[] = {
     {Feature::ethereum_header, "ethereum_header", true},
     {Feature::privacy_contracts, "privacy_contracts"},
     {Feature::execution_v2, "execution_v2"},
+    {Feature::messages_v2, "messages_v2"},
+    {Feature::wasm, "wasm"},
 };
 
 struct Features {
