@@ -71,8 +71,7 @@ CallRequest call_request(const port::CallContract& call) {
           .tip = call.tip,
           .authorizations = call.authorizations,
           .as_transaction = call.as_transaction,
-          .code_overrides = code_overrides_of(call.overrides),
-          .path = call.path};
+          .code_overrides = code_overrides_of(call.overrides)};
 }
 
 Result<CallResult> call(const BlockContext& context, const CallRequest& request, const state::StateReader& state,
