@@ -9,6 +9,7 @@
 #include <fstream>
 
 #include "base/parse_int.hpp"
+#include "base/released_wording.hpp"
 #include "base/text_encoding.hpp"
 
 namespace hanse {
@@ -52,7 +53,7 @@ Result<ConfigFile> ConfigFile::load(const std::string& path) {
 }
 
 Result<ConfigFile> ConfigFile::parse(std::string_view saved, std::string name) {
-  if (saved.size() > kSizeMax) return fail(Code::too_large, "{}: longer than {} bytes", name, kSizeMax);
+  if (saved.size() > kSizeMax) return fail(Code::too_large, "{}: the file exceeds {} bytes", name, kSizeMax);
   const auto decoded = TRY(decode_text(saved, name));
   std::string_view text = decoded;
   ConfigFile file;
@@ -64,18 +65,18 @@ Result<ConfigFile> ConfigFile::parse(std::string_view saved, std::string name) {
     if (line.empty() || line.front() == '#' || line.front() == ';') continue;
     if (line.front() == '[') {
       if (line.back() != ']' || bare(line.substr(1, line.size() - 2)).empty())
-        return fail(Code::bad_config, "{}:{}: a section reads [name]", name, number);
+        return fail(Code::bad_config, "{}:{}: invalid section header; expected [name]", name, number);
       section = bare(line.substr(1, line.size() - 2));
       file.sections_.push_back(section);
       continue;
     }
     const std::size_t equals = line.find('=');
     if (equals == line.npos || equals == 0)
-      return fail(Code::bad_config, "{}:{}: neither [section] nor key = value", name, number);
+      return fail(Code::bad_config, "{}:{}: invalid line; expected [section] or key = value", name, number);
     const std::string key(bare(line.substr(0, equals)));
     const auto [known, added] = file.places_.try_emplace({section, key}, file.entries_.size());
     if (!added)
-      return fail(Code::bad_config, "{}:{}: [{}] {} stands in line {} already", name, number, section, key,
+      return fail(Code::bad_config, "{}:{}: [{}] {} is already set on line {}", name, number, section, key,
                   file.entries_[known->second].line);
     file.entries_.push_back({section, key, std::string(unquoted(bare(line.substr(equals + 1)))), number});
   }
@@ -130,10 +131,16 @@ Result<void> ConfigFile::check_all_read() const {
 }
 
 Error ConfigFile::error_at(std::string_view section, std::string_view key, std::string_view text) const {
+  return error_at(section, key, Error{Code::bad_config, std::string(text)});
+}
+
+Error ConfigFile::error_at(std::string_view section, std::string_view key, const Error& cause) const {
   const Entry* found = entry(section, key);
   const std::string place = found ? fmt::format("{}:{}", name_, found->line) : name_;
-  const std::string_view hint = found && seems_commented(found->value) ? "; a comment needs a line of its own" : "";
-  return {Code::bad_config, fmt::format("{}: [{}] {} {}{}", place, section, key, text, hint)};
+  Error error = wrap_error(cause, "{}: [{}] {} {}", place, section, key);
+  error.code = Code::bad_config;
+  if (found && seems_commented(found->value)) return wrap_error(error, "{}; put comments on a separate line");
+  return error;
 }
 
 std::optional<std::uint64_t> number_in(std::string_view text, std::uint64_t min, std::uint64_t max) {

@@ -37,14 +37,14 @@ TEST(ConfigFile, ReadsSectionsKeysAndComments) {
 }
 
 TEST(ConfigFile, RefusesAKeyThatStandsTwice) {
-  EXPECT_EQ(refusal("[a]\nx=1\n[b]\nx=1\n[a]\nx=2\n"), "node.ini:6: [a] x stands in line 2 already");
+  EXPECT_EQ(refusal("[a]\nx=1\n[b]\nx=1\n[a]\nx=2\n"), "node.ini:6: [a] x is already set on line 2");
 }
 
 TEST(ConfigFile, RefusesLinesThatAreNeitherSectionNorKey) {
-  EXPECT_EQ(refusal("\n[a\n"), "node.ini:2: a section reads [name]");
-  EXPECT_EQ(refusal("[ ]"), "node.ini:1: a section reads [name]");
-  EXPECT_EQ(refusal("hello"), "node.ini:1: neither [section] nor key = value");
-  EXPECT_EQ(refusal("= 3"), "node.ini:1: neither [section] nor key = value");
+  EXPECT_EQ(refusal("\n[a\n"), "node.ini:2: invalid section header; expected [name]");
+  EXPECT_EQ(refusal("[ ]"), "node.ini:1: invalid section header; expected [name]");
+  EXPECT_EQ(refusal("hello"), "node.ini:1: invalid line; expected [section] or key = value");
+  EXPECT_EQ(refusal("= 3"), "node.ini:1: invalid line; expected [section] or key = value");
 }
 
 TEST(ConfigFile, SeesNoBlanksThatNobodySees) {
@@ -77,7 +77,7 @@ TEST(ConfigFile, AFlagIsTrueOrFalse) {
 TEST(ConfigFile, ExplainsANumberWithACommentAndKeepsTextWithOne) {
   ConfigFile file = parsed("[a]\nport = 1 # one\nname = ship ; first\n");
   EXPECT_EQ(file.number_or("a", "port", 5, 0, 9).error().text,
-            "node.ini:2: [a] port = 1 # one must be a number from 0 to 9; a comment needs a line of its own");
+            "node.ini:2: [a] port = 1 # one must be a number from 0 to 9; put comments on a separate line");
   EXPECT_EQ(file.find("a", "name"), "ship ; first");
 }
 

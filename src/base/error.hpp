@@ -38,6 +38,8 @@ struct Error {
   Cause cause = Cause::unspecified;
   std::int32_t rpc_code = 0;      // The code of the JSON-RPC error that a server returned, or 0.
   std::int64_t block_number = 0;  // Set only for the causes that mention it.
+  // The wording that groups without Feature::messages_v2 hash. Empty if it equals `text`. See released_wording.hpp.
+  std::string released_text = {};
 
   // Returns this error with another text. Use it to add context without losing the cause and the fields.
   Error with_text(std::string new_text) const { return {code, std::move(new_text), cause, rpc_code, block_number}; }

@@ -33,7 +33,7 @@ std::u16string units_of(std::string_view saved, ByteOrder order) {
 
 Result<std::string> from_utf16(std::string_view saved, ByteOrder order, std::string_view name) {
   const std::u16string units = units_of(saved, order);
-  auto broken = fail(Code::bad_encoding, "{} is neither UTF-8 nor whole UTF-16: save it as UTF-8", name);
+  auto broken = fail(Code::bad_encoding, "{} is not valid UTF-8 or UTF-16: save it as UTF-8", name);
   try {
     if (saved.size() % 2 == 0 && units.find(u'\0') == units.npos)
       return boost::locale::conv::utf_to_utf<char>(units.data(), units.data() + units.size(),

@@ -38,7 +38,7 @@ TEST(TextEncoding, RefusesBrokenUtf16ByTheNameOfTheFile) {
   for (const std::string& broken : {good + "x", good + "\x01\xd8", utf32}) {
     const auto decoded = decode_text(broken, "node.ini");
     ASSERT_FALSE(decoded);
-    EXPECT_EQ(decoded.error().text, "node.ini is neither UTF-8 nor whole UTF-16: save it as UTF-8");
+    EXPECT_EQ(decoded.error().text, "node.ini is not valid UTF-8 or UTF-16: save it as UTF-8");
   }
 }
 

@@ -69,12 +69,12 @@ std::string U256::to_quantity() const {
 }
 
 Result<U256> U256::from_decimal(std::string_view text) {
-  if (text.empty()) return fail(Code::bad_encoding, "an empty text is not a decimal number");
+  if (text.empty()) return fail(Code::bad_encoding, "expected a decimal number, got an empty string");
   U256 out;
   for (const char c : text) {
-    if (c < '0' || c > '9') return fail(Code::bad_encoding, "a decimal number has digits only");
+    if (c < '0' || c > '9') return fail(Code::bad_encoding, "a decimal number must contain only digits");
     if (!multiply_by(out, 10) || !add_to(out, static_cast<std::uint64_t>(c - '0')))
-      return fail(Code::too_large, "a decimal number beyond 256 bits");
+      return fail(Code::too_large, "the decimal number does not fit in 256 bits");
   }
   return out;
 }
@@ -85,13 +85,14 @@ Result<U256> U256::from_text(std::string_view text) {
 
 Result<U256> U256::from_quantity(std::string_view text) {
   if (!text.starts_with("0x") && !text.starts_with("0X"))
-    return fail(Code::bad_hex, "a quantity starts with 0x");
+    return fail(Code::bad_hex, "a hex quantity must start with 0x");
   text.remove_prefix(2);
   if (text.empty() || text.size() > kHexDigitsMax)
-    return fail(Code::bad_hex, "a quantity has 1 to {} hex digits after 0x, got {}", kHexDigitsMax, text.size());
+    return fail(Code::bad_hex, "a hex quantity must have 1 to {} digits after 0x, got {}", kHexDigitsMax, text.size());
   std::string padded(kHexDigitsMax - text.size(), '0');
   padded += text;
-  if (padded.starts_with("0x") || padded.starts_with("0X")) return fail(Code::bad_hex, "a quantity has one 0x");
+  if (padded.starts_with("0x") || padded.starts_with("0X"))
+    return fail(Code::bad_hex, "a hex quantity must have only one 0x prefix");
   const auto bytes = TRY(from_hex(padded));
   return from_be(bytes);
 }

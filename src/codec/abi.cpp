@@ -22,17 +22,17 @@ const char* panic_meaning(std::uint64_t code) {
     case 0x12:
       return "division by zero";
     case 0x21:
-      return "not a value of the enum";
+      return "invalid enum value";
     case 0x22:
-      return "storage byte array badly encoded";
+      return "incorrectly encoded storage byte array";
     case 0x31:
-      return "pop of an empty array";
+      return "pop on an empty array";
     case 0x32:
       return "array index out of bounds";
     case 0x41:
       return "too much memory allocated";
     case 0x51:
-      return "call of an uninitialised internal function";
+      return "call to an uninitialised internal function";
     default:
       return "unknown cause";
   }
@@ -42,7 +42,7 @@ const char* panic_meaning(std::uint64_t code) {
 
 Result<U256> Reader::number() {
   if (arguments_.size() - next_ < kWord)
-    return fail(Code::bad_encoding, "the arguments end after {} bytes", arguments_.size());
+    return fail(Code::bad_encoding, "invalid ABI data: truncated after {} bytes", arguments_.size());
   next_ += kWord;
   return U256::from_be(arguments_.subspan(next_ - kWord, kWord));
 }
@@ -50,7 +50,7 @@ Result<U256> Reader::number() {
 Result<BytesView> Reader::tail() {
   const auto offset = TRY(number());
   if (!offset.fits_u64() || offset.limbs[0] > arguments_.size() || arguments_.size() - offset.limbs[0] < kWord)
-    return fail(Code::bad_encoding, "an argument begins beyond the others");
+    return fail(Code::bad_encoding, "invalid ABI data: an offset is out of bounds");
   return arguments_.subspan(offset.limbs[0]);
 }
 
@@ -58,7 +58,7 @@ Result<std::string_view> Reader::text() {
   const auto tail = TRY(this->tail());
   const U256 size = U256::from_be(tail.first(kWord));
   if (!size.fits_u64() || size.limbs[0] > tail.size() - kWord)
-    return fail(Code::bad_encoding, "a text ends beyond the arguments");
+    return fail(Code::bad_encoding, "invalid ABI data: a string or bytes length is out of bounds");
   return as_text(tail.subspan(kWord, size.limbs[0]));
 }
 
@@ -68,7 +68,7 @@ Result<List> Reader::list() {
   const auto tail = TRY(this->tail());
   const U256 size = U256::from_be(tail.first(kWord));
   if (!size.fits_u64() || size.limbs[0] > tail.size() / kWord - 1)
-    return fail(Code::bad_encoding, "a list ends beyond the arguments");
+    return fail(Code::bad_encoding, "invalid ABI data: an array length is out of bounds");
   return List{size.limbs[0], Reader(tail.subspan(kWord))};
 }
 

@@ -194,10 +194,10 @@ class Decoder {
   template <class... Ts>
   void alternative(std::variant<Ts...>& value, int& last) {
     std::uint32_t index = 0;
-    if (!reader_.seek(0, last)) return reader_.fail("a variant without its index");
+    if (!reader_.seek(0, last)) return reader_.fail("a variant is missing its index");
     item(index);
     if (index >= sizeof...(Ts)) return reader_.fail("a variant's index is out of range");
-    if (!reader_.seek(1, last)) return reader_.fail("a variant without its value");
+    if (!reader_.seek(1, last)) return reader_.fail("a variant is missing its value");
     [&]<std::size_t... I>(std::index_sequence<I...>) {
       ((I == index ? item(value.template emplace<I>()) : void()), ...);
     }(std::index_sequence_for<Ts...>{});
@@ -226,7 +226,7 @@ class Decoder {
       value.assign(bytes.begin(), bytes.end());
     } else if constexpr (detail::is_fixed<T>) {
       const BytesView bytes = reader_.read_bytes();
-      if (bytes.size() != T::kSize) return reader_.fail("a byte vector of another length than its type has");
+      if (bytes.size() != T::kSize) return reader_.fail("a fixed-size byte vector has the wrong length");
       value = T::of(bytes);
     } else if constexpr (std::same_as<T, U256>) {
       value = reader_.read_u256();
@@ -285,7 +285,7 @@ Result<T> decode(BytesView encoded, std::size_t memory_max = std::numeric_limits
 template <class T>
 Result<T> decode_canonical(BytesView encoded) {
   auto value = decode<T>(encoded);
-  if (value && !equal(encode(*value), encoded)) return fail(Code::not_canonical, "tars: not the one encoding of its value");
+  if (value && !equal(encode(*value), encoded)) return fail(Code::not_canonical, "tars: the encoding is not canonical");
   return value;
 }
 

@@ -4,6 +4,8 @@
 
 #include <bit>
 
+#include "base/released_wording.hpp"
+
 namespace hanse::tars {
 
 BytesView minimal_be(const U256& value, std::uint8_t (&buffer)[32]) {
@@ -20,7 +22,7 @@ void Reader::fail_with(Code code, const char* what) {
   where_ = static_cast<std::size_t>(at_ - begin_);
 }
 
-Error Reader::error() const { return {code_, fmt::format("tars: {} (at byte {})", what_, where_)}; }
+Error Reader::error() const { return wrap_error(literal_error(code_, what_), "tars: {1} (at byte {0})", where_); }
 
 bool Reader::read_head(int& tag) {
   if (failed()) return false;
@@ -31,14 +33,14 @@ bool Reader::read_head(int& tag) {
   const std::uint8_t head = *at_;
   type_ = static_cast<WireType>(head & 15);
   if (type_ == WireType::struct_end) {
-    if (struct_depth_ == 0) fail("a struct ends that did not begin");
+    if (struct_depth_ == 0) fail("unmatched struct end marker");
     return false;
   }
-  if (type_ > WireType::bytes) return fail("an unknown wire type"), false;
+  if (type_ > WireType::bytes) return fail("unknown wire type"), false;
   tag = head >> 4;
   ++at_;
   if (tag < 15) return true;
-  if (at_ == end_) return fail("the input ends inside a head"), false;
+  if (at_ == end_) return fail("the input ends inside a field header"), false;
   tag = *at_++;
   return true;
 }
@@ -46,7 +48,7 @@ bool Reader::read_head(int& tag) {
 bool Reader::seek(int tag, int& last) {
   const std::uint8_t* before = at_;
   for (int found; read_head(found); before = at_) {
-    if (found <= last) return fail("tags that do not rise"), false;
+    if (found <= last) return fail("tags are not in ascending order"), false;
     if (found > tag) return at_ = before, false;
     last = found;
     if (found == tag) return true;
@@ -60,18 +62,18 @@ void Reader::skip_rest(int last) {
   seek(kAboveEveryTag, last);
   if (failed() || struct_depth_ == 0) return;
   --struct_depth_;
-  if (*at_++ != static_cast<std::uint8_t>(WireType::struct_end)) fail("a struct's end has a tag");
+  if (*at_++ != static_cast<std::uint8_t>(WireType::struct_end)) fail("a struct end marker has a non-zero tag");
 }
 
 bool Reader::begin_item(int tag) {
   int found = 0;
   if (!read_head(found)) return fail("an item is missing"), false;
-  if (found != tag) return fail("an item has a foreign tag"), false;
+  if (found != tag) return fail("an item has an unexpected tag"), false;
   return true;
 }
 
 bool Reader::enter() {
-  if (++depth_ > kDepthMax) return fail_with(Code::too_large, "nested too deep"), false;
+  if (++depth_ > kDepthMax) return fail_with(Code::too_large, "values are nested too deeply"), false;
   return !failed();
 }
 
@@ -85,13 +87,14 @@ std::size_t Reader::enter_list(std::size_t item_size) {
   if (type_ != WireType::list) return fail("a list was expected"), 0;
   const std::size_t count = enter() ? read_size() : 0;
   if (failed()) return 0;
-  if (count * item_size > memory_left_) return fail_with(Code::too_large, "lists longer than an input of this size may hold"), 0;
+  if (count * item_size > memory_left_)
+    return fail_with(Code::too_large, "the lists exceed the memory limit for this input"), 0;
   memory_left_ -= count * item_size;
   return count;
 }
 
 void Reader::finish() {
-  if (!failed() && at_ != end_) fail("bytes follow the value");
+  if (!failed() && at_ != end_) fail("unexpected bytes after the value");
 }
 
 BytesView Reader::take(std::size_t size) {
@@ -123,7 +126,7 @@ std::int64_t Reader::read_int(std::int64_t min, std::int64_t max) {
 std::size_t Reader::read_size() {
   if (!begin_item(0)) return 0;
   const std::int64_t size = read_int(0, std::numeric_limits<std::int32_t>::max());
-  if (static_cast<std::size_t>(size) > left()) return fail("a count or length beyond the input"), 0;
+  if (static_cast<std::size_t>(size) > left()) return fail("a count or length exceeds the input size"), 0;
   return static_cast<std::size_t>(size);
 }
 
@@ -136,7 +139,7 @@ std::string_view Reader::read_text() {
     const BytesView head = take(4);
     if (!failed()) size = read_be<std::uint32_t>(head.data());
   } else {
-    fail("a text was expected");
+    fail("a string was expected");
   }
   return as_text(take(size));
 }
@@ -145,7 +148,8 @@ BytesView Reader::read_bytes() {
   if (type_ != WireType::bytes) return fail("a byte vector was expected"), BytesView{};
   const BytesView item = take(1);
   if (failed()) return {};
-  if (item[0] != static_cast<std::uint8_t>(WireType::int8)) return fail("a byte vector of something else"), BytesView{};
+  if (item[0] != static_cast<std::uint8_t>(WireType::int8))
+    return fail("a byte vector has an invalid element type"), BytesView{};
   return take(read_size());
 }
 

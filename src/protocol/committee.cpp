@@ -11,7 +11,7 @@ namespace {
 
 Result<void> check_rate(std::string_view what, std::uint8_t rate) {
   if (rate >= kVotingRateMin && rate <= 100) return {};
-  return fail(Code::bad_config, "{} is {}, it must be {} to 100: less than half of all weight decides nothing", what,
+  return fail(Code::bad_config, "{} is {}, but must be between {} and 100, because decisions require a majority", what,
               rate, kVotingRateMin);
 }
 
@@ -46,8 +46,8 @@ Result<void> set_threshold(Committee& committee, const Threshold& threshold) {
   const std::uint8_t least =
       subject == Subject::committee || subject == Subject::members ? kTwoThirdsRate : kVotingRateMin;
   if (agreed != 0 && (agreed < least || agreed > 100))
-    return fail(Code::refused, "decisions about {} take {} to 100 % of all weight, not {}", name_of(subject), least,
-                agreed);
+    return fail(Code::refused, "the threshold for {} must be between {}% and 100% of the total weight, got {}%",
+                name_of(subject), least, agreed);
   std::erase_if(committee.thresholds, [&](const Threshold& each) { return each.subject == subject; });
   if (agreed == 0) return {};
   const auto at = std::ranges::lower_bound(committee.thresholds, subject, {}, &Threshold::subject);
@@ -64,15 +64,14 @@ std::uint64_t weight_of(const Committee& committee) {
 Result<void> check_committee(const Committee& committee) {
   if (committee.governors.empty()) return fail(Code::bad_config, "a committee needs at least one governor");
   if (committee.governors.size() > kGovernorCountMax)
-    return fail(Code::bad_config, "{} governors, at most {} are allowed", committee.governors.size(),
-                kGovernorCountMax);
+    return fail(Code::bad_config, "too many governors: {} (limit {})", committee.governors.size(), kGovernorCountMax);
   std::vector<Address> accounts;
   accounts.reserve(committee.governors.size());
   for (const Governor& governor : committee.governors) {
     if (governor.weight == 0 || governor.weight > kGovernorWeightMax)
-      return fail(Code::bad_config, "the weight of governor {} is {}, it must be 1 to {}", to_hex0x(governor.account),
-                  governor.weight, kGovernorWeightMax);
-    if (governor.account == Address{}) return fail(Code::bad_config, "a governor has the address zero");
+      return fail(Code::bad_config, "the weight of governor {} is {}, but must be between 1 and {}",
+                  to_hex0x(governor.account), governor.weight, kGovernorWeightMax);
+    if (governor.account == Address{}) return fail(Code::bad_config, "the zero address cannot be a governor");
     accounts.push_back(governor.account);
   }
   std::ranges::sort(accounts);

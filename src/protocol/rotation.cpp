@@ -87,22 +87,25 @@ void release_surplus(GroupConfig& config) {
 Result<void> check_rotation(const GroupConfig& config) {
   if (config.features.has(Feature::rpbft) != config.rotation.has_value() ||
       (!config.rotation && !config.candidates.empty()))
-    return fail(Code::bad_config, "an rpbft group has seats and candidates, and no other kind has");
+    return fail(Code::bad_config,
+                "rpbft requires rotation settings; other consensus types cannot have them or candidates");
   if (!config.rotation) return {};
   const Rotation& rotation = *config.rotation;
   if (rotation.seats == 0 || rotation.seats > kSealerCountMax)
-    return fail(Code::bad_config, "epoch_sealer_num is {}, it must be 1 to {}", rotation.seats, kSealerCountMax);
+    return fail(Code::bad_config, "epoch_sealer_num is {}, but must be between 1 and {}", rotation.seats,
+                kSealerCountMax);
   if (config.sealers.size() > rotation.seats)
-    return fail(Code::bad_config, "{} sealers work, epoch_sealer_num is {}", config.sealers.size(), rotation.seats);
-  if (rotation.period == 0) return fail(Code::bad_config, "epoch_block_num is 0, it must be at least 1");
+    return fail(Code::bad_config, "the group has {} working sealers, but epoch_sealer_num is {}", config.sealers.size(),
+                rotation.seats);
+  if (rotation.period == 0) return fail(Code::bad_config, "epoch_block_num is 0, but must be at least 1");
   if (rotation.turn_ms == 0 || rotation.turn_ms > kTurnMsMax)
-    return fail(Code::bad_config, "turn_ms is {}, it must be 1 to {}", rotation.turn_ms, kTurnMsMax);
-  if (!config.features.has(Feature::membership)) return fail(Code::bad_config, "rpbft needs the feature membership");
+    return fail(Code::bad_config, "turn_ms is {}, but must be between 1 and {}", rotation.turn_ms, kTurnMsMax);
+  if (!config.features.has(Feature::membership)) return fail(Code::bad_config, "rpbft requires the membership feature");
   if (config.tx_gas_limit < kClaimGasMax)
-    return fail(Code::bad_config, "rpbft needs a gas limit of at least {} for a transaction", kClaimGasMax);
+    return fail(Code::bad_config, "rpbft requires a transaction gas limit of at least {}", kClaimGasMax);
   for (const Sealer& sealer : sealers_and_candidates(config))
     if (sealer.term_weight > kSealerWeightMax)
-      return fail(Code::bad_config, "the term weight of sealer {} is {}, at most {}", to_hex(sealer.node),
+      return fail(Code::bad_config, "the term weight of sealer {} is {}, but must be at most {}", to_hex(sealer.node),
                   sealer.term_weight, kSealerWeightMax);
   return {};
 }

@@ -179,7 +179,7 @@ auto sealer_named(auto& config, std::string_view key) -> decltype(config.sealers
 Result<void> change_term_weight(Sealer& sealer, std::string_view value) {
   const Number number = parse_int<Number>(value).value_or(-1);
   if (number < 0 || number > Number{kSealerWeightMax})
-    return fail(Code::refused, "a term weight is 0 to {}", kSealerWeightMax);
+    return fail(Code::refused, "a term weight must be between 0 and {}", kSealerWeightMax);
   sealer.term_weight = static_cast<Weight>(number);
   return {};
 }
@@ -227,8 +227,7 @@ Result<void> change_flag(const GroupConfig& config, const NamedFlag& flag, std::
   if (value != "1") return fail(Code::refused, "The value for {} must be 1.", flag.name);
   if (!flag.needs.empty() && !setting_of(config, flag.needs))
     return fail(Code::refused, "must set {} first", flag.needs);
-  if (kind_of(config, flag) == Flag::absent)
-    return fail(Code::refused, "{} is not available in this ledger", flag.name);
+  if (kind_of(config, flag) == Flag::absent) return fail(Code::refused, "{} is not available in this group", flag.name);
   return {};
 }
 
@@ -273,7 +272,7 @@ Result<void> change_gas_price(GroupConfig& config, std::string_view value) {
 // One that has a single value here.
 Result<void> keep_at(std::string_view key, std::string_view value, std::string_view only) {
   if (!parse_int<Number>(value)) return fail(Code::refused, "The value for {} must be a valid number.", key);
-  if (value != only) return fail(Code::refused, "{} is {} in this ledger", key, only);
+  if (value != only) return fail(Code::refused, "{} is fixed at {} in this group", key, only);
   return {};
 }
 

@@ -102,7 +102,7 @@ TEST_F(Settings, FlagsSayWhatThisLedgerDoes) {
   EXPECT_EQ(change("feature_balance_precompiled", "1"), "");
   EXPECT_EQ(value("feature_balance_precompiled"), "1 from 8");
   EXPECT_EQ(change("feature_evm_cancun", "1"), "");
-  EXPECT_EQ(change("feature_rpbft", "1"), "feature_rpbft is not available in this ledger");
+  EXPECT_EQ(change("feature_rpbft", "1"), "feature_rpbft is not available in this group");
   config.features.set(Feature::membership);
   EXPECT_EQ(change("allow_rpbft", "0"), "unsupported key allow_rpbft");
   EXPECT_EQ(change("allow_rpbft", "1"), "");
@@ -144,7 +144,7 @@ TEST_F(Settings, NativeGroupsReadMillisecondsUntilTheySetTheFlag) {
 }
 
 TEST_F(Settings, PaillierIsOnWhereTheGroupHasThePrivacyContracts) {
-  EXPECT_EQ(change("feature_paillier", "1"), "feature_paillier is not available in this ledger");
+  EXPECT_EQ(change("feature_paillier", "1"), "feature_paillier is not available in this group");
   EXPECT_FALSE(setting_of(config, "feature_paillier_add_raw"));
   EXPECT_FALSE(setting_of(config, "feature_privacy_contracts"));
   EXPECT_EQ(change("feature_privacy_contracts", "0"), "unsupported key feature_privacy_contracts");
@@ -157,7 +157,7 @@ TEST_F(Settings, PaillierIsOnWhereTheGroupHasThePrivacyContracts) {
 }
 
 TEST_F(Settings, ShardingIsOnWhereTheGroupKeepsItsNames) {
-  EXPECT_EQ(change("feature_sharding", "1"), "feature_sharding is not available in this ledger");
+  EXPECT_EQ(change("feature_sharding", "1"), "feature_sharding is not available in this group");
   config.features.set(Feature::sharding);
   EXPECT_EQ(value("feature_sharding"), "1 from 0");
   EXPECT_EQ(change("feature_sharding", "1"), "");

@@ -28,7 +28,7 @@ function found(chain, group) {
   refused(() => chain.run('committee', 'send', folder(3), act), 'signature weight is 2, 3 required');
   assert(own('sign', 2, act).weight === 3, 'three have signed');
   assert(own('send', 3, act).block > 0, 'anybody carries it out');
-  refused(() => chain.run('committee', 'send', folder(3), act), 'the next one of this group is 2');
+  refused(() => chain.run('committee', 'send', folder(3), act), 'the group expects number 2');
   assert(chain.json('proposal', 'new', chain.dir, 'setting', 'tx_count_limit', '950', '--group', group).status === 'open', 'the committee votes');
   assert(chain.json('proposal', 'vote', chain.dir, '1', '--group', group).status === 'passed', 'with the keys of the owners');
 }
@@ -37,7 +37,7 @@ await accept('committee', { funded: false, args: ['--open'] }, async chain => {
   chain.start();
   const { address } = chain.json('account', 'new', '--accounts', `${chain.dir}/strangers`);
   const send = (...call) => chain.json('contract', 'send', ...call, '--from', address, '--accounts', `${chain.dir}/strangers`, '--rpc', chain.native(0), '--group', 'group0');
-  refused(() => send(auth, 'initAuth(string)', address), 'permissions are not governed in this group');
+  refused(() => send(auth, 'initAuth(string)', address), 'permissions require a committee, and this group has none');
   refused(() => chain.run('contract', 'call', auth, 'initAuth(string)', address, '--rpc', chain.native(0), '--group', 'group0'), 'hanse committee new');
   found(chain, 'group0');
   assert(JSON.parse((await rpc(chain.native(1), 'getGroupInfo', 'group0')).nodeList[0].iniConfig).isAuthCheck === true, 'clients are told');

@@ -182,7 +182,8 @@ TEST_F(Configuration, WhatChangesNothingEndsNoEpoch) {
 }
 
 TEST_F(Configuration, APriceMustBeOneThatTheCallerCanPay) {
-  EXPECT_EQ(answer(set("tx_gas_price", "0x1")), "reverted: at 1 for a unit of gas the caller could not pay for another transaction");
+  EXPECT_EQ(answer(set("tx_gas_price", "0x1")),
+            "reverted: at a gas price of 1 wei, the caller could not pay for another transaction; fund it first");
   state.put(kAlice, {.balance = U256(10'000'000'000)});
   EXPECT_EQ(answer(set("tx_gas_price", "0x1")), "0");
   EXPECT_EQ(config.gas_price, U256(1));
@@ -196,7 +197,8 @@ TEST_F(Configuration, EveryChangeFitsTheLeastGasLimit) {
   EXPECT_EQ(answer(set("tx_gas_limit", "100000")), "0");
   EXPECT_EQ(answer(set("compatibility_version", "3.255.255")), "0");
   EXPECT_EQ(answer(member("addSealer(string,uint256,uint256)", {to_hex(config.sealers[3].node), U256(5), U256(6)})), "0");
-  EXPECT_EQ(answer(member("addObserver(string)", {to_hex(config.sealers[3].node)})), "reverted: 1025 observers, at most 1024 are allowed");
+  EXPECT_EQ(answer(member("addObserver(string)", {to_hex(config.sealers[3].node)})),
+            "reverted: too many observers: 1025 (limit 1024)");
   EXPECT_EQ(answer(set("tx_gas_limit", "300000000")), "0");
 }
 

@@ -46,9 +46,10 @@ TEST_F(Governance, VotesOfOneBlockChangeTheNextConfiguration) {
   EXPECT_EQ(block.receipts[0].status, 0) << block.receipts[0].message;
   EXPECT_EQ(block.receipts[0].output, to_bytes(U256(1).to_be()));
   EXPECT_EQ(block.receipts[1].status, number_of(TransactionStatus::revert_instruction));
-  EXPECT_NE(block.receipts[1].message.find("no governor"), std::string::npos) << block.receipts[1].message;
+  EXPECT_NE(block.receipts[1].message.find("not a governor"), std::string::npos) << block.receipts[1].message;
   EXPECT_EQ(block.receipts[2].logs.size(), 1u);
-  EXPECT_NE(block.receipts[3].message.find("proposal 1 is passed"), std::string::npos) << block.receipts[3].message;
+  EXPECT_NE(block.receipts[3].message.find("proposal 1 is no longer open (status: passed)"), std::string::npos)
+      << block.receipts[3].message;
   ASSERT_TRUE(block.next_config);
   EXPECT_EQ(config.tx_count_limit, 7u);
 }

@@ -226,8 +226,8 @@ Result<Receipt> run_transaction(Workspace& workspace, const GroupConfig& config,
   if (rejection && skips_invalid) return skipped_receipt(*rejection);
   if (rejection) {
     receipt.status = number_of(TransactionStatus::not_enough_cash);
-    receipt.message = fmt::format("offers {} for a unit of gas; the group asks {}", gas_price.to_decimal(),
-                                  config.gas_price.to_decimal());
+    receipt.message = fmt::format("gas price too low: the transaction offers {} wei, but the group requires {}",
+                                  gas_price.to_decimal(), config.gas_price.to_decimal());
     return receipt;
   }
   auto ended = workspace.evm.transact(message);

@@ -75,7 +75,7 @@ TEST_P(Coins, CannotBeCreatedUnderRulesV1) {
   config.features.bits &= ~(1ull << static_cast<int>(Feature::execution_v2));
   EXPECT_FALSE(mints(governor(0)));
   EXPECT_EQ(propose_mint("25"), 0u);
-  EXPECT_EQ(refusal, "a committee decides nothing of type 102");
+  EXPECT_EQ(refusal, "unknown proposal type 102");
 }
 
 INSTANTIATE_TEST_SUITE_P(Suites, Coins, testing::Values(Suite::standard, Suite::sm));

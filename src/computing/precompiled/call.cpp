@@ -42,7 +42,7 @@ Result<abi::List> Call::list(abi::Reader& arguments) {
 }
 
 Result<void> Call::may_change() const {
-  return callee.is_static ? fail(Code::refused, "a static call changes nothing") : Result<void>();
+  return callee.is_static ? fail(Code::refused, "cannot modify state in a static call") : Result<void>();
 }
 
 Result<std::optional<Bytes>> Call::row(std::string_view table, BytesView key, Length length) {
@@ -89,7 +89,8 @@ Result<void> Call::subtract_balance(const Address& address, const U256& amount) 
   TRY(may_change());
   TRY(charge(kWriteGas));
   auto rest = TRY(balance(address));
-  if (!subtract_from(rest, amount)) return fail(Code::refused, "the balance of {} is not enough", to_hex0x(address));
+  if (!subtract_from(rest, amount))
+    return fail(Code::refused, "account {} has an insufficient balance", to_hex0x(address));
   journal_.set_balance(address, rest);
   return {};
 }
@@ -128,7 +129,7 @@ Result<Bytes> Call::ask(const Address& contract, std::string_view signature,
       {.to = contract, .from = callee.to, .input = input, .gas = gas, .depth = callee.depth + 1, .is_static = true}));
   TRY(charge(called.gas_used));
   if (called.ending == vm::Ending::success) return called.output;
-  return fail(Code::refused, "{} does not answer {}", to_hex0x(contract), signature);
+  return fail(Code::refused, "the call to {1} on contract {0} failed", to_hex0x(contract), signature);
 }
 
 Bytes selector(Suite suite, std::string_view signature) {

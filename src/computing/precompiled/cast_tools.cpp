@@ -27,7 +27,7 @@ Result<U256> signed_of(std::string_view text) {
 }
 Result<U256> small_signed_of(std::string_view text) {
   const auto number = parse_int<std::int64_t>(text);
-  if (!number) return fail(Code::bad_encoding, "the text is no number of 64 bits");
+  if (!number) return fail(Code::bad_encoding, "the string is not a valid 64-bit integer");
   return abi::signed_number(*number);
 }
 Result<U256> address_of(std::string_view text) { return U256::from_be(TRY(fixed_from_hex<Address::kSize>(text))); }

@@ -5,6 +5,7 @@
 #include <algorithm>
 #include <map>
 
+#include "base/released_wording.hpp"
 #include "computing/precompiled/contract.hpp"
 #include "computing/precompiled/governance/committee.hpp"
 #include "computing/precompiled/permissions/permission_gate.hpp"
@@ -73,8 +74,11 @@ const BuiltIn* contract_at(const BuiltIns& all, const Address& address) {
   return found == all.end() ? nullptr : &found->second;
 }
 
-vm::Answer reverted(Suite suite, std::uint64_t gas_used, std::string_view why) {
-  return {vm::Answered::reverted, gas_used, error_output(suite, why), {}};
+// Receipts hash the revert data, so the group's features select the wording.
+vm::Answer reverted(const GroupConfig& config, std::uint64_t gas_used, const Error& error) {
+  const std::string_view why =
+      config.features.has(Feature::messages_v2) ? std::string_view(error.text) : released_text_of(error);
+  return {vm::Answered::reverted, gas_used, error_output(config.suite, why), {}};
 }
 
 vm::Answer run(const BuiltIn& contract, const vm::Callee& callee, vm::Evm& evm, const GroupConfig& config) {
@@ -85,15 +89,17 @@ vm::Answer run(const BuiltIn& contract, const vm::Callee& callee, vm::Evm& evm, 
   // Other versions, which run the call as well, do not know it.
   const bool is_too_new =
       function != nullptr && function->rules > 0 && committee_rules(evm.journal()) < function->rules;
-  const auto unknown = [&] { return reverted(config.suite, call_gas, no_such_function().error().text); };
+  const auto unknown = [&] { return reverted(config, call_gas, no_such_function().error()); };
   if (function == nullptr || is_too_new || (function->is_later && has_value)) return unknown();
-  if (has_value) return reverted(config.suite, call_gas, "the contract takes no coins");
+  if (has_value)
+    return reverted(config, call_gas,
+                    literal_error(Code::refused, "the contract is not payable; call it with a value of 0"));
   Call call(callee, evm, config, call_gas);
   const auto done = function->run(call);
   if (!done && done.error().code == Code::unknown_method) return unknown();
   const std::uint64_t gas_used = call.gas_used();
   if (gas_used > callee.gas) return {vm::Answered::failed, callee.gas, {}, {}};
-  if (!done) return reverted(config.suite, gas_used, done.error().text);
+  if (!done) return reverted(config, gas_used, done.error());
   return {vm::Answered::ok, gas_used, std::move(call.results), std::move(call.remark)};
 }
 

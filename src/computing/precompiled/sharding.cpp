@@ -24,7 +24,7 @@ Result<void> check_call(const Call& call) {
 Result<void> check_change(Call& call) {
   if (const auto checked = check_call(call); !checked || !is_governed(call.config)) return checked;
   const auto weight = TRY(governor_weight(call, call.callee.from));
-  return weight == 0 ? fail(Code::refused, "only a governor names shards in this group") : Result<void>();
+  return weight == 0 ? fail(Code::refused, "only a governor can create or link shards in this group") : Result<void>();
 }
 
 // "/shards/NAME"; none: it can be no folder.
@@ -42,7 +42,7 @@ Result<void> make_shard(Call& call) {
   TRY(check_change(call));
   const auto name = TRY(call.arguments.text());
   const auto path = path_of(name);
-  if (!path) return fail(Code::refused, "makeShard: \"{}\" is no name of a shard", name);
+  if (!path) return fail(Code::refused, "makeShard: \"{}\" is not a valid shard name", name);
   const auto there = TRY(file_at(call, *path));
   if (there) return fail(Code::refused, "ShardPrecompiled BFS makeDir error: shard '{}' has already exists", name);
   TRY(add_file(call, *path, {}));
@@ -54,7 +54,7 @@ Result<void> link_shard(Call& call) {
   const auto name = call.arguments.text(), text = call.arguments.text();
   if (!name || !text) return pass(name ? text : name);
   const auto path = path_of(*name);
-  if (!path) return fail(Code::refused, "linkShard: \"{}\" is no name of a shard", *name);
+  if (!path) return fail(Code::refused, "linkShard: \"{}\" is not a valid shard name", *name);
   const auto address = fixed_from_hex<Address::kSize>(*text);
   if (!address) return fail(Code::refused, "linkShard: invalid contract address: {}", *text);
   const auto account = TRY(call.account(*address));

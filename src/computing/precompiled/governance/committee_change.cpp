@@ -6,6 +6,7 @@
 
 #include "base/committee_plant.hpp"
 #include "base/hex.hpp"
+#include "base/released_wording.hpp"
 #include "computing/precompiled/governance/configuration.hpp"
 #include "computing/precompiled/governance/members.hpp"
 #include "computing/precompiled/permissions/permissions.hpp"
@@ -33,7 +34,7 @@ Result<void> apply_each(Changes changes, Changed kind, const Make& make) {
     Result<void> made = make(changes[i]);
     if (made) continue;
     if (changes.size() == 1) return made;
-    return fail(made.error(), "change {}: {}", i + 1, made.error().text);
+    return std::unexpected(wrap_error(made.error(), "change {}: {}", i + 1));
   }
   return {};
 }
@@ -46,8 +47,8 @@ Result<void> change_governor(Committee& committee, const ProposedChange& change)
   const auto found = std::ranges::find(committee.governors, change.account, &Governor::account);
   const bool is_governor = found != committee.governors.end();
   if (change.weight == 0) {
-    if (!is_governor) return fail(Code::refused, "{} is no governor", to_hex0x(change.account));
-    if (committee.governors.size() == 1) return fail(Code::refused, "the committee would have no governor left");
+    if (!is_governor) return fail(Code::refused, "{} is not a governor", to_hex0x(change.account));
+    if (committee.governors.size() == 1) return fail(Code::refused, "cannot remove the last governor");
     committee.governors.erase(found);
     ++committee.change;
   } else if (is_governor) {
@@ -63,7 +64,7 @@ Result<void> upgrade_rules(Committee& committee) {
   const Governor newest = committee.governors.back();
   if (newest.account != kCommitteeRules) return {};
   if (newest.weight < committee.rules)
-    return fail(Code::refused, "the committee has rules {}, and keeps them", committee.rules);
+    return fail(Code::refused, "the committee rules are at version {} and cannot be downgraded", committee.rules);
   committee.governors.pop_back();
   committee.rules = static_cast<std::uint8_t>(std::min(newest.weight, 127u));
   return {};
@@ -74,19 +75,19 @@ Result<void> change_computer(Call& call, Committee& committee, const Address& co
   if (committee.vote_computer == Address{}) return {};
   const auto answer = TRY(call.ask(computer, "_committee()", {}, kComputerGas));
   if (answer.size() < 32 || address_in(U256::from_be(BytesView(answer).first(32))) != kCommittee)
-    return fail(Code::refused, "the vote computer {} asks another committee than {}", to_hex0x(computer),
-                to_hex0x(kCommittee));
+    return fail(Code::refused, "vote computer {} uses a different committee; its _committee() must return {}",
+                to_hex0x(computer), to_hex0x(kCommittee));
   std::vector<Address> all;
   all.reserve(committee.governors.size());
   for (const Governor& governor : committee.governors) all.push_back(governor.account);
   const auto status = TRY(ask_vote_computer(call, computer, all, {}));
   if (status == ProposalStatus::passed) return {};
-  return fail(Code::refused, "the vote computer {} lets nothing pass to which all governors agree", to_hex0x(computer));
+  return fail(Code::refused, "vote computer {} must pass a proposal that all governors approve", to_hex0x(computer));
 }
 
 Result<void> change_threshold(Committee& committee, const ProposedChange& change) {
   const auto subject = subject_named(change.name);
-  if (!subject) return fail(Code::refused, "nothing that a committee decides is called {}", change.name.substr(0, 100));
+  if (!subject) return fail(Code::refused, "unknown threshold subject \"{}\"", change.name.substr(0, 100));
   return set_threshold(committee, {*subject, change.rate});
 }
 
@@ -107,7 +108,7 @@ Result<std::optional<Committee>> changed_committee(Call& call, Changes changes) 
   const auto changed = apply_each(changes, Changed::committee, [&](const ProposedChange& change) -> Result<void> {
     const bool is_alone = changes.size() == 1;
     if (change.type == ProposalType::governor && change.account == kCommitteeRules && !is_alone)
-      return fail(Code::refused, "the rules of the committee take a proposal of their own");
+      return fail(Code::refused, "upgrading the committee rules requires a separate proposal");
     if (change.type == ProposalType::vote_computer && !is_alone)  // The vote computer may read the new committee.
       TRY(set_committee(call, committee));
     return change_committee(call, committee, change);
@@ -132,10 +133,10 @@ MemberRefusal change_member(GroupConfig& config, const ProposedChange& change) {
 Result<void> check_seats(Call& call, Changes changes, const GroupConfig& before, const GroupConfig& next) {
   if (!next.rotation) return {};
   if (!call.config.rotation && before.rotation)
-    return fail(Code::refused, "rotation begins with this block: vote again");
+    return fail(Code::refused, "rotation was enabled in this block; vote again in a later block");
   for (const std::string_view key : {kSeatsKey, kPeriodKey})
     if (!before.rotation && setting_of(before, key) && std::ranges::count(changes, key, &ProposedChange::name) == 0)
-      return fail(Code::refused, "{} was set earlier: name it again in this proposal", key);
+      return fail(Code::refused, "{} was set earlier; include it in this proposal to confirm its value", key);
   if (before.rotation) return {};
   const Sealer heaviest = std::ranges::max(sealers_and_candidates(next), {}, &Sealer::weight);
   return check_weight_of(heaviest.node, before, next, call.committee_rules());
@@ -150,7 +151,8 @@ Result<std::optional<GroupConfig>> changed_config(Call& call, Changes changes) {
     if (change.type == ProposalType::setting) return change_setting(next, change.name, change.value, call.number + 1);
     const MemberRefusal refusal = change_member(next, change);
     if (refusal == MemberRefusal::none) return {};
-    return fail(Code::refused, "{} ({})", text_of(refusal), static_cast<std::int64_t>(refusal));
+    const Error reason = literal_error(Code::refused, text_of(refusal));
+    return std::unexpected(wrap_error(reason, "{1} ({0})", static_cast<std::int64_t>(refusal)));
   });
   if (!changed) return pass(changed);
   TRY(check_seats(call, changes, before, next));
@@ -189,7 +191,7 @@ Result<std::int64_t> change_permission(Call& call, const ProposedChange& change)
 Result<void> change_permissions(Call& call, Changes changes) {
   return apply_each(changes, Changed::permissions, [&](const ProposedChange& change) -> Result<void> {
     const auto code = TRY(change_permission(call, change));
-    return code == 0 ? Result<void>() : fail(Code::refused, "it is refused with {}", code);
+    return code == 0 ? Result<void>() : fail(Code::refused, "the change was rejected with code {}", code);
   });
 }
 
@@ -210,7 +212,7 @@ Result<std::int64_t> make_changes(Call& call, Changes changes) {
   if (PLANTED_IN_COMMITTEE(half_a_proposal)) changes = changes.first(1);
   const auto committee = TRY(changed_committee(call, changes));
   if (committee && committee->rules > kNewestCommitteeRules)
-    return fail(Code::not_supported, "this node knows rules up to {}; a newer version has to run",
+    return fail(Code::not_supported, "this node supports committee rules up to version {}; upgrade all nodes first",
                 kNewestCommitteeRules);
   if (committee) TRY(set_committee(call, *committee));
   auto config = TRY(changed_config(call, changes));
@@ -228,7 +230,7 @@ Result<ProposalStatus> ask_vote_computer(Call& call, const Address& computer, st
   if (number == U256(1)) return ProposalStatus::open;
   if (number == U256(2)) return ProposalStatus::passed;
   if (number == U256(3)) return ProposalStatus::rejected;
-  return fail(Code::refused, "the vote computer {} answers {}, which is not 1 to 3", to_hex0x(computer),
+  return fail(Code::refused, "vote computer {} returned {}; expected 1, 2 or 3", to_hex0x(computer),
               number.to_decimal());
 }
 

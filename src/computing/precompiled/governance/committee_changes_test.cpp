@@ -81,9 +81,24 @@ TEST_P(CommitteeChanges, TakeWhatTheOneTakesThatTakesMost) {
   EXPECT_EQ(ask_number(kCommitteeManager, "getProposalType(uint256)", {U256(id)}), 52u);
 }
 
+TEST_P(CommitteeChanges, KeepTheReleasedWordingWithoutMessagesV2) {
+  config.features.bits &= ~(1ull << static_cast<int>(Feature::messages_v2));
+  config.sealers.resize(2);
+  EXPECT_EQ(refusal_of({without_node(1), without_node(2)}), "change 2: the group would have no sealer left (-51101)");
+  EXPECT_EQ(refusal_of({setting("tx_count_limit", "1000")}), "nothing would change: it is 1000 already");
+  EXPECT_EQ(refusal_of({setting("tx_count_limit", "5"), setting("feature_evm_address", "1")}),
+            "change 2: feature_evm_address is not available in this ledger");
+  const std::uint64_t first = propose_all(0, {without_node(1)});
+  const std::uint64_t second = propose_all(0, {setting("tx_count_limit", "5"), without_node(2)});
+  ASSERT_EQ(decide(first, 3), passed);
+  ASSERT_EQ(decide(second, 3), open);
+  EXPECT_EQ(refusal,
+            "it would pass, but cannot be carried out: change 2: the group would have no sealer left (-51101)");
+}
+
 TEST_P(CommitteeChanges, AreCheckedUponWhatThoseBeforeThemLeave) {
   config.sealers.resize(2);
-  EXPECT_NE(refusal_of({without_node(1), without_node(2)}).find("change 2: the group would have no sealer left"),
+  EXPECT_NE(refusal_of({without_node(1), without_node(2)}).find("change 2: the group would have no sealers left"),
             std::string::npos)
       << refusal;
   EXPECT_EQ(next(), config) << "the trial leaves nothing";
@@ -91,7 +106,7 @@ TEST_P(CommitteeChanges, AreCheckedUponWhatThoseBeforeThemLeave) {
   EXPECT_NE(propose_all(0, {weight_of_node(5, 1), without_node(1), without_node(2)}), 0u)
       << "one that comes in takes their place: " << refusal;
   govern({1, 1});
-  EXPECT_NE(refusal_of({weight_of_governor(0, 0), weight_of_governor(1, 0)}).find("no governor left"),
+  EXPECT_NE(refusal_of({weight_of_governor(0, 0), weight_of_governor(1, 0)}).find("the last governor"),
             std::string::npos);
   EXPECT_NE(propose_all(0, {weight_of_governor(0, 0), weight_of_governor(2, 1), weight_of_governor(1, 0)}), 0u)
       << refusal;
@@ -134,7 +149,7 @@ TEST_P(CommitteeChanges, AllOfThemOrNone) {
   EXPECT_EQ(decide(other, 3), passed) << refusal;
   EXPECT_TRUE(vote(1, both));
   EXPECT_FALSE(vote(2, both));
-  EXPECT_NE(refusal.find("cannot be carried out: change 2: the group would have no sealer left"), std::string::npos)
+  EXPECT_NE(refusal.find("cannot be executed: change 2: the group would have no sealers left"), std::string::npos)
       << refusal;
   EXPECT_EQ(status(both), open);
   EXPECT_EQ(next().tx_count_limit, config.tx_count_limit);
@@ -143,25 +158,25 @@ TEST_P(CommitteeChanges, AllOfThemOrNone) {
 TEST_P(CommitteeChanges, BadOnesAreRefusedWithTheReason) {
   EXPECT_NE(refusal_of({}).find("1 to 20 changes"), std::string::npos);
   EXPECT_NE(refusal_of(std::vector(21, without_node(1))).find("1 to 20 changes"), std::string::npos);
-  EXPECT_NE(refusal_of({without_node(1), without_node(1)}).find("about the same"), std::string::npos);
-  EXPECT_NE(refusal_of({setting("tx_count_limit", "5"), setting("TX_COUNT_LIMIT", "6")}).find("about the same"),
+  EXPECT_NE(refusal_of({without_node(1), without_node(1)}).find("same item twice"), std::string::npos);
+  EXPECT_NE(refusal_of({setting("tx_count_limit", "5"), setting("TX_COUNT_LIMIT", "6")}).find("same item twice"),
             std::string::npos);
   EXPECT_NE(refusal_of({setting("tx_count_limit", "5"), ProposedChange{}}).find("type 0"), std::string::npos);
   EXPECT_NE(refusal_of({setting("tx_count_limit", "5"), weight_of_governor(9, 0)}).find("change 2"), std::string::npos);
   const ProposedChange frozen = status_change(governor(1), 1);
   EXPECT_NE(refusal_of({frozen}).find("governor's status"), std::string::npos);
   EXPECT_NE(propose_all(0, {weight_of_governor(1, 0), frozen}), 0u) << "who leaves may be frozen: " << refusal;
-  EXPECT_NE(refusal_of({setting("tx_count_limit", "5"), weight_of_governor(1, 0)}).find("proposal 1 about the same"),
+  EXPECT_NE(refusal_of({setting("tx_count_limit", "5"), weight_of_governor(1, 0)}).find("conflicting proposal 1"),
             std::string::npos);
   caller = governor(9);
   EXPECT_EQ(propose_all(9, {setting("tx_count_limit", "5")}), 0u);
-  EXPECT_NE(refusal.find("no governor"), std::string::npos);
+  EXPECT_NE(refusal.find("not a governor"), std::string::npos);
   EXPECT_NE(ContractFixture::refusal(kCommitteeManager, kSeveral, {U256(~0ull), U256()}), "");
 }
 
 TEST_P(CommitteeChanges, WhatIsSoAlreadyIsNotProposed) {
-  EXPECT_NE(refusal_of({setting("tx_count_limit", "1000")}).find("it is 1000 already"), std::string::npos) << refusal;
-  EXPECT_NE(refusal_of({weight_of_governor(1, 1)}).find("it is 1 already"), std::string::npos) << refusal;
+  EXPECT_NE(refusal_of({setting("tx_count_limit", "1000")}).find("is already 1000"), std::string::npos) << refusal;
+  EXPECT_NE(refusal_of({weight_of_governor(1, 1)}).find("is already 1"), std::string::npos) << refusal;
   EXPECT_NE(refusal_of({weight_of_node(5, 0)}).find("already"), std::string::npos) << refusal;
   EXPECT_NE(refusal_of({weight_of_node(1, 1)}).find("already"), std::string::npos) << refusal;
   EXPECT_NE(refusal_of({threshold_for("members", 0)}).find("already"), std::string::npos) << refusal;
@@ -173,7 +188,7 @@ TEST_P(CommitteeChanges, WhatIsSoAlreadyIsNotProposed) {
 
 TEST_P(CommitteeChanges, ASubjectMayTakeMoreThanTheLeastAndNeverLess) {
   for (const auto& [subject, low] : {std::pair<std::string_view, std::uint8_t>{"settings", 50}, {"members", 66}})
-    EXPECT_NE(refusal_of({threshold_for(subject, low)}).find(fmt::format("{} to 100 %", low + 1)), std::string::npos)
+    EXPECT_NE(refusal_of({threshold_for(subject, low)}).find(fmt::format("{}% and 100%", low + 1)), std::string::npos)
         << refusal;
   EXPECT_NE(refusal_of({threshold_for("settings", 101)}), "taken");
   EXPECT_NE(refusal_of({threshold_for("weather", 80)}).find("weather"), std::string::npos);
@@ -243,7 +258,7 @@ TEST_P(CommitteeChanges, AnOlderCommitteeDecidesToTakeNewerRules) {
   const std::uint64_t unknown = propose(0, kUpdateGovernor, {word(kCommitteeRules), U256(2), U256(kBlocks)});
   EXPECT_TRUE(vote(1, unknown));
   EXPECT_FALSE(vote(2, unknown));
-  EXPECT_NE(refusal.find("knows rules up to 1"), std::string::npos) << refusal;
+  EXPECT_NE(refusal.find("rules up to version 1"), std::string::npos) << refusal;
 }
 
 // A call costs what it cost at first, however many proposals are open; so does looking at one of them.

@@ -145,7 +145,7 @@ Result<ProposedChange> without_unused_fields(const GroupConfig& config, const Pr
     case none:
       break;
   }
-  return fail(Code::refused, "a committee decides nothing of type {}", static_cast<int>(given.type));
+  return fail(Code::refused, "unknown proposal type {}", static_cast<int>(given.type));
 }
 
 Result<ProposedChange> change_in(Call& call, abi::Reader& list) {
@@ -177,7 +177,7 @@ Result<void> check_accounts(Call& call, Changes changes) {
 
 Result<void> propose_several(Call& call) {
   auto list = TRY(call.list(call.arguments));
-  if (list.size > kChangesMax) return fail(Code::refused, "a proposal makes 1 to {} changes", kChangesMax);
+  if (list.size > kChangesMax) return fail(Code::refused, "a proposal must contain 1 to {} changes", kChangesMax);
   std::vector<ProposedChange> changes;
   changes.reserve(list.size);
   for (std::size_t i = 0; i < list.size; ++i) {

@@ -19,7 +19,7 @@ struct SignerSet {
 Result<SignerSet> read_signer_set(Call& call) {
   auto list = TRY(call.list(call.arguments));
   if (list.size == 0 || list.size > kSignerCountMax)
-    return fail(Code::refused, "1 to {} accounts sign for a governor", kSignerCountMax);
+    return fail(Code::refused, "a governor must have 1 to {} signers", kSignerCountMax);
   SignerSet wanted;
   for (std::size_t i = 0; i < list.size; ++i) {
     const auto account = TRY(list.items.number());
@@ -27,7 +27,7 @@ Result<SignerSet> read_signer_set(Call& call) {
   }
   const auto needed = TRY(call.arguments.number());
   if (needed.is_zero() || needed > U256(list.size))
-    return fail(Code::refused, "{} of {} accounts cannot sign", needed.to_decimal(), list.size);
+    return fail(Code::refused, "cannot require {} signatures from {} signers", needed.to_decimal(), list.size);
   wanted.needed = static_cast<std::uint32_t>(needed.limbs[0]);
   return wanted;
 }
@@ -37,10 +37,10 @@ Result<void> check_accounts(const Committee& committee, const Governor& own, con
   std::set<Address> named;
   for (const Address& account : accounts) {
     if (account == Address{} || !named.insert(account).second)
-      return fail(Code::refused, "{} is named twice, or is no account", to_hex0x(account));
+      return fail(Code::refused, "signer {} is listed twice or is the zero address", to_hex0x(account));
     const Governor *governor = governor_of(committee, account), *other = governor_for(committee, account);
     if ((governor != nullptr && governor != &own) || (other != nullptr && other != &own))
-      return fail(Code::refused, "{} votes for another governor", to_hex0x(account));
+      return fail(Code::refused, "{} already votes on behalf of another governor", to_hex0x(account));
   }
   return {};
 }
@@ -88,7 +88,8 @@ Result<void> set_signers(Call& call) {
   auto committee = TRY(committee_of(call));
   const Address& caller = call.callee.from;
   const Governor* found = governor_for(committee, caller);
-  if (found == nullptr) return fail(Code::refused, "{} signs for no governor of this group", to_hex0x(caller));
+  if (found == nullptr)
+    return fail(Code::refused, "{} is not a signer for any governor of this group", to_hex0x(caller));
   TRY(check_accounts(committee, *found, wanted.accounts));
   Governor& governor = committee.governors[static_cast<std::size_t>(found - committee.governors.data())];
   const auto requests = add_request(governor, {caller, hash_signer_set(call.config.suite, wanted)});
@@ -97,7 +98,7 @@ Result<void> set_signers(Call& call) {
     replace_signers(governor, wanted, ++committee.change);
     TRY(call.log(kCommittee, "signersChanged(address,address[],uint32)", signers_changed(governor)));
   } else {
-    call.remark = "other accounts that sign for the governor have to ask for the same";
+    call.remark = "request recorded: more of the governor's signers must submit the same request";
   }
   TRY(set_committee(call, committee));
   return answer(call, is_changed);

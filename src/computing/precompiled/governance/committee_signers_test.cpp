@@ -70,7 +70,7 @@ TEST_P(CommitteeSigners, TheyAloneSayWhoSigns) {
   EXPECT_EQ(let_sign(kBen, {kDora, kAnn}, 1), 1u) << "in any order: " << refusal;
   EXPECT_EQ(committee().governors.front().signers.size(), 2u);
   EXPECT_EQ(let_sign(kBen, {kBen}, 1), 0u);
-  EXPECT_NE(refusal.find("signs for no governor"), std::string::npos) << refusal;
+  EXPECT_NE(refusal.find("not a signer for any governor"), std::string::npos) << refusal;
 }
 
 TEST_P(CommitteeSigners, VotesOfThoseWhoNoLongerSignCountForNothing) {
@@ -100,7 +100,7 @@ TEST_P(CommitteeSigners, BadOnesAreRefused) {
   EXPECT_EQ(let_sign(1, {kAnn, kBen}, 1), 1u);
   EXPECT_TRUE(refused({kAnn, kCarl}, 1)) << "she signs for another one";
   EXPECT_EQ(let_sign(9, {kAnn}, 1), 0u);
-  EXPECT_NE(refusal.find("signs for no governor"), std::string::npos) << refusal;
+  EXPECT_NE(refusal.find("not a signer for any governor"), std::string::npos) << refusal;
 }
 
 // Somebody may be called a signer by others before he governs.

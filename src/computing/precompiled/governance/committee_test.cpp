@@ -68,7 +68,7 @@ TEST_P(CommitteeVotes, ASoleGovernorDecidesAtOnce) {
   EXPECT_EQ(status(1), passed);
   EXPECT_EQ(ask_number(kCommittee, "_winRate()", {}), 70u);
   EXPECT_EQ(propose(0, kUpdateGovernor, {word(governor(0)), U256(), U256(kBlocks)}), 0u);
-  EXPECT_NE(refusal.find("no governor left"), std::string::npos) << refusal;
+  EXPECT_NE(refusal.find("the last governor"), std::string::npos) << refusal;
   EXPECT_NE(propose(0, kUpdateGovernor, {word(governor(1)), U256(5), U256(kBlocks)}), 0u) << refusal;
   EXPECT_EQ(weight(1), 5u);
 }
@@ -96,12 +96,12 @@ TEST_P(CommitteeVotes, StrictRatesCannotLockTheCommitteeOut) {
   EXPECT_EQ(ask_number(kProposalManager, "refreshProposalStatus(uint256)", {U256(id - 1)}), 2u);
   EXPECT_EQ(next().tx_count_limit, 2000u) << "what others had decided is settled by the new rates";
   EXPECT_EQ(propose(0, kSetRates, {U256(0), U256(0), U256(kBlocks)}), 0u);
-  EXPECT_NE(refusal.find("51 to 100"), std::string::npos) << refusal;
+  EXPECT_NE(refusal.find("between 51 and 100"), std::string::npos) << refusal;
 }
 
 TEST_P(CommitteeVotes, StrangersChangeNothing) {
   EXPECT_EQ(propose(9, kSetValue, {"tx_count_limit", "2000", U256(kBlocks)}), 0u);
-  EXPECT_NE(refusal.find("no governor"), std::string::npos) << refusal;
+  EXPECT_NE(refusal.find("not a governor"), std::string::npos) << refusal;
   const std::uint64_t id = propose(0, kSetValue, {"tx_count_limit", "2000", U256(kBlocks)});
   EXPECT_FALSE(vote(9, id));
   EXPECT_FALSE(vote(0, id)) << "it has voted by proposing";
@@ -149,7 +149,7 @@ TEST_P(CommitteeVotes, ThoseWhoLeaveTakeTheirProposalsAlong) {
 TEST_P(CommitteeVotes, OneProposalIsOpenForEachThing) {
   EXPECT_EQ(propose(0, kSetValue, {"tx_count_limit", "2000", U256(kBlocks)}), 1u);
   EXPECT_EQ(propose(1, kSetValue, {"TX_COUNT_LIMIT", "3000", U256(kBlocks)}), 0u);
-  EXPECT_NE(refusal.find("proposal 1 about the same"), std::string::npos) << refusal;
+  EXPECT_NE(refusal.find("conflicting proposal 1"), std::string::npos) << refusal;
   EXPECT_EQ(propose(1, kSetValue, {"tx_gas_limit", "200000", U256(kBlocks)}), 2u) << "another setting";
   EXPECT_EQ(propose(0, kRemoveNode, {node(1), U256(kBlocks)}), 3u);
   EXPECT_EQ(propose(0, kRemoveNode, {node(2), U256(kBlocks)}), 4u) << "another node";
@@ -172,13 +172,13 @@ TEST_P(CommitteeVotes, WhatCannotBeDoneIsRefusedWhenItIsProposed) {
   EXPECT_NE(refused(kRemoveNode, {"x", U256(kBlocks)}).find("-51100"), std::string::npos);
   EXPECT_NE(refused(kSetNode, {node(9), U256(1), U256(1), U256(kBlocks)}).find("-51104"), std::string::npos);
   EXPECT_NE(refused(kSetNode, {node(1), U256(), U256(), U256(kBlocks)}).find("-51102"), std::string::npos);
-  EXPECT_NE(refused(kSetNode, {node(5), U256(1000), U256(1), U256(kBlocks)}).find("stand still"), std::string::npos);
+  EXPECT_NE(refused(kSetNode, {node(5), U256(1000), U256(1), U256(kBlocks)}).find("would stall"), std::string::npos);
   EXPECT_NE(refused(kSetNode, {node(1), U256(4), U256(), U256(kBlocks)}).find("4 of 7"), std::string::npos);
   EXPECT_NE(refused(kUpdateGovernor, {word(governor(9)), U256(), U256(kBlocks)}), "taken") << "it is none";
   EXPECT_NE(refused(kUpdateGovernor, {word(governor(9)), U256(1ull << 32), U256(kBlocks)}), "taken") << "too heavy";
   EXPECT_NE(refused("createUpgradeVoteComputerProposal(address,uint256)", {word(governor(9)), U256(kBlocks)}), "taken");
   config.sealers.resize(1);
-  EXPECT_NE(refused(kRemoveNode, {node(1), U256(kBlocks)}).find("no sealer left"), std::string::npos);
+  EXPECT_NE(refused(kRemoveNode, {node(1), U256(kBlocks)}).find("no sealers left"), std::string::npos);
 }
 
 TEST_P(CommitteeVotes, AProposalThatBecameImpossibleIsNotCarriedOut) {
@@ -188,7 +188,7 @@ TEST_P(CommitteeVotes, AProposalThatBecameImpossibleIsNotCarriedOut) {
   EXPECT_TRUE(vote(1, first) && vote(2, first)) << refusal;
   EXPECT_TRUE(vote(1, second));
   EXPECT_FALSE(vote(2, second));
-  EXPECT_NE(refusal.find("no sealer left"), std::string::npos) << refusal;
+  EXPECT_NE(refusal.find("no sealers left"), std::string::npos) << refusal;
   EXPECT_EQ(status(second), open);
   EXPECT_EQ(next().sealers.size(), 1u);
 }
@@ -242,7 +242,7 @@ TEST_P(CommitteeVotes, AVoteComputerMayAskForMoreThanHalfAndNotForLess) {
   put(deaf, computer_of(suite, 4));
   govern({1, 1, 1, 1});
   EXPECT_EQ(propose(0, kUpgrade, {word(deaf), U256(kBlocks)}), 0u);
-  EXPECT_NE(refusal.find("lets nothing pass"), std::string::npos) << refusal;
+  EXPECT_NE(refusal.find("must pass a proposal"), std::string::npos) << refusal;
   std::uint64_t id = propose(0, kUpgrade, {word(strict), U256(kBlocks)});
   EXPECT_TRUE(vote(1, id) && vote(2, id)) << refusal;
   EXPECT_EQ(ask_number(kProposalManager, "_voteComputer()", {}), word(strict).limbs[0]);

@@ -94,7 +94,7 @@ Result<void> is_owner(Call& call) {
   return answer(call, address == kCommitteeManager || address == call.callee.to);
 }
 Result<void> only_by_proposal(Call&) {
-  return fail(Code::refused, "only a proposal of the committee changes this; CommitteeManager takes it");
+  return fail(Code::refused, "this change requires a committee proposal; submit one to CommitteeManager");
 }
 
 // A proposal as clients see it. All fields are zero for an unknown ID.
@@ -152,7 +152,8 @@ Result<void> get_proposals(Call& call) {
   const auto from = call.arguments.number(), to = call.arguments.number();
   if (!from || !to) return pass(from ? to : from);
   const auto count = TRY(proposal_count(call));
-  if (*from > U256(count)) return fail(Code::not_found, "there are {} proposals", count);
+  if (*from > U256(count))
+    return fail(Code::not_found, "the first ID is out of range: the proposal count is {}", count);
   if (*from > *to) return fail(Code::refused, "the first id is greater than the last");
   const auto committee = TRY(committee_of(call));
   std::vector<abi::Value> list;

@@ -6,6 +6,7 @@
 
 #include "base/committee_plant.hpp"
 #include "base/hex.hpp"
+#include "base/released_wording.hpp"
 #include "codec/tars.hpp"
 #include "computing/precompiled/governance/committee_change.hpp"
 #include "protocol/rotation.hpp"
@@ -80,7 +81,7 @@ Result<void> count(Call& call, std::uint64_t id, CommitteeProposal& proposal, co
   TRY(store(call, id, proposal));
   if (status != ProposalStatus::passed) return {};
   const auto code = make_changes(call, proposal.changes());
-  if (!code) return fail(code.error(), "it would pass, but cannot be carried out: {}", code.error().text);
+  if (!code) return std::unexpected(wrap_error(code.error(), "the proposal would pass, but cannot be executed: {}"));
   return call.log(kCommitteeManager, "execResult(int256)", abi::encode({abi::signed_number(*code)}));
 }
 
@@ -92,7 +93,7 @@ const Address& voter_in(const Call& call) {
 Result<Committee> committee_of_caller(Call& call) {
   auto committee = committee_of(call);
   if (!committee || governor_for(*committee, voter_in(call))) return committee;
-  return fail(Code::refused, "{} is no governor of this group", to_hex0x(voter_in(call)));
+  return fail(Code::refused, "{} is not a governor of this group", to_hex0x(voter_in(call)));
 }
 
 CommitteeVote vote_of(const Call& call, const Committee& committee, bool agrees) {
@@ -116,7 +117,8 @@ Result<OpenProposal> open_proposal(Call& call, std::uint64_t id) {
   if (PLANTED_IN_COMMITTEE(withdrawn_can_pass) && status == ProposalStatus::withdrawn) status = ProposalStatus::open;
   if (status == ProposalStatus::expired)
     return fail(Code::refused, "proposal {} expired after block {}", id, proposal->deadline);
-  if (status != ProposalStatus::open) return fail(Code::refused, "proposal {} is {}", id, text_of(status));
+  if (status != ProposalStatus::open)
+    return fail(Code::refused, "proposal {} is no longer open (status: {})", id, text_of(status));
   return OpenProposal{std::move(committee), std::move(*proposal)};
 }
 
@@ -124,7 +126,8 @@ Result<void> check_none_is_open(Call& call, const Committee& committee, BytesVie
   const auto last = TRY(number_in(call, kLastProposals, subject));
   const auto proposal = TRY(proposal_of(call, last));
   if (!proposal || status_at(*proposal, committee, call.number) != ProposalStatus::open) return {};
-  return fail(Code::refused, "proposal {} about the same is open until block {}", last, proposal->deadline);
+  return fail(Code::refused, "conflicting proposal {} is open until block {}; vote on it or withdraw it first", last,
+              proposal->deadline);
 }
 
 Bytes subject_of(const ProposedChange& change) { return subject_of(change.type, resource_of(change), change.name); }
@@ -133,8 +136,7 @@ Result<void> check_subjects(Call& call, const Committee& committee, Changes chan
   std::set<Bytes> subjects;
   for (const ProposedChange& change : changes) {
     const auto [subject, is_first] = subjects.insert(subject_of(change));
-    if (!is_first)
-      return fail(Code::refused, "a proposal changes a thing once, and two of its changes are about the same");
+    if (!is_first) return fail(Code::refused, "the proposal changes the same item twice; remove one of the changes");
     TRY(check_none_is_open(call, committee, *subject));
   }
   return {};
@@ -146,8 +148,10 @@ Result<void> check_something_changes(Call& call, const Committee& committee, Cha
   for (const ProposedChange& change : changes) {
     if (change.type == ProposalType::deploy_right && changes.size() > 1) continue;
     const auto before = TRY(value_before(call, change));
-    if (before == value_after(change))
-      return fail(Code::refused, "nothing would change: it is {} already", before.empty() ? "so" : before);
+    if (before != value_after(change)) continue;
+    if (before.empty())
+      return fail(Code::refused, "nothing would change: the node is not a member, or the value is already unset");
+    return fail(Code::refused, "nothing would change: the value is already {}", before);
   }
   return {};
 }
@@ -176,9 +180,9 @@ Result<std::uint64_t> last_proposal_for(Call& call, ProposalType type, const Add
 
 Result<std::uint64_t> propose(Call& call, std::vector<ProposedChange> changes, BlockNumber voting_blocks) {
   if (voting_blocks < 0 || voting_blocks > kVotingBlocksMax)
-    return fail(Code::refused, "a proposal is open for at most {} blocks", kVotingBlocksMax);
+    return fail(Code::refused, "the voting period must be at most {} blocks", kVotingBlocksMax);
   if (changes.empty() || changes.size() > kChangesMax)
-    return fail(Code::refused, "a proposal makes 1 to {} changes", kChangesMax);
+    return fail(Code::refused, "a proposal must contain 1 to {} changes", kChangesMax);
   const auto committee = TRY(committee_of_caller(call));
   TRY(check_subjects(call, committee, changes));
   TRY(check_changes(call, changes));
@@ -204,7 +208,7 @@ Result<void> vote(Call& call, std::uint64_t id, bool agrees) {
   for (const CommitteeVote& vote : proposal.votes)
     if (vote.governor == own.governor && vote.voter() == own.voter() && counts(vote, committee) &&
         !PLANTED_IN_COMMITTEE(vote_counted_twice))
-      return fail(Code::refused, "{} has voted on proposal {} already", to_hex0x(own.voter()), id);
+      return fail(Code::refused, "{} has already voted on proposal {}", to_hex0x(own.voter()), id);
   // Obsolete votes are kept for the record, up to a limit.
   if (committee.rules == 0 || proposal.votes.size() >= kVotesKept)
     std::erase_if(proposal.votes,
@@ -216,7 +220,7 @@ Result<void> vote(Call& call, std::uint64_t id, bool agrees) {
 Result<void> withdraw(Call& call, std::uint64_t id) {
   auto open = TRY(open_proposal(call, id));
   if (open.proposal.proposer != governor_for(open.committee, voter_in(call))->account)
-    return fail(Code::refused, "only {}, who made it, may withdraw proposal {}", to_hex0x(open.proposal.proposer), id);
+    return fail(Code::refused, "only the proposer, {}, can withdraw proposal {}", to_hex0x(open.proposal.proposer), id);
   open.proposal.status = ProposalStatus::withdrawn;
   TRY(record(call, open.proposal, open.committee));
   return store(call, id, open.proposal);

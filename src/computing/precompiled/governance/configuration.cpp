@@ -29,7 +29,8 @@ Result<void> check_price(Call& call, const GroupConfig& next) {
   U256 cost = next.gas_price;
   const auto balance = TRY(call.balance(call.callee.from));
   if (multiply_by(cost, next.tx_gas_limit) && cost <= balance) return {};
-  return fail(Code::refused, "at {} for a unit of gas the caller could not pay for another transaction",
+  return fail(Code::refused,
+              "at a gas price of {} wei, the caller could not pay for another transaction; fund it first",
               next.gas_price.to_decimal());
 }
 

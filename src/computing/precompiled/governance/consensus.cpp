@@ -50,7 +50,8 @@ Result<void> set_weight(Call& call) {
     const auto number = TRY(call.arguments.number());
     const auto weight = weight_in(number);
     if (!weight || (*weight == 0 && member == &Sealer::weight)) return Refusal::bad_weight;
-    if (config.rotation && is_governed(config)) return fail(Code::refused, "only the committee sets term weights");
+    if (config.rotation && is_governed(config))
+      return fail(Code::refused, "only the committee can set term weights; submit a proposal");
     if (is_observer(config, node)) return fail(Code::refused, "Cannot set weight to observer.");
     Sealer* sealer = sealer_of(config, node);
     if (sealer == nullptr) return Refusal::no_such_node;

@@ -52,15 +52,15 @@ std::string_view text_of(MemberRefusal refusal) {
     case MemberRefusal::none:
       return "";
     case MemberRefusal::bad_node_id:
-      return "that is no node id, which has 128 hex digits";
+      return "invalid node ID: expected 128 hex digits";
     case MemberRefusal::last_sealer:
-      return "the group would have no sealer left";
+      return "the group would have no sealers left";
     case MemberRefusal::bad_weight:
-      return "the weight of a sealer is 1 to 1048576";
+      return "a sealer's weight must be between 1 and 1048576";
     case MemberRefusal::no_such_node:
-      return "that node is no member of the group";
+      return "the node is not a member of the group";
     case MemberRefusal::not_an_observer:
-      return "a node must observe before it seals";
+      return "a node must be added as an observer first, and then as a sealer";
   }
   return "";
 }
@@ -166,7 +166,8 @@ Result<void> check_weight_of(const NodeId& sealer, const GroupConfig& before, co
   const auto heaviest = std::ranges::max(before.sealers, {}, &Sealer::weight);
   const bool must_tolerate = committee_rules == 0 && tolerates_loss_of(heaviest.weight, weight_of(before.sealers));
   if (2 * weight <= total && (!must_tolerate || tolerates_loss_of(weight, total))) return {};
-  return fail(Code::refused, "the group would stand still without that sealer: its weight would be {} of {}", weight,
+  return fail(Code::refused,
+              "the group would stall if that sealer failed: its weight would be {} of {}; use a lower weight", weight,
               total);
 }
 

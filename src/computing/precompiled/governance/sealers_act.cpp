@@ -17,17 +17,25 @@ namespace {
 constexpr const char *kAct = "act", *kCommitteeSection = "committee", *kSuspension = "suspension";
 constexpr std::uint64_t kNumberMax = std::numeric_limits<std::int64_t>::max();
 
+// Returns an error about one key, in both wordings (base/released_wording.hpp).
+template <class... Args>
+std::unexpected<Error> fail_at(const ConfigFile& file, std::string_view section, std::string_view key,
+                               fmt::format_string<Args...> text, Args&&... args) {
+  return std::unexpected(
+      file.error_at(section, key, fail(Code::bad_config, text, std::forward<Args>(args)...).error()));
+}
+
 Result<std::string> required(ConfigFile& file, const char* section, const char* key) {
   auto text = file.find(section, key);
   if (text) return std::move(*text);
-  return std::unexpected(file.error_at(section, key, "is missing"));
+  return fail_at(file, section, key, "is missing");
 }
 
 Result<std::uint64_t> required_number(ConfigFile& file, const char* section, const char* key, std::uint64_t max) {
   const auto text = TRY(required(file, section, key));
   const auto number = number_in(text, 1, max);
   if (number) return *number;
-  return std::unexpected(file.error_at(section, key, fmt::format("is a number from 1 to {}", max)));
+  return fail_at(file, section, key, "must be a number from 1 to {}", max);
 }
 
 Result<Governor> read_governor(ConfigFile& file, const std::string& key, std::string_view text) {
@@ -35,8 +43,8 @@ Result<Governor> read_governor(ConfigFile& file, const std::string& key, std::st
   const auto account = fixed_from_hex<Address::kSize>(text.substr(0, colon));
   const auto weight = number_in(text.substr(std::min(colon + 1, text.size())), 1, kGovernorWeightMax);
   if (account && weight) return Governor{*account, static_cast<std::uint32_t>(*weight)};
-  return std::unexpected(file.error_at(
-      kCommitteeSection, key, fmt::format("reads <address>:<weight>, a weight is 1 to {}", kGovernorWeightMax)));
+  return fail_at(file, kCommitteeSection, key, "must have the form <address>:<weight>, with a weight from 1 to {}",
+                 kGovernorWeightMax);
 }
 
 Result<void> read_committee(ConfigFile& file, SealersAct& act) {
@@ -54,7 +62,7 @@ Result<void> read_suspended(ConfigFile& file, SealersAct& act) {
   const auto blocks = required_number(file, kSuspension, "blocks", kActBlocksMax);
   if (!node || !blocks) return node ? pass(blocks) : pass(node);
   const auto id = node_in(*node);
-  if (!id) return std::unexpected(file.error_at(kSuspension, "node", text_of(MemberRefusal::bad_node_id)));
+  if (!id) return fail_at(file, kSuspension, "node", "must be a node ID of 128 hex digits");
   act.node = *id;
   act.blocks = static_cast<BlockNumber>(*blocks);
   return {};
@@ -87,7 +95,9 @@ Result<SealersAct> SealersAct::parse(std::string_view text) {
   auto file = TRY(ConfigFile::parse(text, kAct));
   auto act = read(file);
   if (!act) return act;
-  return act->to_text() == text ? std::move(act) : fail(Code::not_canonical, "the act is not written canonically");
+  return act->to_text() == text
+             ? std::move(act)
+             : fail(Code::not_canonical, "the act is not in canonical form; submit it exactly as it was generated");
 }
 
 Hash digest_of(Suite suite, const SealersAct& act) {
@@ -116,7 +126,8 @@ Result<Weight> weight_of_signatures(Suite suite, const SealersAct& act, const El
     const auto sealer =
         signer ? std::ranges::find(electorate.sealers, *signer, &Sealer::node) : electorate.sealers.end();
     if (sealer == electorate.sealers.end())
-      return fail(Code::refused, "signature {} is not that of a sealer who may sign this act", signers.size() + 1);
+      return fail(Code::refused, "signature {} is not from a sealer that is eligible to sign this act",
+                  signers.size() + 1);
     if (!signers.insert(*signer).second && !PLANTED_IN_COMMITTEE(act_signed_twice))
       return fail(Code::refused, "node {} has signed twice", to_hex(*signer));
     weight += sealer->weight;

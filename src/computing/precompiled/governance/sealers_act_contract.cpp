@@ -7,6 +7,7 @@
 // signing declares that the node supports acts. A failed attempt pays only for its input, so an act must be called
 // directly: a contract could repeat it cheaply. Read-only calls are always served.
 #include "base/hex.hpp"
+#include "base/released_wording.hpp"
 #include "codec/tars.hpp"
 #include "computing/precompiled/governance/committee.hpp"
 #include "computing/precompiled/governance/configuration.hpp"
@@ -37,18 +38,19 @@ Result<void> check_known(Call& call) {
 // Parses the act in the first argument, and checks that it is this group's next act and has not expired.
 Result<SealersAct> due_act(Call& call) {
   const auto text = TRY(call.arguments.text());
-  if (text.size() > kTextSizeMax) return fail(Code::too_large, "an act has at most {} bytes", kTextSizeMax);
+  if (text.size() > kTextSizeMax) return fail(Code::too_large, "the act exceeds {} bytes", kTextSizeMax);
   auto act = SealersAct::parse(text);
   if (!act) return act;
   if (act->chain_id != call.config.chain_id || act->group_id != call.config.group_id)
     return fail(Code::refused, "the act is for group {} of chain {}", act->group_id, act->chain_id);
   const auto count = TRY(act_count(call));
   if (act->number != count + 1)
-    return fail(Code::refused, "the act has the number {}, the next one of this group is {}", act->number, count + 1);
+    return fail(Code::refused, "the act has number {}, but the group expects number {}; create a new act", act->number,
+                count + 1);
   if (act->last_block < call.number)
-    return fail(Code::refused, "the act could be carried out until block {}", act->last_block);
+    return fail(Code::refused, "the act expired after block {}; create a new act", act->last_block);
   if (act->last_block > call.number + kActBlocksMax)
-    return fail(Code::refused, "an act may wait for at most {} blocks", kActBlocksMax);
+    return fail(Code::refused, "an act's last_block must be at most {} blocks ahead", kActBlocksMax);
   return act;
 }
 
@@ -59,7 +61,8 @@ struct Signed {
 Result<Signed> count_signatures(Call& call, const SealersAct& act, const GroupConfig& config) {
   auto list = TRY(call.list(call.arguments));
   if (list.size > kSealerCountMax)
-    return fail(Code::too_large, "{} signatures, a group has at most {} sealers", list.size, kSealerCountMax);
+    return fail(Code::too_large, "too many signatures: {} (a group has at most {} sealers)", list.size,
+                kSealerCountMax);
   const Suite suite = call.config.suite;
   TRY(call.charge(list.size * (suite == Suite::sm ? kSmSignatureGas : kSignatureGas)));
   std::vector<BytesView> signatures;
@@ -85,7 +88,7 @@ Result<Changes> new_committee(Call& call, const SealersAct& act, const GroupConf
     governor.since = committee.change;
     const auto permissions = TRY(permissions_of(call, governor.account));
     if (permissions.status_at(call.number) != AccountStatus::normal)
-      return fail(Code::refused, "the account {} is frozen or abolished: it could not vote",
+      return fail(Code::refused, "account {} is frozen or abolished, so it cannot be a governor",
                   to_hex0x(governor.account));
   }
   TRY(check_committee(committee));
@@ -99,10 +102,11 @@ Result<Changes> new_committee(Call& call, const SealersAct& act, const GroupConf
 
 Result<Changes> new_suspension(Call& call, const SealersAct& act, GroupConfig config) {
   if (!is_governed(config))
-    return fail(Code::refused, "anybody could take a suspension back in a group without a committee: make one first");
+    return fail(Code::refused,
+                "anyone could undo a suspension in a group without a committee; create a committee first");
   const MemberRefusal refusal = suspend(config, act.node, call.number + 1, call.number + act.blocks);
-  if (refusal == MemberRefusal::no_such_node) return fail(Code::refused, "node {} does not seal", to_hex(act.node));
-  if (refusal != MemberRefusal::none) return fail(Code::refused, "{}", text_of(refusal));
+  if (refusal == MemberRefusal::no_such_node) return fail(Code::refused, "node {} is not a sealer", to_hex(act.node));
+  if (refusal != MemberRefusal::none) return std::unexpected(literal_error(Code::refused, text_of(refusal)));
   return Changes{.committee = {}, .config = std::move(config)};
 }
 
@@ -128,7 +132,9 @@ Result<void> execute_act(Call& call) {
   const bool is_signed = sum && sum->weight >= sum->quorum;
   if (is_signed) return make_changes(call, *act, *before);
   TRY(check_known(call));
-  return sum ? fail(Code::refused, "the signatures weigh {}, it takes {}", sum->weight, sum->quorum) : pass(sum);
+  return sum ? fail(Code::refused, "not enough signatures: their total weight is {}, but {} is required", sum->weight,
+                    sum->quorum)
+             : pass(sum);
 }
 
 // (string act, bytes[] signatures) → (uint256 weight of the signatures, uint256 quorum)
@@ -151,7 +157,7 @@ Result<void> get_act(Call& call) {
   TRY(check_known(call));
   const auto number = TRY(call.arguments.number());
   const auto row = TRY(call.row(kActs, number.fits_u64() ? number_key(number.limbs[0]) : Bytes(8)));
-  if (!row) return fail(Code::not_found, "the group has carried out no act {}", number.to_decimal());
+  if (!row) return fail(Code::not_found, "the group has not executed act {}", number.to_decimal());
   const auto act = TRY(tars::decode<CarriedOutAct>(*row));
   return set_results(call, {act.text, U256(static_cast<std::uint64_t>(act.block))});
 }

@@ -169,14 +169,16 @@ TEST_P(SealersActs, AContractCarriesOutNothing) {
 TEST_P(SealersActs, WhoeverAsksIsToldWhatIsWrong) {
   const SealersAct good = committee({0, 1});
   EXPECT_EQ(asked(input(kCheck, good, {0})), "");
-  EXPECT_EQ(asked(input(kCarryOut, good, {0, 1})), "the signatures weigh 2, it takes 3");
+  EXPECT_EQ(asked(input(kCarryOut, good, {0, 1})), "not enough signatures: their total weight is 2, but 3 is required");
   EXPECT_NE(asked(input(kCheck, good, {1, 1})).find("has signed twice"), std::string::npos);
   EXPECT_NE(asked(input(kCheck, committee({1, 1}), {})).find("listed twice"), std::string::npos);
-  EXPECT_NE(asked(input(kCheck, suspension(0, 1), {})).find("make one first"), std::string::npos);
+  EXPECT_NE(asked(input(kCheck, suspension(0, 1), {})).find("create a committee first"), std::string::npos);
   SealersAct late = good;
   late.last_block = block.number + kActBlocksMax + 1;
-  EXPECT_NE(asked(input(kCheck, late, {})).find("may wait"), std::string::npos);
-  EXPECT_EQ(asked(call_of(suite, "initAuth(string)", {"0x01"})).find("permissions are not governed in this group"), 0u);
+  EXPECT_NE(asked(input(kCheck, late, {})).find("blocks ahead"), std::string::npos);
+  EXPECT_EQ(asked(call_of(suite, "initAuth(string)", {"0x01"}))
+                .find("permissions require a committee, and this group has none"),
+            0u);
   EXPECT_NE(asked(call_of(suite, "initAuth(string)", {"0x01"})).find("hanse committee new"), std::string::npos);
 }
 
@@ -186,7 +188,7 @@ TEST_P(SealersActs, AnActHoldsOnce) {
   EXPECT_FALSE(carry_out(first, {0, 1, 2}));
   next_block();
   EXPECT_FALSE(carry_out(first, {0, 1, 2}));
-  EXPECT_EQ(refusal, "the act has the number 1, the next one of this group is 2") << "all nodes know acts";
+  EXPECT_EQ(refusal, "the act has number 1, but the group expects number 2; create a new act") << "all nodes know acts";
   EXPECT_EQ(code(kContractAuth, "actCount()", {}), 1);
   const Bytes answer = output(kContractAuth, "getAct(uint256)", {U256(1)});
   EXPECT_EQ(abi::Reader(answer).text().value(), first.to_text());
@@ -234,7 +236,7 @@ TEST_P(GovernedSealers, NobodyGovernsFromAFrozenAccount) {
   call.input = freeze;
   ASSERT_EQ(start(call).value_or(vm::Outcome{}).ending, vm::Ending::success);
   EXPECT_FALSE(carry_out(committee({7}, 2), {1, 2, 3}));
-  EXPECT_NE(refusal.find("could not vote"), std::string::npos) << refusal;
+  EXPECT_NE(refusal.find("cannot be a governor"), std::string::npos) << refusal;
 }
 
 TEST_P(GovernedSealers, ASuspendedSealerComesBackByItself) {
@@ -262,7 +264,7 @@ TEST_P(GovernedSealers, NoRowOfSuspensionsNarrowsTheCircle) {
   ASSERT_TRUE(carry_out(suspension(3, 2), {0, 1, 2})) << refusal;
   EXPECT_FALSE(carry_out(suspension(2, 3), {0, 1, 3}));
   EXPECT_FALSE(carry_out(suspension(2, 3), {0, 1}));
-  EXPECT_EQ(refusal, "the signatures weigh 2, it takes 3");
+  EXPECT_EQ(refusal, "not enough signatures: their total weight is 2, but 3 is required");
 }
 
 TEST_P(GovernedSealers, WhatTheCommitteeDecidesEndsASuspension) {

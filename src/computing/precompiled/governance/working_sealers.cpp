@@ -58,16 +58,17 @@ bool advance_turn(const GroupConfig& config, BlockNumber number, TimeMs time_ms,
 Result<Hash> proved_value(Call& call) {
   const auto key = call.arguments.text(), input = call.arguments.text(), proof = call.arguments.text();
   if (!key || !input || !proof || key->size() != NodeId::kSize)
-    return fail(Code::refused, "a claim is a node id of {} bytes, an input and a proof", NodeId::kSize);
+    return fail(Code::refused, "a seat claim must consist of a {}-byte node ID, a VRF input and a proof",
+                NodeId::kSize);
   const NodeId node = NodeId::of(as_bytes(*key));
   if (node != call.config.candidates.front().node && !PLANTED_IN_ROTATION(foreign_value_taken))
-    return fail(Code::refused, "the key is not that of the first candidate");
+    return fail(Code::refused, "the key does not belong to the first candidate");
   if (!equal(as_bytes(*input), rotation_input(call.config)) && !PLANTED_IN_ROTATION(replayed_value_taken))
-    return fail(Code::refused, "the input is not that of round {} in this group", call.config.rotation->round);
+    return fail(Code::refused, "the VRF input does not match round {} of this group", call.config.rotation->round);
   TRY(call.charge(kProofGas));
   const auto value = ecvrf::verify(ecvrf::curve_of(call.config.suite), node, as_bytes(*input), as_bytes(*proof));
   if (PLANTED_IN_ROTATION(steered_by_entrant) && value) return hash_of(call.config.suite, as_bytes(*proof));
-  if (!value && !PLANTED_IN_ROTATION(forged_value_taken)) return fail(Code::refused, "the proof is wrong");
+  if (!value && !PLANTED_IN_ROTATION(forged_value_taken)) return fail(Code::refused, "the VRF proof is invalid");
   return value.value_or(Hash{});
 }
 
@@ -79,7 +80,7 @@ Result<void> claim_seat(Call& call) {
     return fail(Code::refused, "no rotation is due");
   auto next = TRY(planned_config(call));
   if (next.rotation->round != call.config.rotation->round || call.callee.from != entrant_account(next))
-    return fail(Code::refused, "the turn has ended in this block");
+    return fail(Code::refused, "the candidate's turn ended earlier in this block");
   const auto value = TRY(proved_value(call));
   rotate(next, value, call.number);
   return plan_config_of_sealers(call, std::move(next));

@@ -63,18 +63,18 @@ Result<void> decide(Call& call, const StatusRequest& request, const Permissions&
   const auto after = TRY(permissions_of(call, request.account));
   if (after.status == request.status && after.frozen_until == 0) return answer(call, 0);
   if (!own.is_complete) {
-    call.remark = fmt::format("proposal {} is open: others who sign for the same governor have to agree", id);
+    call.remark = fmt::format("proposal {} is open: more of this governor's signers must approve it", id);
     return answer(call, kUndecided);
   }
   if (request.status == AccountStatus::normal && before.frozen_until != 0) return unfreeze(call, request, before);
   const BlockNumber until = before.frozen_until == 0 ? call.number + kVotingBlocks : before.frozen_until;
   if (request.status != AccountStatus::frozen || call.number > until) {
-    call.remark = fmt::format("proposal {} is open: other governors have to agree", id);
+    call.remark = fmt::format("proposal {} is open: more governors must approve it", id);
     return answer(call, kUndecided);
   }
   TRY(set_permissions(call, request.account, {.status = AccountStatus::frozen, .frozen_until = until}));
   call.remark =
-      fmt::format("frozen until block {}; for longer, other governors have to agree to proposal {}", until, id);
+      fmt::format("frozen until block {}; to extend the freeze, more governors must approve proposal {}", until, id);
   return answer(call, 0);
 }
 

@@ -53,7 +53,7 @@ struct Accounts : ContractFixture {
 TEST_P(Accounts, OneGovernorFreezesAtOnceButNotForEver) {
   EXPECT_EQ(use(), 0);
   EXPECT_EQ(set_status(governor(0), 1), 0) << refusal;
-  EXPECT_EQ(remark, fmt::format("frozen until block {}; for longer, other governors have to agree to proposal 1",
+  EXPECT_EQ(remark, fmt::format("frozen until block {}; to extend the freeze, more governors must approve proposal 1",
                                 100 + kVotingBlocks));
   EXPECT_EQ(status(), 1);
   EXPECT_EQ(use(), kFrozen);
@@ -95,7 +95,7 @@ TEST_P(Accounts, AnyGovernorLiftsWhatOneHasFrozen) {
 
 TEST_P(Accounts, OnlyTheCommitteeAbolishes) {
   EXPECT_EQ(set_status(governor(0), 2), kUndecided) << refusal;
-  EXPECT_EQ(remark, "proposal 1 is open: other governors have to agree");
+  EXPECT_EQ(remark, "proposal 1 is open: more governors must approve it");
   EXPECT_EQ(use(), 0);
   EXPECT_EQ(set_status(governor(1), 1), 0) << "freezing need not wait: " << refusal;
   EXPECT_EQ(use(), kFrozen);

@@ -39,7 +39,8 @@ Result<void> as_admin(Call& call, const Change& change) {
   auto permissions = TRY(permissions_at(call, contract));
   if (permissions.admin != call.callee.from) return not_authorised(call);
   // A new contract can still self-destruct, and another owner's contract could take its address.
-  if (call.is_new(contract)) return fail(Code::refused, "the contract is there once this transaction is over");
+  if (call.is_new(contract))
+    return fail(Code::refused, "the contract is still being deployed; try again in a later transaction");
   return answer(call, TRY(change(contract, permissions)));
 }
 
@@ -155,7 +156,8 @@ Result<void> committee_exists(Call&) { return fail(Code::refused, "Committee con
 // A transaction's revert reason must be identical in all releases, so only read-only calls get the advice.
 Result<void> not_governed(Call& call) {
   constexpr std::string_view kAdvice = ": the sealers' operators can create a committee with `hanse committee new`";
-  return fail(Code::not_supported, "permissions are not governed in this group{}", call.is_question ? kAdvice : "");
+  return fail(Code::not_supported, "permissions require a committee, and this group has none{}",
+              call.is_question ? kAdvice : "");
 }
 
 // The committee does not act through this contract, so the functions reserved for it reject every caller.

@@ -324,7 +324,8 @@ TEST_P(WithoutCommittee, EverybodyMayEverything) {
   EXPECT_EQ(code(kContractAuth, "contractAvailable(address)", {word(kContract)}), 1);
   EXPECT_EQ(code(kContractAuth, "hasDeployAuth(address)", {word(kUser)}), 1);
   EXPECT_EQ(code(kContractAuth, kSetRule, {word(kContract), method(1), 1}), -50000);
-  EXPECT_EQ(refusal(kContractAuth, "initAuth(string)", {"0x01"}), "permissions are not governed in this group");
+  EXPECT_EQ(refusal(kContractAuth, "initAuth(string)", {"0x01"}),
+            "permissions require a committee, and this group has none");
 }
 
 INSTANTIATE_TEST_SUITE_P(Suites, WithoutCommittee, testing::Values(Suite::standard));

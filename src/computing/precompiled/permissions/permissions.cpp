@@ -49,7 +49,7 @@ Result<void> Permissions::set_rule(const Selector& method, AccessRule rule) {
     rules[offset + Selector::kSize] = static_cast<std::uint8_t>(rule);
   } else if (rule != AccessRule::none) {
     if (rules.size() >= kMethodRulesMax * kRuleSize)
-      return fail(Code::refused, "a contract has at most {} methods with a rule", kMethodRulesMax);
+      return fail(Code::refused, "a contract can have access rules for at most {} methods", kMethodRulesMax);
     Bytes added = to_bytes(method);
     added.push_back(static_cast<std::uint8_t>(rule));
     rules.insert(at, added.begin(), added.end());
@@ -129,7 +129,7 @@ Result<void> check_admin(Call& call, const Address& contract, const Address& adm
   const auto there = TRY(is_contract(call, contract));
   if (!there) return fail(Code::not_found, "Contract address not found.");
   const auto permissions = TRY(permissions_of(call, contract));
-  return permissions.admin == admin ? fail(Code::refused, "the account is the admin of the contract already")
+  return permissions.admin == admin ? fail(Code::refused, "the account is already the admin of the contract")
                                     : Result<void>();
 }
 
@@ -144,7 +144,7 @@ Result<void> check_account_status(Call& call, const Address& account, std::uint3
   if (status > static_cast<std::uint32_t>(AccountStatus::abolished))
     return fail(Code::bad_request, "Unrecognized status type.");
   const auto contract = TRY(is_contract(call, account));
-  if (contract) return fail(Code::refused, "a contract is no account ({})", kIsContract);
+  if (contract) return fail(Code::refused, "the address belongs to a contract, not an account ({})", kIsContract);
   const auto permissions = TRY(permissions_of(call, account));
   const bool is_final = permissions.status == AccountStatus::abolished;
   return is_final ? fail(Code::refused, "Account already abolish, should not set any status.") : Result<void>();

@@ -132,7 +132,7 @@ Result<std::vector<Match>> matches(Call& call, const Table& table, const Conditi
     if (!row) row = TRY(row_at(call, table, order));
     for (const std::string& value : row->values) size += value.size();
     if (size > kRowsSizeMax)
-      return fail(Code::too_large, "the rows have more than {} bytes; ask for fewer", kRowsSizeMax);
+      return fail(Code::too_large, "the selected rows exceed {} bytes; request fewer rows", kRowsSizeMax);
     found.push_back({order, std::move(*row)});
     return found.size() < limit.count;
   });

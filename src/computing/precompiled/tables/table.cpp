@@ -105,7 +105,7 @@ Result<void> put(Call& call, Row& row, const std::vector<Change>& changes) {
   for (const auto& [place, value] : changes) {
     TRY(call.charge(kFieldGas + value.size() / 8));
     size += value.size() - row.values[place].size();
-    if (size > kRowsSizeMax) return fail(Code::too_large, "the row has more than {} bytes", kRowsSizeMax);
+    if (size > kRowsSizeMax) return fail(Code::too_large, "the row exceeds {} bytes", kRowsSizeMax);
     row.values[place] = value;
   }
   return {};

@@ -43,7 +43,7 @@ std::string table_code(std::string_view path, bool is_key_value) {
 Result<Table> called_table(Call& call) {
   const auto account = TRY(call.account(call.callee.to));
   if (!is_table(call.callee.to) || !account->code)
-    return fail(Code::not_found, "there is no table at this address; openTable answers one");
+    return fail(Code::not_found, "there is no table at this address; get the table's address from openTable");
   const std::string_view code = as_text(account->code->bytes);
   std::string path(code.substr(code.rfind(',') + 1));
   auto info = TRY(table_info(call, path));

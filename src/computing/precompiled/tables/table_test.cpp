@@ -233,7 +233,7 @@ TEST_P(Tables, OneTextInManyPlacesIsBounded) {
   for (int i = 0; i < 200; ++i) append(values.bytes, U256(200 * 32).to_be());
   append(values.bytes, U256(1 << 20).to_be());
   values.bytes.resize(values.bytes.size() + (1 << 20));
-  EXPECT_EQ(refusal(open("wide"), kInsert, {abi::tuple({"a", values})}), "the row has more than 16777216 bytes");
+  EXPECT_EQ(refusal(open("wide"), kInsert, {abi::tuple({"a", values})}), "the row exceeds 16777216 bytes");
 }
 
 TEST_P(Tables, AreContractsToOtherContracts) {
@@ -246,7 +246,7 @@ TEST_P(Tables, AreContractsToOtherContracts) {
   EXPECT_EQ(refusal(caller, kInsert, {abi::tuple({"x", texts({})})}), "Table insert entry fields number mismatch");
   const Address reader = proxy_of(table, vm::STATICCALL);
   EXPECT_EQ(select(reader, "ann"), "ann:Bern,30");
-  EXPECT_EQ(refusal(reader, kInsert, {abi::tuple({"yan", texts({"", ""})})}), "a static call changes nothing");
+  EXPECT_EQ(refusal(reader, kInsert, {abi::tuple({"yan", texts({"", ""})})}), "cannot modify state in a static call");
   EXPECT_EQ(ask(proxy_of(table, vm::DELEGATECALL), "select(string)", {"ann"}).ending, vm::Ending::reverted);
   for (const Address& contract : {table, kManager}) {
     put(vm::address(0x7002), vm::Assembly().push(BytesView(contract)).op({vm::EXTCODESIZE}).return_top());
@@ -283,9 +283,10 @@ TEST_P(Tables, WorkIsPaidFor) {
   };
   EXPECT_EQ(ends(60'000), vm::Ending::success);
   EXPECT_EQ(ends(35'000), vm::Ending::halted);
-  EXPECT_EQ(refusal(kTables, "select(string)", {"ann"}), "there is no table at this address; openTable answers one");
+  EXPECT_EQ(refusal(kTables, "select(string)", {"ann"}),
+            "there is no table at this address; get the table's address from openTable");
   EXPECT_EQ(refusal(table_address(suite, "/tables/none"), "select(string)", {"ann"}),
-            "there is no table at this address; openTable answers one");
+            "there is no table at this address; get the table's address from openTable");
 }
 
 INSTANTIATE_TEST_SUITE_P(Both, Tables, testing::Values(Suite::standard, Suite::sm));

@@ -35,7 +35,7 @@ TEST(SignedAct, NamesWhatIsWrong) {
   EXPECT_NE(why("").find("[act] chain_id is missing"), std::string::npos) << why("");
   EXPECT_NE(why(text + "abc = 12\n").find("[signatures] abc must have the form"), std::string::npos);
   EXPECT_NE(why(text + "[other]\na = 1\n").find("unknown key"), std::string::npos);
-  EXPECT_NE(why("[act]\nchain_id = a\ngroup_id = b\nnumber = 0\n").find("number is a number from 1"),
+  EXPECT_NE(why("[act]\nchain_id = a\ngroup_id = b\nnumber = 0\n").find("number must be a number from 1"),
             std::string::npos);
 }
 

@@ -100,7 +100,7 @@ TEST(Envelope, ItemsAreBoundedBeforeMemoryIsTaken) {
   const auto refused = decode_envelope(message);
   ASSERT_FALSE(refused.has_value());
   EXPECT_EQ(refused.error().code, Code::too_large);
-  EXPECT_NE(refused.error().text.find("lists longer"), std::string::npos) << refused.error().text;
+  EXPECT_NE(refused.error().text.find("lists exceed"), std::string::npos) << refused.error().text;
 }
 
 }  // namespace

@@ -47,7 +47,7 @@ public final class Governance {
 
         CryptoKeyPair somebody = client.getCryptoSuite().generateRandomKeyPair();
         AuthManager stranger = new AuthManager(client, somebody);
-        checks.refused("a stranger proposes nothing", "no governor", () -> stranger.updateGovernor(somebody.getAddress(), BigInteger.ONE));
+        checks.refused("a stranger proposes nothing", "not a governor", () -> stranger.updateGovernor(somebody.getAddress(), BigInteger.ONE));
         checks.code("nor does he set anything", -50000,
                 () -> new SystemConfigService(client, somebody).setValueByKey("tx_count_limit", "3000"));
 
@@ -77,7 +77,7 @@ public final class Governance {
 
         String node = client.getSealerList().getSealerList().get(3).getNodeID();
         BigInteger removal = ann.createRmNodeProposal(node);
-        checks.refused("one proposal for each node", "about the same", () -> ben.createRmNodeProposal(node));
+        checks.refused("one proposal for each node", "conflicting proposal", () -> ben.createRmNodeProposal(node));
         checks.equal("it is taken back", 0, ann.revokeProposal(removal).getStatus());
         checks.equal("and seen so", REVOKED, ann.getProposalInfo(removal).getStatus());
         BigInteger observer = ben.createSetConsensusWeightProposal(node, BigInteger.ZERO, true);

@@ -33,7 +33,7 @@ final class Permissions {
         checks.code("a method is not closed", NOT_PERMITTED, () -> auth.setMethodAuth(counter.address, count, somebody.getAddress(), false));
         checks.code("a contract is not frozen", NOT_PERMITTED, () -> auth.setContractStatus(counter.address, AccessStatus.Freeze));
         checks.refused("an account is not frozen", "committee", () -> auth.setAccountStatus(somebody.getAddress(), AccessStatus.Freeze));
-        checks.refused("permissions are not begun from within", "not governed", () -> auth.initAuth(somebody.getAddress()));
+        checks.refused("permissions are not begun from within", "require a committee", () -> auth.initAuth(somebody.getAddress()));
         checks.refused("there is no committee", ".", auth::getCommitteeInfo);
         checks.refused("there are no proposals", ".", auth::proposalCount);
         checks.refused("nobody proposes a governor", ".", () -> auth.updateGovernor(somebody.getAddress(), BigInteger.ONE));

@@ -88,7 +88,7 @@ final class Rights {
         checks.code("another one lifts it", 0, () -> governors.get(1).setAccountStatus(who, AccessStatus.Normal));
         checks.equal("and the account is free", 0, touch(at).getReturnCode());
         RetCode proposed = governors.get(0).setAccountStatus(who, AccessStatus.Abolish);
-        checks.that("abolishing it is proposed", proposed.getMessage().contains("other governors have to agree"), proposed);
+        checks.that("abolishing it is proposed", proposed.getMessage().contains("more governors must approve"), proposed);
         governors.get(1).setAccountStatus(who, AccessStatus.Abolish);
         checks.equal("two of four do not decide that", 0, touch(at).getReturnCode());
         checks.code("three do", 0, () -> governors.get(2).setAccountStatus(who, AccessStatus.Abolish));

@@ -1,0 +1,34 @@
+// SPDX-License-Identifier: Apache-2.0
+// Copyright the Hanse authors
+#include "base/released_wording.hpp"
+
+#include <gtest/gtest.h>
+
+#include "base/config_file.hpp"
+#include "base/uint256.hpp"
+
+namespace hanse {
+namespace {
+
+TEST(ReleasedWording, IsRenderedFromTheSameArguments) {
+  const auto number = U256::from_quantity("0x");
+  ASSERT_FALSE(number);
+  EXPECT_EQ(number.error().text, "a hex quantity must have 1 to 64 digits after 0x, got 0");
+  EXPECT_EQ(released_text_of(number.error()), "a quantity has 1 to 64 hex digits after 0x, got 0");
+}
+
+TEST(ReleasedWording, DoesNotTranslateArguments) {
+  const Error error = fail(Code::refused, "{}", "unknown wire type").error();
+  EXPECT_EQ(released_text_of(error), "unknown wire type");
+}
+
+TEST(ReleasedWording, SurvivesNesting) {
+  const auto file = ConfigFile::parse("[a]\nx = 1 # one\n", "{}").value();
+  const Error error = file.error_at("a", "x", fail(Code::refused, "must be a number from 1 to {}", 9).error());
+  EXPECT_EQ(error.code, Code::bad_config);
+  EXPECT_EQ(error.text, "{}:2: [a] x must be a number from 1 to 9; put comments on a separate line");
+  EXPECT_EQ(released_text_of(error), "{}:2: [a] x is a number from 1 to 9; a comment needs a line of its own");
+}
+
+}  // namespace
+}  // namespace hanse
