@@ -91,7 +91,8 @@ TEST_P(CommitteeChanges, KeepTheReleasedWordingWithoutMessagesV2) {
   const std::uint64_t first = propose_all(0, {without_node(1)});
   const std::uint64_t second = propose_all(0, {setting("tx_count_limit", "5"), without_node(2)});
   ASSERT_EQ(decide(first, 3), passed);
-  ASSERT_EQ(decide(second, 3), open);
+  ASSERT_TRUE(vote(1, second));
+  ASSERT_FALSE(vote(2, second));
   EXPECT_EQ(refusal,
             "it would pass, but cannot be carried out: change 2: the group would have no sealer left (-51101)");
 }
