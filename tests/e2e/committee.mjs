@@ -17,7 +17,7 @@ function refused(run, words) {
 }
 
 // Each operator has only his own node's folder.
-function found(chain, group) {
+function found(chain, group, replayError) {
   const folder = i => `${chain.dir}/node${i}`, act = join(chain.dir, `${group}.txt`);
   const own = (verb, i, ...args) => chain.json('committee', verb, folder(i), ...args);
   const governors = [0, 1, 2, 3].flatMap(i => ['--governor', own('account', i, '--group', group).accounts[0].address]);
@@ -28,7 +28,7 @@ function found(chain, group) {
   refused(() => chain.run('committee', 'send', folder(3), act), 'signature weight is 2, 3 required');
   assert(own('sign', 2, act).weight === 3, 'three have signed');
   assert(own('send', 3, act).block > 0, 'anybody carries it out');
-  refused(() => chain.run('committee', 'send', folder(3), act), 'the group expects number 2');
+  refused(() => chain.run('committee', 'send', folder(3), act), replayError);
   assert(chain.json('proposal', 'new', chain.dir, 'setting', 'tx_count_limit', '950', '--group', group).status === 'open', 'the committee votes');
   assert(chain.json('proposal', 'vote', chain.dir, '1', '--group', group).status === 'passed', 'with the keys of the owners');
 }
@@ -39,7 +39,7 @@ await accept('committee', { funded: false, args: ['--open'] }, async chain => {
   const send = (...call) => chain.json('contract', 'send', ...call, '--from', address, '--accounts', `${chain.dir}/strangers`, '--rpc', chain.native(0), '--group', 'group0');
   refused(() => send(auth, 'initAuth(string)', address), 'permissions require a committee, and this group has none');
   refused(() => chain.run('contract', 'call', auth, 'initAuth(string)', address, '--rpc', chain.native(0), '--group', 'group0'), 'hanse committee new');
-  found(chain, 'group0');
+  found(chain, 'group0', 'the group expects number 2');
   assert(JSON.parse((await rpc(chain.native(1), 'getGroupInfo', 'group0')).nodeList[0].iniConfig).isAuthCheck === true, 'clients are told');
 
   const roles = () => chain.status().map(node => node.role).join();
@@ -61,6 +61,7 @@ await accept('committee', { funded: false, args: ['--open'] }, async chain => {
 
 await chainScenario('committee of a stored chain', () => openStored(join(root, 'tests/released/44a8218/chain.tar.xz')), async stored => {
   await startInStep(stored);
-  for (const group of (await rpc(stored.native(0), 'getGroupList')).groupList) found(stored, group);
+  const releasedWording = 'the next one of this group is 2'; // These groups lack feature_messages_v2.
+  for (const group of (await rpc(stored.native(0), 'getGroupList')).groupList) found(stored, group, releasedWording);
   await stored.agree();
 });
