@@ -2,7 +2,7 @@
 // SPDX-License-Identifier: Apache-2.0
 // Copyright the Hanse authors
 // The manual's recovery procedures lose no receipt and leave no group stalled, with each consensus kind and with other features.
-// --stages pbft,raft,rpbft,groups,volumes,founder,standby,channels,kills   For kills: --stride N   --syscalls rename,unlink,mkdir
+// --stages pbft,raft,rpbft,groups,volumes,observer,founder,standby,channels,kills   For kills: --stride N   --syscalls rename,unlink,mkdir
 import assert from 'node:assert/strict';
 import { cpSync, existsSync, mkdirSync, readFileSync, renameSync, rmSync, symlinkSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
@@ -88,6 +88,21 @@ async function founder(operator) {
   await operator.continues([0, 1]);
 }
 
+// The backup predates the observer, which has the only copy of the later blocks.
+async function founderWithObserver(operator) {
+  const { chain } = operator;
+  await operator.continues();
+  operator.backUp(0);
+  chain.run('node', 'add', chain.dir);
+  await operator.continues([0, 1]);
+  chain.stop();
+  operator.deleteData(0);
+  operator.restore(0);
+  operator.start(0);
+  await operator.shows(0, 'readyz', /^503/);
+  await operator.continues([0, 1]);
+}
+
 async function standby(operator) {
   const { chain } = operator, pair = await Pair.prepare(chain);
   const nodes = [3, 2, 1, 0];   // node0's own process may stand by, so the probes go to node3
@@ -164,6 +179,7 @@ const stages = {
   rpbft: () => stage('rpbft', { consensus: 'rpbft', nodes: 5, args: ['--epoch-sealers', '4', '--epoch-blocks', '30'] }, runProcedures),
   groups: () => stage('groups', { nodes: 5 }, severalGroups),
   volumes: () => stage('volumes', { nodes: 1, args: twoGroups }, volumesAndSettings),
+  observer: () => stage('founder with an observer', { nodes: 1, room: 1 }, founderWithObserver),
   founder: () => stage('founder', { nodes: 1, room: 1 }, founder),
   standby: () => stage('standby', {}, standby),
   async channels() {

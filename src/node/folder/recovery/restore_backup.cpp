@@ -63,8 +63,10 @@ std::optional<ordering::RestoredBackup> barrier_for(const ledger::LedgerView& vi
   const GroupConfig& config = view.config();
   const GroupConfig latest = known_config(place).value_or(config);
   ordering::RestoredBackup backup{.number = view.head().number, .skips_absent = options.skips_absent};
-  // Sealers may have joined after the backup. If they are restored too, they at least know of their own admission.
-  if (latest.epoch > config.epoch && latest.sealers.size() > 1 && !options.skips_absent) {
+  const auto is_new = [&](const NodeId& node) { return !is_member(config, node); };
+  const bool others_know_epoch = latest.sealers.size() > 1 || std::ranges::any_of(latest.observers, is_new);
+  // Members may have joined after the backup. If they are restored too, they at least know of their own admission.
+  if (latest.epoch > config.epoch && others_know_epoch && !options.skips_absent) {
     if (!options.votes) backup.epoch_min = latest.epoch;
     else if (config.sealers.size() == 1) backup.epoch_min = config.epoch + 1;
   }
