@@ -6,6 +6,7 @@
 //   --kills 8     how often all nodes are killed and started again
 import { spawnSync } from 'node:child_process';
 import { cpSync, mkdirSync, readFileSync, readdirSync, renameSync, rmSync, symlinkSync, writeFileSync } from 'node:fs';
+import { totalmem } from 'node:os';
 import { join } from 'node:path';
 const { accept, accounts, assert, freePorts, hanse, option, rpc, transfer, until } = await import('./harness/chain.mjs');
 
@@ -105,6 +106,22 @@ async function moved(chain) {
   chain.run('chain', 'start', chain.dir);
   await ready(chain, 0, 1, 2, 3);
   console.log('a node that was moved: it and the others are found');
+}
+
+// Sends token transfers from distinct senders. The benchmark checks their receipts, and balances on every node.
+async function distinctSenders(chain) {
+  await chain.agree(60_000);
+  const urls = (await chain.all(i => chain.web3(i))).join(',');
+  const { committed } = await chain.jsonLater('bench', 'run', '--rpc', urls, '--accounts', '1000', '--txs', '300');
+  assert(committed === 300, `hanse bench run committed ${committed} of 300 transactions`);
+  await chain.agree();
+  nonce = Number(await rpc(chain.web3(0), 'eth_getTransactionCount', accounts[0].address, 'latest'));
+}
+
+async function checkMemoryBudgets(chain) {
+  await until('node 1 logs its budget', 20_000, () => log(chain, 1).includes('memory budget: 171 MiB'));
+  await until('node 2 warns about its budget', 20_000, () => log(chain, 2).includes('the memory budget exceeds'));
+  assert(!log(chain, 1).includes('the memory budget exceeds'), 'node 1 warns about the minimum budget');
 }
 
 async function killed(chain) {
@@ -222,17 +239,22 @@ async function twoProcesses(chain) {
 }
 
 await accept('operations', { room: 4 }, async chain => {
+  chain.configure(1, 'limits', 'memory_budget_mb', 171);
+  chain.configure(2, 'limits', 'memory_budget_mb', Math.ceil(totalmem() / 2 ** 20) + 1);
   chain.start();
   await ready(chain, 0, 1, 2, 3);
+  await checkMemoryBudgets(chain);
   assert((await page(chain, 0, 'healthz')).text === 'ok\n' && (await page(chain, 0, 'readyz')).text === 'ready\n', 'a new chain is not well');
   await decide(chain, 0, 2);
   portsAreTaken(chain);
   await noQuorum(chain);
   await startsWhatCanStart(chain);
   await moved(chain);
+  await distinctSenders(chain);
   await killed(chain);
   await everythingLost(chain);
   await backup(chain);
   await twoDisksLost(chain);
+  await distinctSenders(chain);
   await twoProcesses(chain);
 });

@@ -107,6 +107,10 @@ Result<void> NodeProcess::Impl::divide_memory(const NodeConfig& config) {
     return fail(Code::bad_config, "memory_budget_mb = {} is too small: {} group(s) need at least {}", total_mb, count,
                 memory_budget_mb_min(count));
   memory = MemoryBudget::divide(total_mb, count);
+  log.info("memory budget: {} MiB", total_mb);
+  if (memory.total > memory_limit_bytes())
+    log.warn("the memory budget exceeds the {} MiB available to this process; lower [limits] memory_budget_mb",
+             memory_limit_bytes() >> 20);
   constexpr std::size_t kHugePagesMbMin = 1'024;
   if (total_mb >= kHugePagesMbMin) use_huge_pages();
   // The arena's, and for each group its execution strand and those for its clients.
