@@ -54,7 +54,7 @@ Result<std::string> read_small_file(const std::string& path) {
     if (got == 0) return text;
     text.append(chunk, static_cast<std::size_t>(got));
     if (text.size() > kSmallFileSizeMax)
-      return fail(Code::too_large, "{} is longer than {} bytes", path, kSmallFileSizeMax);
+      return fail(Code::too_large, "{} is larger than {} bytes", path, kSmallFileSizeMax);
   }
 }
 

@@ -135,7 +135,7 @@ std::string wrong_value(const OptionEntry& option, const std::string& value) {
   if (const auto near = nearest_word(value, option.choices))
     text += fmt::format("; did you mean {}?", in_quotes(*near));
   else if (option.choices.empty())
-    text += fmt::format("{} ({})", has_unit ? "; omit the unit" : "", option.description);
+    text += fmt::format("{} ({})", has_unit ? "; use digits only" : "", option.description);
   return text;
 }
 

@@ -91,7 +91,7 @@ TEST(CommandErrors, AWrongValueIsNamedWithWhatIsTaken) {
   expect_error({"chain", "new", "x", "--nodes", "65"},
                R"(hanse chain new: --nodes must be a whole number from 1 to 64, not "65" (how many))");
   expect_error({"chain", "new", "x", "--nodes", "4x"},
-               R"(hanse chain new: --nodes must be a whole number from 1 to 64, not "4x"; omit the unit (how many))");
+               R"(hanse chain new: --nodes must be a whole number from 1 to 64, not "4x"; use digits only (how many))");
   expect_error({"chain", "new", "x", "--suite", "SM"},
                R"(hanse chain new: --suite must be standard or sm, not "SM"; did you mean "sm"?)");
   expect_error({"chain", "new", " "}, "hanse chain new: DIR: the value is empty; check for an unset shell variable");
