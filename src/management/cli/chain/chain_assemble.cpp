@@ -89,10 +89,11 @@ Result<Answer> chain_join(const InvitationOptions& options) {
 
 void add_chain_assemble(Commands& commands, Command& chain) {
   auto options = std::make_shared<AssembleRequest>();
-  Command& app = commands.add(
-      chain, "assemble",
-      "create a multi-organisation chain from all node requests; every organisation runs this with the same options",
-      "hanse chain assemble /tmp/bank-a /tmp/bank-a/*.request", [options](Format) { return chain_assemble(*options); });
+  Command& app = commands.add(chain, "assemble",
+                              "create a multi-organisation chain from all node requests; every organisation must run "
+                              "this command with the same options",
+                              "hanse chain assemble /tmp/bank-a /tmp/bank-a/*.request",
+                              [options](Format) { return chain_assemble(*options); });
   app.add_option("DIR", options->folder, "your organisation's directory")->required();
   app.add_option("REQUESTS", options->requests, "request files for all nodes, including yours, in any order")
       ->required();

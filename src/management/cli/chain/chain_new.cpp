@@ -83,7 +83,7 @@ Result<Answer> chain_new(const Options& options) {
 
 void add_chain_new(Commands& commands, Command& chain) {
   auto options = std::make_shared<Options>();
-  Command& app = commands.add(chain, "new", "create a chain's CA, certificates, keys, genesis and configuration",
+  Command& app = commands.add(chain, "new", "create a chain's CA, certificates, keys, genesis files and configuration",
                               "hanse chain new /tmp/chain --nodes 4 --fund-test-accounts\n"
                               "  hanse chain new /tmp/sites --form pro --rpcs 2 --gateways 2\n"
                               "  hanse chain new /tmp/max --form max --executors 2 --etcd 127.0.0.1:2379\n"

@@ -40,12 +40,12 @@ void add_genesis_options(Command& app, ChainPlan& plan, bool& open) {
   app.add_option_function(
          "--state-root", [&plan](const std::string& name) { plan.has_tries = name == "trie"; },
          "trie: headers commit to the full state, enabling proofs and snapshots; write-set: headers commit only to "
-         "each block's changes, which older releases support")
+         "each block's changes (compatible with older releases)")
       ->one_of_ignoring_case({"trie", "write-set"})
       ->default_str("trie");
   app.add_option_function(
          "--execution", [&plan](const std::string& name) { plan.has_execution_v2 = name == "v2"; },
-         "execution rules; use v1 if any member runs an older release without this option (v1 is the default with "
+         "execution rules; use v1 if any member runs an older release that lacks this option (v1 is the default with "
          "--state-root write-set)")
       ->one_of_ignoring_case({"v1", "v2"})
       ->default_str("v2");
@@ -55,7 +55,7 @@ void add_genesis_options(Command& app, ChainPlan& plan, bool& open) {
   app.add_flag("--native", plan.native_rules, kNativeHelp);
   app.add_flag("--fund-test-accounts", plan.fund_test_accounts,
                "fund each account of the public test mnemonic with 10,000 coins; implies --open");
-  app.add_flag("--open", open, "do not create a committee, so that any account can change members and settings");
+  app.add_flag("--open", open, "do not create a committee; any account can then change members and settings");
   app.add_option("--empty-blocks", plan.empty_blocks,
                  "number of empty blocks to produce, one per second, after a block with transactions; for tools that "
                  "wait for confirmations")

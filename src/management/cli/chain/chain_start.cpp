@@ -79,9 +79,11 @@ void add_chain_run(Commands& commands, Command& chain) {
     unsigned wait_s = kStartWithinS;
   };
   auto options = std::make_shared<Options>();
-  Command& start = commands.add(
-      chain, "start", "start all stopped nodes and services and wait until they respond, even if one fails",
-      "hanse chain start /tmp/chain", [options](Format) { return chain_start(options->folder, options->wait_s); });
+  Command& start = commands.add(chain, "start",
+                                "start all stopped nodes and services and wait until they respond; if one fails to "
+                                "start, the others are still started",
+                                "hanse chain start /tmp/chain",
+                                [options](Format) { return chain_start(options->folder, options->wait_s); });
   start.add_option("DIR", options->folder, "chain, node or service directory")->required();
   start.add_option("--wait", options->wait_s, "seconds to wait for each node to respond")->capture_default_str();
   Command& stop =

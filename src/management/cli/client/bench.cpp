@@ -111,7 +111,8 @@ void add_load_options(Command& app, LoadRequest& options) {
       ->capture_default_str();
   app.add_option("--rate", options.rate, "transactions per second (default: as fast as the chain commits)")
       ->check(Range(0.1, 1e6));
-  app.add_option("--pids", options.pids, "process IDs of the nodes, for reporting CPU time, including their services")
+  app.add_option("--pids", options.pids,
+                 "process IDs of the nodes, used to report the CPU time of the nodes and their services")
       ->delimiter(',');
 }
 
@@ -131,12 +132,11 @@ bool confirm_on_terminal() {
 }
 
 void add_accounts_option(Command& app, bench::PopulationRequest& request) {
-  const Option* accounts =
-      app.add_option(
-             "--accounts", request.accounts,
-             "number of accounts; missing ones are added permanently, after a prompt unless you give this option")
-          ->check(Range(std::uint64_t{1}, kAccountsMax))
-          ->capture_default_str();
+  const Option* accounts = app.add_option("--accounts", request.accounts,
+                                          "number of accounts; missing accounts are added to the chain permanently; "
+                                          "setting this option skips the confirmation prompt")
+                               ->check(Range(std::uint64_t{1}, kAccountsMax))
+                               ->capture_default_str();
   request.notify = print_notice;
   request.confirm = [accounts] { return accounts->count() > 0 || confirm_on_terminal(); };
 }
@@ -152,19 +152,20 @@ void add_bench_run(Commands& commands, Command& noun) {
     const auto traffic = TRY(bench::parse_traffic(options->workload));
     return render_with(render_run, bench::run_population_load(traffic, options->population, options->load));
   };
-  Command& app =
-      commands.add(noun, "run", "measure a test chain with distinct senders and a million accounts (the default)",
-                   "hanse bench run --rpc http://127.0.0.1:8545 --accounts 1000000 --txs 20000", action);
+  Command& app = commands.add(noun, "run",
+                              "benchmark a test chain with a million accounts and a different sender for each "
+                              "transaction (the default subcommand)",
+                              "hanse bench run --rpc http://127.0.0.1:8545 --accounts 1000000 --txs 20000", action);
   app.add_option("--workload", options->workload,
-                 "erc20: tokens to random accounts; transfer: coins to random accounts; zipf: tokens to "
-                 "Zipf-distributed accounts; swap: swaps on four pools")
+                 "erc20 sends tokens to random accounts; transfer sends coins to random accounts; zipf sends tokens to "
+                 "Zipf-distributed accounts; swap trades tokens in four pools")
       ->one_of({"erc20", "transfer", "zipf", "swap"})
       ->capture_default_str();
   add_accounts_option(app, options->population);
   add_load_options(app, options->load);
   add_batch_option(app, options->load);
   app.get_option("--pids")->description(
-      "process IDs of the nodes, to report CPU time, disk writes, network traffic and memory");
+      "process IDs of the nodes, used to report CPU time, disk writes, network traffic and memory");
 }
 
 void add_bench_prepare(Commands& commands, Command& noun) {
@@ -181,7 +182,7 @@ void add_bench_prepare(Commands& commands, Command& noun) {
   app.add_option("--rpc", options->url, "node URL")->capture_default_str();
   add_accounts_option(app, options->population);
   app.add_option("--senders", options->population.senders,
-                 "number of unused senders to provide; a run uses one per transaction")
+                 "number of unused sender accounts to prepare; a run uses one per transaction")
       ->check(Range(std::uint64_t{0}, kAccountsMax))
       ->capture_default_str();
 }
@@ -228,7 +229,7 @@ void add_bench(Commands& commands) {
   const auto seconds = std::make_shared<double>(1);
   Command& crypto = commands.add(noun, "crypto", "measure signature and hash speed on this CPU, with and without SIMD",
                                  "hanse bench crypto -o json", [seconds](Format) { return bench_crypto(*seconds); });
-  crypto.add_option("--seconds", *seconds, "seconds to measure each operation")
+  crypto.add_option("--seconds", *seconds, "time to spend measuring each operation, in seconds")
       ->check(Range(0.01, 60.0))
       ->capture_default_str();
 }

@@ -34,7 +34,8 @@ Answer render_outcome(const Outcome& outcome) {
 void add_endpoint(Command& app, ContractRequest& options) {
   app.add_option("--rpc", options.endpoint.url,
                  "node URL (default: http://127.0.0.1:8545, or port 20200 with --group)");
-  app.add_option("--group", options.endpoint.group, "use the FISCO BCOS API with this group; required for SM groups");
+  app.add_option("--group", options.endpoint.group,
+                 "access this group through the FISCO BCOS API; required for SM groups");
 }
 
 void add_signer(Command& app, ContractRequest& options) {
@@ -66,7 +67,7 @@ void add_contract(Commands& commands) {
                           "constructor arguments; write arrays as [a,b] and tuples as (a,b)");
   deploying.add_option("--contract", options->contract, "contract name, if FILE contains several");
   deploying.add_option("--constructor", options->constructor,
-                       "constructor types, such as \"(string,uint256)\"; required if FILE has no ABI");
+                       "constructor parameter types, such as \"(string,uint256)\"; required if FILE has no ABI");
   add_signer(deploying, *options);
   add_endpoint(deploying, *options);
 
@@ -83,8 +84,9 @@ void add_contract(Commands& commands) {
   add_target(sending, *options);
   add_signer(sending, *options);
   add_endpoint(sending, *options);
-  sending.add_flag("--check-code", options->checks_code,
-                   "fail on a negative result, which is how FISCO BCOS built-in contracts report errors");
+  sending.add_flag(
+      "--check-code", options->checks_code,
+      "fail if the return value is negative; FISCO BCOS built-in contracts report errors as negative values");
 }
 
 }  // namespace hanse::cli

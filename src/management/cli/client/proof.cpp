@@ -60,14 +60,14 @@ void add_proof(Commands& commands) {
   make.add_option("--genesis", options->genesis_file, "trusted genesis file (default: trust the node's copy)");
   make.add_option("--rpc", options->endpoint.url,
                   "node URL (default: http://127.0.0.1:8545, or port 20200 with --group)");
-  make.add_option("--group", options->endpoint.group, "use the FISCO BCOS API with this group");
+  make.add_option("--group", options->endpoint.group, "access this group through the FISCO BCOS API");
 
   Command& check = commands.add(noun, "check", "verify a proof offline and print what it proves",
                                 "hanse proof check paid.json --genesis node0/groups/group0/genesis",
                                 [=](Format) { return render_proof(check_proof_file(*options), ""); });
   check.add_option("FILE", options->file, "proof file")->required();
   Option* genesis = check.add_option("--genesis", options->genesis_file, "trusted genesis file of the group");
-  check.add_option("--fingerprint", options->fingerprint, "40-digit genesis fingerprint, instead of --genesis")
+  check.add_option("--fingerprint", options->fingerprint, "40-digit genesis fingerprint to use instead of --genesis")
       ->excludes(genesis);
 }
 

@@ -59,7 +59,7 @@ void add_show(Commands& commands, const char* noun, const char* description, con
   options->name.empty() ? name->required() : name->capture_default_str();
   app.add_option("--rpc", options->endpoint.url,
                  "node URL (default: http://127.0.0.1:8545, or port 20200 with --group)");
-  app.add_option("--group", options->endpoint.group, "use the FISCO BCOS API with this group");
+  app.add_option("--group", options->endpoint.group, "access this group through the FISCO BCOS API");
 }
 
 }  // namespace

@@ -124,8 +124,9 @@ Result<Answer> dev(DevOptions options, const DevExtension& extension, Format for
 
 void declare(Command& app, DevOptions& options) {
   ChainPlan& plan = options.plan;
-  app.add_option("--nodes", plan.node_count,
-                 "number of nodes; multiple nodes run real consensus, without the development RPC methods")
+  app.add_option(
+         "--nodes", plan.node_count,
+         "number of nodes; a multi-node chain runs real consensus and does not provide the development RPC methods")
       ->check(Range(std::size_t{1}, kNodeCountMax))
       ->capture_default_str();
   app.add_flag("--native", plan.native_rules, kNativeHelp);

@@ -104,7 +104,7 @@ void add_chaincode(cli::Commands& commands) {
   }
   deployment
       .add_option("--version", options->plan.version,
-                  "chaincode version (default for a changed definition: its sequence number)")
+                  "chaincode version (defaults to the sequence number when the definition changes)")
       ->check([](const std::string& text) {
         return text.empty() || text.size() > 256 || text.starts_with('-')
                    ? "must be 1 to 256 characters and must not start with -"
@@ -127,8 +127,9 @@ void add_chaincode(cli::Commands& commands) {
       "call Init on chaincode deployed with --init-required; the function name is optional");
   for (cli::Command* app : {&invoke, &query}) {
     app->add_option("NAME", options->plan.name, "chaincode name")->required();
-    app->add_word_list(cli::kVerbatim, options->args,
-                       "function name and arguments; put arguments that start with - after --");
+    app->add_word_list(
+        cli::kVerbatim, options->args,
+        "function name and arguments; if an argument starts with a hyphen, put `--` before the arguments");
     app->get_option(cli::kVerbatim)->required();
     app->add_option("--org", options->organisation,
                     "call as the administrator of this MSP (default: the first organisation)");
@@ -150,8 +151,8 @@ cli::DevExtension dev_extension() {
                 "--fabric", wanted->is_wanted,
                 "also create a Fabric channel with sample chaincode; uses at least two nodes, one per organisation");
             app.add_option("--fabric-port", wanted->plan.first_port,
-                           "orderer port of node0; the peer, chaincode and osnadmin use the next three ports, and "
-                           "nodes are 2000 apart")
+                           "orderer port of node0; the peer, chaincode and osnadmin use the next three ports; each "
+                           "subsequent node's ports are 2000 higher")
                 ->check(cli::Range(1, 65'532))
                 ->capture_default_str()
                 ->needs(flag);

@@ -101,12 +101,13 @@ void add_channel_new(cli::Commands& commands, cli::Command& channel) {
   app.add_option("--block-size", options->channel.batch.max_message_count, "maximum number of transactions per block")
       ->check(cli::Range(1, 100'000))
       ->capture_default_str();
-  app.add_option(
-         "--fabric-port", options->network.first_port,
-         "orderer port of node0; the peer, chaincode and osnadmin use the next three ports, and nodes are 2000 apart")
+  app.add_option("--fabric-port", options->network.first_port,
+                 "orderer port of node0; the peer, chaincode and osnadmin use the next three ports; each subsequent "
+                 "node's ports are 2000 higher")
       ->check(cli::Range(1, 65'532))
       ->capture_default_str();
-  app.add_flag("--no-join", options->does_not_join, "only write NAME.block, for osnadmin and `peer channel join`");
+  app.add_flag("--no-join", options->does_not_join,
+               "only write NAME.block, for use with osnadmin and `peer channel join`");
   cli::add_port_options(app, options->chain);
 }
 
@@ -178,10 +179,10 @@ Result<cli::Answer> channel_prove(const ProveOptions& options) {
 
 void add_channel_prove(cli::Commands& commands, cli::Command& channel) {
   const auto options = std::make_shared<ProveOptions>();
-  cli::Command& app =
-      commands.add(channel, "prove", "get a peer-signed proof of a transaction's result that a contract can verify",
-                   "hanse channel prove 5b1c… --dir /tmp/chain > proof.json",
-                   [options](cli::Format) { return channel_prove(*options); });
+  cli::Command& app = commands.add(channel, "prove",
+                                   "get a peer-signed proof of a transaction's result, for verification by a contract",
+                                   "hanse channel prove 5b1c… --dir /tmp/chain > proof.json",
+                                   [options](cli::Format) { return channel_prove(*options); });
   app.add_option("ID", options->tx_id, "transaction ID")->required();
   app.add_option("--dir", options->folder, "chain or node directory")->required();
   app.add_option("--channel", options->channel_id, "channel name")->capture_default_str();

@@ -79,8 +79,8 @@ struct ActCommand {
     add_group_option();
     add_sender_options();
     app.add_option("--file", options->file,
-                   "write the act to this file for other operators to sign, instead of submitting it");
-    app.add_option("--wait", options->wait, "number of blocks before the act expires")
+                   "write the decision to this file for other operators to sign, instead of submitting it");
+    app.add_option("--wait", options->wait, "number of blocks before the decision expires if it has not been submitted")
         ->check(Range(BlockNumber{1}, precompiled::kActBlocksMax - 1))
         ->capture_default_str();
   }
@@ -98,36 +98,40 @@ void add_committee(Commands& commands, Command& node) {
     app.add_option("DIR", options->folder, "chain or node directory")->required();
     return ActCommand{app, std::move(options)};
   };
-  const ActCommand fresh = add(noun, "new", "create a committee, or replace one that has lost its keys",
+  const ActCommand fresh = add(noun, "new", "create a committee, or replace one whose keys have been lost",
                                "hanse committee new /tmp/chain", committee_new, render_act);
   fresh.add_new_act_options();
   fresh.app
       .add_option("--governor", fresh.options->governors,
                   "governor account, as ADDRESS or ADDRESS:WEIGHT (default: each sealer's operator)")
       ->allow_extra_args(false);
-  add(noun, "show", "show the governors, suspended nodes and past sealer acts", "hanse committee show /tmp/chain",
-      query_committee_state, render_committee)
+  add(noun, "show", "show the governors, suspended nodes and past decisions signed by the sealers",
+      "hanse committee show /tmp/chain", query_committee_state, render_committee)
       .add_group_option();
   add(noun, "account", "show a node's governor account, creating it if needed",
       "hanse committee account /tmp/chain/node2", committee_account, render_governor_accounts)
       .add_group_option();
   const ActCommand signing = add(
-      noun, "sign", "sign another operator's act file with the node keys in DIR",
+      noun, "sign",
+      "use the node keys in DIR to sign another operator's decision to create a committee or suspend a sealer",
       "hanse committee sign /tmp/chain/node2 act.txt",
       [](const ActRequest& request) { return committee_sign(request, confirm_signature); }, render_act);
   signing.app
-      .add_option("FILE", signing.options->file, "file created with --file by `committee new` or `node suspend`")
+      .add_option("FILE", signing.options->file, "file created by `committee new --file` or `node suspend --file`")
       ->required();
   signing.app.add_flag("--yes", signing.options->is_sure, "do not ask for confirmation");
-  const ActCommand sending = add(noun, "send", "submit an act that has enough signatures",
-                                 "hanse committee send /tmp/chain/node2 act.txt", committee_send, render_act);
-  sending.app.add_option("FILES", sending.options->files, "one or more signed copies of the act file")->required();
+  const ActCommand sending = add(
+      noun, "send", "submit a decision to create a committee or suspend a sealer, once enough sealers have signed it",
+      "hanse committee send /tmp/chain/node2 act.txt", committee_send, render_act);
+  sending.app
+      .add_option("FILES", sending.options->files,
+                  "one or more signed copies of the file created by `committee new --file` or `node suspend --file`")
+      ->required();
   sending.add_sender_options();
   sending.app.add_flag("--force", sending.options->force, kForceHelp);
-  const ActCommand suspending =
-      add(node, "suspend",
-          "temporarily suspend a sealer, authorised by the other sealers' node keys instead of the committee",
-          "hanse node suspend /tmp/chain node3 --blocks 1000", node_suspend, render_act);
+  const ActCommand suspending = add(
+      node, "suspend", "temporarily suspend a sealer, using the other sealers' node keys instead of a committee vote",
+      "hanse node suspend /tmp/chain node3 --blocks 1000", node_suspend, render_act);
   suspending.app
       .add_option("NODE", suspending.options->node, "name of a local node, such as node4, or ID of a remote node")
       ->required();

@@ -222,7 +222,8 @@ void add_group(Commands& commands) {
                      *target);
   add_group_founding(commands, group);
   add_status_verb(commands, group, GroupVerb::start, "start", "start a stopped group");
-  add_status_verb(commands, group, GroupVerb::stop, "stop", "stop a group on local nodes without leaving it");
+  add_status_verb(commands, group, GroupVerb::stop, "stop",
+                  "stop a group on local nodes without removing them from the group");
   add_status_verb(commands, group, GroupVerb::leave, "leave",
                   "remove local nodes from a group, then stop the group on them");
   add_status_verb(commands, group, GroupVerb::remove, "remove",

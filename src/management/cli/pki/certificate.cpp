@@ -87,8 +87,9 @@ void add_certificate(Commands& commands) {
       ->required();
   Command& renewed = add("renew", "renew node certificates, including expired ones, using the local CA",
                          "hanse certificate renew ./mychain/node0", renew_node_certificates);
-  renewed.add_flag("--new-key", options->new_key,
-                   "also generate a new key; if the old key leaked, run `hanse certificate revoke` first");
+  renewed.add_flag(
+      "--new-key", options->new_key,
+      "also generate a new key; if the old key has been compromised, run `hanse certificate revoke` first");
   add_authority_options(renewed, options->authority);
   Command& asked = add("request", "create a certificate signing request (PKCS#10) for a node",
                        "hanse certificate request ./node0 node0.csr", request_node_certificate);

@@ -56,7 +56,7 @@ void add_key(Commands& commands) {
       add("new", "generate a key on a PKCS#11 token and write a key reference file",
           "hanse key new 'pkcs11:token=bank;object=node0?module-path=/usr/lib/p11.so&pin-source=/etc/pin' node.key",
           key_new, render_key);
-  Command& linking = add("link", "write a reference file for an existing device key",
+  Command& linking = add("link", "write a reference file for an existing key on a PKCS#11 or SDF device",
                          "hanse key link 'sdf:index=1?module-path=/usr/lib/sdf.so&pin-source=/etc/pin' node.key",
                          key_link, render_key);
   for (Command* app : {&fresh, &linking}) {
@@ -68,8 +68,8 @@ void add_key(Commands& commands) {
   fresh.add_option("--from", options->from, "import the key in this file instead of generating one");
   Command& showing =
       add("show", "show a key's node ID, address and location", "hanse key show node.key", key_show, render_key);
-  Command& checking = add("check", "test a device key and measure its signing speed", "hanse key check node.key",
-                          key_check, render_device_check);
+  Command& checking = add("check", "test a key on a PKCS#11 or SDF device and measure its signing speed",
+                          "hanse key check node.key", key_check, render_device_check);
   for (Command* app : {&showing, &checking}) app->add_option("FILE", options->file, "key file")->required();
   checking.add_option("--count", options->count, "number of signatures")
       ->check(Range(1, 1'000'000))

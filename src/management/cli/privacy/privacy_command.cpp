@@ -60,7 +60,7 @@ void add_group_signature_verbs(Scheme scheme) {
     return app;
   };
   verb("new", "generate group parameters and keys in a new directory", "jury", group_signature_new)
-      .add_option("--bits", options.field_bits, "size of the pairing field; smaller is faster but less secure")
+      .add_option("--bits", options.field_bits, "size of the pairing field; a smaller field is faster but less secure")
       ->check(Range(520, 2048))
       ->capture_default_str();
   verb("join", "create a member key and print its certificate", "jury ann.key", group_signature_join)
@@ -91,7 +91,7 @@ void add_ring_verbs(Scheme scheme) {
                                 "signature approved --ring ring", ring_verify);
   verify.add_option("FILE", options.file, "signature file, or - for standard input")->required();
   for (Command* app : {&sign, &verify}) {
-    app->add_option(kMessage, options.message, "message that was signed")->required();
+    app->add_option(kMessage, options.message, "message to sign or verify")->required();
     app->add_option("--ring", options.ring_file, "file with the members' public keys, one per line")->required();
   }
   for (Command* app : {&make, &sign, &verify})

@@ -24,8 +24,9 @@ void add_console(Commands& commands) {
                               [options](Format) { return console_command(*options); });
   app.add_option("DIR", options->folder, "node directory")->required();
   app.add_option("METHOD", options->method, "API method under /api/v1, as listed in openapi.json")->required();
-  app.add_option(kVerbatim, options->arguments,
-                 "parameters as NAME=VALUE; NAME=@FILE reads a file, password=- prompts, and @@ escapes @");
+  app.add_option(
+      kVerbatim, options->arguments,
+      "parameters as NAME=VALUE; NAME=@FILE reads a file, password=- prompts for the password, and @@ escapes @");
 }
 
 }  // namespace hanse::cli

@@ -30,7 +30,7 @@ void add_light(Commands& commands) {
   run.add_option("--genesis", options->genesis_file, "trusted genesis file, obtained from the group's members")
       ->required();
   run.add_option("--from", config.upstreams, "upstream node URL; repeatable")->required()->allow_extra_args(false);
-  run.add_option("--group", options->group, "use the FISCO BCOS API with this group");
+  run.add_option("--group", options->group, "access this group through the FISCO BCOS API");
   run.add_option("--host", config.host, "address to listen on")->capture_default_str();
   run.add_option("--port", config.port, "port to listen on; 0 picks a free port")->capture_default_str();
   run.add_option("--allowed-origins", options->origins, "comma-separated browser origins to allow; * allows all")

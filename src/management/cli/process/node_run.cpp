@@ -9,7 +9,7 @@ void add_node_run(Commands& commands, Command& node) {
   auto folder = std::make_shared<std::string>();
   Command& app = commands.add(node, "run",
                               "run a node in the foreground; SIGHUP reloads certificates, CAs, revocation lists and "
-                              "[p2p] allow and deny, and reopens the log",
+                              "the [p2p] allow and deny lists, and reopens the log",
                               "hanse node run --dir /tmp/chain/node0",
                               [folder](Format) { return without_output(run_node(*folder, print_notice)); });
   app.add_option("--dir", *folder, "node directory containing config.ini")->required();

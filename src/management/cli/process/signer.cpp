@@ -56,12 +56,12 @@ void add_signer(Commands& commands) {
   allowing.add_option("NAME", options->caller, "caller name, used in the log")->required();
   allowing.add_option("--as", options->signs_as, "accounts the caller may sign with")->required();
   allowing.add_option("--to", options->receivers,
-                      "allowed recipient addresses (default: any address, and contract deployment)");
+                      "allowed recipient addresses (by default, all addresses and contract deployments are allowed)");
   allowing.add_option("--value-max", options->value_max, "maximum value plus fee per transaction, in wei")
       ->capture_default_str();
   allowing
       .add_flag("--unlimited", options->is_unlimited,
-                "allow any transaction, including FISCO BCOS transactions, which SM groups require")
+                "allow any transaction, including FISCO BCOS transactions; required for SM groups")
       ->excludes("--to")
       ->excludes("--value-max");
 }

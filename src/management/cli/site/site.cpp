@@ -117,7 +117,7 @@ void add_site_failover(Commands& commands, Command& noun, const std::shared_ptr<
       ->required();
 
   Command& promote =
-      commands.add(noun, "promote", "make a stopped process the primary after losing etcd or the primary's disk",
+      commands.add(noun, "promote", "make a stopped process the primary after etcd or the primary's disk has been lost",
                    "hanse site promote /tmp/chain/node0/standby0",
                    [options](Format) { return answer_from(site_promote(options->folder, options->has_votes)); });
   promote.add_option("DIR", options->folder, "node or standby directory")->required();
@@ -129,10 +129,11 @@ void add_site_failover(Commands& commands, Command& noun, const std::shared_ptr<
 void add_site(Commands& commands) {
   const auto options = std::make_shared<SiteOptions>();
   Command& noun = commands.noun("site", "manage a node's services and standby in Pro and Max modes");
-  Command& status =
-      commands.add(noun, "status", "show each process's status, problems first; exits with status 0 if all are healthy",
-                   "hanse site status /tmp/chain/node0",
-                   [options](Format) { return render_with(render_status, site_status(options->folder)); });
+  Command& status = commands.add(
+      noun, "status",
+      "show each process's status, listing problems first; exits with status 0 if all processes are healthy",
+      "hanse site status /tmp/chain/node0",
+      [options](Format) { return render_with(render_status, site_status(options->folder)); });
   status.add_option("DIR", options->folder, kSitesHelp)->required();
   add_site_changes(commands, noun, options);
   add_site_failover(commands, noun, options);

@@ -121,7 +121,9 @@ void add_archive(Commands& commands) {
                                     "prove the inclusion, status and events of the transaction with this hash")
                         ->excludes(tx);
   prove.add_option("--event", options->event, "prove only the event with this zero-based index")->needs(receipt);
-  prove.add_option("--block", options->block, "block that contains the transaction, to avoid searching every file")
+  prove
+      .add_option("--block", options->block,
+                  "block that contains the transaction; set this to avoid searching every file")
       ->check(number);
 }
 

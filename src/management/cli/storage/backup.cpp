@@ -71,13 +71,13 @@ void add_backup(Commands& commands) {
                                      return run_restore(options->backup, options->node, options->restore);
                                    });
   restored.add_option("FROM", options->backup, "backup directory from `hanse backup`")->required();
-  restored.add_option("DIR", options->node, "directory of a stopped node, including its keys")->required();
+  restored.add_option("DIR", options->node, "directory of a stopped node; it must contain the node's keys")->required();
   restored.add_option("--group", options->restore.group, "restore only this group, instead of all missing databases");
   restored.add_flag(
       "--votes", options->restore.votes,
       "resume voting from the newest backup; use only when restoring every member of the group or channel");
   restored.add_flag("--skip-absent", options->restore.skips_absent,
-                    "do not wait for permanently lost sealers; blocks stored only on them are lost");
+                    "do not wait for members that will never return; any blocks stored only on those members are lost");
 }
 
 }  // namespace hanse::cli

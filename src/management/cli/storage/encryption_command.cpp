@@ -94,7 +94,8 @@ void add_encryption_options(Command& app, const std::string& prefix, std::option
            if (!plan) plan.emplace();
            plan->cipher = encryption::cipher_named(name);
          },
-         "data cipher (initial default: sm4-gcm if the node has an SM group, otherwise aes-256-gcm)")
+         "data cipher (default when encryption is first enabled: sm4-gcm if the node has an SM group, otherwise "
+         "aes-256-gcm)")
       ->one_of_ignoring_case({"aes-256-gcm", "sm4-gcm"});
 }
 
@@ -103,7 +104,7 @@ void add_encryption(Commands& commands) {
   const auto options = std::make_shared<EncryptionRequest>();
   constexpr const char* kFolderHelp = "chain or node directory";
 
-  Command& on = commands.add(noun, "on", "encrypt a stopped node; rerun the command if it is interrupted",
+  Command& on = commands.add(noun, "on", "encrypt a stopped node's data; rerun the command if it is interrupted",
                              "hanse encryption on /tmp/chain/node0 --password-file /mnt/keys/hanse",
                              [options](Format) { return run_encryption_on(*options); });
   on.add_option("DIR", options->folder, kFolderHelp)->required();

@@ -58,7 +58,7 @@ Result<Answer> run_recover_chain(const RecoveryRequest& options) {
 void add_recover(Commands& commands) {
   auto options = std::make_shared<RecoveryRequest>();
   Command& noun =
-      commands.noun("recover", "recover a group after too many sealers lost their disks; stop its nodes first");
+      commands.noun("recover", "recover a group after too many sealers have lost their disks; stop its nodes first");
   const auto add = [&](const char* verb, const char* description, const char* example,
                        Result<Answer> (*action)(const RecoveryRequest&)) {
     Command& app = commands.add(noun, verb, description, example, [=](Format) { return action(*options); });
@@ -70,7 +70,7 @@ void add_recover(Commands& commands) {
                   "proceed even if a quorum of sealers lost their disks; acknowledged transactions may be lost");
   };
   const char* const of_node = "node directory";
-  Command* chain = add("chain", "run every recovery step, if all nodes are in one directory",
+  Command* chain = add("chain", "run all recovery steps; all nodes must be in one directory",
                        "hanse recover chain /tmp/chain", run_recover_chain);
   chain->add_option("DIR", options->folder, "chain directory")->required();
   may_lose_blocks(chain);
@@ -89,7 +89,7 @@ void add_recover(Commands& commands) {
   state->add_option("--view", options->request.view, "view to resume in; set this only if `recover apply` asks for it");
   may_lose_blocks(state);
   Command* taken =
-      add("apply", "step 3, on each node that lost its disk: apply the recovery statements before starting it",
+      add("apply", "step 3, on each node that lost its disk: apply the recovery statements before starting the node",
           "hanse recover apply /tmp/chain/node2 node0.statement node1.statement", run_recover_apply);
   taken->add_option("DIR", options->folder, of_node)->required();
   taken->add_option("FILES", options->files, "recovery statements from all intact sealers")->required();
