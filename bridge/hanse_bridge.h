@@ -58,6 +58,19 @@ typedef struct {
   size_t output_size;
 } bridge_answer;
 
+/* What a WebAssembly frame needs from the host; see src/computing/vm/wasm.hpp. */
+typedef struct {
+  int32_t operation;
+  bridge_address contract;
+  const uint8_t* key;
+  size_t key_size;
+  const uint8_t* value;
+  size_t value_size;
+  uint64_t gas;
+  uint32_t depth;
+  uint8_t is_static;
+} bridge_wasm_request;
+
 /* An instruction that is about to run. Nothing here lives longer than the callback. */
 typedef struct {
   uint64_t pc;
@@ -118,6 +131,8 @@ typedef struct {
   int32_t (*instruction)(void*, const bridge_instruction*);
   /* What it took, with the gas that it gave to a call but not to a creation; and why it halted, or 0. */
   void (*instruction_ran)(void*, uint64_t gas_cost, int32_t reason);
+  /* The output lives until the next request or native call. */
+  void (*wasm)(void*, const bridge_wasm_request*, bridge_answer*);
 } bridge_host;
 
 /* Bits of config.trace. */
@@ -143,6 +158,7 @@ typedef struct {
   uint64_t excess_blob_gas; /* gives the price of a blob (EIP-4844) */
   uint64_t blob_base_fee;   /* replaces that price if has_blob_base_fee is set */
   uint8_t has_blob_base_fee;
+  uint8_t has_wasm;
 } bridge_config;
 
 typedef struct {
@@ -181,6 +197,7 @@ typedef struct {
   const bridge_hash* blobs;
   size_t blob_count;
   uint8_t skips_base_fee; /* it runs even if gas_price is below the base fee */
+  uint8_t is_scale;       /* the sender encodes arguments and results in SCALE */
 } bridge_tx;
 
 enum { BRIDGE_SUCCESS = 0, BRIDGE_REVERTED = 1, BRIDGE_HALTED = 2, BRIDGE_REJECTED = 3 };
@@ -193,6 +210,7 @@ enum {
   BRIDGE_SENDER_HAS_CODE = 36, BRIDGE_INIT_CODE_TOO_LONG = 37, BRIDGE_GAS_LIMIT_TOO_HIGH = 38,
   BRIDGE_OTHER_REJECTION = 39
 };
+enum { BRIDGE_WASM_INVALID = 13, BRIDGE_WASM_UNREACHABLE = 14, BRIDGE_WASM_TRAP = 15 };
 
 struct bridge_result {
   int32_t ending;
@@ -222,6 +240,18 @@ void bridge_outcome(bridge_vm*, bridge_result*);
 
 const bridge_code* bridge_code_new(const uint8_t* bytes, size_t size); /* null only after a fault */
 void bridge_code_free(const bridge_code*);
+
+typedef struct {
+  uint8_t interface; /* 0: the module is invalid, and `error` says why */
+  uint32_t functions;
+  uint32_t initial_pages;
+  uint64_t load_gas;
+  uint64_t deploy_gas;
+  char error[512]; /* zero-terminated */
+} bridge_wasm_summary;
+void bridge_wasm_check(const uint8_t* module, size_t size, bridge_wasm_summary*);
+void bridge_wasm_set_cache_limit(size_t bytes);
+size_t bridge_wasm_cache_bytes(void);
 
 /* ECDSA on secp256k1 by libsecp256k1, from any thread. A secret and a digest have 32 bytes, a key (x and y) and a signature
  * (r and s) 64. Each answers 1, or 0: what was given is not what it should be. */

@@ -31,6 +31,7 @@ enum class Feature : std::uint8_t {
   execution_v2 =
       16,  // blocks skip invalid transactions, governance is free, coins can be minted (docs/develop/transactions.md)
   messages_v2 = 17,  // built-in contracts revert with the current wording of their errors
+  wasm = 18,         // WebAssembly contracts (docs/reference/wasm.md)
 };
 
 struct NamedFeature {
@@ -57,6 +58,7 @@ constexpr NamedFeature kFeatures[] = {
     {Feature::privacy_contracts, "privacy_contracts"},
     {Feature::execution_v2, "execution_v2"},
     {Feature::messages_v2, "messages_v2"},
+    {Feature::wasm, "wasm"},
 };
 
 struct Features {

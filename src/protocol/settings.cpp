@@ -139,7 +139,8 @@ constexpr std::string_view kTexts[] = {kVersion, kGasPrice, kAuthCheck, kBalance
 constexpr NamedFeature kSwitches[] = {{Feature::state_trie, "feature_state_trie"},
                                       {Feature::privacy_contracts, "feature_privacy_contracts"},
                                       {Feature::execution_v2, "feature_execution_v2"},
-                                      {Feature::messages_v2, "feature_messages_v2"}};
+                                      {Feature::messages_v2, "feature_messages_v2"},
+                                      {Feature::wasm, "feature_wasm"}};
 constexpr std::string_view kVersionAtFirst = "3.16.4";  // whose clients and contracts this ledger serves
 
 // Of a governed group it cannot be switched off, and of another one only its sealers' owners switch it on.

@@ -58,6 +58,7 @@ struct Transaction {
   std::vector<AccessListEntry> access_list;
   std::vector<Authorization> authorizations;
   std::string abi;                       // native deployment: stored beside the code
+  std::string path;                      // native: the recipient as sent, if it is a BFS path
   Bytes encoded;
   // From a node to its own services, which believe it. Other nodes and the store get an EncodedTransaction.
   static void fields(auto& self, auto&& field) {
@@ -66,6 +67,7 @@ struct Transaction {
     field(10, self.nonce_text), field(11, self.block_limit), field(12, self.value), field(13, self.gas_limit);
     field(14, self.gas_price), field(15, self.max_priority_fee), field(16, self.chain_id), field(17, self.input);
     field(18, self.access_list), field(19, self.authorizations), field(20, self.abi), field(21, self.encoded);
+    field(22, self.path);
   }
 };
 

@@ -29,10 +29,13 @@ class ConflictFields {
     Kind kind = Kind::none;
     std::uint64_t slot = 0;
     std::vector<std::uint64_t> value;    // params: a path of positions; env: which; constant: bytes
+    std::string liquid_parameters;       // params of a Liquid function: its parameter types, as "(string,uint128)"
   };
   using Functions = std::map<std::uint32_t, std::vector<Field>>;   // by selector
 
   static Functions parse(Suite suite, BytesView abi);
+  // Returns the declarations of the contract, or nothing after a read error.
+  static std::optional<Functions> load(Suite suite, const Address& contract, const state::StateReader& state);
   static std::optional<ConflictKey> key_of(const Field& field, const Transaction& call);
 
   std::unordered_map<Address, Functions> contracts_;

@@ -51,7 +51,8 @@ vm::BlockInfo ethereum_block(const BlockContext& context) {
           .prevrandao = context.prevrandao.value_or(derived.prevrandao),
           .beneficiary = derived.beneficiary,
           .block_hash = context.block_hash,
-          .discarded = context.discarded};
+          .discarded = context.discarded,
+          .has_wasm = config.features.has(Feature::wasm)};
 }
 
 // As FISCO BCOS shows it to contracts: docs/reference/compatibility.md. Nobody earns what is paid for gas.
@@ -200,6 +201,12 @@ std::int32_t status_of(const vm::Evm& evm, const std::optional<Address>& to, con
     case call_too_deep: return number_of(Status::out_of_stack);
     case address_in_use: return number_of(Status::contract_address_already_used);
     case precompile_failed: return number_of(Status::precompiled_error);
+    case wasm_invalid:
+      return number_of(Status::wasm_validation_failure);
+    case wasm_unreachable:
+      return number_of(Status::wasm_unreachable_instruction);
+    case wasm_trap:
+      return number_of(Status::wasm_trap);
     case no_funds:
     case cannot_pay: return number_of(Status::not_enough_cash);
     case gas_limit_too_high: return number_of(Status::out_of_gas_limit);

@@ -132,6 +132,7 @@ Result<Outcome> Evm::settle(bridge_vm* vm, std::int32_t status) {
 Result<Outcome> Evm::transact(const Message& message) {
   CHECK(depth_ == 0);
   origin_ = message.from;
+  path_ = message.path;
   is_question_ = message.is_question;
   refusal_ = 0;
   remark_.clear();

@@ -42,6 +42,7 @@ struct BlockInfo {
   bool brief = false;                   // a run that could go another way with more gas is an Error
   bool codeless_hash_is_zero = false;   // EXTCODEHASH of an account that has no code; else the hash of nothing
   std::optional<std::uint64_t> blob_base_fee;  // replaces the price that follows from excess_blob_gas
+  bool has_wasm = false;                       // WebAssembly contracts can be deployed and called
 };
 
 struct Callee {
@@ -71,6 +72,7 @@ struct Permission {
 
 class Evm;
 class Tracer;
+struct WasmRequest;
 
 // Contracts that are not EVM code. An empty `route` sends every address to the EVM. Delegating to a native contract fails:
 // `from` would be the caller of the contract that delegates, which has not called the native one.
@@ -88,6 +90,8 @@ struct Contracts {
   // State overrides of a call, which take precedence over `route`: the number of the Ethereum precompile that runs at
   // an address, or 0 for the account's own code.
   std::map<Address, std::uint16_t> overridden = {};
+  // Required with BlockInfo::has_wasm; see wasm.hpp.
+  std::function<Answer(const WasmRequest&, Evm&)> wasm = {};
 };
 
 // A transaction as the EVM sees it.
@@ -110,6 +114,8 @@ struct Message {
   std::span<const Hash> blobs;  // versioned hashes
   U256 blob_fee_max;            // for a unit of blob gas
   bool skips_base_fee = false;  // it runs even if `gas_price` is below the base fee
+  // The BFS path that the sender named, if its arguments and results are SCALE-encoded. A creation is entered there.
+  std::string_view path = {};
 };
 
 enum class Ending : std::int32_t { success = 0, reverted = 1, halted = 2, rejected = 3 };
@@ -128,6 +134,9 @@ enum class Reason : std::int32_t {
   code_refused = 10,
   call_too_deep = 11,
   other_halt = 12,
+  wasm_invalid = 13,
+  wasm_unreachable = 14,
+  wasm_trap = 15,
   nonce_too_low = 32,
   nonce_too_high = 33,
   cannot_pay = 34,
@@ -177,6 +186,7 @@ class Evm {
   // Of the transaction that runs: who signed it, and whether it is one.
   const Address& origin() const { return origin_; }
   bool is_question() const { return is_question_; }
+  std::string_view path() const { return path_; }
   Fork fork() const { return block_.fork; }
 
  private:
@@ -195,6 +205,7 @@ class Evm {
   std::vector<std::optional<Hash>> block_hashes_;       // by number % 256: code may ask a million times
   Bytes native_output_;
   Address origin_;
+  std::string_view path_;
   bool is_question_ = false;
   std::int32_t refusal_ = 0;  // of the transaction's first frame
   std::string remark_;        // of the native contract that it called

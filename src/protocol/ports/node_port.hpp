@@ -144,11 +144,13 @@ struct CallContract {
   std::vector<Authorization> authorizations;
   bool as_transaction = false;  // the sender's status and permissions are checked
   bool pending = false;
+  std::string path;  // the recipient as a BFS path; input and output are then SCALE-encoded
   static void fields(auto& self, auto&& field) {
     field(1, self.from), field(2, self.to), field(3, self.value), field(4, self.input), field(5, self.gas_limit);
     field(6, self.gas_price), field(7, self.access_list), field(8, self.at), field(9, self.in_next_block);
     field(10, self.overrides), field(11, self.block), field(12, self.chain_id), field(13, self.is_native);
     field(14, self.tip), field(15, self.authorizations), field(16, self.as_transaction), field(17, self.pending);
+    field(18, self.path);
   }
 };
 struct EstimateGas {

@@ -71,7 +71,8 @@ CallRequest call_request(const port::CallContract& call) {
           .tip = call.tip,
           .authorizations = call.authorizations,
           .as_transaction = call.as_transaction,
-          .code_overrides = code_overrides_of(call.overrides)};
+          .code_overrides = code_overrides_of(call.overrides),
+          .path = call.path};
 }
 
 Result<CallResult> call(const BlockContext& context, const CallRequest& request, const state::StateReader& state,

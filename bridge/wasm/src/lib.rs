@@ -1,0 +1,3 @@
+// SPDX-License-Identifier: Apache-2.0
+// Copyright the Hanse authors
+//! Validates, meters and runs WebAssembly modules.

@@ -1,0 +1,3 @@
+// SPDX-License-Identifier: Apache-2.0
+// Copyright the Hanse authors
+#include "computing/liquid/requests.hpp"
