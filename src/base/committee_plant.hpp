@@ -18,15 +18,15 @@
 
 // clang-format off
 #define HANSE_COMMITTEE_PLANT_TABLE(plant)                                                                             \
-  plant(vote_counted_twice, "a governor who votes again counts again")                                                 \
-  plant(absent_votes_ignored, "what a decision takes is taken of the votes that were cast, not of all")                \
-  plant(expiry_forgotten, "a proposal can be decided after its last block")                                            \
+  plant(vote_counted_twice, "a governor's repeated vote is counted twice")                                             \
+  plant(absent_votes_ignored, "the threshold is computed from the votes cast, not the total weight")                   \
+  plant(expiry_forgotten, "a proposal can be decided after it expires")                                                \
   plant(withdrawn_can_pass, "a proposal that was withdrawn can still be voted through")                                \
-  plant(leavers_count, "what a governor who left had proposed goes on, and his votes count when he returns")           \
-  plant(thresholds_ignored, "the committee asks for more votes about a subject, and no count knows it")                \
-  plant(half_a_proposal, "of several changes only the first is made")                                                  \
+  plant(leavers_count, "a removed governor's proposals stay open, and its votes count if it rejoins")                  \
+  plant(thresholds_ignored, "vote counting ignores a subject's higher threshold")                                      \
+  plant(half_a_proposal, "only the first of several changes is applied")                                               \
   plant(origin_votes, "a contract votes for whoever signed the transaction that called it")                            \
-  plant(committee_of_epoch, "the committee that an epoch began with decides until it ends")                            \
+  plant(committee_of_epoch, "a replaced committee keeps its authority until the epoch ends")                           \
   plant(act_signed_twice, "a sealer that signs an act twice counts twice")                                             \
   plant(act_by_few, "more than f sealers are enough for an act, instead of a quorum")
 // clang-format on

@@ -19,42 +19,42 @@
 // clang-format off
 // name, the situation
 #define HANSE_CORE_PROBES(probe)                                                                    \
-  probe(new_view_cut_at_gap, "a NewView cut at a gap")                                              \
-  probe(new_view_cut_at_parent, "a NewView cut where a parent does not fit")                        \
-  probe(several_proposed_again, "several numbers proposed again by one NewView")                    \
-  probe(list_left_out, "a NewView without a list whose bodies are not to be had")                   \
-  probe(list_out_of_reach, "a NewView without a list above what its sender has decided")            \
-  probe(joined_higher_view, "a view left because others of weight > f had left it")                 \
-  probe(early_proposal_taken, "a proposal that overtook its NewView")                               \
-  probe(prepared_unseen, "a proposal prepared by others before it was known")                       \
-  probe(certified_unseen, "a proposal certified before it was known")                               \
-  probe(decided_out_of_view, "a block decided while a new view is asked for")                       \
-  probe(result_of_an_old_view, "a Commit of a lower view counted")                                  \
-  probe(timer_stood_still, "a view timer that stalls while a block is executed")              \
-  probe(left_out_too_long, "a leader replaced for leaving a transaction out")                       \
-  probe(patient_while_behind, "a replica that is behind and does not complain yet")                 \
-  probe(time_ahead, "a proposal ahead of the clock waits")                                          \
-  probe(time_of_parent_ahead, "a proposal as late as it must be, its parent is ahead of the clock") \
+  probe(new_view_cut_at_gap, "a NewView is truncated at a gap")                                     \
+  probe(new_view_cut_at_parent, "a NewView is truncated at a parent mismatch")                      \
+  probe(several_proposed_again, "one NewView re-proposes several blocks")                           \
+  probe(list_left_out, "a NewView omits a list whose bodies are unavailable")                       \
+  probe(list_out_of_reach, "a NewView omits a list above its sender's decided height")              \
+  probe(joined_higher_view, "a replica joins a view change backed by weight > f")                   \
+  probe(early_proposal_taken, "a proposal arrives before its NewView")                              \
+  probe(prepared_unseen, "peers prepare a proposal before it arrives")                              \
+  probe(certified_unseen, "a proposal is certified before it arrives")                              \
+  probe(decided_out_of_view, "a block is decided during a view change")                             \
+  probe(result_of_an_old_view, "a Commit from an earlier view is counted")                          \
+  probe(timer_stood_still, "the view timer pauses while a block executes")                    \
+  probe(left_out_too_long, "a leader is replaced for omitting a transaction")                       \
+  probe(patient_while_behind, "a lagging replica delays its view change")                           \
+  probe(time_ahead, "a proposal with a future timestamp is deferred")                               \
+  probe(time_of_parent_ahead, "a parent forces a future timestamp on a proposal")                   \
   probe(undecided_voided, "an epoch's end voids proposals above it")                                \
   probe(epoch_end_held_up, "nothing is proposed above an executed, undecided epoch end")            \
-  probe(commit_repeated, "a Commit repeated after a restart")                                       \
+  probe(commit_repeated, "a Commit is resent after a restart")                                      \
   probe(restored_without_new_view, "a restart in a view whose NewView is not recorded")             \
-  probe(stale_answered, "a node in a lower view told of the NewView")                             \
-  probe(certified_refused, "a fetched block refused")                                               \
-  probe(certified_of_next_epoch, "a fetched block of an epoch that has not begun")                  \
-  probe(peer_left_out, "a peer left out of sync for a while")                                       \
-  probe(ancestor_not_known, "a proposal waits for what its ancestors ran")                          \
-  probe(held_though_refused, "a body held for a proposal though the pool refused it")               \
-  probe(recovered_by_statements, "a replica without its log votes again by the others' statements") \
-  probe(next_epoch_begun_before, "a replica without its log comes to an epoch that it may know")    \
-  probe(raft_leader_kept, "Raft: a pre-vote refused because the leader is heard")                   \
-  probe(raft_log_refused, "Raft: a candidate refused for its log")                                  \
-  probe(raft_election_failed, "Raft: an election without a winner in time")                         \
+  probe(stale_answered, "a node in an earlier view is sent the NewView")                          \
+  probe(certified_refused, "a fetched block is rejected")                                           \
+  probe(certified_of_next_epoch, "a fetched block belongs to a future epoch")                       \
+  probe(peer_left_out, "a peer is temporarily excluded from sync")                                  \
+  probe(ancestor_not_known, "a proposal waits for its ancestors' results")                          \
+  probe(held_though_refused, "a body that the pool rejected is kept for a proposal")                \
+  probe(recovered_by_statements, "a replica that lost its log recovers from statements")            \
+  probe(next_epoch_begun_before, "a replica that lost its log enters an epoch it may have seen")    \
+  probe(raft_leader_kept, "Raft: a pre-vote is rejected while the leader is live")                  \
+  probe(raft_log_refused, "Raft: a candidate with a stale log is rejected")                         \
+  probe(raft_election_failed, "Raft: an election times out")                                        \
   probe(raft_several_inherited, "Raft: a leader inherits several entries")                          \
-  probe(raft_stepped_down, "Raft: a leader that hears no majority steps down")                      \
-  probe(raft_entry_sent_again, "Raft: an entry sent again")                                         \
-  probe(raft_log_cut, "Raft: a log cut back to the leader's")                                       \
-  probe(raft_led_into_epoch, "Raft: a leader goes on in the next epoch")
+  probe(raft_stepped_down, "Raft: a leader steps down after losing its majority")                   \
+  probe(raft_entry_sent_again, "Raft: an entry is resent")                                          \
+  probe(raft_log_cut, "Raft: a log is truncated to match the leader's")                             \
+  probe(raft_led_into_epoch, "Raft: a leader continues into the next epoch")
 // clang-format on
 
 namespace hanse::probe {

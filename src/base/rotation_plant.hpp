@@ -17,28 +17,28 @@
 
 // clang-format off
 #define HANSE_ROTATION_PLANT_TABLE(plant)                                                                              \
-  plant(steered_by_leader, "the number of the block that holds a claim goes into the seed")                            \
-  plant(steered_by_entrant, "the seed is a hash of the proof, of which its maker has many")                            \
-  plant(seed_kept, "a rotation draws with the seed of the one before")                                                 \
-  plant(seed_not_chained, "the input of a random value leaves the last seed out")                                      \
-  plant(value_of_any_group, "the input of a random value leaves the group out")                                        \
+  plant(steered_by_leader, "the seed depends on the number of the claim's block")                                      \
+  plant(steered_by_entrant, "the seed is a hash of the proof, which the prover can vary")                              \
+  plant(seed_kept, "a rotation reuses the previous seed")                                                              \
+  plant(seed_not_chained, "the VRF input omits the previous seed")                                                     \
+  plant(value_of_any_group, "the VRF input omits the group")                                                           \
   plant(term_weights_ignored, "all candidates have the same chance")                                                   \
   plant(drawn_by_votes, "candidates are drawn by the weight of their votes")                                           \
-  plant(forged_value_taken, "a claim counts although its proof is wrong")                                              \
-  plant(replayed_value_taken, "a proof counts for whatever input its claim names")                                     \
-  plant(foreign_value_taken, "a proof counts for whatever key its claim names")                                        \
+  plant(forged_value_taken, "a claim with an invalid proof is accepted")                                               \
+  plant(replayed_value_taken, "a proof is accepted for any claimed input")                                             \
+  plant(foreign_value_taken, "a proof is accepted for any claimed key")                                                \
   plant(early_claim_taken, "a seat can be claimed before the period is over")                                          \
-  plant(empty_blocks_rotate, "the empty blocks after a rotation bring about the next one")                             \
+  plant(empty_blocks_rotate, "the empty blocks after a rotation trigger the next one")                                 \
   plant(newest_leaves, "the sealer that entered last gives up its seat")                                               \
   plant(nobody_leaves, "the committee grows with every rotation")                                                      \
   plant(leaver_forgotten, "a sealer that gives up its seat becomes an observer")                                       \
   plant(withholding_is_free, "a candidate that missed its turn is drawn like the others")                              \
   plant(missed_for_ever, "a missed turn is never forgiven")                                                            \
-  plant(absent_seated, "a candidate that does not answer gets its seat all the same")                                  \
+  plant(absent_seated, "an unresponsive candidate still gets its seat")                                                \
   plant(turn_never_ends, "a withheld value stops the rotation")                                                        \
-  plant(turn_without_time, "a turn ends by blocks alone, however fast they come")                                      \
+  plant(turn_without_time, "a turn ends on block count alone, ignoring elapsed time")                                  \
   plant(turn_without_leaders, "a turn ends by the clock alone, before every sealer has led")                           \
-  plant(claim_pays_gas, "a candidate needs coins to claim its seat")                                                   \
+  plant(claim_pays_gas, "a candidate needs funds to claim its seat")                                                   \
   plant(claim_nonce_open, "anybody can use up the nonce of a claim")                                                   \
   plant(claim_sent_once, "a claim that was lost is not sent again")
 // clang-format on

@@ -271,7 +271,7 @@ std::string genesis_difference(std::string_view here, std::string_view there) {
   }
   for (const auto& [key, value] : theirs)
     if (!ours.contains(key)) return fmt::format("{}: absent here, {} there", key, value);
-  return here == there ? "" : "the genesis texts differ, although all keys match";
+  return here == there ? "" : "the genesis files differ, although all keys match";
 }
 
 }  // namespace hanse

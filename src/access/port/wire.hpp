@@ -78,7 +78,7 @@ struct Wire<Id, std::tuple<Requests...>> {
   template <class Request>
   static void serve_one(auto& service, BytesView body, RawReply& reply) {
     if (HasReply<Request> != static_cast<bool>(reply))
-      return refuse(reply, {Code::bad_request, "received a notice in place of a call, or a call in place of a notice"});
+      return refuse(reply, {Code::bad_request, "message type mismatch between request and notification"});
     auto request = tars::decode<Request>(body);
     if (!request) return refuse(reply, std::move(request.error()));
     if constexpr (HasReply<Request>)

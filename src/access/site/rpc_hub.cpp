@@ -85,7 +85,7 @@ class RpcHub::RpcEnd final : public Endpoint {
     if (head.port == port::PortId::amop && amop_) return amop_->serve(head, body, std::move(reply));
     if (!reply) return;
     const ServedGroup* group = hub_.group_at(head.group);
-    if (group == nullptr) return reply(fail(Code::group_not_found, "the node has no such group"));
+    if (group == nullptr) return reply(fail(Code::group_not_found, "the node does not host this group"));
     port::serve(group->ports, hub_.offer_.runs_scripts, head, body,
                 [group, &log = hub_.log_, head, name = name_, began = port::CallLog::Clock::now(),
                  reply = std::move(reply)](Result<port::EncodedReply> result) mutable {

@@ -146,7 +146,7 @@ Result<Bytes> public_key_in(const Session& session) {
   const auto key = TRY(session.get(CKO_PUBLIC_KEY));
   const auto curve = session.attribute(key, CKA_EC_PARAMS);
   if (!curve || !equal(*curve, kCurveOid))
-    return fail(Code::bad_key, "the token's key is not on the curve secp256k1{}",
+    return fail(Code::bad_key, "the token's key is not on the secp256k1 curve{}",
                 curve ? "" : ": " + curve.error().text);
   const auto point = TRY(session.attribute(key, CKA_EC_POINT));
   const BytesView all = point;

@@ -99,7 +99,8 @@ Result<SavedState> parse_state(BytesView saved) {
   simdjson::dom::parser parser;
   element document;
   simdjson::dom::object accounts;
-  if (parser.parse(text).get(document) != simdjson::SUCCESS) return fail(Code::bad_request, "the state is not JSON");
+  if (parser.parse(text).get(document) != simdjson::SUCCESS)
+    return fail(Code::bad_request, "the state is not valid JSON");
   if (document["accounts"].get(accounts) != simdjson::SUCCESS)
     return fail(Code::bad_request, "the state has no accounts object; expected anvil's state format");
   SavedState state;

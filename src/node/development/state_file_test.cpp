@@ -34,7 +34,7 @@ TEST(StateFile, TakesWhatAnvilSaves) {
 
 TEST(StateFile, NamesWhatIsWrong) {
   const std::pair<const char*, const char*> wrong[] = {
-      {"", "the state is not JSON"},
+      {"", "the state is not valid JSON"},
       {"[1]", "the state has no accounts"},
       {R"({"accounts":{"0x12":{"balance":"0x1"}}})", "accounts: 0x12: invalid address"},
       {R"({"accounts":{"0x5fbdb2315678afecb367f032d93f642f64180aa3":{}}})", "balance: expected a number"},

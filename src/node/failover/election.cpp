@@ -52,7 +52,7 @@ Decision decide(const Candidate& candidate, const std::optional<PairRow>& row) {
   if (held.empty()) return {Decision::Kind::follow};
   if (foreign.empty()) return claim(candidate, *row, term);
   return wait_because(fmt::format(
-      "this process has the latest votes for group {}, but the other process has the latest for {}", held, foreign));
+      "this process has the latest votes for group {}, but the other process has them for group {}", held, foreign));
 }
 
 }  // namespace hanse::failover

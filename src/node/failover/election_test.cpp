@@ -65,7 +65,7 @@ TEST(Election, AGroupThatWasStoppedAtAFailoverKeepsItsHolder) {
   EXPECT_EQ(decide(candidate_with({{"g", {.id = 1}}, {"new", {.id = 9}}}), row_of_other()).row.holders.size(), 3u);
   const Decision split = decide(candidate_with({{"g", {.id = 1}}, {"h", {.id = 9}}}), row_of_other());
   EXPECT_EQ(split.kind, Kind::wait);
-  EXPECT_TRUE(split.failure_reason.ends_with("the latest for h"));
+  EXPECT_TRUE(split.failure_reason.ends_with("has them for group h"));
 }
 
 // As etcd 3.4.23 answers.

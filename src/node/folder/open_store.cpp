@@ -158,7 +158,8 @@ bool takes_writes(const std::string& folder) {
 
 Result<void> replace_store(const StorePlace& place, const Log& log) {
   if (!takes_writes(place.folder))
-    return fail(Code::io, "cannot replace {}: the disk is not writable or has under {} MiB left; free some disk space",
+    return fail(Code::io,
+                "cannot replace {}: the disk is not writable or has less than {} MiB left; free some disk space",
                 place.folder, kv::kSpareBytes >> 20);
   // The mark keeps a new database that lacks its VotesLostRecord from being used after a crash.
   if (!path_exists(lost(place.folder))) TRY(give_up_store(place.folder, "its replacement was interrupted"));

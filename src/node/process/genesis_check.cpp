@@ -79,7 +79,7 @@ std::string GenesisCheck::difference_to(std::string_view theirs) const {
   if (consensus != consensus_) return fmt::format("the consensus is {} here, {} there", consensus_, consensus);
   std::string words = genesis_difference(as_text(*text_).substr(1), theirs).substr(0, kDifferenceBytesMax);
   std::ranges::replace_if(words, [](char one) { return one < ' ' || one > '~'; }, '?');
-  return words.empty() ? "the texts differ beyond their first 512 KiB" : words;
+  return words.empty() ? "the genesis files differ after the first 512 KiB" : words;
 }
 
 std::map<NodeId, std::string> GenesisCheck::differences() const {

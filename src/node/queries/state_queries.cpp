@@ -96,8 +96,8 @@ Result<T> run_within_block(const ViewPtr& view, const port::TraceCall& request, 
   const auto header = TRY(view->header(number));
   const auto ran = TRY(transactions_that_ran(*view, header.header));
   if (*request.transaction_index > ran.size())
-    return fail(Code::not_found, "transaction index {} out of range: block {} has {}", *request.transaction_index,
-                number, ran.size());
+    return fail(Code::not_found, "transaction index {} out of range: block {} has {} transaction(s)",
+                *request.transaction_index, number, ran.size());
   TRY(check_chain(request.call, view->config()));
   const auto point = TRY(StatePoint::before(view, number));
   const auto state =

@@ -222,7 +222,7 @@ void Admission::record_hint_outcomes(const NodeId& peer, std::span<const Item> i
   const TimeMs now_ms = runtime_.steady_ms();
   if (hint_bans_.contains(peer, now_ms)) return;
   hint_bans_.add(peer, now_ms);
-  log_.warn("peer {} sent a wrong signature hint, so it is faulty or Byzantine; ignoring its hints for {} minutes",
+  log_.warn("peer {} sent an invalid signature hint, so it is faulty or Byzantine; ignoring its hints for {} minutes",
             to_hex(peer).substr(0, 16), HintBans::kDurationMs / 60'000);
 }
 

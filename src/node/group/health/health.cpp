@@ -247,7 +247,7 @@ Health evaluate_health(const HealthInputs& facts) {
          "this node is non-voting because it has lost the record of its votes",
          voters.weight < voters.quorum ? kTooManySilent
          : consensus_of(facts.config) == ConsensusKind::raft
-             ? "wait: it votes again once it has caught up and a new leader is elected"
+             ? "wait: voting resumes once this node has caught up and a new leader is elected"
              : "wait: voting resumes after about 16 more blocks; if the group is idle, send transactions"});
   check_device(facts, out.problems);
   check_key(facts, out.problems);

@@ -141,7 +141,7 @@ Result<Envelope> decode_envelope(BytesView bytes) {
   using Peers = Alternatives<group::PeerMessage>;
   if (bytes.empty()) return fail(Code::bad_frame, "empty message");
   if (bytes.size() > kEnvelopeBytesMax)
-    return fail(Code::too_large, "the message has {} bytes; the limit is {}", bytes.size(), kEnvelopeBytesMax);
+    return fail(Code::too_large, "the message is {} bytes; the limit is {}", bytes.size(), kEnvelopeBytesMax);
   const std::uint8_t kind = bytes[0];
   const BytesView body = bytes.subspan(1);
   if (kind >= kFirstVote && kind - kFirstVote < static_cast<int>(Votes::kCount)) return Votes::kVotes[kind - kFirstVote](body);
