@@ -1,3 +1,86 @@
 // SPDX-License-Identifier: Apache-2.0
 // Copyright the Hanse authors
 //! Validates, meters and runs WebAssembly modules.
+//!
+//! `load` checks a module (`sections`, `meter`), rewrites it to count its own ink and stack (`meter`, `rewrite`) and
+//! compiles the result with wasmi. No result depends on wasmi's fuel or stack limits, or on the cache. Limits, prices
+//! and error texts reach receipts, so they are part of the protocol; docs/internals/wasm.md specifies the rules.
+
+mod buffer;
+mod cache;
+mod imports;
+mod instance;
+mod limits;
+mod meter;
+mod prices;
+mod rewrite;
+mod sections;
+
+use std::sync::Arc;
+
+pub use cache::{cache_bytes, load_cached, set_cache_limit};
+pub use imports::{Import, LiquidImport, StylusImport};
+pub use instance::{Entry, Instance, Stop, Trap};
+pub use limits::{MODULE_SIZE_MAX, PAGES_MAX};
+pub use prices::{load_gas, HOST_BYTE_INK, HOST_CALL_INK, INK_PER_GAS, PAGE_INK};
+
+#[derive(Clone, Copy, Debug, PartialEq, Eq)]
+pub enum Interface {
+    Stylus = 1,
+    Liquid = 2,
+}
+
+/// A compiled module. Any number of threads may instantiate it at the same time.
+pub struct Module {
+    pub interface: Interface,
+    /// The number of functions that the module defines.
+    pub functions: u32,
+    pub initial_pages: u32,
+    /// The price of `Instance::new`, excluding pages.
+    pub instance_ink: u64,
+    pages_max: u32,
+    imports: Vec<Import>,
+    compiled: wasmi::Module,
+    /// An upper estimate of the heap memory that this value keeps.
+    heap_bytes: usize,
+}
+
+/// Validates, meters and compiles a module. The error names the instruction, import or limit that is the cause.
+pub fn load(module: &[u8]) -> Result<Arc<Module>, String> {
+    let sections = sections::read(module)?;
+    let interface = sections.interface()?;
+    let metered = rewrite::encode(&sections);
+    Ok(Arc::new(Module {
+        interface,
+        functions: sections.bodies.len() as u32,
+        initial_pages: sections.initial_pages,
+        instance_ink: prices::instance_ink(&sections),
+        pages_max: sections.pages_max,
+        compiled: compile(&metered)?,
+        heap_bytes: (128 << 10) + 2 * sections.data_bytes + 24 * (metered.len() - sections.data_bytes),
+        imports: sections.imports,
+    }))
+}
+
+/// Returns the rewritten module that `load` compiles, which any other engine can run with the same results.
+pub fn metered_module(module: &[u8]) -> Result<Vec<u8>, String> {
+    let sections = sections::read(module)?;
+    sections.interface()?;
+    Ok(rewrite::encode(&sections))
+}
+
+fn compile(metered: &[u8]) -> Result<wasmi::Module, String> {
+    let mut config = wasmi::Config::default();
+    config.compilation_mode(wasmi::CompilationMode::Eager);
+    // The module's own stack counter runs out long before these limits.
+    config.set_max_recursion_depth(limits::STACK_SLOTS as usize);
+    config.set_max_stack_height(64 * limits::STACK_SLOTS as usize);
+    config.set_min_stack_height(4096);
+    config.set_max_cached_stacks(0);
+    // An engine never frees code, so each module has its own.
+    wasmi::Module::new(&wasmi::Engine::new(&config), metered).map_err(|error| {
+        // wasmi does not export the type of its translation errors, so only the text identifies this one.
+        assert!(!format!("{error:?}").contains("OutOfSystemMemory"), "cannot compile a WebAssembly module: {error}");
+        "the module is too complex to compile; split its largest functions".into()
+    })
+}
