@@ -119,7 +119,8 @@ void Consenter::on_synced(const SyncPoint& point) {
 void Consenter::on_message(const NodeId& from, BytesView bytes) {
   auto message = decode_message(bytes);
   if (!message || (config_->consensus != ConsensusKind::raft && !has_commit_seals(*message))) {
-    log_.debug("dropped a message from another consenter: {}", message ? "a Commit has no seal" : message.error().text);
+    log_.debug("dropped a message from another consenter: {}",
+               message ? "a Commit message has no seal" : message.error().text);
     return;
   }
   if (auto* vote = std::get_if<SignedVote>(&*message)) handle(from, std::move(*vote));

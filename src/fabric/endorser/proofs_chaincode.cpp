@@ -15,7 +15,7 @@ constexpr std::size_t kProofBytesMax = 1u << 20;  // Verification blocks the loo
 
 Result<std::string> check_group_proof(const std::string& genesis_text, const std::string& file) {
   if (genesis_text.size() + file.size() > kProofBytesMax)
-    return fail(Code::too_large, "the genesis and the proof together exceed 1 MiB");
+    return fail(Code::too_large, "the combined size of the genesis and the proof exceeds 1 MiB");
   const auto genesis = TRY(Genesis::parse(genesis_text, "the genesis"));
   const auto read = TRY(proof::parse_proof(file));
   const auto proven = TRY(proof::verify(genesis, read));

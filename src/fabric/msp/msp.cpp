@@ -139,7 +139,7 @@ Result<void> Msp::validate(X509* certificate, Identity& identity) const {
   X509* const issuer = chain[1].get();
   if (std::ranges::any_of(intermediates_,
                           [&](const auto& one) { return X509_check_issued(issuer, one.get()) == X509_V_OK; }))
-    return reject("the issuer has intermediate CAs, so only those may issue identities");
+    return reject("the issuing CA has intermediate CAs, so it cannot issue identities directly");
   for (std::size_t i = 0; i + 1 < chain.size(); ++i)
     if (is_revoked(chain[i].get(), chain[i + 1].get())) return reject("the certificate has been revoked");
   if (!units_.empty() && std::ranges::find_first_of(identity.units, units_) == identity.units.end())

@@ -32,9 +32,9 @@ void check_unserved(const node::ChannelFiles& files, std::string_view role, cons
   out.findings.push_back(
       {false, "config",
        fmt::format("the channels in {} are not served because {} is missing", files.role_folder(role), lacking),
-       fmt::format(
-           "restore the configuration; if the {} role is no longer needed, move that directory away and remove {}/{}",
-           role, files.marks_folder(), role)});
+       fmt::format("restore the configuration; if the {} role is no longer needed, move that directory elsewhere and "
+                   "remove {}/{}",
+                   role, files.marks_folder(), role)});
 }
 
 void check_role(const RoleSettings& role, const auto& credentials, ChannelDiagnosis& out) {

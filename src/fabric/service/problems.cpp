@@ -69,7 +69,7 @@ void check_votes(const OrderedChannel& channel, std::vector<Problem>& out) {
     out.push_back(
         {ProblemKind::votes_lost, Severity::warning,
          "restored from a backup; non-voting until in sync with all consenters",
-         "restore and start every orderer of the channel; if one will never return, restore with --skip-absent"});
+         "restore and start every orderer of the channel; if one is permanently offline, restore with --skip-absent"});
   else if (is_silent && core.decided == 0 && config.consensus == ConsensusKind::raft)
     out.push_back({ProblemKind::votes_lost, Severity::warning,
                    "non-voting until enough consenters confirm that it has not voted before",

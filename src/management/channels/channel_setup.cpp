@@ -218,7 +218,7 @@ Result<CreatedChannel> create_channel(const LocalNetwork& network, const std::st
     return fail(Code::in_use, "creation of {} was interrupted; resume it with --consensus {} --block-size {}", plan.id,
                 name_of((*config)->consensus), (*config)->batch.max_message_count);
   const auto outcomes = joins ? join_nodes(network, *bytes) : std::vector<std::string>();
-  if (!outcomes) return fail(outcomes.error(), "{}; fix that and run the command again", outcomes.error().text);
+  if (!outcomes) return fail(outcomes.error(), "{}; fix the cause and run the command again", outcomes.error().text);
   fs::rename(staged, fmt::format("{}/{}.block", folder, plan.id), error);
   if (error) return fail(Code::io, "cannot rename {}: {}", staged, error.message());
   return CreatedChannel{*config, *outcomes};

@@ -32,8 +32,8 @@ void compare_genesis(const std::vector<node::NodeConfig>& nodes, std::vector<Exa
       if (!difference.empty())
         out[i].findings.push_back(
             {true, "genesis", fmt::format("{} differs from {}: {}", group.genesis_file, first.genesis_file, difference),
-             "copy the genesis file from the other members; if this node has already run with its own, follow the "
-             "runbook first"});
+             "copy the genesis file from the other members; if this node has already run with a different genesis, "
+             "follow the runbook first"});
     }
 }
 

@@ -83,7 +83,7 @@ Result<std::string> check_execution_rules(GroupClient& group, std::span<const Pr
   if (enabled == "1") return "";
   if (mints) return fail(Code::not_supported, "this group cannot mint coins yet. {}", kUpgradeAdvice);
   return fmt::format(
-      "\nWarning: in this group voting costs gas, so governors without coins cannot vote once a gas price is set. {} "
+      "\nWarning: voting costs gas in this group, so governors without coins cannot vote once a gas price is set. {} "
       "to make votes free.",
       kUpgradeAdvice);
 }

@@ -64,8 +64,9 @@ Result<Founders> all_founders(const FoundingRequest& request, const std::vector<
   if (is_open && !request.governors.empty())
     return fail(Code::bad_config, "--governor cannot be used for an open group, which has no committee");
   if (!is_open && !request.sealers.empty() && request.governors.empty())
-    return fail(Code::bad_config,
-                "--sealer requires --governor, so that the sealer's owner has a vote; `hanse group key` prints both");
+    return fail(
+        Code::bad_config,
+        "--sealer requires --governor, so that the sealer's operator has a vote; `hanse group key` prints both");
   auto founders = TRY(own_founders(nodes, request.suite()));
   if (is_open) founders.governors.clear();
   TRY(add_from_hex(founders.nodes, "--sealer", request.sealers));

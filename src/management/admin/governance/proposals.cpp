@@ -43,7 +43,7 @@ Result<std::string> effect_on_members(const GovernedGroup& group, const std::vec
   if (after.sealers != before.sealers)
     text = fmt::format("  {}\n", change_text(before.sealers, after.sealers, before.voting));
   if (const auto why = standstill(after.sealers, after.answering, after.voting))
-    text += fmt::format("  if it passed now, the group would lose its quorum: {}\n", *why);
+    text += fmt::format("  if the proposal passed now, the group would lose its quorum: {}\n", *why);
   return text;
 }
 

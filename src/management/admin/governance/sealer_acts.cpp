@@ -80,7 +80,7 @@ Sealers sealers_during_suspension(const LocalGroup& group, const SealersAct& act
 
 // Describes the act and its effect on the group.
 Result<std::string> explain_act(const LocalGroup& group, const SealersAct& act) {
-  std::string text = fmt::format("act {} of group {} in chain {}, valid until block {}:\n  {}\n", act.number,
+  std::string text = fmt::format("decision {} of group {} in chain {}, valid until block {}:\n  {}\n", act.number,
                                  act.group_id, act.chain_id, act.last_block, words_of(act));
   if (act.suspends()) {
     const Sealers after = sealers_during_suspension(group, act);
@@ -152,7 +152,7 @@ Result<ActReport> begin_act(const ActRequest& request, const LocalGroup& group, 
   SignedAct act{std::move(what), {}};
   TRY(add_signatures(keys, act));
   if (!request.file.empty()) return save_act(group, act, request.file);
-  return send_act(request, group, act, "use --file FILE to save the act for other operators to sign");
+  return send_act(request, group, act, "use --file FILE to save the decision for other operators to sign");
 }
 
 Result<NodeId> node_named(const LocalGroup& group, const std::string& name) {

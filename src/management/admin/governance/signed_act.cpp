@@ -55,7 +55,7 @@ Result<SignedAct> load_signed_acts(const std::vector<std::string>& paths) {
   for (const std::string& path : paths) {
     auto next = TRY(load_signed_act(path));
     if (next.act.to_text() != all.act.to_text())
-      return fail(Code::refused, "{} contains a different act from {}", path, paths.front());
+      return fail(Code::refused, "{} contains a different decision from {}", path, paths.front());
     all.signatures.merge(next.signatures);
   }
   return all;
@@ -65,7 +65,7 @@ Result<std::uint64_t> ask_act_count(GroupClient& group) {
   const auto answer = group.call({.to = kContractAuth, .input = precompiled::selector(group.suite(), "actCount()")});
   if (answer) return U256::from_be(*answer).limbs[0];
   if (answer.error().code != Code::execution_reverted) return pass(answer);
-  return fail(Code::not_supported, "the node's version does not support sealer acts");
+  return fail(Code::not_supported, "the node's version does not support sealer-signed decisions");
 }
 
 Result<PastAct> ask_act(GroupClient& group, std::uint64_t number) {

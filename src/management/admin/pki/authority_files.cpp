@@ -166,7 +166,7 @@ Result<std::string> Authority::revoke(const std::vector<std::string>& certificat
 Result<x509::Identity> Authority::replace(Suite suite, CertificateChange& change) const {
   if (const auto saved = read_pem_file(file(name() + ".crt"));
       saved && !x509::certify_same_key(*saved, identity_.certificate))
-    return fail(Code::in_use, "{0}.crt and {0}.key belong to another CA of the same name: move them away first",
+    return fail(Code::in_use, "{0}.crt and {0}.key belong to another CA of the same name: move them elsewhere first",
                 file(name()));
   if (name() == "ca")
     return fail(Code::not_supported,

@@ -67,7 +67,8 @@ Result<void> plan_new_client(const ClientCertificateRequest& options, const Node
   const std::string to = client_folder(options.folder, options.name);
   if (node::path_exists(to))
     return fail(Code::in_use, "{} already exists; use `hanse client renew` to issue a new certificate", to);
-  report.next.emplace_back("give that directory to the client as its SDK's certPath, and keep no copy of its keys");
+  report.next.emplace_back(
+      "give that directory to the client as its SDK's certPath, and do not keep a copy of its keys");
   return certify_local_client(options, "", nodes, change, report);
 }
 
@@ -89,8 +90,8 @@ Result<void> plan_client_request(const ClientCertificateRequest& options, const 
   report.done.push_back(
       fmt::format("wrote certificate request {} for {}; the private key stays in {}", file, options.name, key_file));
   report.next.emplace_back(
-      "ask the CA's operator to run: hanse client issue DIR sdk.csr TO; then copy the files from TO to the key's "
-      "directory");
+      "ask the CA's operator to run: hanse client issue DIR sdk.csr OUT_DIR; then copy the files from OUT_DIR to the "
+      "key's directory");
   return {};
 }
 

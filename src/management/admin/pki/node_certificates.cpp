@@ -122,8 +122,8 @@ Result<void> plan_node_request(const NodeCertificateRequest& options, const Node
                                     options.file, subject_name(node),
                                     was_revoked ? "old key was revoked, and the new key" : "key"));
   report.next.push_back(
-      fmt::format("ask the CA's operator to run: hanse certificate issue DIR {} ANSWER; then run: hanse certificate "
-                  "install {} ANSWER",
+      fmt::format("ask the CA's operator to run: hanse certificate issue DIR {} CERT_FILE; then run: hanse certificate "
+                  "install {} CERT_FILE",
                   options.file, options.folder));
   return {};
 }

@@ -139,8 +139,7 @@ void sync_standby(const std::string& node_folder, CertificateReport& report) {
   if (has_remote_member(*config)) {
     report.next.push_back(
         fmt::format("the standby of {} is on another machine and STILL USES THE OLD FILES: copy the changed files "
-                    "there and send it "
-                    "SIGHUP, or bring its directory here and run `hanse site sync {}`",
+                    "there and send it SIGHUP, or copy its directory to this machine and run `hanse site sync {}`",
                     config->name, node_folder));
     return;
   }

@@ -64,7 +64,7 @@ Result<void> check_member_may_start(const node::NodeConfig& config) {
 Result<void> check_may_remove_standby(const LocalNode& home) {
   if (const auto standby = other_member(home.folder); standby && !standby->config.failover.port)
     return fail(Code::refused,
-                "{} has no [failover] section; it may have run on its own and hold the only up-to-date ledger",
+                "{} has no [failover] section; it may have run standalone and may have the only up-to-date ledger",
                 standby->folder);
   if (!home.config.failover.port) return check_runs_alone(home);
   if (home.pid != 0 ? !leads(home) : standby_has_newer_data(home.config))

@@ -107,14 +107,15 @@ Result<CertificateReport> site_promote(const std::string& folder, bool has_votes
   if (is_paired && node::has_led_later(other->config, config) && node::has_led_later(config, other->config))
     return fail(Code::refused,
                 "{} and {} each have the newest database of a different group, so neither can be promoted. If the last "
-                "primary lost a database while the pair was in sync, move groups/*/data* of that process away and "
+                "primary lost a database while the pair was in sync, move groups/*/data* of that process elsewhere and "
                 "promote the other process with --votes. Otherwise see docs/operate/runbooks/sites.md#no-primary",
                 folder, other->folder);
   if (const auto later = later_leader(folder))
-    return fail(Code::refused,
-                "{0} was the primary more recently, so promoting this process would lose data. Promote that process "
-                "with --votes instead, unless it runs on its own. If its databases are unusable, move them away first",
-                later->folder);
+    return fail(
+        Code::refused,
+        "{0} was the primary more recently, so promoting this process would lose data. Promote that process with "
+        "--votes instead, unless it is running standalone. If its databases are unusable, move them elsewhere first",
+        later->folder);
   TRY(node::promote(config, has_votes));
   TRY(withdraw_others(folder));
   CertificateReport report;

@@ -48,8 +48,7 @@ Result<void> check_speaks_for_pair(const StoppedNode& stopped, const node::Group
     if (const auto other = node::inspect_log(*config, *same); other && other->kind == node::LogState::Kind::intact)
       return fail(Code::refused,
                   "this node has a standby, and {} still has the ledger: see "
-                  "docs/operate/runbooks/sites.md#no-primary. If that "
-                  "copy was not in sync, move it away",
+                  "docs/operate/runbooks/sites.md#no-primary. If that copy was not in sync, move it elsewhere",
                   same->data_folder);
   }
   return {};

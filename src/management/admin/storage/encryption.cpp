@@ -42,8 +42,8 @@ std::string describe_encryption(const ChainPlan& plan) {
   std::string text = fmt::format(
       "  node data is encrypted with {}, using {}; back up each encryption.ini, or the data may become unrecoverable\n",
       name_of(cipher_of_chain(plan)), describe(plan.encryption->service));
-  text += "  not encrypted: ca/ca.key and sdk/, which no node needs";
-  if (plan.site.has_services()) text += "; the keys of the services";
+  text += "  not encrypted: ca/ca.key and sdk/, which the nodes do not use";
+  if (plan.site.has_services()) text += "; the service keys";
   if (!plan.site.tikv.empty()) text += "; the ledger in TiKV, which needs the cluster's own encryption at rest";
   return text + "\n";
 }

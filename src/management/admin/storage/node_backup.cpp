@@ -64,8 +64,8 @@ Result<node::NodeConfig> restore_target(const std::string& node_folder) {
 void warn_of_channels(const node::ChannelFiles& files, const node::BackedUpChannels& restored, const Notify& notify) {
   for (const node::ChannelStore& store : files.lost())
     notify(fmt::format(
-        "warning: {} was not restored: the backup lacks it, or predates the channel's other consenters. Restore "
-        "a newer backup, or join the channel again: see docs/operate/runbooks/fabric.md#restore-a-channel",
+        "warning: {} was not restored: the backup does not contain it, or predates the channel's other consenters. "
+        "Restore a newer backup, or join the channel again: see docs/operate/runbooks/fabric.md#restore-a-channel",
         files.folder_of(store)));
   for (const node::BackedUpChannel& one : restored)
     if (one.store.role == node::kOrdererRole && !one.silent && !one.waits_for_members)

@@ -77,7 +77,7 @@ Result<std::vector<Balance>> predict_balances(sdk::Web3Client& client, const Sch
     if (schedule.traffic == Traffic::swap) continue;
     Balance to = TRY(read_balance(client, token, account_address(schedule.targets[i])));
     if (to.amount.is_zero() || !add_to(to.amount, count_transactions_to(schedule, schedule.targets[i])))
-      return fail(Code::bad_config, "account {} does not have its prepared balance", to_hex0x(to.owner));
+      return fail(Code::bad_config, "account {} does not have the expected initial balance", to_hex0x(to.owner));
     balances.push_back(to);
   }
   return balances;
@@ -85,7 +85,7 @@ Result<std::vector<Balance>> predict_balances(sdk::Web3Client& client, const Sch
 
 Result<ProcessUsage> read_usage_when_idle(const std::vector<int>& pids, const admin::Notify& notify) {
   if (!TRY(wait_until_idle(pids)))
-    notify("warning: the nodes did not become idle, so their usage may include other work");
+    notify("warning: the nodes did not become idle, so their resource usage may include other work");
   return read_usage(pids);
 }
 

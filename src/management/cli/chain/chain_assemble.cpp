@@ -45,7 +45,7 @@ Result<Answer> chain_assemble(const AssembleRequest& options) {
   if (assembly.chain.groups.front().config.features.has(Feature::execution_v2))
     answer.text += "if any organisation runs a release that lacks the --execution option, add --execution v1 here\n";
   answer.text += fmt::format(
-      "compare these fingerprints by phone; every organisation must have the same ones:\n{}next, once all have "
+      "compare these fingerprints by phone; every organisation must see the same values:\n{}next, once all have "
       "confirmed: hanse chain start {}",
       groups_text(assembly.chain), options.folder);
   answer.json = json.end_array().end_object().take();

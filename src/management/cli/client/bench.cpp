@@ -77,7 +77,7 @@ Answer render_population(const bench::PopulationStatus& status) {
 }
 
 Answer render_run(const bench::PopulationReport& report) {
-  std::string text = fmt::format("workload    {}; every sender signs for the first time\n", report.description);
+  std::string text = fmt::format("workload    {}; each transaction has a new sender\n", report.description);
   text += population_text(report.population) + report_text(report.load);
   auto json = report_json(report.load);
   json["population"] = population_json(report.population);
@@ -85,7 +85,7 @@ Answer render_run(const bench::PopulationReport& report) {
     const auto count = static_cast<double>(report.load.committed);
     if (usage->written_bytes) {
       text += fmt::format(
-          "disk        {:.0f} bytes per transaction, all processes, with the flushes and compactions so far\n",
+          "disk        {:.0f} bytes per transaction, all processes, including flushes and compactions so far\n",
           *usage->written_bytes / count);
       json["written_bytes_per_tx"] = *usage->written_bytes / count;
     }

@@ -124,7 +124,7 @@ Result<cli::Answer> channel_update(const UpdateOptions& options) {
     return cli::Answer{text, Json{{"file", options.out_file}, {"is_complete", outcome.config.has_value()}}.dump()};
   }
   const ChannelConfig& config = **outcome.config;
-  text += fmt::format("channel {} is at sequence {}, ordered by {}", config.id, config.tree.sequence,
+  text += fmt::format("channel {} is at config sequence {}, ordered by {}", config.id, config.tree.sequence,
                       config.describe_consensus());
   return cli::Answer{text, Json{{"sequence", config.tree.sequence}}.dump()};
 }

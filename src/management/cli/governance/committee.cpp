@@ -50,7 +50,7 @@ Answer render_committee(const CommitteeState& state) {
   }
   json.end_array().key("acts").begin_array();
   for (const auto& [number, past] : state.acts) {
-    text += fmt::format("act {}, block {}: {}\n", number, past.block, words_of(past.act));
+    text += fmt::format("decision {}, block {}: {}\n", number, past.block, words_of(past.act));
     json.begin_object().key("number").number(number).key("block").number(past.block);
     json.key("text").text(past.act.to_text()).end_object();
   }

@@ -72,7 +72,7 @@ Answer undecided_departure(const GroupTarget& target, const std::vector<OpenProp
     json.number(one.id);
   }
   text += fmt::format(
-      "Governors vote with `hanse proposal vote DIR NUMBER --group {}`. The group keeps running here; repeat this "
+      "Governors vote with `hanse proposal vote DIR NUMBER --group {}`. The group keeps running locally; repeat this "
       "command after the vote.\n",
       target.id);
   return {text, json.end_array().end_object().take()};
@@ -115,8 +115,8 @@ Answer render_founding(const FoundedGroup& founded, bool waits) {
   if (founded.proposal) json.key("proposal").number(*founded.proposal).key("decided").boolean(!founded.open_votes);
   if (founded.open_votes) {
     const char* const then =
-        waits ? "Waiting for the vote before starting the group here"
-              : "Run that command here too after the vote (see `hanse group list`), or now with --wait";
+        waits ? "Waiting for the vote before starting the group locally"
+              : "Run the same command locally after the vote (see `hanse group list`), or run it now with --wait";
     return {fmt::format("{}{}: {}\nSend the genesis to the other members. `hanse group join DIR FILE` votes for the "
                         "group and starts it once the proposal passes.\n{}.\n",
                         text, founded.state, *founded.open_votes, then),

@@ -18,7 +18,7 @@ std::string describe_key(const KeyPair& key, const std::string& file, JsonWriter
   json.begin_object().key("file").text(file).key("suite").text(suite).key("node_id").text(to_hex(key.public_key));
   json.key("address").hex(address).key("device");
   key.device ? json.text(uri) : json.null();
-  return fmt::format("{}: {} suite key\n  kept in  {}\n  node id  {}\n  address  {}\n", file, suite,
+  return fmt::format("{}: {} suite key\n  location {}\n  node id  {}\n  address  {}\n", file, suite,
                      key.device ? uri : "this file", to_hex(key.public_key), to_hex0x(address));
 }
 

@@ -90,7 +90,7 @@ Result<Answer> group_signature_verify(const PrivacyOptions& options) {
   return Answer{
       covered == options.message.size()
           ? "A group member signed the message."
-          : fmt::format("A member of the group signed only its first {} bytes. The rest is not authenticated.",
+          : fmt::format("A group member signed only the first {} bytes of the message. The rest is not authenticated.",
                         covered),
       fmt::format(R"({{"holds":true,"signed_bytes":{}}})", covered)};
 }
@@ -133,8 +133,7 @@ Result<Answer> ring_verify(const PrivacyOptions& options) {
   if (!signer)
     return fail(Code::bad_key, "the link tag matches no member; the parameters do not define a prime-order group");
   return Answer{
-      fmt::format("Signed by the member with key {} of the ring (zero-based). Anyone can identify this signer.",
-                  *signer),
+      fmt::format("Signed by the ring member at index {} (zero-based). Anyone can identify this signer.", *signer),
       fmt::format(R"({{"holds":true,"signer":{},"tag":"{}"}})", *signer, signature.tag.get_str())};
 }
 

@@ -49,7 +49,7 @@ Answer render_status(const std::vector<ProcessHealth>& processes) {
 Result<Answer> show_log(const SiteOptions& options) {
   const auto [lines, is_cut] = TRY(site_log(options.folder, options.call_id, options.line_count_max));
   Answer answer;
-  if (is_cut) answer.text = "(raise --lines to see earlier lines)\n";
+  if (is_cut) answer.text = "(increase --lines to see earlier lines)\n";
   if (lines.empty() && !options.call_id.empty())
     answer.text =
         "no log lines match this ID; a call is logged only if it is slow, fails, or has a Hanse-Call HTTP header of up "

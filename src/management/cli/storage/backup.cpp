@@ -76,8 +76,9 @@ void add_backup(Commands& commands) {
   restored.add_flag(
       "--votes", options->restore.votes,
       "resume voting from the newest backup; use only when restoring every member of the group or channel");
-  restored.add_flag("--skip-absent", options->restore.skips_absent,
-                    "do not wait for members that will never return; any blocks stored only on those members are lost");
+  restored.add_flag(
+      "--skip-absent", options->restore.skips_absent,
+      "do not wait for members that are permanently offline; any blocks stored only on those members are lost");
 }
 
 }  // namespace hanse::cli

@@ -48,8 +48,8 @@ Result<Answer> run_encryption_on(const EncryptionRequest& options) {
   auto answer = render_with(render_encryption, encryption_on(options, print_notice));
   if (answer)
     answer->text +=
-        "Back up each encryption.ini. Free disk space and earlier backups and archives may still contain unencrypted "
-        "data.";
+        "Back up each encryption.ini. Unallocated disk blocks, earlier backups and archives may still contain "
+        "unencrypted data.";
   return answer;
 }
 
