@@ -51,6 +51,19 @@ pub struct Answer {
     pub output_size: usize,
 }
 
+#[repr(C)]
+pub struct WasmRequest {
+    pub operation: i32,
+    pub contract: Address,
+    pub key: *const u8,
+    pub key_size: usize,
+    pub value: *const u8,
+    pub value_size: usize,
+    pub gas: u64,
+    pub depth: u32,
+    pub is_static: u8,
+}
+
 /// An instruction that is about to run.
 #[repr(C)]
 pub struct Instruction {
@@ -103,6 +116,7 @@ pub struct HostTable {
     pub left: extern "C" fn(Host, *const Outcome, u8),
     pub instruction: extern "C" fn(Host, *const Instruction) -> i32,
     pub instruction_ran: extern "C" fn(Host, u64, i32),
+    pub wasm: extern "C" fn(Host, *const WasmRequest, *mut Answer),
 }
 
 /// The table with the host that it is called on. Both outlive the vm.
@@ -130,6 +144,7 @@ pub struct Config {
     pub excess_blob_gas: u64,
     pub blob_base_fee: u64,
     pub has_blob_base_fee: u8,
+    pub has_wasm: u8,
 }
 
 #[repr(C)]
@@ -171,6 +186,7 @@ pub struct Tx {
     pub blobs: *const B256,
     pub blob_count: usize,
     pub skips_base_fee: u8,
+    pub is_scale: u8,
 }
 
 #[repr(C)]

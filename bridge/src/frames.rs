@@ -6,6 +6,7 @@ use crate::abi::*;
 use crate::fast_path;
 use crate::machine::*;
 use crate::trace;
+use crate::wasm;
 use core::ptr::null;
 use revm::context::{ContextTr, JournalTr, LocalContextTr};
 use revm::context_interface::journaled_state::account::JournaledAccountTr;
@@ -39,7 +40,11 @@ impl Vm {
         if skips_base_fee {
             engine.ctx.block.basefee = 0;
         }
+        if self.has_wasm && wasm::is_init_code(&engine.ctx.tx.data) {
+            engine.ctx.cfg.limit_contract_initcode_size = Some(wasm::INIT_CODE_SIZE_MAX);
+        }
         let validated = Steps.validate(engine);
+        engine.ctx.cfg.limit_contract_initcode_size = None;
         engine.ctx.block.basefee = base_fee;
         let intrinsic = validated?;
         let mut gas = Steps.tx_gas(engine, &intrinsic);
@@ -111,6 +116,9 @@ impl Vm {
     /// Not inlined, so that the fast path has the CPU registers to itself.
     #[inline(never)]
     fn run(&mut self) -> Result<Pause, Fault> {
+        if self.has_wasm && self.is_wasm_frame() {
+            return self.run_wasm();
+        }
         if self.traces(trace::INSTRUCTIONS) {
             return self.run_told();
         }
@@ -126,6 +134,9 @@ impl Vm {
 
     /// Gives a result to the frame that waits for it, or back when none does.
     fn leave(&mut self, mut result: FrameResult) -> Result<Option<FrameResult>, Fault> {
+        if self.has_wasm {
+            self.convert_output(result.interpreter_result_mut());
+        }
         if self.leaves_too_much(&result) {
             result = self.undone(&result)?;
         }
@@ -137,6 +148,9 @@ impl Vm {
                 return Err(Fault::Custom("more gas may change this".into()));
             }
             self.halted_at = self.last_opcode();
+        }
+        if self.has_wasm {
+            self.close_scope(result.instruction_result());
         }
         match self.engine.frame_stack.index() {
             None => Ok(Some(result)),
@@ -174,16 +188,25 @@ impl Vm {
         if self.traces(trace::FRAMES) {
             self.tell_entered(opcode, &frame)?;
         }
+        // Permissions apply to the selector that the callee receives, so the conversion comes first.
+        if self.has_wasm {
+            if let Some(failed) = self.convert_input(&mut frame) {
+                return Ok(Step::Back(failed));
+            }
+        }
         if self.guarded {
             if let Some(refused) = self.refusal(opcode, &mut frame)? {
                 return Ok(Step::Back(refused));
             }
         }
         self.engine.precompiles.depth = frame.depth as u32;
-        Ok(match self.engine.frame_init(frame)? {
-            ItemOrResult::Item(_) => Step::Run,
-            ItemOrResult::Result(result) => Step::Back(result),
-        })
+        if let ItemOrResult::Result(result) = self.engine.frame_init(frame)? {
+            return Ok(Step::Back(result));
+        }
+        if self.has_wasm {
+            self.open_scope();
+        }
+        Ok(Step::Run)
     }
 
     /// The end of a frame that may not run, or whose gas does not pay for the question. A creation takes its creator's nonce

@@ -15,3 +15,4 @@ mod tikv;
 mod trace;
 mod vm;
 mod vrf;
+mod wasm;

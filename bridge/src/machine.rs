@@ -106,6 +106,8 @@ pub struct Vm {
     pub trace: u8,
     pub brief: bool,
     pub guarded: bool,
+    pub has_wasm: bool,
+    pub wasm: crate::wasm::Frames,
     pub created: Option<Address>,
     pub outcome: Option<Ended>,
     pub rejection: Option<InvalidTransaction>,
@@ -124,6 +126,8 @@ impl Vm {
             trace: config.trace,
             brief: config.brief != 0,
             guarded: config.guarded != 0,
+            has_wasm: config.has_wasm != 0,
+            wasm: Default::default(),
             created: None,
             outcome: None,
             rejection: None,
@@ -165,6 +169,7 @@ impl Vm {
         self.rejection = None;
         self.running = None;
         self.text.clear();
+        self.wasm.clear();
         self.engine.ctx.error = Ok(());
         self.engine.ctx.journal_mut().keep_nonce = false;
         self.engine.ctx.local_mut().clear();

@@ -21,7 +21,7 @@ use revm::primitives::{Address, U256};
 pub const FRAMES: u8 = 1;
 pub const INSTRUCTIONS: u8 = 2;
 
-fn stopped() -> Fault {
+pub fn stopped() -> Fault {
     EVMError::Custom("stopped by the tracer".into())
 }
 
@@ -69,13 +69,12 @@ impl Vm {
         let interpreter = &mut frame.interpreter;
         let depth = frame.depth as u32;
         let end = loop {
-            if !tell_instruction(&at, interpreter, depth) {
+            if !tell_instruction(&at, interpreter, depth, interpreter.bytecode.opcode()) {
                 return Err(stopped());
             }
             let gas_before = interpreter.gas.remaining();
             let ran = interpreter.step(instructions.instruction_table(), instructions.gas_table(), ctx);
-            let cost = cost_of(interpreter, gas_before);
-            (at.table.instruction_ran)(at.host, cost, ran.err().map_or(0, halt_code));
+            tell_ran(&at, interpreter, gas_before, ran);
             if let Err(end) = ran {
                 break end;
             }
@@ -141,6 +140,7 @@ impl Vm {
         if result.result.is_revert() {
             outcome.gas_used = result.gas.limit() - result.gas.remaining(); // also where the frame never began
         }
+        self.wasm.explain(&mut outcome, &mut text);
         outcome.text = text.as_ptr();
         outcome.text_size = text.len();
         (self.at.table.left)(self.at.host, &outcome, self.last_opcode());
@@ -156,7 +156,11 @@ impl Vm {
     }
 }
 
-fn tell_instruction(at: &HostRef, interpreter: &Interpreter<EthInterpreter>, depth: u32) -> bool {
+pub fn tell_ran(at: &HostRef, interpreter: &mut Interpreter, gas_before: u64, ran: Result<(), InstructionResult>) {
+    (at.table.instruction_ran)(at.host, cost_of(interpreter, gas_before), ran.err().map_or(0, halt_code));
+}
+
+pub fn tell_instruction(at: &HostRef, interpreter: &Interpreter<EthInterpreter>, depth: u32, opcode: u8) -> bool {
     let memory = interpreter.memory.context_memory();
     let returned = interpreter.return_data.buffer();
     let stack: &[U256] = interpreter.stack.data();
@@ -172,7 +176,7 @@ fn tell_instruction(at: &HostRef, interpreter: &Interpreter<EthInterpreter>, dep
         returned_size: returned.len(),
         contract: interpreter.input.target_address,
         depth,
-        opcode: interpreter.bytecode.opcode(),
+        opcode,
     };
     (at.table.instruction)(at.host, &instruction) != 0
 }

@@ -84,6 +84,7 @@ pub extern "C" fn bridge_vm_new(config: &Config, table: &'static HostTable, host
     let mut vm = spare.filter(|vm| vm.suits(config, spec)).unwrap_or_else(|| vm_for(config, spec, at));
     vm.move_to(at);
     vm.guarded = config.guarded != 0;
+    vm.has_wasm = config.has_wasm != 0;
     let engine = &mut vm.engine;
     engine.ctx.cfg.chain_id = config.chain_id;
     engine.ctx.cfg.tx_gas_limit_cap = Some(config.tx_gas_limit_max);
@@ -106,6 +107,7 @@ pub unsafe extern "C" fn bridge_vm_free(vm: *mut Vm) {
 }
 
 fn guard(vm: &mut Vm, run: impl FnOnce(&mut Vm) -> Result<Ended, Fault>) -> i32 {
+    let _scope = vm.has_wasm.then(crate::wasm::scope::enter);
     match catch_unwind(AssertUnwindSafe(|| run(vm))) {
         Ok(Ok(ended)) => {
             vm.outcome = Some(ended);
@@ -188,6 +190,7 @@ unsafe fn tx_env(tx: &Tx) -> TxEnv {
 pub unsafe extern "C" fn bridge_transact(vm: &mut Vm, tx: &Tx) -> i32 {
     vm.reset();
     vm.created = tx.created.as_ref().copied();
+    vm.wasm.sender_uses_scale = tx.is_scale != 0;
     let keep_nonce = tx.keep_nonce != 0;
     let ctx = &mut vm.engine.ctx;
     ctx.cfg.disable_nonce_check = keep_nonce;
@@ -235,6 +238,7 @@ pub extern "C" fn bridge_outcome(vm: &mut Vm, outcome: &mut Outcome) {
         }
         (None, None) => {}
     }
+    vm.wasm.explain(outcome, &mut text);
     vm.text = text;
     outcome.text = vm.text.as_ptr();
     outcome.text_size = vm.text.len();

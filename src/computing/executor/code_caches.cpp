@@ -5,6 +5,7 @@
 #include <atomic>
 
 #include "computing/vm/evm.hpp"
+#include "computing/vm/wasm.hpp"
 
 namespace hanse::executor {
 namespace {
@@ -32,6 +33,6 @@ state::CodeCache& code_cache() {
 }
 
 void bound_code_caches(std::size_t bytes_each_max) { code_bytes_each_max = bytes_each_max / kMemoryOfByte; }
-std::size_t code_cache_bytes() { return code_bytes_held * kMemoryOfByte; }
+std::size_t code_cache_bytes() { return code_bytes_held * kMemoryOfByte + vm::wasm_cache_bytes(); }
 
 }  // namespace hanse::executor

@@ -107,7 +107,8 @@ bridge_vm* Evm::push() {
                                .base_fee = block_.base_fee,
                                .excess_blob_gas = block_.excess_blob_gas,
                                .blob_base_fee = block_.blob_base_fee.value_or(0),
-                               .has_blob_base_fee = block_.blob_base_fee.has_value()};
+                               .has_blob_base_fee = block_.blob_base_fee.has_value(),
+                               .has_wasm = block_.has_wasm};
     vms_.emplace_back(bridge_vm_new(&config, &HostTable::callbacks(), this));
     CHECK(vms_.back() != nullptr);
   }
@@ -163,7 +164,8 @@ Result<Outcome> Evm::transact(const Message& message) {
                      .blob_fee_max = same_bytes<bridge_word>(message.blob_fee_max),
                      .blobs = blobs.data(),
                      .blob_count = blobs.size(),
-                     .skips_base_fee = message.skips_base_fee};
+                     .skips_base_fee = message.skips_base_fee,
+                     .is_scale = !message.path.empty()};
   bridge_vm* vm = push();
   return settle(vm, bridge_transact(vm, &tx));
 }

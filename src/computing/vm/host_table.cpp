@@ -3,6 +3,7 @@
 #include "computing/vm/host_table.hpp"
 
 #include "computing/vm/tracer.hpp"
+#include "computing/vm/wasm.hpp"
 #include "protocol/created_address.hpp"
 
 namespace hanse::vm {
@@ -173,6 +174,16 @@ Callee callee_of(const bridge_callee& callee) {
           .is_delegated = callee.is_delegated != 0};
 }
 
+WasmRequest request_of(const bridge_wasm_request& request) {
+  return {.operation = static_cast<WasmOperation>(request.operation),
+          .contract = same_bytes<Address>(request.contract),
+          .key = {request.key, request.key_size},
+          .value = {request.value, request.value_size},
+          .gas = request.gas,
+          .depth = request.depth,
+          .is_static = request.is_static != 0};
+}
+
 }  // namespace
 
 const bridge_host& HostTable::callbacks() {
@@ -248,6 +259,14 @@ const bridge_host& HostTable::callbacks() {
       .instruction_ran =
           [](void* host, std::uint64_t gas_cost, std::int32_t reason) {
             tracer_of(host)->instruction_ran(gas_cost, static_cast<Reason>(reason));
+          },
+      .wasm =
+          [](void* host, const bridge_wasm_request* request, bridge_answer* out) {
+            Evm& evm = *static_cast<Evm*>(host);
+            Answer answer = evm.contracts_.wasm(request_of(*request), evm);
+            evm.native_output_ = std::move(answer.output);
+            *out = {static_cast<std::int32_t>(answer.status), answer.gas_used, evm.native_output_.data(),
+                    evm.native_output_.size()};
           },
   };
   return table;

@@ -19,14 +19,15 @@ enum class WasmOperation : std::int32_t {
   register_stylus = 4,    // key: the ABI
   register_liquid = 5,    // key: the ABI, value: the constructor's arguments -> the arguments in SCALE
   input_to_scale = 6,     // value: selector and ABI-encoded arguments -> selector and SCALE arguments
-  input_to_abi = 7,       // the reverse
+  input_to_abi = 7,       // the reverse; key: the name that a Liquid contract called
   output_to_abi = 8,      // key: the caller's selector, value: SCALE results -> ABI-encoded results
-  output_to_scale = 9,    // the reverse
+  output_to_scale = 9,    // the reverse; that name follows the selector
   checksum_address = 10,  // -> the 40 hex digits of `contract` in EIP-55 case
 };
 
 // The Answer to a request is `ok` with the output, or `reverted` with a reason in plain text, which becomes the frame's
-// Error(string). The frame is out of gas if the Answer used more than `gas`.
+// Error(string). The frame is out of gas if the Answer used more than `gas`. Registration is `failed` if the path is in
+// use.
 struct WasmRequest {
   WasmOperation operation = WasmOperation::get_storage;
   Address contract;

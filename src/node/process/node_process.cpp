@@ -7,6 +7,7 @@
 #include "access/gateway/device_identity.hpp"
 #include "access/net/tls/tls.hpp"
 #include "computing/executor/code_caches.hpp"
+#include "computing/vm/wasm.hpp"
 #include "fabric/service/service.hpp"
 #include "management/console/console.hpp"
 #include "node/development/development.hpp"
@@ -115,7 +116,8 @@ Result<void> NodeProcess::Impl::divide_memory(const NodeConfig& config) {
   if (total_mb >= kHugePagesMbMin) use_huge_pages();
   // The arena's, and for each group its execution strand and those for its clients.
   const std::size_t executing = threads.worker_limits().threads + count * (1 + Threads::client_threads());
-  executor::bound_code_caches(memory.code / executing);
+  executor::bound_code_caches(memory.code / 2 / executing);
+  vm::set_wasm_cache_limit(memory.code / 2);
   metrics.gauge("hanse_memory_budget_bytes", "Memory budget of the whole process.")
       .set(static_cast<double>(memory.total));
   return {};
