@@ -58,7 +58,9 @@ struct Transaction {
   std::vector<AccessListEntry> access_list;
   std::vector<Authorization> authorizations;
   std::string abi;                       // native deployment: stored beside the code
-  std::string path;                      // native: the recipient as sent, if it is a BFS path
+  // native: the recipient as sent, if it is a BFS path and the input is SCALE-encoded. `to` is then the path's own
+  // address, without following links, or none for a deployment (protocol/contract_path.hpp).
+  std::string path;
   Bytes encoded;
   // From a node to its own services, which believe it. Other nodes and the store get an EncodedTransaction.
   static void fields(auto& self, auto&& field) {

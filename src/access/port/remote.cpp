@@ -14,7 +14,7 @@ constexpr std::string_view kNodeRequests[] = {
     "CallContract",      "EstimateGas",      "GetAccount",     "GetStorage",      "GetLogs",          "GetGroupInfo",
     "GetStatus",         "TraceTransaction", "TraceBlock",     "TraceCall",       "CreateAccessList", "WaitBlocks",
     "WaitTransactions",  "GetPool",          "Simulate",       "GetPendingBlock", "GetUsage",         "GetProof",
-    "GetStorageValues",  "GetRetention"};
+    "GetStorageValues",  "GetRetention", "GetContractPaths"};
 static_assert(std::size(kNodeRequests) == std::tuple_size_v<NodePort>);
 
 // Added to the number of a request that uses fields which the nodes of some releases would skip. Those nodes reject
@@ -32,7 +32,8 @@ bool is_extended(const Request& request) {
     return std::ranges::any_of(list, [](const auto& item) { return is_extended(item); });
   };
   if constexpr (std::same_as<Request, CallContract>)
-    return !request.authorizations.empty() || is_extended(request.block, request.overrides);
+    return !request.authorizations.empty() || !request.path.empty() || is_extended(request.block, request.overrides);
+  else if constexpr (std::same_as<Request, GetAccount>) return !request.path.empty();
   else if constexpr (std::same_as<Request, Simulate>) return has_extended(request.blocks);
   else if constexpr (std::same_as<Request, Simulate::Block>)
     return is_extended(request.block, request.overrides) || has_extended(request.calls);

@@ -158,7 +158,7 @@ struct Server::Parts {
   Web3Routes web3_routes;
   std::shared_ptr<fisco::GroupDirectory> native_groups;              // second owner: the façade; null: there is none
   net::IoPool io{std::clamp<std::size_t>(core_count() / 3, 2, 16)};  // HTTP and JSON: up to a third of a node's work
-  std::unique_ptr<net::HttpServer> web3, native, console;   // end before the threads do
+  std::unique_ptr<net::HttpServer> web3, native, wasm, console;   // end before the threads do
 };
 
 Server::Server(std::unique_ptr<Parts> parts) : parts_(std::move(parts)) {}
@@ -265,6 +265,7 @@ void Server::drain(const std::function<void()>& give_up) {
 
 std::uint16_t Server::web3_port() const { return parts_->web3 ? parts_->web3->port() : 0; }
 std::uint16_t Server::native_port() const { return parts_->native ? parts_->native->port() : 0; }
+std::uint16_t Server::wasm_port() const { return parts_->wasm ? parts_->wasm->port() : 0; }
 std::uint16_t Server::console_port() const { return parts_->console ? parts_->console->port() : 0; }
 
 }  // namespace hanse::rpc

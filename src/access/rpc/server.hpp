@@ -1,9 +1,10 @@
 // SPDX-License-Identifier: Apache-2.0
 // Copyright the Hanse authors
-// What clients call, over three HTTP ports of a process:
+// What clients call, over four HTTP ports of a process:
 //   web3     Ethereum JSON-RPC of the first standard group, and of others at /groups/ID; also over WebSocket
 //   native   what the SDKs of FISCO BCOS speak: JSON-RPC of every group, told apart by the first parameter, and over
 //            WebSocket the binary protocol (fisco/session.hpp); with TLS, or without it for those that may
+//   wasm     the same for clients of Liquid contracts: it reports isWasm and shows paths instead of addresses
 //   console  /metrics, /healthz, /readyz, /problems; other paths are those of the node's pages, where it has some
 // Everything is answered through the node port; nothing here knows where a group runs. Threads: handlers run on the
 // server's io threads and never block; a reply of the node port may arrive on any thread.
@@ -72,6 +73,7 @@ struct RpcConfig {
   bool javascript_tracers = false;               // web3: whether debug_trace… runs programs of its clients
   std::uint32_t receipt_timeout_ms = 60'000;     // native sendTransaction: how long it waits for the decided receipt
   net::OriginPolicy allowed = {};                // web3 and native: browser origins and host names
+  std::optional<std::uint16_t> wasm_port = {};  // shares all other settings with the native port
 };
 
 // As the native port reads its PEM files; none: it is without TLS.
@@ -107,6 +109,7 @@ class Server {
   // The ports in use; 0 when that façade is not served.
   std::uint16_t web3_port() const;
   std::uint16_t native_port() const;
+  std::uint16_t wasm_port() const;
   std::uint16_t console_port() const;
 
  private:

@@ -50,6 +50,7 @@ class TestNode {
 
   // What the next answers are.
   port::CallContract::Reply call_result{.output = {0x2a}, .block = 1};
+  std::map<Address, std::string> paths;
   std::optional<Error> submit_error;
   std::optional<Error> estimate_error;
   BlockNumber head_number = 1;
@@ -71,6 +72,7 @@ class TestNode {
   port::CallContract called;
   std::optional<std::uint64_t> called_after;
   port::BlockRef account_at;
+  std::string account_path;
   port::GetLogs logs_asked;
   EncodedTransaction submitted;
   std::uint32_t waited_ms = 0;  // at most, for a receipt
@@ -119,6 +121,7 @@ class TestNode {
   }
   void handle(port::GetAccount request, ReplyTo<port::GetAccount> reply) {
     account_at = request.at;
+    account_path = request.path;
     U256 balance(10'000);
     CHECK(multiply_by(balance, 1'000'000'000'000'000'000));
     reply(port::GetAccount::Reply{balance, 5, 7, {0x60, 0x00}, "[]"});
@@ -132,6 +135,12 @@ class TestNode {
   }
   void handle(port::GetRetention, ReplyTo<port::GetRetention> reply) {
     reply(port::GetRetention::Reply{head_number, block_.hash});
+  }
+  void handle(const port::GetContractPaths& request, ReplyTo<port::GetContractPaths> reply) {
+    std::vector<std::string> found;
+    found.reserve(request.addresses.size());
+    for (const Address& address : request.addresses) found.push_back(paths[address]);
+    reply(std::move(found));
   }
   void handle(port::GetLogs request, ReplyTo<port::GetLogs> reply) {
     logs_asked = request;

@@ -215,6 +215,7 @@ struct Describer {
 void rpc_keys(rpc::RpcConfig& rpc, const Path& path, auto&& key) {
   key("rpc", "listen_host", rpc.listen_host, Text(), "Listen address for the native, Web3 and console ports.");
   key("rpc", "native_port", rpc.native_port, kPort, "Port for [FISCO BCOS clients](../develop/fisco-bcos.md). Disabled if unset; 0 picks a free port.");
+  key("rpc", "wasm_port", rpc.wasm_port, kPort, "Port for [FISCO BCOS clients of Liquid contracts](../develop/liquid.md). It shares the native port's other settings. Disabled if unset; 0 picks a free port.");
   key("rpc", "web3_port", rpc.web3_port, kPort, "Port for [Ethereum clients](../develop/ethereum.md). Disabled if unset; 0 picks a free port.");
   key("rpc", "web3_groups", rpc.web3_groups, kGroupIds, "Groups that the Web3 port serves at `/groups/ID`. They must use the standard crypto suite. All other paths serve the first group with that suite.");
   key("rpc", "console_port", rpc.console_port, kPort, "Port for [metrics, health checks](../operate/monitoring.md) and a node's console. Disabled if unset; 0 picks a free port.");

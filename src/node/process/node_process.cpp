@@ -495,6 +495,7 @@ const NodeConfig& NodeProcess::config() const { return impl_->settings; }
 
 Result<std::string> NodeProcess::dump_state() { return impl_->development_groups.front().second->dump(); }
 
+std::uint16_t NodeProcess::wasm_port() const { return impl_->rpc->wasm_port(); }
 std::uint16_t NodeProcess::native_port() const { return impl_->rpc->native_port(); }
 std::uint16_t NodeProcess::web3_port() const { return impl_->rpc->web3_port(); }
 std::uint16_t NodeProcess::console_port() const { return impl_->rpc->console_port(); }

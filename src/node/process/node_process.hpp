@@ -45,6 +45,7 @@ class NodeProcess {
   Result<std::string> dump_state();  // Requires a development node. See state_file.hpp.
 
   std::uint16_t native_port() const;  // 0: not served
+  std::uint16_t wasm_port() const;    // 0: not served
   std::uint16_t web3_port() const;
   std::uint16_t console_port() const;
 

@@ -68,6 +68,7 @@ class NodeService {
   void handle(port::GetProof request, port::ReplyTo<port::GetProof> reply);
   void handle(port::GetStorageValues request, port::ReplyTo<port::GetStorageValues> reply);
   void handle(port::GetRetention request, port::ReplyTo<port::GetRetention> reply);
+  void handle(port::GetContractPaths request, port::ReplyTo<port::GetContractPaths> reply);
   void handle(port::GetProblems, port::ReplyTo<port::GetProblems> reply) {
     reply(host_.problems());
   }  // the health port

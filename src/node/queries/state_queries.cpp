@@ -300,6 +300,12 @@ void NodeService::handle(port::GetAccount request, port::ReplyTo<port::GetAccoun
                       });
 }
 
+void NodeService::handle(port::GetContractPaths request, port::ReplyTo<port::GetContractPaths> reply) {
+  host_.client_jobs().post([view = host_.view(), request = std::move(request), reply = std::move(reply)]() mutable {
+    reply(read_paths(*view, request.addresses));
+  });
+}
+
 void NodeService::handle(port::GetStorage request, port::ReplyTo<port::GetStorage> reply) {
   if (request.pending) {
     query_in_job(request, std::move(reply), read_slot);

@@ -165,15 +165,25 @@ struct GetAccount {
     std::uint64_t pending_nonce = 0;
     Bytes code;
     std::string abi;
+    std::string path;  // the canonical BFS path at which the contract was deployed, if any
     static void fields(auto& self, auto&& field) {
       field(1, self.balance), field(2, self.nonce), field(3, self.pending_nonce), field(4, self.code);
-      field(5, self.abi);
+      field(5, self.abi), field(6, self.path);
     }
   };
   Address address;
   BlockRef at;
   bool pending = false;
-  static void fields(auto& self, auto&& field) { field(1, self.address), field(2, self.at), field(3, self.pending); }
+  std::string path;  // if set, the account at this BFS path instead of `address`
+  static void fields(auto& self, auto&& field) {
+    field(1, self.address), field(2, self.at), field(3, self.pending), field(4, self.path);
+  }
+};
+struct GetContractPaths {
+  // For each address, the canonical path at which the contract was deployed, or an empty string.
+  using Reply = std::vector<std::string>;
+  std::vector<Address> addresses;
+  static void fields(auto& self, auto&& field) { field(1, self.addresses); }
 };
 struct GetStorage {
   using Reply = Hash;
@@ -211,9 +221,11 @@ struct GetLogs {  // names blocks as the Web3 port does
     std::uint32_t transaction_index = 0;
     std::uint32_t log_index = 0;
     TimeMs block_time_ms = 0;
+    std::string path;  // if set, the WASM port shows it instead of the log's address
     static void fields(auto& self, auto&& field) {
       field(1, self.log), field(2, self.block_number), field(3, self.block_hash), field(4, self.transaction_hash);
       field(5, self.transaction_index), field(6, self.log_index), field(7, self.block_time_ms);
+      field(8, self.path);
     }
   };
   using Reply = std::vector<Entry>;  // too_large beyond `limit` entries, unless one block has them all
@@ -232,8 +244,10 @@ struct GetGroupInfo {
     std::string genesis;
     NodeId self;
     std::string node_name;
+    bool is_wasm = false;  // set by the WASM port, not by the node
     static void fields(auto& self, auto&& field) {
       field(1, self.config), field(2, self.genesis), field(3, self.self), field(4, self.node_name);
+      field(5, self.is_wasm);
     }
   };
   static void fields(auto&, auto&&) {}
@@ -421,6 +435,6 @@ struct GetProof {
 using NodePort = std::tuple<SubmitTransaction, WaitReceipt, GetTransaction, GetBlock, GetBlockReceipts, GetHead,
                             CallContract, EstimateGas, GetAccount, GetStorage, GetLogs, GetGroupInfo, GetStatus,
                             TraceTransaction, TraceBlock, TraceCall, CreateAccessList, WaitBlocks, WaitTransactions,
-                            GetPool, Simulate, GetPendingBlock, GetUsage, GetProof, GetStorageValues, GetRetention>;
+                            GetPool, Simulate, GetPendingBlock, GetUsage, GetProof, GetStorageValues, GetRetention, GetContractPaths>;
 
 }  // namespace hanse::port
