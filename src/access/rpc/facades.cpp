@@ -93,8 +93,8 @@ Web3Facade web3_facade(const RpcConfig& config, const GroupEndpoint& group, Regi
 }
 
 NativeFacade native_facade(const RpcConfig& config, const std::vector<GroupEndpoint>& groups, amop::Broker& amop,
-                           Registry& metrics, Log log, Neighbours neighbours) {
-  const auto directory = std::make_shared<fisco::GroupDirectory>(config.receipt_timeout_ms, std::move(neighbours));
+                           Registry& metrics, Log log, Neighbours neighbours, bool is_wasm_port) {
+  const auto directory = std::make_shared<fisco::GroupDirectory>(config.receipt_timeout_ms, std::move(neighbours), is_wasm_port);
   for (const GroupEndpoint& group : groups) directory->add(group);
   const auto table = served(fisco::methods(), "native", config, metrics);
   const JsonRpc jsonrpc({.notifications = false},
@@ -126,6 +126,7 @@ Served on port 8545 by default. To connect a client, see the [Ethereum guide](..
 ## FISCO BCOS API
 
 Served on port 20200 by default. To connect an SDK, see the [FISCO BCOS guide](../develop/fisco-bcos.md).
+The [WASM port](../develop/liquid.md) serves the same methods to clients of Liquid contracts.
 
 {}
 ## Development methods

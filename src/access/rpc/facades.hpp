@@ -28,7 +28,7 @@ struct NativeFacade {
   std::shared_ptr<fisco::GroupDirectory> groups;  // shared with the two
 };
 NativeFacade native_facade(const RpcConfig& config, const std::vector<GroupEndpoint>& groups, amop::Broker& amop,
-                           Registry& metrics, Log log = {}, Neighbours neighbours = {});
+                           Registry& metrics, Log log = {}, Neighbours neighbours = {}, bool is_wasm_port = false);
 
 std::string methods_page();  // docs/reference/rpc.md
 

@@ -8,6 +8,7 @@
 #include <set>
 
 #include "access/rpc/delegations.hpp"
+#include "protocol/contract_path.hpp"
 
 namespace hanse::rpc {
 namespace {
@@ -409,13 +410,17 @@ std::vector<AccessListEntry> Params::access_list_of(const element& value) {
 }
 
 std::vector<Address> Params::addresses_of(const element& value) {
+  const auto contract_of = [&](const element& item) {
+    const auto path = path_suite_ ? canonical_contract_path(text_of(item, "address")) : std::nullopt;
+    return path && path_suite_ ? contract_address_of_path(*path_suite_, *path) : address_of(item, "address");
+  };
   simdjson::dom::array list;
-  if (value.get(list) != simdjson::SUCCESS) return {address_of(value, "address")};
+  if (value.get(list) != simdjson::SUCCESS) return {contract_of(value)};
   std::vector<Address> addresses;
   if (list.size() > kFilterItemsMax) wrong("address", fmt::format("more than {} addresses", kFilterItemsMax));
   for (const element item : list) {
     if (!ok()) break;
-    addresses.push_back(address_of(item, "address"));
+    addresses.push_back(contract_of(item));
   }
   return addresses;
 }

@@ -68,6 +68,7 @@ class Params {
   explicit Params(const simdjson::dom::array* array, std::size_t bytes = 0, bool in_batch = false);
 
   void skip(std::size_t count) { skipped_ += count; }  // places count from behind them
+  void accept_paths(Suite suite) { path_suite_ = suite; }  // log filters may then name contracts by their BFS paths
   std::size_t size() const;
   std::size_t bytes() const { return bytes_; }
   bool in_batch() const { return in_batch_; }     // with other requests, whose answers wait for this one's
@@ -154,6 +155,7 @@ class Params {
   const simdjson::dom::array* array_;
   const std::size_t bytes_;
   const bool in_batch_;
+  std::optional<Suite> path_suite_;
   std::size_t skipped_ = 0;
   bool with_scripts_ = false;  // in trace options
   std::optional<RpcError> error_;

@@ -145,7 +145,7 @@ Result<void> set_up_native(const RpcConfig& config, net::HttpServerConfig& http)
 }  // namespace
 
 Result<std::shared_ptr<const net::TlsContext>> read_tls(const RpcConfig& config) {
-  if (config.ca_file.empty() || !config.native_port) return nullptr;
+  if (config.ca_file.empty() || (!config.native_port && !config.wasm_port)) return nullptr;
   return net::TlsContext::from_files(config.ca_file, config.cert_file, config.key_file, net::TlsPeers::clients,
                                      config.node_ca_file, config.protocols);
 }
@@ -156,7 +156,7 @@ struct Server::Parts {
   std::vector<GroupEndpoint> monitored;
   std::mutex monitored_mutex;
   Web3Routes web3_routes;
-  std::shared_ptr<fisco::GroupDirectory> native_groups;              // second owner: the façade; null: there is none
+  std::vector<std::shared_ptr<fisco::GroupDirectory>> directories;  // shared with the native and WASM façades
   net::IoPool io{std::clamp<std::size_t>(core_count() / 3, 2, 16)};  // HTTP and JSON: up to a third of a node's work
   std::unique_ptr<net::HttpServer> web3, native, wasm, console;   // end before the threads do
 };
@@ -166,7 +166,7 @@ Server::~Server() = default;
 
 Result<std::unique_ptr<Server>> Server::start(RpcConfig config, std::vector<GroupEndpoint> groups, amop::Broker& amop,
                                               Registry& metrics, Log log,
-                                              port::Caller<port::DevelopmentPort> development, Neighbours neighbours,
+                                              port::Caller<port::DevelopmentPort> development, const Neighbours& neighbours,
                                               Pages pages) {
   auto parts = std::make_unique<Parts>(config, metrics, groups);
   Error error;
@@ -175,7 +175,7 @@ Result<std::unique_ptr<Server>> Server::start(RpcConfig config, std::vector<Grou
                          net::HttpServerConfig http = {}) {
     http.host = config.listen_host, http.port = *port;
     http.limits.body_bytes_max = &server == &parts->console  ? std::max(kConsoleBodyBytesMax, pages.body_bytes_max)
-                                 : &server == &parts->native ? std::max(config.body_bytes_max, fisco::kMessageBytesMax)
+                                 : &server != &parts->web3 ? std::max(config.body_bytes_max, fisco::kMessageBytesMax)
                                                              : config.body_bytes_max;
     auto started = net::HttpServer::start(parts->io, http, std::move(handler), std::move(web_socket_handler));
     if (!started) return error = started.error(), false;
@@ -201,12 +201,14 @@ Result<std::unique_ptr<Server>> Server::start(RpcConfig config, std::vector<Grou
     if (!serve(config.web3_port, parts->web3, http, sessions, jsonrpc_port_config(config, log)))
       return std::unexpected(error);
   }
-  if (config.native_port) {
+  for (const bool is_wasm : {false, true}) {
+    const auto port = is_wasm ? config.wasm_port : config.native_port;
+    if (!port) continue;
     net::HttpServerConfig http = jsonrpc_port_config(config, log);
     TRY(set_up_native(config, http));
-    const NativeFacade facade = native_facade(config, groups, amop, metrics, log, std::move(neighbours));
-    parts->native_groups = facade.groups;
-    if (!serve(config.native_port, parts->native, jsonrpc_handler(facade.http, config.body_bytes_max),
+    const NativeFacade facade = native_facade(config, groups, amop, metrics, log, neighbours, is_wasm);
+    parts->directories.push_back(facade.groups);
+    if (!serve(port, is_wasm ? parts->wasm : parts->native, jsonrpc_handler(facade.http, config.body_bytes_max),
                native_sessions(facade, config.body_bytes_max), std::move(http)))
       return std::unexpected(error);
   }
@@ -222,13 +224,14 @@ Result<std::unique_ptr<Server>> Server::start(RpcConfig config, std::vector<Grou
 }
 
 void Server::add_group(const GroupEndpoint& group) {
-  if (parts_->native_groups && group.node) parts_->native_groups->add(group);  // else only its health is shown
+  for (const auto& directory : parts_->directories)
+    if (group.node) directory->add(group);  // else only its health is shown
   const std::lock_guard lock(parts_->monitored_mutex);
   parts_->monitored.push_back(group);
 }
 
 void Server::remove_group(const std::string& group_id) {
-  if (parts_->native_groups) parts_->native_groups->remove(group_id);
+  for (const auto& directory : parts_->directories) directory->remove(group_id);
   const std::lock_guard lock(parts_->monitored_mutex);
   std::erase_if(parts_->monitored, [&](const GroupEndpoint& one) { return one.group_id == group_id; });
 }
@@ -247,6 +250,7 @@ Result<void> Server::reload_certificates() {
 
 void Server::set_tls(const std::shared_ptr<const net::TlsContext>& tls) {
   if (parts_->native) parts_->native->set_tls(tls);
+  if (parts_->wasm) parts_->wasm->set_tls(tls);
 }
 
 void Server::set_console_tls(const std::shared_ptr<const net::TlsContext>& tls) {
@@ -256,7 +260,7 @@ void Server::set_console_tls(const std::shared_ptr<const net::TlsContext>& tls) 
 void Server::drain(const std::function<void()>& give_up) {
   const auto until = std::chrono::steady_clock::now() + kDrainWithin;
   std::vector<std::future<void>> stopped;
-  for (net::HttpServer* server : {parts_->console.get(), parts_->web3.get(), parts_->native.get()})
+  for (net::HttpServer* server : {parts_->console.get(), parts_->web3.get(), parts_->native.get(), parts_->wasm.get()})
     if (server) stopped.push_back(std::async(std::launch::async, [server] { server->stop(); }));
   if (std::ranges::any_of(stopped,
                           [until](const auto& one) { return one.wait_until(until) == std::future_status::timeout; }))

@@ -86,7 +86,7 @@ class Server {
   static Result<std::unique_ptr<Server>> start(RpcConfig config, std::vector<GroupEndpoint> groups, amop::Broker& amop,
                                                Registry& metrics, Log log,
                                                port::Caller<port::DevelopmentPort> development = {},
-                                               Neighbours neighbours = {}, Pages pages = {});
+                                               const Neighbours& neighbours = {}, Pages pages = {});
   ~Server();  // before the groups stop
 
   // Clients of the native port are told of both, and keep their sessions. One thread at a time.

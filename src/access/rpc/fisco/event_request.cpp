@@ -7,6 +7,7 @@
 #include "base/hex.hpp"
 #include "codec/json_writer.hpp"
 #include "protocol/ports/log_match.hpp"
+#include "protocol/contract_path.hpp"
 
 namespace hanse::rpc::fisco {
 namespace {
@@ -29,9 +30,17 @@ bool add(const element& text, std::vector<FixedBytes<N>>& out) {
   return value.has_value();
 }
 
+// Adds a contract, which is named by its address or its path.
+bool add(const element& text, EventRequest& out) {
+  std::string_view name;
+  auto path = text.get(name) == simdjson::SUCCESS ? canonical_contract_path(name) : std::nullopt;
+  if (!path) return add(text, out.logs.addresses);
+  out.paths.push_back(std::move(*path));
+  return true;
+}
+
 // A list, one text, or nothing.
-template <std::size_t N>
-bool add_any(const element& value, std::vector<FixedBytes<N>>& out) {
+bool add_any(const element& value, auto& out) {
   simdjson::dom::array list;
   if (value.is_null()) return true;
   if (value.get(list) != simdjson::SUCCESS) return add(value, out);
@@ -51,7 +60,8 @@ bool read_topics(const element& params, port::GetLogs& logs) {
   return true;
 }
 
-EventStatus read_params(const element& request, port::GetLogs& logs) {
+EventStatus read_params(const element& request, EventRequest& out) {
+  port::GetLogs& logs = out.logs;
   element params, addresses;
   if (!read(request, "params", params) || !params.is_object()) return EventStatus::invalid_params;
   std::int64_t from = kLatest, to = kLatest;
@@ -60,11 +70,11 @@ EventStatus read_params(const element& request, port::GetLogs& logs) {
       return EventStatus::invalid_params;
   logs.first = from > 0 ? from : kLatest, logs.last = to > 0 ? to : kEndless;  // as FISCO BCOS takes 0
   if (logs.first > logs.last) return EventStatus::invalid_range;
-  if (read(params, "addresses", addresses) && !add_any(addresses, logs.addresses)) return EventStatus::invalid_params;
+  if (read(params, "addresses", addresses) && !add_any(addresses, out)) return EventStatus::invalid_params;
   return read_topics(params, logs) ? EventStatus::ok : EventStatus::invalid_params;
 }
 
-EventRequest parse(std::string_view payload, EventStatus (*read_rest)(const element&, port::GetLogs&)) {
+EventRequest parse(std::string_view payload, EventStatus (*read_rest)(const element&, EventRequest&)) {
   EventRequest request{.status = EventStatus::invalid_request};
   simdjson::dom::parser parser;
   element json;
@@ -75,7 +85,7 @@ EventRequest parse(std::string_view payload, EventStatus (*read_rest)(const elem
   request.id = id;
   if (!read(json, "group", group_id)) return request;
   request.group_id = group_id;
-  request.status = read_rest(json, request.logs);
+  request.status = read_rest(json, request);
   return request;
 }
 
@@ -83,7 +93,7 @@ EventRequest parse(std::string_view payload, EventStatus (*read_rest)(const elem
 
 EventRequest parse_subscribe(std::string_view payload) { return parse(payload, read_params); }
 EventRequest parse_unsubscribe(std::string_view payload) {
-  return parse(payload, [](const element&, port::GetLogs&) { return EventStatus::ok; });
+  return parse(payload, [](const element&, EventRequest&) { return EventStatus::ok; });
 }
 
 std::string event_answer(const std::string& id, EventStatus status) {
@@ -110,7 +120,8 @@ std::string event_news(const std::string& id, const BlockLogs& block, const port
     const port::GetLogs::Entry& entry = block.entries[i];
     if (!port::matches(entry.log, wanted)) continue;
     any = true;
-    json.begin_object().key("blockNumber").number(entry.block_number).key("address").bare_hex(entry.log.address);
+    json.begin_object().key("blockNumber").number(entry.block_number).key("address");
+    json.text(entry.path.empty() ? to_hex(entry.log.address) : entry.path);
     json.key("data").hex(entry.log.data).key("logIndex").number(std::uint64_t{block.places[i]});
     json.key("transactionHash")
         .hex(entry.transaction_hash)

@@ -29,6 +29,7 @@ struct EventRequest {
   EventStatus status = EventStatus::ok;  // what is wrong with it
   std::string id, group_id;              // as far as they could be read
   port::GetLogs logs;                    // `first` may be kLatest, `last` kEndless
+  std::vector<std::string> paths;        // of the contracts that were not named by address; canonical
 };
 EventRequest parse_subscribe(std::string_view payload);
 EventRequest parse_unsubscribe(std::string_view payload);

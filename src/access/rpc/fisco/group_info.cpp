@@ -45,7 +45,7 @@ std::string node_config(const Info& info) {
   json.key("version").text(kReportedVersion).key("gitCommitHash").text(kCommit);
   json.key("platform").text("linux").key("buildTime").text("").end_object();
   json.key("chainID").text(config.chain_id).key("groupID").text(config.group_id);
-  json.key("smCryptoType").boolean(config.suite == Suite::sm).key("isWasm").boolean(false);
+  json.key("smCryptoType").boolean(config.suite == Suite::sm).key("isWasm").boolean(info.is_wasm);
   json.key("isAuthCheck").boolean(config.features.has(Feature::governance)).key("isSerialExecute").boolean(true);
   json.key("nodeName").text(info.node_name).key("nodeID").bare_hex(info.self);
   return json.key("rpcServiceName").text("").key("gatewayServiceName").text("").end_object().take();

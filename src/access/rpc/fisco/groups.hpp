@@ -22,6 +22,11 @@ struct Group : GroupEndpoint {
   web3::Group as_web3;  // for what both kinds of client ask alike: logs and filters
   std::shared_ptr<GroupNews> news;
   std::shared_ptr<EventNews> events;
+  bool is_wasm_port = false;  // see wasm_port.hpp
+
+  // Whether a request names a contract by its path. The native port requires a leading slash, and treats the names of
+  // built-in contracts as aliases of their addresses.
+  bool is_path(std::string_view text) const;
 };
 
 struct Groups {

@@ -6,6 +6,8 @@
 #include "access/rpc/fisco/handlers.hpp"
 #include "access/rpc/web3/handlers.hpp"
 #include "protocol/ports/released_messages.hpp"
+#include "protocol/contract_path.hpp"
+#include "protocol/system_contracts.hpp"
 
 namespace hanse::rpc::fisco {
 namespace {
@@ -35,6 +37,7 @@ void of_group(const Groups& groups, Params& params, Reply reply) {
 template <void (*Handle)(const web3::Group&, Params&, Reply)>
 void as_web3(const Group& group, Params& params, Reply reply) {
   params.skip(1);
+  if (group.is_wasm_port) params.accept_paths(group.suite);
   Handle(group.as_web3, params, std::move(reply));
 }
 
@@ -112,6 +115,10 @@ constexpr Method<Groups> kMethods[] = {
 };
 
 }  // namespace
+
+bool Group::is_path(std::string_view text) const {
+  return (is_wasm_port || (text.starts_with('/') && !system_contract(text))) && canonical_contract_path(text);
+}
 
 const Group* Groups::find(std::string_view group_id) const {
   const auto found = std::ranges::find(groups, group_id, &Group::group_id);

@@ -6,14 +6,21 @@
 
 #include "access/rpc/fisco/errors.hpp"
 #include "access/rpc/web3/filters.hpp"
+#include "access/rpc/fisco/wasm_port.hpp"
+#include "protocol/contract_path.hpp"
 
 namespace hanse::rpc::fisco {
 
-GroupDirectory::GroupDirectory(std::uint32_t receipt_timeout_ms, Neighbours neighbours)
+GroupDirectory::GroupDirectory(std::uint32_t receipt_timeout_ms, Neighbours neighbours, bool is_wasm_port)
     : receipt_timeout_ms_(receipt_timeout_ms),
+      is_wasm_port_(is_wasm_port),
       groups_(std::make_shared<const Groups>(Groups{{}, std::move(neighbours)})) {}
 
-void GroupDirectory::add(const GroupEndpoint& endpoint) {
+void GroupDirectory::add(GroupEndpoint endpoint) {
+  if (is_wasm_port_) {
+    endpoint.node = with_wasm_view(endpoint.node);
+    endpoint.feed = with_wasm_view(endpoint.feed);
+  }
   const auto news = std::make_shared<GroupNews>(endpoint);
   std::unique_lock lock(mutex_);
   Groups next = *groups_;
@@ -21,7 +28,7 @@ void GroupDirectory::add(const GroupEndpoint& endpoint) {
                          receipt_timeout_ms_,
                          {.node = endpoint.node, .filters = std::make_shared<web3::Filters>()},
                          news,
-                         std::make_shared<EventNews>(endpoint.node, endpoint.feed, endpoint.traffic)});
+                         std::make_shared<EventNews>(endpoint.node, endpoint.feed, endpoint.traffic), is_wasm_port_});
   groups_ = std::make_shared<const Groups>(std::move(next));
   const auto clients = clients_;
   lock.unlock();
@@ -154,10 +161,14 @@ void Session::subscribe(const WireMessage& message, MessageReply reply) {
                  reply = std::move(reply)](EventStatus status) mutable {
     reply(encode_answer(head, WireType::event_subscribe, event_answer(id, status)));
   };
-  const auto events = events_of(request.group_id);
+  const GroupDirectory::Snapshot present = served_->groups->snapshot();
+  const Group* group = present->find(request.group_id);
+  if (!request.paths.empty() && group && !group->is_wasm_port) request.status = EventStatus::invalid_params;
   if (request.status != EventStatus::ok) return answer(request.status);
-  if (!events) return answer(EventStatus::group_not_exist);
-  events->subscribe(listener_, std::move(request), std::move(answer));
+  if (!group) return answer(EventStatus::group_not_exist);
+  for (const std::string& path : request.paths)
+    request.logs.addresses.push_back(contract_address_of_path(group->suite, path));
+  group->events->subscribe(listener_, std::move(request), std::move(answer));
 }
 
 void Session::unsubscribe(const WireMessage& message, MessageReply reply) {

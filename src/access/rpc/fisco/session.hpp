@@ -23,9 +23,9 @@ class GroupDirectory {
  public:
   using Snapshot = std::shared_ptr<const Groups>;  // shared with the requests that began under it
 
-  GroupDirectory(std::uint32_t receipt_timeout_ms, Neighbours neighbours);
+  GroupDirectory(std::uint32_t receipt_timeout_ms, Neighbours neighbours, bool is_wasm_port);
 
-  void add(const GroupEndpoint& endpoint);
+  void add(GroupEndpoint endpoint);
   void remove(std::string_view group_id);
   Snapshot snapshot() const;
   // Returns the current groups and subscribes the client to later ones.
@@ -33,6 +33,7 @@ class GroupDirectory {
 
  private:
   const std::uint32_t receipt_timeout_ms_;
+  const bool is_wasm_port_;
   mutable std::mutex mutex_;
   Snapshot groups_;
   std::vector<std::weak_ptr<const Listener>> clients_;

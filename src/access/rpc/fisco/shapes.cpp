@@ -125,20 +125,26 @@ void write_transaction(JsonWriter& json, const Transaction& tx, const GroupNames
   json.end_object();
 }
 
-void write_receipt(JsonWriter& json, Suite suite, const Transaction& tx, const Receipt& receipt, const Proofs* proofs) {
+void write_receipt(JsonWriter& json, Suite suite, const Transaction& tx, const Receipt& receipt, const Proofs* proofs, const ContractPaths& paths) {
+  const auto path_or = [&](const std::optional<Address>& contract, const std::string& address) {
+    const auto found = contract ? paths.find(*contract) : paths.end();
+    return found == paths.end() ? address : found->second;
+  };
+  const std::optional<Address>& created = receipt.contract_address;
   json.begin_object().key("version").number(std::int64_t{receipt.version});
-  json.key("contractAddress").text(contract_address_text(receipt)).key("checksumContractAddress");
-  json.text(receipt.contract_address ? checksum_address(suite, *receipt.contract_address) : "");
+  json.key("contractAddress").text(path_or(created, contract_address_text(receipt))).key("checksumContractAddress");
+  json.text(created ? checksum_address(suite, *created) : "");
   json.key("gasUsed").text(std::to_string(receipt.gas_used)).key("status").number(std::int64_t{receipt.status});
   json.key("blockNumber").number(receipt.block_number).key("output").hex(receipt.output);
   json.key("message").text(receipt.message).key("transactionHash").hex(tx.hash);
   json.key("hash").hex(receipt_hash(suite, receipt)).key("logEntries").begin_array();
   for (const LogEntry& log : receipt.logs) {
-    json.begin_object().key("address").bare_hex(log.address).key("topics").begin_array();
+    json.begin_object().key("address").text(path_or(log.address, to_hex(log.address))).key("topics").begin_array();
     for (const Hash& topic : log.topics) json.hex(topic);
     json.end_array().key("data").hex(log.data).end_object();
   }
-  json.end_array().key("to").text(tx.to ? to_hex0x(*tx.to) : "").key("from").hex(tx.sender).key("input").hex(tx.input);
+  json.end_array().key("to").text(path_or(tx.to ? tx.to : created, tx.to ? to_hex0x(*tx.to) : ""));
+  json.key("from").hex(tx.sender).key("input").hex(tx.input);
   json.key("extraData").text(extra_data_of(tx));
   if (receipt.version >= 1) json.key("effectiveGasPrice").text(receipt.effective_gas_price.to_quantity());
   if (proofs) {

@@ -7,6 +7,7 @@
 #include "codec/json_writer.hpp"
 #include "protocol/block.hpp"
 #include "protocol/ports/node_port.hpp"
+#include "access/rpc/fisco/wasm_port.hpp"
 
 namespace hanse::rpc::fisco {
 
@@ -27,7 +28,8 @@ struct GroupNames {
 // The import time is what the client sent; where it sent none, the time of the block, or 0 while the transaction waits.
 void write_transaction(JsonWriter& json, const Transaction& tx, const GroupNames& names, TimeMs block_time_ms,
                        const Proofs* proofs);
-void write_receipt(JsonWriter& json, Suite suite, const Transaction& tx, const Receipt& receipt, const Proofs* proofs);
+// Contracts in `paths` are shown by their paths. The receipt's hash covers their addresses in any case.
+void write_receipt(JsonWriter& json, Suite suite, const Transaction& tx, const Receipt& receipt, const Proofs* proofs, const ContractPaths& paths = {});
 
 struct BlockShape {
   bool only_header = true, only_hashes = true;

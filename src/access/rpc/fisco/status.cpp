@@ -15,10 +15,14 @@ void from_status(const Group& group, Reply reply, std::string (*write)(const Sta
   group.node->send(port::GetStatus{}, answer_with(std::move(reply), node_error, write));
 }
 
-// A text that is no address, such as a contract's name, is one where nothing stands.
+// A text that is neither an address nor a path is treated as an empty account.
 void from_account(const Group& group, Params& params, Reply reply, std::string (*write)(const port::GetAccount::Reply&)) {
   const std::string text = params.text(2, "address");
   if (!params.ok()) return reply(params.refusal());
+  if (group.is_path(text)) {
+    group.node->send(port::GetAccount{.path = text}, answer_with(std::move(reply), node_error, write));
+    return;
+  }
   const auto address = fixed_from_hex<20>(text);
   if (!address) return reply(write({}));
   group.node->send(port::GetAccount{*address}, answer_with(std::move(reply), node_error, write));

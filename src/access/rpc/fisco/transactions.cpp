@@ -35,12 +35,31 @@ void with_proofs(const Group& group, TransactionView view, bool proofs, Reply re
   }));
 }
 
-WriteView receipt_writer(Suite suite) {
-  return [suite](const TransactionView& view, const Proofs* proofs) {
+WriteView receipt_writer(Suite suite, ContractPaths paths) {
+  return [suite, paths = std::move(paths)](const TransactionView& view, const Proofs* proofs) {
     JsonWriter json(2'048 + 2 * view.transaction.input.size());
-    write_receipt(json, suite, view.transaction, *view.receipt, proofs);
+    write_receipt(json, suite, view.transaction, *view.receipt, proofs, paths);
     return json.take();
   };
+}
+
+void reply_with_receipt(const Group& group, TransactionView view, bool proofs, Reply reply) {
+  if (!group.is_wasm_port || !view.receipt) {
+    with_proofs(group, std::move(view), proofs, std::move(reply), receipt_writer(group.suite, {}));
+    return;
+  }
+  // The transaction's own contract keeps the sender's spelling, and needs no lookup.
+  ContractPaths paths;
+  const Transaction& tx = view.transaction;
+  if (const auto own = tx.to ? tx.to : view.receipt->contract_address; own && !tx.path.empty()) paths[*own] = tx.path;
+  std::vector<Address> others;
+  for (const LogEntry& log : view.receipt->logs)
+    if (!paths.contains(log.address)) others.push_back(log.address);
+  find_paths(group.node, std::move(others),
+             [group, view = std::move(view), proofs, paths = std::move(paths), reply = std::move(reply)](Result<ContractPaths> found) mutable {
+               if (found) paths.merge(*found);  // an error would make a committed transaction look rejected
+               with_proofs(group, std::move(view), proofs, std::move(reply), receipt_writer(group.suite, std::move(paths)));
+             });
 }
 
 // The caller of a signed call: the signature is over H(`to` as sent ‖ data).
@@ -65,7 +84,7 @@ void wait_for_receipt(const Group& group, const Hash& hash, bool proofs, Reply r
                    then(std::move(reply), wait_error, [group, proofs](TransactionView& view, Reply reply) {
                      if (!view.receipt)
                        return reply(refuse(kInternalError, "the committed transaction has no receipt"));
-                     with_proofs(group, std::move(view), proofs, std::move(reply), receipt_writer(group.suite));
+                     reply_with_receipt(group, std::move(view), proofs, std::move(reply));
                    }));
 }
 
@@ -88,8 +107,10 @@ void send_transaction(const Group& group, Params& params, Reply reply) {
 
 void call(const Group& group, Params& params, Reply reply) {
   const std::string to = params.text(2, "to");
-  const auto built_in = system_contract(to);
-  port::CallContract request{.to = built_in ? *built_in : params.address(2, "to"), .input = params.bytes(3, "data"), .is_native = true};
+  port::CallContract request{.to = system_contract(to), .is_native = true};
+  if (group.is_path(to)) request.path = to;
+  else if (!request.to) request.to = params.address(2, "to");
+  request.input = params.bytes(3, "data");
   const Bytes signature = params.has(4) ? params.bytes(4, "sign") : Bytes();
   if (!params.ok()) return reply(params.refusal());
   if (!signature.empty()) {
@@ -130,7 +151,7 @@ void get_transaction_receipt(const Group& group, Params& params, Reply reply) {
       then(std::move(reply), node_error, [group, proofs](TransactionView& view, Reply reply) {
         if (!view.receipt)
           return reply(std::unexpected(node_error({Code::not_found, "the transaction is not committed yet"})));
-        with_proofs(group, std::move(view), proofs, std::move(reply), receipt_writer(group.suite));
+        reply_with_receipt(group, std::move(view), proofs, std::move(reply));
       }));
 }
 

@@ -54,7 +54,7 @@ std::string logs_json(const std::vector<port::GetLogs::Entry>& entries) {
   json.begin_array();
   for (const auto& entry : entries) {
     const Place place{entry.block_hash, entry.block_number, entry.transaction_index, entry.block_time_ms};
-    write_log(json, entry.log, place, entry.transaction_hash, entry.log_index);
+    write_log(json, entry.log, place, entry.transaction_hash, entry.log_index, entry.path);
   }
   return json.end_array().take();
 }

@@ -199,8 +199,11 @@ void write_unsigned_transaction(JsonWriter& json, const Transaction& tx) {
 }
 
 void write_log(JsonWriter& json, const LogEntry& log, const Place& place, const Hash& transaction_hash,
-               std::uint32_t log_index) {
-  json.begin_object().key("address").hex(log.address).key("topics").begin_array();
+               std::uint32_t log_index, std::string_view path) {
+  json.begin_object().key("address");
+  if (path.empty()) json.hex(log.address);
+  else json.text(path);
+  json.key("topics").begin_array();
   for (const Hash& topic : log.topics) json.hex(topic);
   json.end_array().key("data").hex(log.data);
   write_place(json, &place);

@@ -35,7 +35,7 @@ void write_receipt(JsonWriter& json, const Transaction& tx, const Receipt& recei
 void write_dated_receipt(JsonWriter& json, const Transaction& tx, const Receipt& receipt, const Place& place,
                          bool with_logs);
 void write_log(JsonWriter& json, const LogEntry& log, const Place& place, const Hash& transaction_hash,
-               std::uint32_t log_index);
+               std::uint32_t log_index, std::string_view path = {});  // a path replaces the address
 
 // A block with what its answer is written from. `full`: with transactions, else their hashes.
 struct WholeBlock {
