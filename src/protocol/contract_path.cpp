@@ -75,7 +75,8 @@ Bytes encode_liquid_deployment(const LiquidDeployment& deployment) {
   for (const BytesView part : {deployment.module, deployment.arguments}) {
     const std::size_t mode = length_mode(part.size());
     const std::size_t prefix = part.size() << 2 | mode;
-    for (std::size_t i = 0; i < std::size_t{1} << mode; ++i) input.push_back(static_cast<std::uint8_t>(prefix >> 8 * i));
+    for (std::size_t i = 0; i < std::size_t{1} << mode; ++i)
+      input.push_back(static_cast<std::uint8_t>(prefix >> 8 * i));
     append(input, part);
   }
   return input;

@@ -5,10 +5,13 @@
 #include <algorithm>
 
 #include "base/hex.hpp"
+#include "protocol/contract_path.hpp"
 #include "protocol/rotation.hpp"
 #include "protocol/transactions/hinted_signers.hpp"
 #include "protocol/transactions/native_transaction.hpp"
+#include "protocol/transactions/path_transaction.hpp"
 #include "protocol/transactions/web3_transaction.hpp"
+#include "protocol/wasm_code.hpp"
 
 namespace hanse {
 namespace {
@@ -40,13 +43,35 @@ Result<void> check_chain_and_group(const GroupConfig& config, const Transaction&
   return {};
 }
 
+// Returns the init code that runs in place of the input, if the transaction deploys a contract at a path.
+std::optional<Bytes> converted_input(const Transaction& tx) {
+  return tx.to || tx.path.empty() ? std::nullopt : liquid_init_code(tx.input, tx.abi);
+}
+
+Result<void> check_init_code_size(Features features, const Transaction& tx) {
+  const auto converted = converted_input(tx);
+  const Bytes& code = converted ? *converted : tx.input;
+  const bool is_wasm = features.has(Feature::wasm) && is_wasm_init_code(code);
+  const std::size_t limit = is_wasm ? kWasmInitCodeSizeMax : 2 * code_size_max(features, tx.kind);
+  if (code.size() <= limit) return {};
+  return fail(Code::init_code_too_long, "the init code is {} bytes; the limit is {}", code.size(), limit);
+}
+
+void put_path_address(Suite suite, Transaction& tx) {
+  if (tx.to || tx.path.empty() || decode_liquid_deployment(tx.input)) return;
+  if (const auto path = canonical_contract_path(tx.path)) tx.to = contract_address_of_path(suite, *path);
+}
+
 }  // namespace
 
 std::uint64_t intrinsic_gas(const Transaction& tx) {
-  const auto zeros = static_cast<std::uint64_t>(std::ranges::count(tx.input, 0));
-  const std::uint64_t tokens = 4 * tx.input.size() - 3 * zeros, base = 21'000;   // EIP-7623: a byte that is not zero counts four
+  const auto converted = converted_input(tx);
+  const Bytes& input = converted ? *converted : tx.input;
+  const auto zeros = static_cast<std::uint64_t>(std::ranges::count(input, 0));
+  const std::uint64_t tokens = 4 * input.size() - 3 * zeros,
+                      base = 21'000;  // EIP-7623: a byte that is not zero counts four
   std::uint64_t gas = base + 4 * tokens + 25'000 * tx.authorizations.size();
-  if (!tx.to) gas += 32'000 + 2 * ((tx.input.size() + 31) / 32);
+  if (!tx.to) gas += 32'000 + 2 * ((input.size() + 31) / 32);
   for (const AccessListEntry& entry : tx.access_list) gas += 2'400 + 1'900 * entry.slots.size();
   return std::max(gas, base + 10 * tokens);
 }
@@ -77,6 +102,7 @@ Result<UnverifiedTransaction> parse_transaction(Suite suite, EncodedTransaction 
   auto parsed = encoded.kind == TransactionKind::native ? parse_native_transaction(encoded.bytes)
                                                         : parse_web3_transaction(encoded.bytes);
   if (parsed) parsed->tx.encoded = std::move(encoded.bytes), parsed->named_sender = encoded.named_sender;
+  if (parsed) put_path_address(suite, parsed->tx);
   return parsed;
 }
 
@@ -137,9 +163,9 @@ std::vector<Result<Transaction>> with_signers(Suite suite, std::span<UnverifiedT
 }
 
 Result<void> check_transaction(const GroupConfig& config, const Transaction& tx) {
+  TRY(check_path_transaction(config.features, tx));
   TRY(check_chain_and_group(config, tx));
-  if (const std::size_t most = 2 * code_size_max(config.features, tx.kind); !tx.to && tx.input.size() > most)
-    return fail(Code::init_code_too_long, "the init code is {} bytes; the limit is {}", tx.input.size(), most);
+  if (!tx.to) TRY(check_init_code_size(config.features, tx));
   if (tx.gas_limit > config.tx_gas_limit)
     return fail(Code::gas_limit_too_high, "gas limit {} exceeds this group's limit of {} per transaction", tx.gas_limit,
                 config.tx_gas_limit);

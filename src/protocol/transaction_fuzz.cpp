@@ -4,6 +4,7 @@
 // and decoding its own bytes again gives the same transaction. (OpenSSL's tables of the sm curve, made at the first use, are most of the memory.)
 #include "base/fuzz_target.hpp"
 #include "protocol/transaction.hpp"
+#include "protocol/wasm_code.hpp"
 
 FUZZ_TARGET(transaction, .fixed = 1u << 20) {
   using namespace hanse;
@@ -14,7 +15,8 @@ FUZZ_TARGET(transaction, .fixed = 1u << 20) {
   if (!tx) return;
   CHECK(equal(tx->encoded, input.subspan(1)));
   const auto checked = check_transaction(GroupConfig{}, *tx);
-  if (checked) CHECK(tx->to || tx->input.size() <= kInitCodeSizeMax);
+  if (checked)
+    CHECK(tx->to || tx->input.size() <= kInitCodeSizeMax || !tx->path.empty() || is_wasm_init_code(tx->input));
   const auto again = decode_transaction(suite, EncodedTransaction{kind, tx->encoded});
   CHECK(again && again->hash == tx->hash && again->sender == tx->sender && again->identity == tx->identity);
   const auto stored = decode_stored_transaction(suite, EncodedTransaction{kind, tx->encoded}, tx->sender);

@@ -10,11 +10,11 @@ constexpr TimeMs kAfterWaitMs = 5'000;       // Added to a request's own timeout
 constexpr TimeMs kSubmitWithinMs = 15'000;   // a node gives up after 10 s
 
 constexpr std::string_view kNodeRequests[] = {
-    "SubmitTransaction", "WaitReceipt",      "GetTransaction", "GetBlock",        "GetBlockReceipts", "GetHead",
-    "CallContract",      "EstimateGas",      "GetAccount",     "GetStorage",      "GetLogs",          "GetGroupInfo",
-    "GetStatus",         "TraceTransaction", "TraceBlock",     "TraceCall",       "CreateAccessList", "WaitBlocks",
-    "WaitTransactions",  "GetPool",          "Simulate",       "GetPendingBlock", "GetUsage",         "GetProof",
-    "GetStorageValues",  "GetRetention", "GetContractPaths"};
+    "SubmitTransaction", "WaitReceipt",      "GetTransaction",  "GetBlock",        "GetBlockReceipts", "GetHead",
+    "CallContract",      "EstimateGas",      "GetAccount",      "GetStorage",      "GetLogs",          "GetGroupInfo",
+    "GetStatus",         "TraceTransaction", "TraceBlock",      "TraceCall",       "CreateAccessList", "WaitBlocks",
+    "WaitTransactions",  "GetPool",          "Simulate",        "GetPendingBlock", "GetUsage",         "GetProof",
+    "GetStorageValues",  "GetRetention",     "GetContractPaths"};
 static_assert(std::size(kNodeRequests) == std::tuple_size_v<NodePort>);
 
 // Added to the number of a request that uses fields which the nodes of some releases would skip. Those nodes reject

@@ -94,7 +94,8 @@ Web3Facade web3_facade(const RpcConfig& config, const GroupEndpoint& group, Regi
 
 NativeFacade native_facade(const RpcConfig& config, const std::vector<GroupEndpoint>& groups, amop::Broker& amop,
                            Registry& metrics, Log log, Neighbours neighbours, bool is_wasm_port) {
-  const auto directory = std::make_shared<fisco::GroupDirectory>(config.receipt_timeout_ms, std::move(neighbours), is_wasm_port);
+  const auto directory =
+      std::make_shared<fisco::GroupDirectory>(config.receipt_timeout_ms, std::move(neighbours), is_wasm_port);
   for (const GroupEndpoint& group : groups) directory->add(group);
   const auto table = served(fisco::methods(), "native", config, metrics);
   const JsonRpc jsonrpc({.notifications = false},

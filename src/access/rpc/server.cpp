@@ -156,9 +156,9 @@ struct Server::Parts {
   std::vector<GroupEndpoint> monitored;
   std::mutex monitored_mutex;
   Web3Routes web3_routes;
-  std::vector<std::shared_ptr<fisco::GroupDirectory>> directories;  // shared with the native and WASM façades
+  std::vector<std::shared_ptr<fisco::GroupDirectory>> directories;   // shared with the native and WASM façades
   net::IoPool io{std::clamp<std::size_t>(core_count() / 3, 2, 16)};  // HTTP and JSON: up to a third of a node's work
-  std::unique_ptr<net::HttpServer> web3, native, wasm, console;   // end before the threads do
+  std::unique_ptr<net::HttpServer> web3, native, wasm, console;      // end before the threads do
 };
 
 Server::Server(std::unique_ptr<Parts> parts) : parts_(std::move(parts)) {}
@@ -166,17 +166,17 @@ Server::~Server() = default;
 
 Result<std::unique_ptr<Server>> Server::start(RpcConfig config, std::vector<GroupEndpoint> groups, amop::Broker& amop,
                                               Registry& metrics, Log log,
-                                              port::Caller<port::DevelopmentPort> development, const Neighbours& neighbours,
-                                              Pages pages) {
+                                              port::Caller<port::DevelopmentPort> development,
+                                              const Neighbours& neighbours, Pages pages) {
   auto parts = std::make_unique<Parts>(config, metrics, groups);
   Error error;
   const auto serve = [&](std::optional<std::uint16_t> port, std::unique_ptr<net::HttpServer>& server,
                          net::HttpHandler handler, net::WebSocketHandler web_socket_handler = {},
                          net::HttpServerConfig http = {}) {
     http.host = config.listen_host, http.port = *port;
-    http.limits.body_bytes_max = &server == &parts->console  ? std::max(kConsoleBodyBytesMax, pages.body_bytes_max)
-                                 : &server != &parts->web3 ? std::max(config.body_bytes_max, fisco::kMessageBytesMax)
-                                                             : config.body_bytes_max;
+    http.limits.body_bytes_max = &server == &parts->console ? std::max(kConsoleBodyBytesMax, pages.body_bytes_max)
+                                 : &server != &parts->web3  ? std::max(config.body_bytes_max, fisco::kMessageBytesMax)
+                                                            : config.body_bytes_max;
     auto started = net::HttpServer::start(parts->io, http, std::move(handler), std::move(web_socket_handler));
     if (!started) return error = started.error(), false;
     server = std::move(*started);

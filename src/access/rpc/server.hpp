@@ -73,7 +73,7 @@ struct RpcConfig {
   bool javascript_tracers = false;               // web3: whether debug_trace… runs programs of its clients
   std::uint32_t receipt_timeout_ms = 60'000;     // native sendTransaction: how long it waits for the decided receipt
   net::OriginPolicy allowed = {};                // web3 and native: browser origins and host names
-  std::optional<std::uint16_t> wasm_port = {};  // shares all other settings with the native port
+  std::optional<std::uint16_t> wasm_port = {};   // shares all other settings with the native port
 };
 
 // As the native port reads its PEM files; none: it is without TLS.

@@ -3,6 +3,7 @@
 #include "management/light/block_body.hpp"
 
 #include "computing/precompiled/permissions/sender_rules.hpp"
+#include "protocol/contract_path.hpp"
 #include "protocol/created_address.hpp"
 #include "protocol/ethereum_header.hpp"
 #include "protocol/status.hpp"
@@ -77,6 +78,9 @@ void complete_receipts(const Block& block, Body& body) {
     logs_before += static_cast<std::uint32_t>(receipt.logs.size());
     receipt.effective_gas_price = price_paid(block.config, tx, receipt);
     if (tx.to || receipt.status != 0) continue;
+    // The address of a Liquid deployment follows from its path, which is not in the transaction's leaf.
+    const bool may_have_path = tx.kind == TransactionKind::native && block.config.features.has(Feature::wasm);
+    if (may_have_path && decode_liquid_deployment(tx.input)) continue;
     const Suite suite = block.config.suite;
     receipt.contract_address = tx.kind == TransactionKind::web3 ? created_address(suite, tx.sender, tx.nonce)
                                                                 : created_address(suite, tx.sender, tx.hash, tx.input);

@@ -51,9 +51,10 @@ Response native_block_number(const Context& context, Params& params) {
 Response native_call(const Context& context, Params& params) {
   check_group(context, params);
   const std::string to = params.text(2, "to");
-  const auto system = system_contract(to);
-  port::CallContract call{
-      .to = system ? *system : params.address(2, "to"), .input = params.bytes(3, "data"), .is_native = true};
+  port::CallContract call{.to = system_contract(to), .is_native = true};
+  if (!call.to && to.starts_with('/')) call.path = to;
+  else if (!call.to) call.to = params.address(2, "to");
+  call.input = params.bytes(3, "data");
   const Bytes signature = params.has(4) ? params.bytes(4, "sign") : Bytes();
   if (!params.ok()) return params.refusal();
   if (!signature.empty()) {  // over H(`to` as sent ‖ data)

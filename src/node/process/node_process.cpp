@@ -407,6 +407,7 @@ Result<void> NodeProcess::Impl::serve(const NodeConfig& config) {
   log.info("{} is serving {} group(s) with {}: web3 {}, native {}, console {}", config.name,
            std::ranges::count(config.groups, GroupStatus::running, &GroupFolder::status), config.rpc.client_version,
            rpc->web3_port(), rpc->native_port(), rpc->console_port());
+  if (rpc->wasm_port() != 0) log.info("serving clients of Liquid contracts on port {}", rpc->wasm_port());
   return {};
 }
 

@@ -7,6 +7,7 @@
 #include "node/queries/node_service.hpp"
 #include "node/queries/run_anywhere.hpp"
 #include "node/queries/traces.hpp"
+#include "storage/state/wasm_rows.hpp"
 
 namespace hanse::node {
 namespace {
@@ -22,6 +23,17 @@ constexpr std::size_t kDelegationSize = 23;  // EIP-7702: code of an account who
 Result<Bytes> value_at(const state::StateReader& state, BytesView key) {
   auto row = TRY(state.get(key));
   return row ? std::move(*row) : Bytes{};
+}
+
+Result<std::string> read_path(const state::StateReader& state, const Address& contract) {
+  const Bytes path = TRY(value_at(state, state::table_key(state::kContractPathTable, contract)));
+  return std::string(as_text(path));
+}
+
+Result<std::vector<std::string>> read_paths(const state::StateReader& state, std::span<const Address> contracts) {
+  std::vector<std::string> paths;
+  for (const Address& contract : contracts) paths.push_back(TRY(read_path(state, contract)));
+  return paths;
 }
 
 Result<port::GetAccount::Reply> read_account(const StatePoint& point, const port::GetAccount& request) {

@@ -432,9 +432,10 @@ struct GetProof {
   }
 };
 
-using NodePort = std::tuple<SubmitTransaction, WaitReceipt, GetTransaction, GetBlock, GetBlockReceipts, GetHead,
-                            CallContract, EstimateGas, GetAccount, GetStorage, GetLogs, GetGroupInfo, GetStatus,
-                            TraceTransaction, TraceBlock, TraceCall, CreateAccessList, WaitBlocks, WaitTransactions,
-                            GetPool, Simulate, GetPendingBlock, GetUsage, GetProof, GetStorageValues, GetRetention, GetContractPaths>;
+using NodePort =
+    std::tuple<SubmitTransaction, WaitReceipt, GetTransaction, GetBlock, GetBlockReceipts, GetHead, CallContract,
+               EstimateGas, GetAccount, GetStorage, GetLogs, GetGroupInfo, GetStatus, TraceTransaction, TraceBlock,
+               TraceCall, CreateAccessList, WaitBlocks, WaitTransactions, GetPool, Simulate, GetPendingBlock, GetUsage,
+               GetProof, GetStorageValues, GetRetention, GetContractPaths>;
 
 }  // namespace hanse::port

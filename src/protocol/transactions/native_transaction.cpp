@@ -6,6 +6,7 @@
 
 #include "base/check.hpp"
 #include "base/hex.hpp"
+#include "protocol/contract_path.hpp"
 #include "protocol/system_contracts.hpp"
 
 namespace hanse {
@@ -35,6 +36,24 @@ Result<std::optional<Address>> recipient_of(std::string_view text) {
   const auto address = fixed_from_hex<Address::kSize>(text);
   if (!address) return fail(Code::malformed, "`to` is not an address: {}", address.error().text);
   return *address;
+}
+
+// Clients of both encodings call built-in contracts by name. ABI-encoded arguments are whole words, and for these
+// contracts the first word is an offset, an address or a small number.
+bool has_abi_arguments(BytesView input) {
+  constexpr std::size_t kSelectorSize = 4, kWordSize = 32;
+  if (input.size() <= kSelectorSize || input.size() % kWordSize != kSelectorSize) return false;
+  return std::ranges::all_of(input.subspan(kSelectorSize, kWordSize - Address::kSize),
+                             [](auto byte) { return byte == 0; });
+}
+
+// The address of a path depends on the suite, so parse_transaction fills it in.
+Result<void> read_recipient(const native::TransactionData& data, Transaction& tx) {
+  const auto recipient = recipient_of(data.to);
+  if (!recipient && !canonical_contract_path(data.to)) return pass(recipient);
+  if (recipient) tx.to = *recipient;
+  if (!recipient || (system_contract(data.to) && !has_abi_arguments(data.input))) tx.path = data.to;
+  return {};
 }
 
 Result<void> check_form(const native::Transaction& wire) {
@@ -161,7 +180,7 @@ Result<UnverifiedTransaction> parse_native_transaction(BytesView encoded) {
   Transaction tx;
   tx.kind = TransactionKind::native;
   tx.type = static_cast<std::uint8_t>(data.version);
-  tx.to = TRY(recipient_of(data.to));
+  TRY(read_recipient(data, tx));
   if (data.version >= 1) TRY(read_payment(data, tx));
 
   tx.chain_text = data.chain_id;
@@ -177,7 +196,7 @@ Bytes sign_native_transaction(const KeyPair& key, const Transaction& tx, std::st
                               std::string_view group_id) {
   CHECK(tx.kind == TransactionKind::native && tx.type <= 2);
   const auto text_of = [](const U256& number) { return number.is_zero() ? std::string() : number.to_quantity(); };
-  const std::string to = tx.to ? to_hex0x(*tx.to) : std::string();
+  const std::string to = tx.to && tx.path.empty() ? to_hex0x(*tx.to) : tx.path;
   const std::string value = text_of(tx.value), price = text_of(tx.gas_price), tip = text_of(tx.max_priority_fee);
   native::Transaction wire;
   wire.data = {.version = tx.type, .chain_id = chain_id, .group_id = group_id, .block_limit = tx.block_limit,

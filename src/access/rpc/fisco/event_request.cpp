@@ -6,8 +6,8 @@
 
 #include "base/hex.hpp"
 #include "codec/json_writer.hpp"
-#include "protocol/ports/log_match.hpp"
 #include "protocol/contract_path.hpp"
+#include "protocol/ports/log_match.hpp"
 
 namespace hanse::rpc::fisco {
 namespace {

@@ -5,8 +5,8 @@
 #include "access/rpc/fisco/errors.hpp"
 #include "access/rpc/fisco/handlers.hpp"
 #include "access/rpc/web3/handlers.hpp"
-#include "protocol/ports/released_messages.hpp"
 #include "protocol/contract_path.hpp"
+#include "protocol/ports/released_messages.hpp"
 #include "protocol/system_contracts.hpp"
 
 namespace hanse::rpc::fisco {

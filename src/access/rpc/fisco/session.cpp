@@ -5,8 +5,8 @@
 #include <algorithm>
 
 #include "access/rpc/fisco/errors.hpp"
-#include "access/rpc/web3/filters.hpp"
 #include "access/rpc/fisco/wasm_port.hpp"
+#include "access/rpc/web3/filters.hpp"
 #include "protocol/contract_path.hpp"
 
 namespace hanse::rpc::fisco {
@@ -28,7 +28,8 @@ void GroupDirectory::add(GroupEndpoint endpoint) {
                          receipt_timeout_ms_,
                          {.node = endpoint.node, .filters = std::make_shared<web3::Filters>()},
                          news,
-                         std::make_shared<EventNews>(endpoint.node, endpoint.feed, endpoint.traffic), is_wasm_port_});
+                         std::make_shared<EventNews>(endpoint.node, endpoint.feed, endpoint.traffic),
+                         is_wasm_port_});
   groups_ = std::make_shared<const Groups>(std::move(next));
   const auto clients = clients_;
   lock.unlock();

@@ -125,7 +125,8 @@ void write_transaction(JsonWriter& json, const Transaction& tx, const GroupNames
   json.end_object();
 }
 
-void write_receipt(JsonWriter& json, Suite suite, const Transaction& tx, const Receipt& receipt, const Proofs* proofs, const ContractPaths& paths) {
+void write_receipt(JsonWriter& json, Suite suite, const Transaction& tx, const Receipt& receipt, const Proofs* proofs,
+                   const ContractPaths& paths) {
   const auto path_or = [&](const std::optional<Address>& contract, const std::string& address) {
     const auto found = contract ? paths.find(*contract) : paths.end();
     return found == paths.end() ? address : found->second;

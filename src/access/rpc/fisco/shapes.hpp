@@ -4,10 +4,10 @@
 // text, times are milliseconds, addresses in logs have no 0x. What is hashed stands in exactly the text that was hashed.
 #pragma once
 
+#include "access/rpc/fisco/wasm_port.hpp"
 #include "codec/json_writer.hpp"
 #include "protocol/block.hpp"
 #include "protocol/ports/node_port.hpp"
-#include "access/rpc/fisco/wasm_port.hpp"
 
 namespace hanse::rpc::fisco {
 
@@ -29,7 +29,8 @@ struct GroupNames {
 void write_transaction(JsonWriter& json, const Transaction& tx, const GroupNames& names, TimeMs block_time_ms,
                        const Proofs* proofs);
 // Contracts in `paths` are shown by their paths. The receipt's hash covers their addresses in any case.
-void write_receipt(JsonWriter& json, Suite suite, const Transaction& tx, const Receipt& receipt, const Proofs* proofs, const ContractPaths& paths = {});
+void write_receipt(JsonWriter& json, Suite suite, const Transaction& tx, const Receipt& receipt, const Proofs* proofs,
+                   const ContractPaths& paths = {});
 
 struct BlockShape {
   bool only_header = true, only_hashes = true;

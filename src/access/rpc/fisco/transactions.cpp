@@ -56,9 +56,11 @@ void reply_with_receipt(const Group& group, TransactionView view, bool proofs, R
   for (const LogEntry& log : view.receipt->logs)
     if (!paths.contains(log.address)) others.push_back(log.address);
   find_paths(group.node, std::move(others),
-             [group, view = std::move(view), proofs, paths = std::move(paths), reply = std::move(reply)](Result<ContractPaths> found) mutable {
+             [group, view = std::move(view), proofs, paths = std::move(paths),
+              reply = std::move(reply)](Result<ContractPaths> found) mutable {
                if (found) paths.merge(*found);  // an error would make a committed transaction look rejected
-               with_proofs(group, std::move(view), proofs, std::move(reply), receipt_writer(group.suite, std::move(paths)));
+               with_proofs(group, std::move(view), proofs, std::move(reply),
+                           receipt_writer(group.suite, std::move(paths)));
              });
 }
 
