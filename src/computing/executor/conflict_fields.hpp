@@ -34,8 +34,7 @@ class ConflictFields {
   using Functions = std::map<std::uint32_t, std::vector<Field>>;   // by selector
 
   static Functions parse(Suite suite, BytesView abi);
-  // Returns the declarations of the contract, or nothing after a read error.
-  static std::optional<Functions> load(Suite suite, const Address& contract, const state::StateReader& state);
+  static Functions parse_liquid(Suite suite, BytesView abi);
   static std::optional<ConflictKey> key_of(const Field& field, const Transaction& call);
 
   std::unordered_map<Address, Functions> contracts_;

@@ -7,6 +7,7 @@
 #include "base/prng.hpp"
 #include "codec/tars.hpp"
 #include "storage/state/journal.hpp"
+#include "storage/state/wasm_rows.hpp"
 
 namespace hanse::state {
 
@@ -31,7 +32,12 @@ ReadWriteSet Journal::read_write_set(std::uint64_t salt) const {
     const std::uint64_t key_hash = set.keys[place.account].key_hash + hash(SlotKey{.key = place.key});
     set.keys.push_back({key_hash, place.account, slot.changed});
   }
-  for (const auto& [key, row] : rows_.entries()) set.keys.push_back({hash(BytesView(key)), kAbsent, row.changed});
+  for (const auto& [key, row] : rows_.entries()) {
+    // Liquid storage belongs to its contract, as slots do.
+    const auto contract = liquid_contract_in(key);
+    const std::uint32_t at = contract ? account_index_.find(*contract) : kAbsent;
+    set.keys.push_back({hash(BytesView(key)), at == kAbsent ? kAbsent : account_index_[at], row.changed});
+  }
   return set;
 }
 

@@ -17,7 +17,7 @@ namespace hanse::state {
 // An account, a slot or a row that was read, whether it exists or not. Every write is also a read.
 struct KeyAccess {
   std::uint64_t key_hash = 0;
-  std::uint32_t owner = 0;  // index into ReadWriteSet::accounts; beyond its end for a row, which has no owner
+  std::uint32_t owner = 0;  // index into ReadWriteSet::accounts; beyond its end for a row without an owner
   bool is_written = false;  // also when the write was undone, or the value was changed back
   bool operator==(const KeyAccess&) const = default;
   static void fields(auto& self, auto&& field) {

@@ -3,6 +3,7 @@
 // BFS as a contract: clients list folders, make them, and give contracts names that can be read.
 #include "base/hex.hpp"
 #include "computing/precompiled/tables/files.hpp"
+#include "protocol/contract_path.hpp"
 
 namespace hanse::precompiled {
 namespace {
@@ -52,7 +53,7 @@ Result<void> list(Call& call, std::string_view text, std::uint64_t offset, std::
   if (!file || (!is_folder && !file->address)) return answer_files(call, not_found, {});
   if (!is_folder) {
     const std::string name = path->substr(path->rfind('/') + 1), address = to_hex(*file->address);
-    return answer_files(call, none, {shown(name, FileType::link, {std::string_view(address), file->abi})});
+    return answer_files(call, none, {shown(name, file->type, {std::string_view(address), file->abi})});
   }
   const auto listing = TRY(list_folder(call, *path, offset, std::min(count, kListedMax)));
   std::vector<abi::Value> files;
@@ -115,13 +116,22 @@ Result<Refusal> link(Call& call, std::string_view text, std::string_view target,
   return none;
 }
 
+// Liquid's clients name the target of a link by its path. Returns the address at that path in hex, or else `target`.
+Result<std::string> resolve_target(Call& call, std::string_view target) {
+  const auto path = call.config.features.has(Feature::wasm) ? canonical_contract_path(target) : std::nullopt;
+  if (!path) return std::string(target);
+  const auto file = TRY(file_at(call, *path));
+  return file && file->address ? to_hex(*file->address) : std::string(target);
+}
+
 Result<void> link_path(Call& call) {
   const auto path = call.arguments.text(), target = call.arguments.text(), abi = call.arguments.text();
   if (!path || !target || !abi) return pass(!path ? path : !target ? target : abi);
   if (path->starts_with(kShards)) return answer(call, bad_path);
   // The original puts what it is given under /apps, so that its clients leave that out.
   const std::string full = path->starts_with(kApps) ? std::string(*path) : fmt::format("{}{}", kApps, *path);
-  return answer(call, TRY(link(call, full, *target, *abi)));
+  const std::string address = TRY(resolve_target(call, *target));
+  return answer(call, TRY(link(call, full, address, *abi)));
 }
 
 // A contract, or the one that calls: it has no code yet while its constructor runs.
@@ -138,11 +148,12 @@ Result<void> link_version(Call& call) {
   const auto target = call.arguments.text(), abi = call.arguments.text();
   for (const auto* argument : {&name, &version, &target, &abi})
     if (!*argument) return pass(*argument);
-  const auto is_there = TRY(is_contract(call, *target));
+  const std::string address = TRY(resolve_target(call, *target));
+  const auto is_there = TRY(is_contract(call, address));
   const std::string_view folder = trimmed(*name), file = trimmed(*version);
   if (!is_there || folder.contains('/') || file.contains('/')) return answer(call, bad_address_or_version);
   if (folder.empty() || file.empty()) return answer(call, bad_path);
-  return answer(call, TRY(link(call, fmt::format("{}{}/{}", kApps, folder, file), *target, *abi)));
+  return answer(call, TRY(link(call, fmt::format("{}{}/{}", kApps, folder, file), address, *abi)));
 }
 
 Result<void> read_link(Call& call) {
@@ -150,7 +161,7 @@ Result<void> read_link(Call& call) {
   Address address;
   if (const auto path = canonical_path(text)) {
     const auto file = TRY(file_at(call, *path));
-    if (file) address = file->address.value_or(Address{});
+    if (file && file->type == FileType::link) address = file->address.value_or(Address{});
   }
   return set_results(call, {U256::from_be(address)});
 }

@@ -11,7 +11,6 @@ namespace {
 constexpr std::size_t kPathSizeMax = 128, kDepthMax = 6;
 constexpr std::string_view kRoots[] = {"apps", "sys", "tables", "usr"};
 constexpr std::string_view kShards = "shards";
-constexpr std::string_view kRows = "files";
 constexpr std::uint64_t kListedGas = 2'100;   // as the row of a file that is not constant
 
 bool is_word(char c) { return (c >= '0' && c <= '9') || (c >= 'a' && c <= 'z') || (c >= 'A' && c <= 'Z') || c == '_'; }
@@ -75,13 +74,13 @@ Result<std::optional<File>> file_at(Call& call, const std::string& path) {
     const auto address = system_contract(path);
     return address ? std::optional(File{FileType::link, address, {}}) : std::nullopt;
   }
-  const auto row = TRY(call.row(kRows, as_bytes(path)));
+  const auto row = TRY(call.row(kFileTable, as_bytes(path)));
   if (!row) return std::nullopt;
   return tars::decode<File>(*row);
 }
 
 Result<void> replace_file(Call& call, const std::string& path, const File& file) {
-  return call.set_row(kRows, as_bytes(path), tars::encode(file));
+  return call.set_row(kFileTable, as_bytes(path), tars::encode(file));
 }
 
 Result<bool> add_file(Call& call, const std::string& path, const File& file) {

@@ -8,11 +8,13 @@
 
 namespace hanse::precompiled {
 
+constexpr std::string_view kFileTable = "files";
+
 enum class FileType : std::uint8_t { folder = 0, link = 1, contract = 2 };
 
 struct File {
   FileType type = FileType::folder;
-  std::optional<Address> address;  // of a link
+  std::optional<Address> address;  // of a link, or of a WebAssembly contract that was deployed at the path
   std::string abi;
   static void fields(auto& self, auto&& field) { field(1, self.type), field(2, self.address), field(3, self.abi); }
 };
