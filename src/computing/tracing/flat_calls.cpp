@@ -25,6 +25,9 @@ constexpr std::pair<std::string_view, std::string_view> kParityErrors[] = {
 
 std::string_view parity_error(const CallFrame& frame) {
   if (frame.reason == vm::Reason::precompile_failed) return "Built-in failed";
+  if (frame.reason == vm::Reason::wasm_invalid) return "Invalid code";
+  if (frame.reason == vm::Reason::wasm_unreachable || frame.reason == vm::Reason::wasm_trap)
+    return "Wasm runtime error";
   for (const auto& [geths, paritys] : kParityErrors)
     if (frame.error.starts_with(geths)) return paritys;
   return frame.error;

@@ -77,6 +77,18 @@ class Validation final : public CallTree {
     return grows(kAccessesSize, 0) && can_continue;
   }
 
+  void leave(const vm::FrameEnd& end) override {
+    // A WebAssembly frame can end without another instruction after it has copied code.
+    if (before_.opcode == vm::EXTCODECOPY && !has_failed_) {
+      accesses_[running()].code_reads.push_back(before_.address);
+      grows(kEntrySize, 0);
+      before_ = {};
+    }
+    CallTree::leave(end);
+  }
+
+  void instruction_ran(std::uint64_t, vm::Reason reason) override { has_failed_ = reason != vm::Reason::none; }
+
   bool instruction(const vm::Instruction& next) override {
     Accesses& frame = accesses_[running()];
     const std::uint8_t opcode = next.opcode;
@@ -206,6 +218,7 @@ class Validation final : public CallTree {
   std::vector<Accesses> accesses_;  // of each frame
   std::set<Bytes> preimages_;       // of all
   LastInstruction before_;
+  bool has_failed_ = false;  // Whether the instruction in `before_` failed.
 };
 
 }  // namespace

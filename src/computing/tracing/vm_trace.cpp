@@ -5,6 +5,7 @@
 // until then.
 #include "computing/tracing/names.hpp"
 #include "computing/tracing/tracers.hpp"
+#include "protocol/wasm_code.hpp"
 
 namespace hanse::tracing {
 namespace {
@@ -90,9 +91,10 @@ class VmTrace final : public vm::Tracer {
       frames_.back().has_sub = true;
       out_.json.key("sub");
     }
-    frames_.emplace_back();
+    const BytesView code = creates(opcode) ? frame.input : executed_code(frame.to);
+    frames_.push_back({.is_wasm = creates(opcode) ? is_wasm_init_code(code) : wasm_interface_of(code).has_value()});
     has_run_ = true;
-    out_.json.begin_object().key("code").hex(creates(opcode) ? frame.input : executed_code(frame.to));
+    out_.json.begin_object().key("code").hex(code);
     out_.json.key("ops").begin_array();
     return out_.allows();
   }
@@ -102,16 +104,19 @@ class VmTrace final : public vm::Tracer {
       --hidden_depth_;
       return;
     }
-    const Step& last = frames_.back();
-    close(last, {.gas = last.gas - std::min(last.gas, last.cost)});
+    close(frames_.back());
     frames_.pop_back();
     out_.json.end_array().end_object();
   }
 
   bool instruction(const vm::Instruction& next) override {
     if (hidden_depth_ > 0) return out_.allows();
-    close(frames_.back(), next);
-    frames_.back() = {.is_open = true,
+    // A WebAssembly frame reports an instruction's result as a POP. Any other instruction has an unrelated state.
+    const bool is_wasm = frames_.back().is_wasm;
+    if (is_wasm && next.opcode != vm::POP) close(frames_.back());
+    else close(frames_.back(), next);
+    frames_.back() = {.is_wasm = is_wasm,
+                      .is_open = true,
                       .opcode = next.opcode,
                       .gas = next.gas,
                       .memory = shown_memory(next),
@@ -133,7 +138,7 @@ class VmTrace final : public vm::Tracer {
 
  private:
   struct Step {
-    bool is_open = false, has_sub = false, has_failed = false;
+    bool is_wasm = false, is_open = false, has_sub = false, has_failed = false;
     std::uint8_t opcode = 0;
     std::uint64_t gas = 0, cost = 0;
     MemoryRange memory;
@@ -146,6 +151,9 @@ class VmTrace final : public vm::Tracer {
     if (const auto delegate = delegate_of(account->code)) account = journal_->peek_account(*delegate);
     return account != nullptr && account->code ? BytesView(account->code->bytes) : BytesView();
   }
+
+  // Closes a step whose resulting stack and memory are unknown.
+  void close(const Step& step) { close(step, {.gas = step.gas - std::min(step.gas, step.cost)}); }
 
   void close(const Step& step, const vm::Instruction& after) {
     if (!step.is_open) return;
