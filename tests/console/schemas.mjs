@@ -11,6 +11,8 @@ import { accounts, transfer, until } from '../e2e/harness/chain.mjs';
 import { api, ask, compile, deploy, walletAt, withChain } from './nodes.mjs';
 
 const SOURCE = 'contract Bell { event Rung(address indexed by); function ring() external { emit Rung(msg.sender); } function crack() external pure { revert("no"); } }';
+// (module (memory (export "memory") 1) (func (export "user_entrypoint") (param i32) (result i32) (i32.const 0)))
+const SMALLEST_MODULE = '0x0061736d0100000001060160017f017f030201000503010001071c02066d656d6f727902000f757365725f656e747279706f696e7400000a0601040041000b';
 const typeOf = value => (value === null ? 'null' : Array.isArray(value) ? 'array' : Number.isInteger(value) ? 'integer' : typeof value);
 const answerOf = response => response.content['application/json'].schema;
 let document, url;
@@ -67,6 +69,7 @@ async function useChain(chain) {
   for (const count of [1, 1000]) for (const method of ['blocks', 'transactions', 'contracts']) await call(method, { count });
   for (const number of [0, 1]) await call('block', { number });
   for (const text of [hash, '1', 'bell', '/apps', 'node0']) assert((await call('search', { text })).length, text);
+  await call('check-wasm', { module: SMALLEST_MODULE });
   await call('web3', { method: 'eth_chainId' });
   await call('web3/eth_call', { params: [{ to: address, data: bell.interface.encodeFunctionData('crack') }] });
   assert.equal((await call('quorum', { weight: 7 })).quorum, 5);

@@ -29,6 +29,7 @@ export const pages: Page[] = [
   { path: 'settings', title: ['Settings', '系统配置'], section: 'chain', component: () => import('./pages/SettingsPage.vue') },
   { path: 'search', title: ['Search', '搜索'], component: () => import('./pages/SearchPage.vue') },
   { path: 'workbench', title: ['Workbench', '合约 IDE'], section: 'build', component: () => import('./pages/WorkbenchPage.vue') },
+  { path: 'wasm', title: ['WASM contracts', 'WASM 合约'], section: 'build', component: () => import('./pages/WasmPage.vue') },
   { path: 'keys', title: ['Keys', '私钥管理'], section: 'build', component: () => import('./pages/KeysPage.vue') },
   { path: 'privacy', title: ['Privacy', '隐私合约'], section: 'build', component: () => import('./pages/PrivacyPage.vue') },
   { path: 'amop', title: ['AMOP tester', 'AMOP 测试'], section: 'build', isOfNode: true, component: () => import('./pages/AmopPage.vue') },

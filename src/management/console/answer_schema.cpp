@@ -31,7 +31,7 @@ constexpr NamedShape kNamedShapes[] = {
     {"Block", "{...BlockSummary web3_hash:hash parent_hash:hash state_root:hash transactions_root:hash receipts_root:hash epoch:integer view:integer "
               "sealers:[{id:text name:text weight:integer has_signed:flag}]}"},
     {"Event", "{place:integer address:address topics:[hash] data:data data_size:integer}"},
-    {"TransactionSummary", "{hash:hash from:address to:address|null value:wei input:data block:integer|null place?:integer "
+    {"TransactionSummary", "{hash:hash from:address to:address|null path:text value:wei input:data block:integer|null place?:integer "
                            "time_ms?:integer status?:integer gas_used?:integer created?:address|null event_count?:integer events?:[Event]}"},
     {"Transaction", "{...TransactionSummary is_native:flag nonce:text gas_limit:integer output?:data message?:text gas_price?:wei}"},
     {"TracedCall", "{place:integer depth:integer type:text from:address to:address|null value:wei gas_used:integer input:data "

@@ -77,6 +77,8 @@ Handler transactions, transaction, trace, contracts;
 // record_methods.cpp
 Handler session, log_in, log_out, list_users, save_user, remove_user, change_password, audit;
 Handler labels, set_label, contract, save_contract, sources, source, save_source, remove_source;
+// wasm_methods.cpp
+Handler check_wasm;
 // node_methods.cpp
 Handler network, logs, groups, change_group, site_processes, amop_listen, amop_publish;
 // alert_methods.cpp
@@ -92,6 +94,9 @@ template <class Value>
 Result<Json> empty_response(const Result<Value>& failed) {
   return failed ? Result<Json>(Json::object()) : pass(failed);
 }
+
+// Returns "evm", "stylus" or "liquid" for an account's code, or null if the code is empty.
+Json contract_kind(BytesView code);
 
 // Returns the services in the node's directory, by name.
 std::map<std::string, site::ServiceConfig> services_in(const node::NodeConfig& config);

@@ -1,16 +1,18 @@
 // SPDX-License-Identifier: Apache-2.0
 // Copyright the Hanse authors
-// Calls, answers, events and errors of an ABI. Selectors and topics follow the hash of the group's suite.
+// Calls, answers, events and errors of an ABI. Selectors and topics follow the hash of the group's suite, except that
+// Stylus contracts always use Keccak.
 import { AbiCoder, Fragment } from 'ethers/abi';
 import { keccak256 } from 'ethers/crypto';
 import { getBytes, toUtf8Bytes } from 'ethers/utils';
 import { sm3 } from 'sm-crypto-v2';
 import { status } from '../api/node';
-import type { LogEntry } from '../api/types';
+import type { ContractKind, LogEntry } from '../api/types';
 import { t } from '../text/language';
+import { decodeScale, scaleSizeOf } from './scale';
 import { itemsOf, textOf, typeOf, type Parameter, type Value } from './values';
 
-export interface Entry { type: string; name: string; inputs: Parameter[]; outputs: Parameter[]; stateMutability: string }
+export interface Entry { type: string; name: string; inputs: Parameter[]; outputs: Parameter[]; stateMutability: string; kind?: ContractKind | null }
 export interface Shown { name: string; type: string; text: string }
 export interface Decoded { entry: Entry; values: Shown[] }
 
@@ -20,8 +22,8 @@ const hashes = new Map<string, string>();
 export const signatureOf = (entry: Entry): string => `${entry.name}(${entry.inputs.map(typeOf).join(',')})`;
 export const onlyReads = (entry: Entry): boolean => entry.stateMutability === 'view' || entry.stateMutability === 'pure';
 
-function topicOf(entry: Entry): string {
-  const isSm = status.value?.is_sm, signature = signatureOf(entry), key = `${isSm} ${signature}`;
+function topicOf(entry: Entry, signature = signatureOf(entry)): string {
+  const isSm = status.value?.is_sm && entry.kind !== 'stylus', key = `${isSm} ${signature}`;
   if (!hashes.has(key)) hashes.set(key, isSm ? `0x${sm3(toUtf8Bytes(signature))}` : keccak256(toUtf8Bytes(signature)));
   return hashes.get(key)!;
 }
@@ -43,6 +45,17 @@ export function entriesOf(abi: unknown[]): Entry[] {
   });
 }
 export const entryOf = (line: string): Entry => entriesOf([line])[0];
+
+/** Marks entries with the kind of their contract, which determines the hash function and the encoding of events. */
+export const withKind = (abi: Entry[], kind: ContractKind | null): Entry[] => abi.map(entry => ({ ...entry, kind }));
+
+/** Returns the ABI from its JSON, or from an artifact of Hardhat, Foundry or Truffle. Throws if it is invalid. */
+export function parseAbi(json: string): unknown[] {
+  const given = JSON.parse(json.trim()), list = Array.isArray(given) ? given : given?.abi;
+  if (!Array.isArray(list)) throw new Error(t('the JSON does not contain an ABI', 'JSON 中未找到 ABI'));
+  entriesOf(list);
+  return list;
+}
 
 export function encode(parameters: Parameter[], values: unknown[]): string {
   return coder.encode(parameters.map(one => typeOf(one).replaceAll('function', 'bytes24')), values);
@@ -76,16 +89,39 @@ function firstThatFits(entries: Entry[], read: (entry: Entry) => Value[]): Decod
 
 export const withSelector = (abi: Entry[], type: string, data: string): Entry[] => abi.filter(one => one.type === type && data.startsWith(selectorOf(one)));
 
-export function decodeCall(abi: Entry[], data: string, type = 'function'): Decoded | undefined {
-  return firstThatFits(withSelector(abi, type, data), entry => decode(entry.inputs, `0x${data.slice(10)}`));
+/** Adds the forms in which Liquid calls other contracts: with the group's hash, and with strings for addresses. */
+function withLiquidForms(abi: Entry[]): Entry[] {
+  const asText = (one: Parameter): Parameter => ({ ...one, type: one.type.replace('address', 'string'), components: one.components?.map(asText) });
+  const forms = withKind(abi, 'liquid');
+  return [...abi, ...forms, ...forms.map(entry => ({ ...entry, inputs: entry.inputs.map(asText), outputs: entry.outputs.map(asText) }))];
+}
+
+export function decodeCall(abi: Entry[], data: string, { type = 'function', isScale = false } = {}): Decoded | undefined {
+  return firstThatFits(withSelector(isScale ? withLiquidForms(abi) : abi, type, data), entry => (isScale ? decodeScale : decode)(entry.inputs, `0x${data.slice(10)}`));
+}
+
+/** Returns a function's results, or an empty list if the data does not match its outputs. */
+export function decodeOutput(entry: Entry, data: string, isScale: boolean): Shown[] {
+  try {
+    return shown(entry.outputs, (isScale ? decodeScale : decode)(entry.outputs, data));
+  } catch {
+    return [];
+  }
+}
+
+// Liquid hashes an event's name without its types, although its SDKs expect the full signature.
+const hasTopic = (entry: Entry, topic: string): boolean => topic === topicOf(entry) || (entry.kind === 'liquid' && topic === topicOf(entry, entry.name));
+
+function decodeTopic(entry: Entry, parameter: Parameter, topic: string): Value {
+  if (/^(string|bytes|tuple)$|\]$/.test(parameter.type)) return `hash ${topic}`;
+  return (entry.kind === 'liquid' ? decodeScale([parameter], `0x${topic.slice(-2 * scaleSizeOf(parameter))}`) : decode([parameter], topic))[0];
 }
 
 export function decodeEvent(abi: Entry[], log: LogEntry): Decoded | undefined {
-  const fits = (one: Entry): boolean => one.type === 'event' && topicOf(one) === log.topics[0] && one.inputs.filter(input => input.indexed).length === log.topics.length - 1;
+  const fits = (one: Entry): boolean => one.type === 'event' && hasTopic(one, log.topics[0]) && one.inputs.filter(input => input.indexed).length === log.topics.length - 1;
   return firstThatFits(abi.filter(fits), entry => {
-    const topics = log.topics.slice(1), rest = decode(entry.inputs.filter(one => !one.indexed), log.data);
-    const isHashed = (one: Parameter): boolean => /^(string|bytes|tuple)$|\]$/.test(one.type);
-    return entry.inputs.map(one => (!one.indexed ? rest.shift()! : isHashed(one) ? `hash ${topics.shift()}` : decode([one], topics.shift()!)[0]));
+    const topics = log.topics.slice(1), rest = (entry.kind === 'liquid' ? decodeScale : decode)(entry.inputs.filter(one => !one.indexed), log.data);
+    return entry.inputs.map(one => (one.indexed ? decodeTopic(entry, one, topics.shift()!) : rest.shift()!));
   });
 }
 
@@ -96,7 +132,7 @@ const PANICS: Record<string, [string, string]> = {
 
 /** What a contract reverted with; empty where nothing tells. */
 export function reasonOf(abi: Entry[], output: string): string {
-  const { entry, values } = decodeCall(abi, output, 'error') ?? {};
+  const { entry, values } = decodeCall(abi, output, { type: 'error' }) ?? {};
   if (!entry || !values) return '';
   if (signatureOf(entry) === 'Error(string)') return values[0].text;
   if (signatureOf(entry) === 'Panic(uint256)' && PANICS[values[0].text]) return t(...PANICS[values[0].text]);

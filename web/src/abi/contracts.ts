@@ -4,7 +4,8 @@
 import { watch } from 'vue';
 import { ApiError, generation } from '../api/client';
 import { builtIn, callGroup, group, web3 } from '../api/node';
-import { decode, encodeCall, entriesOf, entryOf, reasonOf, type Entry } from './coding';
+import type { ContractKind, TransactionSummary } from '../api/types';
+import { decode, encodeCall, entriesOf, entryOf, reasonOf, withKind, type Entry } from './coding';
 
 export const SYSTEM_CONFIG = builtIn(0x1000), TABLES = builtIn(0x1002), PERMISSIONS = builtIn(0x1005), FILES = builtIn(0x100e);
 export const COMMITTEE_MANAGER = builtIn(0x10001), ACCOUNTS = builtIn(0x10003), COMMITTEE = builtIn(0x10011), PROPOSALS = builtIn(0x10012);
@@ -58,7 +59,7 @@ const KNOWN = entriesOf([
 export const known = (name: string): Entry => KNOWN.find(one => one.name === name)!;
 
 /** Of a proxy, `abi` has the entries of its implementation too. It is empty where what was saved or deployed is no ABI. */
-export interface Contract { abi: Entry[]; implementation: string | null }
+export interface Contract { abi: Entry[]; implementation: string | null; kind: ContractKind | null; path: string }
 
 const KEPT_MS = 10_000, saved = new Map<string, { at: number; contract: Promise<Contract> }>();
 export const forgetAbis = (): void => saved.clear();
@@ -72,18 +73,32 @@ function entriesIn(json: string): Entry[] {
   }
 }
 
+async function readOwnContract(address: string): Promise<Contract> {
+  const found = await callGroup<Omit<Contract, 'abi'> & { abi: string }>('contract', { address });
+  return { ...found, abi: withKind(entriesIn(found.abi), found.kind) };
+}
+
 async function readContract(address: string): Promise<Contract> {
-  const { abi, implementation } = await callGroup<{ abi: string; implementation: string | null }>('contract', { address });
-  const behind = implementation ? (await callGroup<{ abi: string }>('contract', { address: implementation })).abi : '';
-  return { abi: [...entriesIn(behind), ...entriesIn(abi)], implementation };
+  const own = await readOwnContract(address);
+  return own.implementation ? { ...own, abi: [...(await readOwnContract(own.implementation)).abi, ...own.abi] } : own;
 }
 
 export function contractAt(address: string): Promise<Contract> {
-  if (Date.now() - (saved.get(address)?.at ?? 0) > KEPT_MS) saved.set(address, { at: Date.now(), contract: readContract(address).catch(() => ({ abi: [], implementation: null })) });
+  if (Date.now() - (saved.get(address)?.at ?? 0) > KEPT_MS) saved.set(address, { at: Date.now(), contract: readContract(address).catch(() => ({ abi: [], implementation: null, kind: null, path: '' })) });
   return saved.get(address)!.contract;
 }
 
-export const abiOf = async (address: string | null): Promise<Entry[]> => [...(address ? (await contractAt(address)).abi : []), ...KNOWN];
+export async function abiOf(address: string | null): Promise<Entry[]> {
+  const contract = address ? await contractAt(address) : undefined;
+  return [...contract?.abi ?? [], ...KNOWN, ...contract?.kind === 'stylus' ? withKind(KNOWN, 'stylus') : []];
+}
+
+/** Returns the address that a transaction calls. If its path is a link or a table, that is the path's current target. */
+export async function recipientOf({ to, path }: TransactionSummary): Promise<string | null> {
+  if (!to || !path || (await contractAt(to)).path) return to;
+  const [target] = await read<[string]>(FILES, 'readlink(string) returns (address)', path).catch(() => [to]);
+  return BigInt(target) ? target : to;
+}
 
 /** An error of a call that reverted gets the contract's own words. */
 export async function explained<Answer>(asked: Promise<Answer>, abi: Entry[]): Promise<Answer> {

@@ -56,6 +56,9 @@ export interface Status {
   indexed: number | null;
 }
 
+export type WasmKind = 'stylus' | 'liquid';
+export type ContractKind = 'evm' | WasmKind;
+
 export interface Page<Item> { items: Item[]; older: number | null }
 
 export interface BlockSummary { number: number; hash: string; time_ms: number; transaction_count: number; gas_used: number; proposer: string }
@@ -78,6 +81,7 @@ export interface TransactionSummary {
   hash: string;
   from: string;
   to: string | null;
+  path: string;  // If it is not empty, the sender named this path, and the input and output are SCALE-encoded.
   value: string;
   input: string;
   block: number | null;

@@ -2,7 +2,7 @@
 <!-- Copyright the Hanse authors -->
 <script setup lang="ts">
 import { computed, ref } from 'vue';
-import { entriesOf } from '../abi/coding';
+import { parseAbi } from '../abi/coding';
 import { forgetAbis } from '../abi/contracts';
 import { call } from '../api/client';
 import { consoleCommand, request } from '../api/equivalents';
@@ -26,13 +26,9 @@ useQuery(async () => {
   source.value ||= saved.source;
 });
 
-// The list itself, or an artifact of Hardhat, Foundry or Truffle.
 const read = computed(() => {
   try {
-    const given = JSON.parse(abi.value.trim()), list = Array.isArray(given) ? given : given.abi;
-    if (!Array.isArray(list)) throw new Error(t('the JSON does not contain an ABI', 'JSON 中未找到 ABI'));
-    entriesOf(list);
-    return { given: { group: group.value, address: props.address, abi: list, source: source.value || undefined } };
+    return { given: { group: group.value, address: props.address, abi: parseAbi(abi.value), source: source.value || undefined } };
   } catch (error) {
     return { error: `ABI: ${messageOf(error)}` };
   }

@@ -5,12 +5,13 @@ import { useAction } from '../api/query';
 import { readText } from '../text/files';
 import ErrorNote from './ErrorNote.vue';
 
-const props = defineProps<{ label: string; take: (text: string, name: string) => unknown }>();
+/** `take` receives the file's text, and `open` the file itself. The field shows any error that they throw. */
+const props = defineProps<{ label: string; take?: (text: string, name: string) => unknown; open?: (file: File) => unknown }>();
 const action = useAction();
 
 async function read(event: Event): Promise<void> {
   const input = event.target as HTMLInputElement, [file] = input.files ?? [];
-  if (file) await action.run(async () => props.take(await readText(file), file.name));
+  if (file) await action.run(async () => (props.open ? props.open(file) : props.take?.(await readText(file), file.name)));
   input.value = '';
 }
 </script>

@@ -22,7 +22,7 @@ import SameAs from './SameAs.vue';
 const props = defineProps<{ button: string; order: () => Order; after?: (transaction: Transaction) => unknown; isPlain?: boolean }>();
 const emit = defineEmits<{ begin: [] }>();
 const action = useAction();
-const sent = shallowRef<{ hash: string; transaction?: string; data: string }>();
+const sent = shallowRef<{ hash: string; transaction?: string; order: Order }>();
 
 const REFUSALS: Record<number, [string, string]> = {
   [-50000]: ['Permission denied', '权限不足'], [-50001]: ['Table already exists', '表已存在'], [-51506]: ['Key already exists', '主键已存在'],
@@ -37,8 +37,9 @@ const wanted = computed(() => {
   }
 });
 const sameRequest = computed(() => {
-  const transaction = (sent.value?.data === wanted.value?.data && sent.value?.transaction) || 'SIGNED_TRANSACTION';
-  return request('send', { group: group.value, transaction, native: status.value?.is_sm || undefined });
+  const isSent = sent.value?.order.data === wanted.value?.data && sent.value?.order.byPath?.to === wanted.value?.byPath?.to;
+  const transaction = (isSent && sent.value?.transaction) || 'SIGNED_TRANSACTION';
+  return request('send', { group: group.value, transaction, native: status.value?.is_sm || Boolean(wanted.value?.byPath) || undefined });
 });
 
 async function check(order: Order, found: Transaction): Promise<void> {
@@ -51,7 +52,7 @@ const send = (): Promise<void> => action.run(async () => {
   const order = props.order();
   sent.value = undefined;
   emit('begin');
-  sent.value = { ...await submit(account.value!, order), data: order.data };
+  sent.value = { ...await submit(account.value!, order), order };
   const found = await decided(sent.value.hash);
   await check(order, found);
   await props.after?.(found);

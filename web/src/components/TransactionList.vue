@@ -3,7 +3,7 @@
 <script setup lang="ts">
 import { RouterLink } from 'vue-router';
 import { withSelector } from '../abi/coding';
-import { abiOf } from '../abi/contracts';
+import { abiOf, recipientOf } from '../abi/contracts';
 import type { Arguments } from '../api/client';
 import { link } from '../api/node';
 import { usePages, useQuery } from '../api/query';
@@ -15,12 +15,13 @@ import { NButton } from '../ui';
 import AddressLink from './AddressLink.vue';
 import DataTable from './DataTable.vue';
 import PageTurner from './PageTurner.vue';
+import PathLink from './PathLink.vue';
 
 const props = defineProps<{ of?: Arguments }>();
 const pages = usePages<TransactionSummary>('transactions', () => props.of ?? {});
 
 async function methodOf(one: TransactionSummary): Promise<[string, string]> {
-  return [one.hash, one.to && one.input !== '0x' ? withSelector(await abiOf(one.to), 'function', one.input)[0]?.name ?? one.input : ''];
+  return [one.hash, one.to && one.input !== '0x' ? withSelector(await abiOf(await recipientOf(one)), 'function', one.input)[0]?.name ?? one.input : ''];
 }
 const methods = useQuery(async () => new Map(await Promise.all((pages.query.value?.items ?? []).map(methodOf))), [() => pages.query.value]);
 
@@ -39,7 +40,7 @@ const save = (): void => download('transactions.csv', csv([['hash', 'block', 'ti
       <td><RouterLink :to="link(`block/${one.block}`)">#{{ count(one.block) }}</RouterLink></td>
       <td>{{ time(one.time_ms) }}</td>
       <td><AddressLink :address="one.from" /></td>
-      <td><AddressLink v-if="one.to ?? one.created" :address="(one.to ?? one.created)!" /></td>
+      <td><PathLink v-if="one.path" :path="one.path" /><AddressLink v-else-if="one.to ?? one.created" :address="(one.to ?? one.created)!" /></td>
       <td>{{ one.to ? cut(visible(methods.value?.get(one.hash) ?? ''), 32) : t('Contract creation', '创建合约') }}</td>
       <td>{{ coins(one.value) }}</td>
     </tr>

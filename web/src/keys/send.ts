@@ -1,9 +1,9 @@
 // SPDX-License-Identifier: Apache-2.0
 // Copyright the Hanse authors
 // From what a form wants to a decided transaction.
-import { SigningKey } from 'ethers/crypto';
+import { randomBytes, SigningKey } from 'ethers/crypto';
 import { Transaction as Envelope } from 'ethers/transaction';
-import { toQuantity } from 'ethers/utils';
+import { hexlify, toQuantity } from 'ethers/utils';
 import { encodeCall, signatureOf, type Entry } from '../abi/coding';
 import { abiOf, explained } from '../abi/contracts';
 import type { Value } from '../abi/values';
@@ -14,6 +14,7 @@ import type { Transaction } from '../api/types';
 import { t } from '../text/language';
 import { fromOption, type Account } from './accounts';
 import { chooseFees, type Call } from './fees';
+import { signNative, type NativeCall } from './native';
 
 export interface Order {
   to?: string;            // none: it deploys
@@ -22,6 +23,7 @@ export interface Order {
   abi?: Entry[];          // for the errors of a contract that is not saved yet
   command: string;        // that does the same
   answersCode?: boolean;  // a built-in contract, which refuses with a negative number
+  byPath?: NativeCall;    // sent instead of `data`, which is then only simulated
 }
 
 interface Wallet { request: (asked: { method: string; params?: unknown[] }) => Promise<unknown> }
@@ -44,7 +46,8 @@ export async function askSigner<Answer>(signer: { url: string; token: string }, 
 export function callWords(entry: Entry, values: Value[], answers = ''): string[] {
   const isPlain = (value: Value): boolean => !Array.isArray(value) && !/^-|\0/.test(String(value));
   const isSimple = values.every(isPlain) && /^\w+$/.test(entry.name) && !(signatureOf(entry) + answers).includes('function');
-  return isSimple ? [signatureOf(entry) + answers, ...values.map(String)] : ['--data', encodeCall(entry, values)];
+  const hasGroupSelector = entry.kind !== 'stylus' || !status.value?.is_sm;
+  return isSimple && hasGroupSelector ? [signatureOf(entry) + answers, ...values.map(String)] : ['--data', encodeCall(entry, values)];
 }
 
 export const sendOptions = (value?: bigint): string[] => [...(value ? ['--value', String(value)] : []), '--from', fromOption(), ...groupOptions()];
@@ -70,6 +73,14 @@ async function signed(from: Exclude<Account, { kind: 'wallet' }>, fields: Fields
   return envelope.serialized;
 }
 
+async function sendByPath(from: Account, call: NativeCall): Promise<{ hash: string; transaction: string }> {
+  if (from.kind !== 'browser')
+    throw new Error(t('Wallets and signing services cannot deploy at a path. Clear the path, or use the equivalent command.', '钱包和签名服务不支持按路径部署：请清空路径，或使用等效命令。'));
+  const { chain, group, number } = status.value!;
+  const transaction = signNative(from.secret, { ...call, chain, group, blockLimit: number + 500, nonce: hexlify(randomBytes(16)).slice(2) });
+  return { transaction, ...await callGroup<{ hash: string }>('send', { transaction, native: true }) };
+}
+
 async function sendByWallet(fields: Fields): Promise<string> {
   if (BigInt(String(await wallet().request({ method: 'eth_chainId' }))) !== BigInt(fields.chainId))
     await wallet().request({ method: 'wallet_switchEthereumChain', params: [{ chainId: fields.chainId }] });
@@ -82,6 +93,7 @@ export async function submit(from: Account, order: Order): Promise<{ hash: strin
   const abi = order.abi ?? await abiOf(order.to ?? null);
   const needed = BigInt(await explained(web3<string>('eth_estimateGas', asked), abi));
   const { gas, price } = await chooseFees(asked, needed);
+  if (order.byPath) return sendByPath(from, order.byPath);
   const fields = { ...asked, gas: toQuantity(gas), chainId: toQuantity(status.value!.chain_id), maxFeePerGas: toQuantity(price), maxPriorityFeePerGas: toQuantity(price) };
   if (from.kind === 'wallet') return { hash: await sendByWallet(fields) };
   const transaction = await signed(from, fields);

@@ -15,10 +15,12 @@ import ContractRules from '../components/ContractRules.vue';
 import ErrorNote from '../components/ErrorNote.vue';
 import EventList from '../components/EventList.vue';
 import MethodList from '../components/MethodList.vue';
+import PathLink from '../components/PathLink.vue';
 import SendButton from '../components/SendButton.vue';
 import StorageSlots from '../components/StorageSlots.vue';
 import TextField from '../components/TextField.vue';
 import TransactionList from '../components/TransactionList.vue';
+import WasmTag from '../components/WasmTag.vue';
 import { sendOptions, type Order } from '../keys/send';
 import { bytes, coins, count, short, visible } from '../text/format';
 import { t } from '../text/language';
@@ -35,12 +37,14 @@ const contract = useQuery(() => contractAt(own)), abi = computed(() => contract.
 useQuery(readLabels);
 const state = useQuery(async () => (status.value!.is_governed ? ['normal', 'frozen', 'abolished'][Number((await read<[bigint]>(ACCOUNTS, 'getAccountStatus(address) returns (uint8)', own))[0])] : undefined), [head]);
 
+// A Liquid contract has no storage slots and rejects coins.
+const hasTab = (name: string): boolean => contract.value?.kind !== 'liquid' || !['storage', 'pay'].includes(name);
 const tabs = computed(() => [
   ['transactions', t('Transactions', '交易')], ['transfers', t('Token transfers', '代币转账')],
   ...account.value?.code_size || abi.value.length ? [['methods', t('Methods', '方法')], ['events', t('Events', '事件')], ['storage', t('Storage', '存储')], ['abi', t('ABI and source', 'ABI 与源码')]] : [],
   ...account.value?.code_size && status.value!.is_governed ? [['rules', t('Permissions', '权限')]] : [],
   ['pay', t('Transfer', '转账')],
-]);
+].filter(([name]) => hasTab(name)));
 
 function payment(): Order {
   const value = valueOf({ name: 'wei', type: 'uint256' }, wei.value) as bigint;
@@ -56,7 +60,8 @@ function payment(): Order {
         <h2><span class="mono">{{ own }}</span> <bdi v-if="labels.has(own)" data-label>{{ visible(labels.get(own)!) }}</bdi></h2>
         <dl class="facts">
           <dt>{{ t('Type', '类型') }}</dt>
-          <dd>{{ account.value.code_size ? `${word('contract')}, ${bytes(account.value.code_size)}` : t('account', '账户') }} <span v-if="state.value && state.value !== 'normal'" class="tag error">{{ word(state.value) }}</span></dd>
+          <dd>{{ account.value.code_size ? `${word('contract')}, ${bytes(account.value.code_size)}` : t('account', '账户') }} <WasmTag :kind="contract.value.kind" /> <span v-if="state.value && state.value !== 'normal'" class="tag error">{{ word(state.value) }}</span></dd>
+          <template v-if="contract.value.path"><dt>{{ t('Path', '路径') }}</dt><dd><PathLink :path="contract.value.path" /></dd></template>
           <dt>{{ t('Balance', '余额') }}</dt><dd data-balance>{{ coins(account.value.balance) }}</dd>
           <dt>Nonce</dt><dd>{{ count(account.value.nonce) }}</dd>
           <template v-if="contract.value.implementation"><dt>{{ t('Implementation', '实现合约') }}</dt><dd data-implementation><AddressLink :address="contract.value.implementation" is-whole /></dd></template>

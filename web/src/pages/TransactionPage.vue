@@ -3,8 +3,8 @@
 <script setup lang="ts">
 import { computed, ref } from 'vue';
 import { RouterLink } from 'vue-router';
-import { decodeCall, reasonOf, signatureOf } from '../abi/coding';
-import { abiOf } from '../abi/contracts';
+import { decodeCall, decodeOutput, reasonOf, signatureOf } from '../abi/coding';
+import { abiOf, recipientOf } from '../abi/contracts';
 import { isOffline } from '../api/client';
 import { command, groupOptions, request } from '../api/equivalents';
 import { callGroup, group, head, link, session } from '../api/node';
@@ -16,6 +16,7 @@ import CallTrace from '../components/CallTrace.vue';
 import ErrorNote from '../components/ErrorNote.vue';
 import EventItem from '../components/EventItem.vue';
 import PartTurner from '../components/PartTurner.vue';
+import PathLink from '../components/PathLink.vue';
 import SameAs from '../components/SameAs.vue';
 import ValueList from '../components/ValueList.vue';
 import { bytes, coins, count, cut, time, visible } from '../text/format';
@@ -27,13 +28,16 @@ const firstEvent = ref(0), isTraced = ref(false), isDecided = ref(false);
 
 const found: Query<{ tx: Transaction; abi: Awaited<ReturnType<typeof abiOf>>; block?: Block }> = useQuery(async () => {
   const tx = await callGroup<Transaction>('transaction', { hash: props.hash, from: firstEvent.value });
+  tx.to = await recipientOf(tx);
   isDecided.value = tx.block !== null;
   return { tx, abi: await abiOf(tx.to), block: isDecided.value ? await callGroup<Block>('block', { number: tx.block }) : undefined };
 }, [firstEvent, () => isDecided.value || head.value], session.value?.is_development ? 2_000 : 0);
 
 // A development chain can take a transaction back.
 const tx = computed(() => (found.error && !isOffline.value ? undefined : found.value?.tx));
-const input = computed(() => (tx.value?.to ? decodeCall(found.value!.abi, tx.value.input) : undefined));
+const isScale = computed(() => Boolean(tx.value?.path));
+const input = computed(() => (tx.value?.to ? decodeCall(found.value!.abi, tx.value.input, { isScale: isScale.value }) : undefined));
+const output = computed(() => (input.value && tx.value?.status === 0 ? decodeOutput(input.value.entry, tx.value.output, isScale.value) : []));
 const reason = computed(() => (tx.value?.status ? reasonOf(found.value!.abi, tx.value.output) || tx.value.message : ''));
 </script>
 
@@ -54,6 +58,7 @@ const reason = computed(() => (tx.value?.status ? reasonOf(found.value!.abi, tx.
           </template>
           <dt>{{ t('From', '发送方') }}</dt><dd><AddressLink :address="tx.from" is-whole /></dd>
           <template v-if="tx.to ?? tx.created"><dt>{{ tx.to ? t('To', '接收方') : t('Contract created', '创建的合约') }}</dt><dd><AddressLink :address="(tx.to ?? tx.created)!" is-whole /></dd></template>
+          <template v-if="tx.path"><dt>{{ t('Path', '路径') }}</dt><dd><PathLink :path="tx.path" /></dd></template>
           <dt>{{ t('Value', '金额') }}</dt><dd>{{ coins(tx.value) }}</dd>
           <dt>Gas</dt><dd>{{ count(tx.gas_used) }}<template v-if="tx.gas_limit"> / {{ count(tx.gas_limit) }}</template></dd>
           <dt>Nonce</dt><dd>{{ cut(visible(tx.nonce), 200) }} <span class="faint">· {{ tx.is_native ? 'FISCO BCOS' : t('Ethereum', '以太坊') }}</span></dd>
@@ -61,10 +66,14 @@ const reason = computed(() => (tx.value?.status ? reasonOf(found.value!.abi, tx.
         <SameAs :command="command('receipt', tx.hash, ...groupOptions())" :request="request('transaction', { group, hash: tx.hash })" />
       </section>
       <section v-if="tx.input !== '0x'" class="panel" data-input>
-        <h2>{{ t('Input data', '输入数据') }} <code v-if="input">{{ cut(visible(signatureOf(input.entry)), 200) }}</code></h2>
+        <h2>{{ t('Input data', '输入数据') }} <code v-if="input">{{ cut(visible(signatureOf(input.entry)), 200) }}</code> <span v-if="isScale" class="tag">SCALE</span></h2>
         <ValueList v-if="input" :values="input.values" />
         <p v-else-if="tx.to" class="faint">{{ t('To decode this data, save the ABI on the contract page.', '在合约页面保存 ABI 后即可解码。') }}</p>
         <details :open="!input && Boolean(tx.to)"><summary class="faint">{{ bytes(tx.input.length / 2 - 1) }}</summary><pre tabindex="0">{{ cut(tx.input, 65_536) }}</pre></details>
+      </section>
+      <section v-if="output.length" class="panel" data-output>
+        <h2>{{ t('Return values', '返回值') }}</h2>
+        <ValueList :values="output" />
       </section>
       <section v-if="tx.event_count" class="panel">
         <h2>{{ t('Events', '事件') }}: {{ count(tx.event_count) }}</h2>
@@ -73,7 +82,7 @@ const reason = computed(() => (tx.value?.status ? reasonOf(found.value!.abi, tx.
       </section>
       <section v-if="tx.block !== null" class="panel">
         <h2>{{ t('Call trace', '调用追踪') }}</h2>
-        <CallTrace v-if="isTraced" :hash="tx.hash" />
+        <CallTrace v-if="isTraced" :hash="tx.hash" :is-scale="isScale" />
         <div v-else><NButton @click="isTraced = true">{{ t('Trace transaction', '追踪交易') }}</NButton></div>
       </section>
     </template>

@@ -5,10 +5,14 @@ import { t } from './language';
 
 const FILE_SIZE_MAX = 4 << 20;
 
+export async function readBytes(file: File): Promise<Uint8Array> {
+  if (file.size > FILE_SIZE_MAX) throw new Error(t(`${file.name} exceeds 4 MiB`, `${file.name} 超过 4 MiB`));
+  return new Uint8Array(await file.arrayBuffer());
+}
+
 /** From UTF-8, or UTF-16 with a mark or beginning with an ASCII letter; without the mark, with \n. */
 export async function readText(file: File): Promise<string> {
-  if (file.size > FILE_SIZE_MAX) throw new Error(t(`${file.name} exceeds 4 MiB`, `${file.name} 超过 4 MiB`));
-  const saved = new Uint8Array(await file.arrayBuffer());
+  const saved = await readBytes(file);
   const [first, second] = saved;
   const encoding = first === 0xff || (first && second === 0) ? 'utf-16le' : first === 0xfe || (first === 0 && second) ? 'utf-16be' : 'utf-8';
   try {

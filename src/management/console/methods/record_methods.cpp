@@ -145,6 +145,8 @@ Result<Json> contract(const Call& call) {
   const auto deployed = TRY(call.ask(port::GetAccount{address}));
   Json answer = saved.empty() ? Json{{"abi", deployed.abi}, {"source", ""}} : saved.front();
   answer["implementation"] = hex_or_null(implementation_of(call, address, deployed.code));
+  answer["kind"] = contract_kind(deployed.code);
+  answer["path"] = deployed.path;
   return answer;
 }
 

@@ -1,6 +1,7 @@
 // SPDX-License-Identifier: Apache-2.0
 // Copyright the Hanse authors
 #include "management/console/methods.hpp"
+#include "protocol/contract_path.hpp"
 
 namespace hanse::console {
 namespace {
@@ -29,6 +30,7 @@ Json transaction_summary(const port::TransactionView& view) {
   const Transaction& tx = view.transaction;
   Json summary{{"hash", to_hex0x(tx.hash)},      {"from", to_hex0x(tx.sender)},        {"to", hex_or_null(tx.to)},
                {"value", tx.value.to_decimal()}, {"input", hex_of_first(tx.input, 4)}, {"block", nullptr}};
+  summary["path"] = canonical_contract_path(tx.path).value_or("");
   if (const auto& receipt = view.receipt)
     summary.update({{"block", receipt->block_number},
                     {"place", receipt->transaction_index},

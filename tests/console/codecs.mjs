@@ -1,0 +1,79 @@
+// SPDX-License-Identifier: Apache-2.0
+// Copyright the Hanse authors
+// Unit tests of the page's codecs for WebAssembly contracts. They need neither a node nor a browser.
+import assert from 'node:assert/strict';
+import { join } from 'node:path';
+import { ethers, root } from '../e2e/harness/chain.mjs';
+import { saved, webPackage } from './nodes.mjs';
+
+const { outputFiles: [bundle] } = webPackage('esbuild').buildSync({
+  stdin: { contents: ['abi/coding', 'abi/scale', 'api/node', 'wasm/deployment'].map(name => `export * from './${name}';`).join(''), resolveDir: join(root, 'web/src') },
+  banner: { js: 'const localStorage = { getItem: () => "en" }, document = { documentElement: {}, createElement() {} }, addEventListener = () => {};' },
+  bundle: true, write: false, format: 'esm', external: ['crypto'],
+});
+const { decodeCall, decodeEvent, decodeScale, encodeScale, entriesOf, entryOf, initCode, pathDeployment, selectorOf, status, withKind } = await import(saved('codecs.mjs', bundle.text));
+
+const parameters = types => entryOf(`function f(${types})`).inputs;
+const texts = decoded => decoded?.values.map(one => one.text);
+const zeros = size => '00'.repeat(size);
+
+function scaleMatchesVectors() {
+  for (const [type, value, hex] of [
+    ['bool', true, '01'], ['uint32', 258n, '02010000'], ['int16', -2n, 'feff'], ['uint128', 1000n, `e803${zeros(14)}`],
+    ['uint160', 1000n, `${zeros(30)}03e8`], ['uint256', 1000n, `${zeros(30)}03e8`], ['int256', -2n, `${'ff'.repeat(31)}fe`],
+    ['string', 'Alice', '14416c696365'], ['string', '汉', '0ce6b189'], ['string', '', '00'],
+    ['bytes2', '0x0102', '0102'], ['address', `0x01${zeros(19)}`, `01${zeros(19)}`],
+    ...[[63, 'fc'], [64, '0101'], [16_383, 'fdff'], [16_384, '02000100']].map(([size, prefix]) => ['bytes', `0x${zeros(size)}`, prefix + zeros(size)]),
+    ['uint8[2][]', [[1n, 2n]], '040102'], ['(string,bool[])[2]', [['a', []], ['', [false]]], '046100000400'],
+  ]) {
+    assert.equal(encodeScale(parameters(type), [value]), `0x${hex}`, type);
+    assert.deepEqual(decodeScale(parameters(type), `0x${hex}`), [value], type);
+  }
+}
+
+function scaleRejectsMalformedData() {
+  for (const [type, hex] of [
+    ['bool', '02'], ['uint16', '01'], ['uint8', '0102'], ['string', ''], ['string', '0861'], ['string', '050061'],
+    ['bytes', 'ff'.repeat(8)], ['uint8[]', 'feffffff'], ['()[99999][99999]', ''],
+  ]) assert.throws(() => decodeScale(parameters(type), `0x${hex}`), /does not match the ABI/, `${type} ${hex}`);
+  assert.throws(() => decodeScale([{ type: 'enum' }], '0x00'), /does not support the type enum/);
+}
+
+function liquidEventsHaveTwoTopicForms() {
+  const abi = entriesOf(['event RegisterEvent(int16 code, string indexed account, uint128 indexed value)']);
+  for (const signature of ['RegisterEvent', 'RegisterEvent(int16,string,uint128)']) {
+    const log = { topics: [ethers.id(signature), ethers.id('alice'), `0x${zeros(16)}e803${zeros(14)}`], data: '0xffff' };
+    assert.deepEqual(texts(decodeEvent(withKind(abi, 'liquid'), log)), ['-1', `hash ${ethers.id('alice')}`, '1000']);
+    assert.equal(decodeEvent(withKind(abi, 'stylus'), log), undefined);
+  }
+}
+
+function liquidPassesAddressesAsStrings() {
+  const input = `${ethers.id('pay(string,uint8)').slice(0, 10)}082f6107`;
+  assert.deepEqual(texts(decodeCall(entriesOf(['function pay(address, uint8)']), input, { isScale: true })), ['/a', '7']);
+}
+
+function stylusUsesKeccakInSmGroups() {
+  status.value = { is_sm: true };
+  assert.deepEqual(['evm', 'liquid', 'stylus'].map(kind => selectorOf({ ...entryOf('function get()'), kind })), ['0x299f7f9d', '0x299f7f9d', '0x6d4ce63c']);
+  status.value = undefined;
+}
+
+function deploymentsCarryModuleAbiAndArguments() {
+  const json = '[{"type":"constructor","inputs":[{"name":"\\u6c49","type":"uint8"}]}]';
+  const liquid = { kind: 'liquid', module: '0x0061736d', abi: JSON.parse(json) }, stylus = { ...liquid, kind: 'stylus' };
+  const head = `0xef5700000000040061736d00000044${Buffer.from(json).toString('hex')}`;
+  assert.equal(initCode(liquid, [7n]), `${head}${zeros(31)}07`);
+  assert.equal(initCode(stylus, [7n]), `${head}5585258d${zeros(31)}07`);
+  assert.equal(initCode({ ...stylus, abi: [] }, []), '0xef5700000000040061736d00000000');
+  assert.deepEqual(pathDeployment(liquid, [7n], 'a'), { to: '/apps/a', input: '0x100061736d0407', abi: json });
+}
+
+export function run() {
+  scaleMatchesVectors();
+  scaleRejectsMalformedData();
+  liquidEventsHaveTwoTopicForms();
+  liquidPassesAddressesAsStrings();
+  stylusUsesKeccakInSmGroups();
+  deploymentsCarryModuleAbiAndArguments();
+}
