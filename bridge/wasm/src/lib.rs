@@ -57,7 +57,7 @@ pub fn load(module: &[u8]) -> Result<Arc<Module>, String> {
         instance_ink: prices::instance_ink(&sections),
         pages_max: sections.pages_max,
         compiled: compile(&metered)?,
-        heap_bytes: (128 << 10) + 2 * sections.data_bytes + 24 * (metered.len() - sections.data_bytes),
+        heap_bytes: estimate_heap_bytes(&sections, metered.len()),
         imports: sections.imports,
     }))
 }
@@ -67,6 +67,13 @@ pub fn metered_module(module: &[u8]) -> Result<Vec<u8>, String> {
     let sections = sections::read(module)?;
     sections.interface()?;
     Ok(rewrite::encode(&sections))
+}
+
+/// wasmi does not report its memory use. It keeps the compiled code, and the buffers in which it translated the largest
+/// function. The factors cover the modules of bench/wasm-gas.mjs; ordinary contracts use about a quarter of the result.
+fn estimate_heap_bytes(module: &sections::Sections, metered_size: usize) -> usize {
+    let largest_body = module.bodies.iter().map(Vec::len).max().unwrap_or(0);
+    (128 << 10) + 2 * module.data_bytes + 16 * (metered_size - module.data_bytes) + 40 * largest_body
 }
 
 fn compile(metered: &[u8]) -> Result<wasmi::Module, String> {

@@ -9,9 +9,9 @@ use wasmparser::BinaryReader;
 
 pub const INK_PER_GAS: u64 = 10_000;
 /// One page of memory, initial or grown.
-pub const PAGE_INK: u64 = 400 * INK_PER_GAS;
+pub const PAGE_INK: u64 = 600 * INK_PER_GAS;
 /// Any `Stop::Host` or `Stop::Grow`.
-pub const HOST_CALL_INK: u64 = 4 * INK_PER_GAS;
+pub const HOST_CALL_INK: u64 = 5 * INK_PER_GAS;
 /// A byte that crosses between the module's memory and the host.
 pub const HOST_BYTE_INK: u64 = 80;
 
@@ -36,7 +36,7 @@ pub fn instruction_ink(code: &[u8]) -> Option<u64> {
         [0x1b, ..] | [0x1c, 1, 0x7e | 0x7f, ..] => 1_500, // select
         [0x0e | 0x10, ..] => 5_000,                       // br_table, call
         [0x11, ..] => 10_000,                             // call_indirect
-        [0x28 | 0x29 | 0x2c..=0x35, ..] => 8_000,         // loads
+        [0x28 | 0x29 | 0x2c..=0x35, ..] => 12_000,        // loads
         [0x36 | 0x37 | 0x3a..=0x3e, ..] => 4_000,         // stores
         [0x3f | 0x40, ..] => 1_500,                       // memory.size, memory.grow
         [0x6d..=0x70 | 0x7f..=0x82, ..] => 3_500,         // div, rem
@@ -70,7 +70,7 @@ pub fn load_gas(module: &[u8]) -> u64 {
         gas += match id {
             sections::CUSTOM => 0,
             sections::DATA => 10 * entries,
-            sections::IMPORT | sections::CODE => 2 * size + 40 * entries,
+            sections::IMPORT | sections::CODE => 3 * size + 30 * entries,
             sections::FUNCTION => size,
             _ => 2 * size + 15 * entries,
         };
