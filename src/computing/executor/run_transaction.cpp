@@ -17,6 +17,8 @@
 #include "protocol/settings.hpp"
 #include "protocol/status.hpp"
 #include "protocol/transactions/any_sender.hpp"
+#include "computing/executor/path_message.hpp"
+#include "computing/liquid/requests.hpp"
 
 namespace hanse::executor {
 namespace {
@@ -71,11 +73,21 @@ vm::BlockInfo block_info(const BlockContext& context) {
   return context.config->features.has(Feature::native_rules) ? native_block(context) : ethereum_block(context);
 }
 
+vm::Contracts contracts_of(const GroupConfig& config) {
+  vm::Contracts contracts = precompiled::contracts(config);
+  contracts.wasm = [&config](const vm::WasmRequest& request, vm::Evm& evm) { return liquid::handle_request(config, request, evm); };
+  return contracts;
+}
+
 std::int32_t number_of(Code code) { return static_cast<std::int32_t>(code); }
 using hanse::number_of;
 
-Result<void> store_abi(state::Journal& journal, const Transaction& tx, const Address& contract) {
+Result<void> store_abi(const GroupConfig& config, state::Journal& journal, const Transaction& tx, const Address& contract) {
   if (tx.kind != TransactionKind::native || tx.abi.empty()) return {};
+  if (config.features.has(Feature::wasm)) {
+    const auto deployment = decode_wasm_init_code(tx.input);
+    if (!tx.path.empty() || (deployment && !deployment->abi.empty())) return {};  // the creation stored an ABI
+  }
   return journal.set_row("abi", contract, to_bytes(tx.abi));
 }
 
@@ -104,9 +116,13 @@ struct CheckedMessage {
   std::optional<Code> rejection;
 };
 
-CheckedMessage check_message(Workspace& workspace, const GroupConfig& config, const Transaction& tx) {
+CheckedMessage check_message(Workspace& workspace, const GroupConfig& config, const Transaction& tx, PathMessage& path) {
   CheckedMessage checked{message_for(config, tx), std::nullopt};
   vm::Message& message = checked.message;
+  if (!tx.path.empty()) {
+    if (tx.to) path.prepare_call(config, tx.path, workspace.journal, message);
+    else path.prepare_deployment(config.suite, tx, message);
+  }
   const bool is_claim = is_seat_claim(config, tx);
   if (!is_claim && config.features.has(Feature::execution_v2) && config.features.has(Feature::governance))
     checked.rejection = precompiled::sender_rejection(tx.sender, workspace.block.number, workspace.journal);
@@ -150,7 +166,7 @@ Receipt skipped_receipt(Code reason) {
 
 Workspace::Workspace(const BlockContext& context, const state::StateReader& parent)
     : block(block_info(context)),
-      contracts(precompiled::contracts(*context.config)),
+      contracts(contracts_of(*context.config)),
       journal(context.config->suite, parent, code_cache()),
       evm(block, journal, contracts) {}
 
@@ -226,7 +242,8 @@ std::string message_of(const vm::Outcome& outcome) {
 
 Result<Receipt> run_transaction(Workspace& workspace, const GroupConfig& config, const Transaction& tx) {
   Receipt receipt{.version = tx.kind == TransactionKind::native ? tx.type : 1};
-  const auto [message, rejection] = check_message(workspace, config, tx);
+  PathMessage path;
+  const auto [message, rejection] = check_message(workspace, config, tx, path);
   if (const auto& error = workspace.journal.error()) return std::unexpected(*error);
   const U256& gas_price = message.gas_price;
   const bool skips_invalid = config.features.has(Feature::execution_v2);
@@ -242,14 +259,14 @@ Result<Receipt> run_transaction(Workspace& workspace, const GroupConfig& config,
   vm::Outcome& outcome = *ended;
   if (outcome.ending == vm::Ending::rejected && skips_invalid) return skipped_receipt(rejection_code(outcome.reason));
   if (tx.kind == TransactionKind::native) refuse_unread(workspace.evm, config, message, outcome);
-  receipt.status = status_of(workspace.evm, tx.to, outcome);
+  receipt.status = status_of(workspace.evm, message.to, outcome);
   receipt.gas_used = outcome.gas_used;
   receipt.effective_gas_price = gas_price;
   receipt.message = message_of(outcome);
   receipt.logs = workspace.journal.take_logs();
   if (outcome.ending == vm::Ending::success && outcome.created) {
     receipt.contract_address = outcome.created;   // the output of a creation is the code, which is in the state
-    TRY(store_abi(workspace.journal, tx, *outcome.created));
+    TRY(store_abi(config, workspace.journal, tx, *outcome.created));
   } else {
     receipt.output = std::move(outcome.output);
   }
@@ -264,7 +281,8 @@ std::optional<Code> skip_reason(const GroupConfig& config, const Receipt& receip
 
 Result<Receipt> run_told(Workspace& workspace, const GroupConfig& config, const Transaction& tx, vm::Tracer* tracer) {
   workspace.evm.trace(tracer);
-  if (tracer) tracer->begin(check_message(workspace, config, tx).message, workspace.block, workspace.journal);
+  PathMessage path;
+  if (tracer) tracer->begin(check_message(workspace, config, tx, path).message, workspace.block, workspace.journal);
   auto receipt = run_transaction(workspace, config, tx);
   if (receipt && tracer) tracer->end(receipt->gas_used, receipt->message);
   return receipt;

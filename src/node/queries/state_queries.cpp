@@ -8,6 +8,8 @@
 #include "node/queries/run_anywhere.hpp"
 #include "node/queries/traces.hpp"
 #include "storage/state/wasm_rows.hpp"
+#include "computing/executor/path_message.hpp"
+#include "protocol/wasm_code.hpp"
 
 namespace hanse::node {
 namespace {
@@ -38,12 +40,14 @@ Result<std::vector<std::string>> read_paths(const state::StateReader& state, std
 
 Result<port::GetAccount::Reply> read_account(const StatePoint& point, const port::GetAccount& request) {
   const state::StateReader& state = point.state();
-  const auto account = TRY(account_at(state, request.address));
+  const Address address = TRY(request.path.empty() ? request.address : executor::address_at_path(*point.context().config, request.path, state));
+  const auto account = TRY(account_at(state, address));
   auto code = TRY(!account.code_hash ? Result<Bytes>() : value_at(state, state::code_key(*account.code_hash)));
   const auto abi =
-      TRY(!account.code_hash ? Result<Bytes>() : value_at(state, state::table_key("abi", request.address)));
+      TRY(!account.code_hash ? Result<Bytes>() : value_at(state, state::table_key("abi", address)));
+  auto path = TRY(wasm_interface_of(code) ? read_path(state, address) : std::string());
   return port::GetAccount::Reply{account.balance, account.nonce, account.nonce, std::move(code),
-                                 std::string(as_text(abi))};
+                                 std::string(as_text(abi)), std::move(path)};
 }
 
 Result<Hash> read_slot(const StatePoint& point, const port::GetStorage& request) {
@@ -229,6 +233,10 @@ void NodeService::query_in_job(Request request, port::OneReply<Value> reply, Que
 
 // Executors know a state by its block's header, so requests for the pending state run on the node.
 void NodeService::handle(port::CallContract request, port::ReplyTo<port::CallContract> reply) {
+  if (!request.path.empty() && !host_.view()->config().features.has(Feature::wasm)) {
+    reply(fail(Code::bad_request, "`to` is not an address; enable feature_wasm to call contracts by path"));
+    return;
+  }
   if (request.as_transaction) put_in_new_second(host_, request);
   if (auto brief = try_brief_call(host_, watcher_, request)) return reply(std::move(brief));
   if (!watcher_ && has_executors() && !request.pending)
@@ -304,7 +312,7 @@ void NodeService::handle(port::GetAccount request, port::ReplyTo<port::GetAccoun
   // Nothing of a contract waits, and nothing that waits belongs to an earlier block. The pool's strand writes short
   // answers only.
   const bool is_latest = std::holds_alternative<std::monostate>(request.at);
-  if (!is_latest || answer.code.size() > kDelegationSize) return reply(std::move(answer));
+  if (!is_latest || !request.path.empty() || answer.code.size() > kDelegationSize) return reply(std::move(answer));
   host_.pending_nonce(request.address, account_nonce,
                       [answer = std::move(answer), reply = std::move(reply)](std::uint64_t nonce) mutable {
                         answer.pending_nonce = nonce;

@@ -43,9 +43,9 @@ std::unexpected<Error> estimate_error(const vm::Outcome& outcome, std::uint64_t 
               allowance < limit ? "insufficient funds for gas * price + value" : outcome.text);
 }
 
-CallResult result_of(const vm::Evm& evm, const CallRequest& request, vm::Outcome outcome) {
+CallResult result_of(const vm::Evm& evm, const std::optional<Address>& to, vm::Outcome outcome) {
   std::string message = message_of(outcome);
-  return {status_of(evm, request.to, outcome), std::move(outcome.output), outcome.gas_used, std::move(message),
+  return {status_of(evm, to, outcome), std::move(outcome.output), outcome.gas_used, std::move(message),
           outcome.ending == vm::Ending::rejected};
 }
 
@@ -90,7 +90,7 @@ Result<CallResult> call(const BlockContext& context, const CallRequest& request,
   };
   if (vm::Tracer* first = tracer ? tracer->rehearsal() : nullptr) TRY(run_for(first));
   auto outcome = TRY(run_for(tracer));
-  return result_of(workspace.evm, request, std::move(outcome));
+  return result_of(workspace.evm, prepared.message().to, std::move(outcome));
 }
 
 std::optional<CallResult> call_briefly(const BlockContext& context, const CallRequest& request,
@@ -106,7 +106,7 @@ std::optional<CallResult> call_briefly(const BlockContext& context, const CallRe
   PreparedCall prepared(workspace, config, request);
   auto outcome = rolled_back(workspace, [&] { return prepared.run(kBriefGas, tracer); });
   if (!outcome || (outcome->ending != vm::Ending::success && outcome->ending != vm::Ending::reverted)) return std::nullopt;
-  return result_of(workspace.evm, request, std::move(*outcome));
+  return result_of(workspace.evm, prepared.message().to, std::move(*outcome));
 }
 
 Result<std::uint64_t> estimate_gas(const BlockContext& context, const CallRequest& request,

@@ -9,6 +9,7 @@
 #include "computing/tracing/names.hpp"
 #include "protocol/checksum_address.hpp"
 #include "protocol/ethereum_precompiles.hpp"
+#include "protocol/wasm_code.hpp"
 
 namespace hanse::executor {
 namespace {
@@ -77,6 +78,7 @@ PreparedCall::PreparedCall(Workspace& workspace, const GroupConfig& config, cons
       .access_list = request.access_list,
       .authorizations = request.authorizations,
       .skips_base_fee = fee_cap_.is_zero()};
+  if (!request.path.empty()) path_.prepare_call(config, request.path, workspace.journal, message_);
 }
 
 std::optional<U256> PreparedCall::cost_of(std::uint64_t gas) const {
@@ -131,7 +133,7 @@ std::string PreparedCall::describe_rejection(const vm::Outcome& outcome) const {
       return fmt::format("intrinsic gas too low: {}", outcome.text);
     case vm::Reason::init_code_too_long:
       return fmt::format("max initcode size exceeded: code size {} limit {}", message_.input.size(),
-                         2 * message_.code_size_max);
+                         workspace_.block.has_wasm && is_wasm_init_code(message_.input) ? kWasmInitCodeSizeMax : 2 * message_.code_size_max);
     case vm::Reason::gas_limit_too_high:
       return "exceeds block gas limit";
     default:

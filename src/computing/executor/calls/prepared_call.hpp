@@ -6,6 +6,7 @@
 
 #include "computing/executor/calls/call.hpp"
 #include "computing/executor/run_transaction.hpp"
+#include "computing/executor/path_message.hpp"
 
 namespace hanse::executor {
 
@@ -44,6 +45,7 @@ class PreparedCall {
   Workspace& workspace_;
   const GroupConfig& config_;
   const bool is_native_;
+  PathMessage path_;
   vm::Message message_;
   U256 price_min_;
   U256 fee_cap_;  // zero if the call pays nothing
