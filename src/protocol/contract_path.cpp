@@ -6,6 +6,7 @@
 #include <ranges>
 
 #include "base/hex.hpp"
+#include "codec/scale.hpp"
 #include "protocol/system_contracts.hpp"
 #include "protocol/wasm_code.hpp"
 
@@ -16,27 +17,6 @@ constexpr std::ptrdiff_t kPathDepthMax = 6;
 
 bool is_word_character(char c) {
   return (c >= '0' && c <= '9') || (c >= 'a' && c <= 'z') || (c >= 'A' && c <= 'Z') || c == '_';
-}
-
-// A SCALE length below 2^30 has 1 << mode bytes, little-endian, with the mode in the two lowest bits.
-std::size_t length_mode(std::size_t length) {
-  if (length < 1U << 6) return 0;
-  return length < 1U << 14 ? 1 : 2;
-}
-
-// Removes a SCALE byte string from the front of `input`. Its length must be in the shortest form.
-std::optional<BytesView> read_byte_string(BytesView& input) {
-  if (input.empty()) return std::nullopt;
-  const std::size_t mode = input[0] & 3U;
-  const std::size_t width = std::size_t{1} << mode;
-  if (input.size() < width) return std::nullopt;
-  std::uint64_t prefix = 0;
-  for (std::size_t i = 0; i < width; ++i) prefix |= std::uint64_t{input[i]} << 8 * i;
-  const std::size_t length = prefix >> 2;
-  if (mode != length_mode(length) || length > input.size() - width) return std::nullopt;
-  const BytesView bytes = input.subspan(width, length);
-  input = input.subspan(width + length);
-  return bytes;
 }
 
 }  // namespace
@@ -72,20 +52,15 @@ Address contract_address_of_path(Suite suite, std::string_view canonical) {
 
 Bytes encode_liquid_deployment(const LiquidDeployment& deployment) {
   Bytes input;
-  for (const BytesView part : {deployment.module, deployment.arguments}) {
-    const std::size_t mode = length_mode(part.size());
-    const std::size_t prefix = part.size() << 2 | mode;
-    for (std::size_t i = 0; i < std::size_t{1} << mode; ++i)
-      input.push_back(static_cast<std::uint8_t>(prefix >> 8 * i));
-    append(input, part);
-  }
+  scale::append_bytes(input, deployment.module);
+  scale::append_bytes(input, deployment.arguments);
   return input;
 }
 
 std::optional<LiquidDeployment> decode_liquid_deployment(BytesView input) {
-  const auto module = read_byte_string(input);
+  const auto module = scale::read_bytes(input);
   if (!module || !has_wasm_magic(*module)) return std::nullopt;
-  const auto arguments = read_byte_string(input);
+  const auto arguments = scale::read_bytes(input);
   if (!arguments || !input.empty()) return std::nullopt;
   return LiquidDeployment{*module, *arguments};
 }

@@ -12,9 +12,11 @@ namespace {
 
 TEST(ContractPath, HasOneCanonicalForm) {
   const std::pair<std::string, std::string> cases[] = {
-      {"token", "/apps/token"}, {"/token", "/apps/token"}, {"/apps//token/", "/apps/token"},
-      {"/usr/bin/a-1", "/apps/usr/bin/a-1"}, {"/tables/t", "/tables/t"}, {"tables/t", "/apps/tables/t"},
-      {"/sys/bfs", "/sys/bfs"}, {"/sys/account", "/sys/account_manager"}, {"a/b/c/d/e", "/apps/a/b/c/d/e"},
+      {"token", "/apps/token"},         {"/token", "/apps/token"},
+      {"/apps//token/", "/apps/token"}, {"/usr/bin/a-1", "/apps/usr/bin/a-1"},
+      {"/tables/t", "/tables/t"},       {"tables/t", "/apps/tables/t"},
+      {"/sys/bfs", "/sys/bfs"},         {"/sys/account", "/sys/account_manager"},
+      {"a/b/c/d/e", "/apps/a/b/c/d/e"},
   };
   for (const auto& [text, canonical] : cases) {
     EXPECT_EQ(canonical_contract_path(text), canonical);
@@ -23,7 +25,8 @@ TEST(ContractPath, HasOneCanonicalForm) {
 }
 
 TEST(ContractPath, ExcludesAddressesAndWhatBfsForbids) {
-  const std::string cases[] = {"", "/", "0x12", "/a b", "/a/../b", "a/b/c/d/e/f", std::string(40, 'a'), std::string(123, 'z')};
+  const std::string cases[] = {
+      "", "/", "0x12", "/a b", "/a/../b", "a/b/c/d/e/f", std::string(40, 'a'), std::string(123, 'z')};
   for (const std::string& text : cases) EXPECT_EQ(canonical_contract_path(text), std::nullopt) << text;
   EXPECT_TRUE(canonical_contract_path(std::string(122, 'z')));
 }

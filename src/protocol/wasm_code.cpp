@@ -5,7 +5,7 @@
 namespace hanse {
 namespace {
 
-using namespace std::string_view_literals;
+using std::string_view_literals::operator""sv;
 
 constexpr std::string_view kWasmMagic = "\0asm"sv;
 constexpr std::string_view kInitCodePrefix = "\xef\x57\x00"sv;

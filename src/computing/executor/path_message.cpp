@@ -9,7 +9,8 @@
 
 namespace hanse::executor {
 
-void PathMessage::prepare_call(const GroupConfig& config, std::string_view path, state::Journal& journal, vm::Message& message) {
+void PathMessage::prepare_call(const GroupConfig& config, std::string_view path, state::Journal& journal,
+                               vm::Message& message) {
   path_ = canonical_contract_path(path).value_or("");
   message.to = std::nullopt;
   if (config.features.has(Feature::wasm)) {

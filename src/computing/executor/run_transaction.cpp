@@ -7,6 +7,8 @@
 #include "base/check.hpp"
 #include "codec/abi.hpp"
 #include "computing/executor/code_caches.hpp"
+#include "computing/executor/path_message.hpp"
+#include "computing/liquid/requests.hpp"
 #include "computing/precompiled/permissions/sender_rules.hpp"
 #include "computing/precompiled/precompiled.hpp"
 #include "computing/vm/tracer.hpp"
@@ -17,8 +19,6 @@
 #include "protocol/settings.hpp"
 #include "protocol/status.hpp"
 #include "protocol/transactions/any_sender.hpp"
-#include "computing/executor/path_message.hpp"
-#include "computing/liquid/requests.hpp"
 
 namespace hanse::executor {
 namespace {
@@ -75,14 +75,17 @@ vm::BlockInfo block_info(const BlockContext& context) {
 
 vm::Contracts contracts_of(const GroupConfig& config) {
   vm::Contracts contracts = precompiled::contracts(config);
-  contracts.wasm = [&config](const vm::WasmRequest& request, vm::Evm& evm) { return liquid::handle_request(config, request, evm); };
+  contracts.wasm = [&config](const vm::WasmRequest& request, vm::Evm& evm) {
+    return liquid::handle_request(config, request, evm);
+  };
   return contracts;
 }
 
 std::int32_t number_of(Code code) { return static_cast<std::int32_t>(code); }
 using hanse::number_of;
 
-Result<void> store_abi(const GroupConfig& config, state::Journal& journal, const Transaction& tx, const Address& contract) {
+Result<void> store_abi(const GroupConfig& config, state::Journal& journal, const Transaction& tx,
+                       const Address& contract) {
   if (tx.kind != TransactionKind::native || tx.abi.empty()) return {};
   if (config.features.has(Feature::wasm)) {
     const auto deployment = decode_wasm_init_code(tx.input);
@@ -116,7 +119,8 @@ struct CheckedMessage {
   std::optional<Code> rejection;
 };
 
-CheckedMessage check_message(Workspace& workspace, const GroupConfig& config, const Transaction& tx, PathMessage& path) {
+CheckedMessage check_message(Workspace& workspace, const GroupConfig& config, const Transaction& tx,
+                             PathMessage& path) {
   CheckedMessage checked{message_for(config, tx), std::nullopt};
   vm::Message& message = checked.message;
   if (!tx.path.empty()) {

@@ -3,13 +3,13 @@
 // What clients ask of the state: accounts, slots, calls.
 #include "codec/tars.hpp"
 #include "computing/executor/calls/overridden_state.hpp"
+#include "computing/executor/path_message.hpp"
 #include "computing/tracing/console.hpp"
 #include "node/queries/node_service.hpp"
 #include "node/queries/run_anywhere.hpp"
 #include "node/queries/traces.hpp"
-#include "storage/state/wasm_rows.hpp"
-#include "computing/executor/path_message.hpp"
 #include "protocol/wasm_code.hpp"
+#include "storage/state/wasm_rows.hpp"
 
 namespace hanse::node {
 namespace {
@@ -40,13 +40,13 @@ Result<std::vector<std::string>> read_paths(const state::StateReader& state, std
 
 Result<port::GetAccount::Reply> read_account(const StatePoint& point, const port::GetAccount& request) {
   const state::StateReader& state = point.state();
-  const Address address = TRY(request.path.empty() ? request.address : executor::address_at_path(*point.context().config, request.path, state));
+  const Address address = TRY(
+      request.path.empty() ? request.address : executor::address_at_path(*point.context().config, request.path, state));
   const auto account = TRY(account_at(state, address));
   auto code = TRY(!account.code_hash ? Result<Bytes>() : value_at(state, state::code_key(*account.code_hash)));
-  const auto abi =
-      TRY(!account.code_hash ? Result<Bytes>() : value_at(state, state::table_key("abi", address)));
+  const auto abi = TRY(!account.code_hash ? Result<Bytes>() : value_at(state, state::table_key("abi", address)));
   auto path = TRY(wasm_interface_of(code) ? read_path(state, address) : std::string());
-  return port::GetAccount::Reply{account.balance, account.nonce, account.nonce, std::move(code),
+  return port::GetAccount::Reply{account.balance,           account.nonce,  account.nonce, std::move(code),
                                  std::string(as_text(abi)), std::move(path)};
 }
 

@@ -8,6 +8,7 @@
 #include "base/hex.hpp"
 #include "protocol/contract_path.hpp"
 #include "protocol/system_contracts.hpp"
+#include "protocol/transactions/path_transaction.hpp"
 
 namespace hanse {
 namespace {
@@ -189,6 +190,7 @@ Result<UnverifiedTransaction> parse_native_transaction(BytesView encoded) {
   tx.block_limit = data.block_limit;
   tx.input = to_bytes(data.input);
   tx.abi = data.abi;
+  if (!tx.to && !tx.path.empty()) TRY(check_path_boundaries(tx));
   return UnverifiedTransaction{std::move(tx), signed_bytes(data), to_bytes(wire->signature), to_bytes(wire->data_hash)};
 }
 

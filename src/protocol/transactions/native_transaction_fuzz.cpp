@@ -3,7 +3,9 @@
 // Native transactions by version. Tars has many forms of one value, so the rule is another: what is not signed changes
 // nothing that executes.
 #include "base/fuzz_target.hpp"
+#include "protocol/contract_path.hpp"
 #include "protocol/transactions/native_transaction.hpp"
+#include "protocol/wasm_code.hpp"
 
 namespace hanse {
 namespace {
@@ -12,7 +14,7 @@ void check_same_meaning(const Transaction& a, const Transaction& b) {
   CHECK(a.hash == b.hash && a.identity == b.identity && a.type == b.type && a.to == b.to && a.value == b.value);
   CHECK(a.gas_limit == b.gas_limit && a.gas_price == b.gas_price && a.max_priority_fee == b.max_priority_fee);
   CHECK(a.chain_text == b.chain_text && a.group_text == b.group_text && a.nonce_text == b.nonce_text);
-  CHECK(a.block_limit == b.block_limit && a.input == b.input && a.abi == b.abi);
+  CHECK(a.block_limit == b.block_limit && a.input == b.input && a.abi == b.abi && a.path == b.path);
 }
 
 Result<Transaction> decode_form(Suite suite, const native::Transaction& wire) {   // no curve is asked
@@ -28,7 +30,7 @@ void change_what_is_not_signed(native::Transaction& wire, std::int32_t version) 
 
 // The hash has no lengths in it: a recipient that is counted to its neighbours must not make another transaction of it.
 void check_cut_elsewhere(Suite suite, const native::Transaction& wire, const Hash& hash) {
-  if (wire.data.to.size() != 2 + 2 * Address::kSize) return;
+  if (wire.data.to.size() != 2 + 2 * Address::kSize || canonical_contract_path(wire.data.to)) return;
   native::Transaction cut = wire;
   const std::string nonce = std::string(wire.data.nonce) + std::string(wire.data.to);
   cut.data.nonce = nonce, cut.data.to = {};
@@ -57,6 +59,14 @@ void check_version(std::int32_t version, Suite suite, BytesView input) {
 FUZZ_TARGET(transaction_native_v0) { check_version(0, Suite::standard, input); }
 FUZZ_TARGET(transaction_native_v1) { check_version(1, Suite::sm, input); }
 FUZZ_TARGET(transaction_native_v2) { check_version(2, Suite::standard, input); }
+
+FUZZ_TARGET(contract_path) {
+  if (const auto path = canonical_contract_path(as_text(input))) CHECK(canonical_contract_path(*path) == path);
+  if (const auto deployment = decode_liquid_deployment(input))
+    CHECK(equal(encode_liquid_deployment(*deployment), input));
+  if (const auto deployment = decode_wasm_init_code(input); deployment && !has_wasm_magic(input))
+    CHECK(equal(encode_wasm_init_code(*deployment), input));
+}
 
 }  // namespace
 }  // namespace hanse

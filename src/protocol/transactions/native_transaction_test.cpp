@@ -130,7 +130,7 @@ TEST(NativeTransaction, TakesARecipientWithOrWithoutItsPrefix) {
   ASSERT_TRUE(with && without);
   EXPECT_EQ(with->to, without->to);
   EXPECT_NE(with->hash, without->hash);                                // the hash covers the text
-  for (const char* to : {"0x", "12", "0x420f853b49838bd3e9466c85a4cc3428c960ddeg", "/apps/hello"}) {
+  for (const char* to : {"0x", "12", "0x420f853b49838bd3e9466c85a4cc3428c960ddeg", "/apps/../hello"}) {
     wire.data.to = to;
     EXPECT_EQ(decode(Suite::standard, signed_wire(wire)).error().code, Code::malformed) << to;
   }

@@ -69,27 +69,6 @@ bool resembles_deployment(BytesView input) {
   return false;
 }
 
-Result<void> check_path_boundaries(const Transaction& tx) {
-  const std::string text = signed_text(tx);
-  const bool is_too_short = !tx.path.starts_with('/') && tx.path.size() < kRelativePathSizeMin;
-  if (is_too_short || path_start(text) != tx.nonce_text.size() || !std::ranges::all_of(text, is_printable_ascii))
-    return fail(Code::malformed,
-                "ambiguous `to`: it is not an address, and as a path it cannot be distinguished from the nonce; start "
-                "the path with a slash, and use a nonce of 32 hex digits");
-  const auto is_named = [&](const SystemContract& one) {
-    return text.contains(std::string(kSystemFolder).append(one.name));
-  };
-  if (contains_0x_address(text) || (text.contains(kSystemFolder) && std::ranges::any_of(kSystemContracts, is_named)))
-    return fail(Code::malformed,
-                "ambiguous path {}: the nonce and path must not contain an address or the path of a built-in contract",
-                tx.path);
-  if (tx.to && resembles_deployment(tx.input))
-    return fail(Code::malformed,
-                "malformed deployment: the input must be exactly two SCALE byte strings, the module and the "
-                "constructor's arguments");
-  return {};
-}
-
 Result<void> check_no_concealed_path(const Transaction& tx) {
   const std::string text = signed_text(tx);
   const auto size = sdk_nonce_size(text);
@@ -106,6 +85,27 @@ std::optional<Bytes> liquid_init_code(BytesView input, std::string_view abi) {
   return encode_wasm_init_code({deployment->module, abi, deployment->arguments});
 }
 
+Result<void> check_path_boundaries(const Transaction& tx) {
+  const std::string text = signed_text(tx);
+  const bool is_too_short = !tx.path.starts_with('/') && tx.path.size() < kRelativePathSizeMin;
+  if (is_too_short || path_start(text) != tx.nonce_text.size() || !std::ranges::all_of(text, is_printable_ascii))
+    return fail(Code::malformed,
+                "`to` is not an address, and as a path it cannot be distinguished from the nonce; start "
+                "the path with a slash, and use a nonce of 32 hex digits");
+  const auto is_named = [&](const SystemContract& one) {
+    return text.contains(std::string(kSystemFolder).append(one.name));
+  };
+  if (contains_0x_address(text) || (text.contains(kSystemFolder) && std::ranges::any_of(kSystemContracts, is_named)))
+    return fail(Code::malformed,
+                "ambiguous path {}: the nonce and path must not contain an address or the path of a built-in contract",
+                tx.path);
+  if (!decode_liquid_deployment(tx.input) && resembles_deployment(tx.input))
+    return fail(Code::malformed,
+                "malformed deployment: the input must be exactly two SCALE byte strings, the module and the "
+                "constructor's arguments");
+  return {};
+}
+
 Result<void> check_path_transaction(Features features, const Transaction& tx) {
   if (tx.kind != TransactionKind::native || system_contract(tx.path)) return {};
   const bool has_wasm = features.has(Feature::wasm);
@@ -113,7 +113,6 @@ Result<void> check_path_transaction(Features features, const Transaction& tx) {
   if (!has_wasm)
     return fail(Code::malformed, "`to` is not an address: {}{}", fixed_from_hex<Address::kSize>(tx.path).error().text,
                 tx.to ? "" : "; enable feature_wasm to deploy WebAssembly contracts");
-  TRY(check_path_boundaries(tx));
   if (!tx.value.is_zero())
     return fail(Code::malformed, "a transaction to a path cannot carry value; send it to the contract's address");
   if (!tx.to && !canonical_contract_path(tx.path).value_or("").starts_with(kAppsDirectory))

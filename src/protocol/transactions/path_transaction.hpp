@@ -1,6 +1,6 @@
 // SPDX-License-Identifier: Apache-2.0
 // Copyright the Hanse authors
-// Admission rules for native transactions whose recipient is a BFS path.
+// Rules for native transactions whose recipient is a BFS path.
 //
 // The signature covers nonce ‖ to ‖ input without lengths, so a relay can move the boundaries between them, and anyone
 // can deploy a contract at the path that results. These rules leave one valid position for the start of a path, and
@@ -14,7 +14,9 @@ namespace hanse {
 // Returns the WebAssembly init code for the input of a deployment at a path, or nothing for any other input.
 std::optional<Bytes> liquid_init_code(BytesView input, std::string_view abi);
 
-// Accepts any transaction that has no path and conceals none. Errors: malformed.
+// Part of decoding, for any path except the name of a built-in contract. Errors: malformed.
+Result<void> check_path_boundaries(const Transaction& tx);
+// Part of admission. Accepts any transaction that has no path and conceals none. Errors: malformed.
 Result<void> check_path_transaction(Features features, const Transaction& tx);
 
 }  // namespace hanse

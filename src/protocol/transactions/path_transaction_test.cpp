@@ -17,8 +17,15 @@ constexpr std::string_view kSdkNonces[] = {
     "71950316420985316640273385140967728154093316728450019283746550192837465501928"};
 
 struct PathTransaction : testing::Test {
-  Result<Transaction> admit(std::string_view to, BytesView input, std::string_view nonce = kSdkNonces[0], std::string_view value = {}) const {
-    const native::Transaction wire{.data = {.version = 1, .chain_id = config.chain_id, .group_id = config.group_id, .nonce = nonce, .to = to, .input = input, .value = value}};
+  Result<Transaction> admit(std::string_view to, BytesView input, std::string_view nonce = kSdkNonces[0],
+                            std::string_view value = {}) const {
+    const native::Transaction wire{.data = {.version = 1,
+                                            .chain_id = config.chain_id,
+                                            .group_id = config.group_id,
+                                            .nonce = nonce,
+                                            .to = to,
+                                            .input = input,
+                                            .value = value}};
     auto parsed = TRY(parse_transaction(config.suite, {TransactionKind::native, tars::encode(wire)}));
     TRY(check_transaction(config, parsed.tx));
     return std::move(parsed.tx);
@@ -74,7 +81,8 @@ TEST_F(PathTransaction, BuiltInContractsStillAcceptAbiArgumentsByName) {
 TEST_F(PathTransaction, ARelayCannotTurnAnAddressOrEvmCodeIntoAPath) {
   const std::vector<std::string> none;
   for (const auto nonce : kSdkNonces) {
-    for (const char* to : {"0x420f853b49838bd3e9466c85a4cc3428c960dde2", "f20f853b49838bd3e9466c85a4cc3428c960dde2", "000000000000000000000000000000000000100e"})
+    for (const char* to : {"0x420f853b49838bd3e9466c85a4cc3428c960dde2", "f20f853b49838bd3e9466c85a4cc3428c960dde2",
+                           "000000000000000000000000000000000000100e"})
       EXPECT_EQ(admitted_paths(nonce, to, as_bytes("pqr\x01")), none) << nonce << to;
     EXPECT_EQ(admitted_paths(nonce, "0x420f853b49838bd3e9466c85a4cc3428c960dde2", as_bytes("/ab\x01")), none);
     EXPECT_EQ(admitted_paths(nonce, "", from_hex("6101236040").value()), none);

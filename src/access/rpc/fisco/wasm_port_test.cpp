@@ -26,7 +26,9 @@ struct WasmPort : testing::Test, Asked {
 };
 
 TEST_F(WasmPort, ReportsWasmForGroupsWithTheFeature) {
-  const auto is_wasm = [](const Json& info) -> bool { return Json::parse(info["iniConfig"].get<std::string>())["isWasm"]; };
+  const auto is_wasm = [](const Json& info) -> bool {
+    return Json::parse(info["iniConfig"].get<std::string>())["isWasm"];
+  };
   const Json params = Json::array({"group0", ""});
   EXPECT_TRUE(is_wasm(wasm("getGroupNodeInfo", params)));
   EXPECT_FALSE(is_wasm(native("getGroupNodeInfo", params)["result"]));

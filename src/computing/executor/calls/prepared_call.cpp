@@ -133,7 +133,8 @@ std::string PreparedCall::describe_rejection(const vm::Outcome& outcome) const {
       return fmt::format("intrinsic gas too low: {}", outcome.text);
     case vm::Reason::init_code_too_long:
       return fmt::format("max initcode size exceeded: code size {} limit {}", message_.input.size(),
-                         workspace_.block.has_wasm && is_wasm_init_code(message_.input) ? kWasmInitCodeSizeMax : 2 * message_.code_size_max);
+                         workspace_.block.has_wasm && is_wasm_init_code(message_.input) ? kWasmInitCodeSizeMax
+                                                                                        : 2 * message_.code_size_max);
     case vm::Reason::gas_limit_too_high:
       return "exceeds block gas limit";
     default:

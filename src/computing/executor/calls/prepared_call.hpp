@@ -5,8 +5,8 @@
 #pragma once
 
 #include "computing/executor/calls/call.hpp"
-#include "computing/executor/run_transaction.hpp"
 #include "computing/executor/path_message.hpp"
+#include "computing/executor/run_transaction.hpp"
 
 namespace hanse::executor {
 
