@@ -68,6 +68,7 @@ Bytes sign_native(const Account& account, const NativeOrder& order) {
   tx.input = order.input;
   tx.gas_limit = order.gas_limit;
   tx.abi = order.abi;
+  tx.path = order.path;
   return sign_native_transaction(account.key, tx, order.chain_id, order.group_id);
 }
 

@@ -46,6 +46,7 @@ struct NativeOrder {
   std::uint64_t gas_limit = 0;
   std::string_view abi;                          // of a deployment: kept beside the code
   std::string nonce = {};                        // empty: a fresh random one
+  std::string_view path = {};                    // a BFS path that replaces `to`; the input is then SCALE-encoded
 };
 
 std::string random_nonce();

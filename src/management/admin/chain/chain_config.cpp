@@ -16,10 +16,10 @@ namespace {
 
 Result<void> check_ports(const ChainPlan& plan) {
   std::set<std::uint32_t> taken;
-  for (const auto& [name, first] : {std::pair{"p2p", plan.p2p_port},
-                                    {"rpc", plan.rpc_port},
-                                    {"web3", plan.web3_port},
-                                    {"console", plan.console_port}})
+  std::vector<std::pair<std::string_view, std::uint16_t>> bases = {
+      {"p2p", plan.p2p_port}, {"rpc", plan.rpc_port}, {"web3", plan.web3_port}, {"console", plan.console_port}};
+  if (plan.wasm_port != 0) bases.emplace_back("wasm", plan.wasm_port);
+  for (const auto& [name, first] : bases)
     for (std::uint32_t i = 0; i < plan.node_count; ++i) {
       const std::uint32_t port = first + i;
       if (first == 0 || port > 65535)
@@ -123,6 +123,7 @@ node::NodeConfig planned_config(const ChainPlan& plan, const std::string& folder
   if (plan.certificates == Suite::sm) config.gateway.protocols = {"tlcp", "tls"};
   config.rpc.native_port = port(plan.rpc_port);
   if (has_web3(plan)) config.rpc.web3_port = port(plan.web3_port);
+  if (plan.wasm_port != 0) config.rpc.wasm_port = port(plan.wasm_port);
   config.rpc.console_port = port(plan.console_port);
   config.rpc.allowed = net::OriginPolicy::local_only();
   if (plan.allows_any_origin) {

@@ -34,8 +34,10 @@ Result<void> choose_ports(const Configs& nodes, node::NodeConfig& own) {
   node::NodeConfig last = nodes.back();
   const rpc::RpcConfig clients = client_ports(last);
   last.rpc.native_port = clients.native_port, last.rpc.web3_port = clients.web3_port;
+  last.rpc.wasm_port = clients.wasm_port;
   own.gateway.listen_port = TRY(free_port(taken, last.gateway.listen_port));
-  for (const auto port : {&rpc::RpcConfig::native_port, &rpc::RpcConfig::web3_port, &rpc::RpcConfig::console_port}) {
+  for (const auto port : {&rpc::RpcConfig::native_port, &rpc::RpcConfig::web3_port, &rpc::RpcConfig::wasm_port,
+                          &rpc::RpcConfig::console_port}) {
     if (!(last.rpc.*port) || *(last.rpc.*port) == 0) continue;   // not served, or any free one
     own.rpc.*port = TRY(free_port(taken, *(last.rpc.*port)));
   }

@@ -7,9 +7,13 @@
 #include <algorithm>
 
 #include "base/hex.hpp"
+#include "base/text_encoding.hpp"
 #include "management/admin/client/abi_text.hpp"
 #include "management/admin/client/contract_code.hpp"
+#include "management/admin/client/wasm_contract.hpp"
+#include "management/admin/governance/governance.hpp"
 #include "os/files.hpp"
+#include "protocol/contract_path.hpp"
 
 namespace hanse::admin {
 namespace {
@@ -45,7 +49,8 @@ Result<Prepared> prepare(const ContractRequest& options) {
   auto group = TRY(connect(options.endpoint));
   Prepared prepared{.group = std::move(group), .order = {.to = address, .input = std::move(*data)}};
   if (options.function.empty()) return prepared;
-  auto input = TRY(encode_call(prepared.group->suite(), function, options.arguments));
+  const Suite suite = TRY(prepared.group->selector_suite(address));
+  auto input = TRY(encode_call(suite, function, options.arguments));
   prepared.function = std::move(function);
   prepared.order.input = std::move(input);
   return prepared;
@@ -89,23 +94,77 @@ constexpr std::pair<std::int64_t, std::string_view> kReturnCodes[] = {
 };
 // clang-format on
 
-}  // namespace
-
-Result<Outcome> contract_deploy(const ContractRequest& options) {
-  const auto text = TRY(read_text_file(options.file));
-  auto code = parse_contract_code(text, options.contract);
-  if (!code) return fail(code.error(), "{}: {}", options.file, code.error().text);
-  const std::string& types = options.constructor.empty() ? code->constructor : options.constructor;
+// --constructor takes precedence over the types in the ABI.
+Result<ConstructorCall> encode_constructor(const ContractRequest& options, const ContractAbi& abi) {
+  std::string types = options.constructor.empty() ? abi.constructor : options.constructor;
+  if (types.empty()) types = "()";
   const auto constructor = TRY(parse_signature(types));
   const auto arguments = encode_values(constructor.inputs, options.arguments);
+  const bool knows_types = !options.constructor.empty() || (!abi.json.empty() && !abi.constructor.empty());
   if (!arguments)
     return fail(arguments.error(), "constructor{}: {}{}", types, arguments.error().text,
-                code->abi.empty() && options.constructor.empty()
-                    ? "; specify its types, such as --constructor \"(string,uint256)\""
-                    : "");
-  append(code->init_code, *arguments);
+                knows_types ? "" : "; specify its types, such as --constructor \"(string,uint256)\"");
+  return ConstructorCall{constructor.canonical.substr(constructor.name.size()), *arguments};
+}
+
+Result<ContractAbi> read_abi_file(const std::string& file) {
+  if (file.empty()) return ContractAbi();
+  const auto text = TRY(read_text_file(file));
+  auto abi = parse_contract_abi(text);
+  if (!abi) return fail(abi.error(), "--abi {}: {}", file, abi.error().text);
+  return abi;
+}
+
+Result<void> require_wasm_feature(GroupClient& group) {
+  const auto setting = TRY(ask_setting(group, "feature_wasm"));
+  if (setting == "1") return {};
+  return fail(Code::not_supported,
+              "the group has not enabled WebAssembly contracts; upgrade all nodes, then run "
+              "`hanse proposal new DIR setting feature_wasm 1`");
+}
+
+Result<Outcome> deploy_wasm(const ContractRequest& options, const WasmContract& contract, const Notify& notify) {
+  if (!options.path.empty() && options.endpoint.group.empty())
+    return fail(Code::bad_request, "--path requires the FISCO BCOS API; add --group ID");
+  const auto abi = TRY(read_abi_file(options.abi_file));
+  std::optional<ConstructorCall> constructor;
+  if (!abi.constructor.empty() || !options.constructor.empty() || !options.arguments.empty())
+    constructor = TRY(encode_constructor(options, abi));
+  const auto order = TRY(make_wasm_deployment(contract, abi.json, constructor, options.path));
+  const auto group = TRY(connect(options.endpoint));
+  TRY(require_wasm_feature(*group));
+  auto outcome = TRY(sign_and_send(*group, options, order));
+  if (!order.path.empty()) outcome.contract_address = to_hex0x(contract_address_of_path(group->suite(), order.path));
+  if (!constructor && contract.summary.interface == WasmInterface::stylus)
+    notify(
+        "note: no constructor was run. If the contract has one, anyone can call it: deploy again with --constructor");
+  return outcome;
+}
+
+Result<Outcome> deploy_evm(const ContractRequest& options, std::string_view contents) {
+  if (!options.abi_file.empty() || !options.path.empty())
+    return fail(Code::bad_request, "{} is not a WebAssembly module, so --abi and --path do not apply", options.file);
+  const auto text = TRY(decode_text(contents, options.file));
+  auto code = parse_contract_code(text, options.contract);
+  if (!code) return fail(code.error(), "{}: {}", options.file, code.error().text);
+  const auto constructor = TRY(encode_constructor(options, {code->abi, code->constructor}));
+  append(code->init_code, constructor.arguments);
   const auto group = TRY(connect(options.endpoint));
   return sign_and_send(*group, options, {.input = std::move(code->init_code), .abi = std::move(code->abi)});
+}
+
+}  // namespace
+
+Result<Outcome> contract_deploy(const ContractRequest& options, const Notify& notify) {
+  if (options.file.ends_with(".wasm")) {
+    const auto contract = TRY(read_wasm_contract(options.file));
+    return deploy_wasm(options, contract, notify);
+  }
+  const auto contents = TRY(read_small_file(options.file));
+  if (!looks_like_wasm(contents)) return deploy_evm(options, contents);
+  const auto contract = parse_wasm_contract(contents);
+  if (!contract) return fail(contract.error(), "{}: {}", options.file, contract.error().text);
+  return deploy_wasm(options, *contract, notify);
 }
 
 Result<Outcome> contract_send(const ContractRequest& options) {

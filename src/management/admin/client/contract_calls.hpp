@@ -9,6 +9,7 @@
 #include "base/bytes.hpp"
 #include "management/admin/client/account_store.hpp"
 #include "management/admin/client/group_client.hpp"
+#include "management/admin/notify.hpp"
 
 namespace hanse::admin {
 
@@ -17,6 +18,7 @@ struct ContractRequest {
   std::string accounts = default_account_folder();
   std::string from, value = "0";
   std::string file, contract, constructor;  // deploy
+  std::string abi_file, path;               // deploy, WebAssembly only
   std::string address, function, data;      // call, send
   std::vector<std::string> arguments;
   bool checks_code = false;  // send
@@ -28,7 +30,7 @@ struct CallOutput {
 };
 
 // Deploys the contract in `file` and waits for its block. Errors: execution_failed if it reverts.
-Result<Outcome> contract_deploy(const ContractRequest& options);
+Result<Outcome> contract_deploy(const ContractRequest& options, const Notify& notify);
 // Sends a transaction and waits for its block. Errors: execution_failed, and refused with `checks_code`.
 Result<Outcome> contract_send(const ContractRequest& options);
 // Calls a function without a transaction and decodes its output.

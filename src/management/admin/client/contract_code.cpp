@@ -2,6 +2,7 @@
 // Copyright the Hanse authors
 #include "management/admin/client/contract_code.hpp"
 
+#include <algorithm>
 #include <nlohmann/json.hpp>
 
 #include "base/hex.hpp"
@@ -126,12 +127,17 @@ std::string types_in(const Json& parameters) {
   return fmt::format("({})", fmt::join(types, ","));
 }
 
-std::string constructor_in(std::string_view abi) {
+std::optional<std::string> constructor_in(std::string_view abi) {
   const Json entries = Json::parse(abi, nullptr, false);
   for (const Json& entry : entries.is_array() ? entries : Json::array())
     if (const Json* type = member(&entry, "type"); type && *type == "constructor")
-      if (const Json* inputs = member(&entry, "inputs")) return types_in(*inputs);
-  return "()";
+      return entry.contains("inputs") ? types_in(entry["inputs"]) : "()";
+  return std::nullopt;
+}
+
+bool is_deeper_than(const Json& value, int depth) {
+  if (!value.is_structured()) return false;
+  return depth == 0 || std::ranges::any_of(value, [&](const Json& inner) { return is_deeper_than(inner, depth - 1); });
 }
 
 }  // namespace
@@ -149,8 +155,20 @@ Result<ContractCode> parse_contract_code(std::string_view text, std::string_view
   if (!hex || !hex->is_string()) return fail(Code::bad_encoding, "the JSON has neither `bytecode` nor `evm.bytecode.object`");
   contract.init_code = TRY(parse_hex_code(hex->get_ref<const std::string&>()));
   if (const Json* abi = member(found, "abi")) contract.abi = abi->is_string() ? abi->get<std::string>() : abi->dump();
-  contract.constructor = constructor_in(contract.abi);
+  contract.constructor = constructor_in(contract.abi).value_or("()");
   return contract;
+}
+
+Result<ContractAbi> parse_contract_abi(std::string_view text) {
+  constexpr int kDepthMax = 128;  // Json::dump is recursive
+  const auto document = TRY(parse_json(text));
+  const Json* entries = document.is_object() ? member(&document, "abi") : &document;
+  if (!entries || !entries->is_array() || !std::ranges::all_of(*entries, &Json::is_object))
+    return fail(Code::bad_encoding, "not an ABI: expected a JSON array of objects");
+  if (is_deeper_than(*entries, kDepthMax))
+    return fail(Code::bad_encoding, "the ABI is nested more than {} levels deep", kDepthMax);
+  const std::string json = entries->dump();
+  return ContractAbi{json, constructor_in(json).value_or("")};
 }
 
 }  // namespace hanse::admin

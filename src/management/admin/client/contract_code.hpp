@@ -22,4 +22,12 @@ struct ContractCode {
 // bad_encoding (libraries that were not linked are named as such), not_found (the text lists the contracts).
 Result<ContractCode> parse_contract_code(std::string_view text, std::string_view contract = {});
 
+struct ContractAbi {
+  std::string json;         // without whitespace
+  std::string constructor;  // its parameter types; empty if the ABI declares no constructor
+};
+
+// Accepts a JSON ABI, or an object with the ABI in its member `abi`. Errors: bad_encoding.
+Result<ContractAbi> parse_contract_abi(std::string_view text);
+
 }  // namespace hanse::admin

@@ -10,6 +10,7 @@ namespace {
 
 // A compiler's output, hex or JSON.
 FUZZ_TARGET(contract_code, .per_byte = 512) {
+  if (const auto abi = parse_contract_abi(as_text(input))) CHECK(abi->json.starts_with('['));
   const auto contract = parse_contract_code(as_text(input));
   if (!contract) return;
   CHECK(!contract->init_code.empty());

@@ -25,6 +25,7 @@ struct Order {
   std::string abi;            // native deployments keep it beside the code
   std::optional<Address> from;  // of a call
   bool needs_output = false;    // of a transaction; on the web3 port that takes two more requests
+  std::string path = {};        // the canonical BFS path of a new WebAssembly contract; native port only
 };
 
 struct Outcome {
@@ -41,6 +42,8 @@ class GroupClient {
  public:
   virtual ~GroupClient() = default;
   virtual Suite suite() const = 0;
+  // Returns the suite whose hash gives this contract's selectors. Stylus contracts use Keccak-256 in SM groups too.
+  virtual Result<Suite> selector_suite(const Address& /*contract*/) { return suite(); }
   virtual Result<Outcome> send(const KeyPair& key, const Order& order) = 0;      // waits until it is decided
   virtual Result<Bytes> call(const Order& order) = 0;
   // JSON as the node answers it; not_found where it answers null. A block is named by number, hash or "latest".

@@ -8,6 +8,7 @@
 #include "codec/abi.hpp"
 #include "keys/device/device_key.hpp"
 #include "management/admin/client/group_client.hpp"
+#include "protocol/wasm_code.hpp"
 
 namespace hanse::admin {
 namespace {
@@ -44,6 +45,13 @@ class NativeGroupClient : public GroupClient {
 
   Suite suite() const override { return suite_; }
 
+  Result<Suite> selector_suite(const Address& contract) override {
+    if (suite_ == Suite::standard) return suite_;
+    const auto hex = TRY(ask("getCode", Json::array({"", to_hex0x(contract)})));
+    const Bytes code = from_hex(hex.is_string() ? hex.get<std::string>() : "").value_or(Bytes());
+    return wasm_interface_of(code) == WasmInterface::stylus ? Suite::standard : suite_;
+  }
+
   // No method of this port returns the group's range of block limits, or a balance. So a rejected transaction is signed
   // again with lower limits. All attempts have the same nonce, so at most one of them can run.
   Result<Outcome> send(const KeyPair& key, const Order& order) override {
@@ -79,7 +87,8 @@ class NativeGroupClient : public GroupClient {
                                         .input = order.input,
                                         .gas_limit = attempt.gas_limit,
                                         .abi = order.abi,
-                                        .nonce = attempt.nonce});
+                                        .nonce = attempt.nonce,
+                                        .path = order.path});
     }));
     const auto receipt = ask("sendTransaction", Json::array({"", to_hex0x(signed_form), false}));
     if (!receipt && receipt.error().code == Code::timeout)

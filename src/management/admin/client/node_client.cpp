@@ -143,8 +143,9 @@ std::optional<std::string> native_url(const node::NodeConfig& config) {
 std::optional<std::string> web3_url(const node::NodeConfig& config) { return url_of(config.rpc, config.rpc.web3_port); }
 
 std::string client_urls(const rpc::RpcConfig& config) {
-  return fmt::format("Web3 {}  FISCO BCOS {}", url_of(config, config.web3_port).value_or("-"),
-                     url_of(config, config.native_port).value_or("-"));
+  const auto wasm_url = url_of(config, config.wasm_port);
+  return fmt::format("Web3 {}  FISCO BCOS {}{}", url_of(config, config.web3_port).value_or("-"),
+                     url_of(config, config.native_port).value_or("-"), wasm_url ? "  Liquid " + *wasm_url : "");
 }
 
 bool answers(const std::string& native_url, const std::string& group_id) {

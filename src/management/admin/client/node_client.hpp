@@ -38,7 +38,7 @@ struct GroupMembers {
 // one of its RPC services that runs here, if possible one that answers.
 std::optional<std::string> native_url(const node::NodeConfig& config);
 std::optional<std::string> web3_url(const node::NodeConfig& config);
-std::string client_urls(const rpc::RpcConfig& config);  // both, for people
+std::string client_urls(const rpc::RpcConfig& config);  // all client ports, for display
 
 bool answers(const std::string& native_url, const std::string& group_id);
 Result<NodeStatus> ask_status(const std::string& native_url, const std::string& group_id);

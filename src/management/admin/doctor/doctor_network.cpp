@@ -123,7 +123,7 @@ void look_at_ports(const Patient& node, Findings& out) {
 }
 
 void look_at_origins(const rpc::RpcConfig& config, Findings& out) {
-  if (!config.web3_port && !config.native_port) return;
+  if (!config.web3_port && !config.native_port && !config.wasm_port) return;
   if (config.allowed.origins && config.allowed.hosts) return;
   out.push_back({.stops = false,
                  .subject = "origins",

@@ -19,6 +19,7 @@ void add_listen_port(std::vector<ListenPort>& ports, const char* key, const std:
 void add_rpc_ports(std::vector<ListenPort>& ports, const rpc::RpcConfig& config) {
   add_listen_port(ports, "[rpc] native_port", config.listen_host, config.native_port);
   add_listen_port(ports, "[rpc] web3_port", config.listen_host, config.web3_port);
+  add_listen_port(ports, "[rpc] wasm_port", config.listen_host, config.wasm_port);
   add_listen_port(ports, "[rpc] console_port", config.listen_host, config.console_port);
 }
 

@@ -39,6 +39,7 @@ Result<void> put_behind_services(const LocalNode& air, const SiteAuthority& auth
   return change.edit(
       air, {{"rpc", "native_port", std::nullopt},
             {"rpc", "web3_port", std::nullopt},
+            {"rpc", "wasm_port", std::nullopt},
             {"site", "listen_host", air.config.site.listen_host},
             {"site", "rpc_port", std::to_string(air.config.site.rpc_port.value_or(0))},
             {"site", "gateway_port", std::to_string(air.config.site.gateway_port.value_or(0))},
@@ -86,6 +87,7 @@ void take_public_ports(ServiceConfig& service, PortAllocator& ports) {
   for (std::uint16_t& port : service.p2p_ports) port = ports.take(service.p2p_host);
   if (service.rpc.native_port) service.rpc.native_port = ports.take(service.rpc.listen_host);
   if (service.rpc.web3_port) service.rpc.web3_port = ports.take(service.rpc.listen_host);
+  if (service.rpc.wasm_port) service.rpc.wasm_port = ports.take(service.rpc.listen_host);
 }
 
 void note_new_address(const net::HostPort& listener, SiteChange& change) {
@@ -103,6 +105,7 @@ Result<LocalProcess> add_service_folder(const std::string& home, std::size_t num
   service.log.file = folder + "/log/node.log";
   std::string line = process.name + " uses ports";
   if (service.rpc.web3_port) line += fmt::format(" Web3 {},", *service.rpc.web3_port);
+  if (service.rpc.wasm_port) line += fmt::format(" Liquid {},", *service.rpc.wasm_port);
   if (service.rpc.native_port) line += fmt::format(" FISCO BCOS {},", *service.rpc.native_port);
   for (const std::uint16_t port : service.p2p_ports) {
     line += fmt::format(" P2P {},", port);
@@ -199,6 +202,7 @@ void link_folders(const std::string& home, const LocalNode& added, SiteChange& c
       fs::relative(home, added.folder, ignored).string());
   if (const auto port = added.config.rpc.native_port) text += fmt::format("native_port = {}\n", *port);
   if (const auto port = added.config.rpc.web3_port) text += fmt::format("web3_port = {}\n", *port);
+  if (const auto port = added.config.rpc.wasm_port) text += fmt::format("wasm_port = {}\n", *port);
   change.files.write(added.folder + kHomeFile, std::move(text), kPublicMode);
   change.files.write(fmt::format("{}/site/nodes/{}", home, added.name),
                      fs::relative(added.folder, home, ignored).string() + '\n', kPublicMode);

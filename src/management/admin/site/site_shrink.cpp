@@ -29,8 +29,8 @@ Result<void> return_to_air(const LocalNode& pro, const std::string& rpc_file, Si
         "no RPC service directory is on this machine: set the node's [rpc] native_port and web3_port");
   } else {
     auto file = TRY(ConfigFile::load(rpc_file));
-    for (const char* key :
-         {"listen_host", "native_port", "web3_port", "plain", "body_bytes_max", "allowed_origins", "allowed_hosts"})
+    for (const char* key : {"listen_host", "native_port", "web3_port", "wasm_port", "plain", "body_bytes_max",
+                            "allowed_origins", "allowed_hosts"})
       if (auto value = file.find("rpc", key)) edits.push_back({"rpc", key, std::move(value)});
     if (file.find("rpc", "ca"))
       return fail(Code::refused,

@@ -34,6 +34,7 @@ Result<FileWrites> files_for(const node::NodeConfig& home, const node::NodeConfi
   config.rpc.listen_host = own.rpc.listen_host;
   config.rpc.native_port = own.rpc.native_port;
   config.rpc.web3_port = own.rpc.web3_port;
+  config.rpc.wasm_port = own.rpc.wasm_port;
   config.rpc.console_port = own.rpc.console_port;
 
   std::vector<std::pair<std::string, std::string>> copies;  // from, to
@@ -95,7 +96,7 @@ Result<node::NodeConfig> standby_beside(const node::NodeConfig& home, PortAlloca
   own.failover.peer = dial_address({host, home.failover.port.value_or(0)});
   own.failover.begins_as_standby = true;
   own.rpc.listen_host = home.rpc.listen_host;
-  own.rpc.native_port = own.rpc.web3_port = std::nullopt;
+  own.rpc.native_port = own.rpc.web3_port = own.rpc.wasm_port = std::nullopt;
   own.rpc.console_port = ports.take(own.rpc.listen_host);
   own.log = home.log;
   own.log.file = own.folder + "/log/node.log";

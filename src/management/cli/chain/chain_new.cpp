@@ -34,6 +34,7 @@ std::string as_json(const Options& options, const ChainPlan& plan) {
     json.begin_object().key("index").number(std::uint64_t{i}).key("p2p").number(std::uint64_t{plan.p2p_port + i});
     json.key("rpc").number(std::uint64_t{plan.rpc_port + i});
     if (has_web3(plan)) json.key("web3").number(std::uint64_t{plan.web3_port + i});
+    if (plan.wasm_port != 0) json.key("wasm").number(std::uint64_t{plan.wasm_port + i});
     json.key("console").number(std::uint64_t{plan.console_port + i}).end_object();
   }
   return json.end_array().end_object().take();
@@ -47,6 +48,7 @@ std::string as_text(const Options& options, const ChainPlan& plan) {
                         group.suite == Suite::sm ? "sm" : "standard", rules_of(plan), name_of(plan.consensus.kind));
   text += "  ports of node i: ";
   if (has_web3(plan)) text += fmt::format("Web3 {}+i, ", plan.web3_port);
+  if (plan.wasm_port != 0) text += fmt::format("Liquid {}+i, ", plan.wasm_port);
   text += fmt::format("FISCO BCOS {}+i, metrics {}+i, P2P {}+i\n", plan.rpc_port, plan.console_port, plan.p2p_port);
   if (plan.site.has_services())
     text += fmt::format(
@@ -97,6 +99,7 @@ void add_chain_new(Commands& commands, Command& chain) {
   add_group_options(app, options->groups, plan);
   add_genesis_options(app, plan, options->open);
   add_port_options(app, plan);
+  add_wasm_port_option(app, plan);
   add_encryption_options(app, "encrypt-", plan.encryption);
   add_form_options(app, plan.site, "air");
   app.add_option_function(

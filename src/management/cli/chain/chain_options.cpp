@@ -75,6 +75,11 @@ void add_port_options(Command& app, ChainPlan& plan) {
       ->capture_default_str();
 }
 
+void add_wasm_port_option(Command& app, ChainPlan& plan) {
+  app.add_option("--wasm-port", plan.wasm_port, "port for FISCO BCOS clients of Liquid contracts (default: disabled)")
+      ->check(Range(1, 65535));
+}
+
 void add_site_port_option(Command& app, SitePlan& plan) {
   app.add_option("--site-port", plan.first_port,
                  "first port to allocate to the site (default for a new site: P2P port + 200)")

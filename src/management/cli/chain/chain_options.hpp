@@ -20,6 +20,7 @@ void add_group_options(Command& app, GroupOptions& options, ChainPlan& plan);  /
 void add_genesis_options(Command& app, ChainPlan& plan, bool& open);
 
 void add_port_options(Command& app, ChainPlan& plan);
+void add_wasm_port_option(Command& app, ChainPlan& plan);
 
 void add_site_port_option(Command& app, SitePlan& plan);  // --site-port
 void add_site_options(Command& app, SitePlan& plan);      // --site-port, --rpcs and --gateways

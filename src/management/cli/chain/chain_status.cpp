@@ -22,6 +22,7 @@ void write_row(JsonWriter& json, const NodeReport& row) {
   write_port(json, "p2p", port([](const auto& config) { return std::optional(p2p_listeners(config).front().port); }));
   write_port(json, "rpc", port([](const auto& config) { return client_ports(config).native_port; }));
   write_port(json, "web3", port([](const auto& config) { return client_ports(config).web3_port; }));
+  write_port(json, "wasm", port([](const auto& config) { return client_ports(config).wasm_port; }));
   write_port(json, "console", port([](const auto& config) { return config.rpc.console_port; }));
   if (row.status) {
     json.key("block_number").number(row.status->block_number).key("block_hash").text(row.status->block_hash);

@@ -138,6 +138,7 @@ void add_node_request(Commands& commands, Command& node) {
       ->check(Range(std::size_t{0}, kNodeCountMax - 1));
   add_group_options(app, options->groups, options->plan);
   add_port_options(app, options->plan);
+  add_wasm_port_option(app, options->plan);
 }
 
 }  // namespace hanse::cli

@@ -3,6 +3,7 @@
 #include "base/hex.hpp"
 #include "codec/json_writer.hpp"
 #include "management/admin/client/contract_calls.hpp"
+#include "management/admin/client/wasm_contract.hpp"
 #include "management/cli/command.hpp"
 
 namespace hanse::cli {
@@ -29,6 +30,24 @@ Answer render_outcome(const Outcome& outcome) {
   outcome.contract_address.empty() ? json.null() : json.text(outcome.contract_address);
   answer.json = json.key("receipt").raw(outcome.receipt).end_object().take();
   return answer;
+}
+
+Answer render_check(const WasmContract& contract) {
+  const vm::WasmSummary& summary = contract.summary;
+  const std::string_view interface = summary.interface == WasmInterface::stylus ? "stylus" : "liquid";
+  std::string text = fmt::format("the module is valid\ninterface     {}\n", interface);
+  text += fmt::format("size          {} bytes (limit: {})\n", contract.module.size(), kWasmModuleSizeMax);
+  text += fmt::format("functions     {}\nmemory pages  {}\n", summary.functions, summary.initial_pages);
+  text += fmt::format("deploy gas    {}, plus calldata, ABI and constructor\n", summary.deploy_gas);
+  text += fmt::format("load gas      {} in each transaction that calls it\n", summary.load_gas);
+  JsonWriter json;
+  json.begin_object().key("interface").text(interface).key("size").number(std::uint64_t{contract.module.size()});
+  json.key("functions")
+      .number(std::uint64_t{summary.functions})
+      .key("pages")
+      .number(std::uint64_t{summary.initial_pages});
+  json.key("deploy_gas").number(summary.deploy_gas).key("load_gas").number(summary.load_gas);
+  return {text, json.end_object().take()};
 }
 
 void add_endpoint(Command& app, ContractRequest& options) {
@@ -60,16 +79,26 @@ void add_contract(Commands& commands) {
   Command& noun = commands.noun("contract", "deploy and call contracts");
   Command& deploying = commands.add(noun, "deploy", "deploy a contract and wait for the receipt",
                                     "hanse contract deploy Token.json Coin 1000 --from test0", [options](Format) {
-                                      return render_with(render_outcome, contract_deploy(*options));
+                                      return render_with(render_outcome, contract_deploy(*options, print_notice));
                                     });
-  deploying.add_option("FILE", options->file, "file with hex bytecode or a JSON compiler artifact")->required();
+  deploying
+      .add_option("FILE", options->file, "file with hex bytecode, a JSON compiler artifact or a WebAssembly module")
+      ->required();
   deploying.add_word_list(kVerbatim, options->arguments,
                           "constructor arguments; write arrays as [a,b] and tuples as (a,b)");
   deploying.add_option("--contract", options->contract, "contract name, if FILE contains several");
   deploying.add_option("--constructor", options->constructor,
                        "constructor parameter types, such as \"(string,uint256)\"; required if FILE has no ABI");
+  deploying.add_option("--abi", options->abi_file, "file with the JSON ABI of a WebAssembly contract");
+  deploying.add_option("--path", options->path,
+                       "BFS path for a WebAssembly contract, such as /apps/token; requires --group");
   add_signer(deploying, *options);
   add_endpoint(deploying, *options);
+
+  Command& checking = commands.add(
+      noun, "check", "check offline whether a WebAssembly module can be deployed", "hanse contract check token.wasm",
+      [options](Format) { return render_with(render_check, read_wasm_contract(options->file)); });
+  checking.add_option("FILE", options->file, "WebAssembly module")->required();
 
   Command& calling = commands.add(noun, "call", "call a contract without changing state",
                                   "hanse contract call 0x5fbd… \"balanceOf(address)(uint256)\" 0xf39f…",

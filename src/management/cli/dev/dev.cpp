@@ -152,6 +152,7 @@ void declare(Command& app, DevOptions& options) {
   app.add_flag("-q,--quiet", options.quiet, "print only errors");
   app.add_flag("--no-open", options.no_open, "do not open the console in a browser");
   add_port_options(app, plan);
+  add_wasm_port_option(app, plan);
 }
 
 }  // namespace

@@ -28,6 +28,7 @@ void write_health(JsonWriter& json, const ProcessHealth& health) {
   if (health.leads) json.key("primary").boolean(*health.leads).key("in_step").boolean(health.is_in_sync);
   write_optional(json, "block_number", health.block_number);
   write_optional(json, "web3", health.config.rpc.web3_port);
+  write_optional(json, "wasm", health.config.rpc.wasm_port);
   write_optional(json, "rpc", health.config.rpc.native_port);
   write_optional(json, "p2p", health.config.p2p_port);
   write_optional(json, "console", health.config.rpc.console_port);
