@@ -34,6 +34,7 @@ struct Terms {
   Address token;
   Receivers receivers;
   std::string_view method;
+  std::uint64_t call_gas = kTokenTransferGas;
 };
 
 void append_word(Bytes& out, const Address& address) {
@@ -69,7 +70,7 @@ Result<BlockNumber> fund_fresh(sdk::Web3Client& client, const std::vector<Sender
     return fail(Code::bad_config, "the test accounts have no funds; create the chain with --fund-test-accounts");
   auto nonce = TRY(client.next_nonce(rich.address));
   U256 each = terms.fee;                             // for its gas, and a wei for each transfer
-  const std::uint64_t gas = terms.workload == Workload::transfer ? kTransferGas : kTokenTransferGas;
+  const std::uint64_t gas = terms.workload == Workload::transfer ? kTransferGas : terms.call_gas;
   if (!multiply_by(each, gas * count) || !add_to(each, U256(count)))
     return fail(Code::bad_config, "the gas price is too high");
   BlockNumber block = 0;
@@ -104,6 +105,16 @@ Result<BlockNumber> deploy_token(sdk::Web3Client& client, const std::vector<Send
   return receipt.block_number;
 }
 
+// A WebAssembly token needs more than the default, because each transfer pays for loading its module.
+// If the estimate fails, share_token reports the cause.
+std::uint64_t transfer_gas_limit(sdk::Web3Client& client, const Address& token, const std::vector<Sender>& senders) {
+  constexpr std::uint64_t kNewHolderGas = 40'000;
+  const Bytes input =
+      contract_call("transfer(address,uint256)", {U256::from_be(senders.back().account.address), U256(1)});
+  const auto gas = client.estimate_gas({.from = senders.front().account.address, .to = token, .input = input});
+  return std::max(kTokenTransferGas, gas.value_or(0) + kNewHolderGas);
+}
+
 // The first sender gives each of the others enough for its part of `count` transfers.
 Result<BlockNumber> share_token(sdk::Web3Client& client, const std::vector<Sender>& senders, const Terms& terms,
                                 std::size_t count) {
@@ -123,7 +134,7 @@ Result<BlockNumber> share_token(sdk::Web3Client& client, const std::vector<Sende
                                             .nonce = nonce++,
                                             .to = terms.token,
                                             .input = input,
-                                            .gas_limit = kTokenTransferGas,
+                                            .gas_limit = terms.call_gas,
                                             .fee = terms.fee}));
     block = receipt.block_number;
   }
@@ -155,7 +166,7 @@ SignedTransaction sign_one(const Terms& terms, const Sender& sender, std::uint64
   const Address to = receiver(terms.receivers, place);
   if (terms.workload == Workload::erc20) {
     order.to = terms.token;
-    order.gas_limit = kTokenTransferGas;
+    order.gas_limit = terms.call_gas;
     order.input = contract_call("transfer(address,uint256)", {U256::from_be(to), U256(1)});
   } else if (terms.workload == Workload::precompiled) {
     const std::string from_user = to_hex(sender.account.address), to_user = to_hex(to);
@@ -199,6 +210,7 @@ Result<std::vector<SignedTransaction>> prepare_load(Workload workload, const Rec
     return sign_all(terms, {}, count);
   }
   std::vector<Sender> senders = make_senders(urls.size());
+  if (token) terms.call_gas = transfer_gas_limit(client, *token, senders);
   if (workload != Workload::transfer && !fee.is_zero()) TRY(fund_fresh(client, senders, terms, count));
   const auto block = TRY(workload == Workload::transfer ? fund_fresh(client, senders, terms, count)
                          : token                        ? share_token(client, senders, terms, count)
