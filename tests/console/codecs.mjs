@@ -7,11 +7,12 @@ import { ethers, root } from '../e2e/harness/chain.mjs';
 import { saved, webPackage } from './nodes.mjs';
 
 const { outputFiles: [bundle] } = webPackage('esbuild').buildSync({
-  stdin: { contents: ['abi/coding', 'abi/scale', 'api/node', 'wasm/deployment'].map(name => `export * from './${name}';`).join(''), resolveDir: join(root, 'web/src') },
+  stdin: { contents: ['abi/coding', 'abi/scale', 'api/node', 'keys/native', 'wasm/deployment'].map(name => `export * from './${name}';`).join(''), resolveDir: join(root, 'web/src') },
   banner: { js: 'const localStorage = { getItem: () => "en" }, document = { documentElement: {}, createElement() {} }, addEventListener = () => {};' },
   bundle: true, write: false, format: 'esm', external: ['crypto'],
 });
-const { decodeCall, decodeEvent, decodeScale, encodeScale, entriesOf, entryOf, initCode, pathDeployment, selectorOf, status, withKind } = await import(saved('codecs.mjs', bundle.text));
+export const codecs = await import(saved('codecs.mjs', bundle.text));
+const { decodeCall, decodeEvent, decodeScale, encodeScale, entriesOf, entryOf, initCode, pathDeployment, selectorOf, status, withKind } = codecs;
 
 const parameters = types => entryOf(`function f(${types})`).inputs;
 const texts = decoded => decoded?.values.map(one => one.text);

@@ -3,9 +3,10 @@
 // Deploys, calls and decodes a Liquid contract and a Stylus contract that calls it.
 import assert from 'node:assert/strict';
 import { execFileSync, spawnSync } from 'node:child_process';
-import { ethers } from '../e2e/harness/chain.mjs';
+import { accounts, ethers } from '../e2e/harness/chain.mjs';
 import { skip } from '../e2e/harness/runner.mjs';
 import { go, look, press, see, shownFor, type, withBrowser } from './browser.mjs';
+import { codecs } from './codecs.mjs';
 import { api, saved, shell, withDev } from './nodes.mjs';
 
 const SWAP = 'function swap(string text) returns (string previous)';
@@ -98,15 +99,18 @@ async function traceStylus(page, note) {
 }
 
 async function decodePathTransaction(page, dev, note) {
-  await shell(`hanse contract send /apps/trade/note 'swap(string)' amber --from test0 --rpc ${dev.native}`);
-  const { items: [{ hash }] } = await api(dev.url, 'transactions');
+  const { chain, group } = await api(dev.url, 'status');
+  const input = `${ethers.id('swap(string)').slice(0, 10)}14${Buffer.from('amber').toString('hex')}`;
+  const transaction = codecs.signNative(accounts[0].privateKey, { chain, group, blockLimit: 100, nonce: 'ab'.repeat(16), to: '/trade/note', input, abi: '' });
+  const { hash } = await api(dev.url, 'send', { transaction, native: true });
   await go(page, `group0/transaction/${hash}`);
   await see(page.locator('[data-input]'), 'SCALE');
   await see(page.locator('[data-input]'), 'amber');
   await see(page.locator('[data-output]'), 'salt');
   await press(page, 'Trace transaction');
   await see(page, 'swap(amber) → salt');
-  await go(page, `group0/address/${note}`);
+  await page.locator('[data-path]').click();
+  await page.locator('p', { hasText: 'Contract address' }).getByTitle(note).click();
   await see(page.locator('.facts'), 'WASM · Liquid');
   await see(page.locator('.facts'), '/apps/trade/note');
 }

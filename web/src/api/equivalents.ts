@@ -19,9 +19,9 @@ export const command = (...words: string[]): string => ['hanse', ...words].map(q
 export const folder = (): string => session.value?.folder ?? 'DIR';
 
 /** The options by which a command reaches the group that is shown. */
-export function groupOptions(): string[] {
+export function groupOptions(needsNativePort = false): string[] {
   const { web3, native, web3_group: first } = session.value ?? {};
-  if (web3 && first === group.value) return ['--rpc', `http://${web3}`];
+  if (web3 && first === group.value && !needsNativePort) return ['--rpc', `http://${web3}`];
   return ['--group', group.value, ...(native ? ['--rpc', `http://${native}`] : [])];
 }
 

@@ -50,7 +50,7 @@ export function callWords(entry: Entry, values: Value[], answers = ''): string[]
   return isSimple && hasGroupSelector ? [signatureOf(entry) + answers, ...values.map(String)] : ['--data', encodeCall(entry, values)];
 }
 
-export const sendOptions = (value?: bigint): string[] => [...(value ? ['--value', String(value)] : []), '--from', fromOption(), ...groupOptions()];
+export const sendOptions = (value?: bigint, needsNativePort = false): string[] => [...(value ? ['--value', String(value)] : []), '--from', fromOption(), ...groupOptions(needsNativePort)];
 
 export function orderOf(to: string, entry: Entry, values: Value[], value?: bigint): Order {
   return { to, value, data: encodeCall(entry, values), command: command('contract', 'send', to, ...callWords(entry, values), ...sendOptions(value)) };

@@ -29,8 +29,11 @@ watch(path, () => { first.value = 0; });
 const found = useQuery(async () => {
   const at = path.value, [address] = await read<[string]>(FILES, 'readlink(string) returns (address)', at);
   if (BigInt(address)) return { at, address, files: [], total: 0 };
-  const [left, files] = await read<[bigint, [string, string][]]>(FILES, 'list(string, uint256, uint256) returns (int256, (string, string, string[])[])', at, first.value, SIZE);
+  const [left, files] = await read<[bigint, [string, string, string[]][]]>(FILES, 'list(string, uint256, uint256) returns (int256, (string, string, string[])[])', at, first.value, SIZE);
   if (left < 0n) throw new Error(t(`${at} does not exist`, `${at} 不存在`));
+  // Listing a contract's own path returns one entry with its address.
+  const contract = files[0]?.[2][0];
+  if (contract) return { at, address: `0x${contract}`, isContract: true, files: [], total: 0 };
   return { at, files, total: first.value + files.length + Number(left) };
 }, [path, first, head]);
 
@@ -53,7 +56,7 @@ function order(): Order {
         <template v-for="(part, i) in parts" :key="i">/ <RouterLink :to="placeOf(parts.slice(0, i + 1))">{{ visible(part) }}</RouterLink></template>
       </h2>
       <ErrorNote :error="found.error" />
-      <p v-if="found.value?.address">{{ t('Links to', '链接到') }} <AddressLink :address="found.value.address" is-whole /></p>
+      <p v-if="found.value?.address">{{ found.value.isContract ? t('Contract address:', '合约地址：') : t('Links to', '链接到') }} <AddressLink :address="found.value.address" is-whole /></p>
       <DataTable v-else-if="!found.error" :label="t('Files', '文件')" :count="found.value?.files.length" :heads="[t('Name', '名称'), t('Type', '类型')]" :empty="t('This directory is empty.', '此目录为空。')">
         <tr v-for="[file, type] in found.value?.files" :key="file"><td><RouterLink :to="placeOf([...parts, file])">{{ visible(file) }}</RouterLink></td><td>{{ word(type) }}</td></tr>
       </DataTable>

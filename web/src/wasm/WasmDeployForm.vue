@@ -13,7 +13,7 @@ import TextField from '../components/TextField.vue';
 import ValueField from '../components/ValueField.vue';
 import { sendOptions, type Order } from '../keys/send';
 import { t } from '../text/language';
-import { constructorOf, initCode, pathDeployment, type WasmContract } from './deployment';
+import { argumentWord, constructorOf, initCode, pathDeployment, type WasmContract } from './deployment';
 
 const props = defineProps<{ contract: WasmContract; moduleFile: string; abiFile: string }>();
 const emit = defineEmits<{ deployed: [contract: { address: string; abi: Entry[] }] }>();
@@ -26,8 +26,9 @@ function order(): Order {
   const values = inputs.map((one, i) => valueOf(one, typed.value[i]));
   const value = valueOf({ name: 'wei', type: 'uint256' }, wei.value || '0') as bigint;
   const byPath = path.value.trim() ? pathDeployment(props.contract, values, path.value.trim()) : undefined;
-  const options = [...abi.length ? ['--abi', props.abiFile] : [], ...byPath ? ['--path', byPath.to] : [], ...sendOptions(value)];
-  return { data: initCode(props.contract, values), value, abi, byPath, command: command('contract', 'deploy', props.moduleFile, ...values.map(String), ...options) };
+  const options = [...abi.length ? ['--abi', props.abiFile] : [], ...byPath ? ['--path', byPath.to] : [], ...sendOptions(value, Boolean(byPath))];
+  const words = values.length ? ['--', ...inputs.map((one, i) => argumentWord(one, values[i]))] : [];
+  return { data: initCode(props.contract, values), value, abi, byPath, command: command('contract', 'deploy', props.moduleFile, ...options, ...words) };
 }
 
 async function showDeployed({ created: address }: Transaction): Promise<void> {

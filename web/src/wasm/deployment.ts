@@ -4,7 +4,7 @@
 import { hexlify, toBeHex, toUtf8Bytes } from 'ethers/utils';
 import { encode, entriesOf, entryOf, selectorOf, type Entry } from '../abi/coding';
 import { encodeScale } from '../abi/scale';
-import type { Value } from '../abi/values';
+import { itemsOf, type Parameter, type Value } from '../abi/values';
 import type { WasmKind } from '../api/types';
 import type { NativeCall } from '../keys/native';
 
@@ -34,4 +34,12 @@ export function initCode(contract: WasmContract, values: Value[]): string {
 export function pathDeployment(contract: WasmContract, values: Value[], path: string): NativeCall {
   const encoded = encodeScale(constructorOf(contract)?.inputs ?? [], values);
   return { to: path.startsWith('/') ? path : `/apps/${path}`, input: encodeScale([{ type: 'bytes' }, { type: 'bytes' }], [contract.module, encoded]), abi: abiText(contract) };
+}
+
+/** Formats a constructor argument for `hanse contract deploy`. */
+export function argumentWord(parameter: Parameter, value: Value, isNested = false): string {
+  if (!Array.isArray(value)) return isNested && parameter.type === 'string' ? JSON.stringify(value) : String(value);
+  const list = itemsOf(parameter);
+  const parts = value.map((part, i) => argumentWord(list?.item ?? parameter.components![i], part, true)).join(',');
+  return list ? `[${parts}]` : `(${parts})`;
 }
