@@ -110,6 +110,8 @@ async function decodePathTransaction(page, dev, note) {
   await press(page, 'Trace transaction');
   await see(page, 'swap(amber) → salt');
   await page.locator('[data-path]').click();
+  await page.locator('h2').getByRole('link', { name: 'trade', exact: true }).click();
+  await page.locator('td').getByRole('link', { name: 'note', exact: true }).click();
   await page.locator('p', { hasText: 'Contract address' }).getByTitle(note).click();
   await see(page.locator('.facts'), 'WASM · Liquid');
   await see(page.locator('.facts'), '/apps/trade/note');

@@ -33,7 +33,7 @@ const found = useQuery(async () => {
   if (left < 0n) throw new Error(t(`${at} does not exist`, `${at} 不存在`));
   // Listing a contract's own path returns one entry with its address.
   const contract = files[0]?.[2][0];
-  if (contract) return { at, address: `0x${contract}`, isContract: true, files: [], total: 0 };
+  if (contract?.length === 40) return { at, address: `0x${contract}`, isContract: true, files: [], total: 0 };
   return { at, files, total: first.value + files.length + Number(left) };
 }, [path, first, head]);
 
