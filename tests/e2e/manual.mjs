@@ -2,11 +2,12 @@
 // SPDX-License-Identifier: Apache-2.0
 // Copyright the Hanse authors
 // Runs the commands of the README, the tutorial and the quick starts. `--only TEXT` selects pages by file name, and
-// `--verbose` prints the output of each command. The pages follow these conventions:
+// `--verbose` prints the output of each command. `--page FILE` runs another page. The pages follow these conventions:
 // - An `sh` block contains commands, which must succeed. The directory and exported variables carry over.
 // - A `text` block directly after it is its standard output. `…` matches any text within a line, or any number of
 //   lines if it is alone on its line. Blank lines and the width of spaces are ignored.
-// - A `js` or `toml` block is an excerpt of an example's file.
+// - A block that starts with the comment `File: PATH` is written to that file.
+// - Any other `js` or `toml` block is an excerpt of an example's file.
 // - A paragraph that starts with "Press Ctrl-C" stops the servers that the page has started.
 // The pages use the default ports, so the test runs in its own network namespace. Its PID namespace ensures that no
 // node outlives it.
@@ -33,12 +34,15 @@ const kCoveredByCi = new Map([
   ['./dev demo', 'the test system/demo'],
   ['./dev test', '.ci/run runs it'],
   ['npm ci', 'tools/setup runs it in each example'],
+  ['npm install --global solc', 'tools/setup installs it in examples/ethereum'],
+  ['rustup target add wasm32-unknown-unknown', 'tools/setup installs the target'],
 ]);
 const kNpmProjects = ['examples/ethereum', 'examples/fabric', 'examples/fabric/chaincode'];
 const kServer = /hanse (dev|chaincode run)\b/;
 // These commands only read, and a node that is catching up may need a moment to give the documented result.
 const kRepeatable = /^hanse (chain status|chaincode query) .*$/;
-const kTimeoutMs = 120_000;
+const kTimeoutMs = option('timeout-ms', 120_000);
+const kInheritedVariable = /^(PATH|JAVA_HOME|CARGO_\w+|RUSTUP_\w+)$/;
 
 const read = (...path) => readFileSync(join(...path), 'utf8');
 const linesOf = text => text.split('\n').map(line => line.trim().replace(/\s+/g, ' ')).filter(Boolean);
@@ -80,8 +84,8 @@ class Session {
   }
 
   start(script) {
-    const { PATH, JAVA_HOME } = process.env;
-    const env = { PATH, JAVA_HOME, HOME: this.directory, TMPDIR: this.directory, LANG: 'C.UTF-8' };
+    const inherited = Object.fromEntries(Object.entries(process.env).filter(([name]) => kInheritedVariable.test(name)));
+    const env = { ...inherited, HOME: this.directory, TMPDIR: this.directory, LANG: 'C.UTF-8' };
     const lines = ['. ~/shell-state', script, '{ export -p; printf "cd %q" "$PWD"; } >~/shell-state'];
     const stdio = ['ignore', 'pipe', 'pipe'];
     const child = spawn('bash', ['-ec', lines.join('\n')], { cwd: this.directory, env, stdio });
@@ -146,7 +150,9 @@ async function followPage({ file, quotes, check }) {
   const session = new Session();
   try {
     for (const { kind, body, expected } of steps) {
-      if (kind === 'sh') await session.run(withoutCoveredCommands(body), expected);
+      const path = body?.match(/^(?:#|\/\/) File: (\S+)/)?.[1];
+      if (path) await session.run(`cat >${path} <<'END'\n${body}END`);
+      else if (kind === 'sh') await session.run(withoutCoveredCommands(body), expected);
       else if (kind === 'interrupt') await session.stopServers();
       else assert(quotes && matches(read(root, 'examples', quotes), `…\n${body}…`), `not in the example:\n${body}`);
     }
@@ -176,7 +182,7 @@ async function restartInNamespaces(pages) {
   process.exit(spawnSync('unshare', [...args, ...command], { stdio: 'inherit' }).status ?? 1);
 }
 
-const pages = kPages.filter(page => page.file.includes(option('only', '')));
+const pages = option('page', '') ? [{ file: option('page', '') }] : kPages.filter(page => page.file.includes(option('only', '')));
 assert(pages.length > 0, '--only matches no page');
 for (const project of kNpmProjects) requirePackages(join(root, project));
 if (!process.argv.includes('--isolated')) await restartInNamespaces(pages);
