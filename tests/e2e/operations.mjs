@@ -8,7 +8,8 @@ import { spawnSync } from 'node:child_process';
 import { cpSync, mkdirSync, readFileSync, readdirSync, renameSync, rmSync, symlinkSync, writeFileSync } from 'node:fs';
 import { totalmem } from 'node:os';
 import { join } from 'node:path';
-const { accept, accounts, assert, freePorts, hanse, option, rpc, transfer, until } = await import('./harness/chain.mjs');
+import { calldata, counters } from './wasm/counters.mjs';
+const { accept, accounts, assert, ethers, freePorts, hanse, option, rpc, transfer, until } = await import('./harness/chain.mjs');
 
 const folder = (chain, i) => join(chain.dir, `node${i}`), group = (chain, i) => join(folder(chain, i), 'groups/group0');
 const log = (chain, i) => readFileSync(join(folder(chain, i), 'log/node.log'), 'utf8');
@@ -25,9 +26,30 @@ const ready = (chain, ...nodes) => until(`nodes ${nodes} are ready`, 30_000, asy
   (await Promise.all(nodes.map(i => page(chain, i, 'readyz')))).every(({ status }) => status === 200));
 
 let nonce = 0;
+const wasmCounters = [];
+
+// The first two transactions deploy a Stylus and a Liquid counter. After that, calls to them alternate with transfers.
+function nextTransaction() {
+  const sign = fields => accounts[0].signTransaction({ type: 2, chainId: 20200, nonce, gasLimit: 1_000_000, ...fields });
+  if (nonce < counters.length) {
+    wasmCounters.push({ to: ethers.getCreateAddress({ from: accounts[0].address, nonce }), total: 0 });
+    return sign({ data: counters[nonce].deployment(0) });
+  }
+  const counter = wasmCounters[nonce % 3];
+  if (!counter) return transfer(accounts[0], nonce, accounts[9].address);
+  counter.total++;
+  return sign({ to: counter.to, data: calldata('add', 1) });
+}
+async function checkWasmCounters(chain) {
+  await chain.agree(60_000);
+  for (const { to, total } of wasmCounters) {
+    const totals = await chain.all(async i => Number(await rpc(chain.web3(i), 'eth_call', { to, data: calldata('get') }, 'latest')));
+    assert(total > 0 && totals.every(one => one === total), `${to} was called ${total} times, but the nodes count ${totals}`);
+  }
+}
 async function decide(chain, node, count = 1) {
   for (const last = nonce + count; nonce < last; nonce++) {
-    const hash = await rpc(chain.web3(node), 'eth_sendRawTransaction', await transfer(accounts[0], nonce, accounts[9].address));
+    const hash = await rpc(chain.web3(node), 'eth_sendRawTransaction', await nextTransaction());
     await until(`transaction ${nonce} is decided`, 30_000, () => rpc(chain.web3(node), 'eth_getTransactionReceipt', hash));
   }
 }
@@ -256,5 +278,6 @@ await accept('operations', { room: 4 }, async chain => {
   await backup(chain);
   await twoDisksLost(chain);
   await distinctSenders(chain);
+  await checkWasmCounters(chain);
   await twoProcesses(chain);
 });

@@ -6,6 +6,7 @@ import { randomBytes, randomInt, randomUUID } from 'node:crypto';
 import { promisify } from 'node:util';
 import { assert, ethers, hanse, sleep } from '../harness/chain.mjs';
 import { signNative } from '../history/native.mjs';
+import { calldata, counters } from '../wasm/counters.mjs';
 
 class Load {
   acknowledged = [];
@@ -39,23 +40,36 @@ class Load {
 export class GroupLoad extends Load {
   intervalMs = 300;
   #key = new ethers.SigningKey(randomBytes(32));
+  #counterAddresses = [];
 
   constructor(group) {
     super();
     Object.assign(this, { group, name: `group ${group.id}` });
   }
   get nodes() { return this.group.nodes; }
+  // Cycles through a Stylus counter, a Liquid counter and an empty account. Each counter is deployed on its first turn.
+  #payload(turn) {
+    if (!counters[turn]) return { to: `0x${'ab'.repeat(20)}`, input: '0x' };
+    const to = this.#counterAddresses[turn] ?? '';
+    return { to, input: to ? calldata('add', 1) : counters[turn].deployment(0) };
+  }
   async send(node) {
+    const turn = this.acknowledged.length % (counters.length + 1);
     const blockLimit = await node.call('getBlockNumber', this.group) + 500;
-    const { hash, encoded } = signNative(this.#key, { blockLimit, group: this.group.id, nonce: randomUUID(), to: `0x${'ab'.repeat(20)}`, input: '0x' });
-    const { blockNumber } = await node.call('sendTransaction', this.group, encoded, false);
+    const { hash, encoded } = signNative(this.#key, { blockLimit, group: this.group.id, nonce: randomUUID(), ...this.#payload(turn) });
+    const { blockNumber, status, contractAddress, output } = await node.call('sendTransaction', this.group, encoded, false);
     assert(blockNumber > 0, `${hash} is in no block`);
-    return { hash, blockNumber };
+    if (counters[turn]) {
+      assert(status === 0, `${hash} failed with status ${status}`);
+      this.#counterAddresses[turn] ??= contractAddress;
+    }
+    return { hash, blockNumber, output };
   }
   async verify(node, transactions) {
-    for (const { hash, blockNumber } of transactions) {
+    for (const { hash, blockNumber, output } of transactions) {
       const receipt = await node.call('getTransactionReceipt', this.group, hash, false);
       assert(receipt?.blockNumber === blockNumber, `${hash} was acknowledged in block ${blockNumber}, and is in ${receipt?.blockNumber ?? 'none'}`);
+      assert(receipt.output === output, `${hash} returned ${output}, but its receipt now has ${receipt.output}`);
     }
   }
 }
