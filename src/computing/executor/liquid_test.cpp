@@ -197,6 +197,12 @@ TEST_P(Liquid, FollowsLinksButALinkCannotReplaceIt) {
   EXPECT_EQ(forwarded_output("/large", scale_call("self()")), scale_strings({"/apps/probe"}));
 }
 
+TEST_P(Liquid, JoinsAShardByPath) {
+  config.features = Features::newest();  // without a committee
+  output("/sys/sharding", scale_call("linkShard(string,string)", {"orders", "/probe"}));
+  EXPECT_TRUE(as_text(output("/sys/sharding", scale_call("getContractShard(string)", {"/probe"}))).ends_with("orders"));
+}
+
 TEST_P(Liquid, IsDeployedAndCalledByEthereumClients) {
   const Receipt receipt =
       run(web3(sender, std::nullopt, 0, encode_wasm_init_code({module, kProbeAbi, abi::encode({"Bob"})})));

@@ -55,7 +55,7 @@ Result<void> link_shard(Call& call) {
   if (!name || !text) return pass(name ? text : name);
   const auto path = path_of(*name);
   if (!path) return fail(Code::refused, "linkShard: \"{}\" is not a valid shard name", *name);
-  const auto address = fixed_from_hex<Address::kSize>(*text);
+  const auto address = fixed_from_hex<Address::kSize>(TRY(resolve_target(call, *text)));
   if (!address) return fail(Code::refused, "linkShard: invalid contract address: {}", *text);
   const auto account = TRY(call.account(*address));
   if (account->code_hash.is_zero()) return fail(Code::refused, "linkShard: there is no contract at {}", *text);
@@ -69,7 +69,7 @@ Result<void> link_shard(Call& call) {
 Result<void> get_contract_shard(Call& call) {
   TRY(check_call(call));
   const auto text = TRY(call.arguments.text());
-  const auto address = fixed_from_hex<Address::kSize>(text);
+  const auto address = fixed_from_hex<Address::kSize>(TRY(resolve_target(call, text)));
   if (!address) return fail(Code::refused, "getContractShard: invalid contract address: {}", text);
   const auto shard = TRY(shard_of(call, *address));
   return set_results(call, {U256(), std::string_view(shard)});

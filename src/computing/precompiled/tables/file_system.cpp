@@ -3,7 +3,6 @@
 // BFS as a contract: clients list folders, make them, and give contracts names that can be read.
 #include "base/hex.hpp"
 #include "computing/precompiled/tables/files.hpp"
-#include "protocol/contract_path.hpp"
 
 namespace hanse::precompiled {
 namespace {
@@ -114,14 +113,6 @@ Result<Refusal> link(Call& call, std::string_view text, std::string_view target,
   if (there->type != FileType::link) return exists;
   TRY(replace_file(call, *path, file));
   return none;
-}
-
-// Liquid's clients name the target of a link by its path. Returns the address at that path in hex, or else `target`.
-Result<std::string> resolve_target(Call& call, std::string_view target) {
-  const auto path = call.config.features.has(Feature::wasm) ? canonical_contract_path(target) : std::nullopt;
-  if (!path) return std::string(target);
-  const auto file = TRY(file_at(call, *path));
-  return file && file->address ? to_hex(*file->address) : std::string(target);
 }
 
 Result<void> link_path(Call& call) {
