@@ -7,6 +7,7 @@
 #include "base/hex.hpp"
 #include "protocol/contract_path.hpp"
 #include "protocol/rotation.hpp"
+#include "protocol/system_contracts.hpp"
 #include "protocol/transactions/hinted_signers.hpp"
 #include "protocol/transactions/native_transaction.hpp"
 #include "protocol/transactions/path_transaction.hpp"
@@ -55,6 +56,18 @@ Result<void> check_init_code_size(Features features, const Transaction& tx) {
   const std::size_t limit = is_wasm ? kWasmInitCodeSizeMax : 2 * code_size_max(features, tx.kind);
   if (code.size() <= limit) return {};
   return fail(Code::init_code_too_long, "the init code is {} bytes; the limit is {}", code.size(), limit);
+}
+
+// The native hash does not fix the boundaries between fields. Together with it, these bytes determine what executes, so
+// nodes that agree on a transaction's identity also agree on its recipient.
+Bytes field_layout(const Transaction& tx) {
+  Bytes layout;
+  for (const std::size_t size : {tx.chain_text.size(), tx.group_text.size(), tx.nonce_text.size(), tx.path.size(),
+                                 tx.input.size(), tx.abi.size()})
+    append_be(layout, static_cast<std::uint32_t>(size));
+  append_be(layout, tx.gas_limit);
+  for (const U256& amount : {tx.value, tx.gas_price, tx.max_priority_fee}) append(layout, amount.to_be());
+  return layout;
 }
 
 void put_path_address(Suite suite, Transaction& tx) {
@@ -121,7 +134,11 @@ void put_hashes(Suite suite, std::span<UnverifiedTransaction> parsed) {
 
 void put_sender(Suite suite, Transaction& tx, const Address& sender) {
   tx.sender = sender;
-  if (tx.kind == TransactionKind::native) tx.identity = Hasher(suite).update(tx.hash).update(sender).finish();
+  if (tx.kind != TransactionKind::native) return;
+  Hasher identity(suite);
+  identity.update(tx.hash).update(sender);
+  if (!tx.path.empty() && !system_contract(tx.path)) identity.update(field_layout(tx));
+  tx.identity = identity.finish();
 }
 
 std::vector<Result<Transaction>> with_signers(Suite suite, std::span<UnverifiedTransaction> hashed) {

@@ -6,6 +6,7 @@
 #include "computing/liquid/paths.hpp"
 #include "protocol/contract_path.hpp"
 #include "protocol/transactions/path_transaction.hpp"
+#include "protocol/wasm_code.hpp"
 
 namespace hanse::executor {
 
@@ -21,6 +22,14 @@ void PathMessage::prepare_call(const GroupConfig& config, std::string_view path,
 }
 
 void PathMessage::prepare_deployment(Suite suite, const Transaction& tx, vm::Message& message) {
+  if (tx.path.empty()) {
+    auto deployment = decode_wasm_init_code(tx.input);
+    if (!deployment || !deployment->abi.empty() || tx.abi.empty()) return;
+    deployment->abi = tx.abi;
+    init_code_ = encode_wasm_init_code(*deployment);
+    message.input = init_code_;
+    return;
+  }
   path_ = canonical_contract_path(tx.path).value_or("");
   init_code_ = liquid_init_code(tx.input, tx.abi).value_or(Bytes());
   message.path = path_;

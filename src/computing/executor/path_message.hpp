@@ -17,7 +17,8 @@ class PathMessage {
   // Directs the message to the contract at `path`, or to the path's own address if there is none. An error in reading
   // the state stays in the journal.
   void prepare_call(const GroupConfig& config, std::string_view path, state::Journal& journal, vm::Message& message);
-  // Replaces the input of a deployment with WebAssembly init code, which runs at the address of `tx.path`.
+  // Converts a deployment at a path to WebAssembly init code, which runs at the path's address. Without a path, adds
+  // `tx.abi` to WebAssembly init code that has no ABI, and leaves any other input unchanged.
   void prepare_deployment(Suite suite, const Transaction& tx, vm::Message& message);
 
  private:

@@ -74,6 +74,11 @@ TEST_F(PathMessages, APathSelectsScaleAndAnAddressSelectsTheAbi) {
   EXPECT_EQ(abi::Reader(output).text().value(), "Bob");
 }
 
+TEST_F(PathMessages, ADeploymentWithoutAPathValidatesTheTransactionsAbi) {
+  EXPECT_EQ(send("", module, kGreeterAbi).status, 0);
+  EXPECT_EQ(send("", module, "[not JSON]").status, number_of(TransactionStatus::revert_instruction));
+}
+
 TEST_F(PathMessages, APathInUseGivesStatus17) {
   for (const char* path : {"/bank/greeter", "/bank", "/bank/greeter/below"})
     EXPECT_EQ(deploy(path).status, number_of(TransactionStatus::contract_address_already_used)) << path;

@@ -87,10 +87,8 @@ using hanse::number_of;
 Result<void> store_abi(const GroupConfig& config, state::Journal& journal, const Transaction& tx,
                        const Address& contract) {
   if (tx.kind != TransactionKind::native || tx.abi.empty()) return {};
-  if (config.features.has(Feature::wasm)) {
-    const auto deployment = decode_wasm_init_code(tx.input);
-    if (!tx.path.empty() || (deployment && !deployment->abi.empty())) return {};  // the creation stored an ABI
-  }
+  // A WebAssembly creation validates and stores its own ABI.
+  if (config.features.has(Feature::wasm) && (!tx.path.empty() || is_wasm_init_code(tx.input))) return {};
   return journal.set_row("abi", contract, to_bytes(tx.abi));
 }
 
@@ -123,10 +121,8 @@ CheckedMessage check_message(Workspace& workspace, const GroupConfig& config, co
                              PathMessage& path) {
   CheckedMessage checked{message_for(config, tx), std::nullopt};
   vm::Message& message = checked.message;
-  if (!tx.path.empty()) {
-    if (tx.to) path.prepare_call(config, tx.path, workspace.journal, message);
-    else path.prepare_deployment(config.suite, tx, message);
-  }
+  if (tx.to && !tx.path.empty()) path.prepare_call(config, tx.path, workspace.journal, message);
+  if (!tx.to && config.features.has(Feature::wasm)) path.prepare_deployment(config.suite, tx, message);
   const bool is_claim = is_seat_claim(config, tx);
   if (!is_claim && config.features.has(Feature::execution_v2) && config.features.has(Feature::governance))
     checked.rejection = precompiled::sender_rejection(tx.sender, workspace.block.number, workspace.journal);

@@ -39,11 +39,12 @@ Result<std::optional<Address>> recipient_of(std::string_view text) {
   return *address;
 }
 
-// Clients of both encodings call built-in contracts by name. ABI-encoded arguments are whole words, and for these
-// contracts the first word is an offset, an address or a small number.
-bool has_abi_arguments(BytesView input) {
+// Clients of both encodings call built-in contracts by name. Whatever can be ABI-encoded arguments is treated as such:
+// whole words, of which the first is an offset, an address or a small number in all but two contracts.
+bool has_abi_arguments(std::string_view contract, BytesView input) {
   constexpr std::size_t kSelectorSize = 4, kWordSize = 32;
-  if (input.size() <= kSelectorSize || input.size() % kWordSize != kSelectorSize) return false;
+  if (input.size() % kWordSize != kSelectorSize) return false;
+  if (input.size() == kSelectorSize || contract == "/sys/crypto_tools" || contract == "/sys/cast_tools") return true;
   return std::ranges::all_of(input.subspan(kSelectorSize, kWordSize - Address::kSize),
                              [](auto byte) { return byte == 0; });
 }
@@ -53,7 +54,7 @@ Result<void> read_recipient(const native::TransactionData& data, Transaction& tx
   const auto recipient = recipient_of(data.to);
   if (!recipient && !canonical_contract_path(data.to)) return pass(recipient);
   if (recipient) tx.to = *recipient;
-  if (!recipient || (system_contract(data.to) && !has_abi_arguments(data.input))) tx.path = data.to;
+  if (!recipient || (system_contract(data.to) && !has_abi_arguments(data.to, data.input))) tx.path = data.to;
   return {};
 }
 

@@ -76,6 +76,23 @@ TEST_F(PathTransaction, BuiltInContractsStillAcceptAbiArgumentsByName) {
   EXPECT_EQ(admit("/sys/bfs", input).value().path, "");
   input[4] = 63 << 2;  // a SCALE string that happens to fill two words
   EXPECT_EQ(admit("/sys/bfs", input).value().path, "/sys/bfs");
+  EXPECT_EQ(admit("/sys/crypto_tools", input).value().path, "");
+  EXPECT_EQ(admit("/sys/cast_tools", Bytes(4 + 32, 0xff)).value().path, "");
+  EXPECT_EQ(admit("/sys/balance", Bytes(4)).value().path, "");
+}
+
+TEST_F(PathTransaction, AMovedBoundaryChangesTheIdentityButNotTheHash) {
+  const auto decode = [&](std::string_view to, std::string_view input, std::string_view abi) {
+    const native::Transaction wire{.data = {.nonce = kSdkNonces[0], .to = to, .input = as_bytes(input), .abi = abi}};
+    return decode_stored_transaction(config.suite, {TransactionKind::native, tars::encode(wire)}, {}).value();
+  };
+  const Transaction sent = decode("/token", "?[]", "");
+  for (const Transaction& moved : {decode("/toke", "n?[]", ""), decode("/token", "?", "[]")}) {
+    EXPECT_EQ(moved.hash, sent.hash);
+    EXPECT_NE(moved.identity, sent.identity);
+  }
+  const Transaction released = decode("/sys/bfs", "?", "");
+  EXPECT_EQ(released.identity, Hasher(config.suite).update(released.hash).update(released.sender).finish());
 }
 
 TEST_F(PathTransaction, ARelayCannotTurnAnAddressOrEvmCodeIntoAPath) {
