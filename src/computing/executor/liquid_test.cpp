@@ -3,7 +3,6 @@
 // Liquid contracts in whole blocks. The EVM side of mixed calls is a proxy that has the ABI of the Liquid contract.
 #include "computing/executor/liquid_fixture.hpp"
 #include "computing/executor/mixed_load.hpp"
-#include "computing/liquid/paths.hpp"
 #include "computing/vm/assembler.hpp"
 #include "protocol/checksum_address.hpp"
 #include "protocol/wasm_code.hpp"
@@ -192,9 +191,36 @@ TEST_P(Liquid, FollowsLinksButALinkCannotReplaceIt) {
   EXPECT_EQ(output("/sys/bfs", scale_call("readlink(string)", {"/apps/probe"})), scale_strings({""}));
   EXPECT_EQ(output("/sys/bfs", scale_call("link(string,string,string)", {"/probe", to_hex(sender), ""})),
             abi::encode({abi::signed_number(-53002)}));
-  link("/large", "/probe", std::string(liquid::kRecipientLinkSizeMax, ' '));
-  EXPECT_TRUE(failed_with(send("/large", scale_call("self()")), Status::call_address_error));
-  EXPECT_EQ(forwarded_output("/large", scale_call("self()")), scale_strings({"/apps/probe"}));
+}
+
+TEST_P(Liquid, FollowsOnlyWhatTheCreatorOfALinkSet) {
+  const std::string proxy = to_hex(deploy_proxy(CALL, ""));
+  const Bytes input = scale_call("caller()");
+  link("/service", proxy, kProbeAbi);
+  const Address creator = std::exchange(sender, address(2));
+  link("/service", "/probe", "[]");
+  EXPECT_EQ(output("/service", input), scale_strings({proxy}));
+  EXPECT_EQ(forwarded_output("/service", input), scale_strings({proxy}));
+  EXPECT_EQ(output(built_in(0x100e), abi_call("readlink(string)", {"/apps/service"})),
+            abi::encode({U256::from_be(probe)}));
+  sender = creator;
+  link("/service", proxy, "");
+  EXPECT_TRUE(reverted_with(send("/service", input), "no ABI of contract"));
+  link("/service", "/probe", "");
+  EXPECT_EQ(output("/service", input), scale_strings({to_hex(creator)}));
+}
+
+TEST_P(Liquid, DoesNotFollowALinkToABuiltInContractOrWithoutACreator) {
+  link("/disguised", to_hex(built_in(0x1011)), "");
+  const Features features = std::exchange(config.features, {});
+  config.features.set(Feature::system_contracts);
+  EXPECT_EQ(output(built_in(0x100e), abi_call("link(string,string,string)", {"/old", to_hex(probe), ""})), Bytes(32));
+  config.features = features;
+  link("/old", "/probe", "");
+  for (const auto* path : {"/disguised", "/old"}) {
+    EXPECT_TRUE(failed_with(send(path, scale_call("self()")), Status::call_address_error));
+    EXPECT_TRUE(reverted_with(send("/probe", forward(path, scale_call("self()"))), "does not exist"));
+  }
 }
 
 TEST_P(Liquid, JoinsAShardByPath) {

@@ -3,8 +3,7 @@
 #include "computing/liquid/paths.hpp"
 
 #include "base/hex.hpp"
-#include "codec/tars.hpp"
-#include "computing/precompiled/tables/files.hpp"
+#include "computing/precompiled/tables/call_targets.hpp"
 #include "protocol/contract_path.hpp"
 #include "storage/state/wasm_rows.hpp"
 
@@ -33,10 +32,7 @@ Result<std::optional<Address>> resolve_path(const GroupConfig& config, std::stri
   const auto canonical = canonical_contract_path(path);
   if (!canonical) return std::nullopt;
   if (canonical->starts_with(kSystemFolder)) return resolve_system_path(config, *canonical);
-  const std::size_t size = TRY(journal.row_size(precompiled::kFileTable, as_bytes(*canonical)));
-  if (size == 0 || size > kRecipientLinkSizeMax) return std::nullopt;
-  const auto row = TRY(journal.row(precompiled::kFileTable, as_bytes(*canonical)));
-  return TRY(tars::decode<File>(*row)).address;
+  return precompiled::call_target(journal, *canonical);
 }
 
 Result<std::optional<Address>> resolve_name(Call& call, std::string_view name) {
@@ -48,8 +44,7 @@ Result<std::optional<Address>> resolve_name(Call& call, std::string_view name) {
     return address ? std::optional(*address) : std::nullopt;
   }
   if (path->starts_with(kSystemFolder)) return resolve_system_path(call.config, *path);
-  const auto file = TRY(precompiled::file_at(call, *path));
-  return file ? file->address : std::nullopt;
+  return precompiled::call_target(call, *path);
 }
 
 Result<std::string> name_of(Call& call, const Address& account) {
@@ -64,6 +59,7 @@ Result<bool> add_contract_path(Call& call, std::string_view path, const Address&
   if (TRY(precompiled::file_at(call, *canonical))) return false;
   const File file{.type = precompiled::FileType::contract, .address = contract};
   if (!TRY(precompiled::add_file(call, *canonical, file))) return false;
+  TRY(precompiled::add_call_target(call, *canonical, file));
   TRY(call.set_row(state::kContractPathTable, contract, to_bytes(*canonical)));
   return true;
 }
@@ -71,8 +67,9 @@ Result<bool> add_contract_path(Call& call, std::string_view path, const Address&
 Result<std::string> abi_of_link(Call& call, std::string_view name, const Address& contract) {
   const auto path = canonical_contract_path(name);
   if (!path) return std::string();
-  auto file = TRY(precompiled::file_at(call, *path));
-  return file && file->address == contract ? std::move(file->abi) : std::string();
+  const auto target = TRY(precompiled::call_target(call, *path));
+  if (target != contract) return std::string();
+  return precompiled::call_target_abi(call, *path);
 }
 
 }  // namespace hanse::liquid

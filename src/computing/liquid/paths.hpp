@@ -7,9 +7,6 @@
 
 namespace hanse::liquid {
 
-// A transaction does not pay for resolving its recipient, so it cannot use a link whose entry is larger than this.
-constexpr std::size_t kRecipientLinkSizeMax = 64U << 10;
-
 // Resolves the recipient of a transaction or call: a deployed contract, a link, a table or a /sys name. The path need
 // not be canonical. Returns nothing if it names no contract. Fails only if the state cannot be read.
 Result<std::optional<Address>> resolve_path(const GroupConfig& config, std::string_view path, state::Journal& journal);

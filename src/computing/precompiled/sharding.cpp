@@ -4,7 +4,7 @@
 // names are kept and answered, as folders under /shards with a link for each contract.
 #include "base/hex.hpp"
 #include "computing/precompiled/governance/committee.hpp"
-#include "computing/precompiled/tables/files.hpp"
+#include "computing/precompiled/tables/call_targets.hpp"
 
 namespace hanse::precompiled {
 namespace {

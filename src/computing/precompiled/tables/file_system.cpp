@@ -2,7 +2,7 @@
 // Copyright the Hanse authors
 // BFS as a contract: clients list folders, make them, and give contracts names that can be read.
 #include "base/hex.hpp"
-#include "computing/precompiled/tables/files.hpp"
+#include "computing/precompiled/tables/call_targets.hpp"
 
 namespace hanse::precompiled {
 namespace {
@@ -109,9 +109,15 @@ Result<Refusal> link(Call& call, std::string_view text, std::string_view target,
   if (!address) return bad_address_or_version;
   const File file{FileType::link, *address, std::string(abi)};
   const auto there = TRY(file_at(call, *path));
-  if (!there) return make(call, *path, file);
+  if (!there) {
+    const Refusal refusal = TRY(make(call, *path, file));
+    if (refusal == none) TRY(add_call_target(call, *path, file));
+    return refusal;
+  }
   if (there->type != FileType::link) return exists;
   TRY(replace_file(call, *path, file));
+  // `touch` creates a link without a target.
+  TRY(there->address ? update_call_target(call, *path, file) : add_call_target(call, *path, file));
   return none;
 }
 

@@ -2,10 +2,8 @@
 // Copyright the Hanse authors
 #include "computing/precompiled/tables/files.hpp"
 
-#include "base/hex.hpp"
 #include "codec/tars.hpp"
 #include "computing/precompiled/tables/ordered_keys.hpp"
-#include "protocol/contract_path.hpp"
 
 namespace hanse::precompiled {
 namespace {
@@ -79,13 +77,6 @@ Result<std::optional<File>> file_at(Call& call, const std::string& path) {
   const auto row = TRY(call.row(kFileTable, as_bytes(path)));
   if (!row) return std::nullopt;
   return tars::decode<File>(*row);
-}
-
-Result<std::string> resolve_target(Call& call, std::string_view target) {
-  const auto path = call.config.features.has(Feature::wasm) ? canonical_contract_path(target) : std::nullopt;
-  if (!path) return std::string(target);
-  const auto file = TRY(file_at(call, *path));
-  return file && file->address ? to_hex(*file->address) : std::string(target);
 }
 
 Result<void> replace_file(Call& call, const std::string& path, const File& file) {

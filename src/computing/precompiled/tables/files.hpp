@@ -22,9 +22,6 @@ struct File {
 // "/apps//a/" → "/apps/a". None: too long or deep, or a name that may not be; "." and ".." are none.
 std::optional<std::string> canonical_path(std::string_view path);
 
-// Liquid's clients name a contract by its path. Returns the address at that path in hex, or else `target` unchanged.
-Result<std::string> resolve_target(Call& call, std::string_view target);
-
 // Paths are canonical from here on.
 Result<std::optional<File>> file_at(Call& call, const std::string& path);
 Result<void> replace_file(Call& call, const std::string& path, const File& file);  // which is there
