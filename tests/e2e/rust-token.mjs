@@ -2,7 +2,7 @@
 // SPDX-License-Identifier: Apache-2.0
 // Copyright the Hanse authors
 // Runs the commands of the Rust tutorial, including the tests of examples/rust-token. The first run compiles
-// stylus-sdk, which takes about ten core-minutes. manual.mjs describes the page's conventions.
+// stylus-sdk, which takes about five core-minutes. manual.mjs describes the page's conventions.
 import { execFileSync, spawnSync } from 'node:child_process';
 import { join } from 'node:path';
 import { root } from './harness/chain.mjs';

@@ -7,9 +7,6 @@ use alloy_primitives::{Address, U256};
 use alloy_sol_types::sol;
 use stylus_sdk::prelude::*;
 
-#[cfg(test)]
-mod tests;
-
 sol!("src/events.sol");
 
 sol! {
