@@ -54,7 +54,8 @@ async function send(chain, request, status = kStatus.ok, account = owner) {
 }
 
 async function decide(chain, ...change) {
-  assert.equal((await chain.jsonLater('proposal', 'new', chain.dir, ...change)).status, 'passed');
+  const { id } = await chain.jsonLater('proposal', 'new', chain.dir, ...change);
+  assert.equal((await chain.jsonLater('proposal', 'vote', chain.dir, String(id))).status, 'passed');
   await chain.agree(kTimeoutMs);
 }
 
