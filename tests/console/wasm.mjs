@@ -81,6 +81,11 @@ async function deployLiquid(page) {
   await type(page, 'first (string)', 'rye');
   await type(page, 'Path (optional)', 'twin');
   await shell(await shownFor(page.locator('[data-deploy]')));
+  for (const [path, error] of [['/twin', '/apps/twin already exists'], ['a b', 'Invalid path']]) {
+    await type(page, 'Path (optional)', path);
+    await press(page, 'Deploy');
+    await see(page.getByRole('alert'), error);
+  }
   await type(page, 'Path (optional)', 'trade/note');
   const address = await deploy(page, 'note');
   await swap(page, '汉萨', 'rye');
@@ -101,7 +106,7 @@ async function traceStylus(page, note) {
 async function decodePathTransaction(page, dev, note) {
   const { chain, group } = await api(dev.url, 'status');
   const input = `${ethers.id('swap(string)').slice(0, 10)}14${Buffer.from('amber').toString('hex')}`;
-  const transaction = codecs.signNative(accounts[0].privateKey, { chain, group, blockLimit: 100, nonce: 'ab'.repeat(16), to: '/trade/note', input, abi: '' });
+  const transaction = codecs.signNative(accounts[0].privateKey, { chain, group, blockLimit: 100, gas: 1_000_000n, nonce: 'ab'.repeat(16), to: '/trade/note', input, abi: '' });
   const { hash } = await api(dev.url, 'send', { transaction, native: true });
   await go(page, `group0/transaction/${hash}`);
   await see(page.locator('[data-input]'), 'SCALE');

@@ -5,6 +5,7 @@ import { watch } from 'vue';
 import { ApiError, generation } from '../api/client';
 import { builtIn, callGroup, group, web3 } from '../api/node';
 import type { ContractKind, TransactionSummary } from '../api/types';
+import { t } from '../text/language';
 import { decode, encodeCall, entriesOf, entryOf, reasonOf, withKind, type Entry } from './coding';
 
 export const SYSTEM_CONFIG = builtIn(0x1000), TABLES = builtIn(0x1002), PERMISSIONS = builtIn(0x1005), FILES = builtIn(0x100e);
@@ -35,6 +36,9 @@ const KNOWN = entriesOf([
   'function mkdir(string path)',
   'function link(string path, string target, string abi)',
   'function createTable(string name, (string key, string[] columns) table)',
+  'function createKVTable(string name, string key, string value)',
+  'function get(string key)',
+  'function set(string key, string value)',
   'function insert((string key, string[] values) row)',
   'function update(string key, (string column, string value)[] changes)',
   'function remove(string key)',
@@ -93,7 +97,7 @@ export async function abiOf(address: string | null): Promise<Entry[]> {
   return [...contract?.abi ?? [], ...KNOWN, ...contract?.kind === 'stylus' ? withKind(KNOWN, 'stylus') : []];
 }
 
-/** Returns the address that a transaction calls. If its path is a link or a table, that is the path's current target. */
+/** Returns the address whose ABI decodes a transaction. For a link, that is its current target, which may not be the contract that ran. */
 export async function recipientOf({ to, path }: TransactionSummary): Promise<string | null> {
   if (!to || !path || (await contractAt(to)).path) return to;
   const [target] = await read<[string]>(FILES, 'readlink(string) returns (address)', path).catch(() => [to]);
@@ -114,4 +118,12 @@ export async function explained<Answer>(asked: Promise<Answer>, abi: Entry[]): P
 export async function read<Values extends unknown[]>(to: string, line: string, ...values: unknown[]): Promise<Values> {
   const entry = entryOf(`function ${line}`);
   return decode(entry.outputs, await explained(web3<string>('eth_call', { to, data: encodeCall(entry, values) }, 'latest'), [])) as Values;
+}
+
+/** Throws if the path is invalid or already exists. */
+export async function requireUnusedPath(path: string): Promise<void> {
+  const NOT_FOUND = -53001n;
+  const [code] = await read<[bigint]>(FILES, 'list(string, uint256, uint256) returns (int256)', path, 0, 1);
+  if (code >= 0n) throw new Error(t(`${path} already exists. Choose another path.`, `${path} 已存在，请使用其他路径。`));
+  if (code !== NOT_FOUND) throw new Error(t('Invalid path. Use letters, digits and underscores, with at most 6 levels and 128 characters.', '路径无效：请使用字母、数字和下划线，最多 6 级、128 个字符。'));
 }

@@ -5,7 +5,7 @@ import { randomBytes, SigningKey } from 'ethers/crypto';
 import { Transaction as Envelope } from 'ethers/transaction';
 import { hexlify, toQuantity } from 'ethers/utils';
 import { encodeCall, signatureOf, type Entry } from '../abi/coding';
-import { abiOf, explained } from '../abi/contracts';
+import { abiOf, explained, requireUnusedPath } from '../abi/contracts';
 import type { Value } from '../abi/values';
 import { ApiError } from '../api/client';
 import { command, groupOptions } from '../api/equivalents';
@@ -23,7 +23,7 @@ export interface Order {
   abi?: Entry[];          // for the errors of a contract that is not saved yet
   command: string;        // that does the same
   answersCode?: boolean;  // a built-in contract, which refuses with a negative number
-  byPath?: NativeCall;    // sent instead of `data`, which is then only simulated
+  byPath?: NativeCall;    // a deployment that is sent instead of `data`, which is then only simulated
 }
 
 interface Wallet { request: (asked: { method: string; params?: unknown[] }) => Promise<unknown> }
@@ -73,11 +73,15 @@ async function signed(from: Exclude<Account, { kind: 'wallet' }>, fields: Fields
   return envelope.serialized;
 }
 
-async function sendByPath(from: Account, call: NativeCall): Promise<{ hash: string; transaction: string }> {
+// An estimate does not include the entries for a path and its directories.
+const PATH_GAS = 500_000n;
+
+async function deployAtPath(from: Account, call: NativeCall, gas: bigint): Promise<{ hash: string; transaction: string }> {
   if (from.kind !== 'browser')
     throw new Error(t('Wallets and signing services cannot deploy at a path. Clear the path, or use the equivalent command.', '钱包和签名服务不支持按路径部署：请清空路径，或使用等效命令。'));
+  await requireUnusedPath(call.to);
   const { chain, group, number } = status.value!;
-  const transaction = signNative(from.secret, { ...call, chain, group, blockLimit: number + 500, nonce: hexlify(randomBytes(16)).slice(2) });
+  const transaction = signNative(from.secret, { ...call, gas, chain, group, blockLimit: number + 500, nonce: hexlify(randomBytes(16)).slice(2) });
   return { transaction, ...await callGroup<{ hash: string }>('send', { transaction, native: true }) };
 }
 
@@ -92,8 +96,8 @@ export async function submit(from: Account, order: Order): Promise<{ hash: strin
   const asked = { from: from.address, to: order.to, data: order.data, value: toQuantity(order.value ?? 0n) };
   const abi = order.abi ?? await abiOf(order.to ?? null);
   const needed = BigInt(await explained(web3<string>('eth_estimateGas', asked), abi));
-  const { gas, price } = await chooseFees(asked, needed);
-  if (order.byPath) return sendByPath(from, order.byPath);
+  const { gas, price } = await chooseFees(asked, order.byPath ? needed + PATH_GAS : needed);
+  if (order.byPath) return deployAtPath(from, order.byPath, gas);
   const fields = { ...asked, gas: toQuantity(gas), chainId: toQuantity(status.value!.chain_id), maxFeePerGas: toQuantity(price), maxPriorityFeePerGas: toQuantity(price) };
   if (from.kind === 'wallet') return { hash: await sendByWallet(fields) };
   const transaction = await signed(from, fields);

@@ -26,11 +26,11 @@ import { NButton } from '../ui';
 const props = defineProps<{ hash: string }>();
 const firstEvent = ref(0), isTraced = ref(false), isDecided = ref(false);
 
-const found: Query<{ tx: Transaction; abi: Awaited<ReturnType<typeof abiOf>>; block?: Block }> = useQuery(async () => {
+const found: Query<{ tx: Transaction; isLink: boolean; abi: Awaited<ReturnType<typeof abiOf>>; block?: Block }> = useQuery(async () => {
   const tx = await callGroup<Transaction>('transaction', { hash: props.hash, from: firstEvent.value });
-  tx.to = await recipientOf(tx);
+  const recipient = await recipientOf(tx);
   isDecided.value = tx.block !== null;
-  return { tx, abi: await abiOf(tx.to), block: isDecided.value ? await callGroup<Block>('block', { number: tx.block }) : undefined };
+  return { tx, isLink: recipient !== tx.to, abi: await abiOf(recipient), block: isDecided.value ? await callGroup<Block>('block', { number: tx.block }) : undefined };
 }, [firstEvent, () => isDecided.value || head.value], session.value?.is_development ? 2_000 : 0);
 
 // A development chain can take a transaction back.
@@ -57,7 +57,7 @@ const reason = computed(() => (tx.value?.status ? reasonOf(found.value!.abi, tx.
             <dt>{{ t('Block signed by', '区块签名节点') }}</dt><dd><BlockSigners :block="found.value.block" /></dd>
           </template>
           <dt>{{ t('From', '发送方') }}</dt><dd><AddressLink :address="tx.from" is-whole /></dd>
-          <template v-if="tx.to ?? tx.created"><dt>{{ tx.to ? t('To', '接收方') : t('Contract created', '创建的合约') }}</dt><dd><AddressLink :address="(tx.to ?? tx.created)!" is-whole /></dd></template>
+          <template v-if="!found.value?.isLink && (tx.to ?? tx.created)"><dt>{{ tx.to ? t('To', '接收方') : t('Contract created', '创建的合约') }}</dt><dd><AddressLink :address="(tx.to ?? tx.created)!" is-whole /></dd></template>
           <template v-if="tx.path"><dt>{{ t('Path', '路径') }}</dt><dd><PathLink :path="tx.path" /></dd></template>
           <dt>{{ t('Value', '金额') }}</dt><dd>{{ coins(tx.value) }}</dd>
           <dt>Gas</dt><dd>{{ count(tx.gas_used) }}<template v-if="tx.gas_limit"> / {{ count(tx.gas_limit) }}</template></dd>

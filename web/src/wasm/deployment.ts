@@ -33,7 +33,7 @@ export function initCode(contract: WasmContract, values: Value[]): string {
 /** Returns the fields of a native transaction that deploys a Liquid contract at a path. */
 export function pathDeployment(contract: WasmContract, values: Value[], path: string): NativeCall {
   const encoded = encodeScale(constructorOf(contract)?.inputs ?? [], values);
-  return { to: path.startsWith('/') ? path : `/apps/${path}`, input: encodeScale([{ type: 'bytes' }, { type: 'bytes' }], [contract.module, encoded]), abi: abiText(contract) };
+  return { to: path.replace(/^(\/apps\/|\/)?/, '/apps/'), input: encodeScale([{ type: 'bytes' }, { type: 'bytes' }], [contract.module, encoded]), abi: abiText(contract) };
 }
 
 /** Formats a constructor argument for `hanse contract deploy`. */
