@@ -42,7 +42,7 @@ constexpr NamedShape kNamedShapes[] = {
                 "certificates:[{kind:'own'|'authority'|'revocation_list' name:text file:text until_ms:integer is_revoked:flag}]}"},
     {"Process", "{site:text name:text role:'node'|'rpc'|'gateway' folder:text pid:integer|null build:text|null ready:flag peers:integer "
                 "links:[{to:text up:flag}] block_number:integer|null web3:integer|null rpc:integer|null p2p:integer|null "
-                "console:integer|null problems:[{group:text problem:text severity:text text:text fix:text}]}"},
+                "wasm:integer|null console:integer|null problems:[{group:text problem:text severity:text text:text fix:text}]}"},
     {"Group", "{group:text status:'running'|'stopped'|'removed'|'unknown' node?:text suite?:'standard'|'sm' consensus?:text digest?:text "
               "note?:text memory_budget_mb?:integer}"},
 
