@@ -263,6 +263,8 @@ Result<Receipt> run_transaction(Workspace& workspace, const GroupConfig& config,
   receipt.gas_used = outcome.gas_used;
   receipt.effective_gas_price = gas_price;
   receipt.message = message_of(outcome);
+  if (outcome.reason == vm::Reason::address_in_use && !tx.to && !tx.path.empty())
+    receipt.message = fmt::format("the path {} is in use or is not in a directory; choose another path", message.path);
   receipt.logs = workspace.journal.take_logs();
   if (outcome.ending == vm::Ending::success && outcome.created) {
     receipt.contract_address = outcome.created;   // the output of a creation is the code, which is in the state

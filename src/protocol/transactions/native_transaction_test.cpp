@@ -326,7 +326,7 @@ TEST(NativeTransaction, SystemContractsAreNamedInEachForm) {
   EXPECT_EQ(sent_to("000000000000000000000000000000000000100e"), built_in(0x100e));
   EXPECT_EQ(sent_to("0000000000000000000000000000000000010003"), built_in(0x10003));
   EXPECT_EQ(sent_to("0000000000000000000000000000000000001234"), std::nullopt);
-  EXPECT_EQ(sent_to("/sys/none"), std::nullopt);
+  EXPECT_EQ(sent_to("/sys/bfsx"), std::nullopt);
   // Cut one digit on, a call of 10003 whose nonce ends in 0 is one of 1000.
   const Bytes cut = to_bytes(std::string_view("3\x01\x02\x03"));
   wire.data.input = cut;
