@@ -364,7 +364,7 @@ void DevelopmentChain::tell(const ExecutedProposal& block, const tracing::Consol
 
 // ---- the state, and the way back
 
-Result<void> DevelopmentChain::change(std::span<const port::AccountOverride> accounts) {
+Result<void> DevelopmentChain::change(std::span<const port::AccountOverride> accounts, std::span<const TableRow> rows) {
   const auto now = view();
   state::Journal journal(now->config().suite, *now, executor::code_cache());
   journal.begin_transaction();
@@ -378,6 +378,7 @@ Result<void> DevelopmentChain::change(std::span<const port::AccountOverride> acc
       journal.store_slot(address, U256::from_be(slot), U256::from_be(value), false, before);
     }
   }
+  for (const TableRow& row : rows) TRY(journal.set_row(row.table, row.key, row.value));
   journal.end_transaction(true);
   const auto diff = TRY(journal.diff());
   TRY(life_->host->ledger().amend(diff));
@@ -392,7 +393,8 @@ Result<void> DevelopmentChain::load(SavedState state) {
     const auto present = TRY(row ? tars::decode<state::Account>(*row) : state::Account{});
     account.nonce = std::max(account.nonce.value_or(0), present.nonce);
   }
-  TRY(change(state.accounts));
+  const auto rows = TRY(rows_to_restore(*view(), std::move(state.rows)));
+  TRY(change(state.accounts, rows));
   const TimeMs saved_ms = static_cast<TimeMs>(std::min(state.timestamp_s, kSecondsMax)) * 1000;
   if (saved_ms > threads_.wall_ms()) set_clock(saved_ms);
   return {};

@@ -59,7 +59,7 @@ class DevelopmentChain {
   void drop_all(const std::optional<Address>& sender);  // none: of everybody
   void set_reports(bool on) { reports_ = on; }
 
-  Result<void> change(std::span<const port::AccountOverride> accounts);
+  Result<void> change(std::span<const port::AccountOverride> accounts, std::span<const TableRow> rows = {});
   Result<void> change(const port::AccountOverride& account) { return change({&account, 1}); }
   // Accounts as they were saved; the others stay. The clock goes on from the time of the state where that is later.
   Result<void> load(SavedState state);

@@ -6,6 +6,7 @@
 #include <gtest/gtest.h>
 
 #include <future>
+#include <set>
 
 #include "base/hex.hpp"
 #include "codec/abi.hpp"
@@ -74,6 +75,30 @@ TEST_F(DevelopmentTest, TheStateIsWrittenIntoTheLatestBlock) {
   EXPECT_EQ(balance(address(9), BlockNumber{1}), U256());
   EXPECT_EQ(ask(port::GetAccount{address(9)}).nonce, 3u);
   EXPECT_EQ(ask(port::GetStorage{address(9), Hash{{1}}}), Hash{{2}});
+}
+
+TEST_F(DevelopmentTest, SavedStateRestoresContractRowsAndReplacesBfs) {
+  using Names = std::multiset<std::string>;
+  const auto write = [&](const Names& tables, std::uint8_t key) {
+    std::vector<TableRow> rows;
+    for (const std::string& table : tables) rows.push_back({table, Bytes(22, key), Bytes{7}});
+    ASSERT_TRUE(chain->change({}, rows));
+  };
+  const auto save = [&] { return parse_state(as_bytes(chain->dump().value())).value(); };
+  write({"liquid", "abi", "function_types", "files", "/tables/t", "method rights"}, 1);
+  const SavedState saved = save();
+  ASSERT_TRUE(chain->revert(std::nullopt));
+  write({"liquid", "files", "/tables/other"}, 2);
+  ASSERT_TRUE(chain->load(saved));
+
+  const SavedState restored = save();
+  Names tables;
+  for (const TableRow& row : restored.rows) {
+    tables.insert(row.table);
+    EXPECT_EQ(row.value, Bytes{7});
+    EXPECT_TRUE(row.table == "liquid" || row.key == Bytes(22, 1)) << row.table;
+  }
+  EXPECT_EQ(tables, (Names{"liquid", "liquid", "abi", "function_types", "files", "/tables/t"}));
 }
 
 TEST_F(DevelopmentTest, AContractSendsWhileItIsImpersonated) {

@@ -5,6 +5,7 @@
 #include <simdjson.h>
 #include <zlib.h>
 
+#include <algorithm>
 #include <limits>
 
 #include "base/check.hpp"
@@ -12,6 +13,7 @@
 #include "base/text_encoding.hpp"
 #include "codec/json_writer.hpp"
 #include "codec/tars.hpp"
+#include "storage/state/wasm_rows.hpp"
 
 namespace hanse::node {
 namespace {
@@ -90,6 +92,51 @@ Result<port::AccountOverride> account_in(std::string_view name, const element& f
   return account;
 }
 
+// Directory indexes and user tables are named after their paths.
+bool is_bfs_table(std::string_view table) {
+  return table.contains('/') || table == "files" || table == "tables" || table == "call_targets" ||
+         table == "link_abis" || table == state::kContractPathTable;
+}
+
+bool is_saved_table(std::string_view table) {
+  return is_bfs_table(table) || table == state::kLiquidTable || table == "abi" || table == "function_types";
+}
+
+// Reverses state::table_key. Returns nothing unless the key belongs to a saved table.
+std::optional<TableRow> decode_row(BytesView key, BytesView value) {
+  if (key.size() < 2 || key[0] != 't' || key.size() - 2 < key[1]) return std::nullopt;
+  const std::string_view table = as_text(key.subspan(2, key[1]));
+  if (!is_saved_table(table)) return std::nullopt;
+  return TableRow{std::string(table), to_bytes(key.subspan(2 + table.size())), to_bytes(value)};
+}
+
+Result<std::vector<TableRow>> read_rows(const ledger::LedgerView& view) {
+  std::vector<TableRow> rows;
+  const auto collect = [&](BytesView key, BytesView value) {
+    if (auto row = decode_row(key, value)) rows.push_back(std::move(*row));
+    return true;
+  };
+  TRY(view.snapshot().scan(Bytes{'t'}, Bytes{'t' + 1}, collect));
+  return rows;
+}
+
+Result<std::vector<TableRow>> parse_rows(const element& member) {
+  simdjson::dom::object entries;
+  if (member.get(entries) != simdjson::SUCCESS) return fail(Code::bad_request, "hanse_rows: expected an object");
+  std::vector<TableRow> rows;
+  for (const auto [name, content] : entries) {
+    std::string_view text;
+    const bool is_text = content.get(text) == simdjson::SUCCESS;
+    const auto key = from_hex(name);
+    const auto value = from_hex(text);
+    if (!is_text || !key || !value) return fail(Code::bad_request, "hanse_rows: expected hex keys and values");
+    auto row = decode_row(*key, *value);
+    if (!row) return fail(Code::bad_request, "hanse_rows: {:.66} is not a key of contract data", name);
+    rows.push_back(std::move(*row));
+  }
+  return rows;
+}
+
 }  // namespace
 
 Result<SavedState> parse_state(BytesView saved) {
@@ -105,6 +152,7 @@ Result<SavedState> parse_state(BytesView saved) {
     return fail(Code::bad_request, "the state has no accounts object; expected anvil's state format");
   SavedState state;
   for (const auto [name, fields] : accounts) state.accounts.push_back(TRY(account_in(name, fields)));
+  if (element rows; document["hanse_rows"].get(rows) == simdjson::SUCCESS) state.rows = TRY(parse_rows(rows));
   element time;
   if (document["timestamp"].get(time) == simdjson::SUCCESS ||
       document["block"]["timestamp"].get(time) == simdjson::SUCCESS)
@@ -151,7 +199,19 @@ Result<std::string> state_text(const ledger::LedgerView& view) {
   };
   TRY(view.snapshot().scan(Bytes{'a'}, Bytes{'a' + 1}, write));
   if (error) return std::unexpected(*error);
+  json.end_object().key("hanse_rows").begin_object();
+  const auto rows = TRY(read_rows(view));
+  for (const TableRow& row : rows) json.key(to_hex0x(state::table_key(row.table, row.key))).hex(*row.value);
   return json.end_object().end_object().take();
+}
+
+Result<std::vector<TableRow>> rows_to_restore(const ledger::LedgerView& view, std::vector<TableRow> saved) {
+  if (std::ranges::none_of(saved, is_bfs_table, &TableRow::table)) return saved;
+  auto writes = TRY(read_rows(view));
+  std::erase_if(writes, [](const TableRow& row) { return !is_bfs_table(row.table); });
+  for (TableRow& row : writes) row.value.reset();
+  std::ranges::move(saved, std::back_inserter(writes));
+  return writes;
 }
 
 Bytes gzipped(BytesView data) {
