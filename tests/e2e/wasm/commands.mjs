@@ -46,6 +46,7 @@ export function checkFiles(chain) {
   }
   const file = save(chain, 'counter.wasm', liquid.module);
   assertFails(() => deploy(file), /add --abi/);
+  assertFails(() => deploy(save(chain, 'counter.abi', JSON.stringify(abi))), /looks like an ABI/);
   assertFails(() => deploy(file, '--abi', save(chain, 'bad.abi', '{}')), /not an ABI/);
   assertFails(() => deploy(file, '--path', '/apps/counter'), /add --group/);
   assertFails(() => deployByCommand(chain, stylus, '--rpc', chain.web3(0)), /constructor\(uint32\)/);
@@ -55,6 +56,7 @@ function deployAndCall(chain, counter, endpoint, ...options) {
   const address = deployByCommand(chain, counter, '300', ...endpoint, ...options);
   chain.run('contract', 'send', address, 'add(uint32)', '2', '--from', 'test1', ...endpoint);
   assert.equal(chain.run('contract', 'call', address, 'get()(uint32)', ...endpoint), '302\n');
+  return address;
 }
 
 export async function checkCommands(chain) {
@@ -63,7 +65,8 @@ export async function checkCommands(chain) {
     const path = `/apps/counters/${counter.kind}`;
     deployAndCall(chain, counter, ['--rpc', chain.web3(0)]);
     deployAndCall(chain, counter, native);
-    deployAndCall(chain, counter, native, '--path', path);
+    const address = deployAndCall(chain, counter, native, '--path', path);
+    assertFails(() => chain.run('contract', 'call', path, 'get()', ...native), new RegExp(`not a path.*use ${address}`));
     assertFails(() => deployByCommand(chain, counter, '1', ...native, '--path', path), /status 17/);
     const { output } = await rpc(`http://127.0.0.1:${chain.status()[0].wasm}`, 'call', 'group0', '', path, calldata('get'));
     assert.equal(output, '0x2e010000', 'the total in SCALE');

@@ -39,8 +39,17 @@ struct Prepared {
   Order order;
 };
 
+// A path may be a link or unused. A transaction to its derived address would then succeed without any effect.
+Result<Address> parse_target(const ContractRequest& options) {
+  const auto path = options.address.contains('/') ? canonical_contract_path(options.address) : std::nullopt;
+  if (!path) return parse_address(options.address);
+  const auto group = TRY(connect(options.endpoint));
+  return fail(Code::bad_request, "expected an address, not a path; if the contract was deployed at {}, use {}", *path,
+              to_hex0x(contract_address_of_path(group->suite(), *path)));
+}
+
 Result<Prepared> prepare(const ContractRequest& options) {
-  const Address address = TRY(parse_address(options.address));
+  const Address address = TRY(parse_target(options));
   if (options.function.empty() == options.data.empty())
     return fail(Code::bad_request, "specify either a function, such as \"transfer(address,uint256)\", or --data");
   auto data = from_hex(options.data);

@@ -145,6 +145,10 @@ bool is_deeper_than(const Json& value, int depth) {
 Result<ContractCode> parse_contract_code(std::string_view text, std::string_view wanted) {
   ContractCode contract;
   text = trimmed(text);
+  if (text.starts_with('['))
+    return fail(Code::bad_encoding,
+                "this looks like an ABI, which has no code; deploy a compiler artifact, "
+                "or a .wasm file with --abi");
   if (!text.starts_with('{')) {
     contract.init_code = TRY(parse_hex_code(text));
     return contract;
