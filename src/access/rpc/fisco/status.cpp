@@ -19,7 +19,7 @@ void from_status(const Group& group, Reply reply, std::string (*write)(const Sta
 void from_account(const Group& group, Params& params, Reply reply, std::string (*write)(const port::GetAccount::Reply&)) {
   const std::string text = params.text(2, "address");
   if (!params.ok()) return reply(params.refusal());
-  if (group.is_path(text)) {
+  if (group.is_wasm_port && group.is_path(text)) {
     group.node->send(port::GetAccount{.path = text}, answer_with(std::move(reply), node_error, write));
     return;
   }
