@@ -5,7 +5,7 @@ use super::guest::Guest;
 use super::host::{Exit, Flow, Host, Operation, OUT_OF_GAS, TOO_DEEP, UNREACHABLE};
 use super::{code, liquid, scope, stylus};
 use hanse_wasm::{Entry, Import, Instance, Interface, Module, Stop, Trap, HOST_CALL_INK, INK_PER_GAS, PAGE_INK};
-use revm::interpreter::{CallInput, CallInputs, CallScheme, CreateInputs};
+use revm::interpreter::{CallInput, CallInputs, CallScheme, CreateInputs, Host as _};
 use revm::primitives::{Bytes, B256};
 use std::convert::Infallible;
 use std::sync::Arc;
@@ -38,10 +38,10 @@ impl Contract {
         let (code_hash, code) = &call.known_bytecode;
         let bytes = &code.original_byte_slice()[code::PREFIX_SIZE..];
         let module = load(host, code_hash, bytes)?;
-        let entry = match (module.interface, call.scheme) {
-            (Interface::Stylus, _) => Entry::Stylus { input_size: call.input.len() as u32 },
-            (Interface::Liquid, CallScheme::Call | CallScheme::StaticCall) => Entry::Main,
-            (Interface::Liquid, _) => return Err(Exit::error(b"Liquid contracts do not support delegate calls")),
+        let entry = match module.interface {
+            Interface::Stylus => Entry::Stylus { input_size: call.input.len() as u32 },
+            Interface::Liquid if runs_own_code(host, call)? => Entry::Main,
+            Interface::Liquid => return Err(Exit::error(b"Liquid contracts do not support delegate calls")),
         };
         Self::new(host, &module, bytes.len(), Next::Start(entry))
     }
@@ -132,6 +132,13 @@ impl Contract {
             stop = guest.metered(host, |instance| instance.resume(result))?;
         }
     }
+}
+
+/// False for delegate calls, and for an account that delegates to the code under EIP-7702.
+fn runs_own_code(host: &mut Host, call: &CallInputs) -> Flow<bool> {
+    let account = host.ctx.load_account_info_skip_cold_load(call.target_address, false, false);
+    let code_hash = account.map_err(|error| Exit::Evm(error.into()))?.code_hash;
+    Ok(matches!(call.scheme, CallScheme::Call | CallScheme::StaticCall) && code_hash == call.known_bytecode.0)
 }
 
 /// The price depends on the transaction's earlier calls, never on the cache.

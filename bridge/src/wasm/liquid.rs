@@ -2,7 +2,7 @@
 // Copyright the Hanse authors
 //! The host functions of FISCO BCOS's Liquid contracts (docs/reference/liquid.md).
 use super::guest::Guest;
-use super::host::{Exit, Flow, Host, Operation, OUT_OF_GAS};
+use super::host::{Exit, Flow, Host, Operation, OUT_OF_GAS, TOO_DEEP};
 use hanse_wasm::{LiquidImport, LiquidImport::*};
 use revm::bytecode::opcode::{CALL, EXTCODESIZE, NUMBER, TIMESTAMP};
 use revm::interpreter::{interpreter_types::ReturnData, InstructionResult};
@@ -69,6 +69,7 @@ pub fn finish_call(host: &mut Host, callee_exit: Option<Exit>) -> Flow<u64> {
     }
     Err(match callee_exit.expect("the callee has ended") {
         Exit::Evm(InstructionResult::Revert) => Exit::Revert(host.evm.return_data.buffer().clone()),
+        Exit::Evm(InstructionResult::CallTooDeep) => Exit::halt(TOO_DEEP, "maximum call depth exceeded"),
         halt => halt,
     })
 }

@@ -5,7 +5,7 @@
 //! It is empty between transactions.
 use hanse_wasm::Module;
 use revm::primitives::{Address, B256};
-use std::cell::RefCell;
+use std::cell::{Cell, RefCell};
 use std::sync::Arc;
 
 pub const CONTRACTS_MAX: u32 = 64;
@@ -30,6 +30,7 @@ struct WarmModule {
 }
 
 thread_local! {
+    static IS_ACTIVE: Cell<bool> = const { Cell::new(false) };
     static FRAMES: RefCell<Vec<Frame>> = const { RefCell::new(Vec::new()) };
     static WARM: RefCell<Vec<WarmModule>> = const { RefCell::new(Vec::new()) };
 }
@@ -37,16 +38,18 @@ thread_local! {
 /// Spans one run of a `Vm`, and cleans up after it even if it fails.
 pub struct Guard {
     outer_frames: usize,
+    is_nested: bool,
 }
 
 pub fn enter() -> Guard {
-    Guard { outer_frames: FRAMES.with_borrow(Vec::len) }
+    Guard { outer_frames: FRAMES.with_borrow(Vec::len), is_nested: IS_ACTIVE.replace(true) }
 }
 
 impl Drop for Guard {
     fn drop(&mut self) {
         FRAMES.with_borrow_mut(|frames| frames.truncate(self.outer_frames));
-        if self.outer_frames == 0 {
+        if !self.is_nested {
+            IS_ACTIVE.set(false);
             WARM.with_borrow_mut(Vec::clear);
         }
     }

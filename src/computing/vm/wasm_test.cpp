@@ -102,6 +102,34 @@ TEST_F(WasmContracts, PayForLoadingOncePerTransactionWhateverTheCacheHolds) {
   set_wasm_cache_limit(32 << 20);
 }
 
+TEST_F(WasmContracts, StayLoadedBetweenTheCallsOfABuiltInContract) {
+  const Bytes module = stylus_module("");
+  put_module(inner, module);
+  std::array<std::uint64_t, 2> gas{};
+  natives[outer] = [&](const Callee&, Evm&) {
+    for (std::uint64_t& used : gas)
+      used = visit({.to = inner, .gas = 100'000, .depth = 1}).value_or(Outcome{}).gas_used;
+    return Answer{};
+  };
+  run(message(outer));
+  EXPECT_EQ(gas[0] - gas[1], check_wasm_module(module)->load_gas);
+}
+
+TEST_F(WasmContracts, RunForADelegatingAccountUnlessTheyAreLiquid) {
+  put(outer, Assembly{{0xef, 0x01, 0x00}}.raw(inner));
+  put_module(inner, stylus_module(in_place(host_call("contract_address", {0}), 20)));
+  EXPECT_EQ(run(message(outer)).output, to_bytes(outer));
+
+  const auto liquid = compile_wat(R"((module (memory (export "memory") 1) (func (export "deploy"))
+      (func (export "main")) (func (export "hash_type") (result i32) (i32.const 0))))");
+  put(inner, Assembly{{0xef, 0x57, 0x02}}.raw(liquid.value_or(Bytes{})));
+  Message call = message(inner);
+  call.path = "/apps/contract";
+  EXPECT_EQ(run(call).ending, Ending::success);
+  call.to = outer;
+  EXPECT_EQ(run(call).ending, Ending::reverted);
+}
+
 TEST_F(WasmContracts, NeedExactlyTheGasThatTheyUse) {
   const std::uint64_t used = run_body(in_place(host_call("native_keccak256", {0, 1000, 0}), 32)).gas_used;
   Message exact = message(outer);
