@@ -70,10 +70,10 @@ pub fn metered_module(module: &[u8]) -> Result<Vec<u8>, String> {
 }
 
 /// wasmi does not report its memory use. It keeps the compiled code, and the buffers in which it translated the largest
-/// function. The factors cover the modules of bench/wasm-gas.mjs; ordinary contracts use about a quarter of the result.
+/// function. The factors cover the modules of bench/wasm-gas.mjs; ordinary contracts use under half of the result.
 fn estimate_heap_bytes(module: &sections::Sections, metered_size: usize) -> usize {
     let largest_body = module.bodies.iter().map(Vec::len).max().unwrap_or(0);
-    (128 << 10) + 2 * module.data_bytes + 16 * (metered_size - module.data_bytes) + 40 * largest_body
+    (96 << 10) + 4 * metered_size + 10 * module.code_bytes + 40 * largest_body - 2 * module.data_bytes
 }
 
 fn compile(metered: &[u8]) -> Result<wasmi::Module, String> {

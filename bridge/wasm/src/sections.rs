@@ -71,6 +71,7 @@ pub struct Sections<'a> {
     pub element_count: u64,
     /// The function bodies, already metered.
     pub bodies: Vec<Vec<u8>>,
+    pub code_bytes: usize,
     pub data_section: Option<&'a [u8]>,
     pub data_segments: u32,
     pub data_bytes: usize,
@@ -292,7 +293,8 @@ impl<'a> Sections<'a> {
     }
 
     fn read_code(&mut self, mut reader: BinaryReader<'a>, validator: &mut Validator) -> Result<(), Error> {
-        let locals_limit = limits::total_locals(reader.bytes_remaining());
+        self.code_bytes = reader.bytes_remaining();
+        let locals_limit = limits::total_locals(self.code_bytes);
         let count = reader.read_var_u32()?;
         validator.code_section_start(count, &reader.range())?;
         let mut allocations = FuncValidatorAllocations::default();
