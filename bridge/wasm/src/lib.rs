@@ -16,6 +16,7 @@ mod prices;
 mod rewrite;
 mod sections;
 
+use std::panic::{catch_unwind, AssertUnwindSafe};
 use std::sync::Arc;
 
 pub use cache::{cache_bytes, load_cached, set_cache_limit};
@@ -85,9 +86,16 @@ fn compile(metered: &[u8]) -> Result<wasmi::Module, String> {
     config.set_min_stack_height(4096);
     config.set_max_cached_stacks(0);
     // An engine never frees code, so each module has its own.
-    wasmi::Module::new(&wasmi::Engine::new(&config), metered).map_err(|error| {
-        // wasmi does not export the type of its translation errors, so only the text identifies this one.
-        assert!(!format!("{error:?}").contains("OutOfSystemMemory"), "cannot compile a WebAssembly module: {error}");
-        "the module is too complex to compile; split its largest functions".into()
-    })
+    let engine = wasmi::Engine::new(&config);
+    // No valid module is known to fail here. One that hits a bug in wasmi fails on every node, and must not stop them.
+    let cause = match catch_unwind(AssertUnwindSafe(|| wasmi::Module::new(&engine, metered))) {
+        Ok(Ok(module)) => return Ok(module),
+        Ok(Err(error)) => format!("{error:?}"),
+        Err(panic) => panic.downcast_ref::<String>().cloned().unwrap_or_default(),
+    };
+    // A failed allocation affects only this node, so it must not reach a receipt. Only wasmi's text identifies it.
+    let is_out_of_memory =
+        ["OutOfSystemMemory", "system memory", "failed to alloc"].iter().any(|text| cause.contains(text));
+    assert!(!is_out_of_memory, "cannot compile a WebAssembly module: {cause}");
+    Err("the module is too complex to compile; split its largest functions".into())
 }

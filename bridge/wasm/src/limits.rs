@@ -31,6 +31,7 @@ pub const ELEMENT_SEGMENTS: Limit = Limit { max: 64, unit: "element segments" };
 pub const ELEMENTS: Limit = Limit { max: 4096, unit: "entries in element segments" };
 pub const DATA_SEGMENTS: Limit = Limit { max: 1024, unit: "data segments" };
 pub const DATA_SEGMENT_SIZE: Limit = Limit { max: 960 << 10, unit: "bytes in a data segment" };
+pub const FUNCTION_SIZE: Limit = Limit { max: 256 << 10, unit: "bytes in a function" };
 pub const LOCALS: Limit = Limit { max: 4096, unit: "locals in a function" };
 pub const OPERANDS: Limit = Limit { max: 1024, unit: "operands on a function's stack" };
 pub const NESTING: Limit = Limit { max: 1024, unit: "nested blocks" };
@@ -39,6 +40,11 @@ pub const BRANCH_TARGETS: Limit = Limit { max: 4096, unit: "targets in a br_tabl
 /// Three bytes can declare thousands of locals, and loading is priced by the byte.
 pub fn total_locals(code_bytes: usize) -> Limit {
     Limit { max: LOCALS.max + code_bytes as u64, unit: "locals in total" }
+}
+
+/// Each run adds about 25 bytes to the metered module, so this bounds how much larger than the original it can be.
+pub fn total_runs(code_bytes: usize) -> Limit {
+    Limit { max: FUNCTIONS.max + code_bytes as u64 / 16, unit: "separately metered runs of instructions" }
 }
 
 impl Limit {

@@ -131,9 +131,14 @@ impl Body {
     }
 }
 
-/// Validates a function and returns its metered body, including the declarations of locals.
-pub fn meter_function(module: &Sections, function: &FunctionBody, validator: &mut Validator) -> Result<Vec<u8>, Error> {
+/// Validates a function and returns its metered body, including the declarations of locals, and its number of runs.
+pub fn meter_function(
+    module: &Sections,
+    function: &FunctionBody,
+    validator: &mut Validator,
+) -> Result<(Vec<u8>, u32), Error> {
     let bytes = function.as_bytes();
+    limits::FUNCTION_SIZE.check(bytes.len() as u64)?;
     let indices = Indices::of(module);
     let mut reader = function.get_binary_reader();
     let mut out = Vec::with_capacity(2 * bytes.len() + 80);
@@ -164,7 +169,7 @@ pub fn meter_function(module: &Sections, function: &FunctionBody, validator: &mu
         result.map_or(BlockType::Empty, |ty| BlockType::Result(*ty)),
         &indices,
     );
-    Ok(out)
+    Ok((out, body.runs.len() as u32))
 }
 
 /// Copies the declarations of locals and adds one i64.

@@ -299,11 +299,15 @@ impl<'a> Sections<'a> {
         validator.code_section_start(count, &reader.range())?;
         let mut allocations = FuncValidatorAllocations::default();
         let mut locals = 0;
+        let mut runs = 0;
         for _ in 0..count {
             let body: FunctionBody = reader.read()?;
             let mut function = validator.code_section_entry(&body)?.into_validator(allocations);
             let parameters = function.len_locals();
-            self.bodies.push(meter::meter_function(self, &body, &mut function)?);
+            let (metered, function_runs) = meter::meter_function(self, &body, &mut function)?;
+            self.bodies.push(metered);
+            runs += function_runs;
+            limits::total_runs(self.code_bytes).check(runs)?;
             locals += function.len_locals() - parameters;
             locals_limit.check(locals)?;
             allocations = function.into_allocations();

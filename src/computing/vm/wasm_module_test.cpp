@@ -68,6 +68,8 @@ TEST_F(WasmModule, AcceptsEachLimitAndRejectsOneMore) {
       {R"((data (i32.const 0) "{}"))", "0123456789abcdef", 61440, "983056 bytes in a data segment"},
       {"(func (param i32) (local {}))", "i64 ", 4095, "4097 locals in a function"},
       {"(func (local {0})) (func (local {0}))", "i64 ", 2057, "4116 locals in total"},
+      {"(func {})", "nop ", 262142, "262145 bytes in a function"},
+      {"(func {})", "loop return end ", 5460, "5462 separately metered runs"},
       {"(func {} return)", "i32.const 0 ", 1024, "1025 operands"},
       {"(func {})", "block ", 1024, "1025 nested blocks", "end "},
       {"(func i32.const 0 br_table {} 0)", "0 ", 4096, "4097 targets"},
