@@ -249,6 +249,9 @@ pub extern "C" fn bridge_outcome(vm: &mut Vm, outcome: &mut Outcome) {
 #[no_mangle]
 pub unsafe extern "C" fn bridge_code_new(code: *const u8, size: usize) -> *const Bytecode {
     let bytes = Bytes::copy_from_slice(slice(code, size));
+    if let Some(code) = crate::wasm::unanalysed_bytecode(&bytes) {
+        return Box::into_raw(Box::new(code));
+    }
     let analysed =
         catch_unwind(|| Bytecode::new_raw_checked(bytes.clone()).unwrap_or_else(|_| Bytecode::new_legacy(bytes)));
     analysed.map_or(null(), |code| Box::into_raw(Box::new(code)))

@@ -15,7 +15,7 @@ mod stylus;
 
 use crate::abi::Outcome;
 use crate::machine::{Fault, Pause, Vm};
-pub use code::{is_init_code, INIT_CODE_SIZE_MAX};
+pub use code::{is_init_code, unanalysed_bytecode, INIT_CODE_SIZE_MAX};
 use contract::Contract;
 use hanse_wasm::Interface;
 use host::{Exit, Halt, Host};

@@ -2,6 +2,7 @@
 // Copyright the Hanse authors
 //! The formats of init code and account code, as defined in src/protocol/wasm_code.hpp.
 use hanse_wasm::{Interface, MODULE_SIZE_MAX};
+use revm::bytecode::{Bytecode, JumpTable};
 use revm::primitives::Bytes;
 
 pub const INIT_CODE_SIZE_MAX: usize = 2 * MODULE_SIZE_MAX;
@@ -41,6 +42,15 @@ pub fn interface_of(code: &[u8]) -> Option<Interface> {
         [0xef, 0x57, 2, ..] => Some(Interface::Liquid),
         _ => None,
     }
+}
+
+/// Wraps a WebAssembly contract's code without the EVM's search for jump destinations, which takes milliseconds for a
+/// large module. Returns `None` for other code.
+pub fn unanalysed_bytecode(code: &Bytes) -> Option<Bytecode> {
+    interface_of(code)?;
+    let no_jumps = JumpTable::from_slice(&vec![0; code.len().div_ceil(8)], code.len());
+    // SAFETY: the code needs no padding, because the EVM would halt at its first byte, the invalid instruction EF.
+    Some(unsafe { Bytecode::new_analyzed(code.clone(), code.len(), no_jumps) })
 }
 
 pub fn account_code(interface: Interface, module: &[u8]) -> Bytes {
