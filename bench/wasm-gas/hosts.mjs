@@ -6,7 +6,7 @@ import { forever, stylus } from './modules.mjs';
 const escaped = bytes => Buffer.from(bytes).toString('hex').replace(/../g, '\\$&');
 const data = (offset, bytes) => `(data (i32.const ${offset}) "${escaped(bytes)}")`;
 const type = value => (typeof value === 'bigint' ? 'i64' : 'i32');
-const kMegabyte = 1_000_000;
+const kLongSize = 100_000;
 // Offsets in memory: a counter that changes with every call, zeros, large numbers, and the transaction's input.
 const [kCounter, kZeros, kLarge, kInput] = [0, 64, 256, 1024];
 const kIncrement = '(i32.store (i32.const 0) (i32.add (i32.load (i32.const 0)) (i32.const 1)))';
@@ -41,9 +41,9 @@ export const stylusHosts = {
   'read_args': stylusLoop('read_args', [0]),
   'read_return_data': stylusLoop('read_return_data', [0, 0, 0], 'i32'),
   'write_result, 1 byte': stylusLoop('write_result', [0, 1]),
-  'write_result, 1 MB': stylusLoop('write_result', [0, kMegabyte]),
+  'write_result, 100 kB': stylusLoop('write_result', [0, kLongSize]),
   'native_keccak256, 32 bytes': stylusLoop('native_keccak256', [0, 32, 0]),
-  'native_keccak256, 1 MB': stylusLoop('native_keccak256', [0, kMegabyte, 0]),
+  'native_keccak256, 100 kB': stylusLoop('native_keccak256', [0, kLongSize, 0]),
   'math_mul_mod': stylusLoop('math_mul_mod', [kLarge, kLarge + 32, kLarge + 64]),
   'math_pow': stylusLoop('math_pow', [kLarge + 1, kLarge + 33]),
   'storage_load_bytes32': stylusLoop('storage_load_bytes32', [kCounter, kZeros], '', kIncrement),
@@ -63,7 +63,7 @@ export const liquidHosts = {
   'getBlockTimestamp': liquidLoop('getBlockTimestamp', [], 'i64'),
   'getCaller': liquidLoop('getCaller', [0], 'i32'),
   'getTxOrigin': liquidLoop('getTxOrigin', [0], 'i32'),
-  'finish, 1 MB': liquidLoop('finish', [0, kMegabyte]),
+  'finish, 100 kB': liquidLoop('finish', [0, kLongSize]),
   'getStorage': liquidLoop('getStorage', [kCounter, 4, kZeros], 'i32', kIncrement),
   'getStorage, 1 kB key': liquidLoop('getStorage', [kCounter, 1000, kZeros], 'i32', kIncrement),
   'setStorage': liquidLoop('setStorage', [kCounter, 4, kCounter, 4], '', kIncrement),
