@@ -131,7 +131,7 @@ Result<std::vector<TableRow>> parse_rows(const element& member) {
     const auto value = from_hex(text);
     if (!is_text || !key || !value) return fail(Code::bad_request, "hanse_rows: expected hex keys and values");
     auto row = decode_row(*key, *value);
-    if (!row) return fail(Code::bad_request, "hanse_rows: {:.66} is not a key of contract data", name);
+    if (!row) return fail(Code::bad_request, "hanse_rows: {:.66} is not a contract data key", name);
     rows.push_back(std::move(*row));
   }
   return rows;

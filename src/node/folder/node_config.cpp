@@ -140,7 +140,7 @@ Result<NodeConfig> read_config(ConfigFile& file, const std::string& folder) {
   if (const auto role = file.find("service", "role")) {
     if (*role != "rpc" && *role != "gateway" && *role != "executor")
       return std::unexpected(
-          file.error_at("service", "role", fmt::format("= {}: must be rpc, gateway, executor", *role)));
+          file.error_at("service", "role", fmt::format("= {}: must be rpc, gateway or executor", *role)));
     return fail(Code::bad_config, "{} belongs to a service, not a node; start it with `hanse {} run`", folder, *role);
   }
   Reader reader{file};

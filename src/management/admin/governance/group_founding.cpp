@@ -227,7 +227,8 @@ Result<FoundedGroup> agree_and_join(const FoundingRequest& request, std::vector<
   if (const std::optional<NumberedProposal>& proposal = agreed; proposal && asked) {
     const ProposalStatus status = proposal->proposal.status;
     founded.proposal = proposal->id;
-    founded.state = fmt::format("proposal {} of {} is {}", proposal->id, asked->group.id, text_of(status));
+    const char* verb = status == ProposalStatus::passed || status == ProposalStatus::expired ? "has" : "is";
+    founded.state = fmt::format("proposal {} of {} {} {}", proposal->id, asked->group.id, verb, text_of(status));
     if (status == ProposalStatus::open) {
       founded.open_votes = votes_text(*proposal, asked->committee);
       return founded;

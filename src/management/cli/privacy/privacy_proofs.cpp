@@ -46,7 +46,7 @@ Result<std::vector<ristretto::Element>> chosen_bases(const PrivacyOptions& optio
   std::vector bases(count, ristretto::generator());
   bases.back() = zkp::blinding_base();
   if (!options.bases.empty() && options.bases.size() != count)
-    return fail(Code::bad_request, "specify --base exactly {} times, or omit it", count);
+    return fail(Code::bad_request, "specify --base exactly {} time(s), or omit it", count);
   for (std::size_t i = 0; i < options.bases.size(); ++i) {
     const auto base = ristretto::decode_element(from_hex(options.bases[i]).value_or(Bytes()));
     if (!base || *base == ristretto::Element{})

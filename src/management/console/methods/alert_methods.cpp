@@ -79,7 +79,7 @@ Result<Json> remove_receiver(const Call& call) { return remove_named(call, "rece
 
 Result<Json> test_receiver(const Call& call) {
   auto found = TRY(call.database.run(std::string(kSelectReceivers) + " WHERE name = ?1", {call.arguments["name"]}));
-  if (found.empty()) return fail(Code::not_found, "{} not found in receivers", call.arguments.text("name"));
+  if (found.empty()) return fail(Code::not_found, "receiver '{}' not found", call.arguments.text("name"));
   const Alert test{
       {.key = "test", .kind = "test", .text = "this is a test alert; no action is needed"}, wall_ms(), true};
   const auto sent =

@@ -69,7 +69,8 @@ Result<Json> page_of_rows(const Call& call, std::string_view selection) {
 Result<Json> remove_named(const Call& call, std::string_view table) {
   const auto gone =
       call.database.run(fmt::format("DELETE FROM {} WHERE name = ?1 RETURNING name", table), {call.arguments["name"]});
-  if (gone && gone->empty()) return fail(Code::not_found, "{} not found in {}", call.arguments.text("name"), table);
+  const std::string_view noun = table.substr(0, table.size() - 1);  // Table names are regular plurals.
+  if (gone && gone->empty()) return fail(Code::not_found, "{} '{}' not found", noun, call.arguments.text("name"));
   return empty_response(gone);
 }
 
@@ -164,7 +165,7 @@ Result<Json> sources(const Call& call) {
 
 Result<Json> source(const Call& call) {
   auto found = TRY(call.database.run("SELECT * FROM sources WHERE name = ?1", {call.arguments["name"]}));
-  if (found.empty()) return fail(Code::not_found, "{} not found in sources", call.arguments.text("name"));
+  if (found.empty()) return fail(Code::not_found, "source '{}' not found", call.arguments.text("name"));
   return found.front();
 }
 
