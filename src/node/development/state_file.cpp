@@ -122,16 +122,16 @@ Result<std::vector<TableRow>> read_rows(const ledger::LedgerView& view) {
 
 Result<std::vector<TableRow>> parse_rows(const element& member) {
   simdjson::dom::object entries;
-  if (member.get(entries) != simdjson::SUCCESS) return fail(Code::bad_request, "hanse_rows: expected an object");
+  if (member.get(entries) != simdjson::SUCCESS) return fail(Code::bad_request, "table_rows: expected an object");
   std::vector<TableRow> rows;
   for (const auto [name, content] : entries) {
     std::string_view text;
     const bool is_text = content.get(text) == simdjson::SUCCESS;
     const auto key = from_hex(name);
     const auto value = from_hex(text);
-    if (!is_text || !key || !value) return fail(Code::bad_request, "hanse_rows: expected hex keys and values");
+    if (!is_text || !key || !value) return fail(Code::bad_request, "table_rows: expected hex keys and values");
     auto row = decode_row(*key, *value);
-    if (!row) return fail(Code::bad_request, "hanse_rows: {:.66} is not a contract data key", name);
+    if (!row) return fail(Code::bad_request, "table_rows: {:.66} is not a contract data key", name);
     rows.push_back(std::move(*row));
   }
   return rows;
@@ -152,7 +152,7 @@ Result<SavedState> parse_state(BytesView saved) {
     return fail(Code::bad_request, "the state has no accounts object; expected anvil's state format");
   SavedState state;
   for (const auto [name, fields] : accounts) state.accounts.push_back(TRY(account_in(name, fields)));
-  if (element rows; document["hanse_rows"].get(rows) == simdjson::SUCCESS) state.rows = TRY(parse_rows(rows));
+  if (element rows; document["table_rows"].get(rows) == simdjson::SUCCESS) state.rows = TRY(parse_rows(rows));
   element time;
   if (document["timestamp"].get(time) == simdjson::SUCCESS ||
       document["block"]["timestamp"].get(time) == simdjson::SUCCESS)
@@ -199,7 +199,7 @@ Result<std::string> state_text(const ledger::LedgerView& view) {
   };
   TRY(view.snapshot().scan(Bytes{'a'}, Bytes{'a' + 1}, write));
   if (error) return std::unexpected(*error);
-  json.end_object().key("hanse_rows").begin_object();
+  json.end_object().key("table_rows").begin_object();
   const auto rows = TRY(read_rows(view));
   for (const TableRow& row : rows) json.key(to_hex0x(state::table_key(row.table, row.key))).hex(*row.value);
   return json.end_object().end_object().take();

@@ -2,7 +2,7 @@
 // Copyright the Hanse authors
 // Reads and writes accounts, code and storage in anvil's state format: JSON, optionally gzipped. The blocks,
 // transactions and historical states that newer versions of anvil also save are ignored. The additional member
-// `hanse_rows` holds Liquid storage, ABIs and BFS.
+// `table_rows` holds Liquid storage, ABIs and BFS.
 #pragma once
 
 #include <string>

@@ -35,9 +35,9 @@ TEST(StateFile, TakesWhatAnvilSaves) {
 TEST(StateFile, NamesWhatIsWrong) {
   const std::pair<const char*, const char*> wrong[] = {
       {"", "the state is not valid JSON"},
-      {R"({"accounts":{},"hanse_rows":[]})", "expected an object"},
-      {R"({"accounts":{},"hanse_rows":{"0x7403616269":1}})", "expected hex keys"},
-      {R"({"accounts":{},"hanse_rows":{"0x7404616269":"0x01"}})", "not a contract data key"},
+      {R"({"accounts":{},"table_rows":[]})", "expected an object"},
+      {R"({"accounts":{},"table_rows":{"0x7403616269":1}})", "expected hex keys"},
+      {R"({"accounts":{},"table_rows":{"0x7404616269":"0x01"}})", "not a contract data key"},
       {"[1]", "the state has no accounts"},
       {R"({"accounts":{"0x12":{"balance":"0x1"}}})", "accounts: 0x12: invalid address"},
       {R"({"accounts":{"0x5fbdb2315678afecb367f032d93f642f64180aa3":{}}})", "balance: expected a number"},
