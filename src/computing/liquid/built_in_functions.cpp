@@ -9,6 +9,7 @@
 namespace hanse::liquid {
 namespace {
 
+// NOLINTNEXTLINE(clang-analyzer-optin.performance.Padding): the members are in the order of the table's columns
 struct BuiltInFunction {
   std::uint32_t contract;
   const char* name;

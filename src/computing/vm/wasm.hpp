@@ -11,7 +11,7 @@
 namespace hanse::vm {
 
 // The numbers match bridge/src/wasm/host.rs. Each comment gives the meaning of `key` and `value`, then the output.
-enum class WasmOperation : std::int32_t {
+enum class WasmOperation : std::uint8_t {
   get_storage = 0,        // key -> its value, empty if absent
   set_storage = 1,        // key, value; an empty value deletes the key
   name_of = 2,            // -> the canonical path of `contract`, or its 40 lower-case hex digits
