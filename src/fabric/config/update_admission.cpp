@@ -90,7 +90,7 @@ class ConsenterVerifier {
     const auto identity = config_.msps->identify(encode(SerializedIdentity{consenter.msp_id, consenter.identity}));
     if (!identity || !(*identity)->is_valid())
       return fail(Code::bad_certificate,
-                  "its MSP rejects its identity ({}); remove or replace the consenter first, or in the same update",
+                  "identity rejected by the MSP ({}); remove or replace the consenter first, or in the same update",
                   identity ? (*identity)->problem : identity.error().text);
     if (now_ms && (*identity)->has_expired(*now_ms)) return fail(Code::bad_certificate, "its identity has expired");
     return {};
