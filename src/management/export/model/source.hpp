@@ -1,0 +1,86 @@
+// SPDX-License-Identifier: Apache-2.0
+// Copyright the Hanse authors
+// Where an export reads blocks: a group, an archive or a Fabric channel. Calls block, and come from one thread at a
+// time. Errors with the codes `unreachable` and `timeout` are temporary, and the next call reconnects.
+#pragma once
+
+#include <chrono>
+#include <variant>
+
+#include "protocol/block.hpp"
+
+namespace hanse::exporter {
+
+enum class LedgerKind : std::uint8_t { group, channel };
+
+struct LedgerInfo {
+  LedgerKind kind = LedgerKind::group;
+  Suite suite = Suite::standard;
+  std::string name;  // of the group or channel
+  Hash genesis;      // identifies the ledger; a group and its archive have the same value
+  BlockNumber head = 0;
+  BlockNumber oldest_block = 0;  // Earlier blocks cannot be read from this source.
+  bool is_finite = false;        // True for an archive, which gets no new blocks.
+};
+
+// The content of one row of a user table after a block.
+struct TableWrite {
+  std::string table;
+  std::string key_field;
+  std::string key;
+  std::vector<std::pair<std::string, std::string>> fields;  // names and values, both arbitrary bytes
+  bool is_deletion = false;
+};
+
+struct GroupBlock {
+  BlockHeader header;
+  std::vector<Transaction> transactions;  // those that ran; `encoded` and `identity` may be empty
+  std::vector<Receipt> receipts;          // one per transaction
+  std::vector<TableWrite> table_writes;   // only with ReadOptions::with_table_writes
+};
+
+struct ChannelBlock {
+  Bytes encoded;       // common.Block
+  Bytes private_data;  // empty unless the source is configured to read it
+};
+
+struct SourceBlock {
+  BlockNumber number = 0;
+  Hash hash;  // A group's hashes are those of the Web3 port, whichever source read the block.
+  Hash parent_hash;
+  TimeMs timestamp_ms = 0;
+  std::variant<GroupBlock, ChannelBlock> content;
+};
+
+struct ReadOptions {
+  BlockNumber first = 0;
+  BlockNumber last = 0;
+  std::chrono::milliseconds wait{0};  // how long to wait if block `first` does not exist yet
+  bool with_table_writes = false;
+};
+
+struct BlockPage {
+  std::vector<SourceBlock> blocks;  // consecutive from `first`; a few megabytes, or one larger block
+  BlockNumber head = 0;
+};
+
+struct TablePage {
+  std::vector<TableWrite> rows;
+  std::string next;  // ASCII; where the next page starts, or empty after the last page
+};
+
+class Source {
+ public:
+  virtual ~Source() = default;
+
+  virtual Result<LedgerInfo> info() = 0;
+  // Returns no blocks if `first` did not arrive in time. Errors: not_found if the blocks were pruned, and not_supported
+  // if the state that table writes need is unavailable.
+  virtual Result<BlockPage> read(const ReadOptions& options) = 0;
+  // Returns a page of the rows of all user tables after `block`. `start` is empty or a TablePage::next.
+  virtual Result<TablePage> scan_tables(BlockNumber /*block*/, const std::string& /*start*/) {
+    return fail(Code::not_supported, "user tables can be read only from a running group");
+  }
+};
+
+}  // namespace hanse::exporter

@@ -1,0 +1,102 @@
+// SPDX-License-Identifier: Apache-2.0
+// Copyright the Hanse authors
+#include "management/export/model/values.hpp"
+
+#include <charconv>
+#include <chrono>
+
+namespace hanse::exporter {
+namespace {
+
+constexpr std::string_view kTimestampPattern = "0000-00-00T00:00:00.000Z";
+
+struct Utf8Sequence {
+  std::size_t size = 1;
+  bool is_clean = false;
+};
+
+// Follows table 3-7 of the Unicode Standard. `bytes` is not empty.
+Utf8Sequence first_sequence(std::string_view bytes) {
+  const auto lead = static_cast<std::uint8_t>(bytes[0]);
+  if (lead < 0x80) return {1, lead != 0};
+  if (lead < 0xc2 || lead > 0xf4) return {};
+  std::size_t size = 2;
+  if (lead >= 0xe0) size = lead < 0xf0 ? 3 : 4;
+  std::uint8_t lowest = 0x80;
+  std::uint8_t highest = 0xbf;
+  if (lead == 0xe0) lowest = 0xa0;
+  if (lead == 0xed) highest = 0x9f;
+  if (lead == 0xf0) lowest = 0x90;
+  if (lead == 0xf4) highest = 0x8f;
+  for (std::size_t i = 1; i < size; ++i) {
+    if (i == bytes.size()) return {i, false};
+    const auto next = static_cast<std::uint8_t>(bytes[i]);
+    if (next < lowest || next > highest) return {i, false};
+    lowest = 0x80;
+    highest = 0xbf;
+  }
+  return {size, true};
+}
+
+}  // namespace
+
+bool is_clean_text(std::string_view bytes) {
+  while (!bytes.empty()) {
+    const Utf8Sequence sequence = first_sequence(bytes);
+    if (!sequence.is_clean) return false;
+    bytes.remove_prefix(sequence.size);
+  }
+  return true;
+}
+
+std::string clean_text(std::string_view bytes) {
+  std::string text;
+  text.reserve(bytes.size());
+  while (!bytes.empty()) {
+    const Utf8Sequence sequence = first_sequence(bytes);
+    text += sequence.is_clean ? bytes.substr(0, sequence.size) : "\uFFFD";
+    bytes.remove_prefix(sequence.size);
+  }
+  return text;
+}
+
+void append_timestamp(std::string& out, std::int64_t time_ms) {
+  using namespace std::chrono;
+  const sys_time<milliseconds> time{milliseconds(time_ms)};
+  const year_month_day date(floor<days>(time));
+  const hh_mm_ss clock(time - floor<days>(time));
+  const std::size_t start = out.size();
+  out += kTimestampPattern;
+  const auto put_digits = [&](std::size_t end, std::int64_t number) {
+    for (; number > 0; number /= 10) out[start + --end] = static_cast<char>('0' + (number % 10));
+  };
+  put_digits(4, static_cast<int>(date.year()));
+  put_digits(7, static_cast<unsigned>(date.month()));
+  put_digits(10, static_cast<unsigned>(date.day()));
+  put_digits(13, clock.hours().count());
+  put_digits(16, clock.minutes().count());
+  put_digits(19, clock.seconds().count());
+  put_digits(23, clock.subseconds().count());
+}
+
+std::optional<std::int64_t> parse_timestamp(std::string_view text) {
+  using namespace std::chrono;
+  if (text.size() != kTimestampPattern.size()) return std::nullopt;
+  const auto number = [&](std::size_t start, std::size_t size) {
+    std::uint16_t value = 0;
+    std::from_chars(text.data() + start, text.data() + start + size, value);
+    return value;
+  };
+  const year_month_day date(year(number(0, 4)), month(number(5, 2)), day(number(8, 2)));
+  if (!date.ok()) return std::nullopt;
+  const auto time = sys_days(date) + hours(number(11, 2)) + minutes(number(14, 2)) + seconds(number(17, 2)) +
+                    milliseconds(number(20, 3));
+  const std::int64_t time_ms = time.time_since_epoch().count();
+  if (time_ms < 0 || time_ms > kTimestampMsMax) return std::nullopt;
+  std::string canonical;
+  append_timestamp(canonical, time_ms);
+  if (canonical != text) return std::nullopt;
+  return time_ms;
+}
+
+}  // namespace hanse::exporter

@@ -1,0 +1,50 @@
+// SPDX-License-Identifier: Apache-2.0
+// Copyright the Hanse authors
+#include "management/export/model/values.hpp"
+
+#include <gtest/gtest.h>
+
+#include "base/prng.hpp"
+#include "base/text_encoding.hpp"
+
+namespace hanse::exporter {
+namespace {
+
+TEST(CleanText, ReplacesEachMaximalInvalidSequence) {
+  EXPECT_EQ(clean_text(std::string_view("a\0z", 3)), "a\uFFFDz");
+  EXPECT_EQ(clean_text("\xf0\x9f\x98z"), "\uFFFDz");
+  EXPECT_EQ(clean_text("\xed\xa0\x80"), "\uFFFD\uFFFD\uFFFD");
+  EXPECT_EQ(clean_text("\xc0\x80"), "\uFFFD\uFFFD");
+  EXPECT_EQ(clean_text("\xe4\xb8"), "\uFFFD");
+  EXPECT_EQ(clean_text("é中\U0010FFFF"), "é中\U0010FFFF");
+}
+
+TEST(CleanText, AgreesWithTheUtf8Validator) {
+  Prng random(1);
+  for (int round = 0; round < 100'000; ++round) {
+    std::string bytes(random.below(5), ' ');
+    for (char& byte : bytes) byte = static_cast<char>(0x78 + random.below(0x80));
+    ASSERT_EQ(is_clean_text(bytes), is_utf8(bytes));
+    ASSERT_TRUE(is_utf8(clean_text(bytes)));
+  }
+}
+
+TEST(Timestamp, RoundTripsAcrossItsRange) {
+  const std::pair<std::int64_t, std::string> cases[] = {{0, "1970-01-01T00:00:00.000Z"},
+                                                        {951'782'400'007, "2000-02-29T00:00:00.007Z"},
+                                                        {kTimestampMsMax, "9999-12-31T23:59:59.999Z"}};
+  for (const auto& [time_ms, expected] : cases) {
+    std::string text;
+    append_timestamp(text, time_ms);
+    EXPECT_EQ(text, expected);
+    EXPECT_EQ(parse_timestamp(expected), time_ms);
+  }
+}
+
+TEST(Timestamp, RejectsOtherText) {
+  for (const char* text : {"", "2001-02-29T00:00:00.000Z", "2001-01-01T24:00:00.000Z", "1969-12-31T23:59:59.999Z"})
+    EXPECT_FALSE(parse_timestamp(text)) << text;
+}
+
+}  // namespace
+}  // namespace hanse::exporter
