@@ -1,0 +1,50 @@
+// SPDX-License-Identifier: Apache-2.0
+// Copyright the Hanse authors
+// What to export from a group: the sections [tables] and [contract.NAME] (docs/reference/export-tables.md).
+#pragma once
+
+#include <array>
+#include <set>
+
+#include "base/config_file.hpp"
+#include "protocol/types.hpp"
+
+namespace hanse::exporter {
+
+constexpr std::array<std::string_view, 9> kFixedTableNames{
+    "blocks",    "transactions",   "receipts",       "logs",           "token_transfers",
+    "contracts", "proxy_upgrades", "undecoded_logs", "undecoded_calls"};
+
+// An event that announces new contracts.
+struct FactoryOptions {
+  std::string contract;   // the name of the contract that emits the event
+  std::string event;      // a name or a signature
+  std::string parameter;  // a name or a position from 0, with dots for the members of tuples
+};
+
+struct ContractOptions {
+  std::string name;
+  // Each is a JSON ABI, a compiler artifact, or human-readable signatures separated by line breaks or semicolons.
+  std::vector<std::string> abis;
+  // Each is an address, the path of a Liquid contract, or "any".
+  std::vector<std::string> addresses;
+  std::vector<FactoryOptions> factories;
+  std::optional<BlockNumber> from_block;  // The default is the export's first block.
+  // Names or signatures. No value selects all, and an empty list selects none.
+  std::optional<std::vector<std::string>> events;
+  std::optional<std::vector<std::string>> methods;
+};
+
+struct MappingOptions {
+  std::set<std::string> fixed_tables{kFixedTableNames.begin(), kFixedTableNames.end()};
+  std::vector<ContractOptions> contracts;
+};
+
+// Reads the sections and the ABI files, whose paths are relative to `directory`. In [tables] it reads only the keys of
+// kFixedTableNames. Errors: bad_config.
+Result<MappingOptions> read_mapping_options(ConfigFile& file, const std::string& directory);
+
+// Returns the text of an ABI file of up to 64 MiB, after checking that it parses.
+Result<std::string> read_abi_file(const std::string& path);
+
+}  // namespace hanse::exporter
