@@ -20,6 +20,9 @@ namespace executors {
 class RemoteQueries;
 }
 
+class ExportCache;
+std::shared_ptr<ExportCache> make_export_cache();
+
 // Returns the pool's contents, with the transactions whose bodies are still available. Errors: too_large.
 Result<port::GetPool::Reply> pool_view(const BodyStore& bodies, const txpool::Waiting& waiting, bool with_transactions);
 port::BlockView pending_block(const ledger::LedgerView& view, const BodyStore& bodies, const txpool::Waiting& waiting,
@@ -69,6 +72,7 @@ class NodeService {
   void handle(port::GetStorageValues request, port::ReplyTo<port::GetStorageValues> reply);
   void handle(port::GetRetention request, port::ReplyTo<port::GetRetention> reply);
   void handle(port::GetContractPaths request, port::ReplyTo<port::GetContractPaths> reply);
+  void handle(port::ReadExport request, port::ReplyTo<port::ReadExport> reply);
   void handle(port::GetProblems, port::ReplyTo<port::GetProblems> reply) {
     reply(host_.problems());
   }  // the health port
@@ -92,6 +96,7 @@ class NodeService {
   const PoolReader read_pool_;
   const std::shared_ptr<PendingState> pending_ = std::make_shared<PendingState>();  // shared with client jobs
   const std::shared_ptr<Prover> prover_ = std::make_shared<Prover>();               // shared with the jobs that prove
+  const std::shared_ptr<ExportCache> export_cache_ = make_export_cache();           // shared with client jobs
   const std::shared_ptr<trace_process::Processes> trace_processes_ =
       std::make_shared<trace_process::Processes>();         // shared with the jobs that trace
   const std::shared_ptr<executors::RemoteQueries> remote_;  // shared with copies of this; null without executors

@@ -432,10 +432,17 @@ struct GetProof {
   }
 };
 
+// A bulk read for `hanse export`. RPC passes the query and the reply (export_port.hpp) on without decoding them.
+struct ReadExport {
+  using Reply = Bytes;
+  Bytes query;
+  static void fields(auto& self, auto&& field) { field(1, self.query); }
+};
+
 using NodePort =
     std::tuple<SubmitTransaction, WaitReceipt, GetTransaction, GetBlock, GetBlockReceipts, GetHead, CallContract,
                EstimateGas, GetAccount, GetStorage, GetLogs, GetGroupInfo, GetStatus, TraceTransaction, TraceBlock,
                TraceCall, CreateAccessList, WaitBlocks, WaitTransactions, GetPool, Simulate, GetPendingBlock, GetUsage,
-               GetProof, GetStorageValues, GetRetention, GetContractPaths>;
+               GetProof, GetStorageValues, GetRetention, GetContractPaths, ReadExport>;
 
 }  // namespace hanse::port
