@@ -1,0 +1,29 @@
+#!/usr/bin/env node
+// SPDX-License-Identifier: Apache-2.0
+// Copyright the Hanse authors
+// Tests `hanse export` against real servers. Each file export/NAME-stage.mjs is a stage: its default export receives a
+// Context and runs scenarios. A stage that exports `isLong = true` runs only if --stages names it.
+//   --stages basics,faults   default: all but the long ones
+//   --sinks sqlite,kafka     default: sqlite, postgres, mariadb, kafka, parquet, csv and webhook
+import { readdirSync } from 'node:fs';
+import { Context, kSinkNames } from './export/context.mjs';
+import { assert, option } from './harness/chain.mjs';
+
+function selection(name, known) {
+  const selected = option(name, known.join(',')).split(',');
+  for (const value of selected) assert(known.includes(value), `--${name} ${value}: expected one of ${known.join(', ')}`);
+  return selected;
+}
+
+const files = readdirSync(new URL('export', import.meta.url));
+const stages = selection('stages', files.flatMap(file => file.match(/^.+(?=-stage\.mjs$)/) ?? []).sort());
+const context = new Context(selection('sinks', kSinkNames));
+try {
+  for (const name of stages) {
+    const stage = await import(`./export/${name}-stage.mjs`);
+    if (!stage.isLong || process.argv.includes('--stages')) await stage.default(context);
+    await context.endStage();
+  }
+} finally {
+  await context.close();
+}
