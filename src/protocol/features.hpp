@@ -30,8 +30,9 @@ enum class Feature : std::uint8_t {
       15,  // group and ring signatures, Paillier sums, zero-knowledge proofs (docs/reference/privacy-formats.md)
   execution_v2 =
       16,  // blocks skip invalid transactions, governance is free, coins can be minted (docs/develop/transactions.md)
-  messages_v2 = 17,  // built-in contracts revert with the current wording of their errors
-  wasm = 18,         // WebAssembly contracts (docs/reference/wasm.md)
+  messages_v2 = 17,     // built-in contracts revert with the current wording of their errors
+  wasm = 18,            // WebAssembly contracts (docs/reference/wasm.md)
+  tx_identity_v2 = 19,  // native identities cover field boundaries (protocol/transactions/identity.hpp)
 };
 
 struct NamedFeature {
@@ -59,6 +60,7 @@ constexpr NamedFeature kFeatures[] = {
     {Feature::execution_v2, "execution_v2"},
     {Feature::messages_v2, "messages_v2"},
     {Feature::wasm, "wasm"},
+    {Feature::tx_identity_v2, "tx_identity_v2"},
 };
 
 struct Features {

@@ -33,6 +33,7 @@ struct TxSummary {
   std::optional<Code> rejection = {};   // any other reason why it cannot run at read_at
   U256 balance = {};                    // of the sender
   U256 value = {};                      // that the transaction transfers
+  std::optional<Hash> hash_key = {};    // with a version 2 identity: Transaction::hash, which is used up like a nonce
 };
 
 // Gossiped with a web3 transaction, so that all pools choose the same one among equal offers for a nonce.
@@ -77,7 +78,7 @@ struct ExecutionSummary {
   std::vector<Hash> not_run;                             // skipped as invalid, or left out by block_gas_limit
   std::vector<std::pair<Address, std::uint64_t>> nonces; // web3 senders of this block: account nonce after it
   std::optional<GroupConfig> next_config;                // set: this block ends the epoch (ConfigChanged)
-  std::vector<Hash> nonce_keys;                          // native transactions that ran: TxSummary::nonce_key of each
+  std::vector<Hash> nonce_keys;                          // native transactions that ran: nonce_key and hash_key of each
   std::vector<std::pair<Address, std::uint64_t>> heavy;  // sender and gas of each that used kHeavyGas or more
   Invalidations invalidations = {};
 };

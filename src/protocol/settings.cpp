@@ -9,6 +9,7 @@
 #include "base/hex.hpp"
 #include "base/parse_int.hpp"
 #include "protocol/rotation.hpp"
+#include "protocol/transactions/identity.hpp"
 
 namespace hanse {
 namespace {
@@ -140,7 +141,8 @@ constexpr NamedFeature kSwitches[] = {{Feature::state_trie, "feature_state_trie"
                                       {Feature::privacy_contracts, "feature_privacy_contracts"},
                                       {Feature::execution_v2, "feature_execution_v2"},
                                       {Feature::messages_v2, "feature_messages_v2"},
-                                      {Feature::wasm, "feature_wasm"}};
+                                      {Feature::wasm, "feature_wasm"},
+                                      {Feature::tx_identity_v2, kIdentityV2Key}};
 constexpr std::string_view kVersionAtFirst = "3.16.4";  // whose clients and contracts this ledger serves
 
 // Of a governed group it cannot be switched off, and of another one only its sealers' owners switch it on.
@@ -316,6 +318,8 @@ Result<void> change_setting(GroupConfig& config, std::string_view key, std::stri
     return fail(Code::refused, "unsupported key {}", key.substr(0, kShown));
   if (value.empty()) return fail(Code::refused, "The value for {} must be non-empty.", key);
   if (value.size() > kShown) return fail(Code::refused, "The value for {} is too long.", key);
+  // Identities depend on the block at which this feature was first enabled.
+  if (key == kIdentityV2Key && before.has(Feature::tx_identity_v2)) return {};
   TRY(apply(config, key, value));
   if (key == kRotationFlag && !config.rotation) switch_rotation_on(config, enabled_at);
   if (switched) config.features.set(switched->feature);

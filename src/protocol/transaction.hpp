@@ -42,6 +42,7 @@ struct Transaction {
   Hash hash;                             // as clients know it
   // What scheduling orders and bodies are kept under. web3: the hash. native: H(hash ‖ sender), because a native hash
   // leaves out the signature: two keys can sign the same data, and then one hash has two senders.
+  // Decoding yields version 1. See protocol/transactions/identity.hpp for version 2.
   Hash identity;
   Address sender;
   std::optional<Address> to;             // none: creates a contract
@@ -62,6 +63,7 @@ struct Transaction {
   // address, without following links, or none for a deployment (protocol/contract_path.hpp).
   std::string path;
   Bytes encoded;
+  bool has_identity_v2 = false;
   // From a node to its own services, which believe it. Other nodes and the store get an EncodedTransaction.
   static void fields(auto& self, auto&& field) {
     field(1, self.kind), field(2, self.type), field(3, self.hash), field(4, self.identity), field(5, self.sender);
@@ -70,6 +72,7 @@ struct Transaction {
     field(14, self.gas_price), field(15, self.max_priority_fee), field(16, self.chain_id), field(17, self.input);
     field(18, self.access_list), field(19, self.authorizations), field(20, self.abi), field(21, self.encoded);
     field(22, self.path);
+    field(23, self.has_identity_v2);
   }
 };
 

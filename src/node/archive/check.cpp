@@ -3,6 +3,7 @@
 #include "node/archive/check.hpp"
 
 #include "protocol/bloom.hpp"
+#include "protocol/transactions/identity.hpp"
 #include "storage/commitment/list_trie.hpp"
 #include "storage/ledger/genesis_block.hpp"
 
@@ -27,7 +28,7 @@ Result<std::vector<Transaction>> transactions_of(Suite suite, const Block& block
   put_hashes(suite, parsed);
   std::vector<Transaction> transactions;
   for (Result<Transaction>& tx : with_signers(suite, parsed)) {
-    if (!tx || tx->identity != Hash::of(payload.subspan(transactions.size() * Hash::kSize)))
+    if (!tx || !match_identity(suite, *tx, Hash::of(payload.subspan(transactions.size() * Hash::kSize))))
       return wrong(block, fmt::format("a transaction at index {} that differs from its proposal", transactions.size()));
     transactions.push_back(std::move(*tx));
   }

@@ -17,6 +17,7 @@
 #include "protocol/settings.hpp"
 #include "protocol/status.hpp"
 #include "protocol/transactions/any_sender.hpp"
+#include "protocol/transactions/identity.hpp"
 #include "scheduling/group/payload.hpp"
 #include "storage/state/journal.hpp"
 
@@ -149,6 +150,7 @@ Result<Hash> DevelopmentChain::submit(const port::UnsignedTransaction& transacti
 
 Result<Hash> DevelopmentChain::submit(EncodedTransaction transaction) {
   auto decoded = TRY(decode_transaction(config_.genesis.config.suite, std::move(transaction)));
+  assign_identity(view()->config(), decoded);
   return admit(std::move(decoded));
 }
 

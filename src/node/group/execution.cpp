@@ -106,6 +106,7 @@ ExecutionSummary summary_of(const ExecutedProposal& executed) {
       summary.heavy.emplace_back(tx.sender, gas);
     if (tx.kind == TransactionKind::native)
       summary.nonce_keys.push_back(ledger::nonce_key_of(executed.config->suite, tx.nonce_text));
+    if (tx.has_identity_v2) summary.nonce_keys.push_back(tx.hash);
   }
   for (std::size_t place = 0; place < ran.size(); ++place)
     if (!ran[place]) summary.not_run.push_back(executed.bodies[place]->identity);

@@ -2,8 +2,11 @@
 // Copyright the Hanse authors
 #include "node/group/restore.hpp"
 
+#include <unordered_set>
+
 #include "base/plant.hpp"
 #include "codec/tars.hpp"
+#include "protocol/transactions/identity.hpp"
 
 namespace hanse::node {
 namespace {
@@ -38,11 +41,15 @@ Result<group::RecentBlock> recent_block(const ledger::LedgerView& view, BlockNum
   return group::RecentBlock{number, head.epoch, head.first_view, std::move(identities), std::move(nonce_keys)};
 }
 
-Result<void> restore_bodies(const std::vector<ledger::StoredTransaction>& stored, Suite suite, BodyStore& bodies) {
+Result<void> restore_bodies(const ledger::ProposedRows& proposed, Suite suite, BodyStore& bodies) {
   if (PLANTED(bodies_not_restored)) return {};
-  for (const ledger::StoredTransaction& one : stored) {
+  std::unordered_set<Hash> listed;
+  for (const auto& [hash, payload] : proposed.loaded_payloads())
+    for (const Hash& identity : ledger::split_hashes(payload)) listed.insert(identity);
+  for (const ledger::StoredTransaction& one : proposed.loaded_transactions()) {
     auto tx = decode_transaction(suite, one.kind, one.encoded);
     if (!tx) return fail(Code::corrupt, "consensus log: cannot decode a transaction: {}", tx.error().text);
+    if (!listed.contains(tx->identity)) use_identity_v2(suite, *tx);
     const Body body = std::make_shared<const Transaction>(std::move(*tx));
     bodies.add({&body, 1});
   }
@@ -89,7 +96,7 @@ Result<group::Restored> restore(ledger::Ledger& ledger, const NodeId& self, Body
   restored.next_position = ledger.log().next_position();
   restored.begun_ms = ledger.begun_ms();
   restored.first_whole = ledger.view()->first_whole();
-  TRY(restore_bodies(ledger.proposed().loaded_transactions(), view->config().suite, bodies));
+  TRY(restore_bodies(ledger.proposed(), view->config().suite, bodies));
   ledger.log().forget_loaded();
   ledger.proposed().forget_loaded();
   return restored;

@@ -9,6 +9,7 @@
 #include "codec/tars.hpp"
 #include "keys/device/device_key.hpp"
 #include "node/group/restore.hpp"
+#include "protocol/transactions/identity.hpp"
 #include "scheduling/group/restored_parts.hpp"
 
 namespace hanse::node {
@@ -27,8 +28,10 @@ Result<std::vector<Transaction>> transactions_of(const ordering::StatedClaim& cl
   out.reserve(claim.transactions.size());
   for (const EncodedTransaction& encoded : claim.transactions)
     out.push_back(TRY(decode_transaction(suite, encoded.kind, encoded.bytes)));
-  if (std::ranges::equal(out, ledger::split_hashes(claim.record.proposal.payload), {}, &Transaction::identity))
-    return out;
+  const std::vector<Hash> listed = ledger::split_hashes(claim.record.proposal.payload);
+  bool matches = out.size() == listed.size();
+  for (std::size_t i = 0; matches && i < out.size(); ++i) matches = match_identity(suite, out[i], listed[i]);
+  if (matches) return out;
   return fail(Code::bad_config, "a statement claims block {} but lacks its transactions", claim.record.prepared.number);
 }
 

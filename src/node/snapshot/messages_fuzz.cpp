@@ -22,7 +22,7 @@ FUZZ_TARGET(snapshot_messages, .per_byte = 512, .fixed = 8u << 20) {
   for (const RecentBlock& block : answer->blocks)
     if (const auto nonce_keys =
             check_recent_block(genesis.config, 1, header_hash(Suite::standard, block.header), block))
-      CHECK(nonce_keys->size() <= Hash::kSize * block.ran.size());
+      CHECK(nonce_keys->size() <= 2 * Hash::kSize * block.ran.size());
   Fetch fetch(genesis, 0, {[](const auto&, const auto&) {}, nullptr, [](const auto&) {}});
   fetch.on_peer({}, true);
   fetch.advance(0);

@@ -5,6 +5,7 @@
 #include <algorithm>
 
 #include "codec/tars.hpp"
+#include "protocol/transactions/identity.hpp"
 #include "scheduling/ordering/kinds.hpp"
 
 namespace hanse::node::snapshot {
@@ -69,10 +70,12 @@ Result<Bytes> check_recent_block(const GroupConfig& config, BlockNumber snapshot
   if (!ran.empty() && ran.size() != hashes.size()) return wrong("transactions that do not match its proposal");
   Bytes nonce_keys;
   for (std::size_t i = 0; i < ran.size(); ++i) {
-    const auto tx = decode_stored_transaction(config.suite, ran[i], ran[i].named_sender.value_or(Address()));
-    if (!tx || tx->identity != hashes[i]) return wrong("transactions that do not match its proposal");
+    auto tx = decode_stored_transaction(config.suite, ran[i], ran[i].named_sender.value_or(Address()));
+    if (!tx || !match_identity(config.suite, *tx, hashes[i]))
+      return wrong("transactions that do not match its proposal");
     hashes[i] = tx->hash;
     if (tx->kind == TransactionKind::native) append(nonce_keys, ledger::nonce_key_of(config.suite, tx->nonce_text));
+    if (tx->has_identity_v2) append(nonce_keys, tx->hash);
   }
   if (merkle_root(config.suite, std::move(hashes)) != header.transactions_root)
     return wrong("missing native transactions");

@@ -2,19 +2,23 @@
 // Copyright the Hanse authors
 #include "scheduling/group/considering.hpp"
 
-#include <boost/unordered/unordered_flat_set.hpp>
-
 #include <algorithm>
+#include <boost/unordered/unordered_flat_set.hpp>
 
 #include "base/plant.hpp"
 #include "base/probe.hpp"
 #include "scheduling/group/payload.hpp"
+#include "scheduling/txpool/nonce_keys.hpp"
 
 namespace hanse::group {
 namespace {
 
 constexpr TimeMs kAskFirstMs = 20;
 constexpr TimeMs kAskAgainMs = 150, kAskAgainMsMax = 2'000;   // doubled each time: on a slow line answers queue up
+
+bool has_key_in(const boost::unordered_flat_set<Hash, std::hash<Hash>>& used, const TxSummary& tx) {
+  return std::ranges::any_of(txpool::nonce_keys_of(tx), [&](const Hash& key) { return used.contains(key); });
+}
 
 }  // namespace
 
@@ -115,12 +119,10 @@ bool Considering::clear_of_ancestor(const ordering::Replica& replica, const txpo
       PROBE(ancestor_not_known);
       return false;
     }
-    if (tx->kind == TransactionKind::native) used.insert(tx->nonce_key);
+    for (const Hash& key : txpool::nonce_keys_of(*tx)) used.insert(key);
   }
-  return std::ranges::none_of(waiting.hashes, [&](const Hash& hash) {
-    const auto* tx = pool.find(hash);
-    return used.contains(hash) || (tx->kind == TransactionKind::native && used.contains(tx->nonce_key));
-  });
+  return std::ranges::none_of(
+      waiting.hashes, [&](const Hash& hash) { return used.contains(hash) || has_key_in(used, *pool.find(hash)); });
 }
 
 void drop_nonces_of_unheld_ancestors(const ordering::Replica& replica, const txpool::TxPool& pool,
@@ -132,9 +134,8 @@ void drop_nonces_of_unheld_ancestors(const ordering::Replica& replica, const txp
     const auto* summary = replica.executed(ancestor);
     boost::unordered_flat_set<Hash, std::hash<Hash>> used;
     if (summary) used.insert(summary->nonce_keys.begin(), summary->nonce_keys.end());
-    std::erase_if(sealed, [&](const Hash& hash) {
-      return is_native(hash) && (!summary || used.contains(pool.find(hash)->nonce_key));
-    });
+    std::erase_if(
+        sealed, [&](const Hash& hash) { return is_native(hash) && (!summary || has_key_in(used, *pool.find(hash))); });
   }
 }
 

@@ -5,6 +5,8 @@
 #include <algorithm>
 
 #include "protocol/rotation.hpp"
+#include "protocol/transactions/identity.hpp"
+#include "scheduling/txpool/nonce_keys.hpp"
 #include "scheduling/txpool/replacement.hpp"
 
 namespace hanse::txpool {
@@ -25,6 +27,7 @@ TxPool::Parts::Place TxPool::Parts::place_of(const TxSummary& tx) {
 
 void TxPool::Parts::take_config(const GroupConfig& config) {
   span = config.block_limit_span;
+  identity_v2_limit = first_identity_v2_limit(config);
   gas_limit = config.tx_gas_limit;
   funds.set_price(config.gas_price);
   if (const auto next = entrant_account(config); std::exchange(entrant, next) != next) seat_claim.reset();
@@ -53,9 +56,11 @@ std::optional<Code> TxPool::Parts::refusal(const TxSummary& tx, const Place& pla
       return place.sender != nullptr && place.sender->waiting_count >= limits.per_sender_max ? Code::pool_full
                                                                                              : Code::nonce_too_high;
   } else {
-    const auto slot = native_nonces.find(tx.nonce_key);
-    if (slot != native_nonces.end() && slot->second.waiting) return Code::nonce_used;
-    if (tx.nonce_in_ledger || recent.nonce_used(tx.nonce_key, head + 1, span)) return Code::nonce_used;
+    const auto is_used = [this](const Hash& key) {
+      const auto slot = native_nonces.find(key);
+      return (slot != native_nonces.end() && slot->second.waiting) || recent.nonce_used(key, head + 1, span);
+    };
+    if (tx.nonce_in_ledger || std::ranges::any_of(nonce_keys_of(tx), is_used)) return Code::nonce_used;
     if (!limit_allows(tx, head + 1)) return Code::block_limit_failed;
   }
   if (tx.rejection) return tx.rejection;
@@ -111,7 +116,7 @@ void TxPool::Parts::start_waiting(Entry& entry, bool from_client) {
     outbid_one = std::exchange(entry.sender->slots[entry.tx.nonce].waiting, &entry);
     ++entry.sender->waiting_count;
   } else {
-    native_nonces[entry.tx.nonce_key].waiting = &entry;
+    for (const Hash& key : nonce_keys_of(entry.tx)) native_nonces[key].waiting = &entry;
     by_block_limit.insert(entry);
   }
   if (outbid_one) refuse(*outbid_one, Code::nonce_used, outbid);  // its place is taken: the sender is never without one
@@ -134,7 +139,7 @@ void TxPool::Parts::stop_waiting(Entry& entry) {
     if (Entry*& waiting = entry.sender->slots[entry.tx.nonce].waiting; waiting == &entry) waiting = nullptr;
     --entry.sender->waiting_count;
   } else {
-    native_nonces[entry.tx.nonce_key].waiting = nullptr;
+    for (const Hash& key : nonce_keys_of(entry.tx)) native_nonces[key].waiting = nullptr;
     by_block_limit.erase(entry);
   }
 }
@@ -146,7 +151,7 @@ void TxPool::Parts::list(Entry& entry) {
   entry.listed = true;
   waiting_listed += entry.waiting;
   if (entry.sender) entry.sender->take(entry.tx.nonce);
-  else ++native_nonces[entry.tx.nonce_key].listed;
+  for (const Hash& key : nonce_keys_of(entry.tx)) ++native_nonces[key].listed;
   settle(entry);
 }
 
@@ -155,21 +160,22 @@ void TxPool::Parts::unlist(Entry& entry) {
   entry.listed = false;
   waiting_listed -= entry.waiting;
   if (entry.sender) entry.sender->give_back(entry.tx.nonce);
-  else --native_nonces[entry.tx.nonce_key].listed;
+  for (const Hash& key : nonce_keys_of(entry.tx)) --native_nonces[key].listed;
   settle(entry);
 }
 
 // Makes ready what can be sealed with this sender or nonce now, and forgets sender and nonce when nothing uses them.
 void TxPool::Parts::settle(const Entry& entry) {
   if (entry.sender) settle_sender(entry.tx.sender, *entry.sender, entry.tx.nonce);
-  else settle_native(entry.tx.nonce_key);
+  for (const Hash& key : nonce_keys_of(entry.tx)) settle_native(key);
 }
 
 void TxPool::Parts::settle_native(const Hash& nonce_key) {
   const auto slot = native_nonces.find(nonce_key);
   if (slot == native_nonces.end()) return;
+  const auto is_taken = [this](const Hash& key) { return native_nonces.at(key).taken(); };
   if (Entry* entry = slot->second.waiting)
-    set_ready(*entry, !slot->second.taken() && !cooling.contains(entry->tx.sender));
+    set_ready(*entry, std::ranges::none_of(nonce_keys_of(entry->tx), is_taken) && !cooling.contains(entry->tx.sender));
   if (slot->second.empty()) native_nonces.erase(slot);
 }
 

@@ -30,6 +30,7 @@ struct TxPool::Parts {
   std::uint64_t gas_limit = 0;                            // of a transaction
   std::uint64_t web3_chain_id = 0;
   BlockNumber chain_id_since = 0;                         // the block that brought it
+  std::optional<BlockNumber> identity_v2_limit;           // see first_identity_v2_limit()
   BlockNumber head;
   TimeMs now = 0;
   std::uint64_t next_age = 0;
@@ -66,7 +67,10 @@ struct TxPool::Parts {
   }
 
   bool limit_allows(const TxSummary& tx, BlockNumber number) const {
-    return tx.kind == TransactionKind::web3 || (tx.block_limit >= number && tx.block_limit - number < span);
+    if (tx.kind == TransactionKind::web3) return true;
+    // Admission read an older configuration, under which this limit was too high, and assigned the wrong identity.
+    if (identity_v2_limit && tx.block_limit >= *identity_v2_limit && !tx.hash_key) return false;
+    return tx.block_limit >= number && tx.block_limit - number < span;
   }
   std::optional<Code> config_refusal(const TxSummary& tx) const;   // it was admitted under another one
   bool in_chain(const TxSummary& tx) const { return tx.in_ledger || recent.ran(tx.hash); }

@@ -11,6 +11,7 @@
 #include "base/check.hpp"
 #include "base/plant.hpp"
 #include "base/probe.hpp"
+#include "scheduling/txpool/nonce_keys.hpp"
 #include "scheduling/txpool/parts.hpp"
 #include "scheduling/txpool/replacement.hpp"
 
@@ -258,9 +259,8 @@ bool TxPool::may_run(BlockNumber number, std::span<const Hash> hashes) const {
     const TxSummary* tx = find(hash);
     if (tx == nullptr) continue;
     if (tx->in_ledger || !parts_->limit_allows(*tx, number)) return false;
-    if (tx->kind == TransactionKind::web3) continue;
-    if (parts_->recent.nonce_used(tx->nonce_key, number, parts_->span)) return false;
-    if (!nonces.insert(tx->nonce_key).second) return false;
+    for (const Hash& key : nonce_keys_of(*tx))
+      if (parts_->recent.nonce_used(key, number, parts_->span) || !nonces.insert(key).second) return false;
   }
   return true;
 }

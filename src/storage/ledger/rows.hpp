@@ -28,7 +28,7 @@ enum class Tag : std::uint8_t {
   log_filter = 0x88,         // number → filter (log_filter.hpp); only of blocks with logs
   config = 0x89,             // first number of the epoch → tars GroupConfig
   header_signatures = 0x8a,  // number → tars list of IndexedSignature (FISCO signatureList)
-  nonce_keys = 0x8b,         // number → 32 bytes for each native transaction that ran; only where there are some
+  nonce_keys = 0x8b,         // number → one or two keys for each native transaction that ran, if any did
   native_hashes = 0x8c,      // number → hashes of all that ran; only where native ones did (their identity differs)
   log_record = 0x8d,         // consensus log: position → number or −1 ‖ record
   payload = 0x8e,            // number ‖ payload hash → payload: identities, 32 bytes each

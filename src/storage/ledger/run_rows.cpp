@@ -39,6 +39,7 @@ void add_transactions(kv::WriteBatch& batch, const BlockRun& block) {
     if (!is_native && block.receipts[index].gas_used == 0) batch.put(refused_key(tx.hash), {});  // its nonce is unused
     append(hashes, tx.hash);
     if (is_native) append(nonce_keys, nonce_key_of(block.suite, tx.nonce_text));
+    if (tx.has_identity_v2) append(nonce_keys, tx.hash);
   }
   if (nonce_keys.empty()) return;
   batch.put(key_of(Tag::nonce_keys, block.number), nonce_keys);

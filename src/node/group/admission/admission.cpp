@@ -12,6 +12,7 @@
 #include "computing/executor/begin_block.hpp"
 #include "node/executors/remote_signers.hpp"
 #include "node/group/admission/summarize.hpp"
+#include "protocol/transactions/identity.hpp"
 #include "storage/commitment/nodes_on_ways.hpp"
 
 namespace hanse::node {
@@ -60,6 +61,12 @@ std::size_t bytes_in(const AdmissionJob& job) {
   if (const auto* blocks = std::get_if<AdmitBlocks>(&job))
     for (const CertifiedBlock& block : blocks->reply.blocks) bytes += block.proposal.payload.size();
   return bytes;
+}
+
+// Returns zero if the payload is too short.
+Hash identity_at(const Proposal& proposal, std::size_t index) {
+  const BytesView payload = proposal.payload;
+  return index < payload.size() / Hash::kSize ? Hash::of(payload.subspan(index * Hash::kSize)) : Hash();
 }
 
 // Prefetches the keys that fetched blocks are likely to read into the store's cache. With a remote store, each small
@@ -173,10 +180,15 @@ void Admission::take(std::vector<AdmissionJob>& jobs) {
   std::vector<std::size_t> ends;                    // of each job's items
   for (AdmissionJob& job : jobs) {
     if (auto* client = std::get_if<AdmitFromClient>(&job)) client->transaction.named_sender = likely_sender_.guess();
-    const bool in_block = std::holds_alternative<AdmitBlocks>(job);
-    for_each_list(job, [&](auto list) {
-      for (EncodedTransaction& tx : list) items.push_back({&tx, in_block, {}, {}});
-    });
+    if (auto* blocks = std::get_if<AdmitBlocks>(&job)) {
+      for (CertifiedBlock& block : blocks->reply.blocks)
+        for (std::size_t i = 0; EncodedTransaction & tx : block.transactions)
+          items.push_back({.encoded = &tx, .in_block = true, .listed_identity = identity_at(block.proposal, i++)});
+    } else {
+      for_each_list(job, [&](auto list) {
+        for (EncodedTransaction& tx : list) items.push_back({.encoded = &tx});
+      });
+    }
     if (const auto* peer = std::get_if<AdmitFromPeer>(&job))
       offer_hints(*peer, std::span(items).last(count_in(job)), begin_ms);
     ends.push_back(items.size());
@@ -243,7 +255,7 @@ void Admission::admit(std::span<Item> items, const ledger::LedgerView& view) con
   const auto admit_in_pieces = [&](std::span<Item> part, std::size_t step, std::size_t piece_max) {
     runtime_.for_each_piece(part.size(), step, piece_max, [&](std::size_t from, std::size_t end) {
       const std::span<Item> piece = part.subspan(from, end - from);
-      decode(piece);
+      decode(piece, view.config());
       check(piece, view);
     });
   };
@@ -274,7 +286,13 @@ void Admission::let_go_of_stored(const ledger::LedgerView& before) {
     if (const auto ran = now->run_identities(number)) bodies_.stored(bodies_.find_all(*ran));
 }
 
-void Admission::decode(std::span<Item> items) const {
+void Admission::decode(std::span<Item> items, const GroupConfig& config) const {
+  // A fetched block may belong to a later epoch than `config`.
+  const auto set_body = [&](Item& item, Transaction tx) {
+    if (item.in_block) match_identity(suite_, tx, item.listed_identity);
+    else assign_identity(config, tx);
+    item.body = std::make_shared<const Transaction>(std::move(tx));
+  };
   std::vector<Item*> waiting;                       // in the order of `parsed`
   std::vector<UnverifiedTransaction> parsed;
   waiting.reserve(items.size()), parsed.reserve(items.size());
@@ -302,7 +320,7 @@ void Admission::decode(std::span<Item> items) const {
     }
     if (const auto& signer = waiting[i]->signer) {
       put_sender(suite_, parsed[i].tx, *signer);
-      waiting[i]->body = std::make_shared<const Transaction>(std::move(parsed[i].tx));
+      set_body(*waiting[i], std::move(parsed[i].tx));
       continue;
     }
     if (count < i) waiting[count] = waiting[i], parsed[count] = std::move(parsed[i]);
@@ -313,7 +331,7 @@ void Admission::decode(std::span<Item> items) const {
   auto transactions = with_signers(suite_, std::span(parsed).first(count), hints);
   for (std::size_t i = 0; i < count; ++i) {
     waiting[i]->hint = hints[i];
-    if (transactions[i]) waiting[i]->body = std::make_shared<const Transaction>(std::move(*transactions[i]));
+    if (transactions[i]) set_body(*waiting[i], std::move(*transactions[i]));
     else waiting[i]->body = pass(transactions[i]);
   }
 }

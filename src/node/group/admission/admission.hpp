@@ -75,6 +75,7 @@ class Admission {
     TxSummary summary;
     std::optional<Address> signer;  // as executors found it
     HintSlot hint;
+    Hash listed_identity;  // with in_block: the entry at its position in the block's proposal
   };
   std::chrono::milliseconds turn();
   void refuse_clients(TimeMs now_ms, const Error& error);   // who wait for room no longer than until then
@@ -84,7 +85,7 @@ class Admission {
   static std::size_t count_hinted_prefix(std::span<const Item> items);
   void admit(std::span<Item> items, const ledger::LedgerView& view) const;
   void admit_with_executors(std::span<Item> items, const ledger::LedgerView& view) const;
-  void decode(std::span<Item> items) const;
+  void decode(std::span<Item> items, const GroupConfig& config) const;
   void check(std::span<Item> items, const ledger::LedgerView& view) const;
   void let_go_of_stored(const ledger::LedgerView& before);
   void finish(AdmitFromClient& job, std::span<Item> items);

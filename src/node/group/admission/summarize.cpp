@@ -59,6 +59,7 @@ Result<TxSummary> summary_of(const Transaction& tx, const std::optional<Bytes>& 
   summary.fee_cap = saturated(tx.gas_price);
   summary.tip = tx.kind == TransactionKind::native || tx.type < 2 ? summary.fee_cap : saturated(tx.max_priority_fee);
   if (tx.kind == TransactionKind::native) summary.nonce_key = ledger::nonce_key_of(view.config().suite, tx.nonce_text);
+  if (tx.has_identity_v2) summary.hash_key = tx.hash;
   summary.block_limit = tx.block_limit;
   summary.gas_limit = tx.gas_limit;
   summary.size = static_cast<std::uint32_t>(tx.encoded.size());
