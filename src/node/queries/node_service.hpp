@@ -77,7 +77,7 @@ class NodeService {
     reply(host_.problems());
   }  // the health port
 
-  void expire() { prover_->expire(); }  // Call it periodically.
+  void expire();  // Call it periodically.
 
  private:
   // Looks up a transaction in the ledger. Fails with not_found if it is absent.
