@@ -23,20 +23,10 @@ struct LedgerInfo {
   bool is_finite = false;        // True for an archive, which gets no new blocks.
 };
 
-// The content of one row of a user table after a block.
-struct TableWrite {
-  std::string table;
-  std::string key_field;
-  std::string key;
-  std::vector<std::pair<std::string, std::string>> fields;  // names and values, both arbitrary bytes
-  bool is_deletion = false;
-};
-
 struct GroupBlock {
   BlockHeader header;
   std::vector<Transaction> transactions;  // those that ran; `encoded` and `identity` may be empty
   std::vector<Receipt> receipts;          // one per transaction
-  std::vector<TableWrite> table_writes;   // only with ReadOptions::with_table_writes
 };
 
 struct ChannelBlock {
@@ -56,7 +46,6 @@ struct ReadOptions {
   BlockNumber first = 0;
   BlockNumber last = 0;
   std::chrono::milliseconds wait{0};  // how long to wait if block `first` does not exist yet
-  bool with_table_writes = false;
 };
 
 struct BlockPage {
@@ -64,23 +53,13 @@ struct BlockPage {
   BlockNumber head = 0;
 };
 
-struct TablePage {
-  std::vector<TableWrite> rows;
-  std::string next;  // ASCII; where the next page starts, or empty after the last page
-};
-
 class Source {
  public:
   virtual ~Source() = default;
 
   virtual Result<LedgerInfo> info() = 0;
-  // Returns no blocks if `first` did not arrive in time. Errors: not_found if the blocks were pruned, and not_supported
-  // if the state that table writes need is unavailable.
+  // Returns no blocks if `first` did not arrive in time. Errors: not_found if the blocks were pruned.
   virtual Result<BlockPage> read(const ReadOptions& options) = 0;
-  // Returns a page of the rows of all user tables after `block`. `start` is empty or a TablePage::next.
-  virtual Result<TablePage> scan_tables(BlockNumber /*block*/, const std::string& /*start*/) {
-    return fail(Code::not_supported, "user tables can be read only from a running group");
-  }
 };
 
 }  // namespace hanse::exporter
