@@ -78,7 +78,7 @@ function effectOnNode(id: string, weight?: number): Effect {
 
 function effectOnSetting(key: string, value: string): Effect {
   const effect = { what: key, now: setting(key) || '–', then: value };
-  if (['feature_execution_v2', 'feature_messages_v2', 'feature_wasm'].includes(key)) return { ...effect, warning: t('Upgrade every node first: older versions stop following the chain.', '请先升级所有节点：旧版本将无法继续同步。') };
+  if (['feature_execution_v2', 'feature_messages_v2', 'feature_wasm', 'feature_tx_identity_v2'].includes(key)) return { ...effect, warning: t('Upgrade every node first: older versions stop following the chain.', '请先升级所有节点：旧版本将无法继续同步。') };
   if (key !== 'tx_gas_price' || !/^0x[\da-f]+$/i.test(value) || !BigInt(value)) return effect;
   const warning = hasExecutionV2() ? t('Accounts without coins can no longer send transactions. Governors still vote for free.', '没有余额的账户将无法发送交易；委员投票仍然免费。')
     : t('Accounts without coins can no longer send transactions, and governors without coins can no longer vote.', '没有余额的账户将无法发送交易，没有余额的委员将无法投票。');
