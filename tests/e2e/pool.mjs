@@ -19,6 +19,7 @@ const find = (chain, hash, node = 0) => rpc(chain.web3(node), 'eth_getTransactio
 const isEverywhere = async (chain, hash) => (await chain.all(node => find(chain, hash, node))).every(Boolean);
 const dropped = (chain, hash) => until('all pools drop it', 20_000, async () => !(await chain.all(node => find(chain, hash, node))).some(Boolean));
 const head = chain => rpc(chain.native(0), 'getBlockNumber', 'group0', '');
+const agree = chain => chain.agree(30_000, node => (node.group ?? 'group0') === 'group0');
 const connected = chain => until('all are connected', 30_000, () => chain.status().every(node => node.peers === chain.count - 1));
 
 async function mined(chain, hash) {
@@ -34,7 +35,7 @@ async function sendNative(chain, account, blockLimit) {
 async function decide(chain, ...change) {
   const { id } = chain.json('proposal', 'new', chain.dir, ...change.map(String));
   chain.run('proposal', 'vote', chain.dir, String(id));
-  await chain.agree(30_000, node => (node.group ?? 'group0') === 'group0');
+  await agree(chain);
 }
 
 async function stopNode(child) {
@@ -42,7 +43,51 @@ async function stopNode(child) {
   await once(child, 'exit');
 }
 
+// Sends variants of one signed deployment to different sealers at the same time. Exactly one must execute.
+async function sendVariants(chain) {
+  const kDuplicate = [10000, 10004, 10005];
+  const { block_number: before } = await agree(chain);
+  // The highest valid block limit is the first to get a version 2 identity.
+  const order = { blockLimit: before + 1000, nonce: `variant-${before}`, to: '' };
+  const variants = [
+    { input: '0x5b00', abi: '[]' },
+    { input: '0x5b005b5d' },
+    { nonce: `${order.nonce}[`, input: '0x00', abi: '[]' },
+    { nonce: `${order.nonce}[`, input: '0x005b5d' },
+  ].map(fields => signNative(accounts[5].signingKey, { ...order, ...fields }));
+  const { hash } = variants[0];
+  assert(variants.every(variant => variant.hash === hash), 'the variants must share a hash');
+  await Promise.all(variants.map(({ encoded }, node) => rpc(chain.native(node), 'sendTransaction', 'group0', '', encoded, false)
+    .catch(error => assert(kDuplicate.includes(error.code), error.message))));
+  await mined(chain, hash);
+  const { block_number: after } = await agree(chain);
+  same(after, before + 1);
+  same((await rpc(chain.web3(0), 'eth_getBlockByNumber', ethers.toQuantity(after), false)).transactions, [hash]);
+}
+
+// Enables the feature under native load. node3 is stopped meanwhile, and then fetches blocks with both identity versions.
+async function enableIdentityV2(chain) {
+  const { id } = chain.json('proposal', 'new', chain.dir, 'setting', 'feature_tx_identity_v2', '1');
+  await stopNode(chain.children[3]);
+  let hasPassed = false;
+  async function vote() {
+    same((await chain.jsonLater('proposal', 'vote', chain.dir, String(id))).status, 'passed');
+    hasPassed = true;
+  }
+  async function load() {
+    for (let roundsLeft = 3; roundsLeft > 0; roundsLeft -= Number(hasPassed))
+      for (const window of [100, 1000]) same((await sendNative(chain, accounts[5], await head(chain) + window)).status, 0);
+  }
+  await Promise.all([vote(), load()]);
+  chain.children[3] = chain.startNode(3);
+  await connected(chain);
+}
+
 const stages = {
+  async variants(chain) {
+    for (let round = 0; round < 4; round++) await sendVariants(chain);
+  },
+
   async replacement(chain) {
     const sender = accounts[0], payment = { nonce: 1 };
     await rejects(send(chain, sender, { nonce: 1001 }), /nonce too high/);
@@ -162,9 +207,11 @@ await accept('pool, a group that votes for the rules v2', { funded: false, args:
   await stopNode(chain.children[3]);
   await until('node3 is gone', 20_000, async () => Number(await rpc(chain.web3(0), 'net_peerCount')) === 2);
   await rejects(decide(chain, ...enable), /version of node \w+ is unknown/);
-  chain.startNode(3);
+  chain.children[3] = chain.startNode(3);
   await connected(chain);
   await decide(chain, ...enable);
   await stages.drained(chain);
+  await enableIdentityV2(chain);
+  await stages.variants(chain);
   match(foundGroup(chain, 'later'), /execution_v2 = 1/);
 });

@@ -4,6 +4,7 @@
 #pragma once
 
 #include "computing/executor/make_header.hpp"
+#include "protocol/transactions/identity.hpp"
 #include "protocol/transactions/native_transaction.hpp"
 #include "protocol/transactions/web3_transaction.hpp"
 #include "scheduling/ordering/commit.hpp"
@@ -87,10 +88,12 @@ class TestChain {
     tx.chain_id = 20'200;
     tx.gas_limit = 21'000;
     tx.input = {0xff};
-    return decode_transaction(
-               key.suite, tx.kind,
-               is_native ? sign_native_transaction(key, tx, "chain0", "group0") : sign_web3_transaction(key, tx))
-        .value();
+    tx = decode_transaction(
+             key.suite, tx.kind,
+             is_native ? sign_native_transaction(key, tx, "chain0", "group0") : sign_web3_transaction(key, tx))
+             .value();
+    if (index == 1) use_identity_v2(key.suite, tx);  // Blocks mix both versions after the feature is enabled.
+    return tx;
   }
 
   const KeyPair key;

@@ -192,6 +192,8 @@ TEST(Snapshot, AcceptsBlocksThatSkippedATransaction) {
                                                read_recent_block(*view, number, number).value());
     ASSERT_TRUE(nonce_keys) << nonce_keys.error().text;
     EXPECT_EQ(ledger::split_hashes(*nonce_keys), view->nonce_keys(number).value());
+    const Transaction tx = chain.transaction(number, 1);
+    EXPECT_EQ(std::ranges::count(ledger::split_hashes(*nonce_keys), tx.hash), tx.has_identity_v2 ? 1 : 0);
   }
 }
 

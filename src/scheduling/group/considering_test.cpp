@@ -45,6 +45,19 @@ TEST(Considering, WaitsUntilAllUndecidedAncestorsAreKnown) {
   EXPECT_EQ(prepares_of_three("a"), (std::vector<BlockNumber>{1, 2}));
 }
 
+TEST(Considering, RejectsAVariantOfATransactionInAnUndecidedAncestor) {
+  for (const std::string_view hash : {"same", "other"}) {
+    TxSummary one = native(1, "a"), two = native(2, "b");
+    one.hash_key = named("same");
+    two.hash_key = named(hash);
+    const Proposal first = LoneNode::proposal(1, named("genesis"), {one.hash});
+    const Proposal second = LoneNode::proposal(2, LoneNode::hash_of(first), {two.hash});
+    LoneNode node;
+    const auto votes = prepares(node, {proposed(second), asked_for(two), proposed(first), asked_for(one)});
+    EXPECT_EQ(votes.size(), hash == "same" ? 1u : 2u);
+  }
+}
+
 // Block 1 comes by sync, so that the pool holds nothing of it. What it used is known when it was executed, not before.
 std::vector<BlockNumber> prepares_above_a_fetched_block(std::string_view nonce) {
   const TxSummary one = native(1, "a"), two = native(2, nonce);

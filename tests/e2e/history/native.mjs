@@ -19,12 +19,13 @@ const standardSuite = {
 };
 
 // → { hash, encoded }, hex. `nonce` is any text that was not used before.
-export function signNative(key, { blockLimit, nonce, to, input, chain = 'chain0', group = 'group0' }, suite = standardSuite) {
+export function signNative(key, { blockLimit, nonce, to, input, abi = '', chain = 'chain0', group = 'group0' }, suite = standardSuite) {
   const data = Buffer.from(input.slice(2), 'hex');
-  const hash = suite.hash(Buffer.concat([be(0, 4), Buffer.from(chain + group), be(blockLimit, 8), Buffer.from(nonce + to), data]));
+  const hash = suite.hash(Buffer.concat([be(0, 4), Buffer.from(chain + group), be(blockLimit, 8), Buffer.from(nonce + to), data, Buffer.from(abi)]));
   const signature = suite.sign(key, hash);
   const encoded = Buffer.concat([
-    struct(1, number(1, 0), text(2, chain), text(3, group), number(4, blockLimit), text(5, nonce), text(6, to), bytes(7, data)),
+    struct(1, number(1, 0), text(2, chain), text(3, group), number(4, blockLimit), text(5, nonce), text(6, to), bytes(7, data),
+      ...(abi ? [text(8, abi)] : [])),
     bytes(2, Buffer.from(hash.slice(2), 'hex')), bytes(3, signature)]);
   return { hash, encoded: '0x' + encoded.toString('hex') };
 }

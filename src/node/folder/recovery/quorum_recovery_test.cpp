@@ -13,6 +13,7 @@
 #include "node/folder/open_store.hpp"
 #include "node/group/restore.hpp"
 #include "os/files.hpp"
+#include "protocol/transactions/identity.hpp"
 
 namespace hanse::node {
 namespace {
@@ -46,13 +47,15 @@ class QuorumRecovery : public testing::Test {
   }
 
   // Block 1 is prepared with this transaction, and only node 1 of those that have their logs has committed to it.
-  Transaction commit_to_block_1() const {
-    Transaction tx;
-    tx.type = 2;
+  Transaction commit_to_block_1(TransactionKind kind = TransactionKind::web3) const {
+    Transaction tx{.kind = kind, .type = 2, .nonce_text = "nonce"};
     tx.chain_id = genesis.config.web3_chain_id;
     tx.gas_limit = 21'000;
     tx.to = Address();
-    tx = *decode_transaction(Suite::standard, TransactionKind::web3, sign_web3_transaction(keys[0], tx));
+    const Bytes encoded = kind == TransactionKind::web3 ? sign_web3_transaction(keys[0], tx)
+                                                        : sign_native_transaction(keys[0], tx, "chain0", "group0");
+    tx = *decode_transaction(Suite::standard, kind, encoded);
+    use_identity_v2(Suite::standard, tx);
     pbft::PreparedRecord record;
     ProposalHead& head = record.proposal.head;
     head.number = 1;
@@ -104,6 +107,16 @@ class QuorumRecovery : public testing::Test {
   Genesis genesis;
   std::vector<NodeConfig> configs{4};
 };
+
+TEST_F(QuorumRecovery, RestoresABodyUnderItsVersion2Identity) {
+  const Transaction tx = commit_to_block_1(TransactionKind::native);
+  const auto point = take_statements(configs[2], group(2), statements(lost()));
+  ASSERT_TRUE(point) << point.error().text;
+  BodyStore bodies(0);
+  restored(2, bodies);
+  ASSERT_TRUE(bodies.find(tx.identity));
+  EXPECT_TRUE(bodies.find(tx.identity)->has_identity_v2);
+}
 
 TEST_F(QuorumRecovery, WhoLostItsLogGetsWhatOneOfTheOthersHasCommittedTo) {
   const Transaction tx = commit_to_block_1();
