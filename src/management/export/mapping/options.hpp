@@ -19,7 +19,7 @@ constexpr std::array<std::string_view, 9> kFixedTableNames{
 struct FactoryOptions {
   std::string contract;   // the name of the contract that emits the event
   std::string event;      // a name or a signature
-  std::string parameter;  // a name or a position from 0, with dots for the members of tuples
+  std::string parameter;  // a name, or the position from 0 if it has none; dots lead to the members of tuples
 };
 
 struct ContractOptions {
