@@ -53,6 +53,9 @@ find_path(P11_KIT_HEADERS p11-kit/pkcs11.h PATH_SUFFIXES p11-kit-1 REQUIRED)   #
 set_source_files_properties(src/keys/device/pkcs11_session.cpp src/keys/device/pkcs11_token.cpp
                             PROPERTIES INCLUDE_DIRECTORIES ${P11_KIT_HEADERS})
 
+# Only the header: the Kafka sink loads the library at run time.
+find_path(RDKAFKA_HEADERS librdkafka/rdkafka.h REQUIRED)              # librdkafka-dev
+
 # For Fabric's protocols and files. Their archives: packages then need no further library.
 find_library(NGHTTP2_ARCHIVE libnghttp2.a REQUIRED)                   # libnghttp2-dev
 find_library(RE2_ARCHIVE libre2.a REQUIRED)                           # libre2-dev
