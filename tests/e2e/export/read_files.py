@@ -1,0 +1,76 @@
+# SPDX-License-Identifier: Apache-2.0
+# Copyright the Hanse authors
+"""Prints the rows of an exported table as JSON. Usage: read_files.py parquet|csv DIRECTORY TABLE"""
+
+import datetime
+import json
+import sqlite3
+import sys
+from pathlib import Path
+
+import duckdb
+
+QUERIES = {
+    "parquet": "FROM read_parquet(?)",
+    "csv": """FROM read_csv(?, header = true, delim = ',', quote = '"', escape = '"', all_varchar = true,
+              allow_quoted_nulls = false, max_line_size = 30000000, buffer_size = 64000000, parallel = false)""",
+}
+
+
+def as_text(value):
+    if value is None:
+        return None
+    if isinstance(value, bool):
+        return str(value).lower()
+    if isinstance(value, bytes):
+        return "0x" + value.hex()
+    if isinstance(value, datetime.datetime):
+        return value.isoformat(timespec="milliseconds").replace("+00:00", "Z")
+    return str(value)
+
+
+def remove_formula_guard(value, column_type):
+    if value is None or column_type not in ("text", "json"):
+        return value
+    assert not value.startswith(("=", "+", "@")), f"a spreadsheet would run {value[:80]}"
+    return value.removeprefix("'")
+
+
+def check_decimals(row, types):
+    """The decimal columns come last, in the order of the big integers."""
+    exact = [row[i] for i, column_type in enumerate(types) if column_type == "big_integer"]
+    expected = [text if text and len(text.lstrip("-")) <= 38 else None for text in exact]
+    assert row[len(row) - len(exact) :] == expected, f"wrong decimals for {exact}"
+
+
+def apply_changes(rows, width, key_size):
+    """The revision, the sequence number and the deletion flag follow the table's own columns."""
+    ordered = sorted(rows, key=lambda row: (int(row[width]), int(row[width + 1])))
+    latest = {tuple(row[:key_size]): row for row in ordered}
+    return [row for row in latest.values() if row[width + 2] == "false"]
+
+
+def read_table(file_format, directory, table):
+    manifest = sqlite3.connect((directory / ".hanse/manifest.sqlite").as_uri() + "?mode=rw", uri=True)
+    stored = dict(manifest.execute("SELECT key, value FROM entries WHERE section = 'tables'"))
+    definition = json.loads(stored[table])
+    types = [column["type"] for column in definition["columns"]]
+    pattern = f"{table}/*.{file_format}"
+    if not any(directory.glob(pattern)):
+        return []
+    database = duckdb.connect(config={"threads": 1, "autoinstall_known_extensions": False})
+    database.execute("SET TimeZone = 'UTC'; SET enable_progress_bar = false")
+    result = database.execute(QUERIES[file_format], [str(directory / pattern)])
+    names = [column[0] for column in result.description[: len(types)]]
+    rows = [[as_text(value) for value in row] for row in result.fetchall()]
+    for row in rows:
+        if file_format == "parquet":
+            check_decimals(row, types)
+        else:
+            row[: len(types)] = [remove_formula_guard(row[i], column_type) for i, column_type in enumerate(types)]
+    if definition["kind"] == "mirror":
+        rows = apply_changes(rows, len(types), definition["key_size"])
+    return [dict(zip(names, row, strict=False)) for row in rows]
+
+
+print(json.dumps(read_table(sys.argv[1], Path(sys.argv[2]).resolve(), sys.argv[3])))
