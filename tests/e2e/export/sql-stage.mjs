@@ -1,0 +1,29 @@
+// SPDX-License-Identifier: Apache-2.0
+// Copyright the Hanse authors
+// Runs the unit tests of management/export/sql against PostgreSQL and MariaDB.
+//   --sql-test PATH   the test program; default: management_export_sql_test beside hanse
+import { existsSync } from 'node:fs';
+import { dirname, join, resolve } from 'node:path';
+import { assert, hanse, option } from '../harness/chain.mjs';
+import { scenario, skip } from '../harness/runner.mjs';
+import { run } from './sql-server.mjs';
+
+const kSuites = { postgres: 'PostgresqlServer', mariadb: 'MysqlServer' };
+
+export default async function (context) {
+  const program = resolve(option('sql-test', join(dirname(hanse), 'management_export_sql_test')));
+  if (!existsSync(program)) {
+    skip('the SQL sinks on real servers', `${program} is not built`);
+    return;
+  }
+  for (const name of context.sinks.filter(sink => sink in kSuites)) {
+    await scenario(`the SQL sink passes its tests on ${name}`, async () => {
+      const { config } = await context.newExport(name, {});
+      const argv = [program, '--gtest_brief=1', `--gtest_filter=SqlDatabase.*:SqlServer.*:${kSuites[name]}.*`];
+      const output = await run(argv, { ...process.env, HANSE_TEST_SINK: config }).catch(cause => {
+        throw new Error(`exited with ${cause.code ?? cause.signal}: ${cause.stdout}${cause.stderr}`, { cause });
+      });
+      assert(/PASSED {2}\] [1-9]/.test(output) && !output.includes('SKIPPED'), output);
+    });
+  }
+}
