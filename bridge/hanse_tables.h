@@ -1,0 +1,100 @@
+/* SPDX-License-Identifier: Apache-2.0
+ * Copyright the Hanse authors
+ * File formats for src/management/tabular: text encodings, Excel workbooks, ZIP archives and Parquet.
+ *
+ * Functions that return int return a TABLES_* status, and catch panics. Use a handle from one thread at a time.
+ * Returned data belongs to the handle and is valid until the next call with that handle. */
+#ifndef HANSE_TABLES_H
+#define HANSE_TABLES_H
+
+#include <stdbool.h>
+#include <stddef.h>
+#include <stdint.h>
+
+#ifdef __cplusplus
+extern "C" {
+#endif
+
+enum { TABLES_OK, TABLES_IO, TABLES_INVALID, TABLES_TOO_LARGE, TABLES_UNSUPPORTED, TABLES_NOT_FOUND };
+
+typedef struct {
+  const char* data;
+  size_t size;
+} tables_text;
+
+/* Returns the message of this thread's latest failure. */
+tables_text tables_error(void);
+
+/* Converts text to UTF-8 and removes a byte-order mark. `label` is a WHATWG encoding name. */
+typedef struct HanseDecoder HanseDecoder;
+int tables_decoder_create(tables_text label, HanseDecoder** decoder);
+/* After TABLES_INVALID, `output` has the text before the invalid sequence. */
+int tables_decoder_decode(HanseDecoder* decoder, tables_text input, bool is_last, tables_text* output);
+void tables_decoder_free(HanseDecoder* decoder);
+
+typedef struct {
+  size_t start, size; /* in the row's text */
+  uint8_t type;       /* a tabular::CellType */
+  bool is_merged;
+} tables_cell;
+
+typedef struct {
+  uint64_t number;
+  const char* text;
+  const tables_cell* cells;
+  size_t cell_count; /* 0 at the end of the sheet */
+} tables_row;
+
+typedef struct {
+  const tables_text* names;
+  size_t count, selected;
+} tables_sheets;
+
+typedef struct HanseWorkbook HanseWorkbook;
+int tables_workbook_open(tables_text path, tables_text sheet, size_t row_size_max, HanseWorkbook** workbook,
+                         tables_sheets* sheets);
+int tables_workbook_next(HanseWorkbook* workbook, tables_row* row);
+int tables_workbook_rewind(HanseWorkbook* workbook);
+void tables_workbook_free(HanseWorkbook* workbook);
+
+/* Writes a ZIP archive. Each entry must stay below 4 GiB. */
+typedef struct HanseZip HanseZip;
+int tables_zip_create(tables_text path, HanseZip** zip);
+int tables_zip_start_entry(HanseZip* zip, tables_text name);
+int tables_zip_write(HanseZip* zip, tables_text data);
+int tables_zip_finish(HanseZip* zip);
+void tables_zip_free(HanseZip* zip);
+
+typedef struct {
+  tables_text name;
+  uint8_t type; /* a tabular::ParquetType */
+} tables_column;
+
+/* A view of tabular::ColumnValues. */
+typedef struct {
+  size_t row_count;
+  const uint8_t* nulls;
+  const int64_t* integers;
+  tables_text bytes;
+} tables_values;
+
+typedef struct {
+  const tables_column* columns;
+  size_t column_count, row_group_count;
+} tables_layout;
+
+typedef struct HanseParquetWriter HanseParquetWriter;
+int tables_parquet_create(tables_text path, const tables_column* columns, size_t count, HanseParquetWriter** writer);
+int tables_parquet_write(HanseParquetWriter* writer, const tables_values* columns, size_t count);
+int tables_parquet_finish(HanseParquetWriter* writer);
+void tables_parquet_writer_free(HanseParquetWriter* writer);
+
+typedef struct HanseParquetReader HanseParquetReader;
+int tables_parquet_open(tables_text path, HanseParquetReader** reader, tables_layout* layout);
+int tables_parquet_read(HanseParquetReader* reader, size_t row_group, size_t column, tables_values* values);
+void tables_parquet_reader_free(HanseParquetReader* reader);
+
+#ifdef __cplusplus
+}
+#endif
+#endif

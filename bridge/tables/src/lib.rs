@@ -1,0 +1,12 @@
+// SPDX-License-Identifier: Apache-2.0
+// Copyright the Hanse authors
+//! File formats behind the C ABI of `hanse_tables.h`, which states the contract of each exported function.
+mod abi;
+mod decoder;
+mod parquet_reader;
+mod parquet_schema;
+mod parquet_writer;
+mod workbook;
+mod workbook_limits;
+mod workbook_row;
+mod zip_writer;
