@@ -39,6 +39,7 @@ Maintainer: {maintainer}
 Installed-Size: {size}
 Depends: {libraries}, systemd-standalone-sysusers | systemd
 Recommends: ca-certificates
+Suggests: libpq5, libmariadb3, librdkafka1
 Section: net
 Priority: optional
 Description: {summary}

@@ -21,7 +21,7 @@ function asHex(column, type) {
 async function serverCommands(prefix, directory) {
   if (process.getuid() !== 0) return name => [join(prefix, kBin, name)];
   const readable = prefix === '/usr' ? prefix : join(directory, 'usr');
-  const copy = { recursive: true, filter: path => !/\/(bitcode|extension|man)$/.test(path) };
+  const copy = { recursive: true, filter: path => !/\/(bitcode|man)$/.test(path) };
   if (readable !== prefix) {
     for (const part of ['lib/postgresql', 'share/postgresql']) cpSync(join(prefix, part), join(readable, part), copy);
   }
