@@ -22,6 +22,16 @@ constexpr auto kDigitValues = [] {
 
 std::string to_base64(std::string_view bytes) {
   std::string text;
+  text.reserve((bytes.size() + 2) / 3 * 4);
+  text.resize(bytes.size() / 3 * 4);
+  for (char* out = text.data(); bytes.size() >= 3; bytes.remove_prefix(3)) {
+    const auto byte = [&](std::size_t i) -> unsigned { return static_cast<std::uint8_t>(bytes[i]); };
+    const unsigned group = byte(0) << 16 | byte(1) << 8 | byte(2);
+    *out++ = kAlphabet[group >> 18];
+    *out++ = kAlphabet[group >> 12 & 63];
+    *out++ = kAlphabet[group >> 6 & 63];
+    *out++ = kAlphabet[group & 63];
+  }
   unsigned pending = 0, count = 0;
   for (const char byte : bytes) {
     pending = pending << 8 | static_cast<std::uint8_t>(byte);
@@ -36,6 +46,16 @@ Result<std::string> from_base64(std::string_view text, Base64Rules rules) {
   if (rules.requires_padding && text.size() % 4 != 0) return fail(Code::bad_encoding, "is truncated");
   for (int padding = 0; padding < 2 && text.ends_with('='); ++padding) text.remove_suffix(1);
   std::string bytes;
+  bytes.reserve(text.size() * 3 / 4);
+  bytes.resize(text.size() / 4 * 3);
+  for (char* out = bytes.data(); text.size() >= 4; text.remove_prefix(4)) {
+    const auto value = [&](std::size_t i) -> unsigned { return kDigitValues[static_cast<std::uint8_t>(text[i])]; };
+    if ((value(0) | value(1) | value(2) | value(3)) == kNoDigit) return fail(Code::bad_encoding, "is not valid Base64");
+    const unsigned group = value(0) << 18 | value(1) << 12 | value(2) << 6 | value(3);
+    *out++ = static_cast<char>(group >> 16);
+    *out++ = static_cast<char>(group >> 8);
+    *out++ = static_cast<char>(group);
+  }
   unsigned pending = 0, count = 0;
   for (const char digit : text) {
     const std::uint8_t value = kDigitValues[static_cast<std::uint8_t>(digit)];
