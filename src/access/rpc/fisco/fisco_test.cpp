@@ -55,6 +55,15 @@ TEST(Fisco, UsageIsAnsweredByPage) {
   EXPECT_EQ(asked.native("getGroupUsage", {"group0", "", 4, 9, "0x12"})["error"]["code"], kInvalidParams);
 }
 
+TEST(Fisco, BothPortsForwardExportQueries) {
+  Asked asked;  // The test node returns the query.
+  EXPECT_EQ(asked.native("readExport", {"group0", "0x616263"})["result"], "YWJj");
+  EXPECT_EQ(asked.web3("hanse_readExport", {"0x616263", 0, 1000})["result"], "YWJj");
+  EXPECT_EQ(asked.web3("hanse_readExport", {"0x", "0xffffffffffffffff", 1})["error"]["code"], kInvalidParams);
+  asked.node.went_back = true;
+  EXPECT_EQ(asked.web3("hanse_readExport", {"0x", 99, 1000})["error"]["code"], static_cast<int>(Code::unreachable));
+}
+
 TEST(Fisco, ATransactionIsShownAsSent) {
   Asked asked;
   const Transaction& tx = asked.node.transaction(1);

@@ -96,6 +96,8 @@ constexpr Method<Groups> kMethods[] = {
     {"getGroupList", {}, any, get_group_list, "Lists the IDs of this node's groups"},
     {"getProof", {{kGroup, {"subject", any}, {"block", Type::block, false}, {"first epoch", quantity, false}}}, any,
      of_group<as_web3<web3::get_whole_proof>>, "Same as `hanse_getProof` on the Web3 port", kNotKept | kTooMuch, true},
+    {"readExport", {{kGroup, {"query", data}, {"awaited block", quantity, false}, {"timeout in ms", quantity, false}}}, text,
+     of_group<as_web3<web3::read_export>>, "Same as `hanse_readExport` on the Web3 port", kNever, true},
     {"getGroupUsage", {{kGroup, kNode, {"first block", number}, {"last block", number}, {"account", Type::address, false}}},
      any, of_group<get_group_usage>, "Returns transactions, gas and bytes per account, paginated by block",
      kNever, true},

@@ -55,6 +55,9 @@ void get_whole_proof(const Group& group, Params& params, Reply reply);
 std::string account_proof_json(const proof::AccountClaim& claim, const proof::Account& account,
                                const std::vector<std::pair<Hash, Hash>>& slots, const std::vector<std::string>& keys);
 
+// export.cpp
+void read_export(const Group& group, Params& params, Reply reply);
+
 // calls.cpp
 void call(const Group& group, Params& params, Reply reply);
 void estimate_gas(const Group& group, Params& params, Reply reply);

@@ -58,6 +58,8 @@ constexpr Method<Group> kMethods[] = {
      kNotKept, true},
     {"hanse_getProof", {{{"subject", any}, kBlock, {"first epoch", quantity, false}}}, any, get_whole_proof,
      "Returns a proof that includes the block's certificate and all membership changes since genesis", kNotKept | kTooMuch, true},
+    {"hanse_readExport", {{{"query", data}, {"awaited block", quantity, false}, {"timeout in ms", quantity, false}}}, text,
+     read_export, "Returns blocks, user tables or ABIs in bulk, in the binary form that `hanse export` reads", kNever, true},
     {"eth_call", {{kCall, kBlock, kStateOverrides, kBlockOverrides}}, data, web3::call,
      "Executes a call without changing state", kNotKept | kReverts, true},
     {"eth_estimateGas", {{kCall, kBlock, kStateOverrides, kBlockOverrides}}, quantity, estimate_gas,

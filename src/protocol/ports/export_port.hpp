@@ -1,0 +1,149 @@
+// SPDX-License-Identifier: Apache-2.0
+// Copyright the Hanse authors
+// The queries and replies that ReadExport carries (docs/internals/wire.md §10). Each query has one page of bounded size
+// as its result, except that a page never splits a block or a row. A large page travels in several chunks.
+//
+// An older node skips unknown tags, so a field that it must not ignore needs a new alternative in ExportQuery.
+#pragma once
+
+#include <variant>
+
+#include "protocol/block.hpp"
+
+namespace hanse::port {
+
+constexpr std::size_t kExportTableCountMax = 1'000;  // names in one query
+constexpr std::size_t kExportTableNameSizeMax = 42;  // without /tables/
+
+struct ExportInfo {
+  struct Page {
+    std::string group;
+    Hash genesis;  // the header hash of block 0
+    Hash head_hash;
+    BlockNumber oldest_block = 0;
+    static void fields(auto& self, auto&& field) {
+      field(1, self.group), field(2, self.genesis), field(3, self.head_hash), field(4, self.oldest_block);
+    }
+  };
+  static void fields(auto&, auto&&) {}
+};
+
+struct ExportedTransaction {
+  TransactionKind kind = TransactionKind::web3;
+  Hash hash;
+  Address sender;
+  Bytes encoded;
+  Receipt receipt;
+  static void fields(auto& self, auto&& field) {
+    field(1, self.kind), field(2, self.hash), field(3, self.sender), field(4, self.encoded), field(5, self.receipt);
+  }
+};
+
+struct ExportedBlock {
+  BlockHeader header;
+  Hash header_hash;
+  std::vector<ExportedTransaction> transactions;  // those that ran
+  static void fields(auto& self, auto&& field) {
+    field(1, self.header), field(2, self.header_hash), field(3, self.transactions);
+  }
+};
+
+// Consecutive blocks from `first`, or none if it does not exist yet. Fails with not_found if it was pruned.
+struct ExportBlocks {
+  struct Page {
+    std::vector<ExportedBlock> blocks;
+    static void fields(auto& self, auto&& field) { field(1, self.blocks); }
+  };
+  BlockNumber first = 0;
+  BlockNumber last = 0;
+  static void fields(auto& self, auto&& field) { field(1, self.first), field(2, self.last); }
+};
+
+// A row of a user table after a block.
+struct ExportedRow {
+  BlockNumber block = 0;
+  std::string table;  // without /tables/
+  std::string key_field;
+  std::string key;
+  // Names and values. Columns that were appended after the row's last write are absent.
+  std::vector<std::pair<std::string, std::string>> values;
+  bool is_deletion = false;
+  static void fields(auto& self, auto&& field) {
+    field(1, self.block), field(2, self.table), field(3, self.key_field), field(4, self.key), field(5, self.values);
+    field(6, self.is_deletion);
+  }
+};
+
+// The rows that the blocks after `after` changed. Fails with not_found if the state after `after` is no longer kept,
+// and with wrong_genesis if that block has another header hash.
+struct ExportTableWrites {
+  struct Page {
+    std::vector<ExportedRow> rows;
+    BlockNumber last = 0;
+    Hash last_hash;
+    static void fields(auto& self, auto&& field) { field(1, self.rows), field(2, self.last), field(3, self.last_hash); }
+  };
+  std::vector<std::string> tables;  // empty selects all
+  BlockNumber after = 0;
+  Hash after_hash;
+  BlockNumber last = 0;
+  static void fields(auto& self, auto&& field) {
+    field(1, self.tables), field(2, self.after), field(3, self.after_hash), field(4, self.last);
+  }
+};
+
+// The rows after `block`, without those that the latest state no longer has. Fails with not_found like the writes.
+struct ExportTableRows {
+  struct Page {
+    std::vector<ExportedRow> rows;
+    Bytes next;  // the next page's `start`; empty after the last page
+    static void fields(auto& self, auto&& field) { field(1, self.rows), field(2, self.next); }
+  };
+  std::vector<std::string> tables;  // empty selects all
+  BlockNumber block = 0;
+  Bytes start;
+  static void fields(auto& self, auto&& field) { field(1, self.tables), field(2, self.block), field(3, self.start); }
+};
+
+struct ExportedContract {
+  Address address;
+  std::string path;  // of a link or a Liquid contract
+  std::string abi;
+  std::optional<BlockNumber> first_block;  // when the account was created, if the state history still shows it
+  static void fields(auto& self, auto&& field) {
+    field(1, self.address), field(2, self.path), field(3, self.abi), field(4, self.first_block);
+  }
+};
+
+// The contracts that were deployed with an ABI, and then each path below /apps that leads to an ABI.
+struct ExportContracts {
+  struct Page {
+    std::vector<ExportedContract> contracts;
+    Bytes next;
+    static void fields(auto& self, auto&& field) { field(1, self.contracts), field(2, self.next); }
+  };
+  Bytes start;
+  static void fields(auto& self, auto&& field) { field(1, self.start); }
+};
+
+using ExportQuery = std::variant<ExportInfo, ExportBlocks, ExportTableWrites, ExportTableRows, ExportContracts>;
+
+struct ExportRequest {
+  ExportQuery query;
+  std::uint64_t offset = 0;
+  std::optional<Hash> digest;  // of the first chunk, when requesting a later one
+  static void fields(auto& self, auto&& field) { field(1, self.query), field(2, self.offset), field(3, self.digest); }
+};
+
+struct ExportChunk {
+  Suite suite = Suite::standard;
+  BlockNumber head = 0;
+  std::uint64_t page_size = 0;
+  std::optional<Hash> digest;  // SHA-256 of the encoded page, if it has several chunks
+  BytesView bytes;             // borrowed
+  static void fields(auto& self, auto&& field) {
+    field(1, self.suite), field(2, self.head), field(3, self.page_size), field(4, self.digest), field(5, self.bytes);
+  }
+};
+
+}  // namespace hanse::port
