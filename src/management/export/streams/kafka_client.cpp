@@ -131,7 +131,7 @@ Result<rd_kafka_topic_t*> KafkaClient::topic_handle(const std::string& topic) {
   return created;
 }
 
-Result<bool> KafkaClient::read(const std::string& topic, int partition, std::int64_t first,
+Result<void> KafkaClient::read(const std::string& topic, int partition, std::int64_t first,
                                const RecordVisitor& visit) {
   rd_kafka_topic_t* const source = TRY(topic_handle(topic));
   if (api_.rd_kafka_consume_start(source, partition, first) != 0)
@@ -141,7 +141,7 @@ Result<bool> KafkaClient::read(const std::string& topic, int partition, std::int
   return result;
 }
 
-Result<bool> KafkaClient::consume(const std::string& topic, int partition, const RecordVisitor& visit) {
+Result<void> KafkaClient::consume(const std::string& topic, int partition, const RecordVisitor& visit) {
   rd_kafka_topic_t* const source = topics_.at(topic).get();
   KafkaOffsets range{.end = -1};
   bool is_at_open_transaction = false;
@@ -149,13 +149,13 @@ Result<bool> KafkaClient::consume(const std::string& topic, int partition, const
     const int wait_ms = is_at_open_transaction ? static_cast<int>(kOpenTransactionWait.count() * 1000) : timeout_ms();
     const Handle<rd_kafka_message_t> message(api_.rd_kafka_consume(source, partition, wait_ms),
                                              api_.rd_kafka_message_destroy);
-    if (!message && is_at_open_transaction) return false;
+    if (!message && is_at_open_transaction) return {};
     if (!message) return failure("read " + topic, RD_KAFKA_RESP_ERR__TIMED_OUT);
     const bool is_end = message->err == RD_KAFKA_RESP_ERR__PARTITION_EOF;
     if (message->err != 0 && !is_end) return failure("read " + topic, message->err);
     // Unlike offsets(), this is the high watermark of the latest fetch, which includes open transactions.
     if (range.end < 0) api_.rd_kafka_get_watermark_offsets(handle_, topic.c_str(), partition, &range.first, &range.end);
-    if (range.end >= 0 && message->offset >= range.end) return true;
+    if (range.end >= 0 && message->offset >= range.end) return {};
     is_at_open_transaction = is_end;
     if (is_end) continue;
     TRY(visit({{static_cast<const char*>(message->key), message->key_len},

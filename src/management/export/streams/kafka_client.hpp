@@ -50,8 +50,8 @@ class KafkaClient {
   Result<void> create_topics(std::span<const KafkaTopic> topics);
 
   // Passes the records from offset `first` to `visit`, at least up to the partition's end at the time of the call. If
-  // a transaction stays open, a committed consumer stops before it and returns false.
-  Result<bool> read(const std::string& topic, int partition, std::int64_t first, const RecordVisitor& visit);
+  // a transaction stays open, a committed consumer stops before it.
+  Result<void> read(const std::string& topic, int partition, std::int64_t first, const RecordVisitor& visit);
 
   // Queues a record, and waits while the queue is full. Without a partition, the key selects one.
   Result<void> produce(const std::string& topic, const KafkaRecord& record, int partition = RD_KAFKA_PARTITION_UA);
@@ -74,7 +74,7 @@ class KafkaClient {
   Result<Handle<rd_kafka_event_t>> call_admin(std::string_view action,
                                               const std::function<void(rd_kafka_queue_t*)>& send);
   Result<void> wait_for_topic(const std::string& topic);
-  Result<bool> consume(const std::string& topic, int partition, const RecordVisitor& visit);
+  Result<void> consume(const std::string& topic, int partition, const RecordVisitor& visit);
   // Takes ownership of the error, which is null on success.
   Result<void> check(std::string_view action, rd_kafka_error_t* error);
   std::unexpected<Error> failure(std::string_view action, rd_kafka_resp_err_t code, const char* detail = nullptr);

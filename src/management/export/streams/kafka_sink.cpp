@@ -5,6 +5,7 @@
 //   table/NAME  a table's definition
 //   commit      "FORMAT REVISION", the last record of every transaction
 //   owner       a random token, which a writer sends outside any transaction just before it fences its predecessor
+//   barrier     the same token, sent after the fencing; a writer that has read it has read every earlier commit
 // Kafka reports a timed-out transaction and a takeover with the same error. Only a later owner tells them apart.
 #include "management/export/streams/kafka_sink.hpp"
 
@@ -36,7 +37,10 @@ class KafkaSink final : public Sink {
     TRY(client->produce(state_topic_, {"owner", token_}, 0));
     token_offset_ = TRY(client->flush());
     TRY(producer_->partition_count(state_topic_));
-    return detect_takeover(producer_->init_transactions());
+    TRY(detect_takeover(producer_->init_transactions()));
+    TRY(client->produce(state_topic_, {"barrier", token_}, 0));
+    TRY(client->flush());
+    return {};
   }
 
   Result<Checkpoint> load() override {
@@ -45,6 +49,7 @@ class KafkaSink final : public Sink {
     if (TRY(consumer->partition_count(state_topic_)) == 0 && !producer_) return Checkpoint{};
     Checkpoint checkpoint;
     State changes;
+    bool has_read_barrier = false;
     const auto replay = [&](const KafkaRecord& record) -> Result<void> {
       if (record.key.starts_with(kStateKeyPrefix)) {
         changes[std::string(record.key.substr(kStateKeyPrefix.size()))] = record.value;
@@ -53,12 +58,15 @@ class KafkaSink final : public Sink {
       } else if (record.key == "commit") {
         checkpoint.revision = TRY(parse_commit(record.value));
         apply_state_changes(checkpoint.state, std::exchange(changes, {}));
+      } else if (record.key == "barrier" && record.value == token_) {
+        has_read_barrier = true;
       }
       return {};
     };
-    const bool is_complete = TRY(consumer->read(state_topic_, 0, RD_KAFKA_OFFSET_BEGINNING, replay));
-    if (producer_ && !is_complete)
-      TRY(detect_takeover(fail(Code::timeout, "an open transaction hides the end of Kafka topic {}", state_topic_)));
+    TRY(consumer->read(state_topic_, 0, RD_KAFKA_OFFSET_BEGINNING, replay));
+    // A newly elected leader can briefly report an earlier end of the partition.
+    if (producer_ && !has_read_barrier)
+      TRY(detect_takeover(fail(Code::timeout, "the end of Kafka topic {} is not readable yet", state_topic_)));
     revision_ = checkpoint.revision;
     return checkpoint;
   }
