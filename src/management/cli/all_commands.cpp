@@ -1,6 +1,7 @@
 // SPDX-License-Identifier: Apache-2.0
 // Copyright the Hanse authors
 #include "management/cli/command.hpp"
+#include "management/cli/export/export_command.hpp"
 #include "management/cli/fabric/commands.hpp"
 #include "management/cli/privacy/privacy_command.hpp"
 #include "management/cli/storage/encryption_command.hpp"
@@ -42,6 +43,7 @@ void add_all_commands(Commands& commands) {
   add_doctor(commands);
   add_backup(commands);
   add_archive(commands);
+  add_export(commands);
   add_encryption(commands);
   add_recover(commands);
   add_manual(commands);
