@@ -1,0 +1,45 @@
+// SPDX-License-Identifier: Apache-2.0
+// Copyright the Hanse authors
+// Runs the unit tests of the Kafka sink against a broker, and checks how webhooks treat a receiver's responses.
+//   --streams-test PATH   the test program; default: management_export_streams_test beside hanse
+import { execFile } from 'node:child_process';
+import { existsSync } from 'node:fs';
+import { dirname, join, resolve } from 'node:path';
+import { promisify } from 'node:util';
+import { assert, hanse, option } from '../harness/chain.mjs';
+import { scenario, skip } from '../harness/runner.mjs';
+
+async function testKafka(context) {
+  const name = 'the Kafka sink passes its tests on a broker';
+  const program = resolve(option('streams-test', join(dirname(hanse), 'management_export_streams_test')));
+  if (!existsSync(program)) {
+    skip(name, `${program} is not built`);
+    return;
+  }
+  await scenario(name, async () => {
+    const kafka = await context.server('kafka');
+    const env = { ...process.env, HANSE_TEST_KAFKA: kafka.brokers, HANSE_TEST_KAFKA_SASL: kafka.saslBrokers };
+    const { stdout } = await promisify(execFile)(program, ['--gtest_filter=KafkaSinkTest.*'], { env }).catch(cause => {
+      throw new Error(`exited with ${cause.code ?? cause.signal}: ${cause.stdout}${cause.stderr}`, { cause });
+    });
+    assert(/PASSED {2}\] [1-9]/.test(stdout) && !stdout.includes('SKIPPED'), stdout);
+  });
+}
+
+async function testWebhook(context) {
+  const { source } = await context.startDevChain();
+  const target = await context.newExport('webhook', { source });
+  target.server.statuses.push(500, 0, 410);
+  const { status, stderr } = await target.command('run', '--to-block', 'latest');
+  target.server.statuses.length = 0;
+  assert(status !== 0 && stderr.includes('HTTP 410'), `exited with ${status}: ${stderr}`);
+  await target.catchUp();
+  const copies = (await target.rows('blocks')).filter(row => row.block_number === '0').length;
+  assert(copies === 1, `the receiver stored block 0 ${copies} times`);
+}
+
+export default async function (context) {
+  if (context.sinks.includes('kafka')) await testKafka(context);
+  if (context.sinks.includes('webhook'))
+    await scenario('a webhook keeps its id across retries and a restart, and stops at HTTP 410', () => testWebhook(context));
+}
