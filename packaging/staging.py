@@ -122,7 +122,8 @@ def stage_program(folder: pathlib.Path, machine: Machine) -> None:
 
 
 def stage_service(folder: pathlib.Path) -> None:
-    for unit in ("hanse@.service", "hanse-rpc@.service", "hanse-gateway@.service", "hanse-executor@.service"):
+    for unit in ("hanse@.service", "hanse-rpc@.service", "hanse-gateway@.service", "hanse-executor@.service",
+                 "hanse-export@.service"):
         write(folder / "lib/systemd/system" / unit, (ROOT / "packaging" / unit).read_bytes())
     write(folder / "lib/sysusers.d/hanse.conf", (ROOT / "packaging/sysusers.conf").read_bytes())
 

@@ -177,3 +177,25 @@ groups:
         annotations:
           summary: "{{ $labels.instance }}: client requests are failing because no node responds"
           runbook: "docs/operate/runbooks/sites.md#site-link-down"
+      - alert: HanseExportLag
+        expr: hanse_export_lag_seconds > 60 + hanse_export_commit_interval_seconds
+        for: 5m
+        labels: {severity: warning}
+        annotations:
+          summary: "{{ $labels.instance }}: export {{ $labels.export }} is {{ $value | humanizeDuration }} behind the chain"
+          runbook: "docs/operate/runbooks/export.md#export-lag"
+      - alert: HanseExportFailing
+        expr: hanse_export_healthy == 0
+        for: 5m
+        labels: {severity: warning}
+        annotations:
+          summary: "{{ $labels.instance }}: export {{ $labels.export }} cannot read its source or write to its sink"
+          runbook: "docs/operate/runbooks/export.md#export-lag"
+      # Exporters have their own scrape job, so that a stopped exporter is not reported as a stopped node.
+      - alert: HanseExportStopped
+        expr: up{job="hanse-export"} == 0
+        for: 2m
+        labels: {severity: warning}
+        annotations:
+          summary: "The exporter at {{ $labels.instance }} is not running"
+          runbook: "docs/operate/runbooks/export.md#stopped-exporter"

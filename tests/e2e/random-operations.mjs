@@ -15,6 +15,7 @@ import { assert, now, option } from './harness/chain.mjs';
 import { requireStrace } from './harness/interrupt.mjs';
 import { buildNetwork, describeNetwork } from './operations/build.mjs';
 import { certificateProcedures } from './operations/certificates.mjs';
+import { GroupExporter } from './operations/exporter.mjs';
 import { checkInvariants, checkNothingIsLost, watchLeaders } from './operations/invariants.mjs';
 import { memberProcedures } from './operations/members.mjs';
 import { Network } from './operations/network.mjs';
@@ -41,6 +42,8 @@ async function runProcedures(network, signal) {
   await buildNetwork(network);
   console.log(`seed ${network.random.seed}: ${describeNetwork(network)}`);
   await checkInvariants(network);
+  network.exporter = new GroupExporter(join(network.dir, 'export'), network.groups[0]);
+  await network.exporter.checkProgress();
   const alreadyRun = new Set();
   for (let step = 0; step < option('steps', 12) && !signal.aborted; step++) {
     const name = chooseProcedure(network, alreadyRun);
@@ -51,10 +54,12 @@ async function runProcedures(network, signal) {
     console.log(`  ${network.transcript.at(-1)}`);
     await procedures[name].run(network, target);
     await checkInvariants(network);
+    await network.exporter.checkProgress();
     totals.procedures++;
   }
   await Promise.all(network.loads.map(load => load.pause()));
   await checkNothingIsLost(network.loads, true);
+  await network.exporter.checkRows();
 }
 
 async function testNetwork(seed) {
@@ -73,6 +78,7 @@ async function testNetwork(seed) {
     console.log(`its files are in ${network.dir}`);
   }
   await Promise.all(network.loads.map(load => load.pause()));
+  await network.exporter?.stop();
   process.off('exit', cleanUp);
   network.destroy(keep);
   totals.networks++;

@@ -30,6 +30,7 @@ export class Network {
   groups = [];
   revokedClients = [];
   expelledNodes = [];
+  exporter;
   transcript = [];
   killedCommands = 0;
   #names = 0;

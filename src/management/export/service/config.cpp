@@ -113,7 +113,8 @@ Result<ExportConfig> read_export_config(ConfigFile& file, const std::string& dir
   // Each commit adds a file per table, and many small files are slow to query.
   const bool writes_files = config.sink.family == SinkFamily::files;
   config.batch_bytes = TRY(file.number_or("export", "batch_mb", writes_files ? 64 : 16, 1, 512)) << 20;
-  const auto interval_ms = TRY(file.number_or("export", "commit_interval_ms", writes_files ? 60'000 : 0, 0, 86'400'000));
+  const auto interval_ms =
+      TRY(file.number_or("export", "commit_interval_ms", writes_files ? 60'000 : 0, 0, 86'400'000));
   config.commit_interval = std::chrono::milliseconds(interval_ms);
   config.indexes = TRY(read_index_policy(file));
   TRY(file.check_all_read());

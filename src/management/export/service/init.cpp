@@ -83,7 +83,8 @@ class ConfigWriter {
   explicit ConfigWriter(const InitOptions& options) : options_(options), directory_(config_directory(options.path)) {}
 
   Result<InitResult> write() {
-    const auto* const sink = std::ranges::find(kSinkTemplates, options_.sink, [](const auto& one) { return one.first; });
+    const auto* const sink =
+        std::ranges::find(kSinkTemplates, options_.sink, [](const auto& one) { return one.first; });
     if (sink == std::end(kSinkTemplates)) return fail(Code::bad_request, "unknown sink {}", printable(options_.sink));
     std::string source = TRY(ini_line("url", admin::url_of({options_.node.url, options_.node.group})));
     source += TRY(ini_line("group", options_.node.group));
@@ -143,7 +144,8 @@ class ConfigWriter {
   Result<void> add_known_contracts() {
     const auto contracts = known_contracts(*TRY(parse()).source.group);
     if (!contracts)
-      return fail(contracts.error(), "cannot list the chain's contracts: {}. Check --rpc, or use --abi or --no-contracts",
+      return fail(contracts.error(),
+                  "cannot list the chain's contracts: {}. Check --rpc, or use --abi or --no-contracts",
                   contracts.error().text);
     for (const KnownContract& contract : *contracts) TRY(add_known_contract(contract));
     if (contracts->empty())

@@ -43,7 +43,8 @@ class Monitor {
   std::optional<TimeMs> pending_since_ms_;
 };
 
-// Returns the running exporter's status, or else compares the sink with the source. Fails only if the sink is unreadable.
+// Returns the running exporter's status, or else compares the sink with the source. Fails only if the sink is
+// unreadable.
 Result<ExportStatus> query_status(const ExportConfig& config);
 
 }  // namespace hanse::exporter

@@ -111,7 +111,8 @@ class ExportLedger final : public reconcile::Ledger {
     const auto mapper = TRY(config_.source.make_mapper(ledger_, config_.from_block, state));
     last_block_ = cursor.highest.number;
     if (mapper->next_block() <= last_block_)
-      return fail(Code::not_found, "the export has backfilled new tables only up to block {} of {}; let `hanse export run` finish",
+      return fail(Code::not_found,
+                  "the export has backfilled new tables only up to block {} of {}; let `hanse export run` finish",
                   mapper->next_block(), last_block_);
     tables_ = mapper->tables();
     if (const auto mirror = TRY(config_.source.open_mirror(state))) tables_.push_back(mirror->table());
@@ -151,7 +152,8 @@ class ExportLedger final : public reconcile::Ledger {
     };
     if (blocks_table_) TRY(sink_->scan(blocks_table_, number, number, read_time));
     if (time_ms) return *time_ms;
-    return fail(Code::not_found, "cannot find the period: neither the source nor the table blocks has block {}", number);
+    return fail(Code::not_found, "cannot find the period: neither the source nor the table blocks has block {}",
+                number);
   }
 
   // The times in a channel are not in order, so any block may have rows of the period.

@@ -13,7 +13,8 @@ struct ExportConfig;
 // Reads `[chain] export`, or else [source], [tables] and [contract.NAME], and rejects keys that are still unread. Paths
 // are relative to `directory`.
 Result<std::unique_ptr<reconcile::Ledger>> open_ledger(ConfigFile& rules, const std::string& directory);
-// Reads the sink if the configuration has one. That works while the node is down, for periods that the export has passed.
+// Reads the sink if the configuration has one. That works while the node is down, for periods that the export has
+// passed.
 Result<std::unique_ptr<reconcile::Ledger>> open_ledger(ExportConfig config);
 
 }  // namespace hanse::exporter

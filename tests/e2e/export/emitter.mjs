@@ -1,0 +1,28 @@
+// SPDX-License-Identifier: Apache-2.0
+// Copyright the Hanse authors
+// A contract for a development chain. Its method emit(to, amount, count) logs `count` ERC-20 transfers.
+import { accounts, assert, ethers, rpc, until } from '../harness/chain.mjs';
+
+const kSignatures = ['event Transfer(address indexed from, address indexed to, uint256 amount)', 'function emit(address to, uint256 amount, uint256 count)'];
+export const emitterAbi = new ethers.Interface(kSignatures);
+const runtime = ethers.concat([
+  '0x602435600052', // memory[0] = amount
+  '0x6044355b', // push count; the loop starts at offset 9
+  '0x600435337f', emitterAbi.getEvent('Transfer').topicHash, '0x60206000a3', // log3(memory, topic, caller, to)
+  '0x6001900380600957', // repeat while --count > 0
+]);
+export const emitterCode = ethers.concat(['0x60', ethers.toBeHex(ethers.dataLength(runtime)), '0x8060093d393df3', runtime]);
+
+async function send(url, fields) {
+  const hash = await rpc(url, 'eth_sendTransaction', { from: accounts[0].address, gas: '0xf00000', ...fields });
+  await until(`${hash} is mined`, 60_000, () => rpc(url, 'eth_getTransactionReceipt', hash));
+  const receipt = await rpc(url, 'eth_getTransactionReceipt', hash);
+  assert(receipt.status === '0x1', `${hash} failed`);
+  return receipt;
+}
+
+export async function deployEmitter(url) {
+  const address = (await send(url, { data: emitterCode })).contractAddress;
+  const emit = (amount, count = 1) => send(url, { to: address, data: emitterAbi.encodeFunctionData('emit', [accounts[1].address, amount, count]) });
+  return { address, emit, mapping: ['[contract.token]', `signatures = ${kSignatures.join('; ')}`, `address = ${address}`] };
+}
