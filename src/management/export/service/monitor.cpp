@@ -8,8 +8,7 @@ namespace hanse::exporter {
 namespace {
 
 double age_in_seconds(TimeMs time_ms) {
-  using namespace std::chrono;
-  const TimeMs now_ms = duration_cast<milliseconds>(system_clock::now().time_since_epoch()).count();
+  const TimeMs now_ms = std::chrono::system_clock::now().time_since_epoch() / std::chrono::milliseconds(1);
   return static_cast<double>(now_ms - std::clamp<TimeMs>(time_ms, 0, now_ms)) / 1000;
 }
 
