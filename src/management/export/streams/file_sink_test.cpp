@@ -59,7 +59,8 @@ TEST_P(FileSinkTest, PublishesACommittedFileOnReopening) {
 
 TEST_P(FileSinkTest, DiscardsAnUncommittedFile) {
   open_writer(open, {notes});
-  write_small_file(root / ".hanse/staging/000000000001-000000000009-000000000001.notes.staged", "", kPublicMode).value();
+  write_small_file(root / ".hanse/staging/000000000001-000000000009-000000000001.notes.staged", "", kPublicMode)
+      .value();
   EXPECT_TRUE(scan_lines(open, notes).empty());
   expect_round_trip(open, batch_of(notes, 1, {"a"}));
   EXPECT_EQ(file_count("notes"), 1);

@@ -45,7 +45,9 @@ Result<KafkaProperties> KafkaClient::topic_properties(const std::string& topic) 
   const std::string action = "read the configuration of " + topic;
   rd_kafka_ConfigResource_t* request = api_.rd_kafka_ConfigResource_new(RD_KAFKA_RESOURCE_TOPIC, topic.c_str());
   const Handle<rd_kafka_ConfigResource_t> owner(request, api_.rd_kafka_ConfigResource_destroy);
-  const auto send = [&](rd_kafka_queue_t* queue) { api_.rd_kafka_DescribeConfigs(handle_, &request, 1, nullptr, queue); };
+  const auto send = [&](rd_kafka_queue_t* queue) {
+    api_.rd_kafka_DescribeConfigs(handle_, &request, 1, nullptr, queue);
+  };
   const auto event = TRY(call_admin(action, send));
   std::size_t count = 0;
   const auto* const* resources = api_.rd_kafka_DescribeConfigs_result_resources(event.get(), &count);

@@ -12,12 +12,10 @@ namespace {
 constexpr std::chrono::seconds kOpenTransactionWait{2};
 
 KafkaProperties default_client_properties(const KafkaOptions& options, KafkaRole role) {
-  KafkaProperties properties{{"bootstrap.servers", options.brokers},
-                             {"client.id", "hanse-export"},
-                             {"allow.auto.create.topics", "false"},
-                             {"socket.nagle.disable", "true"},
-                             {"reconnect.backoff.max.ms", "1000"},
-                             {"ssl.endpoint.identification.algorithm", "https"}};
+  KafkaProperties properties{
+      {"bootstrap.servers", options.brokers}, {"client.id", "hanse-export"},
+      {"allow.auto.create.topics", "false"},  {"socket.nagle.disable", "true"},
+      {"reconnect.backoff.max.ms", "1000"},   {"ssl.endpoint.identification.algorithm", "https"}};
   if (role == KafkaRole::committed_consumer || role == KafkaRole::uncommitted_consumer) {
     properties["isolation.level"] = role == KafkaRole::committed_consumer ? "read_committed" : "read_uncommitted";
     properties["enable.partition.eof"] = "true";
@@ -43,7 +41,8 @@ Code classify_kafka_error(rd_kafka_resp_err_t code) {
     case RD_KAFKA_RESP_ERR_TOPIC_AUTHORIZATION_FAILED:
     case RD_KAFKA_RESP_ERR_CLUSTER_AUTHORIZATION_FAILED:
     case RD_KAFKA_RESP_ERR_TRANSACTIONAL_ID_AUTHORIZATION_FAILED:
-    case RD_KAFKA_RESP_ERR_POLICY_VIOLATION: return Code::refused;
+    case RD_KAFKA_RESP_ERR_POLICY_VIOLATION:
+      return Code::refused;
     case RD_KAFKA_RESP_ERR__INVALID_ARG:
     case RD_KAFKA_RESP_ERR_TOPIC_EXCEPTION:
     case RD_KAFKA_RESP_ERR_INVALID_CONFIG:
@@ -51,8 +50,10 @@ Code classify_kafka_error(rd_kafka_resp_err_t code) {
     case RD_KAFKA_RESP_ERR_INVALID_RECORD:
     case RD_KAFKA_RESP_ERR_INVALID_TRANSACTION_TIMEOUT:
     case RD_KAFKA_RESP_ERR_MSG_SIZE_TOO_LARGE:
-    case RD_KAFKA_RESP_ERR_RECORD_LIST_TOO_LARGE: return Code::bad_config;
-    default: return Code::unreachable;
+    case RD_KAFKA_RESP_ERR_RECORD_LIST_TOO_LARGE:
+      return Code::bad_config;
+    default:
+      return Code::unreachable;
   }
 }
 

@@ -70,7 +70,8 @@ Result<KafkaOptions> read_kafka_options(ConfigFile& config, const std::string& d
   const std::uint64_t replicas = TRY(config.number_or("sink", "replication_factor", 0, 1, 100));
   if (replicas != 0) options.replication_factor = static_cast<int>(replicas);
   const std::size_t largest = options.max_message_bytes;
-  options.max_message_bytes = TRY(config.number_or("sink", "max_message_bytes", largest, kKafkaMessageBytesMin, largest));
+  options.max_message_bytes =
+      TRY(config.number_or("sink", "max_message_bytes", largest, kKafkaMessageBytesMin, largest));
   options.timeout = std::chrono::seconds(TRY(config.number_or("sink", "timeout_s", options.timeout.count(), 2, 900)));
   if (const auto path = config.find("sink", "properties_file"))
     options.properties_file = std::filesystem::path(directory) / *path;
@@ -89,7 +90,8 @@ Result<KafkaProperties> load_client_properties(const KafkaOptions& options) {
     // Errors quote the name, so it must not be part of a secret.
     if (equals == line.npos || name.find_first_not_of("abcdefghijklmnopqrstuvwxyz._") != name.npos)
       return fail(Code::bad_config, "each line of {} must have the form name=value", path);
-    if (is_reserved_property(name)) return fail(Code::bad_config, "{}: {} is set by the exporter; remove it", path, name);
+    if (is_reserved_property(name))
+      return fail(Code::bad_config, "{}: {} is set by the exporter; remove it", path, name);
     set_client_property(properties, name, std::string(trimmed(line.substr(equals + 1))),
                         std::filesystem::path(path).parent_path());
   }

@@ -205,7 +205,8 @@ class KafkaSink final : public Sink {
   }
 
   Result<void> produce_state(std::string_view prefix, const State& changes, std::uint64_t revision) {
-    for (const auto& [key, value] : changes) TRY(producer_->produce(state_topic_, {std::string(prefix) + key, value}, 0));
+    for (const auto& [key, value] : changes)
+      TRY(producer_->produce(state_topic_, {std::string(prefix) + key, value}, 0));
     return producer_->produce(state_topic_, {"commit", fmt::format("{}{}", kCommitFormat, revision)}, 0);
   }
 

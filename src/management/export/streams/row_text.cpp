@@ -52,14 +52,22 @@ std::unexpected<Error> invalid_cell(const Column& column) {
 
 std::string_view stored_type_name(ColumnType type) {
   switch (type) {
-    case ColumnType::boolean: return "boolean";
-    case ColumnType::integer: return "integer";
-    case ColumnType::timestamp: return "timestamp";
-    case ColumnType::big_integer: return "big_integer";
-    case ColumnType::hex: return "hex";
-    case ColumnType::bytes: return "bytes";
-    case ColumnType::text: return "text";
-    case ColumnType::json: return "json";
+    case ColumnType::boolean:
+      return "boolean";
+    case ColumnType::integer:
+      return "integer";
+    case ColumnType::timestamp:
+      return "timestamp";
+    case ColumnType::big_integer:
+      return "big_integer";
+    case ColumnType::hex:
+      return "hex";
+    case ColumnType::bytes:
+      return "bytes";
+    case ColumnType::text:
+      return "text";
+    case ColumnType::json:
+      return "json";
   }
   return {};
 }
@@ -68,15 +76,19 @@ std::string_view stored_type_name(ColumnType type) {
 
 std::string format_cell(const Rows& rows, std::size_t row, std::size_t column) {
   switch (rows.table().columns[column].type) {
-    case ColumnType::boolean: return rows.integer(row, column) != 0 ? "true" : "false";
-    case ColumnType::integer: return std::to_string(rows.integer(row, column));
-    case ColumnType::bytes: return to_hex0x(as_bytes(rows.text(row, column)));
+    case ColumnType::boolean:
+      return rows.integer(row, column) != 0 ? "true" : "false";
+    case ColumnType::integer:
+      return std::to_string(rows.integer(row, column));
+    case ColumnType::bytes:
+      return to_hex0x(as_bytes(rows.text(row, column)));
     case ColumnType::timestamp: {
       std::string text;
       append_timestamp(text, rows.integer(row, column));
       return text;
     }
-    default: return std::string(rows.text(row, column));
+    default:
+      return std::string(rows.text(row, column));
   }
 }
 

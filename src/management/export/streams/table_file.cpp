@@ -27,12 +27,18 @@ void copy_cell(const Rows& rows, std::size_t row, std::size_t column, auto& targ
 
 tabular::ParquetType parquet_type_of(ColumnType type) {
   switch (type) {
-    case ColumnType::boolean: return tabular::ParquetType::boolean;
-    case ColumnType::integer: return tabular::ParquetType::int64;
-    case ColumnType::timestamp: return tabular::ParquetType::timestamp;
-    case ColumnType::bytes: return tabular::ParquetType::binary;
-    case ColumnType::json: return tabular::ParquetType::json;
-    default: return tabular::ParquetType::string;
+    case ColumnType::boolean:
+      return tabular::ParquetType::boolean;
+    case ColumnType::integer:
+      return tabular::ParquetType::int64;
+    case ColumnType::timestamp:
+      return tabular::ParquetType::timestamp;
+    case ColumnType::bytes:
+      return tabular::ParquetType::binary;
+    case ColumnType::json:
+      return tabular::ParquetType::json;
+    default:
+      return tabular::ParquetType::string;
   }
 }
 

@@ -71,7 +71,8 @@ TEST(WebhookSignature, MatchesTheStandardWebhooksVectorForEachSecret) {
 }
 
 TEST(WebhookSignature, RejectsMalformedSecrets) {
-  for (const char* text : {"", "password", "whsec_c2hvcnQ=", "whsec_!"}) EXPECT_FALSE(parse_webhook_secrets(text)) << text;
+  for (const char* text : {"", "password", "whsec_c2hvcnQ=", "whsec_!"})
+    EXPECT_FALSE(parse_webhook_secrets(text)) << text;
 }
 
 TEST(WebhookOptions, KeepCredentialsOutOfTheDescription) {
@@ -80,7 +81,8 @@ TEST(WebhookOptions, KeepCredentialsOutOfTheDescription) {
     return read_webhook_options(config, ".");
   };
   EXPECT_EQ(describe(read("https://example.com:8443/token?a=b").value()), "webhook at https://example.com:8443");
-  for (const char* url : {"", "http://", "ftp://example.com", "https://a:b@example.com"}) EXPECT_FALSE(read(url)) << url;
+  for (const char* url : {"", "http://", "ftp://example.com", "https://a:b@example.com"})
+    EXPECT_FALSE(read(url)) << url;
 }
 
 }  // namespace
