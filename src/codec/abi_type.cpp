@@ -42,7 +42,9 @@ Result<Type> finish_composite(Type type) {
   return type;
 }
 
-bool is_word_character(char c) { return static_cast<std::uint8_t>(c) > ' ' && !std::string_view("()[],;/").contains(c); }
+bool is_word_character(char c) {
+  return static_cast<std::uint8_t>(c) > ' ' && !std::string_view("()[],;/").contains(c);
+}
 
 bool is_one_of(std::string_view word, std::initializer_list<std::string_view> words) {
   return std::ranges::find(words, word) != words.end();
@@ -164,9 +166,10 @@ Result<Type> elementary_type(std::string_view name) {
   if (stem == "bytes" && width > 0 && width <= kWordSize) return make(Kind::fixed_bytes, width);
   if ((is_fixed_point || is_one_of(stem, {"int", "uint"})) && width > 0 && width <= 256 && width % 8 == 0)
     return make(stem.starts_with('u') ? Kind::unsigned_int : Kind::signed_int, width / 8);
-  return fail(Code::bad_encoding,
-              "\"{}\" is not an ABI type; write a struct as (type name, ...), an enum as uint8 and a contract as address",
-              excerpt(name));
+  return fail(
+      Code::bad_encoding,
+      "\"{}\" is not an ABI type; write a struct as (type name, ...), an enum as uint8 and a contract as address",
+      excerpt(name));
 }
 
 Result<Type> tuple_type(std::vector<Type> members) {

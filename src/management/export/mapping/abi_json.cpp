@@ -67,7 +67,8 @@ Result<std::vector<abi::Declaration>> read_document(const Json& document) {
   const Json& entries = artifact.is_object() ? member_of(artifact, "abi") : artifact;
   if (entries.is_string()) return parse_abi(entries.get_ref<const std::string&>());
   if (!entries.is_array())
-    return fail(Code::bad_encoding, "no ABI found; expected a JSON array, or one contract's artifact with the key \"abi\"");
+    return fail(Code::bad_encoding,
+                "no ABI found; expected a JSON array, or one contract's artifact with the key \"abi\"");
   std::vector<abi::Declaration> declarations;
   for (std::size_t i = 0; i < entries.size(); ++i) {
     auto found = read_entry(entries[i]);

@@ -41,10 +41,14 @@ Outcome prepare_data(const abi::Type& type, BytesView& data, Bytes* scale_buffer
     data = *scale_buffer;
   }
   switch (abi::validate(type, data).defect) {
-    case abi::Defect::truncated: return Outcome::truncated;
-    case abi::Defect::out_of_range: return Outcome::out_of_range;
-    case abi::Defect::excessive_aliasing: return Outcome::excessive_aliasing;
-    case abi::Defect::none: break;
+    case abi::Defect::truncated:
+      return Outcome::truncated;
+    case abi::Defect::out_of_range:
+      return Outcome::out_of_range;
+    case abi::Defect::excessive_aliasing:
+      return Outcome::excessive_aliasing;
+    case abi::Defect::none:
+      break;
   }
   return Outcome::decoded;
 }
@@ -93,7 +97,8 @@ Decoder::Decoder(abi::Declaration declaration, Suite suite)
 Outcome Decoder::decode_log(const LogEntry& log) {
   if (declaration_.is_anonymous) {
     if (decode_event(log, false) != Outcome::decoded) return Outcome::unrelated;
-    return abi::validate(data_type_, log.data).canonical_size == log.data.size() ? Outcome::decoded : Outcome::unrelated;
+    return abi::validate(data_type_, log.data).canonical_size == log.data.size() ? Outcome::decoded
+                                                                                 : Outcome::unrelated;
   }
   if (log.topics.empty() || std::ranges::find(hashes_, log.topics[0]) == hashes_.end()) return Outcome::unrelated;
   return decode_event(log, log.topics[0] == hashes_.back());

@@ -123,8 +123,10 @@ FixedTables::FixedTables(Suite suite)
     : tables_(define_fixed_tables()),
       erc20_(standard_event("Transfer(address indexed,address indexed,uint)", suite)),
       erc721_(standard_event("Transfer(address indexed,address indexed,uint indexed)", suite)),
-      erc1155_single_(standard_event("TransferSingle(address indexed,address indexed,address indexed,uint,uint)", suite)),
-      erc1155_batch_(standard_event("TransferBatch(address indexed,address indexed,address indexed,uint[],uint[])", suite)),
+      erc1155_single_(
+          standard_event("TransferSingle(address indexed,address indexed,address indexed,uint,uint)", suite)),
+      erc1155_batch_(
+          standard_event("TransferBatch(address indexed,address indexed,address indexed,uint[],uint[])", suite)),
       proxy_events_{{"implementation", standard_event("Upgraded(address indexed)", suite)},
                     {"beacon", standard_event("BeaconUpgraded(address indexed)", suite)},
                     {"admin", standard_event("AdminChanged(address,address)", suite)}} {}

@@ -61,7 +61,8 @@ class GroupMapper final : public Mapper {
         const LogContext log{tx, log_index++, entry};
         fixed_.add_log(log, wanted, batch);
         route_log(log, batch);
-        for (; child != children.end() && child->first == log.index; ++child) fixed_.add_child(log, child->second, batch);
+        for (; child != children.end() && child->first == log.index; ++child)
+          fixed_.add_child(log, child->second, batch);
       }
     }
     ++next_block_;
@@ -116,7 +117,8 @@ class GroupMapper final : public Mapper {
       if (outcome != Outcome::decoded && !matcher.has_table(undecoded)) return false;
       return matcher.match(table, address, next_block_) >= required;
     };
-    return selects(current_) && std::ranges::none_of(earlier_, [&](const auto& entry) { return selects(entry.second); });
+    return selects(current_) &&
+           std::ranges::none_of(earlier_, [&](const auto& entry) { return selects(entry.second); });
   }
 
   void route_call(const TransactionContext& tx, Batch& batch) {
@@ -163,12 +165,14 @@ class GroupMapper final : public Mapper {
   BlockNumber next_block_;
 };
 
-Result<BlockNumber> find_next_block(const Selection& selection, std::span<const Cursor> cursors, const LedgerInfo& ledger) {
+Result<BlockNumber> find_next_block(const Selection& selection, std::span<const Cursor> cursors,
+                                    const LedgerInfo& ledger) {
   BlockNumber furthest = selection.from_block;
   for (const Cursor& cursor : cursors) furthest = std::max(furthest, cursor.next_block);
   const std::optional<Gap> gap = find_first_gap(selection, cursors);
   if (!gap) return furthest;
-  const bool is_changed = !cursors.empty() && std::ranges::find(cursors, selection, &Cursor::selection) == cursors.end();
+  const bool is_changed =
+      !cursors.empty() && std::ranges::find(cursors, selection, &Cursor::selection) == cursors.end();
   if (is_changed && gap->block < std::min(furthest, ledger.oldest_block))
     return fail(Code::bad_config,
                 "cannot backfill {} from block {}, because the source starts at block {}; read the earlier blocks from "

@@ -34,7 +34,9 @@ class Matcher {
           std::span<const Announcement> announcements);
 
   bool has_table(FixedTable table) const { return fixed_tables_[table]; }
-  FixedTableSet fixed_tables_at(BlockNumber block) const { return block < from_block_ ? FixedTableSet() : fixed_tables_; }
+  FixedTableSet fixed_tables_at(BlockNumber block) const {
+    return block < from_block_ ? FixedTableSet() : fixed_tables_;
+  }
 
   // Adds the block's children. A child counts for the whole block, because its constructor emits before its factory.
   Discovery discover(const SourceBlock& block);

@@ -67,7 +67,8 @@ std::string table_name(std::string name) {
 
 std::string add_column_name(std::string name, std::set<std::string>& used) {
   // The system columns of PostgreSQL, SQLite and InnoDB.
-  constexpr std::array<std::string_view, 13> kReserved{"xmin", "xmax", "cmin", "cmax", "ctid", "tableoid", "oid",
+  constexpr std::array<std::string_view, 13> kReserved{
+      "xmin",  "xmax",      "cmin",      "cmax",        "ctid",      "tableoid",  "oid",
       "rowid", "db_row_id", "db_trx_id", "db_roll_ptr", "db_mix_id", "fts_doc_id"};
   if (is_digit(name[0])) name.insert(0, "arg_");
   std::string candidate = shortened(name);

@@ -31,13 +31,15 @@ std::vector<std::string> split_list(std::string_view text, std::string_view sepa
   return items;
 }
 
-std::optional<std::vector<std::string>> read_filter(ConfigFile& file, const std::string& section, std::string_view key) {
+std::optional<std::vector<std::string>> read_filter(ConfigFile& file, const std::string& section,
+                                                    std::string_view key) {
   const std::string text = file.text_or(section, key, "all");
   if (text == "all") return std::nullopt;
   return text == "none" ? std::vector<std::string>() : split_list(text);
 }
 
-Result<std::vector<std::string>> read_abis(ConfigFile& file, const std::string& section, const std::filesystem::path& directory) {
+Result<std::vector<std::string>> read_abis(ConfigFile& file, const std::string& section,
+                                           const std::filesystem::path& directory) {
   const std::string paths = file.text_or(section, "abi", "");
   std::error_code ignored;
   const bool is_one_file = std::filesystem::is_regular_file(directory / paths, ignored);  // It may contain a comma.
@@ -56,10 +58,12 @@ Result<std::vector<std::string>> read_abis(ConfigFile& file, const std::string& 
 }
 
 Result<ContractOptions> read_contract(ConfigFile& file, const std::string& section, const std::string& directory) {
-  constexpr std::array<std::string_view, 7> kKeys{"abi", "signatures", "address", "factory", "from_block", "events", "methods"};
+  constexpr std::array<std::string_view, 7> kKeys{"abi",        "signatures", "address", "factory",
+                                                  "from_block", "events",     "methods"};
   for (const std::string& key : file.keys(section)) {
     if (std::ranges::find(kKeys, key) == kKeys.end())
-      return std::unexpected(file.error_at(section, key, fmt::format("unknown key; expected {}", fmt::join(kKeys, ", "))));
+      return std::unexpected(
+          file.error_at(section, key, fmt::format("unknown key; expected {}", fmt::join(kKeys, ", "))));
   }
   ContractOptions contract{.name = section.substr(kContractPrefix.size())};
   contract.abis = TRY(read_abis(file, section, directory));
@@ -67,7 +71,8 @@ Result<ContractOptions> read_contract(ConfigFile& file, const std::string& secti
   for (const std::string& factory : split_list(file.text_or(section, "factory", ""))) {
     const std::vector<std::string> parts = split_list(factory, ".");
     if (parts.size() < 3)
-      return std::unexpected(file.error_at(section, "factory", "expected CONTRACT.EVENT.PARAMETER, such as bank.Opened.vault"));
+      return std::unexpected(
+          file.error_at(section, "factory", "expected CONTRACT.EVENT.PARAMETER, such as bank.Opened.vault"));
     contract.factories.push_back({parts[0], parts[1], fmt::to_string(fmt::join(parts.begin() + 2, parts.end(), "."))});
   }
   if (file.find(section, "from_block"))

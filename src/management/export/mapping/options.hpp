@@ -11,9 +11,9 @@
 
 namespace hanse::exporter {
 
-constexpr std::array<std::string_view, 9> kFixedTableNames{
-    "blocks",    "transactions",   "receipts",       "logs",           "token_transfers",
-    "contracts", "proxy_upgrades", "undecoded_logs", "undecoded_calls"};
+constexpr std::array<std::string_view, 9> kFixedTableNames{"blocks",         "transactions",    "receipts",
+                                                           "logs",           "token_transfers", "contracts",
+                                                           "proxy_upgrades", "undecoded_logs",  "undecoded_calls"};
 
 // An event that announces new contracts.
 struct FactoryOptions {

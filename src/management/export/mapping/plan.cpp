@@ -29,7 +29,8 @@ Result<void> add_abis(const ContractOptions& contract, DeclarationsByContract& a
   if (abis.contains(name)) return fail(Code::bad_config, "has the same table prefix as another section; rename one");
   if (contract.abis.empty()) return fail(Code::bad_config, "has no ABI; set abi or signatures");
   Declarations& declarations = abis[name];
-  for (const std::string& text : contract.abis) std::ranges::move(TRY(parse_abi(text)), std::back_inserter(declarations));
+  for (const std::string& text : contract.abis)
+    std::ranges::move(TRY(parse_abi(text)), std::back_inserter(declarations));
   for (const abi::Declaration& declaration : declarations) {
     if (to_abi_json(declaration).size() > kDeclarationSizeMax)
       return fail(Code::bad_config, "abi: {:.60} exceeds {} KiB", declaration.name, kDeclarationSizeMax >> 10);
@@ -55,7 +56,8 @@ Result<Declarations> find_declarations(const Declarations& all, bool is_event, c
   }
   if (!found.empty()) return found;
   if (available.empty()) available.emplace("none");
-  return fail(Code::bad_config, "names the {} {}, which is not in the ABI; it has {}", kind, wanted, fmt::join(available, ", "));
+  return fail(Code::bad_config, "names the {} {}, which is not in the ABI; it has {}", kind, wanted,
+              fmt::join(available, ", "));
 }
 
 // Returns the selected events and functions. Of several with one layout, the first supplies the parameter names.
@@ -64,7 +66,8 @@ Result<Declarations> select_declarations(const ContractOptions& contract, const 
   for (const bool is_event : {true, false}) {
     const auto& filter = is_event ? contract.events : contract.methods;
     for (const abi::Declaration& declaration : all)
-      if (!filter && declaration.is_event == is_event && !declaration.is_read_only) layouts.insert(declaration.layout());
+      if (!filter && declaration.is_event == is_event && !declaration.is_read_only)
+        layouts.insert(declaration.layout());
     if (!filter) continue;
     for (const std::string& wanted : *filter) {
       const Declarations found = TRY(find_declarations(all, is_event, wanted));
@@ -84,7 +87,8 @@ Result<void> add_address(const std::string& text, Suite suite, Scope& scope) {
   } else if (path) {
     scope.addresses.insert(contract_address_of_path(suite, *path));
   } else if (const auto address = fixed_from_hex<Address::kSize>(text)) {
-    if (const std::string error = wrong_checksum(text); !error.empty()) return fail(Code::bad_config, "address: {}", error);
+    if (const std::string error = wrong_checksum(text); !error.empty())
+      return fail(Code::bad_config, "address: {}", error);
     scope.addresses.insert(*address);
   } else {
     return fail(Code::bad_config, "address: \"{}\" is invalid; expected 0x and 40 hex digits, a /path, or any", text);
@@ -94,7 +98,8 @@ Result<void> add_address(const std::string& text, Suite suite, Scope& scope) {
 
 Result<void> add_factory(const FactoryOptions& factory, const DeclarationsByContract& abis, Scope& scope) {
   const auto parent = abis.find(snake_case(factory.contract));
-  if (parent == abis.end()) return fail(Code::bad_config, "factory: there is no section [contract.{}]", factory.contract);
+  if (parent == abis.end())
+    return fail(Code::bad_config, "factory: there is no section [contract.{}]", factory.contract);
   const Declarations events = TRY(find_declarations(parent->second, true, factory.event));
   std::set<std::string> available;
   for (const abi::Declaration& event : events) {
@@ -144,8 +149,10 @@ class Planner {
   }
 
  private:
-  CatalogueEntry find_or_add_table(const std::string& contract, const abi::Declaration& declaration, bool is_overloaded) {
-    if (const auto found = stored_.find({contract, declaration.layout()}); found != stored_.end()) return *found->second;
+  CatalogueEntry find_or_add_table(const std::string& contract, const abi::Declaration& declaration,
+                                   bool is_overloaded) {
+    if (const auto found = stored_.find({contract, declaration.layout()}); found != stored_.end())
+      return *found->second;
     const std::string plain = plain_table_name(contract, declaration);
     const std::string suffixed = plain + "_" + short_hash(declaration.signature(), 8);
     std::string name = table_name(plain);

@@ -120,12 +120,18 @@ RowWriter& RowWriter::text(std::string_view text) {
 
 RowWriter& RowWriter::value(const abi::View& value) {
   switch (column_type_of(value.type())) {
-    case ColumnType::big_integer: return decimal(value.word(), value.type().kind == Kind::signed_int);
-    case ColumnType::hex: return hex(value.bytes());
-    case ColumnType::bytes: return bytes(value.bytes());
-    case ColumnType::text: return text(as_text(value.bytes()));
-    case ColumnType::json: break;
-    default: return integer(value.int64());
+    case ColumnType::big_integer:
+      return decimal(value.word(), value.type().kind == Kind::signed_int);
+    case ColumnType::hex:
+      return hex(value.bytes());
+    case ColumnType::bytes:
+      return bytes(value.bytes());
+    case ColumnType::text:
+      return text(as_text(value.bytes()));
+    case ColumnType::json:
+      break;
+    default:
+      return integer(value.int64());
   }
   JsonValueWriter writer{size_left_, is_lossy_};
   writer.write(value);
@@ -145,14 +151,21 @@ RowWriter& RowWriter::object(std::span<const std::string> keys, std::span<const 
 
 ColumnType column_type_of(const abi::Type& type) {
   switch (type.kind) {
-    case Kind::unsigned_int: return type.size < 8 ? ColumnType::integer : ColumnType::big_integer;
-    case Kind::signed_int: return type.size <= 8 ? ColumnType::integer : ColumnType::big_integer;
-    case Kind::boolean: return ColumnType::boolean;
+    case Kind::unsigned_int:
+      return type.size < 8 ? ColumnType::integer : ColumnType::big_integer;
+    case Kind::signed_int:
+      return type.size <= 8 ? ColumnType::integer : ColumnType::big_integer;
+    case Kind::boolean:
+      return ColumnType::boolean;
     case Kind::address:
-    case Kind::fixed_bytes: return ColumnType::hex;
-    case Kind::bytes: return ColumnType::bytes;
-    case Kind::string: return ColumnType::text;
-    default: return ColumnType::json;
+    case Kind::fixed_bytes:
+      return ColumnType::hex;
+    case Kind::bytes:
+      return ColumnType::bytes;
+    case Kind::string:
+      return ColumnType::text;
+    default:
+      return ColumnType::json;
   }
 }
 

@@ -90,7 +90,8 @@ std::optional<Gap> find_first_gap(const Selection& selection, std::span<const Cu
     BlockRanges ranges;
     for (const auto& [stored, next_block] : cursors)
       if (stored.fixed_tables[table]) ranges.emplace(stored.from_block, next_block);
-    gaps.push_back({first_block_outside(ranges, selection.from_block), fmt::format("the table {}", kFixedTableNames[table])});
+    gaps.push_back(
+        {first_block_outside(ranges, selection.from_block), fmt::format("the table {}", kFixedTableNames[table])});
   }
   for (const auto& [name, contract] : selection.contracts) add_contract_gaps(selection, name, cursors, gaps);
   if (gaps.empty()) return std::nullopt;

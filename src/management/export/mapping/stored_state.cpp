@@ -74,7 +74,8 @@ Selection decode_selection(std::string_view text) {
 
 bool is_valid_rule(const FactoryRule& rule, const Selection& selection) {
   const auto events = abi::parse_declarations(rule.event);
-  if (!selection.contracts.contains(rule.parent) || !events || events->empty() || !events->front().is_event) return false;
+  if (!selection.contracts.contains(rule.parent) || !events || events->empty() || !events->front().is_event)
+    return false;
   const std::vector<Leaf> leaves = input_leaves(events->front());
   return rule.leaf < leaves.size() && can_name_children(leaves[rule.leaf].type);
 }
@@ -138,12 +139,14 @@ State selection_parts(const Selection& selection) {
 
 Result<StoredState> load_state(const State& state) {
   if (const auto version = state.find(kVersionKey); version != state.end() && version->second != kStateVersion)
-    return fail(Code::bad_config, "the export's tables have format {}, but this version supports format {}; upgrade hanse",
+    return fail(Code::bad_config,
+                "the export's tables have format {}, but this version supports format {}; upgrade hanse",
                 printable(version->second), kStateVersion);
   StoredState stored;
   for (const auto& [key, value] : state) {
     if (!load_entry(state, key, value, stored))
-      return fail(Code::bad_config, "the export's state is damaged at {}; restore the destination, or export to a new one",
+      return fail(Code::bad_config,
+                  "the export's state is damaged at {}; restore the destination, or export to a new one",
                   printable(key));
   }
   std::ranges::sort(stored.announcements, {}, &Announcement::block);
