@@ -14,7 +14,8 @@ async function startFiles(name, directory) {
   assert(existsSync(python), 'DuckDB is not installed; run ./dev setup test');
   const sink = async id => `type = ${name}\npath = ${join(directory, id)}`;
   async function rows(id, table) {
-    const { stdout } = await promisify(execFile)(python, [reader, name, join(directory, id), table], { maxBuffer: Infinity });
+    const { stdout } = await promisify(execFile)(python, [reader, name, join(directory, id), table],
+      { maxBuffer: Infinity });
     return JSON.parse(stdout);
   }
   const nothing = () => Promise.resolve();

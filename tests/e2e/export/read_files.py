@@ -10,6 +10,8 @@ from pathlib import Path
 
 import duckdb
 
+Row = list[str | None]
+
 QUERIES = {
     "parquet": "FROM read_parquet(?)",
     "csv": """FROM read_csv(?, header = true, delim = ',', quote = '"', escape = '"', all_varchar = true,
@@ -17,7 +19,7 @@ QUERIES = {
 }
 
 
-def as_text(value):
+def as_text(value: object) -> str | None:
     if value is None:
         return None
     if isinstance(value, bool):
@@ -29,28 +31,28 @@ def as_text(value):
     return str(value)
 
 
-def remove_formula_guard(value, column_type):
+def remove_formula_guard(value: str | None, column_type: str) -> str | None:
     if value is None or column_type not in ("text", "json"):
         return value
     assert not value.startswith(("=", "+", "@")), f"a spreadsheet would run {value[:80]}"
     return value.removeprefix("'")
 
 
-def check_decimals(row, types):
+def check_decimals(row: Row, types: list[str]) -> None:
     """The decimal columns come last, in the order of the big integers."""
     exact = [row[i] for i, column_type in enumerate(types) if column_type == "big_integer"]
     expected = [text if text and len(text.lstrip("-")) <= 38 else None for text in exact]
     assert row[len(row) - len(exact) :] == expected, f"wrong decimals for {exact}"
 
 
-def apply_changes(rows, width, key_size):
+def apply_changes(rows: list[Row], width: int, key_size: int) -> list[Row]:
     """The revision, the sequence number and the deletion flag follow the table's own columns."""
     ordered = sorted(rows, key=lambda row: (int(row[width]), int(row[width + 1])))
     latest = {tuple(row[:key_size]): row for row in ordered}
     return [row for row in latest.values() if row[width + 2] == "false"]
 
 
-def read_table(file_format, directory, table):
+def read_table(file_format: str, directory: Path, table: str) -> list[dict]:
     manifest = sqlite3.connect((directory / ".hanse/manifest.sqlite").as_uri() + "?mode=rw", uri=True)
     stored = dict(manifest.execute("SELECT key, value FROM entries WHERE section = 'tables'"))
     definition = json.loads(stored[table])

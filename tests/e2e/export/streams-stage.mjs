@@ -41,5 +41,5 @@ async function testWebhook(context) {
 export default async function (context) {
   if (context.sinks.includes('kafka')) await testKafka(context);
   if (context.sinks.includes('webhook'))
-    await scenario('a webhook keeps its id across retries and a restart, and stops at HTTP 410', () => testWebhook(context));
+    await scenario('a webhook keeps its id across retries and stops at HTTP 410', () => testWebhook(context));
 }

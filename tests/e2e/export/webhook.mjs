@@ -12,8 +12,10 @@ import { parseAsText } from './json-rows.mjs';
 
 function isAuthentic(secret, headers, body) {
   const time = headers['webhook-timestamp'];
-  const signature = createHmac('sha256', secret).update(`${headers['webhook-id']}.${time}.`).update(body).digest('base64');
-  return Math.abs(Date.now() / 1000 - Number(time)) < 300 && headers['webhook-signature']?.split(' ').includes(`v1,${signature}`);
+  const signature = createHmac('sha256', secret).update(`${headers['webhook-id']}.${time}.`)
+    .update(body).digest('base64');
+  return Math.abs(Date.now() / 1000 - Number(time)) < 300
+    && headers['webhook-signature']?.split(' ').includes(`v1,${signature}`);
 }
 
 class Inbox {
@@ -84,5 +86,6 @@ export async function start(directory) {
   }
 
   await restart();
-  return { name: 'webhook', statuses, sink, rows: async (id, table) => inboxes.get(id).rows(table), kill, restart, stop: kill };
+  const rows = async (id, table) => inboxes.get(id).rows(table);
+  return { name: 'webhook', statuses, sink, rows, kill, restart, stop: kill };
 }

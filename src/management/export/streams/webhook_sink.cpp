@@ -26,9 +26,9 @@ constexpr const char* kPendingBatch = "pending_batch";
 constexpr std::string_view kMessageClosing = "]}}";
 
 std::string message_opening() {
-  using namespace std::chrono;
+  const auto now = std::chrono::system_clock::now().time_since_epoch();
   std::string text = R"({"type":"hanse.changes.v1","timestamp":")";
-  append_timestamp(text, duration_cast<milliseconds>(system_clock::now().time_since_epoch()).count());
+  append_timestamp(text, now / std::chrono::milliseconds(1));
   return text + R"(","data":{"changes":[)";
 }
 
