@@ -35,7 +35,8 @@ async function checkFixedTables(exported, { first, second, bank, vault, branch }
     [`erc20 null ${viem.maxUint256}`, 'erc721 7 1', 'erc1155 8 80', 'erc1155 1 10', 'erc1155 2 20']
       .map(row => `${row} ${viem.zeroAddress} ${sender}`));
   const contracts = await orderedRows(exported, 'contracts');
-  deepStrictEqual(contracts.map(row => row.factory_address), [null, null, null, branch, bank.address, null, null, null]);
+  deepStrictEqual(contracts.map(row => row.factory_address),
+    [null, null, null, branch, bank.address, null, null, null]);
   deepStrictEqual(contracts[3].contract_address, vault.address);
   const failures = (await exported.rows('receipts')).filter(row => row.success === 'false');
   deepStrictEqual(failures.map(row => row.revert_reason), ['no amount']);

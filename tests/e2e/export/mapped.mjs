@@ -45,7 +45,8 @@ export async function send(url, to, data) {
 
 export function contractAt(url, name, address) {
   const { abi } = artifacts[name];
-  return { address, call: (functionName, ...args) => send(url, address, viem.encodeFunctionData({ abi, functionName, args })) };
+  const call = (functionName, ...args) => send(url, address, viem.encodeFunctionData({ abi, functionName, args }));
+  return { address, call };
 }
 
 export async function deploy(url, name, ...args) {

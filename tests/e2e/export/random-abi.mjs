@@ -7,10 +7,12 @@ export const hexOf = value => `0x${Buffer.from(value).toString('hex')}`;
 
 // No string starts with NUL or a byte-order mark, because viem drops those.
 export const kHostileStrings = [
-  '', ' ', 'a\0b', '\'); DROP TABLE logs; --', '"; `x` $1 ? %s {}', '\\', 'a\\', '\\\'', '\\.', '\n\\.\n', '\\N', 'NULL', 'null',
-  '=1+1', '+1', '-1', '@SUM(A1)', '\t=1', '\r=1', '\'=1', '\'', 'a,b;"c"\r\nd\te', '\\u0000', '\x01\x1a\x1b[31m\x7f', 'a ',
-  '007', '1e400', '0x00', '金额😀\u2028\uffff\ufffd', '<script>', [0xff], [0xc0, 0x80], [0xed, 0xa0, 0x80], [0xbf, 0x27],
-  [0x61, 0xf0, 0x9f, 0x98], [0xf4, 0x90, 0x80, 0x80],
+  '', ' ', 'a\0b', '\'); DROP TABLE logs; --', '"; `x` $1 ? %s {}',
+  '\\', 'a\\', '\\\'', '\\.', '\n\\.\n', '\\N', 'NULL', 'null',
+  '=1+1', '+1', '-1', '@SUM(A1)', '\t=1', '\r=1', '\'=1', '\'',
+  'a,b;"c"\r\nd\te', '\\u0000', '\x01\x1a\x1b[31m\x7f', 'a ',
+  '007', '1e400', '0x00', '金额😀\u2028\uffff\ufffd', '<script>',
+  [0xff], [0xc0, 0x80], [0xed, 0xa0, 0x80], [0xbf, 0x27], [0x61, 0xf0, 0x9f, 0x98], [0xf4, 0x90, 0x80, 0x80],
 ].map(hexOf);
 
 export const kIntegerTypes = Array.from({ length: 32 }, (_, i) => [`uint${8 * i + 8}`, `int${8 * i + 8}`]).flat();
@@ -31,7 +33,10 @@ export class RandomAbi {
 
   constructor(seed) { this.seed = seed; }
 
-  bytes(size) { return createHash('shake256', { outputLength: size }).update(`${this.seed} ${this.#counter++}`).digest(); }
+  bytes(size) {
+    return createHash('shake256', { outputLength: size }).update(`${this.seed} ${this.#counter++}`).digest();
+  }
+
   below(bound) { return this.bytes(4).readUInt32BE() % bound; }
   pick(items) { return items[this.below(items.length)]; }
 
@@ -43,7 +48,8 @@ export class RandomAbi {
     const shape = depth < 3 ? this.pick(['scalar', 'scalar', 'array', 'tuple']) : 'scalar';
     if (shape === 'tuple') return { type: 'tuple', components: this.parameters(1 + this.below(3), depth + 1) };
     if (shape === 'scalar') {
-      return { type: this.pick(['string', 'bytes', 'bool', 'address', `bytes${1 + this.below(32)}`, this.pick(kIntegerTypes)]) };
+      const sized = [`bytes${1 + this.below(32)}`, this.pick(kIntegerTypes)];
+      return { type: this.pick(['string', 'bytes', 'bool', 'address', ...sized]) };
     }
     const item = this.type(depth + 1);
     return { ...item, type: item.type + this.pick(['[]', '[]', '[1]', '[2]']) };

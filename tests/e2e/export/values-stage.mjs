@@ -12,8 +12,10 @@ import { RandomAbi, arrayOf, extremesOf, hexOf, kHostileStrings, kIntegerTypes }
 const kValueColumnCountMax = 90;
 const kNamesAndColumns = [
   ['', 'arg_0'], ['select', 'select'], ['Select', 'select_2'], ['xmin', 'xmin_'], ['DB_ROW_ID', 'db_row_id_'],
-  ['_block_number', 'block_number'], ['a"; DROP `b', 'a_drop_b'], ['金额', 'u91d1_u989d'], ['a', 'a'], ['aDecimal', 'a_decimal'],
-  ...['x'.repeat(70), 'x'.repeat(71)].map(name => [name, `${'x'.repeat(54)}_${viem.keccak256(hexOf(name)).slice(2, 10)}`]),
+  ['_block_number', 'block_number'], ['a"; DROP `b', 'a_drop_b'], ['金额', 'u91d1_u989d'],
+  ['a', 'a'], ['aDecimal', 'a_decimal'],
+  ...['x'.repeat(70), 'x'.repeat(71)]
+    .map(name => [name, `${'x'.repeat(54)}_${viem.keccak256(hexOf(name)).slice(2, 10)}`]),
 ];
 
 const parametersOf = types => types.map((type, i) => ({ type, name: `p${i}` }));
@@ -22,7 +24,8 @@ const isHashed = ({ type, indexed }) => indexed && /^(string|bytes|tuple)$|\]$/.
 const words = numbers => viem.concat(numbers.map(number => viem.toHex(number, { size: 32 })));
 
 function encode(parameters, values) {
-  const asBytes = ({ type, components }) => ({ type: type.replace('string', 'bytes'), components: components?.map(asBytes) });
+  const asBytes = ({ type, components }) =>
+    ({ type: type.replace('string', 'bytes'), components: components?.map(asBytes) });
   return viem.encodeAbiParameters(parameters.map(asBytes), values);
 }
 
@@ -41,7 +44,8 @@ function encodeLog(event, values) {
 function jsonOf(parameter, value) {
   const array = arrayOf(parameter);
   if (array) return value.map(item => jsonOf(array.item, item));
-  if (parameter.components) return Object.fromEntries(parameter.components.map(each => [each.name, jsonOf(each, value[each.name])]));
+  if (parameter.components)
+    return Object.fromEntries(parameter.components.map(each => [each.name, jsonOf(each, value[each.name])]));
   if (parameter.type === 'string') return value.replaceAll('\0', '\ufffd');
   return parameter.type === 'bool' ? value : String(value).toLowerCase();
 }
@@ -52,7 +56,8 @@ function flatten(parameters, values, prefix = '') {
     const name = prefix + parameter.name;
     const value = values[Array.isArray(values) ? i : parameter.name];
     if (isHashed(parameter)) return [[`${name}_hash`, value]];
-    return parameter.type === 'tuple' ? flatten(parameter.components, value, `${name}_`) : [[name, jsonOf(parameter, value)]];
+    if (parameter.type === 'tuple') return flatten(parameter.components, value, `${name}_`);
+    return [[name, jsonOf(parameter, value)]];
   });
 }
 
@@ -74,10 +79,10 @@ class Workload {
   }
 
   async emit(logs) {
-    const receipt = await this.emitter.call('emitAll', logs);
-    assert(receipt.logs.length === logs.length, 'the emitter failed');
+    const { status, transactionHash } = await this.emitter.call('emitAll', logs);
+    assert(status === '0x1', 'the emitter failed');
     for (const { data, topics } of logs)
-      this.expected.logs.push({ data, topic0: topics[0], topic3: topics[3] ?? null, transaction_hash: receipt.transactionHash });
+      this.expected.logs.push({ data, topic1: topics[1] ?? null, transaction_hash: transactionHash });
   }
 
   // Resolves to the expected rows.
@@ -104,8 +109,8 @@ async function addRandomAbis(workload, random) {
   for (let i = 0; i < option('abis', 3); i++) {
     const inputs = random.parameters(1 + random.below(12));
     const values = () => inputs.map(input => random.value(input));
-    const event = eventOf(`random${i}`, inputs.map((input, at) => ({ ...input, indexed: at % 4 === 1 && random.below(3) > 0 })));
-    await workload.addEvent(event, Array.from({ length: 8 }, values));
+    const eventInputs = inputs.map((input, at) => ({ ...input, indexed: at % 4 === 1 && random.below(3) > 0 }));
+    await workload.addEvent(eventOf(`random${i}`, eventInputs), Array.from({ length: 8 }, values));
     await workload.addMethod(`random${i}`, inputs, values());
   }
 }
@@ -155,7 +160,7 @@ async function compareTable(exported, table, expected) {
   const show = value => JSON.stringify(value)?.slice(0, 300);
   for (const [i, row] of rows.entries()) {
     for (const [column, value] of Object.entries(expected[i]))
-      assert(isEqual(row[column], value), `${table}.${column} in row ${i} is ${show(row[column])} instead of ${show(value)}`);
+      assert(isEqual(row[column], value), `${table}[${i}].${column} is ${show(row[column])}, not ${show(value)}`);
   }
 }
 

@@ -176,7 +176,7 @@ Result<BlockNumber> find_next_block(const Selection& selection, std::span<const 
   if (is_changed && gap->block < std::min(furthest, ledger.oldest_block))
     return fail(Code::bad_config,
                 "cannot backfill {} from block {}, because the source starts at block {}; read the earlier blocks from "
-                "an archive or another node, or raise from_block",
+                "an archive or another node, or raise the contract's from_block",
                 gap->subject, gap->block, ledger.oldest_block);
   return gap->block;
 }
