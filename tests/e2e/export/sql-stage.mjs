@@ -10,20 +10,24 @@ import { run } from './sql-server.mjs';
 
 const kSuites = { postgres: 'PostgresqlServer', mariadb: 'MysqlServer' };
 
+async function runTests(context, program, name) {
+  const { config } = await context.newExport(name, {});
+  const argv = [program, '--gtest_brief=1', `--gtest_filter=SqlDatabase.*:SqlServer.*:${kSuites[name]}.*`];
+  const output = await run(argv, { ...process.env, HANSE_TEST_SINK: config }).catch(cause => {
+    throw new Error(`exited with ${cause.code ?? cause.signal}: ${cause.stdout}${cause.stderr}`, { cause });
+  });
+  assert(/PASSED {2}\] [1-9]/.test(output) && !output.includes('SKIPPED'), output);
+}
+
 export default async function (context) {
   const program = resolve(option('sql-test', join(dirname(hanse), 'management_export_sql_test')));
   if (!existsSync(program)) {
     skip('the SQL sinks on real servers', `${program} is not built`);
     return;
   }
-  for (const name of context.sinks.filter(sink => sink in kSuites)) {
-    await scenario(`the SQL sink passes its tests on ${name}`, async () => {
-      const { config } = await context.newExport(name, {});
-      const argv = [program, '--gtest_brief=1', `--gtest_filter=SqlDatabase.*:SqlServer.*:${kSuites[name]}.*`];
-      const output = await run(argv, { ...process.env, HANSE_TEST_SINK: config }).catch(cause => {
-        throw new Error(`exited with ${cause.code ?? cause.signal}: ${cause.stdout}${cause.stderr}`, { cause });
-      });
-      assert(/PASSED {2}\] [1-9]/.test(output) && !output.includes('SKIPPED'), output);
-    });
-  }
+  // The tests mostly wait for timeouts and the disk, so both servers run them at the same time.
+  const names = context.sinks.filter(sink => sink in kSuites);
+  const runs = names.map(name => runTests(context, program, name));
+  await Promise.allSettled(runs);
+  for (const [i, name] of names.entries()) await scenario(`the SQL sink passes its tests on ${name}`, () => runs[i]);
 }

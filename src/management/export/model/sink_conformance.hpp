@@ -92,8 +92,23 @@ inline void expect_round_trip(const OpenSink& open, const Batch& batch) {
 }
 
 inline std::vector<std::string> hostile_texts() {
-  return {"",     " ",        "a ",   "NULL", "\\N", "\\.",    "\n\\.\n",    "\\",        "'); DROP TABLE notes; --",
-          "\"`,", "\t\r\n\x1a", "=1+1", "'=1",  "007", "1e400", "$1 ? %s {}", "\uFEFF汉😀\U0010FFFF"};
+  return {"",
+          " ",
+          "a ",
+          "NULL",
+          "\\N",
+          "\\.",
+          "\n\\.\n",
+          "\\",
+          "'); DROP TABLE notes; --",
+          "\"`,",
+          "\t\r\n\x1a",
+          "=1+1",
+          "'=1",
+          "007",
+          "1e400",
+          "$1 ? %s {}",
+          "\uFEFF汉😀\U0010FFFF"};
 }
 
 // Returns a table for each column type, with extreme values and a null. The names are SQL keywords.
@@ -119,7 +134,8 @@ inline Batch extreme_values() {
       {"0", "-1", "9999", "10000", "100000001", "1000000000000000000000", "-" + std::string(65, '9'),
        std::string(66, '9'), "115792089237316195423570985008687907853269984665640564039457584007913129639935",
        "-57896044618658097711785492504343953926634992332820282019728792003956564819968"});
-  add("decimal", ColumnType::big_integer, {"0", "411376139330301510538742295639337626245683966408394965837152255"}, 208);
+  add("decimal", ColumnType::big_integer, {"0", "411376139330301510538742295639337626245683966408394965837152255"},
+      208);
   add("key", ColumnType::hex, {"0x", "0012", "1e10", "0x" + std::string(64, 'f')});
   add("binary", ColumnType::bytes, {"", std::string(1, '\0'), all_bytes, "\xbf'", "\xf0\\", "\xe0' "});
   add("select", ColumnType::text, hostile_texts());

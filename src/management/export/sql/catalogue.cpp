@@ -39,14 +39,22 @@ const TablePtr& tables_table() {
 // These names are stored in _hanse_tables.
 std::string stored_type_name(const Column& column) {
   switch (column.type) {
-    case ColumnType::boolean: return "boolean";
-    case ColumnType::integer: return "integer";
-    case ColumnType::timestamp: return "timestamp";
-    case ColumnType::big_integer: return fmt::format("big_integer({})", column.bits);
-    case ColumnType::hex: return "hex";
-    case ColumnType::bytes: return "bytes";
-    case ColumnType::text: return "text";
-    case ColumnType::json: return "json";
+    case ColumnType::boolean:
+      return "boolean";
+    case ColumnType::integer:
+      return "integer";
+    case ColumnType::timestamp:
+      return "timestamp";
+    case ColumnType::big_integer:
+      return fmt::format("big_integer({})", column.bits);
+    case ColumnType::hex:
+      return "hex";
+    case ColumnType::bytes:
+      return "bytes";
+    case ColumnType::text:
+      return "text";
+    case ColumnType::json:
+      return "json";
   }
   std::unreachable();
 }
@@ -146,11 +154,10 @@ Result<Checkpoint> read_checkpoint(Connection& connection) {
   Checkpoint checkpoint;
   if (!TRY(is_initialised(connection))) return checkpoint;
   // A single statement reads the revision and the state from the same snapshot.
-  const std::string statement =
-      fmt::format("SELECT {}, {}, {} FROM {} LEFT JOIN {} ON 1 = 1",
-                  connection.read_expression({"revision", ColumnType::integer}), connection.read_expression({"name"}),
-                  connection.read_expression({"value"}), connection.qualified_name(export_table()->name),
-                  connection.qualified_name(state_table()->name));
+  const std::string statement = fmt::format(
+      "SELECT {}, {}, {} FROM {} LEFT JOIN {} ON 1 = 1", connection.read_expression({"revision", ColumnType::integer}),
+      connection.read_expression({"name"}), connection.read_expression({"value"}),
+      connection.qualified_name(export_table()->name), connection.qualified_name(state_table()->name));
   TRY(connection.query(statement, [&](Fields fields) -> Result<void> {
     const auto revision = parse_int<std::uint64_t>(fields[0].value_or(""));
     if (!revision) return database_failure(Code::corrupt, "the revision in _hanse_export is invalid");

@@ -62,8 +62,9 @@ std::string trusted_ca_file(const SqlOptions& options) {
 }
 
 bool is_tls_rejection(std::string_view message) {
-  const auto phrases = {" certificate", " Certificate", "private key",          "values mismatch",     "does not support",
-                        " alert ",      "name verif",   "unsupported protocol", "wrong version number"};
+  const auto phrases = {" certificate",    " Certificate",         "private key",
+                        "values mismatch", "does not support",     " alert ",
+                        "name verif",      "unsupported protocol", "wrong version number"};
   return std::ranges::any_of(phrases, [&](const char* phrase) { return message.contains(phrase); });
 }
 

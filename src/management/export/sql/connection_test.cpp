@@ -28,7 +28,6 @@ class SqlServer : public TestDatabase {
     ASSERT_FALSE(sink);
     EXPECT_EQ(sink.error().code, code) << sink.error().text;
     EXPECT_FALSE(sink.error().text.contains("secret"));
-    if (std::getenv("SHOW")) std::puts(sink.error().text.c_str());
   }
 
   // The server's certificate is self-signed, valid only for localhost, and stored beside the password.
@@ -108,8 +107,9 @@ TEST_F(SqlServer, VerifiesTheCertificateAndTheHostName) {
 TEST_F(SqlServer, NeedsOnlyTheDocumentedPrivilegesAndPresentsAClientCertificate) {
   const std::string password = quote_text(trimmed(read_text_file(options.password_file).value()));
   if (is_postgresql()) {
-    run(fmt::format("CREATE USER certified PASSWORD {0}; CREATE SCHEMA {1}; GRANT USAGE, CREATE ON SCHEMA {1} TO certified",
-                    password, quote_name(options.schema)));
+    run(fmt::format(
+        "CREATE USER certified PASSWORD {0}; CREATE SCHEMA {1}; GRANT USAGE, CREATE ON SCHEMA {1} TO certified",
+        password, quote_name(options.schema)));
   } else {
     run(fmt::format("CREATE USER certified IDENTIFIED BY {} REQUIRE X509", password));
     run("GRANT SELECT, INSERT, UPDATE, DELETE, CREATE, INDEX ON " + quote_name(options.database) + ".* TO certified");

@@ -1,7 +1,7 @@
 // SPDX-License-Identifier: Apache-2.0
 // Copyright the Hanse authors
-// MySQL and MariaDB through MariaDB Connector/C. Rows are bound to prepared statements, many at a time. Unlike literals,
-// bound values do not grow by escaping, so the largest row fits in the default max_allowed_packet.
+// MySQL and MariaDB through MariaDB Connector/C. Rows are bound to prepared statements, many at a time. Unlike
+// literals, bound values do not grow by escaping, so the largest row fits in the default max_allowed_packet.
 #include <mariadb/errmsg.h>
 #include <mariadb/mysql.h>
 #include <netinet/in.h>
@@ -108,7 +108,9 @@ struct MultiRowStatement {
 
 // A read timeout would also end a long CREATE INDEX, so the kernel detects a dead server instead.
 void enable_keepalive(int socket, const SqlOptions& options) {
-  const auto set = [&](int level, int name, unsigned value) { ::setsockopt(socket, level, name, &value, sizeof value); };
+  const auto set = [&](int level, int name, unsigned value) {
+    ::setsockopt(socket, level, name, &value, sizeof value);
+  };
   set(SOL_SOCKET, SO_KEEPALIVE, 1);
   set(IPPROTO_TCP, TCP_KEEPIDLE, keepalive_interval_s(options));
   set(IPPROTO_TCP, TCP_KEEPINTVL, keepalive_interval_s(options));
@@ -160,7 +162,8 @@ class MysqlConnection final : public Connection {
         is_mariadb ? "max_statement_time" : "max_execution_time", timeout_s_, kSecondsPerWeek)));
     TRY(run("SET SESSION TRANSACTION ISOLATION LEVEL REPEATABLE READ"));
     if (access == SinkAccess::write && !TRY(is_true(fmt::format("@@max_allowed_packet >= {}", kPacketSizeMin))))
-      return fail(Code::bad_config, "the server's max_allowed_packet is too small for large rows. Set it to 16M or more");
+      return fail(Code::bad_config,
+                  "the server's max_allowed_packet is too small for large rows. Set it to 16M or more");
     return {};
   }
 
@@ -253,7 +256,9 @@ class MysqlConnection final : public Connection {
  private:
   using Statement = std::unique_ptr<MYSQL_STMT, my_bool (*)(MYSQL_STMT*)>;
 
-  std::unexpected<Error> failure() const { return mysql_failure(api_.mysql_errno(session_), api_.mysql_error(session_)); }
+  std::unexpected<Error> failure() const {
+    return mysql_failure(api_.mysql_errno(session_), api_.mysql_error(session_));
+  }
 
   std::unexpected<Error> failure(MYSQL_STMT* statement) const {
     if (api_.mysql_errno(session_) != 0) return failure();

@@ -26,14 +26,21 @@ std::string ascii_type(unsigned size) { return fmt::format("varchar({}) CHARACTE
 
 std::string mysql_type(const Column& column, bool is_key) {
   switch (column.type) {
-    case ColumnType::boolean: return "boolean";
-    case ColumnType::integer: return "bigint";
-    case ColumnType::timestamp: return "datetime(3)";  // The type timestamp ends in 2038.
-    case ColumnType::big_integer: return exceeds_decimal(column) ? ascii_type(79) : "decimal(65, 0)";
-    case ColumnType::hex: return ascii_type(66);
-    case ColumnType::bytes: return "longblob";
+    case ColumnType::boolean:
+      return "boolean";
+    case ColumnType::integer:
+      return "bigint";
+    case ColumnType::timestamp:
+      return "datetime(3)";  // The type timestamp ends in 2038.
+    case ColumnType::big_integer:
+      return exceeds_decimal(column) ? ascii_type(79) : "decimal(65, 0)";
+    case ColumnType::hex:
+      return ascii_type(66);
+    case ColumnType::bytes:
+      return "longblob";
     // Only the sink's own tables have text keys. JSON is text, because MySQL's json rounds long numbers to doubles.
-    default: return is_key ? ascii_type(200) : "longtext";
+    default:
+      return is_key ? ascii_type(200) : "longtext";
   }
 }
 
@@ -91,23 +98,29 @@ Code classify_mysql_error(unsigned number) {
     case ER_READ_ONLY_MODE:
     case kMysqlOffline:
     case kMysqlSessionKilled:
-    case kMysqlClientIdle: return Code::unreachable;
+    case kMysqlClientIdle:
+      return Code::unreachable;
     case ER_LOCK_WAIT_TIMEOUT:
     case ER_LOCK_DEADLOCK:
     case ER_CHECKREAD:
     case ER_NEED_REPREPARE:
     case ER_TABLE_DEF_CHANGED:
-    case kMysqlCommitRolledBack: return Code::timeout;
+    case kMysqlCommitRolledBack:
+      return Code::timeout;
     case ER_ACCESS_DENIED_ERROR:
     case ER_ACCESS_DENIED_NO_PASSWORD_ERROR:
     case ER_DBACCESS_DENIED_ERROR:
     case ER_TABLEACCESS_DENIED_ERROR:
-    case ER_HOST_NOT_PRIVILEGED: return Code::refused;
+    case ER_HOST_NOT_PRIVILEGED:
+      return Code::refused;
     case ER_BAD_DB_ERROR:
-    case ER_BAD_FIELD_ERROR: return Code::bad_config;
+    case ER_BAD_FIELD_ERROR:
+      return Code::bad_config;
     case ER_NO_SUCH_TABLE:
-    case ER_DUP_ENTRY: return Code::corrupt;
-    default: return Code::io;
+    case ER_DUP_ENTRY:
+      return Code::corrupt;
+    default:
+      return Code::io;
   }
 }
 

@@ -190,10 +190,14 @@ class PostgresqlConnection final : public Connection {
   std::string read_expression(const Column& column) const override {
     std::string name = quote_name(column.name);
     switch (column.type) {
-      case ColumnType::boolean: return name + "::int::text";
-      case ColumnType::timestamp: return fmt::format("(extract(epoch FROM {}) * 1000)::bigint::text", name);
-      case ColumnType::bytes: return name;
-      default: return name + "::text";
+      case ColumnType::boolean:
+        return name + "::int::text";
+      case ColumnType::timestamp:
+        return fmt::format("(extract(epoch FROM {}) * 1000)::bigint::text", name);
+      case ColumnType::bytes:
+        return name;
+      default:
+        return name + "::text";
     }
   }
 

@@ -47,12 +47,18 @@ void append_numeric_field(std::string& out, std::string_view decimal) {
 
 void append_copy_field(std::string& out, const Rows& rows, std::size_t row, std::size_t column) {
   switch (rows.table().columns[column].type) {
-    case ColumnType::boolean: append_integer_field<std::uint8_t>(out, rows.integer(row, column)); break;
-    case ColumnType::integer: append_integer_field<std::uint64_t>(out, rows.integer(row, column)); break;
+    case ColumnType::boolean:
+      append_integer_field<std::uint8_t>(out, rows.integer(row, column));
+      break;
+    case ColumnType::integer:
+      append_integer_field<std::uint64_t>(out, rows.integer(row, column));
+      break;
     case ColumnType::timestamp:
       append_integer_field<std::uint64_t>(out, (rows.integer(row, column) - kYear2000Ms) * 1000);
       break;
-    case ColumnType::big_integer: append_numeric_field(out, rows.text(row, column)); break;
+    case ColumnType::big_integer:
+      append_numeric_field(out, rows.text(row, column));
+      break;
     case ColumnType::json:
       append_big_endian<std::uint32_t>(out, rows.text(row, column).size() + 1);
       out += kJsonbVersion;
@@ -66,8 +72,12 @@ void append_copy_field(std::string& out, const Rows& rows, std::size_t row, std:
 
 void append_literal(std::string& out, const Rows& rows, std::size_t row, std::size_t column) {
   switch (rows.table().columns[column].type) {
-    case ColumnType::boolean: out += rows.integer(row, column) != 0 ? "true" : "false"; break;
-    case ColumnType::integer: out += std::to_string(rows.integer(row, column)); break;
+    case ColumnType::boolean:
+      out += rows.integer(row, column) != 0 ? "true" : "false";
+      break;
+    case ColumnType::integer:
+      out += std::to_string(rows.integer(row, column));
+      break;
     case ColumnType::timestamp:
       out += '\'';
       append_timestamp(out, rows.integer(row, column));
@@ -108,14 +118,22 @@ Code classify_connect_attempt(std::string_view line) {
 
 std::string_view postgresql_type(ColumnType type) {
   switch (type) {
-    case ColumnType::boolean: return "boolean";
-    case ColumnType::integer: return "bigint";
-    case ColumnType::timestamp: return "timestamptz";
-    case ColumnType::big_integer: return "numeric(78, 0)";
-    case ColumnType::hex: return R"(text COLLATE "C")";
-    case ColumnType::bytes: return "bytea";
-    case ColumnType::text: return "text";
-    case ColumnType::json: return "jsonb";
+    case ColumnType::boolean:
+      return "boolean";
+    case ColumnType::integer:
+      return "bigint";
+    case ColumnType::timestamp:
+      return "timestamptz";
+    case ColumnType::big_integer:
+      return "numeric(78, 0)";
+    case ColumnType::hex:
+      return R"(text COLLATE "C")";
+    case ColumnType::bytes:
+      return "bytea";
+    case ColumnType::text:
+      return "text";
+    case ColumnType::json:
+      return "jsonb";
   }
   std::unreachable();
 }

@@ -1,5 +1,6 @@
 // SPDX-License-Identifier: Apache-2.0
 // Copyright the Hanse authors
+#include <algorithm>
 #include <filesystem>
 
 #include "base/text_encoding.hpp"
@@ -25,7 +26,8 @@ Result<void> read_address(ConfigFile& file, SqlOptions& options) {
   if (file.find(kSinkSection, "url"))
     return bad_sink_key(file, "url", "is not supported; set host, port, database and user instead");
   options.host = file.text_or(kSinkSection, "host", "localhost");
-  const bool is_url = options.host.find_first_of("/@") != std::string::npos || std::ranges::count(options.host, ':') == 1;
+  const bool is_url =
+      options.host.find_first_of("/@") != std::string::npos || std::ranges::count(options.host, ':') == 1;
   if (options.host.empty() || (is_url && !options.host.starts_with('/')))
     return bad_sink_key(file, "host", "must be a host name or IP address without a port, or an absolute socket path");
   options.port =

@@ -34,9 +34,9 @@ TEST(SqlOptions, VerifyARemoteServerByDefault) {
 }
 
 TEST(SqlOptions, RejectMistakesWithoutShowingASecret) {
-  for (const std::string lines :
-       {"password = secret", "url = mysql://u:secret@h/d", "host = u:secret@h", "host = h:3306", "port = 0", "schema = s",
-        "tls = prefer", "tls_key = k", "tls = require\ntls_ca = c", "password_file = f\npassword_env = E"}) {
+  for (const std::string lines : {"password = secret", "url = mysql://u:secret@h/d", "host = u:secret@h",
+                                  "host = h:3306", "port = 0", "schema = s", "tls = prefer", "tls_key = k",
+                                  "tls = require\ntls_ca = c", "password_file = f\npassword_env = E"}) {
     const auto options = parse_sql_options(SqlEngine::mysql, "database = d\n" + lines);
     ASSERT_FALSE(options) << lines;
     EXPECT_FALSE(options.error().text.contains("secret"));

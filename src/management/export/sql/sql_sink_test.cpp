@@ -15,12 +15,12 @@ using SqlDatabase = TestDatabase;
 
 TablePtr balances_table() {
   using enum ColumnType;
-  return std::make_shared<Table>(Table{
-      .name = "excluded",  // This is also what an upsert calls the new row.
-      .kind = TableKind::mirror,
-      .columns = {{"id", integer}, {"hash", hex}, {"block_number", integer, 256, true}, {"amount", big_integer}},
-      .key_size = 2,
-      .block_column = 2});
+  return std::make_shared<Table>(
+      Table{.name = "excluded",  // This is also what an upsert calls the new row.
+            .kind = TableKind::mirror,
+            .columns = {{"id", integer}, {"hash", hex}, {"block_number", integer, 256, true}, {"amount", big_integer}},
+            .key_size = 2,
+            .block_column = 2});
 }
 
 // An amount of 0 deletes the row.
@@ -74,6 +74,13 @@ TEST_F(SqlDatabase, KeepsTheLastChangeOfEachKeyInAMirror) {
     }
     EXPECT_EQ(scan_lines(open, table), lines_of(expected));
   }
+}
+
+TEST_F(SqlDatabase, ReplacesARowOfAMirrorWithTheLargestRow) {
+  const auto table = std::make_shared<Table>(*notes);
+  table->kind = TableKind::mirror;
+  expect_round_trip(open, batch_of(table, 1, {"a", "b"}));
+  expect_round_trip(open, batch_of(table, 1, {std::string(1'000'000, 'a'), std::string(12U << 20, '\\')}));
 }
 
 TEST_F(SqlDatabase, StoresNothingOfAFailedCommit) {

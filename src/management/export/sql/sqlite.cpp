@@ -22,12 +22,16 @@ std::string_view sqlite_type(ColumnType type) {
 Code classify_sqlite_error(int status) {
   switch (status) {
     case SQLITE_BUSY:
-    case SQLITE_PROTOCOL: return Code::timeout;
+    case SQLITE_PROTOCOL:
+      return Code::timeout;
     case SQLITE_CORRUPT:
-    case SQLITE_CONSTRAINT: return Code::corrupt;
+    case SQLITE_CONSTRAINT:
+      return Code::corrupt;
     case SQLITE_ERROR:
-    case SQLITE_NOTADB: return Code::bad_config;
-    default: return Code::io;
+    case SQLITE_NOTADB:
+      return Code::bad_config;
+    default:
+      return Code::io;
   }
 }
 
