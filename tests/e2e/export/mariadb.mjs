@@ -10,7 +10,8 @@ import { ServerProcess, createCredentials, findPrefix, readTable, run, sinkLines
 const asHex = column => `concat(x'76', cast(${column} AS binary))`;
 
 // Creates only the system tables. mariadb-install-db would also load help texts and the sys schema, which takes longer.
-function bootstrap(prefix, [program, ...args]) {
+function bootstrap(prefix, mariadbd) {
+  const [program, ...args] = mariadbd;
   const tables = readFileSync(join(prefix, 'share/mysql/mysql_system_tables.sql'), 'utf8');
   execFileSync(program, [...args, '--bootstrap'], { input: `CREATE DATABASE mysql;\nUSE mysql;\n${tables}`, stdio: 'pipe' });
 }

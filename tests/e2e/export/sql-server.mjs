@@ -9,7 +9,8 @@ import { join } from 'node:path';
 import { promisify } from 'node:util';
 import { assert, root, until } from '../harness/chain.mjs';
 
-export async function run([program, ...args], env = {}) {
+export async function run(argv, env = {}) {
+  const [program, ...args] = argv;
   const options = { cwd: '/', env: { PATH: process.env.PATH, ...env }, maxBuffer: 2 ** 29 };
   return (await promisify(execFile)(program, args, options)).stdout;
 }
