@@ -1,0 +1,88 @@
+// SPDX-License-Identifier: Apache-2.0
+// Copyright the Hanse authors
+#include "management/reconcile/values/number_text.hpp"
+
+#include <fmt/format.h>
+
+#include <charconv>
+
+#include "base/text_encoding.hpp"
+#include "management/reconcile/values/text.hpp"
+
+namespace hanse::reconcile {
+namespace {
+
+constexpr std::size_t kNumberSizeMax = 200;
+
+bool is_currency_code(std::string_view text) {
+  return text.size() == 3 && std::ranges::all_of(text, [](char c) { return c >= 'A' && c <= 'Z'; });
+}
+
+bool consume_either_end(std::string_view& text, std::string_view affix) {
+  return consume(text, affix) || consume_suffix(text, affix);
+}
+
+bool consume_currency(std::string_view& text) {
+  for (const std::string_view symbol : {"US$", "HK$", "R$", "$", "€", "£", "¥", "￥", "₹", "₩", "₽", "元", "円"})
+    if (consume_either_end(text, symbol)) return true;
+  if (text.size() <= 3) return false;
+  if (is_currency_code(text.substr(0, 3))) return consume(text, text.substr(0, 3));
+  const std::string_view end = text.substr(text.size() - 3);
+  return is_currency_code(end) && consume_suffix(text, end);
+}
+
+// Returns -1 or 1, or 0 if the text has no sign.
+int consume_sign(std::string_view& text) {
+  if (text.starts_with('(') && text.ends_with(')')) {
+    text = text.substr(1, text.size() - 2);
+    return -1;
+  }
+  if (consume_either_end(text, "-") || consume_suffix(text, "DR") || consume_suffix(text, "Dr")) return -1;
+  return consume_either_end(text, "+") || consume_suffix(text, "CR") || consume_suffix(text, "Cr") ? 1 : 0;
+}
+
+// Moves the integer digits to `plain`. Inner groups may have two digits, as in India.
+bool consume_grouped_digits(std::string_view& text, char group_mark, std::string& plain) {
+  std::string_view group = consume_digits(text);
+  plain += group;
+  if (text.empty() || (text[0] != group_mark && text[0] != ' ' && text[0] != '\'')) return true;
+  if (group.empty() || group.size() > 3 || group[0] == '0') return false;
+  const std::string_view mark = text.substr(0, 1);
+  while (consume(text, mark)) {
+    group = consume_digits(text);
+    if (group.size() != 2 && group.size() != 3) return false;
+    plain += group;
+  }
+  return group.size() == 3;
+}
+
+}  // namespace
+
+std::optional<Amount> parse_local_number(std::string_view text, DecimalSeparator separator) {
+  if (text.empty() || text.size() > kNumberSizeMax) return std::nullopt;
+  std::string plain;
+  if (!is_digit(text.front()) || !is_digit(text.back())) {
+    const bool has_outer_currency = consume_currency(text);
+    text = trimmed(text);
+    if (text == "-") return Amount();
+    if (consume_sign(text) < 0) plain = "-";
+    text = trimmed(text);
+    if (!has_outer_currency) consume_currency(text);
+    text = trimmed(text);
+  }
+  const bool is_point = separator == DecimalSeparator::point;
+  if (!consume_grouped_digits(text, is_point ? ',' : '.', plain)) return std::nullopt;
+  consume(text, is_point ? "." : ",");
+  plain += '.';
+  plain += text;
+  return Amount::parse(plain);
+}
+
+std::optional<Amount> parse_workbook_number(std::string_view text) {
+  if (text.size() <= kSpreadsheetDigits || !text.contains('.')) return Amount::parse(text);
+  double value = 0;
+  if (std::from_chars(text.data(), text.data() + text.size(), value).ec != std::errc()) return std::nullopt;
+  return Amount::parse(fmt::format("{:.14e}", value));
+}
+
+}  // namespace hanse::reconcile
