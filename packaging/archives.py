@@ -38,7 +38,7 @@ Architecture: {architecture}
 Maintainer: {maintainer}
 Installed-Size: {size}
 Depends: {libraries}, systemd-standalone-sysusers | systemd
-Recommends: ca-certificates
+Recommends: ca-certificates, tzdata
 Suggests: libpq5, libmariadb3, librdkafka1
 Section: net
 Priority: optional

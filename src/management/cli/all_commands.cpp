@@ -4,6 +4,7 @@
 #include "management/cli/export/export_command.hpp"
 #include "management/cli/fabric/commands.hpp"
 #include "management/cli/privacy/privacy_command.hpp"
+#include "management/cli/reconcile/reconcile_command.hpp"
 #include "management/cli/storage/encryption_command.hpp"
 
 namespace hanse::cli {
@@ -44,6 +45,7 @@ void add_all_commands(Commands& commands) {
   add_backup(commands);
   add_archive(commands);
   add_export(commands);
+  add_reconcile(commands);
   add_encryption(commands);
   add_recover(commands);
   add_manual(commands);

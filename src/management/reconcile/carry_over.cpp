@@ -31,6 +31,12 @@ std::string layout_of(const Rules& rules) {
   return sha256_of_text(text);
 }
 
+bool has_unordered_times(const exporter::Table& table) {
+  return std::ranges::any_of(table.columns, [](const exporter::Column& column) {
+    return column.name == "transaction_time" && column.type == exporter::ColumnType::timestamp;
+  });
+}
+
 void extend(TimeSpan& span, std::int64_t time_ms) {
   span = {std::min(span.first_ms, time_ms), std::max(span.last_ms, time_ms)};
 }
@@ -76,10 +82,13 @@ Result<void> CarryOver::select_earlier_runs(bool may_rewind) {
     return fail(Code::bad_request, "only the last {} runs can be repeated; use rules without a state file",
                 kRepeatableRuns);
   if (previous.to_ms > run_.to_ms || (previous.to_ms > run_.from_ms && rules_.time.file_column.empty()))
-    return fail(Code::bad_request, "the period starts within an earlier run; use --from {} to replace that run, or --from {} to continue it",
-                format(previous.from_ms), format(previous.to_ms));
+    return fail(
+        Code::bad_request,
+        "the period starts within an earlier run; use --from {} to replace that run, or --from {} to continue it",
+        format(previous.from_ms), format(previous.to_ms));
   if (previous.to_ms < run_.from_ms)
-    notes_.push_back(fmt::format("The previous run ended at {}; the blocks since then are included.", format(previous.to_ms)));
+    notes_.push_back(
+        fmt::format("The previous run ended at {}; the blocks since then are included.", format(previous.to_ms)));
   return {};
 }
 
@@ -97,10 +106,24 @@ Result<BlockRange> CarryOver::find_blocks(Ledger& ledger, const exporter::TableP
                   "the previous run ended at block {}, but the ledger has only blocks {} to {}; use a complete export, "
                   "or after a restore repeat the affected periods with --rewind",
                   previous, blocks.first, blocks.last);
-    blocks.first = previous + 1;
+    if (!has_unordered_times(*table)) blocks.first = previous + 1;
   }
   run_.last_block = blocks.last;
   return blocks;
+}
+
+Result<void> CarryOver::scan(Ledger& ledger, const exporter::TablePtr& table, BlockRange blocks,
+                             const exporter::RowVisitor& visit) const {
+  if (earlier_.empty() || !has_unordered_times(*table)) return ledger.scan(table, blocks, visit);
+  const auto scan_since = [&](std::int64_t from_ms, BlockRange range) -> Result<void> {
+    if (range.first > range.last) return {};
+    TRY(ledger.find_blocks(table, {from_ms, run_.to_ms}));
+    return ledger.scan(table, range, visit);
+  };
+  // Old blocks can have rows of this period, and new blocks can have rows of earlier periods.
+  const StoredRun& previous = earlier_.back();
+  TRY(scan_since(previous.to_ms, {blocks.first, previous.last_block}));
+  return scan_since(start_ms(), {previous.last_block + 1, blocks.last});
 }
 
 void CarryOver::add_file_record(Record record) {

@@ -31,6 +31,9 @@ class CarryOver {
   std::int64_t start_ms() const { return (earlier_.empty() ? run_ : earlier_.front()).from_ms; }
   const std::vector<std::string>& notes() const { return notes_; }
   Result<BlockRange> find_blocks(Ledger& ledger, const exporter::TablePtr& table);
+  // Visits the rows that no earlier run has read. `blocks` is the non-empty result of find_blocks().
+  Result<void> scan(Ledger& ledger, const exporter::TablePtr& table, BlockRange blocks,
+                    const exporter::RowVisitor& visit) const;
 
   void add_file_record(Record record);
   // Passes each added or carried record either to `admit` or to `results`. Returns the totals of the carried records.

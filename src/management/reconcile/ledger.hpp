@@ -39,6 +39,9 @@ class Ledger {
   // Returns exactly the blocks of the period; without bounds, all blocks for which the table is complete. A period may
   // end after the chain's newest block. Fails if the chain has, or may have, blocks in the period that the table lacks.
   virtual Result<BlockRange> find_blocks(const exporter::TablePtr& table, const Period& period) = 0;
+  // A table with a transaction_time is not ordered by time. For such a table, find_blocks() returns all blocks, and
+  // scan() yields only the rows in the period of the latest find_blocks() call.
+  //
   // Passes each row of these blocks to `visit` once, in bounded chunks and in any order. The range is not empty and
   // lies within one that find_blocks() returned. A mirror yields its current rows, or fails with not_supported.
   virtual Result<void> scan(const exporter::TablePtr& table, BlockRange blocks, const exporter::RowVisitor& visit) = 0;

@@ -112,7 +112,8 @@ Result<Preview> preview_file(const std::string& path, const FileOptions& options
 
 std::string to_text(const Preview& preview) {
   std::vector<TextRow> facts{{"Format", tabular::describe(preview.info)}};
-  if (preview.info.sheets.size() > 1) facts.push_back({"Sheets", fmt::format("{}", fmt::join(preview.info.sheets, ", "))});
+  if (preview.info.sheets.size() > 1)
+    facts.push_back({"Sheets", fmt::format("{}", fmt::join(preview.info.sheets, ", "))});
   if (preview.header_row > 0u) facts.push_back({"Header", fmt::format("row {}", *preview.header_row)});
   facts.push_back({"Rows", std::to_string(preview.row_count)});
   std::vector<TextRow> columns{{"Column", "Type", "Notes"}};
@@ -121,7 +122,8 @@ std::string to_text(const Preview& preview) {
     const FormatDecision& decision = column.decision;
     TextRow notes;
     if (!decision.problem.empty())
-      notes.push_back(fmt::format("{}; set {} = {}", decision.problem, column.option, fmt::join(decision.choices, " or ")));
+      notes.push_back(
+          fmt::format("{}; set {} = {}", decision.problem, column.option, fmt::join(decision.choices, " or ")));
     else if (decision.matters) notes.push_back(fmt::format("{} = {}", column.option, decision.choices[0]));
     if (column.damaged_ids > 0) notes.push_back(fmt::format("damaged ids: {}", column.damaged_ids));
     columns.push_back({excerpt(column.reference), std::string(column.type), fmt::format("{}", fmt::join(notes, "; "))});

@@ -129,12 +129,12 @@ class Reconciliation {
     std::ranges::copy(file.notes, std::back_inserter(summary_.notes));
 
     const RecordVisitor visit = [&](Record record, std::string_view exclusion) { add_record(record, exclusion); };
-    if (summary_.blocks.first <= summary_.blocks.last) {
-      TRY(ledger_.scan(table, summary_.blocks, [&](const exporter::Rows& rows) {
-        chain.read(rows, visit);
-        return Result<void>();
-      }));
-    }
+    const auto visit_rows = [&](const exporter::Rows& rows) {
+      chain.read(rows, visit);
+      return Result<void>();
+    };
+    if (const BlockRange blocks = summary_.blocks; blocks.first <= blocks.last)
+      TRY(state_ ? state_->scan(ledger_, table, blocks, visit_rows) : ledger_.scan(table, blocks, visit_rows));
     const auto visit_other = [&](RowClass row_class, Record record, std::string_view detail) {
       ++summary_.read[kFile].rows;
       results_.add(row_class, record, detail);
@@ -200,7 +200,8 @@ class Reconciliation {
       if (!hash) return fail(Code::not_supported, "the table {} names no transactions; omit --proofs", rules_.table);
       transactions.insert(*hash);
       if (transactions.size() <= kProofCountMax) return {};
-      return fail(Code::too_large, "--proofs is limited to {} transactions; add --differences-only or shorten the period",
+      return fail(Code::too_large,
+                  "--proofs is limited to {} transactions; add --differences-only or shorten the period",
                   kProofCountMax);
     }));
     const std::filesystem::path directory(request_.proof_directory);
@@ -216,7 +217,8 @@ class Reconciliation {
       std::filesystem::rename(partial, path, error);
     }
     if (error) return fail(Code::io, "cannot write proofs to {}: {}", printable(directory.string()), error.message());
-    summary_.notes.push_back(fmt::format("Proofs written: {}. Verify each with `hanse proof check`.", transactions.size()));
+    summary_.notes.push_back(
+        fmt::format("Proofs written: {}. Verify each with `hanse proof check`.", transactions.size()));
     return {};
   }
 

@@ -99,8 +99,8 @@ Result<Normalization> read_normalization(const RulesSection& section) {
     else if (name == "bytes_as_text") normalization.is_bytes_as_text = true;
     else if (name == "number") normalization.is_number = true;
     else
-      return section.reject("normalize",
-                            "expected any of: case, whitespace, punctuation, leading_zeros, hex, bytes_as_text, number");
+      return section.reject(
+          "normalize", "expected any of: case, whitespace, punctuation, leading_zeros, hex, bytes_as_text, number");
   }
   return normalization;
 }

@@ -73,7 +73,8 @@ std::string manual_page(const std::vector<CommandEntry>& commands, const std::st
   for (const CommandEntry& command : commands)
     if (command.next.empty()) text += section_of(command);
   return text +
-         ".SH EXIT STATUS\n.TP\n0\nsuccess\n.TP\n1\nfailure\n.TP\n2\nusage error\n.SH "
+         ".SH EXIT STATUS\n.TP\n0\nsuccess\n.TP\n1\nfailure\n.TP\n2\nusage error\n"
+         ".TP\n3\nhanse reconcile found differences\n.SH "
          "FILES\n.TP\n\\fI/var/lib/hanse/NAME\\fR\nnode directory of the \\fBhanse@NAME\\fR "
          "service\n.TP\n\\fI~/.hanse/accounts\\fR\naccount keys\n.TP\n\\fI/usr/share/doc/hanse/docs\\fR\nthe manual\n";
 }

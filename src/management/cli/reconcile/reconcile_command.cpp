@@ -111,11 +111,11 @@ void add_business_file_options(Command& command, ReconcileOptions& options) {
 void add_reconcile(Commands& commands) {
   const auto options = std::make_shared<ReconcileOptions>();
   reconcile::Request& request = options->request;
-  Command& command = commands.add(
-      commands.root(), "reconcile", "compare a business file with the chain; exit with 3 if they differ",
-      "hanse reconcile rules.ini january.csv --from 2026-01-01 --to 2026-01-31 --report january.html\n"
-      "  hanse reconcile --preview january.csv",
-      [=](Format) { return run_reconcile(*options); });
+  Command& command =
+      commands.add(commands.root(), "reconcile", "compare a business file with the chain; exit with 3 if they differ",
+                   "hanse reconcile rules.ini january.csv --from 2026-01-01 --to 2026-01-31 --report january.html\n"
+                   "  hanse reconcile --preview january.csv",
+                   [=](Format) { return run_reconcile(*options); });
   Option* rules = command.add_option("RULES", options->rules_file, "rules file");
   Option* file = command.add_option("FILE", request.file, "CSV, TSV, xlsx or JSON Lines file");
   add_period_options(command, request);
@@ -123,12 +123,16 @@ void add_reconcile(Commands& commands) {
       ->check(reconcile::check_report_extension)
       ->allow_extra_args(false);
   command.add_flag("--differences-only", request.reports_only_differences, "limit reports and proofs to differences");
-  command.add_option("--proofs", request.proof_directory, "write a proof of each reported transaction to this directory");
+  command.add_option("--proofs", request.proof_directory,
+                     "write a proof of each reported transaction to this directory");
   command.add_flag("--dry-run", request.is_dry_run, "do not update the state file");
   command.add_flag("--rewind", request.may_rewind, "repeat an earlier period and discard the state of later runs");
-  Option* preview = command.add_option("--preview", options->preview_file, "show this file's format, columns and first rows");
+  Option* preview =
+      command.add_option("--preview", options->preview_file, "show this file's format, columns and first rows");
   preview->excludes(rules);
-  command.add_flag("--tables", options->lists_tables, "list the ledger's tables and columns")->excludes(file)->excludes(preview);
+  command.add_flag("--tables", options->lists_tables, "list the ledger's tables and columns")
+      ->excludes(file)
+      ->excludes(preview);
   add_business_file_options(command, *options);
 }
 

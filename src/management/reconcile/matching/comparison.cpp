@@ -36,7 +36,8 @@ void Comparison::add(Record record) {
     return;
   }
   for (const std::size_t field : rule_.compared)
-    if (record.value(field) != Record(first_record_).value(field)) other_values_.try_emplace(field, record.value(field));
+    if (record.value(field) != Record(first_record_).value(field))
+      other_values_.try_emplace(field, record.value(field));
 }
 
 std::int64_t Comparison::time_gap_ms() const {

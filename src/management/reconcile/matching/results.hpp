@@ -26,8 +26,9 @@ enum class RowClass : std::uint8_t {
   not_data,
 };
 constexpr std::array<std::string_view, 15> kClassNames{
-    "different",        "only_in_file", "only_on_chain", "duplicate", "ambiguous", "damaged", "unreadable", "wrong_total",
-    "within_tolerance", "matched", "accepted", "already_reconciled", "withdrawn", "excluded", "not_data"};
+    "different", "only_in_file",       "only_on_chain", "duplicate",        "ambiguous",
+    "damaged",   "unreadable",         "wrong_total",   "within_tolerance", "matched",
+    "accepted",  "already_reconciled", "withdrawn",     "excluded",         "not_data"};
 
 constexpr std::string_view name_of(RowClass row_class) { return kClassNames[std::to_underlying(row_class)]; }
 constexpr bool is_difference(RowClass row_class) { return row_class <= RowClass::wrong_total; }

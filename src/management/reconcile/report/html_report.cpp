@@ -91,8 +91,8 @@ class HtmlReport final : public ReportWriter {
   void write_class(const Summary& summary) {
     if (rows_.empty()) return;
     const std::uint64_t count = summary.classes[std::to_underlying(class_)].lines;
-    out_ << fmt::format("<details{}><summary>{} ({})</summary>\n", is_difference(class_) ? " open" : "", name_of(class_),
-                        count);
+    out_ << fmt::format("<details{}><summary>{} ({})</summary>\n", is_difference(class_) ? " open" : "",
+                        name_of(class_), count);
     if (count > rows_.size())
       out_ << fmt::format("<p>These are the first {} lines. A CSV or Excel report has all.</p>\n", rows_.size());
     std::vector<ShownColumn> columns;

@@ -132,7 +132,8 @@ struct ChainRecordReader::Impl {
 
   void read_row(const RecordVisitor& visit) {
     draft.reset(static_cast<std::uint64_t>(rows->integer(row, rows->table().block_column)));
-    const FilterResult filter = apply_filters(rules.chain_conditions, [&](std::size_t i) { return text_of(filters[i]); });
+    const FilterResult filter =
+        apply_filters(rules.chain_conditions, [&](std::size_t i) { return text_of(filters[i]); });
     if (amount.index) draft.amount = read_number(text_of(amount), rules.amount.number, rules.amount.chain_column);
     if (draft.amount && filter.is_negative) draft.amount = -draft.amount->abs();
     if (draft.amount && rules.amount.sign == AmountRule::Sign::ignore) draft.amount = draft.amount->abs();

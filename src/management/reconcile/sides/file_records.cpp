@@ -53,7 +53,11 @@ class FileRecordReader {
         row_.cells[SavedRow::kAmount].text.empty() ? Amount() : read_number(SavedRow::kAmount, rule.file_column);
     const auto debit = read_number(SavedRow::kDebit, rule.debit_column);
     if (!credit || !debit) return std::nullopt;
-    return *credit - (file_.has_positive_debits ? *debit : debit->abs());
+    // Parsing checks that the result is still within the limit of digits.
+    const std::string net = (*credit - (file_.has_positive_debits ? *debit : debit->abs())).to_text();
+    const auto amount = Amount::parse(net);
+    if (!amount) draft_.reject(rule.file_column, net, "within the limit of digits");
+    return amount;
   }
 
   // A spreadsheet sums in floating point, so a total can have noise far below the rows' last digit.
@@ -95,7 +99,8 @@ class FileRecordReader {
     value = cell.text;
     if (cell.type == tabular::CellType::error && !field.chain_column.empty())
       draft_.reject(field.file_column, cell.text, "a value");
-    const bool is_workbook_number = cell.type == tabular::CellType::number && file_.info.format == tabular::Format::xlsx;
+    const bool is_workbook_number =
+        cell.type == tabular::CellType::number && file_.info.format == tabular::Format::xlsx;
     if (field.checks_damage &&
         (is_damaged_id(value, is_workbook_number) || (options_.truncated_ids[index] && is_long_id(value)))) {
       draft_.damaged_fields |= static_cast<std::uint16_t>(1u << index);

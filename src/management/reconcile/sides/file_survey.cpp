@@ -91,8 +91,14 @@ class FileSurveyor {
     if (label == TotalLabel::none) return false;
     if (!rules_.time.file_column.empty()) return !FormatSurvey().add_date(saved_.cells[SavedRow::kTime].text, 0);
     const auto fields = std::span(saved_.cells).subspan(SavedRow::kFirstField);
-    const bool has_gaps = std::ranges::count_if(row.cells, has_text) < std::ssize(header_.names);
-    return std::ranges::count_if(fields, has_text) <= 1 && (label == TotalLabel::exact || has_gaps);
+    const auto value_count = std::ranges::count_if(row.cells, has_text);
+    if (label == TotalLabel::exact && value_count <= 2) return true;
+    const std::string label_text = fold_text(std::ranges::find_if(row.cells, has_text)->text);
+    const auto is_label_or_empty = [&](const auto& cell) {
+      return cell.text.empty() || fold_text(cell.text) == label_text;
+    };
+    const bool has_gaps = value_count < std::ssize(header_.names);
+    return std::ranges::all_of(fields, is_label_or_empty) && (label == TotalLabel::exact || has_gaps);
   }
 
   SavedRow::Kind classify(const tabular::Row& row) const {
@@ -111,8 +117,8 @@ class FileSurveyor {
                  ? amount_only
                  : data;
     const std::string_view first = trimmed(row.at(0).text);
-    const bool is_prose = !first.empty() && !is_digit(first[0]) &&
-                          (first.find_first_of(" :#*") != first.npos || (first[0] & 0x80) != 0);
+    const bool is_prose =
+        !first.empty() && !is_digit(first[0]) && (first.find_first_of(" :#*") != first.npos || (first[0] & 0x80) != 0);
     const bool lacks_amount = !rules_.amount.file_column.empty();
     return lacks_amount && is_prose && std::ranges::count_if(row.cells, has_text) == 1 ? remark : data;
   }
@@ -230,6 +236,8 @@ void SavedRow::load(std::string_view item) {
   while (!item.empty()) cells.push_back({static_cast<CellType>(unpack<std::uint8_t>(item)), unpack_text(item)});
 }
 
-Result<SurveyedFile> survey_file(tabular::Reader& reader, const Rules& rules) { return FileSurveyor(rules).run(reader); }
+Result<SurveyedFile> survey_file(tabular::Reader& reader, const Rules& rules) {
+  return FileSurveyor(rules).run(reader);
+}
 
 }  // namespace hanse::reconcile

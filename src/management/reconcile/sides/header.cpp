@@ -9,8 +9,9 @@ namespace {
 
 constexpr std::size_t kHeaderSearchRows = 100;
 constexpr std::string_view kTotalLabels[] = {
-    "total", "totals", "subtotal", "sub-total", "sub total", "grand total", "sum", "summe", "gesamt", "gesamtsumme",
-    "zwischensumme", "sous-total", "totale", "totaal", "合计", "总计", "小计", "合計", "總計", "小計", "汇总"};
+    "total", "totals", "subtotal",    "sub-total",     "sub total",  "grand total", "sum",
+    "summe", "gesamt", "gesamtsumme", "zwischensumme", "sous-total", "totale",      "totaal",
+    "合计",  "总计",   "小计",        "合計",          "總計",       "小計",        "汇总"};
 
 // The number of wanted names in the row, and then how much it looks like a header.
 using HeaderScore = std::pair<std::size_t, std::size_t>;

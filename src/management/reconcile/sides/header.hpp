@@ -19,7 +19,8 @@ struct Header {
 // Returns the form in which column names are compared.
 std::string column_key(std::string_view name);
 
-// Returns the first row that has the most `references`, or else the row that looks most like a header. Rewinds the reader.
+// Returns the first row that has the most `references`, or else the row that looks most like a header. Rewinds the
+// reader.
 Result<Header> find_header(tabular::Reader& reader, const FileOptions& options,
                            const std::vector<std::string>& references);
 

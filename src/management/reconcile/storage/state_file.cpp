@@ -29,10 +29,12 @@ std::int64_t chunk_checksum(std::string_view items) { return static_cast<std::in
 class StateFile::Query {
  public:
   // The blobs must outlive the query.
-  Query(const StateFile& file, const std::string& sql, std::initializer_list<std::string_view> blobs = {}) : file_(file) {
+  Query(const StateFile& file, const std::string& sql, std::initializer_list<std::string_view> blobs = {})
+      : file_(file) {
     if (sqlite3_prepare_v2(file.database_.get(), sql.c_str(), -1, &statement_, nullptr) != SQLITE_OK) return;
     int index = 0;
-    for (const std::string_view blob : blobs) sqlite3_bind_blob64(statement_, ++index, blob.data(), blob.size(), nullptr);
+    for (const std::string_view blob : blobs)
+      sqlite3_bind_blob64(statement_, ++index, blob.data(), blob.size(), nullptr);
   }
   Query(const Query&) = delete;
   ~Query() { sqlite3_finalize(statement_); }
@@ -138,13 +140,14 @@ Result<void> StateFile::write(const StoredRun& run, List list, const Spool& item
 }
 
 Result<void> StateFile::commit(const StoredRun& run, const Spool& open_rows, const Spool& fingerprints) {
-  TRY(execute(
-      fmt::format("DELETE FROM runs WHERE number >= {0};"
-                  "DELETE FROM chunks WHERE run >= {0} OR (run < {1} AND list = {2});"
-                  "UPDATE runs SET has_open_rows = 0 WHERE number < {1} AND has_open_rows",
-                  run.number, run.number - kRepeatableRuns, std::to_underlying(List::open_rows))));
-  const std::string sql = fmt::format("INSERT INTO runs VALUES ({}, {}, {}, {}, {}, {}, ?, ?, 1)", run.number, run.from_ms,
-                                      run.to_ms, run.last_block, run.file_times.first_ms, run.file_times.last_ms);
+  TRY(
+      execute(fmt::format("DELETE FROM runs WHERE number >= {0};"
+                          "DELETE FROM chunks WHERE run >= {0} OR (run < {1} AND list = {2});"
+                          "UPDATE runs SET has_open_rows = 0 WHERE number < {1} AND has_open_rows",
+                          run.number, run.number - kRepeatableRuns, std::to_underlying(List::open_rows))));
+  const std::string sql =
+      fmt::format("INSERT INTO runs VALUES ({}, {}, {}, {}, {}, {}, ?, ?, 1)", run.number, run.from_ms, run.to_ms,
+                  run.last_block, run.file_times.first_ms, run.file_times.last_ms);
   TRY(Query(*this, sql, {run.genesis, run.layout}).step());
   TRY(write(run, List::open_rows, open_rows));
   TRY(write(run, List::fingerprints, fingerprints));

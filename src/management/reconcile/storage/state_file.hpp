@@ -22,7 +22,7 @@ struct StoredRun {
   std::int64_t last_block = 0;
   TimeSpan file_times{INT64_MAX, INT64_MIN};  // of the rows with fingerprints
   std::string genesis;
-  std::string layout;  // a digest of the rules that shape records
+  std::string layout;         // a digest of the rules that shape records
   bool has_open_rows = true;  // False once the list has been deleted.
 };
 
