@@ -3,9 +3,10 @@
 // Converts between this module's types and those of the bridge.
 #pragma once
 
+#include <hanse_tables.h>
+
 #include "base/result.hpp"
 #include "base/text_encoding.hpp"
-#include "hanse_tables.h"
 
 namespace hanse::tabular {
 

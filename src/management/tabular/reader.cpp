@@ -11,7 +11,7 @@
 namespace hanse::tabular {
 namespace {
 
-using namespace std::string_view_literals;
+using std::string_view_literals::operator""sv;
 
 // This function and the next return what the file is and what to do about it, or nothing if the file may be readable.
 std::string_view explain_binary_format(std::string_view head) {

@@ -7,7 +7,7 @@
 namespace hanse::tabular {
 namespace {
 
-using namespace std::string_view_literals;
+using std::string_view_literals::operator""sv;
 using TextFile = FileTest;
 using TextCases = std::initializer_list<std::pair<std::string_view, std::string_view>>;
 
