@@ -51,6 +51,17 @@ Result<std::shared_ptr<const net::TlsContext>> load_client_certificates(const Gr
   return net::TlsContext::from(std::move(files), net::TlsPeers::nodes);
 }
 
+Result<std::unique_ptr<net::BlockingHttpClient>> make_http_client(const GroupSourceOptions& options) {
+  constexpr std::string_view kSecureScheme = "https://";
+  const bool is_secure = options.url.starts_with(kSecureScheme);
+  if (is_secure == options.certificates.empty())
+    return fail(Code::bad_config, "an https URL and [source] certificates must be used together");
+  auto url = TRY(net::parse_url(std::string_view(options.url).substr(is_secure ? kSecureScheme.size() : 0)));
+  auto tls = TRY(load_client_certificates(options));
+  return std::make_unique<net::BlockingHttpClient>(std::move(url), std::move(tls),
+                                                   net::HttpLimits{.body_bytes_max = kResponseBytesMax});
+}
+
 std::string export_request_text(const std::string& group, const port::ExportRequest& request,
                                 const AwaitedBlock& awaited) {
   JsonWriter params;
@@ -115,15 +126,8 @@ Result<Bytes> ExportClient::fetch_encoded(port::ExportQuery query, const Awaited
 }
 
 Result<std::unique_ptr<ExportClient>> open_export_client(const GroupSourceOptions& options) {
-  constexpr std::string_view kSecureScheme = "https://";
-  const bool is_secure = options.url.starts_with(kSecureScheme);
-  if (is_secure == options.certificates.empty())
-    return fail(Code::bad_config, "an https URL and [source] certificates must be used together");
-  auto url = TRY(net::parse_url(std::string_view(options.url).substr(is_secure ? kSecureScheme.size() : 0)));
-  auto tls = TRY(load_client_certificates(options));
   // Copies of the transport share the connection.
-  const auto http = std::make_shared<net::BlockingHttpClient>(std::move(url), std::move(tls),
-                                                              net::HttpLimits{.body_bytes_max = kResponseBytesMax});
+  const std::shared_ptr<net::BlockingHttpClient> http = TRY(make_http_client(options));
   return std::make_unique<ExportClient>(
       [http, options](const port::ExportRequest& request, const AwaitedBlock& awaited) -> Result<std::string> {
         const auto response = http->post(export_request_text(options.group, request, awaited), kResponseTimeout);
@@ -131,6 +135,17 @@ Result<std::unique_ptr<ExportClient>> open_export_client(const GroupSourceOption
         if (!chunk) return fail(chunk.error(), "{}: {}", describe(options), printable(chunk.error().text));
         return chunk;
       });
+}
+
+Result<bool> is_node_syncing(const GroupSourceOptions& options) {
+  const auto http = TRY(make_http_client(options));
+  const auto call = [&](std::string_view method, std::string_view params) -> Result<std::string> {
+    return sdk::result_of(TRY(http->post(sdk::request_text(method, params), kResponseTimeout)).body);
+  };
+  if (options.group.empty()) return TRY(call("eth_syncing", "[]")) != "false";
+  const std::string params = JsonWriter().begin_array().text(options.group).text("").end_array().take();
+  // The status is JSON within a JSON string.
+  return !TRY(call("getSyncStatus", params)).contains(R"(\"isSyncing\":false)");
 }
 
 }  // namespace hanse::exporter

@@ -43,6 +43,9 @@ class ExportClient {
 // Loads the certificates, but does not connect yet.
 Result<std::unique_ptr<ExportClient>> open_export_client(const GroupSourceOptions& options);
 
+// Returns true if the node knows that it lacks blocks.
+Result<bool> is_node_syncing(const GroupSourceOptions& options);
+
 // Extracts the encoded ExportChunk from an HTTP response. Temporary failures get the code unreachable or timeout.
 Result<std::string> parse_export_response(int status, std::string_view body);
 

@@ -7,6 +7,7 @@
 #include "management/admin/client/group_client.hpp"
 #include "management/export/channel/channel_mapper.hpp"
 #include "management/export/channel/channel_source.hpp"
+#include "management/export/group/export_client.hpp"
 #include "management/export/mapping/group_mapper.hpp"
 #include "management/export/sql/sql_sink.hpp"
 #include "management/export/streams/file_sink.hpp"
@@ -49,6 +50,7 @@ Result<SourceConfig> read_group_config(ConfigFile& file, const std::string& dire
   config.mapping = TRY(read_mapping_options(file, directory));
   config.user_tables = TRY(read_user_table_options(file));
   config.open = [options] { return open_group_source(options); };
+  if (options.archive.empty()) config.is_syncing = [options] { return is_node_syncing(options); };
   config.make_mapper = std::bind_front(make_group_mapper, config.mapping);
   return config;
 }

@@ -193,7 +193,7 @@ class ExportLedger final : public reconcile::Ledger {
       if (last_block_ + 1 >= ledger_.oldest_block && TRY(block_time(last_block_ + 1)) >= end_ms) return {};
       return export_is_behind();
     }
-    if (ledger_.is_finite || ledger_.head < last_block_)
+    if (ledger_.is_finite || ledger_.head < last_block_ || TRY(config_.source.is_syncing()))
       return fail(Code::not_found,
                   "{} has not reached the end of the period: it ends at block {}; use a node that is in sync",
                   config_.source.description, ledger_.head);

@@ -39,6 +39,8 @@ TEST_F(LedgerPeriod, MayEndAfterTheLastBlockOnlyIfNoBlockIsMissing) {
   chain.info.is_finite = true;
   EXPECT_EQ(blocks_in(19'000, 99'000), "rejected");
   chain.info.is_finite = false;
+  config.source.is_syncing = [] { return true; };
+  EXPECT_EQ(blocks_in(19'000, 99'000), "rejected");
   chain.info.head = 21;
   EXPECT_EQ(blocks_in(19'000, 21'001), "rejected");
   EXPECT_EQ(blocks_in(19'000, 21'000), "19 20");
