@@ -43,6 +43,11 @@ TEST_F(Reconcile, DecidesFormatsFromTheWholeColumn) {
   EXPECT_EQ(first_difference("file_time"), "2026-03-04");
 }
 
+TEST_F(Reconcile, IgnoresHowAKeyWasSaved) {
+  ledger.payments = {{"Müller", "100"}, {"123", "100"}, {"0xab", "100"}, {"A-1", "100"}};
+  EXPECT_EQ(run("Ref,Amount\nMu\u0308ller,1\n123.0,1\n\u00A00XAB,1\n'Ａ－１,1\n"), "matched 4:4");
+}
+
 TEST_F(Reconcile, SumsGroups) {
   ledger.payments = {{"A", "100"}, {"A", "200"}, {"B", "500"}, {"B", "500"}, {"C", "100"}, {"C", "100"}};
   const std::string csv = "Ref,Amount\nA,3\nB,4\nB,6\nC,1\n";

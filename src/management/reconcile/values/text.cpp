@@ -2,8 +2,11 @@
 // Copyright the Hanse authors
 #include "management/reconcile/values/text.hpp"
 
+#include <unicode/bytestream.h>
+#include <unicode/normalizer2.h>
+
+#include "base/check.hpp"
 #include "base/lower_case.hpp"
-#include "base/text_encoding.hpp"
 #include "management/reconcile/values/digest.hpp"
 
 namespace hanse::reconcile {
@@ -11,10 +14,29 @@ namespace {
 
 constexpr std::size_t kValueSizeMax = 512;
 
-bool is_ascii(std::string_view text) {
-  unsigned bits = 0;
-  for (const char c : text) bits |= static_cast<unsigned char>(c);
-  return bits < 0x80;
+// Returns true for ASCII and for accented Latin letters, which need no conversion.
+bool is_plain_latin(std::string_view text) {
+  return std::ranges::none_of(text, [](unsigned char c) { return c == 0xC2 || c >= 0xCC; });
+}
+
+// Also removes control characters, such as the NUL padding of fixed-width exports.
+std::string_view strip_padding(std::string_view text) {
+  while (!text.empty() && static_cast<unsigned char>(text.front()) <= ' ') text.remove_prefix(1);
+  while (!text.empty() && static_cast<unsigned char>(text.back()) <= ' ') text.remove_suffix(1);
+  return text;
+}
+
+// Converts to NFC. Long text is skipped, because reordering combining marks takes quadratic time.
+void compose_accents(std::string& text) {
+  if (text.size() > kValueSizeMax) return;
+  UErrorCode status = U_ZERO_ERROR;
+  const icu::Normalizer2* normalizer = icu::Normalizer2::getNFCInstance(status);
+  CHECK(normalizer != nullptr);
+  if (normalizer->isNormalizedUTF8(text, status)) return;
+  std::string composed;
+  icu::StringByteSink<std::string> sink(&composed);
+  normalizer->normalizeUTF8(0, text, sink, nullptr, status);
+  if (U_SUCCESS(status)) text = std::move(composed);
 }
 
 bool is_all_hex(std::string_view text) {
@@ -40,7 +62,8 @@ void append_narrowed(std::string& out, std::string_view text) {
   while (!text.empty()) {
     const auto* found = std::end(kReplacements);
     if (static_cast<unsigned char>(text[0]) >= 0xC0)
-      found = std::ranges::find_if(kReplacements, [&](const auto& pair) { return text.starts_with(pair.first); });
+      found = std::ranges::find_if(
+          kReplacements, [&](const auto& pair) { return text[0] == pair.first[0] && text.starts_with(pair.first); });
     if (found != std::end(kReplacements)) {
       out += found->second;
       text.remove_prefix(found->first.size());
@@ -57,15 +80,16 @@ void append_narrowed(std::string& out, std::string_view text) {
 }  // namespace
 
 std::string_view clean_cell(std::string_view text, std::string& buffer) {
-  if (!is_ascii(text)) {
+  if (!is_plain_latin(text)) {
     buffer.clear();
     append_narrowed(buffer, text);
+    compose_accents(buffer);
     text = buffer;
   }
-  text = trimmed(text);
+  text = strip_padding(text);
   if (text.size() >= 3 && text.starts_with("=\"") && text.ends_with('"'))
-    return trimmed(text.substr(2, text.size() - 3));
-  return text.starts_with('\'') || text.starts_with('`') ? trimmed(text.substr(1)) : text;
+    return strip_padding(text.substr(2, text.size() - 3));
+  return text.starts_with('\'') || text.starts_with('`') ? strip_padding(text.substr(1)) : text;
 }
 
 std::string fold_text(std::string_view text) {
@@ -80,6 +104,8 @@ std::string excerpt(std::string_view text, std::size_t size_max) {
 }
 
 void normalize(std::string& value, const Normalization& normalization) {
+  // Tools such as pandas write the id 123 as 123.0.
+  if (std::string_view id = value; consume_suffix(id, ".0") && is_all_digits(id)) value.resize(id.size());
   if (normalization.ignores_whitespace) std::erase_if(value, [](unsigned char c) { return c <= ' '; });
   if (normalization.ignores_punctuation)
     std::erase_if(value, [](char c) { return c > ' ' && c <= '~' && !is_digit(c) && !is_letter(c); });

@@ -14,7 +14,10 @@ constexpr bool is_letter(char c) { return (c >= 'a' && c <= 'z') || (c >= 'A' &&
 
 // These remove a prefix or suffix if the text has it, and return whether it did.
 constexpr bool consume(std::string_view& text, std::string_view prefix) {
-  if (!text.starts_with(prefix)) return false;
+  if (text.size() < prefix.size()) return false;
+  // Prefixes are a few bytes, for which a loop is much faster than a call to memcmp.
+  for (std::size_t i = 0; i < prefix.size(); ++i)
+    if (text[i] != prefix[i]) return false;
   text.remove_prefix(prefix.size());
   return true;
 }
