@@ -27,7 +27,7 @@ class CarryOver {
   // Locks the state file. Fails if the period, the ledger or the rules do not fit the stored runs.
   static Result<CarryOver> open(const Rules& rules, const Options& options);
 
-  // Returns the start of the first run's period. File rows since then are late rather than outside the period.
+  // Returns the start of the first run's period. Later file rows are late rather than outside the period.
   std::int64_t start_ms() const { return (earlier_.empty() ? run_ : earlier_.front()).from_ms; }
   const std::vector<std::string>& notes() const { return notes_; }
   Result<BlockRange> find_blocks(Ledger& ledger, const exporter::TablePtr& table);

@@ -14,11 +14,15 @@ import subprocess
 import sys
 import zipfile
 from collections import namedtuple
+from collections.abc import Iterator
 from datetime import datetime, timedelta
 from functools import cache
 from pathlib import Path
+from typing import Any
 from xml.etree import ElementTree
 from zoneinfo import ZoneInfo
+
+import xlsxwriter  # type: ignore[import-not-found]
 
 Payment = namedtuple("Payment", "id time payer payee cents")
 PAYEES = ["Müller; Café", 'The "Best", Ltd', "Total"]
@@ -27,13 +31,19 @@ FULL_WIDTH = {code: code + 0xFEE0 for code in range(0x21, 0x7F)}
 SWAP_SEPARATORS = str.maketrans(",.", ".,")
 
 
-def payments(plan):
+def payments(plan: dict[str, Any]) -> Iterator[Payment]:
     """Yields the statement's rows. A damaged id is a float, and an unreadable amount is None."""
     start = datetime.fromtimestamp(plan["start"], ZoneInfo("Europe/Berlin")).replace(tzinfo=None)
     plants = dict(plan["plants"])
     for i in range(plan["rows"]):
         time = start + timedelta(seconds=i // plan["batch"])
-        row = Payment(str(202601000000000001 + i * 1000), time, f"0x{0xABC000 + i % 97:040X}", PAYEES[i % 3], 1 + i * 7919 % 1_000_000)
+        row = Payment(
+            str(202601000000000001 + i * 1000),
+            time,
+            f"0x{0xABC000 + i % 97:040X}",
+            PAYEES[i % 3],
+            1 + i * 7919 % 1_000_000,
+        )
         if i not in plants:
             yield row
             continue
@@ -50,26 +60,44 @@ def payments(plan):
         }[plants[i]]
 
 
-def plain(cents):
+def plain(cents: int) -> str:
     return f"{cents // 100}.{cents % 100:02}"
 
 
-def grouped(cents):
+def grouped(cents: int) -> str:
     return f"{cents // 100:,}.{cents % 100:02}"
 
 
 Style = namedtuple("Style", "encoding separator time amount id title total", defaults=(plain, "{}", "", ""))
 STYLES = {
     "plain.csv": Style("utf-8", ",", "%Y-%m-%dT%H:%M:%S+01:00"),
-    "us.csv": Style("utf-8-sig", ",", "%m/%d/%Y %I:%M:%S %p", lambda c: "$" + grouped(c), '="{}"', "Statement\r\n", "Total"),
-    "german.csv": Style("cp1252", ";", "%d.%m.%y %H:%M", lambda c: grouped(c).translate(SWAP_SEPARATORS) + " €", "{}", "Umsätze;Januar\r\n\r\n", "Summe"),
-    "chinese.csv": Style("gb18030", ",", "%Y年%m月%d日 %H:%M:%S", lambda c: plain(c).translate(FULL_WIDTH), "`{}", "账户交易明细\r\n", "合计"),
+    "us.csv": Style(
+        "utf-8-sig", ",", "%m/%d/%Y %I:%M:%S %p", lambda c: "$" + grouped(c), '="{}"', "Statement\r\n", "Total"
+    ),
+    "german.csv": Style(
+        "cp1252",
+        ";",
+        "%d.%m.%y %H:%M",
+        lambda c: grouped(c).translate(SWAP_SEPARATORS) + " €",
+        "{}",
+        "Umsätze;Januar\r\n\r\n",
+        "Summe",
+    ),
+    "chinese.csv": Style(
+        "gb18030",
+        ",",
+        "%Y年%m月%d日 %H:%M:%S",
+        lambda c: plain(c).translate(FULL_WIDTH),
+        "`{}",
+        "账户交易明细\r\n",
+        "合计",
+    ),
     "unicode.tsv": Style("utf-16", "\t", "%d/%m/%Y %H:%M:%S"),
     "pipes.txt": Style("utf-16-be", "|", "%Y%m%d%H%M%S", plain, "\t{}", "sep=|\r\n"),
 }
 
 
-def write_csv(rows, path):
+def write_csv(rows: Iterator[Payment], path: Path) -> None:
     style = STYLES[path.name]
     format_time = cache(lambda time: time.strftime(style.time))
     with path.open("w", encoding=style.encoding, newline="") as file:
@@ -86,7 +114,7 @@ def write_csv(rows, path):
             writer.writerow([style.total, "", "", "", style.amount(total)])
 
 
-def write_json_lines(rows, path):
+def write_json_lines(rows: Iterator[Payment], path: Path) -> None:
     with path.open("w") as file:
         for row in rows:
             reference = int(row.id) if str(row.id).isdigit() else row.id
@@ -94,17 +122,21 @@ def write_json_lines(rows, path):
             print(json.dumps(dict(zip(HEADER, values, strict=True))), file=file)
 
 
-def write_workbook(rows, path):
-    import xlsxwriter
-
+def write_workbook(rows: Iterator[Payment], path: Path) -> None:
     # The second style also has inline strings instead of shared ones.
     is_1904 = path.name == "1904.xlsx"
-    options = {"date_1904": is_1904, "constant_memory": is_1904, "strings_to_formulas": False, "strings_to_urls": False, "default_date_format": "dd/mm/yy hh:mm"}
+    options = {
+        "date_1904": is_1904,
+        "constant_memory": is_1904,
+        "strings_to_formulas": False,
+        "strings_to_urls": False,
+        "default_date_format": "dd/mm/yy hh:mm",
+    }
     with xlsxwriter.Workbook(path, options) as book:
         sheet = book.add_worksheet()
         sheet.merge_range(0, 0, 0, 4, "Statement")
         sheet.write_row(2, 0, HEADER)
-        total = 0
+        total = 0.0
         for number, row in enumerate(rows, 3):
             sheet.write_row(number, 0, [*row[:4], "n/a" if row.cents is None else row.cents * 0.01])
             total += (row.cents or 0) * 0.01
@@ -112,7 +144,7 @@ def write_workbook(rows, path):
         sheet.write_formula(number + 1, 4, f"=SUM(E4:E{number + 1})", None, total)
 
 
-def read_report(path):
+def read_report(path: Path) -> list[list[str]]:
     if path.suffix == ".csv":
         with path.open(encoding="utf-8-sig", newline="") as file:
             return list(csv.reader(file))
@@ -122,13 +154,19 @@ def read_report(path):
     return [["".join(cell.itertext()) for cell in row] for row in sheet.findall(".//{*}row")]
 
 
-def measure(command):
+def measure(command: tuple[str, ...]) -> dict[str, object]:
     result = subprocess.run(command, capture_output=True, encoding="utf-8", check=False)
     usage = resource.getrusage(resource.RUSAGE_CHILDREN)
-    return {"status": result.returncode, "stdout": result.stdout, "stderr": result.stderr, "seconds": usage.ru_utime + usage.ru_stime, "megabytes": usage.ru_maxrss * 1024 / 1e6}
+    return {
+        "status": result.returncode,
+        "stdout": result.stdout,
+        "stderr": result.stderr,
+        "seconds": usage.ru_utime + usage.ru_stime,
+        "megabytes": usage.ru_maxrss * 1024 / 1e6,
+    }
 
 
-def main(action, *args):
+def main(action: str, *args: str) -> None:
     if action == "write":
         path = Path(args[1])
         write = {".xlsx": write_workbook, ".jsonl": write_json_lines}.get(path.suffix, write_csv)
