@@ -173,7 +173,10 @@ void TxPool::Parts::settle(const Entry& entry) {
 void TxPool::Parts::settle_native(const Hash& nonce_key) {
   const auto slot = native_nonces.find(nonce_key);
   if (slot == native_nonces.end()) return;
-  const auto is_taken = [this](const Hash& key) { return native_nonces.at(key).taken(); };
+  const auto is_taken = [this](const Hash& key) {
+    const auto found = native_nonces.find(key);
+    return found != native_nonces.end() && found->second.taken();
+  };
   if (Entry* entry = slot->second.waiting)
     set_ready(*entry, std::ranges::none_of(nonce_keys_of(entry->tx), is_taken) && !cooling.contains(entry->tx.sender));
   if (slot->second.empty()) native_nonces.erase(slot);
