@@ -135,6 +135,8 @@ async function checkSite(context, chain) {
   await plain.catchUp();
   same((await plain.rows('logs')).map(log => log.transaction_hash), [receipt.transactionHash]);
   same((await plain.rows('user_table_rows')).map(row => [row.key_text, JSON.parse(row.fields)]), [['a', { v: 'b' }]]);
+  await plain.json('init', 'known.ini', ...target);
+  match(readFileSync(join(plain.directory, 'known.ini'), 'utf8'), new RegExp(`address = ${receipt.contractAddress}`, 'i'));
   const secure = [`url = ${url.replace('http', 'https')}`, 'group = group0', `certificates = ${chain.dir}/clients/exporter`];
   for (const protocol of ['', 'tls_protocol = tls', 'tls_protocol = tls-sm']) {
     const run = await context.newExport('sqlite', { source: [...secure, protocol] });

@@ -61,7 +61,7 @@ TEST(NodeSource, ReturnsTheLedgersBlocksWithWeb3Hashes) {
 
 TEST(NodeSource, JoinsTheChunksOfALargeBlock) {
   TestGroup group;
-  group.deploy(std::string(5'000, 'a'));
+  group.deploy(fmt::format("[{:5000}]", 0));
   const auto source = make_node_source(group.client());
   const auto whole = dump_blocks(*source, 1, 1);
   group.limits.page_bytes = 1;
@@ -147,9 +147,9 @@ TEST(KnownContracts, AreNamedAfterTheirLinksAndGroupedByAbi) {
     group.call(built_in(0x100e), "link(string,string,string)", {path, to_hex(target), "of the link"});
   };
   group.deploy();
-  group.deploy("shared");
-  group.deploy("shared");
-  link("/apps/Token/1.0", group.deploy("deployed"));
+  group.deploy("[1]");
+  group.deploy("[1]");
+  link("/apps/Token/1.0", group.deploy("[2]"));
   link("/apps/token/1_0", group.deploy());
   const auto contracts = known_contracts(*group.client()).value();
   ASSERT_EQ(contracts.size(), 3U);
@@ -158,7 +158,7 @@ TEST(KnownContracts, AreNamedAfterTheirLinksAndGroupedByAbi) {
   EXPECT_EQ(contracts[2].name, "token_1_0_2");
   std::map<std::string, BlockNumber> blocks;
   for (const KnownContract& contract : contracts) blocks[contract.abi] = contract.from_block.value_or(-1);
-  EXPECT_EQ(blocks, (decltype(blocks){{"shared", 2}, {"deployed", 4}, {"of the link", 6}}));
+  EXPECT_EQ(blocks, (decltype(blocks){{"[1]", 2}, {"[2]", 4}, {"of the link", 6}}));
 }
 
 TEST(ExportResponse, TellsTemporaryErrorsFromPermanentOnes) {

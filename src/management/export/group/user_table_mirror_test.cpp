@@ -95,12 +95,12 @@ TEST(UserTableMirror, ShowsAnAppendedColumnOnceTheRowIsWritten) {
   group.create_tables();
   group.insert("1", "a");
   group.insert("2", "b");
-  group.set("", "");
+  group.set("k", "");
   group.call(kTableManager, "appendColumns(string,string[])", {"orders", MirroredGroup::list_of("w")});
   group.call(group.table("orders"), "update(string,(string,string)[])",
              {"2", MirroredGroup::list_of(abi::tuple({"w", "c"}))});
   const MirroredRows expected{
-      {"kv:", R"({"v":""})"}, {"orders:1", R"({"v":"a"})"}, {"orders:2", R"({"v":"b","w":"c"})"}};
+      {"kv:k", R"({"v":""})"}, {"orders:1", R"({"v":"a"})"}, {"orders:2", R"({"v":"b","w":"c"})"}};
   for (const std::uint64_t generation : {1U, 2U}) {  // from the writes, and from a snapshot
     group.rows.clear();
     group.options.generation = generation;
