@@ -59,7 +59,7 @@ async function testInitAndVerify(context, chain, token) {
 }
 
 async function testInitFromChain(context, chain) {
-  for (const abi of [emitterAbi.formatJson(), '[{"broken']) {
+  for (const abi of [emitterAbi.formatJson(), '[{"type":"event","name":"Bad","inputs":[{"type":"uint7"}]}]']) {
     const { encoded } = signNative(accounts[2].signingKey, { blockLimit: 500, group: 'group0', nonce: String(abi.length), to: '', input: emitterCode, abi });
     await rpc(chain.native, 'sendTransaction', 'group0', '', encoded, false);
   }
@@ -101,7 +101,7 @@ async function testMonitoring(context, chain, token) {
 }
 
 async function testChangedChain(context, chain) {
-  const other = await context.startDevChain('--chain-id', '7');
+  const other = await context.startDevChain('--accounts', '3');
   const token = await deployEmitter(other.url);
   const snapshot = await rpc(other.url, 'evm_snapshot');
   const { target, exporter, reaches } = await startMonitored(context, other);

@@ -1,7 +1,7 @@
 // SPDX-License-Identifier: Apache-2.0
 // Copyright the Hanse authors
 // A contract for a development chain. Its method emit(to, amount, count) logs `count` ERC-20 transfers.
-import { accounts, assert, ethers, rpc, until } from '../harness/chain.mjs';
+import { accounts, assert, ethers, rpc } from '../harness/chain.mjs';
 
 const kSignatures = ['event Transfer(address indexed from, address indexed to, uint256 amount)', 'function emit(address to, uint256 amount, uint256 count)'];
 export const emitterAbi = new ethers.Interface(kSignatures);
@@ -14,10 +14,10 @@ const runtime = ethers.concat([
 export const emitterCode = ethers.concat(['0x60', ethers.toBeHex(ethers.dataLength(runtime)), '0x8060093d393df3', runtime]);
 
 async function send(url, fields) {
-  const hash = await rpc(url, 'eth_sendTransaction', { from: accounts[0].address, gas: '0xf00000', ...fields });
-  await until(`${hash} is mined`, 60_000, () => rpc(url, 'eth_getTransactionReceipt', hash));
-  const receipt = await rpc(url, 'eth_getTransactionReceipt', hash);
-  assert(receipt.status === '0x1', `${hash} failed`);
+  const nonce = Number(await rpc(url, 'eth_getTransactionCount', accounts[0].address, 'latest'));
+  const signed = await accounts[0].signTransaction({ type: 2, chainId: 20200, nonce, gasLimit: 15_000_000, ...fields });
+  const receipt = await rpc(url, 'eth_sendRawTransactionSync', signed);
+  assert(receipt.status === '0x1', `${receipt.transactionHash} failed`);
   return receipt;
 }
 
