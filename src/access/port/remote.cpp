@@ -10,10 +10,10 @@ constexpr TimeMs kAfterWaitMs = 5'000;       // Added to a request's own timeout
 constexpr TimeMs kSubmitWithinMs = 15'000;   // a node gives up after 10 s
 
 constexpr std::string_view kNodeRequests[] = {
-    "SubmitTransaction", "WaitReceipt",      "GetTransaction",  "GetBlock",        "GetBlockReceipts", "GetHead",
-    "CallContract",      "EstimateGas",      "GetAccount",      "GetStorage",      "GetLogs",          "GetGroupInfo",
-    "GetStatus",         "TraceTransaction", "TraceBlock",      "TraceCall",       "CreateAccessList", "WaitBlocks",
-    "WaitTransactions",  "GetPool",          "Simulate",        "GetPendingBlock", "GetUsage",         "GetProof",
+    "SubmitTransaction", "WaitReceipt",      "GetTransaction",   "GetBlock",        "GetBlockReceipts", "GetHead",
+    "CallContract",      "EstimateGas",      "GetAccount",       "GetStorage",      "GetLogs",          "GetGroupInfo",
+    "GetStatus",         "TraceTransaction", "TraceBlock",       "TraceCall",       "CreateAccessList", "WaitBlocks",
+    "WaitTransactions",  "GetPool",          "Simulate",         "GetPendingBlock", "GetUsage",         "GetProof",
     "GetStorageValues",  "GetRetention",     "GetContractPaths", "ReadExport"};
 static_assert(std::size(kNodeRequests) == std::tuple_size_v<NodePort>);
 
