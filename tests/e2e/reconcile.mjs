@@ -216,7 +216,7 @@ const kStages = {
 try {
   const stages = option('stages', 'formats,export,reports,carry').split(',');
   for (const name of stages) assert(name in kStages, `unknown stage ${name}`);
-  chain = await context.startDevChain('--timestamp', String(Date.parse('2026-01-19') / 1000), '--data', path('chain'));
+  chain = await context.startDevChain('--timestamp', String(Date.parse('2026-01-19') / 1000));
   payments = await Payments.deploy(chain.url);
   writeFileSync(path('direct.ini'), `${kRules}[source]\n${chain.source}\n${payments.section}\n`);
   for (const [name, run] of Object.entries(kStages)) if (stages.includes(name)) await run();
