@@ -22,11 +22,12 @@ TextRow tally_row(std::string_view label, const Tallies& sides) {
           std::to_string(sides[kChain].rows), sides[kChain].sum.to_text()};
 }
 
-// Pads the numbers below the header to the same number of decimals.
+// Pads the numbers below the header to the same number of decimals: none, or at least two.
 void align_decimals(std::vector<TextRow>& rows, std::size_t column) {
   const auto decimals = [](const std::string& text) { return text.size() - std::min(text.find('.'), text.size()); };
   std::size_t most = 0;
   for (const TextRow& row : rows) most = std::max(most, decimals(row[column]));
+  if (most == decimals(".0")) ++most;
   for (std::size_t i = 1; i < rows.size() && most > 0; ++i) {
     std::string& text = rows[i][column];
     if (!text.contains('.')) text += '.';
