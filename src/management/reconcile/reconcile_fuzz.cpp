@@ -14,7 +14,7 @@ FUZZ_TARGET(reconcile_cell) {
   normalize(key, {true, true, true, true, true});
   CHECK(is_utf8(key) || !is_utf8(as_text(input)));
   for (const auto& amount : {parse_local_number(text, DecimalSeparator::point),
-                            parse_local_number(text, DecimalSeparator::comma), parse_workbook_number(text)})
+                             parse_local_number(text, DecimalSeparator::comma), parse_workbook_number(text)})
     CHECK(!amount || Amount::parse(amount->to_text()) == amount);
   for (std::size_t format = 0; format < kDateFormatNames.size(); ++format) {
     const auto time = parse_time(text, static_cast<DateFormat>(format));
