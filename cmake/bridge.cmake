@@ -4,7 +4,7 @@
 find_program(CARGO cargo REQUIRED)
 set(bridge_lib ${CMAKE_BINARY_DIR}/libhanse_bridge.a)
 file(GLOB_RECURSE bridge_sources CONFIGURE_DEPENDS ${CMAKE_SOURCE_DIR}/bridge/src/*.rs
-  ${CMAKE_SOURCE_DIR}/bridge/wasm/src/*.rs)
+  ${CMAKE_SOURCE_DIR}/bridge/tables/src/*.rs ${CMAKE_SOURCE_DIR}/bridge/wasm/src/*.rs)
 add_custom_command(
   OUTPUT ${bridge_lib}
   COMMAND ${CMAKE_COMMAND} -E env CARGO=${CARGO} ${RUST_ENVIRONMENT} ${CMAKE_SOURCE_DIR}/bridge/build ${bridge_lib} ${RUST_TARGET}

@@ -16,3 +16,6 @@ mod trace;
 mod vm;
 mod vrf;
 mod wasm;
+
+// Links the functions of `hanse_tables.h` into this library.
+use hanse_tables as _;
