@@ -6,7 +6,6 @@ import { join } from 'node:path';
 import { acceptChannel, load } from '../fabric/channel.mjs';
 import { withProbe } from '../fabric/probed.mjs';
 import { until } from '../harness/chain.mjs';
-import { HanseProcess } from './context.mjs';
 
 const { chaincodePolicy, collections, or } = await load('wire/policies.mjs');
 
