@@ -24,8 +24,8 @@ void check_cell(const Rows& rows, std::size_t row, std::size_t column) {
 FUZZ_TARGET(export_channel, .per_byte = 2048, .fixed = 4U << 20) {
   const std::string bytes(as_text(input));
   const std::string as_entry = fabric::encode(fabric::KeySet{.writes = {{bytes, false, bytes}}});
-  const auto block = test_channel_block(
-      0, {bytes, test_envelope({"a", bytes, {{"secret", bytes}}}), test_envelope({"a", as_entry})});
+  const auto block =
+      test_channel_block(0, {bytes, test_envelope({"a", bytes, {{"secret", bytes}}}), test_envelope({"a", as_entry})});
   Batch batch;
   const ChannelMapperOptions options{{"transactions", "events", "writes", "world_state", "private_state"}};
   make_channel_mapper(options, 0, {}).value()->add_block(block, batch);

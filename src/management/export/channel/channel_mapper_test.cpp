@@ -9,7 +9,7 @@
 namespace hanse::exporter {
 namespace {
 
-using namespace std::string_literals;
+using std::string_literals::operator""s;
 
 std::string writing(const std::string& key, const std::string& value) {
   return test_envelope({"basic", fabric::encode(fabric::KeySet{.writes = {{key, false, value}}})});

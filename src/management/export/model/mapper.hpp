@@ -24,8 +24,8 @@ class Mapper {
   virtual void add_block(const SourceBlock& block, Batch& batch) = 0;
   // Records the progress since the last call in the batch's state changes.
   virtual void finish_batch(Batch& batch) = 0;
-  // Makes the mapper emit all rows from `block` on, whether they are stored or not, for comparison with a sink. It keeps
-  // the table names and the children of factories. The resulting batches must not be committed.
+  // Makes the mapper emit all rows from `block` on, whether they are stored or not, for comparison with a sink. It
+  // keeps the table names and the children of factories. The resulting batches must not be committed.
   virtual void replay_from(BlockNumber block) = 0;
 };
 

@@ -61,10 +61,9 @@ std::string clean_text(std::string_view bytes) {
 }
 
 void append_timestamp(std::string& out, std::int64_t time_ms) {
-  using namespace std::chrono;
-  const sys_time<milliseconds> time{milliseconds(time_ms)};
-  const year_month_day date(floor<days>(time));
-  const hh_mm_ss clock(time - floor<days>(time));
+  const std::chrono::sys_time<std::chrono::milliseconds> time{std::chrono::milliseconds(time_ms)};
+  const std::chrono::year_month_day date(std::chrono::floor<std::chrono::days>(time));
+  const std::chrono::hh_mm_ss clock(time - std::chrono::floor<std::chrono::days>(time));
   const std::size_t start = out.size();
   out += kTimestampPattern;
   const auto put_digits = [&](std::size_t end, std::int64_t number) {
@@ -80,17 +79,18 @@ void append_timestamp(std::string& out, std::int64_t time_ms) {
 }
 
 std::optional<std::int64_t> parse_timestamp(std::string_view text) {
-  using namespace std::chrono;
   if (text.size() != kTimestampPattern.size()) return std::nullopt;
   const auto number = [&](std::size_t start, std::size_t size) {
     std::uint16_t value = 0;
     std::from_chars(text.data() + start, text.data() + start + size, value);
     return value;
   };
-  const year_month_day date(year(number(0, 4)), month(number(5, 2)), day(number(8, 2)));
+  const std::chrono::year_month_day date(std::chrono::year(number(0, 4)), std::chrono::month(number(5, 2)),
+                                         std::chrono::day(number(8, 2)));
   if (!date.ok()) return std::nullopt;
-  const auto time = sys_days(date) + hours(number(11, 2)) + minutes(number(14, 2)) + seconds(number(17, 2)) +
-                    milliseconds(number(20, 3));
+  const auto time = std::chrono::sys_days(date) + std::chrono::hours(number(11, 2)) +
+                    std::chrono::minutes(number(14, 2)) + std::chrono::seconds(number(17, 2)) +
+                    std::chrono::milliseconds(number(20, 3));
   const std::int64_t time_ms = time.time_since_epoch().count();
   if (time_ms < 0 || time_ms > kTimestampMsMax) return std::nullopt;
   std::string canonical;
