@@ -81,6 +81,16 @@ async function useChain(chain) {
   await call('amop-listen', { topic: 'rye' });
 }
 
+async function useExports() {
+  await call('save-exporter', { name: 'books', url });
+  await call('exporters');
+  await call('remove-exporter', { name: 'books' });
+  const upload = { name: 'bank.csv', file: Buffer.from('Id,Amount\nA1,5\n').toString('hex') };
+  await call('reconcile-preview', upload);
+  await call('reconcile-tables');
+  await call('reconcile', { ...upload, rules: [['field.id', 'file', 'Id'], ['field.id', 'chain', 'transaction_hash'], ['match.id', 'keys', 'id']] });
+}
+
 async function useAlerts() {
   const hook = createServer((_, response) => response.end()).unref();
   await once(hook.listen(0, '127.0.0.1'), 'listening');
@@ -132,7 +142,7 @@ export async function run() {
     await call('openapi.json');
     assert.equal(document.paths['/api/v1/blocks'].get.parameters.find(one => one.name === 'count').schema.maximum, 1000);
     assert.deepEqual(misfits((await ask(url, 'block')).answer, answerOf(document.components.responses.Error), 'an error'), []);
-    for (const use of [useUsers, useChain, useAlerts, useStandstill]) await use(chain);
+    for (const use of [useUsers, useChain, useExports, useAlerts, useStandstill]) await use(chain);
   });
   await withChain({ nodes: 2, funded: false, args: ['--console', 'admin'] }, useCommittee);
   await withChain({ nodes: 1, form: 'pro', args: ['--console', 'admin', '--rpcs', '1', '--gateways', '1'] }, useSite);

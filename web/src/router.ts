@@ -25,6 +25,7 @@ export const pages: Page[] = [
   { path: 'files', title: ['Tables and files', '表与文件'], section: 'chain', component: () => import('./pages/FilesPage.vue') },
   { path: 'channels', title: ['Channels', '通道'], section: 'chain', isOfNode: true, needs: 'channels', component: () => import('./pages/ChannelsPage.vue') },
   { path: 'proofs', title: ['Proofs', '证明'], section: 'chain', isOfNode: true, component: () => import('./pages/ProofsPage.vue') },
+  { path: 'reconcile', title: ['Reconciliation', '对账'], section: 'chain', component: () => import('./pages/ReconcilePage.vue') },
   { path: 'governance', title: ['Governance', '治理'], section: 'chain', component: () => import('./pages/GovernancePage.vue') },
   { path: 'settings', title: ['Settings', '系统配置'], section: 'chain', component: () => import('./pages/SettingsPage.vue') },
   { path: 'search', title: ['Search', '搜索'], component: () => import('./pages/SearchPage.vue') },
@@ -38,6 +39,7 @@ export const pages: Page[] = [
   { path: 'network', title: ['Network', '网络'], section: 'operate', component: () => import('./pages/NetworkPage.vue') },
   { path: 'metrics', title: ['Metrics', '监控指标'], section: 'operate', component: () => import('./pages/MetricsPage.vue') },
   { path: 'alerts', title: ['Alerts', '告警'], section: 'operate', isOfNode: true, component: () => import('./pages/AlertsPage.vue') },
+  { path: 'exports', title: ['Exports', '数据导出'], section: 'operate', isOfNode: true, component: () => import('./pages/ExportsPage.vue') },
   { path: 'logs', title: ['Logs', '日志'], section: 'operate', isOfNode: true, component: () => import('./pages/LogsPage.vue') },
   { path: 'users', title: ['Users', '用户'], section: 'operate', isOfNode: true, component: () => import('./pages/UsersPage.vue') },
 ];

@@ -123,7 +123,8 @@ Json Arguments::summary(std::span<const Field> fields) const {
     if (!has(field.name) || field.kind == Kind::secret) continue;
     const Json& value = (*this)[field.name];
     const std::string whole = value.is_string() ? text(field.name) : json_text(value);
-    summary[field.name] = whole.size() <= kNameSizeMax ? value : Json("sha256:" + to_hex(sha256(as_bytes(whole))));
+    const bool is_shown = whole.size() <= kNameSizeMax && field.name != "file";  // Uploads are private.
+    summary[field.name] = is_shown ? value : Json("sha256:" + to_hex(sha256(as_bytes(whole))));
   }
   return summary;
 }

@@ -34,10 +34,11 @@ CREATE TABLE samples (ledger TEXT, at_s INTEGER, rate REAL, latency_ms REAL, pen
                       cores REAL, memory_bytes REAL, disk_free_bytes REAL, peer_bytes REAL, PRIMARY KEY (at_s, ledger)) WITHOUT ROWID;
 PRAGMA user_version = 1;
 COMMIT)";
-// Releases that do not know this table can still use the database, so it needs no new schema version.
+// Releases that do not know these tables can still use the database, so they need no new schema version.
 constexpr char kReceiverOptionsSchema[] =
     "CREATE TABLE IF NOT EXISTS receiver_options (name TEXT PRIMARY KEY REFERENCES receivers ON DELETE CASCADE, "
     "secret TEXT, ca_file TEXT)";
+constexpr char kExportersSchema[] = "CREATE TABLE IF NOT EXISTS exporters (name TEXT PRIMARY KEY, url TEXT NOT NULL)";
 
 int bind_value(sqlite3_stmt* statement, int place, const Json& value) {
   if (value.is_null()) return sqlite3_bind_null(statement, place);
@@ -136,7 +137,7 @@ Result<std::unique_ptr<Database>> Database::open(const std::string& path) {
   const std::int64_t version = stored.at(0).at("user_version");
   if (version > kSchemaVersion) return fail(Code::newer_data, "{} was written by a newer version of Hanse", path);
   if (version == 0 && !has_run(kSchema)) return std::unexpected(made->last_error());
-  if (!has_run(kReceiverOptionsSchema)) return std::unexpected(made->last_error());
+  if (!has_run(kReceiverOptionsSchema) || !has_run(kExportersSchema)) return std::unexpected(made->last_error());
   if (!is_encrypted) return made;
   TRY(made->save_encrypted(true));
   made->is_encrypted_ = true;

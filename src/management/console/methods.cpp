@@ -91,6 +91,18 @@ std::span<const Method> own_methods() {
        "create or replace an alert receiver; `login` is name:password, `secret` is the DingTalk or Feishu signing secret, and `ca_file` is a PEM file on the node's machine"},
       {"remove-receiver", admin, changes, {kName}, remove_receiver, "delete an alert receiver"},
       {"test-receiver", admin, changes, {kName}, test_receiver, "send a test alert to a receiver"},
+
+      {"exporters", viewer, reads, {}, exporters, "get the status of each registered exporter",
+       "[{name:text url:text phase:text source:text|null sink:text|null exported_block:integer|null lag_blocks:integer|null lag_seconds:number|null error:text|null}]"},
+      {"save-exporter", admin, changes, {kName, {"url"}}, save_exporter, "register an exporter's monitoring address"},
+      {"remove-exporter", admin, changes, {kName}, remove_exporter, "remove an exporter from the list without stopping it"},
+      {"reconcile-preview", developer, acts, {kName, {"file", Kind::data}, {"encoding", Kind::name, false}, {"separator", Kind::name, false}, {"sheet", Kind::name, false}, {"header_row", Kind::name, false}},
+       reconcile_preview, "get the format, columns and first rows of a file of up to 4 MiB, like `hanse reconcile --preview`", "{*:any}"},
+      {"reconcile-tables", developer, acts, {kGroup, {"rules", Kind::list, false}}, reconcile_tables, "list the ledger's tables, like `hanse reconcile --tables`",
+       "{tables:[{name:text columns:[{name:text type:text}]}]}"},
+      {"reconcile", developer, changes, {kGroup, kName, {"file", Kind::data}, {"rules", Kind::list}, {"from", Kind::name, false}, {"to", Kind::name, false}, {"differences_only", Kind::flag, false}},
+       reconcile_upload, "compare a file of up to 4 MiB with the group; `rules` is a list of [section, key, value], and the reports are in base64",
+       "{summary:{*:any} differences:[{*:text}] rules:text reports:{csv:text xlsx:text html:text}}"},
   };
   // clang-format on
   return kMethods;

@@ -19,6 +19,7 @@ namespace hanse::console {
 // The state that handlers keep between requests.
 struct HandlerState {
   const TimeMs started_ms = wall_ms();
+  std::mutex reconcile_mutex;                // Held by the running ReconcileJob.
   std::mutex mutex;                          // Guards the members below.
   Registry unseen_metrics;                   // Keeps the console's RPC calls out of the client metrics.
   std::map<std::string, rpc::JsonRpc> web3;  // by group
@@ -83,6 +84,10 @@ Handler check_wasm;
 Handler network, logs, groups, change_group, site_processes, amop_listen, amop_publish;
 // alert_methods.cpp
 Handler samples, alerts, rules, save_rule, remove_rule, receivers, save_receiver, remove_receiver, test_receiver;
+// exporter_methods.cpp
+Handler exporters, save_exporter, remove_exporter;
+// reconcile_methods.cpp
+Handler reconcile_preview, reconcile_tables, reconcile_upload;
 // open_api.cpp
 Handler open_api;
 

@@ -1,0 +1,90 @@
+// SPDX-License-Identifier: Apache-2.0
+// Copyright the Hanse authors
+// The Reconciliation and Exports pages, and the limits of their API.
+import assert from 'node:assert/strict';
+import { spawn } from 'node:child_process';
+import { readdirSync, readFileSync } from 'node:fs';
+import { freePorts, hanse } from '../e2e/harness/chain.mjs';
+import { choose, go, look, press, see, type, withBrowser } from './browser.mjs';
+import { api, ask, compile, deploy, saved, scratch, shell, utf16, walletAt, withDev } from './nodes.mjs';
+
+const SOURCE = `contract Bank {
+  struct Note { uint8 kind; }
+  event Paid(string invoice, uint256 indexed cents, Note note);
+  event Transfer(address indexed from, address indexed to, uint256 amount);
+  constructor() {
+    emit Paid("A1", 1050, Note(1));
+    emit Paid("A2", 2000, Note(1));
+    emit Transfer(address(0), msg.sender, 1050);
+  }
+}`;
+
+async function download(page, button) {
+  const [file] = await Promise.all([page.waitForEvent('download'), press(page, button)]);
+  return readFileSync(await file.path());
+}
+
+async function useReconciliation(page, { url, web3, folder }) {
+  const { Bank } = compile(SOURCE), bank = await deploy(walletAt(web3), Bank), { hash } = bank.deploymentTransaction();
+  await api(url, 'save-contract', { address: bank.at, abi: Bank.abi });
+  await page.goto(`${url}/#/group0/reconcile`);
+  await page.getByLabel('Business file').setInputFiles(saved('bank.csv', utf16(`Invoice;Amount;Hash\nA1;10,50;${hash}\nA2;20,25;\n<b>发票</b>;3,00;\n`)));
+  const columns = { 'Key 1 in the file': 'Hash', 'Key 1 on the chain': 'transaction_hash', 'Amount in the file': 'Amount', 'Amount on the chain': 'amount' };
+  for (const [label, column] of Object.entries(columns)) await choose(page, label, column);
+  await type(page, 'Token decimals', '2');
+  await type(page, 'Token address', bank.target);
+  await press(page, 'Reconcile');
+  await see(page, 'Differences: 2');
+
+  await choose(page, 'Compare with', 'event');
+  await type(page, 'Contract address', bank.at);
+  await press(page, 'Load events');
+  await choose(page, 'Key 1 in the file', 'Invoice');
+  await choose(page, 'Key 1 on the chain', 'invoice');
+  await choose(page, 'Amount on the chain', 'cents');
+  await type(page, 'First day', '2020-01-01');
+  await press(page, 'Reconcile');
+  const differences = page.getByRole('group', { name: 'Differences' });
+  for (const text of [/^0\.25$/, '<b>发票</b>']) await see(differences, text);
+  assert.equal(await differences.getByRole('link').getAttribute('href'), `#/group0/transaction/${hash}`);
+  await look(page, 'reconcile');
+  assert.match(String(await download(page, 'Download CSV')), /only_in_file.*发票/);
+  saved('rules.ini', await download(page, 'Download rules'));
+  assert.equal(JSON.parse(await shell('hanse reconcile rules.ini bank.csv -o json || test $? = 3')).differences, 2);
+  await page.getByLabel('Business file').setInputFiles(saved('report.xlsx', await download(page, 'Download XLSX')));
+  await see(page, 'report.xlsx · Rows');
+  assert(!readdirSync(`${folder}/console`).includes('reconcile'), 'the job directory is deleted');
+}
+
+async function checkLimits({ url, web3 }) {
+  const refusal = async (given, headers) => (await ask(url, 'reconcile', { name: 'a.csv', file: '61', rules: [], ...given }, headers)).answer.error.text;
+  for (const rule of [['source', 'url', web3], ['reconcile', 'state', 'x'], ['chain', 'export', 'x'], ['contract.a', 'abi', 'x'], ['field.a]\n[b', 'file', 'x']])
+    assert.match(await refusal({ rules: [rule] }), /cannot be set in the console/);
+  assert.match(await refusal({ rules: [['chain', 'table', 'logs\nexport = x']] }), /must be one line/);
+  assert.match(await refusal({ file: '61'.repeat((4 << 20) + 1) }), /exceeds 4 MiB/);
+  const user = { name: 'dora', password: 'rye and salt' };
+  await api(url, 'save-user', { ...user, role: 'viewer' });
+  assert.match(await refusal({}, { authorization: `Bearer ${(await api(url, 'login', user)).token}` }), /requires the developer role/);
+}
+
+async function useExports(page, { web3 }) {
+  const port = await freePorts(20700, 1);
+  saved('export.ini', `[export]\nmonitoring = 127.0.0.1:${port}\n[source]\nurl = ${web3}\n[sink]\ntype = sqlite\n`);
+  const exporter = spawn(hanse, ['export', 'run'], { cwd: scratch, stdio: ['ignore', 'ignore', 'inherit'] });
+  try {
+    await go(page, 'group0/exports');
+    await type(page, 'Exporter name', 'books');
+    await type(page, 'Monitoring URL', `http://localhost:${port}`);
+    await press(page, 'Register exporter');
+    await see(page, 'following');
+    await look(page, 'exports');
+  } finally { exporter.kill(); }
+  await see(page, 'unreachable');
+}
+
+export const run = () => withDev(node => withBrowser(async newTab => {
+  const page = await newTab();
+  await useReconciliation(page, node);
+  await useExports(page, node);
+  await checkLimits(node);
+}));
