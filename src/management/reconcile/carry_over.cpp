@@ -22,6 +22,7 @@ void add_repeat_item(Sorter& sorter, std::uint64_t fingerprint, RepeatItem kind,
 std::string layout_of(const Rules& rules) {
   std::string text = fmt::format("{}\n{}\n{} {:d}\n", rules.table, rules.amount.chain_column,
                                  rules.amount.number.decimals, rules.time.file_column.empty());
+  text += fmt::format("{} {}\n", rules.zone.name(), std::to_underlying(rules.amount.sign));
   for (const Field& field : rules.fields) {
     const Normalization& steps = field.normalization;
     text += fmt::format("{}\n{} {:d}{:d}{:d}{:d}{:d}{:d}{:d}\n", field.chain_column, field.number.decimals,
@@ -69,6 +70,11 @@ Result<void> CarryOver::select_earlier_runs(bool may_rewind) {
                 "the state file is already reconciled up to {}; to repeat an earlier period, add --rewind and then "
                 "repeat the later periods too",
                 format(latest.to_ms));
+  if (run_.from_ms < latest.from_ms && !may_rewind)
+    return fail(Code::bad_request,
+                "--from is before {}, the start of the last run; correct it, or add --rewind to discard the "
+                "runs since then and their open rows",
+                format(latest.from_ms));
   if (const auto count = std::erase_if(earlier_, [&](const StoredRun& run) { return run.from_ms >= run_.from_ms; }))
     notes_.push_back(fmt::format("This run replaces {} earlier {}.", count, count == 1 ? "run" : "runs"));
   if (earlier_.empty()) return {};
@@ -76,8 +82,8 @@ Result<void> CarryOver::select_earlier_runs(bool may_rewind) {
   run_.number = previous.number + 1;
   if (previous.layout != run_.layout)
     return fail(Code::bad_config,
-                "the table, the fields or the decimals have changed since the state file was written; restore the "
-                "rules, or set [reconcile] state to a new path");
+                "the table, the fields, decimals, sign or time_zone have changed since the state file was written; "
+                "restore the rules, or set [reconcile] state to a new path");
   if (!previous.has_open_rows)
     return fail(Code::bad_request, "only the last {} runs can be repeated; use rules without a state file",
                 kRepeatableRuns);
@@ -115,15 +121,15 @@ Result<BlockRange> CarryOver::find_blocks(Ledger& ledger, const exporter::TableP
 Result<void> CarryOver::scan(Ledger& ledger, const exporter::TablePtr& table, BlockRange blocks,
                              const exporter::RowVisitor& visit) const {
   if (earlier_.empty() || !has_unordered_times(*table)) return ledger.scan(table, blocks, visit);
-  const auto scan_since = [&](std::int64_t from_ms, BlockRange range) -> Result<void> {
+  const auto scan_since = [&](std::optional<std::int64_t> from_ms, BlockRange range) -> Result<void> {
     if (range.first > range.last) return {};
     TRY(ledger.find_blocks(table, {from_ms, run_.to_ms}));
     return ledger.scan(table, range, visit);
   };
-  // Old blocks can have rows of this period, and new blocks can have rows of earlier periods.
+  // Old blocks can have rows of this period, and new blocks can have rows with any earlier time or none.
   const StoredRun& previous = earlier_.back();
   TRY(scan_since(previous.to_ms, {blocks.first, previous.last_block}));
-  return scan_since(start_ms(), {previous.last_block + 1, blocks.last});
+  return scan_since(std::nullopt, {previous.last_block + 1, blocks.last});
 }
 
 void CarryOver::add_file_record(Record record) {
@@ -131,11 +137,10 @@ void CarryOver::add_file_record(Record record) {
   file_records_.add(record.bytes());
 }
 
-// If periods do not overlap, equal rows are the same payment only if their time places both in the same period.
+// If periods do not overlap, only a row that an earlier file listed ahead of its period can be a repeat.
 bool CarryOver::may_be_repeated(Record record) const {
   const std::int64_t boundary_ms = earlier_.back().to_ms;
-  const bool spans_boundary = record.time().first_ms < boundary_ms && record.time().last_ms >= boundary_ms;
-  return run_.from_ms < boundary_ms || (record.has(kHasTime) && !spans_boundary);
+  return run_.from_ms < boundary_ms || (record.has(kHasTime) && record.time().first_ms >= boundary_ms);
 }
 
 bool CarryOver::should_be_repeated(Record carried) const {

@@ -19,7 +19,7 @@ class CarryOver {
   struct Options {
     Period period;
     std::string genesis;
-    bool may_rewind = false;  // whether to discard runs that end after the period
+    bool may_rewind = false;  // whether to discard runs that start or end later than the period does
     bool is_dry_run = false;
   };
   using Admit = std::function<void(Record)>;

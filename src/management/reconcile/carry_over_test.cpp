@@ -42,7 +42,7 @@ TEST_F(CarriedRows, AreReplacedByACorrectedFile) {
 }
 
 TEST_F(CarriedRows, IncludeTheBlocksBetweenPeriods) {
-  EXPECT_EQ(run_days(1, 1, a + c), "matched 1:1, excluded 1:0");
+  EXPECT_EQ(run_days(1, 1, a), "matched 1:1");
   EXPECT_EQ(run_days(3, 3, c), "only_on_chain 0:1, matched 1:1");
 }
 
@@ -52,6 +52,37 @@ TEST_F(CarriedRows, IncludeAChannelsLateAndEarlyTransactions) {
   ledger.payments.push_back({"Late", "1", date(1)});
   EXPECT_EQ(run_days(2, 2, b), "only_on_chain 0:1, matched 1:1");
   EXPECT_EQ(run_days(3, 3, c), "only_on_chain 0:1, matched 1:1");
+}
+
+TEST_F(CarriedRows, IncludeNewTransactionsDatedBeforeTheFirstRun) {
+  ledger.is_channel = true;
+  EXPECT_EQ(run_days(1, 1, a), "matched 1:1");
+  ledger.payments.push_back({"Backdated", "1", "1970-01-01"});
+  EXPECT_EQ(run_days(2, 2, b), "only_on_chain 0:1, matched 1:1");
+  EXPECT_EQ(run_days(3, 3, c), "only_on_chain 0:1, matched 1:1");
+}
+
+TEST_F(CarriedRows, SurviveAnEarlyStartWithoutRewind) {
+  EXPECT_EQ(run_days(2, 2, ""), "only_on_chain 0:1");
+  expect_text(run_days(1, 3, c), "--rewind");
+  EXPECT_EQ(run_days(3, 3, c), "only_on_chain 0:1, matched 1:1");
+}
+
+TEST_F(CarriedRows, DoNotHideARowThatIsBookedAgain) {
+  EXPECT_EQ(run_days(1, 1, a), "matched 1:1");
+  EXPECT_EQ(run_days(2, 2, a + b), "only_in_file 1:0, matched 1:1");
+}
+
+TEST_F(CarriedRows, IncludeRowsDatedAfterThePeriod) {
+  EXPECT_EQ(run_days(1, 1, a + b), "only_in_file 1:0, matched 1:1");
+  EXPECT_EQ(run_days(2, 2, ""), "matched 1:1");
+  EXPECT_EQ(run_days(2, 2, b), "matched 1:1, already_reconciled 1:0");
+}
+
+TEST_F(CarriedRows, NeedTheSameTimeZoneAndSign) {
+  EXPECT_EQ(run_days(1, 2, a + b), "matched 2:2");
+  for (const char* change : {"time_zone=+08:00", "[amount]\nsign=reverse"})
+    expect_text(run_days(2, 3, b + c, change), "sign or time_zone have changed");
 }
 
 TEST_F(CarriedRows, EndWhenAccepted) {
@@ -89,6 +120,7 @@ TEST_F(CarriedRows, AreProtectedByAChecksum) {
 
 TEST_F(CarriedRows, EqualThoseOfOneRunAfterRandomOverlappingPeriods) {
   constexpr std::uint64_t kDays = 8;
+  request.may_rewind = true;
   const auto open_rows = [&] {
     Tallies open;
     for (const ClassTotal& one : summary.classes)

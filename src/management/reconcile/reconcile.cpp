@@ -145,7 +145,9 @@ class Reconciliation {
 
   bool is_outside_period(Record record) const {
     if (record.side() == kChain || !record.has(kHasTime) || rules_.time.includes_outside_period) return false;
-    const std::int64_t start_ms = state_ ? state_->start_ms() : period_.from_ms.value_or(INT64_MIN);
+    // A row dated after the period must carry over, because the next file may not repeat it.
+    if (state_) return record.time().last_ms < state_->start_ms();
+    const std::int64_t start_ms = period_.from_ms.value_or(INT64_MIN);
     return record.time().last_ms < start_ms || record.time().first_ms >= period_.to_ms.value_or(INT64_MAX);
   }
 

@@ -48,6 +48,23 @@ TEST_F(Reconcile, IgnoresHowAKeyWasSaved) {
   EXPECT_EQ(run("Ref,Amount\nMu\u0308ller,1\n123.0,1\n\u00A00XAB,1\n'Ａ－１,1\n"), "matched 4:4");
 }
 
+TEST_F(Reconcile, DoesNotGuessTheHeaderFromPositions) {
+  ledger.payments = {{"C", "3"}};
+  columns = "[field.ref]\nfile=$1\nchain=reference\n[amount]\nfile=$2\nchain=cents\n";
+  const std::string csv = "A,1\nB,2,note\nC,3\n";
+  expect_text(run(csv), "set [file] header_row");
+  EXPECT_EQ(run(csv, "[file]\nheader_row=none"), "only_in_file 2:0, matched 1:1");
+}
+
+TEST_F(Reconcile, DoesNotGuessWhichDebitsAreReversals) {
+  ledger.payments = {{"A", "-1"}, {"B", "2"}};
+  columns = "[field.ref]\nfile=Ref\nchain=reference\n[amount]\ncredit=In\ndebit=Out\nchain=cents\n";
+  expect_text(run("Ref,In,Out\nA,,-1\nB,,2\n"), "set [amount] debit_sign");
+  EXPECT_EQ(run("Ref,In,Out\nA,,-1\nB,,2\n", "[amount]\ndebit_sign=negative"), "matched 2:2");
+  EXPECT_EQ(run("Ref,In,Out\nA,,1\nB,,-2\n", "[amount]\ndebit_sign=positive"), "matched 2:2");
+  EXPECT_EQ(run("Ref,In,Out\nA,,-1\nB,2,\n"), "matched 2:2");
+}
+
 TEST_F(Reconcile, SumsGroups) {
   ledger.payments = {{"A", "100"}, {"A", "200"}, {"B", "500"}, {"B", "500"}, {"C", "100"}, {"C", "100"}};
   const std::string csv = "Ref,Amount\nA,3\nB,4\nB,6\nC,1\n";

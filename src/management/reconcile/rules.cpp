@@ -124,6 +124,7 @@ Result<Field> read_field(ConfigFile& config, const std::string& name) {
 
 Result<AmountRule> read_amount_rule(const RulesSection& section) {
   static constexpr std::string_view kSigns[] = {"keep", "reverse", "ignore"};
+  static constexpr std::string_view kDebitSigns[] = {"positive", "negative"};
   if (section.is_empty()) return {};
   AmountRule rule{section.text("file"), section.text("debit"), section.text("chain")};
   const std::string credit = section.text("credit");
@@ -133,6 +134,9 @@ Result<AmountRule> read_amount_rule(const RulesSection& section) {
   if (rule.chain_column.empty()) return section.reject("chain", "set it to the chain column with the amount");
   rule.number = TRY(read_number_options(section));
   TRY(section.choose<AmountRule::Sign>("sign", kSigns, rule.sign));
+  TRY(section.choose<bool>("debit_sign", kDebitSigns, rule.are_debits_negative));
+  if (rule.are_debits_negative.has_value() && credit.empty())
+    return section.reject("debit_sign", "it needs credit and debit");
   return rule;
 }
 

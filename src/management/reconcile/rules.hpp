@@ -63,6 +63,7 @@ struct AmountRule {
   std::string chain_column;
   NumberOptions number;
   Sign sign = Sign::keep;
+  std::optional<bool> are_debits_negative;
 };
 
 struct TimeRule {

@@ -2,7 +2,9 @@
 // Copyright the Hanse authors
 #include "management/export/service/reconcile_ledger.hpp"
 
+#include <chrono>
 #include <filesystem>
+#include <thread>
 
 #include "base/hex.hpp"
 #include "management/export/service/config.hpp"
@@ -10,6 +12,9 @@
 
 namespace hanse::exporter {
 namespace {
+
+constexpr int kMirrorPollCount = 8;
+constexpr std::chrono::milliseconds kMirrorPollInterval{250};
 
 std::optional<TimeMs> time_of_row(const Rows& rows, std::size_t row) {
   const std::vector<Column>& columns = rows.table().columns;
@@ -25,7 +30,7 @@ RowVisitor only_within(const reconcile::Period& period, const RowVisitor& visit)
     Rows selected(rows.table_ptr());
     for (std::size_t row = 0; row < rows.size(); ++row) {
       const TimeMs time_ms = time_of_row(rows, row).value_or(0);
-      if (time_ms >= period.from_ms.value_or(0) && time_ms < period.to_ms.value_or(INT64_MAX))
+      if (time_ms >= period.from_ms.value_or(INT64_MIN) && time_ms < period.to_ms.value_or(INT64_MAX))
         selected.add_row(rows, row);
     }
     return selected.size() > 0 ? visit(selected) : Result<void>();
@@ -58,6 +63,7 @@ class ExportLedger final : public reconcile::Ledger {
   std::vector<TablePtr> tables() const override { return tables_; }
 
   Result<reconcile::BlockRange> find_blocks(const TablePtr& table, const reconcile::Period& period) override {
+    if (table->kind == TableKind::mirror && sink_) TRY(wait_for_mirror());
     if (ledger_.kind == LedgerKind::channel) return find_channel_blocks(*table, period);
     reconcile::BlockRange range{first_block_of(*table), last_block_};
     // The block before the table's first block shows whether the period starts too early.
@@ -140,6 +146,24 @@ class ExportLedger final : public reconcile::Ledger {
     return fail(Code::not_found,
                 "the export has not reached the end of the period: it is at block {} of {}; let `hanse export run` "
                 "catch up",
+                last_block_, ledger_.head);
+  }
+
+  // On a busy chain even a running export is slightly behind, so it gets time to reach the head that open() saw.
+  Result<void> wait_for_mirror() {
+    if (source_error_)
+      return fail(*source_error_, "cannot check that [chain] export is current: {}", source_error_->text);
+    if (ledger_.head < last_block_ || (!ledger_.is_finite && TRY(config_.source.is_syncing())))
+      return fail(Code::not_found, "cannot check that [chain] export is current: {} is not in sync",
+                  config_.source.description);
+    for (int poll = 0; poll < kMirrorPollCount && last_block_ < ledger_.head; ++poll) {
+      std::this_thread::sleep_for(kMirrorPollInterval);
+      sink_ = TRY(config_.sink.open(SinkAccess::read));
+      const State state = TRY(sink_->load()).state;
+      last_block_ = TRY(read_cursor(state, config_.from_block)).highest.number;
+    }
+    if (last_block_ >= ledger_.head) return {};
+    return fail(Code::not_found, "[chain] export is only at block {} of {}; let `hanse export run` catch up",
                 last_block_, ledger_.head);
   }
 

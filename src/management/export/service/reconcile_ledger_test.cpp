@@ -46,6 +46,21 @@ TEST_F(LedgerPeriod, MayEndAfterTheLastBlockOnlyIfNoBlockIsMissing) {
   EXPECT_EQ(blocks_in(19'000, 21'000), "19 20");
 }
 
+TEST_F(LedgerPeriod, OfAMirrorMustReachTheHead) {
+  ASSERT_TRUE(run());
+  const auto mirror = std::make_shared<Table>();
+  mirror->kind = TableKind::mirror;
+  const auto is_current = [&] { return open_ledger(config).value()->find_blocks(mirror, {}).has_value(); };
+  EXPECT_TRUE(is_current());
+  chain.info.head = 21;
+  EXPECT_FALSE(is_current());
+  const auto opened_while_behind = open_ledger(config).value();
+  ASSERT_TRUE(run());
+  EXPECT_EQ(opened_while_behind->find_blocks(mirror, {}).value().last, 21);
+  chain.is_down = true;
+  EXPECT_FALSE(is_current());
+}
+
 TEST_F(LedgerPeriod, MustNotStartBeforeTheAvailableBlocks) {
   config.from_block = 10;
   ASSERT_TRUE(run());

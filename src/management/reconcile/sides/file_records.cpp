@@ -54,7 +54,7 @@ class FileRecordReader {
     const auto debit = read_number(SavedRow::kDebit, rule.debit_column);
     if (!credit || !debit) return std::nullopt;
     // Parsing checks that the result is still within the limit of digits.
-    const std::string net = (*credit - (file_.has_positive_debits ? *debit : debit->abs())).to_text();
+    const std::string net = (*credit - (file_.are_debits_negative ? -*debit : *debit)).to_text();
     const auto amount = Amount::parse(net);
     if (!amount) draft_.reject(rule.file_column, net, "within the limit of digits");
     return amount;

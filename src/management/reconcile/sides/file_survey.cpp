@@ -65,6 +65,7 @@ class FileSurveyor {
       file_.footer_start = saved_.number;
     }
     TRY(decide_formats());
+    TRY(decide_debit_sign());
     return std::move(file_);
   }
 
@@ -154,9 +155,11 @@ class FileSurveyor {
     file_.last_data_row = saved_.number;
     survey_number(cells[SavedRow::kAmount], surveys_[SavedRow::kAmount]);
     survey_number(cells[SavedRow::kDebit], surveys_[SavedRow::kAmount]);
-    for (const auto separator : {DecimalSeparator::point, DecimalSeparator::comma})
-      file_.has_positive_debits =
-          file_.has_positive_debits || parse_local_number(cells[SavedRow::kDebit].text, separator) > Amount();
+    for (const auto separator : {DecimalSeparator::point, DecimalSeparator::comma}) {
+      const auto debit = parse_local_number(cells[SavedRow::kDebit].text, separator);
+      if (debit && *debit > Amount()) positive_debit_row_ = saved_.number;
+      if (debit && *debit < Amount()) negative_debit_row_ = saved_.number;
+    }
     if (const std::string_view time = cells[SavedRow::kTime].text; !time.empty() && !rules_.time.format) {
       has_readable_dates_ |= surveys_[SavedRow::kTime].add_date(time, saved_.number);
       if (first_date_.empty()) first_date_ = excerpt(time);
@@ -177,6 +180,19 @@ class FileSurveyor {
                   decision.problem, option, fmt::join(decision.choices, " or "));
     if (decision.matters) file_.notes.push_back(fmt::format("Detected {} = {}.", option, decision.choices[0]));
     return static_cast<Format>(decision.format);
+  }
+
+  Result<void> decide_debit_sign() {
+    const std::optional<bool> configured = rules_.amount.are_debits_negative;
+    file_.are_debits_negative = configured.value_or(negative_debit_row_ > 0);
+    if (configured.has_value() || negative_debit_row_ == 0) return {};
+    if (positive_debit_row_ > 0)
+      return fail(Code::bad_config,
+                  "the column \"{}\" is positive in row {} and negative in row {}; set [amount] debit_sign = "
+                  "positive or negative, whichever an ordinary debit is",
+                  printable(rules_.amount.debit_column), positive_debit_row_, negative_debit_row_);
+    file_.notes.emplace_back("Detected [amount] debit_sign = negative.");
+    return {};
   }
 
   Result<void> decide_formats() {
@@ -203,6 +219,8 @@ class FileSurveyor {
   std::vector<std::size_t> columns_;
   std::vector<std::string> buffers_;
   std::vector<FormatSurvey> surveys_;  // by saved cell
+  std::uint64_t positive_debit_row_ = 0;
+  std::uint64_t negative_debit_row_ = 0;
   bool has_readable_dates_ = false;
   std::string first_date_;
   SavedRow saved_;

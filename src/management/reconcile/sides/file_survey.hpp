@@ -46,7 +46,7 @@ struct SurveyedFile {
   std::uint64_t last_data_row = 0;
   std::vector<DecimalSeparator> separators;  // by cell
   DateFormat date_format = DateFormat::dmy;
-  bool has_positive_debits = false;
+  bool are_debits_negative = false;
   FieldSet has_intact_long_ids;
   std::vector<std::string> notes;  // the formats that were detected
 };

@@ -95,6 +95,11 @@ Result<Header> find_header(tabular::Reader& reader, const FileOptions& options,
   if (!header.row && options.header_row)
     return fail(Code::bad_config, "row {} of the file is empty; fix header_row", *options.header_row);
   if (!header.row) return fail(Code::bad_request, "the file is empty; it needs at least a header");
+  const auto is_position = [](const std::string& reference) { return reference.starts_with('$'); };
+  if (!fixed_row && best.first == 0 && std::ranges::any_of(references, is_position))
+    return fail(Code::bad_config,
+                "cannot find the header, because no row has a column name from the rules; "
+                "set [file] header_row to a row number or to none");
   TRY(reader.rewind());
   return header;
 }

@@ -49,7 +49,7 @@ inline std::string_view unpack_text(std::string_view& bytes) {
   std::size_t size = unpack<std::uint8_t>(bytes);
   if (size == kLongTextMark) size = unpack<std::uint32_t>(bytes);
   CHECK(size <= bytes.size());
-  const std::string_view text(bytes.data(), size);
+  const std::string_view text = bytes.substr(0, size);
   bytes.remove_prefix(size);
   return text;
 }

@@ -76,7 +76,7 @@ std::optional<WrittenTime> resolve_date(const DateParts& parts, DateFormat forma
   WrittenTime time;
   if (parts[0].digits == 4) format = DateFormat::ymd;
   else if (parts[0].digits == 0) format = DateFormat::mdy;
-  else if (parts[1].digits == 0) format = DateFormat::dmy;
+  else if (parts[1].digits == 0 && (format != DateFormat::ymd || parts[2].digits == 4)) format = DateFormat::dmy;
   else time.depends_on_format = true;
   if (format > DateFormat::ymd) return std::nullopt;
   auto [day, month, year] = parts;

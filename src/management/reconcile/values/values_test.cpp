@@ -42,6 +42,9 @@ TEST(LocalNumber, IsReadWithEitherSeparator) {
                                               {"($12.00)", "-12", "invalid"},
                                               {"12,00-", "invalid", "-12"},
                                               {"12 DR", "-12", "-12"},
+                                              {"100 DBT", "invalid", "invalid"},
+                                              {"12-JAN", "invalid", "invalid"},
+                                              {"INV123", "invalid", "invalid"},
                                               {"12 IDR", "12", "12"},
                                               {"－１２．５", "-12.5", "invalid"},
                                               {"1.2E+3", "1200", "invalid"},
@@ -70,6 +73,7 @@ TEST(WrittenTime, IsReadInCommonForms) {
     EXPECT_EQ(read(text), "2026-01-31T14:05:00+00:00") << text;
   for (const char* text : {"", "29.02.2026", "03/04", "2026-01-31 25:00", "2026-01-31 10:00 CST", "46053"})
     EXPECT_EQ(read(text), "invalid") << text;
+  for (const char* text : {"26-Jan-31", "31-Jan-2026"}) EXPECT_EQ(read(text, DateFormat::ymd), "2026-01-31") << text;
   EXPECT_EQ(read("46053", DateFormat::excel), "2026-01-31");
   EXPECT_EQ(read("44591.5", DateFormat::excel1904), "2026-01-31T12:00:00+00:00");
 }
