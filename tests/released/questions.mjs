@@ -37,11 +37,13 @@ async function ofWeb3(chain) {
 async function explorerAndProofRequests(chain) {
   const block = await rpc(chain.web3(0), 'eth_getBlockByNumber', '0x2', false), [hash] = block.transactions, me = accounts[0].address;
   const subjects = [{ kind: 'block' }, { kind: 'receipt', hash }, { kind: 'account', address: probeOf(), slots: [] }];
+  const exportQuery = '0x1a00011a100120020b0b'; // blocks 1 and 2
   return [['ots_getApiLevel'], ['ots_hasCode', probeOf(), 'latest'], ['ots_getContractCreator', probeOf()], ['ots_getBlockDetailsByHash', block.hash],
     ['ots_getBlockTransactions', 2, 0, 10], ['ots_getTransactionBySenderAndNonce', me, 1], ['ots_searchTransactionsBefore', me, 0, 10], ['ots_searchTransactionsAfter', me, 0, 10],
     ...['trace_transaction', 'ots_getTransactionError', 'ots_getInternalOperations', 'ots_traceTransaction'].map(method => [method, hash]),
     ...['trace_block', 'erigon_getHeaderByNumber', 'ots_getBlockDetails'].map(method => [method, '0x2']),
     ...subjects.flatMap(subject => [['hanse_getProof', subject], ['getProof', 'group0', subject]]),
+    ['hanse_readExport', exportQuery], ['readExport', 'group0', exportQuery],
     ['eth_getProof', probeOf(), [ethers.ZeroHash], 'latest'], ['getGroupUsage', 'group0', '', 0, 20]];
 }
 
