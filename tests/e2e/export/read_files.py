@@ -8,7 +8,7 @@ import sqlite3
 import sys
 from pathlib import Path
 
-import duckdb
+import duckdb  # type: ignore[import-not-found]
 
 Row = list[str | None]
 
@@ -47,12 +47,12 @@ def check_decimals(row: Row, types: list[str]) -> None:
 
 def apply_changes(rows: list[Row], width: int, key_size: int) -> list[Row]:
     """The revision, the sequence number and the deletion flag follow the table's own columns."""
-    ordered = sorted(rows, key=lambda row: (int(row[width]), int(row[width + 1])))
+    ordered = sorted(rows, key=lambda row: (int(str(row[width])), int(str(row[width + 1]))))
     latest = {tuple(row[:key_size]): row for row in ordered}
     return [row for row in latest.values() if row[width + 2] == "false"]
 
 
-def read_table(file_format: str, directory: Path, table: str) -> list[dict]:
+def read_table(file_format: str, directory: Path, table: str) -> list[dict[str, str | None]]:
     manifest = sqlite3.connect((directory / ".hanse/manifest.sqlite").as_uri() + "?mode=rw", uri=True)
     stored = dict(manifest.execute("SELECT key, value FROM entries WHERE section = 'tables'"))
     definition = json.loads(stored[table])
