@@ -55,6 +55,9 @@ class Reconciliation {
     if (!rules_.state_path.empty()) TRY(open_state());
     summary_.blocks = TRY(state_ ? state_->find_blocks(ledger_, table) : find_blocks(table));
     TRY(read_sides(table));
+    if (outside_period_count_ > 0 && outside_period_count_ == dated_row_count_)
+      return fail(Code::bad_request,
+                  "nothing to compare: the file's rows are all dated outside the period; check --from and --to");
     if (state_) summary_.carried = TRY(state_->merge([&](Record record) { admit(record); }, results_));
     TRY(match_records(rules_, std::exchange(records_, Spool(0)), results_));
     TRY(complete_summary());
@@ -153,6 +156,7 @@ class Reconciliation {
 
   void add_record(Record record, std::string_view exclusion) {
     summary_.read[record.side()] += {1, record.amount()};
+    if (record.side() == kFile && exclusion.empty() && record.has(kHasTime)) ++dated_row_count_;
     if (!exclusion.empty()) {
       results_.add(RowClass::excluded, record, fmt::format("by the filter on {}", exclusion));
     } else if (is_outside_period(record)) {
@@ -246,6 +250,7 @@ class Reconciliation {
   Spool records_;  // those that take part in matching
   std::optional<CarryOver> state_;
   std::vector<std::unique_ptr<ReportFile>> reports_;
+  std::uint64_t dated_row_count_ = 0;  // file rows that have a date and pass the filters
   std::uint64_t outside_period_count_ = 0;
 };
 

@@ -133,6 +133,28 @@ TEST_F(Reconcile, NamesMistakesInTheRules) {
   expect_text(run("Ref,Amount\nA,1\n"), "would overwrite");
 }
 
+TEST_F(Reconcile, RejectsAPeriodThatExcludesEveryRow) {
+  ledger.payments = {{"A", "100"}};
+  const std::string csv = "Ref,Amount,Day\nA,1,2026-01-01\nB,1,2025-12-31\n";
+  for (const std::string rules : {"[time]\nfile=Day", "[time]\nfile=Day\n[reconcile]\nstate=state.db"}) {
+    request.from = request.to = "2027-01-01";
+    expect_text(run(csv, rules), "check --from and --to");
+    request.from = request.to = "2026-01-01";
+    EXPECT_EQ(run(csv, rules), "matched 1:1, excluded 1:0");
+  }
+}
+
+TEST_F(Reconcile, RejectsAMistypedHexFilter) {
+  ledger.payments = {{"A", "100"}};
+  const std::string csv = "Ref,Amount\nA,1\n";
+  const std::string filter = "[chain.only]\ntransaction_hash=0x";
+  expect_text(run(csv, filter + std::string(39, '0')), "40 hex digits");
+  expect_text(run(csv, filter + std::string(40, 'g')), "40 hex digits");
+  EXPECT_EQ(run(csv, filter + std::string(40, 'A')), "only_in_file 1:0, excluded 0:1");
+  EXPECT_EQ(run(csv, filter + std::string(64, '0')), "matched 1:1");
+  EXPECT_EQ(run(csv, "[chain.only]\ntransaction_hash | reference=A"), "matched 1:1");
+}
+
 TEST_F(Reconcile, KeepsTextInertInReports) {
   ledger.payments = {{"=1+1", "1"}, {"<b>\x1b[2J", "2"}, {std::string(100'000, 'x'), "3"}};
   request.reports = {path("r.csv"), path("r.html")};

@@ -44,6 +44,7 @@ class Verifier {
       TRY(for_each_block(*source_, range.first, range.second, std::bind_front(&Verifier::add_block, this)));
     }
     TRY(compare_window());
+    if (wants_all() && config_.sink.family == SinkFamily::sql) TRY(find_rows_after_head());
     TRY(read_user_tables());
     for (auto& [name, comparison] : tables_)
       if (is_checked(name) && comparison.table()->kind == TableKind::mirror) TRY(compare_mirror(comparison));
@@ -74,6 +75,7 @@ class Verifier {
       return fail(Code::bad_request,
                   "cannot verify blocks {} to {}: the export has blocks {} to {}, and the source has blocks {} to {}",
                   first, last, start, end, ledger.oldest_block, ledger.head);
+    exported_head_ = cursor.highest.number;
     report_.first_block = first;
     report_.last_block = last;
     BlockRanges ranges = choose_blocks(first, last, options_.sample_size);
@@ -81,6 +83,7 @@ class Verifier {
     return ranges;
   }
 
+  bool wants_all() const { return !options_.sample_size && !options_.first_block && !options_.last_block; }
   bool is_checked(const std::string& table) const { return !report_.unchecked_tables.contains(table); }
 
   void add_table(const TablePtr& table, bool can_rebuild_mirror, bool ignores_block = false) {
@@ -149,6 +152,15 @@ class Verifier {
     return {};
   }
 
+  // Such rows are legitimate if an exporter has committed since the checkpoint was loaded.
+  Result<void> find_rows_after_head() {
+    VerifyReport before = report_;
+    window_ = {{exported_head_ + 1, INT64_MAX}};
+    TRY(compare_window());
+    if (TRY(config_.sink.read_checkpoint()).revision != checkpoint_.revision) report_ = std::move(before);
+    return {};
+  }
+
   // The result counts only if no exporter has committed since the checkpoint was loaded.
   Result<void> compare_mirror(TableComparison& comparison) {
     VerifyReport before = report_;
@@ -165,8 +177,7 @@ class Verifier {
     if (!stored) return {};
     const auto fresh = TRY(config_.source.open_mirror({}));
     const std::string& name = fresh->table()->name;
-    const bool wants_all = !options_.sample_size && !options_.first_block && !options_.last_block;
-    add_table(fresh->table(), is_complete_ || wants_all, true);
+    add_table(fresh->table(), is_complete_ || wants_all(), true);
     for (bool is_done = false; !is_done && is_checked(name);) {
       Batch batch;
       is_done = TRY(fresh->advance(batch, stored->block()));
@@ -182,6 +193,7 @@ class Verifier {
   std::unique_ptr<Sink> sink_;
   std::unique_ptr<Mapper> mapper_;
   Checkpoint checkpoint_;
+  BlockNumber exported_head_ = 0;
   bool is_complete_ = false;  // True if every exported block is compared.
   std::map<std::string, TableComparison> tables_;
   BlockRanges window_;

@@ -31,6 +31,14 @@ TEST_F(ExportVerify, FindsEachDifferenceInWindowsOfAnySize) {
   }
 }
 
+TEST_F(ExportVerify, FindsARowAfterTheHeadUnlessTheExporterCommits) {
+  store.tables["blocks"].emplace(99, 0);
+  EXPECT_EQ(verify_export(config, {}).value().differences.examples.at(0).key, "block_number=99");
+  EXPECT_EQ(verify_export(config, {.last_block = 20}).value().differences.count, 0u);
+  chain.before_read = [&](BlockNumber) { return store.apply({}, store.checkpoint.revision); };
+  EXPECT_EQ(verify_export(config, {}).value().differences.count, 0u);
+}
+
 TEST_F(ExportVerify, SamplesBlocksAndNamesTheUncheckedMirror) {
   for (const SinkFamily family : {SinkFamily::sql, SinkFamily::kafka}) {
     config.sink.family = family;

@@ -21,6 +21,9 @@ constexpr const char* kManifestDirectory = "/.hanse";
 
 std::string_view extension_of(FileFormat format) { return format == FileFormat::parquet ? "parquet" : "csv"; }
 
+// The manifest's section whose keys are the stems of a table's committed files. Its values are their row counts.
+std::string files_section(const std::string& table) { return "files/" + table; }
+
 // A file is staged as FIRST-LAST-REVISION.TABLE.staged, and published as TABLE/FIRST-LAST-REVISION.EXTENSION.
 struct DataFile {
   std::string table;
@@ -101,16 +104,18 @@ class FileSink final : public Sink {
     const std::uint64_t stored = TRY(manifest_.revision());
     TRY(check_sink_revision(stored, revision));
     std::vector<DataFile> files;
+    Manifest::Changes changes;
     for (const Rows& rows : batch.tables) {
       if (rows.size() == 0) continue;
       files.push_back(file_for(rows, revision + 1));
+      changes[files_section(rows.table().name)][files.back().stem()] = std::to_string(rows.size());
       const std::string path = staged_path(files.back());
       if (rows.table().kind == TableKind::mirror) TRY(write_file(path, to_change_log(rows, revision + 1)));
       else TRY(write_file(path, rows));
       TRY(sync_path(path));
     }
     TRY(sync_path(staging_));
-    TRY(manifest_.commit(batch.state_changes, revision));
+    TRY(manifest_.commit(batch.state_changes, revision, std::move(changes)));
     for (const DataFile& file : files) TRY(publish(file));
     return {};
   }
@@ -135,6 +140,7 @@ class FileSink final : public Sink {
       is_open = false;
       auto result = read_file(staged_path(file), table, visit_range);
       if (!result && !is_open) result = read_file(published_path(file), table, visit_range);
+      if (!result && !is_open) TRY(check_not_removed(file));
       TRY(result);
     }
     return {};
@@ -171,11 +177,21 @@ class FileSink final : public Sink {
     return sync_path(directory_of(file.table));
   }
 
-  // Lists the staging directory first, so that a concurrent rename cannot hide a file.
+  Result<void> check_not_removed(const DataFile& file) const {
+    for (const std::string& path : {staged_path(file), published_path(file)})
+      if (std::error_code error; std::filesystem::exists(path, error) || error) return {};
+    return fail(Code::io, "cannot read blocks {} to {} of the export: {} was moved or deleted; restore the file",
+                file.first_block, file.last_block, printable(published_path(file)));
+  }
+
+  // Lists the staging directory first, so that a concurrent rename cannot hide a file. Includes missing files.
   Result<std::map<std::string, DataFile>> committed_files(const std::string& table) {
     const std::uint64_t revision = TRY(manifest_.revision());
     auto files = TRY(list_data_files(staging_, "staged"));
     auto published = TRY(list_data_files(directory_of(table), extension_of(options_.format)));
+    const State recorded = TRY(manifest_.read(files_section(table)));
+    for (const auto& entry : recorded)
+      if (auto file = parse_data_file(entry.first)) published.push_back(std::move(*file));
     for (DataFile& file : published) {
       file.table = table;
       files.push_back(std::move(file));

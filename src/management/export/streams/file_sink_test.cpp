@@ -57,6 +57,19 @@ TEST_P(FileSinkTest, PublishesACommittedFileOnReopening) {
   EXPECT_EQ(file_count("notes"), 1);
 }
 
+TEST_P(FileSinkTest, FailsToScanTheBlocksOfAMovedFile) {
+  const auto writer = open_writer(open, {notes});
+  writer->commit(batch_of(notes, 1, {"a"}), 0).value();
+  rename(root / "notes", root / "loaded");
+  writer->commit(batch_of(notes, 2, {"b"}), 1).value();
+  const auto reader = open(SinkAccess::read).value();
+  const auto ignore = [](const Rows&) { return Result<void>(); };
+  EXPECT_TRUE(reader->scan(notes, 2, 2, ignore));
+  const auto scanned = reader->scan(notes, 1, 2, ignore);
+  ASSERT_FALSE(scanned);
+  EXPECT_TRUE(scanned.error().text.contains("was moved or deleted"));
+}
+
 TEST_P(FileSinkTest, DiscardsAnUncommittedFile) {
   open_writer(open, {notes});
   write_small_file(root / ".hanse/staging/000000000001-000000000009-000000000001.notes.staged", "", kPublicMode)

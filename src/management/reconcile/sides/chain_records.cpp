@@ -46,6 +46,32 @@ Result<ChainColumn> resolve_column(const exporter::Table& table, std::string_vie
   return column;
 }
 
+bool can_match(const exporter::Column& column, std::string_view value) {
+  if (column.type != ColumnType::hex || value.empty()) return true;
+  if (value.starts_with("0x")) value.remove_prefix(2);
+  if (value.find_first_not_of("0123456789abcdef") != std::string_view::npos) return false;
+  if (column.name.ends_with("_address") || column.name.ends_with("transaction_hash"))
+    return value.size() == 40 || value.size() == 64;
+  // Other columns may hold a selector, or any of bytes1 to bytes32.
+  return value.size() % 2 == 0 && value.size() <= 64;
+}
+
+// A mistyped address would silently match no row.
+Result<void> check_filter_values(const exporter::Table& table, const Condition& condition) {
+  for (const std::string& value : condition.values) {
+    bool is_valid = condition.columns.empty();
+    for (const std::string& name : condition.columns) {
+      const ChainColumn column = TRY(resolve_column(table, name));
+      is_valid = is_valid || !column.index || can_match(table.columns[*column.index], value);
+    }
+    if (!is_valid)
+      return fail(Code::bad_config,
+                  "invalid value \"{}\" in the filter on {}; write an address with 40 hex digits or a hash with 64",
+                  printable(value), printable(condition.columns[0]));
+  }
+  return {};
+}
+
 // Leaves the value in hex if it is not text.
 void decode_padded_text(std::string& value) {
   const auto bytes = from_hex(value);
@@ -175,6 +201,7 @@ Result<ChainRecordReader> ChainRecordReader::create(const exporter::Table& table
   for (const Field& field : rules.fields) impl->fields.push_back(TRY(resolve_column(table, field.chain_column)));
   for (const std::string& name : filter_columns(rules.chain_conditions))
     impl->filters.push_back(TRY(resolve_column(table, name)));
+  for (const Condition& condition : rules.chain_conditions) TRY(check_filter_values(table, condition));
   return ChainRecordReader(std::move(impl));
 }
 
