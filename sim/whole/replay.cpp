@@ -5,6 +5,7 @@
 #include "base/hex.hpp"
 #include "codec/tars.hpp"
 #include "computing/executor/execute_block.hpp"
+#include "protocol/transactions/identity.hpp"
 #include "scheduling/ordering/commit.hpp"
 #include "storage/commitment/reference_trie.hpp"
 
@@ -28,6 +29,7 @@ void Replay::run(const ledger::LedgerView& chain, BlockNumber number) {
   for (const EncodedTransaction& encoded : block->transactions) {
     auto tx = decode_transaction(config.suite, encoded);
     if (!tx) return violations_.add("valid", "block {} holds a transaction that nobody signed: {}", number, tx.error().text);
+    assign_identity(config, *tx);
     decoded.push_back(std::move(*tx));
   }
   std::vector<const Transaction*> transactions;
