@@ -51,7 +51,8 @@ Result<CarryOver> CarryOver::open(const Rules& rules, const Options& options) {
   const auto& [from_ms, to_ms] = options.period;
   if (!from_ms || !to_ms)
     return fail(Code::bad_request, "the rules set [reconcile] state, so give the file's period with --from and --to");
-  CarryOver state(rules, TRY(StateFile::open(rules.state_path, !options.is_dry_run)));
+  auto state_file = TRY(StateFile::open(rules.state_path, !options.is_dry_run));
+  CarryOver state(rules, std::move(state_file));
   state.run_ = {.from_ms = *from_ms, .to_ms = *to_ms, .genesis = options.genesis, .layout = layout_of(rules)};
   state.times_of_interest_ = {*from_ms, *to_ms};
   TRY(state.select_earlier_runs(options.may_rewind));
