@@ -120,7 +120,7 @@ Result<PrincipalPtr> Directory::find_certificate(const Credential& credential) c
   }
   if (policy_.certificate_role) return make({"certificate:" + name, policy_.certificate_role}, kCertificateLabel);
   if (policy_.anonymous_role) return find_anonymous(credential);
-  return fail(Code::refused, "no client of the access policy lists the certificate {}", name);
+  return fail(Code::refused, "the certificate {} is not listed for any client in the access policy", name);
 }
 
 Result<PrincipalPtr> Directory::find_anonymous(const Credential& credential) const {

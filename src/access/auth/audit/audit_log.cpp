@@ -105,7 +105,7 @@ void AuditLog::Impl::mark_open() {
     batch +=
         audit_notice(kAuditGap, "the process was killed, or could not write the log; its last events may be missing");
   else if (const auto marked = write_small_file(open_marker, "", kSecretMode); !marked)
-    log.warn("a crash will leave no trace in the audit log: {}", marked.error().text);
+    log.warn("the audit log will not be able to record a crash: {}", marked.error().text);
 }
 
 void AuditLog::Impl::run() {

@@ -59,7 +59,7 @@ Result<std::vector<std::string>> find_audit_logs(const std::string& directory) {
   else TRY(collect_audit_logs(directory, 0, logs));
   if (logs.empty())
     return fail(Code::not_found,
-                "{} contains no audit log; a process starts one at its first event if it has an access policy",
+                "{} contains no audit log; a process with an access policy creates the log at its first event",
                 directory);
   return logs;
 }
@@ -69,7 +69,7 @@ Result<std::string> find_own_audit_log(const std::string& directory) {
   std::error_code ignored;
   if (logs.size() == 1 || std::filesystem::equivalent(logs.front(), audit_directory(directory), ignored))
     return logs.front();
-  return fail(Code::bad_request, "a head belongs to one audit log, but {} contains {}; name one node or service",
+  return fail(Code::bad_request, "a head applies to one audit log, but {} has {} logs; specify one node or service",
               directory, logs.size());
 }
 

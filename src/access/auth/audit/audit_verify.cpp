@@ -32,7 +32,7 @@ class ChainCheck {
 
   std::optional<std::string> check_end() const {
     if (next_head_ < heads_.size())
-      return fmt::format("the log was truncated: it ends at record {}, but once reached record {}",
+      return fmt::format("the log was truncated: it ends at record {}, but previously reached record {}",
                          result.head.sequence, heads_.back().sequence);
     if (!heads_.empty() && result.heads_matched == 0 && !result.is_partial)
       return fmt::format("no head can be compared, because the log starts at record {}; restore the archived files",
@@ -52,7 +52,7 @@ class ChainCheck {
       return fmt::format("expected record {} but found record {}: records were removed, inserted or reordered",
                          result.head.sequence + 1, record.sequence);
     if (record.previous != result.head.hash)
-      return fmt::format("record {} does not continue record {}: one of them was replaced", record.sequence,
+      return fmt::format("record {} does not chain to record {}: one of them was replaced", record.sequence,
                          result.head.sequence);
     return std::nullopt;
   }

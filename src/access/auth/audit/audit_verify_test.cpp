@@ -59,7 +59,7 @@ TEST_F(AuditVerify, FindsAnEditedRecordWithANewHash) {
     append_audit_line(lines[2], entry, {2, parse_audit_line(lines[1]).value().hash});
     lines[2].pop_back();
   });
-  EXPECT_EQ(problem(), "4: record 4 does not continue record 3: one of them was replaced");
+  EXPECT_EQ(problem(), "4: record 4 does not chain to record 3: one of them was replaced");
 }
 
 TEST_F(AuditVerify, FindsDeletedReorderedInsertedAndCutRecords) {
@@ -111,7 +111,8 @@ TEST_F(AuditVerify, AHeadRevealsTruncation) {
   const AuditHead head = fill(5);
   edit_lines([](Lines& lines) { lines.resize(3); });
   EXPECT_EQ(problem(), "");
-  EXPECT_EQ(problem({.heads = {head}}), "0: the log was truncated: it ends at record 3, but once reached record 5");
+  EXPECT_EQ(problem({.heads = {head}}),
+            "0: the log was truncated: it ends at record 3, but previously reached record 5");
   std::filesystem::remove_all(path);
   EXPECT_TRUE(problem({.heads = {head}}).starts_with("0: the log was truncated"));
 }

@@ -57,7 +57,8 @@ class PolicyParser {
                     files_.path, printable(section));
       if (is_named && (kind == section || !is_policy_name(section.substr(kind.size() + 1))))
         return fail(Code::bad_config,
-                    "{}: [{}] needs a name of up to 64 letters, digits, dots, hyphens and underscores, other than none",
+                    "{}: [{}] needs a name of up to 64 letters, digits, dots, hyphens and underscores; "
+                    "`none` is reserved",
                     files_.path, printable(section));
       if (!sections_.insert(section).second)
         return fail(Code::bad_config, "{}: the section [{}] appears twice", files_.path, section);
@@ -254,7 +255,7 @@ Result<PolicyFiles> read_policy_files(const std::string& path, std::string text)
       const std::string named = file.text_or(section, key, "");
       if (named.empty()) continue;
       if (files.named_files.size() > kKeysNamingFiles.size() * kIssuerCountMax)
-        return std::unexpected(file.error_at(section, key, "exceeds the limit on files that a policy may name"));
+        return std::unexpected(file.error_at(section, key, "exceeds the limit on files referenced by a policy"));
       auto content = read_text_file((directory / named).string());
       if (!content) return std::unexpected(file.error_at(section, key, "cannot be read: " + content.error().text));
       files.named_files.emplace_back(named, std::move(*content));

@@ -75,7 +75,7 @@ Result<JsonDocument> JsonDocument::parse(std::string_view text) {
   document.root_.reset(json_loadb(text.data(), text.size(), JSON_REJECT_DUPLICATES | JSON_DECODE_INT_AS_REAL, &error));
   if (json_is_object(document.root_.get())) return document;
   if (document.root_) return fail(Code::bad_encoding, "is not a JSON object");
-  if (json_error_code(&error) == json_error_duplicate_key) return fail(Code::bad_encoding, "contains a name twice");
+  if (json_error_code(&error) == json_error_duplicate_key) return fail(Code::bad_encoding, "has a duplicate JSON key");
   return fail(Code::bad_encoding, "is not valid JSON");
 }
 

@@ -44,7 +44,7 @@ Result<SigningKey> import_jwk(JsonNode jwk) {
   if (jwk["d"].exists()) return fail(Code::bad_key, "it is a private key; list only public keys");
   if (jwk["kty"].string() == "oct") return fail(Code::bad_key, "it is a shared secret; list only public keys");
   const auto type = find_jwk_type(jwk);
-  if (!type || !is_for_signatures(jwk)) return fail(Code::not_supported, "it cannot verify tokens");
+  if (!type || !is_for_signatures(jwk)) return fail(Code::not_supported, "its type or purpose is not supported");
   KeyParameters key{.type = *type,
                     .id = std::string(jwk["kid"].string().value_or("")),
                     .algorithm = std::string(jwk["alg"].string().value_or(""))};

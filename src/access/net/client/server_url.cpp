@@ -109,7 +109,7 @@ Result<void> check_server_url(const ServerUrl& server) {
     return fail(Code::bad_config, "set only one of {} and {}", setting_of(CredentialId::token).variable,
                 setting_of(CredentialId::token_file).variable);
   if (given.has_token() && split.has_secret())
-    return fail(Code::bad_config, "{} already contains a credential; remove it or {}", server,
+    return fail(Code::bad_config, "{} already contains a credential; remove either that credential or {}", server,
                 setting_name(CredentialId::token_file, given.source));
   if ((given.has_token() || split.has_secret()) && !split.url.is_https && !is_loopback_host(split.url.host))
     return fail(Code::bad_config, "a key or token is never sent to another machine without TLS; use https:// for {}",

@@ -18,7 +18,7 @@ inline constexpr Described kAmopSubscribe{"amop_subscribe",
                                           classes::kOwnMessaging,
                                           {},
                                           Type::any,
-                                          "Subscribes to AMOP topics; denied topics are left out",
+                                          "Subscribes to AMOP topics; denied topics are skipped",
                                           kNever,
                                           "0.1"};
 inline constexpr Described kAmopPublish{"amop_publish",
@@ -32,7 +32,7 @@ inline constexpr Described kAmopPrivate{"amop_private",
                                         classes::kOwnMessaging,
                                         {},
                                         Type::any,
-                                        "Proves a key for a private topic, or sets the topic's access list",
+                                        "Proves key ownership for a private topic, or sets its access list",
                                         kNever,
                                         "0.1"};
 
