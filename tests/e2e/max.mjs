@@ -278,7 +278,7 @@ async function mistakes(chain) {
   for (const one of [node, standby0]) spawn(hanse, ['node', 'run', '--dir', one.folder], { stdio: 'ignore' });
   for (const one of [node, standby0]) await says(one, /not the primary/);
   await stop();
-  assert(/would never vote again/.test(promote(standby0)), 'the only sealer was silenced');
+  assert(/could never resume voting/.test(promote(standby0)), 'the only sealer was silenced');
   assert(/was the primary more recently/.test(promote(node, '--votes')), 'a backup was promoted over a newer store');
   renameSync(standby0.folder, aside('away'));
   chain.run('site', 'promote', node.folder, '--votes');   // the wrong one, put right; its file comes back as from another machine

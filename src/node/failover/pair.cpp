@@ -145,7 +145,7 @@ void Pair::Impl::publish() {
         {port::ProblemKind::failover, Severity::error, etcd_error,
          etcd_went_back
              ? "failover is impossible; stop both processes and run `hanse site promote --votes` on this one"
-             : "bring etcd back; until then failover is impossible, and the primary stops if it loses its standby"});
+             : "bring etcd back up; until then failover is impossible, and the primary stops if it loses its standby"});
   if (!is_in_sync) {
     const bool copies = following ? following->sequence > 0 : copy != 0;
     const std::string why = copies                   ? "it is still copying, or etcd does not list it as in sync yet"

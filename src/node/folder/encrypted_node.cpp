@@ -174,7 +174,7 @@ std::vector<EncryptedPart> encrypted_parts(const NodeConfig& config, const NodeK
   }
   if (config.storage == StorageEngine::tikv) parts.push_back({"TiKV", State::left_out, kInTikv});
   if (const std::string file = ChannelFiles{config.folder}.settings_file(); entry_exists(file))
-    parts.push_back({file, State::left_out, "the keys it refers to and installed chaincode are not encrypted"});
+    parts.push_back({file, State::left_out, "installed chaincode and the keys named in this file are not encrypted"});
   return parts;
 }
 

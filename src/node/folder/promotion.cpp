@@ -124,8 +124,8 @@ Result<void> promote(const NodeConfig& config, bool has_votes) {
       return fail(Code::refused, "{} is not part of a failover pair and needs no promotion", place.folder);
     if (!has_votes && !can_fetch_again(place))
       return fail(Code::refused,
-                  "the group has no quorum without this node, so it would never vote again; --votes resumes from {}, "
-                  "but any newer blocks and votes are lost to this node",
+                  "the group has no quorum without this node, so the node could never resume voting; --votes resumes "
+                  "from {}, but this node then loses any newer blocks and votes",
                   place.folder);
     auto store = TRY(ledger_store(place, std::move(local)));
     const auto ledger = TRY(ledger::Ledger::open(std::move(store), place.genesis, config.history_blocks));

@@ -55,7 +55,7 @@ Result<void> Failover::Impl::open_stores(const MemoryShare& memory) {
         (is_given_up(place.folder) || store.error().code == Code::corrupt))
       return fail(store.error(),
                   "{0}. If the other process is the primary, move {1} and {1}.* away instead; this process then copies "
-                  "its database",
+                  "the primary's database",
                   store.error().text, place.folder);
     if (!store) return pass(store);
     stores[group.id] = std::move(*store);

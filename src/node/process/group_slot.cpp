@@ -32,8 +32,8 @@ Result<std::unique_ptr<kv::KvStore>> open_unpaired(const StorePlace& place, cons
   const auto mark = TRY(store ? failover::read_mark(**store) : pass(store));
   if (mark.id == 0) return store;
   return fail(Code::bad_config,
-              "{} belongs to a failover pair and may lack this node's latest votes; restore [failover], or see "
-              "docs/operate/runbooks/sites.md#no-primary",
+              "{} belongs to a failover pair and may lack this node's latest votes; put the [failover] section "
+              "back, or see docs/operate/runbooks/sites.md#no-primary",
               place.folder);
 }
 

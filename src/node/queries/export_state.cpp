@@ -99,8 +99,8 @@ Result<T> pruned_as_not_found(Result<T> result) {
 Result<void> check_block_reached(const ledger::LedgerView& view, BlockNumber block) {
   if (block < 0) return fail(Code::bad_request, "invalid block {}: must not be negative", block);
   if (block <= view.head().number) return {};
-  return fail(Code::timeout, "the node is at block {}, behind the exported user tables at block {}", view.head().number,
-              block);
+  return fail(Code::timeout, "the node is at block {}, but the user tables were exported up to block {}",
+              view.head().number, block);
 }
 
 class UserRowReader {

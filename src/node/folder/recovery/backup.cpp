@@ -143,7 +143,7 @@ Result<BackedUpGroups> write_backup(const NodeConfig& config, const std::string&
   TRY(begin_filling(to));
   const auto write_all = [&]() -> Result<BackedUpGroups> {
     BackedUpGroups out;
-    std::string facts = fmt::format("# What `hanse backup` wrote; `sha256sum -c {}` checks it.\n[backup]\nchain = {}\n",
+    std::string facts = fmt::format("# Made by `hanse backup`. Check with `sha256sum -c {}`.\n[backup]\nchain = {}\n",
                                     kSums, config.chain_id);
     for (const GroupFolder& group : config.groups) {
       if (group.status == GroupStatus::removed) continue;

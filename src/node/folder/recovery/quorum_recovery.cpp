@@ -75,8 +75,9 @@ Result<std::vector<ordering::LostLog>> parse_lost(const GroupConfig& config, con
   }
   return fail(
       Code::refused,
-      "the sealers that lost their logs form a quorum, so they may have confirmed blocks to clients that no other node "
-      "has. Put back the `data` directory of one of them, or use --lose-blocks to discard any such blocks permanently");
+      "the sealers that lost their logs form a quorum, so clients may have seen committed blocks that no other node "
+      "has. Put back the `data` directory of one of those sealers, or use --lose-blocks to discard any such blocks "
+      "permanently");
 }
 
 constexpr char kNoIntactSealer[] =

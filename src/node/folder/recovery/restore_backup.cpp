@@ -37,7 +37,7 @@ Result<void> check_belongs(ConfigFile& facts, const std::string& from, const Nod
     shares_group = true;
   }
   if (std::error_code ignored; shares_group || !fs::exists(from + "/groups", ignored)) return {};
-  return fail(Code::bad_config, "{} has none of the groups of {}", from, config.folder);
+  return fail(Code::bad_config, "{} has no groups in common with {}", from, config.folder);
 }
 
 Result<void> check_named_group(ConfigFile& facts, const std::string& from, const NodeConfig& config,

@@ -134,8 +134,8 @@ void check_key(const HealthInputs& facts, std::vector<Problem>& out) {
   for (const auto& [node, where] : facts.network.two_processes) {
     if (node == facts.self)
       out.push_back({ProblemKind::duplicate_key, Severity::error, "another process is using this node's key: " + where,
-                     "stop one of them immediately; `hanse doctor` on another member shows both addresses. This "
-                     "problem takes up to ten minutes to clear"});
+                     "stop one of the two processes immediately; `hanse doctor` on another member shows both "
+                     "addresses. This problem takes up to ten minutes to clear"});
     else
       out.push_back({ProblemKind::duplicate_key, Severity::warning,
                      fmt::format("two processes are using the key of {}: {}", name_of(node, facts.network), where),
@@ -186,7 +186,7 @@ void check_environment(const HealthInputs& facts, std::vector<Problem>& out) {
          fmt::format("ignoring {}, which has a different genesis: {}", name_of(node, facts.network), difference),
          "compare the genesis fingerprints in `hanse group list` across members. On the node with the wrong genesis, "
          "remove the group, delete its directory and its line in config.ini, and rejoin. If it is the node's only "
-         "group, stop the node, delete groups/ID/data* and install the correct genesis. Both erase that node's "
+         "group, stop the node, delete groups/ID/data* and install the correct genesis. Both fixes erase that node's "
          "ledger"});
   for (const std::string& role : facts.network.missing_services)
     out.push_back({ProblemKind::site_link, Severity::error,
