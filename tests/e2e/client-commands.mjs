@@ -109,7 +109,7 @@ async function checkEditedFiles(chain) {
   const windows = `\ufeff${clean.replace('# anonymous =', 'anonymous =').replaceAll('\n', '\r\n')}`;
   for (const saved of [Buffer.from(windows), Buffer.from(windows, 'utf16le')]) {
     writeFileSync(file, saved);
-    assert.match(clientFindings(chain), /not the one in force/);
+    assert.match(clientFindings(chain), /differs from the policy in force/);
     expectOutput(0, /in force on node0/, 'client', 'reload', node);
     assert.deepEqual(await statuses(chain), [200, 401]);
     expectOutput(0, /the nodes differ/, 'client', 'list', chain.dir);

@@ -176,7 +176,7 @@ void Console::reload() {
   const std::string& path = impl_->node.config.console.sign_in_file;
   if (path.empty()) return;
   if (const auto loaded = impl_->load_sign_in()) impl_->node.log.info("reloaded {}", path);
-  else impl_->node.log.error("the earlier sign-in settings stay in force: {}", loaded.error().text);
+  else impl_->node.log.error("cannot reload the sign-in settings, keeping the current ones: {}", loaded.error().text);
 }
 
 Result<std::shared_ptr<const net::TlsContext>> Console::read_tls() const { return tls_of(impl_->node.config); }

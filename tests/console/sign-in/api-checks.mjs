@@ -123,7 +123,7 @@ export async function sessionsEnd(world) {
   for (const login of [vera, dev]) assert.equal(await identity(world, login), ': none');
 
   await reconfigure({ ldap: { timeout_seconds: 'soon' } });
-  assert.match(world.nodeLog(), /earlier sign-in settings stay in force: .*sign-in\.ini:\d+: \[ldap\] timeout_seconds/);
+  assert.match(world.nodeLog(), /sign-in settings, keeping the current ones: .*sign-in\.ini:\d+: \[ldap\] timeout_seconds/);
   await until('an alert names the file', 30_000, async () => (await api(url, 'alerts', {}, owner)).raised.some(one => one.text.includes('sign-in.ini')));
   assert.equal(await identity(world, ada), 'ldap:ada: admin');
   assert.equal((await byLdap(world, 'dev')).status, 200);

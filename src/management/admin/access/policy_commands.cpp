@@ -50,7 +50,7 @@ Result<std::size_t> edit_policies(const std::string& folder, const PolicyHolders
   for (const auto& [summary, names] : names_by_summary)
     plan.report.done.push_back(fmt::format("{}: {}", some_of(names), summary));
   if (!skipped.empty())
-    plan.report.done.push_back(some_of(skipped) + ": unchanged, because it has no such client or key");
+    plan.report.done.push_back(some_of(skipped) + ": unchanged, because the policy has no such client or key");
   if (!open.empty())
     plan.report.next.push_back(
         fmt::format("there is NO ACCESS POLICY on {}; run: hanse client init {}", some_of(open), folder));
@@ -218,7 +218,7 @@ Result<void> check_client_name(const std::string& name) {
     return fail(Code::bad_request, "NAME looks like an API key; pass the client's name from `hanse client list`");
   if (auth::is_policy_name(name)) return {};
   return fail(Code::bad_request,
-              "a client's name must be 1 to 64 letters, digits, dots, hyphens or underscores, other than none");
+              "a client's name must be 1 to 64 letters, digits, dots, hyphens or underscores, and cannot be `none`");
 }
 
 }  // namespace

@@ -112,8 +112,8 @@ Result<PolicyListing> list_policies(const std::string& folder) {
     listing.warnings.push_back(fmt::format("the nodes differ: they have {} policies", listing.policies.size()));
   if (!open.empty()) listing.warnings.push_back("the nodes differ: there is no access policy on " + some_of(open));
   if (!stale.empty())
-    listing.warnings.push_back(
-        fmt::format("the file is not the policy in force on {}; run: hanse client reload {}", some_of(stale), folder));
+    listing.warnings.push_back(fmt::format(
+        "the policy file differs from the policy in force on {}; run: hanse client reload {}", some_of(stale), folder));
   return listing;
 }
 

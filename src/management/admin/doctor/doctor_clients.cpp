@@ -106,12 +106,12 @@ void look_at_policy_in_force(const LocalProcess& process, const rpc::RpcConfig& 
   const auto in_force = query_policy_fingerprint(own);
   if (!on_disk || !in_force || *on_disk == *in_force) return;
   if (*on_disk == 0)
-    out.push_back(
-        client_warning("an access policy is in force, but config.ini names none, so a restart opens the ports",
-                       "set [rpc] access_policy again, or restart the process to turn access control off"));
+    out.push_back(client_warning(
+        "an access policy is in force, but config.ini does not set one, so a restart will turn access control off",
+        "set [rpc] access_policy again, or restart the process to turn access control off"));
   else
     out.push_back(
-        client_warning("the access policy on disk is not the one in force",
+        client_warning("the access policy on disk differs from the policy in force",
                        "hanse client reload " + (&own == &source ? process.folder : site_of(process.folder))));
 }
 

@@ -49,7 +49,7 @@ Result<Invitation> merge_chains(Invitation current, const Invitation& next) {
       current.groups.push_back(genesis);
     } else if (same->to_text() != genesis.to_text()) {
       return fail(Code::wrong_genesis,
-                  "the nodes are already approved for another genesis of group {} ({}). To keep that chain, omit "
+                  "the nodes are already approved for a different genesis of group {} ({}). To keep that chain, omit "
                   "--create and --join. To replace it before any node has started, add --force",
                   id, spoken_digest(*same));
     }

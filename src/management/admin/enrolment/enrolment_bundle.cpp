@@ -94,7 +94,7 @@ Result<std::vector<EnrolmentBundle>> read_bundles(std::string_view saved, const 
     const std::size_t start = line.find(kBundleBegins);
     if (start == line.npos) continue;
     auto bundle = parse_bundle(line.substr(start));
-    if (!bundle) return fail(Code::bad_config, "{}, line {}: the enrolment is cut off or damaged", name, number);
+    if (!bundle) return fail(Code::bad_config, "{}, line {}: the enrolment is truncated or damaged", name, number);
     if (bundles.size() == kNodeCountMax)
       return fail(Code::bad_config, "{} contains more than {} enrolments", name, kNodeCountMax);
     bundles.push_back(std::move(*bundle));

@@ -80,9 +80,9 @@ class ApprovalPlan {
       return fail(Code::bad_config, "the nodes have no chain yet; first use --create or --join");
     if (!node::path_exists(files_.policy())) change.write(files_.policy(), starter_policy(false), kSecretMode);
     report_.next.push_back(
-        chain_
-            ? fmt::format("give the nodes {}, which contains no private keys, and restart any that run", files_.folder)
-            : "send the .request files to any other organisations, then repeat with --create or --join");
+        chain_ ? fmt::format("copy {} (it contains no private keys) to the nodes, and restart any that are running",
+                             files_.folder)
+               : "send the .request files to any other organisations, then repeat with --create or --join");
     return Approval{files_.folder, std::move(requests), chain_, report_};
   }
 
@@ -123,8 +123,9 @@ class ApprovalPlan {
 
   Result<void> check_organisation(const NodeRequest& node) const {
     if (node.authority != TRY(own_certificates(authority_.certificate())))
-      return fail(Code::bad_certificate, "{0} enrolled with another CA certificate than {1}; give it that file",
-                  node.node, authority_.file("ca.crt"));
+      return fail(Code::bad_certificate,
+                  "{0} enrolled with a CA certificate other than {1}; enrol the node again with that file", node.node,
+                  authority_.file("ca.crt"));
     for (const RequestedGroup& group : node.groups) {
       const auto key = TRY(load_governor(request_.folder, group.suite));
       if (const Address own = address_of(group.suite, key.public_key); own != group.governor)
@@ -142,10 +143,11 @@ class ApprovalPlan {
       node.bundle.enrolment = known->second.bundle.enrolment;
     } else {
       if (known != nodes_.end() && has_other_keys(known->second.request, node.request))
-        return fail(Code::refused,
-                    "{0} is already enrolled with other consensus keys. If its keys were lost, add --forget {0}; the "
-                    "members must then admit it as a new node",
-                    name);
+        return fail(
+            Code::refused,
+            "{0} is already enrolled with different consensus keys. If its keys were lost, add --forget {0}; the "
+            "members must then admit it as a new node",
+            name);
       TRY(check_organisation(node.request));
       auto text = TRY(approve_enrolment(request_.folder, node.bundle.enrolment, name));
       change.write(request_file_in(request_.folder, node.request), std::move(text), kPublicMode);

@@ -206,8 +206,8 @@ Result<void> join_nodes(const FoundingRequest& request, std::vector<LocalNode>& 
     if (runs_group(node.config, id) && !request.web3) continue;
     if (const auto stopped = check_pairs_stopped({node}); !stopped)
       return fail(stopped.error(),
-                  "{}. Group {} needs no further vote: stop both, run `hanse group join {} {} --no-proposal{}`, and "
-                  "start them again",
+                  "{}. Group {} needs no further vote: stop the node and its standby, run `hanse group join {} {} "
+                  "--no-proposal{}`, and start them again",
                   stopped.error().text, id, request.folder, request.file, flags);
     const auto group = TRY(group_folder(node, id));
     const node::GroupFolder folder = group.value_or(node::group_in(id, node.folder + "/groups/" + id));

@@ -138,7 +138,7 @@ Result<void> plan_trust(const TrustRequest& options, const Nodes& nodes, Certifi
     for (const std::string& file : client_bundles_for_successor(nodes, parsed)) {
       TRY(add_authority(file, one, bundles));
       report.done.push_back(
-          fmt::format("{} has the name of your own organisation, so {} accepts its clients", parsed.name, file));
+          fmt::format("{} has the same name as your organisation, so {} accepts its clients", parsed.name, file));
     }
   }
   bundles.write(change);

@@ -140,7 +140,7 @@ Result<std::string> name_lost_log(const RecoveryRequest& options, const Notify& 
   if (!lost)
     return fail(Code::bad_config,
                 "the consensus log of {} is intact; run `hanse recover collect` on it to write a statement for the "
-                "nodes that lost theirs",
+                "nodes that lost their logs",
                 options.folder);
   return node::to_text(*lost);
 }

@@ -57,7 +57,7 @@ Result<Answer> node_configure(const ConfigureOptions& options) {
   auto configured = TRY(configure_node(request));
   if (configured == Configured::not_yet) {
     const std::string reason =
-        fmt::format("{} lacks a chain, or certificates for the keys of {}; see `hanse node approve`",
+        fmt::format("{} has no chain yet, or no certificates for the keys of {}; see `hanse node approve`",
                     request.approval_folder, request.name);
     if (!options.waits) return fail(Code::not_found, "{}", reason);
     print_notice("waiting for approval: " + reason);
@@ -132,8 +132,9 @@ void add_configure(Commands& commands, Command& node) {
                    "hanse node configure /tmp/node0 --name node0 --settings settings.ini --approval approval",
                    [options](Format) { return node_configure(*options); });
   app.add_option("DIR", request.folder, "node directory")->required();
-  app.add_option("--name", request.name, "name with which the node enrolled")->required();
-  app.add_option("--settings", request.settings_file, "file with keys of config.ini, such as the ports")->required();
+  app.add_option("--name", request.name, "name that the node enrolled with")->required();
+  app.add_option("--settings", request.settings_file, "file with settings for config.ini, such as the ports")
+      ->required();
   app.add_option("--approval", request.approval_folder, "copy of the directory from `hanse node approve`")->required();
   app.add_flag("--wait", options->waits, "wait until the approval covers this node");
 }

@@ -15,7 +15,8 @@
 namespace hanse::cli {
 namespace {
 
-constexpr const char* kDeployForceHelp = "proceed even if a quorum, a version check or the upgrade window forbids it";
+constexpr const char* kDeployForceHelp =
+    "proceed even if a quorum check or version check fails, or outside the upgrade window";
 
 struct ChangeOptions : deploy::ApplyOptions {
   std::string path, release;
@@ -78,7 +79,8 @@ void add_deploy_change(Commands& commands, Command& noun, deploy::Goal goal, con
                                [options](Format format) { return deploy_change(*options, format); });
   add_deployment_argument(verb, options->path);
   if (goal == deploy::Goal::upgrade)
-    verb.add_option("--release", options->release, "Hanse tarball to upgrade to; it is saved in the file");
+    verb.add_option("--release", options->release,
+                    "Hanse tarball to upgrade to; its path is saved in the deployment file");
   verb.add_option("--plan", options->expected_plan,
                   "ID that `hanse deploy plan` printed; fail if the steps have changed");
   verb.add_flag("--force", options->force, kDeployForceHelp);
@@ -91,7 +93,7 @@ void add_deploy_status(Commands& commands, Command& noun) {
     return render_with(status_answer, deploy::deployment_status(deployment));
   };
   Command& verb =
-      commands.add(noun, "status", "show processes, groups and drift; exits with status 3 if anything is amiss",
+      commands.add(noun, "status", "show processes, groups and drift; exits with status 3 on any problem or drift",
                    "hanse deploy status bank-a", action);
   add_deployment_argument(verb, *path);
 }
@@ -126,7 +128,7 @@ void add_deploy_agent(Commands& commands, Command& noun) {
     const std::string json = deploy::encode(deploy::describe_this_release());
     return Answer{json, json};
   };
-  Command& verb = commands.add(noun, "agent", "serve the other deploy commands on a host; they start it over ssh",
+  Command& verb = commands.add(noun, "agent", "run the host agent; the other deploy commands start it over ssh",
                                "hanse deploy agent --describe", action);
   verb.add_flag("--describe", options->describes, "print this release's agent protocol and store formats, and exit");
   verb.add_option("--install-directory", options->install_directory, "directory for releases and deployment records");
@@ -146,13 +148,14 @@ void add_deploy(Commands& commands) {
   add_deploy_init(commands, noun);
   add_deploy_check(commands, noun);
   add_deploy_plan(commands, noun);
-  add_deploy_change(commands, noun, deploy::Goal::apply, "apply",
-                    "make the hosts match the file; exits with status 3 while it waits for other organisations");
+  add_deploy_change(
+      commands, noun, deploy::Goal::apply, "apply",
+      "make the hosts match the deployment file; exits with status 3 while it waits for other organisations");
   add_deploy_status(commands, noun);
   add_deploy_change(commands, noun, deploy::Goal::upgrade, "upgrade",
-                    "move each process in turn to the file's release, keeping every quorum");
+                    "upgrade processes one at a time to the release in the deployment file, without losing quorum");
   add_deploy_change(commands, noun, deploy::Goal::rollback, "rollback",
-                    "move each upgraded process in turn back to its previous release");
+                    "roll back upgraded processes to their previous release, one at a time");
   add_deploy_vote(commands, noun);
   add_deploy_logs(commands, noun);
   add_deploy_monitoring(commands, noun);

@@ -29,11 +29,11 @@ Result<Answer> serve_deployment_page(const DeployConsoleOptions& options, Format
   json.begin_object().key("url").text(server->link()).end_object();
   print_output(format == Format::json
                    ? json.take()
-                   : fmt::format("Open this link, which works once:\n  {}\nPress Ctrl-C to stop.", server->link()));
+                   : fmt::format("Open this single-use link:\n  {}\nPress Ctrl-C to stop.", server->link()));
   stop.wait();
   if (server->is_applying()) {
     // A run cannot be cancelled, but it is safe to kill at any point.
-    print_notice("interrupted a run; repeat it to resume");
+    print_notice("a deployment run was interrupted; start it again to resume");
     std::_Exit(kFailed);
   }
   return Answer{};

@@ -104,7 +104,7 @@ struct LdapConnection::Impl {
 
 Result<void> LdapConnection::Impl::set(int option, const void* value) const {
   if (library.ldap_set_option(handle, option, value) == LDAP_OPT_SUCCESS) return {};
-  return fail(Code::not_supported, "libldap rejects option {:#x}", option);
+  return fail(Code::not_supported, "libldap rejected option {:#x}", option);
 }
 
 std::string LdapConnection::Impl::text_option(int option) const {
@@ -127,7 +127,7 @@ std::unexpected<Error> LdapConnection::Impl::failure(Code code, std::string_view
 // The URL never says ldaps://, so that the TLS handshake starts only after the watchdog has the socket.
 Result<void> LdapConnection::Impl::connect(const std::stop_token& stop) {
   if (library.ldap_initialize(&handle, ("ldap://" + server.address).c_str()) != LDAP_SUCCESS)
-    return fail(Code::unreachable, "{}: libldap rejects this address", server.address);
+    return fail(Code::unreachable, "{}: libldap rejected this address", server.address);
   const int version = LDAP_VERSION3, aliases = LDAP_DEREF_NEVER;
   const timeval connect_timeout{.tv_sec = timeout.count(), .tv_usec = 0};
   TRY(set(LDAP_OPT_PROTOCOL_VERSION, &version));

@@ -152,7 +152,7 @@ Result<std::string> read_url(const SectionReader& reader, std::string_view key, 
 Result<OidcSettings> read_oidc(const SectionReader& reader) {
   OidcSettings settings{TRY(read_provider(reader, "OpenID Connect", parse_oidc_group))};
   settings.issuer = TRY(read_url(reader, "issuer", "the provider's issuer URL"));
-  settings.client_id = TRY(reader.required("client_id", "the ID under which the provider knows the console"));
+  settings.client_id = TRY(reader.required("client_id", "the console's client ID at the provider"));
   settings.client_secret = TRY(reader.secret("client_secret"));
   const std::string& url = settings.redirect_url =
       TRY(read_url(reader, "redirect_url", "the console's address, such as https://node.example.com:8600/"));

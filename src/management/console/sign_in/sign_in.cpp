@@ -118,7 +118,7 @@ Error SignIn::report_outage(const ProviderSettings& settings, const Error& cause
     last_outage_at_ = now;
   }
   return {Code::unreachable,
-          fmt::format("{} is unavailable; the node's log says why. Try again later, or log in as a local user",
+          fmt::format("{} is unavailable; see the node's log for the cause. Try again later, or log in as a local user",
                       settings.label)};
 }
 
@@ -228,7 +228,8 @@ Result<Json> SignIn::list_users(TimeMs now_ms) const {
 
 Result<void> SignIn::end_sessions(const std::string& name) {
   const auto ended = TRY(database_.run("DELETE FROM external_sessions WHERE name = ?1 RETURNING name", {name}));
-  if (ended.empty()) return fail(Code::not_found, "'{}' is not logged in; external-users lists the names", name);
+  if (ended.empty())
+    return fail(Code::not_found, "'{}' is not logged in; use the external-users method to list logged-in users", name);
   return {};
 }
 

@@ -75,9 +75,10 @@ class Agent {
     while (::flock(descriptor, LOCK_EX | LOCK_NB) != 0) {
       if (std::chrono::steady_clock::now() > deadline) {
         ::close(descriptor);
-        return fail(Code::in_use,
-                    "the host is locked by {}; try again when that command, or the restart that it began, has finished",
-                    read_small_file(path).value_or("another command"));
+        return fail(
+            Code::in_use,
+            "the host is locked by {}; try again when that command, or the restart that it triggered, has finished",
+            read_small_file(path).value_or("another command"));
       }
       std::this_thread::sleep_for(std::chrono::milliseconds(100));
     }
@@ -125,7 +126,7 @@ class Agent {
     for (const InstallRequest& companion : request.companions) {
       TRY(check_may_change(companion.process));
       if (!companion.displaced.empty() || !companion.companions.empty())
-        return fail(Code::bad_request, "a companion cannot hand over ports itself");
+        return fail(Code::bad_request, "a companion process cannot have displaced processes or companions of its own");
     }
     return install_process(layout_, request);
   }

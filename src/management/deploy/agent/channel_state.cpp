@@ -35,7 +35,7 @@ Result<void> read_joined_channels(const std::string& directory, ProcessState& st
 Result<void> observe_channels(const std::string& directory, const std::string& monitoring, ProcessState& state) {
   TRY(read_joined_channels(directory, state));
   for (auto& [name, channel] : state.channels)
-    channel.not_ready = state.is_running ? probe(monitoring, kChannelReadyPath + name) : "it is not running";
+    channel.not_ready = state.is_running ? probe(monitoring, kChannelReadyPath + name) : "the process is not running";
   return {};
 }
 

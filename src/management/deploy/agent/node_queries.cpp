@@ -79,7 +79,7 @@ Result<GroupState> query_group(const net::ServerUrl& url, const std::string& id,
 
 Result<void> observe_node(const std::string& directory, const std::vector<std::string>& groups, ProcessState& state) {
   const auto config =
-      state.is_running ? node::load_node_config(directory) : fail(Code::unreachable, "it is not running");
+      state.is_running ? node::load_node_config(directory) : fail(Code::unreachable, "the node is not running");
   const auto url = find_native_url(config);
   for (const std::string& id : groups) {
     const auto node_id = TRY(read_node_id(directory, id));

@@ -69,7 +69,7 @@ class Surveyor {
     for (const Host& host : deployment.hosts) {
       if (!machines.contains(host.release)) machines[host.release] = machine_of_release(host.release);
       surveys_[host.name].release_machine = machines[host.release];
-      observations_[host.name].error = "it was not observed";
+      observations_[host.name].error = "the host was not inspected";
       agents_[host.name];
     }
   }
@@ -118,7 +118,7 @@ class Surveyor {
       TRY(upload_release(deployment_, host, {host.agent, local_.archives.at(host.agent)}, true));
       agent = TRY(Connection::open(deployment_, host));
     }
-    if (!agent) return fail(Code::not_found, "it is missing although it was unpacked");
+    if (!agent) return fail(Code::not_found, "the agent is still missing after the release was unpacked");
     agents_.at(host.name) = std::move(agent);
     return {};
   }

@@ -92,8 +92,9 @@ CheckFindings clock_findings(const Surveys& surveys) {
   if (certain_difference_ms({}, base) >= kClockErrorMs)
     findings.push_back(
         {true, "", "clock",
-         fmt::format("the clock of this machine, which dates certificates and the genesis, is {} that of {}",
-                     describe_difference({}, base), reference),
+         fmt::format(
+             "the clock of this machine, which sets the timestamps of certificates and the genesis, is {} that of {}",
+             describe_difference({}, base), reference),
          "correct whichever clock is wrong, and keep it synchronised (chrony, systemd-timesyncd)"});
   return findings;
 }

@@ -39,7 +39,7 @@ void check_system(const HostFacts& facts, HostReport& report) {
   if (facts.page_bytes > kPageBytesMax)
     report.error("system", pages + ", but Hanse supports at most 64 KiB", "boot a kernel with smaller pages");
   else if (facts.page_bytes != kTestedPageBytes)
-    report.warning("system", pages + ", with which a node has not been tested",
+    report.warning("system", pages + ", and Hanse has not been tested with that page size",
                    "try the release on this host before production, or boot a kernel with 4 KiB pages");
   if (facts.enforces_selinux)
     report.warning("system", "SELinux is enforcing, and Hanse has not been tested with it",
@@ -68,8 +68,8 @@ void check_disk(const DiskFacts& disk, HostReport& report) {
                  "correct the mount or the permissions, or set data_directory");
   if (disk.sync_us > kSlowSyncUs)
     report.warning("disk",
-                   fmt::format("a synced write to {} takes {} ms, and every block waits for one", disk.directory,
-                               disk.sync_us / 1000),
+                   fmt::format("a synced write to {} takes {} ms, and every block waits for a synced write",
+                               disk.directory, disk.sync_us / 1000),
                    fmt::format("use a local SSD that syncs in under {} ms", kSlowSyncUs / 1000));
 }
 
@@ -125,7 +125,7 @@ void check_port(const Process& process, const Port& port, const HostSurvey& surv
                  fmt::format("stop that program, or set port_offset or {}", port.purpose));
   } else if (state != survey.ports.end() && state->second.use == PortUse::unusable) {
     report.error("port", fmt::format("cannot listen on {} at {}: {}", port.listen_host, name, state->second.detail),
-                 "set the listen_host to 0.0.0.0 or to an address of this host");
+                 "set listen_host to 0.0.0.0 or to an address of this host");
   }
 }
 
@@ -154,9 +154,10 @@ CheckFindings login_findings(const Host& host, const HostSurvey& survey) {
   if (login.kernel != "Linux")
     report.error("system", fmt::format("the host runs {}, but Hanse needs Linux", login.kernel), "use another host");
   else if (!survey.release_machine.empty() && survey.release_machine != login.machine)
-    report.error("system",
-                 fmt::format("the host is {}, but the release is for {}", login.machine, survey.release_machine),
-                 fmt::format("set release in [host {}] to a tarball for {}", host.name, login.machine));
+    report.error(
+        "system",
+        fmt::format("the host's architecture is {}, but the release is for {}", login.machine, survey.release_machine),
+        fmt::format("set release in [host {}] to a tarball for {}", host.name, login.machine));
   if (!login.missing_tools.empty())
     report.error("system", fmt::format("these programs are missing: {}", fmt::join(login.missing_tools, ", ")),
                  "install them with the system's package manager");
@@ -174,7 +175,7 @@ CheckFindings host_findings(const Deployment& deployment, const Host& host, cons
         "system", "cannot use the agent: " + survey.agent_error->text,
         survey.agent_error->code == Code::unknown_method
             ? "run `hanse deploy upgrade` with a newer release"
-            : "check the release, and that install_directory is writable, has space and allows programs to run");
+            : "check the release, and that install_directory is writable, has free space and is not mounted noexec");
   if (!survey.facts) return report.findings;
   const std::vector<const Process*> processes = active_processes(deployment, host.name);
   check_system(*survey.facts, report);

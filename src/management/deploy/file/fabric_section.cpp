@@ -173,7 +173,7 @@ Channel read_channel(Section& section, const Deployment& deployment) {
   channel.block_size = static_cast<std::uint32_t>(section.number("block_size", 500, 1, 100'000));
   for (const char* key : {"consensus", "block_size"})
     if (channel.is_shared() && !section.text(key).empty())
-      section.reject(key, "cannot be combined with block, which already contains it");
+      section.reject(key, "cannot be combined with `block`, because the genesis block already contains this setting");
   const auto has = [&](bool (Process::*role)() const) {
     return std::ranges::any_of(channel.nodes,
                                [&](const std::string& name) { return (deployment.find_process(name)->*role)(); });

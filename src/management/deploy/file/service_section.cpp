@@ -85,7 +85,8 @@ ProcessDraft draft_service(const Section& section, const ServiceKind& kind, cons
     draft.section.reject("node", fmt::format("= {0} is not defined; add a [node {0}] section", process.node));
   reject_site_settings(draft.section);
   if (!draft.section.text("access_policy").empty())
-    draft.section.reject("access_policy", fmt::format("belongs in [node {}], which passes it on", process.node));
+    draft.section.reject("access_policy",
+                         fmt::format("belongs in [node {}]; the service inherits it from the node", process.node));
   add_site_identity(draft);
   if (kind.kind == Kind::rpc) read_web3_hosts(draft, deployment);
   draft.set("service", "role", section.kind());
@@ -105,7 +106,7 @@ void open_site_ports(ProcessDraft& node, Section settings, const std::vector<Pro
     if (count > 0) node.set_port("site", key.substr(key.find('.') + 1), kind.site_port);
     for (Section* section : {&node.section, &settings})
       if (count == 0 && std::ranges::count(section->keys(), key) > 0)
-        section->reject(key, fmt::format("has no use; add a [{} NAME] section with node = {}, or remove this line",
+        section->reject(key, fmt::format("has no effect; add a [{} NAME] section with node = {}, or remove this line",
                                          name_of(kind.kind), node.process.name));
   }
   if (services.empty()) return;

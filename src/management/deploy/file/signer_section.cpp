@@ -13,7 +13,8 @@ namespace {
 std::string read_password_path(Section& section) {
   const std::string path = section.text("password_file", "password.txt");
   if (!is_plain_path(path))
-    section.reject("password_file", "must be a path on the host of letters, digits, dots, dashes and underscores");
+    section.reject("password_file",
+                   "must be a path on the host, using only letters, digits, dots, dashes and underscores");
   return path.starts_with('/') ? path : fmt::format("{}/{}", kDirectoryPlaceholder, path);
 }
 
@@ -38,7 +39,8 @@ void read_tls_hosts(ProcessDraft& draft, const Deployment& deployment) {
 Result<void> validate_signer_config(const std::string& text) {
   const auto config = TRY(signer::parse_signer_config(text, "signer"));
   if (config.cert_file.empty() && !net::is_loopback_host(config.listen_host))
-    return fail(Code::bad_config, "callers on other machines need TLS; set tls_hosts to the names that they use");
+    return fail(Code::bad_config,
+                "callers on other machines need TLS; set tls_hosts to the host names that they connect to");
   return {};
 }
 

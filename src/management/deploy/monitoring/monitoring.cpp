@@ -149,7 +149,7 @@ Result<MonitoringFiles> write_monitoring_files(const Deployment& deployment, con
   const std::string config = std::filesystem::path(directory) / kPrometheusFile;
   if (!read_text_file(config).value_or("").contains(kTargetsFile))
     result.warnings.push_back(fmt::format(
-        "{} does not use {}; add the jobs and rules that docs/operate/monitoring.md shows", config, kTargetsFile));
+        "{} does not use {}; add the jobs and rules shown in docs/operate/monitoring.md", config, kTargetsFile));
   warn_of_loopback(result);
   return result;
 }

@@ -80,8 +80,8 @@ void guard_group(const Context& context, const Process& node, const std::string&
   if (const auto reason = stall_reason(*view->state, available))
     refuse(context, step, fmt::format("{} would lose its quorum: {}", group, *reason));
   else
-    step.details.push_back(fmt::format("{} keeps its quorum; its fault tolerance goes from {} to {} meanwhile", group,
-                                       before, spare_sealers(*view->state, available)));
+    step.details.push_back(fmt::format("{} keeps its quorum; its fault tolerance goes from {} to {} during this step",
+                                       group, before, spare_sealers(*view->state, available)));
 }
 
 }  // namespace

@@ -50,8 +50,8 @@ std::optional<std::int64_t> known_quorum(const ChannelState& channel) {
 
 ChannelVerdict verdict_for(const std::string& channel, std::int64_t tolerance) {
   if (tolerance <= 0) return {false, fmt::format("channel {} would lose its quorum", channel)};
-  return {true, fmt::format("channel {} keeps its quorum; its fault tolerance goes from {} to {} meanwhile", channel,
-                            tolerance, tolerance - 1)};
+  return {true, fmt::format("channel {} keeps its quorum; its fault tolerance goes from {} to {} during this step",
+                            channel, tolerance, tolerance - 1)};
 }
 
 ChannelVerdict assess_restart(const Context& context, const Process& node, const std::string& channel) {

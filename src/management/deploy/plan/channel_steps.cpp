@@ -13,7 +13,7 @@ namespace hanse::deploy {
 namespace {
 
 constexpr std::size_t kBftConsentersMin = 4;  // With fewer, BFT tolerates no failure.
-constexpr const char* kNeedsEarlierSteps = "it needs the earlier steps";
+constexpr const char* kNeedsEarlierSteps = "earlier steps must finish first";
 
 struct ChannelGenesis {
   std::string source;  // its file, or the node that has a copy
@@ -81,8 +81,8 @@ class ChannelPlanner {
       if (!found) found = std::move(copy);
       else if (found->summary.hash != copy.summary.hash)
         return fail(Code::wrong_genesis,
-                    "{} has joined a different channel {} than the one in {}; restore the correct block, or give the "
-                    "new channel another name",
+                    "{} has joined channel {} with a genesis block that differs from {}; restore the correct block, or "
+                    "give the new channel another name",
                     node.name, channel_.name, found->source);
     }
     return found;
@@ -155,7 +155,8 @@ class ChannelPlanner {
     }
     for (const Process& node : deployment_.processes)
       if (!fabric_roles(node).empty() && !context_.is_removed(node) && !context_.is_known(node.host))
-        step.obstacle = fmt::format("{} is unknown, and may have joined the channel already", node.host);
+        step.obstacle =
+            fmt::format("the state of {} is unknown, and its nodes may already have joined the channel", node.host);
     const std::size_t count = request.consenters.size();
     request.consensus =
         channel_.consensus.value_or(count >= kBftConsentersMin ? ConsensusKind::pbft : ConsensusKind::raft);

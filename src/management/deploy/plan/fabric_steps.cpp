@@ -46,7 +46,7 @@ void plan_administrators(const Context& context, Plan& plan) {
   Step step{.action = Action::create_identity, .summary = "issue the certificates of the Fabric administrators"};
   for (const CertificateSpec& spec : administrator_certificates(context.deployment)) {
     const bool has_authority = context.local.authorities.contains(spec.authority);
-    if (!has_authority) step.obstacle = "it needs the earlier steps";
+    if (!has_authority) step.obstacle = "earlier steps must finish first";
     const std::string reason =
         has_authority ? reason_to_issue(context, context.local.fabric_files, spec) : "it is missing";
     if (reason.empty()) continue;
@@ -70,7 +70,7 @@ void plan_operator_files(const Context& context, Plan& plan) {
             .summary = "write the MSP directories and the list of Fabric nodes in fabric/"};
   for (const auto& [path, authority] : wanted.authority_files)
     if (context.local.authorities.contains(authority)) wanted.files[path] = context.local.authorities.at(authority);
-    else step.obstacle = "it needs the earlier steps";
+    else step.obstacle = "earlier steps must finish first";
   step.files = outdated_files(context, std::move(wanted.files));
   if (!step.files.empty()) plan.steps.push_back(std::move(step));
 }

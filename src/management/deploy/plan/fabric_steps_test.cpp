@@ -121,7 +121,7 @@ TEST_F(DeployedChannel, RejectsABlockThatDiffersFromTheHosts) {
   edit(fabric_file(4) + kTrade + "block_size = 7\n");
   apply();
   state("node0").channels = joined;
-  EXPECT_TRUE(has_text(plan().errors, "node0 has joined a different channel trade"));
+  EXPECT_TRUE(has_text(plan().errors, "node0 has joined channel trade with a genesis block that differs"));
 }
 
 TEST_F(DeployedChannel, RejectsAChangeOfConsensus) {
@@ -170,7 +170,8 @@ TEST_F(DeployedChannel, ReportsANodeThatIsNotReadyOnTheChannel) {
 TEST_F(DeployedChannel, DescribesTheFaultToleranceDuringARestart) {
   const Step step = restart_of_last_node();
   EXPECT_FALSE(step.is_refused);
-  EXPECT_EQ(step.details.back(), "channel trade keeps its quorum; its fault tolerance goes from 1 to 0 meanwhile");
+  EXPECT_EQ(step.details.back(),
+            "channel trade keeps its quorum; its fault tolerance goes from 1 to 0 during this step");
 }
 
 TEST_F(DeployedChannel, DoesNotCountAConsenterThatIsCatchingUp) {

@@ -38,7 +38,7 @@ class MemberPlanner {
     }
     if (!is_member || (seals && node.role == Role::observer))
       vote(fmt::format("make {} an observer", node.name), {"node", node.id, "0"}, after(node.id, 0),
-           node.id.empty() ? "it needs the earlier steps" : "");
+           node.id.empty() ? "earlier steps must finish first" : "");
     if (node.role != Role::sealer ||
         (seals && node.weight.value_or(state_.sealers.at(node.id)) == state_.sealers.at(node.id)))
       return;
@@ -46,7 +46,7 @@ class MemberPlanner {
     const bool is_caught_up = is_member && (seals || has_caught_up(node.id));
     if (!is_caught_up && !node.weight) wait(fmt::format("{} has to start and catch up", node.name));
     vote(fmt::format("make {} a sealer of weight {}", node.name, weight), {"node", node.id, std::to_string(weight)},
-         after(node.id, weight), is_caught_up ? "" : "it has to catch up as an observer first");
+         after(node.id, weight), is_caught_up ? "" : "the node has to catch up as an observer first");
   }
 
   // An organisation gets its vote once all its nodes seal, and loses it when it is removed.
@@ -54,7 +54,7 @@ class MemberPlanner {
     const bool governs = state_.governors.contains(account);
     if (member.role == Role::sealer && !governs)
       vote(fmt::format("give {} a vote", member.name), {"governor", "0x" + account, "1"}, sealers_of(state_),
-           all_seal ? "" : "its nodes have to be sealers first");
+           all_seal ? "" : "the organisation's nodes have to be sealers first");
     if (member.role == Role::removed && governs)
       vote(fmt::format("withdraw the vote of {}", member.name), {"governor", "0x" + account, "0"}, sealers_of(state_));
   }

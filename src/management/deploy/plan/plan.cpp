@@ -31,7 +31,8 @@ void plan_authorities(const Context& context, Plan& plan) {
 void report_unknown_hosts(const Context& context, Plan& plan) {
   for (const Host& host : context.deployment.hosts) {
     if (context.is_known(host.name)) continue;
-    const std::string line = fmt::format("{} is unknown: {}", host.name, context.hosts.at(host.name).error);
+    const std::string line =
+        fmt::format("the state of {} is unknown: {}", host.name, context.hosts.at(host.name).error);
     const bool is_needed = std::ranges::any_of(context.deployment.processes, [&](const Process& process) {
       return process.host == host.name && !context.is_removed(process);
     });

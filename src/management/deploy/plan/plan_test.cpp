@@ -34,7 +34,7 @@ TEST(Planner, FoundsNoChainWhileAHostIsUnknown) {
   hosts.edit(TestHosts::file_with(2));
   hosts.hosts["host1"].error = "no route";
   EXPECT_EQ(hosts.apply(), (Lines{" upload", "node0 create_keys"}));
-  EXPECT_EQ(hosts.plan().unknown, Lines{"host1 is unknown: no route"});
+  EXPECT_EQ(hosts.plan().unknown, Lines{"the state of host1 is unknown: no route"});
 }
 
 TEST_F(DeployedChain, NeedsNothingMore) {
@@ -46,9 +46,9 @@ TEST_F(DeployedChain, NeedsNothingMore) {
 TEST_F(DeployedChain, RestartsForASettingWithTheLeaderLast) {
   leader = "node1";
   edit(file_with(4) + "[settings]\nlog.level = debug\n");
-  EXPECT_EQ(
-      plan().steps.at(0).details,
-      (Lines{"set log.level = debug", "group0 keeps its quorum; its fault tolerance goes from 1 to 0 meanwhile"}));
+  EXPECT_EQ(plan().steps.at(0).details,
+            (Lines{"set log.level = debug",
+                   "group0 keeps its quorum; its fault tolerance goes from 1 to 0 during this step"}));
   EXPECT_EQ(apply(), (Lines{"node0 restart", "node2 restart", "node3 restart", "node1 restart"}));
 }
 

@@ -88,7 +88,7 @@ std::optional<Step> plan_process(const Context& context, const Process& process,
   if (chain) wanted = wanted_files(context, process, *chain, release_on_host(context, process.host, release));
   Step step{Action::start, process.host, process.name, fmt::format("start the {}", name_of(process.kind))};
   if (!wanted || !context.hosts.at(process.host).has_agent) {
-    step.obstacle = "it needs the earlier steps";
+    step.obstacle = "earlier steps must finish first";
     return state.is_installed() ? std::nullopt : std::optional(std::move(step));
   }
   FileChanges changes = compare_files(process, state, *wanted);

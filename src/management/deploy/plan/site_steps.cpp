@@ -47,7 +47,7 @@ void displace_unlisted(const Context& context, Step& step) {
       continue;
     step.action = Action::restart;  // Starts run in parallel, but interruptions must happen one at a time.
     step.install.displaced.push_back(name);
-    step.details.push_back(fmt::format("stop {}, which has port {}", name, port));
+    step.details.push_back(fmt::format("stop {}, which is using port {}", name, port));
     const Process* node = context.deployment.find_process(state.record.node);
     if (state.record.kind == name_of(Kind::gateway) && node != nullptr && node != &process)
       guard_interruption(context, *node, step);
@@ -94,8 +94,9 @@ void guard_split(const Context& context, const Process& node, Plan& plan) {
     const auto services = listed_services(context, node.name, kind);
     const bool is_new = !context.state_of(node).record.ports.contains(site_port_key(kind));
     if (!is_new || services.empty() || std::ranges::any_of(services, will_run) || restart->is_refused) continue;
-    restart->obstacle = fmt::format("{} must start first, but its host is unknown or another process has its port",
-                                    services.front()->name);
+    restart->obstacle =
+        fmt::format("{} must start first, but its host's state is unknown or another process is using its port",
+                    services.front()->name);
     restart->is_refused = true;
   }
 }

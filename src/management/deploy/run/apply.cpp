@@ -107,8 +107,9 @@ class Run {
     lock.unlock();
 
     const auto started = Clock::now();
-    const auto remark = is_repeated ? fail(Code::internal, "this step does not have its intended effect on the host")
-                                    : runner_.run(step, local_);
+    const auto remark =
+        is_repeated ? fail(Code::internal, "this step already ran but did not have the intended effect on the host")
+                    : runner_.run(step, local_);
     progress.state = remark ? Progress::State::done : Progress::State::failed;
     progress.remark = remark ? *remark : remark.error().text;
     progress.duration_ms = std::chrono::duration_cast<std::chrono::milliseconds>(Clock::now() - started).count();

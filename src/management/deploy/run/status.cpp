@@ -72,7 +72,8 @@ Result<void> check_keeps_quorum(const GroupState& view, const std::vector<precom
       admin::members_after(members, view.working.empty() ? Rotation().seats : view.working.size(), changes);
   const auto reason = after ? admin::standstill(after->sealers, after->answering, after->voting) : std::nullopt;
   if (reason)
-    return fail(Code::refused, "the proposal would cost the group its quorum: {}; use --force to vote anyway", *reason);
+    return fail(Code::refused, "the group would lose its quorum if the proposal passed: {}; use --force to vote anyway",
+                *reason);
   return {};
 }
 

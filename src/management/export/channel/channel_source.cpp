@@ -118,7 +118,7 @@ Result<ChannelSourceOptions> read_channel_source_options(ConfigFile& file, const
   if (!net::parse_host_port(options.peer)) return invalid("peer", "expected HOST:PORT, such as localhost:7051");
   const bool uses_tls = TRY(file.flag_or("source", "tls", true));
   if (uses_tls == options.tls_ca.empty())
-    return invalid("tls_ca", "either name the peer's TLS CA certificate or set tls = false");
+    return invalid("tls_ca", "either specify the peer's TLS CA certificate or set tls = false");
   if (options.tls_certificate.empty() != options.tls_key.empty())
     return invalid("tls_key", "set both tls_certificate and tls_key, or neither");
   return options;

@@ -33,7 +33,7 @@ Result<void> read_address(ConfigFile& file, SqlOptions& options) {
   options.port =
       static_cast<std::uint16_t>(TRY(file.number_or(kSinkSection, "port", is_postgresql ? 5432 : 3306, 1, 65535)));
   options.database = file.text_or(kSinkSection, "database", "");
-  if (options.database.empty()) return bad_sink_key(file, "database", "is required; name an existing database");
+  if (options.database.empty()) return bad_sink_key(file, "database", "is required; specify an existing database");
   if (!is_postgresql) return {};
   options.schema = file.text_or(kSinkSection, "schema", "public");
   if (options.schema.empty() || options.schema.size() > kNameSizeMax || !is_utf8(options.schema))

@@ -87,7 +87,7 @@ const casesFor = (operator, hosts, [host1, host2, host3, host4] = hosts.all) => 
       onHost(host4, `printf '#!/bin/sh\\n[ "$1" = --version ] && echo systemd 219 || exec /usr/bin/systemctl "$@"' >/usr/local/bin/systemctl
         chmod +x /usr/local/bin/systemctl`, 'rm /usr/local/bin/systemctl'),
     ],
-    named: [/^error host1 system: the host is \w+, but the release is for/, /^error host2 system: .*missing: gzip/,
+    named: [/^error host1 system: the host's architecture is \w+, but the release is for/, /^error host2 system: .*missing: gzip/,
       /^error host3 system: systemd is not running/, /^error host4 system: systemd 219 is too old/],
   },
   'wrong clocks and a slow disk': {
