@@ -1,0 +1,116 @@
+// SPDX-License-Identifier: Apache-2.0
+// Copyright the Hanse authors
+// The procedures of docs/operate/runbooks/deployment.md, on a chain with two groups, a Fabric channel, an exporter and an
+// access policy. No acknowledged transaction may be lost, and after each repair `apply` has nothing left to do.
+import assert from 'node:assert/strict';
+import { readFileSync } from 'node:fs';
+import { join } from 'node:path';
+import { postJson, requestFor } from '../../harness/access.mjs';
+import { hanse, until } from '../../harness/chain.mjs';
+import { scenario } from '../../harness/runner.mjs';
+import { start } from '../hosts.mjs';
+import { assertReceiptsAt, commitTransfer, underLoad } from '../load.mjs';
+import { nodeOf, scenariosOnChain } from '../operator.mjs';
+
+const kInstalled = '/opt/hanse/current/bin/hanse';
+const kWithinMs = 120_000;
+
+// Runs another command than `deploy` in the organisation's directory, and returns its output.
+async function runLocally(operator, ...args) {
+  const { status, stdout, stderr } = await start([hanse, ...args], { cwd: operator.directory }).done;
+  assert.equal(status, 0, `hanse ${args.join(' ')}:\n${stdout}${stderr}`);
+  return stdout;
+}
+
+const callChaincode = (operator, verb, ...args) => runLocally(operator, 'chaincode', verb, 'basic', ...args, '--channel', 'trade', '--dir', '.');
+
+// Commits to the first group and to the channel, and checks everything that has been acknowledged so far.
+async function assertWorking(operator, history) {
+  const urls = await operator.urls();
+  history.receipts.push(await commitTransfer(urls[0]));
+  await assertReceiptsAt(urls, history.receipts);
+  const asset = `asset-${history.assets.length}`;
+  await until('the channel commits', kWithinMs, async () => await callChaincode(operator, 'query', 'AssetExists', asset).then(text => text.includes('true'))
+    || callChaincode(operator, 'invoke', 'CreateAsset', asset, 'blue', '1', 'Riga', '1'));
+  history.assets.push(asset);
+  const stored = await callChaincode(operator, 'query', 'GetAllAssets');
+  for (const name of history.assets) assert.ok(stored.includes(`"${name}"`), `${name} was lost`);
+}
+
+async function revokeKey(operator) {
+  await runLocally(operator, 'client', 'init', '.');
+  await runLocally(operator, 'client', 'add', '.', 'payments', '--role', 'app', '--key-file', 'payments.key');
+  await operator.expect(0, 'apply');
+  const headers = { authorization: `Bearer ${readFileSync(join(operator.directory, 'payments.key'), 'utf8').trim()}` };
+  const statuses = async () => Promise.all((await operator.urls()).map(async url => (await postJson(url, requestFor('eth_blockNumber'), { headers })).status));
+  assert.deepEqual(await statuses(), [200, 200, 200, 200]);
+  await runLocally(operator, 'client', 'revoke', '.', 'payments');
+  await operator.expect(0, 'apply');
+  assert.deepEqual(await statuses(), [401, 401, 401, 401]);
+}
+
+async function loseQuorum(operator) {
+  const [first, , ...lost] = operator.hosts;
+  await Promise.all(lost.map(host => host.powerOff({ hard: true })));
+  await until('status reports the lost quorum', kWithinMs, async () => /quorum/.test(await operator.text(3, 'status')));
+  assert.match(await operator.text(3, 'status'), /host3.*unknown[^]*host4.*unknown/);
+  assert.match((await first.tryRun(`${kInstalled} doctor /var/lib/hanse/node1`)).stdout, /quorum/);
+  await Promise.all(lost.map(host => host.powerOn()));
+  await operator.waitUntilClean();
+}
+
+async function cutAllPower(operator) {
+  await underLoad(await operator.urls(), () => Promise.all(operator.hosts.map(host => host.reboot({ hard: true }))));
+  await operator.waitUntilClean();
+}
+
+// A restored member votes again after some blocks, so this keeps committing until the deployment is healthy.
+async function restoreBackup(operator, history) {
+  const host = operator.hosts[1];
+  const directory = `/var/lib/hanse/${nodeOf(host)}`;
+  await host.run(`${kInstalled} backup ${directory} /var/backups/monday`);
+  await assertWorking(operator, history);
+  await host.run(`systemctl stop hanse@${nodeOf(host)}
+    mv ${directory}/groups/group0/data /var/backups/damaged
+    ${kInstalled} restore /var/backups/monday ${directory} --group group0`);
+  await underLoad(await operator.urls(operator.hosts.filter(other => other !== host)), async () => {
+    await operator.expect(0, 'apply');
+    await operator.waitUntilClean();
+  });
+}
+
+async function assertExported(operator) {
+  const { blockNumber } = await commitTransfer((await operator.urls())[0]);
+  await until('the exporter catches up', kWithinMs, async () => {
+    const metrics = await (await fetch(`${await operator.hosts[3].url(8725)}/metrics`)).text();
+    return Number(metrics.match(/^hanse_export_block_number\S* (\d+)/m)?.[1]) >= Number(blockNumber);
+  });
+}
+
+function prepare(operator) {
+  operator.set('chain', { groups: 'group0, group1:sm' });
+  for (const host of operator.hosts) operator.set(`node ${nodeOf(host)}`, { fabric: 'peer, orderer' });
+  operator.set('channel trade', {});
+  operator.set('exporter reports', { node: 'node4', host: 'host4' });
+}
+
+export default function () {
+  const procedures = {
+    'a revoked API key stops working on every host': revokeKey,
+    'two hosts fail and return': loseQuorum,
+    'all hosts lose power under load': cutAllPower,
+    'a damaged database is restored from a backup': restoreBackup,
+    'the exporter has followed all of this': assertExported,
+  };
+  return scenariosOnChain('operations', { prepare }, async operator => {
+    const history = { receipts: [], assets: [] };
+    await runLocally(operator, 'chaincode', 'deploy', 'sample', '--name', 'basic', '--channel', 'trade', '--dir', '.');
+    for (const [name, procedure] of Object.entries(procedures)) {
+      await scenario(name, async () => {
+        await procedure(operator, history);
+        await assertWorking(operator, history);
+        await operator.assertIdempotent();
+      });
+    }
+  });
+}
