@@ -111,6 +111,17 @@ Result<std::string> call_cscc(Peer& peer, const Invocation& invocation) {
                                       : encode(channel.config()->tree);
 }
 
+// Hyperledger Explorer lists the chaincodes of the legacy lifecycle before it asks `_lifecycle`. There are never any.
+Result<std::string> call_lscc(const Peer& peer, const Invocation& invocation) {
+  const std::vector<std::string>& args = invocation.input.args;
+  if (invocation.is_nested || args.size() != 1 || (args[0] != "GetChaincodes" && args[0] != "getchaincodes"))
+    return reject("the legacy lifecycle (lscc) is not supported; use _lifecycle");
+  const std::string& channel_id = invocation.proposal->channel.channel_id;
+  if (const auto may = check_in(peer, channel_id, "lscc/GetInstantiatedChaincodes", kReaders, invocation); !may)
+    return reject("access denied for [{}][{}]: {}", args[0], channel_id, may.error().text);
+  return encode(ChaincodeNames());
+}
+
 }  // namespace
 
 Result<void> check_local(const Peer& peer, const Invocation& invocation, Role role) {
@@ -150,6 +161,7 @@ void invoke_system_chaincode(Peer& peer, const Invocation& invocation, Completed
   };
   if (is_lifecycle) call_lifecycle(peer, invocation, std::move(respond));
   else if (invocation.chaincode == "qscc") respond(call_qscc(peer, invocation));
+  else if (invocation.chaincode == "lscc") respond(call_lscc(peer, invocation));
   else respond(invocation.chaincode == "cscc" ? call_cscc(peer, invocation) : call_proofs(peer, invocation));
 }
 

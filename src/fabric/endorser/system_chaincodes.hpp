@@ -1,7 +1,7 @@
 // SPDX-License-Identifier: Apache-2.0
 // Copyright the Hanse authors
-// The chaincodes that every peer has: `_lifecycle`, `qscc` for blocks, `cscc` for channels, and `_proofs`, by which a
-// channel and a group prove results to each other.
+// The chaincodes that every peer has: `_lifecycle`, `qscc` for blocks, `cscc` for channels, one query of `lscc`, and
+// `_proofs`, by which a channel and a group prove results to each other.
 #pragma once
 #include "fabric/peer/peer.hpp"
 

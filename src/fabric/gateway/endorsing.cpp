@@ -6,7 +6,7 @@
 #include "base/text_encoding.hpp"
 #include "fabric/gateway/error_status.hpp"
 #include "fabric/gateway/gateway.hpp"
-#include "fabric/planner/planner.hpp"
+#include "fabric/lifecycle/requirement.hpp"
 
 namespace hanse::fabric {
 namespace {
@@ -14,30 +14,6 @@ namespace {
 // Another peer gets a little longer than this peer's chaincode timeout, or than the default if that is longer.
 std::chrono::milliseconds endorsement_timeout(const Chaincodes& chaincodes) {
   return std::chrono::milliseconds(std::max<TimeMs>(chaincodes.timeout_ms(), 30'000) + 5'000);
-}
-
-Result<Requirement> requirement_of(const ChaincodeInterest& interest, const Definitions& definitions) {
-  Requirement needs;
-  for (const ChaincodeCall& call : interest.calls) {
-    const Definition* definition = definitions.find(call.name);
-    if (!definition) return fail(Code::not_found, "No metadata was found for chaincode {:.200}", printable(call.name));
-    if (call.name != kLifecycle) needs.chaincodes.insert(call.name);
-    for (const std::string& name : call.collections) {
-      const Collection* collection = definitions.find(Scope{call.name, name});
-      if (!collection)
-        return fail(Code::not_found, "collection {:.200} doesn't exist in collection config for chaincode {}",
-                    printable(name), call.name);
-      needs.policies.push_back(collection->endorsement.value_or(definition->endorsement));
-      (call.no_private_reads ? needs.blind_write_memberships : needs.memberships).push_back(collection->members);
-    }
-    if (call.collections.empty() && !call.disregard_namespace_policy) needs.policies.push_back(definition->endorsement);
-    for (auto one = call.key_policies.begin(); one != call.key_policies.end(); ++one) {
-      if (one != call.key_policies.begin() && *one == *std::prev(one)) continue;
-      auto policy = Policy::from(*one);
-      needs.policies.push_back(policy ? std::make_shared<const Policy>(std::move(*policy)) : nullptr);
-    }
-  }
-  return needs;
 }
 
 Result<void> check_names(const OpenedProposal& proposal) {

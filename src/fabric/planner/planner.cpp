@@ -8,6 +8,13 @@
 #include <numeric>
 
 namespace hanse::fabric {
+namespace {
+
+bool is_running(const std::string& chaincode, std::span<const std::string> running) {
+  return is_system_chaincode(chaincode) || std::ranges::count(running, chaincode) > 0;
+}
+
+}  // namespace
 
 std::optional<std::vector<std::size_t>> choose_endorsers(std::span<const IdentityPtr> candidates,
                                                          std::span<const PolicyPtr> policies) {
@@ -29,18 +36,16 @@ std::optional<std::vector<std::size_t>> choose_endorsers(std::span<const Identit
 
 using net::GrpcCode;
 
-bool Planner::Candidate::runs(const std::string& chaincode) const {
-  return is_system_chaincode(chaincode) || std::ranges::count(peer.chaincodes, chaincode) > 0;
+bool Requirement::admits(const IdentityPtr& peer, std::span<const std::string> running) const {
+  const auto is_member = [&](const PolicyPtr& members) { return members && members->is_satisfied_by(Signers(peer)); };
+  return std::ranges::all_of(chaincodes, [&](const std::string& name) { return is_running(name, running); }) &&
+         std::ranges::all_of(memberships, is_member) && std::ranges::all_of(blind_write_memberships, is_member);
 }
 
+bool Planner::Candidate::runs(const std::string& chaincode) const { return is_running(chaincode, peer.chaincodes); }
+
 bool Planner::Candidate::is_eligible(const Requirement& requirement) const {
-  const auto is_member = [&](const PolicyPtr& members) {
-    return members && members->is_satisfied_by(Signers(peer.identity));
-  };
-  return state != State::failed &&
-         std::ranges::all_of(requirement.chaincodes, [&](const std::string& name) { return runs(name); }) &&
-         std::ranges::all_of(requirement.memberships, is_member) &&
-         std::ranges::all_of(requirement.blind_write_memberships, is_member);
+  return state != State::failed && requirement.admits(peer.identity, peer.chaincodes);
 }
 
 std::optional<Planner::Effect> Planner::step(Event event) {

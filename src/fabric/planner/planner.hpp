@@ -23,6 +23,9 @@ struct Requirement {
   std::vector<PolicyPtr> memberships;  // Each endorser must satisfy these member policies of collections.
   // The member policies of collections that are written but not read. They apply only to protect transient data.
   std::vector<PolicyPtr> blind_write_memberships;
+
+  // Returns true if a peer with this identity and these chaincodes may be one of the endorsers.
+  bool admits(const IdentityPtr& peer, std::span<const std::string> running) const;
 };
 
 // Chooses endorsers by evaluating the policies on the identities of the connected peers, with the code that validation

@@ -82,6 +82,13 @@ bool assign_signers(const SignaturePolicy& rule, std::span<const Principal> prin
   return count >= rule.n_out_of->n;
 }
 
+void visit_rules(const SignaturePolicy& rule, std::span<const Principal> principals,
+                 const std::function<void(const Principal*)>& visit) {
+  visit(rule.signed_by ? &principals[*rule.signed_by] : nullptr);
+  if (rule.n_out_of)
+    for (const SignaturePolicy& below : rule.n_out_of->rules) visit_rules(below, principals, visit);
+}
+
 std::string text_of(const Principal& principal) {
   if (principal.kind == PrincipalKind::combined) return "a combined principal";
   const std::string_view what = principal.kind == PrincipalKind::role ? kRoleNames[static_cast<int>(principal.role)]
@@ -229,6 +236,12 @@ Result<void> Policy::check(const Signers& signers) const {
               "implicit policy evaluation failed - {} sub-policies were satisfied, but this policy requires {} of the "
               "'{}' sub-policies to be satisfied",
               count_satisfied(signers), threshold_, sub_policy_);
+}
+
+void Policy::for_each_rule(const std::function<void(const Principal*)>& visit) const {
+  if (rule_) visit_rules(*rule_, principals_, visit);
+  for (const PolicyPtr& policy : below_)
+    if (policy) policy->for_each_rule(visit);
 }
 
 std::string Policy::text() const {

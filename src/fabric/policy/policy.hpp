@@ -4,6 +4,8 @@
 // verified.
 #pragma once
 
+#include <functional>
+
 #include "fabric/msp/identity.hpp"
 #include "fabric/wire/configuration.hpp"
 
@@ -47,6 +49,8 @@ class Policy {
   Result<void> check(const Signers& signers) const;  // Fails with refused and Fabric's message unless satisfied.
   std::string text() const;                          // Returns a text such as "OutOf(2, 'Org1MSP.peer', …)".
   const std::vector<Principal>& principals() const { return principals_; }
+  // Calls `visit` for each rule of this policy and its sub-policies, with the rule's principal or null for a threshold.
+  void for_each_rule(const std::function<void(const Principal*)>& visit) const;
 
  private:
   std::size_t count_satisfied(const Signers& signers) const;

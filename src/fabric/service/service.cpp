@@ -9,6 +9,7 @@
 
 #include "access/net/http/http_server.hpp"
 #include "base/text_encoding.hpp"
+#include "fabric/discovery/discovery_service.hpp"
 #include "fabric/gateway/gateway.hpp"
 #include "fabric/service/backup.hpp"
 #include "fabric/service/credentials.hpp"
@@ -205,6 +206,7 @@ Result<void> Service::Impl::start_peer() {
   net::GrpcMethods methods = peer->methods();
   methods.merge(endorser->methods());
   methods.merge(gateway->methods());
+  methods.merge(discovery_methods(*peer, *queries));
   TRY(listen(GrpcPort::peer, {settings.listen_host, settings.peer->port}, own.server_tls, std::move(methods)));
   if (settings.peer->requires_client_auth) peer_trust.emplace(*servers.back(), own, service.log);
   TRY(listen(GrpcPort::chaincode, {kChaincodeHost, settings.chaincode_port}, nullptr, chaincodes->methods()));

@@ -34,7 +34,7 @@ inline constexpr std::int32_t kOk = 200, kErrorThreshold = 400, kFailed = 500;
 
 // Returns true for the chaincodes that are built into every peer.
 inline bool is_system_chaincode(std::string_view name) {
-  return name == "_lifecycle" || name == "qscc" || name == "cscc" || name == "_proofs";
+  return name == "_lifecycle" || name == "qscc" || name == "cscc" || name == "lscc" || name == "_proofs";
 }
 
 struct ChaincodeId {

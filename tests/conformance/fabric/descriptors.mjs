@@ -24,9 +24,12 @@ const kMessages = new Map(Object.entries({
   DefinitionArgs: `lifecycle.ApproveChaincodeDefinitionForMyOrgArgs lifecycle.CheckCommitReadinessArgs
     lifecycle.CommitChaincodeDefinitionArgs`,
   DefinitionName: 'lifecycle.QueryApprovedChaincodeDefinitionArgs lifecycle.QueryChaincodeDefinitionArgs',
+  DiscoveryRequest: 'discovery.Request',
+  DiscoveryResponse: 'discovery.Response',
   EndorsementInfo: 'lifecycle.ChaincodeEndorsementInfo',
   EventsRequest: 'gateway.ChaincodeEventsRequest',
   EventsResponse: 'gateway.ChaincodeEventsResponse',
+  GossipMessage: 'gossip.GossipMessage',
   HashedSet: 'kvrwset.HashedRWSet',
   HeaderExtension: 'protos.ChaincodeHeaderExtension',
   InstalledChaincodes: 'lifecycle.QueryInstalledChaincodesResult',
@@ -52,6 +55,7 @@ const kMessages = new Map(Object.entries({
   RpcStatus: 'google.rpc.Status',
   ShimAbilities: 'protos.ChaincodeAdditionalParams',
   ShimMessage: 'protos.ChaincodeMessage',
+  SignedDiscoveryRequest: 'discovery.SignedRequest',
   SignedRequest: 'gateway.SignedCommitStatusRequest gateway.SignedChaincodeEventsRequest',
   StateMetadata: 'lifecycle.StateMetadata',
   SubmitRequest: 'gateway.SubmitRequest',
@@ -217,7 +221,8 @@ function compareMessage(struct = '', message = '') {
   for (const [number, theirs] of published.messages.get(message)) {
     const field = ours.messages.get(struct).get(number);
     if (!field) {
-      found.omitted.add(`${message}.${theirs.name}`);
+      // Of gossip, only the fields that discovery clients read are declared.
+      if (!message.startsWith('gossip.')) found.omitted.add(`${message}.${theirs.name}`);
       continue;
     }
     matched.add(field);
@@ -228,7 +233,7 @@ function compareMessage(struct = '', message = '') {
   }
 }
 
-// Hanse implements neither gossip nor discovery, whose packages reuse some names.
+// The gossip and discovery packages reuse some names, so their messages are listed in kMessages.
 const candidates = [...published.messages.keys()].filter(name => !/^(gossip|discovery)\./.test(name));
 for (const struct of ours.messages.keys()) {
   const namesakes = candidates.filter(name => name.split('.').length === 2 && normalise(name) === normalise(struct));

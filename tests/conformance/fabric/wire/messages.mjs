@@ -5,7 +5,7 @@
 import { createHash } from 'node:crypto';
 import protos from '@hyperledger/fabric-protos';
 
-export const { common, gateway, google, msp, orderer, peer } = protos;
+export const { common, discovery, gateway, google, msp, orderer, peer } = protos;
 export const { lifecycle } = peer;
 export const { queryresult, rwset } = protos.ledger;
 export const { kvrwset } = rwset;
