@@ -22,12 +22,12 @@ void add_remote_peers(std::vector<LivePeer>& all, const PeerChannel& channel) {
     add_live_peer(all, std::move(remote.identity), std::move(remote.status));
 }
 
-ChannelSnapshot take_snapshot(const Peer& peer, const PeerChannel& channel) {
-  ChannelSnapshot snapshot{channel.config(), channel.state().definitions};
-  if (const auto own = snapshot.config->msps->identify(peer.context().signer.identity().serialized))
-    add_live_peer(snapshot.peers, *own, channel.status());
-  add_remote_peers(snapshot.peers, channel);
-  return snapshot;
+ChannelView capture_channel(const Peer& peer, const PeerChannel& channel) {
+  ChannelView view{channel.config(), channel.state().definitions};
+  if (const auto own = view.config->msps->identify(peer.context().signer.identity().serialized))
+    add_live_peer(view.peers, *own, channel.status());
+  add_remote_peers(view.peers, channel);
+  return view;
 }
 
 std::vector<LivePeer> peers_of_all_channels(const Peer& peer) {
@@ -38,30 +38,23 @@ std::vector<LivePeer> peers_of_all_channels(const Peer& peer) {
   return all;
 }
 
-// Returns the client's identity in these MSPs, or null if it is unknown or expired, or did not sign the request.
-IdentityPtr authenticate(const Peer& peer, const MspSet& msps, const SignedDiscoveryRequest& signed_request,
-                         const AuthInfo& client) {
-  const IdentityPtr identity = msps.identify(client.client_identity).value_or(nullptr);
-  if (!identity || identity->has_expired(wall_ms())) return nullptr;
-  SignatureCache& cache = peer.context().service.signatures.cache();
-  return cache.verify({*identity, {signed_request.payload}, signed_request.signature}) ? identity : nullptr;
-}
-
 // As in Fabric, a channel's queries need its Writers policy, and no ACL can change that.
 DiscoveryScope authorise(const Peer& peer, const SignedDiscoveryRequest& signed_request,
                          const DiscoveryRequest& request) {
-  const AuthInfo client = request.authentication.value_or(AuthInfo());
+  const auto& [payload, signature] = signed_request;
+  const std::string& client = request.authentication->client_identity;
   std::set<std::string> channel_ids;
   for (const DiscoveryQuery& query : request.queries) channel_ids.insert(query.channel);
   DiscoveryScope scope{.time = {.inc_num = 1, .seq_num = static_cast<std::uint64_t>(wall_ms())}};
   for (const std::string& id : channel_ids) {
     if (id.empty()) {
-      const IdentityPtr signer = authenticate(peer, peer.own_msp(), signed_request, client);
-      if (signer && signer->is_valid() && signer->has(Role::admin)) scope.local_peers = peers_of_all_channels(peer);
+      if (peer.is_signed_by_admin(client, payload, signature)) scope.local_peers = peers_of_all_channels(peer);
     } else if (const PeerChannel* channel = peer.find(id)) {
       const ConfigPtr config = channel->config();
-      const IdentityPtr signer = authenticate(peer, *config->msps, signed_request, client);
-      if (signer && config->check(kWriters, signer)) scope.channels[id] = take_snapshot(peer, *channel);
+      const IdentityPtr signer =
+          signer_of(*config, peer.context().service.signatures.cache(), client, {payload}, signature);
+      if (signer && !signer->has_expired(wall_ms()) && config->check(kWriters, signer))
+        scope.channels[id] = capture_channel(peer, *channel);
     }
   }
   return scope;

@@ -29,7 +29,7 @@ DiscoveredPeer describe_member(const LivePeer& peer, const PeerTime& time) {
 }
 
 // As in Fabric, a chaincode's version is the sequence number of its definition.
-DiscoveredPeer describe_in_channel(const LivePeer& peer, const ChannelSnapshot& channel, const PeerTime& time) {
+DiscoveredPeer describe_in_channel(const LivePeer& peer, const ChannelView& channel, const PeerTime& time) {
   StateInfo info{.timestamp = time, .pki_id = pki_id_of(*peer.identity), .properties = {peer.height}};
   info.channel_mac = as_text(sha256_of({info.pki_id, channel.config->id}));
   for (const std::string& name : peer.chaincodes)
@@ -55,7 +55,7 @@ ConfigResult describe_config(const ChannelConfig& config) {
 }
 
 // A client that sets no_private_reads accepts endorsers outside the collection.
-Result<Requirement> requirement_for(const ChaincodeInterest& interest, const ChannelSnapshot& channel) {
+Result<Requirement> requirement_for(const ChaincodeInterest& interest, const ChannelView& channel) {
   auto requirement = requirement_of(interest, *channel.definitions);
   if (!requirement) return fail(Code::not_found, "{} in channel {}", requirement.error().text, channel.config->id);
   requirement->blind_write_memberships.clear();
@@ -114,7 +114,7 @@ class QueryRunner {
     return result;
   }
 
-  Result<DiscoveryResult> list_peers(const ChaincodeInterest& filter, const ChannelSnapshot& channel) const {
+  Result<DiscoveryResult> list_peers(const ChaincodeInterest& filter, const ChannelView& channel) const {
     const Requirement requirement = TRY(requirement_for(filter, channel));
     PeerMembershipResult result;
     for (const LivePeer& peer : channel.peers)
@@ -123,7 +123,7 @@ class QueryRunner {
     return DiscoveryResult{.members = std::move(result)};
   }
 
-  Result<DiscoveryResult> plan_all(const ChaincodeQuery& query, const ChannelSnapshot& channel) {
+  Result<DiscoveryResult> plan_all(const ChaincodeQuery& query, const ChannelView& channel) {
     TRY(check_interests(query));
     ChaincodeQueryResult result;
     for (const ChaincodeInterest& interest : query.interests) {
@@ -136,7 +136,7 @@ class QueryRunner {
     return DiscoveryResult{.cc_query_res = std::move(result)};
   }
 
-  Result<EndorsementDescriptor> plan(const ChaincodeInterest& interest, const ChannelSnapshot& channel) {
+  Result<EndorsementDescriptor> plan(const ChaincodeInterest& interest, const ChannelView& channel) {
     const Requirement requirement = TRY(requirement_for(interest, channel));
     if (requirement.policies.empty())
       return fail(Code::bad_request, "disregard_namespace_policy requires a key policy or a collection");

@@ -1,6 +1,6 @@
 // SPDX-License-Identifier: Apache-2.0
 // Copyright the Hanse authors
-// Answers discovery queries from a snapshot of what the peer knows. These functions perform no I/O, and may run on any
+// Answers discovery queries from a copy of what the peer knows. These functions perform no I/O, and may run on any
 // thread. The error texts are Fabric's, because its SDKs match on them.
 #pragma once
 #include "fabric/lifecycle/definitions.hpp"
@@ -18,7 +18,7 @@ struct LivePeer {
   std::vector<std::string> chaincodes;  // Excludes system chaincodes.
 };
 
-struct ChannelSnapshot {
+struct ChannelView {
   ConfigPtr config;
   std::shared_ptr<const Definitions> definitions;  // Shared with the channel's state.
   std::vector<LivePeer> peers;                     // Includes the local peer.
@@ -26,7 +26,7 @@ struct ChannelSnapshot {
 
 // What one client is allowed to see. Queries for anything else get "access denied".
 struct DiscoveryScope {
-  std::map<std::string, ChannelSnapshot> channels;
+  std::map<std::string, ChannelView> channels;
   std::optional<std::vector<LivePeer>> local_peers;  // Set for an administrator of the peer.
   PeerTime time;
 };

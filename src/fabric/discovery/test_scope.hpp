@@ -25,7 +25,7 @@ inline DiscoveryScope test_scope(std::string_view peers = "AaBC") {
   definitions->lifecycle.endorsement = policy("AND('A.member', 'B.member')");
 
   const TestNetwork network;
-  ChannelSnapshot channel{network.config(), definitions};
+  ChannelView channel{network.config(), definitions};
   for (const char name : peers) {
     const IdentityPtr identity = channel.config->msps->identify(network.signers.at(name).identity().serialized).value();
     channel.peers.push_back({identity, fmt::format("{}:7051", name), 7, {"assets"}});

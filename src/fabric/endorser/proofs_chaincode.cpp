@@ -42,6 +42,8 @@ std::string abi_encoded(const Statement& of) {
 }
 
 Result<std::string> signed_statement(const Peer& peer, const PeerChannel& channel, const std::string& tx_id) {
+  if (channel.first_block() > 0)
+    return fail(Code::not_supported, "a statement names block 0, which a peer that joined by snapshot does not have");
   const auto location = RowReader(*channel.state().view).find_tx(tx_id);
   if (!location) return fail(Code::not_found, "transaction not found on this peer");
   const auto outcome = TRY(channel.outcome(location->version.block));

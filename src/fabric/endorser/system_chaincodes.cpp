@@ -16,9 +16,11 @@ std::unexpected<Error> reject(fmt::format_string<Args...> text, Args&&... args) 
 }
 
 Result<std::string> transaction_by_id(const PeerChannel& channel, const std::string& id, bool wants_block) {
-  const auto location = RowReader(*channel.state().view).find_tx(id);
-  auto bytes = location ? channel.block(location->version.block)
-                        : fail(Code::not_found, "no such transaction ID [{}] in index", id);
+  const auto found = channel.find_tx(id);
+  const std::optional<TxLocation> location = found.value_or(std::nullopt);
+  Result<std::string> bytes = fail(Code::not_found, "no such transaction ID [{}] in index", id);
+  if (!found) bytes = pass(found);
+  else if (location) bytes = channel.block(location->version.block);
   if (!bytes)
     return reject("Failed to get {} {}, error {}", wants_block ? "block for txID" : "transaction with id", id,
                   bytes.error().text);
@@ -42,6 +44,12 @@ Result<std::string> block_by(const PeerChannel& channel, const std::string& func
   return block ? block : reject("Failed to get block number {}, error {}", *number, block.error().text);
 }
 
+BlockchainInfo chain_info(const LedgerView& view) {
+  BlockchainInfo info{view.head.height, view.head.hash, view.head.previous_hash};
+  if (view.first_block > 0) info.bootstrapping_snapshot_info = {view.first_block - 1};
+  return info;
+}
+
 Result<std::string> call_qscc(const Peer& peer, const Invocation& invocation) {
   const std::vector<std::string>& args = invocation.input.args;
   if (args.size() < 2) return reject("Incorrect number of arguments, {}", args.size());
@@ -56,8 +64,7 @@ Result<std::string> call_qscc(const Peer& peer, const Invocation& invocation) {
   if (!channel) return reject("Invalid chain ID, {}", args[1]);
   if (const auto may = check_in(peer, args[1], "qscc/" + function, kReaders, invocation); !may)
     return reject("access denied for [{}][{}]: [{}]", function, args[1], may.error().text);
-  const LedgerHead& head = channel->state().view->head;
-  if (function == "GetChainInfo") return encode(BlockchainInfo{head.height, head.hash, head.previous_hash});
+  if (function == "GetChainInfo") return encode(chain_info(*channel->state().view));
   if (function == "GetTransactionByID" || function == "GetBlockByTxID")
     return transaction_by_id(*channel, args[2], function == "GetBlockByTxID");
   if (function == "GetBlockByNumber" || function == "GetBlockByHash") return block_by(*channel, function, args[2]);
@@ -84,6 +91,15 @@ Result<std::string> join_chain(Peer& peer, const Invocation& invocation) {
                 id, joined.error().text);
 }
 
+Result<std::string> join_chain_by_snapshot(Peer& peer, const Invocation& invocation) {
+  const std::string& directory = invocation.input.args[1];
+  if (directory.empty()) return reject("Cannot join the channel, no snapshot directory provided");
+  if (const auto may = check_local(peer, invocation, Role::admin); !may)
+    return reject("access denied for [JoinChainBySnapshot]: [{}]", may.error().text);
+  if (const auto started = peer.snapshot_join().start(directory); !started) return reject("{}", started.error().text);
+  return "";
+}
+
 Result<std::string> call_cscc(Peer& peer, const Invocation& invocation) {
   const std::vector<std::string>& args = invocation.input.args;
   if (args.empty() || (args.size() < 2 && args[0] != "GetChannels" && args[0] != "JoinBySnapshotStatus"))
@@ -93,13 +109,13 @@ Result<std::string> call_cscc(Peer& peer, const Invocation& invocation) {
                   invocation.proposal->spec->id.value_or(ChaincodeId()).name);
   const std::string& function = args[0];
   if (function == "JoinChain") return join_chain(peer, invocation);
-  if (function == "JoinChainBySnapshot") return reject("snapshots are not supported; join with block 0");
+  if (function == "JoinChainBySnapshot") return join_chain_by_snapshot(peer, invocation);
   if (function == "GetChannels" || function == "JoinBySnapshotStatus") {
     if (const auto may = check_local(peer, invocation, function == "GetChannels" ? Role::member : Role::admin); !may)
       return reject("access denied for [{}]: {}", function, may.error().text);
     ChannelList list;
     for (const auto& [id, channel] : peer.channels()) list.channels.push_back({id});
-    return function == "GetChannels" ? encode(list) : "";
+    return function == "GetChannels" ? encode(list) : encode(peer.snapshot_join().status());
   }
   if (function != "GetConfigBlock" && function != "GetChannelConfig")
     return reject("Requested function {} not found.", function);

@@ -15,6 +15,13 @@ std::string& append_name(std::string& out, std::string_view name) {
   return out.append(name);
 }
 
+std::string consume_name(std::string_view& rest) {
+  const std::uint64_t size = consume_varint(rest).value_or(0);
+  std::string name(rest.substr(0, size));
+  rest.remove_prefix(name.size());
+  return name;
+}
+
 std::string& append_number(std::string& out, std::uint64_t number) {
   for (int shift = 56; shift >= 0; shift -= 8) out.push_back(static_cast<char>(number >> shift));
   return out;
@@ -34,6 +41,13 @@ std::string row_key(RowTag tag, const Scope& scope, std::string_view key) {
   out.reserve(scope.chaincode.size() + scope.collection.size() + key.size() + 24);
   append_name(append_name(out, scope.chaincode), scope.collection).append(key);
   return out;
+}
+
+Scope scope_in(std::string_view row_key) {
+  row_key.remove_prefix(1);
+  Scope scope{consume_name(row_key)};
+  scope.collection = consume_name(row_key);
+  return scope;
 }
 
 std::string versions_key(RowTag tag, const Scope& scope, std::string_view key) {

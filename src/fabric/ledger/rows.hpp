@@ -25,6 +25,7 @@ enum class RowTag : std::uint8_t {
   block_number = 0xa9,   // hash → number
   head = 0xaa,           // → LedgerHead
   index = 0xab,          // id → Index
+  origin = 0xb0,         // → SnapshotOrigin, only in a ledger that began with a snapshot
 };
 
 struct Scope {
@@ -92,6 +93,16 @@ struct LedgerHead {
   }
 };
 
+// Such a ledger has no blocks before `first_block`. The IDs of earlier transactions have a TxLocation in block 0.
+struct SnapshotOrigin {
+  std::uint64_t first_block = 0;
+  std::string channel_id;
+  std::string config;  // The ConfigEnvelope that applied at the snapshot.
+  static void fields(auto& self, auto&& field) {
+    field(1, self.first_block), field(2, self.channel_id), field(3, self.config);
+  }
+};
+
 // Identifies one private write by the hashes in its transaction.
 struct PrivateRef {
   std::string tx_id;
@@ -136,6 +147,7 @@ struct Index {
 std::string row_key(RowTag tag, std::string_view rest = {});
 std::string row_key(RowTag tag, std::uint64_t number);
 std::string row_key(RowTag tag, const Scope& scope, std::string_view key = {});
+Scope scope_in(std::string_view row_key);  // The key must come from row_key() with a scope.
 // Returns the prefix under which the scope's plain values are stored.
 inline std::string values_prefix(const Scope& scope) {
   return row_key(scope.is_private() ? RowTag::private_state : RowTag::state, scope);

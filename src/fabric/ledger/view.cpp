@@ -2,6 +2,7 @@
 // Copyright the Hanse authors
 #include "fabric/ledger/view.hpp"
 
+#include "fabric/wire/envelopes.hpp"
 #include "storage/kv/packed_rows.hpp"
 
 namespace hanse::fabric {
@@ -12,14 +13,36 @@ Result<ViewPtr> LedgerView::of(std::shared_ptr<kv::KvStore> store, const LedgerV
   view->store = std::move(store);
   RowReader reader(*view);
   view->head = reader.row<LedgerHead>(row_key(RowTag::head)).value_or(LedgerHead());
-  if (same_indexes) view->indexes = same_indexes->indexes;
-  else
+  if (same_indexes) {
+    view->indexes = same_indexes->indexes;
+    view->first_block = same_indexes->first_block;
+  } else {
     reader.scan(row_key(RowTag::index), [&](std::string_view, std::string_view value) {
       view->indexes.push_back(reader.decoded<Index>(value));
       return true;
     });
+    view->first_block = reader.row<SnapshotOrigin>(row_key(RowTag::origin)).value_or(SnapshotOrigin()).first_block;
+  }
   TRY(reader.status());
   return view;
+}
+
+Result<StoredConfig> read_stored_config(const LedgerView& view) {
+  RowReader reader(view);
+  if (view.head.last_config < view.first_block) {
+    auto origin = reader.row<SnapshotOrigin>(row_key(RowTag::origin)).value_or(SnapshotOrigin());
+    TRY(reader.status());
+    return StoredConfig{std::move(origin.channel_id), std::move(origin.config)};
+  }
+  const auto block = reader.decoded<Block>(reader.block(view.head.last_config).value_or(""));
+  TRY(reader.status());
+  const bool is_intact =
+      block.data && block.data->envelopes.size() == 1 && hash_of(*block.data) == block.header.data_hash;
+  const auto envelope = decode<Envelope>(is_intact ? block.data->envelopes.front() : "");
+  auto payload = envelope ? open_payload(envelope->payload) : pass(envelope);
+  if (!is_intact || !payload || payload->channel.type != HeaderType::config)
+    return fail(Code::corrupt, "configuration block {} is missing or corrupt", view.head.last_config);
+  return StoredConfig{std::move(payload->channel.channel_id), std::move(payload->data)};
 }
 
 std::optional<std::string> RowReader::bytes(std::string_view key) {
@@ -47,7 +70,12 @@ void RowReader::scan(std::string_view first, std::string_view last, const Visit&
 
 std::optional<KeyWrite> RowReader::private_write(const PrivateRef& ref) {
   if (auto transient = row<TransientRow>(row_key(RowTag::transient, ref))) return std::move(transient->write);
-  return row<KeyWrite>(row_key(RowTag::private_write, ref));
+  if (auto committed = row<KeyWrite>(row_key(RowTag::private_write, ref))) return committed;
+  // A snapshot has the version of a key's last change, which may have changed only its metadata.
+  const auto hashed = state({ref.scope, ref.key_hash});
+  if (!hashed || hashed->private_key.empty() || hashed->value != ref.value_hash) return std::nullopt;
+  auto plain = row<StateRow>(row_key(RowTag::private_state, ref.scope, hashed->private_key));
+  return plain ? std::optional(KeyWrite{hashed->private_key, false, std::move(plain->value)}) : std::nullopt;
 }
 
 }  // namespace hanse::fabric

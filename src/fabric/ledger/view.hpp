@@ -18,10 +18,18 @@ struct LedgerView {
   std::shared_ptr<kv::KvStore> store;  // Shared with the committer, which a view may outlive.
   std::unique_ptr<kv::Snapshot> rows;
   LedgerHead head;
+  std::uint64_t first_block = 0;  // The first block that is or will be stored. Not 0 after joining by snapshot.
   std::vector<Index> indexes;
 };
 
 using ViewPtr = std::shared_ptr<const LedgerView>;  // All readers at this height share ownership.
+
+// The configuration that applies at a view's height.
+struct StoredConfig {
+  std::string channel_id;
+  std::string envelope;  // A ConfigEnvelope, with the bytes that its block has.
+};
+Result<StoredConfig> read_stored_config(const LedgerView& view);  // Errors: io, corrupt.
 
 // Reads a view. A read that fails looks like an absent entry, so callers must check status() before using any result.
 class RowReader {

@@ -118,8 +118,9 @@ void LedgerWriter::set_hashed(const PrivateRef& ref, std::optional<StateRow> nex
   put(location, encode(*next));
 }
 
-void LedgerWriter::expire_at(std::uint64_t block, const PrivateRef& ref) {
-  add(row_key(RowTag::expiry, block) + row_key(RowTag::missing, ref), encode(ref));
+void LedgerWriter::schedule_expiry(const PrivateRef& ref, std::uint64_t block_to_live) {
+  if (block_to_live == 0 || block_to_live >= ~ref.version.block - 1) return;
+  add(row_key(RowTag::expiry, ref.version.block + block_to_live + 1) + row_key(RowTag::missing, ref), encode(ref));
 }
 
 void LedgerWriter::expire(std::uint64_t block) {

@@ -25,7 +25,7 @@ class LedgerWriter {
   // Applies a hashed write to a collection. Takes the private value from the transient store, or records it as missing.
   // A peer that is not a member keeps no value, even if it endorsed the write.
   void set_hashed(const PrivateRef& ref, std::optional<StateRow> row, bool writes_value, bool is_purge, bool is_member);
-  void expire_at(std::uint64_t block, const PrivateRef& ref);
+  void schedule_expiry(const PrivateRef& ref, std::uint64_t block_to_live);  // 0 means that it never expires.
   void expire(std::uint64_t block);
   // Stores a private write if it is recorded as missing. The caller must have checked it against the hashes.
   void add_missing(const PrivateRef& ref, const KeyWrite& write);

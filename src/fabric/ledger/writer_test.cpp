@@ -30,7 +30,7 @@ TEST(LedgerWrites, KeepAPrivateValueOnlyWhileItMatchesItsHash) {
   const Step remove = [&](auto& out) { out.set_hashed(later, std::nullopt, true, false, true); };
   const Step purge = [&](auto& out) { out.set_hashed(later, std::nullopt, true, true, true); };
   const Step reconcile = [&](auto& out) { out.add_missing(ref, value.write); };
-  const Step set_expiry = [&](auto& out) { out.expire_at(5, ref); };
+  const Step set_expiry = [&](auto& out) { out.schedule_expiry(ref, 4); };
   const Step expire = [&](auto& out) { out.expire(5); };
   const struct {
     const char* name;

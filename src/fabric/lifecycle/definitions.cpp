@@ -52,7 +52,7 @@ PolicyPtr policy_of(const ApplicationPolicy& policy, const ChannelConfig& config
 std::optional<Collection> collection_at(const Scope& scope, std::uint64_t block, const ChannelConfig& config,
                                         RowReader& reader) {
   if (block == 0) return std::nullopt;
-  const StateKey key{{kLifecycle}, "namespaces/fields/" + scope.chaincode + "/Collections"};
+  const StateKey key = collections_key(scope.chaincode);
   std::string field;
   // A key's history is sorted from the newest write to the oldest.
   reader.scan(history_key(key, {block - 1, ~0ull}), end_of(versions_key(RowTag::history, key.scope, key.key)),

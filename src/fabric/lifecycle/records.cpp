@@ -21,6 +21,10 @@ StateKey sequence_key(const std::string& chaincode) {
   return {{kLifecycle}, "namespaces/fields/" + chaincode + "/Sequence"};
 }
 
+StateKey collections_key(const std::string& chaincode) {
+  return {{kLifecycle}, "namespaces/fields/" + chaincode + "/Collections"};
+}
+
 std::string package_id_of(const DefinitionArgs& approval) {
   return approval.source && approval.source->package_id ? approval.source->package_id->text : "";
 }

@@ -13,6 +13,7 @@ inline constexpr std::string_view kImplicitCollection = "_implicit_org_";
 
 Scope implicit_scope(const std::string& msp_id);  // Returns the organisation's implicit collection in `_lifecycle`.
 StateKey sequence_key(const std::string& chaincode);
+StateKey collections_key(const std::string& chaincode);
 // Returns the key of a Fabric 1 definition. Fabric's peers read it for an undefined chaincode, so read sets include it.
 inline StateKey legacy_key(const std::string& chaincode) { return {{"lscc"}, chaincode}; }
 

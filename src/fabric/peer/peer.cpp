@@ -133,7 +133,9 @@ Result<DeliverResponse> block_with_private_data(const BlockSource& source, std::
 }  // namespace
 
 Peer::Peer(PeerContext context, Msp own_msp)
-    : context_(std::move(context)), own_msp_(alone(std::move(own_msp)), true) {}
+    : context_(std::move(context)),
+      own_msp_(alone(std::move(own_msp)), true),
+      snapshot_join_(context_, [this](const std::string& channel_id) { return open(channel_id, nullptr); }) {}
 
 Peer::~Peer() {
   for (const auto& [id, channel] : channels_) channel->stop();
@@ -168,9 +170,16 @@ Result<void> Peer::join(const Block& genesis) {
   if (channels_.contains(id))
     return fail(Code::in_use, "cannot create ledger from genesis block: ledger [{}] already exists with state [ACTIVE]",
                 id);
+  if (snapshot_join_.is_joining(id)) return fail(Code::in_use, "the peer is already joining {} by snapshot", id);
   if (genesis.header.number != 0)
     return fail(Code::bad_config, "a peer must join with block 0, not block {}", genesis.header.number);
   return open(id, &genesis);
+}
+
+bool Peer::is_signed_by_admin(const std::string& signer, std::string_view message, std::string_view signature) const {
+  const IdentityPtr identity = own_msp_.identify(signer).value_or(nullptr);
+  return identity && identity->is_valid() && identity->has(Role::admin) && !identity->has_expired(wall_ms()) &&
+         context_.service.signatures.cache().verify({*identity, {message}, signature});
 }
 
 PeerChannel* Peer::find(const std::string& channel_id) const {

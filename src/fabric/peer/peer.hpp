@@ -3,6 +3,7 @@
 // A peer: its channels, the Deliver service, and the requests of other peers. Use it only on the loop.
 #pragma once
 #include "fabric/peer/peer_channel.hpp"
+#include "fabric/peer/snapshot_join.hpp"
 
 namespace hanse::fabric {
 
@@ -18,6 +19,8 @@ class Peer {
 
   // Joins a channel with its block 0. Errors: in_use (already joined), bad_config, not_supported, io.
   Result<void> join(const Block& genesis);
+  SnapshotJoin& snapshot_join() { return snapshot_join_; }
+  const SnapshotJoin& snapshot_join() const { return snapshot_join_; }
   PeerChannel* find(const std::string& channel_id) const;
   const Channels& channels() const { return channels_; }
   // Returns the error of each channel that failed to open.
@@ -25,6 +28,8 @@ class Peer {
 
   const PeerContext& context() const { return context_; }
   const MspSet& own_msp() const { return own_msp_; }
+  // Returns true if `signer` is a valid, unexpired administrator of the peer's own MSP, and signed the message.
+  bool is_signed_by_admin(const std::string& signer, std::string_view message, std::string_view signature) const;
 
  private:
   using FromPeer =
@@ -38,6 +43,7 @@ class Peer {
   const MspSet own_msp_;
   Channels channels_;
   std::map<std::string, std::string> unopened_;
+  SnapshotJoin snapshot_join_;
 };
 
 }  // namespace hanse::fabric

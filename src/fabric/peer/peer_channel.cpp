@@ -22,6 +22,7 @@ PeerChannel::PeerChannel(PeerContext& context, ChannelState state)
       discovery_(context, log_, [this] { return status(); }),
       committer_(state_, context.msp_id(), context.service.signatures.cache(), context.runtime, routes()),
       private_data_(context, state_, discovery_, committer_),
+      snapshots_(context, state_, committer_, log_),
       puller_(context, state_, discovery_, committer_, log_) {
   log_.info("opened the channel at height {}; consensus: {}", height(), state_.config->describe_consensus());
   height_gauge_.set(static_cast<double>(height()));
@@ -76,6 +77,7 @@ void PeerChannel::on_published(ChannelState state, const std::vector<OutcomePtr>
       }
     }
   }
+  snapshots_.on_published();
   release_waiting();
   wake_followers();
   puller_.pull();
@@ -121,18 +123,36 @@ void PeerChannel::release_waiting() {
 }
 
 void PeerChannel::watch_commit_status(const std::string& tx_id, const GrpcStreamPtr& stream) {
+  const auto found = find_tx(tx_id);
+  if (!found) net::answer(*stream, grpc_failure(GrpcCode::aborted, found.error().text));
+  else if (*found) net::answer(*stream, encode(CommitStatusResponse{(*found)->code, (*found)->version.block}));
+  else status_streams_.emplace(tx_id, stream);
+}
+
+Result<std::optional<TxLocation>> PeerChannel::find_tx(const std::string& tx_id) const {
   RowReader reader(*state_.view);
   const auto location = reader.find_tx(tx_id);
-  if (!reader.status()) net::answer(*stream, grpc_failure(GrpcCode::aborted, reader.status().error().text));
-  else if (location) net::answer(*stream, encode(CommitStatusResponse{location->code, location->version.block}));
-  else status_streams_.emplace(tx_id, stream);
+  TRY(reader.status());
+  if (location && location->version.block < first_block())
+    return fail(Code::not_found,
+                "details for the TXID [{}] not available. Ledger bootstrapped from a snapshot. First available block "
+                "= [{}]",
+                tx_id, first_block());
+  return location;
+}
+
+std::unexpected<Error> PeerChannel::no_such_block(std::uint64_t number) const {
+  if (number >= first_block()) return fail(Code::not_found, "no such block number [{}] in index", number);
+  return fail(Code::not_found,
+              "cannot serve block [{}]. The ledger is bootstrapped from a snapshot. First available block = [{}]",
+              number, first_block());
 }
 
 Result<std::string> PeerChannel::block(std::uint64_t number) const {
   RowReader reader(*state_.view);
   auto bytes = number < height() ? reader.block(number) : std::nullopt;
   TRY(reader.status());
-  if (!bytes) return fail(Code::not_found, "no such block number [{}] in index", number);
+  if (!bytes) return no_such_block(number);
   return std::move(*bytes);
 }
 
@@ -142,7 +162,7 @@ Result<OutcomePtr> PeerChannel::outcome(std::uint64_t number) const {
   RowReader reader(*state_.view);
   auto found = number < height() ? reader.outcome(number) : std::nullopt;
   TRY(reader.status());
-  if (!found) return fail(Code::not_found, "no such block number [{}] in index", number);
+  if (!found) return no_such_block(number);
   return std::make_shared<const BlockOutcome>(std::move(*found));
 }
 
@@ -162,6 +182,9 @@ std::vector<port::Problem> PeerChannel::problems() const {
   if (!puller_.problem().empty())
     all.push_back({ProblemKind::behind, Severity::warning, puller_.problem(),
                    "the peer is trying other sources; if this persists, check the channel's orderers"});
+  if (!snapshots_.failure().empty())
+    all.push_back({ProblemKind::behind, Severity::warning, snapshots_.failure(),
+                   "fix the cause, and request a new snapshot with `hanse channel snapshot`"});
   for (const auto& [scope, count] : private_data_.missing_counts())
     all.push_back(
         {ProblemKind::behind, Severity::warning,

@@ -5,6 +5,7 @@
 #pragma once
 #include "fabric/peer/block_puller.hpp"
 #include "fabric/peer/private_data.hpp"
+#include "fabric/peer/snapshot_requests.hpp"
 #include "protocol/ports/health_port.hpp"
 
 namespace hanse::fabric {
@@ -19,8 +20,11 @@ class PeerChannel final : public BlockSource {
 
   ConfigPtr config() const override { return state_.config; }
   std::uint64_t height() const override { return state_.view->head.height; }
+  std::uint64_t first_block() const override { return state_.view->first_block; }
   Result<std::string> block(std::uint64_t number) const override;
   Result<OutcomePtr> outcome(std::uint64_t number) const;
+  // Returns nothing for an unknown ID. Fails for a transaction that precedes the peer's snapshot.
+  Result<std::optional<TxLocation>> find_tx(const std::string& tx_id) const;
   const ChannelState& state() const { return state_; }
   PeerStatus status() const;
   std::uint64_t received_height() const { return puller_.received_height(); }
@@ -37,6 +41,7 @@ class PeerChannel final : public BlockSource {
   PeerDiscovery& discovery() { return discovery_; }
   const PeerDiscovery& discovery() const { return discovery_; }
   PrivateData& private_data() { return private_data_; }
+  SnapshotRequests& snapshots() { return snapshots_; }
 
  private:
   struct Waiting {
@@ -48,6 +53,7 @@ class PeerChannel final : public BlockSource {
   CommitterRoutes routes();
   void on_published(ChannelState state, const std::vector<OutcomePtr>& outcomes);
   void release_waiting();
+  std::unexpected<Error> no_such_block(std::uint64_t number) const;
 
   PeerContext& context_;
   const Log log_;
@@ -63,6 +69,7 @@ class PeerChannel final : public BlockSource {
   PeerDiscovery discovery_;
   Committer committer_;
   PrivateData private_data_;
+  SnapshotRequests snapshots_;
   BlockPuller puller_;
 };
 

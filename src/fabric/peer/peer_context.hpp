@@ -19,6 +19,7 @@ struct PeerContext {
   // Must be set. Returns null if this node does not order the channel.
   std::function<SourcePtr(const std::string& channel_id)> own_orderer;
   bool requires_client_auth = false;
+  std::string snapshot_folder;
 
   const std::string& msp_id() const { return signer.identity().msp_id; }
 };

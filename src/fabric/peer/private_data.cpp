@@ -184,7 +184,9 @@ void PrivateData::reconcile() {
     for (const auto& [collection, of] : definition.collections)
       if (own && of.admits(*own)) scopes.push_back({name, collection});
   }
-  std::erase_if(missing_counts_, [&](const auto& one) { return std::ranges::count(scopes, one.first) == 0; });
+  const auto is_gone = [&](const auto& one) { return std::ranges::count(scopes, one.first) == 0; };
+  std::erase_if(missing_counts_, is_gone);
+  std::erase_if(rounds_, is_gone);
   RowReader reader(*state_.view);
   std::vector<PrivateRef> refs;
   for (const Scope& scope : scopes) scan_missing(scope, reader, refs);
@@ -192,7 +194,10 @@ void PrivateData::reconcile() {
   is_reconciling_ = true;
   search(std::move(refs), [this](Committer::Reconciled found) {
     is_reconciling_ = false;
-    if (!found.writes.empty()) committer_.push(std::move(found));
+    if (found.writes.empty()) return;
+    committer_.push(std::move(found));
+    // A peer that has joined by snapshot lacks all values, so it continues at once while other peers supply them.
+    if (std::ranges::any_of(rounds_, [](const auto& one) { return !one.second.up_to.empty(); })) reconcile();
   });
 }
 

@@ -6,8 +6,8 @@
 // must endorse. Groups are disjoint, so any choice of peers that fills a layout satisfies the policies.
 //
 // A policy can have exponentially many layouts, so the search is bounded. It finds one minimal layout, then the
-// alternatives for when one of that layout's endorsers is missing, then for when two are missing, and so on. A list that
-// is cut short therefore has the alternatives that a client is most likely to need.
+// alternatives for when one of that layout's endorsers is missing, then for when two are missing, and so on. A list
+// that is cut short therefore has the alternatives that a client is most likely to need.
 #pragma once
 #include "fabric/policy/policy.hpp"
 

@@ -11,6 +11,7 @@
 #include "base/text_encoding.hpp"
 #include "fabric/discovery/discovery_service.hpp"
 #include "fabric/gateway/gateway.hpp"
+#include "fabric/peer/snapshot_service.hpp"
 #include "fabric/service/backup.hpp"
 #include "fabric/service/credentials.hpp"
 #include "fabric/service/diagnose.hpp"
@@ -63,7 +64,7 @@ class ClientTrust {
 
 // Fails if the joined channel already has a different block with this number.
 Result<void> check_same_channel(const BlockSource* joined, const Block& block) {
-  if (!joined || block.header.number >= joined->height()) return {};
+  if (!joined || block.header.number >= joined->height() || block.header.number < joined->first_block()) return {};
   const Block own = TRY(joined->opened_block(block.header.number));
   if (hash_of(own.header) == hash_of(block.header)) return {};
   return fail(Code::wrong_genesis, "already joined a different channel with this name: block {} does not match",
@@ -196,16 +197,17 @@ Result<void> Service::Impl::start_peer() {
       SessionContext{loop, runtime, *queries, queries_stop.get_token(), invoke}, service.log.with("chaincode"));
   chaincodes->load();
   peer_dialer.emplace(loop, own.tls, settings.reached_at);
-  peer.emplace(
-      PeerContext{service, runtime, *peer_dialer, *chaincodes, own.signer, settings.files.role_folder(node::kPeerRole),
-                  settings.peer_address, settings.bootstrap, own_orderer, settings.peer->requires_client_auth},
-      std::move(own.msp));
+  peer.emplace(PeerContext{service, runtime, *peer_dialer, *chaincodes, own.signer,
+                           settings.files.role_folder(node::kPeerRole), settings.peer_address, settings.bootstrap,
+                           own_orderer, settings.peer->requires_client_auth, settings.files.snapshots_folder()},
+               std::move(own.msp));
   endorser.emplace(*peer);
   gateway.emplace(*peer, *endorser,
                   [this](Envelope envelope, auto reply) { orderer->broadcast(std::move(envelope), std::move(reply)); });
   net::GrpcMethods methods = peer->methods();
   methods.merge(endorser->methods());
   methods.merge(gateway->methods());
+  methods.merge(snapshot_methods(*peer));
   methods.merge(discovery_methods(*peer, *queries));
   TRY(listen(GrpcPort::peer, {settings.listen_host, settings.peer->port}, own.server_tls, std::move(methods)));
   if (settings.peer->requires_client_auth) peer_trust.emplace(*servers.back(), own, service.log);
@@ -296,6 +298,9 @@ ChannelProblems Service::Impl::find_problems() const {
   for (const CertificateValidity& one : certificates)
     if (const auto problem = expiry_problem(one, wall_ms())) all[""].push_back(*problem);
   all[""].insert(all[""].end(), rejections.begin(), rejections.end());
+  if (peer && !peer->snapshot_join().failure().empty())
+    all[""].push_back({port::ProblemKind::behind, port::Severity::warning, peer->snapshot_join().failure(),
+                       "fix the cause and rerun `hanse channel join-snapshot`"});
   if (waiting_packages)
     for (const std::string& failure : waiting_packages->failures())
       all[""].push_back({port::ProblemKind::behind, port::Severity::warning, failure,

@@ -96,9 +96,9 @@ class Delivery : public std::enable_shared_from_this<Delivery> {
     if (signer_->has(Role::peer) || signer_->has(Role::orderer)) stream_->mark_as_link();
     if (!seek_.start || !seek_.stop) return end(Status::bad_request);
     const std::uint64_t height = source_->height();
-    const auto first = number_of(*seek_.start, 0, height), last = number_of(*seek_.stop, first.value_or(0), height);
+    const auto first = number_of(*seek_.start, 0), last = number_of(*seek_.stop, first.value_or(0));
     if (first && (!last || *last < *first)) return end(Status::bad_request);
-    if (!first || *first > height) return end(Status::not_found);
+    if (!first || *first > height || *first < source_->first_block()) return end(Status::not_found);
     next_ = *first;
     last_ = *last;
     is_admitted_ = true;
@@ -106,10 +106,11 @@ class Delivery : public std::enable_shared_from_this<Delivery> {
     resume_();
   }
 
-  static std::optional<std::uint64_t> number_of(const SeekPosition& position, std::uint64_t oldest,
-                                                std::uint64_t height) {
+  // Right after joining by snapshot, a peer has no newest block, so it waits for the next one.
+  std::optional<std::uint64_t> number_of(const SeekPosition& position, std::uint64_t oldest) const {
     if (position.specified) return position.specified->number;
-    if (position.newest || position.next_commit) return position.newest ? height - 1 : height;
+    if (position.newest) return std::max(source_->height() - 1, source_->first_block());
+    if (position.next_commit) return source_->height();
     return position.oldest ? std::optional(oldest) : std::nullopt;
   }
 

@@ -14,6 +14,7 @@ class BlockSource {
   virtual ~BlockSource() = default;
   virtual ConfigPtr config() const = 0;  // Returns null unless the channel is running.
   virtual std::uint64_t height() const = 0;
+  virtual std::uint64_t first_block() const { return 0; }  // Earlier blocks are not available.
   virtual Result<std::string> block(std::uint64_t number) const = 0;
   virtual Result<Block> opened_block(std::uint64_t number) const;
 

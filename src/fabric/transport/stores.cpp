@@ -6,6 +6,7 @@
 #include <filesystem>
 
 #include "fabric/wire/envelopes.hpp"
+#include "os/files.hpp"
 
 namespace hanse::fabric {
 namespace {
@@ -36,6 +37,14 @@ Result<void> check_store_name(const std::string& name, const std::string& channe
   if (name == channel_id) return {};
   return fail(Code::bad_config, "directory {} contains channel {}; move it out of fabric/ and restart the node", name,
               channel_id);
+}
+
+Result<void> rename_channel_store(const std::string& folder, const std::string& name, const std::string& channel_id) {
+  const std::string path = folder + "/" + channel_id;
+  std::error_code error;
+  std::filesystem::rename(folder + "/" + name, path, error);
+  if (error) return fail(Code::io, "cannot create {}: {}", path, error.message());
+  return sync_path(folder);
 }
 
 // Renames the directory first, so that a crash cannot leave a partial database.

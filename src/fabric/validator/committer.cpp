@@ -34,8 +34,7 @@ void add_changes(const ValidatedBlock& validated, const Definitions& definitions
       const Collection& collection = *definitions.find(ref.scope);
       writer.set_hashed(ref, change.row, change.writes_value, change.is_purge,
                         collection.organisations.contains(own_msp_id));
-      const std::uint64_t life = collection.config.block_to_live;
-      if (life != 0 && life < ~number - 1) writer.expire_at(number + life + 1, ref);
+      writer.schedule_expiry(ref, collection.config.block_to_live);
       continue;
     }
     writer.set_public(change.key, change.row);
@@ -89,10 +88,9 @@ Result<ChannelState> Committer::open(const std::shared_ptr<kv::KvStore>& store, 
     TRY(write_genesis(*view, *genesis));
     view = TRY(LedgerView::of(store));
   }
-  RowReader reader(*view);
-  const auto block = reader.decoded<Block>(reader.block(view->head.last_config).value_or(""));
-  TRY(reader.status());
-  const auto config = TRY(ChannelConfig::from(block));
+  const StoredConfig stored = TRY(read_stored_config(*view));
+  auto envelope = TRY(unmarshal<ConfigEnvelope>(stored.envelope, "ConfigEnvelope"));
+  const auto config = TRY(ChannelConfig::from(stored.channel_id, std::move(envelope.config)));
   const auto definitions = TRY(Definitions::read(view, *config, own_msp_id));
   return ChannelState{view, config, definitions};
 }
@@ -122,7 +120,7 @@ std::chrono::milliseconds Committer::run_once() {
   Result<bool> can_continue = true;
   if (const auto read = refresh(); !read) can_continue = pass(read);
   handle_jobs(jobs);
-  while (can_continue && *can_continue && (validated_ || !blocks_.empty()) && unpublished_.size() < kUnpublishedMax)
+  while (can_continue && *can_continue && (validated_ || !blocks_.empty()) && !must_publish())
     can_continue = commit_next();
   Result<void> done = can_continue ? build_indexes() : pass(can_continue);
   if (done) done = publish();
@@ -161,6 +159,8 @@ void Committer::handle_jobs(std::vector<Job>& jobs) {
         writer.add_missing(ref, write);
         has_old_definitions_ |= ref.scope.chaincode == kLifecycle;
       }
+    } else if (const auto* after = std::get_if<PublishAfter>(&job)) {
+      publish_after_.insert(after->number);
     } else {
       std::ranges::move(std::get<WantedIndexes>(job).indexes, std::back_inserter(unbuilt_));
     }
@@ -168,6 +168,11 @@ void Committer::handle_jobs(std::vector<Job>& jobs) {
   Result<void> written = write(std::move(writer));
   if (written && !waiting.empty()) written = publish();
   for (Transient* one : waiting) one->done(written);
+}
+
+bool Committer::must_publish() const {
+  return unpublished_.size() >= kUnpublishedMax ||
+         (!unpublished_.empty() && publish_after_.contains(unpublished_.back()->number));
 }
 
 Result<bool> Committer::commit_next() {

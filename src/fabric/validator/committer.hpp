@@ -43,7 +43,11 @@ class Committer {
   struct WantedIndexes {
     std::vector<Index> indexes;
   };
-  using Job = std::variant<NextBlock, Transient, Fetched, Reconciled, WantedIndexes>;
+  // Publishes the state after this block before it commits the next one, if that is pushed later than this job.
+  struct PublishAfter {
+    std::uint64_t number = 0;
+  };
+  using Job = std::variant<NextBlock, Transient, Fetched, Reconciled, WantedIndexes, PublishAfter>;
 
   // Returns the state of the ledger. Writes `genesis` first if the database is empty. Errors: corrupt, io, bad_config,
   // not_found (the database is empty and `genesis` is null).
@@ -62,6 +66,7 @@ class Committer {
   std::chrono::milliseconds run_once();
   void handle_jobs(std::vector<Job>& jobs);
   Result<bool> commit_next();  // Returns false while the block waits for private data.
+  bool must_publish() const;
   Result<void> build_indexes();
   std::vector<PrivateRef> missing_private_data() const;
   Result<void> write(LedgerWriter writer);
@@ -78,6 +83,7 @@ class Committer {
   TimeMs waits_until_ms_ = 0, swept_at_ms_ = 0;
   std::vector<Index> unbuilt_;
   std::vector<OutcomePtr> unpublished_;
+  std::set<std::uint64_t> publish_after_;
   bool is_unsynced_ = false, is_failing_ = false;
   bool has_old_view_ = false, has_old_indexes_ = false, has_old_definitions_ = false;
   std::atomic<bool> is_stopping_ = false;

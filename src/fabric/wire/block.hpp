@@ -140,11 +140,18 @@ struct OrdererBlockMetadata {
   static void fields(auto& self, auto&& field) { field(1, self.last_config), field(2, self.consenter_metadata); }
 };
 
+struct BootstrappingSnapshotInfo {
+  std::uint64_t last_block_in_snapshot = 0;
+  static void fields(auto& self, auto&& field) { field(1, self.last_block_in_snapshot); }
+};
+
 struct BlockchainInfo {
   std::uint64_t height = 0;
   std::string current_block_hash, previous_block_hash;
+  std::optional<BootstrappingSnapshotInfo> bootstrapping_snapshot_info;
   static void fields(auto& self, auto&& field) {
     field(1, self.height), field(2, self.current_block_hash), field(3, self.previous_block_hash);
+    field(4, self.bootstrapping_snapshot_info);
   }
 };
 

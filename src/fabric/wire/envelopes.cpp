@@ -123,6 +123,23 @@ bool is_channel_id(std::string_view text) {
   });
 }
 
+std::string ordered_number(std::uint64_t number) {
+  std::string out;
+  for (; number != 0; number >>= 8) out.insert(out.begin(), static_cast<char>(number));
+  return static_cast<char>(out.size()) + out;
+}
+
+std::optional<std::uint64_t> consume_varint(std::string_view& rest) {
+  std::uint64_t number = 0;
+  for (unsigned shift = 0; shift < 64 && !rest.empty(); shift += 7) {
+    const auto byte = static_cast<std::uint8_t>(rest.front());
+    rest.remove_prefix(1);
+    number |= static_cast<std::uint64_t>(byte & 0x7f) << shift;
+    if (byte < 0x80) return number;
+  }
+  return std::nullopt;
+}
+
 Timestamp timestamp_at(std::int64_t time_ms) {
   return {time_ms / 1000, static_cast<std::int32_t>(time_ms % 1000 * 1'000'000)};
 }

@@ -60,6 +60,10 @@ ChaincodeAction action_in(std::string_view envelope);  // The transaction must h
 
 Result<std::uint64_t> last_config_of(const Block& block);
 bool is_channel_id(std::string_view text);
+// Returns Fabric's order-preserving encoding: the number of bytes, then the number in big-endian order.
+std::string ordered_number(std::uint64_t number);
+// Removes a varint from the front of `rest`. Returns nothing if there is none.
+std::optional<std::uint64_t> consume_varint(std::string_view& rest);
 Timestamp timestamp_at(std::int64_t time_ms);
 
 std::string_view name_of(ValidationCode code);  // Returns Fabric's name, such as "MVCC_READ_CONFLICT".

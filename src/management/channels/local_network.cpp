@@ -15,6 +15,7 @@
 #include "fabric/transport/deliver.hpp"
 #include "fabric/transport/stores.hpp"
 #include "fabric/wire/envelopes.hpp"
+#include "fabric/wire/snapshot.hpp"
 #include "management/admin/chain/chain_files.hpp"
 #include "management/admin/process/node_process.hpp"
 #include "management/channels/remote_network.hpp"
@@ -259,6 +260,13 @@ Result<std::string> LocalNetwork::query_address(const LocalNode& from, const std
 
 Result<std::string> LocalNetwork::query_peer(const LocalNode& peer, const Call& what) {
   return query_address(peer, "", "", what);
+}
+
+Result<std::string> LocalNetwork::call_snapshot_service(const LocalNode& peer, const char* path,
+                                                        const std::string& channel_id, std::uint64_t block_number) {
+  const auto admin = TRY(user_beside(*peer.settings.peer, "Admin"));
+  const std::string request = encode(SnapshotRequest{admin.new_header(), channel_id, block_number});
+  return call(peer, {}, path, encode(SignedRequest{request, admin.sign({request})}));
 }
 
 Result<std::string> LocalNetwork::evaluate(const LocalNode& peer, const Call& what) {

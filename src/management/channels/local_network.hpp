@@ -67,6 +67,9 @@ class LocalNetwork {
   Result<ConfigPtr> config(const LocalNode& peer, const std::string& channel_id);
   // Returns the channel's height at the node's peer, or at its orderer if it has no peer.
   Result<std::uint64_t> height(const LocalNode& node, const std::string& channel_id);
+  // Calls a method of the peer's snapshot service, such as kGenerateSnapshot.
+  Result<std::string> call_snapshot_service(const LocalNode& peer, const char* path, const std::string& channel_id,
+                                            std::uint64_t block_number = 0);
   Result<void> broadcast(const LocalNode& from, const ChannelConfig& config, const Envelope& envelope);
   Result<std::string> query_address(const LocalNode& from, const std::string& address, const std::string& authorities,
                                     const Call& call);

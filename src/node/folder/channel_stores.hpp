@@ -32,6 +32,8 @@ struct ChannelFiles {
   std::string packages_folder() const { return data_folder() + "/packages"; }
   std::string join_folder() const { return data_folder() + "/join"; }
   std::string install_folder() const { return data_folder() + "/install"; }
+  std::string snapshots_folder() const { return data_folder() + "/snapshots"; }
+  std::string left_folder() const { return folder + "/fabric.left"; }  // Databases of channels that the peer has left.
   std::string copy_name() const { return data_folder() + "/stores"; }  // Names all databases in recovery/backup.hpp.
 
   // A marker file records that the node joined a channel. It is outside the data directory, so as to survive its loss.

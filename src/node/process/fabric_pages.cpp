@@ -114,15 +114,15 @@ Result<Json> transactions_json(const LedgerView& view, const console::Call& call
       view.head.height, call.arguments.number_or("before", std::numeric_limits<std::int64_t>::max()));
   if (!id.empty()) before = location ? location->version.block + 1 : 0;
   const std::uint64_t scanned_max = id.empty() ? kBlocksScannedMax : 1;
-  for (std::uint64_t count = 0; before > 0 && count < scanned_max && std::ssize(items) < console::page_count(call);
-       ++count) {
+  for (std::uint64_t count = 0;
+       before > view.first_block && count < scanned_max && std::ssize(items) < console::page_count(call); ++count) {
     const auto outcome = reader.outcome(--before).value_or(BlockOutcome());
     for (const TxOutcome& tx : outcome.transactions | std::views::reverse)
       if (id.empty() ? !call.arguments.flag("invalid") || tx.code != ValidationCode::valid : tx.tx_id == id)
         items.push_back(transaction_json(tx, before));
   }
   if (!reader.status()) return pass(reader.status());
-  return Json{{"older", before > 0 && id.empty() ? Json(before) : Json()}, {"items", std::move(items)}};
+  return Json{{"older", before > view.first_block && id.empty() ? Json(before) : Json()}, {"items", std::move(items)}};
 }
 
 }  // namespace

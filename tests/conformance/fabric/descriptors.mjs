@@ -129,7 +129,7 @@ const kRenamed = `
 
 // Fields that the structs do not declare. The decoder skips them.
 const kOmitted = `
-  common.BlockchainInfo.bootstrappingSnapshotInfo common.ConfigUpdate.isolated_data
+  common.ConfigUpdate.isolated_data
   msp.FabricMSPConfig.signing_identity orderer.SeekInfo.error_response protos.ChaincodeMessage.timestamp
   protos.ChaincodeSpec.timeout protos.Proposal.extension protos.ProposalResponse.timestamp
   rwset.TxPvtReadWriteSet.data_model rwset.TxReadWriteSet.data_model

@@ -207,6 +207,7 @@ void add_channel(cli::Commands& commands) {
       .add_option("--dir", names->second, "chain or node directory")
       ->required();
   add_channel_prove(commands, channel);
+  add_snapshot_commands(commands, channel);
 }
 
 }  // namespace hanse::fabric

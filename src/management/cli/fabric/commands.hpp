@@ -11,4 +11,6 @@ void add_channel(cli::Commands& commands);    // Adds channel new, join, update,
 void add_chaincode(cli::Commands& commands);  // Adds chaincode run, deploy, invoke and query.
 cli::DevExtension dev_extension();            // Returns the --fabric option of `hanse dev`.
 
+void add_snapshot_commands(cli::Commands& commands, cli::Command& channel);  // Called by add_channel().
+
 }  // namespace hanse::fabric

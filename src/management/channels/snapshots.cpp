@@ -1,0 +1,133 @@
+// SPDX-License-Identifier: Apache-2.0
+// Copyright the Hanse authors
+#include "management/channels/snapshots.hpp"
+
+#include <fmt/ranges.h>
+
+#include <filesystem>
+#include <thread>
+
+#include "base/hex.hpp"
+#include "fabric/snapshot/import.hpp"
+#include "fabric/wire/snapshot.hpp"
+#include "management/admin/chain/chain_files.hpp"
+#include "management/admin/process/node_process.hpp"
+#include "os/files.hpp"
+
+namespace hanse::fabric {
+namespace {
+
+namespace fs = std::filesystem;
+
+constexpr auto kSnapshotPollInterval = std::chrono::milliseconds(100);
+
+Result<const LocalNode*> choose_peer(const LocalNetwork& network, const PeerChoice& choice) {
+  const std::vector<const LocalNode*> peers = network.peers();
+  std::vector<std::string> names;
+  for (const LocalNode* peer : peers) {
+    names.push_back(admin::folder_name(peer->folder));
+    if (choice.node_name.empty() ? peers.size() == 1 : names.back() == choice.node_name) return peer;
+  }
+  if (peers.empty()) return fail(Code::not_found, "{} has no peer", choice.folder);
+  return fail(Code::bad_request, "choose a peer with --node: {}", fmt::join(names, ", "));
+}
+
+Result<std::vector<std::uint64_t>> query_pending(LocalNetwork& network, const LocalNode& peer, const std::string& id) {
+  const std::string response = TRY(network.call_snapshot_service(peer, kQueryPendingSnapshots, id));
+  return decode_pending_snapshots(response);
+}
+
+std::vector<CompletedSnapshot> list_completed(const LocalNode& peer, const std::string& channel_id) {
+  std::vector<CompletedSnapshot> all;
+  std::error_code absent;
+  for (fs::directory_iterator at(peer.settings.files.snapshots_folder() + "/completed/" + channel_id, absent), end;
+       at != end; at.increment(absent))
+    if (const auto metadata = read_snapshot_metadata(at->path()))
+      all.push_back(
+          {metadata->last_block, at->path(), snapshot_hash(*metadata), to_hex(as_bytes(metadata->commit_hash))});
+  std::ranges::sort(all, {}, &CompletedSnapshot::block);
+  return all;
+}
+
+// The peer chooses the block, so its request is the one that was not pending before.
+Result<void> take_snapshot_now(LocalNetwork& network, const LocalNode& peer, const std::string& id) {
+  const std::uint64_t height = TRY(network.height(peer, id));
+  const auto before = TRY(query_pending(network, peer, id));
+  TRY(network.call_snapshot_service(peer, kGenerateSnapshot, id));
+  while (true) {
+    const auto pending = TRY(query_pending(network, peer, id));
+    if (std::ranges::includes(before, pending)) break;
+    std::this_thread::sleep_for(kSnapshotPollInterval);
+  }
+  const auto completed = list_completed(peer, id);
+  if (network.is_remote() || (!completed.empty() && completed.back().block + 1 >= height)) return {};
+  return fail(Code::io, "the peer could not write the snapshot; for the cause, run: hanse doctor {}", peer.folder);
+}
+
+Result<std::vector<std::string>> joined_channels(LocalNetwork& network, const LocalNode& peer) {
+  const std::string response = TRY(network.query_peer(peer, {"", "cscc", {"GetChannels"}}));
+  const ChannelList list = TRY(decode<ChannelList>(response));
+  std::vector<std::string> names;
+  names.reserve(list.channels.size());
+  for (const TextValue& channel : list.channels) names.push_back(channel.text);
+  return names;
+}
+
+}  // namespace
+
+Result<PeerSnapshots> manage_snapshots(const SnapshotOptions& options) {
+  const auto network = TRY(LocalNetwork::open(options.peer.folder));
+  const LocalNode* peer = TRY(choose_peer(*network, options.peer));
+  const std::string& id = options.channel_id;
+  if (options.cancelled_block != 0) {
+    TRY(network->call_snapshot_service(*peer, kCancelSnapshot, id, options.cancelled_block));
+  } else if (options.block != 0) {
+    TRY(network->call_snapshot_service(*peer, kGenerateSnapshot, id, options.block));
+  } else if (!options.only_lists) {
+    TRY(take_snapshot_now(*network, *peer, id));
+  }
+  auto pending = TRY(query_pending(*network, *peer, id));
+  return PeerSnapshots{std::move(pending), list_completed(*peer, id)};
+}
+
+Result<std::string> join_by_snapshot(const PeerChoice& choice, const std::string& directory) {
+  const auto network = TRY(LocalNetwork::open(choice.folder));
+  const LocalNode* peer = TRY(choose_peer(*network, choice));
+  const auto before = TRY(joined_channels(*network, *peer));
+  TRY(network->query_peer(*peer, {"", "cscc", {"JoinChainBySnapshot", fs::absolute(directory).string()}}));
+  while (true) {
+    const std::string response = TRY(network->query_peer(*peer, {"", "cscc", {"JoinBySnapshotStatus"}}));
+    if (!TRY(decode<JoinBySnapshotStatus>(response)).in_progress) break;
+    std::this_thread::sleep_for(kSnapshotPollInterval);
+  }
+  const auto after = TRY(joined_channels(*network, *peer));
+  for (const std::string& id : after)
+    if (std::ranges::count(before, id) == 0) return id;
+  return fail(Code::refused, "the peer could not import the snapshot; for the cause, run: {}",
+              network->is_remote() ? "hanse deploy status" : "hanse doctor " + peer->folder);
+}
+
+Result<std::string> leave_channel(const PeerChoice& choice, const std::string& channel_id) {
+  const auto network = TRY(LocalNetwork::open(choice.folder));
+  const LocalNode* peer = TRY(choose_peer(*network, choice));
+  if (network->is_remote()) return fail(Code::not_supported, "run this command on the peer's host");
+  if (admin::running_process(peer->folder))
+    return fail(Code::in_use, "the node is running; stop it first with: hanse chain stop {}", peer->folder);
+  if (std::ranges::count(network->channels_of(*peer, node::kPeerRole), channel_id) == 0)
+    return fail(Code::not_found, "the peer has not joined the channel {}", channel_id);
+  const node::ChannelFiles& files = peer->settings.files;
+  const node::ChannelStore store{node::kPeerRole, channel_id};
+  const std::string kept = files.left_folder() + "/" + channel_id;
+  std::error_code error;
+  if (fs::exists(kept, error))
+    return fail(Code::in_use, "{} is left over from an earlier membership; move or delete it first", kept);
+  // Without its marker, the node does not report the database as lost. It writes the marker again if the move fails.
+  fs::remove(files.mark_of(store), error);
+  if (!error) fs::create_directories(files.left_folder(), error);
+  if (!error) fs::rename(files.folder_of(store), kept, error);
+  if (error) return fail(Code::io, "cannot move {} to {}: {}", files.folder_of(store), kept, error.message());
+  TRY(sync_path(files.left_folder()));
+  return kept;
+}
+
+}  // namespace hanse::fabric

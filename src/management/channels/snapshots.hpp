@@ -1,0 +1,43 @@
+// SPDX-License-Identifier: Apache-2.0
+// Copyright the Hanse authors
+// Takes ledger snapshots at a peer, joins it to a channel with one, and makes it leave a channel. Each function acts on
+// one peer: that of the directory `folder`, or the one called `node_name` if the directory has several.
+#pragma once
+#include "management/channels/local_network.hpp"
+
+namespace hanse::fabric {
+
+struct PeerChoice {
+  std::string folder, node_name;
+};
+
+struct SnapshotOptions {
+  PeerChoice peer;
+  std::string channel_id;
+  std::uint64_t block = 0;  // 0 means the newest block, and waits until the snapshot is written.
+  std::uint64_t cancelled_block = 0;
+  bool only_lists = false;
+};
+
+struct CompletedSnapshot {
+  std::uint64_t block = 0;
+  std::string directory, hash, commit_hash;  // The hashes are in hex.
+};
+
+struct PeerSnapshots {
+  std::vector<std::uint64_t> pending;
+  std::vector<CompletedSnapshot> completed;  // Empty for a peer on another machine.
+};
+
+// Requests or cancels a snapshot, and returns the channel's snapshots afterwards. Errors: those of the peer.
+Result<PeerSnapshots> manage_snapshots(const SnapshotOptions& options);
+
+// Makes the running peer join by the snapshot in `directory`, which is a path on the peer's machine. Waits until the
+// peer has joined, and returns the channel's name. Errors: those of the peer; refused if the import fails.
+Result<std::string> join_by_snapshot(const PeerChoice& choice, const std::string& directory);
+
+// Moves the channel's database out of a stopped peer, and returns its new path. The node's orderer is not affected.
+// Errors: in_use (the node is running, or the new path exists), not_found, not_supported (a remote peer), io.
+Result<std::string> leave_channel(const PeerChoice& choice, const std::string& channel_id);
+
+}  // namespace hanse::fabric

@@ -1,0 +1,81 @@
+// SPDX-License-Identifier: Apache-2.0
+// Copyright the Hanse authors
+// hanse channel snapshot, join-snapshot, leave
+#include "fabric/query/collation.hpp"
+#include "management/channels/snapshots.hpp"
+#include "management/cli/fabric/commands.hpp"
+
+namespace hanse::fabric {
+namespace {
+
+void add_peer_options(cli::Command& app, PeerChoice& peer) {
+  app.add_option("--dir", peer.folder, "node, chain or organisation directory")->required();
+  app.add_option("--node", peer.node_name, "node to act on, if the directory has several peers");
+}
+
+Result<cli::Answer> channel_snapshot(const SnapshotOptions& options) {
+  const PeerSnapshots snapshots = TRY(manage_snapshots(options));
+  std::string text;
+  Json json{{"completed", Json::array()}, {"pending", snapshots.pending}};
+  for (const auto& [block, directory, hash, commit_hash] : snapshots.completed) {
+    text += fmt::format("block {}: {}\n  snapshot hash {}\n  commit hash   {}\n", block, directory, hash, commit_hash);
+    json["completed"].push_back(
+        {{"block", block}, {"directory", directory}, {"snapshot_hash", hash}, {"commit_hash", commit_hash}});
+  }
+  for (const std::uint64_t block : snapshots.pending) text += fmt::format("block {}: pending\n", block);
+  if (text.empty())
+    text = "no snapshot is pending; completed ones are in fabric/snapshots/completed on the peer's host";
+  return cli::Answer{text, json.dump(-1, ' ', false, Json::error_handler_t::replace)};
+}
+
+void add_channel_snapshot(cli::Commands& commands, cli::Command& channel) {
+  const auto options = std::make_shared<SnapshotOptions>();
+  cli::Command& app = commands.add(channel, "snapshot", "take a snapshot of a peer's ledger, in Fabric's format",
+                                   "hanse channel snapshot mychannel --dir /tmp/chain/node0",
+                                   [options](cli::Format) { return channel_snapshot(*options); });
+  app.add_option("NAME", options->channel_id, "channel name")->required();
+  add_peer_options(app, options->peer);
+  cli::Option* block =
+      app.add_option("--block", options->block, "schedule the snapshot for this block (default: take it now)");
+  cli::Option* cancel = app.add_option("--cancel", options->cancelled_block, "cancel the snapshot of this block")
+                            ->check(cli::Range(std::uint64_t{1}, std::numeric_limits<std::uint64_t>::max(), "BLOCK"))
+                            ->excludes(block);
+  app.add_flag("--list", options->only_lists, "only list the completed and pending snapshots")
+      ->excludes(block)
+      ->excludes(cancel);
+}
+
+struct PeerAndArgument {
+  PeerChoice peer;
+  std::string argument;
+};
+
+Result<cli::Answer> channel_join_snapshot(const PeerAndArgument& options) {
+  const std::string id = TRY(join_by_snapshot(options.peer, options.argument));
+  return cli::Answer{"the peer has joined " + id, Json{{"channel", id}}.dump()};
+}
+
+Result<cli::Answer> channel_leave(const PeerAndArgument& options) {
+  const std::string kept = TRY(leave_channel(options.peer, options.argument));
+  return cli::Answer{fmt::format("the peer has left {}; its database is now in {}", options.argument, kept),
+                     Json{{"database", kept}}.dump(-1, ' ', false, Json::error_handler_t::replace)};
+}
+
+}  // namespace
+
+void add_snapshot_commands(cli::Commands& commands, cli::Command& channel) {
+  add_channel_snapshot(commands, channel);
+  const auto options = std::make_shared<PeerAndArgument>();
+  cli::Command& join = commands.add(channel, "join-snapshot", "join a running peer to a channel with a ledger snapshot",
+                                    "hanse channel join-snapshot /mnt/snapshots/mychannel/1000 --dir /tmp/chain/node4",
+                                    [options](cli::Format) { return channel_join_snapshot(*options); });
+  join.add_option("SNAPSHOT", options->argument, "snapshot directory on the peer's machine")->required();
+  add_peer_options(join, options->peer);
+  cli::Command& leave = commands.add(channel, "leave", "remove a stopped peer from a channel; its database is kept",
+                                     "hanse channel leave mychannel --dir /tmp/chain/node4",
+                                     [options](cli::Format) { return channel_leave(*options); });
+  leave.add_option("NAME", options->argument, "channel name")->required();
+  add_peer_options(leave, options->peer);
+}
+
+}  // namespace hanse::fabric
