@@ -45,13 +45,6 @@ struct EventFeed {
   std::uint64_t next;
 };
 
-void reject_discovery(const GrpcStreamPtr& stream) {
-  stream->finish({GrpcCode::unimplemented,
-                  "this peer has no discovery service. With fabric-network, pass `discovery: { enabled: false }` to "
-                  "Gateway.connect() and list the peers and orderers in the connection profile, or use the Fabric "
-                  "Gateway client API"});
-}
-
 }  // namespace
 
 struct Gateway::Submission {
@@ -68,7 +61,6 @@ net::GrpcMethods Gateway::methods() {
                          [this](const auto& stream, auto request) { endorse(stream, std::move(request), false); })},
           {kEvaluate, with_decoded<ProposalRequest>(
                           [this](const auto& stream, auto request) { endorse(stream, std::move(request), true); })},
-          {"/discovery.Discovery/Discover", reject_discovery},
           {kSubmit, with_decoded<SubmitRequest>(std::bind_front(&Gateway::submit, this))},
           {kCommitStatus, with_decoded<SignedRequest>(std::bind_front(&Gateway::commit_status, this))},
           {"/gateway.Gateway/ChaincodeEvents",

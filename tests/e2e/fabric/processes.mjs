@@ -35,7 +35,6 @@ async function checkErrors(network) {
   assert((await errorOf('endorse', message)).details[0].message.endsWith(message), 'the detail is truncated');
   assert((await errorOf('evaluate', message)).message.endsWith(message), 'the message is truncated');
   for (const method of ['endorse', 'evaluate']) assert.match((await errorOf(method, message.repeat(20))).details[0].message, /€\.{3} \[truncated from \d+ bytes]$/);
-  await assert.rejects(peer.unary('/discovery.Discovery/Discover', Buffer.alloc(0)), { code: 'UNIMPLEMENTED', message: /discovery: { enabled: false }/ });
 }
 
 async function checkCrashLog(network, log) {
