@@ -5,6 +5,7 @@
 #include <filesystem>
 
 #include "management/admin/site/node_pair.hpp"
+#include "management/admin/storage/new_files_owner.hpp"
 #include "node/folder/closed_group.hpp"
 #include "node/folder/group_status.hpp"
 #include "node/folder/open_store.hpp"
@@ -90,6 +91,7 @@ Result<RestoreReport> restore_backup(const std::string& from, const std::string&
   if (config.storage == node::StorageEngine::memory)
     return fail(Code::not_supported, "{} stores its blocks in memory; set [storage] engine = rocksdb first",
                 node_folder);
+  const NewFilesOwner owner(node_folder);
   const auto locks = TRY(lock_pair(node_folder));
   const auto restored = TRY(node::restore_node(from, config, options));
   for (const std::string& id : restored.missing)

@@ -69,6 +69,13 @@ std::string blocks_of(const deploy::ProcessStatus& process) {
   return fmt::format("{}", fmt::join(blocks, ", "));
 }
 
+// A proposal's text abbreviates node IDs.
+std::string with_node_names(std::string text, const deploy::Status& status) {
+  for (const auto& [id, name] : status.node_names)
+    if (const std::size_t at = text.find(id.substr(0, 16) + "…"); at != text.npos) text.insert(at, name + " ");
+  return text;
+}
+
 }  // namespace
 
 Answer plan_answer(const deploy::Plan& plan) {
@@ -105,7 +112,7 @@ Answer apply_answer(const deploy::ApplyResult& result) {
         fmt::format("waiting for other organisations after {}; repeat the command once they have acted", done));
     code = kNotConverged;
   } else {
-    lines.push_back(fmt::format("failed after {}; repeat the command to resume", done));
+    lines.push_back(fmt::format("failed after {}; fix the cause, then repeat the command to resume", done));
     code = kFailed;
   }
   return {join_lines(lines), deploy::json_of(result), code};
@@ -118,10 +125,10 @@ Answer status_answer(const deploy::Status& status) {
     rows.push_back({process.name, process.kind, process.host, process.state, process.version, blocks_of(process)});
   add_table(lines, rows);
   for (const deploy::GroupStatus& group : status.groups) {
-    lines.push_back(fmt::format("{}: {} of {} available; the group tolerates {}", group.id, group.available_sealers,
-                                count_of(group.sealers, "sealer"), count_of(group.may_fail, "failure")));
+    lines.push_back(fmt::format("{}: {} of {} available; the quorum allows {} to be down", group.id,
+                                group.available_sealers, count_of(group.sealers, "sealer"), group.may_fail));
     for (const deploy::ProposalState& proposal : group.open_proposals)
-      lines.push_back(fmt::format("  open proposal {}: {} ({})", proposal.id, proposal.text,
+      lines.push_back(fmt::format("  open proposal {}: {} ({})", proposal.id, with_node_names(proposal.text, status),
                                   count_of(proposal.voters.size(), "vote")));
   }
   for (const deploy::ProcessStatus& process : status.processes) add_labelled(lines, process.name, process.problems);

@@ -106,7 +106,7 @@ Host read_host(Section& section, const Host& defaults, Deployment& deployment) {
     return std::isalnum(static_cast<unsigned char>(c)) != 0 || std::string_view("@.:/_-[]").contains(c);
   };
   if (host.ssh.starts_with('-') || host_in_destination(host.ssh).starts_with('-') ||
-      !std::ranges::all_of(host.ssh, is_allowed))
+      !std::ranges::all_of(host.ssh, is_allowed) || std::ranges::count(host_in_destination(host.ssh), ':') == 1)
     section.reject("ssh", "must be HOST, USER@HOST or ssh://USER@HOST:PORT; put other ssh options in ssh_config");
   host.address = section.text("address", host_in_destination(host.ssh));
   if (std::ranges::count(host.address, ':') == 1 || net::reachable_host(host.address) != host.address ||
@@ -188,8 +188,9 @@ void add_process(Section section, Process process, Deployment& deployment) {
       section.reject("",
                      fmt::format("needs a shorter name, because {} is too long for a certificate", certificate.name));
   std::map<std::uint16_t, std::string> users;
+  // A reinstalled host can give a removed node's ports to its replacement.
   for (const Process& other : deployment.processes)
-    if (other.host == process.host)
+    if (other.host == process.host && other.role != Role::removed && process.role != Role::removed)
       for (const Port& port : other.ports) users[port.number] = other.name;
   for (const Port& port : process.ports) {
     if (port.number == 0) section.reject(port.purpose, "must be a fixed port, not 0");

@@ -69,6 +69,7 @@ bool Section::flag(std::string_view key, bool fallback) {
 std::string Section::path(std::string_view key, std::string_view fallback) {
   const std::string value = text(key);
   if (value.empty()) return std::string(fallback);
+  if (value.starts_with("~/")) reject(key, "cannot start with ~; use an absolute path, or one relative to this file");
   return (std::filesystem::path(list_->path_).parent_path() / value).lexically_normal();
 }
 

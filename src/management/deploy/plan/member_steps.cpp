@@ -20,6 +20,11 @@ struct WantedMember {
   std::optional<Weight> weight;  // It is unset for another organisation's node, which may have any weight.
 };
 
+struct SealerChange {
+  admin::Sealers next;   // The sealers if the proposal passed now.
+  std::string forecast;  // Describes the change, assuming that the earlier proposals of the plan have passed.
+};
+
 class MemberPlanner {
  public:
   MemberPlanner(const Context& context, const admin::RequestedGroup& own, const GroupView& view, Plan& plan)
@@ -28,16 +33,17 @@ class MemberPlanner {
         governor_(to_hex(own.governor)),
         view_(view),
         state_(*view.state),
+        forecast_(state_),
         plan_(plan) {}
 
   void plan_node(const WantedMember& node) {
     const bool is_member = view_.has_member(node.id), seals = state_.sealers.contains(node.id);
     if (node.role == Role::removed) {
-      if (is_member) vote("remove " + node.name, {"remove-node", node.id}, after(node.id, 0), removal_obstacle(node));
+      if (is_member) vote("remove " + node.name, {"remove-node", node.id}, reweight(node, 0), removal_obstacle(node));
       return;
     }
     if (!is_member || (seals && node.role == Role::observer))
-      vote(fmt::format("make {} an observer", node.name), {"node", node.id, "0"}, after(node.id, 0),
+      vote(fmt::format("make {} an observer", node.name), {"node", node.id, "0"}, reweight(node, 0),
            node.id.empty() ? "earlier steps must finish first" : "");
     if (node.role != Role::sealer ||
         (seals && node.weight.value_or(state_.sealers.at(node.id)) == state_.sealers.at(node.id)))
@@ -46,17 +52,17 @@ class MemberPlanner {
     const bool is_caught_up = is_member && (seals || has_caught_up(node.id));
     if (!is_caught_up && !node.weight) wait(fmt::format("{} has to start and catch up", node.name));
     vote(fmt::format("make {} a sealer of weight {}", node.name, weight), {"node", node.id, std::to_string(weight)},
-         after(node.id, weight), is_caught_up ? "" : "the node has to catch up as an observer first");
+         reweight(node, weight), is_caught_up ? "" : "the node has to catch up as an observer first");
   }
 
   // An organisation gets its vote once all its nodes seal, and loses it when it is removed.
   void plan_governor(const Member& member, const std::string& account, bool all_seal) {
     const bool governs = state_.governors.contains(account);
     if (member.role == Role::sealer && !governs)
-      vote(fmt::format("give {} a vote", member.name), {"governor", "0x" + account, "1"}, sealers_of(state_),
+      vote(fmt::format("give {} a vote", member.name), {"governor", "0x" + account, "1"}, std::nullopt,
            all_seal ? "" : "the organisation's nodes have to be sealers first");
     if (member.role == Role::removed && governs)
-      vote(fmt::format("withdraw the vote of {}", member.name), {"governor", "0x" + account, "0"}, sealers_of(state_));
+      vote(fmt::format("withdraw the vote of {}", member.name), {"governor", "0x" + account, "0"}, std::nullopt);
   }
 
  private:
@@ -76,11 +82,19 @@ class MemberPlanner {
             (block != state_.peer_blocks.end() && block->second + kLagBlocksMax >= state_.block));
   }
 
-  admin::Sealers after(const std::string& id, Weight weight) const {
-    GroupState next = state_;
-    next.sealers.erase(id);
-    if (weight > 0) next.sealers[id] = weight;
-    return sealers_of(next);
+  // Returns nothing if the sealers stay the same.
+  std::optional<SealerChange> reweight(const WantedMember& node, Weight weight) {
+    const auto apply = [&](GroupState& group) {
+      const std::string& key = node.id.empty() ? node.name : node.id;
+      group.sealers.erase(key);
+      if (weight > 0) group.sealers[key] = weight;
+      return sealers_of(group);
+    };
+    GroupState now = state_;
+    const admin::Sealers next = apply(now);
+    if (next == sealers_of(state_)) return std::nullopt;
+    const admin::Sealers before = sealers_of(forecast_);
+    return SealerChange{next, admin::change_text(before, apply(forecast_), voting_of(state_))};
   }
 
   void wait(const std::string& text) { plan_.waiting.push_back(group_ + ": " + text); }
@@ -92,7 +106,7 @@ class MemberPlanner {
     return open != state_.open_proposals.end() && open->voters.contains(governor_) ? &*open : nullptr;
   }
 
-  void vote(const std::string& what, std::vector<std::string> proposal, const admin::Sealers& next,
+  void vote(const std::string& what, std::vector<std::string> proposal, const std::optional<SealerChange>& change,
             const std::string& obstacle = "") {
     if (!state_.governors.contains(governor_)) {
       wait("the members have to vote to " + what);
@@ -113,14 +127,14 @@ class MemberPlanner {
     if (const Process* witness = context_.witness_for(view_)) step.witness = witness->name;
     if (obstacle.empty() && !context_.state_of(*view_.node).is_ready())
       step.obstacle = "no node is ready to send the vote";
-    if (next != sealers_of(state_)) guard_quorum(next, step);
+    if (change) guard_quorum(*change, step);
     plan_.steps.push_back(std::move(step));
   }
 
-  void guard_quorum(const admin::Sealers& next, Step& step) const {
-    const admin::Voting voting = voting_of(state_);
-    step.details.push_back(admin::change_text(sealers_of(state_), next, voting));
-    const auto reason = admin::standstill(next, node_ids_of(available_nodes(context_, group_, state_)), voting);
+  void guard_quorum(const SealerChange& change, Step& step) const {
+    step.details.push_back(change.forecast);
+    const auto reason =
+        admin::standstill(change.next, node_ids_of(available_nodes(context_, group_, state_)), voting_of(state_));
     if (!reason || !step.obstacle.empty() || context_.options.force) return;
     step.obstacle = fmt::format("{} would lose its quorum: {}", group_, *reason);
     step.is_refused = true;
@@ -130,6 +144,7 @@ class MemberPlanner {
   const std::string group_, governor_;
   const GroupView view_;
   const GroupState& state_;
+  GroupState forecast_;
   Plan& plan_;
 };
 

@@ -28,13 +28,17 @@ void plan_authorities(const Context& context, Plan& plan) {
         {.action = Action::create_authority, .summary = "create the CA in " + directory, .path = directory});
 }
 
+// A host whose nodes are all being removed is not needed, as long as another node reports on their membership.
 void report_unknown_hosts(const Context& context, Plan& plan) {
+  const bool knows_members = std::ranges::all_of(context.deployment.chain.groups, [&](const admin::GroupPlan& group) {
+    return context.view_of(group.id).has_value();
+  });
   for (const Host& host : context.deployment.hosts) {
     if (context.is_known(host.name)) continue;
     const std::string line =
         fmt::format("the state of {} is unknown: {}", host.name, context.hosts.at(host.name).error);
     const bool is_needed = std::ranges::any_of(context.deployment.processes, [&](const Process& process) {
-      return process.host == host.name && !context.is_removed(process);
+      return process.host == host.name && (!context.is_removed(process) || !knows_members);
     });
     (is_needed ? plan.unknown : plan.notes).push_back(line);
   }

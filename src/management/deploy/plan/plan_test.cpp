@@ -235,6 +235,39 @@ TEST_F(DeployedChain, RemovesANodeWhoseHostIsGone) {
   EXPECT_EQ(plan().unknown, Lines());
 }
 
+TEST_F(DeployedChain, ForecastsARemovalAfterTheAdditionThatPrecedesIt) {
+  edit(file_with(4) + "role = removed\n[host host4]\nssh = 10.0.0.4\n[node node4]\nhost = host4\n");
+  const Plan planned = plan();
+  const auto removal = std::ranges::find(planned.steps, "vote in group0 to remove node3", &Step::summary);
+  ASSERT_NE(removal, planned.steps.end());
+  EXPECT_TRUE(all_of(removal->details).starts_with("5 sealers")) << all_of(removal->details);
+}
+
+TEST_F(DeployedChain, GivesARemovedNodesPortsToItsReplacement) {
+  state("node3") = {};
+  edit(file_with(4) + "role = removed\n[node node4]\nhost = host3\n");
+  EXPECT_EQ(std::ranges::count(apply(), "vote in group0 to remove node3"), 1);
+}
+
+TEST(Planner, DoesNotAssumeThatAnUnreachableNodeHasLeft) {
+  TestHosts hosts;
+  hosts.edit(TestHosts::file_with(1));
+  hosts.apply();
+  hosts.hosts["host0"] = {.error = "no route"};
+  hosts.edit(TestHosts::file_with(1) + "role = removed\n");
+  EXPECT_EQ(hosts.plan().unknown.size(), 1u);
+}
+
+TEST(Planner, DoesNotRefuseAStopThatOnlyAwaitsVotes) {
+  TestHosts hosts;
+  hosts.edit(TestHosts::file_with(3));
+  hosts.apply();
+  hosts.edit(TestHosts::file_with(3) + "role = removed\n");
+  const Step stop = hosts.plan().steps.back();
+  EXPECT_EQ(stop.obstacle, "node2 must leave group0 first");
+  EXPECT_FALSE(stop.is_refused);
+}
+
 TEST_F(DeployedChain, DoesNotStopANodeWhoseSectionWasDeleted) {
   edit(file_with(3) + "[host host3]\n");
   EXPECT_TRUE(all_of(plan().errors).contains("Restore [node node3]"));

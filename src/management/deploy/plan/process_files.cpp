@@ -112,7 +112,7 @@ std::string reason_to_issue(const Context& context, const ProcessState& state, c
   const std::int64_t renew_at_s = certificate->valid_until_s - context.deployment.renew_days * kSecondsPerDay;
   if (context.options.now_ms / 1000 >= renew_at_s &&
       certificate->valid_until_s + kSecondsPerDay < authority->valid_until_s)
-    return "it expires on " + admin::date_of(certificate->valid_until_s);
+    return "its expiry date is " + admin::date_of(certificate->valid_until_s);
   // Renewing would certify the revoked key again, so the operator has to delete the key first.
   const auto lists = x509::keep_lists_of(context.local.authorities.at(spec.authority), context.local.revocation_lists);
   return is_revoked(*certificate, lists.value_or("")) ? "it is revoked" : "";

@@ -30,7 +30,8 @@ void report_drift(const Context& context, const Process& process, Plan& plan) {
     else if (content_digest(state.files.at(path)) != digest) add(path + " was edited by hand");
   if (content_digest(state.unit) != record.unit_digest) add("its unit file was edited or deleted");
   if (!state.is_enabled) add("its unit is not enabled, so it would not start after a reboot");
-  if (!state.is_running) add("it is not running");
+  if (!state.is_running)
+    add("it is not running; for the cause, run `hanse deploy logs --process " + process.name + "`");
   else if (state.running_release != record.release) add("the running binary is not the installed release");
   if (release_on_host(context, process.host, record.release).is_damaged)
     add(fmt::format("files in releases/{} were modified; delete that directory and apply again", record.release));
@@ -123,14 +124,14 @@ std::optional<Step> plan_process(const Context& context, const Process& process,
 std::optional<Step> plan_removal(const Context& context, const Process& process) {
   if (!context.state_of(process).is_installed()) return std::nullopt;
   Step step{Action::stop, process.host, process.name,
-            fmt::format("stop the {}, and keep its data", name_of(process.kind))};
+            fmt::format("stop the {} and keep its data", name_of(process.kind))};
   const Process& node = *context.deployment.find_process(process.node);
   for (const admin::GroupPlan& group : context.deployment.chain.groups) {
     const auto view = context.view_of(group.id);
     if (!context.options.force && (!view || view->has_member(context.node_id(node, group.id))))
       step.obstacle = fmt::format("{} must leave {} first", node.name, group.id);
   }
-  guard_interruption(context, process, step);
+  if (step.obstacle.empty()) guard_interruption(context, process, step);
   return step;
 }
 
@@ -154,7 +155,7 @@ void plan_unlisted(const Context& context, Plan& plan) {
                         name, host));
       else
         plan.steps.push_back(
-            {Action::stop, host, name, fmt::format("stop the {}, and keep its data", state.record.kind)});
+            {Action::stop, host, name, fmt::format("stop the {} and keep its data", state.record.kind)});
     }
 }
 

@@ -115,7 +115,8 @@ Result<std::string> vote_on_proposal(const Deployment& deployment, const VoteReq
   const auto committee = TRY(admin::ask_committee(*client));
   const auto before = TRY(admin::ask_proposal(*client, committee, request.proposal)).proposal;
   if (before.status != admin::ProposalStatus::open)
-    return fail(Code::refused, "proposal {} is {}", request.proposal, text_of(before.status));
+    return fail(Code::refused, "proposal {} is no longer open: its status is {}", request.proposal,
+                text_of(before.status));
   if (!request.force && !request.disagrees) TRY(check_keeps_quorum(*view->state, before.changes()));
   const auto after = TRY(admin::vote(*client, committee, std::span(&key, 1), {request.proposal, !request.disagrees}));
   return fmt::format("proposal {} ({}) is {}: {}", after.id, admin::words_of(after.proposal),

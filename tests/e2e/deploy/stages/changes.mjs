@@ -63,7 +63,7 @@ async function renewCertificates(operator) {
   operator.set('deployment', { certificate_days: undefined, renew_days: undefined });
   const plan = await operator.json(0, 'plan');
   assert.deepEqual(actionsIn(plan), Array(4).fill('reload'));
-  assert.match(plan.steps[0].details.join('\n'), /expires/);
+  assert.match(plan.steps[0].details.join('\n'), /expiry date/);
   await underLoad(await operator.urls(), () => operator.expect(0, 'apply'));
   for (const host of operator.hosts) {
     await until(`${host.name} presents a new certificate`, 30_000, async () => daysLeft(await presentedCertificate(host)) === 820);
