@@ -3,7 +3,7 @@
 // The procedures of docs/operate/runbooks/deployment.md, on a chain with two groups, a Fabric channel, an exporter and an
 // access policy. No acknowledged transaction may be lost, and after each repair `apply` has nothing left to do.
 import assert from 'node:assert/strict';
-import { readFileSync } from 'node:fs';
+import { readFileSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { postJson, requestFor } from '../../harness/access.mjs';
 import { hanse, until } from '../../harness/chain.mjs';
@@ -39,6 +39,9 @@ async function assertWorking(operator, history) {
 
 async function revokeKey(operator) {
   await runLocally(operator, 'client', 'init', '.');
+  // The test's other clients have no credential.
+  const policy = join(operator.directory, 'access.ini');
+  writeFileSync(policy, readFileSync(policy, 'utf8').replace('# anonymous = reader', 'anonymous = app'));
   await runLocally(operator, 'client', 'add', '.', 'payments', '--role', 'app', '--key-file', 'payments.key');
   await operator.expect(0, 'apply');
   const headers = { authorization: `Bearer ${readFileSync(join(operator.directory, 'payments.key'), 'utf8').trim()}` };
