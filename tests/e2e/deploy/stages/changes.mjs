@@ -17,8 +17,7 @@ async function reloadForDenyList(operator) {
   const [first, second] = operator.hosts;
   const before = await nodesOf(operator.hosts);
   const peerCount = async () => (await ask(first, 'getPeers')).peers.length;
-  // The certificates expire within 30 days, which `status` reports as a problem.
-  const { processes } = await operator.json(3, 'status');
+  const { processes } = await operator.json(0, 'status');
   operator.set('node node1', { 'p2p.deny': processes.find(process => process.host === second.name).groups[0].node_id });
   assert.deepEqual(actionsIn(await operator.json(0, 'plan')), ['reload']);
   await operator.expect(0, 'apply');
@@ -60,7 +59,7 @@ async function presentedCertificate(host) {
 async function renewCertificates(operator) {
   const daysLeft = certificate => Math.round((Date.parse(certificate.validTo) - Date.now()) / 86_400_000);
   const before = await nodesOf(operator.hosts);
-  for (const host of operator.hosts) assert.equal(daysLeft(await presentedCertificate(host)), 30);
+  for (const host of operator.hosts) assert.equal(daysLeft(await presentedCertificate(host)), 40);
   operator.set('deployment', { certificate_days: undefined, renew_days: undefined });
   const plan = await operator.json(0, 'plan');
   assert.deepEqual(actionsIn(plan), Array(4).fill('reload'));
@@ -106,7 +105,7 @@ async function removeNode(operator) {
 }
 
 export default function () {
-  const prepare = operator => operator.set('deployment', { certificate_days: 30, renew_days: 5 });
+  const prepare = operator => operator.set('deployment', { certificate_days: 40, renew_days: 5 });
   return scenariosOnChain('changes', { count: 5, prepare }, async (operator, hosts) => {
     await scenario('a deny list is reloaded', () => reloadForDenyList(operator));
     await scenario('a setting restarts one node at a time', () => restartForSetting(operator));
