@@ -34,6 +34,12 @@ groups:
         annotations:
           summary: "{{ $labels.instance }}: Fabric channel {{ $labels.channel }} has a critical problem ({{ $labels.problem }})"
           runbook: "docs/operate/runbooks/fabric.md#stopped-channel"
+      - alert: HanseChannelDiverged
+        expr: hanse_channel_diverged_peers > 0
+        labels: {severity: critical}
+        annotations:
+          summary: "{{ $labels.instance }}: the ledger of Fabric channel {{ $labels.channel }} differs from that of {{ $value }} other peer(s)"
+          runbook: "docs/operate/runbooks/fabric.md#diverged-peer"
       - alert: HanseChannelTrouble
         expr: hanse_channel_problem{problem=~"behind|not_member|votes_lost|certificate"} == 1
         for: 10m

@@ -180,9 +180,10 @@ std::string encode(const T& message) {
 }
 
 // Decodes a message, or fails with bad_encoding. Members of type std::string_view borrow from `encoded`.
+// Repeated fields may use 32 × `memory_factor` bytes per encoded byte.
 template <class T>
-Result<T> decode(std::string_view encoded) {
-  detail::Reader reader(encoded.size());
+Result<T> decode(std::string_view encoded, std::size_t memory_factor = 1) {
+  detail::Reader reader(encoded.size() * memory_factor);
   Result<T> message{std::in_place};
   detail::read_members(reader, encoded, *message);
   if (reader.problem) return std::unexpected(reader.error());

@@ -3,6 +3,7 @@
 #include "fabric/chaincode/invocation.hpp"
 
 #include "base/text_encoding.hpp"
+#include "fabric/query/couchdb_writes.hpp"
 
 namespace hanse::fabric {
 namespace {
@@ -29,11 +30,14 @@ std::unexpected<Error> response_too_large() { return fail(Code::too_large, "the 
 
 }  // namespace
 
-Result<Scope> StateRequests::scope_of(const std::string& collection, Access access) const {
+Result<Scope> StateRequests::scope_of(const std::string& collection, Access access) {
   Scope scope{invocation_.chaincode, collection};
   if (!scope.is_private()) return scope;
   if (invocation_.input.is_init)
     return fail(Code::bad_request, "private data APIs are not allowed in chaincode Init()");
+  // Fabric looks up the collection through the simulation, so the whole definition enters the read set.
+  if (invocation_.channel.config->rules == ValidationRules::fabric && !std::exchange(has_read_definition_, true))
+    LifecycleRecords(*invocation_.simulation).depend_on(scope.chaincode);
   const Definitions& definitions = *invocation_.channel.definitions;
   const Collection* found = definitions.find(scope);
   if (!found && (access == Access::hashes || collection.starts_with(kImplicitCollection)))
@@ -84,6 +88,8 @@ Result<void> StateRequests::write(ShimType type, WriteRecord record) {
   const auto scope = TRY(scope_of(record.collection, Access::write));
   Simulation& simulation = *invocation_.simulation;
   const StateKey key{scope, std::move(record.key)};
+  if (invocation_.channel.config->origin == Origin::fabric_with_couchdb)
+    TRY(check_couchdb_write(key.key, record.value));
   if (type == ShimType::put_state_metadata)
     return simulation.put_metadata(key, record.metadata.value_or(MetadataEntry()));
   if (type == ShimType::put_state) return simulation.put(key, std::move(record.value));

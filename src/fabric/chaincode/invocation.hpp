@@ -51,7 +51,7 @@ class StateRequests {
     std::size_t left = kQueryResultsMax;
   };
 
-  Result<Scope> scope_of(const std::string& collection, Access access) const;
+  Result<Scope> scope_of(const std::string& collection, Access access);
   Result<std::string> read(ShimType type, const KeyRequest& request);
   Result<std::string> read_several(const KeysRequest& request);
   Result<void> write(ShimType type, WriteRecord record);
@@ -64,6 +64,7 @@ class StateRequests {
   const Invocation& invocation_;
   std::map<std::string, Iterator> iterators_;
   std::size_t iterator_count_ = 0;
+  bool has_read_definition_ = false;
 };
 
 inline bool is_paginated(const Page& page) { return page.size != 0 || !page.bookmark.empty(); }

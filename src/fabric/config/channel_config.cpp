@@ -13,6 +13,7 @@ namespace {
 
 constexpr std::size_t kConsentersMax = 100;
 constexpr std::uint32_t kMessageCountMax = 100'000;
+constexpr const char* kPrivateDataCapability = "V1_1_PVTDATA_EXPERIMENTAL";  // V2_0 implies it.
 
 // Returns an empty message if the value is absent.
 template <class T>
@@ -60,14 +61,35 @@ Result<void> read_policies(const ConfigGroup& group, const std::string& path, st
   return {};
 }
 
-Result<void> read_organisations(const ConfigGroup& parent, std::vector<Organisation>& all,
-                                std::map<std::string, Msp>& msps) {
+// Keeps the first reason why Hanse cannot order the channel.
+void mark_unorderable(ChannelConfig& config, std::unexpected<Error> why) {
+  if (config.orderable) config.orderable = std::move(why);
+}
+
+MspRules msp_rules_of(ValidationRules rules, const Capabilities& channel) {
+  const auto has = [&](const char* name) { return channel.names.contains(name); };
+  if (rules == ValidationRules::legacy || has("V1_4_3") || has("V2_0") || has("V3_0")) return {rules};
+  return {rules, channel.names.empty() ? NodeUnitSupport::none : NodeUnitSupport::client_and_peer};
+}
+
+Result<Msp> read_msp(const std::string& name, const ConfigGroup& group, MspRules rules, ChannelConfig& config) {
+  constexpr std::int32_t kIdemix = 1;
+  const auto outer = TRY(value_in<MspConfig>(group, "MSP"));
+  if (outer.type == 0) {
+    auto inner = TRY(unmarshal<FabricMspConfig>(outer.config, "FabricMSPConfig"));
+    return Msp::from(std::move(inner), rules);
+  }
+  if (outer.type != kIdemix) return fail(Code::bad_config, "unsupported MSP type {}", outer.type);
+  mark_unorderable(config,
+                   fail(Code::not_supported, "{} uses an Idemix MSP; only X.509 is supported", printable(name)));
+  return Msp::idemix(TRY(unmarshal<TextValue>(outer.config, "IdemixMSPConfig")).text);
+}
+
+Result<std::vector<Organisation>> read_organisations(const ConfigGroup& parent, MspRules rules, ChannelConfig& config,
+                                                     std::map<std::string, Msp>& msps) {
+  std::vector<Organisation> all;
   for (const auto& [name, group] : parent.groups) {
-    const auto outer = value_in<MspConfig>(group, "MSP");
-    if (outer && outer->type != 0)
-      return fail(Code::not_supported, "{} uses an Idemix MSP; only X.509 is supported", printable(name));
-    auto inner = outer ? unmarshal<FabricMspConfig>(outer->config, "FabricMSPConfig") : pass(outer);
-    auto msp = inner ? Msp::from(std::move(*inner)) : pass(inner);
+    auto msp = read_msp(name, group, rules, config);
     if (!msp) return within(printable(name), msp.error());
     const auto anchors = value_in<AnchorPeers>(group, "AnchorPeers");
     const auto endpoints = value_in<Addresses>(group, "Endpoints");
@@ -80,36 +102,52 @@ Result<void> read_organisations(const ConfigGroup& parent, std::vector<Organisat
       return fail(Code::bad_config, "attempted to define two different versions of MSP: {}", printable(msp->id()));
     msps.emplace(organisation.msp_id, std::move(*msp));
   }
+  return all;
+}
+
+bool is_known_consensus(const ConsensusType& type) { return type.type == "etcdraft" || type.type == "BFT"; }
+
+Result<std::vector<BftConsenter>> listed_consenters(const ConfigGroup& orderer, const ConsensusType& type) {
+  if (!is_known_consensus(type))
+    return fail(Code::not_supported, "unknown consensus type '{}'; use etcdraft or BFT", printable(type.type));
+  if (type.type == "BFT") return TRY(value_in<BftConsenters>(orderer, "Orderers")).consenters;
+  const auto metadata = TRY(unmarshal<RaftMetadata>(type.metadata, "etcdraft metadata"));
+  std::vector<BftConsenter> all;
+  all.reserve(metadata.consenters.size());
+  for (const RaftConsenter& one : metadata.consenters)
+    all.push_back({0, one.host, one.port, "", one.client_tls_cert, one.client_tls_cert});
+  return all;
+}
+
+// Sets the keys by which orderers know a consenter. Peers have no use for them.
+Result<void> read_consenter_keys(const BftConsenter& listed, const ChannelConfig& config, ConsenterEntry& entry) {
+  const std::string address = printable(entry.address);
+  const auto tls = read_identity("", listed.client_tls_cert), voter = read_identity("", listed.identity);
+  if (!tls || !voter) return fail(Code::bad_config, "consenter {} has a malformed certificate", address);
+  entry.tls_key = tls->key_id;
+  entry.vote_key = voter->key_id;
+  if (config.consensus != ConsensusKind::raft && !voter->p256_key)
+    return fail(Code::bad_config, "the identity of BFT consenter {} must have a P-256 key", address);
+  for (const ConsenterEntry& other : config.consenters)
+    if (other.tls_key == entry.tls_key || other.vote_key == entry.vote_key || (entry.id != 0 && other.id == entry.id))
+      return fail(Code::bad_config, "consenters {} and {} have the same key or ID", printable(other.address), address);
   return {};
 }
 
-Result<std::vector<ConsenterEntry>> consenters_in(const ConfigGroup& orderer, const ConsensusType& type) {
-  auto listed = value_in<BftConsenters>(orderer, "Orderers");
-  if (type.type == "etcdraft") {
-    const auto metadata = TRY(unmarshal<RaftMetadata>(type.metadata, "etcdraft metadata"));
-    listed = BftConsenters();
-    for (const RaftConsenter& one : metadata.consenters)
-      listed->consenters.push_back({0, one.host, one.port, "", one.client_tls_cert, one.client_tls_cert});
-  } else if (type.type != "BFT") {
-    return fail(Code::not_supported, "unknown consensus type '{}'; use etcdraft or BFT", printable(type.type));
+void read_consenters(const ConfigGroup& orderer, const ConsensusType& type, ChannelConfig& config) {
+  const auto listed = listed_consenters(orderer, type);
+  if (!listed) {
+    mark_unorderable(config, pass(listed));
+    return;
   }
-  if (!listed) return pass(listed);
-  if (listed->consenters.empty() || listed->consenters.size() > kConsentersMax)
-    return fail(Code::bad_config, "a channel must have 1 to {} consenters", kConsentersMax);
-  std::vector<ConsenterEntry> all;
-  for (const BftConsenter& one : listed->consenters) {
-    const std::string address = address_of(one.host, one.port);
-    const auto tls = read_identity("", one.client_tls_cert), voter = read_identity("", one.identity);
-    if (!tls || !voter) return fail(Code::bad_config, "consenter {} has a malformed certificate", printable(address));
-    if (type.type == "BFT" && !voter->p256_key)
-      return fail(Code::bad_config, "the identity of BFT consenter {} must have a P-256 key", printable(address));
-    for (const ConsenterEntry& other : all)
-      if (other.tls_key == tls->key_id || other.vote_key == voter->key_id || (one.id != 0 && other.id == one.id))
-        return fail(Code::bad_config, "consenters {} and {} have the same key or ID", printable(other.address),
-                    printable(address));
-    all.push_back({one.id, address, encode(SerializedIdentity{one.msp_id, one.identity}), tls->key_id, voter->key_id});
+  if (listed->empty() || listed->size() > kConsentersMax)
+    mark_unorderable(config, fail(Code::bad_config, "a channel must have 1 to {} consenters", kConsentersMax));
+  for (const BftConsenter& one : *listed) {
+    ConsenterEntry entry{one.id, address_of(one.host, one.port), encode(SerializedIdentity{one.msp_id, one.identity})};
+    if (config.consenters.size() < kConsentersMax)
+      if (const auto read = read_consenter_keys(one, config, entry); !read) mark_unorderable(config, pass(read));
+    config.consenters.push_back(std::move(entry));
   }
-  return all;
 }
 
 // Rejects unknown keys, so that a typo is not silently ignored, and values that cannot be decoded.
@@ -151,30 +189,40 @@ Result<void> check_shape(const ConfigGroup& root) {
 Result<void> read_ordering(const ConfigGroup& orderer, ChannelConfig& config) {
   TRY(capabilities_in(orderer, "Orderer", {"V1_1", "V1_4_2", "V2_0"}));
   const auto batch = TRY(value_in<BatchSize>(orderer, "BatchSize"));
-  if (batch.max_message_count == 0 || batch.max_message_count > kMessageCountMax || batch.preferred_max_bytes == 0 ||
+  auto bad_batch =
+      fail(Code::bad_config,
+           "invalid BatchSize: MaxMessageCount must be 1 to {}, and PreferredMaxBytes 1 to AbsoluteMaxBytes",
+           kMessageCountMax);
+  if (batch.max_message_count == 0 || batch.preferred_max_bytes == 0 ||
       batch.preferred_max_bytes > batch.absolute_max_bytes)
-    return fail(Code::bad_config,
-                "invalid BatchSize: MaxMessageCount must be 1 to {}, and PreferredMaxBytes 1 to AbsoluteMaxBytes",
-                kMessageCountMax);
+    return bad_batch;
+  if (batch.max_message_count > kMessageCountMax) mark_unorderable(config, bad_batch);
   const auto type = TRY(value_in<ConsensusType>(orderer, "ConsensusType"));
-  config.consenters = TRY(consenters_in(orderer, type));
   config.batch = batch;
   config.consensus = type.type == "BFT" ? ConsensusKind::pbft : ConsensusKind::raft;
   config.is_in_maintenance = type.state != 0;
+  read_consenters(orderer, type, config);
   return {};
 }
 
 Result<void> read_application(const ConfigGroup& application, ChannelConfig& config) {
-  config.application_capabilities =
-      TRY(capabilities_in(application, "Application", {"V1_1", "V1_2", "V1_3", "V1_4_2", "V2_0", "V2_5"}));
+  config.application_capabilities = TRY(capabilities_in(
+      application, "Application",
+      {"V1_1", "V1_2", "V1_3", "V1_4_2", "V2_0", "V2_5", kPrivateDataCapability, kFabricRulesCapability}));
   config.acls = TRY(value_in<Acls>(application, "ACLs"));
-  if (config.has_capability("V2_0") || config.has_capability("V2_5")) return {};
-  return fail(Code::not_supported, "the channel must enable Application capability V2_0 or V2_5");
+  if (config.origin != Origin::hanse || config.has_capability(kFabricRulesCapability))
+    config.rules = ValidationRules::fabric;
+  if (!config.has_v2_lifecycle())
+    mark_unorderable(config, fail(Code::not_supported, "the channel must enable Application capability V2_0 or V2_5"));
+  if (config.has_capability(kPrivateDataCapability))
+    mark_unorderable(config,
+                     fail(Code::not_supported, "Application capability {} is not supported", kPrivateDataCapability));
+  return {};
 }
 
 }  // namespace
 
-Result<ConfigPtr> ChannelConfig::from(std::string channel_id, Config tree) {
+Result<ConfigPtr> ChannelConfig::from(std::string channel_id, Config tree, Origin origin) {
   if (!is_channel_id(channel_id))
     return fail(Code::bad_config,
                 "bad channel ID: '{:.300}' must match [a-z][a-z0-9.-]* and have at most 249 characters",
@@ -182,6 +230,7 @@ Result<ConfigPtr> ChannelConfig::from(std::string channel_id, Config tree) {
   auto config = std::make_shared<ChannelConfig>();
   config->id = std::move(channel_id);
   config->tree = std::move(tree);
+  config->origin = origin;
   const ConfigGroup& root = config->tree.channel_group;
   TRY(check_shape(root));
   const auto capabilities = TRY(capabilities_in(root, "Channel", {"V1_1", "V1_3", "V1_4_2", "V1_4_3", "V2_0", "V3_0"}));
@@ -189,27 +238,27 @@ Result<ConfigPtr> ChannelConfig::from(std::string channel_id, Config tree) {
   std::map<std::string, Msp> msps;
   TRY(read_application(root.groups.at(kApplication), *config));
   TRY(read_ordering(root.groups.at(kOrderer), *config));
-  TRY(read_organisations(root.groups.at(kApplication), config->peers, msps));
-  TRY(read_organisations(root.groups.at(kOrderer), config->orderers, msps));
+  const MspRules rules = msp_rules_of(config->rules, capabilities);
+  config->peers = TRY(read_organisations(root.groups.at(kApplication), rules, *config, msps));
+  config->orderers = TRY(read_organisations(root.groups.at(kOrderer), rules, *config, msps));
   TRY(read_policies(root, "/Channel", config->policies));
   if (config->orderers.empty() || !config->policy("/Channel/Orderer/BlockValidation"))
     return fail(Code::bad_config, "the Orderer group must have an organisation and a BlockValidation policy");
   if (std::ranges::all_of(config->orderers, [](const Organisation& one) { return one.addresses.empty(); }))
     config->orderers.front().addresses = addresses.addresses;
-  config->msps = std::make_unique<MspSet>(std::move(msps), capabilities.names.contains("V3_0"));
+  config->msps = std::make_unique<MspSet>(std::move(msps), capabilities.names.contains("V3_0"), config->rules);
   return config;
 }
 
-Result<ConfigPtr> ChannelConfig::from(const Block& block) {
+Result<ConfigPtr> ChannelConfig::from(const Block& block, Origin origin) {
   auto no_config = fail(Code::bad_config, "block is not a config block");
   if (!block.data || block.data->envelopes.size() != 1) return no_config;
-  const auto envelope = decode<Envelope>(block.data->envelopes.front());
-  auto payload = envelope ? open_payload(envelope->payload) : pass(envelope);
+  auto payload = open_committed_payload(decode_committed<Envelope>(block.data->envelopes.front()).payload);
   if (!payload || payload->channel.type != HeaderType::config) return no_config;
   if (hash_of(*block.data) != block.header.data_hash)
     return fail(Code::bad_config, "invalid block: Header.DataHash is different from Hash(block.Data)");
   auto inner = TRY(unmarshal<ConfigEnvelope>(payload->data, "ConfigEnvelope"));
-  return from(std::move(payload->channel.channel_id), std::move(inner.config));
+  return from(std::move(payload->channel.channel_id), std::move(inner.config), origin);
 }
 
 PolicyPtr ChannelConfig::policy(const std::string& path) const {
@@ -250,10 +299,23 @@ std::string ChannelConfig::tls_authorities(const std::vector<Organisation>& of) 
 }
 
 std::string ChannelConfig::describe_consensus() const {
+  if (!orderable) return fmt::format("orderers other than Hanse's ({})", orderable.error().text);
   const bool is_raft = consensus == ConsensusKind::raft;
   return fmt::format("{} with {} consenter(s), tolerating {} {}", is_raft ? "Raft" : "PBFT", consenters.size(),
                      faulty_weight_max(consensus, consenters.size()),
                      is_raft ? "crash fault(s) and no Byzantine faults" : "crash or Byzantine fault(s)");
+}
+
+// Hanse's consenter metadata is empty under Raft, and a bare digest under BFT. Fabric's is a message, except under
+// solo.
+bool is_ordered_by_fabric(const Block& block, const ChannelConfig& config) {
+  const auto type = value_in<ConsensusType>(config.tree.channel_group.groups.at(kOrderer), "ConsensusType");
+  if (!is_known_consensus(*type)) return true;
+  if (block.metadata.slots.empty()) return false;
+  const auto metadata = decode<Metadata>(block.metadata.slots[kSignaturesSlot]).value_or(Metadata());
+  const std::size_t size =
+      decode<OrdererBlockMetadata>(metadata.value).value_or(OrdererBlockMetadata()).consenter_metadata.size();
+  return size != 0 && size != Hash::kSize;
 }
 
 IdentityPtr signer_of(const ChannelConfig& config, SignatureCache& cache, const std::string& serialized,

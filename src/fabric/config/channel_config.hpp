@@ -12,6 +12,13 @@ namespace hanse::fabric {
 inline constexpr const char *kApplication = "Application", *kOrderer = "Orderer";
 inline constexpr const char *kReaders = "/Channel/Application/Readers", *kWriters = "/Channel/Application/Writers";
 
+// The Application capability that enables Fabric's validation rules. Fabric accepts and ignores this one, and releases
+// of Hanse that lack those rules stop at it.
+inline constexpr const char* kFabricRulesCapability = "V1_1_RESOURCETREE_EXPERIMENTAL";
+
+// Which implementation ordered a channel's block 1. A channel that began under Fabric needs no capability.
+enum class Origin : std::uint8_t { hanse, fabric, fabric_with_couchdb };
+
 struct Organisation {
   std::string group;  // The name of its group in the configuration tree.
   std::string msp_id;
@@ -28,9 +35,11 @@ struct ConsenterEntry {
 };
 
 struct ChannelConfig {
-  // Parses and validates a configuration. Errors: bad_config, not_supported (an unknown capability or consensus type).
-  static Result<std::shared_ptr<const ChannelConfig>> from(std::string channel_id, Config tree);
-  static Result<std::shared_ptr<const ChannelConfig>> from(const Block& config_block);
+  // Parses a configuration and validates it as a peer does. An orderer must also check `orderable`. Errors: bad_config,
+  // not_supported (an unknown capability).
+  static Result<std::shared_ptr<const ChannelConfig>> from(std::string channel_id, Config tree,
+                                                           Origin origin = Origin::hanse);
+  static Result<std::shared_ptr<const ChannelConfig>> from(const Block& config_block, Origin origin = Origin::hanse);
 
   // Returns the policy at a path such as "/Channel/Application/Writers", or null if there is none.
   PolicyPtr policy(const std::string& path) const;
@@ -41,6 +50,7 @@ struct ChannelConfig {
   const Organisation* organisation(const std::string& msp_id) const;  // Returns the peer organisation, or null.
   std::string tls_authorities(const std::vector<Organisation>& of) const;
   bool has_capability(const std::string& name) const { return application_capabilities.names.contains(name); }
+  bool has_v2_lifecycle() const { return has_capability("V2_0") || has_capability("V2_5"); }
   std::string describe_consensus() const;
 
   std::string id;
@@ -54,9 +64,16 @@ struct ChannelConfig {
   bool is_in_maintenance = false;
   std::vector<ConsenterEntry> consenters;
   BatchSize batch;
+  Origin origin = Origin::hanse;
+  ValidationRules rules = ValidationRules::legacy;  // They apply to the blocks that follow this configuration.
+  Result<void> orderable;                           // An error if Hanse's orderers cannot run this configuration.
 };
 
 using ConfigPtr = std::shared_ptr<const ChannelConfig>;  // All readers of this sequence share ownership.
+
+// Returns true if one of Fabric's orderers created this block, which follows `config`. The caller must have verified
+// the block's signatures, which cover the metadata that shows it.
+bool is_ordered_by_fabric(const Block& block, const ChannelConfig& config);
 
 // Returns the signer's identity, or null if the identity is unknown or the signature is invalid.
 IdentityPtr signer_of(const ChannelConfig& config, SignatureCache& cache, const std::string& serialized,

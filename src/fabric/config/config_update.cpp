@@ -117,10 +117,11 @@ Result<void> check_changes(const ChannelConfig& config, const Elements& present,
 }
 
 Result<Signers> signers_of(const ChannelConfig& config, const ConfigUpdateEnvelope& envelope, SignatureCache& cache) {
-  if (envelope.signatures.size() > kSignersMax) return fail(Code::bad_request, "more than {} signatures", kSignersMax);
+  if (config.rules == ValidationRules::legacy && envelope.signatures.size() > kSignersMax)
+    return fail(Code::bad_request, "more than {} signatures", kSignersMax);
   Signers signers;
   for (const ConfigSignature& one : envelope.signatures)
-    if (const auto header = decode<SignatureHeader>(one.signature_header))
+    if (const auto header = decode_under<SignatureHeader>(config.rules, one.signature_header))
       if (auto signer =
               signer_of(config, cache, header->creator, {one.signature_header, envelope.config_update}, one.signature))
         signers.add(std::move(signer));
@@ -166,6 +167,7 @@ Result<void> check_msp_ids(const std::vector<Organisation>& before, const std::v
 
 // Only one consenter may change at a time, so that a wrong address or certificate leaves a quorum to fix it.
 Result<void> check_ordering(const ChannelConfig& config, const ChannelConfig& next) {
+  TRY(next.orderable);
   if (next.consensus != config.consensus)
     return fail(Code::bad_request, "cannot change the consensus type of a channel");
   const auto count_new = [](const ChannelConfig& in, const ChannelConfig& other) {
@@ -227,10 +229,9 @@ bool compare_groups(const ConfigGroup* from, const ConfigGroup& to, ConfigGroup&
 }
 
 Result<ConfigPtr> config_after(const ChannelConfig& config, ConfigGroup tree) {
-  ConfigPtr next = TRY(ChannelConfig::from(config.id, {config.tree.sequence + 1, std::move(tree)}));
+  ConfigPtr next = TRY(ChannelConfig::from(config.id, {config.tree.sequence + 1, std::move(tree)}, config.origin));
   TRY(check_msp_ids(config.peers, next->peers, "application"));
   TRY(check_msp_ids(config.orderers, next->orderers, "orderer"));
-  TRY(check_ordering(config, *next));
   return next;
 }
 
@@ -255,9 +256,7 @@ void list_differences(const std::map<std::string, Item>& from, const std::map<st
   }
 }
 
-}  // namespace
-
-Result<ConfigPtr> apply_update(const ChannelConfig& config, const Envelope& update, SignatureCache& cache) {
+Result<ConfigPtr> apply_update_as_peer(const ChannelConfig& config, const Envelope& update, SignatureCache& cache) {
   const auto payload = open_payload(update.payload);
   const auto envelope =
       payload ? unmarshal<ConfigUpdateEnvelope>(payload->data, "ConfigUpdateEnvelope") : pass(payload);
@@ -268,9 +267,18 @@ Result<ConfigPtr> apply_update(const ChannelConfig& config, const Envelope& upda
   return config_after(config, std::move(*tree));
 }
 
+}  // namespace
+
+Result<ConfigPtr> apply_update(const ChannelConfig& config, const Envelope& update, SignatureCache& cache) {
+  ConfigPtr next = TRY(apply_update_as_peer(config, update, cache));
+  TRY(check_ordering(config, *next));
+  return next;
+}
+
 Result<std::vector<std::string>> preview_update(const ChannelConfig& config, std::string_view config_update) {
   auto tree = TRY(updated_tree(config, config_update, nullptr));
   const auto next = TRY(config_after(config, std::move(tree)));
+  TRY(check_ordering(config, *next));
   std::vector<std::string> lines;
   list_differences<ConfigGroup>({{"Channel", config.tree.channel_group}}, {{"Channel", next->tree.channel_group}}, "/",
                                 lines);
@@ -278,11 +286,18 @@ Result<std::vector<std::string>> preview_update(const ChannelConfig& config, std
 }
 
 Result<ConfigPtr> next_config(const ChannelConfig& config, std::string_view config_envelope, SignatureCache& cache) {
+  ConfigPtr next = TRY(next_peer_config(config, config_envelope, cache));
+  TRY(check_ordering(config, *next));
+  return next;
+}
+
+Result<ConfigPtr> next_peer_config(const ChannelConfig& config, std::string_view config_envelope,
+                                   SignatureCache& cache) {
   const auto envelope = TRY(unmarshal<ConfigEnvelope>(config_envelope, "ConfigEnvelope"));
   if (envelope.config.sequence != config.tree.sequence + 1)
     return fail(Code::bad_request, "config currently at sequence {}, cannot validate config at sequence {}",
                 config.tree.sequence, envelope.config.sequence);
-  auto next = apply_update(config, envelope.last_update.value_or(Envelope()), cache);
+  auto next = apply_update_as_peer(config, envelope.last_update.value_or(Envelope()), cache);
   if (next && (*next)->tree != envelope.config)
     return fail(Code::bad_request, "ConfigEnvelope LastUpdate did not produce the supplied config result");
   return next;

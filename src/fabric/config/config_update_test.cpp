@@ -17,6 +17,13 @@ void add_anchor_of_a(ConfigGroup& root) {
   set_value(root.groups[kApplication].groups["A"], "AnchorPeers", encode(AnchorPeers{{{"localhost", 7051}}}));
 }
 
+void raise_versions(ConfigGroup& group, const ConfigGroup& written) {
+  group.version = written.version;
+  for (const auto& [name, value] : written.values) group.values.at(name).version = value.version;
+  for (const auto& [name, policy] : written.policies) group.policies.at(name).version = policy.version;
+  for (const auto& [name, below] : written.groups) raise_versions(group.groups.at(name), below);
+}
+
 class ConfigUpdates : public testing::Test {
  protected:
   ConfigUpdate update_for(const std::function<void(ConfigGroup&)>& edit) const {
@@ -101,6 +108,81 @@ TEST_F(ConfigUpdates, AddOneConsenterAtATime) {
   EXPECT_TRUE(apply(update_for(edit), "O"));
   all.push_back(TestNetwork::new_consenter(3));
   EXPECT_FALSE(apply(update_for(edit), "O"));
+}
+
+void set_type(ConfigGroup& root, const char* type) {
+  set_value(root.groups[kOrderer], "ConsensusType", encode(ConsensusType{type}));
+}
+
+void set_raft_consenters(ConfigGroup& root, const std::vector<BftConsenter>& all) {
+  set_consenters(root.groups[kOrderer], ConsensusKind::raft, all);
+}
+
+TEST_F(ConfigUpdates, AreAcceptedByPeersEvenIfHanseCannotOrderThem) {
+  const BftConsenter first = network_.plan.consenters.front();
+  const BftConsenter second = TestNetwork::new_consenter(2), third = TestNetwork::new_consenter(3);
+  const std::pair<const char*, std::function<void(ConfigGroup&)>> cases[] = {
+      {"Raft to BFT", [&](ConfigGroup& root) { set_consenters(root.groups[kOrderer], ConsensusKind::pbft, {first}); }},
+      {"two new consenters", [&](ConfigGroup& root) { set_raft_consenters(root, {first, second, third}); }},
+      {"two consenters with one key", [&](ConfigGroup& root) { set_raft_consenters(root, {first, first}); }},
+      {"a malformed certificate", [](ConfigGroup& root) { set_raft_consenters(root, {{1, "localhost"}}); }},
+      {"solo", [](ConfigGroup& root) { set_type(root, "solo"); }},
+      {"kafka", [](ConfigGroup& root) { set_type(root, "kafka"); }},
+      {"200,000 messages",
+       [](ConfigGroup& root) { batch_size_in(root).value = encode(BatchSize{200'000, 1u << 20, 1u << 20}); }},
+      {"an Idemix organisation",
+       [](ConfigGroup& root) {
+         ConfigGroup& added = root.groups[kApplication].groups["I"] = {.mod_policy = "Admins"};
+         set_value(added, "MSP", encode(MspConfig{1, encode(TextValue{"I"})}));
+       }},
+      {"Application capability V1_4_2",
+       [](ConfigGroup& root) {
+         set_value(root.groups[kApplication], "Capabilities", encode(Capabilities{{{"V1_4_2", {}}}}));
+       }},
+  };
+  for (const auto& [name, edit] : cases) {
+    const ConfigUpdate update = update_for(edit);
+    ConfigGroup next = config_->tree.channel_group;
+    edit(next);
+    raise_versions(next, *update.write_set);
+    const std::string envelope = encode(ConfigEnvelope{{1, next}, sign(update, "ABCO")});
+    const auto at_peer = next_peer_config(*config_, envelope, cache_);
+    EXPECT_TRUE(at_peer) << name << ": " << at_peer.error().text;
+    EXPECT_FALSE(next_config(*config_, envelope, cache_)) << name;
+    EXPECT_FALSE(apply(update, "ABCO")) << name;
+  }
+}
+
+TEST_F(ConfigUpdates, EnableFabricsRulesWithTheApprovalOfThePeerOrganisations) {
+  ChannelPlan plan = network_.plan;
+  plan.rules = ValidationRules::legacy;
+  config_ = ChannelConfig::from(genesis_block(plan)).value();
+  EXPECT_EQ(config_->rules, ValidationRules::legacy);
+  EXPECT_EQ(ChannelConfig::from(genesis_block(plan), Origin::fabric).value()->rules, ValidationRules::fabric);
+  const ConfigUpdate update = update_for([](ConfigGroup& root) { enable_fabric_rules(root.groups[kApplication]); });
+  EXPECT_FALSE(apply(update, "AO"));
+  EXPECT_EQ(apply(update, "AB").value()->rules, ValidationRules::fabric);
+}
+
+TEST_F(ConfigUpdates, KeepTheChannelsOrigin) {
+  config_ = ChannelConfig::from("channel", config_->tree, Origin::fabric).value();
+  EXPECT_EQ(apply(update_for(resize_batches), "O").value()->origin, Origin::fabric);
+}
+
+TEST(ChannelOrigin, FollowsFromTheConsenterMetadataOrType) {
+  const std::tuple<const char*, std::string, bool> cases[] = {
+      {"etcdraft", "", false},
+      {"BFT", std::string(32, 'd'), false},
+      {"etcdraft", encode(Metadata{"\x0a\x01\x01\x10\x02\x18\x03"}), true},
+      {"BFT", "\x10\x01", true},
+      {"solo", "", true},
+  };
+  Config tree = TestNetwork().config()->tree;
+  for (const auto& [type, metadata, is_fabric] : cases) {
+    set_type(tree.channel_group, type);
+    const Block block{.metadata = {{encode(Metadata{encode(OrdererBlockMetadata{{}, metadata})})}}};
+    EXPECT_EQ(is_ordered_by_fabric(block, *ChannelConfig::from("channel", tree).value()), is_fabric) << type;
+  }
 }
 
 TEST_F(ConfigUpdates, MustProduceTheConfigurationInTheirBlock) {

@@ -66,6 +66,12 @@ void set_value(ConfigGroup& group, const std::string& key, std::string value) {
   group.values.try_emplace(key, ConfigValue{.mod_policy = kAdmins}).first->second.value = std::move(value);
 }
 
+void enable_fabric_rules(ConfigGroup& application) {
+  auto capabilities = *decode<Capabilities>(application.values.at("Capabilities").value);
+  if (capabilities.names.try_emplace(kFabricRulesCapability).second)
+    set_value(application, "Capabilities", encode(capabilities));
+}
+
 ConfigGroup organisation_group(const PeerOrganisationPlan& plan) {
   const bool has_roles = plan.msp.node_units && plan.msp.node_units->enable;
   ConfigGroup group = msp_group(plan.msp, has_roles);
@@ -111,6 +117,7 @@ Block genesis_block(const ChannelPlan& plan) {
   ConfigGroup root = parent_group("V3_0"), application = parent_group("V2_5");
   set_value(root, "HashingAlgorithm", encode(TextValue{"SHA256"}));
   set_value(root, "BlockDataHashingStructure", encode(NumberValue{~0u}));
+  if (plan.rules == ValidationRules::fabric) enable_fabric_rules(application);
   set_policy(application, "Endorsement", implicit(kMajority, "Endorsement"));
   set_policy(application, "LifecycleEndorsement", implicit(kMajority, "Endorsement"));
   for (const PeerOrganisationPlan& one : plan.peers) application.groups[one.msp.name] = organisation_group(one);

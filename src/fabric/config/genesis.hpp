@@ -3,6 +3,7 @@
 // The first block of a channel, with the policies of Fabric's test network.
 #pragma once
 #include "fabric/wire/configuration.hpp"
+#include "fabric/wire/validation_rules.hpp"
 #include "protocol/consensus_kind.hpp"
 
 namespace hanse::fabric {
@@ -20,6 +21,7 @@ struct ChannelPlan {
   ConsensusKind consensus = ConsensusKind::raft;
   BatchSize batch{500, 10u << 20, 2u << 20};
   std::int64_t time_ms = 0;
+  ValidationRules rules = ValidationRules::fabric;
 };
 
 Block genesis_block(const ChannelPlan& plan);
@@ -29,6 +31,8 @@ ConfigGroup organisation_group(const PeerOrganisationPlan& plan);
 // Returns the consenters in the Orderer group of a valid configuration. Under Raft they have no id and no identity.
 std::vector<BftConsenter> get_consenters(const ConfigGroup& orderer, ConsensusKind kind);
 void set_consenters(ConfigGroup& orderer, ConsensusKind kind, const std::vector<BftConsenter>& consenters);
+// Adds the capability that enables Fabric's validation rules to the Application group of a valid configuration.
+void enable_fabric_rules(ConfigGroup& application);
 void set_value(ConfigGroup& group, const std::string& key, std::string value);
 
 }  // namespace hanse::fabric

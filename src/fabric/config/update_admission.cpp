@@ -112,15 +112,35 @@ Result<void> check_consenter_changes(const ChannelConfig& current, const Channel
   return {};
 }
 
+bool is_invalid_admin(const ChannelConfig& config, const std::string& msp_id, const std::string& pem) {
+  const auto identity = config.msps->identify(encode(SerializedIdentity{msp_id, pem}));
+  return identity && !(*identity)->is_valid() && (*identity)->has(Role::admin);
+}
+
+Result<void> check_listed_admins(const ChannelConfig& current, const ChannelConfig& next) {
+  for (const auto* organisations : {&next.peers, &next.orderers})
+    for (const Organisation& one : *organisations)
+      for (const std::string& pem : next.msps->find(one.msp_id)->config().admins)
+        if (is_invalid_admin(next, one.msp_id, pem) && !is_invalid_admin(current, one.msp_id, pem))
+          return fail(Code::bad_request,
+                      "the admincerts of {:.200} include a revoked or invalid certificate, which would remain an "
+                      "administrator: remove it, as `hanse channel update --revoke` does",
+                      printable(one.msp_id));
+  return {};
+}
+
 }  // namespace
 
 Result<void> check_update_admission(const ChannelConfig& current, const ChannelConfig& next, std::int64_t now_ms) {
+  TRY(next.orderable);
   TRY(check_maintenance(current, next));
+  TRY(check_listed_admins(current, next));
   TRY(check_consenter_changes(current, next, now_ms));
   return check_block_validation(current, next);
 }
 
 Result<void> check_consenter_certificates(const ChannelConfig& config) {
+  TRY(config.orderable);
   const ConsenterVerifier verifier(config);
   for (const BftConsenter& one : consenters_of(config)) TRY(verifier.verify(one));
   return {};

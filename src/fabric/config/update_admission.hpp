@@ -12,10 +12,12 @@ namespace hanse::fabric {
 // Fails with bad_request if the update:
 // - enters or leaves maintenance mode and changes anything else;
 // - leaves a consenter with a certificate that the orderer organisations reject, or adds one that has expired;
-// - under BFT, leaves a BlockValidation policy other than a quorum of the consenters.
+// - under BFT, leaves a BlockValidation policy other than a quorum of the consenters;
+// - under Fabric's rules, leaves a revoked certificate in `admincerts`, where it would remain an administrator.
 Result<void> check_update_admission(const ChannelConfig& current, const ChannelConfig& next, std::int64_t now_ms);
 
-// Checks the certificates of all consenters of a new channel, ignoring expiry. Errors: bad_request.
+// Checks that Hanse can order a new channel, and the certificates of its consenters, ignoring expiry. Errors:
+// bad_request, and ChannelConfig::orderable.
 Result<void> check_consenter_certificates(const ChannelConfig& config);
 
 // Returns true if a consenter's TLS key is not P-256. Nodes with protocol version 0 reject such a configuration.

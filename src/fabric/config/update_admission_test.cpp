@@ -88,6 +88,21 @@ TEST_F(UpdateAdmission, RevokesABftConsenterOnlyWithItsRemoval) {
   EXPECT_TRUE(admits(first_, tree()));
 }
 
+TEST_F(UpdateAdmission, LeavesNoRevokedCertificateInAdmincerts) {
+  const std::string admin = consenter(ca_, 3).identity;
+  plan_.consensus = ConsensusKind::raft;
+  plan_.orderer_msp.admins = {admin};
+  plan_.orderer_msp.node_units = NodeUnits{.enable = true, .client = UnitIdentifier{"", "client"}};
+  plan_.orderer_msp.revocation_lists = {x509::revoke(ca_, "", {&admin, 1}, kDay).value()};
+  plan_.rules = ValidationRules::legacy;
+  const ConfigGroup current = tree();
+  EXPECT_TRUE(admits(current, current));
+  plan_.rules = ValidationRules::fabric;
+  EXPECT_FALSE(admits(current, tree()));
+  plan_.orderer_msp.admins.clear();
+  EXPECT_TRUE(admits(current, tree()));
+}
+
 TEST_F(UpdateAdmission, ChangesNothingElseWithMaintenanceMode) {
   const ConfigGroup entered = tree_in_maintenance();
   EXPECT_TRUE(admits(first_, entered));

@@ -39,7 +39,7 @@ std::optional<EnvelopeView> view_envelope(std::string_view bytes) {
 // Peers stall on an invalid configuration, so this applies all of their checks.
 ConfigPtr config_in(const std::string& envelope, const ChannelConfig& config, SignatureCache& cache) {
   const auto outer = decode<Envelope>(envelope);
-  const auto payload = open_payload(outer->payload);
+  const auto payload = open_payload(outer->payload, config.rules);
   if (!payload || payload->channel.type != HeaderType::config || payload->channel.channel_id != config.id ||
       payload->channel.epoch != 0 || payload->signer.nonce.empty())
     return nullptr;

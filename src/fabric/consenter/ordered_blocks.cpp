@@ -72,6 +72,7 @@ Result<OrderedBlocks::Loaded> OrderedBlocks::load() {
   const auto head = TRY(read_row<BlockSeal>(store_, {kHeadTag}));
   const auto config_block = TRY(opened_block(head.last_config));
   const auto config = TRY(ChannelConfig::from(config_block));
+  TRY(config->orderable);
   const auto genesis = TRY(decode<Block>(beginning.genesis));
   Loaded loaded{.config = config, .head = head, .genesis = sha256_of({der_of(genesis.header)})};
   group::Restored& restored = loaded.restored;

@@ -144,6 +144,8 @@ void Endorser::process(const ProposalPtr& proposal, std::uint64_t height, Endors
   if (!channel && !channel_id.empty())
     return then(failure(fmt::format("channel '{:.300}' not found", printable(channel_id))));
   if (const auto good = check_header(*proposal); !good) return then(within("error validating proposal", good.error()));
+  if (channel && channel->is_halted() && !is_system_chaincode(*name))
+    return then(failure(fmt::format("this peer has halted channel '{}', so its state cannot be trusted", channel_id)));
   if (running_count_ >= kRunningMax)
     return then(fail(Code::rate_limited, "this peer is already running {} proposals; try again later", kRunningMax));
   ++running_count_;

@@ -28,7 +28,8 @@ Result<std::string> transaction_by_id(const PeerChannel& channel, const std::str
   // If a block has the id twice, Fabric returns the first transaction. The index points to the valid one.
   const auto outcome = TRY(channel.outcome(location->version.block));
   const std::vector<TxOutcome>& all = outcome->transactions;
-  const auto first = static_cast<std::size_t>(std::ranges::find(all, id, &TxOutcome::tx_id) - all.begin());
+  const auto named = static_cast<std::size_t>(std::ranges::find(all, id, &TxOutcome::tx_id) - all.begin());
+  const std::size_t first = std::min<std::size_t>(named, location->version.tx);  // An outcome lacks a computed id.
   return encode(ProcessedTransaction{decode<Block>(*bytes)->data->envelopes.at(first), all.at(first).code});
 }
 

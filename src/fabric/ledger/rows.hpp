@@ -87,9 +87,12 @@ struct LedgerHead {
   std::uint64_t height = 0;
   std::string hash, previous_hash, commit_hash;
   std::uint64_t last_config = 0;
+  bool began_under_fabric =
+      false;  // True if one of Fabric's orderers created the first block that this peer validated.
   static void fields(auto& self, auto&& field) {
     field(1, self.height), field(2, self.hash), field(3, self.previous_hash), field(4, self.commit_hash);
     field(5, self.last_config);
+    field(6, self.began_under_fabric);
   }
 };
 

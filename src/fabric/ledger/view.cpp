@@ -38,8 +38,8 @@ Result<StoredConfig> read_stored_config(const LedgerView& view) {
   TRY(reader.status());
   const bool is_intact =
       block.data && block.data->envelopes.size() == 1 && hash_of(*block.data) == block.header.data_hash;
-  const auto envelope = decode<Envelope>(is_intact ? block.data->envelopes.front() : "");
-  auto payload = envelope ? open_payload(envelope->payload) : pass(envelope);
+  const auto envelope = decode_committed<Envelope>(is_intact ? block.data->envelopes.front() : "");
+  auto payload = open_committed_payload(envelope.payload);
   if (!is_intact || !payload || payload->channel.type != HeaderType::config)
     return fail(Code::corrupt, "configuration block {} is missing or corrupt", view.head.last_config);
   return StoredConfig{std::move(payload->channel.channel_id), std::move(payload->data)};

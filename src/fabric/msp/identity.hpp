@@ -6,6 +6,7 @@
 
 #include "crypto/x509/x509_text.hpp"
 #include "fabric/wire/configuration.hpp"
+#include "fabric/wire/validation_rules.hpp"
 
 namespace hanse::fabric {
 
@@ -27,6 +28,8 @@ struct Identity {
   std::optional<PublicKey> p256_key;
   std::string other_key;  // The DER SubjectPublicKeyInfo of a key that is not P-256.
   PublicKey key_id;       // Equals `p256_key`, or hashed_key_id(other_key).
+  // The rules of the channel whose MSP produced this identity. They also govern its signatures and principals.
+  ValidationRules rules = ValidationRules::legacy;
 
   bool is_valid() const { return problem.empty(); }
   bool has(Role role) const { return (roles >> static_cast<unsigned>(role) & 1) != 0; }

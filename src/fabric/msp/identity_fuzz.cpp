@@ -5,6 +5,7 @@
 #include <openssl/pem.h>
 
 #include "base/fuzz_target.hpp"
+#include "fabric/msp/go_certificates.hpp"
 #include "fabric/msp/msp.hpp"
 #include "fabric/msp/signatures.hpp"
 
@@ -18,6 +19,10 @@ FUZZ_TARGET(fabric_identity, .per_byte = 1024, .fixed = 8u << 20) {
   const std::string pem = x509::text_of(text);
   static SignatureCache cache;
   if (const auto identity = read_identity("A", pem)) CHECK(!cache.verify({*identity, {bytes}, "\x30\6\2\1\1\2\1\1"}));
+  for (const std::string& saved : {bytes, pem})
+    if (const auto plain = first_pem_certificate(saved)) CHECK(first_pem_certificate(*plain).value() == *plain);
+  if (const auto strict = Msp::from({"A", {pem}}, {ValidationRules::fabric}))
+    if (const auto identity = strict->identify(pem)) CHECK(!cache.verify({*identity, {bytes}, bytes}));
   auto msp = Msp::from({"A", {pem}});
   std::map<std::string, Msp> msps;
   if (msp) msps.emplace("A", std::move(*msp));

@@ -8,6 +8,7 @@
 
 #include "base/check.hpp"
 #include "base/text_encoding.hpp"
+#include "fabric/msp/go_certificates.hpp"
 #include "fabric/wire/envelopes.hpp"
 
 namespace hanse::fabric {
@@ -22,10 +23,9 @@ Result<x509::X509Handle> read_one(std::string_view pem) {
   return std::move(all.front());
 }
 
-std::string certifiers_of(std::span<const x509::X509Handle> authorities) {
-  std::string all;
-  for (const auto& authority : authorities) all += der_of(authority.get());
-  return digest_of(all);
+bool is_supported(Role role, NodeUnitSupport support) {
+  if (support == NodeUnitSupport::client_and_peer) return role == Role::client || role == Role::peer;
+  return support == NodeUnitSupport::all;
 }
 
 std::vector<Unit> units_in(const X509* certificate, const std::string& certifiers) {
@@ -43,8 +43,15 @@ constexpr unsigned bit_of(Role role) { return 1u << static_cast<unsigned>(role);
 
 }  // namespace
 
-Result<Msp> Msp::from(FabricMspConfig config) {
+Msp Msp::idemix(std::string id) {
   Msp msp;
+  msp.config_.name = std::move(id);
+  return msp;
+}
+
+Result<Msp> Msp::from(FabricMspConfig config, MspRules rules) {
+  Msp msp;
+  msp.rules_ = rules;
   const auto reject = [&](std::string_view what, const Error& why) {
     return fail(Code::bad_config, "MSP {}: invalid {}: {}", printable(config.name), what, why.text);
   };
@@ -59,7 +66,7 @@ Result<Msp> Msp::from(FabricMspConfig config) {
       if (!authority) return reject("CA", authority.error());
       if (X509_check_ca(authority->get()) != 1) return reject("CA", {.text = "not a CA certificate"});
       if (list == &config.root_certs) X509_STORE_add_cert(msp.roots_.get(), authority->get());
-      else msp.intermediates_.push_back(std::move(*authority));
+      (list == &config.root_certs ? msp.root_list_ : msp.intermediates_).push_back(std::move(*authority));
     }
   for (const auto& authority : msp.intermediates_)
     if (const auto chain = msp.chain_of(authority.get()); !chain) return reject("intermediate CA", chain.error());
@@ -83,7 +90,7 @@ Result<Msp> Msp::from(FabricMspConfig config) {
                                          {Role::peer, nodes.peer},
                                          {Role::admin, nodes.admin},
                                          {Role::orderer, nodes.orderer}}) {
-    if (!nodes.enable || !identifier || identifier->unit.empty()) continue;
+    if (!nodes.enable || !identifier || identifier->unit.empty() || !is_supported(role, rules.node_units)) continue;
     const auto unit = identifier->certificate.empty() ? Unit{identifier->unit} : msp.unit_of(*identifier);
     if (!unit) return reject("NodeOUs", unit.error());
     msp.node_units_.emplace_back(role, *unit);
@@ -114,6 +121,15 @@ Result<Msp::Chain> Msp::chain_of(X509* certificate) const {
   return chain;
 }
 
+std::string Msp::certifiers_of(std::span<const x509::X509Handle> authorities) const {
+  std::string all;
+  for (std::size_t i = 0; i < authorities.size(); ++i) {
+    const X509* const issuer = authorities[std::min(i + 1, authorities.size() - 1)].get();
+    all += follows_fabric() ? sanitised_der(authorities[i].get(), issuer) : der_of(authorities[i].get());
+  }
+  return digest_of(all);
+}
+
 Result<Unit> Msp::unit_of(const UnitIdentifier& identifier) const {
   const auto authority = TRY(read_one(identifier.certificate));
   const auto chain = TRY(chain_of(authority.get()));
@@ -130,12 +146,18 @@ bool Msp::is_revoked(X509* certificate, X509* issuer) const {
 
 Result<void> Msp::validate(X509* certificate, Identity& identity) const {
   const auto chain = TRY(chain_of(certificate));
+  if (follows_fabric()) TRY(check_chain_like_go(chain, root_list_, intermediates_));
+  const bool is_listed_admin = std::ranges::count(admins_, identity.fingerprint) > 0;
+  // With NodeOUs, Fabric does not validate an administrator in `admincerts`, so revoking one has no effect.
+  if (follows_fabric() && is_listed_admin && !node_units_.empty()) identity.roles = bit_of(Role::admin);
   identity.units = units_in(certificate, certifiers_of(std::span(chain).subspan(1)));
   const auto reject = [&](std::string why) {
     identity.problem = std::move(why);
     return Result<void>();
   };
-  if (X509_check_ca(certificate) == 1 || chain.size() < 2) return reject("a CA certificate cannot be an identity");
+  const bool is_ca =
+      follows_fabric() ? (X509_get_extension_flags(certificate) & EXFLAG_CA) != 0 : X509_check_ca(certificate) == 1;
+  if (is_ca || chain.size() < 2) return reject("a CA certificate cannot be an identity");
   X509* const issuer = chain[1].get();
   if (std::ranges::any_of(intermediates_,
                           [&](const auto& one) { return X509_check_issued(issuer, one.get()) == X509_V_OK; }))
@@ -155,13 +177,16 @@ Result<void> Msp::validate(X509* certificate, Identity& identity) const {
     }
   if (!node_units_.empty() && count != 1)
     return reject("the identity must be exactly one of client, peer, admin or orderer");
-  identity.roles = roles | (std::ranges::count(admins_, identity.fingerprint) > 0 ? bit_of(Role::admin) : 0);
+  identity.roles = roles | (is_listed_admin ? bit_of(Role::admin) : 0);
   return {};
 }
 
 Result<Identity> Msp::identify(std::string_view pem) const {
-  auto identity = TRY(read_identity(id(), pem));
-  TRY(validate(read_one(pem)->get(), identity));
+  if (!roots_) return fail(Code::not_supported, "MSP {:.200} uses Idemix, which is not supported", printable(id()));
+  const std::string certificate = follows_fabric() ? TRY(first_pem_certificate(pem)) : std::string(pem);
+  auto identity = TRY(read_identity(id(), certificate));
+  identity.rules = rules_.validation;
+  TRY(validate(read_one(certificate)->get(), identity));
   return identity;
 }
 
@@ -178,13 +203,14 @@ const Msp* MspSet::find(const std::string& id) const {
 }
 
 Result<IdentityPtr> MspSet::identify(const std::string& serialized) const {
-  if (serialized.size() > kIdentityBytesMax) return fail(Code::too_large, "the identity exceeds 16 KiB");
+  const bool is_large = serialized.size() > kIdentityBytesMax;
+  if (is_large && rules_ == ValidationRules::legacy) return fail(Code::too_large, "the identity exceeds 16 KiB");
   std::unique_lock lock(mutex_);
   if (const auto found = recent_.find(serialized); found != recent_.end()) return found->second;
   if (recent_.size() >= kGenerationSize) earlier_ = std::exchange(recent_, {});
   if (const auto found = earlier_.find(serialized); found != earlier_.end()) return recent_[serialized] = found->second;
   lock.unlock();
-  const auto named = decode<SerializedIdentity>(serialized);
+  const auto named = decode_under<SerializedIdentity>(rules_, serialized);
   if (!named) return within("could not deserialize a SerializedIdentity", named.error());
   const Msp* msp = find(named->msp_id);
   if (!msp) return fail(Code::not_found, "MSP {:.200} is not defined on channel", printable(named->msp_id));
@@ -194,8 +220,10 @@ Result<IdentityPtr> MspSet::identify(const std::string& serialized) const {
     identity.problem = "Ed25519 needs the channel capability V3_0";
     identity.roles = 0;
   }
+  auto shared = std::make_shared<const Identity>(std::move(identity));
+  if (is_large) return shared;  // Caching it would let a client fill the memory.
   lock.lock();
-  return recent_[serialized] = std::make_shared<const Identity>(std::move(identity));
+  return recent_[serialized] = std::move(shared);
 }
 
 }  // namespace hanse::fabric

@@ -10,9 +10,20 @@
 
 namespace hanse::fabric {
 
+// The NodeOUs that Fabric recognises, which depend on the channel's capability.
+enum class NodeUnitSupport : std::uint8_t { none, client_and_peer, all };
+
+struct MspRules {
+  ValidationRules validation = ValidationRules::legacy;
+  NodeUnitSupport node_units = NodeUnitSupport::all;
+};
+
 class Msp {
  public:
-  static Result<Msp> from(FabricMspConfig config);  // Fails with bad_config if the configuration is invalid.
+  // Fails with bad_config if the configuration is invalid.
+  static Result<Msp> from(FabricMspConfig config, MspRules rules = {});
+  // Returns a placeholder for an Idemix organisation. Its identify() always fails with not_supported.
+  static Msp idemix(std::string id);
 
   const FabricMspConfig& config() const { return config_; }
   const std::string& id() const { return config_.name; }
@@ -24,13 +35,16 @@ class Msp {
   using Chain = std::vector<x509::X509Handle>;  // Runs from a certificate to its root.
 
   Result<Chain> chain_of(X509* certificate) const;
+  std::string certifiers_of(std::span<const x509::X509Handle> authorities) const;
   Result<Unit> unit_of(const UnitIdentifier& identifier) const;
   Result<void> validate(X509* certificate, Identity& identity) const;
+  bool follows_fabric() const { return rules_.validation == ValidationRules::fabric; }
   bool is_revoked(X509* certificate, X509* issuer) const;
 
   FabricMspConfig config_;
-  OpensslHandle<X509_STORE, X509_STORE_free> roots_;
-  std::vector<x509::X509Handle> intermediates_;
+  MspRules rules_;
+  OpensslHandle<X509_STORE, X509_STORE_free> roots_;  // Null for an Idemix organisation.
+  std::vector<x509::X509Handle> root_list_, intermediates_;
   std::vector<x509::CrlHandle> revocation_lists_;
   std::vector<Hash> admins_;
   std::vector<Unit> units_;
@@ -39,8 +53,8 @@ class Msp {
 
 class MspSet {
  public:
-  MspSet(std::map<std::string, Msp> msps, bool allows_ed25519)
-      : msps_(std::move(msps)), allows_ed25519_(allows_ed25519) {}
+  MspSet(std::map<std::string, Msp> msps, bool allows_ed25519, ValidationRules rules = ValidationRules::legacy)
+      : msps_(std::move(msps)), allows_ed25519_(allows_ed25519), rules_(rules) {}
 
   // Like Msp::identify(), for a SerializedIdentity. Fails if it is malformed or its organisation is unknown.
   Result<IdentityPtr> identify(const std::string& serialized) const;
@@ -49,6 +63,7 @@ class MspSet {
  private:
   const std::map<std::string, Msp> msps_;
   const bool allows_ed25519_;
+  const ValidationRules rules_;
   mutable std::mutex mutex_;
   mutable std::unordered_map<std::string, IdentityPtr> recent_, earlier_;  // A cache with two generations.
 };

@@ -38,20 +38,36 @@ std::string joined(MessageParts message) {
   return all;
 }
 
-// Returns the canonical signature with the lower of s and n - s, or "" if it is malformed.
-std::string with_low_s(const EVP_PKEY* key, std::string_view der) {
-  const unsigned char* in = as_bytes(der).data();
-  const EcdsaSignature signature(d2i_ECDSA_SIG(nullptr, &in, static_cast<long>(der.size())));
-  BIGNUM* order = nullptr;
-  if (!signature || EVP_PKEY_get_bn_param(key, OSSL_PKEY_PARAM_EC_ORDER, &order) != 1) return {};
-  Number other(order);
-  CHECK(BN_sub(other.get(), other.get(), ECDSA_SIG_get0_s(signature.get())) == 1);
-  if (BN_cmp(other.get(), ECDSA_SIG_get0_s(signature.get())) < 0)
-    CHECK(ECDSA_SIG_set0(signature.get(), BN_dup(ECDSA_SIG_get0_r(signature.get())), other.release()) == 1);
-  Bytes out(static_cast<std::size_t>(std::max(i2d_ECDSA_SIG(signature.get(), nullptr), 0)));
-  unsigned char* at = out.data();
-  if (!out.empty()) i2d_ECDSA_SIG(signature.get(), &at);
-  return std::string(as_text(out));
+// Removes a DER element with this tag from the start of `rest`, and returns its content. Rejects a length that is not
+// in its shortest form.
+std::optional<std::string_view> take_der_element(std::string_view& rest, char tag) {
+  if (rest.size() < 2 || rest[0] != tag) return std::nullopt;
+  std::size_t size = static_cast<std::uint8_t>(rest[1]);
+  rest.remove_prefix(2);
+  if (size >= 0x80) {
+    const std::size_t digit_count = size - 0x80;
+    if (digit_count == 0 || digit_count > std::min<std::size_t>(4, rest.size()) || rest[0] == 0) return std::nullopt;
+    size = 0;
+    for (const std::uint8_t digit : as_bytes(rest.substr(0, digit_count))) size = size << 8 | digit;
+    rest.remove_prefix(digit_count);
+    if (size < 0x80) return std::nullopt;
+  }
+  if (size > rest.size()) return std::nullopt;
+  const std::string_view content = rest.substr(0, size);
+  rest.remove_prefix(size);
+  return content;
+}
+
+// Go ignores whatever follows s, both inside and after the sequence. Returns "" if the signature is malformed.
+std::string without_trailing_bytes(std::string_view der) {
+  const std::string_view content = take_der_element(der, 0x30).value_or("");
+  std::string_view rest = content;
+  const auto r = take_der_element(rest, 2);
+  const auto s = take_der_element(rest, 2);
+  const std::size_t size = content.size() - rest.size();
+  if (!r || !s || size > 0xff) return "";
+  std::string out = size < 0x80 ? "\x30" : "\x30\x81";
+  return out.append(1, static_cast<char>(size)).append(content.substr(0, size));
 }
 
 bool verify_with_openssl(EVP_PKEY* key, MessageParts message, std::string_view signature) {
@@ -90,6 +106,21 @@ Hash name_of(const SignatureCheck& check) {
 
 }  // namespace
 
+std::string with_low_s(const EVP_PKEY* key, std::string_view der) {
+  const unsigned char* in = as_bytes(der).data();
+  const EcdsaSignature signature(d2i_ECDSA_SIG(nullptr, &in, static_cast<long>(der.size())));
+  BIGNUM* order = nullptr;
+  if (!signature || EVP_PKEY_get_bn_param(key, OSSL_PKEY_PARAM_EC_ORDER, &order) != 1) return {};
+  Number other(order);
+  CHECK(BN_sub(other.get(), other.get(), ECDSA_SIG_get0_s(signature.get())) == 1);
+  if (BN_cmp(other.get(), ECDSA_SIG_get0_s(signature.get())) < 0)
+    CHECK(ECDSA_SIG_set0(signature.get(), BN_dup(ECDSA_SIG_get0_r(signature.get())), other.release()) == 1);
+  Bytes out(static_cast<std::size_t>(std::max(i2d_ECDSA_SIG(signature.get(), nullptr), 0)));
+  unsigned char* at = out.data();
+  if (!out.empty()) i2d_ECDSA_SIG(signature.get(), &at);
+  return std::string(as_text(out));
+}
+
 std::string der_of(const RawSignature& signature) {
   std::string out(2, 0x30);
   for (const std::size_t begin : {0, 32}) {
@@ -110,6 +141,11 @@ std::optional<RawSignature> raw_signature_of(std::string_view der) {
 }
 
 SignatureCheck::SignatureCheck(const Identity& signer, MessageParts message, std::string_view der) {
+  std::string trimmed;
+  if (signer.rules == ValidationRules::fabric && (signer.p256_key || is_ecdsa(signer.key.get()))) {
+    trimmed = without_trailing_bytes(der);
+    der = trimmed;
+  }
   if (!signer.p256_key) {
     is_valid = verify_with_openssl(signer.key.get(), message, der);
   } else if (const auto raw = raw_signature_of(der)) {

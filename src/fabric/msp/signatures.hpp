@@ -16,6 +16,8 @@ using RawSignature = FixedBytes<64>;  // r ‖ s
 std::string der_of(const RawSignature& signature);
 // Returns nothing if the encoding is malformed or s is high.
 std::optional<RawSignature> raw_signature_of(std::string_view der);
+// Returns the canonical ECDSA signature with the lower of s and n - s, or "" if it is malformed.
+std::string with_low_s(const EVP_PKEY* key, std::string_view der);
 
 // A signature to verify. For keys other than P-256, the constructor verifies it and sets `is_valid` immediately.
 struct SignatureCheck {

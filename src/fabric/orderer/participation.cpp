@@ -64,6 +64,7 @@ net::HttpResponse join(Orderer& orderer, const net::HttpRequest& request) {
   if (!block) return rejection(400, block.error().text);
   const auto config = ChannelConfig::from(*block);
   if (!config) return rejection(400, "invalid join block: " + config.error().text);
+  if (!(*config)->orderable) return rejection(400, "invalid join block: " + (*config)->orderable.error().text);
   const std::string& id = (*config)->id;
   const auto joined = orderer.join(*block);
   if (joined) return info_of(id, *orderer.find(id), 201);

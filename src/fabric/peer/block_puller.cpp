@@ -46,17 +46,20 @@ void BlockPuller::choose_source() {
       });
     return;
   }
-  std::vector<std::pair<std::string, ClientPtr>> sources;
+  std::vector<RemotePeer> sources;  // An orderer has only an address.
   for (const Organisation& one : config.orderers)
-    for (const std::string& address : one.addresses) sources.emplace_back(address, nullptr);
+    for (const std::string& address : one.addresses) sources.push_back({.status = {address}});
   for (const RemotePeer& one : discovery_.alive())
-    if (one.status.height > next_) sources.emplace_back(one.status.address, one.client);
+    if (one.status.height > next_) sources.push_back(one);
   if (failure_count_ >= sources.size()) is_served_ = false;
   if (sources.empty()) {
     problem_ = "the channel configuration has no orderer addresses";
     return;
   }
-  const auto& [address, peer] = sources[rotation_ % sources.size()];
+  const RemotePeer& chosen = sources[rotation_ % sources.size()];
+  const std::string& address = chosen.status.address;
+  const ClientPtr& peer = chosen.client;
+  source_peer_ = chosen.identity;
   const auto client = peer ? peer : context_.dialer.client(address, config.tls_authorities(config.orderers));
   source_ = address;
   if (!client) return drop_source(client.error().text);
@@ -96,6 +99,7 @@ void BlockPuller::drop_source(const std::string& why) {
     log_.warn("{}", problem_ = problem);
   if (stream_) std::exchange(stream_, nullptr)->cancel();
   own_ = nullptr;
+  source_peer_ = nullptr;
   ++rotation_;
   failure_count_ += why.empty() ? 0 : 1;
 }
@@ -118,7 +122,14 @@ void BlockPuller::handle_block(Result<Block> block, bool is_trusted) {
   ++next_;
   heard_ms_ = context_.runtime.steady_ms();
   problem_.clear();
+  if (source_peer_) forks_.record_report(*source_peer_, source_, summary_in(*block), heard_ms_);
   committer_.push(Committer::NextBlock{std::move(*block), is_trusted});
+}
+
+void BlockPuller::halt() {
+  drop_source("");
+  problem_.clear();
+  next_ = state_.view->head.height;
 }
 
 void BlockPuller::on_rejected(const Error& why) {

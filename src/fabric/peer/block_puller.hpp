@@ -5,6 +5,7 @@
 // a remote source's newest header, which shows that the source works even if the channel is idle.
 #pragma once
 #include "fabric/peer/discovery.hpp"
+#include "fabric/peer/fork_detector.hpp"
 #include "fabric/validator/committer.hpp"
 
 namespace hanse::fabric {
@@ -12,17 +13,20 @@ namespace hanse::fabric {
 class BlockPuller {
  public:
   // All references must outlive this object. The caller keeps `state` up to date.
-  BlockPuller(PeerContext& context, const ChannelState& state, PeerDiscovery& discovery, Committer& committer, Log log)
+  BlockPuller(PeerContext& context, const ChannelState& state, PeerDiscovery& discovery, Committer& committer,
+              ForkDetector& forks, Log log)
       : context_(context),
         state_(state),
         discovery_(discovery),
         committer_(committer),
+        forks_(forks),
         log_(std::move(log)),
         next_(state.view->head.height) {}
 
   void tick();
   void pull();  // Fetches as many blocks as the committer has capacity for.
   void on_rejected(const Error& why);
+  void halt();  // Stops fetching. The caller must not call tick() afterwards.
 
   std::uint64_t received_height() const { return next_; }
   // Returns the error of the last source that failed, or "" once another source works.
@@ -41,9 +45,11 @@ class BlockPuller {
   const ChannelState& state_;
   PeerDiscovery& discovery_;
   Committer& committer_;
+  ForkDetector& forks_;
   const Log log_;
   SourcePtr own_, followed_;
   ClientPtr client_;
+  IdentityPtr source_peer_;  // Null unless the source is another peer.
   GrpcStreamPtr stream_;
   std::string source_, problem_;
   std::uint64_t next_, requested_up_to_ = 0;

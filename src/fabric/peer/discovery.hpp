@@ -20,10 +20,12 @@ struct PeerStatus {
   std::vector<std::string> chaincodes, others;
   bool waits = false;  // In a request, tells the receiver to reach `height` before it responds.
   std::uint32_t protocol_version = 0;
+  std::string commit_hash;  // Of block `height` - 1. Nodes before protocol version 2 send none.
   static void fields(auto& self, auto&& field) {
     field(1, self.address), field(2, self.height), field(3, self.chaincodes), field(4, self.others);
     field(5, self.waits);
     field(6, self.protocol_version);
+    field(15, self.commit_hash);
   }
 };
 

@@ -74,8 +74,7 @@ PrivateSet read_private_set(const ReadWriteSet& results, const Version& version,
     for (const CollectionSet& hashes : one.collections) {
       const Scope scope{one.name, hashes.collection};
       if (!may_deliver(scope, version.block, state, client, reader)) continue;
-      std::string set =
-          encode(rebuild_set(scope, decode<HashedSet>(hashes.set).value_or(HashedSet()), version, reader));
+      std::string set = encode(rebuild_set(scope, decode_committed<HashedSet>(hashes.set), version, reader));
       if (!set.empty()) of_chaincode.collections.push_back({hashes.collection, std::move(set)});
     }
     if (!of_chaincode.collections.empty()) all.namespaces.push_back(std::move(of_chaincode));
@@ -122,8 +121,8 @@ Result<DeliverResponse> block_with_private_data(const BlockSource& source, std::
   for (std::size_t i = 0; i < outcome->transactions.size(); ++i) {
     const TxOutcome& tx = outcome->transactions[i];
     if (tx.code != ValidationCode::valid || tx.type != HeaderType::endorser_transaction) continue;
-    PrivateSet set = read_private_set(*decode<ReadWriteSet>(action_in(block.data->envelopes[i]).results), {number, i},
-                                      channel.state(), client, reader);
+    PrivateSet set = read_private_set(decode_committed<ReadWriteSet>(action_in(block.data->envelopes[i]).results),
+                                      {number, i}, channel.state(), client, reader);
     if (!set.namespaces.empty()) all.private_data[i] = std::move(set);
   }
   TRY(reader.status());
@@ -150,7 +149,7 @@ void Peer::start() {
 
 Result<void> Peer::open(const std::string& channel_id, const Block* genesis) {
   const auto store = TRY(open_channel_store(context_.folder, channel_id));
-  auto state = TRY(Committer::open(store, genesis, context_.msp_id()));
+  auto state = TRY(Committer::open(store, genesis, context_.msp_id(), context_.follows_couchdb));
   TRY(check_store_name(channel_id, state.config->id));
   channels_[channel_id] = std::make_shared<PeerChannel>(context_, std::move(state));
   unopened_.erase(channel_id);

@@ -2,6 +2,8 @@
 // Copyright the Hanse authors
 #include "fabric/peer/peer_channel.hpp"
 
+#include <fmt/ranges.h>
+
 #include <algorithm>
 
 namespace hanse::fabric {
@@ -11,6 +13,15 @@ constexpr std::size_t kRecentMax = 16, kTicksPerProbe = 4, kTicksPerReconciliati
 constexpr std::uint64_t kWorthWaitingFor = 4;  // In blocks. A peer that is further behind does not wait for them.
 constexpr TimeMs kWaitMsMax = 2'000;
 
+std::string_view name_of_rules(const ChannelConfig& config) {
+  return config.rules == ValidationRules::fabric ? "fabric" : "legacy";
+}
+
+std::string list_some(std::span<const std::string> differences) {
+  constexpr std::size_t kListedMax = 3;
+  return fmt::to_string(fmt::join(differences.first(std::min(differences.size(), kListedMax)), "; "));
+}
+
 }  // namespace
 
 PeerChannel::PeerChannel(PeerContext& context, ChannelState state)
@@ -19,12 +30,19 @@ PeerChannel::PeerChannel(PeerContext& context, ChannelState state)
       state_(std::move(state)),
       height_gauge_(context.service.metrics.gauge(
           "ledger_blockchain_height", "Height of a Fabric channel on this peer.", {{"channel", state_.config->id}})),
+      diverged_gauge_(context.service.metrics.gauge(
+          "hanse_channel_diverged_peers",
+          "Other peers of a Fabric channel whose validation codes or commit hash differ from this peer's.",
+          {{"channel", state_.config->id}})),
+      forks_([this](std::uint64_t number) { return own_summary(number); }),
       discovery_(context, log_, [this] { return status(); }),
-      committer_(state_, context.msp_id(), context.service.signatures.cache(), context.runtime, routes()),
+      committer_(state_, context.msp_id(), context.follows_couchdb, context.service.signatures.cache(), context.runtime,
+                 routes()),
       private_data_(context, state_, discovery_, committer_),
       snapshots_(context, state_, committer_, log_),
-      puller_(context, state_, discovery_, committer_, log_) {
-  log_.info("opened the channel at height {}; consensus: {}", height(), state_.config->describe_consensus());
+      puller_(context, state_, discovery_, committer_, forks_, log_) {
+  log_.info("opened the channel at height {}; consensus: {}; validation rules: {}", height(),
+            state_.config->describe_consensus(), name_of_rules(*state_.config));
   height_gauge_.set(static_cast<double>(height()));
   discovery_.set_config(state_.config);
   on_packages_changed();
@@ -40,7 +58,7 @@ CommitterRoutes PeerChannel::routes() {
       [this, loop](std::vector<PrivateRef> refs) {
         loop->post([this, refs = std::move(refs)]() mutable { private_data_.fetch_for_block(std::move(refs)); });
       },
-      [this, loop](const Error& why) { loop->post([this, why] { puller_.on_rejected(why); }); },
+      [this, loop](const Error& why) { loop->post([this, why] { on_rejected(why); }); },
       [this, loop](std::string problem) {
         loop->post([this, problem = std::move(problem)] {
           if (std::exchange(store_problem_, problem) != problem && !problem.empty())
@@ -52,6 +70,7 @@ CommitterRoutes PeerChannel::routes() {
 void PeerChannel::on_published(ChannelState state, const std::vector<OutcomePtr>& outcomes) {
   const ChannelState before = std::exchange(state_, std::move(state));
   height_gauge_.set(static_cast<double>(height()));
+  if (before.config->rules != state_.config->rules) log_.info("validation rules: {}", name_of_rules(*state_.config));
   if (before.config != state_.config) {
     discovery_.set_config(state_.config);
     log_.info("channel configuration updated to sequence {}", state_.config->tree.sequence);
@@ -83,6 +102,40 @@ void PeerChannel::on_published(ChannelState state, const std::vector<OutcomePtr>
   puller_.pull();
 }
 
+void PeerChannel::on_rejected(const Error& why) {
+  if (why.code == Code::not_supported) halt(why.text);
+  else puller_.on_rejected(why);
+}
+
+std::optional<CommitSummary> PeerChannel::own_summary(std::uint64_t number) const {
+  if (number >= height()) return std::nullopt;
+  const auto found = outcome(number);
+  if (!found) return std::nullopt;
+  CommitSummary summary{number, (*found)->commit_hash};
+  for (const TxOutcome& tx : (*found)->transactions) summary.codes.push_back(static_cast<char>(tx.code));
+  return summary;
+}
+
+void PeerChannel::check_for_fork() {
+  const TimeMs now_ms = context_.runtime.steady_ms();
+  forks_.update(now_ms);
+  for (const RemotePeer& one : discovery_.alive())
+    if (one.status.height > 1)
+      forks_.record_report(*one.identity, one.status.address, {one.status.height - 1, one.status.commit_hash}, now_ms);
+  const std::vector<std::string> differences = forks_.differences();
+  diverged_gauge_.set(static_cast<double>(differences.size()));
+  if (forks_.is_outvoted(state_.config->peers))
+    halt("its ledger differs from that of most organisations: " + list_some(differences));
+}
+
+void PeerChannel::halt(std::string reason) {
+  if (is_halted()) return;
+  halt_reason_ = std::move(reason);
+  log_.error("stopped committing blocks: {}", halt_reason_);
+  committer_.halt();
+  puller_.halt();
+}
+
 void PeerChannel::on_packages_changed() {
   Committer::WantedIndexes wanted;
   for (const auto& [name, definition] : state_.definitions->chaincodes) {
@@ -98,10 +151,11 @@ void PeerChannel::on_packages_changed() {
 }
 
 void PeerChannel::tick() {
-  puller_.tick();
+  if (!is_halted()) puller_.tick();
   release_waiting();
   if (++tick_count_ % kTicksPerProbe == 0) {
     heights_ = {heights_[1], heights_[2], height()};
+    check_for_fork();
     discovery_.probe_all();
     std::erase_if(status_streams_, [](const auto& one) { return !one.second->is_open(); });
   }
@@ -110,7 +164,7 @@ void PeerChannel::tick() {
 
 void PeerChannel::when_current(std::uint64_t wanted, std::move_only_function<void()> then) {
   if (puller_.received_height() <= height() + kWorthWaitingFor) wanted = std::max(wanted, puller_.received_height());
-  if (wanted <= height() || !store_problem_.empty()) return then();
+  if (wanted <= height() || !store_problem_.empty() || is_halted()) return then();
   waiting_.push_back({wanted, context_.runtime.steady_ms() + kWaitMsMax, std::move(then)});
 }
 
@@ -168,6 +222,8 @@ Result<OutcomePtr> PeerChannel::outcome(std::uint64_t number) const {
 
 PeerStatus PeerChannel::status() const {
   PeerStatus own{.address = context_.address, .height = height(), .protocol_version = kProtocolVersion};
+  own.commit_hash = state_.view->head.commit_hash;
+  if (is_halted()) return own;  // Gateways do not choose a peer that has no chaincodes.
   for (const auto& [name, definition] : state_.definitions->chaincodes)
     if (definition.package_id && context_.chaincodes.can_run(*definition.package_id)) own.chaincodes.push_back(name);
   return own;
@@ -176,6 +232,15 @@ PeerStatus PeerChannel::status() const {
 std::vector<port::Problem> PeerChannel::problems() const {
   using port::ProblemKind, port::Severity;
   std::vector<port::Problem> all;
+  constexpr const char* kSeeRunbook = "see docs/operate/runbooks/fabric.md#diverged-peer";
+  if (is_halted())
+    all.push_back({ProblemKind::halted, Severity::error, "stopped committing blocks: " + halt_reason_, kSeeRunbook});
+  // Only a warning, because one false report must not make every peer unready.
+  else if (const auto differences = forks_.differences(); !differences.empty())
+    all.push_back(
+        {ProblemKind::misconduct, Severity::warning,
+         fmt::format("the ledger of {} peer(s) differs from this one: {}", differences.size(), list_some(differences)),
+         kSeeRunbook});
   if (!store_problem_.empty())
     all.push_back({ProblemKind::disk_failing, Severity::error, "cannot commit blocks: " + store_problem_,
                    "free up disk space or check the disk; the peer retries every second"});

@@ -32,6 +32,9 @@ class PeerChannel final : public BlockSource {
   // Returns this peer's height two probe rounds ago. A peer that reports less is behind.
   std::uint64_t earlier_height() const { return heights_.front(); }
   std::vector<port::Problem> problems() const;
+  // Returns true if the peer has stopped committing until its next start, because its ledger differs from most others
+  // or because it cannot validate a block.
+  bool is_halted() const { return !halt_reason_.empty(); }
 
   // Calls `then` once `height` is reached and the blocks already received are committed, or after two seconds.
   void when_current(std::uint64_t height, std::move_only_function<void()> then);
@@ -54,6 +57,10 @@ class PeerChannel final : public BlockSource {
   void on_published(ChannelState state, const std::vector<OutcomePtr>& outcomes);
   void release_waiting();
   std::unexpected<Error> no_such_block(std::uint64_t number) const;
+  void on_rejected(const Error& why);
+  std::optional<CommitSummary> own_summary(std::uint64_t number) const;
+  void check_for_fork();
+  void halt(std::string reason);
 
   PeerContext& context_;
   const Log log_;
@@ -61,11 +68,13 @@ class PeerChannel final : public BlockSource {
   std::deque<OutcomePtr> recent_;
   std::vector<Waiting> waiting_;
   std::unordered_multimap<std::string, GrpcStreamPtr> status_streams_;
-  std::string store_problem_;
+  std::string store_problem_, halt_reason_;
   std::size_t tick_count_ = 0;
   std::array<std::uint64_t, 3> heights_{};
   Gauge& height_gauge_;
+  Gauge& diverged_gauge_;
   std::map<ValidationCode, Counter*> transaction_counters_;
+  ForkDetector forks_;
   PeerDiscovery discovery_;
   Committer committer_;
   PrivateData private_data_;

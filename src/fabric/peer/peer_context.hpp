@@ -20,6 +20,7 @@ struct PeerContext {
   std::function<SourcePtr(const std::string& channel_id)> own_orderer;
   bool requires_client_auth = false;
   std::string snapshot_folder;
+  bool follows_couchdb = false;  // True if the Fabric peers of channels that began under Fabric use CouchDB.
 
   const std::string& msp_id() const { return signer.identity().msp_id; }
 };

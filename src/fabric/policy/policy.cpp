@@ -14,14 +14,14 @@ namespace {
 
 constexpr unsigned kNestingMax = 100;
 
-using Used = std::bitset<kSignersMax>;
-
 constexpr std::size_t kPrincipalCountMax = 10'000;
-constexpr std::size_t kCombinedCountMax = 16;  // in one principal, at all depths
+constexpr std::size_t kLegacyCombinedCountMax = 16;  // in one principal, at all depths
+constexpr std::size_t kCombinedCountMax = 1000;
+constexpr unsigned kCombinedDepthMax = 17;
 constexpr std::size_t kTextSizeMax = 1000;
 
-// A principal that is malformed, is for Idemix or has too many parts matches no identity.
-Principal read_principal(const MspPrincipal& wire, std::size_t& combined_count) {
+// A principal that is malformed, is anonymous or has too many parts matches no identity.
+Principal read_principal(const MspPrincipal& wire, std::size_t& combined_count, unsigned depth = 0) {
   Principal out{.kind = wire.kind};
   if (wire.kind == PrincipalKind::role) {
     const auto role = decode<MspRole>(wire.principal);
@@ -41,11 +41,16 @@ Principal read_principal(const MspPrincipal& wire, std::size_t& combined_count) 
       out.fingerprint = identity->fingerprint;
       out.unit.name = identity->name;
     }
+  } else if (wire.kind == PrincipalKind::anonymity) {
+    const auto type = decode<NumberValue>(wire.principal);
+    out.needs_fabric_rules = type && type->number == 0;  // NOMINAL
   } else if (wire.kind == PrincipalKind::combined) {
     const auto combined = decode<CombinedPrincipal>(wire.principal);
     if (combined) combined_count += combined->principals.size();
-    if (combined && combined_count <= kCombinedCountMax)
-      for (const MspPrincipal& one : combined->principals) out.all.push_back(read_principal(one, combined_count));
+    out.needs_fabric_rules = combined_count > kLegacyCombinedCountMax;
+    if (combined && combined_count <= kCombinedCountMax && depth < kCombinedDepthMax)
+      for (const MspPrincipal& one : combined->principals)
+        out.all.push_back(read_principal(one, combined_count, depth + 1));
   }
   return out;
 }
@@ -63,12 +68,13 @@ Result<void> check_rule(const SignaturePolicy& rule, std::size_t principal_count
 
 // Greedy and in order, as in Fabric: a rule takes the first signer that fits, and all rules are tried even when enough
 // are satisfied. A better search would accept transactions that other peers reject.
+template <class Used>
 bool assign_signers(const SignaturePolicy& rule, std::span<const Principal> principals,
                     std::span<const IdentityPtr> signers, Used& used) {
   if (rule.signed_by) {
     for (std::size_t i = 0; i < signers.size(); ++i)
       if (!used[i] && principals[*rule.signed_by].is(*signers[i])) {
-        used.set(i);
+        used[i] = true;
         return true;
       }
     return false;
@@ -174,10 +180,15 @@ void renumber(SignaturePolicy& rule, const std::vector<MspPrincipal>& as_written
 }  // namespace
 
 bool Principal::is(const Identity& identity) const {
+  const bool follows_fabric = identity.rules == ValidationRules::fabric;
+  if (needs_fabric_rules && !follows_fabric) return false;
+  if (kind == PrincipalKind::anonymity) return needs_fabric_rules;  // NOMINAL matches every X.509 identity.
   if (kind == PrincipalKind::combined)
     return !all.empty() && std::ranges::all_of(all, [&](const Principal& one) { return one.is(identity); });
-  if (identity.msp_id != msp_id || !identity.is_valid()) return false;
-  if (kind == PrincipalKind::role) return identity.has(role);
+  if (identity.msp_id != msp_id) return false;
+  // Under Fabric's rules, the MSP decides whether an invalid identity keeps a role.
+  if (kind == PrincipalKind::role) return identity.has(role) && (identity.is_valid() || follows_fabric);
+  if (!identity.is_valid()) return false;
   return kind == PrincipalKind::unit ? std::ranges::count(identity.units, unit) > 0
                                      : identity.fingerprint == fingerprint;
 }
@@ -186,8 +197,8 @@ void Signers::add(IdentityPtr identity) {
   const auto is_same = [&](const IdentityPtr& one) {
     return one->fingerprint == identity->fingerprint && one->msp_id == identity->msp_id;
   };
-  if (identity->is_valid() && all_.size() < kSignersMax && std::ranges::none_of(all_, is_same))
-    all_.push_back(std::move(identity));
+  const bool counts = identity->rules == ValidationRules::fabric || (identity->is_valid() && all_.size() < kSignersMax);
+  if (counts && std::ranges::none_of(all_, is_same)) all_.push_back(std::move(identity));
 }
 
 Result<Policy> Policy::from(const SignaturePolicyEnvelope& envelope) {
@@ -225,8 +236,13 @@ std::size_t Policy::count_satisfied(const Signers& signers) const {
 }
 
 bool Policy::is_satisfied_by(const Signers& signers) const {
-  Used used;
-  return rule_ ? assign_signers(*rule_, principals_, signers.all(), used) : count_satisfied(signers) >= threshold_;
+  if (!rule_) return count_satisfied(signers) >= threshold_;
+  if (signers.all().size() > kSignersMax) {
+    std::vector<bool> used(signers.all().size());
+    return assign_signers(*rule_, principals_, signers.all(), used);
+  }
+  std::bitset<kSignersMax> used;  // Unlike a vector, it is copied without an allocation.
+  return assign_signers(*rule_, principals_, signers.all(), used);
 }
 
 Result<void> Policy::check(const Signers& signers) const {

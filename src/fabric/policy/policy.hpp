@@ -11,7 +11,7 @@
 
 namespace hanse::fabric {
 
-inline constexpr std::size_t kSignersMax = 256;  // Further signers are ignored.
+inline constexpr std::size_t kSignersMax = 256;  // The legacy rules ignore further signers.
 inline constexpr std::string_view kRoleNames[] = {"member", "admin", "client", "peer", "orderer"};
 
 struct Principal {
@@ -21,11 +21,13 @@ struct Principal {
   Unit unit;
   Hash fingerprint;
   std::vector<Principal> all;  // The parts of a combined principal.
+  bool needs_fabric_rules = false;  // True if it matches no identity under the legacy rules.
 
   bool is(const Identity& identity) const;
 };
 
-// A list of distinct, valid identities in signing order. add() ignores all others.
+// A list of distinct identities in signing order. Under the legacy rules, add() ignores invalid ones. Under Fabric's
+// rules it keeps them, because some principals match them.
 class Signers {
  public:
   Signers() = default;

@@ -102,5 +102,51 @@ TEST(Policy, BoundsWhatItsPrincipalsCost) {
   EXPECT_LT(policy_in("'" + std::string(100'000, 'A') + ".peer'").text().size(), 1000u);
 }
 
+IdentityPtr under(ValidationRules rules, unsigned number, unsigned roles = 1, std::string problem = "") {
+  const Hash fingerprint{{static_cast<std::uint8_t>(number), static_cast<std::uint8_t>(number >> 8)}};
+  return std::make_shared<const Identity>(Identity{
+      .msp_id = "A", .fingerprint = fingerprint, .problem = std::move(problem), .roles = roles, .rules = rules});
+}
+
+TEST(Policy, MatchesMorePrincipalsUnderFabricsRules) {
+  const auto combined = [](std::size_t count) {
+    return MspPrincipal{PrincipalKind::combined,
+                        encode(CombinedPrincipal{std::vector(count, principal_of("A", Role::member))})};
+  };
+  const struct {
+    const char* name;
+    MspPrincipal principal;
+    unsigned roles;
+    const char* problem;
+    bool by_legacy, by_fabric;
+  } cases[] = {
+      {"16 parts", combined(16), 1, "", true, true},
+      {"17 parts", combined(17), 1, "", false, true},
+      {"nominal", {PrincipalKind::anonymity, ""}, 1, "", false, true},
+      {"nominal and revoked", {PrincipalKind::anonymity, ""}, 0, "revoked", false, true},
+      {"anonymous", {PrincipalKind::anonymity, encode(NumberValue{1})}, 1, "", false, false},
+      {"a revoked member", principal_of("A", Role::member), 0, "revoked", false, false},
+      {"a revoked entry of admincerts", principal_of("A", Role::admin), 2, "revoked", false, true},
+  };
+  for (const auto& test : cases) {
+    const Policy policy = Policy::from(n_out_of(1, {test.principal})).value();
+    const auto accepts = [&](ValidationRules rules) {
+      return policy.is_satisfied_by(Signers(under(rules, 1, test.roles, test.problem)));
+    };
+    EXPECT_EQ(accepts(ValidationRules::legacy), test.by_legacy) << test.name;
+    EXPECT_EQ(accepts(ValidationRules::fabric), test.by_fabric) << test.name;
+  }
+}
+
+TEST(Policy, CountsAnyNumberOfSignersUnderFabricsRules) {
+  for (const ValidationRules rules : {ValidationRules::legacy, ValidationRules::fabric}) {
+    Signers signers;
+    for (unsigned i = 0; i < kSignersMax; ++i) signers.add(under(rules, i));
+    signers.add(under(rules, kSignersMax, 3));
+    EXPECT_EQ(policy_in("'A.admin'").is_satisfied_by(signers), rules == ValidationRules::fabric);
+    EXPECT_FALSE(policy_in("AND('A.admin', 'A.admin')").is_satisfied_by(signers));
+  }
+}
+
 }  // namespace
 }  // namespace hanse::fabric

@@ -197,10 +197,11 @@ Result<void> Service::Impl::start_peer() {
       SessionContext{loop, runtime, *queries, queries_stop.get_token(), invoke}, service.log.with("chaincode"));
   chaincodes->load();
   peer_dialer.emplace(loop, own.tls, settings.reached_at);
-  peer.emplace(PeerContext{service, runtime, *peer_dialer, *chaincodes, own.signer,
-                           settings.files.role_folder(node::kPeerRole), settings.peer_address, settings.bootstrap,
-                           own_orderer, settings.peer->requires_client_auth, settings.files.snapshots_folder()},
-               std::move(own.msp));
+  peer.emplace(
+      PeerContext{service, runtime, *peer_dialer, *chaincodes, own.signer, settings.files.role_folder(node::kPeerRole),
+                  settings.peer_address, settings.bootstrap, own_orderer, settings.peer->requires_client_auth,
+                  settings.files.snapshots_folder(), settings.follows_couchdb},
+      std::move(own.msp));
   endorser.emplace(*peer);
   gateway.emplace(*peer, *endorser,
                   [this](Envelope envelope, auto reply) { orderer->broadcast(std::move(envelope), std::move(reply)); });

@@ -17,16 +17,26 @@ struct RecordedWrite {
   std::optional<KeyWrite> value;  // Its `key` member is left empty.
   std::optional<std::vector<MetadataEntry>> metadata;
   std::optional<StateRow> committed;
+  bool sets_metadata = false;  // True if the transaction lists a metadata write for the key.
+};
+
+struct RecordedRange {
+  Scope scope;
+  RangeQuery query;
+  std::size_t reads_before = 0;  // Fabric checks this many of the transaction's reads before the range.
 };
 
 struct CheckedTransaction {
   TxOutcome outcome;
+  std::string indexed_id;  // The id that the transaction uses up, if any. It can differ from the id in `outcome`.
   Timestamp timestamp;
   bool is_in_ledger = false;  // True if an earlier block has a transaction with this id.
   std::vector<RecordedRead> reads;
-  std::vector<std::pair<Scope, RangeQuery>> ranges;
+  std::vector<RecordedRange> ranges;
   std::vector<RecordedWrite> writes;
   std::string config;  // The ConfigEnvelope of a configuration transaction.
+  std::string couchdb_problem;  // Why peers with CouchDB reject the writes. Set only if the channel follows them.
+  std::string unsupported;      // If set, this peer cannot know how Fabric validates the transaction, and must stop.
 
   bool is_valid() const { return outcome.code == ValidationCode::valid; }
   // Marks the transaction invalid with this code and reason. Always returns false, so that a check can return it.

@@ -28,13 +28,13 @@ struct FuzzedChannel {
   }
 
   std::string transaction(const std::string& action, const Signer& endorser) const {
-    OpenedProposal proposal{.signer = signer.new_header()};
+    OpenedProposal proposal{.signer = signer.new_header(), .payload_without_transient = "call"};
     const ChannelHeader channel{.type = HeaderType::endorser_transaction,
                                 .channel_id = "channel",
                                 .tx_id = tx_id_of(proposal.signer),
                                 .extension = encode(HeaderExtension{ChaincodeId{.name = "basic"}})};
     proposal.header = {encode(channel), encode(proposal.signer)};
-    const std::string response = encode(ResponsePayload{proposal_hash_of(proposal.header, ""), action});
+    const std::string response = encode(ResponsePayload{proposal_hash_of(proposal.header, "call"), action});
     const std::string& name = endorser.identity().serialized;
     const std::string payload = transaction_payload(proposal, {response, {{name, endorser.sign({response, name})}}});
     return encode(Envelope{payload, signer.sign({payload})});
@@ -72,7 +72,7 @@ FUZZ_TARGET(fabric_transaction, .per_byte = 2048, .fixed = 8u << 20) {
   CheckedTransaction checked[std::size(envelopes)];
   CHECK(check_transactions(envelopes, channel.state, channel.cache, checked).has_value());
   CHECK(!checked[0].is_valid() && !checked[1].is_valid() && !checked[2].is_valid());
-  if (checked[3].is_valid()) CHECK(decode<ReadWriteSet>(action_in(envelopes[3]).results).has_value());
+  if (checked[3].is_valid()) CHECK(action_in(envelopes[3]).chaincode.has_value());
   if (bytes == encode(ChaincodeAction{.chaincode = ChaincodeId{"", "basic", "1"}})) CHECK(checked[3].is_valid());
 }
 

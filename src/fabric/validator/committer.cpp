@@ -14,13 +14,18 @@ constexpr TimeMs kTransientTtlMs = 3'600'000, kSweepEveryMs = 600'000;
 constexpr std::size_t kUnpublishedMax = 8, kIndexRowsPerBatch = 2'000;
 constexpr auto kTryAgain = std::chrono::milliseconds(1000);
 
+Origin origin_of(bool began_under_fabric, bool follows_couchdb) {
+  if (!began_under_fabric) return Origin::hanse;
+  return follows_couchdb ? Origin::fabric_with_couchdb : Origin::fabric;
+}
+
 // An id maps to its first transaction, unless another with that id in the same block is valid.
 void add_locations(const ValidatedBlock& validated, LedgerWriter& writer) {
   std::map<std::string_view, TxLocation> locations;
   for (std::size_t i = 0; i < validated.transactions.size(); ++i) {
     const CheckedTransaction& tx = validated.transactions[i];
-    if (!tx.is_in_ledger && !tx.outcome.tx_id.empty() && (tx.is_valid() || !locations.contains(tx.outcome.tx_id)))
-      locations[tx.outcome.tx_id] = {{validated.block.header.number, i}, tx.outcome.code};
+    if (!tx.is_in_ledger && !tx.indexed_id.empty() && (tx.is_valid() || !locations.contains(tx.indexed_id)))
+      locations[tx.indexed_id] = {{validated.block.header.number, i}, tx.outcome.code};
   }
   for (const auto& [id, location] : locations) writer.add(row_key(RowTag::tx_location, id), encode(location));
 }
@@ -47,13 +52,17 @@ void add_changes(const ValidatedBlock& validated, const Definitions& definitions
   if (definitions.has_expiry) writer.expire(number);
 }
 
-OutcomePtr add_block(const ValidatedBlock& validated, const LedgerHead& before, LedgerWriter& writer) {
+OutcomePtr add_block(const ValidatedBlock& validated, const LedgerHead& before, Origin origin, LedgerWriter& writer) {
   const BlockHeader& header = validated.block.header;
   const auto outcome = std::make_shared<BlockOutcome>(BlockOutcome{header.number, {}, validated.commit_hash});
   outcome->transactions.reserve(validated.transactions.size());
   for (const CheckedTransaction& tx : validated.transactions) outcome->transactions.push_back(tx.outcome);
-  const LedgerHead head{header.number + 1, hash_of(header), header.previous_hash, validated.commit_hash,
-                        validated.next_config ? header.number : before.last_config};
+  const LedgerHead head{header.number + 1,
+                        hash_of(header),
+                        header.previous_hash,
+                        validated.commit_hash,
+                        validated.next_config ? header.number : before.last_config,
+                        origin != Origin::hanse};
   add_locations(validated, writer);
   writer.add_block(validated.block);
   writer.add(row_key(RowTag::outcome, header.number), encode(*outcome));
@@ -68,10 +77,11 @@ Result<void> write_genesis(const LedgerView& empty, const Block& genesis) {
   validated.transactions.front().outcome = {.tx_id = payload->channel.tx_id,
                                             .type = HeaderType::config,
                                             .time_s = payload->channel.timestamp.value_or(Timestamp()).seconds};
+  validated.transactions.front().indexed_id = payload->channel.tx_id;
   validated.block.metadata.slots.resize(kSlotCount);
   validated.block.metadata.slots[kFilterSlot] = std::string(1, 0);
   LedgerWriter writer(empty);
-  add_block(validated, {}, writer);
+  add_block(validated, {}, Origin::hanse, writer);
   const auto batch = TRY(std::move(writer).finish());
   return empty.store->write(batch, true);
 }
@@ -79,7 +89,7 @@ Result<void> write_genesis(const LedgerView& empty, const Block& genesis) {
 }  // namespace
 
 Result<ChannelState> Committer::open(const std::shared_ptr<kv::KvStore>& store, const Block* genesis,
-                                     const std::string& own_msp_id) {
+                                     const std::string& own_msp_id, bool follows_couchdb) {
   TRY(migrate_indexes(*store));
   ViewPtr view = TRY(LedgerView::of(store));
   if (view->head.height == 0) {
@@ -90,15 +100,17 @@ Result<ChannelState> Committer::open(const std::shared_ptr<kv::KvStore>& store, 
   }
   const StoredConfig stored = TRY(read_stored_config(*view));
   auto envelope = TRY(unmarshal<ConfigEnvelope>(stored.envelope, "ConfigEnvelope"));
-  const auto config = TRY(ChannelConfig::from(stored.channel_id, std::move(envelope.config)));
+  const auto config = TRY(ChannelConfig::from(stored.channel_id, std::move(envelope.config),
+                                              origin_of(view->head.began_under_fabric, follows_couchdb)));
   const auto definitions = TRY(Definitions::read(view, *config, own_msp_id));
   return ChannelState{view, config, definitions};
 }
 
-Committer::Committer(ChannelState state, std::string own_msp_id, SignatureCache& cache, node::Runtime& runtime,
-                     CommitterRoutes routes)
+Committer::Committer(ChannelState state, std::string own_msp_id, bool follows_couchdb, SignatureCache& cache,
+                     node::Runtime& runtime, CommitterRoutes routes)
     : state_(std::move(state)),
       own_msp_id_(std::move(own_msp_id)),
+      follows_couchdb_(follows_couchdb),
       cache_(cache),
       runtime_(runtime),
       routes_(std::move(routes)) {
@@ -175,16 +187,35 @@ bool Committer::must_publish() const {
          (!unpublished_.empty() && publish_after_.contains(unpublished_.back()->number));
 }
 
+// The first block after block 0 or a snapshot shows whether the channel began under Fabric. If so, Fabric's rules apply
+// from that block on.
+Result<ValidatedBlock> Committer::validate(NextBlock next) {
+  const LedgerHead& head = state_.view->head;
+  ChannelState channel = state_;
+  if (head.height == std::max<std::uint64_t>(1, state_.view->first_block)) {
+    const Origin origin = origin_of(is_ordered_by_fabric(next.block, *channel.config), follows_couchdb_);
+    channel.config = TRY(ChannelConfig::from(channel.config->id, channel.config->tree, origin));
+    channel.definitions = TRY(Definitions::read(channel.view, *channel.config, own_msp_id_));
+  }
+  const bool follows = next.block.header.number == head.height && next.block.header.previous_hash == head.hash;
+  if (!next.is_trusted || !follows) TRY(check_block(next.block, channel, cache_));
+  auto validated = validate_block(std::move(next.block), channel, cache_, runtime_);
+  if (validated && channel.config->origin != state_.config->origin) state_ = std::move(channel);
+  return validated;
+}
+
 Result<bool> Committer::commit_next() {
   TRY(refresh());
+  if (is_halted_) {
+    blocks_.clear();
+    validated_.reset();
+    return true;
+  }
   if (!validated_) {
     NextBlock next = std::move(blocks_.front());
     blocks_.pop_front();
-    const LedgerHead& head = state_.view->head;
-    if (next.block.header.number < head.height) return true;
-    const bool follows = next.block.header.number == head.height && next.block.header.previous_hash == head.hash;
-    const auto checked = next.is_trusted && follows ? Result<void>() : check_block(next.block, state_, cache_);
-    auto validated = checked ? validate_block(std::move(next.block), state_, cache_, runtime_) : pass(checked);
+    if (next.block.header.number < state_.view->head.height) return true;
+    auto validated = validate(std::move(next));
     if (!validated) {
       blocks_.clear();
       routes_.rejected(validated.error());
@@ -199,7 +230,7 @@ Result<bool> Committer::commit_next() {
   const ViewPtr view = state_.view;
   LedgerWriter writer(*view);
   add_changes(*validated_, *state_.definitions, own_msp_id_, writer);
-  OutcomePtr outcome = add_block(*validated_, view->head, writer);
+  OutcomePtr outcome = add_block(*validated_, view->head, state_.config->origin, writer);
   TRY(write(std::move(writer)));
   unpublished_.push_back(std::move(outcome));
   if (validated_->next_config) state_.config = validated_->next_config;

@@ -52,12 +52,13 @@ class Committer {
   // Returns the state of the ledger. Writes `genesis` first if the database is empty. Errors: corrupt, io, bad_config,
   // not_found (the database is empty and `genesis` is null).
   static Result<ChannelState> open(const std::shared_ptr<kv::KvStore>& store, const Block* genesis,
-                                   const std::string& own_msp_id);
+                                   const std::string& own_msp_id, bool follows_couchdb);
 
-  Committer(ChannelState state, std::string own_msp_id, SignatureCache& cache, node::Runtime& runtime,
-            CommitterRoutes routes);
+  Committer(ChannelState state, std::string own_msp_id, bool follows_couchdb, SignatureCache& cache,
+            node::Runtime& runtime, CommitterRoutes routes);
   ~Committer() { stop(); }
   void stop();  // Stops the strand. Queued blocks may remain uncommitted.
+  void halt() { is_halted_ = true; }  // Thread-safe. Drops all further blocks, but keeps serving other jobs.
 
   // Thread-safe. The queue has no limit, so callers must bound the jobs that they have in progress.
   void push(Job job) { jobs_.push_answer(std::move(job)); }
@@ -67,6 +68,7 @@ class Committer {
   void handle_jobs(std::vector<Job>& jobs);
   Result<bool> commit_next();  // Returns false while the block waits for private data.
   bool must_publish() const;
+  Result<ValidatedBlock> validate(NextBlock next);
   Result<void> build_indexes();
   std::vector<PrivateRef> missing_private_data() const;
   Result<void> write(LedgerWriter writer);
@@ -75,6 +77,7 @@ class Committer {
 
   ChannelState state_;
   const std::string own_msp_id_;
+  const bool follows_couchdb_;
   SignatureCache& cache_;
   node::Runtime& runtime_;
   const CommitterRoutes routes_;
@@ -86,7 +89,7 @@ class Committer {
   std::set<std::uint64_t> publish_after_;
   bool is_unsynced_ = false, is_failing_ = false;
   bool has_old_view_ = false, has_old_indexes_ = false, has_old_definitions_ = false;
-  std::atomic<bool> is_stopping_ = false;
+  std::atomic<bool> is_stopping_ = false, is_halted_ = false;
   node::StrandQueue<Job> jobs_{0};
 };
 

@@ -41,7 +41,10 @@ std::string describe(const std::optional<Version>& version) {
 // Runs the checks that depend on the order of a block's transactions.
 class SerialPass {
  public:
-  SerialPass(const LedgerView& view, ValidatedBlock& validated) : reader_(view), validated_(validated) {}
+  SerialPass(const ChannelState& channel, ValidatedBlock& validated)
+      : reader_(*channel.view),
+        follows_fabric_(channel.config->rules == ValidationRules::fabric),
+        validated_(validated) {}
 
   Result<void> run() {
     for (std::size_t i = 0; i < validated_.transactions.size(); ++i) {
@@ -49,6 +52,7 @@ class SerialPass {
       // The order matters: a transaction that fails a later check keeps what it has claimed before.
       if (tx.is_valid()) claim_key_policies(tx);
       if (tx.is_valid()) claim_tx_id(tx);
+      if (tx.is_valid() && !tx.couchdb_problem.empty()) tx.reject(ValidationCode::invalid_writeset, tx.couchdb_problem);
       if (tx.is_valid()) validate_reads(tx);
       if (tx.is_valid()) apply(tx, {validated_.block.header.number, i});
     }
@@ -88,7 +92,7 @@ class SerialPass {
       return;
     }
     for (const RecordedWrite& write : tx.writes)
-      if (write.metadata) new_policies_.insert(write.key);
+      if (write.sets_metadata) new_policies_.insert(write.key);
   }
 
   void claim_tx_id(CheckedTransaction& tx) {
@@ -96,8 +100,27 @@ class SerialPass {
     if (!is_new) tx.reject(ValidationCode::duplicate_txid, "the transaction ID is already used in this block");
   }
 
+  // The first conflict decides the code. Fabric goes through each namespace's public reads, ranges and private reads.
+  // The legacy rules check all reads first.
   void validate_reads(CheckedTransaction& tx) {
-    for (const RecordedRead& read : tx.reads) {
+    const std::span<const RecordedRead> reads = tx.reads;
+    std::size_t checked_count = 0;
+    for (const RecordedRange& range : tx.ranges) {
+      const std::size_t due_count = follows_fabric_ ? range.reads_before : reads.size();
+      validate_keys(reads.subspan(checked_count, due_count - checked_count), tx);
+      checked_count = due_count;
+      if (!tx.is_valid()) return;
+      if (range_is_current(range.scope, range.query)) continue;
+      tx.reject(ValidationCode::phantom_read_conflict,
+                fmt::format("the range starting at {} changed after endorsement; endorse the transaction again",
+                            describe_key({range.scope, range.query.start_key})));
+      return;
+    }
+    validate_keys(reads.subspan(checked_count), tx);
+  }
+
+  void validate_keys(std::span<const RecordedRead> reads, CheckedTransaction& tx) {
+    for (const RecordedRead& read : reads) {
       const Change* change = latest(read.key);
       if (!change && read.read == read.committed) continue;
       const std::optional<Version> now = !change       ? read.committed
@@ -107,13 +130,6 @@ class SerialPass {
           ValidationCode::mvcc_read_conflict,
           fmt::format("read conflict: {} changed after endorsement (read: {}; now: {}); endorse the transaction again",
                       describe_key(read.key), describe(read.read), describe(now)));
-      return;
-    }
-    for (const auto& [scope, range] : tx.ranges) {
-      if (range_is_current(scope, range)) continue;
-      tx.reject(ValidationCode::phantom_read_conflict,
-                fmt::format("the range starting at {} changed after endorsement; endorse the transaction again",
-                            describe_key({scope, range.start_key})));
       return;
     }
   }
@@ -147,6 +163,12 @@ class SerialPass {
       return range.summary || count <= reads.reads.size();
     });
     add_changed_before(end);
+    // Fabric appends an inclusive end key to the results even if the key sorts before them.
+    if (follows_fabric_ && !range.is_exhausted && (range.end_key.empty() || range.end_key < range.start_key)) {
+      const Change* change = latest({scope, range.end_key});
+      if (const auto row = change ? change->row : reader_.state({scope, range.end_key}))
+        add(range.end_key, row->version);
+    }
     RangeQuery again;
     std::move(digest).finish(again);
     return range.summary ? again.summary == range.summary : again.reads.value_or(none) == reads;
@@ -173,6 +195,7 @@ class SerialPass {
   }
 
   RowReader reader_;
+  const bool follows_fabric_;
   ValidatedBlock& validated_;
   std::map<StateKey, std::size_t> latest_;  // Indexes into ValidatedBlock::changes.
   std::set<StateKey> new_policies_;
@@ -209,7 +232,8 @@ Result<void> check_block(const Block& block, const ChannelState& channel, Signat
   const LedgerHead& head = channel.view->head;
   if (block.header.number != head.height || block.header.previous_hash != head.hash)
     return fail(Code::refused, "block {} does not follow this peer's block {}", block.header.number, head.height - 1);
-  if (!block.data || !std::ranges::all_of(block.data->envelopes, is_canonical_envelope) ||
+  const auto is_canonical = [&](std::string_view bytes) { return is_canonical_envelope(bytes, channel.config->rules); };
+  if (!block.data || !std::ranges::all_of(block.data->envelopes, is_canonical) ||
       hash_of(*block.data) != block.header.data_hash)
     return fail(Code::refused, "the transactions in block {} do not match its header", block.header.number);
   if (block.metadata.slots.empty() || !channel.config->policy("/Channel/Orderer/BlockValidation")
@@ -232,16 +256,22 @@ Result<ValidatedBlock> validate_block(Block block, const ChannelState& channel, 
   });
   for (const Result<void>& piece : pieces) TRY(piece);
   for (CheckedTransaction& tx : validated.transactions) {
+    if (!tx.unsupported.empty())
+      return fail(Code::not_supported, "cannot validate transaction {} in block {}: {}", tx.outcome.tx_id,
+                  validated.block.header.number, tx.unsupported);
     if (tx.outcome.type != HeaderType::config) continue;
     auto next = tx.is_valid() && envelopes.size() == 1
-                    ? next_config(*channel.config, tx.config, cache)
+                    ? next_peer_config(*channel.config, tx.config, cache)
                     : fail(Code::refused, "it must have a valid signature and be the only transaction in its block");
-    if (!next)
-      return fail(Code::refused, "invalid configuration in block {}: {}", validated.block.header.number,
-                  next.error().text);
+    if (!next) {
+      // Fabric's orderers have accepted the configuration, so another source will not supply a better block.
+      const bool must_stop = channel.config->origin != Origin::hanse || next.error().code == Code::not_supported;
+      return fail(must_stop ? Code::not_supported : Code::refused, "invalid configuration in block {}: {}",
+                  validated.block.header.number, next.error().text);
+    }
     validated.next_config = std::move(*next);
   }
-  SerialPass pass_in_order(*channel.view, validated);
+  SerialPass pass_in_order(channel, validated);
   TRY(pass_in_order.run());
   std::string filter;
   for (const CheckedTransaction& tx : validated.transactions) filter.push_back(static_cast<char>(tx.outcome.code));

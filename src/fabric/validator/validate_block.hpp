@@ -28,7 +28,8 @@ struct ValidatedBlock {
 // Fails with refused unless the block extends the ledger, matches its data hash and satisfies BlockValidation.
 Result<void> check_block(const Block& block, const ChannelState& channel, SignatureCache& cache);
 
-// Validates a block without writing it. Errors: those of the database, refused (an invalid configuration transaction).
+// Validates a block without writing it. Errors: those of the database, refused (an invalid configuration transaction),
+// not_supported (Fabric may validate the block differently, so the peer must stop).
 Result<ValidatedBlock> validate_block(Block block, const ChannelState& channel, SignatureCache& cache,
                                       node::Runtime& runtime);
 

@@ -2,80 +2,10 @@
 // Copyright the Hanse authors
 #include "fabric/validator/validate_block.hpp"
 
-#include <gtest/gtest.h>
-
-#include "fabric/config/test_network.hpp"
-#include "fabric/ledger/test_ledger.hpp"
-#include "node/runtime/threads.hpp"
+#include "fabric/validator/test_validation.hpp"
 
 namespace hanse::fabric {
 namespace {
-
-// The chaincode "basic" needs endorsements from two of A, B and C.
-class BlockValidation : public testing::Test {
- protected:
-  using enum ValidationCode;
-  using Codes = std::vector<ValidationCode>;
-
-  struct Draft {
-    std::string script;  // See simulate_script().
-    std::string endorsers = "AB";
-    char creator = 'a';
-    std::string nonce;  // Random if empty.
-    std::string channel = "channel", chaincode = "basic";
-  };
-
-  BlockValidation() {
-    Definitions definitions = *Definitions::read(state_.view, *state_.config, "A").value();
-    definitions.chaincodes["basic"].endorsement = state_.config->policy("/Channel/Application/Endorsement");
-    state_.definitions = std::make_shared<const Definitions>(std::move(definitions));
-  }
-
-  // A '!' among the endorsers corrupts the signature before it.
-  std::string endorse(const Draft& draft) const {
-    const Signer& client = network_.signers.at(draft.creator);
-    OpenedProposal proposal{.signer = client.new_header()};
-    if (!draft.nonce.empty()) proposal.signer.nonce = draft.nonce;
-    const ChaincodeId id{"", draft.chaincode, "1"};
-    const ChannelHeader header{.type = HeaderType::endorser_transaction,
-                               .channel_id = draft.channel,
-                               .tx_id = tx_id_of(proposal.signer),
-                               .extension = encode(HeaderExtension{id})};
-    proposal.header = {encode(header), encode(proposal.signer)};
-    const ChaincodeAction action{.results = simulate_script(state_.view, draft.script).results, .chaincode = id};
-    EndorsedAction endorsed{encode(ResponsePayload{proposal_hash_of(proposal.header, ""), encode(action)})};
-    for (const char name : draft.endorsers) {
-      if (name == '!') {
-        endorsed.endorsements.back().signature.back() ^= 1;
-        continue;
-      }
-      const Signer& peer = network_.signers.at(name);
-      const std::string& identity = peer.identity().serialized;
-      endorsed.endorsements.push_back({identity, peer.sign({endorsed.response_payload, identity})});
-    }
-    const std::string payload = transaction_payload(proposal, std::move(endorsed));
-    return encode(Envelope{payload, client.sign({payload})});
-  }
-
-  // Validates a block, applies its changes and returns its transaction filter.
-  Codes commit(std::vector<std::string> envelopes) {
-    const auto block = validate_block({{++height_}, BlockData{std::move(envelopes)}}, state_, cache_, threads_).value();
-    state_.view = commit_changes(state_.view, [&](LedgerWriter& writer) {
-      for (const Change& change : block.changes) writer.set_public(change.key, change.row);
-      for (const CheckedTransaction& tx : block.transactions)
-        writer.put(row_key(RowTag::tx_location, tx.outcome.tx_id), encode(TxLocation{{height_}, tx.outcome.code}));
-    });
-    Codes codes;
-    for (const char code : block.block.metadata.slots[kFilterSlot]) codes.push_back(static_cast<ValidationCode>(code));
-    return codes;
-  }
-
-  const TestNetwork network_;
-  ChannelState state_{test_ledger(), network_.config()};
-  SignatureCache cache_;
-  node::Threads threads_;
-  std::uint64_t height_ = 1;
-};
 
 TEST_F(BlockValidation, DetectsConflictsWithinAndAcrossBlocks) {
   const std::tuple<const char*, const char*, ValidationCode> cases[] = {
@@ -133,7 +63,6 @@ TEST_F(BlockValidation, ChecksHeadersAndEndorsementPolicies) {
       {{"in _implicit_org_C put b", "AB"}, endorsement_policy_failure},
       {{"in undefined put b", "ABC"}, endorsement_policy_failure},
       {{.creator = 'x'}, bad_creator_signature},
-      {{.channel = "other"}, target_chain_not_found},
       {{.chaincode = "undefined"}, invalid_chaincode},
   };
   for (const auto& [draft, code] : cases) {

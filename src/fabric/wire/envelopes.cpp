@@ -44,6 +44,15 @@ struct BorrowedEnvelope {
   static void fields(auto& self, auto&& field) { field(1, self.payload), field(2, self.signature); }
 };
 
+bool has_only_trailing_unknown_fields(std::string_view bytes) {
+  const auto envelope = decode_under<Envelope>(ValidationRules::fabric, bytes);
+  if (!envelope || envelope->payload.empty() || envelope->signature.empty()) return false;
+  const std::string known = encode(*envelope);
+  if (!bytes.starts_with(known)) return false;
+  const auto rest = decode_under<Envelope>(ValidationRules::fabric, bytes.substr(known.size()));
+  return rest && *rest == Envelope();
+}
+
 }  // namespace
 
 Hash sha256_of(std::initializer_list<std::string_view> parts) { return hash_parts(parts); }
@@ -66,21 +75,38 @@ std::string der_of(const BlockHeader& header) {
 
 std::string hash_of(const BlockData& data) { return std::string(as_text(hash_parts(data.envelopes))); }
 
-bool is_canonical_envelope(std::string_view bytes) {
+bool is_canonical_envelope(std::string_view bytes, ValidationRules rules) {
   const auto envelope = decode<BorrowedEnvelope>(bytes);
-  return envelope && !envelope->payload.empty() && !envelope->signature.empty() && encode(*envelope) == bytes;
+  if (envelope && !envelope->payload.empty() && !envelope->signature.empty() && encode(*envelope) == bytes) return true;
+  return rules == ValidationRules::fabric && has_only_trailing_unknown_fields(bytes);
 }
 
 std::unexpected<Error> within(std::string_view context, const Error& error) {
   return fail(error, "{}: {}", context, error.text);
 }
 
-Result<OpenedPayload> open_payload(std::string_view payload) {
-  auto outer = TRY(unmarshal<Payload>(payload, "Payload"));
+Result<OpenedPayload> open_payload(std::string_view payload, ValidationRules rules) {
+  auto outer = TRY(unmarshal_under<Payload>(rules, payload, "Payload"));
   if (!outer.header) return fail(Code::bad_request, "header not set");
-  auto channel = TRY(unmarshal<ChannelHeader>(outer.header->channel_header, "ChannelHeader"));
-  auto signer = TRY(unmarshal<SignatureHeader>(outer.header->signature_header, "SignatureHeader"));
+  auto channel = TRY(unmarshal_under<ChannelHeader>(rules, outer.header->channel_header, "ChannelHeader"));
+  auto signer = TRY(unmarshal_under<SignatureHeader>(rules, outer.header->signature_header, "SignatureHeader"));
   return OpenedPayload{std::move(*outer.header), std::move(channel), std::move(signer), std::move(outer.data)};
+}
+
+Result<OpenedPayload> open_committed_payload(std::string_view payload) {
+  auto opened = open_payload(payload);
+  if (!opened) opened = open_payload(payload, ValidationRules::fabric);
+  return opened;
+}
+
+std::string indexed_tx_id(std::string_view payload) {
+  const auto outer = decode_under<Payload>(ValidationRules::fabric, payload);
+  if (!outer || !outer->header) return "";
+  const auto channel = decode_under<ChannelHeader>(ValidationRules::fabric, outer->header->channel_header);
+  if (!channel) return "";
+  if (!channel->tx_id.empty()) return channel->tx_id;
+  const auto signer = decode_under<SignatureHeader>(ValidationRules::fabric, outer->header->signature_header);
+  return signer ? tx_id_of(*signer) : "";
 }
 
 Result<OpenedProposal> open_proposal(SignedProposal proposal) {
@@ -103,10 +129,10 @@ std::string transaction_payload(const OpenedProposal& proposal, EndorsedAction a
 }
 
 ChaincodeAction action_in(std::string_view envelope) {
-  const auto actions = decode<TransactionActions>(open_payload(decode<Envelope>(envelope)->payload)->data);
-  const auto response =
-      decode<ResponsePayload>(decode<ActionPayload>(actions->actions.front().payload)->action->response_payload);
-  return *decode<ChaincodeAction>(response->action);
+  const auto payload = open_committed_payload(decode_committed<Envelope>(envelope).payload);
+  const auto transaction = decode_committed<TransactionActions>(payload->data);
+  const auto action = decode_committed<ActionPayload>(transaction.actions.front().payload).action;
+  return decode_committed<ChaincodeAction>(decode_committed<ResponsePayload>(action->response_payload).action);
 }
 
 Result<std::uint64_t> last_config_of(const Block& block) {
@@ -183,6 +209,8 @@ std::string_view name_of(ValidationCode code) {
       return "BAD_RWSET";
     case illegal_writeset:
       return "ILLEGAL_WRITESET";
+    case invalid_writeset:
+      return "INVALID_WRITESET";
     case invalid_chaincode:
       return "INVALID_CHAINCODE";
     case invalid_other_reason:

@@ -6,6 +6,7 @@
 
 #include "base/bytes.hpp"
 #include "fabric/wire/transaction.hpp"
+#include "fabric/wire/validation_rules.hpp"
 
 namespace hanse::fabric {
 
@@ -21,12 +22,20 @@ inline std::string hash_of(const BlockHeader& header) { return digest_of(der_of(
 std::string hash_of(const BlockData& data);
 
 // The data hash covers the concatenated envelopes, so it fixes their boundaries only if each is canonically encoded.
-bool is_canonical_envelope(std::string_view bytes);
+// Fabric's rules allow unknown fields at the end, which cannot be mistaken for the start of another envelope.
+bool is_canonical_envelope(std::string_view bytes, ValidationRules rules = ValidationRules::legacy);
 
 // Like decode(), but starts an error message with Fabric's "error unmarshalling NAME".
 template <class T>
 Result<T> unmarshal(std::string_view bytes, std::string_view name) {
   auto message = decode<T>(bytes);
+  if (!message) message.error().text = fmt::format("error unmarshalling {}: {}", name, message.error().text);
+  return message;
+}
+
+template <class T>
+Result<T> unmarshal_under(ValidationRules rules, std::string_view bytes, std::string_view name) {
+  auto message = decode_under<T>(rules, bytes);
   if (!message) message.error().text = fmt::format("error unmarshalling {}: {}", name, message.error().text);
   return message;
 }
@@ -40,7 +49,13 @@ struct OpenedPayload {
   SignatureHeader signer;
   std::string data;
 };
-Result<OpenedPayload> open_payload(std::string_view payload);
+Result<OpenedPayload> open_payload(std::string_view payload, ValidationRules rules = ValidationRules::legacy);
+// Opens the payload of a committed transaction, which either set of rules may have accepted.
+Result<OpenedPayload> open_committed_payload(std::string_view payload);
+
+// Returns the id under which Fabric indexes a transaction: the id in its header, or the hash of its nonce and creator
+// if the header has none. Returns "" if the necessary parts are malformed.
+std::string indexed_tx_id(std::string_view payload);
 
 struct OpenedProposal {
   SignedProposal signed_proposal;

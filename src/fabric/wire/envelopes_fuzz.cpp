@@ -18,7 +18,27 @@ void check_round_trip(std::string_view bytes) {
   CHECK(again ? encode(*again) == written : written.size() < bytes.size());  // a shorter input may take less memory
 }
 
+// A message that Go accepts needs no rewriting once it is encoded again.
+template <class T>
+void check_under_fabric_rules(std::string_view bytes) {
+  const auto message = decode_under<T>(ValidationRules::fabric, bytes);
+  if (!message) return;
+  const std::string written = encode(*message);
+  CHECK(encode(decode_under<T>(ValidationRules::fabric, written).value()) == written);
+}
+
 }  // namespace
+
+FUZZ_TARGET(fabric_go_messages, .per_byte = 1024) {
+  const std::string_view bytes = as_text(input);
+  check_under_fabric_rules<ChannelHeader>(bytes);
+  check_under_fabric_rules<ReadWriteSet>(bytes);
+  check_under_fabric_rules<KeySet>(bytes);
+  std::ignore = decode_under<SignaturePolicyEnvelope>(ValidationRules::fabric, bytes);
+  std::ignore = indexed_tx_id(bytes);
+  if (is_canonical_envelope(bytes, ValidationRules::fabric))
+    CHECK(!is_canonical_envelope(std::string(bytes).append(bytes), ValidationRules::fabric));
+}
 
 FUZZ_TARGET(fabric_messages, .per_byte = 256) {
   const std::string_view bytes = as_text(input);

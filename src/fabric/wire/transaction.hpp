@@ -25,6 +25,7 @@ enum class ValidationCode : std::uint8_t {
   bad_response_payload = 21,
   bad_rwset = 22,
   illegal_writeset = 23,
+  invalid_writeset = 24,
   invalid_chaincode = 25,
   invalid_other_reason = 255,
 };

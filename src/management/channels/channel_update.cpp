@@ -86,7 +86,8 @@ Result<std::string> check_update_safety(LocalNetwork& network, const LocalNode& 
     return config.tree.channel_group.groups.at(kOrderer).groups;
   };
   const bool keeps_consenters = current.consenters == next.consenters;
-  if (keeps_consenters && orderer_organisations(current) == orderer_organisations(next)) return "";
+  if (keeps_consenters && current.rules == next.rules && orderer_organisations(current) == orderer_organisations(next))
+    return "";
   const std::uint64_t quorum = quorum_weight(next.consensus, next.consenters.size());
   for (const auto deadline = std::chrono::steady_clock::now() + kSettleTime;;) {
     const ConsenterSurvey survey = survey_consenters(network, from, current, next);
@@ -133,6 +134,17 @@ ConfigGroup* group_of(ConfigGroup& root, const ChannelConfig& config, const std:
   return found == groups.end() ? nullptr : &found->second;
 }
 
+// Under Fabric's rules, a certificate in `admincerts` remains an administrator even if it is revoked.
+Result<void> remove_invalid_admins(FabricMspConfig& config) {
+  if (!config.node_units || !config.node_units->enable) return {};
+  const auto msp = TRY(Msp::from(config));
+  std::erase_if(config.admins, [&](const std::string& pem) {
+    const auto admin = msp.identify(pem);
+    return admin && !admin->is_valid();
+  });
+  return {};
+}
+
 // Adds a revocation list. Checks its issuer, because a list from another CA would be stored but have no effect.
 Result<void> revoke(ConfigGroup& root, const std::string& msp_id, const std::string& file) {
   const auto pem = TRY(read_pem_file(file));
@@ -154,6 +166,7 @@ Result<void> revoke(ConfigGroup& root, const std::string& msp_id, const std::str
           !std::ranges::all_of(*lists, [&](const auto& list) { return x509::signer_of(list.get(), *authorities); }))
         return fail(Code::bad_config, "{} is not signed by a CA of {} and would have no effect", file, msp_id);
       if (std::ranges::count(msp.revocation_lists, pem) == 0) msp.revocation_lists.push_back(pem);
+      TRY(remove_invalid_admins(msp));
       set_value(group, "MSP", encode(MspConfig{0, encode(msp)}));
     }
   return is_found ? Result<void>() : fail(Code::not_found, "organisation {} is not in the channel", msp_id);
@@ -227,6 +240,7 @@ Result<void> change_consenters(ConfigGroup& root, const ChannelConfig& config, c
 }
 
 Result<ConfigUpdateEnvelope> update_of(const ChannelConfig& config, const UpdateOptions& options) {
+  TRY(config.orderable);
   if (!options.from_file.empty()) {
     const auto bytes = read_small_file(options.from_file);
     const auto envelope = bytes ? decode<Envelope>(*bytes) : pass(bytes);
@@ -239,6 +253,7 @@ Result<ConfigUpdateEnvelope> update_of(const ChannelConfig& config, const Update
     return payload ? decode<ConfigUpdateEnvelope>(payload->data) : pass(payload);
   }
   ConfigGroup root = config.tree.channel_group;
+  if (!options.validation.empty()) enable_fabric_rules(root.groups.at(kApplication));
   TRY(change_organisations(root, config, options));
   TRY(change_consenters(root, config, options));
   if (BatchSize batch = config.batch; options.block_size) {
@@ -269,6 +284,20 @@ Result<std::vector<Signer>> administrators(const LocalNetwork& network, const Ch
     for (const auto& role : {node.settings.peer, node.settings.orderer})
       if (const auto admin = role ? user_beside(*role, "Admin") : fail(Code::not_found, "none")) all.push_back(*admin);
   return all;
+}
+
+// Fabric's rules reject some certificates that the legacy rules accept, and a locked-out administrator cannot undo
+// that.
+Result<void> check_signers_stay_valid(const std::vector<Signer>& signers, const ChannelConfig& current,
+                                      const ChannelConfig& next) {
+  if (current.rules == next.rules) return {};
+  for (const Signer& signer : signers)
+    if (const Identity& own = signer.identity(); is_revoked_by(current, next, own.serialized)) {
+      const auto known = next.msps->identify(own.serialized);
+      return fail(Code::refused, "the new validation rules would reject the administrator {} of {} ({}); {}", own.name,
+                  own.msp_id, known ? (*known)->problem : known.error().text, kForceHint);
+    }
+  return {};
 }
 
 // Describes the update for its signer. Fails if the update cannot apply to the current configuration.
@@ -354,6 +383,7 @@ Result<UpdateOutcome> sign_and_send(LocalNetwork& network, const ChannelPeers& p
   const auto next = apply_update(config, envelope, cache);
   // The orderer that receives the update may be of an older version, which does not check this.
   if (next) TRY(check_update_admission(config, **next, wall_ms()));
+  if (next && !options.is_forced) TRY(check_signers_stay_valid(signers, config, **next));
   if (!options.out_file.empty()) {
     TRY(write_small_file(options.out_file, encode(envelope), kPublicMode));
     return UpdateOutcome{next, changes, signature_count};

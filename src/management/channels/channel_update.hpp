@@ -11,6 +11,7 @@ using Assignments = std::vector<std::string>;  // "MSPID=VALUE"
 
 struct UpdateOptions {
   std::string channel_id, folder, from_file, out_file, added_consenter, removed_consenter;
+  std::string validation;  // "fabric" enables Fabric's validation rules.
   Assignments added, anchors, revocations, signers;
   std::vector<std::string> removed;
   std::optional<std::uint32_t> block_size;

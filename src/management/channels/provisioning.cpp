@@ -52,6 +52,7 @@ Result<GenesisSummary> summarise_genesis(std::string_view bytes) {
   const auto block = decode<Block>(bytes);
   if (!block) return fail(Code::bad_encoding, "not a block; create one with configtxgen");
   const auto config = TRY(ChannelConfig::from(*block));
+  TRY(config->orderable);
   if (block->header.number != 0)
     return fail(Code::bad_config, "this is block {}, not the genesis block; get that with `peer channel fetch 0`",
                 block->header.number);

@@ -13,6 +13,7 @@ const CAUSES: Record<string, [string, string]> = {
   BAD_CREATOR_SIGNATURE: ['The transaction has no valid signature from a channel member.', '交易没有通道成员的有效签名。'],
   INVALID_CHAINCODE: ['The channel has no matching chaincode definition.', '通道上没有与交易相符的链码定义。'],
   ILLEGAL_WRITESET: ['The write set contains a prohibited write.', '写集包含不允许的写入。'],
+  INVALID_WRITESET: ['CouchDB does not accept one of the keys or values.', 'CouchDB 不接受其中某个键或值。'],
   INVALID_CONFIG_TRANSACTION: ['The configuration update is invalid.', '配置变更无效。'],
   TARGET_CHAIN_NOT_FOUND: ['The transaction is for a different channel.', '交易属于另一个通道。'],
   UNSUPPORTED_TX_PAYLOAD: ['Unsupported transaction type.', '不支持的交易类型。'],

@@ -98,6 +98,10 @@ void add_channel_new(cli::Commands& commands, cli::Command& channel) {
   app.add_option("--consensus", options->consensus,
                  "ordering protocol (default: pbft for four or more nodes, otherwise raft)")
       ->one_of_ignoring_case({"raft", "pbft"});
+  app.add_option("--validation", options->validation,
+                 "validation rules; use legacy only if nodes of an older release must join")
+      ->one_of_ignoring_case({"fabric", "legacy"})
+      ->capture_default_str();
   app.add_option("--block-size", options->channel.batch.max_message_count, "maximum number of transactions per block")
       ->check(cli::Range(1, 100'000))
       ->capture_default_str();
@@ -154,6 +158,10 @@ void add_channel_update(cli::Commands& commands, cli::Command& channel) {
       ->excludes(from);
   app.add_option("--block-size", options->block_size, "maximum number of transactions per block")
       ->check(cli::Range(1, 100'000))
+      ->excludes(from);
+  app.add_option("--validation", options->validation,
+                 "validate later blocks exactly as Fabric does; nodes of an older release stop at this update")
+      ->one_of_ignoring_case({"fabric"})
       ->excludes(from);
   several("--sign", options->signers, "MSPID=DIR: also sign as the administrator in this MSP directory");
   app.add_option("--out", options->out_file, "write the update to this file instead of submitting it");

@@ -34,7 +34,7 @@ std::string state_id(std::string_view chaincode, std::string_view collection, st
 
 // Peers treat the write of an empty value as a deletion.
 std::vector<fabric::KeyWrite> public_writes(const fabric::NamespaceSet& chaincode) {
-  auto writes = decode_or_empty<fabric::KeySet>(chaincode.set).writes;
+  auto writes = fabric::decode_committed<fabric::KeySet>(chaincode.set).writes;
   for (fabric::KeyWrite& write : writes) {
     write.is_delete |= write.value.empty();
     if (write.is_delete) write.value.clear();
@@ -107,7 +107,7 @@ std::map<std::string, fabric::KeyWrite> disclosed_writes(const fabric::PrivateSe
   std::map<std::string, fabric::KeyWrite> writes;
   for (const fabric::PrivateNamespaceSet& chaincode : private_data.namespaces)
     for (const fabric::CollectionSet& collection : chaincode.collections)
-      for (const fabric::KeyWrite& write : decode_or_empty<fabric::KeySet>(collection.set).writes)
+      for (const fabric::KeyWrite& write : fabric::decode_committed<fabric::KeySet>(collection.set).writes)
         writes[state_id(chaincode.name, collection.collection, fabric::digest_of(write.key))] = write;
   return writes;
 }
@@ -117,7 +117,7 @@ void add_private_state_rows(const CommittedTransaction& committed, Rows& rows) {
   const auto disclosed = disclosed_writes(committed.private_data);
   for (const fabric::NamespaceSet& chaincode : committed.tx.results.namespaces) {
     for (const fabric::CollectionSet& collection : chaincode.collections) {
-      for (const fabric::KeyWrite& hashed : decode_or_empty<fabric::HashedSet>(collection.set).writes) {
+      for (const fabric::KeyWrite& hashed : fabric::decode_committed<fabric::HashedSet>(collection.set).writes) {
         const std::string id = state_id(chaincode.name, collection.collection, hashed.key);
         const bool is_deletion =
             hashed.is_delete || hashed.is_purge || hashed.value.empty() || hashed.value == fabric::digest_of("");

@@ -19,28 +19,28 @@ void read_action(const fabric::ActionPayload& payload, ChannelTransaction& tx) {
   if (invocation.spec && invocation.spec->input) tx.arguments = std::move(invocation.spec->input->args);
   if (!payload.action) return;
   for (const fabric::Endorsement& endorsement : payload.action->endorsements)
-    tx.endorser_msp_ids.push_back(decode_or_empty<fabric::SerializedIdentity>(endorsement.endorser).msp_id);
-  const auto response = decode_or_empty<fabric::ResponsePayload>(payload.action->response_payload);
-  auto action = decode_or_empty<fabric::ChaincodeAction>(response.action);
+    tx.endorser_msp_ids.push_back(fabric::decode_committed<fabric::SerializedIdentity>(endorsement.endorser).msp_id);
+  const auto response = fabric::decode_committed<fabric::ResponsePayload>(payload.action->response_payload);
+  auto action = fabric::decode_committed<fabric::ChaincodeAction>(response.action);
   tx.response = std::move(action.response);
-  if (!action.event.empty()) tx.event = decode_or_empty<fabric::ChaincodeEvent>(action.event);
-  tx.results = decode_or_empty<fabric::ReadWriteSet>(action.results);
+  if (!action.event.empty()) tx.event = fabric::decode_committed<fabric::ChaincodeEvent>(action.event);
+  tx.results = fabric::decode_committed<fabric::ReadWriteSet>(action.results);
 }
 
 }  // namespace
 
 ChannelTransaction read_channel_transaction(std::string_view envelope) {
-  const auto payload = fabric::open_payload(decode_or_empty<fabric::Envelope>(envelope).payload);
+  const auto payload = fabric::open_committed_payload(fabric::decode_committed<fabric::Envelope>(envelope).payload);
   if (!payload) return {};
   ChannelTransaction tx{.type = payload->channel.type,
                         .id = payload->channel.tx_id,
                         .time_ms = to_time_ms(payload->channel.timestamp),
-                        .creator = decode_or_empty<fabric::SerializedIdentity>(payload->signer.creator)};
+                        .creator = fabric::decode_committed<fabric::SerializedIdentity>(payload->signer.creator)};
   if (tx.type != fabric::HeaderType::endorser_transaction) return tx;
-  const auto extension = decode_or_empty<fabric::HeaderExtension>(payload->channel.extension);
+  const auto extension = fabric::decode_committed<fabric::HeaderExtension>(payload->channel.extension);
   if (extension.chaincode) tx.chaincode = extension.chaincode->name;
-  const auto actions = decode_or_empty<fabric::TransactionActions>(payload->data).actions;
-  if (!actions.empty()) read_action(decode_or_empty<fabric::ActionPayload>(actions.front().payload), tx);
+  const auto actions = fabric::decode_committed<fabric::TransactionActions>(payload->data).actions;
+  if (!actions.empty()) read_action(fabric::decode_committed<fabric::ActionPayload>(actions.front().payload), tx);
   return tx;
 }
 

@@ -113,11 +113,11 @@ export class Suite extends Network {
     return answer.status === 200 ? answer.payload : answer;
   }
 
-  // The same with the read/write set, less the reads of chaincode definitions.
+  // The same with the whole read/write set.
   async simulate(operations, options) {
     const answer = await this.process(operations, options);
     if (!answer.endorsement) return responseOf(answer);
-    return { results: responseOf(answer).payload, rwset: rwsetOf(answer).filter(({ namespace }) => namespace !== '_lifecycle') };
+    return { results: responseOf(answer).payload, rwset: rwsetOf(answer) };
   }
 
   // Gives {number, index, code} once both peers have committed the envelope, and throws if they disagree.

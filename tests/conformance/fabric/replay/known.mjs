@@ -4,7 +4,8 @@
 // difference, it takes just that out of them and gives true; the rest is still compared. The test prints how often each was met.
 
 export const kKnownDifferences = {
-  'a transaction that uses a collection reads only the Sequence of its chaincode\'s definition; Fabric reads all five keys'(expected, got) {
+  // The recorded genesis block lacks the capability for Fabric's rules. The facts compare these reads on a channel that has it.
+  'under the legacy rules, a transaction that uses a collection reads only the Sequence of its definition; Fabric reads all five keys'(expected, got) {
     const [theirs, ours] = [expected, got].map(view => view.payload?.sets);
     const usesCollection = Object.entries(theirs ?? {}).some(([name, set]) => name !== '_lifecycle' && set.collections.length > 0);
     if (!usesCollection || theirs._lifecycle.reads.length !== 5 || ours?._lifecycle?.reads.length !== 1) return false;

@@ -1,0 +1,71 @@
+// SPDX-License-Identifier: Apache-2.0
+// Copyright the Hanse authors
+#include "fabric/chaincode/invocation.hpp"
+
+#include <gtest/gtest.h>
+
+#include "fabric/config/test_network.hpp"
+#include "fabric/ledger/test_ledger.hpp"
+
+namespace hanse::fabric {
+namespace {
+
+class ChaincodeRequests : public testing::Test {
+ protected:
+  Invocation start(ValidationRules rules, Origin origin = Origin::hanse) {
+    network_.plan.rules = rules;
+    const ConfigPtr config = ChannelConfig::from(genesis_block(network_.plan), origin).value();
+    Simulation defining(test_ledger(), "tx");
+    LifecycleRecords(defining).commit({.sequence = 1, .name = "basic", .version = "1"});
+    const KeySet definition = lifecycle_set_of(defining);
+    const ViewPtr view = commit_changes(defining.view(), [&](LedgerWriter& writer) {
+      for (const KeyWrite& write : definition.writes)
+        writer.set_public({{kLifecycle}, write.key}, StateRow{{1, 0}, write.value});
+    });
+    return {.channel = {view, config, Definitions::read(view, *config, "A").value()},
+            .simulation = std::make_shared<Simulation>(view, "tx"),
+            .chaincode = "basic"};
+  }
+
+  static KeySet lifecycle_set_of(Simulation& simulation) {
+    const auto results = decode<ReadWriteSet>(simulation.finish().value().results).value();
+    const auto found = std::ranges::find(results.namespaces, kLifecycle, &NamespaceSet::name);
+    return found == results.namespaces.end() ? KeySet() : decode<KeySet>(found->set).value();
+  }
+
+  TestNetwork network_;
+};
+
+TEST_F(ChaincodeRequests, ReadTheDefinitionWhenTheyUseACollection) {
+  const std::string collection = "_implicit_org_A";
+  const std::tuple<ShimType, std::string, std::size_t> cases[] = {
+      {ShimType::get_state, encode(KeyRequest{"b"}), 0},
+      {ShimType::get_state, encode(KeyRequest{"b", collection}), 5},
+      {ShimType::get_state, encode(KeyRequest{"b", "undefined"}), 5},
+      {ShimType::get_private_data_hash, encode(KeyRequest{"b", collection}), 5},
+      {ShimType::put_state, encode(WriteRecord{"b", "1", collection}), 5},
+      {ShimType::del_state, encode(KeyRequest{"b", collection}), 5},
+      {ShimType::get_state_by_range, encode(RangeRequest{"a", "z", collection}), 5},
+  };
+  for (const auto& [type, request, read_count] : cases)
+    for (const ValidationRules rules : {ValidationRules::legacy, ValidationRules::fabric}) {
+      const Invocation invocation = start(rules);
+      std::ignore = StateRequests(invocation).answer(type, request);
+      EXPECT_EQ(lifecycle_set_of(*invocation.simulation).reads.size(),
+                rules == ValidationRules::fabric ? read_count : 0)
+          << name_of(type);
+    }
+}
+
+TEST_F(ChaincodeRequests, CannotWriteWhatCouchDbPeersReject) {
+  for (const Origin origin : {Origin::hanse, Origin::fabric, Origin::fabric_with_couchdb}) {
+    const Invocation invocation = start(ValidationRules::fabric, origin);
+    StateRequests requests(invocation);
+    EXPECT_TRUE(requests.answer(ShimType::put_state, encode(WriteRecord{"key", "{}"})));
+    EXPECT_EQ(requests.answer(ShimType::put_state, encode(WriteRecord{"_key", "{}"})).has_value(),
+              origin != Origin::fabric_with_couchdb);
+  }
+}
+
+}  // namespace
+}  // namespace hanse::fabric
