@@ -65,7 +65,7 @@ function cutTail(key, value) {
   return cuts.length > 0 ? `${value.slice(0, Math.min(...cuts))}…` : value;
 }
 
-function record(answers) {
+export function record(answers) {
   const failed = Object.entries(answers).filter(([, answer]) => JSON.stringify(answer).includes('"failed":'));
   if (failed.length > 0) throw new Error(`nothing is recorded, because these failed: ${JSON.stringify(Object.fromEntries(failed), null, 1)}`);
   for (const area of new Set(Object.keys(answers).map(areaOf))) {
