@@ -140,7 +140,7 @@ void add_audit_verify(Commands& commands, Command& audit) {
                                  "hanse audit verify /tmp/chain/node0 --heads-from node0.log",
                                  [arguments](Format) { return run_audit_verify(*arguments); });
   verify.add_option("DIR", arguments->directory, kAuditDirectoryHelp)->required();
-  verify.add_option("--head", arguments->heads, "a previously recorded head that DIR's own log must still contain")
+  verify.add_option("--head", arguments->heads, "a recorded head that DIR's own log must still contain")
       ->type_name("SEQ:HASH")
       ->allow_extra_args(false)
       ->check(audit_option_problem<auth::parse_audit_head>);
