@@ -5,11 +5,11 @@
 #include <arpa/inet.h>
 #include <openssl/bn.h>
 #include <openssl/evp.h>
-#include <openssl/rand.h>
 #include <openssl/x509v3.h>
 
 #include <algorithm>
 #include <array>
+#include <ctime>
 #include <ranges>
 #include <vector>
 
@@ -19,17 +19,12 @@
 #include "crypto/openssl_key.hpp"
 #include "crypto/x509/x509_member.hpp"
 #include "crypto/x509/x509_server.hpp"
-#include "crypto/x509/x509_text.hpp"
+#include "crypto/x509/x509_template.hpp"
 
 namespace hanse::x509 {
 namespace {
 
 using RequestHandle = OpensslHandle<X509_REQ, X509_REQ_free>;
-
-struct Extension {
-  int id;
-  std::string value;
-};
 
 Result<void> check_name(std::string_view name) {
   const auto allowed = [](char c) {
@@ -41,26 +36,10 @@ Result<void> check_name(std::string_view name) {
   return {};
 }
 
-void set_random_serial(X509* certificate) {
-  std::uint8_t bytes[16];
-  CHECK(RAND_bytes(bytes, sizeof bytes) == 1);
-  bytes[0] = (bytes[0] & 0x7f) | 0x40;         // positive, and always sixteen bytes (RFC 5280 §4.1.2.2)
-  const OpensslHandle<BIGNUM, BN_free> number(BN_bin2bn(bytes, sizeof bytes, nullptr));
-  CHECK(BN_to_ASN1_INTEGER(number.get(), X509_get_serialNumber(certificate)) != nullptr);
-}
-
-void set_times(X509* certificate, Validity validity) {
-  // Days and seconds apart: a century of seconds does not fit a 32-bit offset.
-  const auto adjust = [](ASN1_TIME* time, std::int64_t offset_s) {
-    CHECK(X509_time_adj_ex(time, static_cast<int>(offset_s / 86'400), static_cast<long>(offset_s % 86'400), nullptr) != nullptr);
-  };
-  adjust(X509_getm_notBefore(certificate), validity.from_s);
-  adjust(X509_getm_notAfter(certificate), validity.until_s);
-}
-
-void add_name(X509_NAME* to, std::string_view name, int kind = NID_commonName) {
-  CHECK(X509_NAME_add_entry_by_NID(to, kind, MBSTRING_UTF8, reinterpret_cast<const unsigned char*>(name.data()),
-                                   static_cast<int>(name.size()), -1, 0) == 1);
+void add_name(X509_NAME* to, std::string_view name) {
+  CHECK(X509_NAME_add_entry_by_NID(to, NID_commonName, MBSTRING_UTF8,
+                                   reinterpret_cast<const unsigned char*>(name.data()), static_cast<int>(name.size()),
+                                   -1, 0) == 1);
 }
 
 std::string to_pem(X509* certificate) {
@@ -73,33 +52,13 @@ std::string to_pem(X509* certificate) {
 Result<std::string> certify(std::string_view name, EVP_PKEY* key, Validity validity,
                             const std::vector<Extension>& extensions, const Issuer& issuer,
                             std::string_view unit = {}) {
-  const X509Handle certificate(X509_new());
-  CHECK(certificate && X509_set_version(certificate.get(), X509_VERSION_3) == 1);
-  set_random_serial(certificate.get());
-  set_times(certificate.get(), validity);
-  if (X509_set_pubkey(certificate.get(), key) != 1)
-    return fail(Code::bad_certificate, "cannot issue a certificate for this key: {}", take_openssl_reason());
-  X509_NAME* subject = X509_get_subject_name(certificate.get());
-  if (!issuer.certificate && is_sm2(key)) add_name(subject, "SM2", NID_organizationalUnitName);  // unlike its twin
-  if (!unit.empty()) add_name(subject, unit, NID_organizationalUnitName);
-  add_name(subject, name);
-  X509* const signer = issuer.certificate ? issuer.certificate.get() : certificate.get();
-  CHECK(X509_set_issuer_name(certificate.get(), X509_get_subject_name(signer)) == 1);
-
-  X509V3_CTX context;
-  X509V3_set_ctx(&context, signer, certificate.get(), nullptr, nullptr, 0);
-  for (const Extension& extension : extensions) {
-    const OpensslHandle<X509_EXTENSION, X509_EXTENSION_free> made(
-        X509V3_EXT_conf_nid(nullptr, &context, extension.id, extension.value.c_str()));
-    if (!made)
-      return fail(Code::bad_certificate, "cannot create extension {} from the CA certificate: {}",
-                  OBJ_nid2ln(extension.id), take_openssl_reason());
-    CHECK(X509_add_ext(certificate.get(), made.get(), -1) == 1);
-  }
-  const DigestContext signing = signing_context(issuer.key ? issuer.key.get() : key);
-  if (!signing || X509_sign_ctx(certificate.get(), signing.get()) <= 0)
-    return fail(Code::bad_certificate, "cannot sign with the CA key: {}", take_openssl_reason());
-  return to_pem(certificate.get());
+  const std::int64_t now_s = std::time(nullptr);
+  CertificateTemplate fields{{}, now_s + validity.from_s, now_s + validity.until_s, extensions};
+  if (!issuer.certificate && is_sm2(key))
+    fields.subject.push_back({NID_organizationalUnitName, "SM2"});  // unlike its twin
+  if (!unit.empty()) fields.subject.push_back({NID_organizationalUnitName, std::string(unit)});
+  fields.subject.push_back({NID_commonName, std::string(name)});
+  return create_certificate(fields, key, {issuer.certificate.get(), issuer.key ? issuer.key.get() : key});
 }
 
 std::vector<Extension> extensions_for(std::string_view name, Usage usage, const char* key_usage) {

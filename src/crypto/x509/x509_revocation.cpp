@@ -9,7 +9,7 @@
 #include <ctime>
 
 #include "base/check.hpp"
-#include "crypto/x509/x509_text.hpp"
+#include "crypto/x509/x509_template.hpp"
 
 namespace hanse::x509 {
 namespace {
@@ -96,20 +96,6 @@ CrlHandle next_list(const Issuer& authority, const X509_CRL* last, Validity vali
   return list;
 }
 
-Result<std::string> sign(const Issuer& authority, X509_CRL* list) {
-  X509V3_CTX context;
-  X509V3_set_ctx(&context, authority.certificate.get(), nullptr, nullptr, list, 0);
-  const OpensslHandle<X509_EXTENSION, X509_EXTENSION_free> signer(
-      X509V3_EXT_conf_nid(nullptr, &context, NID_authority_key_identifier, "keyid:always"));
-  if (!signer)
-    return fail(Code::bad_certificate, "the CA certificate has no key identifier: {}", take_openssl_reason());
-  CHECK(X509_CRL_add_ext(list, signer.get(), -1) == 1 && X509_CRL_sort(list) == 1);
-  const DigestContext signing = signing_context(authority.key.get());
-  if (!signing || X509_CRL_sign_ctx(list, signing.get()) <= 0)
-    return fail(Code::bad_certificate, "cannot sign with the CA key: {}", take_openssl_reason());
-  return to_pem(list);
-}
-
 // Returns the CA's next CRL, with all entries of its previous one.
 CrlHandle continued_list(const Issuer& authority, const std::vector<CrlHandle>& lists, Validity validity) {
   X509_CRL* last = nullptr;
@@ -174,7 +160,7 @@ Result<std::string> revoke(const Identity& authority, std::string_view lists, st
     }
     std::erase(left, nullptr);
     ERR_clear_error();
-    const auto text = sign(issuer, next.get());
+    const auto text = sign_revocation_list(next.get(), {issuer.certificate.get(), issuer.key.get()});
     if (!text) return text;
     out += *text;
   }
