@@ -7,12 +7,12 @@
 
 #include "crypto/openssl_key.hpp"
 #include "keys/device/device_key.hpp"
+#include "keys/device/library_trust.hpp"
 #include "keys/device/pkcs11_pin.hpp"
 #include "keys/pem_file.hpp"
 #include "os/files.hpp"
 
 namespace hanse {
-namespace {
 
 // Whoever can write the file chooses a library for this process. Its public key may be read all the same.
 std::optional<Error> reason_to_distrust(const std::string& path) {
@@ -26,8 +26,6 @@ std::optional<Error> reason_to_distrust(const std::string& path) {
               "{0} specifies a library to load but is writable by other users; run `chmod 600 {0}` and restart", path)
       .error();
 }
-
-}  // namespace
 
 std::string to_pem(const KeyPair& key, std::string_view password) {
   return key.device ? format_device_reference(key.device->reference()) : to_pem(to_openssl(key).get(), password);

@@ -7,9 +7,11 @@
 #include <array>
 #include <csignal>
 #include <future>
+#include <mutex>
 
 #include "base/check.hpp"
 #include "crypto/secp256k1_ecdsa.hpp"
+#include "keys/device/pkcs11_p256.hpp"
 #include "keys/device/pkcs11_session.hpp"
 
 namespace hanse {
@@ -23,6 +25,7 @@ constexpr std::chrono::milliseconds kOperationTimeoutMin{10'000};
 constexpr std::uint8_t kShortNonceForm = 1, kLongNonceForm = 2;  // the first byte of a wrapped secret
 constexpr std::size_t kNonceSize = 12, kLongNonceSize = 16, kTagSize = 16;
 constexpr std::array<std::uint8_t, 7> kCurveOid{0x06, 0x05, 0x2b, 0x81, 0x04, 0x00, 0x0a};  // 1.3.132.0.10
+constexpr std::array<std::uint8_t, 10> kP256Oid{0x06, 0x08, 0x2a, 0x86, 0x48, 0xce, 0x3d, 0x03, 0x01, 0x07};
 constexpr std::array<std::uint8_t, 3> kPointHead{0x04, 0x41, 0x04};  // an OCTET STRING of 65 bytes; not compressed
 
 using SessionWork = std::move_only_function<Result<Bytes>(const Session&)>;
@@ -116,9 +119,9 @@ Template kept_secret(const DeviceUri& uri) {
   return key;
 }
 
-Result<void> make_pair_in(const Session& session, const std::optional<KeyPair>& imported) {
+Result<void> make_pair_in(const Session& session, BytesView curve_oid, const std::optional<KeyPair>& imported) {
   Template shown, kept = kept_secret(session.uri());
-  shown.named(session.uri()).flags({CKA_TOKEN, CKA_VERIFY}, true).bytes(CKA_EC_PARAMS, kCurveOid);
+  shown.named(session.uri()).flags({CKA_TOKEN, CKA_VERIFY}, true).bytes(CKA_EC_PARAMS, curve_oid);
   kept.flags({CKA_SIGN}, true).flags({CKA_DECRYPT, CKA_DERIVE}, false);
   const CK_FUNCTION_LIST& calls = session.calls();
   CK_OBJECT_HANDLE public_key = CK_INVALID_HANDLE, private_key = CK_INVALID_HANDLE;
@@ -132,7 +135,7 @@ Result<void> make_pair_in(const Session& session, const std::optional<KeyPair>& 
   Bytes point = to_bytes(kPointHead);
   append(point, imported->public_key);
   shown.number(CKA_CLASS, public_class).number(CKA_KEY_TYPE, type).bytes(CKA_EC_POINT, point);
-  kept.number(CKA_CLASS, private_class).number(CKA_KEY_TYPE, type).bytes(CKA_EC_PARAMS, kCurveOid);
+  kept.number(CKA_CLASS, private_class).number(CKA_KEY_TYPE, type).bytes(CKA_EC_PARAMS, curve_oid);
   kept.bytes(CKA_VALUE, imported->secret);
   CK_RV code = calls.C_CreateObject(session.handle(), kept.data(), kept.size(), &private_key);
   if (code != CKR_OK) return checked("C_CreateObject", code);
@@ -142,18 +145,46 @@ Result<void> make_pair_in(const Session& session, const std::optional<KeyPair>& 
 }
 
 // The standard wraps the point in an OCTET STRING; some modules give it bare.
-Result<Bytes> public_key_in(const Session& session) {
+Result<Bytes> point_in(const Session& session, BytesView curve_oid, std::string_view curve_name) {
   const auto key = TRY(session.get(CKO_PUBLIC_KEY));
   const auto curve = session.attribute(key, CKA_EC_PARAMS);
-  if (!curve || !equal(*curve, kCurveOid))
-    return fail(Code::bad_key, "the token's key is not on the secp256k1 curve{}",
+  if (!curve || !equal(*curve, curve_oid))
+    return fail(Code::bad_key, "the token's key is not on the {} curve{}", curve_name,
                 curve ? "" : ": " + curve.error().text);
   const auto point = TRY(session.attribute(key, CKA_EC_POINT));
   const BytesView all = point;
   const bool is_whole = (all.size() == 65 && all[0] == 0x04) || (all.size() == 67 && equal(all.first(3), kPointHead));
-  if (!is_whole || !secp256k1::is_public_key(PublicKey::of(all.last(PublicKey::kSize))))
-    return fail(Code::bad_key, "the token's public key is not a point on the secp256k1 curve");
+  if (!is_whole) return fail(Code::bad_key, "the token's public key is not a point on the {} curve", curve_name);
   return to_bytes(all.last(PublicKey::kSize));
+}
+
+Result<Bytes> public_key_in(const Session& session) {
+  auto point = point_in(session, kCurveOid, "secp256k1");
+  if (point && !secp256k1::is_public_key(PublicKey::of(*point)))
+    return fail(Code::bad_key, "the token's public key is not a point on the secp256k1 curve");
+  return point;
+}
+
+// An idle session, if there is one. A signature takes it away, so a call that hangs keeps only its own session.
+struct SessionSlot {
+  std::mutex mutex;
+  SigningSession session;
+};
+
+Result<Bytes> sign_in_slot(SessionSlot& slot, const DeviceUri& uri, const Hash& digest) {
+  std::unique_lock lock(slot.mutex);
+  SigningSession session = std::exchange(slot.session, nullptr);
+  lock.unlock();
+  auto signature = session ? session(digest) : fail(Code::unreachable, "no session");
+  if (!signature) {  // A device restart invalidates open sessions.
+    session = nullptr;
+    session = TRY(pkcs11_signing_session(uri));
+    signature = TRY(session(digest));
+  }
+  lock.lock();
+  std::swap(slot.session, session);
+  lock.unlock();
+  return to_bytes(*signature);
 }
 
 }  // namespace
@@ -219,7 +250,7 @@ Result<void> pkcs11_make_wrapping_key(std::string_view uri) {
 Result<void> pkcs11_make_signing_key(const DeviceUri& uri, const KeyPair* imported) {
   CHECK(imported == nullptr || (imported->suite == Suite::standard && !imported->secret.is_zero()));
   return change_token(uri, [copy = imported != nullptr ? std::optional(*imported) : std::nullopt](
-                               const Session& session) { return make_pair_in(session, copy); });
+                               const Session& session) { return make_pair_in(session, kCurveOid, copy); });
 }
 
 Result<PublicKey> pkcs11_public_key(const DeviceUri& uri) {
@@ -244,6 +275,23 @@ Result<SigningSession> pkcs11_signing_session(const DeviceUri& uri) {
     std::memcpy(signature.bytes.data() + 32 - size / 2, answer.data(), size / 2);
     std::memcpy(signature.bytes.data() + 64 - size / 2, answer.data() + size / 2, size / 2);
     return signature;
+  };
+}
+
+Result<void> pkcs11_make_p256_key(const DeviceUri& uri) {
+  return change_token(uri, [](const Session& session) { return make_pair_in(session, kP256Oid, std::nullopt); });
+}
+
+Result<PublicKey> pkcs11_p256_public_key(const DeviceUri& uri) {
+  return PublicKey::of(
+      TRY(in_session(uri, false, [](const Session& session) { return point_in(session, kP256Oid, "P-256"); })));
+}
+
+x509::DigestSigner pkcs11_digest_signer(const DeviceUri& uri) {
+  // The slot's second owner is the thread of a call, which may stay in the vendor's library for ever.
+  return [uri, slot = std::make_shared<SessionSlot>()](const Hash& digest) -> Result<FixedBytes<64>> {
+    return FixedBytes<64>::of(
+        TRY(within_timeout(uri, [uri, slot, digest] { return sign_in_slot(*slot, uri, digest); })));
   };
 }
 
