@@ -9,6 +9,7 @@
 #include "base/hex.hpp"
 #include "keys/encryption/file_stream.hpp"
 #include "os/files.hpp"
+#include "storage/sqlite/statements.hpp"
 
 namespace hanse::console {
 namespace {
@@ -43,29 +44,6 @@ constexpr char kExternalSessionsSchema[] =
     "CREATE TABLE IF NOT EXISTS external_sessions (token TEXT PRIMARY KEY, name TEXT NOT NULL, "
     "display_name TEXT NOT NULL, role TEXT NOT NULL, fingerprint TEXT NOT NULL, until_ms INTEGER NOT NULL)";
 constexpr char kAuditChainedSchema[] = "CREATE TABLE IF NOT EXISTS audit_chained (id INTEGER PRIMARY KEY)";
-
-int bind_value(sqlite3_stmt* statement, int place, const Json& value) {
-  if (value.is_null()) return sqlite3_bind_null(statement, place);
-  if (value.is_number_integer()) return sqlite3_bind_int64(statement, place, value.get<std::int64_t>());
-  if (value.is_number()) return sqlite3_bind_double(statement, place, value.get<double>());
-  const auto& text = value.get_ref<const std::string&>();
-  return sqlite3_bind_text64(statement, place, text.data(), text.size(), SQLITE_STATIC, SQLITE_UTF8);
-}
-
-Json column_value(sqlite3_stmt* statement, int column) {
-  switch (sqlite3_column_type(statement, column)) {
-    case SQLITE_NULL:
-      return nullptr;
-    case SQLITE_INTEGER:
-      return std::int64_t{sqlite3_column_int64(statement, column)};
-    case SQLITE_FLOAT:
-      return sqlite3_column_double(statement, column);
-    default: {
-      const std::uint8_t* const text = sqlite3_column_text(statement, column);
-      return as_text({text, static_cast<std::size_t>(sqlite3_column_bytes(statement, column))});
-    }
-  }
-}
 
 Result<Bytes> image_of(sqlite3* handle) {
   sqlite3_int64 size = 0;
@@ -160,24 +138,11 @@ Error Database::last_error() const { return {Code::io, fmt::format("{}: {}", pat
 
 Result<Json> Database::run(std::string_view statement, std::initializer_list<Json> values) {
   const std::lock_guard lock(mutex_);
-  sqlite3_stmt* prepared = nullptr;
-  if (sqlite3_prepare_v2(handle_, statement.data(), static_cast<int>(statement.size()), &prepared, nullptr) !=
-      SQLITE_OK)
-    return std::unexpected(last_error());
-  const std::unique_ptr<sqlite3_stmt, int (*)(sqlite3_stmt*)> owner(prepared, sqlite3_finalize);
   const std::int64_t changes_before = sqlite3_total_changes64(handle_);
-  int place = 0;
-  for (const Json& value : values)
-    if (bind_value(prepared, ++place, value) != SQLITE_OK) return std::unexpected(last_error());
-  Json rows = Json::array();
-  int status = sqlite3_step(prepared);
-  for (; status == SQLITE_ROW; status = sqlite3_step(prepared)) {
-    Json& row = rows.emplace_back();
-    for (int column = 0; column < sqlite3_column_count(prepared); ++column)
-      row[sqlite3_column_name(prepared, column)] = column_value(prepared, column);
-  }
-  if (status != SQLITE_DONE) return std::unexpected(last_error());
-  if (!is_encrypted_ || sqlite3_stmt_readonly(prepared) != 0) return rows;
+  bool is_read_only = false;
+  auto rows = sqlite::run_statement(handle_, statement, {values.begin(), values.size()}, &is_read_only);
+  if (!rows) return fail(Code::io, "{}: {}", path_, rows.error().text);
+  if (!is_encrypted_ || is_read_only) return rows;
   const bool is_due = sqlite3_total_changes64(handle_) != changes_before && !statement.contains(" samples ");
   TRY(save_encrypted(is_due));
   return rows;

@@ -1,0 +1,35 @@
+// SPDX-License-Identifier: Apache-2.0
+// Copyright the Hanse authors
+// Runs SQLite statements with JSON values as parameters and rows. The caller serialises access to a database. All
+// functions fail with io and SQLite's message, which does not name the file.
+#pragma once
+
+#include <memory>
+#include <nlohmann/json_fwd.hpp>
+#include <span>
+
+#include "base/result.hpp"
+
+struct sqlite3;
+
+namespace hanse::sqlite {
+
+struct CloseDatabase {
+  void operator()(sqlite3* database) const;
+};
+using DatabaseHandle = std::unique_ptr<sqlite3, CloseDatabase>;
+
+enum class Access : std::uint8_t { read, write };
+
+// Opens an existing file. An empty file is an empty database.
+Result<DatabaseHandle> open_database(const std::string& path, Access access);
+
+// Runs statements that have no parameters, and discards their rows.
+Result<void> run_script(sqlite3* database, const std::string& statements);
+
+// Runs one statement with `values` bound to ?1, ?2, … Returns an array with one object per row. A blob is returned as
+// a string. If `is_read_only` is given, it tells whether the statement cannot change the database.
+Result<nlohmann::json> run_statement(sqlite3* database, std::string_view statement,
+                                     std::span<const nlohmann::json> values, bool* is_read_only = nullptr);
+
+}  // namespace hanse::sqlite
