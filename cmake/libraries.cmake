@@ -29,6 +29,9 @@ target_link_libraries(privacy_libraries INTERFACE gmpxx ${GMP_LIBRARY} ${SODIUM_
 find_library(GCRYPT_LIBRARY gcrypt REQUIRED)                         # libgcrypt20-dev
 add_library(disk_encryption INTERFACE)
 target_link_libraries(disk_encryption INTERFACE ${GCRYPT_LIBRARY})
+find_library(CRYPT_LIBRARY crypt REQUIRED)                           # libcrypt-dev; shared, as the LGPL suggests
+add_library(password_hashes INTERFACE)
+target_link_libraries(password_hashes INTERFACE ${CRYPT_LIBRARY})
 find_library(CURL_LIBRARY curl REQUIRED)                             # libcurl4-openssl-dev
 add_library(url_transfers INTERFACE)
 target_link_libraries(url_transfers INTERFACE ${CURL_LIBRARY})

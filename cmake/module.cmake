@@ -158,7 +158,7 @@ endforeach()
 
 # Nearly all of the binary is resident in each node, so code that rarely runs is optimised for size.
 set(HANSE_SMALL_MODULES ${HANSE_MODULES})
-list(FILTER HANSE_SMALL_MODULES INCLUDE REGEX "^management_")
+list(FILTER HANSE_SMALL_MODULES INCLUDE REGEX "^(management_|fabric_ca$)")
 list(FILTER HANSE_SMALL_MODULES EXCLUDE REGEX "^management_(tabular|reconcile|export_(model|sql|streams|mapping|group))$")
 foreach(module IN LISTS HANSE_SMALL_MODULES)
   target_compile_options(module_${module} PRIVATE $<$<CONFIG:Release>:-Os>)

@@ -28,6 +28,8 @@ std::string_view HttpRequest::bearer_token() const {
 std::string_view reason_phrase(int status) {
   switch (status) {
     case 200: return "OK";
+    case 201:
+      return "Created";
     case 202: return "Accepted";
     case 204: return "No Content";
     case 304: return "Not Modified";
@@ -37,6 +39,8 @@ std::string_view reason_phrase(int status) {
     case 404: return "Not Found";
     case 405: return "Method Not Allowed";
     case 408: return "Request Timeout";
+    case 409:
+      return "Conflict";
     case 413: return "Content Too Large";
     case 415: return "Unsupported Media Type";
     case 429: return "Too Many Requests";
