@@ -5,6 +5,7 @@
 #include "management/cli/command.hpp"
 #include "management/cli/deploy/deploy_command.hpp"
 #include "management/cli/export/export_command.hpp"
+#include "management/cli/fabric/ca_command.hpp"
 #include "management/cli/fabric/commands.hpp"
 #include "management/cli/privacy/privacy_command.hpp"
 #include "management/cli/reconcile/reconcile_command.hpp"
@@ -27,6 +28,7 @@ void add_all_commands(Commands& commands) {
   add_group(commands);
   fabric::add_channel(commands);
   fabric::add_chaincode(commands);
+  fabric::add_ca(commands);
   add_site(commands);
   add_service_run(commands);
   add_deploy(commands);

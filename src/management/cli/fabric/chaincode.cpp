@@ -6,6 +6,7 @@
 #include "base/hex.hpp"
 #include "base/text_encoding.hpp"
 #include "fabric/query/collation.hpp"
+#include "management/channels/ca/development_cas.hpp"
 #include "management/channels/deployment.hpp"
 #include "management/cli/fabric/commands.hpp"
 
@@ -62,7 +63,7 @@ Result<cli::Answer> chaincode_call(const ChaincodeOptions& options, bool submits
                  {"hex", to_hex(as_bytes(done->result))}})};
 }
 
-Result<cli::Answer> finish_development(const std::string& home) {
+Result<cli::Answer> finish_development(const std::string& home, const std::vector<DevelopmentCa>& authorities) {
   const auto network = TRY(LocalNetwork::open(home));
   const ConfigPtr config = TRY(deploy_sample(*network));
   std::string text = fmt::format("\nFabric channel {} with chaincode basic, ordered by {}\n", kDefaultChannel,
@@ -72,9 +73,26 @@ Result<cli::Answer> finish_development(const std::string& home) {
     text += fmt::format("  {}  {}\n", peer->settings.peer->msp_id, peer->settings.peer_address);
     json["peers"].push_back({{"mspId", peer->settings.peer->msp_id}, {"address", peer->settings.peer_address}});
   }
+  for (const DevelopmentCa& one : authorities) {
+    text += fmt::format("  {}  {}  (registrar {}, password {})\n", one.name, one.url, kDevelopmentAdmin,
+                        kDevelopmentPassword);
+    Json& entry = json["cas"].emplace_back(Json{{"mspId", one.msp_id}, {"name", one.name}, {"url", one.url}});
+    if (!one.profile_file.empty()) entry.update({{"profile", one.profile_file}, {"wallet", one.wallet_folder}});
+  }
+  if (!authorities.empty())
+    text += fmt::format("  connection profiles: {0}/organizations/peerOrganizations/*/\n  wallets: {0}/wallet\n", home);
   text += fmt::format(
       "  keys and certificates: {0}/organizations\nnext: hanse chaincode invoke basic InitLedger --dir {0}\n", home);
   return cli::Answer{text, json_text(json)};
+}
+
+// The CAs start before the nodes, whose consoles look for them.
+Result<void> prepare_with_cas(const std::string& home, const NetworkPlan& plan,
+                              std::vector<DevelopmentCa>& authorities) {
+  TRY(prepare_development(home, plan));
+  const auto network = TRY(LocalNetwork::open(home));
+  authorities = start_development_cas(home, *network, cli::print_notice);
+  return {};
 }
 
 }  // namespace
@@ -144,12 +162,13 @@ cli::DevExtension dev_extension() {
   struct Wanted {
     bool is_wanted = false;
     NetworkPlan plan{.is_development = true};
+    std::vector<DevelopmentCa> authorities;
   };
   const auto wanted = std::make_shared<Wanted>();  // the parser and each step hold it
   return {[wanted](cli::Command& app) {
-            cli::Option* flag = app.add_flag(
-                "--fabric", wanted->is_wanted,
-                "also create a Fabric channel with sample chaincode; uses at least two nodes, one per organisation");
+            cli::Option* flag = app.add_flag("--fabric", wanted->is_wanted,
+                                             "also create a Fabric channel with sample chaincode and CAs; uses at "
+                                             "least two nodes, one per organisation");
             app.add_option("--fabric-port", wanted->plan.first_port,
                            "orderer port of node0; the peer, chaincode and osnadmin use the next three ports; each "
                            "subsequent node's ports are 2000 higher")
@@ -158,7 +177,8 @@ cli::DevExtension dev_extension() {
                 ->needs(flag);
           },
           [wanted] { return wanted->is_wanted; },
-          [wanted](const std::string& home) { return prepare_development(home, wanted->plan); }, finish_development};
+          [wanted](const std::string& home) { return prepare_with_cas(home, wanted->plan, wanted->authorities); },
+          [wanted](const std::string& home) { return finish_development(home, wanted->authorities); }};
 }
 
 }  // namespace hanse::fabric
