@@ -41,6 +41,7 @@ export const pages: Page[] = [
   { path: 'alerts', title: ['Alerts', '告警'], section: 'operate', isOfNode: true, component: () => import('./pages/AlertsPage.vue') },
   { path: 'exports', title: ['Exports', '数据导出'], section: 'operate', isOfNode: true, component: () => import('./pages/ExportsPage.vue') },
   { path: 'logs', title: ['Logs', '日志'], section: 'operate', isOfNode: true, component: () => import('./pages/LogsPage.vue') },
+  { path: 'identities', title: ['Fabric identities', 'Fabric 身份'], section: 'operate', isOfNode: true, needs: 'ca-identities', component: () => import('./pages/IdentitiesPage.vue') },
   { path: 'users', title: ['Users', '用户'], section: 'operate', isOfNode: true, component: () => import('./pages/UsersPage.vue') },
   { path: 'audit', title: ['Audit log', '审计日志'], section: 'operate', isOfNode: true, component: () => import('./pages/AuditPage.vue') },
 ];

@@ -8,6 +8,7 @@
 #include "node/folder/folder_access.hpp"
 #include "node/folder/promotion.hpp"
 #include "node/process/allocator.hpp"
+#include "node/process/ca_pages.hpp"
 #include "node/process/channels.hpp"
 #include "node/process/fabric_pages.hpp"
 #include "node/process/node_process_private.hpp"
@@ -238,6 +239,7 @@ std::vector<console::Ledger> NodeProcess::Impl::ledgers() {
 
 Result<void> NodeProcess::Impl::start_console(const NodeConfig& config) {
   if (fabric) fabric_methods = fabric::console_methods(*fabric);
+  std::ranges::move(fabric::ca_methods(config.folder), std::back_inserter(fabric_methods));
   const auto audit_log = [&gate = access->gate()] { return gate.has_policy() ? &gate.audit_log() : nullptr; };
   console = TRY(
       console::Console::start({config, [this] { return ledgers(); }, [this] { return neighbours(); }, *amop, metrics,
