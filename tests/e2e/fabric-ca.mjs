@@ -1,0 +1,8 @@
+#!/usr/bin/env node
+// SPDX-License-Identifier: Apache-2.0
+// Copyright the Hanse authors
+// `hanse ca` and the CAs of `hanse dev --fabric`, with Fabric CA's client for Node. Each stage is a file in fabric-ca/.
+//   --stages server,…
+import { option } from './harness/chain.mjs';
+
+for (const stage of option('stages', 'server,keys,channel,console').split(',')) await (await import(`./fabric-ca/${stage}.mjs`)).run();
