@@ -4,15 +4,52 @@
 
 #include <algorithm>
 
+#include "fabric/peer/leader_election.hpp"
+
 namespace hanse::fabric {
 namespace {
 
 constexpr std::uint64_t kAhead = 16;  // Limits the blocks queued for the committer, and the blocks per request.
 constexpr TimeMs kWithheldAfterMs = 3'000, kHeaderWithinMs = 10'000, kSilentAfterMs = 60'000;
+// After it drops a leader, a peer uses the orderers for a while. That also happens whenever the leader has been silent
+// for kSilentAfterMs, so a leader that withholds blocks cannot hold up its organisation for long.
+constexpr TimeMs kAvoidLeaderMs = 5'000;
+constexpr std::uint64_t kLeaderLagMax = 4 * kAhead;  // In blocks, behind those that this peer has received.
 
 }  // namespace
 
-void BlockPuller::tick() {
+Counter& BlockPuller::received_counter(const char* source) const {
+  return context_.service.metrics.counter(
+      "hanse_channel_received_blocks_total",
+      "Blocks of a Fabric channel that this peer received from an orderer or a peer.",
+      {{"channel", state_.config->id}, {"source", source}});
+}
+
+OrdererLink BlockPuller::orderer_link() const {
+  if (own_) return OrdererLink::local;
+  return stream_ && !source_peer_ && !awaits_header_ ? OrdererLink::remote : OrdererLink::none;
+}
+
+std::optional<RemotePeer> BlockPuller::find_leader() const {
+  if (!context_.elects_leader || own_ || context_.runtime.steady_ms() < avoids_leader_until_ms_) return std::nullopt;
+  const std::vector<RemotePeer> peers = discovery_.alive();
+  const RemotePeer* leader = choose_leader(context_.signer.identity(), orderer_link(), peers, recent_height_);
+  return leader ? std::optional(*leader) : std::nullopt;
+}
+
+// Drops a remote source if the election has another result. That is not a failure, so the rotation stays as it is.
+void BlockPuller::follow_election() {
+  if (!stream_) return;
+  const std::optional<RemotePeer> leader = find_leader();
+  const bool is_current = leader ? follows_leader_ && leader->status.address == source_ : !follows_leader_;
+  if (is_current) return;
+  follows_leader_ = false;
+  drop_source("");
+  --rotation_;
+}
+
+void BlockPuller::tick(std::uint64_t recent_height) {
+  recent_height_ = recent_height;
   const TimeMs now_ms = context_.runtime.steady_ms();
   const SourcePtr own = context_.own_orderer(state_.config->id);
   const bool is_waiting = next_ < state_.view->head.height + kAhead;
@@ -29,6 +66,7 @@ void BlockPuller::tick() {
   const bool has_source = own ? own->height() == next_ : stream_ && !awaits_header_;
   if (!problem_.empty() && has_source && std::ranges::none_of(discovery_.alive(), is_ahead))
     problem_.clear();  // the channel is idle
+  follow_election();
   if (!own_ && !stream_) choose_source();
   pull();
 }
@@ -46,7 +84,13 @@ void BlockPuller::choose_source() {
       });
     return;
   }
-  std::vector<RemotePeer> sources;  // An orderer has only an address.
+  if (const std::optional<RemotePeer> leader = find_leader()) {
+    log_.debug("following the leader {}", leader->status.address);
+    follows_leader_ = true;
+    connect(*leader);
+    return;
+  }
+  std::vector<RemotePeer> sources;
   for (const Organisation& one : config.orderers)
     for (const std::string& address : one.addresses) sources.push_back({.status = {address}});
   for (const RemotePeer& one : discovery_.alive())
@@ -56,10 +100,14 @@ void BlockPuller::choose_source() {
     problem_ = "the channel configuration has no orderer addresses";
     return;
   }
-  const RemotePeer& chosen = sources[rotation_ % sources.size()];
-  const std::string& address = chosen.status.address;
-  const ClientPtr& peer = chosen.client;
-  source_peer_ = chosen.identity;
+  connect(sources[rotation_ % sources.size()]);
+}
+
+void BlockPuller::connect(const RemotePeer& source) {
+  const ChannelConfig& config = *state_.config;
+  const std::string& address = source.status.address;
+  const ClientPtr& peer = source.client;
+  source_peer_ = source.identity;
   const auto client = peer ? peer : context_.dialer.client(address, config.tls_authorities(config.orderers));
   source_ = address;
   if (!client) return drop_source(client.error().text);
@@ -82,18 +130,34 @@ void BlockPuller::request_blocks(const SeekInfo& seek) {
 
 void BlockPuller::on_response(const DeliverResponse& response) {
   if (response.block && std::exchange(awaits_header_, false)) {
-    const std::uint64_t newest = decode<Block>(*response.block).value_or(Block()).header.number;
-    if (newest < next_ - 1) return drop_source(fmt::format("it is behind, at block {}", newest));
-    is_served_ = true;
-    failure_count_ = 0;
-  } else if (response.block && next_ < requested_up_to_) {
-    handle_block(decode<Block>(*response.block), false);
+    on_newest_header(decode<Block>(*response.block).value_or(Block()).header.number);
+  } else if (response.block) {
+    auto block = decode<Block>(*response.block);
+    if (follows_leader_ && block && block->header.number < next_) return;
+    if (next_ < requested_up_to_) handle_block(std::move(block), false);
+    else drop_source("it sent a block that was not requested");
   } else if (response.status != Status::success) {
     drop_source(fmt::format("received status {}", name_of(response.status.value_or(Status()))));
   }
 }
 
+// A leader serves only committed blocks, so under load it is a few blocks behind a peer that switches to it.
+// Deliver cannot start beyond the source's height, so those blocks are requested again and ignored.
+void BlockPuller::on_newest_header(std::uint64_t newest) {
+  const std::uint64_t lag = next_ - 1 - std::min(newest, next_ - 1);
+  if (lag > (follows_leader_ ? kLeaderLagMax : 0)) {
+    drop_source(fmt::format("it is behind, at block {}", newest));
+    return;
+  }
+  is_served_ = true;
+  failure_count_ = 0;
+  if (!follows_leader_) return;
+  requested_up_to_ = next_ - lag;
+  pull();
+}
+
 void BlockPuller::drop_source(const std::string& why) {
+  if (std::exchange(follows_leader_, false)) avoids_leader_until_ms_ = context_.runtime.steady_ms() + kAvoidLeaderMs;
   if (const std::string problem = fmt::format("cannot fetch blocks from {}: {}", source_, why);
       !why.empty() && problem_.empty())
     log_.warn("{}", problem_ = problem);
@@ -111,15 +175,17 @@ void BlockPuller::pull() {
     if (block) handle_block(std::move(block), true);
     else drop_source(block.error().text);
   }
-  if (!stream_ || requested_up_to_ > room_up_to) return;
-  request_blocks(seek_blocks(requested_up_to_, requested_up_to_ + kAhead - 1));
-  requested_up_to_ += kAhead;
+  if (!stream_ || (follows_leader_ && awaits_header_) || requested_up_to_ > room_up_to) return;
+  const std::uint64_t end = std::max(requested_up_to_, next_) + kAhead;
+  request_blocks(seek_blocks(requested_up_to_, end - 1));
+  requested_up_to_ = end;
 }
 
 void BlockPuller::handle_block(Result<Block> block, bool is_trusted) {
   if (!block || !block->data || block->header.number != next_)
     return drop_source(fmt::format("unexpected response to the request for block {}", next_));
   ++next_;
+  (source_peer_ ? from_peers_ : from_orderers_).add();
   heard_ms_ = context_.runtime.steady_ms();
   problem_.clear();
   if (source_peer_) forks_.record_report(*source_peer_, source_, summary_in(*block), heard_ms_);

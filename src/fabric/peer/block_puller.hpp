@@ -1,8 +1,9 @@
 // SPDX-License-Identifier: Apache-2.0
 // Copyright the Hanse authors
-// Fetches a peer's blocks from the local orderer, else from the channel's orderers, else from other peers. It switches
-// to the next source if one fails, sends an invalid block, or withholds blocks that other peers have. It first requests
-// a remote source's newest header, which shows that the source works even if the channel is idle.
+// Fetches a peer's blocks from the local orderer, else from its organisation's leader (leader_election.hpp), else from
+// the channel's orderers, else from other peers. It switches to the next source if one fails, sends an invalid block,
+// or withholds blocks that other peers have. It first requests a remote source's newest header, which shows that the
+// source works even if the channel is idle.
 #pragma once
 #include "fabric/peer/discovery.hpp"
 #include "fabric/peer/fork_detector.hpp"
@@ -21,9 +22,12 @@ class BlockPuller {
         committer_(committer),
         forks_(forks),
         log_(std::move(log)),
-        next_(state.view->head.height) {}
+        next_(state.view->head.height),
+        from_orderers_(received_counter("orderer")),
+        from_peers_(received_counter("peer")) {}
 
-  void tick();
+  // `recent_height` is this peer's height some seconds ago. A peer with fewer blocks is not followed.
+  void tick(std::uint64_t recent_height);
   void pull();  // Fetches as many blocks as the committer has capacity for.
   void on_rejected(const Error& why);
   void halt();  // Stops fetching. The caller must not call tick() afterwards.
@@ -33,9 +37,15 @@ class BlockPuller {
   const std::string& problem() const { return problem_; }
   // Returns false until a source works, and again after all sources have failed.
   bool is_served() const { return is_served_; }
+  OrdererLink orderer_link() const;
 
  private:
+  Counter& received_counter(const char* source) const;
+  std::optional<RemotePeer> find_leader() const;
+  void follow_election();
   void choose_source();
+  void connect(const RemotePeer& source);  // An orderer has only an address.
+  void on_newest_header(std::uint64_t newest);
   void drop_source(const std::string& why);
   void request_blocks(const SeekInfo& seek);
   void on_response(const DeliverResponse& response);
@@ -57,6 +67,10 @@ class BlockPuller {
   std::size_t failure_count_ = 0;  // Counts the sources that have failed in a row.
   TimeMs heard_ms_ = 0;
   bool awaits_header_ = false, is_served_ = false;
+  bool follows_leader_ = false;  // True if `source_peer_` is the organisation's leader.
+  std::uint64_t recent_height_ = 0;
+  TimeMs avoids_leader_until_ms_ = 0;
+  Counter &from_orderers_, &from_peers_;
 };
 
 }  // namespace hanse::fabric

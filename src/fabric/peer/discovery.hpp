@@ -14,6 +14,10 @@ namespace hanse::fabric {
 
 inline constexpr const char* kProbePeer = "/hanse.Peer/Meet";
 
+// Whether a peer currently gets its blocks from an orderer, and from which kind.
+// NOLINTNEXTLINE(performance-enum-size): the wire may bring any number of 32 bits
+enum class OrdererLink : std::int32_t { none = 0, remote = 1, local = 2 };
+
 struct PeerStatus {
   std::string address;
   std::uint64_t height = 0;
@@ -21,10 +25,12 @@ struct PeerStatus {
   bool waits = false;  // In a request, tells the receiver to reach `height` before it responds.
   std::uint32_t protocol_version = 0;
   std::string commit_hash;  // Of block `height` - 1. Nodes before protocol version 2 send none.
+  OrdererLink orderer_link = OrdererLink::none;
   static void fields(auto& self, auto&& field) {
     field(1, self.address), field(2, self.height), field(3, self.chaincodes), field(4, self.others);
     field(5, self.waits);
     field(6, self.protocol_version);
+    field(7, self.orderer_link);
     field(15, self.commit_hash);
   }
 };

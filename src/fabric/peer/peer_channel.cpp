@@ -46,7 +46,7 @@ PeerChannel::PeerChannel(PeerContext& context, ChannelState state)
   height_gauge_.set(static_cast<double>(height()));
   discovery_.set_config(state_.config);
   on_packages_changed();
-  puller_.tick();
+  puller_.tick(earlier_height());
 }
 
 CommitterRoutes PeerChannel::routes() {
@@ -151,7 +151,7 @@ void PeerChannel::on_packages_changed() {
 }
 
 void PeerChannel::tick() {
-  if (!is_halted()) puller_.tick();
+  if (!is_halted()) puller_.tick(earlier_height());
   release_waiting();
   if (++tick_count_ % kTicksPerProbe == 0) {
     heights_ = {heights_[1], heights_[2], height()};
@@ -222,6 +222,7 @@ Result<OutcomePtr> PeerChannel::outcome(std::uint64_t number) const {
 
 PeerStatus PeerChannel::status() const {
   PeerStatus own{.address = context_.address, .height = height(), .protocol_version = kProtocolVersion};
+  own.orderer_link = puller_.orderer_link();
   own.commit_hash = state_.view->head.commit_hash;
   if (is_halted()) return own;  // Gateways do not choose a peer that has no chaincodes.
   for (const auto& [name, definition] : state_.definitions->chaincodes)

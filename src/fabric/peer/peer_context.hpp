@@ -21,6 +21,7 @@ struct PeerContext {
   bool requires_client_auth = false;
   std::string snapshot_folder;
   bool follows_couchdb = false;  // True if the Fabric peers of channels that began under Fabric use CouchDB.
+  bool elects_leader = true;     // If false, the peer never follows another peer of its organisation.
 
   const std::string& msp_id() const { return signer.identity().msp_id; }
 };

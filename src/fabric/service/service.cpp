@@ -200,7 +200,7 @@ Result<void> Service::Impl::start_peer() {
   peer.emplace(
       PeerContext{service, runtime, *peer_dialer, *chaincodes, own.signer, settings.files.role_folder(node::kPeerRole),
                   settings.peer_address, settings.bootstrap, own_orderer, settings.peer->requires_client_auth,
-                  settings.files.snapshots_folder(), settings.follows_couchdb},
+                  settings.files.snapshots_folder(), settings.follows_couchdb, settings.elects_leader},
       std::move(own.msp));
   endorser.emplace(*peer);
   gateway.emplace(*peer, *endorser,
@@ -248,7 +248,7 @@ void Service::Impl::join_waiting() {
     const fs::path rejection = fs::path(file).replace_extension("refused");
     fs::remove(rejection, ignored);
     if (const auto joined = join(file); !joined) {
-      service.log.error("cannot join with {}: {}", file.string(), joined.error().text);
+      service.log.error("cannot join a channel with {}: {}", file.string(), joined.error().text);
       std::ignore = write_small_file(rejection, joined.error().text, kPublicMode);
     }
     fs::remove(file, ignored);

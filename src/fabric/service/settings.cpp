@@ -86,6 +86,7 @@ void read_peer(SettingsReader& in, Settings& out) {
     if (const std::string_view address = trimmed(std::string_view(one.begin(), one.end())); !address.empty())
       out.bootstrap.push_back(in.address("peer", "bootstrap", address));
   out.follows_couchdb = in.unwrap(in.file.flag_or("peer", "couchdb_rules", false));
+  out.elects_leader = in.unwrap(in.file.flag_or("peer", "leader_election", true));
   out.chaincode_port = in.port("chaincode", "port", out.peer->port + 1);
   out.builds_chaincode = in.unwrap(in.file.flag_or("chaincode", "build", false));
   out.is_development = in.unwrap(in.file.flag_or("chaincode", "development", false));

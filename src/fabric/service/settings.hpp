@@ -35,6 +35,7 @@ struct Settings {
   std::string peer_address;
   std::vector<std::string> bootstrap;
   bool follows_couchdb = false;
+  bool elects_leader = true;
   std::uint16_t chaincode_port = 0;
   bool builds_chaincode = false, is_development = false;
   std::int64_t chaincode_timeout_ms = 0;
