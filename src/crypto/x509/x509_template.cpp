@@ -146,7 +146,7 @@ Result<std::string> create_certificate(const CertificateTemplate& fields, EVP_PK
   TRY(set_name(X509_get_subject_name(certificate), fields.subject));
   X509* const issuer = signer.certificate ? signer.certificate : certificate;
   if (X509_set_issuer_name(certificate, X509_get_subject_name(issuer)) != 1)
-    return fail(Code::bad_certificate, "invalid name of the CA: {}", take_openssl_reason());
+    return fail(Code::bad_certificate, "invalid CA name: {}", take_openssl_reason());
   TRY(add_extensions(certificate, issuer, fields));
   TRY(sign_object({[=](EVP_MD_CTX* context) { return X509_sign_ctx(certificate, context); },
                    [=](unsigned char** out) { return i2d_re_X509_tbs(certificate, out); },

@@ -299,7 +299,7 @@ std::string ChannelConfig::tls_authorities(const std::vector<Organisation>& of) 
 }
 
 std::string ChannelConfig::describe_consensus() const {
-  if (!orderable) return fmt::format("orderers other than Hanse's ({})", orderable.error().text);
+  if (!orderable) return fmt::format("not supported by Hanse's orderers ({})", orderable.error().text);
   const bool is_raft = consensus == ConsensusKind::raft;
   return fmt::format("{} with {} consenter(s), tolerating {} {}", is_raft ? "Raft" : "PBFT", consenters.size(),
                      faulty_weight_max(consensus, consenters.size()),

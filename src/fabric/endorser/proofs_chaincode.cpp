@@ -43,7 +43,7 @@ std::string abi_encoded(const Statement& of) {
 
 Result<std::string> signed_statement(const Peer& peer, const PeerChannel& channel, const std::string& tx_id) {
   if (channel.first_block() > 0)
-    return fail(Code::not_supported, "a statement names block 0, which a peer that joined by snapshot does not have");
+    return fail(Code::not_supported, "channel proofs require block 0, which this peer lacks: it joined by snapshot");
   const auto location = RowReader(*channel.state().view).find_tx(tx_id);
   if (!location) return fail(Code::not_found, "transaction not found on this peer");
   const auto outcome = TRY(channel.outcome(location->version.block));
@@ -51,7 +51,7 @@ Result<std::string> signed_statement(const Peer& peer, const PeerChannel& channe
   const auto genesis = TRY(channel.block(0));
   const TxOutcome& tx = outcome->transactions.at(location->version.tx);
   if (tx.code != ValidationCode::valid || tx.type != HeaderType::endorser_transaction)
-    return fail(Code::bad_request, "the transaction has no result: it is {}",
+    return fail(Code::bad_request, "the transaction has no result ({})",
                 tx.code == ValidationCode::valid ? "a configuration update" : name_of(tx.code));
   const ChaincodeAction action = action_in(decode<Block>(bytes)->data->envelopes.at(location->version.tx));
   const ChaincodeEvent event = tx.event.value_or(ChaincodeEvent());

@@ -75,6 +75,7 @@ TEST(Layouts, ListsEveryMinimalCombinationOfTheRunningPeers) {
   };
   for (const Case& test : cases) {
     std::vector<PolicyPtr> policies;
+    policies.reserve(test.policies.size());
     for (const std::string_view text : test.policies) policies.push_back(compiled(text));
     EXPECT_EQ(layouts_for(test.peers, policies), test.layouts) << fmt::format("{} {}", test.peers, test.policies);
   }

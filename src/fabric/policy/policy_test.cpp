@@ -116,7 +116,7 @@ TEST(Policy, MatchesMorePrincipalsUnderFabricsRules) {
   const struct {
     const char* name;
     MspPrincipal principal;
-    unsigned roles;
+    std::size_t roles;
     const char* problem;
     bool by_legacy, by_fabric;
   } cases[] = {
@@ -131,7 +131,7 @@ TEST(Policy, MatchesMorePrincipalsUnderFabricsRules) {
   for (const auto& test : cases) {
     const Policy policy = Policy::from(n_out_of(1, {test.principal})).value();
     const auto accepts = [&](ValidationRules rules) {
-      return policy.is_satisfied_by(Signers(under(rules, 1, test.roles, test.problem)));
+      return policy.is_satisfied_by(Signers(under(rules, 1, static_cast<unsigned>(test.roles), test.problem)));
     };
     EXPECT_EQ(accepts(ValidationRules::legacy), test.by_legacy) << test.name;
     EXPECT_EQ(accepts(ValidationRules::fabric), test.by_fabric) << test.name;

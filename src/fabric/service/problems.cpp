@@ -72,7 +72,7 @@ void check_votes(const OrderedChannel& channel, std::vector<Problem>& out) {
          "restore and start every orderer of the channel; if one is permanently offline, restore with --skip-absent"});
   else if (is_silent && core.decided == 0 && config.consensus == ConsensusKind::raft)
     out.push_back({ProblemKind::votes_lost, Severity::warning,
-                   "non-voting until enough consenters confirm that it has not voted before",
+                   "non-voting until enough consenters confirm that this orderer has not voted before",
                    "start the other orderers and join them in the order listed in the channel configuration"});
   else if (is_silent)
     out.push_back({ProblemKind::votes_lost, Severity::warning, "non-voting because its voting history was lost",

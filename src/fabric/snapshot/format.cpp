@@ -43,7 +43,7 @@ bool is_known_file(const std::string& name) {
 Result<SnapshotMetadata> read_members(const MetadataTexts& texts) {
   const OrderedJson additional = OrderedJson::parse(texts.additional);
   if (TRY(hash_in(additional.at("snapshot_hash"))) != digest_of(texts.signable))
-    return fail(Code::corrupt, "{} does not match the snapshot's hash; copy the snapshot again, without converting it",
+    return fail(Code::corrupt, "{} does not match the snapshot's hash; copy the snapshot again in binary mode",
                 kSignableMetadataFile);
   const OrderedJson signable = OrderedJson::parse(texts.signable);
   if (signable.at("state_db_type") != kLevelDb)
@@ -99,7 +99,7 @@ Result<SnapshotMetadata> parse_metadata(const MetadataTexts& texts) try {
     return fail(Code::corrupt, "the snapshot's metadata has an invalid channel name, block number or block hash");
   if (metadata.last_block > 0 && metadata.commit_hash.empty())
     return fail(Code::not_supported,
-                "the snapshot has no commit hash; use one from a peer that has computed it since block 1");
+                "the snapshot has no commit hash; take it on a peer that has computed commit hashes since block 1");
   return metadata;
 } catch (const OrderedJson::exception& error) {
   return fail(Code::corrupt, "the snapshot's metadata is malformed: {:.300}", printable(error.what()));

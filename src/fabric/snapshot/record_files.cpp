@@ -37,7 +37,7 @@ RecordWriter::RecordWriter(std::string path) : path_(std::move(path)), file_(pat
 
 void RecordWriter::append(std::string_view bytes) {
   hash_.add(bytes);
-  if (!file_.write(bytes.data(), std::ssize(bytes)) && error_ == 0) error_ = errno != 0 ? errno : EIO;
+  if (!(file_ << bytes) && error_ == 0) error_ = errno != 0 ? errno : EIO;
 }
 
 void RecordWriter::write_number(std::uint64_t number) {

@@ -164,7 +164,7 @@ TEST(Snapshot, NamesWhatIsWrongWithADamagedSnapshot) {
       {{}, "_snapshot_signable_metadata.json"},
       {incomplete, "txids.data: No such file"},
       {changed("txids.data", ids + "x"), "txids.data does not match its hash"},
-      {changed(kSignableMetadataFile, good.at(kSignableMetadataFile) + "\r\n"), "without converting it"},
+      {changed(kSignableMetadataFile, good.at(kSignableMetadataFile) + "\r\n"), "in binary mode"},
       {changed(kAdditionalMetadataFile, "{}"), "metadata is malformed"},
       {with_file(good, "txids.data", ids + "\1x"), "txids.data has more records"},
       {with_file(good, "txids.data", ids.substr(0, 100)), "txids.data is truncated"},

@@ -117,10 +117,10 @@ Result<std::string> leave_channel(const PeerChoice& choice, const std::string& c
     return fail(Code::not_found, "the peer has not joined the channel {}", channel_id);
   const node::ChannelFiles& files = peer->settings.files;
   const node::ChannelStore store{node::kPeerRole, channel_id};
-  const std::string kept = files.left_folder() + "/" + channel_id;
+  std::string kept = files.left_folder() + "/" + channel_id;
   std::error_code error;
   if (fs::exists(kept, error))
-    return fail(Code::in_use, "{} is left over from an earlier membership; move or delete it first", kept);
+    return fail(Code::in_use, "{} remains from when the peer last left this channel; move or delete it first", kept);
   // Without its marker, the node does not report the database as lost. It writes the marker again if the move fails.
   fs::remove(files.mark_of(store), error);
   if (!error) fs::create_directories(files.left_folder(), error);

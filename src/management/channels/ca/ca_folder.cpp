@@ -80,7 +80,7 @@ Result<void> enroll_with_parent(FolderWriter& files, const NewAuthority& plan, c
     return fail(Code::bad_config, "the parent's URL must start with https:// or http://");
   if (parent.url.contains('@'))
     return fail(Code::bad_config,
-                "the parent's URL must not contain a login; use --parent-id and --parent-password-file");
+                "the parent's URL must not contain credentials; use --parent-id and --parent-password-file");
   const auto subject = subject_of({{NID_organizationName, plan.organisation}}, parent.id, {});
   const std::string csr = TRY(x509::create_request(subject, key.signer(nullptr)));
   const nlohmann::json body{{"certificate_request", csr}, {"profile", "ca"}, {"caname", parent.name}};

@@ -102,7 +102,7 @@ void add_ca_new(cli::Commands& commands, cli::Command& noun) {
                                    "hanse ca new /tmp/ca --name ca-org1 --affiliation org1.department1",
                                    [options](cli::Format) { return ca_new(*options); });
   app.add_option("DIR", plan.settings.folder, "new CA directory")->required();
-  app.add_option("--name", plan.settings.name, "CA name that clients send, and a root certificate's common name")
+  app.add_option("--name", plan.settings.name, "CA name that clients send; also the common name of a root CA")
       ->capture_default_str();
   app.add_option("--org", plan.organisation, "organisation in the CA certificate's subject");
   app.add_option("--admin", plan.admin_id, "ID of the first registrar")->capture_default_str();
@@ -116,7 +116,7 @@ void add_ca_new(cli::Commands& commands, cli::Command& noun) {
       ->check(cli::Range(0, 65'535))
       ->capture_default_str();
   app.add_flag("--no-tls", options->is_plain, kPlainHelp);
-  app.add_option("--key", plan.settings.key, "pkcs11: URI of a P-256 key, which is generated unless it exists");
+  app.add_option("--key", plan.settings.key, "pkcs11: URI of a P-256 key; the key is generated if it is missing");
   cli::Option* parent =
       app.add_option("--parent", plan.parent.url, "URL of the CA that certifies this intermediate CA");
   cli::Option* id = app.add_option("--parent-id", plan.parent.id, "identity at the parent that has hf.IntermediateCA");
@@ -167,8 +167,8 @@ void add_ca(cli::Commands& commands) {
                                      "hanse ca trace creator.pem --auditor-key auditor.key",
                                      [options](cli::Format) { return ca_trace(*options); });
   trace.add_option("CERTIFICATE", options->certificate_file, "PEM certificate")->required();
-  cli::Option* folder = trace.add_option("--dir", options->folder, "look it up in this CA directory");
-  trace.add_option("--auditor-key", options->auditor_key_file, "decrypt the owner with the auditor's private key")
+  cli::Option* folder = trace.add_option("--dir", options->folder, "look up the owner in this CA directory");
+  trace.add_option("--auditor-key", options->auditor_key_file, "auditor's private key, to decrypt the owner's ID")
       ->excludes(folder);
 }
 

@@ -37,7 +37,7 @@ void add_channel_snapshot(cli::Commands& commands, cli::Command& channel) {
   add_peer_options(app, options->peer);
   cli::Option* block =
       app.add_option("--block", options->block, "schedule the snapshot for this block (default: take it now)");
-  cli::Option* cancel = app.add_option("--cancel", options->cancelled_block, "cancel the snapshot of this block")
+  cli::Option* cancel = app.add_option("--cancel", options->cancelled_block, "cancel this block's pending snapshot")
                             ->check(cli::Range(std::uint64_t{1}, std::numeric_limits<std::uint64_t>::max(), "BLOCK"))
                             ->excludes(block);
   app.add_flag("--list", options->only_lists, "only list the completed and pending snapshots")

@@ -143,8 +143,8 @@ bool add_missing_files(const Context& context, Plan& plan) {
   const std::size_t count = plan.waiting.size();
   for (const std::string& founder : deployment.founders)
     if (!context.local.requests.contains(founder))
-      plan.waiting.push_back(fmt::format("send {} to {}, and put the {} that it sends next to deploy.ini", own, founder,
-                                         request_file(founder)));
+      plan.waiting.push_back(
+          fmt::format("send {} to {}, and put their {} next to deploy.ini", own, founder, request_file(founder)));
   if (!deployment.invitation.empty() && !context.local.invitation)
     plan.waiting.push_back(
         fmt::format("send {} to the members, and save their reply as {}", own, deployment.invitation));
