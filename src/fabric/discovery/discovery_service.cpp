@@ -62,7 +62,7 @@ DiscoveryScope authorise(const Peer& peer, const SignedDiscoveryRequest& signed_
 
 void discover(const Peer& peer, node::Jobs& jobs, const GrpcStreamPtr& stream,
               const SignedDiscoveryRequest& signed_request) {
-  auto request = open_discovery_request(signed_request.payload, stream->peer().certificate_hash);
+  auto request = open_discovery_request(signed_request.payload);
   if (!request) {
     stream->finish({GrpcCode::unknown, request.error().text});
     return;

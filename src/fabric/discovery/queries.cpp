@@ -173,7 +173,7 @@ class QueryRunner {
 
 }  // namespace
 
-Result<DiscoveryRequest> open_discovery_request(std::string_view payload, const Hash& tls_certificate_hash) {
+Result<DiscoveryRequest> open_discovery_request(std::string_view payload) {
   if (payload.size() > kDiscoveryRequestBytesMax)
     return fail(Code::bad_request, "the request has {} bytes; the limit is {}", payload.size(),
                 kDiscoveryRequestBytesMax);
@@ -182,9 +182,6 @@ Result<DiscoveryRequest> open_discovery_request(std::string_view payload, const 
   const std::optional<AuthInfo>& client = request->authentication;
   if (!client) return fail(Code::bad_request, "access denied, no authentication info in request");
   if (client->client_identity.empty()) return fail(Code::bad_request, "access denied, client identity wasn't supplied");
-  if (tls_certificate_hash.is_zero()) return fail(Code::bad_request, "client didn't send a TLS certificate");
-  if (client->client_tls_cert_hash != as_text(tls_certificate_hash))
-    return fail(Code::bad_request, "client claimed TLS hash doesn't match computed TLS hash from gRPC stream");
   std::size_t count = 0;
   for (const DiscoveryQuery& query : request->queries)
     count += std::max<std::size_t>(1, query.cc_query ? query.cc_query->interests.size() : 0);

@@ -31,9 +31,11 @@ struct DiscoveryScope {
   PeerTime time;
 };
 
-// Decodes a request, and checks its limits and its binding to the connection. `tls_certificate_hash` is zero if the
-// client sent no certificate. Does not verify the signature. Errors: bad_request.
-Result<DiscoveryRequest> open_discovery_request(std::string_view payload, const Hash& tls_certificate_hash);
+// Decodes a request and checks its limits, but not its signature. Errors: bad_request.
+//
+// The request's TLS certificate hash is ignored. Fabric's peer never checks it, and its `discover` command relies on
+// that: it sends the hash of the PEM file instead of the certificate.
+Result<DiscoveryRequest> open_discovery_request(std::string_view payload);
 
 // Returns one result for each query, in order.
 DiscoveryResponse answer_queries(std::span<const DiscoveryQuery> queries, const DiscoveryScope& scope);

@@ -7,10 +7,9 @@
 FUZZ_TARGET(fabric_discovery, .per_byte = 512, .fixed = 16U << 20) {
   using namespace hanse::fabric;
   static const DiscoveryScope kScope = test_scope();
-  // Appending a message merges its fields, which spares the fuzzer from guessing the hash.
-  const hanse::Hash hash = sha256_of({"certificate"});
-  const std::string authentication = encode(DiscoveryRequest{AuthInfo{"client", std::string(hanse::as_text(hash))}});
-  const auto request = open_discovery_request(authentication + std::string(hanse::as_text(input)), hash);
+  // Appending a message merges its fields, so the input needs only queries.
+  const std::string authentication = encode(DiscoveryRequest{AuthInfo{"client"}});
+  const auto request = open_discovery_request(authentication + std::string(hanse::as_text(input)));
   if (!request) return;
   const DiscoveryResponse response = answer_queries(request->queries, kScope);
   CHECK(response.results.size() == request->queries.size());

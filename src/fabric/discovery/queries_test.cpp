@@ -105,21 +105,18 @@ TEST(DiscoveryQueries, DeniesWhatIsOutsideTheScope) {
             "unknown or missing request type");
 }
 
-TEST(DiscoveryQueries, RejectsRequestsThatAreUnboundOrTooLarge) {
-  const Hash hash = sha256_of({"certificate"});
-  const AuthInfo client{"identity", std::string(as_text(hash))};
-  const auto problem_of = [](const DiscoveryRequest& request, const Hash& shown) {
-    const auto opened = open_discovery_request(encode(request), shown);
+TEST(DiscoveryQueries, RejectsRequestsThatAreAnonymousOrTooLarge) {
+  const AuthInfo client{"identity"};
+  const auto problem_of = [](const DiscoveryRequest& request) {
+    const auto opened = open_discovery_request(encode(request));
     return opened ? "" : opened.error().text;
   };
   const DiscoveryQuery many{.cc_query = ChaincodeQuery{std::vector<ChaincodeInterest>(kDiscoveryQueriesMax)}};
-  EXPECT_EQ(problem_of({client, {many}}, hash), "");
-  EXPECT_EQ(problem_of({client, {many, {}}}, hash), "the request has 101 queries and interests; the limit is 100");
-  EXPECT_TRUE(problem_of({client, {{std::string(kDiscoveryRequestBytesMax, 'c')}}}, hash).ends_with("is 262144"));
-  EXPECT_EQ(problem_of({}, hash), "access denied, no authentication info in request");
-  EXPECT_EQ(problem_of({AuthInfo()}, hash), "access denied, client identity wasn't supplied");
-  EXPECT_EQ(problem_of({client}, Hash()), "client didn't send a TLS certificate");
-  EXPECT_TRUE(problem_of({client}, sha256_of({"other"})).starts_with("client claimed TLS hash doesn't match"));
+  EXPECT_EQ(problem_of({client, {many}}), "");
+  EXPECT_EQ(problem_of({client, {many, {}}}), "the request has 101 queries and interests; the limit is 100");
+  EXPECT_TRUE(problem_of({client, {{std::string(kDiscoveryRequestBytesMax, 'c')}}}).ends_with("is 262144"));
+  EXPECT_EQ(problem_of({}), "access denied, no authentication info in request");
+  EXPECT_EQ(problem_of({AuthInfo()}), "access denied, client identity wasn't supplied");
 }
 
 }  // namespace

@@ -2,7 +2,6 @@
 // Copyright the Hanse authors
 // fabric-network 2.2 with discovery on, against three organisations. Its connection profile names a single peer.
 import assert from 'node:assert/strict';
-import { X509Certificate } from 'node:crypto';
 import { createRequire } from 'node:module';
 import { join } from 'node:path';
 import { until } from '../harness/chain.mjs';
@@ -15,7 +14,7 @@ const { issue } = await load('wire/certificates.mjs');
 const { Connection } = await load('wire/connection.mjs');
 const { Identity } = await load('wire/identities.mjs');
 const { define } = await load('wire/lifecycle.mjs');
-const { decode, discovery, encode, make, msp, peer, sha256 } = await load('wire/messages.mjs');
+const { decode, discovery, encode, make, msp, peer } = await load('wire/messages.mjs');
 const { and, chaincodePolicy, collections, or } = await load('wire/policies.mjs');
 const { openTransaction } = await load('wire/transactions.mjs');
 
@@ -65,11 +64,11 @@ async function checkSubmitting(network) {
   });
 }
 
-// Sends queries to the first peer and returns its results. `tls` is the client's certificate and key.
-async function discover({ orgs: [org] }, signer, queries, { tls = org.tls, identity = signer, boundTo = tls } = {}) {
-  const authentication = make(discovery.AuthInfo, { clientIdentity: identity.creator, clientTlsCertHash: sha256(new X509Certificate(boundTo.cert).raw) });
+// Sends queries to the first peer and returns its results.
+async function discover({ orgs: [org] }, signer, queries, { identity = signer } = {}) {
+  const authentication = make(discovery.AuthInfo, { clientIdentity: identity.creator });
   const payload = encode(discovery.Request, { authentication, queries: queries.map(query => make(discovery.Query, query)) });
-  const connection = new Connection(org.peer.address, org.tls.ca, kWithinMs, tls);
+  const connection = new Connection(org.peer.address, org.tls.ca, kWithinMs);
   try {
     const request = encode(discovery.SignedRequest, { payload, signature: signer.sign(payload) });
     return (await connection.unary('/discovery.Discovery/Discover', request, discovery.Response)).results;
@@ -92,8 +91,6 @@ async function checkAccess(network) {
   assert.deepEqual(await resultsFor(network.ordererOrg.admin), [denied, denied, denied]);
   assert.deepEqual(await resultsFor(new Identity(own.mspId, stranger.certificate, stranger.key)), [denied, denied, denied]);
   assert.deepEqual(await resultsFor(own.user, { identity: own.admin }), [denied, denied, denied]);
-  await assert.rejects(resultsFor(own.admin, { boundTo: other.tls }), /TLS hash doesn't match/);
-  await assert.rejects(resultsFor(own.admin, { tls: {}, boundTo: own.tls }), /didn't send a TLS certificate/);
 }
 
 // A connected client falls back on another layout, and a new one is no longer told about the peer.

@@ -78,7 +78,7 @@ TEST(FabricSection, NamesTheLineAndTheFixOfEachMistake) {
       {both + "[channel Trade]\n", 8, "lower-case"},
       {both + "[channel trade]\nnodes = node9\n", 9, "lists node9"},
       {both + "[channel trade]\nconsensus = solo\n", 9, "pbft, raft"},
-      {both + "[channel trade]\nblock = a.block\nblock_size = 5\n", 10, "cannot be combined with block"},
+      {both + "[channel trade]\nblock = a.block\nblock_size = 5\n", 10, "cannot be combined with `block`"},
       {"fabric = peer\n[channel trade]\n", 8, "needs a peer and an orderer"},
       {"[channel trade]\nblock = a.block\n", 7, "needs a peer or an orderer"}};
   for (const auto& [lines, line, expected] : cases) {
