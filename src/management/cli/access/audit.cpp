@@ -159,7 +159,7 @@ void add_audit_search(Commands& commands, Command& audit) {
   search.add_option("--text", arguments->text, "part of any field, ignoring case");
   search.add_option("--kind", arguments->kind, "the kind of event")
       ->one_of_ignoring_case({"change", "denial", "login", "read"});
-  search.add_option("--caller", arguments->caller, "the caller's whole name, ignoring case");
+  search.add_option("--caller", arguments->caller, "caller name (exact match, case-insensitive)");
   search
       .add_option("--since", arguments->since,
                   "at or after this date or time, such as 2026-01-31T09:30; UTC by default")

@@ -103,7 +103,7 @@ void add_approve(Commands& commands, Command& node) {
   app.add_option("ENROLMENTS", request->bundle_files, "files with the output of `hanse node enrol`");
   const Option* create = app.add_flag("--create", chain.creates, "create a chain whose sealers are the approved nodes");
   app.add_option("--members", chain.member_files, "request files of the other founders' nodes")->needs(create);
-  app.add_option("--join", chain.invitation_file, "join the chain in this invitation file")->excludes(create);
+  app.add_option("--join", chain.invitation_file, "join the chain described in this invitation file")->excludes(create);
   app.add_flag("--force", chain.force, "let --create or --join replace the chain of nodes that have not started");
   app.add_flag("--renew", request->renews, "issue new certificates for all approved nodes");
   app.add_option("--trust", request->trusted_files,

@@ -107,11 +107,12 @@ void add_business_file_options(Command& command, ReconcileOptions& options) {
 void add_reconcile(Commands& commands) {
   const auto options = std::make_shared<ReconcileOptions>();
   reconcile::Request& request = options->request;
-  Command& command = commands.add(
-      commands.root(), "reconcile", "compare a business file with the chain; exits with status 3 if they differ",
-      "hanse reconcile rules.ini january.csv --from 2026-01-01 --to 2026-01-31 --report january.html\n"
-      "  hanse reconcile --preview january.csv",
-      [=](Format) { return run_reconcile(*options); });
+  Command& command =
+      commands.add(commands.root(), "reconcile",
+                   "compare a file of business records with the ledger; exits with status 3 if they differ",
+                   "hanse reconcile rules.ini january.csv --from 2026-01-01 --to 2026-01-31 --report january.html\n"
+                   "  hanse reconcile --preview january.csv",
+                   [=](Format) { return run_reconcile(*options); });
   Option* rules = command.add_option("RULES", options->rules_file, "rules file");
   Option* file = command.add_option("FILE", request.file, "CSV, TSV, xlsx or JSON Lines file");
   add_period_options(command, request);
