@@ -20,7 +20,7 @@ struct Principal {
   Role role = Role::member;
   Unit unit;
   Hash fingerprint;
-  std::vector<Principal> all;  // The parts of a combined principal.
+  std::vector<Principal> all;       // The parts of a combined principal.
   bool needs_fabric_rules = false;  // True if it matches no identity under the legacy rules.
 
   bool is(const Identity& identity) const;

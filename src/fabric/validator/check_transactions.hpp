@@ -34,7 +34,7 @@ struct CheckedTransaction {
   std::vector<RecordedRead> reads;
   std::vector<RecordedRange> ranges;
   std::vector<RecordedWrite> writes;
-  std::string config;  // The ConfigEnvelope of a configuration transaction.
+  std::string config;           // The ConfigEnvelope of a configuration transaction.
   std::string couchdb_problem;  // Why peers with CouchDB reject the writes. Set only if the channel follows them.
   std::string unsupported;      // If set, this peer cannot know how Fabric validates the transaction, and must stop.
 

@@ -57,7 +57,7 @@ class Committer {
   Committer(ChannelState state, std::string own_msp_id, bool follows_couchdb, SignatureCache& cache,
             node::Runtime& runtime, CommitterRoutes routes);
   ~Committer() { stop(); }
-  void stop();  // Stops the strand. Queued blocks may remain uncommitted.
+  void stop();                        // Stops the strand. Queued blocks may remain uncommitted.
   void halt() { is_halted_ = true; }  // Thread-safe. Drops all further blocks, but keeps serving other jobs.
 
   // Thread-safe. The queue has no limit, so callers must bound the jobs that they have in progress.
