@@ -143,8 +143,9 @@ TEST_F(AccessToken, RejectsMalformedTokens) {
   expect_rejected(token({}, {{"kid", "1"}}), "kid");
   expect_rejected(token({{"pad", json_quoted(std::string(6200, 'x'))}}), "longer than");
   expect_rejected(token({{"deep", std::string(16, '[') + std::string(16, ']')}}), "nested");
-  expect_rejected(token({{R"(\u0073ub)", R"("admin")"}}), "twice");
-  expect_rejected(signer_.sign_with_header("ES256", R"({"alg":"none","alg":"ES256"})", test_claims()), "twice");
+  expect_rejected(token({{R"(\u0073ub)", R"("admin")"}}), "duplicate JSON key");
+  expect_rejected(signer_.sign_with_header("ES256", R"({"alg":"none","alg":"ES256"})", test_claims()),
+                  "duplicate JSON key");
   expect_rejected(signer_.sign("ES256", "[]"), "not a JSON object");
   expect_rejected(token({{"sub", R"("alice\u0000x")"}}), "not valid JSON");
   EXPECT_EQ(verdict_of(verify(token({{"note", json_quoted("\\\"" + std::string(40, '['))}}))), "accepted");
