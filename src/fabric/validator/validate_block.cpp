@@ -28,12 +28,6 @@ struct CommittedWrites {
   static void fields(auto& self, auto&& field) { field(1, self.writes); }
 };
 
-std::string length_prefixed(std::uint64_t number) {
-  std::string out;
-  for (; number != 0; number >>= 8) out.insert(out.begin(), static_cast<char>(number));
-  return static_cast<char>(out.size()) + out;
-}
-
 std::string describe(const std::optional<Version>& version) {
   return version ? fmt::format("written by transaction {} of block {}", version->tx, version->block) : "absent";
 }
@@ -68,7 +62,7 @@ class SerialPass {
       all.writes.push_back({last && last->chaincode == key.scope.chaincode ? "" : key.scope.chaincode,
                             last && *last == key.scope ? "" : key.scope.collection, key.key, !change.row,
                             change.row ? change.row->value : "",
-                            length_prefixed(change.version.block) + length_prefixed(change.version.tx)});
+                            ordered_number(change.version.block) + ordered_number(change.version.tx)});
       last = &key.scope;
     }
     std::string size;
