@@ -11,6 +11,7 @@
 #include <list>
 #include <mutex>
 
+#include "crypto/p256.hpp"
 #include "keys/device/sdf_device.hpp"
 
 namespace hanse {
@@ -29,6 +30,13 @@ std::atomic<Clock::time_point> last_failure_at{Clock::time_point()};
 
 // No message of the ledger has this hash.
 Hash probe_digest() { return sha256(as_bytes("hanse asks whether the device still signs")); }
+
+Result<Bytes> checked_signature(const DeviceReference& key, const Hash& digest, const FixedBytes<64>& given) {
+  if (!key.is_p256) return wire_signature(key.suite, key.public_key, digest, given);
+  const p256::Signature signature{key.public_key, digest, given};
+  if (p256::verify_each({&signature, 1}).front()) return to_bytes(BytesView(given));
+  return fail(Code::bad_signature, "the device's key does not match the certificate, or the device is faulty");
+}
 
 // Callbacks that are collected under the lock and run without it.
 class Completions {
@@ -113,7 +121,7 @@ Result<Bytes> DeviceKey::Impl::sign_with(SigningSession& session, const Hash& di
                                                : pkcs11_signing_session(reference.uri));
   }
   const auto given = session(digest);
-  auto signature = given ? wire_signature(reference.suite, reference.public_key, digest, *given) : pass(given);
+  auto signature = given ? checked_signature(reference, digest, *given) : pass(given);
   if (!signature) session = nullptr;
   return signature;
 }

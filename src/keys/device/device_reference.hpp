@@ -18,6 +18,8 @@ struct DeviceReference {
   Suite suite = Suite::standard;
   DeviceUri uri;
   PublicKey public_key;
+  // True for a Fabric identity, whose curve belongs to neither suite. Its signatures are r ‖ s, with any s.
+  bool is_p256 = false;
 
   std::string uri_text() const;
   bool operator==(const DeviceReference&) const = default;
