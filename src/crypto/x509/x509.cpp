@@ -109,7 +109,7 @@ Result<std::vector<RequestHandle>> read_requests(std::string_view pem) {
   const auto sm2_count = static_cast<std::size_t>(std::ranges::count_if(requests, has_sm2_key));
   if (sm2_count != 0 && sm2_count != 2)
     return fail(Code::bad_certificate,
-                "found {} SM2 certificate request(s); TLCP needs two: first for signing, then for encryption",
+                "found {} SM2 certificate request(s); TLCP needs one for signing, followed by one for encryption",
                 sm2_count);
   if (requests.size() > sm2_count + 1)
     return fail(Code::bad_certificate, "the file contains several certificate requests; submit them separately");
