@@ -109,8 +109,9 @@ Result<DeviceUri> parse_device_uri(std::string_view text, std::string_view schem
   return uri;
 }
 
-Result<DeviceUri> parse_pkcs11_uri(std::string_view text) {
+Result<DeviceUri> parse_pkcs11_uri(std::string_view text, std::string_view default_id) {
   auto uri = TRY(parse_device_uri(text, "pkcs11", kTokenNames));
+  if (!default_id.empty() && !uri.path.contains("object")) uri.path.try_emplace("id", default_id);
   if (!uri.path.contains("object") && !uri.path.contains("id"))
     return fail(Code::bad_config, "the URI does not identify a key; add object=LABEL or id=%01");
   TRY(number_of(uri.path, "slot-id", 0, 0, std::numeric_limits<std::uint64_t>::max()));

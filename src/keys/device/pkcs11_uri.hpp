@@ -35,8 +35,8 @@ bool has_scheme(std::string_view text, std::string_view scheme);
 // Parses a URI whose path may have only the attributes in `names`. Errors: bad_config.
 Result<DeviceUri> parse_device_uri(std::string_view text, std::string_view scheme,
                                    std::span<const std::string_view> names);
-// Parses a pkcs11: URI, which must name a key by `object` or `id`. Errors: bad_config.
-Result<DeviceUri> parse_pkcs11_uri(std::string_view text);
+// Parses a pkcs11: URI, which must name a key by `object` or `id` unless there is a default. Errors: bad_config.
+Result<DeviceUri> parse_pkcs11_uri(std::string_view text, std::string_view default_id = {});
 
 // Returns one line of ASCII that parses to the same URI.
 std::string format_device_uri(const DeviceUri& uri, std::string_view scheme);
