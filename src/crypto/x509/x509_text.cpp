@@ -94,6 +94,7 @@ void expect_sm2_identity(X509* certificate) {
 }
 
 DigestContext signing_context(EVP_PKEY* key) { return digest_context(key, EVP_DigestSignInit); }
+DigestContext verifying_context(EVP_PKEY* key) { return digest_context(key, EVP_DigestVerifyInit); }
 
 // OpenSSL has no API to set the SM2 identity when verifying a CRL.
 bool is_signed_by(X509_CRL* list, EVP_PKEY* key) {

@@ -38,6 +38,7 @@ ASN1_OCTET_STRING* new_sm2_identity();
 // For X509_sign_ctx() and its kin; null: the key cannot sign.
 using DigestContext = OpensslHandle<EVP_MD_CTX, EVP_MD_CTX_free>;
 DigestContext signing_context(EVP_PKEY* key);
+DigestContext verifying_context(EVP_PKEY* key);  // Both use SM3 for an SM2 key, and SHA-256 for any other.
 bool is_signed_by(X509_CRL* list, EVP_PKEY* key);
 
 // Returns the CA that signed the list, or null.
