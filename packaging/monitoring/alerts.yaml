@@ -28,7 +28,7 @@ groups:
           summary: "{{ $labels.instance }}: group {{ $labels.group }} has halted, or its storage or key device is failing"
           runbook: "docs/operate/runbooks/consensus.md#halted-group"
       - alert: HanseChannelStopped
-        expr: hanse_channel_problem{problem=~"no_quorum|stalled|halted|disk_failing|misconduct"} == 1
+        expr: hanse_channel_problem{problem=~"no_quorum|stalled|halted|disk_failing|misconduct|key_service"} == 1
         for: 30s
         labels: {severity: critical}
         annotations:

@@ -19,14 +19,15 @@ ConsenterKeys::ConsenterKeys(ConsensusKind kind, std::size_t nodes) : KeyRing(vo
 
 // Only those that misbehave sign here, so the kind is PBFT.
 Bytes ConsenterKeys::sign(NodeNumber node, const Hash& digest) const {
-  return fabric::sign_vote(keys_of(node).identity, digest);
+  return fabric::sign_vote(keys_of(node).identity, digest).value();
 }
 
 // A header that nobody has a seal for is signed with the seal of another block.
 Bytes ConsenterKeys::sign_commit(NodeNumber node, const Hash& digest, const Hash& header) const {
   const auto seal = seals_.find(header);
   return fabric::sign_commit(keys_of(node).identity, node + 1, digest,
-                             seal == seals_.end() ? fabric::BlockSeal{.data_hash = header} : seal->second);
+                             seal == seals_.end() ? fabric::BlockSeal{.data_hash = header} : seal->second)
+      .value();
 }
 
 Hash ConsenterKeys::invent_header(const Hash& random) const {

@@ -17,7 +17,7 @@ constexpr unsigned kOpenRequestsMax = 4;
 }  // namespace
 
 void Consenter::sign_and_send(group::SendVote& vote, Ticket after) {
-  Bytes signature;
+  Result<Bytes> signature;
   const Signer& voter = keys_.voter(*config_);
   const auto* commit = std::get_if<ordering::Commit>(&vote.message);
   if (commit && config_->consensus != ConsensusKind::raft) {
@@ -27,7 +27,8 @@ void Consenter::sign_and_send(group::SendVote& vote, Ticket after) {
   } else if (ordering::is_signed(vote.message)) {
     signature = sign_vote(voter, ordering::digest_of(name_, vote.message));
   }
-  send_vote(self_, std::move(vote), std::move(signature), after);
+  if (signature) send_vote(self_, std::move(vote), std::move(*signature), after);
+  else failure_ = signature.error();
 }
 
 Bytes Consenter::serialize_vote(const ordering::Message& message, const Bytes& signature) const {
@@ -157,14 +158,13 @@ void Consenter::write_block(group::Append& effect, Ticket) {
   CHECK(found != cuts_.end() && found->second.seal.hash() == of.header);
   const Cut cut = std::move(found->second);
   const Hash digest = ordering::commit_digest(name_, {of.epoch, of.view, of.number, of.proposal, of.header});
-  const OrderedBlock block{std::move(effect.proposal),
-                           of,
-                           cut.seal,
-                           cut.left_out,
-                           config_->consensus == ConsensusKind::raft
-                               ? signature_by(keys_.identity, cut.seal)
-                               : signatures_by_quorum(cut.seal, digest, of, *config_),
-                           cut.deferred};
+  auto metadata = config_->consensus == ConsensusKind::raft ? signature_by(keys_.identity, cut.seal)
+                                                            : signatures_by_quorum(cut.seal, digest, of, *config_);
+  if (!metadata) {
+    failure_ = metadata.error();
+    return;
+  }
+  const OrderedBlock block{std::move(effect.proposal), of, cut.seal, cut.left_out, std::move(*metadata), cut.deferred};
   update_store_rank(of);
   if (failure_) return;
   if (const auto written = blocks_.add_block(block, cut.envelopes); !written) {

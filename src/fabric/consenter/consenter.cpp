@@ -173,7 +173,7 @@ void Consenter::submit(std::vector<Submission> submissions) {
   }
   admit(std::move(event), std::move(envelopes));
   for (auto& [hash, reply] : std::exchange(replies_, {}))
-    reply(fail(Code::unreachable, "the orderer cannot write to its disk"));
+    reply(fail(Code::unreachable, "the orderer cannot write to its disk or cannot sign"));
 }
 
 // Bodies that were requested for a proposal are kept even if the pool rejects them.

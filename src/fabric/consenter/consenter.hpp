@@ -77,7 +77,7 @@ class Consenter final : private node::CoreHost {
     return blocks_.opened_block(number, [this](const Proposal& proposal) { return envelopes_of(proposal); });
   }
   group::GroupStatus status() const { return core_->status(); }
-  // Returns the error of a failed write. The consenter does nothing after one, and the owner must open a new one.
+  // Returns the error of a failed write or signature. The consenter then does nothing, and must be opened again.
   const std::optional<Error>& failure() const { return failure_; }
 
  private:

@@ -80,15 +80,19 @@ Result<ConsenterMessage> decode_message(BytesView bytes) {
   return tars::decode<ConsenterMessage>(bytes, kConsenterMessageBytesMax);
 }
 
-Bytes sign_vote(const Signer& signer, const Hash& digest) {
+Result<Bytes> sign_vote(const Signer& signer, const Hash& digest) {
   const Identity& own = signer.identity();
-  if (own.p256_key) return to_bytes(signer.sign_digest(digest));
+  if (own.p256_key) {
+    const RawSignature signature = TRY(signer.sign_digest(digest));
+    return to_bytes(signature);
+  }
   const std::string signature = signer.sign({as_text(digest)});
   return tars::encode(SignatureWithKey{to_bytes(as_bytes(own.other_key)), to_bytes(as_bytes(signature))});
 }
 
-Bytes sign_commit(const Signer& signer, std::uint32_t consenter_id, const Hash& digest, const BlockSeal& seal) {
-  return tars::encode(CommitSignature{seal, signer.sign_digest(block_digest(consenter_id, digest, seal))});
+Result<Bytes> sign_commit(const Signer& signer, std::uint32_t consenter_id, const Hash& digest, const BlockSeal& seal) {
+  const RawSignature signature = TRY(signer.sign_digest(block_digest(consenter_id, digest, seal)));
+  return tars::encode(CommitSignature{seal, signature});
 }
 
 SignatureCheck vote_check(const NodeId& signer, std::uint32_t consenter_id, const Hash& digest, BytesView signature) {
@@ -131,9 +135,10 @@ std::string signatures_by_quorum(const BlockSeal& seal, const Hash& commit_diges
   return encode(metadata);
 }
 
-std::string signature_by(const Signer& orderer, const BlockSeal& seal) {
+Result<std::string> signature_by(const Signer& orderer, const BlockSeal& seal) {
   const std::string value = signed_value(seal, ""), header = encode(orderer.new_header());
-  return encode(Metadata{value, {{header, orderer.sign({value, header, der_of(seal.header())})}}});
+  const std::string signature = TRY(orderer.try_sign({value, header, der_of(seal.header())}));
+  return encode(Metadata{value, {{header, signature}}});
 }
 
 }  // namespace hanse::fabric

@@ -25,8 +25,9 @@ inline constexpr std::size_t kConsenterMessageBytesMax = 32u << 20;
 Bytes encode_message(const ConsenterMessage& message);
 Result<ConsenterMessage> decode_message(BytesView bytes);  // Errors: bad_encoding, too_large
 
-Bytes sign_vote(const Signer& signer, const Hash& digest);
-Bytes sign_commit(const Signer& signer, std::uint32_t consenter_id, const Hash& digest, const BlockSeal& seal);
+// The functions that sign fail only if the key is in a token.
+Result<Bytes> sign_vote(const Signer& signer, const Hash& digest);
+Result<Bytes> sign_commit(const Signer& signer, std::uint32_t consenter_id, const Hash& digest, const BlockSeal& seal);
 // Returns the check that verifies a signature of either of the two functions above.
 SignatureCheck vote_check(const NodeId& signer, std::uint32_t consenter_id, const Hash& digest, BytesView signature);
 
@@ -36,6 +37,6 @@ bool has_commit_seals(const ConsenterMessage& message);
 // Both return the first entry of a block's metadata: a quorum's signatures under PBFT, one orderer's under Raft.
 std::string signatures_by_quorum(const BlockSeal& seal, const Hash& commit_digest, const Certificate& certificate,
                                  const ChannelConfig& config);
-std::string signature_by(const Signer& orderer, const BlockSeal& seal);
+Result<std::string> signature_by(const Signer& orderer, const BlockSeal& seal);
 
 }  // namespace hanse::fabric

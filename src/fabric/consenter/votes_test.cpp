@@ -35,7 +35,7 @@ TEST(ConsenterVotes, AreValidOnlyForTheirSignerAndDigestWithEachKeyType) {
   SignatureCache cache;
   const Hash digest = sha256_of({"vote"});
   for (const x509::Identity& signer : identities) {
-    const Bytes signature = sign_vote(Signer::from_tls(signer.certificate, signer.key).value(), digest);
+    const Bytes signature = sign_vote(Signer::from_tls(signer.certificate, signer.key).value(), digest).value();
     for (const x509::Identity& claimed : identities) {
       const NodeId id = read_identity("", claimed.certificate).value().key_id;
       EXPECT_EQ(cache.verify(vote_check(id, 0, digest, signature)), &claimed == &signer);

@@ -250,22 +250,48 @@ void Endorser::endorse(const Invocation& invocation, Completion completion, Endo
   if (invocation.simulation && invocation.chaincode != "qscc" && invocation.chaincode != "cscc")
     response.interest = std::move(simulated->interest);
   if (status >= kFailed) return then(std::move(response));
-  const PeerContext& context = peer_.context();
-  const Identity& own = context.signer.identity();
-  response.version = 1;
-  response.endorsement = {own.serialized, context.signer.sign({response.payload, own.serialized})};
-  context.service.signatures.cache().add({own, {response.payload, own.serialized}, response.endorsement->signature});
-  if (simulated->private_values.empty()) return then(std::move(response));
+  if (simulated->private_values.empty()) {
+    sign(std::move(response), std::move(then));
+    return;
+  }
   peer_.find(invocation.channel.config->id)
       ->private_data()
       .distribute(simulated->private_values, *invocation.channel.definitions,
-                  [response = std::move(response), proposal = invocation.proposal,
+                  [this, response = std::move(response), proposal = invocation.proposal,
                    then = std::move(then)](const Result<void>& distribute) mutable {
-                    if (distribute) return then(std::move(response));
+                    if (distribute) {
+sign(std::move(response), std::move(then));
+return;
+}
                     then(failure(fmt::format(
                         "error in simulation: failed to distribute private collection, txID {}, channel {}: {}",
                         proposal->channel.tx_id, proposal->channel.channel_id, distribute.error().text)));
                   });
+}
+
+void Endorser::sign(ProposalResponse response, Endorsed then) {
+  const PeerContext& context = peer_.context();
+  const Identity& own = context.signer.identity();
+  const std::string message = response.payload + own.serialized;
+  auto finish = [&context, &own, response = std::move(response),
+                 then = std::move(then)](const Result<std::string>& signature) mutable {
+    if (!signature) {  // With this code, a gateway tries another peer. The token's own error is for the operator.
+      then(fail(Code::rate_limited, "the peer's PKCS#11 token is unavailable or overloaded"));
+      return;
+    }
+    response.version = 1;
+    response.endorsement = {own.serialized, *signature};
+    if (own.p256_key) context.service.signatures.cache().add({own, {response.payload, own.serialized}, *signature});
+    then(std::move(response));
+  };
+  if (!context.signer.is_in_token()) {
+    finish(context.signer.try_sign({message}));
+    return;
+  }
+  context.signer.sign_async(
+      {message}, [&loop = context.service.loop, finish = std::move(finish)](Result<std::string> signature) mutable {
+        loop.post([finish = std::move(finish), signature = std::move(signature)]() mutable { finish(signature); });
+      });
 }
 
 }  // namespace hanse::fabric

@@ -20,7 +20,8 @@ using ProposalPtr = std::shared_ptr<const OpenedProposal>;  // The gateway and e
 
 class Endorser {
  public:
-  // Receives an error if the proposal is rejected before simulation. A later failure is a response with status 500.
+  // Receives an error if the proposal is rejected before simulation, or if the peer cannot sign. Any other failure is a
+  // response with status 500.
   using Endorsed = std::move_only_function<void(Result<ProposalResponse>)>;
 
   explicit Endorser(Peer& peer);
@@ -37,6 +38,7 @@ class Endorser {
   void run(Invocation invocation, Endorsed then);
   void invoke(Invocation invocation, Completed completed);
   void endorse(const Invocation& invocation, Completion completion, Endorsed then);
+  void sign(ProposalResponse response, Endorsed then);
 
   Peer& peer_;
   Counter& received_;

@@ -59,7 +59,8 @@ Result<std::string> signed_statement(const Peer& peer, const PeerChannel& channe
       abi_encoded({hash_of(decode<Block>(genesis)->header), tx_id, location->version.block, outcome->commit_hash,
                    tx.chaincode, action.response.value_or(Response()).payload, event.name, event.payload});
   const Signer& own = peer.context().signer;
-  return encode(SignedStatement{statement, {own.identity().serialized, own.sign({statement})}, tx.chaincode});
+  const std::string signature = TRY(own.try_sign({statement}));
+  return encode(SignedStatement{statement, {own.identity().serialized, signature}, tx.chaincode});
 }
 
 }  // namespace

@@ -7,6 +7,8 @@
 #include <algorithm>
 
 #include "fabric/wire/envelopes.hpp"
+#include "keys/device/library_trust.hpp"
+#include "keys/device/pkcs11_pin.hpp"
 #include "keys/pem_file.hpp"
 #include "os/files.hpp"
 
@@ -67,6 +69,15 @@ Result<void> read_units(const fs::path& folder, FabricMspConfig& config) try {
               problem.what());
 }
 
+Result<Signer> signer_in_token(const std::string& msp_id, const std::string& certificate, const fs::path& uri_file) {
+  if (auto refusal = reason_to_distrust(uri_file)) return std::unexpected(std::move(*refusal));
+  const std::string uri = TRY(read_text_file(uri_file));
+  add_pin_record_directory_of(uri_file);
+  auto signer = Signer::from_token(msp_id, certificate, uri);
+  if (!signer) return within(uri_file.string(), signer.error());
+  return signer;
+}
+
 }  // namespace
 
 std::set<fs::path> msp_files_in(const fs::path& folder) {
@@ -117,6 +128,9 @@ Result<Signer> read_signer(const std::string& msp_id, const std::string& folder)
   std::vector<std::string> certificates;
   TRY(read_all(fs::path(folder) / "signcerts", certificates));
   if (certificates.empty()) return fail(Code::bad_config, "{} has no certificate in signcerts/", folder);
+  const fs::path uri_file = fs::path(folder) / "keystore/pkcs11.uri";
+  if (std::error_code absent; fs::exists(uri_file, absent))
+    return signer_in_token(msp_id, certificates.front(), uri_file);
   Result<Signer> signer = fail(Code::bad_key, "no private key found");
   for (const fs::path& file : msp_files_in(fs::path(folder) / "keystore")) {
     const auto key = read_open_key_file(file);

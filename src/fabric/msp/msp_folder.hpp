@@ -17,6 +17,7 @@ Result<FabricMspConfig> read_msp_folder(const std::string& msp_id, const std::st
 // Like read_msp_folder(). If the MSP has no TLS CAs, as with Fabric CA, uses those next to the TLS certificate.
 Result<FabricMspConfig> read_node_msp(const std::string& msp_id, const std::string& folder,
                                       const std::string& tls_cert_file);
+// If keystore/pkcs11.uri exists, the signer uses the token that it names, and ignores the other keys.
 Result<Signer> read_signer(const std::string& msp_id, const std::string& folder);
 
 }  // namespace hanse::fabric

@@ -9,6 +9,7 @@
 #include "base/check.hpp"
 #include "crypto/p256.hpp"
 #include "fabric/wire/envelopes.hpp"
+#include "keys/device/device_key.hpp"
 
 namespace hanse::fabric {
 namespace {
@@ -99,6 +100,12 @@ std::optional<RawSignature> numbers_of(std::string_view der) {
 }
 
 bool is_ecdsa(const EVP_PKEY* key) { return EVP_PKEY_get_base_id(key) == EVP_PKEY_EC; }
+
+RawSignature with_lower_s(RawSignature raw) {
+  const Hash s = Hash::of(BytesView(raw).last(32));
+  std::ranges::copy(std::min(s, *negated(s)).bytes, raw.bytes.begin() + 32);
+  return raw;
+}
 
 Hash name_of(const SignatureCheck& check) {
   return sha256_of({as_text(check.key), as_text(check.digest), as_text(check.signature)});
@@ -215,6 +222,24 @@ Result<Signer> Signer::from_tls(std::string_view certificate, std::string_view k
   return fail(Code::bad_key, "the key must be ECDSA, Ed25519 or RSA");
 }
 
+Result<Signer> Signer::from_token(const std::string& msp_id, std::string_view certificate, std::string_view uri) {
+  auto identity = TRY(read_identity(msp_id, certificate));
+  if (!identity.p256_key) return fail(Code::bad_key, "a key in a PKCS#11 token must be P-256");
+  const Hash key_identifier = sha256_of({"\4", as_text(*identity.p256_key)});
+  auto parsed = TRY(parse_pkcs11_uri(uri, as_text(key_identifier)));
+  Signer signer;
+  signer.token_ = std::make_shared<DeviceKey>(
+      DeviceReference{.uri = std::move(parsed), .public_key = *identity.p256_key, .is_p256 = true});
+  signer.identity_ = std::make_shared<const Identity>(std::move(identity));
+  return signer;
+}
+
+std::optional<Error> Signer::outage() const {
+  if (!token_) return std::nullopt;
+  token_->watch();
+  return token_->status().trouble;
+}
+
 std::string Signer::sign_by_ecdsa(const Hash& digest) const {
   thread_local std::array<KeyContext, 4> contexts;  // Cached for recent keys, which they keep alive.
   const auto key_of = [](const KeyContext& one) { return one ? EVP_PKEY_CTX_get0_pkey(one.get()) : nullptr; };
@@ -230,16 +255,27 @@ std::string Signer::sign_by_ecdsa(const Hash& digest) const {
   return std::string(as_text(BytesView(der).first(size)));
 }
 
-RawSignature Signer::sign_digest(const Hash& digest) const {
-  auto raw = numbers_of(sign_by_ecdsa(digest));
-  CHECK(raw && identity_->p256_key);
-  const Hash s = Hash::of(BytesView(*raw).last(32));
-  std::ranges::copy(std::min(s, *negated(s)).bytes, raw->bytes.begin() + 32);
-  return *raw;
+Result<RawSignature> Signer::sign_digest(const Hash& digest) const {
+  CHECK(identity_->p256_key);
+  if (!token_) return with_lower_s(numbers_of(sign_by_ecdsa(digest)).value());
+  const Bytes signature = TRY(token_->sign(digest));
+  return with_lower_s(RawSignature::of(signature));
 }
 
-std::string Signer::sign(MessageParts message) const {
-  if (identity_->p256_key) return der_of(sign_digest(sha256_of(message)));
+void Signer::sign_async(MessageParts message, std::move_only_function<void(Result<std::string>)> done) const {
+  CHECK(token_);
+  token_->request(sha256_of(message), DeviceKey::Urgency::later,
+                  [done = std::move(done)](const Result<Bytes>& signature) mutable {
+                    if (signature) done(der_of(with_lower_s(RawSignature::of(*signature))));
+                    else done(pass(signature));
+                  });
+}
+
+Result<std::string> Signer::try_sign(MessageParts message) const {
+  if (identity_->p256_key) {
+    const RawSignature signature = TRY(sign_digest(sha256_of(message)));
+    return der_of(signature);
+  }
   if (is_ecdsa(key_.get())) return with_low_s(key_.get(), sign_by_ecdsa(sha256_of(message)));
   const x509::DigestContext context(EVP_MD_CTX_new());
   const std::string all = joined(message);

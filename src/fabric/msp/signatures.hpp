@@ -3,10 +3,15 @@
 // Fabric's signatures: ECDSA over SHA-256, in DER and with a low s, or Ed25519. P-256 signatures are verified in
 // batches. Recent valid ones are cached, because the orderer and the peer of a node see the same signatures.
 #pragma once
+#include <functional>
 #include <mutex>
 #include <span>
 
 #include "fabric/msp/identity.hpp"
+
+namespace hanse {
+class DeviceKey;
+}
 
 namespace hanse::fabric {
 
@@ -43,18 +48,30 @@ class SignatureCache {
   std::vector<Hash> good_ = std::vector<Hash>(1u << 16);  // A new entry evicts the one in its slot.
 };
 
-// A certificate with its private key. Thread-safe.
+// A certificate with its private key, which is in memory or in a PKCS#11 token. Only a token can fail to sign. A call
+// then blocks for up to twice the token's timeout, and later calls fail immediately until it is back. Thread-safe.
 class Signer {
  public:
   // Loads PEM texts. Errors: bad_certificate, bad_key (also if the key does not match the certificate).
   static Result<Signer> from(const std::string& msp_id, std::string_view certificate, std::string_view key);
   // Like from(), but also accepts an RSA key. Fabric allows RSA for TLS, but not for MSP identities.
   static Result<Signer> from_tls(std::string_view certificate, std::string_view key);
+  // Uses the P-256 key at a pkcs11: URI, without contacting the token yet. If the URI names no key, the key's ID is
+  // derived from the certificate, as in Fabric. Errors: bad_certificate, bad_key, bad_config.
+  static Result<Signer> from_token(const std::string& msp_id, std::string_view certificate, std::string_view uri);
 
   const Identity& identity() const { return *identity_; }
-  std::string sign(MessageParts message) const;
-  RawSignature sign_digest(const Hash& digest) const;  // Requires a P-256 key.
-  SignatureHeader new_header() const;                  // Returns a header with this identity and a random nonce.
+  bool is_in_token() const { return token_ != nullptr; }
+  // Returns the cause while the token cannot sign. From the first call on, the token is probed in the background.
+  std::optional<Error> outage() const;
+
+  Result<std::string> try_sign(MessageParts message) const;
+  // For requests that can be repeated. If the token fails, the signature is empty and its receiver rejects it.
+  std::string sign(MessageParts message) const { return try_sign(message).value_or(""); }
+  // Signs without blocking, and requires a token. `done` may run on any thread, and must not block.
+  void sign_async(MessageParts message, std::move_only_function<void(Result<std::string>)> done) const;
+  Result<RawSignature> sign_digest(const Hash& digest) const;  // Requires a P-256 key.
+  SignatureHeader new_header() const;                          // Returns a header with this identity and a random nonce.
   Envelope envelope(const ChannelHeader& channel, std::string data) const;
 
  private:
@@ -62,7 +79,9 @@ class Signer {
   std::string sign_by_ecdsa(const Hash& digest) const;
 
   IdentityPtr identity_;
-  std::shared_ptr<EVP_PKEY> key_;  // Copies of the signer share ownership.
+  // One of these two is set. Copies of the signer share ownership.
+  std::shared_ptr<EVP_PKEY> key_;
+  std::shared_ptr<DeviceKey> token_;
 };
 
 }  // namespace hanse::fabric

@@ -106,6 +106,11 @@ std::chrono::milliseconds OrderedChannel::sync_once() {
 
 void OrderedChannel::tick() {
   const TimeMs steady_ms = context_.runtime.steady_ms();
+  if (const auto outage = context_.keys.identity.outage()) {
+    fail_with(*outage);
+    due_ms_ = steady_ms;  // The token has its own probes, so the channel can resume as soon as one succeeds.
+    return;
+  }
   if (!consenter_) {
     if (steady_ms < due_ms_) return;
     due_ms_ = steady_ms + kRetryIntervalMs;

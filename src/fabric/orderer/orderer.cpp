@@ -124,6 +124,7 @@ Result<std::string> Orderer::admit(const ChannelConfig& config, const Envelope& 
   const Signer& own = context_.keys.identity;
   const Envelope made = own.envelope({HeaderType::config, 0, timestamp_at(wall_ms()), config.id},
                                      encode(ConfigEnvelope{(*next)->tree, envelope}));
+  if (made.signature.empty()) return fail(Code::unreachable, "this orderer's PKCS#11 token cannot sign");
   if (const auto fits = check_writer(config, made, config.msps->identify(own.identity().serialized).value_or(nullptr));
       !fits)
     return within("config update for existing channel did not pass final checks", fits.error());

@@ -39,6 +39,8 @@ void check_unserved(const node::ChannelFiles& files, std::string_view role, cons
 
 void check_role(const RoleSettings& role, const auto& credentials, ChannelDiagnosis& out) {
   if (!credentials) out.findings.push_back({true, "certificate", credentials.error().text, kFixFile});
+  else if (const auto signature = credentials->signer.try_sign({"hanse doctor"}); !signature)
+    out.findings.push_back({true, "certificate", signature.error().text, "check the token, its URI and its PIN file"});
   out.key_files.push_back(role.tls_key_file);
   std::error_code absent;
   for (const auto& entry : fs::directory_iterator(role.msp_folder + "/keystore", absent))

@@ -21,7 +21,7 @@ constexpr TimeMs kStalledAfterMs = 10'000;
 constexpr ProblemKind kOfNode[] = {ProblemKind::certificate, ProblemKind::behind};
 constexpr ProblemKind kOfChannel[] = {ProblemKind::halted,     ProblemKind::disk_failing, ProblemKind::not_member,
                                       ProblemKind::behind,     ProblemKind::no_quorum,    ProblemKind::stalled,
-                                      ProblemKind::votes_lost, ProblemKind::misconduct};
+                                      ProblemKind::votes_lost, ProblemKind::misconduct, ProblemKind::key_service};
 constexpr const char* kSeeManual = "check the node's log; see docs/operate/runbooks/fabric.md#stopped-channel";
 
 Problem problem_in(const OrderingStatus& status) {
@@ -81,7 +81,13 @@ void check_votes(const OrderedChannel& channel, std::vector<Problem>& out) {
                        : "wait; voting resumes after the others have ordered about 16 more blocks"});
 }
 
-std::vector<Problem> problems_of(const OrderedChannel& channel) {
+Problem token_problem(const Error& outage) {
+  return {ProblemKind::key_service, Severity::error, outage.text,
+          "check the token and its PIN file; the node resumes automatically (docs/operate/fabric-keys.md#token-outages)"};
+}
+
+std::vector<Problem> problems_of(const OrderedChannel& channel, const Orderer& orderer) {
+  if (const auto outage = orderer.keys().identity.outage()) return {token_problem(*outage)};
   if (const OrderingStatus status = channel.status(); !status.problem.empty()) return {problem_in(status)};
   std::vector<Problem> out;
   if (channel.is_ordering()) check_votes(channel, out);
@@ -90,6 +96,7 @@ std::vector<Problem> problems_of(const OrderedChannel& channel) {
 
 std::vector<Problem> problems_of(const PeerChannel& channel, const Peer& peer) {
   std::vector<Problem> out = channel.problems();
+  if (const auto outage = peer.context().signer.outage()) out.push_back(token_problem(*outage));
   const ConfigPtr config = channel.config();
   const auto own = config->msps->identify(peer.context().signer.identity().serialized);
   if (!config->organisation(peer.context().msp_id()))
@@ -156,7 +163,7 @@ ChannelProblems problems_of(const Roles& roles) {
     }
   };
   if (roles.orderer)
-    for (const auto& [id, channel] : roles.orderer->channels()) add(id, "orderer", problems_of(*channel));
+    for (const auto& [id, channel] : roles.orderer->channels()) add(id, "orderer", problems_of(*channel, *roles.orderer));
   if (!roles.peer) return all;
   for (const auto& [id, why] : roles.peer->unopened())
     add(id, "peer", {{ProblemKind::halted, Severity::error, "cannot open the database: " + why, kSeeManual}});

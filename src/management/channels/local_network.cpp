@@ -83,9 +83,12 @@ std::string describe(const GrpcStatus& status) {
 Result<Signer> user_beside(const RoleSettings& node, std::string_view name) {
   const fs::path users = (fs::path(node.msp_folder) / "../../../users").lexically_normal();
   std::error_code absent;
-  for (const auto& entry : fs::directory_iterator(users, absent))
-    if (entry.path().filename().string().starts_with(fmt::format("{}@", name)))
-      return read_signer(node.msp_id, entry.path() / "msp");
+  for (const auto& entry : fs::directory_iterator(users, absent)) {
+    if (!entry.path().filename().string().starts_with(fmt::format("{}@", name))) continue;
+    Signer user = TRY(read_signer(node.msp_id, entry.path() / "msp"));
+    if (user.is_in_token()) TRY(user.try_sign({"hanse"}));  // A peer would only report an invalid signature.
+    return user;
+  }
   return fail(Code::not_found, "cannot sign as {} of {}: {}/{}@…/msp does not exist", name, node.msp_id, users.string(),
               name);
 }
