@@ -126,8 +126,10 @@ Result<void> read_consenter_keys(const BftConsenter& listed, const ChannelConfig
   if (!tls || !voter) return fail(Code::bad_config, "consenter {} has a malformed certificate", address);
   entry.tls_key = tls->key_id;
   entry.vote_key = voter->key_id;
-  if (config.consensus != ConsensusKind::raft && !voter->p256_key)
-    return fail(Code::bad_config, "the identity of BFT consenter {} must have a P-256 key", address);
+  const Msp* msp = config.msps->find(listed.msp_id);
+  const bool signs_with_sm2 = msp && msp->uses_sm3() && x509::is_sm2(voter->key.get());
+  if (config.consensus != ConsensusKind::raft && !voter->p256_key && !signs_with_sm2)
+    return fail(Code::bad_config, "the identity of BFT consenter {} must have a P-256 key, or an SM2 key in an SM3 MSP", address);
   for (const ConsenterEntry& other : config.consenters)
     if (other.tls_key == entry.tls_key || other.vote_key == entry.vote_key || (entry.id != 0 && other.id == entry.id))
       return fail(Code::bad_config, "consenters {} and {} have the same key or ID", printable(other.address), address);
@@ -237,16 +239,16 @@ Result<ConfigPtr> ChannelConfig::from(std::string channel_id, Config tree, Origi
   const auto addresses = TRY(value_in<Addresses>(root, "OrdererAddresses"));
   std::map<std::string, Msp> msps;
   TRY(read_application(root.groups.at(kApplication), *config));
-  TRY(read_ordering(root.groups.at(kOrderer), *config));
   const MspRules rules = msp_rules_of(config->rules, capabilities);
   config->peers = TRY(read_organisations(root.groups.at(kApplication), rules, *config, msps));
   config->orderers = TRY(read_organisations(root.groups.at(kOrderer), rules, *config, msps));
+  config->msps = std::make_unique<MspSet>(std::move(msps), capabilities.names.contains("V3_0"), config->rules);
+  TRY(read_ordering(root.groups.at(kOrderer), *config));
   TRY(read_policies(root, "/Channel", config->policies));
   if (config->orderers.empty() || !config->policy("/Channel/Orderer/BlockValidation"))
     return fail(Code::bad_config, "the Orderer group must have an organisation and a BlockValidation policy");
   if (std::ranges::all_of(config->orderers, [](const Organisation& one) { return one.addresses.empty(); }))
     config->orderers.front().addresses = addresses.addresses;
-  config->msps = std::make_unique<MspSet>(std::move(msps), capabilities.names.contains("V3_0"), config->rules);
   return config;
 }
 

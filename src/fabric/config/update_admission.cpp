@@ -129,6 +129,15 @@ Result<void> check_listed_admins(const ChannelConfig& current, const ChannelConf
   return {};
 }
 
+bool has_non_p256_consenter(const ChannelConfig& config) {
+  return std::ranges::any_of(config.consenters, is_hashed_key_id, &ConsenterEntry::tls_key);
+}
+
+bool has_sm3_organisation(const ChannelConfig& config) {
+  const auto uses_sm3 = [&](const Organisation& one) { return config.msps->find(one.msp_id)->uses_sm3(); };
+  return std::ranges::any_of(config.peers, uses_sm3) || std::ranges::any_of(config.orderers, uses_sm3);
+}
+
 }  // namespace
 
 Result<void> check_update_admission(const ChannelConfig& current, const ChannelConfig& next, std::int64_t now_ms) {
@@ -146,8 +155,12 @@ Result<void> check_consenter_certificates(const ChannelConfig& config) {
   return {};
 }
 
-bool has_non_p256_consenter(const ChannelConfig& config) {
-  return std::ranges::any_of(config.consenters, is_hashed_key_id, &ConsenterEntry::tls_key);
+std::string_view restriction_for_older_nodes(const ChannelConfig& current, const ChannelConfig& next) {
+  if (current.rules == ValidationRules::legacy && next.rules == ValidationRules::fabric)
+    return "cannot enable Fabric's validation rules";
+  if (!has_non_p256_consenter(current) && has_non_p256_consenter(next)) return "consenter TLS keys must be P-256";
+  if (!has_sm3_organisation(current) && has_sm3_organisation(next)) return "organisations cannot use SM2 and SM3";
+  return "";
 }
 
 }  // namespace hanse::fabric

@@ -20,7 +20,8 @@ Result<void> check_update_admission(const ChannelConfig& current, const ChannelC
 // bad_request, and ChannelConfig::orderable.
 Result<void> check_consenter_certificates(const ChannelConfig& config);
 
-// Returns true if a consenter's TLS key is not P-256. Nodes with protocol version 0 reject such a configuration.
-bool has_non_p256_consenter(const ChannelConfig& config);
+// If `next` begins to use a feature that stops the nodes of an older release, returns the restriction that applies until
+// all nodes are upgraded, such as "consenter TLS keys must be P-256". Otherwise returns "".
+std::string_view restriction_for_older_nodes(const ChannelConfig& current, const ChannelConfig& next);
 
 }  // namespace hanse::fabric

@@ -27,8 +27,8 @@ Result<std::unique_ptr<Consenter>> Consenter::open(kv::KvStore& store, const Ord
 Result<void> Consenter::restore() {
   auto loaded = TRY(blocks_.load());
   const Identity& voter = keys_.voter(*loaded.config).identity();
-  if (!voter.p256_key && loaded.config->consensus != ConsensusKind::raft)
-    return fail(Code::bad_key, "under BFT, the key in an orderer's MSP directory must be P-256");
+  if (!voter.p256_key && !voter.signs_with_sm2 && loaded.config->consensus != ConsensusKind::raft)
+    return fail(Code::bad_key, "under BFT, the key in an orderer's MSP directory must be P-256 or SM2");
   group::Restored& restored = loaded.restored;
   self_ = restored.self = voter.key_id;
   name_ = {restored.config.suite, restored.config.chain_id, restored.config.group_id};

@@ -10,13 +10,7 @@
 namespace hanse::fabric {
 namespace {
 
-struct CommitSignature {
-  BlockSeal seal;
-  RawSignature signature;
-  static void fields(auto& self, auto&& field) { field(1, self.seal), field(2, self.signature); }
-};
-
-// A Raft vote by a TLS key that is not P-256. It carries the key, because the signer's id is only the key's hash.
+// A signature by a key that is not P-256. It carries the key, because the signer's id is only the key's hash.
 struct SignatureWithKey {
   Bytes key, signature;
   static void fields(auto& self, auto&& field) {
@@ -25,24 +19,33 @@ struct SignatureWithKey {
   }
 };
 
-bool verify_with_key(const NodeId& signer, const Hash& digest, BytesView encoded) {
-  const auto vote = tars::decode_canonical<SignatureWithKey>(encoded);
-  if (!vote || hashed_key_id(as_text(vote->key)) != signer) return false;
-  const unsigned char* der = vote->key.data();
-  const x509::Pkey key(d2i_PUBKEY(nullptr, &der, static_cast<long>(vote->key.size())));
-  const EVP_MD* const hash = key && EVP_PKEY_get_base_id(key.get()) == EVP_PKEY_ED25519 ? nullptr : EVP_sha256();
-  const x509::DigestContext context(EVP_MD_CTX_new());
-  const bool is_valid = key && EVP_DigestVerifyInit(context.get(), nullptr, hash, nullptr, key.get()) == 1 &&
-                        EVP_DigestVerify(context.get(), vote->signature.data(), vote->signature.size(),
-                                         digest.bytes.data(), Hash::kSize) == 1;
+struct CommitSignature {
+  BlockSeal seal;
+  RawSignature signature;                  // Zero if the key is SM2.
+  std::optional<SignatureWithKey> by_sm2;  // Absent if the key is P-256.
+  static void fields(auto& self, auto&& field) { field(1, self.seal), field(2, self.signature), field(3, self.by_sm2); }
+
+  std::string der() const { return by_sm2 ? std::string(as_text(by_sm2->signature)) : der_of(signature); }
+};
+
+SignatureWithKey sign_with_key(const Signer& signer, std::string_view message) {
+  return {to_bytes(as_bytes(signer.identity().other_key)), to_bytes(as_bytes(signer.sign({message})))};
+}
+
+bool verify_with_key(const NodeId& signer, std::string_view message, const SignatureWithKey& vote) {
+  if (hashed_key_id(as_text(vote.key)) != signer) return false;
+  const unsigned char* der = vote.key.data();
+  const x509::Pkey key(d2i_PUBKEY(nullptr, &der, static_cast<long>(vote.key.size())));
   ERR_clear_error();
-  return is_valid;
+  return key && verify_with_any_key(key.get(), message, as_text(vote.signature));
 }
 
 std::optional<CommitSignature> commit_signature_of(BytesView bytes) {
   const auto decoded = bytes.size() > RawSignature::kSize ? tars::decode_canonical<CommitSignature>(bytes)
                                                           : fail(Code::bad_signature, "short");
-  return decoded ? std::optional(*decoded) : std::nullopt;
+  // With both kinds of signature, one could be verified while the other is put into the block.
+  if (!decoded || (decoded->by_sm2 && !decoded->signature.is_zero())) return std::nullopt;
+  return *decoded;
 }
 
 std::string signed_value(const BlockSeal& seal, std::string_view commit_digest) {
@@ -53,9 +56,21 @@ std::string identifier_header(std::uint32_t consenter_id, const Hash& commit_dig
   return encode(IdentifierHeader{consenter_id, std::string(as_text(commit_digest).substr(0, 24))});
 }
 
+std::string block_message(std::uint32_t consenter_id, const Hash& commit_digest, const BlockSeal& seal) {
+  return signed_value(seal, as_text(commit_digest)) + identifier_header(consenter_id, commit_digest) +
+         der_of(seal.header());
+}
+
 Hash block_digest(std::uint32_t consenter_id, const Hash& commit_digest, const BlockSeal& seal) {
-  return sha256_of({signed_value(seal, as_text(commit_digest)), identifier_header(consenter_id, commit_digest),
-                    der_of(seal.header())});
+  return sha256_of({block_message(consenter_id, commit_digest, seal)});
+}
+
+bool verify_vote_with_key(const NodeId& signer, std::uint32_t consenter_id, const Hash& digest, BytesView signature) {
+  if (const auto commit = commit_signature_of(signature))
+    return commit->by_sm2 &&
+           verify_with_key(signer, block_message(consenter_id, digest, commit->seal), *commit->by_sm2);
+  const auto vote = tars::decode_canonical<SignatureWithKey>(signature);
+  return vote && verify_with_key(signer, as_text(digest), *vote);
 }
 
 bool has_low_s(const RawSignature& signature) { return raw_signature_of(der_of(signature)).has_value(); }
@@ -81,16 +96,14 @@ Result<ConsenterMessage> decode_message(BytesView bytes) {
 }
 
 Result<Bytes> sign_vote(const Signer& signer, const Hash& digest) {
-  const Identity& own = signer.identity();
-  if (own.p256_key) {
-    const RawSignature signature = TRY(signer.sign_digest(digest));
-    return to_bytes(signature);
-  }
-  const std::string signature = signer.sign({as_text(digest)});
-  return tars::encode(SignatureWithKey{to_bytes(as_bytes(own.other_key)), to_bytes(as_bytes(signature))});
+  if (!signer.identity().p256_key) return tars::encode(sign_with_key(signer, as_text(digest)));
+  const RawSignature signature = TRY(signer.sign_digest(digest));
+  return to_bytes(signature);
 }
 
 Result<Bytes> sign_commit(const Signer& signer, std::uint32_t consenter_id, const Hash& digest, const BlockSeal& seal) {
+  if (signer.identity().signs_with_sm2)
+    return tars::encode(CommitSignature{seal, {}, sign_with_key(signer, block_message(consenter_id, digest, seal))});
   const RawSignature signature = TRY(signer.sign_digest(block_digest(consenter_id, digest, seal)));
   return tars::encode(CommitSignature{seal, signature});
 }
@@ -98,7 +111,7 @@ Result<Bytes> sign_commit(const Signer& signer, std::uint32_t consenter_id, cons
 SignatureCheck vote_check(const NodeId& signer, std::uint32_t consenter_id, const Hash& digest, BytesView signature) {
   if (is_hashed_key_id(signer)) {
     SignatureCheck checked(signer, digest, RawSignature());
-    checked.is_valid = verify_with_key(signer, digest, signature);
+    checked.is_valid = verify_vote_with_key(signer, consenter_id, digest, signature);
     return checked;
   }
   const auto commit = commit_signature_of(signature);
@@ -131,7 +144,7 @@ std::string signatures_by_quorum(const BlockSeal& seal, const Hash& commit_diges
   for (const IndexedSignature& one : certificate.signatures)
     if (const auto commit = commit_signature_of(one.signature))
       metadata.signatures.push_back(
-          {"", der_of(commit->signature), identifier_header(config.consenters[one.node].id, commit_digest)});
+          {"", commit->der(), identifier_header(config.consenters[one.node].id, commit_digest)});
   return encode(metadata);
 }
 

@@ -1,6 +1,6 @@
 // SPDX-License-Identifier: Apache-2.0
 // Copyright the Hanse authors
-// What consenters send each other, and how they sign: the messages of a group's core, under P-256.
+// What consenters send each other, and how they sign: the messages of a group's core, under the consenters' keys.
 //
 // Under PBFT the signature of a Commit is also Fabric's signature of the block, so a certificate satisfies
 // BlockValidation without a further round. It covers the digest of the Commit, so all signatures of a block are of one

@@ -44,5 +44,25 @@ TEST(ConsenterVotes, AreValidOnlyForTheirSignerAndDigestWithEachKeyType) {
   }
 }
 
+TEST(ConsenterVotes, CommitOnlyTheSignedBlockWithP256AndSm2) {
+  SignatureCache cache;
+  const Hash digest = sha256_of({"commit"});
+  const BlockSeal seal{.data_hash = sha256_of({"block"})};
+  for (EVP_PKEY* key : {EVP_PKEY_Q_keygen(nullptr, nullptr, "EC", "P-256"), EVP_PKEY_Q_keygen(nullptr, nullptr, "SM2")}) {
+    const x509::Identity pem = self_signed(key);
+    const Signer signer = Signer::from("OrdererMSP", pem.certificate, pem.key).value();
+    const NodeId id = signer.identity().key_id;
+    const Bytes commit = sign_commit(signer, 1, digest, seal).value();
+    EXPECT_TRUE(cache.verify(vote_check(id, 1, digest, commit)));
+    EXPECT_FALSE(cache.verify(vote_check(id, 2, digest, commit))) << "another consenter ID";
+    EXPECT_FALSE(cache.verify(vote_check(id, 1, sha256_of({"another commit"}), commit)));
+    for (std::size_t i = 0; i < commit.size(); ++i) {
+      Bytes changed = commit;
+      changed[i] ^= 1;
+      EXPECT_FALSE(cache.verify(vote_check(id, 1, digest, changed))) << i;
+    }
+  }
+}
+
 }  // namespace
 }  // namespace hanse::fabric

@@ -57,8 +57,9 @@ Result<Msp> Msp::from(FabricMspConfig config, MspRules rules) {
   };
   if (config.name.empty() || config.root_certs.empty())
     return fail(Code::bad_config, "MSP {}: expected a name and at least one CA certificate", printable(config.name));
-  if (config.crypto && !config.crypto->signature_hash_family.empty() && config.crypto->signature_hash_family != "SHA2")
-    return fail(Code::bad_config, "MSP {}: only the SHA2 hash family is supported", printable(config.name));
+  const std::string family = config.crypto ? config.crypto->signature_hash_family : "";
+  if (!family.empty() && family != "SHA2" && family != kSm3Family)
+    return fail(Code::bad_config, "MSP {}: the hash family must be SHA2 or SM3", printable(config.name));
   msp.roots_.reset(X509_STORE_new());
   for (const auto* list : {&config.root_certs, &config.intermediate_certs})
     for (const std::string& pem : *list) {
@@ -186,6 +187,7 @@ Result<Identity> Msp::identify(std::string_view pem) const {
   const std::string certificate = follows_fabric() ? TRY(first_pem_certificate(pem)) : std::string(pem);
   auto identity = TRY(read_identity(id(), certificate));
   identity.rules = rules_.validation;
+  identity.signs_with_sm2 = uses_sm3() && x509::is_sm2(identity.key.get());
   TRY(validate(read_one(certificate)->get(), identity));
   return identity;
 }

@@ -13,6 +13,10 @@ namespace hanse::fabric {
 // The NodeOUs that Fabric recognises, which depend on the channel's capability.
 enum class NodeUnitSupport : std::uint8_t { none, client_and_peer, all };
 
+// The hash family of an MSP whose members may sign with SM2. Fabric and older releases reject such an MSP, so no two
+// peers of a channel can disagree about these signatures.
+inline constexpr const char* kSm3Family = "SM3";
+
 struct MspRules {
   ValidationRules validation = ValidationRules::legacy;
   NodeUnitSupport node_units = NodeUnitSupport::all;
@@ -27,6 +31,7 @@ class Msp {
 
   const FabricMspConfig& config() const { return config_; }
   const std::string& id() const { return config_.name; }
+  bool uses_sm3() const { return config_.crypto && config_.crypto->signature_hash_family == kSm3Family; }
   // Fails unless the certificate chains to a root CA. For all other rules, callers must check Identity::is_valid().
   Result<Identity> identify(std::string_view pem) const;
   std::string tls_authorities() const;  // Returns the TLS CA certificates as PEM.

@@ -6,6 +6,7 @@
 
 #include <algorithm>
 
+#include "fabric/msp/msp.hpp"
 #include "fabric/wire/envelopes.hpp"
 #include "keys/device/library_trust.hpp"
 #include "keys/device/pkcs11_pin.hpp"
@@ -69,6 +70,12 @@ Result<void> read_units(const fs::path& folder, FabricMspConfig& config) try {
               problem.what());
 }
 
+// A CA for TLCP has an SM2 certificate after its P-256 one, but an MSP reads only the first certificate of a file.
+bool is_sm2_certificate(const std::string& pem) {
+  const auto all = x509::read_certificates(pem);
+  return all && x509::is_sm2(X509_get0_pubkey(all->front().get()));
+}
+
 Result<Signer> signer_in_token(const std::string& msp_id, const std::string& certificate, const fs::path& uri_file) {
   if (auto refusal = reason_to_distrust(uri_file)) return std::unexpected(std::move(*refusal));
   const std::string uri = TRY(read_text_file(uri_file));
@@ -100,6 +107,7 @@ Result<FabricMspConfig> read_msp_folder(const std::string& msp_id, const std::st
     TRY(read_all(fs::path(folder) / name, *into));
   if (config.root_certs.empty())
     return fail(Code::bad_config, "{} is not an MSP directory: no certificate in cacerts/", folder);
+  if (std::ranges::any_of(config.root_certs, is_sm2_certificate)) config.crypto = {kSm3Family, "SHA256"};
   std::error_code absent;
   if (fs::exists(fs::path(folder) / "config.yaml", absent)) TRY(read_units(folder, config));
   return config;

@@ -101,6 +101,13 @@ std::optional<RawSignature> numbers_of(std::string_view der) {
 
 bool is_ecdsa(const EVP_PKEY* key) { return EVP_PKEY_get_base_id(key) == EVP_PKEY_EC; }
 
+x509::DigestContext signing_context_of(EVP_PKEY* key) {
+  if (!is_ed25519(key)) return x509::signing_context(key);
+  x509::DigestContext context(EVP_MD_CTX_new());
+  CHECK(EVP_DigestSignInit(context.get(), nullptr, nullptr, nullptr, key) == 1);
+  return context;
+}
+
 RawSignature with_lower_s(RawSignature raw) {
   const Hash s = Hash::of(BytesView(raw).last(32));
   std::ranges::copy(std::min(s, *negated(s)).bytes, raw.bytes.begin() + 32);
@@ -147,7 +154,20 @@ std::optional<RawSignature> raw_signature_of(std::string_view der) {
   return s < negated(s) ? raw : std::nullopt;
 }
 
+bool verify_with_any_key(EVP_PKEY* key, std::string_view message, std::string_view signature) {
+  if (is_ed25519(key)) return verify_with_openssl(key, {message}, signature);
+  const x509::DigestContext context = x509::verifying_context(key);
+  const bool is_valid = context && EVP_DigestVerify(context.get(), as_bytes(signature).data(), signature.size(),
+                                                    as_bytes(message).data(), message.size()) == 1;
+  ERR_clear_error();
+  return is_valid;
+}
+
 SignatureCheck::SignatureCheck(const Identity& signer, MessageParts message, std::string_view der) {
+  if (signer.signs_with_sm2) {
+    is_valid = verify_with_any_key(signer.key.get(), joined(message), der);
+    return;
+  }
   std::string trimmed;
   if (signer.rules == ValidationRules::fabric && (signer.p256_key || is_ecdsa(signer.key.get()))) {
     trimmed = without_trailing_bytes(der);
@@ -202,6 +222,7 @@ Result<Signer> Signer::load(const std::string& msp_id, std::string_view certific
   auto keys = TRY(x509::read_keys(key));
   EVP_PKEY* const own = keys.front().get();
   if (EVP_PKEY_eq(own, identity.key.get()) != 1) return fail(Code::bad_key, "the key does not match the certificate");
+  identity.signs_with_sm2 = x509::is_sm2(own);
   Signer signer;
   signer.identity_ = std::make_shared<const Identity>(std::move(identity));
   signer.key_ = std::move(keys.front());
@@ -210,8 +231,8 @@ Result<Signer> Signer::load(const std::string& msp_id, std::string_view certific
 
 Result<Signer> Signer::from(const std::string& msp_id, std::string_view certificate, std::string_view key) {
   auto signer = load(msp_id, certificate, key);
-  if (signer && !is_ed25519(signer->key_.get()) && !is_ecdsa(signer->key_.get()))
-    return fail(Code::bad_key, "the key must be ECDSA or Ed25519");
+  if (signer && !is_ed25519(signer->key_.get()) && !is_ecdsa(signer->key_.get()) && !signer->identity_->signs_with_sm2)
+    return fail(Code::bad_key, "the key must be ECDSA, Ed25519 or SM2");
   return signer;
 }
 
@@ -276,14 +297,13 @@ Result<std::string> Signer::try_sign(MessageParts message) const {
     const RawSignature signature = TRY(sign_digest(sha256_of(message)));
     return der_of(signature);
   }
-  if (is_ecdsa(key_.get())) return with_low_s(key_.get(), sign_by_ecdsa(sha256_of(message)));
-  const x509::DigestContext context(EVP_MD_CTX_new());
+  if (!identity_->signs_with_sm2 && is_ecdsa(key_.get()))
+    return with_low_s(key_.get(), sign_by_ecdsa(sha256_of(message)));
+  const x509::DigestContext context = signing_context_of(key_.get());
   const std::string all = joined(message);
   auto size = static_cast<std::size_t>(EVP_PKEY_get_size(key_.get()));
   Bytes out(size);
-  const EVP_MD* const hash = is_ed25519(key_.get()) ? nullptr : EVP_sha256();
-  CHECK(EVP_DigestSignInit(context.get(), nullptr, hash, nullptr, key_.get()) == 1);
-  CHECK(EVP_DigestSign(context.get(), out.data(), &size, as_bytes(all).data(), all.size()) == 1);
+  CHECK(context && EVP_DigestSign(context.get(), out.data(), &size, as_bytes(all).data(), all.size()) == 1);
   return std::string(as_text(out).substr(0, size));
 }
 

@@ -1,7 +1,8 @@
 // SPDX-License-Identifier: Apache-2.0
 // Copyright the Hanse authors
-// Fabric's signatures: ECDSA over SHA-256, in DER and with a low s, or Ed25519. P-256 signatures are verified in
-// batches. Recent valid ones are cached, because the orderer and the peer of a node see the same signatures.
+// Fabric's signatures: ECDSA over SHA-256, in DER and with a low s, or Ed25519. Hanse adds SM2 over SM3, in DER and
+// with the default signer ID. P-256 signatures are verified in batches. Recent valid ones are cached, because the
+// orderer and the peer of a node see the same signatures.
 #pragma once
 #include <functional>
 #include <mutex>
@@ -23,6 +24,9 @@ std::string der_of(const RawSignature& signature);
 std::optional<RawSignature> raw_signature_of(std::string_view der);
 // Returns the canonical ECDSA signature with the lower of s and n - s, or "" if it is malformed.
 std::string with_low_s(const EVP_PKEY* key, std::string_view der);
+
+// Verifies with OpenSSL and the hash function that belongs to the key's type. Unlike SignatureCheck, accepts a high s.
+bool verify_with_any_key(EVP_PKEY* key, std::string_view message, std::string_view signature);
 
 // A signature to verify. For keys other than P-256, the constructor verifies it and sets `is_valid` immediately.
 struct SignatureCheck {

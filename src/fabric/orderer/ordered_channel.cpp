@@ -212,8 +212,9 @@ std::vector<NodeId> OrderedChannel::voters() const {
 std::vector<std::string> OrderedChannel::outdated_nodes(const ChannelConfig& next) const {
   std::vector<std::string> addresses = context_.outdated_peers(id_);
   for (const ConsenterEntry& one : next.consenters) {
-    // An older version does not order with a TLS key that is not P-256.
-    if (is_hashed_key_id(one.tls_key) || one.tls_key == context_.keys.tls.identity().key_id) continue;
+    // A consenter with a new key cannot connect yet. If that key is not P-256, its version is at least 1.
+    const bool is_new = std::ranges::count(config()->consenters, one.tls_key, &ConsenterEntry::tls_key) == 0;
+    if ((is_new && is_hashed_key_id(one.tls_key)) || one.tls_key == context_.keys.tls.identity().key_id) continue;
     if (!links_ || links_->protocol_version(one.vote_key) < kProtocolVersion) addresses.push_back(one.address);
   }
   return addresses;

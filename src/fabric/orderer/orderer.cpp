@@ -37,13 +37,13 @@ Result<void> check_writer(const ChannelConfig& config, const Envelope& envelope,
 // An older node would reject the configuration and stop, so all nodes must be upgraded first.
 Result<void> check_node_versions(const OrderedChannel* channel, const ChannelConfig& config,
                                  const ChannelConfig& next) {
-  const bool enables_rules = config.rules == ValidationRules::legacy && next.rules == ValidationRules::fabric;
-  if (!enables_rules && (has_non_p256_consenter(config) || !has_non_p256_consenter(next))) return {};
+  const std::string_view restriction = restriction_for_older_nodes(config, next);
+  if (restriction.empty()) return {};
   if (!channel || !channel->is_ordering()) return fail(Code::unreachable, "this orderer is not active on the channel");
   const std::vector<std::string> outdated = channel->outdated_nodes(next);
   if (outdated.empty()) return {};
   return fail(Code::bad_request, "{} while these nodes are outdated or unreachable: {}; upgrade and start them first",
-              enables_rules ? "cannot enable Fabric's validation rules" : "consenter TLS keys must be P-256",
+              restriction,
               fmt::join(outdated, ", "));
 }
 

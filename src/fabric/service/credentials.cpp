@@ -38,6 +38,8 @@ Result<Credentials> read_credentials(const RoleSettings& role) {
   if (!own || !own->is_valid())
     return fail(Code::bad_certificate, "{}: the MSP rejects its own certificate in signcerts/: {}", role.msp_folder,
                 own ? own->problem : own.error().text);
+  if (signer.identity().signs_with_sm2 && !msp.uses_sm3())
+    return fail(Code::bad_certificate, "{}: an SM2 identity requires an SM2 CA in cacerts/", role.msp_folder);
   if (!role.requires_client_auth) return Credentials{std::move(msp), signer, tls, server_tls};
   const auto cas = TRY(read_client_cas(role));
   const auto mutual_tls =

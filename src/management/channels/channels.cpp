@@ -7,6 +7,7 @@
 #include "base/lower_case.hpp"
 #include "fabric/endorser/statement.hpp"
 #include "fabric/lifecycle/definitions.hpp"
+#include "fabric/msp/msp_folder.hpp"
 #include "fabric/transport/stores.hpp"
 #include "fabric/wire/envelopes.hpp"
 #include "management/admin/process/node_process.hpp"
@@ -31,6 +32,18 @@ Result<void> make_nodes(const NewChannelOptions& options) {
   return write_organisations(options.folder, nodes, options.network);
 }
 
+Result<void> check_identities_are_sm2(const LocalNetwork& network) {
+  for (const LocalNode& node : network.nodes())
+    for (const auto& role : {node.settings.peer, node.settings.orderer}) {
+      if (!role) continue;
+      const Signer signer = TRY(read_signer(role->msp_id, role->msp_folder));
+      if (!signer.identity().signs_with_sm2)
+        return fail(Code::bad_request, "--sm applies only to new organisations, and the key in {} is not an SM2 key",
+                    role->msp_folder);
+    }
+  return {};
+}
+
 Result<PolicyPtr> endorsement_policy(LocalNetwork& network, const LocalNode& peer, const ChannelConfig& config,
                                      const std::string& chaincode) {
   const auto answer = TRY(network.query_peer(
@@ -53,6 +66,7 @@ Result<JoinedChannel> new_channel(NewChannelOptions options) {
                 file, options.folder);
   TRY(make_nodes(options));
   const auto network = TRY(LocalNetwork::open(options.folder));
+  if (options.network.uses_sm2) TRY(check_identities_are_sm2(*network));
   const bool is_bft = options.consensus.empty() ? network->nodes().size() >= 4 : options.consensus == "pbft";
   options.channel.consensus = is_bft ? ConsensusKind::pbft : ConsensusKind::raft;
   options.channel.rules = options.validation == "legacy" ? ValidationRules::legacy : ValidationRules::fabric;
@@ -111,7 +125,7 @@ Result<TransactionProof> prove_transaction(LocalNetwork& network, const std::str
               network.query_address(*peer, address, config->tls_authorities({organisation}), query).value_or("")))
         add_if_valid(other->endorsement);
   if (!policy->is_satisfied_by(signers))
-    return fail(Code::unreachable, "signatures from {} peer(s) do not satisfy {}", signers.all().size(),
+    return fail(Code::unreachable, "P-256 signatures from {} peer(s) do not satisfy {}", signers.all().size(),
                 policy->text());
   return proof;
 }

@@ -6,6 +6,7 @@
 #include <openssl/x509v3.h>
 
 #include "base/check.hpp"
+#include "crypto/openssl_key.hpp"
 #include "crypto/x509/x509_text.hpp"
 #include "fabric/service/settings.hpp"
 #include "management/admin/chain/local_node.hpp"
@@ -25,9 +26,16 @@ using Pairs = std::vector<std::pair<int, std::string>>;
 constexpr long kValidDays = 3650, kClockSlackS = 3600;
 constexpr unsigned kPortsApart = 2000;
 
+std::string generate_key(Suite suite) {
+  if (suite == Suite::standard) return x509::create_key();
+  const x509::Pkey key(EVP_PKEY_Q_keygen(nullptr, nullptr, "SM2"));
+  CHECK(key);
+  return to_pem(key.get(), "");
+}
+
 // Creates a key and a certificate, which is self-signed if `issuer` is null.
-Certified certify(const Certified* issuer, const Pairs& subject, const Pairs& extensions) {
-  Certified made{.key = x509::create_key()};
+Certified certify(Suite suite, const Certified* issuer, const Pairs& subject, const Pairs& extensions) {
+  Certified made{.key = generate_key(suite)};
   const auto key = x509::read_keys(made.key), signing = x509::read_keys(issuer ? issuer->key : made.key);
   const x509::X509Handle certificate(X509_new());
   X509* const own = certificate.get();
@@ -51,19 +59,21 @@ Certified certify(const Certified* issuer, const Pairs& subject, const Pairs& ex
     CHECK(extension && X509_add_ext(own, extension.get(), -1) == 1);
   }
   const x509::Bio pem(BIO_new(BIO_s_mem()));
-  CHECK(X509_sign(own, signing->front().get(), EVP_sha256()) > 0 && PEM_write_bio_X509(pem.get(), own) == 1);
+  CHECK(X509_sign_ctx(own, x509::signing_context(signing->front().get()).get()) > 0);
+  CHECK(PEM_write_bio_X509(pem.get(), own) == 1);
   made.certificate = x509::text_of(pem);
   return made;
 }
 
 class OrganisationWriter {
  public:
-  OrganisationWriter(FolderWriter& files, const std::string& kind, const std::string& domain)
+  OrganisationWriter(FolderWriter& files, const std::string& kind, const std::string& domain, Suite suite)
       : files_(files),
+        suite_(suite),
         root_(kind + "/" + domain + "/"),
         domain_(domain),
-        authority_(add_authority("ca")),
-        tls_authority_(add_authority("tlsca")) {
+        authority_(add_authority("ca", suite)),
+        tls_authority_(add_authority("tlsca", Suite::standard)) {
     add_msp(root_ + "msp/");
   }
 
@@ -76,8 +86,8 @@ class OrganisationWriter {
     Pairs for_tls = usual;
     for_tls.emplace_back(NID_ext_key_usage, "serverAuth,clientAuth");
     if (!is_user) for_tls.emplace_back(NID_subject_alt_name, "DNS:" + name + ",DNS:localhost,IP:127.0.0.1");
-    const Certified signer = certify(&authority_, {{NID_organizationalUnitName, role}, {NID_commonName, name}}, usual);
-    const Certified tls = certify(&tls_authority_, {{NID_commonName, name}}, for_tls);
+    const Certified signer = certify(suite_, &authority_, {{NID_organizationalUnitName, role}, {NID_commonName, name}}, usual);
+    const Certified tls = certify(Suite::standard, &tls_authority_, {{NID_commonName, name}}, for_tls);
     const std::string folder = root_ + location + "/" + name + "/",
                       tls_name = folder + (is_user ? "tls/client" : "tls/server");
     add_msp(folder + "msp/");
@@ -95,8 +105,8 @@ class OrganisationWriter {
 
   std::string file_of(const std::string& authority) const { return fmt::format("{}.{}-cert.pem", authority, domain_); }
 
-  Certified add_authority(const std::string& name) {
-    Certified made = certify(nullptr, {{NID_organizationName, domain_}, {NID_commonName, name + "." + domain_}},
+  Certified add_authority(const std::string& name, Suite suite) {
+    Certified made = certify(suite, nullptr, {{NID_organizationName, domain_}, {NID_commonName, name + "." + domain_}},
                              {{NID_basic_constraints, "critical,CA:TRUE"},
                               {NID_key_usage, "critical,digitalSignature,keyCertSign,cRLSign"},
                               {NID_subject_key_identifier, "hash"}});
@@ -111,6 +121,7 @@ class OrganisationWriter {
   }
 
   FolderWriter& files_;
+  const Suite suite_;
   const std::string root_, domain_;
   const Certified authority_, tls_authority_;
 };
@@ -157,13 +168,14 @@ Result<void> create_organisations(const std::string& chain_folder, std::span<con
     return fail(Code::bad_config,
                 "ports for {} nodes, spaced {} apart from {}, would exceed 65535; lower --fabric-port",
                 node_folders.size(), kPortsApart, plan.first_port);
+  const Suite suite = plan.uses_sm2 ? Suite::sm : Suite::standard;
   return admin::write_folder(chain_folder + "/organizations", !plan.is_development, [&](FolderWriter& files) {
-    OrganisationWriter orderers(files, "ordererOrganizations", "example.com");
+    OrganisationWriter orderers(files, "ordererOrganizations", "example.com", suite);
     orderers.add("users", "Admin@example.com", "admin");
     for (unsigned i = 0; i < node_folders.size(); ++i) {
       const std::string domain = fmt::format("org{}.example.com", i + 1);
       const unsigned port = plan.first_port + kPortsApart * i;
-      OrganisationWriter peers(files, "peerOrganizations", domain);
+      OrganisationWriter peers(files, "peerOrganizations", domain, suite);
       peers.add("users", "Admin@" + domain, "admin");
       peers.add("users", "User1@" + domain, "client");
       files.file(

@@ -13,6 +13,7 @@ struct NetworkPlan {
   // Node i uses four ports from first_port + 2000 * i: orderer, peer, chaincode and osnadmin.
   std::uint16_t first_port = 7050;
   bool is_development = false;
+  bool uses_sm2 = false;  // Applies to identities and their CAs. TLS keys are always P-256.
 };
 
 // Returns true if no node has a fabric.ini, or if write_organisations() was interrupted.

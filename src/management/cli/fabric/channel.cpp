@@ -110,6 +110,7 @@ void add_channel_new(cli::Commands& commands, cli::Command& channel) {
                  "node's ports are 2000 higher")
       ->check(cli::Range(1, 65'532))
       ->capture_default_str();
+  app.add_flag("--sm", options->network.uses_sm2, "create organisations whose identities sign with SM2 and SM3");
   app.add_flag("--no-join", options->does_not_join,
                "only write NAME.block, for use with osnadmin and `peer channel join`");
   cli::add_port_options(app, options->chain);
