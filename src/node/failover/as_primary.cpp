@@ -17,6 +17,7 @@ bool Pair::Impl::lead() {
     resign(known.row ? known.row->primary + " has taken over" : "the key in etcd is missing");
     return false;
   }
+  if (standby && replicator->status().is_outdated) lose_standby("a channel was joined or removed");
   bool has_more = false;
   if (standby && !standby->is_lost) {
     const auto sent = replicator->send_range();
@@ -69,7 +70,7 @@ void Pair::Impl::handle_input(Asked& asked) {
   };
   if (role != Role::primary || follow.primary != candidate.life) return refuse("not the primary");
   if (follow.identity != config.identity) {
-    failure_reason = "the two processes differ in groups, node keys, storage engine or database format";
+    failure_reason = "the two processes differ in groups, Fabric roles, node keys, storage engine or database format";
     return refuse(failure_reason);
   }
   if (standby) lose_standby("the standby restarted replication");

@@ -67,6 +67,7 @@ void Pair::Impl::act_on(Decision decision) {
       for (const SharedStore& store : stores)
         if (const auto synced = PLANTED(takeover_before_sync) ? Result<void>() : store->write({}, true); !synced)
           return wait(synced.error().text);
+      if (const auto synced = sync_attachments(); !synced) return wait(synced.error().text);
       return query_etcd(std::move(decision.row));
     case Decision::Kind::lead: {
       if (const auto marked = write_marks(StoreMark::State::own, known.row->term); !marked)
@@ -92,18 +93,39 @@ void Pair::Impl::handle_input(ReceivedRows& received) {
 
 Result<void> Pair::Impl::apply(const ReceivedRows& received) {
   const Rows& head = received.head;
-  if (head.sequence != following->sequence + 1 || head.store >= stores.size())
+  if (head.sequence != following->sequence + 1)
     return fail(Code::bad_frame, "a replication message was lost or too large");
   if (head.sequence == 1) {
     log.info("copying databases from {}", known.row->primary);
     TRY(write_marks(StoreMark::State::incomplete, known.row->term));
+    following->stores = stores;
+    if (config.attachments) TRY(adopt_attachments(head.attached.value_or(std::vector<std::string>())));
   }
-  TRY(apply_rows(*stores[head.store], received));
+  if (head.store >= following->stores.size()) return fail(Code::bad_frame, "the primary sent an unknown database");
+  TRY(apply_rows(*following->stores[head.store], received));
   following->sequence = head.sequence;
   if (!head.completes) return {};
+  TRY(sync_attachments());  // The marks of the groups declare these complete too.
   log.info("finished copying databases");
   following->is_complete = true;
   return write_marks(StoreMark::State::copy, candidate.stores.begin()->second.term);
+}
+
+Result<void> Pair::Impl::adopt_attachments(const std::vector<std::string>& names) {
+  for (const std::string& name : config.attachments->list()) {
+    if (std::ranges::count(names, name) > 0) continue;
+    replicator->detach(name);
+    TRY(config.attachments->discard(name));
+  }
+  for (const std::string& name : names) TRY(attach(name));
+  const Stores attached = replicator->attached();
+  for (const std::string& name : names) following->stores.push_back(attached.at(name));
+  return {};
+}
+
+Result<void> Pair::Impl::sync_attachments() {
+  for (const auto& [name, store] : replicator->attached()) TRY(store->write({}, true));
+  return {};
 }
 
 // Stops acknowledging this copy, so the old primary can no longer send messages that depend on a new write.

@@ -129,6 +129,13 @@ Result<void> Pair::Impl::write_marks(StoreMark::State state, std::uint64_t term)
   return {};
 }
 
+Result<void> Pair::Impl::attach(const std::string& name) {
+  if (replicator->store(name)) return {};
+  auto store = TRY(config.attachments->open(name));
+  replicator->attach(name, std::move(store));
+  return {};
+}
+
 void Pair::Impl::publish() {
   const Replicator::Status sent = replicator->status();
   const std::uint64_t copy = following ? following->copy : sent.copy;
@@ -186,6 +193,11 @@ Result<std::unique_ptr<Pair>> Pair::open(PairConfig config, Stores stores, Etcd 
     }
     impl->candidate.stores[group] = mark;
   }
+  // All are attached before a standby can follow, because the standby discards those that are not.
+  if (impl->config.attachments)
+    for (const std::string& name : impl->config.attachments->list())
+      if (const auto opened = impl->attach(name); !opened)
+        impl->log.error("cannot open the database {}: {}", name, opened.error().text);
   impl->inbox->start(runtime, node::StrandKind::failover, [self = impl.get()] { return self->turn(); });
   return std::unique_ptr<Pair>(new Pair(std::move(impl)));
 }
@@ -202,6 +214,21 @@ std::unique_ptr<kv::KvStore> Pair::store(const std::string& group) {
   CHECK(role() >= Role::primary && all.contains(group));
   return impl_->replicator->store(static_cast<std::size_t>(std::distance(all.begin(), all.find(group))));
 }
+
+Result<std::unique_ptr<kv::KvStore>> Pair::attach(const std::string& name) {
+  CHECK(role() >= Role::primary);
+  TRY(impl_->attach(name));
+  impl_->inbox->push_answer(Acknowledged());
+  return impl_->replicator->store(name);
+}
+
+void Pair::detach(const std::string& name) {
+  CHECK(role() >= Role::primary);
+  impl_->replicator->detach(name);
+  impl_->inbox->push_answer(Acknowledged());
+}
+
+Stores Pair::attached() const { return impl_->replicator->attached(); }
 
 bool Pair::has_unsent_rows() const {
   const Replicator::Status status = impl_->replicator->status();

@@ -19,6 +19,16 @@
 
 namespace hanse::failover {
 
+// Databases other than the groups', which the primary may create and remove while it runs. They have no marks and take
+// no part in the election: they are complete, and the newest, whenever the groups' databases in the same process are.
+struct Attachments {
+  std::function<std::vector<std::string>()> list;  // Returns the names of those on this process's disk.
+  // Opens or creates a database. It must validate the name, which may come from the other process.
+  std::function<Result<std::shared_ptr<kv::KvStore>>(const std::string& name)> open;
+  // Removes a closed database from a standby, because its primary does not have it.
+  std::function<Result<void>(const std::string& name)> discard;
+};
+
 struct PairConfig {
   std::string name;
   std::string identity;  // See Follow::identity.
@@ -27,9 +37,10 @@ struct PairConfig {
   TimeMs silence_ms = 800;             // The heartbeat timeout of both sides.
   std::uint64_t seed = 0;              // Seeds the random IDs, and must never be reused.
   std::size_t range_bytes = 1u << 20;  // The chunk size of the initial transfer.
+  std::optional<Attachments> attachments = {};
 };
 
-using Stores = std::map<std::string, std::shared_ptr<kv::KvStore>>;  // by group; see SharedStore
+using Stores = std::map<std::string, std::shared_ptr<kv::KvStore>>;  // by group or name; see SharedStore
 
 class Pair {
  public:
@@ -46,6 +57,11 @@ class Pair {
   std::unique_ptr<site::Endpoint> join(std::shared_ptr<port::Channel> channel, bool is_dialed);
   Role role() const;
   std::unique_ptr<kv::KvStore> store(const std::string& group);  // Requires the primary role.
+  // These two require the primary role and PairConfig::attachments, and must be called from one thread at a time. If
+  // they change the set of databases, the standby copies all databases again. Errors: those of Attachments::open.
+  Result<std::unique_ptr<kv::KvStore>> attach(const std::string& name);
+  void detach(const std::string& name);
+  Stores attached() const;  // Writes to the returned databases are not replicated.
   bool has_unsent_rows() const;  // True if an in-sync standby has yet to acknowledge some rows.
   std::vector<port::Problem> problems() const;
 

@@ -24,7 +24,7 @@ struct Asked {
   ChannelPtr channel;
   Follow follow;
 };
-struct Acknowledged {};
+struct Acknowledged {};  // Only wakes the strand.
 using Input = std::variant<Dialed, Unlinked, Asked, Acknowledged, ReceivedRows, End, Result<Revision>>;
 using Inbox = node::StrandQueue<Input>;
 
@@ -41,6 +41,7 @@ struct Pair::Impl {
   void query_etcd(std::optional<PairRow> put);
   bool may_query_etcd(TimeMs every_ms) const { return !is_asking && now_ms - asked_ms >= every_ms; }
   Result<void> write_marks(StoreMark::State state, std::uint64_t term);
+  Result<void> attach(const std::string& name);  // Does nothing if the database is already attached.
   void publish();
   TimeMs tick_ms() const { return config.silence_ms / 8; }
   // The timeout is longer during the initial transfer: the standby reads as much as it writes, and blocks nothing.
@@ -52,6 +53,8 @@ struct Pair::Impl {
   void act_on(Decision decision);
   void handle_input(ReceivedRows& received);
   Result<void> apply(const ReceivedRows& received);
+  Result<void> adopt_attachments(const std::vector<std::string>& names);
+  Result<void> sync_attachments();
   void lose_primary(const std::string& why, bool may_take_over);
 
   // ---- as_primary.cpp
@@ -86,6 +89,7 @@ struct Pair::Impl {
     std::uint64_t copy = 0, sequence = 0, acknowledged = 0;
     bool is_complete = false;
     TimeMs heard_ms = 0;
+    std::vector<SharedStore> stores = {};  // In the primary's order, with the attached ones.
   };
   ChannelPtr dialed;
   std::optional<Following> following;

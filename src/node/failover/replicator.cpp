@@ -9,11 +9,11 @@ namespace hanse::failover {
 
 class Replicator::Store final : public kv::KvStore {
  public:
-  Store(std::shared_ptr<Replicator> replicator, std::size_t index)
-      : replicator_(std::move(replicator)), index_(index), local_(*replicator_->stores_[index]) {}
+  Store(std::shared_ptr<Replicator> replicator, DatabasePtr database)
+      : replicator_(std::move(replicator)), database_(std::move(database)), local_(*database_->store) {}
 
   Result<void> write(const kv::WriteBatch& batch, bool sync) override {
-    return replicator_->write(index_, batch, sync);
+    return replicator_->write(database_, batch, sync);
   }
   void when_replicated(std::move_only_function<void()> then) override { replicator_->when_replicated(std::move(then)); }
   Result<std::optional<Bytes>> get(BytesView key) const override { return local_.get(key); }
@@ -28,33 +28,85 @@ class Replicator::Store final : public kv::KvStore {
 
  private:
   const std::shared_ptr<Replicator> replicator_;
-  const std::size_t index_;
+  const DatabasePtr database_;
   kv::KvStore& local_;
 };
 
+Replicator::Replicator(const std::vector<SharedStore>& groups, std::size_t range_bytes) : range_bytes_(range_bytes) {
+  for (const SharedStore& store : groups) databases_.push_back(std::make_shared<Database>("", store));
+}
+
 std::unique_ptr<kv::KvStore> Replicator::store(std::size_t index) {
-  return std::make_unique<Store>(shared_from_this(), index);
+  const std::lock_guard lock(mutex_);
+  return std::make_unique<Store>(shared_from_this(), databases_[index]);
 }
 
-Result<void> Replicator::write(std::size_t index, const kv::WriteBatch& batch, bool sync) {
+std::unique_ptr<kv::KvStore> Replicator::store(const std::string& name) {
+  const std::lock_guard lock(mutex_);
+  const auto found = std::ranges::find(databases_, name, &Database::name);
+  if (name.empty() || found == databases_.end()) return nullptr;
+  return std::make_unique<Store>(shared_from_this(), *found);
+}
+
+void Replicator::attach(const std::string& name, SharedStore store) {
+  const std::lock_guard lock(mutex_);
+  CHECK(std::ranges::count(databases_, name, &Database::name) == 0);
+  databases_.push_back(std::make_shared<Database>(name, std::move(store)));
+  invalidate_copy();
+}
+
+void Replicator::detach(const std::string& name) {
+  DatabasePtr detached;  // Closing it is slow, so that happens after the lock is released.
+  const std::lock_guard lock(mutex_);
+  const auto found = std::ranges::find(databases_, name, &Database::name);
+  if (name.empty() || found == databases_.end()) return;
+  detached = std::move(*found);
+  databases_.erase(found);
+  invalidate_copy();
+}
+
+// A standby that counts keeps counting, so nothing that depends on a later write is sent before release().
+void Replicator::invalidate_copy() {
+  channel_.reset();
+  status_.is_outdated = true;
+}
+
+Stores Replicator::attached() const {
+  const std::lock_guard lock(mutex_);
+  Stores all;
+  for (const DatabasePtr& database : databases_)
+    if (!database->name.empty()) all[database->name] = database->store;
+  return all;
+}
+
+Result<void> Replicator::write(const DatabasePtr& database, const kv::WriteBatch& batch, bool sync) {
   if (!batch.empty()) {
-    const std::lock_guard writing(writing_[index]);
-    TRY(stores_[index]->write(batch, false));
+    const std::lock_guard writing(database->writing);
+    TRY(database->store->write(batch, false));
     const std::lock_guard lock(mutex_);
-    if (held_) held_->emplace_back(index, batch);
-    else send(index, batch);
+    if (held_) held_->emplace_back(database, batch);
+    else send(database, batch);
   }
-  return sync ? stores_[index]->write({}, true) : Result<void>();
+  return sync ? database->store->write({}, true) : Result<void>();
 }
 
-void Replicator::send(std::size_t index, const kv::WriteBatch& batch, Rows message) {
-  if (!channel_) return;
+void Replicator::send(const DatabasePtr& database, const kv::WriteBatch& batch, Rows message) {
+  const auto position = std::ranges::find(databases_, database);
+  if (!channel_ || position == databases_.end()) return;
   message.copy = status_.copy;
   message.sequence = ++status_.sent;
-  message.store = static_cast<std::uint16_t>(index);
-  message.forgotten_below = stores_[index]->forgotten_below();
+  message.store = static_cast<std::uint16_t>(position - databases_.begin());
+  message.forgotten_below = database->store->forgotten_below();
+  if (message.sequence == 1 && !databases_.back()->name.empty()) {
+    message.attached.emplace();
+    for (const DatabasePtr& one : databases_)
+      if (!one->name.empty()) message.attached->push_back(one->name);
+  }
   message.rows.reserve(batch.count());
-  batch.for_each([&](BytesView key, const std::optional<BytesView>& value) { message.rows.push_back({key, value}); });
+  batch.for_each([&](BytesView key, const std::optional<BytesView>& value) {
+    // Each process sets the format of an attached database when it opens it.
+    if (database->name.empty() || key.front() != kv::kFormatTag) message.rows.push_back({key, value});
+  });
   status_.unacknowledged_bytes += sizes_.emplace_back(batch.bytes());
   ReplicationWire::notify(*channel_, message);
 }
@@ -72,15 +124,18 @@ void Replicator::begin(std::shared_ptr<port::Channel> channel, std::uint64_t cop
 }
 
 Result<bool> Replicator::send_range() {
-  const Status now = status();
-  if (now.copy == 0 || next_store_ == stores_.size() || now.acknowledged < last_ranges_.front()) return false;
-  const std::size_t index = next_store_;
+  DatabasePtr database;
+  {
+    const std::lock_guard lock(mutex_);
+    if (!channel_ || next_store_ == databases_.size() || status_.acknowledged < last_ranges_.front()) return false;
+    database = databases_[next_store_];
+  }
   std::unique_ptr<kv::Snapshot> snapshot;
   {
-    const std::lock_guard writing(writing_[index]);
+    const std::lock_guard writing(database->writing);
     const std::lock_guard lock(mutex_);
     held_.emplace();
-    snapshot = stores_[index]->snapshot();
+    snapshot = database->store->snapshot();
   }
   kv::WriteBatch rows;
   const Bytes last{kv::kFormatTag};
@@ -109,10 +164,10 @@ Result<bool> Replicator::send_range() {
     end.clear();
   }
   next_key_ = std::move(end);
-  message.completes = next_store_ == stores_.size();
+  message.completes = next_store_ == databases_.size();
   // A batch that was written before the snapshot has been sent, so the stores are whole with this message.
   if (message.completes) complete_at_ = status_.sent + 1;
-  send(index, rows, std::move(message));
+  send(database, rows, std::move(message));
   last_ranges_ = {last_ranges_.back(), status_.sent};
   for (const auto& [store, batch] : newer) send(store, batch);
   return true;
@@ -120,7 +175,7 @@ Result<bool> Replicator::send_range() {
 
 void Replicator::send_heartbeat() {
   const std::lock_guard lock(mutex_);
-  if (sizes_.empty()) send(0, {});
+  if (sizes_.empty()) send(databases_.front(), {});
 }
 
 void Replicator::acknowledge(const Stored& stored) {

@@ -5,9 +5,13 @@
 //
 // Once the transfer is complete, the standby "counts": when_replicated() waits for it, even after it is lost, until
 // release(). Thread-safe, but one thread must make all calls to begin, send_range, send_heartbeat, end and release.
+//
+// Besides the groups' databases, which are fixed, it replicates named ones that can be attached and detached at any
+// time. Such a change ends the current copy, like a lost link, and the next copy covers the new set.
 #pragma once
 
 #include <deque>
+#include <map>
 #include <mutex>
 
 #include "node/failover/messages.hpp"
@@ -16,14 +20,18 @@
 namespace hanse::failover {
 
 using SharedStore = std::shared_ptr<kv::KvStore>;  // Shared with a group's ledger, whose readers may outlive the pair.
+using Stores = std::map<std::string, SharedStore>;
 
 // Shared by its pair, its stores and its link.
 class Replicator : public std::enable_shared_from_this<Replicator> {
  public:
-  Replicator(std::vector<SharedStore> stores, std::size_t range_bytes)
-      : stores_(std::move(stores)), range_bytes_(range_bytes), writing_(stores_.size()) {}
+  Replicator(const std::vector<SharedStore>& groups, std::size_t range_bytes);
 
   std::unique_ptr<kv::KvStore> store(std::size_t index);  // Returns a wrapper that replicates the group's writes.
+  std::unique_ptr<kv::KvStore> store(const std::string& name);  // The same for an attached database, or null.
+  void attach(const std::string& name, SharedStore store);      // The name must be new and not empty.
+  void detach(const std::string& name);
+  Stores attached() const;
 
   void begin(std::shared_ptr<port::Channel> channel, std::uint64_t copy);  // Requires that no standby counts.
   // Sends the next range. Returns false if there is no standby, the transfer is complete, or the window is full.
@@ -39,34 +47,41 @@ class Replicator : public std::enable_shared_from_this<Replicator> {
     std::size_t unacknowledged_bytes = 0;
     bool counts = false;
     bool is_in_sync = false;  // The standby has every write on which a message sent by this node depends.
+    bool is_outdated = false;  // A database was attached or detached during this copy. The owner must call end().
   };
   Status status() const;
 
  private:
   class Store;
+  struct Database {
+    const std::string name;  // Empty for a group.
+    const SharedStore store;
+    std::mutex writing;  // Ensures that a range never includes an unsent batch.
+  };
+  using DatabasePtr = std::shared_ptr<Database>;  // Shared with its wrappers, which may outlive a detach().
   struct Waiter {
     std::uint64_t sequence = 0;
     std::move_only_function<void()> then;
   };
-  Result<void> write(std::size_t index, const kv::WriteBatch& batch, bool sync);
+  Result<void> write(const DatabasePtr& database, const kv::WriteBatch& batch, bool sync);
   void when_replicated(std::move_only_function<void()> then);
   void call_waiters();
-  void send(std::size_t index, const kv::WriteBatch& batch, Rows message = {});  // under mutex_
+  void send(const DatabasePtr& database, const kv::WriteBatch& batch, Rows message = {});  // under mutex_
+  void invalidate_copy();                                                                  // under mutex_
 
-  const std::vector<SharedStore> stores_;
   const std::size_t range_bytes_;
-  std::vector<std::mutex> writing_;  // One per database, so that a range never includes an unsent batch.
   std::size_t next_store_ = 0;       // With next_key_, the position of the transfer.
   Bytes next_key_;
   std::array<std::uint64_t, 2> last_ranges_{};  // The sequence numbers of the ranges that may be in flight.
   std::mutex calling_;
 
   mutable std::mutex mutex_;  // Guards the members below.
+  std::vector<DatabasePtr> databases_;  // The groups, then the attached databases.
   std::shared_ptr<port::Channel> channel_;
   Status status_;
   std::deque<std::size_t> sizes_;  // The sizes of unacknowledged messages.
   // Batches newer than the range being read. They are sent after the range, which would otherwise overwrite them.
-  std::optional<std::vector<std::pair<std::size_t, kv::WriteBatch>>> held_;
+  std::optional<std::vector<std::pair<DatabasePtr, kv::WriteBatch>>> held_;
   std::optional<std::uint64_t> complete_at_;
   std::uint64_t in_sync_at_ = 0;  // The last sequence number that was replicated asynchronously.
   std::deque<Waiter> waiters_;

@@ -8,6 +8,7 @@
 
 #include "base/prng.hpp"
 #include "node/failover/apply_rows.hpp"
+#include "storage/kv/packed_rows.hpp"
 
 namespace hanse::failover {
 namespace {
@@ -37,6 +38,7 @@ struct Replicated : testing::Test {
     EXPECT_EQ(received.head.sequence, sequence + 1);
     EXPECT_TRUE(apply_rows(*copies[received.head.store], received));
     sequence = received.head.sequence;
+    if (sequence == 1) announced = received.head.attached;
   }
   void handle(const auto&) {}
   void acknowledge() { replicator->acknowledge({{1}, sequence}); }
@@ -48,6 +50,7 @@ struct Replicated : testing::Test {
   std::vector<SharedStore> stores{kv::open_memory(), kv::open_memory()}, copies{kv::open_memory(), kv::open_memory()};
   std::shared_ptr<Replicator> replicator = std::make_shared<Replicator>(stores, 200);
   std::atomic<std::uint64_t> sequence = 0;
+  std::optional<std::vector<std::string>> announced;
   std::shared_ptr<port::Channel> channel =
       std::make_shared<port::Channel>([this](BytesView head, const port::SharedBytes& body, port::Delivery) {
         ReplicationWire::serve(*this, tars::decode<port::Head>(head).value(), *body, {});
@@ -101,6 +104,41 @@ TEST_F(Replicated, AStandbyThatCountsIsWaitedForUntilItIsReleased) {
   EXPECT_EQ(done, 2);
   replicator->release();
   EXPECT_EQ(done, 3);
+}
+
+TEST_F(Replicated, WritesToANewDatabaseWaitUntilTheStandbyThatLacksItIsReleased) {
+  Prng prng(3);
+  copy_all();
+  EXPECT_FALSE(announced);
+  replicator->attach("peer/a", kv::open_memory());
+  EXPECT_TRUE(replicator->status().is_outdated);
+  const auto store = replicator->store("peer/a");
+  ASSERT_TRUE(store->write(random_batch(prng), true));
+  bool is_done = false;
+  store->when_replicated([&] { is_done = true; });
+  acknowledge();
+  replicator->end();
+  EXPECT_FALSE(is_done);
+  replicator->release();
+  EXPECT_TRUE(is_done);
+}
+
+TEST_F(Replicated, ACopyCoversTheAttachedDatabasesAndNoDetachedOne) {
+  Prng prng(4);
+  replicator->attach("peer/removed", kv::open_memory());
+  replicator->attach("peer/kept", kv::open_memory());
+  const auto removed = replicator->store("peer/removed"), kept = replicator->store("peer/kept");
+  ASSERT_TRUE(kept->write(random_batch(prng), false));
+  replicator->detach("peer/removed");
+  copies.emplace_back(kv::open_memory());
+  copy_all();
+  EXPECT_EQ(announced, std::vector<std::string>{"peer/kept"});
+  kv::WriteBatch raises_format;
+  kv::put_packed(raises_format, Bytes{1}, Bytes(1U << 20, 7));
+  ASSERT_EQ(raises_format.count(), 2);
+  ASSERT_TRUE(kept->write(raises_format, false));
+  ASSERT_TRUE(removed->write(random_batch(prng), false));
+  EXPECT_EQ(rows_in(*copies[2]), rows_in(*kept));
 }
 
 TEST(ReceiveRows, RefusesRowsOutOfPlace) {
