@@ -66,7 +66,8 @@ class Endorsements : public testing::Test {
   SignatureCache cache_;
   net::IoLoop loop_;
   SignatureQueue signatures_{loop_, cache_};
-  const ServiceContext node_{loop_, signatures_, metrics_};
+  ChannelDatabases databases_{loop_, {}};
+  const ServiceContext node_{loop_, signatures_, databases_, metrics_};
   Dialer dialer_{loop_, {}, {{"localhost:1", ""}}};  // The orderer has no address, so the peer opens no connection.
   Chaincodes chaincodes_{{}, {loop_, threads_, *jobs_}, {}};
   Peer peer_{{node_,

@@ -23,7 +23,7 @@ OrderedChannel::OrderedChannel(OrdererContext& context, std::string id)
       clock_(context.runtime.steady_ms(), context.runtime.wall_ms()) {}
 
 Result<void> OrderedChannel::open(const Block* joined_with) {
-  store_ = TRY(open_channel_store(context_.folder, id_));
+  store_ = TRY(context_.service.databases.open(context_.folder, id_));
   kv::WriteBatch batch;
   if (joined_with) batch.put(kJoinedWithKey, as_bytes(encode(*joined_with)));
   TRY(store_->write(batch, true));
@@ -44,7 +44,8 @@ Result<void> OrderedChannel::start_consenter() {
   const ConsenterRoutes routes{
       [this](const std::optional<NodeId>& to, BytesView message) { links_->send(to, message); },
       [this](SyncPoint point) { syncs_->push_answer(SyncPoint(point)); }, [this] { wake_followers(); }};
-  consenter_ = TRY(Consenter::open(*store_, context_.keys, context_.service.signatures.cache(), {}, routes, log_));
+  const group::GroupLimits limits{.pool = {.bytes_max = context_.service.databases.memory().pool_bytes}};
+  consenter_ = TRY(Consenter::open(*store_, context_.keys, context_.service.signatures.cache(), limits, routes, log_));
   links_.emplace(context_.dialer, log_, [this](const NodeId& peer, bool is_connected) {
     if (is_connected) heard_ms_[peer] = context_.runtime.steady_ms();
     consenter_->on_peer(peer, is_connected);
@@ -87,8 +88,15 @@ bool OrderedChannel::has_handed_over() const { return !consenter_ || consenter_-
 void OrderedChannel::fail_with(const Error& error) {
   if (std::exchange(failure_, error.text) != error.text) log_.error("channel stopped, will retry: {}", error.text);
   is_disk_failing_ = error.code == Code::io;
+  const std::shared_ptr<kv::KvStore> store = store_;
   close();
   due_ms_ = context_.runtime.steady_ms() + kOpenAgainMs;
+  if (!store) return;
+  // The next consenter repeats the votes in its records without another sync, so the standby must have them first.
+  awaits_standby_ = true;
+  context_.service.databases.when_replicated(*store, [weak = weak_from_this()] {
+    if (const auto self = weak.lock()) self->awaits_standby_ = false;
+  });
 }
 
 std::chrono::milliseconds OrderedChannel::sync_once() {
@@ -99,9 +107,16 @@ std::chrono::milliseconds OrderedChannel::sync_once() {
       [weak = weak_from_this(), generation = generation_, point = points.back(), synced = store_->write({}, true)] {
         const auto self = weak.lock();
         if (self && self->generation_ == generation)
-          synced ? self->consenter_->on_synced(point) : self->fail_with(synced.error());
+          synced ? self->on_synced(point) : self->fail_with(synced.error());
       });
   return node::kAtOnce;
+}
+
+// Votes wait for the standby as well as for the disk, so that the standby can never contradict them.
+void OrderedChannel::on_synced(const SyncPoint& point) {
+  context_.service.databases.when_replicated(*store_, [weak = weak_from_this(), generation = generation_, point] {
+    if (const auto self = weak.lock(); self && self->generation_ == generation) self->consenter_->on_synced(point);
+  });
 }
 
 void OrderedChannel::tick() {
@@ -112,7 +127,7 @@ void OrderedChannel::tick() {
     return;
   }
   if (!consenter_) {
-    if (steady_ms < due_ms_) return;
+    if (steady_ms < due_ms_ || awaits_standby_) return;
     due_ms_ = steady_ms + kRetryIntervalMs;
     if (store_) return request_genesis();
     if (const auto opened = open(nullptr); !opened) fail_with(opened.error());

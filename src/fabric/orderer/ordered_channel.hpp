@@ -72,6 +72,7 @@ class OrderedChannel final : public BlockSource, public std::enable_shared_from_
   void flush_submissions();
   void fail_with(const Error& error);
   std::chrono::milliseconds sync_once();
+  void on_synced(const SyncPoint& point);
 
   OrdererContext& context_;
   const std::string id_;
@@ -92,6 +93,7 @@ class OrderedChannel final : public BlockSource, public std::enable_shared_from_
   TimeMs due_ms_ = 0, had_quorum_ms_ = 0;
   bool has_reached_quorum_ = false;  // since the consenter started
   bool is_shutting_down_ = false;
+  bool awaits_standby_ = false;
   std::size_t genesis_tries_ = 0;
 };
 

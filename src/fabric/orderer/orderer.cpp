@@ -78,7 +78,7 @@ Result<void> Orderer::join(const Block& config_block) {
   const auto channel = std::make_shared<OrderedChannel>(context_, id);
   if (auto opened = channel->open(&config_block); !opened) {
     channel->close();
-    std::ignore = remove_channel_store(context_.folder, id);
+    std::ignore = context_.service.databases.remove(context_.folder, id);
     return opened;
   }
   channels_[id] = channel;
@@ -91,7 +91,7 @@ Result<void> Orderer::remove(const std::string& channel_id) {
   if (!channel) return fail(Code::not_found, "channel does not exist");
   channel.mapped()->close();
   context_.service.log.with("orderer", channel_id).info("removed the channel");
-  return remove_channel_store(context_.folder, channel_id);
+  return context_.service.databases.remove(context_.folder, channel_id);
 }
 
 std::shared_ptr<OrderedChannel> Orderer::find(const std::string& channel_id) const {

@@ -148,7 +148,7 @@ void Peer::start() {
 }
 
 Result<void> Peer::open(const std::string& channel_id, const Block* genesis) {
-  const auto store = TRY(open_channel_store(context_.folder, channel_id));
+  const auto store = TRY(context_.service.databases.open(context_.folder, channel_id));
   auto state = TRY(Committer::open(store, genesis, context_.msp_id(), context_.follows_couchdb));
   TRY(check_store_name(channel_id, state.config->id));
   channels_[channel_id] = std::make_shared<PeerChannel>(context_, std::move(state));

@@ -53,7 +53,9 @@ CommitterRoutes PeerChannel::routes() {
   net::IoLoop* const loop = &context_.service.loop;
   return {
       [this, loop](ChannelState state, std::vector<OutcomePtr> outcomes) {
-        loop->post([this, state = std::move(state), outcomes = std::move(outcomes)] { on_published(state, outcomes); });
+        loop->post([this, state = std::move(state), outcomes = std::move(outcomes)] {
+          context_.service.databases.when_replicated(*state.view->store, [=, this] { on_published(state, outcomes); });
+        });
       },
       [this, loop](std::vector<PrivateRef> refs) {
         loop->post([this, refs = std::move(refs)]() mutable { private_data_.fetch_for_block(std::move(refs)); });

@@ -55,10 +55,12 @@ bool PrivateData::is_member(const Scope& scope, const std::string& msp_id) const
 }
 
 void PrivateData::store(std::vector<PrivateValue> values, Done done) {
-  committer_.push(Committer::Transient{
-      std::move(values), [&loop = context_.service.loop, done = std::move(done)](const Result<void>& stored) mutable {
-        loop.post([stored, done = std::move(done)]() mutable { done(stored); });
-      }});
+  auto on_stored = [this, &loop = context_.service.loop, done = std::move(done)](const Result<void>& stored) mutable {
+    loop.post([this, stored, done = std::move(done)]() mutable {
+      context_.service.databases.when_replicated(*state_.view->store, std::bind_front(std::move(done), stored));
+    });
+  };
+  committer_.push(Committer::Transient{std::move(values), std::move(on_stored)});
 }
 
 void PrivateData::distribute(const std::vector<PrivateValue>& values, const Definitions& definitions, Done done) {

@@ -167,6 +167,16 @@ Result<BackedUpChannels> restore_all(const ChannelFiles& backup, ConfigFile& fac
   return all;
 }
 
+Result<void> check_is_dispensable(const ChannelFiles& files, const ChannelStore& name) {
+  const auto store = TRY(kv::open_rocksdb(files.folder_of(name)));
+  if (!TRY(OrderedBlocks::has_begun(*store))) return {};
+  const auto loaded = TRY(OrderedBlocks(*store).load());
+  if (mark_for(*loaded.config, true).is_dispensable) return {};
+  return fail(Code::refused,
+              "channel {} has no quorum without this orderer, so the orderer could never resume voting; --votes resumes "
+              "from {}, but can fork the channel if that database is outdated", name.id, files.folder_of(name));
+}
+
 }  // namespace
 
 // The peer's databases are copied first, so that none is ahead of the local orderer's.
@@ -217,6 +227,14 @@ Result<BackedUpChannels> restore_channels(const ChannelFiles& backup, ConfigFile
     for (const ChannelStore& store : channels_of(backup))
       node::abandon_filling(ChannelFiles{config.folder}.folder_of(store));
   return restored;
+}
+
+Result<void> forget_votes(const ChannelFiles& files) {
+  std::vector<ChannelStore> stores = channels_of(files);
+  std::erase_if(stores, [](const ChannelStore& store) { return store.role != node::kOrdererRole; });
+  for (const ChannelStore& store : stores) TRY(check_is_dispensable(files, store));
+  for (const ChannelStore& store : stores) TRY(note_votes_lost({store}, files.folder_of(store), std::nullopt, {}));
+  return {};
 }
 
 }  // namespace hanse::fabric

@@ -210,6 +210,22 @@ void ProblemReport::update_quorum_margins(const Orderer& orderer) {
   }
 }
 
+void ProblemReport::update_memory(const OpenStores& stores, const ChannelMemory& memory) {
+  std::set<std::string> channels;
+  std::size_t bytes = 0;
+  for (const auto& [name, store] : stores) {
+    const kv::StoreMemory used = store->memory();
+    bytes += used.cache_bytes + used.write_buffer_bytes;
+    channels.insert(name.id);
+  }
+  metrics_.gauge("hanse_channel_memory_bytes", "Memory used by the caches and write buffers of all channel databases.")
+      .set(static_cast<double>(bytes));
+  if (channels.size() > std::max(channel_count_, memory.channel_count_max))
+    log_.warn("{} channel(s) exceed the memory budget, which has room for {}; restart the node to redistribute it, "
+              "and raise [limits] memory_budget_mb if this warning remains", channels.size(), memory.channel_count_max);
+  channel_count_ = std::max(channel_count_, channels.size());
+}
+
 // After a start or a join the node does not know the channel's height yet, so it waits before it reports ready.
 std::map<std::string, std::string> Readiness::evaluate(const Roles& roles, const ChannelProblems& problems,
                                                        TimeMs steady_ms) {

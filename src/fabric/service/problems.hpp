@@ -5,6 +5,7 @@
 
 #include "fabric/orderer/orderer.hpp"
 #include "fabric/peer/peer.hpp"
+#include "fabric/service/backup.hpp"
 #include "fabric/service/credentials.hpp"
 #include "node/group/health/health.hpp"
 
@@ -28,6 +29,8 @@ class ProblemReport {
   void publish(const ChannelProblems& problems, TimeMs steady_ms);
   // Sets hanse_channel_quorum_margin and hanse_channel_unavailable_consenters for each channel of the orderer.
   void update_quorum_margins(const Orderer& orderer);
+  // Sets hanse_channel_memory_bytes, and logs a warning when the channels outgrow their part of the memory budget.
+  void update_memory(const OpenStores& stores, const ChannelMemory& memory);
 
  private:
   struct Reported {
@@ -41,6 +44,7 @@ class ProblemReport {
   const Log log_;
   std::map<std::string, Reported> reported_;  // Also keeps channels that the node has left.
   std::map<std::string, QuorumGauges> quorums_;
+  std::size_t channel_count_ = 0;
 };
 
 // Decides whether a load balancer may send a channel's clients to this node. Use it only on the loop.

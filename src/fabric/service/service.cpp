@@ -13,6 +13,7 @@
 #include "fabric/gateway/gateway.hpp"
 #include "fabric/peer/snapshot_service.hpp"
 #include "fabric/service/backup.hpp"
+#include "fabric/service/client_trust.hpp"
 #include "fabric/service/credentials.hpp"
 #include "fabric/service/diagnose.hpp"
 #include "fabric/service/marks.hpp"
@@ -28,40 +29,6 @@ namespace fs = std::filesystem;
 
 constexpr auto kPollInterval = std::chrono::milliseconds(250);
 
-// The CAs that a port with client_auth trusts. As in Fabric, they include the TLS CAs of all organisations on the
-// role's channels, so they change with each join and configuration update. Used on the loop only.
-class ClientTrust {
- public:
-  // `server` must outlive this object.
-  ClientTrust(net::GrpcServer& server, const Credentials& own, Log log)
-      : server_(server), tls_(own.tls), own_cas_(own.client_cas), log_(std::move(log)) {}
-
-  // Makes new connections trust the CAs of `configs`, ignoring null entries. Cheap if they have not changed.
-  void update(std::vector<ConfigPtr> configs) {
-    std::erase(configs, nullptr);
-    if (configs == configs_) return;
-    configs_ = std::move(configs);
-    std::set<std::string> bundles;
-    for (const ConfigPtr& config : configs_)
-      for (const auto* organisations : {&config->peers, &config->orderers})
-        for (const Organisation& one : *organisations) bundles.insert(config->tls_authorities({one}));
-    std::string cas = own_cas_;
-    // One organisation's malformed certificate must not lock out the others.
-    for (const std::string& bundle : bundles)
-      if (x509::read_certificates(bundle)) cas += bundle;
-    const auto tls = net::grpc_mutual_tls({"the TLS CAs of the channels", cas}, tls_.certificate, tls_.key);
-    if (tls) server_.set_tls(*tls);
-    else log_.error("cannot update the client_auth CAs; still trusting the previous ones: {}", tls.error().text);
-  }
-
- private:
-  net::GrpcServer& server_;
-  const TlsIdentity tls_;
-  const std::string own_cas_;
-  const Log log_;
-  std::vector<ConfigPtr> configs_;
-};
-
 // Fails if the joined channel already has a different block with this number.
 Result<void> check_same_channel(const BlockSource* joined, const Block& block) {
   if (!joined || block.header.number >= joined->height() || block.header.number < joined->first_block()) return {};
@@ -74,10 +41,11 @@ Result<void> check_same_channel(const BlockSource* joined, const Block& block) {
 }  // namespace
 
 struct Service::Impl {
-  Impl(Settings read, node::Runtime& runtime, Registry& metrics, const Log& log)
+  Impl(Settings read, ChannelMemory memory, std::optional<Replication> replication, node::Runtime& runtime, Registry& metrics, const Log& log)
       : settings(std::move(read)),
         runtime(runtime),
-        service{loop, signatures, metrics, log, settings.time_window_s * 1000} {}
+        databases(loop, memory, std::move(replication)),
+        service{loop, signatures, databases, metrics, log, settings.time_window_s * 1000} {}
 
   // Once the loop has stopped, this thread can safely destroy the remaining members.
   ~Impl() {
@@ -90,6 +58,7 @@ struct Service::Impl {
 
   Result<void> start_orderer();
   Result<void> start_peer();
+  Result<void> open_port(std::function<Result<void>()> open);
   Result<void> listen(GrpcPort port, net::HostPort address, std::shared_ptr<const net::TlsContext> tls,
                       net::GrpcMethods methods);
   Result<void> join(const std::string& block_file);
@@ -97,6 +66,7 @@ struct Service::Impl {
   void update_marks();
   void update_client_trust();
   std::vector<std::string> outdated_peers(const std::string& channel_id) const;
+  OpenStores open_stores() const;
   ChannelProblems find_problems() const;
   void poll();
   void handle(port::GetProblems, port::ReplyTo<port::GetProblems> reply) const {
@@ -114,6 +84,7 @@ struct Service::Impl {
   net::IoPool io{1, [this] { return rest(); }};
   net::IoLoop& loop = io.at(0);
   SignatureQueue signatures{loop, cache};
+  ChannelDatabases databases;
   const ServiceContext service;
   std::optional<Dialer> orderer_dialer, peer_dialer;
   std::optional<Orderer> orderer;
@@ -124,7 +95,12 @@ struct Service::Impl {
   std::optional<WaitingPackages> waiting_packages;
   std::optional<Endorser> endorser;
   std::optional<Gateway> gateway;
-  std::vector<std::unique_ptr<net::GrpcServer>> servers;
+  std::map<GrpcPort, std::unique_ptr<net::GrpcServer>> servers;
+  struct BusyPort {
+    std::function<Result<void>()> open;
+    std::string error;
+  };
+  std::vector<BusyPort> busy_ports;
   std::optional<ClientTrust> orderer_trust, peer_trust;
   std::unique_ptr<net::HttpServer> admin_server;
   const std::vector<CertificateValidity> certificates = certificate_validities(settings);
@@ -144,13 +120,25 @@ std::chrono::microseconds Service::Impl::rest() const {
   return std::chrono::microseconds(line < kLineMin ? 0 : 20 * std::min(line, kLineMax));
 }
 
+// After a takeover, a hung primary may still hold the ports, or a floating address may not have moved yet. That must
+// not keep the node's groups from running, so poll() tries again.
+Result<void> Service::Impl::open_port(std::function<Result<void>()> open) {
+  auto opened = open();
+  if (opened || opened.error().code != Code::io || !databases.is_replicated()) return opened;
+  busy_ports.push_back({std::move(open), opened.error().text});
+  return {};
+}
+
 Result<void> Service::Impl::listen(GrpcPort port, net::HostPort address, std::shared_ptr<const net::TlsContext> tls,
                                    net::GrpcMethods methods) {
   net::GrpcServerConfig config = limited_grpc_config(port, settings.limits, methods, service.metrics);
   config.address = std::move(address);
   config.tls = std::move(tls);
-  servers.push_back(TRY(net::GrpcServer::start(loop, std::move(config), std::move(methods))));
-  return {};
+  return open_port([this, port, config = std::move(config), methods = std::move(methods)]() -> Result<void> {
+    auto server = TRY(net::GrpcServer::start(loop, config, methods));
+    servers[port] = std::move(server);
+    return {};
+  });
 }
 
 Result<void> Service::Impl::start_orderer() {
@@ -164,15 +152,19 @@ Result<void> Service::Impl::start_orderer() {
                                  settings.orderer->requires_client_auth,
                                  std::bind_front(&Impl::outdated_peers, this)});
   TRY(listen(GrpcPort::orderer, {settings.listen_host, settings.orderer->port}, own.server_tls, orderer->methods()));
-  if (settings.orderer->requires_client_auth) orderer_trust.emplace(*servers.back(), own, service.log);
+  if (settings.orderer->requires_client_auth) orderer_trust.emplace(own, service.log);
   const net::HttpServerConfig admin_config = limited_admin_config(
       {.host = settings.listen_host, .port = settings.admin_port, .tls = own.admin_tls, .plain = net::Plain::none},
       settings.limits);
-  admin_server =
-      TRY(net::HttpServer::start(io, admin_config, [this](const net::HttpRequest& request, net::HttpReply reply) {
-        answer_participation(*orderer, request, std::move(reply));
-        update_marks();
-      }));
+  const auto serve_admin = [this](const net::HttpRequest& request, net::HttpReply reply) {
+    answer_participation(*orderer, request, std::move(reply));
+    update_marks();
+  };
+  const auto open_admin_port = [=, this]() -> Result<void> {
+    admin_server = TRY(net::HttpServer::start(io, admin_config, serve_admin));
+    return {};
+  };
+  TRY(open_port(open_admin_port));
   orderer->start();
   service.log.info("Fabric orderer of {} listening on port {}, osnadmin on port {}", own.msp.id(),
                    settings.orderer->port, settings.admin_port);
@@ -211,7 +203,7 @@ Result<void> Service::Impl::start_peer() {
   methods.merge(snapshot_methods(*peer));
   methods.merge(discovery_methods(*peer, *queries));
   TRY(listen(GrpcPort::peer, {settings.listen_host, settings.peer->port}, own.server_tls, std::move(methods)));
-  if (settings.peer->requires_client_auth) peer_trust.emplace(*servers.back(), own, service.log);
+  if (settings.peer->requires_client_auth) peer_trust.emplace(own, service.log);
   TRY(listen(GrpcPort::chaincode, {kChaincodeHost, settings.chaincode_port}, nullptr, chaincodes->methods()));
   peer->start();
   waiting_packages.emplace(*peer, settings.files.install_folder());
@@ -268,16 +260,16 @@ void Service::Impl::update_marks() {
 }
 
 void Service::Impl::update_client_trust() {
-  if (peer_trust) {
+  if (peer_trust && servers.contains(GrpcPort::peer)) {
     std::vector<ConfigPtr> configs;
     for (const auto& [id, channel] : peer->channels()) configs.push_back(channel->config());
-    peer_trust->update(std::move(configs));
+    peer_trust->update(*servers.at(GrpcPort::peer), std::move(configs));
   }
-  if (orderer_trust) {
+  if (orderer_trust && servers.contains(GrpcPort::orderer)) {
     std::vector<ConfigPtr> configs;
     for (const auto& [id, channel] : orderer->channels())
       configs.push_back(channel->onboarding_config() ? channel->onboarding_config() : channel->config());
-    orderer_trust->update(std::move(configs));
+    orderer_trust->update(*servers.at(GrpcPort::orderer), std::move(configs));
   }
 }
 
@@ -290,10 +282,24 @@ std::vector<std::string> Service::Impl::outdated_peers(const std::string& channe
   return addresses;
 }
 
+OpenStores Service::Impl::open_stores() const {
+  OpenStores open;
+  if (peer)
+    for (const auto& [id, channel] : peer->channels()) open[{node::kPeerRole, id}] = channel->state().view->store;
+  if (orderer)
+    for (const auto& [id, channel] : orderer->channels())
+      if (channel->store()) open[{node::kOrdererRole, id}] = channel->store();
+  return open;
+}
+
 ChannelProblems Service::Impl::find_problems() const {
   ChannelProblems all = problems_of(roles());
-  for (auto& [id, problems] : all)
+  for (auto& [id, problems] : all) {
+    if (!id.empty() && !busy_ports.empty())
+      problems.push_back({port::ProblemKind::halted, port::Severity::error, "listener: " + busy_ports.front().error,
+                          "stop the old primary, or move the address to this machine; the node keeps trying"});
     for (port::Problem& one : problems) one.text = fmt::format("channel {}, {}", id, one.text);
+  }
   for (const node::ChannelStore& store : settings.files.lost())
     all[store.id].push_back(lost_store_problem(settings.files, store));
   for (const CertificateValidity& one : certificates)
@@ -310,9 +316,11 @@ ChannelProblems Service::Impl::find_problems() const {
 }
 
 void Service::Impl::poll() {
+  for (BusyPort& port : std::exchange(busy_ports, {})) std::ignore = open_port(std::move(port.open));
   join_waiting();
   update_marks();
   update_client_trust();
+  report.update_memory(open_stores(), databases.memory());
   if (orderer) report.update_quorum_margins(*orderer);
   const ChannelProblems by_channel = find_problems();
   report.publish(by_channel, runtime.steady_ms());
@@ -325,11 +333,11 @@ void Service::Impl::poll() {
   loop.after(kPollInterval, [this] { poll(); });
 }
 
-Result<std::unique_ptr<Service>> Service::start(const std::string& node_folder, node::Runtime& runtime,
+Result<std::unique_ptr<Service>> Service::start(const std::string& node_folder, ChannelMemory memory, std::optional<Replication> replication, node::Runtime& runtime,
                                                 Registry& metrics, const Log& log) {
   if (!has_settings(node_folder)) return nullptr;
   auto settings = TRY(load_settings(node_folder));
-  auto impl = std::make_unique<Impl>(std::move(settings), runtime, metrics, log);
+  auto impl = std::make_unique<Impl>(std::move(settings), memory, std::move(replication), runtime, metrics, log);
   Result<void> started;
   impl->loop.run_and_wait([&] {
     ::pthread_setname_np(::pthread_self(), "fabric");
@@ -372,14 +380,7 @@ bool Service::has_handed_over() const {
 
 Result<void> Service::copy_stores(const std::string& to) const {
   OpenStores open;
-  impl_->loop.run_and_wait([&] {
-    if (impl_->peer)
-      for (const auto& [id, channel] : impl_->peer->channels())
-        open[{node::kPeerRole, id}] = channel->state().view->store;
-    if (impl_->orderer)
-      for (const auto& [id, channel] : impl_->orderer->channels())
-        if (channel->store()) open[{node::kOrdererRole, id}] = channel->store();
-  });
+  impl_->loop.run_and_wait([&] { open = impl_->open_stores(); });
   return fabric::copy_stores(impl_->settings.files, open, to);
 }
 

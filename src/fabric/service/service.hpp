@@ -8,6 +8,7 @@
 #include "access/port/caller.hpp"
 #include "base/log.hpp"
 #include "base/metrics.hpp"
+#include "fabric/transport/stores.hpp"
 #include "node/runtime/runtime.hpp"
 #include "protocol/ports/health_port.hpp"
 
@@ -18,8 +19,8 @@ struct Roles;
 class Service {
  public:
   // Returns null if the directory has no fabric.ini. Errors: bad_config, bad_certificate, bad_key, io (a port is in
-  // use).
-  static Result<std::unique_ptr<Service>> start(const std::string& node_folder, node::Runtime& runtime,
+  // use). With `replication`, a busy port is reported as a problem and opened later.
+  static Result<std::unique_ptr<Service>> start(const std::string& node_folder, ChannelMemory memory, std::optional<Replication> replication, node::Runtime& runtime,
                                                 Registry& metrics, const Log& log);
   ~Service();
 

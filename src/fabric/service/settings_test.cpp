@@ -89,5 +89,15 @@ TEST(FabricSettings, NameTheLineAndKeyOfAMistake) {
   for (const auto& [text, words] : mistakes) EXPECT_TRUE(problem_in(text).contains(words)) << words << problem_in(text);
 }
 
+TEST(ChannelMemory, StaysWithinItsBudgetAndLeavesRoomForNewChannels) {
+  for (const std::size_t budget_mb : {0, 31, 128, 1000, 5461})
+    for (const std::size_t count : {0, 1, 2, 10, 200}) {
+      const auto [database, pool, count_max] = ChannelMemory::divide(budget_mb << 20, count);
+      EXPECT_LE(count_max * (2 * (database.cache_bytes + database.write_buffer_bytes) + pool), budget_mb << 20);
+      EXPECT_GE(count_max, std::min(count + 3, budget_mb / 32));
+      EXPECT_GE(pool, 16U << 20) << "the largest envelope";
+    }
+}
+
 }  // namespace
 }  // namespace hanse::fabric

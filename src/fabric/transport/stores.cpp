@@ -4,16 +4,12 @@
 
 #include <algorithm>
 #include <filesystem>
+#include <mutex>
 
 #include "fabric/wire/envelopes.hpp"
 #include "os/files.hpp"
 
 namespace hanse::fabric {
-namespace {
-
-constexpr kv::StoreMemory kStoreMemory{32u << 20, 48u << 20};
-
-}  // namespace
 
 std::vector<std::string> channels_in(const std::string& folder) {
   std::vector<std::string> ids;
@@ -25,12 +21,11 @@ std::vector<std::string> channels_in(const std::string& folder) {
   return ids;
 }
 
-Result<std::shared_ptr<kv::KvStore>> open_channel_store(const std::string& folder, const std::string& channel_id) {
-  const std::string path = folder + "/" + channel_id;
+Result<std::shared_ptr<kv::KvStore>> open_channel_store(const std::string& path, const kv::StoreMemory& memory) {
   std::error_code error;
   std::filesystem::create_directories(path, error);
   if (error) return fail(Code::io, "cannot create {}: {}", path, error.message());
-  return kv::open_rocksdb(path, kStoreMemory);
+  return kv::open_rocksdb(path, memory);
 }
 
 Result<void> check_store_name(const std::string& name, const std::string& channel_id) {
@@ -47,9 +42,45 @@ Result<void> rename_channel_store(const std::string& folder, const std::string& 
   return sync_path(folder);
 }
 
+struct ChannelDatabases::LoopHandle {
+  net::IoLoop* loop;  // Null once the ChannelDatabases is destroyed.
+  std::mutex mutex;
+};
+
+ChannelDatabases::ChannelDatabases(net::IoLoop& loop, ChannelMemory memory, std::optional<Replication> replication)
+    : memory_(memory), replication_(std::move(replication)), handle_(std::make_shared<LoopHandle>(&loop)) {}
+
+ChannelDatabases::~ChannelDatabases() {
+  const std::lock_guard lock(handle_->mutex);
+  handle_->loop = nullptr;
+}
+
+Result<std::shared_ptr<kv::KvStore>> ChannelDatabases::open(const std::string& folder, const std::string& channel_id) const {
+  const std::string path = folder + "/" + channel_id;
+  return replication_ ? replication_->open(path) : open_channel_store(path, memory_.database);
+}
+
+void ChannelDatabases::when_replicated(kv::KvStore& store, std::move_only_function<void()> then) {
+  if (!replication_) {
+    then();
+    return;
+  }
+  waiting_.push_back(std::move(then));
+  store.when_replicated([this, handle = handle_] {
+    const std::lock_guard lock(handle->mutex);
+    if (!handle->loop) return;
+    handle->loop->post([this] {
+      auto next = std::move(waiting_.front());
+      waiting_.pop_front();
+      next();
+    });
+  });
+}
+
 // Renames the directory first, so that a crash cannot leave a partial database.
-Result<void> remove_channel_store(const std::string& folder, const std::string& channel_id) {
+Result<void> ChannelDatabases::remove(const std::string& folder, const std::string& channel_id) const {
   const std::string path = folder + "/" + channel_id, removed = folder + "/_removed";
+  if (replication_) replication_->close(path);
   std::error_code error;
   std::filesystem::remove_all(removed, error);
   std::filesystem::rename(path, removed, error);

@@ -7,6 +7,7 @@
 #include "base/log.hpp"
 #include "base/metrics.hpp"
 #include "fabric/config/channel_config.hpp"
+#include "fabric/transport/stores.hpp"
 #include "fabric/wire/services.hpp"
 
 namespace hanse::fabric {
@@ -68,6 +69,7 @@ class Dialer {
 struct ServiceContext {
   net::IoLoop& loop;
   SignatureQueue& signatures;
+  ChannelDatabases& databases;
   Registry& metrics;
   Log log;
   std::int64_t time_window_ms = 900'000;  // The largest accepted difference between a request's time and the clock.

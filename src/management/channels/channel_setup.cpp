@@ -199,11 +199,14 @@ Result<std::vector<std::string>> join_nodes(const LocalNetwork& network, const s
     return fail(Code::not_supported,
                 "these nodes are on other machines; add a [channel] section to deploy.ini instead");
   std::map<std::string, std::string> files;  // by node directory
-  for (const LocalNode& node : network.nodes()) files[node.folder] = TRY(write_join_block(node.folder, block));
+  for (const LocalNode& node : network.nodes()) {
+const auto primary = TRY(node.primary_files());
+files[node.folder] = TRY(write_join_block(primary.folder, block));
+}
   std::vector<std::string> outcomes;
   Result<void> all_joined;
   for (const LocalNode& node : network.nodes()) {
-    const bool runs = admin::is_serving(node.folder);
+    const bool runs = node.is_serving();
     const auto joined = runs ? wait_for_joining(files.at(node.folder), node.folder) : Result<void>();
     if (all_joined) all_joined = joined;
     outcomes.emplace_back(runs ? "joined" : "will join at its next start");

@@ -350,7 +350,7 @@ std::size_t add_signatures(ConfigUpdateEnvelope& update, const std::vector<Signe
 const LocalNode& peer_to_watch(const ChannelPeers& peers, const ChannelConfig& next) {
   if (next.organisation(peers.current->settings.peer->msp_id)) return *peers.current;
   for (const LocalNode* peer : peers.members)
-    if (next.organisation(peer->settings.peer->msp_id) && admin::is_serving(peer->folder)) return *peer;
+    if (next.organisation(peer->settings.peer->msp_id) && peer->is_serving()) return *peer;
   return *peers.current;
 }
 

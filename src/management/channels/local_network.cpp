@@ -18,6 +18,7 @@
 #include "fabric/wire/snapshot.hpp"
 #include "management/admin/chain/chain_files.hpp"
 #include "management/admin/process/node_process.hpp"
+#include "management/admin/site/node_pair.hpp"
 #include "management/channels/remote_network.hpp"
 #include "os/files.hpp"
 
@@ -78,7 +79,22 @@ std::string describe(const GrpcStatus& status) {
   return text;
 }
 
+std::string active_folder(const std::string& node_folder) {
+  if (!admin::other_member(node_folder)) return node_folder;
+  const auto node = admin::load_node(node_folder);
+  return node ? admin::active_member(*node).folder : node_folder;
+}
+
 }  // namespace
+
+bool LocalNode::is_serving() const { return admin::is_serving(settings.files.folder); }
+
+Result<node::ChannelFiles> LocalNode::primary_files() const {
+  if (const auto config = node::load_node_config(folder); !config || !config->failover.port) return settings.files;
+  const auto current = TRY(admin::current_member(folder));
+  if (current.is_stale) return fail(Code::refused, "{}", current.warning);
+  return node::ChannelFiles{current.node.folder};
+}
 
 Result<Signer> user_beside(const RoleSettings& node, std::string_view name) {
   const fs::path users = (fs::path(node.msp_folder) / "../../../users").lexically_normal();
@@ -133,7 +149,7 @@ Result<std::unique_ptr<LocalNetwork>> LocalNetwork::open(const std::string& fold
   const auto folders = TRY(admin::node_folders(folder));
   for (const std::string& one : folders) {
     if (!has_settings(one)) continue;
-    auto settings = TRY(load_settings(one));
+    auto settings = TRY(load_settings(active_folder(one)));
     network->nodes_.push_back({one, std::move(settings)});
   }
   if (network->nodes_.empty())
@@ -189,7 +205,7 @@ Result<const LocalNode*> LocalNetwork::peer_of(const std::string& msp_id, const 
   std::vector<const LocalNode*> candidates = joined_peers(msp_id, channel_id);
   if (candidates.empty())
     return fail(Code::not_found, "the directory has no peer{}", msp_id.empty() ? "" : " of " + msp_id);
-  std::ranges::stable_partition(candidates, admin::is_serving, &LocalNode::folder);
+  std::ranges::stable_partition(candidates, &LocalNode::is_serving);
   for (const LocalNode* peer : candidates)
     if (candidates.size() == 1 || config(*peer, channel_id)) return peer;
   return candidates.front();
@@ -197,7 +213,7 @@ Result<const LocalNode*> LocalNetwork::peer_of(const std::string& msp_id, const 
 
 Result<ChannelPeers> LocalNetwork::channel_peers(const std::string& channel_id) {
   ChannelPeers found{.members = joined_peers("", channel_id)};
-  std::ranges::stable_partition(found.members, admin::is_serving, &LocalNode::folder);
+  std::ranges::stable_partition(found.members, &LocalNode::is_serving);
   Error error{Code::not_found, "the directory has no peer"};
   for (const LocalNode* peer : found.members) {
     const auto known = config(*peer, channel_id);
@@ -243,7 +259,7 @@ Result<std::string> LocalNetwork::call(const LocalNode& from, const Target& to, 
     fmt::print(stderr, "{}\n", if_slow);
   auto answer = future.get();
   if (answer || answer.error().code != Code::unreachable || !to.address.empty() || is_remote() ||
-      admin::running_process(from.folder))
+      admin::running_process(settings.files.folder))
     return answer;
   return fail(Code::unreachable, "{}; {} is not running: start it with `hanse chain start {}`", answer.error().text,
               admin::folder_name(from.folder), folder_);

@@ -12,7 +12,12 @@ namespace hanse::fabric {
 
 struct LocalNode {
   std::string folder;
-  Settings settings;
+  Settings settings;  // Those of the node's standby while that is the primary.
+
+  bool is_serving() const;
+  // Returns the files of the process that is the primary or, in a stopped pair, will be. Fails with `refused` if that
+  // process is on another machine.
+  Result<node::ChannelFiles> primary_files() const;
 };
 
 struct Call {

@@ -11,6 +11,7 @@
 #include "fabric/service/settings.hpp"
 #include "management/admin/chain/local_node.hpp"
 #include "management/admin/pki/folder_writer.hpp"
+#include "management/admin/site/site_standby.hpp"
 #include "management/channels/provisioning.hpp"
 #include "os/files.hpp"
 
@@ -137,15 +138,11 @@ fs::path staging_folder(const std::string& chain_folder) {
   return fs::path(chain_folder) / "organizations" / kStagedSettings;
 }
 
-// A node with both a standby and a fabric.ini does not start.
-Result<void> check_no_standbys(std::span<const std::string> node_folders) {
-  for (const std::string& folder : node_folders) {
-    const auto node = TRY(admin::load_node(folder));
-    if (node.config.failover.port)
-      return fail(Code::bad_config,
-                  "{} has a standby, and channels do not support failover; use nodes without standbys", folder);
-  }
-  return {};
+Result<void> copy_settings_to_standby(const std::string& node_folder) {
+  if (!admin::other_member(node_folder)) return {};
+  const auto node = TRY(admin::load_node(node_folder));
+  admin::CertificateReport report;
+  return admin::copy_files_to_standby(node.config, report);
 }
 
 Result<void> install_settings(const fs::path& staging, std::span<const std::string> node_folders, bool is_durable) {
@@ -155,6 +152,7 @@ Result<void> install_settings(const fs::path& staging, std::span<const std::stri
     const auto text = TRY(read_small_file(staged));
     TRY(write_small_file(settings_file_in(folder), text, kPublicMode, is_durable));
   }
+  for (const std::string& folder : node_folders) TRY(copy_settings_to_standby(folder));
   std::error_code error;
   fs::remove_all(staging, error);
   if (error) return fail(Code::io, "cannot remove {}: {}", staging.string(), error.message());
@@ -201,7 +199,6 @@ bool needs_organisations(const std::string& chain_folder, std::span<const std::s
 Result<void> write_organisations(const std::string& chain_folder, std::span<const std::string> node_folders,
                                  const NetworkPlan& plan) {
   const fs::path staging = staging_folder(chain_folder);
-  TRY(check_no_standbys(node_folders));
   if (std::error_code absent; !fs::exists(staging, absent)) TRY(create_organisations(chain_folder, node_folders, plan));
   return install_settings(staging, node_folders, !plan.is_development);
 }

@@ -20,7 +20,7 @@ struct NetworkPlan {
 bool needs_organisations(const std::string& chain_folder, std::span<const std::string> node_folders);
 
 // Writes `organizations/` and a fabric.ini for each node, or finishes an interrupted call with that call's plan.
-// Errors: bad_config (ports, a node with a standby), io.
+// Errors: bad_config (ports), io.
 Result<void> write_organisations(const std::string& chain_folder, std::span<const std::string> node_folders,
                                  const NetworkPlan& plan);
 

@@ -73,6 +73,18 @@ Result<std::vector<std::string>> joined_channels(LocalNetwork& network, const Lo
   return names;
 }
 
+Result<node::ChannelFiles> stopped_peer_files(const PeerChoice& choice, const std::string& channel_id) {
+  const auto network = TRY(LocalNetwork::open(choice.folder));
+  const LocalNode* peer = TRY(choose_peer(*network, choice));
+  if (network->is_remote()) return fail(Code::not_supported, "run this command on the peer's host");
+  if (admin::running_process(peer->settings.files.folder))
+    return fail(Code::in_use, "the node is running; stop it first with: hanse chain stop {}", peer->folder);
+  auto files = TRY(peer->primary_files());
+  if (std::ranges::count(channels_in(files.role_folder(node::kPeerRole)), channel_id) == 0)
+    return fail(Code::not_found, "the peer has not joined the channel {}", channel_id);
+  return files;
+}
+
 }  // namespace
 
 Result<PeerSnapshots> manage_snapshots(const SnapshotOptions& options) {
@@ -108,14 +120,7 @@ Result<std::string> join_by_snapshot(const PeerChoice& choice, const std::string
 }
 
 Result<std::string> leave_channel(const PeerChoice& choice, const std::string& channel_id) {
-  const auto network = TRY(LocalNetwork::open(choice.folder));
-  const LocalNode* peer = TRY(choose_peer(*network, choice));
-  if (network->is_remote()) return fail(Code::not_supported, "run this command on the peer's host");
-  if (admin::running_process(peer->folder))
-    return fail(Code::in_use, "the node is running; stop it first with: hanse chain stop {}", peer->folder);
-  if (std::ranges::count(network->channels_of(*peer, node::kPeerRole), channel_id) == 0)
-    return fail(Code::not_found, "the peer has not joined the channel {}", channel_id);
-  const node::ChannelFiles& files = peer->settings.files;
+  const node::ChannelFiles files = TRY(stopped_peer_files(choice, channel_id));
   const node::ChannelStore store{node::kPeerRole, channel_id};
   std::string kept = files.left_folder() + "/" + channel_id;
   std::error_code error;

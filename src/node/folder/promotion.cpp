@@ -115,9 +115,9 @@ bool has_pair_marks(const NodeConfig& config) {
   });
 }
 
-Result<void> promote(const NodeConfig& config, bool has_votes) {
+Result<void> promote(const NodeConfig& config, bool has_votes, const std::function<Result<void>()>& prepare_channels) {
   const auto life = TRY(config.failover.port ? life_in_etcd(config.failover) : 0);
-  const auto prepare = [&](const StorePlace& place, std::unique_ptr<kv::KvStore> local,
+  const auto check = [&](const StorePlace& place, std::unique_ptr<kv::KvStore> local,
                            const StoreMark& mark) -> Result<void> {
     TRY(check_has_ledger(place, *local, mark));
     if (!config.failover.port && mark.id == 0)
@@ -127,11 +127,17 @@ Result<void> promote(const NodeConfig& config, bool has_votes) {
                   "the group has no quorum without this node, so the node could never resume voting; --votes resumes "
                   "from {}, but this node then loses any newer blocks and votes",
                   place.folder);
+    return {};
+  };
+  const auto prepare = [&](const StorePlace& place, std::unique_ptr<kv::KvStore> local, const StoreMark&) -> Result<void> {
     auto store = TRY(ledger_store(place, std::move(local)));
     const auto ledger = TRY(ledger::Ledger::open(std::move(store), place.genesis, config.history_blocks));
     if (!has_votes) TRY(note_votes_lost(*ledger));
     return {};
   };
+  for (const GroupFolder& group : config.groups)
+    if (group.status == GroupStatus::running) TRY(with_store(config, group, Log(), check));
+  TRY(prepare_channels());
   for (const GroupFolder& group : config.groups)
     if (group.status == GroupStatus::running) TRY(with_store(config, group, Log(), prepare));
   return write_small_file(promotion_file(config.folder), fmt::format("{}\n", life), kPublicMode);

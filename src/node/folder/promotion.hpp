@@ -35,8 +35,9 @@ Freshness check_freshness(const NodeConfig& config);
 bool has_pair_marks(const NodeConfig& config);
 
 // Promotes a stopped process. Without `has_votes` it starts as non-voting, as after a disk loss. Errors: refused (its
-// databases are unfit for a primary), unreachable, and those of open_store().
-Result<void> promote(const NodeConfig& config, bool has_votes);
+// databases are unfit for a primary), unreachable, and those of open_store() and of `prepare_channels`, which runs
+// after the groups have been checked and before any is changed.
+Result<void> promote(const NodeConfig& config, bool has_votes, const std::function<Result<void>()>& prepare_channels);
 
 std::string promotion_file(const std::string& folder);
 Result<std::optional<std::uint64_t>> read_promotion(const std::string& folder);  // errors: io, bad_config

@@ -2,9 +2,13 @@
 // Copyright the Hanse authors
 #include "node/process/channels.hpp"
 
+#include <set>
+
 #include "fabric/service/backup.hpp"
 #include "fabric/service/diagnose.hpp"
 #include "fabric/service/service.hpp"
+#include "fabric/wire/envelopes.hpp"
+#include "node/folder/promotion.hpp"
 #include "node/folder/recovery/backup.hpp"
 
 namespace hanse::node {
@@ -14,10 +18,8 @@ constexpr auto kCopiedWithin = std::chrono::seconds(60);
 
 }  // namespace
 
-Result<void> check_channels_have_no_standby(const NodeConfig& config) {
-  if (!config.failover.port || !ChannelFiles{config.folder}.has_settings()) return {};
-  return fail(Code::bad_config,
-              "Fabric channels do not support failover; move fabric.ini to a node without [failover]");
+Result<void> promote_node(const NodeConfig& config, bool has_votes) {
+  return promote(config, has_votes, [&] { return has_votes ? Result<void>() : fabric::forget_votes({config.folder}); });
 }
 
 void answer_channels_copy_request(const ChannelFiles& files, const fabric::Service* running, const Log& log) {
@@ -26,6 +28,13 @@ void answer_channels_copy_request(const ChannelFiles& files, const fabric::Servi
   };
   if (const auto answered = answer_copy_request(files.copy_name(), copy); !answered)
     log.error("cannot copy the channels for a backup: {}", answered.error().text);
+}
+
+std::size_t count_channels(const ChannelFiles& files) {
+  std::set<std::string> ids;
+  for (const ChannelStore& store : files.stores())
+    if (fabric::is_channel_id(store.id)) ids.insert(store.id);
+  return ids.size();
 }
 
 ChannelDiagnosis diagnose_node_channels(const std::string& node_folder, TimeMs now_ms) {

@@ -12,10 +12,12 @@ class Service;
 
 namespace hanse::node {
 
-Result<void> check_channels_have_no_standby(const NodeConfig& config);  // Errors: bad_config
+Result<void> promote_node(const NodeConfig& config, bool has_votes);  // Extends promote() to channels.
 
 // Serves a pending copy request. The node calls it periodically. `running` is null if there is no fabric.ini.
 void answer_channels_copy_request(const ChannelFiles& files, const fabric::Service* running, const Log& log);
+
+std::size_t count_channels(const ChannelFiles& files);  // Counts those that the peer or the orderer has joined.
 
 ChannelDiagnosis diagnose_node_channels(const std::string& node_folder, TimeMs now_ms);
 

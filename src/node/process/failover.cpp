@@ -9,9 +9,11 @@
 #include "access/site/node_dialer.hpp"
 #include "access/site/service_listener.hpp"
 #include "base/hex.hpp"
+#include "fabric/service/credentials.hpp"
 #include "node/failover/etcd.hpp"
 #include "node/folder/open_store.hpp"
 #include "node/folder/promotion.hpp"
+#include "node/process/channel_replicas.hpp"
 #include "node/process/group_slot.hpp"
 
 namespace hanse::node {
@@ -29,7 +31,9 @@ void wait_for(TimeMs limit_ms, const std::function<bool()>& holds) {
 
 struct Failover::Impl {
   Result<void> open_stores(const MemoryShare& memory);
+  Result<void> add_channels(const kv::StoreMemory& memory);
   Result<void> open_links();
+  void report_package_error(const Error& error);
 
   const NodeConfig& config;
   Registry& metrics;
@@ -37,6 +41,10 @@ struct Failover::Impl {
   failover::Stores stores = {};
   std::map<std::string, std::string> folders = {};  // of the stores
   std::string identity = {};
+  std::optional<failover::Attachments> attachments = {};
+  bool is_peer = false;
+  std::optional<PackageReplica> packages = {};
+  std::string package_error = {};
   std::optional<failover::EtcdClient> etcd = {};
   std::unique_ptr<Pair> pair = {};
   std::unique_ptr<site::ServiceListener> listener = {};
@@ -67,6 +75,25 @@ Result<void> Failover::Impl::open_stores(const MemoryShare& memory) {
   return {};
 }
 
+// Checks the Fabric keys now, so that a takeover does not fail on them.
+Result<void> Failover::Impl::add_channels(const kv::StoreMemory& memory) {
+  if (fabric::has_settings(config.folder)) {
+    const auto settings = TRY(fabric::load_settings(config.folder));
+    if (settings.peer) TRY(fabric::read_credentials(*settings.peer));
+    if (settings.orderer) TRY(fabric::read_orderer_credentials(settings));
+    is_peer = settings.peer.has_value();
+    identity += fmt::format(" peer={} orderer={}", is_peer, settings.orderer.has_value());
+  }
+  // Even without fabric.ini, existing databases must follow the primary's, or a later takeover could use old votes.
+  attachments = channel_attachments({config.folder}, is_peer, memory, log);
+  return {};
+}
+
+void Failover::Impl::report_package_error(const Error& error) {
+  if (std::exchange(package_error, error.text) != error.text)
+    log.error("cannot replicate chaincode packages; install them again after a failover: {}", error.text);
+}
+
 Result<void> Failover::Impl::open_links() {
   const auto link = TRY(site::link_config(config.site.link, site::Role::node, site::Role::node));
   const auto peer = TRY(net::parse_host_port(config.failover.peer));
@@ -85,11 +112,12 @@ Result<void> Failover::Impl::open_links() {
 
 Failover::Failover(std::unique_ptr<Impl> impl) : impl_(std::move(impl)) {}
 
-Result<std::unique_ptr<Failover>> Failover::start(const NodeConfig& config, const MemoryShare& memory, Runtime& runtime,
+Result<std::unique_ptr<Failover>> Failover::start(const NodeConfig& config, const MemoryShare& memory, const kv::StoreMemory& channel_memory, Runtime& runtime,
                                                   Registry& metrics, const Log& log) {
   std::unique_ptr<Impl> impl(new Impl{config, metrics, log.with("failover")});
   const auto promotion = TRY(read_promotion(config.folder));
   TRY(impl->open_stores(memory));
+  TRY(impl->add_channels(channel_memory));
   // A start that fails at this port must not have named itself in etcd.
   TRY(net::check_port_is_free(config.site.listen_host, *config.failover.port));
   const std::uint32_t silence_ms = config.site.link.silence_ms;
@@ -100,7 +128,8 @@ Result<std::unique_ptr<Failover>> Failover::start(const NodeConfig& config, cons
                                .founds = !config.failover.begins_as_standby,
                                .promoted_over = promotion,
                                .silence_ms = silence_ms,
-                               .seed = std::uint64_t{entropy()} << 32 | entropy()},
+                               .seed = std::uint64_t{entropy()} << 32 | entropy(),
+.attachments = impl->attachments},
                               impl->stores, std::bind_front(&failover::EtcdClient::exchange, &etcd), runtime, metrics,
                               impl->log));
   TRY(impl->open_links());
@@ -115,6 +144,7 @@ Failover::~Failover() {
   impl_->listener.reset();
   impl_->dialer->stop();
   for (const auto& [group, store] : impl_->stores) store->settle();
+  for (const auto& [name, store] : pair().attached()) store->settle();
 }
 
 Pair& Failover::pair() { return *impl_->pair; }
@@ -129,11 +159,24 @@ Result<void> Failover::serve_console(std::function<std::vector<port::Problem>()>
 
 Result<void> Failover::start_leading() {
   impl_->console.close();
+  if (impl_->is_peer) {
+    auto packages = PackageReplica::open({impl_->config.folder}, pair());
+    if (packages) impl_->packages = std::move(*packages);
+    else impl_->report_package_error(packages.error());
+  }
   return remove_promotion(impl_->config.folder);
 }
 
-// A primary's groups look after their stores themselves.
+void Failover::replicate_packages() {
+  if (!impl_->packages) return;
+  if (const auto updated = impl_->packages->update(); !updated) impl_->report_package_error(updated.error());
+}
+
+// A primary's groups look after their stores themselves. A channel cannot reopen a database that the pair owns.
 bool Failover::must_restart() {
+  for (const auto& [name, store] : pair().attached())
+    if (const auto broken = store->broken(); broken && broken->code == Code::io)
+      if (takes_writes(ChannelFiles{impl_->config.folder}.copy_name())) return true;
   if (pair().role() >= Pair::Role::primary) return pair().role() == Pair::Role::resigned;
   return std::ranges::any_of(impl_->stores, [this](const auto& one) {
     const auto broken = one.second->broken();

@@ -1,8 +1,8 @@
 // SPDX-License-Identifier: Apache-2.0
 // Copyright the Hanse authors
-// Makes a node process part of a failover pair (docs/operate/high-availability.md). It owns the groups' databases,
-// which stay open in every role, the links to the other process, and the etcd client. Until the process is primary, its
-// console port reports only failover status.
+// Makes a node process part of a failover pair (docs/operate/high-availability.md). It owns the databases of groups
+// and channels, which stay open in every role, the links to the other process, and the etcd client. Until the process
+// is primary, its console port reports only failover status.
 #pragma once
 
 #include "node/failover/pair.hpp"
@@ -15,13 +15,14 @@ class Failover {
  public:
   // Returns once the first role is known or the wait for etcd ends. `config`, `runtime` and `metrics` must outlive the
   // object. Errors: those of open_store(), bad_certificate, io (names a port that is in use).
-  static Result<std::unique_ptr<Failover>> start(const NodeConfig& config, const MemoryShare& memory, Runtime& runtime,
+  static Result<std::unique_ptr<Failover>> start(const NodeConfig& config, const MemoryShare& memory, const kv::StoreMemory& channel_memory, Runtime& runtime,
                                                  Registry& metrics, const Log& log);
   ~Failover();  // Stop the groups first: the standby takes over when the link closes.
 
   failover::Pair& pair();
   Result<void> serve_console(std::function<std::vector<port::Problem>()> other_problems);
-  Result<void> start_leading();  // Releases the console port.
+  Result<void> start_leading();  // Releases the console port, and queues replicated packages for installation.
+  void replicate_packages();     // Call it periodically after start_leading().
   bool must_restart();           // Returns true if the process has resigned or a database has failed.
   Result<void> reload_certificates();
 

@@ -4,11 +4,13 @@
 
 #include "computing/executor/code_caches.hpp"
 #include "computing/vm/wasm.hpp"
+#include "node/folder/closed_group.hpp"
 #include "node/folder/encrypted_node.hpp"
 #include "node/folder/folder_access.hpp"
 #include "node/folder/promotion.hpp"
 #include "node/process/allocator.hpp"
 #include "node/process/ca_pages.hpp"
+#include "node/process/channel_replicas.hpp"
 #include "node/process/channels.hpp"
 #include "node/process/fabric_pages.hpp"
 #include "node/process/node_process_private.hpp"
@@ -21,9 +23,15 @@ Result<void> NodeProcess::Impl::divide_memory(const NodeConfig& config) {
   if (total_mb < memory_budget_mb_min(count))
     return fail(Code::bad_config, "memory_budget_mb = {} is too small: {} group(s) need at least {}", total_mb, count,
                 memory_budget_mb_min(count));
-  memory = MemoryBudget::divide(total_mb, count);
+  const std::size_t spare_mb = total_mb - memory_budget_mb_min(count);
+  if (!channels_mb) {
+    const ChannelFiles files{config.folder};
+    channels_mb = files.has_settings() ? std::min(total_mb / 3, spare_mb) : 0;
+    channel_memory = fabric::ChannelMemory::divide(*channels_mb << 20, count_channels(files));
+  }
+  memory = MemoryBudget::divide(total_mb - std::min(*channels_mb, spare_mb), count);
   log.info("memory budget: {} MiB", total_mb);
-  if (memory.total > memory_limit_bytes())
+  if (total_mb << 20 > memory_limit_bytes())
     log.warn("the memory budget exceeds the {} MiB available to this process; lower [limits] memory_budget_mb",
              memory_limit_bytes() >> 20);
   constexpr std::size_t kHugePagesMbMin = 1'024;
@@ -33,7 +41,7 @@ Result<void> NodeProcess::Impl::divide_memory(const NodeConfig& config) {
   executor::bound_code_caches(memory.code / 2 / executing);
   vm::set_wasm_cache_limit(memory.code / 2);
   metrics.gauge("hanse_memory_budget_bytes", "Memory budget of the whole process.")
-      .set(static_cast<double>(memory.total));
+      .set(static_cast<double>(total_mb << 20));
   return {};
 }
 
@@ -279,14 +287,13 @@ Result<void> NodeProcess::Impl::open_all(const NodeConfig& config) {
   site_ports.emplace(settings, metrics, log);
   if (!development) certificates.refresh(settings, metrics);
   if (config.site.executor_port && !development) executors.emplace(config.executors, metrics, log.with("executors"));
-  TRY(check_channels_have_no_standby(config));
-  fabric = TRY(fabric::Service::start(config.folder, threads, metrics, log.with("fabric")));
   if (development) return serve(config);
+  if (ChannelFiles{config.folder}.has_settings()) TRY(check_no_partial_restore(config));  // before an orderer can vote
   if (!config.failover.port) {
     TRY(leave_pair_if_promoted(config, log));
     return serve(config);
   }
-  failover = TRY(Failover::start(settings, memory.of_group, threads, metrics, log));
+  failover = TRY(Failover::start(settings, memory.of_group, channel_memory.database, threads, metrics, log));
   if (failover->pair().role() == failover::Pair::Role::primary) return lead();
   log.info("{} is on standby with {}", config.name, config.rpc.client_version);
   return failover->serve_console([this] {
@@ -305,7 +312,15 @@ Result<void> NodeProcess::Impl::lead() {
   return serve(settings);
 }
 
+Result<void> NodeProcess::Impl::start_channels() {
+  std::optional<fabric::Replication> replication;
+  if (failover) replication = channel_replication(failover->pair());
+  fabric = TRY(fabric::Service::start(settings.folder, channel_memory, replication, threads, metrics, log.with("fabric")));
+  return {};
+}
+
 Result<void> NodeProcess::Impl::serve(const NodeConfig& config) {
+  TRY(start_channels());
   for (const GroupFolder& group : config.groups) {
     if (group.status == GroupStatus::running) {
       TRY(development ? open_development(group) : start_group(group));
@@ -386,6 +401,7 @@ void NodeProcess::reload() {
 }
 
 Result<void> NodeProcess::follow_role() {
+  if (impl_->failover) impl_->failover->replicate_packages();
   if (!impl_->stands_by() || impl_->failover->pair().role() != failover::Pair::Role::primary) return {};
   auto served = impl_->lead();
   if (!served) impl_->log.error("cannot take over: {}", served.error().text);

@@ -33,6 +33,7 @@ struct NodeProcess::Impl {
   Result<void> lead();
   Result<void> serve(const NodeConfig& config);
   Result<void> divide_memory(const NodeConfig& config);
+  Result<void> start_channels();
   Result<void> open_development(const GroupFolder& group);
   Result<GroupSlot*> slot_for(const GroupFolder& group);
   Result<void> start_group(const GroupFolder& group);
@@ -56,7 +57,9 @@ struct NodeProcess::Impl {
   NodeConfig settings;
   std::optional<DevelopmentPlan> development;
   Log log;
-  MemoryBudget memory;
+  MemoryBudget memory;  // without the channels' part
+  std::optional<std::size_t> channels_mb;  // Fixed at startup.
+  fabric::ChannelMemory channel_memory;
   CertificatesInUse certificates;
   std::optional<KeyServiceMonitor> key_service;  // none: the node is not encrypted
   Registry metrics;

@@ -13,10 +13,11 @@
 #include "management/admin/site/pair_checks.hpp"
 #include "management/admin/site/site_authority.hpp"
 #include "management/admin/site/site_health.hpp"
+#include "management/admin/site/standby_channels.hpp"
+#include "node/folder/channel_stores.hpp"
 #include "node/folder/encrypted_node.hpp"
 #include "node/folder/group_status.hpp"
 #include "node/folder/promotion.hpp"
-#include "node/process/channels.hpp"
 #include "os/files.hpp"
 
 namespace hanse::admin {
@@ -66,6 +67,8 @@ Result<FileWrites> files_for(const node::NodeConfig& home, const node::NodeConfi
     for (const char* name : {"/genesis", "/node.key", "/status"}) copies.emplace_back(from + name, to + name);
     group = node::group_in(group.id, to);
   }
+  const auto channels = TRY(standby_channel_files(home.folder, own.folder));
+  copies.insert(copies.end(), channels.copies.begin(), channels.copies.end());
 
   FileWrites files;
   for (const auto& [from, to] : std::map(copies.begin(), copies.end())) {
@@ -74,6 +77,7 @@ Result<FileWrites> files_for(const node::NodeConfig& home, const node::NodeConfi
     const auto text = TRY(fs::exists(status) ? read_small_file(from) : Result<std::string>(""));
     files.push_back({to, text, static_cast<unsigned>(status.permissions() & fs::perms::all)});
   }
+  files.push_back({node::ChannelFiles{own.folder}.settings_file(), channels.settings, kPublicMode});
   files.push_back({own.folder + "/config.ini", to_text(std::move(config)), kPublicMode});
   return files;
 }
@@ -166,7 +170,6 @@ Result<SiteChange> plan_add_standby(const std::string& folder, const SitePlan& p
               .etcd = plan.etcd,
               .key = fmt::format("/hanse/{}/{:.16}/{:08x}", home.config.chain_id, to_hex(key.public_key),
                                  std::random_device()())};
-  TRY(node::check_channels_have_no_standby(home.config));
   TRY(home.pid != 0 ? node::life_in_etcd(failover) : 0);
   const auto own = TRY(standby_beside(home.config, ports));
   const LocalProcess standby = process_at(own.folder, Role::standby);

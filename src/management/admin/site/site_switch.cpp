@@ -8,6 +8,7 @@
 #include "management/admin/site/site_journal.hpp"
 #include "management/admin/site/site_standby.hpp"
 #include "node/folder/promotion.hpp"
+#include "node/process/channels.hpp"
 #include "protocol/ports/released_messages.hpp"
 
 namespace hanse::admin {
@@ -116,7 +117,7 @@ Result<CertificateReport> site_promote(const std::string& folder, bool has_votes
         "{0} was the primary more recently, so promoting this process would lose data. Promote that process with "
         "--votes instead, unless it is running standalone. If its databases are unusable, move them elsewhere first",
         later->folder);
-  TRY(node::promote(config, has_votes));
+  TRY(node::promote_node(config, has_votes));
   TRY(withdraw_others(folder));
   CertificateReport report;
   report.done.push_back(

@@ -36,7 +36,7 @@ Result<cli::Answer> channel_new(const NewChannelOptions& options) {
                                   {"admin", fmt::format("localhost:{}", settings.admin_port)}});
   }
   cli::Answer answer = join_answer(joined, text, json);
-  if (!std::ranges::all_of(joined.nodes, admin::is_serving, &LocalNode::folder))
+  if (!std::ranges::all_of(joined.nodes, &LocalNode::is_serving))
     answer.text += "next: hanse chain start " + options.folder;
   return answer;
 }
