@@ -42,7 +42,7 @@ std::string abi_encoded(const Statement& of) {
 }
 
 Result<std::string> signed_statement(const Peer& peer, const PeerChannel& channel, const std::string& tx_id) {
-  if (channel.first_block() > 0)
+  if (channel.first_block() > 0 && !channel.block(0))
     return fail(Code::not_supported, "channel proofs require block 0, which this peer lacks: it joined by snapshot");
   const auto location = RowReader(*channel.state().view).find_tx(tx_id);
   if (!location) return fail(Code::not_found, "transaction not found on this peer");

@@ -25,7 +25,7 @@ enum class RowTag : std::uint8_t {
   block_number = 0xa9,   // hash → number
   head = 0xaa,           // → LedgerHead
   index = 0xab,          // id → Index
-  origin = 0xb0,         // → SnapshotOrigin, only in a ledger that began with a snapshot
+  origin = 0xb0,         // → SnapshotOrigin, only in a ledger that began with a snapshot or has archived blocks
 };
 
 struct Scope {

@@ -12,6 +12,7 @@
 #include "fabric/wire/snapshot.hpp"
 #include "management/admin/chain/chain_files.hpp"
 #include "management/admin/process/node_process.hpp"
+#include "management/admin/site/node_pair.hpp"
 #include "os/files.hpp"
 
 namespace hanse::fabric {
@@ -37,10 +38,10 @@ Result<std::vector<std::uint64_t>> query_pending(LocalNetwork& network, const Lo
   return decode_pending_snapshots(response);
 }
 
-std::vector<CompletedSnapshot> list_completed(const LocalNode& peer, const std::string& channel_id) {
+std::vector<CompletedSnapshot> list_completed(const node::ChannelFiles& files, const std::string& channel_id) {
   std::vector<CompletedSnapshot> all;
   std::error_code absent;
-  for (fs::directory_iterator at(peer.settings.files.snapshots_folder() + "/completed/" + channel_id, absent), end;
+  for (fs::directory_iterator at(files.snapshots_folder() + "/completed/" + channel_id, absent), end;
        at != end; at.increment(absent))
     if (const auto metadata = read_snapshot_metadata(at->path()))
       all.push_back(
@@ -59,7 +60,7 @@ Result<void> take_snapshot_now(LocalNetwork& network, const LocalNode& peer, con
     if (std::ranges::includes(before, pending)) break;
     std::this_thread::sleep_for(kSnapshotPollInterval);
   }
-  const auto completed = list_completed(peer, id);
+  const auto completed = list_completed(peer.settings.files, id);
   if (network.is_remote() || (!completed.empty() && completed.back().block + 1 >= height)) return {};
   return fail(Code::io, "the peer could not write the snapshot; for the cause, run: hanse doctor {}", peer.folder);
 }
@@ -99,7 +100,7 @@ Result<PeerSnapshots> manage_snapshots(const SnapshotOptions& options) {
     TRY(take_snapshot_now(*network, *peer, id));
   }
   auto pending = TRY(query_pending(*network, *peer, id));
-  return PeerSnapshots{std::move(pending), list_completed(*peer, id)};
+  return PeerSnapshots{std::move(pending), list_completed(peer->settings.files, id)};
 }
 
 Result<std::string> join_by_snapshot(const PeerChoice& choice, const std::string& directory) {
@@ -133,6 +134,27 @@ Result<std::string> leave_channel(const PeerChoice& choice, const std::string& c
   if (error) return fail(Code::io, "cannot move {} to {}: {}", files.folder_of(store), kept, error.message());
   TRY(sync_path(files.left_folder()));
   return kept;
+}
+
+Result<MovedBlocks> archive_channel(const ArchiveOptions& options) {
+  const std::string& id = options.channel_id;
+  const node::ChannelFiles files = TRY(stopped_peer_files(options.peer, id));
+  const auto locks = TRY(admin::lock_pair(files.folder));
+  std::optional<std::uint64_t> newest;
+  for (const admin::LocalProcess& member : admin::pair_members(files.folder))
+    for (const CompletedSnapshot& one : list_completed({member.folder}, id)) newest = std::max(newest.value_or(0), one.block);
+  if (!newest || options.before > *newest)
+    return fail(Code::refused, "only blocks before a snapshot can be archived, and the peer {}; start it and run `hanse channel snapshot`",
+                newest ? fmt::format("has none after block {}", *newest) : "has none");
+  return archive_blocks(files.folder_of({node::kPeerRole, id}), options.before != 0 ? options.before : *newest,
+                        fs::path(options.directory) / id);
+}
+
+Result<MovedBlocks> unarchive_channel(const ArchiveOptions& options) {
+  const std::string& id = options.channel_id;
+  const node::ChannelFiles files = TRY(stopped_peer_files(options.peer, id));
+  const auto locks = TRY(admin::lock_pair(files.folder));
+  return restore_blocks(files.folder_of({node::kPeerRole, id}), fs::path(options.directory) / id);
 }
 
 }  // namespace hanse::fabric

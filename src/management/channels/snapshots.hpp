@@ -3,6 +3,7 @@
 // Takes ledger snapshots at a peer, joins it to a channel with one, and makes it leave a channel. Each function acts on
 // one peer: that of the directory `folder`, or the one called `node_name` if the directory has several.
 #pragma once
+#include "fabric/snapshot/block_archive.hpp"
 #include "management/channels/local_network.hpp"
 
 namespace hanse::fabric {
@@ -39,5 +40,17 @@ Result<std::string> join_by_snapshot(const PeerChoice& choice, const std::string
 // Moves the channel's database out of a stopped peer, and returns its new path. The node's orderer is not affected.
 // Errors: in_use (the node is running, or the new path exists), not_found, not_supported (a remote peer), io.
 Result<std::string> leave_channel(const PeerChoice& choice, const std::string& channel_id);
+
+struct ArchiveOptions {
+  PeerChoice peer;
+  std::string channel_id;
+  std::string directory;     // The files are in a subdirectory that is named after the channel.
+  std::uint64_t before = 0;  // 0 means the block of the peer's newest snapshot.
+};
+
+// These move a stopped peer's blocks to and from an archive. The node's orderer is not affected. Errors: those of
+// leave_channel() and of block_archive.hpp; refused if the peer has no snapshot that covers the blocks.
+Result<MovedBlocks> archive_channel(const ArchiveOptions& options);
+Result<MovedBlocks> unarchive_channel(const ArchiveOptions& options);
 
 }  // namespace hanse::fabric

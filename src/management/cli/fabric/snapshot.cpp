@@ -1,6 +1,6 @@
 // SPDX-License-Identifier: Apache-2.0
 // Copyright the Hanse authors
-// hanse channel snapshot, join-snapshot, leave
+// hanse channel snapshot, join-snapshot, leave, archive, unarchive
 #include "fabric/query/collation.hpp"
 #include "management/channels/snapshots.hpp"
 #include "management/cli/fabric/commands.hpp"
@@ -61,6 +61,29 @@ Result<cli::Answer> channel_leave(const PeerAndArgument& options) {
                      Json{{"database", kept}}.dump(-1, ' ', false, Json::error_handler_t::replace)};
 }
 
+Result<cli::Answer> moved_blocks_answer(std::string_view verb, const Result<MovedBlocks>& moved) {
+  if (!moved) return pass(moved);
+  return cli::Answer{fmt::format("{} {} block(s); the peer's first block is {}", verb, moved->count, moved->first_block),
+                     Json{{"blocks", moved->count}, {"first_block", moved->first_block}}.dump()};
+}
+
+void add_archive_commands(cli::Commands& commands, cli::Command& channel) {
+  const auto options = std::make_shared<ArchiveOptions>();
+  cli::Command& archive = commands.add(channel, "archive", "move a stopped peer's old blocks into unencrypted files",
+      "hanse channel archive mychannel /mnt/archive --dir /tmp/chain/node0",
+      [options](cli::Format) { return moved_blocks_answer("archived", archive_channel(*options)); });
+  cli::Command& unarchive = commands.add(channel, "unarchive", "copy archived blocks back into a stopped peer",
+      "hanse channel unarchive mychannel /mnt/archive --dir /tmp/chain/node0",
+      [options](cli::Format) { return moved_blocks_answer("restored", unarchive_channel(*options)); });
+  for (cli::Command* app : {&archive, &unarchive}) {
+    app->add_option("NAME", options->channel_id, "channel name")->required();
+    app->add_option("ARCHIVE", options->directory, "archive directory")->required();
+    add_peer_options(*app, options->peer);
+  }
+  archive.add_option("--before", options->before, "first block to keep (default: the block of the newest snapshot)")
+      ->check(cli::Range(std::uint64_t{1}, std::numeric_limits<std::uint64_t>::max(), "BLOCK"));
+}
+
 }  // namespace
 
 void add_snapshot_commands(cli::Commands& commands, cli::Command& channel) {
@@ -76,6 +99,7 @@ void add_snapshot_commands(cli::Commands& commands, cli::Command& channel) {
                                      [options](cli::Format) { return channel_leave(*options); });
   leave.add_option("NAME", options->argument, "channel name")->required();
   add_peer_options(leave, options->peer);
+  add_archive_commands(commands, channel);
 }
 
 }  // namespace hanse::fabric

@@ -1,0 +1,143 @@
+// SPDX-License-Identifier: Apache-2.0
+// Copyright the Hanse authors
+#include "fabric/snapshot/block_archive.hpp"
+
+#include <filesystem>
+
+#include "base/config_file.hpp"
+#include "fabric/snapshot/record_files.hpp"
+#include "fabric/wire/envelopes.hpp"
+#include "os/files.hpp"
+#include "storage/kv/erase_ranges.hpp"
+#include "storage/kv/packed_rows.hpp"
+
+namespace hanse::fabric {
+namespace {
+
+namespace fs = std::filesystem;
+
+struct BlockSpan {
+  std::uint64_t first = 0, last = 0;
+  std::string file_name() const { return fmt::format("{}-{}.blocks", first, last); }
+};
+
+using BlockVisitor = std::function<Result<void>(std::uint64_t number, const std::string& bytes)>;
+
+Result<ViewPtr> open_ledger(const std::string& database) {
+  auto store = TRY(kv::open_rocksdb(database));
+  return LedgerView::of(std::move(store));
+}
+
+// The ledger cannot confirm the rest of a block's metadata. Only the checksum in the file covers that.
+bool is_block_of(RowReader& ledger, std::uint64_t number, const std::string& bytes) {
+  const auto block = decode<Block>(bytes);
+  const auto outcome = ledger.outcome(number);
+  if (!block || !block->data || !outcome || block->metadata.slots.size() <= kFilterSlot) return false;
+  std::string codes;
+  for (const TxOutcome& tx : outcome->transactions) codes.push_back(static_cast<char>(tx.code));
+  return block->header.number == number && ledger.bytes(row_key(RowTag::block_number, hash_of(block->header))) &&
+         hash_of(*block->data) == block->header.data_hash && block->metadata.slots[kFilterSlot] == codes;
+}
+
+Result<void> read_block_file(const LedgerView& view, const std::string& path, BlockSpan span, const BlockVisitor& visit) {
+  auto input = std::make_unique<std::ifstream>(path, std::ios::binary);
+  if (!*input) return fail(Code::io, "cannot read {}: {}", path, std::generic_category().message(errno));
+  RecordReader file(path, std::move(input));
+  RowReader ledger(view);
+  for (std::uint64_t number = span.first; number <= span.last; ++number) {
+    const std::string bytes = file.read_string(), checksum = file.read_string();
+    if (file.has_failed()) break;
+    const bool is_intact = digest_of(bytes) == checksum && is_block_of(ledger, number, bytes);
+    TRY(ledger.status());
+    if (!is_intact) return fail(Code::corrupt, "block {} in {} is damaged or belongs to another ledger", number, path);
+    if (visit) TRY(visit(number, bytes));
+  }
+  return file.finish();
+}
+
+// An existing file is never replaced: it is either from an interrupted call, or another ledger's only copy.
+Result<void> write_block_file(const LedgerView& view, const std::string& archive, BlockSpan span) {
+  const std::string path = archive + "/" + span.file_name(), unfinished = archive + "/unfinished";
+  std::error_code error;
+  if (!fs::exists(path, error)) {
+    fs::create_directories(archive, error);
+    if (error) return fail(Code::io, "cannot create {}: {}", archive, error.message());
+    RecordWriter file(unfinished);
+    RowReader ledger(view);
+    for (std::uint64_t number = span.first; number <= span.last; ++number) {
+      const std::string bytes = ledger.block(number).value_or("");
+      file.write_string(bytes);
+      file.write_string(digest_of(bytes));
+    }
+    TRY(ledger.status());
+    TRY(file.finish());
+    fs::rename(unfinished, path, error);
+    if (error) return fail(Code::io, "cannot create {}: {}", path, error.message());
+  }
+  TRY(sync_path(archive));
+  TRY(sync_path(archive + "/.."));
+  return read_block_file(view, path, span, nullptr);
+}
+
+Result<void> set_first_block(const LedgerView& view, std::uint64_t number) {
+  StoredConfig config = TRY(read_stored_config(view));
+  const SnapshotOrigin origin{number, std::move(config.channel_id), std::move(config.envelope)};
+  kv::WriteBatch batch;
+  if (number == 0) batch.erase(as_bytes(row_key(RowTag::origin)));
+  else batch.put(as_bytes(row_key(RowTag::origin)), as_bytes(encode(origin)));
+  return view.store->write(batch, true);
+}
+
+// Returns the longest file that ends with the block `last`.
+std::optional<BlockSpan> find_block_file(const std::string& archive, std::uint64_t last) {
+  std::optional<BlockSpan> found;
+  std::error_code error;
+  for (fs::directory_iterator at(archive, error), end; !error && at != end; at.increment(error)) {
+    const std::string name = at->path().filename();
+    const BlockSpan span{number_in(name.substr(0, name.find('-')), 0, last).value_or(0), last};
+    if (name == span.file_name() && (!found || span.first < found->first)) found = span;
+  }
+  return found;
+}
+
+}  // namespace
+
+Result<MovedBlocks> archive_blocks(const std::string& database, std::uint64_t before, const std::string& archive) {
+  ViewPtr view = TRY(open_ledger(database));
+  if (before >= view->head.height) return fail(Code::bad_request, "the peer does not have block {}", before);
+  const std::uint64_t first = std::max(before, view->first_block);
+  const MovedBlocks moved{first - view->first_block, first};
+  if (moved.count > 0) {
+    TRY(write_block_file(*view, archive, {view->first_block, first - 1}));
+    TRY(set_first_block(*view, first));
+  }
+  view.reset();
+  const kv::KeyRange range{to_bytes(as_bytes(row_key(RowTag::block, 1))), to_bytes(as_bytes(row_key(RowTag::block, first)))};
+  if (first > 1) TRY(kv::erase_ranges(database, {&range, 1}));
+  return moved;
+}
+
+Result<MovedBlocks> restore_blocks(const std::string& database, const std::string& archive) {
+  const ViewPtr view = TRY(open_ledger(database));
+  const auto write_block = [&](std::uint64_t number, const std::string& bytes) {
+    kv::WriteBatch batch;
+    kv::put_packed(batch, as_bytes(row_key(RowTag::block, number)), as_bytes(bytes));
+    return view->store->write(batch, false);
+  };
+  RowReader ledger(*view);
+  std::uint64_t first = view->first_block;
+  // A ledger that joined by snapshot has no results for the blocks that it never had.
+  while (first > 0 && ledger.outcome(first - 1)) {
+    const auto span = find_block_file(archive, first - 1);
+    if (!span)
+      return fail(Code::not_found, "{} has no file that ends with block {}; the peer has the blocks from {} on", archive,
+                  first - 1, first);
+    TRY(read_block_file(*view, archive + "/" + span->file_name(), *span, write_block));
+    first = span->first;
+    TRY(set_first_block(*view, first));
+  }
+  TRY(ledger.status());
+  return MovedBlocks{view->first_block - first, first};
+}
+
+}  // namespace hanse::fabric
