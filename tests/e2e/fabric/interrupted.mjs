@@ -52,8 +52,8 @@ function checkRepeatable(chain, command, stride) {
 function checkStandby(chain) {
   const dir = join(chain.dir, '../max');
   chain.run('chain', 'new', dir, '--nodes', '1', '--form', 'max', '--etcd', '127.0.0.1:1', '--tikv', '127.0.0.1:2');
-  assert.throws(() => chain.run('channel', 'new', 'mychannel', '--dir', dir), /node0 has a standby/);
-  assert(!existsSync(join(dir, 'node0/fabric.ini')));
+  chain.run('channel', 'new', 'mychannel', '--dir', dir);
+  assert(existsSync(join(dir, 'node0/standby0/fabric.ini')));
 }
 
 const test = () => accept('fabric, interrupted', { nodes: 2 }, async chain => {

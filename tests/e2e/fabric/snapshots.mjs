@@ -1,8 +1,8 @@
 // SPDX-License-Identifier: Apache-2.0
 // Copyright the Hanse authors
-// Ledger snapshots: scheduled under load, equal on all peers, and used to rejoin a channel after leaving it.
+// Ledger snapshots: scheduled under load, equal on all peers, and used to rejoin a channel and to archive blocks.
 import assert from 'node:assert/strict';
-import { appendFileSync, cpSync, readFileSync, readdirSync, rmSync } from 'node:fs';
+import { appendFileSync, cpSync, readFileSync, readdirSync, rmSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { until } from '../harness/chain.mjs';
 import { waitUntilReady } from './administration.mjs';
@@ -111,6 +111,45 @@ class SnapshotTest {
     assert.equal(first.block, await this.height(0) - 1);
     assert.deepEqual(filesIn(second.directory), filesIn(first.directory));
   }
+
+  // Peer 0 has all blocks, and peer 1 has those after its snapshot, so its first block is `first`.
+  async archiveAndRestore(i, first) {
+    const { chain, network } = this, { channel } = network;
+    const archive = join(chain.dir, `archive${i}`), last = (await this.snapshot(i, '--list')).completed.at(-1).block;
+    const move = (verb, ...args) => this.command(i, verb, channel, archive, ...args);
+    const blockAt = number => this.query(i, 'GetBlockByNumber', channel, String(number));
+    const allBlocks = () => Promise.all(Array.from({ length: last - first + 1 }, (_, offset) => blockAt(first + offset)));
+    const restart = async () => {
+      chain.start();
+      await until('the peer responds', kWithinMs, () => blockAt(last));
+    };
+    await restart();
+    const reads = [['get', 'q', 'first'], ['get', 'p', 'both'], ['history', 'a']];
+    const [blocks, values] = [await allBlocks(), await network.read(i, reads)];
+    await assert.rejects(move('archive'), rejection(/stop it first/));
+    chain.run('chain', 'stop', this.node(i));
+    await assert.rejects(move('archive', '--before', String(last + 1)), rejection(/only blocks before a snapshot/));
+    assert.deepEqual(await move('archive', '--before', String(first + 2)), { blocks: 2, first_block: first + 2 });
+    assert.deepEqual(await move('archive'), { blocks: last - first - 2, first_block: last });
+    assert.equal((await move('archive')).blocks, 0);
+
+    await restart();
+    await assert.rejects(blockAt(last - 1), new RegExp(`First available block = \\[${last}]`));
+    await assert.rejects(network.peers[i].process(this.earlier), /duplicate transaction found/);
+    assert.deepEqual(await network.read(i, reads), values);
+    await until('the channel commits', kWithinMs, () => network.transact(network.propose([['put', 'x', 'archived']])));
+
+    chain.run('chain', 'stop', this.node(i));
+    const file = join(archive, channel, `${first}-${first + 1}.blocks`), intact = readFileSync(file);
+    writeFileSync(file, intact.with(-40, intact.at(-40) ^ 1));
+    await assert.rejects(move('unarchive'), rejection(/is damaged or belongs to another ledger/));
+    rmSync(file);
+    await assert.rejects(move('unarchive'), rejection(new RegExp(`no file that ends with block ${first + 1}`)));
+    writeFileSync(file, intact);
+    assert.deepEqual(await move('unarchive'), { blocks: 2, first_block: first });
+    await restart();
+    assert.deepEqual(await allBlocks(), blocks);
+  }
 }
 
 export const run = () => acceptChannel('fabric, snapshots', { orderers: 1 }, (chain, descriptor) =>
@@ -122,4 +161,6 @@ export const run = () => acceptChannel('fabric, snapshots', { orderers: 1 }, (ch
     await test.rejoin(snapshot);
     await test.checkRejoined(snapshot);
     await test.checkRestartedAndEqual();
+    await test.archiveAndRestore(1, snapshot.block + 1);
+    await test.archiveAndRestore(0, 0);
   }));

@@ -34,7 +34,8 @@ async function createChain(network, count, consensus) {
   await network.run('chain', 'new', dir, '--nodes', count, ...portOptions(network, 0), ...consensusOptions(consensus));
   for (let i = 0; i < count; i++) network.nodes.push(new Node(owner, `node${i}`));
   if (network.random.percent(50))
-    await network.run('channel', 'new', 'mychannel', '--dir', dir, '--fabric-port', await freeFabricPort(count), '--consensus', network.random.pick(['pbft', 'raft']));
+    await network.run('channel', 'new', 'mychannel', '--dir', dir, '--fabric-port', await freeFabricPort(count), '--consensus', network.random.pick(['pbft', 'raft']),
+      ...network.random.percent(25) ? ['--sm'] : []);
 }
 
 // A group that is created before the first start needs no proposal.
@@ -55,7 +56,7 @@ async function addFeatures(network, node) {
   await network.run('site', 'split', node.dir, '--rpcs', 1, '--gateways', 1, '--site-port', await network.sitePort());
   if (random.percent(25))
     for (let i = 0; i < 2; i++) await network.run('site', 'add', 'executor', node.dir, '--site-port', await network.sitePort());
-  if (random.percent(70) && !node.hasChannel)
+  if (random.percent(70))
     await network.run('site', 'add', 'standby', node.dir, '--etcd', await network.server('etcd'), '--site-port', await network.sitePort());
 }
 

@@ -43,7 +43,7 @@ export async function checkNothingIsLost(loads, all = false) {
 export async function checkRecovered(nodes) {
   for (const one of nodes.flatMap(node => node.processes))
     await eventually(`${one.dir} does not recover`, async () => {
-      for (const path of one.hasChannel ? ['readyz', 'readyz?channel=mychannel'] : ['readyz']) {
+      for (const path of one.hasChannel && await one.leads() ? ['readyz', 'readyz?channel=mychannel'] : ['readyz']) {
         const { ok, text } = await one.page(path);
         assert(ok, text);
       }

@@ -8,6 +8,7 @@ import { rpc, until } from '../harness/chain.mjs';
 export class Process {
   constructor(dir) { this.dir = dir; }
   get configFile() { return join(this.dir, 'config.ini'); }
+  get hasChannel() { return existsSync(join(this.dir, 'fabric.ini')); }
   setting(key) { return readFileSync(this.configFile, 'utf8').match(new RegExp(`^${key} = (.+)$`, 'm'))?.[1]; }
   // Undefined unless the process runs. The command line guards against a pid that another program has reused.
   get pid() {
@@ -54,7 +55,6 @@ export class Node extends Process {
   get standby() { return this.services('standby')[0]; }
   get processes() { return [this, ...this.services('standby|rpc|gateway|executor')]; }
   get isSite() { return this.services('rpc').length > 0; }
-  get hasChannel() { return existsSync(join(this.dir, 'fabric.ini')); }
   get isEncrypted() { return existsSync(join(this.dir, 'encryption.ini')); }
   get usesRocksDb() { return this.setting('engine') !== 'tikv'; }
   get nativePorts() { return (this.isSite ? this.services('rpc') : [this]).map(one => Number(one.setting('native_port'))); }

@@ -70,7 +70,7 @@ export const siteProcedures = {
     run: (network, { node, dir }) => network.runWithKill('site', 'remove', node.dir, basename(dir)),
   },
   addStandby: {
-    targets: network => sites(network).filter(node => !node.standby && !node.hasChannel),
+    targets: network => sites(network).filter(node => !node.standby),
     run: async (network, node) =>
       network.runWithKill('site', 'add', 'standby', node.dir, '--etcd', await network.server('etcd'), '--site-port', await network.sitePort()),
   },

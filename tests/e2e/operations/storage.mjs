@@ -109,6 +109,19 @@ export const storageProcedures = {
       await network.start(node);
     },
   },
+  archiveChannel: {
+    targets: network => network.nodes.filter(node => node.hasChannel),
+    async run(network, node) {
+      const archive = network.newPath('archive');
+      await network.run('channel', 'snapshot', 'mychannel', '--dir', node.dir);
+      for (const verb of ['archive', 'unarchive']) {
+        await network.stop(node);
+        await network.runWithKill('channel', verb, 'mychannel', archive, '--dir', node.dir);
+        await network.start(node);
+        await checkNothingIsLost([network.channelLoad], true);
+      }
+    },
+  },
   encrypt: {
     targets: network => network.nodes.filter(node => !node.isEncrypted),
     async run(network, node) {
