@@ -129,7 +129,8 @@ Result<void> read_consenter_keys(const BftConsenter& listed, const ChannelConfig
   const Msp* msp = config.msps->find(listed.msp_id);
   const bool signs_with_sm2 = msp && msp->uses_sm3() && x509::is_sm2(voter->key.get());
   if (config.consensus != ConsensusKind::raft && !voter->p256_key && !signs_with_sm2)
-    return fail(Code::bad_config, "the identity of BFT consenter {} must have a P-256 key, or an SM2 key in an SM3 MSP", address);
+    return fail(Code::bad_config, "the identity of BFT consenter {} must have a P-256 key, or an SM2 key in an SM3 MSP",
+                address);
   for (const ConsenterEntry& other : config.consenters)
     if (other.tls_key == entry.tls_key || other.vote_key == entry.vote_key || (entry.id != 0 && other.id == entry.id))
       return fail(Code::bad_config, "consenters {} and {} have the same key or ID", printable(other.address), address);

@@ -155,12 +155,12 @@ Result<void> check_consenter_certificates(const ChannelConfig& config) {
   return {};
 }
 
-std::string_view restriction_for_older_nodes(const ChannelConfig& current, const ChannelConfig& next) {
+VersionRestriction restriction_for_older_nodes(const ChannelConfig& current, const ChannelConfig& next) {
+  if (!has_sm3_organisation(current) && has_sm3_organisation(next)) return {3, "organisations cannot use SM2 and SM3"};
   if (current.rules == ValidationRules::legacy && next.rules == ValidationRules::fabric)
-    return "cannot enable Fabric's validation rules";
-  if (!has_non_p256_consenter(current) && has_non_p256_consenter(next)) return "consenter TLS keys must be P-256";
-  if (!has_sm3_organisation(current) && has_sm3_organisation(next)) return "organisations cannot use SM2 and SM3";
-  return "";
+    return {2, "cannot enable Fabric's validation rules"};
+  if (!has_non_p256_consenter(current) && has_non_p256_consenter(next)) return {1, "consenter TLS keys must be P-256"};
+  return {};
 }
 
 }  // namespace hanse::fabric

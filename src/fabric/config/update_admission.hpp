@@ -20,8 +20,12 @@ Result<void> check_update_admission(const ChannelConfig& current, const ChannelC
 // bad_request, and ChannelConfig::orderable.
 Result<void> check_consenter_certificates(const ChannelConfig& config);
 
-// If `next` begins to use a feature that stops the nodes of an older release, returns the restriction that applies until
-// all nodes are upgraded, such as "consenter TLS keys must be P-256". Otherwise returns "".
-std::string_view restriction_for_older_nodes(const ChannelConfig& current, const ChannelConfig& next);
+struct VersionRestriction {
+  std::uint32_t version = 0;  // The protocol version that all nodes need.
+  std::string_view text;      // What applies until they have it, such as "consenter TLS keys must be P-256".
+};
+
+// Returns the highest version that a feature needs which `next` has and `current` lacks, or version 0.
+VersionRestriction restriction_for_older_nodes(const ChannelConfig& current, const ChannelConfig& next);
 
 }  // namespace hanse::fabric

@@ -48,7 +48,8 @@ TEST(ConsenterVotes, CommitOnlyTheSignedBlockWithP256AndSm2) {
   SignatureCache cache;
   const Hash digest = sha256_of({"commit"});
   const BlockSeal seal{.data_hash = sha256_of({"block"})};
-  for (EVP_PKEY* key : {EVP_PKEY_Q_keygen(nullptr, nullptr, "EC", "P-256"), EVP_PKEY_Q_keygen(nullptr, nullptr, "SM2")}) {
+  for (EVP_PKEY* key :
+       {EVP_PKEY_Q_keygen(nullptr, nullptr, "EC", "P-256"), EVP_PKEY_Q_keygen(nullptr, nullptr, "SM2")}) {
     const x509::Identity pem = self_signed(key);
     const Signer signer = Signer::from("OrdererMSP", pem.certificate, pem.key).value();
     const NodeId id = signer.identity().key_id;

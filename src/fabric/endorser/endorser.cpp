@@ -193,6 +193,10 @@ void Endorser::run(Invocation invocation, Endorsed then) {
 }
 
 void Endorser::invoke(Invocation invocation, Completed completed) {
+  if (invocation.chaincode == "cscc")  // A takeover must not undo a join that has been acknowledged.
+    completed = [this, reply = std::move(completed)](Result<Completion> completion) mutable {
+      peer_.context().service.databases.when_replicated(std::bind_front(std::move(reply), std::move(completion)));
+    };
   if (is_system_chaincode(invocation.chaincode))
     return invoke_system_chaincode(peer_, invocation, std::move(completed));
   Chaincodes& chaincodes = peer_.context().chaincodes;
@@ -260,9 +264,9 @@ void Endorser::endorse(const Invocation& invocation, Completion completion, Endo
                   [this, response = std::move(response), proposal = invocation.proposal,
                    then = std::move(then)](const Result<void>& distribute) mutable {
                     if (distribute) {
-sign(std::move(response), std::move(then));
-return;
-}
+                      sign(std::move(response), std::move(then));
+                      return;
+                    }
                     then(failure(fmt::format(
                         "error in simulation: failed to distribute private collection, txID {}, channel {}: {}",
                         proposal->channel.tx_id, proposal->channel.channel_id, distribute.error().text)));

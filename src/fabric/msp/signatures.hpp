@@ -75,7 +75,7 @@ class Signer {
   // Signs without blocking, and requires a token. `done` may run on any thread, and must not block.
   void sign_async(MessageParts message, std::move_only_function<void(Result<std::string>)> done) const;
   Result<RawSignature> sign_digest(const Hash& digest) const;  // Requires a P-256 key.
-  SignatureHeader new_header() const;                          // Returns a header with this identity and a random nonce.
+  SignatureHeader new_header() const;  // Returns a header with this identity and a random nonce.
   Envelope envelope(const ChannelHeader& channel, std::string data) const;
 
  private:

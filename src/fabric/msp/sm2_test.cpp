@@ -15,7 +15,8 @@ namespace {
 TEST(Sm2Signatures, AreValidOnlyInAnSm3Msp) {
   const x509::Pkey ca_key(EVP_PKEY_Q_keygen(nullptr, nullptr, "SM2")), key(EVP_PKEY_Q_keygen(nullptr, nullptr, "SM2"));
   const std::int64_t now_s = std::time(nullptr);
-  const x509::CertificateTemplate of_ca{{{NID_commonName, "ca"}}, now_s, now_s + 60, {{NID_basic_constraints, "CA:TRUE"}}};
+  const x509::CertificateTemplate of_ca{
+      {{NID_commonName, "ca"}}, now_s, now_s + 60, {{NID_basic_constraints, "CA:TRUE"}}};
   const std::string ca = x509::create_certificate(of_ca, ca_key.get(), {nullptr, ca_key.get()}).value();
   const auto issuer = x509::read_certificates(ca).value();
   const x509::CertificateTemplate of_user{{{NID_commonName, "user"}}, now_s, now_s + 60, {}};

@@ -88,13 +88,13 @@ bool OrderedChannel::has_handed_over() const { return !consenter_ || consenter_-
 void OrderedChannel::fail_with(const Error& error) {
   if (std::exchange(failure_, error.text) != error.text) log_.error("channel stopped, will retry: {}", error.text);
   is_disk_failing_ = error.code == Code::io;
-  const std::shared_ptr<kv::KvStore> store = store_;
+  const bool was_open = store_ != nullptr;
   close();
   due_ms_ = context_.runtime.steady_ms() + kOpenAgainMs;
-  if (!store) return;
+  if (!was_open) return;
   // The next consenter repeats the votes in its records without another sync, so the standby must have them first.
   awaits_standby_ = true;
-  context_.service.databases.when_replicated(*store, [weak = weak_from_this()] {
+  context_.service.databases.when_replicated([weak = weak_from_this()] {
     if (const auto self = weak.lock()) self->awaits_standby_ = false;
   });
 }
@@ -106,15 +106,14 @@ std::chrono::milliseconds OrderedChannel::sync_once() {
   context_.service.loop.post(
       [weak = weak_from_this(), generation = generation_, point = points.back(), synced = store_->write({}, true)] {
         const auto self = weak.lock();
-        if (self && self->generation_ == generation)
-          synced ? self->on_synced(point) : self->fail_with(synced.error());
+        if (self && self->generation_ == generation) synced ? self->on_synced(point) : self->fail_with(synced.error());
       });
   return node::kAtOnce;
 }
 
 // Votes wait for the standby as well as for the disk, so that the standby can never contradict them.
 void OrderedChannel::on_synced(const SyncPoint& point) {
-  context_.service.databases.when_replicated(*store_, [weak = weak_from_this(), generation = generation_, point] {
+  context_.service.databases.when_replicated([weak = weak_from_this(), generation = generation_, point] {
     if (const auto self = weak.lock(); self && self->generation_ == generation) self->consenter_->on_synced(point);
   });
 }
@@ -224,13 +223,14 @@ std::vector<NodeId> OrderedChannel::voters() const {
   return all;
 }
 
-std::vector<std::string> OrderedChannel::outdated_nodes(const ChannelConfig& next) const {
-  std::vector<std::string> addresses = context_.outdated_peers(id_);
+std::vector<std::string> OrderedChannel::outdated_nodes(const ChannelConfig& next, std::uint32_t version) const {
+  std::vector<std::string> addresses = context_.outdated_peers(id_, version);
   for (const ConsenterEntry& one : next.consenters) {
     // A consenter with a new key cannot connect yet. If that key is not P-256, its version is at least 1.
     const bool is_new = std::ranges::count(config()->consenters, one.tls_key, &ConsenterEntry::tls_key) == 0;
-    if ((is_new && is_hashed_key_id(one.tls_key)) || one.tls_key == context_.keys.tls.identity().key_id) continue;
-    if (!links_ || links_->protocol_version(one.vote_key) < kProtocolVersion) addresses.push_back(one.address);
+    if ((is_new && version == 1 && is_hashed_key_id(one.tls_key)) || one.tls_key == context_.keys.tls.identity().key_id)
+      continue;
+    if (!links_ || links_->protocol_version(one.vote_key) < version) addresses.push_back(one.address);
   }
   return addresses;
 }

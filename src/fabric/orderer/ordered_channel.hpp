@@ -22,7 +22,7 @@ struct OrdererContext {
   std::string folder;
   bool requires_client_auth = false;
   // Returns the addresses of the channel's peers with an older protocol version, as far as this node knows them.
-  std::function<std::vector<std::string>(const std::string& channel_id)> outdated_peers;
+  std::function<std::vector<std::string>(const std::string& channel_id, std::uint32_t version)> outdated_peers;
 };
 
 struct OrderingStatus {
@@ -55,7 +55,7 @@ class OrderedChannel final : public BlockSource, public std::enable_shared_from_
   // Returns the consenters that vote and that this orderer hears, itself included.
   std::vector<NodeId> voters() const;
   // Returns the addresses of the consenters of `next`, and of the peers, that may have an older protocol version.
-  std::vector<std::string> outdated_nodes(const ChannelConfig& next) const;
+  std::vector<std::string> outdated_nodes(const ChannelConfig& next, std::uint32_t version) const;
   // Returns the configuration that the orderer joined with while it is still fetching the blocks before it, else null.
   const ConfigPtr& onboarding_config() const { return joined_config_; }
   const Consenter* consenter() const { return consenter_.get(); }       // Returns null unless it is running.

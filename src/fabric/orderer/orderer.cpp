@@ -37,14 +37,13 @@ Result<void> check_writer(const ChannelConfig& config, const Envelope& envelope,
 // An older node would reject the configuration and stop, so all nodes must be upgraded first.
 Result<void> check_node_versions(const OrderedChannel* channel, const ChannelConfig& config,
                                  const ChannelConfig& next) {
-  const std::string_view restriction = restriction_for_older_nodes(config, next);
-  if (restriction.empty()) return {};
+  const auto [version, restriction] = restriction_for_older_nodes(config, next);
+  if (version == 0) return {};
   if (!channel || !channel->is_ordering()) return fail(Code::unreachable, "this orderer is not active on the channel");
-  const std::vector<std::string> outdated = channel->outdated_nodes(next);
+  const std::vector<std::string> outdated = channel->outdated_nodes(next, version);
   if (outdated.empty()) return {};
   return fail(Code::bad_request, "{} while these nodes are outdated or unreachable: {}; upgrade and start them first",
-              restriction,
-              fmt::join(outdated, ", "));
+              restriction, fmt::join(outdated, ", "));
 }
 
 }  // namespace

@@ -54,13 +54,15 @@ CommitterRoutes PeerChannel::routes() {
   return {
       [this, loop](ChannelState state, std::vector<OutcomePtr> outcomes) {
         loop->post([this, state = std::move(state), outcomes = std::move(outcomes)] {
-          context_.service.databases.when_replicated(*state.view->store, [=, this] { on_published(state, outcomes); });
+          context_.service.databases.when_replicated([=, this] { on_published(state, outcomes); });
         });
       },
       [this, loop](std::vector<PrivateRef> refs) {
         loop->post([this, refs = std::move(refs)]() mutable { private_data_.fetch_for_block(std::move(refs)); });
       },
-      [this, loop](const Error& why) { loop->post([this, why] { on_rejected(why); }); },
+      [this, loop](const Error& why) {  // This must not overtake the earlier blocks.
+        loop->post([this, why] { context_.service.databases.when_replicated([=, this] { on_rejected(why); }); });
+      },
       [this, loop](std::string problem) {
         loop->post([this, problem = std::move(problem)] {
           if (std::exchange(store_problem_, problem) != problem && !problem.empty())

@@ -57,7 +57,7 @@ bool PrivateData::is_member(const Scope& scope, const std::string& msp_id) const
 void PrivateData::store(std::vector<PrivateValue> values, Done done) {
   auto on_stored = [this, &loop = context_.service.loop, done = std::move(done)](const Result<void>& stored) mutable {
     loop.post([this, stored, done = std::move(done)]() mutable {
-      context_.service.databases.when_replicated(*state_.view->store, std::bind_front(std::move(done), stored));
+      context_.service.databases.when_replicated(std::bind_front(std::move(done), stored));
     });
   };
   committer_.push(Committer::Transient{std::move(values), std::move(on_stored)});

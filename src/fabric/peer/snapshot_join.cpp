@@ -42,7 +42,8 @@ Result<void> SnapshotJoin::start(const std::string& directory) {
 
 Result<void> SnapshotJoin::build_store(const std::string& directory, const SnapshotMetadata& metadata) const {
   discard_store();
-  const auto store = TRY(open_channel_store(context_.folder + "/" + kUnfinishedStore, context_.service.databases.memory().database));
+  const auto store =
+      TRY(open_channel_store(context_.folder + "/" + kUnfinishedStore, context_.service.databases.memory().database));
   TRY(import_snapshot(directory, metadata, store, stop_.get_token()));
   store->settle();
   return {};

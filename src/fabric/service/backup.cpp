@@ -167,14 +167,15 @@ Result<BackedUpChannels> restore_all(const ChannelFiles& backup, ConfigFile& fac
   return all;
 }
 
-Result<void> check_is_dispensable(const ChannelFiles& files, const ChannelStore& name) {
+Result<void> check_has_other_consenters(const ChannelFiles& files, const ChannelStore& name) {
   const auto store = TRY(kv::open_rocksdb(files.folder_of(name)));
   if (!TRY(OrderedBlocks::has_begun(*store))) return {};
   const auto loaded = TRY(OrderedBlocks(*store).load());
-  if (mark_for(*loaded.config, true).is_dispensable) return {};
+  if (loaded.config->consenters.size() > 1) return {};
   return fail(Code::refused,
-              "channel {} has no quorum without this orderer, so the orderer could never resume voting; --votes resumes "
-              "from {}, but can fork the channel if that database is outdated", name.id, files.folder_of(name));
+              "channel {} has no other consenter that could supply newer blocks, so an outdated database would fork "
+              "it; move {} elsewhere to promote without that channel",
+              name.id, files.folder_of(name));
 }
 
 }  // namespace
@@ -232,7 +233,7 @@ Result<BackedUpChannels> restore_channels(const ChannelFiles& backup, ConfigFile
 Result<void> forget_votes(const ChannelFiles& files) {
   std::vector<ChannelStore> stores = channels_of(files);
   std::erase_if(stores, [](const ChannelStore& store) { return store.role != node::kOrdererRole; });
-  for (const ChannelStore& store : stores) TRY(check_is_dispensable(files, store));
+  for (const ChannelStore& store : stores) TRY(check_has_other_consenters(files, store));
   for (const ChannelStore& store : stores) TRY(note_votes_lost({store}, files.folder_of(store), std::nullopt, {}));
   return {};
 }

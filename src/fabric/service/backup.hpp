@@ -29,8 +29,8 @@ bool lacks_any_of(const node::ChannelFiles& backup, const node::ChannelFiles& fi
 Result<node::BackedUpChannels> restore_channels(const node::ChannelFiles& backup, ConfigFile& facts,
                                                 const node::NodeConfig& config, const node::RestoreOptions& options);
 
-// Makes a stopped orderer resume as non-voting on all channels, because its databases may lack votes that it has sent.
-// Fails with `refused`, before any change, if a channel has no quorum without this orderer.
+// Makes a stopped orderer resume as after a restore, because its databases may lack votes that it has sent.
+// Fails with `refused`, before any change, if a channel has only one consenter.
 Result<void> forget_votes(const node::ChannelFiles& files);
 
 }  // namespace hanse::fabric

@@ -21,7 +21,7 @@ constexpr TimeMs kStalledAfterMs = 10'000;
 constexpr ProblemKind kOfNode[] = {ProblemKind::certificate, ProblemKind::behind};
 constexpr ProblemKind kOfChannel[] = {ProblemKind::halted,     ProblemKind::disk_failing, ProblemKind::not_member,
                                       ProblemKind::behind,     ProblemKind::no_quorum,    ProblemKind::stalled,
-                                      ProblemKind::votes_lost, ProblemKind::misconduct, ProblemKind::key_service};
+                                      ProblemKind::votes_lost, ProblemKind::misconduct,   ProblemKind::key_service};
 constexpr const char* kSeeManual = "check the node's log; see docs/operate/runbooks/fabric.md#stopped-channel";
 
 Problem problem_in(const OrderingStatus& status) {
@@ -82,8 +82,9 @@ void check_votes(const OrderedChannel& channel, std::vector<Problem>& out) {
 }
 
 Problem token_problem(const Error& outage) {
-  return {ProblemKind::key_service, Severity::error, outage.text,
-          "check the token and its PIN file; the node resumes automatically (docs/operate/fabric-keys.md#token-outages)"};
+  return {
+      ProblemKind::key_service, Severity::error, outage.text,
+      "check the token and its PIN file; the node resumes automatically (docs/operate/fabric-keys.md#token-outages)"};
 }
 
 std::vector<Problem> problems_of(const OrderedChannel& channel, const Orderer& orderer) {
@@ -163,7 +164,8 @@ ChannelProblems problems_of(const Roles& roles) {
     }
   };
   if (roles.orderer)
-    for (const auto& [id, channel] : roles.orderer->channels()) add(id, "orderer", problems_of(*channel, *roles.orderer));
+    for (const auto& [id, channel] : roles.orderer->channels())
+      add(id, "orderer", problems_of(*channel, *roles.orderer));
   if (!roles.peer) return all;
   for (const auto& [id, why] : roles.peer->unopened())
     add(id, "peer", {{ProblemKind::halted, Severity::error, "cannot open the database: " + why, kSeeManual}});
@@ -221,8 +223,10 @@ void ProblemReport::update_memory(const OpenStores& stores, const ChannelMemory&
   metrics_.gauge("hanse_channel_memory_bytes", "Memory used by the caches and write buffers of all channel databases.")
       .set(static_cast<double>(bytes));
   if (channels.size() > std::max(channel_count_, memory.channel_count_max))
-    log_.warn("{} channel(s) exceed the memory budget, which has room for {}; restart the node to redistribute it, "
-              "and raise [limits] memory_budget_mb if this warning remains", channels.size(), memory.channel_count_max);
+    log_.warn(
+        "{} channel(s) exceed the memory budget, which has room for {}; restart the node to redistribute it, "
+        "and raise [limits] memory_budget_mb if this warning remains",
+        channels.size(), memory.channel_count_max);
   channel_count_ = std::max(channel_count_, channels.size());
 }
 

@@ -20,6 +20,7 @@
 #include "fabric/service/port_limits.hpp"
 #include "fabric/service/problems.hpp"
 #include "fabric/service/waiting_packages.hpp"
+#include "node/folder/store_directory.hpp"
 #include "os/files.hpp"
 
 namespace hanse::fabric {
@@ -41,7 +42,8 @@ Result<void> check_same_channel(const BlockSource* joined, const Block& block) {
 }  // namespace
 
 struct Service::Impl {
-  Impl(Settings read, ChannelMemory memory, std::optional<Replication> replication, node::Runtime& runtime, Registry& metrics, const Log& log)
+  Impl(Settings read, ChannelMemory memory, std::optional<Replication> replication, node::Runtime& runtime,
+       Registry& metrics, const Log& log)
       : settings(std::move(read)),
         runtime(runtime),
         databases(loop, memory, std::move(replication)),
@@ -65,7 +67,7 @@ struct Service::Impl {
   void join_waiting();
   void update_marks();
   void update_client_trust();
-  std::vector<std::string> outdated_peers(const std::string& channel_id) const;
+  std::vector<std::string> outdated_peers(const std::string& channel_id, std::uint32_t version) const;
   OpenStores open_stores() const;
   ChannelProblems find_problems() const;
   void poll();
@@ -157,7 +159,10 @@ Result<void> Service::Impl::start_orderer() {
       {.host = settings.listen_host, .port = settings.admin_port, .tls = own.admin_tls, .plain = net::Plain::none},
       settings.limits);
   const auto serve_admin = [this](const net::HttpRequest& request, net::HttpReply reply) {
-    answer_participation(*orderer, request, std::move(reply));
+    answer_participation(*orderer, request, [this, reply = std::move(reply)](net::HttpResponse response) mutable {
+      databases.when_replicated(
+          [reply = std::move(reply), response = std::move(response)]() mutable { reply(std::move(response)); });
+    });
     update_marks();
   };
   const auto open_admin_port = [=, this]() -> Result<void> {
@@ -243,7 +248,7 @@ void Service::Impl::join_waiting() {
       service.log.error("cannot join a channel with {}: {}", file.string(), joined.error().text);
       std::ignore = write_small_file(rejection, joined.error().text, kPublicMode);
     }
-    fs::remove(file, ignored);
+    databases.when_replicated([file] { std::ignore = node::remove_tree(file); });
   }
 }
 
@@ -273,12 +278,12 @@ void Service::Impl::update_client_trust() {
   }
 }
 
-std::vector<std::string> Service::Impl::outdated_peers(const std::string& channel_id) const {
+std::vector<std::string> Service::Impl::outdated_peers(const std::string& channel_id, std::uint32_t version) const {
   const PeerChannel* channel = peer ? peer->find(channel_id) : nullptr;
   if (!channel) return {};
   std::vector<std::string> addresses;
   for (const RemotePeer& one : channel->discovery().alive())
-    if (one.status.protocol_version < kProtocolVersion) addresses.push_back(one.status.address);
+    if (one.status.protocol_version < version) addresses.push_back(one.status.address);
   return addresses;
 }
 
@@ -333,7 +338,8 @@ void Service::Impl::poll() {
   loop.after(kPollInterval, [this] { poll(); });
 }
 
-Result<std::unique_ptr<Service>> Service::start(const std::string& node_folder, ChannelMemory memory, std::optional<Replication> replication, node::Runtime& runtime,
+Result<std::unique_ptr<Service>> Service::start(const std::string& node_folder, ChannelMemory memory,
+                                                std::optional<Replication> replication, node::Runtime& runtime,
                                                 Registry& metrics, const Log& log) {
   if (!has_settings(node_folder)) return nullptr;
   auto settings = TRY(load_settings(node_folder));
@@ -380,7 +386,14 @@ bool Service::has_handed_over() const {
 
 Result<void> Service::copy_stores(const std::string& to) const {
   OpenStores open;
-  impl_->loop.run_and_wait([&] { open = impl_->open_stores(); });
+  impl_->loop.run_and_wait([&] {
+    open = impl_->open_stores();
+    if (!impl_->databases.is_replicated()) return;
+    // The pair also holds the databases of channels that are not running.
+    for (const node::ChannelStore& name : impl_->settings.files.stores())
+      if (auto store = impl_->databases.open(impl_->settings.files.role_folder(name.role), name.id))
+        open.try_emplace(name, std::move(*store));
+  });
   return fabric::copy_stores(impl_->settings.files, open, to);
 }
 

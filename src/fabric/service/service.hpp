@@ -20,7 +20,8 @@ class Service {
  public:
   // Returns null if the directory has no fabric.ini. Errors: bad_config, bad_certificate, bad_key, io (a port is in
   // use). With `replication`, a busy port is reported as a problem and opened later.
-  static Result<std::unique_ptr<Service>> start(const std::string& node_folder, ChannelMemory memory, std::optional<Replication> replication, node::Runtime& runtime,
+  static Result<std::unique_ptr<Service>> start(const std::string& node_folder, ChannelMemory memory,
+                                                std::optional<Replication> replication, node::Runtime& runtime,
                                                 Registry& metrics, const Log& log);
   ~Service();
 

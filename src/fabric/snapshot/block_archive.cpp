@@ -3,6 +3,7 @@
 #include "fabric/snapshot/block_archive.hpp"
 
 #include <filesystem>
+#include <random>
 
 #include "base/config_file.hpp"
 #include "fabric/snapshot/record_files.hpp"
@@ -39,7 +40,8 @@ bool is_block_of(RowReader& ledger, std::uint64_t number, const std::string& byt
          hash_of(*block->data) == block->header.data_hash && block->metadata.slots[kFilterSlot] == codes;
 }
 
-Result<void> read_block_file(const LedgerView& view, const std::string& path, BlockSpan span, const BlockVisitor& visit) {
+Result<void> read_block_file(const LedgerView& view, const std::string& path, BlockSpan span,
+                             const BlockVisitor& visit) {
   auto input = std::make_unique<std::ifstream>(path, std::ios::binary);
   if (!*input) return fail(Code::io, "cannot read {}: {}", path, std::generic_category().message(errno));
   RecordReader file(path, std::move(input));
@@ -55,28 +57,33 @@ Result<void> read_block_file(const LedgerView& view, const std::string& path, Bl
   return file.finish();
 }
 
-// An existing file is never replaced: it is either from an interrupted call, or another ledger's only copy.
-Result<void> write_block_file(const LedgerView& view, const std::string& archive, BlockSpan span) {
-  const std::string path = archive + "/" + span.file_name(), unfinished = archive + "/unfinished";
-  std::error_code error;
-  if (!fs::exists(path, error)) {
-    fs::create_directories(archive, error);
-    if (error) return fail(Code::io, "cannot create {}: {}", archive, error.message());
-    RecordWriter file(unfinished);
-    RowReader ledger(view);
-    for (std::uint64_t number = span.first; number <= span.last; ++number) {
-      const std::string bytes = ledger.block(number).value_or("");
-      file.write_string(bytes);
-      file.write_string(digest_of(bytes));
-    }
-    TRY(ledger.status());
-    TRY(file.finish());
-    fs::rename(unfinished, path, error);
-    if (error) return fail(Code::io, "cannot create {}: {}", path, error.message());
+Result<void> write_block_file(const LedgerView& view, const std::string& path, BlockSpan span) {
+  RecordWriter file(path);
+  RowReader ledger(view);
+  for (std::uint64_t number = span.first; number <= span.last; ++number) {
+    const std::string bytes = ledger.block(number).value_or("");
+    file.write_string(bytes);
+    file.write_string(digest_of(bytes));
   }
-  TRY(sync_path(archive));
-  TRY(sync_path(archive + "/.."));
+  TRY(ledger.status());
+  TRY(file.finish());
   return read_block_file(view, path, span, nullptr);
+}
+
+// An existing file is never replaced: it may be another ledger's only copy.
+Result<void> add_block_file(const LedgerView& view, const std::string& archive, BlockSpan span) {
+  const std::string path = archive + "/" + span.file_name();
+  std::error_code error;
+  if (fs::exists(path, error)) return read_block_file(view, path, span, nullptr);
+  fs::create_directories(archive, error);
+  if (error) return fail(Code::io, "cannot create {}: {}", archive, error.message());
+  // Several peers may write to one archive at the same time.
+  const std::string unfinished = fmt::format("{}.{:08x}.tmp", path, std::random_device()());
+  auto written = write_block_file(view, unfinished, span);
+  if (written) fs::rename(unfinished, path, error);
+  if (error) written = fail(Code::io, "cannot create {}: {}", path, error.message());
+  fs::remove(unfinished, error);
+  return written;
 }
 
 Result<void> set_first_block(const LedgerView& view, std::uint64_t number) {
@@ -88,14 +95,14 @@ Result<void> set_first_block(const LedgerView& view, std::uint64_t number) {
   return view.store->write(batch, true);
 }
 
-// Returns the longest file that ends with the block `last`.
-std::optional<BlockSpan> find_block_file(const std::string& archive, std::uint64_t last) {
+// Returns the longest file that ends with the block `last` and has only blocks that the ledger once had.
+std::optional<BlockSpan> find_block_file(RowReader& ledger, const std::string& archive, std::uint64_t last) {
   std::optional<BlockSpan> found;
   std::error_code error;
   for (fs::directory_iterator at(archive, error), end; !error && at != end; at.increment(error)) {
     const std::string name = at->path().filename();
     const BlockSpan span{number_in(name.substr(0, name.find('-')), 0, last).value_or(0), last};
-    if (name == span.file_name() && (!found || span.first < found->first)) found = span;
+    if (name == span.file_name() && (!found || span.first < found->first) && ledger.outcome(span.first)) found = span;
   }
   return found;
 }
@@ -108,11 +115,14 @@ Result<MovedBlocks> archive_blocks(const std::string& database, std::uint64_t be
   const std::uint64_t first = std::max(before, view->first_block);
   const MovedBlocks moved{first - view->first_block, first};
   if (moved.count > 0) {
-    TRY(write_block_file(*view, archive, {view->first_block, first - 1}));
+    TRY(add_block_file(*view, archive, {view->first_block, first - 1}));
+    TRY(sync_path(archive));
+    TRY(sync_path(archive + "/.."));
     TRY(set_first_block(*view, first));
   }
   view.reset();
-  const kv::KeyRange range{to_bytes(as_bytes(row_key(RowTag::block, 1))), to_bytes(as_bytes(row_key(RowTag::block, first)))};
+  const kv::KeyRange range{to_bytes(as_bytes(row_key(RowTag::block, 1))),
+                           to_bytes(as_bytes(row_key(RowTag::block, first)))};
   if (first > 1) TRY(kv::erase_ranges(database, {&range, 1}));
   return moved;
 }
@@ -128,10 +138,10 @@ Result<MovedBlocks> restore_blocks(const std::string& database, const std::strin
   std::uint64_t first = view->first_block;
   // A ledger that joined by snapshot has no results for the blocks that it never had.
   while (first > 0 && ledger.outcome(first - 1)) {
-    const auto span = find_block_file(archive, first - 1);
+    const auto span = find_block_file(ledger, archive, first - 1);
     if (!span)
-      return fail(Code::not_found, "{} has no file that ends with block {}; the peer has the blocks from {} on", archive,
-                  first - 1, first);
+      return fail(Code::not_found, "{} has no file that ends with block {}; the peer has the blocks from {} on",
+                  archive, first - 1, first);
     TRY(read_block_file(*view, archive + "/" + span->file_name(), *span, write_block));
     first = span->first;
     TRY(set_first_block(*view, first));

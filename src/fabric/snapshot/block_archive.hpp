@@ -1,7 +1,7 @@
 // SPDX-License-Identifier: Apache-2.0
 // Copyright the Hanse authors
-// Moves a stopped peer's old blocks into files, and back. The ledger then serves blocks as if it had joined by snapshot,
-// but keeps its key history, private data and validation results, and block 0.
+// Moves a stopped peer's old blocks into files, and back. The ledger then serves blocks as if it had joined by
+// snapshot, but keeps its key history, private data and validation results, and block 0.
 //
 // An archive is a directory of files named FIRST-LAST.blocks. Each has the strings of record_files.hpp: for every
 // block its encoding, then the SHA-256 of that.

@@ -8,8 +8,8 @@
 namespace hanse::fabric {
 
 struct ChannelMemory {
-  kv::StoreMemory database;  // For each database. A channel has one at the peer and one at the orderer.
-  std::size_t pool_bytes = 0;  // For the pending envelopes of each channel at the orderer.
+  kv::StoreMemory database;           // For each database. A channel has one at the peer and one at the orderer.
+  std::size_t pool_bytes = 0;         // For the pending envelopes of each channel at the orderer.
   std::size_t channel_count_max = 0;  // More channels still run, but exceed the budget.
 
   static ChannelMemory divide(std::size_t bytes, std::size_t channel_count);

@@ -55,18 +55,19 @@ ChannelDatabases::~ChannelDatabases() {
   handle_->loop = nullptr;
 }
 
-Result<std::shared_ptr<kv::KvStore>> ChannelDatabases::open(const std::string& folder, const std::string& channel_id) const {
+Result<std::shared_ptr<kv::KvStore>> ChannelDatabases::open(const std::string& folder,
+                                                            const std::string& channel_id) const {
   const std::string path = folder + "/" + channel_id;
   return replication_ ? replication_->open(path) : open_channel_store(path, memory_.database);
 }
 
-void ChannelDatabases::when_replicated(kv::KvStore& store, std::move_only_function<void()> then) {
+void ChannelDatabases::when_replicated(std::move_only_function<void()> then) {
   if (!replication_) {
     then();
     return;
   }
   waiting_.push_back(std::move(then));
-  store.when_replicated([this, handle = handle_] {
+  replication_->when_replicated([this, handle = handle_] {
     const std::lock_guard lock(handle->mutex);
     if (!handle->loop) return;
     handle->loop->post([this] {

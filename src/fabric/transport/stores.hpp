@@ -21,6 +21,7 @@ Result<void> rename_channel_store(const std::string& folder, const std::string& 
 struct Replication {
   std::function<Result<std::shared_ptr<kv::KvStore>>(const std::string& path)> open;
   std::function<void(const std::string& path)> close;  // Also removes the database from the standby.
+  std::function<void(std::move_only_function<void()>)> when_replicated;
 };
 
 // Opens and removes the databases of running channels. Use it only on the loop, and destroy it after the loop stops.
@@ -35,9 +36,9 @@ class ChannelDatabases {
   Result<std::shared_ptr<kv::KvStore>> open(const std::string& folder, const std::string& channel_id) const;
   Result<void> remove(const std::string& folder, const std::string& channel_id) const;  // The database must be closed.
 
-  // Calls `then` on the loop once the standby has all earlier writes, or immediately if the node has no standby.
-  // Callbacks run in order. They never run if the standby takes over first.
-  void when_replicated(kv::KvStore& store, std::move_only_function<void()> then);
+  // Calls `then` on the loop once no standby can take over without all earlier changes, or immediately if the node has
+  // no standby. Callbacks run in order. They never run if the standby takes over first.
+  void when_replicated(std::move_only_function<void()> then);
 
  private:
   struct LoopHandle;

@@ -62,7 +62,8 @@ Result<std::string> as_stored(const std::string& path, std::string_view text) {
       fs::absolute(path, ignored).lexically_normal().lexically_relative(fs::path(*file).parent_path());
   // Skip service directories: they are created inside the node's directory, at first without a config.ini, and may be
   // moved to another machine.
-  if (const fs::path top = *inside.begin(); top != "conf" && top != "groups" && top != "site" && top != "fabric-keys" && top != inside)
+  if (const fs::path top = *inside.begin();
+      top != "conf" && top != "groups" && top != "site" && top != "fabric-keys" && top != inside)
     return std::string(text);
   const auto keys = TRY(load_node_keys(*file));
   return encrypt_pem(keys.ring.front(), text);

@@ -156,7 +156,8 @@ std::optional<std::string> keys_file_of(const std::string& path) {
   fs::path folder = fs::absolute(path, ignored).lexically_normal();
   if (!folder.has_filename()) folder = folder.parent_path();
   // MSP directories are nested more deeply, so the search for their keys starts at the directory that holds them all.
-  for (fs::path above = folder; above.has_relative_path() && !fs::exists(above / "config.ini", ignored); above = above.parent_path())
+  for (fs::path above = folder; above.has_relative_path() && !fs::exists(above / "config.ini", ignored);
+       above = above.parent_path())
     if (above.filename() == "fabric-keys" && fs::exists(above.parent_path() / "config.ini", ignored)) folder = above;
   for (int above = 0; above < kFoldersAboveMax; ++above) {
     folder = folder.parent_path();

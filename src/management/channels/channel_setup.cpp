@@ -200,9 +200,9 @@ Result<std::vector<std::string>> join_nodes(const LocalNetwork& network, const s
                 "these nodes are on other machines; add a [channel] section to deploy.ini instead");
   std::map<std::string, std::string> files;  // by node directory
   for (const LocalNode& node : network.nodes()) {
-const auto primary = TRY(node.primary_files());
-files[node.folder] = TRY(write_join_block(primary.folder, block));
-}
+    const auto primary = TRY(node.primary_files());
+    files[node.folder] = TRY(write_join_block(primary.folder, block));
+  }
   std::vector<std::string> outcomes;
   Result<void> all_joined;
   for (const LocalNode& node : network.nodes()) {

@@ -377,7 +377,8 @@ Result<UpdateOutcome> sign_and_send(LocalNetwork& network, const ChannelPeers& p
   const auto signers = TRY(administrators(network, config, options));
   const std::size_t signature_count = add_signatures(update, signers);
   const Signer submitter = TRY(user_beside(*peers.current->settings.peer, "Admin"));
-  const Envelope envelope = submitter.envelope({HeaderType::config_update, 0, timestamp_at(wall_ms()), options.channel_id}, encode(update));
+  const Envelope envelope =
+      submitter.envelope({HeaderType::config_update, 0, timestamp_at(wall_ms()), options.channel_id}, encode(update));
   SignatureCache cache;
   const auto next = apply_update(config, envelope, cache);
   // The orderer that receives the update may be of an older version, which does not check this.

@@ -79,10 +79,15 @@ std::string describe(const GrpcStatus& status) {
   return text;
 }
 
-std::string active_folder(const std::string& node_folder) {
-  if (!admin::other_member(node_folder)) return node_folder;
-  const auto node = admin::load_node(node_folder);
-  return node ? admin::active_member(*node).folder : node_folder;
+// The keys stay those of the node's own directory, because the administrators are found from there.
+Result<Settings> load_active_settings(const std::string& node_folder) {
+  Settings settings = TRY(load_settings(node_folder));
+  if (!admin::other_member(node_folder)) return settings;
+  const auto node = TRY(admin::load_node(node_folder));
+  const Settings active = TRY(load_settings(admin::active_member(node).folder));
+  settings.files = active.files;
+  settings.listen_host = active.listen_host;
+  return settings;
 }
 
 }  // namespace
@@ -149,7 +154,7 @@ Result<std::unique_ptr<LocalNetwork>> LocalNetwork::open(const std::string& fold
   const auto folders = TRY(admin::node_folders(folder));
   for (const std::string& one : folders) {
     if (!has_settings(one)) continue;
-    auto settings = TRY(load_settings(active_folder(one)));
+    auto settings = TRY(load_active_settings(one));
     network->nodes_.push_back({one, std::move(settings)});
   }
   if (network->nodes_.empty())

@@ -12,7 +12,7 @@ namespace hanse::fabric {
 
 struct LocalNode {
   std::string folder;
-  Settings settings;  // Those of the node's standby while that is the primary.
+  Settings settings;  // `files` and `listen_host` are those of the node's standby while that is the primary.
 
   bool is_serving() const;
   // Returns the files of the process that is the primary or, in a stopped pair, will be. Fails with `refused` if that

@@ -87,7 +87,8 @@ class OrganisationWriter {
     Pairs for_tls = usual;
     for_tls.emplace_back(NID_ext_key_usage, "serverAuth,clientAuth");
     if (!is_user) for_tls.emplace_back(NID_subject_alt_name, "DNS:" + name + ",DNS:localhost,IP:127.0.0.1");
-    const Certified signer = certify(suite_, &authority_, {{NID_organizationalUnitName, role}, {NID_commonName, name}}, usual);
+    const Certified signer =
+        certify(suite_, &authority_, {{NID_organizationalUnitName, role}, {NID_commonName, name}}, usual);
     const Certified tls = certify(Suite::standard, &tls_authority_, {{NID_commonName, name}}, for_tls);
     const std::string folder = root_ + location + "/" + name + "/",
                       tls_name = folder + (is_user ? "tls/client" : "tls/server");

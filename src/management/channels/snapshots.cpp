@@ -41,8 +41,8 @@ Result<std::vector<std::uint64_t>> query_pending(LocalNetwork& network, const Lo
 std::vector<CompletedSnapshot> list_completed(const node::ChannelFiles& files, const std::string& channel_id) {
   std::vector<CompletedSnapshot> all;
   std::error_code absent;
-  for (fs::directory_iterator at(files.snapshots_folder() + "/completed/" + channel_id, absent), end;
-       at != end; at.increment(absent))
+  for (fs::directory_iterator at(files.snapshots_folder() + "/completed/" + channel_id, absent), end; at != end;
+       at.increment(absent))
     if (const auto metadata = read_snapshot_metadata(at->path()))
       all.push_back(
           {metadata->last_block, at->path(), snapshot_hash(*metadata), to_hex(as_bytes(metadata->commit_hash))});
@@ -142,10 +142,13 @@ Result<MovedBlocks> archive_channel(const ArchiveOptions& options) {
   const auto locks = TRY(admin::lock_pair(files.folder));
   std::optional<std::uint64_t> newest;
   for (const admin::LocalProcess& member : admin::pair_members(files.folder))
-    for (const CompletedSnapshot& one : list_completed({member.folder}, id)) newest = std::max(newest.value_or(0), one.block);
+    for (const CompletedSnapshot& one : list_completed({member.folder}, id))
+      newest = std::max(newest.value_or(0), one.block);
   if (!newest || options.before > *newest)
-    return fail(Code::refused, "only blocks before a snapshot can be archived, and the peer {}; start it and run `hanse channel snapshot`",
-                newest ? fmt::format("has none after block {}", *newest) : "has none");
+    return fail(
+        Code::refused,
+        "only blocks before a snapshot can be archived, and the peer {}; start it and run `hanse channel snapshot`",
+        newest ? fmt::format("has none after block {}", *newest) : "has none");
   return archive_blocks(files.folder_of({node::kPeerRole, id}), options.before != 0 ? options.before : *newest,
                         fs::path(options.directory) / id);
 }

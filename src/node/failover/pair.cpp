@@ -230,6 +230,10 @@ void Pair::detach(const std::string& name) {
 
 Stores Pair::attached() const { return impl_->replicator->attached(); }
 
+void Pair::when_replicated(std::move_only_function<void()> then) {
+  impl_->replicator->when_replicated(std::move(then));
+}
+
 bool Pair::has_unsent_rows() const {
   const Replicator::Status status = impl_->replicator->status();
   return status.is_in_sync && status.unacknowledged_bytes > 0;

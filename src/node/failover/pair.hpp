@@ -62,6 +62,8 @@ class Pair {
   Result<std::unique_ptr<kv::KvStore>> attach(const std::string& name);
   void detach(const std::string& name);
   Stores attached() const;  // Writes to the returned databases are not replicated.
+  // Like KvStore::when_replicated(), for all databases and for changes to their set.
+  void when_replicated(std::move_only_function<void()> then);
   bool has_unsent_rows() const;  // True if an in-sync standby has yet to acknowledge some rows.
   std::vector<port::Problem> problems() const;
 

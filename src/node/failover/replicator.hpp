@@ -32,6 +32,7 @@ class Replicator : public std::enable_shared_from_this<Replicator> {
   void attach(const std::string& name, SharedStore store);      // The name must be new and not empty.
   void detach(const std::string& name);
   Stores attached() const;
+  void when_replicated(std::move_only_function<void()> then);  // See KvStore::when_replicated().
 
   void begin(std::shared_ptr<port::Channel> channel, std::uint64_t copy);  // Requires that no standby counts.
   // Sends the next range. Returns false if there is no standby, the transfer is complete, or the window is full.
@@ -64,7 +65,6 @@ class Replicator : public std::enable_shared_from_this<Replicator> {
     std::move_only_function<void()> then;
   };
   Result<void> write(const DatabasePtr& database, const kv::WriteBatch& batch, bool sync);
-  void when_replicated(std::move_only_function<void()> then);
   void call_waiters();
   void send(const DatabasePtr& database, const kv::WriteBatch& batch, Rows message = {});  // under mutex_
   void invalidate_copy();                                                                  // under mutex_

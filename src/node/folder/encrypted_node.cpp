@@ -110,7 +110,8 @@ std::vector<EncryptedPart> parts_of_keys(const NodeConfig& config, const NodeKey
   paths.merge(entries_of(config.folder + "/conf"));
   paths.merge(entries_of(config.folder + "/site"));
   std::error_code failed;
-  for (fs::recursive_directory_iterator at(config.folder + "/fabric-keys", failed), end; !failed && at != end; at.increment(failed))
+  for (fs::recursive_directory_iterator at(config.folder + "/fabric-keys", failed), end; !failed && at != end;
+       at.increment(failed))
     paths.insert(at->path().lexically_normal());
   for (const std::string& path : {config.gateway.key_file, config.rpc.key_file, config.console.key_file,
                                   config.rpc.web3_key_file, config.site.link.key_file, config.tikv.key_file})
@@ -177,7 +178,8 @@ std::vector<EncryptedPart> encrypted_parts(const NodeConfig& config, const NodeK
   }
   if (config.storage == StorageEngine::tikv) parts.push_back({"TiKV", State::left_out, kInTikv});
   if (const std::string file = ChannelFiles{config.folder}.settings_file(); entry_exists(file))
-    parts.push_back({file, State::left_out, "chaincode packages, snapshots and keys outside fabric-keys/ are not encrypted"});
+    parts.push_back(
+        {file, State::left_out, "chaincode packages, snapshots and keys outside fabric-keys/ are not encrypted"});
   return parts;
 }
 

@@ -118,7 +118,7 @@ bool has_pair_marks(const NodeConfig& config) {
 Result<void> promote(const NodeConfig& config, bool has_votes, const std::function<Result<void>()>& prepare_channels) {
   const auto life = TRY(config.failover.port ? life_in_etcd(config.failover) : 0);
   const auto check = [&](const StorePlace& place, std::unique_ptr<kv::KvStore> local,
-                           const StoreMark& mark) -> Result<void> {
+                         const StoreMark& mark) -> Result<void> {
     TRY(check_has_ledger(place, *local, mark));
     if (!config.failover.port && mark.id == 0)
       return fail(Code::refused, "{} is not part of a failover pair and needs no promotion", place.folder);
@@ -129,7 +129,8 @@ Result<void> promote(const NodeConfig& config, bool has_votes, const std::functi
                   place.folder);
     return {};
   };
-  const auto prepare = [&](const StorePlace& place, std::unique_ptr<kv::KvStore> local, const StoreMark&) -> Result<void> {
+  const auto prepare = [&](const StorePlace& place, std::unique_ptr<kv::KvStore> local,
+                           const StoreMark&) -> Result<void> {
     auto store = TRY(ledger_store(place, std::move(local)));
     const auto ledger = TRY(ledger::Ledger::open(std::move(store), place.genesis, config.history_blocks));
     if (!has_votes) TRY(note_votes_lost(*ledger));

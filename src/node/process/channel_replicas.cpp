@@ -80,7 +80,8 @@ fabric::Replication channel_replication(failover::Pair& pair) {
   return {[&pair](const std::string& path) -> Result<std::shared_ptr<kv::KvStore>> {
             return pair.attach(replica_name_of(path));
           },
-          [&pair](const std::string& path) { pair.detach(replica_name_of(path)); }};
+          [&pair](const std::string& path) { pair.detach(replica_name_of(path)); },
+          std::bind_front(&failover::Pair::when_replicated, &pair)};
 }
 
 Result<PackageReplica> PackageReplica::open(const ChannelFiles& files, failover::Pair& pair) {

@@ -8,6 +8,7 @@
 #include "fabric/service/diagnose.hpp"
 #include "fabric/service/service.hpp"
 #include "fabric/wire/envelopes.hpp"
+#include "node/folder/open_store.hpp"
 #include "node/folder/promotion.hpp"
 #include "node/folder/recovery/backup.hpp"
 
@@ -15,6 +16,19 @@ namespace hanse::node {
 namespace {
 
 constexpr auto kCopiedWithin = std::chrono::seconds(60);
+
+// In a pair, only the marks in the groups' databases show whether the channels' databases are complete and current.
+Result<void> check_channels_can_be_kept(const NodeConfig& config) {
+  const ChannelFiles files{config.folder};
+  const auto is_kept = [&](const ChannelStore& store) {
+    return fabric::is_channel_id(store.id) && !is_given_up(files.folder_of(store));
+  };
+  if (!config.failover.port || has_pair_marks(config) || std::ranges::none_of(files.stores(), is_kept)) return {};
+  return fail(Code::refused,
+              "the channel databases in {} may be outdated or partly copied; move that directory elsewhere first. If "
+              "this process was the last primary, keep them instead and restore each group with --group",
+              files.data_folder());
+}
 
 }  // namespace
 
@@ -59,6 +73,7 @@ Result<BackedUp> back_up_node(const NodeConfig& config, const std::string& to, b
 }
 
 Result<BackedUp> restore_node(const std::string& from, const NodeConfig& config, const RestoreOptions& options) {
+  if (options.group.empty()) TRY(check_channels_can_be_kept(config));
   Result<BackedUpChannels> channels;
   const RestoreMore restore_channels = [&](ConfigFile& facts) -> Result<void> {
     channels = fabric::restore_channels({from}, facts, config, options);

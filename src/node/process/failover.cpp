@@ -112,7 +112,8 @@ Result<void> Failover::Impl::open_links() {
 
 Failover::Failover(std::unique_ptr<Impl> impl) : impl_(std::move(impl)) {}
 
-Result<std::unique_ptr<Failover>> Failover::start(const NodeConfig& config, const MemoryShare& memory, const kv::StoreMemory& channel_memory, Runtime& runtime,
+Result<std::unique_ptr<Failover>> Failover::start(const NodeConfig& config, const MemoryShare& memory,
+                                                  const kv::StoreMemory& channel_memory, Runtime& runtime,
                                                   Registry& metrics, const Log& log) {
   std::unique_ptr<Impl> impl(new Impl{config, metrics, log.with("failover")});
   const auto promotion = TRY(read_promotion(config.folder));
@@ -129,7 +130,7 @@ Result<std::unique_ptr<Failover>> Failover::start(const NodeConfig& config, cons
                                .promoted_over = promotion,
                                .silence_ms = silence_ms,
                                .seed = std::uint64_t{entropy()} << 32 | entropy(),
-.attachments = impl->attachments},
+                               .attachments = impl->attachments},
                               impl->stores, std::bind_front(&failover::EtcdClient::exchange, &etcd), runtime, metrics,
                               impl->log));
   TRY(impl->open_links());

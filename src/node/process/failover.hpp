@@ -15,7 +15,8 @@ class Failover {
  public:
   // Returns once the first role is known or the wait for etcd ends. `config`, `runtime` and `metrics` must outlive the
   // object. Errors: those of open_store(), bad_certificate, io (names a port that is in use).
-  static Result<std::unique_ptr<Failover>> start(const NodeConfig& config, const MemoryShare& memory, const kv::StoreMemory& channel_memory, Runtime& runtime,
+  static Result<std::unique_ptr<Failover>> start(const NodeConfig& config, const MemoryShare& memory,
+                                                 const kv::StoreMemory& channel_memory, Runtime& runtime,
                                                  Registry& metrics, const Log& log);
   ~Failover();  // Stop the groups first: the standby takes over when the link closes.
 

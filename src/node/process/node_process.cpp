@@ -4,7 +4,6 @@
 
 #include "computing/executor/code_caches.hpp"
 #include "computing/vm/wasm.hpp"
-#include "node/folder/closed_group.hpp"
 #include "node/folder/encrypted_node.hpp"
 #include "node/folder/folder_access.hpp"
 #include "node/folder/promotion.hpp"
@@ -288,7 +287,6 @@ Result<void> NodeProcess::Impl::open_all(const NodeConfig& config) {
   if (!development) certificates.refresh(settings, metrics);
   if (config.site.executor_port && !development) executors.emplace(config.executors, metrics, log.with("executors"));
   if (development) return serve(config);
-  if (ChannelFiles{config.folder}.has_settings()) TRY(check_no_partial_restore(config));  // before an orderer can vote
   if (!config.failover.port) {
     TRY(leave_pair_if_promoted(config, log));
     return serve(config);
@@ -315,12 +313,12 @@ Result<void> NodeProcess::Impl::lead() {
 Result<void> NodeProcess::Impl::start_channels() {
   std::optional<fabric::Replication> replication;
   if (failover) replication = channel_replication(failover->pair());
-  fabric = TRY(fabric::Service::start(settings.folder, channel_memory, replication, threads, metrics, log.with("fabric")));
+  fabric =
+      TRY(fabric::Service::start(settings.folder, channel_memory, replication, threads, metrics, log.with("fabric")));
   return {};
 }
 
 Result<void> NodeProcess::Impl::serve(const NodeConfig& config) {
-  TRY(start_channels());
   for (const GroupFolder& group : config.groups) {
     if (group.status == GroupStatus::running) {
       TRY(development ? open_development(group) : start_group(group));
@@ -329,6 +327,8 @@ Result<void> NodeProcess::Impl::serve(const NodeConfig& config) {
       log.info("group {} is {}{}", group.id, name_of(group.status), slot ? "" : "; " + slot.error().text);
     }
   }
+  // The groups come first: they reject an interrupted restore, and a pair member that has lost its [failover] section.
+  TRY(start_channels());
   hello.chain_id = config.chain_id;
   if (development) {  // it is alone
     start_amop(config, {});

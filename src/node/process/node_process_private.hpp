@@ -57,7 +57,7 @@ struct NodeProcess::Impl {
   NodeConfig settings;
   std::optional<DevelopmentPlan> development;
   Log log;
-  MemoryBudget memory;  // without the channels' part
+  MemoryBudget memory;                     // without the channels' part
   std::optional<std::size_t> channels_mb;  // Fixed at startup.
   fabric::ChannelMemory channel_memory;
   CertificatesInUse certificates;

@@ -6,7 +6,7 @@ import assert from 'node:assert/strict';
 import { cpSync, existsSync, readFileSync, readdirSync, renameSync, rmSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { option, until } from '../harness/chain.mjs';
-import { Pair, expectOutput } from '../harness/site/pair.mjs';
+import { Pair, attempt, expectOutput } from '../harness/site/pair.mjs';
 import { Process } from '../operations/node.mjs';
 import { acceptChannel, editSettings, load } from './channel.mjs';
 import { withProbe } from './probed.mjs';
@@ -55,6 +55,7 @@ async function failOverUnderLoad(site, network) {
       await primary.stop('SIGKILL');
       rmSync(join(primary.dir, 'fabric'), { recursive: true });
       await commit();
+      assert.doesNotMatch(attempt('doctor', site.node).output, /cannot listen/);
       assert.deepEqual(await network.read(0, [['get', 'secret', 'own']]), [`round ${round}`], 'no other peer has this value');
       await site.chain.jsonLater('chain', 'start', site.node);
     }
@@ -95,6 +96,13 @@ async function joinAndLeave(site) {
   assert(readdirSync(join(standby.dir, 'fabric.replaced'), { recursive: true }).some(path => path.endsWith('peer/second/CURRENT')));
 }
 
+function checkRestoreDistrustsChannels(standby, backup) {
+  const database = join(standby.dir, 'groups/group0/data'), aside = `${backup}.aside`;
+  renameSync(database, aside);
+  expectOutput(1, /may be outdated or partly copied/, 'restore', backup, standby.dir);
+  renameSync(aside, database);
+}
+
 // The standby misses votes, and then the primary's disk is lost. With four nodes, the others can do without the pair.
 async function promoteOutdatedStandby(site) {
   const { chain, node } = site;
@@ -105,12 +113,15 @@ async function promoteOutdatedStandby(site) {
   await chain.jsonLater('channel', 'new', 'alone', '--dir', node);
   await serves(primary, 'alone');
   await site.ready();
+  const backup = join(chain.dir, '../backup');
+  await chain.jsonLater('backup', node, backup);
   await standby.stop();
   await invoke();
   chain.run('chain', 'stop', node);
   for (const path of ['fabric', 'groups/group0/data', 'groups/group0/data.initialised']) rmSync(join(primary.dir, path), { recursive: true });
 
-  expectOutput(1, /channel alone has no quorum without this orderer/, 'site', 'promote', standby.dir);
+  checkRestoreDistrustsChannels(standby, backup);
+  expectOutput(1, /channel alone has no other consenter/, 'site', 'promote', standby.dir);
   renameSync(join(standby.dir, 'fabric/orderer/alone'), join(chain.dir, '../alone'));
   chain.run('site', 'promote', standby.dir);
   chain.start();

@@ -105,7 +105,9 @@ void look_at_ports(const Patient& node, Findings& out) {
   if (node.pid && stands_by(process_at(node.config.folder, Role::node))) return ask_health(node.config, out);
   std::vector<ListenPort> ports = listen_ports(node.config);
   const std::size_t of_config = ports.size();
-  for (const auto& [key, host, number] : node.channels.ports) ports.push_back({key, host, number});
+  // Both members of a pair have the same Fabric ports.
+  if (const auto other = other_member(node.config.folder); node.pid || !other || other->pid == 0)
+    for (const auto& [key, host, number] : node.channels.ports) ports.push_back({key, host, number});
   if (!node.pid) look_at_collisions(ports, out);
   for (std::size_t i = 0; i < ports.size(); ++i) {
     const ListenPort& port = ports[i];

@@ -59,6 +59,7 @@ Result<node::NodeConfig> restore_target(const std::string& node_folder) {
     if (copy != nullptr && !node::is_given_up(copy->data_folder)) return false;
     return group.status == node::GroupStatus::running && node::is_given_up(group.data_folder);
   };
+  if (!node::ChannelFiles{leader->folder}.lost().empty()) return leader;
   return std::ranges::any_of(leader->groups, is_lost) || !node::check_no_partial_restore(*leader) ? leader : named;
 }
 

@@ -63,18 +63,21 @@ Result<cli::Answer> channel_leave(const PeerAndArgument& options) {
 
 Result<cli::Answer> moved_blocks_answer(std::string_view verb, const Result<MovedBlocks>& moved) {
   if (!moved) return pass(moved);
-  return cli::Answer{fmt::format("{} {} block(s); the peer's first block is {}", verb, moved->count, moved->first_block),
-                     Json{{"blocks", moved->count}, {"first_block", moved->first_block}}.dump()};
+  return cli::Answer{
+      fmt::format("{} {} block(s); the peer's first block is {}", verb, moved->count, moved->first_block),
+      Json{{"blocks", moved->count}, {"first_block", moved->first_block}}.dump()};
 }
 
 void add_archive_commands(cli::Commands& commands, cli::Command& channel) {
   const auto options = std::make_shared<ArchiveOptions>();
-  cli::Command& archive = commands.add(channel, "archive", "move a stopped peer's old blocks into unencrypted files",
-      "hanse channel archive mychannel /mnt/archive --dir /tmp/chain/node0",
-      [options](cli::Format) { return moved_blocks_answer("archived", archive_channel(*options)); });
-  cli::Command& unarchive = commands.add(channel, "unarchive", "copy archived blocks back into a stopped peer",
-      "hanse channel unarchive mychannel /mnt/archive --dir /tmp/chain/node0",
-      [options](cli::Format) { return moved_blocks_answer("restored", unarchive_channel(*options)); });
+  cli::Command& archive =
+      commands.add(channel, "archive", "move a stopped peer's old blocks into unencrypted files",
+                   "hanse channel archive mychannel /mnt/archive --dir /tmp/chain/node0",
+                   [options](cli::Format) { return moved_blocks_answer("archived", archive_channel(*options)); });
+  cli::Command& unarchive =
+      commands.add(channel, "unarchive", "copy archived blocks back into a stopped peer",
+                   "hanse channel unarchive mychannel /mnt/archive --dir /tmp/chain/node0",
+                   [options](cli::Format) { return moved_blocks_answer("restored", unarchive_channel(*options)); });
   for (cli::Command* app : {&archive, &unarchive}) {
     app->add_option("NAME", options->channel_id, "channel name")->required();
     app->add_option("ARCHIVE", options->directory, "archive directory")->required();
