@@ -100,6 +100,8 @@ async function develop() {
     ({ client, network } = connect(data, port + 1));
     await useSample(network);
     deployVersions(data);
+    const backup = spawnSync(hanse, ['backup', join(data, 'node0'), join(home, 'backup')], { encoding: 'utf8' });
+    assert(backup.stdout.includes('channel mychannel (peer)'), backup.stderr);
     const { nodes } = JSON.parse(spawnSync(hanse, ['doctor', data, '-o', 'json'], { encoding: 'utf8' }).stdout);
     same(nodes.map(node => [node.runs, node.findings.filter(one => one.severity === 'error')]), [[true, []], [true, []]]);
     const second = spawnSync(hanse, ['channel', 'new', 'second', '--dir', data], { encoding: 'utf8' });

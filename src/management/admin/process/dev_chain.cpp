@@ -81,7 +81,8 @@ Result<void> run_dev_chain(const DevOptions& options, const DevHooks& hooks, con
   if (hooks.after_start) TRY(hooks.after_start(home));
   for (NodeLock& one : locks) TRY(one.tell_serving());
   if (hooks.on_ready) hooks.on_ready({accounts, configs, home, genesis.config.web3_chain_id});
-  stop.wait();
+  while (!stop.wait_for(nodes.front()->poll_interval()))
+    for (const auto& node : nodes) node->answer_copy_requests();
   const std::string& file = options.file_to_dump();
   const auto state = file.empty() ? Result<std::string>() : nodes.front()->dump_state();
   nodes.clear();
