@@ -24,11 +24,11 @@ Result<SettingsSummary> summarise_settings(std::string_view text) {
 bool is_channel_name(std::string_view name) { return is_channel_id(name); }
 
 std::string node_units_text(const std::string& ca_file) {
+  const std::string issuer = ca_file.empty() ? "" : fmt::format("    Certificate: cacerts/{}\n", ca_file);
   std::string text = "NodeOUs:\n  Enable: true\n";
   for (const auto& [key, unit] :
        {std::pair("Client", "client"), {"Peer", "peer"}, {"Admin", "admin"}, {"Orderer", "orderer"}})
-    text += fmt::format("  {}OUIdentifier:\n    Certificate: cacerts/{}\n    OrganizationalUnitIdentifier: {}\n", key,
-                        ca_file, unit);
+    text += fmt::format("  {}OUIdentifier:\n{}    OrganizationalUnitIdentifier: {}\n", key, issuer, unit);
   return text;
 }
 

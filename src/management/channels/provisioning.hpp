@@ -25,7 +25,7 @@ Result<SettingsSummary> summarise_settings(std::string_view text);
 
 bool is_channel_name(std::string_view name);
 
-// Returns an MSP's config.yaml that enables NodeOUs for the CA in cacerts/`ca_file`.
+// Returns an MSP's config.yaml that enables NodeOUs for the CA in cacerts/`ca_file`, or for any CA if it is empty.
 std::string node_units_text(const std::string& ca_file);
 
 struct ChannelNode {

@@ -10,6 +10,7 @@
 #include "keys/pem_file.hpp"
 #include "management/admin/pki/folder_writer.hpp"
 #include "management/channels/ca/ca_folder.hpp"
+#include "management/channels/provisioning.hpp"
 #include "os/files.hpp"
 
 namespace hanse::fabric {
@@ -132,6 +133,18 @@ void add_to_wallet(admin::FolderWriter& files, const std::string& label, const s
   files.file(label + ".id", entry.dump(-1, ' ', false, OrderedJson::error_handler_t::replace), kSecretMode);
 }
 
+// Fabric's samples use the organisation's directory as the home of fabric-ca-client, with the registrar enrolled. They
+// also copy its config.yaml into MSPs whose CA file has another name, so that file must not name one.
+Result<void> write_client_home(const fs::path& root, const ca::Settings& settings, const x509::Identity& registrar) {
+  std::error_code ignored;
+  for (const char* directory : {"msp/signcerts", "msp/keystore"}) fs::create_directories(root / directory, ignored);
+  TRY(write_small_file(root / "msp/signcerts/cert.pem", registrar.certificate, kPublicMode, false));
+  TRY(write_small_file(root / "msp/keystore/priv_sk", registrar.key, kSecretMode, false));
+  TRY(write_small_file(root / "msp/config.yaml", node_units_text(""), kPublicMode, false));
+  const std::string config = fmt::format("url: https://localhost:{}\nmspdir: msp\n", settings.port);
+  return write_small_file(root / "fabric-ca-client-config.yaml", config, kPublicMode, false);
+}
+
 Result<void> write_wallet(const DevelopmentOrganisation& organisation, const ca::Settings& settings,
                           const std::string& folder) {
   return admin::write_folder(folder, false, [&](admin::FolderWriter& files) -> Result<void> {
@@ -149,7 +162,7 @@ Result<void> write_wallet(const DevelopmentOrganisation& organisation, const ca:
     ca::Authority authority = TRY(ca::Authority::open(settings));
     registrar.certificate = TRY(authority.issue_as_operator(kDevelopmentAdmin, request));
     add_to_wallet(files, kDevelopmentAdmin, msp_id, registrar);
-    return {};
+    return write_client_home(organisation.root(), settings, registrar);
   });
 }
 
