@@ -16,7 +16,6 @@ namespace {
 
 namespace fs = std::filesystem;
 
-constexpr TimeMs kDialTimeoutMs = 3'000;
 constexpr TimeMs kExitTimeoutMs = 3'000;
 constexpr std::size_t kInstallsMax = 8, kLaunchesMax = 10'000;
 constexpr const char* kAsService =
@@ -41,6 +40,27 @@ Result<void> write_files(const fs::path& folder, const Files& files) {
     if (!(std::ofstream(folder / name, std::ios::binary) << content).flush())
       return fail(Code::io, "cannot write {}", printable((folder / name).string()));
   }
+  return {};
+}
+
+// Returns null if the service does not use TLS. The peer presents `own` unless the package has a client identity.
+Result<std::shared_ptr<const net::TlsContext>> service_tls(const ServiceAddress& service, const TlsIdentity& own) {
+  if (!service.needs_tls) return nullptr;
+  const auto address = TRY(net::parse_host_port(service.address));
+  const std::string& host = service.domain.empty() ? address.host : service.domain;
+  const net::PemFile roots{"root_cert", service.root_cert};
+  if (!service.client_cert.empty()) {
+    auto tls = net::grpc_client_tls(roots, host, {"client_cert", service.client_cert}, {"client_key", service.client_key});
+    // Without client_auth_required, Fabric ignores these members, so they may be placeholders.
+    if (tls || service.needs_client_auth) return tls;
+  }
+  return net::grpc_client_tls(roots, host, own.certificate, own.key);
+}
+
+Result<void> check_service(const ServiceAddress& service, const TlsIdentity& own) {
+  if (const auto address = net::parse_host_port(service.address); !address) return within("connection.json", address.error());
+  if (const auto valid = check_connection(service); !valid) return within("connection.json", valid.error());
+  if (const auto tls = service_tls(service, own); !tls) return within("connection.json", tls.error());
   return {};
 }
 
@@ -87,8 +107,7 @@ Result<Package> Chaincodes::store(const std::string& bytes, const std::stop_toke
                  "building {} packages is disabled on this peer; set [chaincode] build = true in fabric.ini, or {}",
                  package.type, kAsService);
   } else if (package.type == "ccaas") {
-    if (const auto address = net::parse_host_port(package.service.address); !address)
-      built = within("connection.json", address.error());
+    built = check_service(package.service, settings_.tls);
   } else if (package.type != kSampleType) {
     built = fail(Code::not_supported, "unknown package type '{:.100}'; {}", printable(package.type), kAsService);
   }
@@ -138,7 +157,6 @@ void Chaincodes::invoke(const std::string& package_id, Invocation invocation, Co
     return launched.session->invoke(std::move(invocation), now_ms + settings_.timeout_ms, std::move(completed));
   launched.waiting.push_back({std::move(invocation), now_ms + settings_.timeout_ms, std::move(completed)});
   if (launched.waiting.size() > 1) return;
-  launched.began_ms = now_ms;
   const auto begun = installed == packages_.end() ? fail(Code::not_found, "the chaincode is not running")
                                                   : launch(installed->second, launched);
   if (!begun) fail_launch(package_id, begun.error().text);
@@ -156,13 +174,9 @@ Result<void> Chaincodes::launch(const Package& package, Launch& into) {
   }
   const ServiceAddress& service = package.service;
   const auto address = TRY(net::parse_host_port(package.type == kSampleType ? settings_.own_address : service.address));
-  const TlsIdentity own = service.client_cert.empty()
-                              ? settings_.tls
-                              : TlsIdentity{{"client_cert", service.client_cert}, {"client_key", service.client_key}};
-  const auto tls = TRY(service.needs_tls ? net::grpc_client_tls({"root_cert", service.root_cert},
-                                                                service.domain.empty() ? address.host : service.domain,
-                                                                own.certificate, own.key)
-                                         : nullptr);
+  const auto tls = TRY(service_tls(service, settings_.tls));
+  into.dial_until_ms = context_.runtime.steady_ms() + service.dial_timeout_ms.value_or(kDefaultDialTimeoutMs);
+  into.dial_error.clear();
   if (!into.client) into.client = std::make_unique<net::GrpcClient>(context_.loop, address, tls);
   if (package.type == kSampleType) run_sample(into.client->open(kRegister), into.secret_name);
   else dial(package, into);
@@ -208,10 +222,13 @@ void Chaincodes::serve(const GrpcStreamPtr& stream, const std::string& dialled_f
       launched.session.reset();
       if (launched.waiting.empty()) retire_process(launched);
     }
-    if (state->session) state->session->end();
-    else if (context_.runtime.steady_ms() - launched.began_ms > kDialTimeoutMs)
-      fail_launch(state->package_id, fmt::format("cannot reach the chaincode service at {}: {}",
-                                                 net::to_text(launched.client->address()), status.message));
+    if (state->session) {
+      state->session->end();
+      return;
+    }
+    launched.dial_error = fmt::format("cannot reach the chaincode service at {}: {}",
+                                      net::to_text(launched.client->address()), status.message);
+    if (context_.runtime.steady_ms() > launched.dial_until_ms) fail_launch(state->package_id, launched.dial_error);
   };
 }
 
@@ -257,7 +274,7 @@ void Chaincodes::tick() {
   for (auto& [id, launched] : launches_) {
     if (const auto session = launched.session) session->expire(now_ms);
     if (launched.waiting.empty()) continue;
-    if (launched.waiting.front().deadline_ms < now_ms) fail_launch(id, "registration timed out");
+    if (launched.waiting.front().deadline_ms < now_ms) fail_launch(id, launched.dial_error.empty() ? "registration timed out" : launched.dial_error);
     else if (launched.process && launched.process->has_ended())
       fail_launch(id, "the process exited; see " + path_of(id) + ".log");
     else if (packages_.at(id).type == "ccaas") dial(packages_.at(id), launched);

@@ -60,7 +60,8 @@ class Chaincodes {
     std::unique_ptr<net::GrpcClient> client;
     std::optional<ChaincodeProcess> process;
     bool is_dialling = false;
-    TimeMs began_ms = 0;
+    TimeMs dial_until_ms = 0;
+    std::string dial_error;  // Why the latest attempt to reach the service failed.
   };
   struct Exiting {
     ChaincodeProcess process;

@@ -28,4 +28,16 @@ const Json* member_of(const Json& object, std::string_view name) {
   return nullptr;
 }
 
+std::string text_member(const Json& object, std::string_view name) {
+  const Json* value = member_of(object, name);
+  return value && value->is_string() ? value->get<std::string>() : "";
+}
+
+Result<Json> parse_object_file(std::string_view saved, std::string_view name) {
+  auto json = parse_json_file(saved, name);
+  if (json && json->is_object()) return json;
+  return fail(Code::bad_request, "could not unmarshal {} as json: {}", name,
+              json ? "expected a JSON object" : json.error().text);
+}
+
 }  // namespace hanse::fabric

@@ -16,55 +16,6 @@ namespace {
 
 constexpr std::size_t kLabelSizeMax = 150;  // The label and the hash must fit in a file name.
 
-Result<Json> json_in(const Files& files, const std::string& name) {
-  const auto file = files.find(name);
-  if (file == files.end()) return fail(Code::bad_request, "did not find {} in the package", name);
-  auto json = parse_json_file(file->second, name);
-  if (json && json->is_object()) return json;
-  return fail(Code::bad_request, "could not unmarshal {} as json: {}", name,
-              json ? "expected a JSON object" : json.error().text);
-}
-
-std::string text_in(const Json& object, std::string_view name) {
-  const Json* value = member_of(object, name);
-  return value && value->is_string() ? value->get<std::string>() : "";
-}
-
-// Go templates allow whitespace inside the braces. Unknown variables are left unchanged.
-std::string with_variables(std::string_view text, const std::map<std::string, std::string>& variables) {
-  std::string out;
-  for (std::size_t opens, closes; (closes = text.find("}}", opens = text.find("{{"))) != text.npos;
-       text.remove_prefix(closes + 2)) {
-    const std::string_view mark = trimmed(text.substr(opens + 2, closes - opens - 2));
-    const auto found = mark.starts_with('.') ? variables.find(std::string(mark.substr(1))) : variables.end();
-    if (found == variables.end()) out.append(text.substr(0, closes + 2));
-    else out.append(text.substr(0, opens)).append(found->second);
-  }
-  return out.append(text);
-}
-
-Result<ServiceAddress> service_in(const Files& code, const std::map<std::string, std::string>& variables) {
-  const auto json = TRY(json_in(code, "connection.json"));
-  const auto text = [&](std::string_view name) { return with_variables(text_in(json, name), variables); };
-  const Json* tls = member_of(json, "tls_required");
-  if (tls && !tls->is_boolean())
-    return fail(Code::bad_request, "tls_required in connection.json must be true or false, without quotes");
-  ServiceAddress service{std::string(trimmed(text("address"))),
-                         text("domain"),
-                         text("root_cert"),
-                         text("client_cert"),
-                         text("client_key"),
-                         tls && *tls == true};
-  if (service.address.empty()) return fail(Code::bad_request, "connection.json has no address");
-  if (service.address.contains("{{"))
-    return fail(Code::bad_request,
-                "address {:.200} in connection.json uses an undefined variable; set it under [variables] in fabric.ini",
-                printable(service.address));
-  if (service.needs_tls && service.root_cert.empty())
-    return fail(Code::bad_request, "connection.json sets tls_required but has no root_cert");
-  return service;
-}
-
 // In CouchDB, a design document has one index of each name.
 bool replaces(const Index& later, const Index& earlier) {
   const IndexDefinition& named = later.definition;
@@ -105,10 +56,10 @@ Result<OpenedPackage> open_package(std::string_view bytes, const std::map<std::s
   if (!outer.contains("code.tar.gz")) return fail(Code::bad_request, "did not find a code package inside the package");
   if (!outer.contains("metadata.json"))
     return fail(Code::bad_request, "did not find any package metadata (missing metadata.json)");
-  const auto metadata = TRY(json_in(outer, "metadata.json"));
-  Package package{.label = text_in(metadata, "label"),
-                  .type = in_lower_case(text_in(metadata, "type")),
-                  .path = text_in(metadata, "path")};
+  const auto metadata = TRY(parse_object_file(outer["metadata.json"], "metadata.json"));
+  Package package{.label = text_member(metadata, "label"),
+                  .type = in_lower_case(text_member(metadata, "type")),
+                  .path = text_member(metadata, "path")};
   if (!is_made_of(package.label, ".+-_") || package.label.size() > kLabelSizeMax)
     return fail(Code::bad_request,
                 "invalid label '{:.200}'. Label must be non-empty, can only consist of alphanumerics, symbols from "
@@ -119,7 +70,11 @@ Result<OpenedPackage> open_package(std::string_view bytes, const std::map<std::s
   if (package.type == "external") package.type = "ccaas";
   auto code = TRY(unpack(outer["code.tar.gz"]));
   package.indexes = TRY(indexes_in(code));
-  if (package.type == "ccaas") package.service = TRY(service_in(code, variables));
+  if (package.type == "ccaas") {
+    const auto connection = code.find("connection.json");
+    if (connection == code.end()) return fail(Code::bad_request, "did not find connection.json in the package");
+    package.service = TRY(parse_connection(connection->second, variables));
+  }
   return OpenedPackage{std::move(package), std::move(code)};
 }
 

@@ -4,14 +4,9 @@
 #pragma once
 #include "fabric/ledger/rows.hpp"
 #include "fabric/lifecycle/archive.hpp"
+#include "fabric/lifecycle/connection_file.hpp"
 
 namespace hanse::fabric {
-
-// The contents of connection.json.
-struct ServiceAddress {
-  std::string address, domain, root_cert, client_cert, client_key;
-  bool needs_tls = false;
-};
 
 struct Package {
   std::string id, label;
