@@ -16,8 +16,10 @@ namespace {
 
 namespace fs = std::filesystem;
 
-constexpr TimeMs kExitTimeoutMs = 3'000;
+constexpr TimeMs kExitTimeoutMs = 5'000;
 constexpr std::size_t kInstallsMax = 8, kLaunchesMax = 10'000;
+constexpr const char* kCannotParse = "could not parse as a chaincode install package";
+constexpr const char* kCannotBuild = "could not build chaincode";
 constexpr const char* kAsService =
     "run the chaincode as a service and install a ccaas package with its address in connection.json";
 
@@ -32,17 +34,6 @@ Result<std::string> read_file(const std::string& path) {
   return bytes;
 }
 
-Result<void> write_files(const fs::path& folder, const Files& files) {
-  std::error_code error;
-  fs::remove_all(folder, error);
-  for (const auto& [name, content] : files) {
-    fs::create_directories((folder / name).parent_path(), error);
-    if (!(std::ofstream(folder / name, std::ios::binary) << content).flush())
-      return fail(Code::io, "cannot write {}", printable((folder / name).string()));
-  }
-  return {};
-}
-
 // Returns null if the service does not use TLS. The peer presents `own` unless the package has a client identity.
 Result<std::shared_ptr<const net::TlsContext>> service_tls(const ServiceAddress& service, const TlsIdentity& own) {
   if (!service.needs_tls) return nullptr;
@@ -50,7 +41,8 @@ Result<std::shared_ptr<const net::TlsContext>> service_tls(const ServiceAddress&
   const std::string& host = service.domain.empty() ? address.host : service.domain;
   const net::PemFile roots{"root_cert", service.root_cert};
   if (!service.client_cert.empty()) {
-    auto tls = net::grpc_client_tls(roots, host, {"client_cert", service.client_cert}, {"client_key", service.client_key});
+    auto tls =
+        net::grpc_client_tls(roots, host, {"client_cert", service.client_cert}, {"client_key", service.client_key});
     // Without client_auth_required, Fabric ignores these members, so they may be placeholders.
     if (tls || service.needs_client_auth) return tls;
   }
@@ -58,7 +50,8 @@ Result<std::shared_ptr<const net::TlsContext>> service_tls(const ServiceAddress&
 }
 
 Result<void> check_service(const ServiceAddress& service, const TlsIdentity& own) {
-  if (const auto address = net::parse_host_port(service.address); !address) return within("connection.json", address.error());
+  if (const auto address = net::parse_host_port(service.address); !address)
+    return within("connection.json", address.error());
   if (const auto valid = check_connection(service); !valid) return within("connection.json", valid.error());
   if (const auto tls = service_tls(service, own); !tls) return within("connection.json", tls.error());
   return {};
@@ -76,43 +69,89 @@ ChaincodeProgram Chaincodes::program_of(const Package& package) const {
   return {package.type, path_of(package.id) + "/src", package.path, path_of(package.id)};
 }
 
-void Chaincodes::load() {
+// A builder's bin/run may have to stop a container, so it is not simply killed.
+Chaincodes::~Chaincodes() {
+  installer_.request_stop();
+  for (auto& [id, launched] : launches_) retire_process(launched);
+  const auto deadline = std::chrono::steady_clock::now() + std::chrono::milliseconds(kExitTimeoutMs);
+  for (const Exiting& one : exiting_)
+    if (one.started.run_directory) one.started.process.wait_until(deadline);
+}
+
+Result<void> Chaincodes::start() {
+  builders_.remove_scratch();
+  for (const std::string& script : builders_.missing_scripts())
+    log_.warn("the external builder script {} is missing or not executable", script);
   std::error_code absent;
   for (const auto& entry : fs::directory_iterator(settings_.folder, absent)) {
     if (!entry.path().string().ends_with(".tar.gz")) continue;
-    const auto bytes = read_file(entry.path());
-    const auto opened = bytes ? open_package(*bytes, settings_.variables) : pass(bytes);
-    if (opened) packages_[opened->package.id] = opened->package;
-    else log_.error("skipping package {}: {}", entry.path().string(), opened.error().text);
+    const auto package = load(entry.path());
+    if (package) packages_[package->id] = *package;
+    else log_.error("skipping package {}: {}", entry.path().string(), package.error().text);
   }
+  if (settings_.external.builders.empty()) return {};
+  auto port = BuilderPort::open(context_.loop, settings_.external, methods());
+  if (!port) return within("cannot open the port for external builders", port.error());
+  builder_port_ = std::move(*port);
+  return {};
 }
 
-// The package file is written last, so its presence means that the installation is complete.
-Result<Package> Chaincodes::store(const std::string& bytes, const std::stop_token& stop) const {
-  const auto opened = open_package(bytes, settings_.variables);
-  if (!opened) return within("could not parse as a chaincode install package", opened.error());
+Result<Package> Chaincodes::load(const std::string& file) const {
+  const auto bytes = TRY(read_file(file));
+  const auto raw = TRY(open_raw_package(bytes));
+  const std::string output = builder_output_of(raw.package.id);
+  if (std::error_code absent; fs::exists(output, absent)) return read_build_output(raw.package, output);
+  auto opened = TRY(open_package(raw, settings_.variables));
+  return std::move(opened.package);
+}
+
+Result<Package> Chaincodes::build_internally(const RawPackage& raw, const std::stop_token& stop) const {
+  const auto opened = open_package(raw, settings_.variables);
+  if (!opened) return within(kCannotParse, opened.error());
   const Package& package = opened->package;
-  const std::string path = path_of(package.id);
-  std::error_code error;
-  if (fs::exists(path + ".tar.gz", error))
-    return fail(Code::in_use, "chaincode already successfully installed (package ID '{}')", package.id);
-  fs::create_directories(settings_.folder, error);
   Result<void> built;
   if (is_program(package) && settings_.builds) {
-    built = write_files(path, opened->code);
+    built = write_files(path_of(package.id), opened->code);
     if (built) built = build(program_of(package), stop);
-    if (!built) fs::remove_all(path, error);
   } else if (is_program(package)) {
     built = fail(Code::not_supported,
                  "building {} packages is disabled on this peer; set [chaincode] build = true in fabric.ini, or {}",
                  package.type, kAsService);
-  } else if (package.type == "ccaas") {
-    built = check_service(package.service, settings_.tls);
-  } else if (package.type != kSampleType) {
+  } else if (!package.is_service() && package.type != kSampleType) {
     built = fail(Code::not_supported, "unknown package type '{:.100}'; {}", printable(package.type), kAsService);
   }
-  if (!built) return within("could not build chaincode", built.error());
-  TRY(write_small_file(path + ".tar.gz", bytes, kSecretMode));
+  if (!built) return within(kCannotBuild, built.error());
+  return package;
+}
+
+Result<Package> Chaincodes::build_package(const RawPackage& raw, const std::stop_token& stop) const {
+  const auto external = builders_.build(raw, builder_output_of(raw.package.id), stop);
+  if (!external) return within(kCannotBuild, external.error());
+  auto package = external->package ? Result<Package>(*external->package) : build_internally(raw, stop);
+  if (!package) return fail(package.error().code, "{}{}", package.error().text, external->rejections);
+  if (!package->is_service()) return package;
+  if (const auto valid = check_service(package->service, settings_.tls); !valid)
+    return within(kCannotBuild, valid.error());
+  return package;
+}
+
+// The package file is written last, so its presence means that the installation is complete.
+Result<Package> Chaincodes::store(const std::string& bytes, const std::stop_token& stop) const {
+  const auto raw = open_raw_package(bytes);
+  if (!raw) return within(kCannotParse, raw.error());
+  const std::string& id = raw->package.id;
+  std::error_code error;
+  if (fs::exists(path_of(id) + ".tar.gz", error))
+    return fail(Code::in_use, "chaincode already successfully installed (package ID '{}')", id);
+  fs::create_directories(settings_.folder, error);
+  const auto remove_builds = [&] {
+    remove_build(path_of(id));
+    remove_build(builder_output_of(id));
+  };
+  remove_builds();
+  auto package = build_package(*raw, stop);
+  if (package) TRY(write_small_file(path_of(id) + ".tar.gz", bytes, kSecretMode));
+  else remove_builds();
   return package;
 }
 
@@ -162,29 +201,58 @@ void Chaincodes::invoke(const std::string& package_id, Invocation invocation, Co
   if (!begun) fail_launch(package_id, begun.error().text);
 }
 
+Result<void> Chaincodes::launch_with_builder(const Package& package, Launch& into) {
+  // Without a port no builder is configured, which start() reports.
+  const auto credentials = TRY(builder_port_ ? builder_port_->issue(package.id, settings_.msp_id) : RunCredentials());
+  auto started = TRY(builders_.start(package, builder_output_of(package.id), credentials.chaincode_json,
+                                     path_of(package.id) + ".log"));
+  into.started.emplace(std::move(started));
+  into.certificate_hash = credentials.certificate_hash;
+  return {};
+}
+
 Result<void> Chaincodes::launch(const Package& package, Launch& into) {
+  retire_process(into);
+  if (!package.builder.empty() && !package.is_service()) return launch_with_builder(package, into);
   into.secret_name = package.id + "-" + to_hex(KeyPair::generate(Suite::standard).secret).substr(0, 32);
-  if (is_program(package)) {
+  if (is_program(package) && !package.is_service()) {
     if (!settings_.builds) return fail(Code::not_supported, "[chaincode] build is disabled in fabric.ini");
-    retire_process(into);
     auto process = TRY(ChaincodeProcess::start(program_of(package), {settings_.own_address, settings_.msp_id,
                                                                      into.secret_name, path_of(package.id) + ".log"}));
-    into.process.emplace(std::move(process));
+    into.started.emplace(StartedChaincode{std::nullopt, std::move(process)});
     return {};
   }
+  if (!package.is_service() && package.type != kSampleType)
+    return fail(Code::not_found,
+                "the builder's output is missing; move {}.tar.gz to fabric/install and restart the node",
+                path_of(package.id));
   const ServiceAddress& service = package.service;
-  const auto address = TRY(net::parse_host_port(package.type == kSampleType ? settings_.own_address : service.address));
+  const auto address = TRY(net::parse_host_port(package.is_service() ? service.address : settings_.own_address));
   const auto tls = TRY(service_tls(service, settings_.tls));
   into.dial_until_ms = context_.runtime.steady_ms() + service.dial_timeout_ms.value_or(kDefaultDialTimeoutMs);
   into.dial_error.clear();
   if (!into.client) into.client = std::make_unique<net::GrpcClient>(context_.loop, address, tls);
-  if (package.type == kSampleType) run_sample(into.client->open(kRegister), into.secret_name);
-  else dial(package, into);
+  if (package.is_service()) dial(package, into);
+  else run_sample(into.client->open(kRegister), into.secret_name);
   return {};
 }
 
 void Chaincodes::dial(const Package& package, Launch& into) {
   if (!std::exchange(into.is_dialling, true)) serve(into.client->open("/protos.Chaincode/Connect"), package.id);
+}
+
+// Clients of the builders' port always have a certificate, and those of the chaincode port never do.
+Result<std::string> Chaincodes::identify(const net::TlsPeer& client, const std::string& name) const {
+  if (client.certificate_hash != Hash()) {
+    const auto found = launches_.find(name);
+    if (found != launches_.end() && found->second.certificate_hash == client.certificate_hash) return name;
+    return fail(Code::bad_certificate, "the client certificate was not issued for this start of the chaincode");
+  }
+  for (const auto& [id, launched] : launches_)
+    if (!name.empty() && launched.secret_name == name) return id;
+  if (settings_.is_development && launches_.size() < kLaunchesMax) return name;
+  return fail(Code::not_found,
+              "this peer did not start the chaincode, and [chaincode] development is disabled in fabric.ini");
 }
 
 // The chaincode sends the first message, whichever side connected.
@@ -201,15 +269,16 @@ void Chaincodes::serve(const GrpcStreamPtr& stream, const std::string& dialled_f
     if (!message || message->type != ShimType::register_chaincode)
       return stream->cancel({GrpcCode::internal, "invalid shim protocol message"});
     const std::string name = decode<ChaincodeId>(message->payload).value_or(ChaincodeId()).name;
-    const auto own = std::ranges::find_if(
-        launches_, [&](const auto& one) { return !name.empty() && one.second.secret_name == name; });
     if (is_dialled && name != state->package_id)
       log_.warn("the service for {} registered as {:.300}; check its CHAINCODE_ID", state->package_id, name);
-    if (!is_dialled && own == launches_.end() && (!settings_.is_development || launches_.size() >= kLaunchesMax))
-      return stream->finish(
-          {GrpcCode::permission_denied,
-           "this peer did not start the chaincode, and [chaincode] development is disabled in fabric.ini"});
-    if (!is_dialled) state->package_id = own == launches_.end() ? name : own->first;
+    if (!is_dialled) {
+      const auto package_id = identify(stream->peer(), name);
+      if (!package_id) {
+        stream->finish({GrpcCode::permission_denied, package_id.error().text});
+        return;
+      }
+      state->package_id = *package_id;
+    }
     begin_session(state->package_id, state->session = std::make_shared<Session>(context_, stream));
   };
   stream->on_end = [this, state, is_dialled = !dialled_for.empty()](const GrpcStatus& status) {
@@ -218,7 +287,7 @@ void Chaincodes::serve(const GrpcStreamPtr& stream, const std::string& dialled_f
     if (is_dialled && !state->session) launched.is_dialling = false;
     if (state->session && launched.session == state->session) {
       log_.warn("chaincode {} disconnected: {}{}", state->package_id, status.message,
-                launched.process ? "; its output is in " + path_of(state->package_id) + ".log" : "");
+                launched.started ? "; its output is in " + path_of(state->package_id) + ".log" : "");
       launched.session.reset();
       if (launched.waiting.empty()) retire_process(launched);
     }
@@ -243,7 +312,7 @@ void Chaincodes::begin_session(const std::string& package_id, const std::shared_
 
 void Chaincodes::fail_launch(const std::string& package_id, const std::string& why) {
   Launch& launched = launches_[package_id];
-  launched.process.reset();
+  retire_process(launched);
   if (!launched.waiting.empty()) log_.error("cannot start chaincode {}: {}", package_id, why);
   for (Waiting& one : std::exchange(launched.waiting, {}))
     one.completed(fail(Code::unreachable, "could not launch chaincode {}: {}", package_id, why));
@@ -251,14 +320,17 @@ void Chaincodes::fail_launch(const std::string& package_id, const std::string& w
 
 // A failing chaincode may close its stream before it prints the cause, so it gets time to exit before it is killed.
 void Chaincodes::retire_process(Launch& launch) {
-  if (!launch.process) return;
-  exiting_.push_back({std::move(*launch.process), context_.runtime.steady_ms() + kExitTimeoutMs});
-  launch.process.reset();
+  if (!launch.started) return;
+  if (launch.started->run_directory) launch.started->process.terminate();
+  exiting_.push_back({std::move(*launch.started), context_.runtime.steady_ms() + kExitTimeoutMs});
+  launch.started.reset();
+  launch.secret_name.clear();
+  launch.certificate_hash.reset();
 }
 
 void Chaincodes::stop_unused(const std::set<std::string>& used) {
   for (auto& [id, launched] : launches_) {
-    const bool is_started_here = launched.process || launched.client;
+    const bool is_started_here = launched.started || launched.client;
     const bool is_idle = launched.session && launched.session->is_idle() && launched.waiting.empty();
     if (!is_started_here || !is_idle || used.contains(id)) continue;
     log_.info("stopping chaincode {} because no definition uses it", id);
@@ -270,14 +342,16 @@ void Chaincodes::stop_unused(const std::set<std::string>& used) {
 
 void Chaincodes::tick() {
   const TimeMs now_ms = context_.runtime.steady_ms();
-  exiting_.remove_if([now_ms](const Exiting& one) { return one.kill_at_ms <= now_ms || one.process.has_ended(); });
+  exiting_.remove_if(
+      [now_ms](const Exiting& one) { return one.kill_at_ms <= now_ms || one.started.process.has_ended(); });
   for (auto& [id, launched] : launches_) {
     if (const auto session = launched.session) session->expire(now_ms);
     if (launched.waiting.empty()) continue;
-    if (launched.waiting.front().deadline_ms < now_ms) fail_launch(id, launched.dial_error.empty() ? "registration timed out" : launched.dial_error);
-    else if (launched.process && launched.process->has_ended())
+    if (launched.waiting.front().deadline_ms < now_ms)
+      fail_launch(id, launched.dial_error.empty() ? "registration timed out" : launched.dial_error);
+    else if (launched.started && launched.started->process.has_ended())
       fail_launch(id, "the process exited; see " + path_of(id) + ".log");
-    else if (packages_.at(id).type == "ccaas") dial(packages_.at(id), launched);
+    else if (packages_.at(id).is_service()) dial(packages_.at(id), launched);
   }
 }
 

@@ -5,13 +5,15 @@
 //
 // A process registers on the chaincode port under a partly random name, so no other local process can impersonate it.
 // In development mode any process may register under any name, which `hanse chaincode run` relies on.
+// Chaincode that an external builder starts registers on a BuilderPort instead.
 #pragma once
 #include <deque>
 #include <list>
 #include <set>
 #include <thread>
 
-#include "fabric/chaincode/program.hpp"
+#include "fabric/chaincode/builder_port.hpp"
+#include "fabric/chaincode/external_builders.hpp"
 #include "fabric/chaincode/session.hpp"
 #include "fabric/lifecycle/package.hpp"
 
@@ -24,14 +26,18 @@ struct ChaincodeSettings {
   std::map<std::string, std::string> variables;
   bool builds = false, is_development = false;
   TimeMs timeout_ms = 30'000;
+  BuilderSettings external = {};
 };
 
 class Chaincodes {
  public:
   Chaincodes(ChaincodeSettings settings, SessionContext context, Log log)
       : settings_(std::move(settings)), context_(std::move(context)), log_(std::move(log)) {}
+  ~Chaincodes();
 
-  void load();  // Loads the installed packages. Logs and skips those that cannot be read.
+  // Loads the installed packages, and logs and skips those that cannot be read. Fails if external builders are
+  // configured and their port cannot be opened.
+  Result<void> start();
   void tick();
   net::GrpcMethods methods();
 
@@ -58,21 +64,29 @@ class Chaincodes {
     std::vector<Waiting> waiting;
     std::string secret_name;
     std::unique_ptr<net::GrpcClient> client;
-    std::optional<ChaincodeProcess> process;
+    std::optional<StartedChaincode> started;
+    std::optional<Hash> certificate_hash;  // Identifies the chaincode that a builder has started.
     bool is_dialling = false;
     TimeMs dial_until_ms = 0;
     std::string dial_error;  // Why the latest attempt to reach the service failed.
   };
   struct Exiting {
-    ChaincodeProcess process;
+    StartedChaincode started;
     TimeMs kill_at_ms = 0;
   };
 
   std::string path_of(const std::string& package_id) const;
   ChaincodeProgram program_of(const Package& package) const;
+  std::string builder_output_of(const std::string& package_id) const { return path_of(package_id) + ".build"; }
+  Result<Package> load(const std::string& file) const;
+  Result<Package> build_internally(const RawPackage& raw, const std::stop_token& stop) const;
+  Result<Package> build_package(const RawPackage& raw, const std::stop_token& stop) const;
   Result<Package> store(const std::string& bytes, const std::stop_token& stop) const;
   void install_next();
   Result<void> launch(const Package& package, Launch& into);
+  Result<void> launch_with_builder(const Package& package, Launch& into);
+  // Returns the package that a client may register as, given the name that it sent.
+  Result<std::string> identify(const net::TlsPeer& client, const std::string& name) const;
   void dial(const Package& package, Launch& into);
   void serve(const GrpcStreamPtr& stream, const std::string& dialled_for);
   void begin_session(const std::string& package_id, const std::shared_ptr<Session>& session);
@@ -82,6 +96,8 @@ class Chaincodes {
   const ChaincodeSettings settings_;
   const SessionContext context_;
   const Log log_;
+  const ExternalBuilders builders_{settings_.external, settings_.folder};
+  std::optional<BuilderPort> builder_port_;
   std::map<std::string, Package> packages_;
   std::map<std::string, Launch> launches_;
   std::list<Exiting> exiting_;

@@ -12,6 +12,7 @@
 #include <filesystem>
 #include <ranges>
 #include <set>
+#include <thread>
 
 #include "base/text_encoding.hpp"
 #include "os/process.hpp"
@@ -78,16 +79,6 @@ bool is_in_path(const std::string& tool) {
   });
 }
 
-// Compilers name the cause first, and build tools last.
-std::string excerpt_of(std::string_view said, const std::string& source) {
-  const std::string folder = fs::path(source) / "";
-  std::string text;
-  for (const auto part : std::views::split(said, folder)) text.append(part.begin(), part.end());
-  if (text.size() > kShownFirstBytes + kShownLastBytes)
-    text.replace(kShownFirstBytes, text.size() - kShownFirstBytes - kShownLastBytes, "\n...\n");
-  return std::string(trimmed(text));
-}
-
 // The node's environment may contain secrets, so only the variables that toolchains need are passed on.
 Argv environment_for(const ChaincodeProcess::Peer& peer) {
   Argv all{"CORE_CHAINCODE_ID_NAME=" + peer.name, "CORE_PEER_ADDRESS=" + peer.address,
@@ -105,6 +96,16 @@ void rotate_log(const std::string& file) {
 }
 
 }  // namespace
+
+// Compilers name the cause first, and build tools last.
+std::string excerpt_of(std::string_view said, const std::string& source) {
+  const std::string folder = fs::path(source) / "";
+  std::string text;
+  for (const auto part : std::views::split(said, folder)) text.append(part.begin(), part.end());
+  if (text.size() > kShownFirstBytes + kShownLastBytes)
+    text.replace(kShownFirstBytes, text.size() - kShownFirstBytes - kShownLastBytes, "\n...\n");
+  return std::string(trimmed(text));
+}
 
 Result<std::string> type_of_source(const std::string& folder) {
   for (const auto& [file, type] : {std::pair("go.mod", "golang"),
@@ -162,14 +163,19 @@ Result<void> build(const ChaincodeProgram& program, const std::stop_token& stop)
 }
 
 Result<ChaincodeProcess> ChaincodeProcess::start(const ChaincodeProgram& program, const Peer& peer) {
-  SpawnOptions options{.argv = start_command(program, peer.address),
-                       .environment = environment_for(peer),
-                       .directory = program.source,
+  return start(start_command(program, peer.address), environment_for(peer), program.source, peer.log_file);
+}
+
+Result<ChaincodeProcess> ChaincodeProcess::start(Argv argv, Argv environment, const std::string& directory,
+                                                 const std::string& log_file) {
+  SpawnOptions options{.argv = std::move(argv),
+                       .environment = std::move(environment),
+                       .directory = directory,
                        .files = {{.path = "/dev/null", .flags = O_RDONLY}},
                        .has_own_process_group = true};
-  if (!peer.log_file.empty()) {
-    rotate_log(peer.log_file);
-    options.files.push_back({.path = peer.log_file, .flags = O_WRONLY | O_CREAT | O_APPEND, .mode = 0600});
+  if (!log_file.empty()) {
+    rotate_log(log_file);
+    options.files.push_back({.path = log_file, .flags = O_WRONLY | O_CREAT | O_APPEND, .mode = 0600});
     options.files.push_back({.descriptor = STDOUT_FILENO});
   }
   const auto pid = spawn_process(options);
@@ -182,6 +188,18 @@ bool ChaincodeProcess::has_ended() const {
   siginfo_t info{};
   return ::waitid(P_PID, static_cast<id_t>(pid_), &info, WEXITED | WNOHANG | WNOWAIT) != 0 || info.si_pid != 0;
 }
+
+bool ChaincodeProcess::wait_until(std::chrono::steady_clock::time_point deadline, const std::stop_token& stop) const {
+  while (!has_ended()) {
+    if (stop.stop_requested() || std::chrono::steady_clock::now() > deadline) return false;
+    std::this_thread::sleep_for(std::chrono::milliseconds(5));
+  }
+  return true;
+}
+
+void ChaincodeProcess::terminate() const { ::kill(pid_, SIGTERM); }
+
+int ChaincodeProcess::reap() && { return kill_and_reap(std::exchange(pid_, 0)); }
 
 ChaincodeProcess::~ChaincodeProcess() {
   if (pid_ == 0) return;

@@ -4,6 +4,7 @@
 #pragma once
 #include <sys/types.h>
 
+#include <chrono>
 #include <stop_token>
 #include <utility>
 #include <vector>
@@ -31,7 +32,10 @@ Result<std::string> type_of_source(const std::string& folder);
 // Runs the build steps. Errors: not_found, timeout, execution_failed (with the start and end of the build output).
 Result<void> build(const ChaincodeProgram& program, const std::stop_token& stop);
 
-// A running chaincode. The destructor kills the process and its children.
+// Returns the start and the end of a build's output, with paths relative to `source`.
+std::string excerpt_of(std::string_view said, const std::string& source);
+
+// A running chaincode, or a script of an external builder. The destructor kills the process and its children.
 class ChaincodeProcess {
  public:
   struct Peer {
@@ -41,9 +45,18 @@ class ChaincodeProcess {
   };
 
   static Result<ChaincodeProcess> start(const ChaincodeProgram& program, const Peer& peer);
+  // Starts a command with exactly this environment. An empty `directory` means the node's working directory.
+  static Result<ChaincodeProcess> start(Argv argv, Argv environment, const std::string& directory,
+                                        const std::string& log_file);
   ChaincodeProcess(ChaincodeProcess&& other) noexcept : pid_(std::exchange(other.pid_, 0)) {}
   ~ChaincodeProcess();
   bool has_ended() const;
+  // Blocks until the process ends. Returns false if the deadline or a stop request comes first.
+  bool wait_until(std::chrono::steady_clock::time_point deadline, const std::stop_token& stop = {}) const;
+  // Sends SIGTERM to the process, but not to its children.
+  void terminate() const;
+  // Returns the wait status of a process that has ended, and leaves its children running.
+  int reap() &&;
 
  private:
   explicit ChaincodeProcess(pid_t pid) : pid_(pid) {}

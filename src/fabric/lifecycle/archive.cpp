@@ -50,7 +50,14 @@ Result<std::string> relative_name(std::string_view name) {
   return std::string(name);
 }
 
-Result<Files> read_tar(std::string_view tar) {
+Result<void> record_other_entry(archive_entry* entry, ArchiveLayout& layout) {
+  const std::string name = archive_entry_pathname(entry);
+  if (archive_entry_filetype(entry) != AE_IFDIR) layout.skipped = name;
+  else if (name != "./") layout.directories.push_back(TRY(relative_name(name)));
+  return {};
+}
+
+Result<Files> read_tar(std::string_view tar, ArchiveLayout* layout) {
   auto damaged = fail(Code::bad_encoding, "error inspecting next tar header: truncated or not a .tar.gz file");
   Files files;
   if (tar.size() < kBlock) return files;
@@ -64,12 +71,16 @@ Result<Files> read_tar(std::string_view tar) {
     if (status == ARCHIVE_EOF) return files;
     // libarchive warns if the locale cannot represent a name, and keeps the name's bytes.
     if ((status != ARCHIVE_OK && status != ARCHIVE_WARN) || !archive_entry_pathname(entry)) return damaged;
-    if (archive_entry_filetype(entry) != AE_IFREG || archive_entry_hardlink(entry)) continue;
-    if (archive_entry_sparse_count(entry) > 0) continue;
+    if (archive_entry_filetype(entry) != AE_IFREG || archive_entry_hardlink(entry) ||
+        archive_entry_sparse_count(entry) > 0) {
+      if (layout) TRY(record_other_entry(entry, *layout));
+      continue;
+    }
     const std::string name = TRY(relative_name(archive_entry_pathname(entry)));
     const auto size = static_cast<std::size_t>(archive_entry_size(entry));
     if (size > bytes_left) return damaged;
     bytes_left -= size;
+    if (layout) layout->modes[name] = archive_entry_perm(entry) & 0777u;
     std::string& content = files[name];
     content.resize(size);
     if (archive_read_data(reader.get(), content.data(), size) != archive_entry_size(entry)) return damaged;
@@ -80,12 +91,12 @@ std::size_t padded(std::size_t size) { return (size + kBlock - 1) / kBlock * kBl
 
 }  // namespace
 
-Result<Files> unpack(std::string_view archive) {
+Result<Files> unpack(std::string_view archive, ArchiveLayout* layout) {
   const std::size_t tar_size = TRY(gunzip(archive, nullptr));
   std::string tar;
   tar.reserve(tar_size);
   TRY(gunzip(archive, &tar));
-  return read_tar(tar);
+  return read_tar(tar, layout);
 }
 
 // A package id is the hash of these bytes, so they must never change. libarchive would fill the headers differently.

@@ -4,6 +4,7 @@
 #pragma once
 #include <map>
 #include <string>
+#include <vector>
 
 #include "base/result.hpp"
 
@@ -13,9 +14,16 @@ inline constexpr std::size_t kUnpackedBytesMax = 512u << 20;
 
 using Files = std::map<std::string, std::string>;
 
+// What an archive records besides the contents of its files.
+struct ArchiveLayout {
+  std::map<std::string, unsigned> modes;  // The permission bits of each regular file.
+  std::vector<std::string> directories;
+  std::string skipped;  // The name of an entry that is neither a regular file nor a directory, if there is one.
+};
+
 // Returns the regular files by name, without a leading "./". Skips links, directories and sparse files. Errors:
 // bad_encoding, too_large, bad_request (a name that is too long or escapes the directory).
-Result<Files> unpack(std::string_view archive);
+Result<Files> unpack(std::string_view archive, ArchiveLayout* layout = nullptr);
 // Always returns the same bytes for the same files. Names must be shorter than 100 bytes.
 std::string pack(const Files& files);
 

@@ -98,7 +98,8 @@ Result<void> check_connection(const ServiceAddress& service) {
   if (!service.needs_tls) return {};
   const bool has_client_variable = service.client_cert.contains("{{") || service.client_key.contains("{{");
   if (service.root_cert.contains("{{") || (service.needs_client_auth && has_client_variable))
-    return fail(Code::bad_request, "a certificate or key uses an undefined variable; set it under [variables] in fabric.ini");
+    return fail(Code::bad_request,
+                "a certificate or key uses an undefined variable; set it under [variables] in fabric.ini");
   if (!service.needs_client_auth || service.client_key.empty() == service.client_cert.empty()) return {};
   return fail(Code::bad_request, "chaincode tls {} not provided; set both client_cert and client_key",
               service.client_key.empty() ? "key" : "cert");

@@ -21,7 +21,8 @@ struct ServiceAddress {
 
 // Parses the file, substituting `variables` for {{.name}}. Installed packages are parsed at every start, so further
 // rules belong in check_connection(). Errors: bad_request.
-Result<ServiceAddress> parse_connection(std::string_view saved, const std::map<std::string, std::string>& variables = {});
+Result<ServiceAddress> parse_connection(std::string_view saved,
+                                        const std::map<std::string, std::string>& variables = {});
 
 // Applies the rules that a package must satisfy to be installed. Errors: bad_request.
 Result<void> check_connection(const ServiceAddress& service);

@@ -12,9 +12,9 @@ ServiceAddress connection_with(const std::string& members) {
 }
 
 TEST(ConnectionFile, ReadsTheDialTimeoutAsGoDoes) {
-  const std::map<std::string, std::int64_t> cases{
-      {R"("10s")", 10'000}, {R"("1m0.5s")", 60'500}, {R"("200ms")", 200}, {R"("1us")", 1},
-      {R"("0")", 3'000},    {"null", 3'000},         {"2000000000", 2'000}, {R"("{{.wait}}")", 7'000}};
+  const std::map<std::string, std::int64_t> cases{{R"("10s")", 10'000},  {R"("1m0.5s")", 60'500},  {R"("200ms")", 200},
+                                                  {R"("1us")", 1},       {R"("0")", 3'000},        {"null", 3'000},
+                                                  {"2000000000", 2'000}, {R"("{{.wait}}")", 7'000}};
   for (const auto& [value, expected_ms] : cases)
     EXPECT_EQ(connection_with(R"("dial_timeout": )" + value).dial_timeout_ms, expected_ms) << value;
 }
@@ -36,7 +36,8 @@ TEST(ConnectionFile, NeedsBothHalvesOfARequiredClientIdentity) {
                                           {R"(false, "client_cert": "c")", true},
                                           {"true", true}};
   for (const auto& [members, is_valid] : cases) {
-    const auto service = connection_with(R"("tls_required": true, "root_cert": "r", "client_auth_required": )" + members);
+    const auto service =
+        connection_with(R"("tls_required": true, "root_cert": "r", "client_auth_required": )" + members);
     EXPECT_EQ(check_connection(service).has_value(), is_valid) << members;
   }
 }

@@ -23,6 +23,8 @@ bool replaces(const Index& later, const Index& earlier) {
          named.design_document == earlier.definition.design_document && named.name == earlier.definition.name;
 }
 
+}  // namespace
+
 Result<std::vector<Index>> indexes_in(const Files& code) {
   constexpr std::string_view kFolder = "META-INF/statedb/couchdb/", kCollections = "collections/";
   std::vector<Index> indexes;
@@ -43,15 +45,13 @@ Result<std::vector<Index>> indexes_in(const Files& code) {
   return indexes;
 }
 
-}  // namespace
-
 bool is_made_of(std::string_view name, std::string_view others) {
   const auto is_plain = [](char c) { return std::isalnum(static_cast<unsigned char>(c)) != 0; };
   return !name.empty() && is_plain(name.front()) &&
          std::ranges::all_of(name, [&](char c) { return is_plain(c) || others.contains(c); });
 }
 
-Result<OpenedPackage> open_package(std::string_view bytes, const std::map<std::string, std::string>& variables) {
+Result<RawPackage> open_raw_package(std::string_view bytes) {
   auto outer = TRY(unpack(bytes));
   if (!outer.contains("code.tar.gz")) return fail(Code::bad_request, "did not find a code package inside the package");
   if (!outer.contains("metadata.json"))
@@ -68,7 +68,17 @@ Result<OpenedPackage> open_package(std::string_view bytes, const std::map<std::s
                 printable(package.label));
   package.id = package.label + ":" + to_hex(sha256_of({bytes}));
   if (package.type == "external") package.type = "ccaas";
-  auto code = TRY(unpack(outer["code.tar.gz"]));
+  return RawPackage{std::move(package), std::move(outer["metadata.json"]), std::move(outer["code.tar.gz"])};
+}
+
+Result<OpenedPackage> open_package(std::string_view bytes, const std::map<std::string, std::string>& variables) {
+  const auto raw = TRY(open_raw_package(bytes));
+  return open_package(raw, variables);
+}
+
+Result<OpenedPackage> open_package(const RawPackage& raw, const std::map<std::string, std::string>& variables) {
+  Package package = raw.package;
+  auto code = TRY(unpack(raw.code_archive));
   package.indexes = TRY(indexes_in(code));
   if (package.type == "ccaas") {
     const auto connection = code.find("connection.json");

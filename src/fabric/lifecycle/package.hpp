@@ -14,6 +14,15 @@ struct Package {
   std::string path;  // The main package of a Go program.
   ServiceAddress service;
   std::vector<Index> indexes;  // The chaincode name in their scopes is empty.
+  std::string builder;         // The name of the external builder that built the package, if any.
+
+  bool is_service() const { return !service.address.empty(); }
+};
+
+// A package whose code has not been interpreted, as an external builder receives it.
+struct RawPackage {
+  Package package;  // Has no service and no indexes.
+  std::string metadata, code_archive;
 };
 
 struct OpenedPackage {
@@ -21,8 +30,14 @@ struct OpenedPackage {
   Files code;
 };
 
+// Parses only the outer archive and metadata.json. Errors: bad_request, those of unpack().
+Result<RawPackage> open_raw_package(std::string_view bytes);
+// Returns the indexes under META-INF/statedb/couchdb. Fails if a definition is invalid.
+Result<std::vector<Index>> indexes_in(const Files& code);
+
 // Parses a package, substituting `variables` for {{.name}} in connection.json. Errors: bad_request, those of unpack().
 Result<OpenedPackage> open_package(std::string_view bytes, const std::map<std::string, std::string>& variables = {});
+Result<OpenedPackage> open_package(const RawPackage& raw, const std::map<std::string, std::string>& variables);
 std::string make_package(const std::string& label, const std::string& type, const Files& code);
 
 // Returns true if `name` is a letter or digit followed by letters, digits and characters in `others`.

@@ -11,6 +11,9 @@
 FUZZ_TARGET(fabric_package, .per_byte = 8192, .fixed = 4u << 20) {
   using namespace hanse::fabric;
   const std::string bytes(hanse::as_text(input)), packed = gzip_of(bytes);
+  if (ArchiveLayout layout; unpack(packed, &layout))
+    for (const std::string& name : layout.directories)
+      CHECK((std::filesystem::path("/folder/") / name).lexically_normal().string().starts_with("/folder/"));
   const auto around_code = [&](const std::string& type) {
     return pack({{"metadata.json", R"({"label": "a", "type": ")" + type + "\"}"}, {"code.tar.gz", packed}});
   };

@@ -187,12 +187,13 @@ Result<void> Service::Impl::start_peer() {
     return channel && channel->is_ordering() ? channel : nullptr;
   };
   queries = runtime.client_jobs();
-  chaincodes.emplace(
-      ChaincodeSettings{fs::absolute(settings.files.packages_folder()), settings.peer->msp_id,
-                        fmt::format("{}:{}", kChaincodeHost, settings.chaincode_port), own.tls, settings.variables,
-                        settings.builds_chaincode, settings.is_development, settings.chaincode_timeout_ms},
-      SessionContext{loop, runtime, *queries, queries_stop.get_token(), invoke}, service.log.with("chaincode"));
-  chaincodes->load();
+  chaincodes.emplace(ChaincodeSettings{fs::absolute(settings.files.packages_folder()), settings.peer->msp_id,
+                                       fmt::format("{}:{}", kChaincodeHost, settings.chaincode_port), own.tls,
+                                       settings.variables, settings.builds_chaincode, settings.is_development,
+                                       settings.chaincode_timeout_ms, settings.builders},
+                     SessionContext{loop, runtime, *queries, queries_stop.get_token(), invoke},
+                     service.log.with("chaincode"));
+  TRY(chaincodes->start());
   peer_dialer.emplace(loop, own.tls, settings.reached_at);
   peer.emplace(
       PeerContext{service, runtime, *peer_dialer, *chaincodes, own.signer, settings.files.role_folder(node::kPeerRole),

@@ -108,6 +108,7 @@ Result<Settings> parse_settings(std::string_view saved, const std::string& node_
   out.limits = read_limits(in);
   out.peer = in.role("peer", 7051);
   if (out.peer) read_peer(in, out);
+  if (out.peer) out.builders = TRY(read_builder_settings(file, node_folder));
   for (const char* section : {"chaincode", "variables"})
     if (const auto keys = file.keys(section); !out.peer && !keys.empty())
       return std::unexpected(file.error_at(section, keys.front(), "requires a [peer] section"));

@@ -10,6 +10,7 @@
 #include <string_view>
 #include <vector>
 
+#include "fabric/chaincode/builder_settings.hpp"
 #include "fabric/transport/transport.hpp"
 #include "node/folder/channel_stores.hpp"
 
@@ -40,6 +41,7 @@ struct Settings {
   bool builds_chaincode = false, is_development = false;
   std::int64_t chaincode_timeout_ms = 0;
   std::map<std::string, std::string> variables;
+  BuilderSettings builders;
 
   std::optional<RoleSettings> orderer;
   std::uint16_t admin_port = 0;

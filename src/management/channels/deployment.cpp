@@ -17,7 +17,7 @@ namespace {
 namespace fs = std::filesystem;
 
 Result<DefinitionArgs> deploy(LocalNetwork& network, ChaincodePlan plan, std::string package) {
-  const auto opened = TRY(open_package(package));
+  const auto opened = TRY(open_raw_package(package));
   plan.package = std::move(package);
   plan.package_id = opened.package.id;
   return define_chaincode(network, plan);
