@@ -7,5 +7,5 @@ import { option } from './harness/chain.mjs';
 
 const skipped = option('skip', '').split(',');
 const stages = option('stages', 'facts,replay,developer,queries,administrator,abuse,faults,operator,roles,renewal,stored,proofs,console,sm,tokens,standby,'
-  + 'processes,collections,discovery,snapshots,leaders,real-tools,tls,limits,updates,interrupted,differential,forks,activation,timeouts,upgrade').split(',');
+  + 'processes,builders,collections,discovery,snapshots,leaders,real-tools,tls,limits,updates,interrupted,differential,forks,activation,timeouts,upgrade').split(',');
 for (const stage of stages.filter(name => !skipped.includes(name))) await (await import(`./fabric/${stage}.mjs`)).run();
