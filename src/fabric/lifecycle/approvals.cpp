@@ -101,14 +101,10 @@ Result<DefinitionArgs> definition_in(const LifecycleCall& call, bool is_checked)
   if (!definition.collections) definition.collections.emplace();
   if (const auto good = is_checked ? check_definition(definition, call) : Result<void>(); !good)
     return within("error validating chaincode definition", good.error());
-  if (definition.endorsement_plugin.empty()) definition.endorsement_plugin = "escc";
-  if (definition.validation_plugin.empty()) definition.validation_plugin = "vscc";
-  if (!definition.validation_parameter.empty()) return definition;
-  if (!call.channel.config->policy(kDefaultPolicy))
+  if (definition.validation_parameter.empty() && !call.channel.config->policy(kDefaultPolicy))
     return reject("policy '{}' must be defined for channel '{}' before chaincode operations can be attempted",
                   kDefaultPolicy, call.channel.config->id);
-  definition.validation_parameter = encode(ApplicationPolicy{.reference = kDefaultPolicy});
-  return definition;
+  return with_defaults(std::move(definition));
 }
 
 // Describes the first difference, or returns "" if there is none.
@@ -161,6 +157,15 @@ ListedDefinition listed(const DefinitionArgs& of) {
 }
 
 }  // namespace
+
+DefinitionArgs with_defaults(DefinitionArgs definition) {
+  if (!definition.collections) definition.collections.emplace();
+  if (definition.endorsement_plugin.empty()) definition.endorsement_plugin = "escc";
+  if (definition.validation_plugin.empty()) definition.validation_plugin = "vscc";
+  if (definition.validation_parameter.empty())
+    definition.validation_parameter = encode(ApplicationPolicy{.reference = kDefaultPolicy});
+  return definition;
+}
 
 Result<std::string> approve_definition(const LifecycleCall& call) {
   const auto definition = TRY(definition_in(call, true));

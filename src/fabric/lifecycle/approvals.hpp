@@ -14,6 +14,9 @@ struct LifecycleCall {
   std::string_view argument;
 };
 
+// Fills in the plugins, the policy and the collections where a client has omitted them.
+DefinitionArgs with_defaults(DefinitionArgs definition);
+
 using LifecycleFunction = Result<std::string>(const LifecycleCall& call);
 
 LifecycleFunction approve_definition, check_readiness, commit_definition;

@@ -7,7 +7,7 @@
 namespace hanse::fabric {
 namespace {
 
-constexpr const char *kNamespaces = "namespaces", *kSources = "chaincode-sources", *kParameters = "ChaincodeParameters";
+constexpr const char *kNamespaces = "namespaces", *kSources = "chaincode-sources";
 
 std::string private_name(const std::string& name, std::int64_t sequence) {
   return fmt::format("{}#{}", name, sequence);
@@ -110,8 +110,16 @@ std::vector<std::string> LifecycleRecords::mismatches(const std::string& msp_id,
   std::vector<std::string> differing;
   for (const auto& [name, wanted] : fields)
     if (simulation_.value_hash(location.field(name)) != digest_of(encode(wanted))) differing.push_back(name);
-  if (simulation_.value_hash(location.metadata()) != digest_of(metadata_of(kParameters, fields))) return {kParameters};
+  if (simulation_.value_hash(location.metadata()) != digest_of(metadata_of(kApprovalType, fields)))
+    return {kApprovalType};
   return differing;
+}
+
+std::vector<std::string> LifecycleRecords::approval_keys(const std::string& name, std::int64_t sequence) {
+  const Location approval{{}, kNamespaces, private_name(name, sequence)}, source{{}, kSources, approval.name};
+  std::vector<std::string> keys{approval.metadata().key, source.metadata().key, source.field("PackageID").key};
+  for (const auto& [field, data] : parameters_of({})) keys.push_back(approval.field(field).key);
+  return keys;
 }
 
 // Only what differs is written, so that all peers endorse the same bytes as Fabric's would.
@@ -133,7 +141,7 @@ void LifecycleRecords::commit(const DefinitionArgs& definition) {
 
 void LifecycleRecords::approve(const std::string& msp_id, const DefinitionArgs& definition) {
   const std::string name = private_name(definition.name, definition.sequence);
-  write({implicit_scope(msp_id), kNamespaces, name}, kParameters, parameters_of(definition));
+  write({implicit_scope(msp_id), kNamespaces, name}, kApprovalType, parameters_of(definition));
   write({implicit_scope(msp_id), kSources, name}, "ChaincodeLocalPackage",
         {{"PackageID", {.text = package_id_of(definition)}}});
 }

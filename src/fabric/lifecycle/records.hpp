@@ -9,6 +9,7 @@
 namespace hanse::fabric {
 
 inline constexpr const char* kLifecycle = "_lifecycle";
+inline constexpr const char* kApprovalType = "ChaincodeParameters";  // The only mismatch of an absent approval.
 inline constexpr std::string_view kImplicitCollection = "_implicit_org_";
 
 Scope implicit_scope(const std::string& msp_id);  // Returns the organisation's implicit collection in `_lifecycle`.
@@ -31,6 +32,8 @@ class LifecycleRecords {
   std::vector<std::string> names(const Scope& scope);  // Lists the records. Approvals are named "name#sequence".
   // Returns the fields in which the organisation's approval differs. An empty list means that it has approved.
   std::vector<std::string> mismatches(const std::string& msp_id, const DefinitionArgs& definition);
+  // Returns the keys under which any organisation stores its approval of that sequence.
+  static std::vector<std::string> approval_keys(const std::string& name, std::int64_t sequence);
 
   void commit(const DefinitionArgs& definition);
   void approve(const std::string& msp_id, const DefinitionArgs& definition);
