@@ -1,11 +1,18 @@
 // SPDX-License-Identifier: Apache-2.0
 // Copyright the Hanse authors
 // The console's page of channels in Chromium: a valid transaction, one lost to a read conflict, and one that lacks an endorsement.
+// Then the pages of a block and a transaction, and the approvals.
 //   --shots FOLDER   pictures of it, in both languages
 import assert from 'node:assert/strict';
 import { go, look, press, see, type, withBrowser } from '../../console/browser.mjs';
-import { withDev } from '../../console/nodes.mjs';
+import { api, withDev } from '../../console/nodes.mjs';
+import { load } from './channel.mjs';
 import { acceptWithSample } from './with-sample.mjs';
+
+const { Probe, probeArgs } = await load('chaincode/probe.mjs');
+const { approve, define, install } = await load('wire/lifecycle.mjs');
+const { sha256 } = await load('wire/messages.mjs');
+const { chaincodePolicy, collections, keyPolicy, or } = await load('wire/policies.mjs');
 
 const kMarkup = '<img src=x onerror=alert(1)>';
 
@@ -25,6 +32,55 @@ async function makeTransactions(network) {
 
 async function seeAll(within, ...texts) { for (const text of texts) await see(within, text); }
 
+// The console's peer belongs to the first organisation, and has only the hashes of the second one's approvals.
+async function checkApprovals(page, network) {
+  const [own, other] = network.orgs, row = name => page.locator(`[data-definition="${name}"]`);
+  await approve(network, own, { name: 'basic', sequence: 2, version: 'ours' });
+  await approve(network, other, { name: 'basic', sequence: 2, version: 'theirs' });
+  await approve(network, other, { name: 'offered', sequence: 1, version: '1' });
+  await seeAll(row('offered 1 1'), 'not committed', 'Org1MSP not approved', 'Org2MSP approved');
+  await seeAll(row('basic 1 1'), /^committed$/, 'Org1MSP approved', 'Org2MSP approved');
+  await seeAll(row('basic 2 ours'), 'Org1MSP approved', 'Org2MSP differs in version');
+  await seeAll(row('basic 2 theirs'), 'Org1MSP differs in version', 'Org2MSP approved');
+}
+
+// Commits a transaction with every kind of access and one with 60 writes, and returns their block numbers.
+async function makeDetailedTransactions(network) {
+  const probe = await Probe.start('probe'), members = or('Org1MSP.member', 'Org2MSP.member');
+  const send = (...operations) => network.transact(
+    network.proposal({ chaincode: 'probe', args: [...probeArgs(...operations), 'private value'], transient: { price: 'private value' } }), [network.orgs[0]]);
+  try {
+    await install(network, probe.package);
+    await define(network, { name: 'probe', validationParameter: chaincodePolicy(members), collections: collections({ name: 'deals', members }) }, probe.package.id);
+    const large = await send(...Array.from({ length: 60 }, (_, i) => ['put', `k${100 + i}`, i === 59 ? '€'.repeat(2000) : 'v']));
+    const varied = await send(['range', 'k100', 'k102'], ['range', 'k', ''], ['put', '\0owner\0Riga\0', kMarkup], ['put', 'binary', { hex: 'ff00' }], ['delete', 'k100'],
+      ['setMetadata', 'k101', 'VALIDATION_PARAMETER', { hex: keyPolicy(members).toString('hex') }],
+      ['putTransient', 'price', 'deals'], ['purge', 'old', 'deals'], ['event', 'Sold', `to ${kMarkup}`]);
+    return { large, varied };
+  } finally { probe.stop(); }
+}
+
+async function checkDetails(page, url, network) {
+  const { large, varied } = await makeDetailedTransactions(network), channel = network.channel;
+  await go(page, 'group0/channels');
+  await page.locator(`[data-block="${varied}"]`).getByRole('link').click();
+  await see(page, (await api(url, 'channel-block', { channel, number: varied - 1 })).hash);
+  await look(page, 'channel-block');
+  await page.locator('[data-transaction] a.mono').click();
+  await seeAll(page, sha256('price').toString('hex'), sha256('private value').toString('hex'), /^purge$/, /^delete$/, 'k100 → k102',
+    'only hashes of the results', '\\u0000owner\\u0000Riga', /^ff00$/, /VALIDATION_PARAMETER: OR/, /^Sold$/, `to ${kMarkup}`);
+  assert.equal(await page.locator('main img').count(), 0, 'values are drawn as text');
+  assert.doesNotMatch(JSON.stringify(await api(url, 'channel-transaction', { channel, block: varied, index: 0 })), /private value/);
+  await look(page, 'channel-transaction');
+  await go(page, `group0/channel/${channel}/block/${large}/0`);
+  await press(page, 'Next');
+  await seeAll(page, /^k159$/, /^€{1365}$/, 'in total');
+  assert.equal((await api(url, 'channel-transaction', { channel, block: 0, index: 0 })).type, 'CONFIG');
+  await assert.rejects(api(url, 'channel-transaction', { channel, block: large, index: 1 }), /no transaction with index 1/);
+  await assert.rejects(api(url, 'channel-block', { channel, number: 999 }), /does not have block 999/);
+  assert('/api/v1/channel-approvals' in (await (await fetch(`${url}/api/v1/openapi.json`)).json()).paths);
+}
+
 async function checkPage(page, url, network) {
   const row = id => page.locator(`[data-transaction="${id}"]`);
   await page.goto(url);
@@ -38,7 +94,13 @@ async function checkPage(page, url, network) {
   await seeAll(row(lost), /^invalid$/, 'Another transaction modified a key', 'MVCC_READ_CONFLICT', kMarkup);
   await seeAll(row(lonely), 'The endorsements do not satisfy the policy');
   assert.equal(await page.locator('main img').count(), 0, 'a key is drawn as text');
+  await checkApprovals(page, network);
   await look(page, 'channels');
+  await row(lost).getByRole('link').first().click();
+  await seeAll(page, 'its writes were not applied', 'Another transaction modified a key', 'Visby', 'Org2MSP peer0.org2');
+  await page.locator('[data-access=read]', { hasText: kMarkup }).getByRole('link').click();
+  await seeAll(page, 'CreateAsset', 'The key did not exist');
+  await page.getByRole('link', { name: 'mychannel' }).click();
 
   await page.getByLabel('Invalid only').check();
   await row(won).waitFor({ state: 'detached' });
@@ -62,6 +124,8 @@ async function checkWithoutFabric(page, url) {
 }
 
 export const run = () => acceptWithSample('fabric, console', (chain, network) => withBrowser(async newTab => {
-  await checkPage(await newTab(), chain.console(0), network);
+  const page = await newTab();
+  await checkPage(page, chain.console(0), network);
+  await checkDetails(page, chain.console(0), network);
   await withDev(async ({ url }) => checkWithoutFabric(await newTab(), url));
 }));

@@ -1,6 +1,6 @@
 // SPDX-License-Identifier: Apache-2.0
 // Copyright the Hanse authors
-// The answers of `channels` and `channel-transactions`.
+// The answers of `channels` and the `channel-*` methods.
 
 export interface Chaincode {
   name: string;
@@ -30,6 +30,7 @@ export interface Channel {
 export interface ChannelTransaction {
   id: string;
   block: number;
+  index: number;
   time_ms: number;  // by its creator's clock
   type: string;
   chaincode: string;
@@ -40,3 +41,44 @@ export interface ChannelTransaction {
   reason: string;
   event: string | null;
 }
+
+export interface ShownBytes { text: string; is_hex: boolean; bytes: number; is_cut: boolean }
+
+export interface KeyAccess {
+  kind: 'read' | 'range' | 'range_read' | 'write' | 'delete' | 'purge' | 'metadata';
+  key: ShownBytes;
+  value?: ShownBytes;
+  version?: { block: number; index: number };
+  end?: ShownBytes;
+  is_exhausted?: boolean;
+  is_summarised?: boolean;
+  metadata?: string[];
+}
+
+export interface ScopeAccesses { chaincode: string; collection: string; entries: KeyAccess[] }
+export interface TransactionDetails extends ChannelTransaction { event_payload?: ShownBytes; total: number; scopes: ScopeAccesses[] }
+
+export interface BlockSummary { number: number; time_ms: number; transactions: number; invalid: number; is_config: boolean }
+
+export interface ChannelBlock extends BlockSummary {
+  hash: string;
+  previous_hash: string;
+  data_hash: string;
+  commit_hash: string;
+  bytes: number;
+  first_block: number;
+  height: number;
+}
+
+export interface DefinitionStatus {
+  name: string;
+  sequence: number;
+  version: string;
+  is_committed: boolean;
+  init_required: boolean;
+  policy: string;
+  collections: string[];
+  organisations: { name: string; status: 'approved' | 'different' | 'none'; differences: string[] }[];
+}
+
+export interface Approvals { is_complete: boolean; commit_policy: string; definitions: DefinitionStatus[] }

@@ -2,7 +2,7 @@
 // Copyright the Hanse authors
 // Fabric's codes, as people read them.
 import { t } from '../text/language';
-import type { Ordering } from './types';
+import type { KeyAccess, Ordering } from './types';
 
 const CAUSES: Record<string, [string, string]> = {
   MVCC_READ_CONFLICT: ['Another transaction modified a key that this transaction read.', '本交易读取某个键之后，该键被另一笔交易修改。'],
@@ -17,6 +17,13 @@ const CAUSES: Record<string, [string, string]> = {
   INVALID_CONFIG_TRANSACTION: ['The configuration update is invalid.', '配置变更无效。'],
   TARGET_CHAIN_NOT_FOUND: ['The transaction is for a different channel.', '交易属于另一个通道。'],
   UNSUPPORTED_TX_PAYLOAD: ['Unsupported transaction type.', '不支持的交易类型。'],
+  NIL_ENVELOPE: ['The envelope is empty.', '交易信封为空。'],
+  BAD_PAYLOAD: ['The payload cannot be decoded.', '无法解码交易载荷。'],
+  BAD_COMMON_HEADER: ['The header is malformed or incomplete.', '交易头格式有误或不完整。'],
+  BAD_HEADER_EXTENSION: ['The chaincode name in the header cannot be decoded.', '无法解码交易头中的链码名称。'],
+  INVALID_ENDORSER_TRANSACTION: ['The transaction is malformed or does not match the endorsed proposal.', '交易格式有误，或与已背书的提案不符。'],
+  BAD_RESPONSE_PAYLOAD: ['The endorsed response cannot be decoded.', '无法解码已背书的响应。'],
+  BAD_RWSET: ['The read and write set cannot be decoded.', '无法解码读写集。'],
   INVALID_OTHER_REASON: ['The peer rejected the transaction.', '交易被 Peer 节点拒绝。'],
 };
 
@@ -24,6 +31,18 @@ const ORDERER_WORDS: Record<string, [string, string]> = {
   consenter: ['consenter', '共识排序节点'], follower: ['follower', '跟随排序节点'],
   active: ['active', '运行中'], inactive: ['inactive', '未启用'], onboarding: ['catching up', '同步中'], failed: ['failed', '故障'],
 };
+
+const ACCESS_NAMES: Record<KeyAccess['kind'], [string, string]> = {
+  read: ['read', '读取'], range: ['range query', '范围查询'], range_read: ['range result', '范围结果'], write: ['write', '写入'],
+  delete: ['delete', '删除'], purge: ['purge', '清除'], metadata: ['set metadata', '设置元数据'],
+};
+
+const DEFINITION_FIELDS: Record<string, [string, string]> = {
+  EndorsementInfo: ['version or initialisation', '版本或初始化要求'], ValidationInfo: ['endorsement policy', '背书策略'], Collections: ['collections', '私有数据集合'],
+};
+
+export const accessName = (kind: KeyAccess['kind']): string => t(...ACCESS_NAMES[kind]);
+export const definitionField = (name: string): string => (Object.hasOwn(DEFINITION_FIELDS, name) ? t(...DEFINITION_FIELDS[name]) : name);
 
 /** The codes that are not listed each name a part that cannot be read. */
 export const causeOf = (code: string): string => (Object.hasOwn(CAUSES, code) ? t(...CAUSES[code]) : t('The transaction is malformed.', '交易格式有误。'));

@@ -10,6 +10,8 @@ import { useQuery } from '../api/query';
 import DataTable from '../components/DataTable.vue';
 import ErrorNote from '../components/ErrorNote.vue';
 import SameAs from '../components/SameAs.vue';
+import ChannelApprovals from '../fabric/ChannelApprovals.vue';
+import ChannelBlocks from '../fabric/ChannelBlocks.vue';
 import ChannelTransactions from '../fabric/ChannelTransactions.vue';
 import type { Channel } from '../fabric/types';
 import { ordererWord, orderingInWords } from '../fabric/words';
@@ -63,6 +65,7 @@ const name = computed(() => visible(chosen.value?.channel ?? String(route.query.
           </tr>
         </DataTable>
       </section>
+      <ChannelApprovals :key="`approvals ${chosen.channel}`" :channel="chosen.channel" :blocks="chosen.peer.blocks" />
       <section class="panel">
         <h2>{{ t(`Peers on ${name}`, `${name} 的 Peer 节点`) }}</h2>
         <DataTable :label="t('Peers', 'Peer 节点')" :count="chosen.peer.peers.length" :heads="[t('Organisation', '组织'), t('Address', '地址'), t('Height', '区块高度'), t('Chaincodes', '链码')]">
@@ -73,6 +76,7 @@ const name = computed(() => visible(chosen.value?.channel ?? String(route.query.
           </tr>
         </DataTable>
       </section>
+      <ChannelBlocks :key="`blocks ${chosen.channel}`" :channel="chosen.channel" :blocks="chosen.peer.blocks" />
       <ChannelTransactions :key="chosen.channel" :channel="chosen.channel" :blocks="chosen.peer.blocks" />
     </template>
     <p v-else-if="channels.value && name" class="note">
