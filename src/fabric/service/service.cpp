@@ -193,7 +193,7 @@ Result<void> Service::Impl::start_peer() {
                                        settings.chaincode_timeout_ms, settings.builders},
                      SessionContext{loop, runtime, *queries, queries_stop.get_token(), invoke},
                      service.log.with("chaincode"));
-  TRY(chaincodes->start());
+  TRY(open_port([this] { return chaincodes->start(); }));
   peer_dialer.emplace(loop, own.tls, settings.reached_at);
   peer.emplace(
       PeerContext{service, runtime, *peer_dialer, *chaincodes, own.signer, settings.files.role_folder(node::kPeerRole),

@@ -42,10 +42,11 @@ Result<StandbyChannelFiles> standby_channel_files(const std::string& node_folder
   for (const std::string& section : settings.sections())
     for (const std::string& key : settings.keys(section)) {
       const std::string value = settings.text_or(section, key, "");
-      if (!is_fabric_path_key(section, key) || value.empty()) continue;
+      const bool is_builder = section.starts_with("builder.") && key == "path";
+      if ((!is_builder && !is_fabric_path_key(section, key)) || value.empty()) continue;
       const fs::path path = (fs::path(node_folder) / value).lexically_normal();
       const fs::path inside = path.lexically_relative(node_folder);
-      const bool is_copied = !inside.empty() && *inside.begin() != ".." && inside != ".";
+      const bool is_copied = !is_builder && !inside.empty() && *inside.begin() != ".." && inside != ".";
       edits.push_back({section, key, (is_copied ? inside : path).string()});
       if (is_copied) add_copies(path, standby_folder / inside, files.copies);
     }

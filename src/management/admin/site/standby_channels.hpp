@@ -15,8 +15,8 @@ struct StandbyChannelFiles {
   std::map<std::string, std::string> copies;  // From the node's path to the standby's. A missing source means "delete".
 };
 
-// Keys and certificates inside the node's directory are copied. Those outside it get absolute paths. The standby keeps
-// its own listen_host. Errors: io, bad_config, bad_encoding.
+// Keys and certificates inside the node's directory are copied. Those outside it, and builders, get absolute paths. The
+// standby keeps its own listen_host. Errors: io, bad_config, bad_encoding.
 Result<StandbyChannelFiles> standby_channel_files(const std::string& node_folder, const std::string& standby_folder);
 
 }  // namespace hanse::admin
