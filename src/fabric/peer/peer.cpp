@@ -208,13 +208,13 @@ net::GrpcHandler Peer::for_peers(FromPeer handle) {
 
 net::GrpcMethods Peer::methods() {
   const auto deliver = [this](const std::string& resource, decltype(DeliverRules::render) render) {
-    return deliver_method(context_.service, {[this](const std::string& id) {
-                                               return channels_.contains(id) ? channels_.at(id) : nullptr;
-                                             },
-                                             [resource](const ChannelConfig& config, const IdentityPtr& reader) {
-                                               return config.check_access(resource, kReaders, reader);
-                                             },
-                                             std::move(render), context_.requires_client_auth});
+    return deliver_method(
+        context_.service,
+        {[this](const std::string& id) { return channels_.contains(id) ? channels_.at(id) : nullptr; },
+         [resource](const ChannelConfig& config, const IdentityPtr& reader) {
+           return config.check_access(resource, kReaders, reader);
+         },
+         std::move(render), context_.requires_client_auth, resource == "event/FilteredBlock"});
   };
   return {{kPeerDeliver, deliver("event/Block", nullptr)},
           {"/protos.Deliver/DeliverFiltered", deliver("event/FilteredBlock", filtered_block)},

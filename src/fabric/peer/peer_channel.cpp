@@ -73,6 +73,7 @@ CommitterRoutes PeerChannel::routes() {
 
 void PeerChannel::on_published(ChannelState state, const std::vector<OutcomePtr>& outcomes) {
   const ChannelState before = std::exchange(state_, std::move(state));
+  if (!outcomes.empty()) record_growth(before.view->head.height);
   height_gauge_.set(static_cast<double>(height()));
   if (before.config->rules != state_.config->rules) log_.info("validation rules: {}", name_of_rules(*state_.config));
   if (before.config != state_.config) {

@@ -9,6 +9,7 @@
 namespace hanse::fabric {
 namespace {
 
+constexpr std::int64_t kHeightHistoryMs = 5'000;
 constexpr std::size_t kQueuedBytesMax = 1u << 20, kBlocksPerBatch = 64, kSeeksMax = 16, kSeekBytesMax = 64u << 10;
 
 // The stream owns the feed. The source and the loop hold weak references.
@@ -82,9 +83,18 @@ class Delivery : public std::enable_shared_from_this<Delivery> {
     const auto seek = decode<SeekInfo>(payload->data);
     if (!seek) return end(Status::bad_request);
     seek_ = *seek;
+    if (rules_.starts_at_request_time) start_at(*payload->channel.timestamp, *source);
     service_.signatures.check(
         *source->config()->msps, payload->signer.creator, {envelope->payload}, envelope->signature,
         [self = shared_from_this(), source](IdentityPtr signer) { self->begin(source, std::move(signer)); });
+  }
+
+  // A timestamp in whole seconds, as Fabric's commands send it, is too coarse.
+  void start_at(const Timestamp& time, const BlockSource& source) {
+    if (!seek_.start || !seek_.start->newest || !seek_.stop || !seek_.stop->specified || time.nanos == 0) return;
+    const std::uint64_t height = source.height_at(time.seconds * 1000 + time.nanos / 1'000'000);
+    if (height < source.height() && seek_.stop->specified->number >= source.height())
+      seek_.start = seek_blocks(std::max(height - 1, source.first_block()), 0).start;
   }
 
   void begin(const SourcePtr& source, IdentityPtr signer) {
@@ -180,6 +190,19 @@ void BlockSource::follow(std::function<bool()> wake) {
     swept_at_count_ = followers_.size();
   }
   followers_.push_back(std::move(wake));
+}
+
+void BlockSource::record_growth(std::uint64_t old_height) {
+  const std::int64_t now_ms = wall_ms();
+  heights_until_ms_.emplace_back(now_ms, old_height);
+  while (std::abs(now_ms - heights_until_ms_.front().first) > kHeightHistoryMs) heights_until_ms_.pop_front();
+}
+
+std::uint64_t BlockSource::height_at(std::int64_t time_ms) const {
+  if (time_ms >= wall_ms() - kHeightHistoryMs)
+    for (const auto& [until_ms, old_height] : heights_until_ms_)
+      if (time_ms < until_ms) return old_height;
+  return height();
 }
 
 void BlockSource::wake_followers() {

@@ -20,13 +20,17 @@ class BlockSource {
 
   // Calls `wake` after each new block, until it returns false.
   void follow(std::function<bool()> wake);
+  // Returns the height at a time within the last five seconds. For any other time, returns the current height.
+  std::uint64_t height_at(std::int64_t time_ms) const;
 
  protected:
   void wake_followers();
+  void record_growth(std::uint64_t old_height);  // Without these calls, height_at() returns the current height.
 
  private:
   std::vector<std::function<bool()>> followers_;
   std::size_t swept_at_count_ = 0;
+  std::deque<std::pair<std::int64_t, std::uint64_t>> heights_until_ms_;
 };
 
 using SourcePtr = std::shared_ptr<BlockSource>;
@@ -42,6 +46,10 @@ struct DeliverRules {
   // Builds the response for a block. If not set, the whole block is sent.
   std::function<Result<DeliverResponse>(const BlockSource&, std::uint64_t number, const IdentityPtr&)> render;
   bool requires_tls_binding = false;  // If true, a request must carry the hash of its TLS client certificate.
+  // If true, a subscription from the newest block starts at the block that was newest at the request's timestamp.
+  // fabric-network submits transactions while its commit listener is still connecting. It relies on Fabric's batch
+  // timeout to win that race, but Hanse commits within milliseconds.
+  bool starts_at_request_time = false;
 };
 
 net::GrpcHandler deliver_method(const ServiceContext& service, DeliverRules rules);

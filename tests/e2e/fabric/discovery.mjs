@@ -94,6 +94,18 @@ async function checkAccess(network) {
 }
 
 // A connected client falls back on another layout, and a new one is no longer told about the peer.
+// fabric-network signs the request of its commit listener first, but may send it only after several commits.
+async function checkLateListener(network) {
+  const write = () => network.transact(network.propose([['put', 'late', '1']]));
+  const firstBlock = async time =>
+    (await network.peers[0].deliver(network.seek({ start: 'newest', stop: 1e9, time }), 'DeliverFiltered').first()).filteredBlock.number;
+  const newest = await write(), signedAt = Math.floor(Date.now() / 2) * 2 + 1; // never a whole second
+  await write();
+  const last = await write();
+  assert.equal(await firstBlock(signedAt), newest);
+  for (const time of [signedAt - 60_000, signedAt + 60_000]) assert.equal(await firstBlock(time), last);
+}
+
 function checkPeerLoss(chain, network) {
   return withSdk(network, async sdk => {
     const contract = sdk.getContract('probe');
@@ -114,5 +126,6 @@ export const run = () => acceptChannel('fabric, discovery', { nodes: 3 }, (chain
     await until('the peers have met', kWithinMs, () => network.peers[0].endorse(network.propose([]), network.orgs.map(org => org.mspId)));
     await checkSubmitting(network);
     await checkAccess(network);
+    await checkLateListener(network);
     await checkPeerLoss(chain, network);
   }));
