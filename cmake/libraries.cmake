@@ -59,6 +59,9 @@ set_source_files_properties(src/keys/device/pkcs11_session.cpp src/keys/device/p
 # Only the header: the Kafka sink loads the library at run time.
 find_path(RDKAFKA_HEADERS librdkafka/rdkafka.h REQUIRED)              # librdkafka-dev
 
+# Only the header: `hanse shell` loads libedit at run time.
+find_path(LIBEDIT_HEADERS histedit.h REQUIRED)                        # libedit-dev
+
 # Only the header: the console loads libldap at run time.
 find_path(LDAP_HEADERS ldap.h REQUIRED)                               # libldap-dev
 

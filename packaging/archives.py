@@ -40,7 +40,7 @@ Architecture: {architecture}
 Maintainer: {maintainer}
 Installed-Size: {size}
 Depends: {libraries}, systemd-standalone-sysusers | systemd
-Recommends: ca-certificates, tzdata
+Recommends: ca-certificates, tzdata, libedit2
 Suggests: libpq5, libmariadb3, librdkafka1, libldap-2.5-0
 Section: net
 Priority: optional

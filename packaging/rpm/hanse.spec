@@ -22,7 +22,7 @@ License: Apache-2.0 AND LGPL-2.1-or-later AND GPL-3.0-only
 # The package needs no library of the system, and its own are private.
 AutoReqProv: no
 Requires(pre): /usr/sbin/useradd
-Recommends: ca-certificates, tzdata
+Recommends: ca-certificates, tzdata, libedit
 
 %description
 %{hanse_description}

@@ -9,6 +9,7 @@
 #include "management/cli/fabric/commands.hpp"
 #include "management/cli/privacy/privacy_command.hpp"
 #include "management/cli/reconcile/reconcile_command.hpp"
+#include "management/cli/shell/commands.hpp"
 #include "management/cli/storage/encryption_command.hpp"
 
 namespace hanse::cli {
@@ -37,9 +38,13 @@ void add_all_commands(Commands& commands) {
   add_certificate(commands);
   add_client(commands);
   add_committee(commands, node);
+  add_shell(commands);
+  add_profile(commands);
   add_account(commands);
+  add_payments(commands);
   add_key(commands);
   add_contract(commands);
+  add_sql(commands);
   add_query(commands);
   add_proof(commands);
   add_crypto(commands);

@@ -11,6 +11,7 @@
 #include "access/rpc/version.hpp"
 #include "codec/json_writer.hpp"
 #include "management/cli/parser/command_errors.hpp"
+#include "management/cli/shell/profile_options.hpp"
 
 namespace hanse::cli {
 namespace {
@@ -131,7 +132,12 @@ Command& Commands::add(Command& parent, const std::string& verb, const std::stri
 int Commands::run(int argc, const char* const* argv) {
   const Words typed(argv + 1, argv + argc);
   check_values(*app_);
-  Words words = in_order(*app_, typed);
+  auto completed = apply_named_profile(*app_, in_order(*app_, typed));
+  if (!completed) {
+    report("error", completed.error(), format_of(typed));
+    return kUsage;
+  }
+  Words words = std::move(*completed);
   std::ranges::reverse(words);  // as CLI11 takes them
   try {
     check_no_terminator(typed);

@@ -6,6 +6,9 @@
 #include "management/admin/client/wasm_contract.hpp"
 #include "management/cli/client/rpc_options.hpp"
 #include "management/cli/command.hpp"
+#include "management/cli/shell/commands.hpp"
+#include "management/shell/amount.hpp"
+#include "management/shell/contract_names.hpp"
 
 namespace hanse::cli {
 namespace {
@@ -51,17 +54,43 @@ Answer render_check(const WasmContract& contract) {
   return {text, json.end_object().take()};
 }
 
+Result<ContractRequest> with_value_in_wei(ContractRequest request) {
+  const auto value = shell::parse_coins(request.value);
+  if (!value) return fail(value.error(), "--value: {}", value.error().text);
+  request.value = value->to_decimal();
+  return request;
+}
+
+Result<Answer> run_deploy(const ContractRequest& options, const std::string& name) {
+  const ContractRequest request = TRY(with_value_in_wei(options));
+  return render_with(render_outcome, name.empty() ? contract_deploy(request, print_notice)
+                                                  : shell::deploy_named(request, name, print_notice));
+}
+
+Result<Answer> run_call(ContractRequest request) {
+  const bool is_read_only = TRY(shell::resolve_names(request));
+  if (!is_read_only)
+    print_notice("note: `call` only simulates this function; use `send` to change the contract's state");
+  return render_with(render_call, contract_call(request));
+}
+
+Result<Answer> run_send(const ContractRequest& options) {
+  ContractRequest request = TRY(with_value_in_wei(options));
+  TRY(shell::resolve_names(request));
+  return render_with(render_outcome, contract_send(request));
+}
+
 void add_signer(Command& app, ContractRequest& options) {
-  app.add_option("--from", options.from,
-                 "signing account: an address from `hanse account list`, a key file, or test0 to test9")
-      ->required();
-  app.add_option("--accounts", options.accounts, "directory of account keys")->capture_default_str();
-  app.add_option("--value", options.value, "amount to send, in wei")->capture_default_str();
+  add_account_options(app, options.from, options.accounts)->required();
+  app.add_option("--value", options.value, "amount to send, in wei or with a unit, such as 1.5ether")
+      ->capture_default_str();
 }
 
 void add_target(Command& app, ContractRequest& options) {
-  app.add_option("ADDRESS", options.address, "contract address")->required();
-  app.add_option("FUNCTION", options.function, "function signature, such as \"balanceOf(address)(uint256)\"");
+  app.add_option("ADDRESS", options.address, "contract address or name")->required();
+  app.add_option(
+      "FUNCTION", options.function,
+      "function signature, such as \"balanceOf(address)(uint256)\"; a named contract needs only the function's name");
   app.add_word_list(kVerbatim, options.arguments, "function arguments; write arrays as [a,b] and tuples as (a,b)");
   app.add_option("--data", options.data, "hex calldata to use instead of FUNCTION");
 }
@@ -70,16 +99,17 @@ void add_target(Command& app, ContractRequest& options) {
 
 void add_contract(Commands& commands) {
   auto options = std::make_shared<ContractRequest>();
+  const auto name = std::make_shared<std::string>();
   Command& noun = commands.noun("contract", "deploy and call contracts");
   Command& deploying = commands.add(noun, "deploy", "deploy a contract and wait for the receipt",
-                                    "hanse contract deploy Token.json Coin 1000 --from test0", [options](Format) {
-                                      return render_with(render_outcome, contract_deploy(*options, print_notice));
-                                    });
+                                    "hanse contract deploy Token.json Coin 1000 --from test0",
+                                    [options, name](Format) { return run_deploy(*options, *name); });
   deploying
       .add_option("FILE", options->file, "file with hex bytecode, a JSON compiler artifact or a WebAssembly module")
       ->required();
   deploying.add_word_list(kVerbatim, options->arguments,
                           "constructor arguments; write arrays as [a,b] and tuples as (a,b)");
+  deploying.add_option("--name", *name, "local name under which to save the address and ABI");
   deploying.add_option("--contract", options->contract, "contract name, if FILE contains several");
   deploying.add_option("--constructor", options->constructor,
                        "constructor parameter types, such as \"(string,uint256)\"; required if FILE has no ABI");
@@ -96,20 +126,21 @@ void add_contract(Commands& commands) {
 
   Command& calling = commands.add(noun, "call", "call a contract without changing state",
                                   "hanse contract call 0x5fbd… \"balanceOf(address)(uint256)\" 0xf39f…",
-                                  [options](Format) { return render_with(render_call, contract_call(*options)); });
+                                  [options](Format) { return run_call(*options); });
   add_target(calling, *options);
   add_endpoint_options(calling, options->endpoint);
   calling.add_option("--from", options->from, "caller address (msg.sender)")->excludes("--group");
 
   Command& sending = commands.add(noun, "send", "send a transaction to a contract and wait for the receipt",
                                   "hanse contract send 0x5fbd… \"transfer(address,uint256)\" 0x7099… 100 --from test0",
-                                  [options](Format) { return render_with(render_outcome, contract_send(*options)); });
+                                  [options](Format) { return run_send(*options); });
   add_target(sending, *options);
   add_signer(sending, *options);
   add_endpoint_options(sending, options->endpoint);
   sending.add_flag(
       "--check-code", options->checks_code,
       "fail if the return value is negative; FISCO BCOS built-in contracts report errors as negative values");
+  add_contract_names(commands, noun);
 }
 
 }  // namespace hanse::cli
