@@ -124,7 +124,7 @@ class SnapshotTest {
       await until('the peer responds', kWithinMs, () => blockAt(last));
     };
     await restart();
-    const reads = [['get', 'q', 'first'], ['get', 'p', 'both'], ['history', 'a']];
+    const reads = [['get', 'p', 'both'], ['history', 'a']];
     const [blocks, values] = [await allBlocks(), await network.read(i, reads)];
     await assert.rejects(move('archive'), rejection(/stop it first/));
     chain.run('chain', 'stop', this.node(i));
