@@ -26,8 +26,8 @@ struct Identity {
   std::int64_t valid_until_s = 0;
   x509::Pkey key;
   std::optional<PublicKey> p256_key;
-  std::string other_key;  // The DER SubjectPublicKeyInfo of a key that is not P-256.
-  PublicKey key_id;       // Equals `p256_key`, or hashed_key_id(other_key).
+  std::string other_key;        // The DER SubjectPublicKeyInfo of a key that is not P-256.
+  PublicKey key_id;             // Equals `p256_key`, or hashed_key_id(other_key).
   bool signs_with_sm2 = false;  // True for an SM2 key in an MSP whose hash family is SM3.
   // The rules of the channel whose MSP produced this identity. They also govern its signatures and principals.
   ValidationRules rules = ValidationRules::legacy;

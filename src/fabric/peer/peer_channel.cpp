@@ -51,24 +51,23 @@ PeerChannel::PeerChannel(PeerContext& context, ChannelState state)
 
 CommitterRoutes PeerChannel::routes() {
   net::IoLoop* const loop = &context_.service.loop;
-  return {
-      [this, loop](ChannelState state, std::vector<OutcomePtr> outcomes) {
-        loop->post([this, state = std::move(state), outcomes = std::move(outcomes)] {
-          context_.service.databases.when_replicated([=, this] { on_published(state, outcomes); });
-        });
-      },
-      [this, loop](std::vector<PrivateRef> refs) {
-        loop->post([this, refs = std::move(refs)]() mutable { private_data_.fetch_for_block(std::move(refs)); });
-      },
-      [this, loop](const Error& why) {  // This must not overtake the earlier blocks.
-        loop->post([this, why] { context_.service.databases.when_replicated([=, this] { on_rejected(why); }); });
-      },
-      [this, loop](std::string problem) {
-        loop->post([this, problem = std::move(problem)] {
-          if (std::exchange(store_problem_, problem) != problem && !problem.empty())
-            log_.error("cannot commit blocks: {}", problem);
-        });
-      }};
+  return {[this, loop](ChannelState state, std::vector<OutcomePtr> outcomes) {
+            loop->post([this, state = std::move(state), outcomes = std::move(outcomes)] {
+              context_.service.databases.when_replicated([=, this] { on_published(state, outcomes); });
+            });
+          },
+          [this, loop](std::vector<PrivateRef> refs) {
+            loop->post([this, refs = std::move(refs)]() mutable { private_data_.fetch_for_block(std::move(refs)); });
+          },
+          [this, loop](const Error& why) {  // This must not overtake the earlier blocks.
+            loop->post([this, why] { context_.service.databases.when_replicated([=, this] { on_rejected(why); }); });
+          },
+          [this, loop](std::string problem) {
+            loop->post([this, problem = std::move(problem)] {
+              if (std::exchange(store_problem_, problem) != problem && !problem.empty())
+                log_.error("cannot commit blocks: {}", problem);
+            });
+          }};
 }
 
 void PeerChannel::on_published(ChannelState state, const std::vector<OutcomePtr>& outcomes) {

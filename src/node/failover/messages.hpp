@@ -30,9 +30,9 @@ struct Rows : CopyMessage {
   std::uint64_t sequence = 0;  // Consecutive, starting at 1.
   std::uint16_t store = 0;     // The database's index: first the groups by ID, then `attached`.
   std::vector<Row> rows;
-  std::optional<std::pair<Bytes, Bytes>> range;  // first <= key < second
-  bool completes = false;                        // True for the last range of the last database.
-  std::uint64_t forgotten_below = 0;             // See KvStore::forgotten_below().
+  std::optional<std::pair<Bytes, Bytes>> range;      // first <= key < second
+  bool completes = false;                            // True for the last range of the last database.
+  std::uint64_t forgotten_below = 0;                 // See KvStore::forgotten_below().
   std::optional<std::vector<std::string>> attached;  // Only in the first message, and only if there are any.
   static void fields(auto& self, auto&& field) {
     field(1, self.copy), field(2, self.sequence), field(3, self.store), field(4, self.rows), field(5, self.range);

@@ -27,7 +27,7 @@ class Replicator : public std::enable_shared_from_this<Replicator> {
  public:
   Replicator(const std::vector<SharedStore>& groups, std::size_t range_bytes);
 
-  std::unique_ptr<kv::KvStore> store(std::size_t index);  // Returns a wrapper that replicates the group's writes.
+  std::unique_ptr<kv::KvStore> store(std::size_t index);        // Returns a wrapper that replicates the group's writes.
   std::unique_ptr<kv::KvStore> store(const std::string& name);  // The same for an attached database, or null.
   void attach(const std::string& name, SharedStore store);      // The name must be new and not empty.
   void detach(const std::string& name);
@@ -47,7 +47,7 @@ class Replicator : public std::enable_shared_from_this<Replicator> {
     std::uint64_t sent = 0, acknowledged = 0;
     std::size_t unacknowledged_bytes = 0;
     bool counts = false;
-    bool is_in_sync = false;  // The standby has every write on which a message sent by this node depends.
+    bool is_in_sync = false;   // The standby has every write on which a message sent by this node depends.
     bool is_outdated = false;  // A database was attached or detached during this copy. The owner must call end().
   };
   Status status() const;
@@ -70,12 +70,12 @@ class Replicator : public std::enable_shared_from_this<Replicator> {
   void invalidate_copy();                                                                  // under mutex_
 
   const std::size_t range_bytes_;
-  std::size_t next_store_ = 0;       // With next_key_, the position of the transfer.
+  std::size_t next_store_ = 0;  // With next_key_, the position of the transfer.
   Bytes next_key_;
   std::array<std::uint64_t, 2> last_ranges_{};  // The sequence numbers of the ranges that may be in flight.
   std::mutex calling_;
 
-  mutable std::mutex mutex_;  // Guards the members below.
+  mutable std::mutex mutex_;            // Guards the members below.
   std::vector<DatabasePtr> databases_;  // The groups, then the attached databases.
   std::shared_ptr<port::Channel> channel_;
   Status status_;
