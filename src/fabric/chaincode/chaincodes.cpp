@@ -223,9 +223,10 @@ Result<void> Chaincodes::launch(const Package& package, Launch& into) {
     return {};
   }
   if (!package.is_service() && package.type != kSampleType)
-    return fail(Code::not_found,
-                "the builder's output is missing; move {}.tar.gz to fabric/install and restart the node",
-                path_of(package.id));
+    return fail(
+        Code::not_found,
+        "the builder's output is missing; move {}.tar.gz into the directory fabric/install/ and restart the node",
+        path_of(package.id));
   const ServiceAddress& service = package.service;
   const auto address = TRY(net::parse_host_port(package.is_service() ? service.address : settings_.own_address));
   const auto tls = TRY(service_tls(service, settings_.tls));
@@ -345,7 +346,9 @@ void Chaincodes::tick() {
   exiting_.remove_if(
       [now_ms](const Exiting& one) { return one.kill_at_ms <= now_ms || one.started.process.has_ended(); });
   for (auto& [id, launched] : launches_) {
-    if (const auto session = launched.session) session->expire(now_ms);
+    const auto session = launched.session;
+    if (const std::size_t late = session ? session->expire(now_ms) : 0; late > 0)
+      log_.warn("{} call(s) to chaincode {} exceeded [chaincode] timeout_ms; if it hangs, kill its process", late, id);
     if (launched.waiting.empty()) continue;
     if (launched.waiting.front().deadline_ms < now_ms)
       fail_launch(id, launched.dial_error.empty() ? "registration timed out" : launched.dial_error);

@@ -116,11 +116,12 @@ void Session::call_other(const Key& key, const RunningPtr& running, std::string_
       });
 }
 
-void Session::expire(TimeMs now_ms) {
+std::size_t Session::expire(TimeMs now_ms) {
   std::vector<RunningPtr> late;
   std::erase_if(running_,
                 [&](const auto& one) { return one.second->deadline_ms < now_ms && late.emplace_back(one.second); });
   for (const RunningPtr& one : late) one->completed(send_error("timeout expired while executing transaction"));
+  return late.size();
 }
 
 void Session::end() {

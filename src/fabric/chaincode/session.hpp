@@ -30,8 +30,8 @@ class Session : public std::enable_shared_from_this<Session> {
   bool is_idle() const { return running_.empty(); }
   void invoke(Invocation invocation, TimeMs deadline_ms, Completed completed);
   void on_message(ShimMessage message);
-  void expire(TimeMs now_ms);
-  void end();  // Closes the stream and fails all running invocations.
+  std::size_t expire(TimeMs now_ms);  // Fails the invocations that are past their deadline, and returns their number.
+  void end();                         // Closes the stream and fails all running invocations.
 
  private:
   struct Running {

@@ -97,7 +97,7 @@ void SnapshotRequests::on_published() {
   for (const std::uint64_t number : std::vector(pending_.begin(), pending_.upper_bound(newest))) {
     if (writing_.contains(number)) continue;
     if (number == newest) start_writing(number);
-    else finish(number, fail(Code::not_found, "a restart interrupted the snapshot, and the ledger is past that block"));
+    else finish(number, fail(Code::not_found, "the ledger passed that block during a restart or failover"));
   }
 }
 

@@ -6,6 +6,8 @@
 
 #include <filesystem>
 
+#include "base/text_encoding.hpp"
+#include "fabric/chaincode/external_builders.hpp"
 #include "fabric/service/settings.hpp"
 
 namespace hanse::fabric {
@@ -47,6 +49,26 @@ void check_role(const RoleSettings& role, const auto& credentials, ChannelDiagno
     out.key_files.push_back(entry.path());
 }
 
+void check_builders(const Settings& settings, ChannelDiagnosis& out) {
+  const BuilderSettings& external = settings.builders;
+  for (const std::string& script : ExternalBuilders(external, settings.files.packages_folder()).missing_scripts())
+    out.findings.push_back({false, "config",
+                            fmt::format("the external builder script {} is missing or not executable", script),
+                            kFixFile});
+  std::error_code absent;
+  for (const auto& entry : fs::directory_iterator(settings.files.packages_folder(), absent)) {
+    if (entry.path().extension() != ".build") continue;
+    const auto package = read_build_output({}, entry.path());
+    if (!package || package->is_service() ||
+        std::ranges::count(external.builders, package->builder, &ExternalBuilder::name) > 0)
+      continue;
+    out.findings.push_back({false, "config",
+                            fmt::format("chaincode {} cannot start without [builder.{}]", entry.path().stem().string(),
+                                        printable(package->builder)),
+                            "restore that section in fabric.ini"});
+  }
+}
+
 void check_settings(const Settings& settings, TimeMs now_ms, ChannelDiagnosis& out) {
   const auto lacks = [&](std::string_view role) {
     check_unserved(settings.files, role, fmt::format("[{}] in {}", role, settings.files.settings_file()), out);
@@ -60,6 +82,7 @@ void check_settings(const Settings& settings, TimeMs now_ms, ChannelDiagnosis& o
   }
   if (settings.peer) {
     check_role(*settings.peer, read_credentials(*settings.peer), out);
+    check_builders(settings, out);
     out.ports.push_back({"[peer] port", settings.listen_host, settings.peer->port});
     out.ports.push_back({"[chaincode] port", kChaincodeHost, settings.chaincode_port});
   } else {
@@ -103,8 +126,11 @@ std::optional<port::Problem> expiry_problem(const CertificateValidity& certifica
 port::Problem lost_store_problem(const node::ChannelFiles& files, const node::ChannelStore& store) {
   return {ProblemKind::disk_failing, Severity::error,
           fmt::format("channel {}, {}: database {} is missing", store.id, store.role, files.folder_of(store)),
-          fmt::format("stop the node and put the directory back or run `hanse restore`; or run `hanse channel join` "
+          fmt::format("{}stop the node and put the directory back or run `hanse restore`; or run `hanse channel join` "
                       "with {}; if the channel is no longer needed: rm {}",
+                      store.role == node::kPeerRole
+                          ? "if the node has a standby, first look for its copy in fabric.replaced/; "
+                          : "",
                       store.role == node::kPeerRole ? "block 0" : "the block from `peer channel fetch config`",
                       files.mark_of(store))};
 }

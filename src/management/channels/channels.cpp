@@ -125,8 +125,9 @@ Result<TransactionProof> prove_transaction(LocalNetwork& network, const std::str
               network.query_address(*peer, address, config->tls_authorities({organisation}), query).value_or("")))
         add_if_valid(other->endorsement);
   if (!policy->is_satisfied_by(signers))
-    return fail(Code::unreachable, "P-256 signatures from {} peer(s) do not satisfy {}", signers.all().size(),
-                policy->text());
+    return fail(Code::unreachable,
+                "signatures from {} peer(s) do not satisfy {}; proofs accept only P-256 keys, not SM2",
+                signers.all().size(), policy->text());
   return proof;
 }
 

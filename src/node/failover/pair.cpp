@@ -161,7 +161,7 @@ void Pair::Impl::publish() {
     found.push_back({port::ProblemKind::failover, leads ? Severity::warning : Severity::not_ready,
                      "the standby cannot take over: " + why,
                      copies  ? "wait"
-                     : leads ? "start the standby, or run `hanse doctor` on it"
+                     : leads ? "start the pair's other process, or run `hanse doctor` on it"
                              : "see docs/operate/runbooks/sites.md#no-primary"});
   }
   const std::lock_guard lock(mutex);

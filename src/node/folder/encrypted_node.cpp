@@ -53,12 +53,17 @@ struct StoreFolder {
   bool is_retired = false;  // nothing writes to it again, and the node keeps the key that opens it
 };
 
-// A database that was moved aside has a dot in its name.
+// A group's database that was moved aside has a dot in its name.
 std::vector<StoreFolder> stores_of(const NodeConfig& config) {
   std::vector<StoreFolder> stores;
   const ChannelFiles channels{config.folder};
   for (const ChannelStore& store : channels.stores())
     stores.push_back({fs::path(channels.folder_of(store)).lexically_normal()});
+  std::set<std::string> moved_aside = entries_of(channels.left_folder());
+  for (const std::string& folder : entries_of(config.folder + "/fabric.replaced"))
+    moved_aside.merge(entries_of(folder));
+  for (const std::string& path : moved_aside)
+    if (kv::contains_store(path)) stores.push_back({path, true});
   for (const std::string& path : entries_of_groups(config))
     if (const std::string name = fs::path(path).filename(); kv::contains_store(path))
       stores.push_back({path, name.contains('.') && !name.ends_with(".fetched")});

@@ -54,10 +54,11 @@ Result<std::shared_ptr<kv::KvStore>> open_replica(const ChannelFiles& files, con
   return store;
 }
 
+// The copy stays at the same depth, so that it still finds the node's encryption.ini.
 Result<void> discard_replica(const ChannelFiles& files, const Log& log, const std::string& name) {
   const fs::path from = files.data_folder() + "/" + name;
   const fs::path to =
-      fmt::format("{}/fabric.replaced/{:%Y%m%dT%H%M%SZ}/{}", files.folder, fmt::gmtime(std::time(nullptr)), name);
+      fmt::format("{}/fabric.replaced/{:%Y%m%dT%H%M%SZ}-{}", files.folder, fmt::gmtime(std::time(nullptr)), name);
   std::error_code error;
   fs::remove(files.marks_folder() + "/" + name, error);
   if (!error && !path_exists(from)) return {};

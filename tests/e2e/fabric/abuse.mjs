@@ -2,7 +2,7 @@
 // Copyright the Hanse authors
 // Chaincodes, policies and clients that go too far. After each, the peers commit as before.
 import { readFileSync } from 'node:fs';
-import { assert, sleep } from '../harness/chain.mjs';
+import { assert, sleep, until } from '../harness/chain.mjs';
 import { acceptChannel, editSettings, load } from './channel.mjs';
 import { withProbe } from './probed.mjs';
 
@@ -14,8 +14,9 @@ const failure = promise => promise.then(() => 'it succeeded', error => `${error.
 const expect = (text, pattern) => assert(pattern.test(text), `${pattern} is not in: ${text.slice(0, 500)}`);
 
 const kCases = {
-  async 'a chaincode that never answers'(network) {
+  async 'a chaincode that never answers'(network, chain) {
     expect(await failure(network.read(0, [['sleep', kChaincodeMs + 2000]])), /timeout expired/);
+    await until('the peer logs the timeout', 30_000, () => chain.lastLines(0).includes('exceeded [chaincode] timeout_ms'));
   },
   async 'a chaincode that answers twice'(network) {
     const proposed = network.propose([['put', 'once', '1']]), prepared = await network.prepare(0, proposed);

@@ -6,6 +6,7 @@ import { spawn } from 'node:child_process';
 import { existsSync, mkdirSync, readFileSync, readdirSync, rmSync, symlinkSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { freePorts, until } from '../harness/chain.mjs';
+import { attempt } from '../harness/site/pair.mjs';
 import { acceptChannel, editSettings, fabricTests, load } from './channel.mjs';
 
 const { issue } = await load('wire/certificates.mjs');
@@ -127,6 +128,15 @@ async function checkService(network, { address, child }) {
   await Promise.all(cases.map(([members, error], i) => assert.rejects(deployAndCall(packageWith(`bad${i}`, { dial_timeout: '1ms', ...members })), error)));
 }
 
+function checkDoctor(chain) {
+  editSettings(chain, 0, text => text.replace('[builder.shell]', '[builder.renamed]'));
+  rmSync(join(chain.dir, 'builder/bin/build'));
+  const { output } = attempt('doctor', join(chain.dir, 'node0'));
+  assert.match(output, /bin\/build is missing or not executable/);
+  assert.match(output, /chaincode shelf\S+ cannot start without \[builder\.shell]/);
+  assert.doesNotMatch(output, /chaincode released/, 'a service does not need its builder');
+}
+
 export const run = () => acceptChannel('fabric, builders', { nodes: 1, prepare }, async (chain, descriptor) => {
   await withNetwork(descriptor, network => interruptBuild(chain, network));
   chain.stop();
@@ -146,4 +156,5 @@ export const run = () => acceptChannel('fabric, builders', { nodes: 1, prepare }
       await checkService(network, service);
     } finally { service.child.kill('SIGKILL'); }
   });
+  checkDoctor(chain);
 });

@@ -94,6 +94,10 @@ async function joinAndLeave(site) {
   const [, standby] = await membersOf(site);
   assert(!existsSync(join(standby.dir, 'fabric/peer/second')), 'the standby would rejoin the channel');
   assert(readdirSync(join(standby.dir, 'fabric.replaced'), { recursive: true }).some(path => path.endsWith('peer/second/CURRENT')));
+  const status = chain.run('encryption', 'status', node).split('\n');
+  for (const path of ['fabric.left/', 'fabric.replaced/']) assert.match(status.find(line => line.includes(path)) ?? `${path} is not listed`, /\bencrypted\b/);
+  await site.lead('node0');
+  expectOutput(0, /has the only copy of/, ...site.removeStandby);
 }
 
 function checkRestoreDistrustsChannels(standby, backup) {

@@ -37,6 +37,11 @@ Result<void> check_possible(const SiteChange& change) {
   return {};
 }
 
+bool has_unreplicated_channel_files(const fs::path& folder) {
+  return std::ranges::any_of(std::array{"fabric/snapshots/completed", "fabric.left", "fabric.replaced"},
+                             [&](const char* name) { return node::entry_exists(folder / name); });
+}
+
 void retire_folder(const fs::path& folder, CertificateReport& report) {
   std::error_code failed;
   if (!fs::exists(folder, failed)) return;
@@ -47,6 +52,11 @@ void retire_folder(const fs::path& folder, CertificateReport& report) {
   fs::rename(folder, target, failed);
   if (failed)
     report.next.push_back(fmt::format("delete {}, which could not be moved: {}", folder.string(), failed.message()));
+  else if (has_unreplicated_channel_files(target))
+    report.done.push_back(
+        fmt::format("{} is no longer used, but it has the only copy of its fabric/snapshots, fabric.left, "
+                    "fabric.replaced and audit log; save what you need before you delete it",
+                    target.string()));
   else if (fs::exists(auth::audit_directory(target), failed))
     report.done.push_back(
         fmt::format("{} is no longer used; archive its audit log before you delete it", target.string()));

@@ -44,8 +44,9 @@ std::string step_after_restore(const node::NodeConfig& config, const node::Backe
             "restored copy: see docs/operate/runbooks/sites.md#no-primary",
             same->data_folder);
   }
-  return fmt::format("This node has a standby. If both members lost these databases: hanse site promote {} --votes",
-                     config.folder);
+  return fmt::format(
+      "This node has a standby. If neither process becomes primary after you start both: hanse site promote {} --votes",
+      config.folder);
 }
 
 // Databases that both members of a pair have lost belong with the remaining ones of the member that led last.
