@@ -29,6 +29,6 @@ export default {
   // The verifier is built from its sources, with this folder's copies of its packages.
   resolve: { alias: { '@hanse/verifier': `${verifier}/index.ts` }, dedupe: ['@noble/curves', '@noble/hashes'] },
   // The library of SM3 asks for Node's crypto only where a browser's is missing.
-  build: { target: 'es2022', reportCompressedSize: false, chunkSizeWarningLimit: 800, rollupOptions: { input, external: ['crypto'] } },
+  build: { target: 'es2022', reportCompressedSize: false, chunkSizeWarningLimit: 1800, rollupOptions: { input, external: ['crypto'] } },
   server: { proxy: { '/api': node, '/solc': node }, fs: { allow: ['.', verifier] } },
 };

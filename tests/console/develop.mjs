@@ -68,7 +68,7 @@ async function compileOwnFile(page) {
   await press(page, 'Compile');
   assert.equal(await page.locator('.cm-lintRange-error').textContent(), 'missing');
   await press(page, 'Save to node');
-  await page.getByRole('button', { name: 'Remove: Mine.sol' }).waitFor();
+  await page.getByRole('button', { name: 'Remove from node: Mine.sol' }).waitFor();
   assert.equal(await page.getByLabel('Open a template or a saved file').locator('option').count(), 1 + 1 + 25);
 }
 

@@ -14,30 +14,35 @@ import ErrorNote from '../components/ErrorNote.vue';
 import FileField from '../components/FileField.vue';
 import MethodList from '../components/MethodList.vue';
 import SameAs from '../components/SameAs.vue';
-import TextField from '../components/TextField.vue';
 import { cut, visible } from '../text/format';
 import { t } from '../text/language';
 import { NButton } from '../ui';
 import { compile, templates, type Compilation } from '../workbench/compiler';
 import DeployForm from '../workbench/DeployForm.vue';
+import FileTabs from '../workbench/FileTabs.vue';
+import ProjectBar from '../workbench/ProjectBar.vue';
 import SolidityEditor from '../workbench/SolidityEditor.vue';
+import { addFile, file as name, files, project, text } from '../workbench/workspace';
 
-// The draft outlasts the page, in this browser.
-const draft: { name: string; text: string } = JSON.parse(localStorage.getItem('draft') ?? 'null') ?? { name: 'Greeter.sol', text: templates.get('Greeter.sol') };
-const name = ref(draft.name), text = ref(draft.text), chosen = ref('');
-watch([name, text], () => localStorage.setItem('draft', JSON.stringify({ name: name.value, text: text.value })));
+const compilation = shallowRef<Compilation>(), compiledFiles = shallowRef(new Map<string, string>());
+const deployed = shallowRef<{ address: string; abi: Entry[] }>(), chosen = ref(''), notice = ref('');
+// After any change to the project, the contract must be compiled again before it can be deployed.
+const isCurrent = computed(() => files.value.size === compiledFiles.value.size && [...files.value].every(([file, content]) => compiledFiles.value.get(file) === content));
+const contract = computed(() => (isCurrent.value ? compilation.value?.contracts.find(one => one.name === chosen.value) : undefined));
+const problems = computed(() => compilation.value?.problems.toSorted((a, b) => Number(b.isError) - Number(a.isError)) ?? []);
+const problemsHere = computed(() => problems.value.filter(one => one.file === name.value));
+watch(project, () => { compilation.value = undefined; });
+watch([project, name], () => { notice.value = ''; }, { flush: 'sync' });
 
-const compilation = shallowRef<Compilation>(), deployed = shallowRef<{ address: string; abi: Entry[] }>();
-const fileName = computed(() => name.value.trim() || 'Contract.sol');
-// What was compiled before an edit is not deployed.
-const contract = computed(() => (compilation.value?.sources[fileName.value] === text.value ? compilation.value.contracts.find(one => one.name === chosen.value) : undefined));
 const saved = useQuery(() => call<{ name: string }[]>('sources')), compiling = useAction(), filing = useAction();
 
 const aboutTemplate = (file: string, source: string): string => `${file.slice(0, -4)}: ${cut(new RegExp(`/// @${t('notice', 'custom:zh')} (.*)\\n(?:///.*\\n)*contract ${file.slice(0, -4)}\\b`).exec(source)?.[1] ?? '', 70)}`;
 const choices = computed(() => [['', '…'], ...(saved.value ?? []).map(one => [`saved:${one.name}`, visible(one.name)]), ...[...templates].map(([file, source]) => [file, aboutTemplate(file, source)])]);
 
 function take(content: string, file: string): void {
-  [name.value, text.value, compilation.value] = [file, content, undefined];
+  const added = addFile(file, content.replace(/\r\n?/g, '\n'));
+  compilation.value = undefined;
+  if (added !== file) notice.value = t(`The project already has a different ${file}, so this file was added as ${added}.`, `项目中已有内容不同的 ${file}，因此该文件已添加为 ${added}。`);
 }
 
 const open = (choice: string): Promise<void> => filing.run(async () => {
@@ -46,8 +51,10 @@ const open = (choice: string): Promise<void> => filing.run(async () => {
 });
 
 const run = (): Promise<void> => compiling.run(async () => {
-  const { contracts } = compilation.value = await compile(fileName.value, text.value, status.value!.is_sm);
-  chosen.value = (contracts.find(one => `${one.name}.sol` === name.value) ?? contracts.at(-1))?.name ?? '';
+  const snapshot = files.value, baseName = name.value.split('/').at(-1);
+  const { contracts } = compilation.value = await compile(name.value, snapshot, status.value!.is_sm);
+  compiledFiles.value = snapshot;
+  chosen.value = (contracts.find(one => `${one.name}.sol` === baseName) ?? contracts.at(-1))?.name ?? '';
 });
 
 const save = (): Promise<void> => filing.run(() => call('save-source', { name: name.value, text: text.value }).then(saved.reload));
@@ -57,23 +64,25 @@ const save = (): Promise<void> => filing.run(() => call('save-source', { name: n
   <div class="bench">
     <section class="panel" @keydown.ctrl.s.prevent="run" @keydown.meta.s.prevent="run">
       <h2 class="unseen">{{ t('Source', '源码') }}</h2>
+      <ProjectBar />
       <div class="row fields">
         <ChoiceField model-value="" :label="t('Open a template or a saved file', '打开模板或已保存的文件')" :choices="choices" @update:model-value="open" />
-        <TextField v-model="name" :label="t('File name', '文件名')" />
         <NButton type="primary" :disabled="compiling.isBusy" @click="run">{{ compiling.isBusy ? t('Compiling…', '编译中…') : t('Compile', '编译') }}</NButton>
       </div>
-      <SolidityEditor v-model="text" :problems="compilation?.problems ?? []" />
+      <p v-if="notice" class="note" role="status">{{ visible(notice) }}</p>
+      <FileTabs :problems="problems" />
+      <SolidityEditor :key="`${project}\n${name}`" v-model="text" :problems="problemsHere" />
       <ErrorNote :error="compiling.error || filing.error" />
-      <pre v-for="(problem, i) in compilation?.problems.slice(0, 50)" :key="i" class="note" :class="problem.isError ? 'error' : 'warning'" tabindex="0" data-problem>{{ visible(problem.text, false) }}</pre>
+      <pre v-for="(problem, i) in problems.slice(0, 50)" :key="i" class="note" :class="problem.isError ? 'error' : 'warning'" tabindex="0" data-problem>{{ visible(problem.text, false) }}</pre>
       <div class="row fields">
         <FileField :label="t('Open local file', '打开本地文件')" :take="take" />
         <template v-if="may('developer')">
           <NButton size="small" @click="save">{{ t('Save to node', '保存到节点') }}</NButton>
-          <ApiButton v-if="saved.value?.some(one => one.name === name)" method="remove-source" :given="{ name }" :button="t('Remove', '删除')" :subject="name" @done="saved.reload" />
+          <ApiButton v-if="saved.value?.some(one => one.name === name)" method="remove-source" :given="{ name }" :button="t('Remove from node', '从节点删除')" :subject="name" @done="saved.reload" />
         </template>
       </div>
       <SameAs v-if="may('developer')" :command="command('console', folder(), 'save-source', `name=${name}`, `text=@${name}`)" :request="request('save-source', { name, text: '…' })" />
-      <p class="faint">{{ t('The compiler runs in your browser.', '编译器在浏览器本地运行。') }} <a href="/solc/LICENSE">{{ t('Compiler licence', '编译器许可证') }}</a></p>
+      <p class="faint">{{ t('The compiler runs in your browser. You can import from @openzeppelin/contracts.', '编译器在浏览器本地运行，可从 @openzeppelin/contracts 导入合约。') }} <a href="/solc/LICENSE">{{ t('Compiler licence', '编译器许可证') }}</a></p>
     </section>
     <div class="stack">
       <section class="panel" data-deploy>

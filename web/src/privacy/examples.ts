@@ -28,7 +28,7 @@ export const send = (to: string, line: string, ...values: unknown[]): Promise<Tr
 
 /** Compiles and deploys the contract, and saves its ABI so that its transactions are decoded. Answers its address. */
 export async function deploy(name: string, source: string, ...values: unknown[]): Promise<string> {
-  const { contracts: [contract], problems } = await compile(`${name}.sol`, source, status.value!.is_sm);
+  const { contracts: [contract], problems } = await compile(`${name}.sol`, new Map([[`${name}.sol`, source]]), status.value!.is_sm);
   if (!contract) throw new Error(problems[0].text);
   const inputs = entriesOf(contract.abi).find(one => one.type === 'constructor')?.inputs ?? [];
   const address = (await run(undefined, contract.bytecode + encode(inputs, values).slice(2))).created!;

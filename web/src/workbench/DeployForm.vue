@@ -1,7 +1,6 @@
 <!-- SPDX-License-Identifier: Apache-2.0 -->
 <!-- Copyright the Hanse authors -->
 <script setup lang="ts">
-import { strToU8, zipSync } from 'fflate';
 import { computed, ref, shallowRef } from 'vue';
 import { encode, entriesOf } from '../abi/coding';
 import { forgetAbis } from '../abi/contracts';
@@ -21,6 +20,7 @@ import { t } from '../text/language';
 import { NButton } from '../ui';
 import type { Compilation, Compiled } from './compiler';
 import { hardhatProject, mavenProject } from './projects';
+import { downloadZip } from './zip';
 
 const props = defineProps<{ contract: Compiled; compilation: Compilation }>();
 const emit = defineEmits<{ deployed: [address: string] }>();
@@ -49,7 +49,7 @@ const save = (kind: string, write: typeof hardhatProject): Promise<void> => acti
   const files = write({ contract: name, abi: json, bytecode, sources: props.compilation.sources, compilerVersion: props.compilation.version,
     constructorArguments: JSON.parse(JSON.stringify(values(), (_, value) => (typeof value === 'bigint' ? String(value) : value))), encodedArguments: encode(inputs, values()),
     web3Url: `http://${web3}${first === group.value ? '' : `/groups/${group.value}`}`, nativeAddress: native ?? '', group: group.value, isSm: false });
-  download(`${name}-${kind}.zip`, new Uint8Array(zipSync(Object.fromEntries(Object.entries(files).map(([path, text]) => [path, strToU8(text)])))));
+  downloadZip(`${name}-${kind}.zip`, files);
 });
 </script>
 

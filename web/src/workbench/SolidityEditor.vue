@@ -23,20 +23,22 @@ const look = (): Extension => [
   isDark.value ? syntaxHighlighting(oneDarkHighlightStyle) : [],
 ];
 
+function showProblems(): void {
+  const within = (place = 0): number => Math.min(place, editor.state.doc.length);
+  editor.dispatch(setDiagnostics(editor.state, props.problems.map(one => ({ from: within(one.from), to: within(one.to), severity: one.isError ? 'error' : 'warning', message: one.brief }))));
+}
+
 onMounted(() => {
   const onChange = EditorView.updateListener.of(update => { if (update.docChanged) text.value = update.state.doc.toString(); });
   editor = new EditorView({ parent: box.value, doc: text.value, extensions: [basicSetup, solidity, onChange, looks.of(look())] });
+  showProblems();
 });
 onBeforeUnmount(() => editor.destroy());
 watch([isDark, isChinese], () => editor.dispatch({ effects: looks.reconfigure(look()) }));
 watch(text, () => {
   if (text.value !== editor.state.doc.toString()) editor.dispatch({ changes: { from: 0, to: editor.state.doc.length, insert: text.value } });
 });
-watch(() => props.problems, () => {
-  const within = (place = 0): number => Math.min(place, editor.state.doc.length);
-  const here = props.problems.filter(one => one.from !== undefined);
-  editor.dispatch(setDiagnostics(editor.state, here.map(one => ({ from: within(one.from), to: within(one.to), severity: one.isError ? 'error' : 'warning', message: one.brief }))));
-});
+watch(() => props.problems, showProblems);
 </script>
 
 <template>

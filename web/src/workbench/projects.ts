@@ -48,7 +48,7 @@ function cleanSegment(segment: string): string {
 }
 
 /** The path below contracts/ of each source. Two paths differ in more than case, and no folder is named like a file. */
-function sourcePaths(project: Project): Map<string, string> {
+function sourcePaths(project: Pick<Project, 'sources'>): Map<string, string> {
   const paths = new Map<string, string>();
   const taken = new Set<string>();
   const folded = (path: string): string => path.normalize().toLowerCase();
@@ -66,7 +66,7 @@ function sourcePaths(project: Project): Map<string, string> {
 }
 
 /** Hardhat takes `import "A.sol"` for an npm package, so imports that name a source in full become relative. */
-function sourceFiles(project: Project): Record<string, string> {
+export function sourceFiles(project: Pick<Project, 'sources'>): Record<string, string> {
   const paths = sourcePaths(project);
   return Object.fromEntries([...paths].map(([name, path]) => {
     const toContracts = '../'.repeat(path.split('/').length - 2) || './';
