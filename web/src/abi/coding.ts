@@ -14,7 +14,7 @@ import { itemsOf, textOf, typeOf, type Parameter, type Value } from './values';
 
 export interface Entry { type: string; name: string; inputs: Parameter[]; outputs: Parameter[]; stateMutability: string; kind?: ContractKind | null }
 export interface Shown { name: string; type: string; text: string }
-export interface Decoded { entry: Entry; values: Shown[] }
+export interface Decoded { entry: Entry; values: Shown[]; raw: Value[] }
 
 const coder = AbiCoder.defaultAbiCoder();
 const hashes = new Map<string, string>();
@@ -81,7 +81,8 @@ export function shown(parameters: Parameter[], values: Value[]): Shown[] {
 function firstThatFits(entries: Entry[], read: (entry: Entry) => Value[]): Decoded | undefined {
   for (const entry of entries) {
     try {
-      return { entry, values: shown(entry.inputs, read(entry)) };
+      const raw = read(entry);
+      return { entry, raw, values: shown(entry.inputs, raw) };
     } catch { /* the next one may fit */ }
   }
   return undefined;
@@ -116,6 +117,8 @@ function decodeTopic(entry: Entry, parameter: Parameter, topic: string): Value {
   if (/^(string|bytes|tuple)$|\]$/.test(parameter.type)) return `hash ${topic}`;
   return (entry.kind === 'liquid' ? decodeScale([parameter], `0x${topic.slice(-2 * scaleSizeOf(parameter))}`) : decode([parameter], topic))[0];
 }
+
+export const isTruncated = (event: LogEntry): boolean => 2 * event.data_size + 2 > event.data.length;
 
 export function decodeEvent(abi: Entry[], log: LogEntry): Decoded | undefined {
   const fits = (one: Entry): boolean => one.type === 'event' && hasTopic(one, log.topics[0]) && one.inputs.filter(input => input.indexed).length === log.topics.length - 1;

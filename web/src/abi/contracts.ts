@@ -1,9 +1,9 @@
 // SPDX-License-Identifier: Apache-2.0
 // Copyright the Hanse authors
 // The ABIs that the page knows: those that were saved for an address, the standards, and the built-in contracts.
-import { watch } from 'vue';
-import { ApiError, generation } from '../api/client';
-import { builtIn, callGroup, group, web3 } from '../api/node';
+import { groupCache } from '../api/cache';
+import { ApiError } from '../api/client';
+import { builtIn, callGroup, web3 } from '../api/node';
 import type { ContractKind, TransactionSummary } from '../api/types';
 import { t } from '../text/language';
 import { decode, encodeCall, entriesOf, entryOf, reasonOf, withKind, type Entry } from './coding';
@@ -11,6 +11,13 @@ import { decode, encodeCall, entriesOf, entryOf, reasonOf, withKind, type Entry 
 export const SYSTEM_CONFIG = builtIn(0x1000), TABLES = builtIn(0x1002), PERMISSIONS = builtIn(0x1005), FILES = builtIn(0x100e);
 export const COMMITTEE_MANAGER = builtIn(0x10001), ACCOUNTS = builtIn(0x10003), COMMITTEE = builtIn(0x10011), PROPOSALS = builtIn(0x10012);
 export const CHANGE = '(uint8 kind, address account, address contract_, string name, string value, uint32 weight, uint8 rate, bool adds)';
+
+export const TRANSFER_EVENTS = [
+  'event Transfer(address indexed from, address indexed to, uint256 amount)',
+  'event Transfer(address indexed from, address indexed to, uint256 indexed id)',
+  'event TransferSingle(address indexed operator, address indexed from, address indexed to, uint256 id, uint256 amount)',
+  'event TransferBatch(address indexed operator, address indexed from, address indexed to, uint256[] ids, uint256[] amounts)',
+];
 
 const KNOWN = entriesOf([
   'error Error(string reason)',
@@ -20,12 +27,9 @@ const KNOWN = entriesOf([
   'function approve(address spender, uint256 amount)',
   'function safeTransferFrom(address from, address to, uint256 id)',
   'function setApprovalForAll(address operator, bool approved)',
-  'event Transfer(address indexed from, address indexed to, uint256 amount)',
-  'event Transfer(address indexed from, address indexed to, uint256 indexed id)',
+  ...TRANSFER_EVENTS,
   'event Approval(address indexed owner, address indexed spender, uint256 amount)',
   'event ApprovalForAll(address indexed owner, address indexed operator, bool approved)',
-  'event TransferSingle(address indexed operator, address indexed from, address indexed to, uint256 id, uint256 amount)',
-  'event TransferBatch(address indexed operator, address indexed from, address indexed to, uint256[] ids, uint256[] amounts)',
   'function setValueByKey(string key, string value)',
   'function addSealer(string node, uint256 weight)',
   'function addObserver(string node)',
@@ -65,10 +69,6 @@ export const known = (name: string): Entry => KNOWN.find(one => one.name === nam
 /** Of a proxy, `abi` has the entries of its implementation too. It is empty where what was saved or deployed is no ABI. */
 export interface Contract { abi: Entry[]; implementation: string | null; kind: ContractKind | null; path: string }
 
-const KEPT_MS = 10_000, saved = new Map<string, { at: number; contract: Promise<Contract> }>();
-export const forgetAbis = (): void => saved.clear();
-watch([group, generation], forgetAbis, { flush: 'sync' });
-
 function entriesIn(json: string): Entry[] {
   try {
     return entriesOf(JSON.parse(json));
@@ -87,10 +87,7 @@ async function readContract(address: string): Promise<Contract> {
   return own.implementation ? { ...own, abi: [...(await readOwnContract(own.implementation)).abi, ...own.abi] } : own;
 }
 
-export function contractAt(address: string): Promise<Contract> {
-  if (Date.now() - (saved.get(address)?.at ?? 0) > KEPT_MS) saved.set(address, { at: Date.now(), contract: readContract(address).catch(() => ({ abi: [], implementation: null, kind: null, path: '' })) });
-  return saved.get(address)!.contract;
-}
+export const { get: contractAt, clear: forgetAbis } = groupCache<Contract>(address => readContract(address).catch(() => ({ abi: [], implementation: null, kind: null, path: '' })));
 
 export async function abiOf(address: string | null): Promise<Entry[]> {
   const contract = address ? await contractAt(address) : undefined;

@@ -4,6 +4,7 @@
 import { RouterLink } from 'vue-router';
 import { labels, link, nameOf } from '../api/node';
 import { cut } from '../text/format';
+import CopyButton from './CopyButton.vue';
 
 defineProps<{ address: string; isWhole?: boolean }>();
 </script>
@@ -14,4 +15,5 @@ defineProps<{ address: string; isWhole?: boolean }>();
     <bdi v-if="labels.has(address)" :class="{ tag: isWhole }">{{ cut(nameOf(address), 32) }}</bdi>
     <span v-else-if="!isWhole" class="mono">{{ nameOf(address) }}</span>
   </RouterLink>
+  <CopyButton v-if="isWhole" :text="address" />
 </template>

@@ -1,7 +1,7 @@
 <!-- SPDX-License-Identifier: Apache-2.0 -->
 <!-- Copyright the Hanse authors -->
 <script setup lang="ts">
-import { decodeEvent } from '../abi/coding';
+import { decodeEvent, isTruncated } from '../abi/coding';
 import { abiOf } from '../abi/contracts';
 import { useQuery } from '../api/query';
 import type { LogEntry } from '../api/types';
@@ -20,7 +20,7 @@ const decoded = useQuery(async () => decodeEvent(await abiOf(props.event.address
     <ValueList v-if="decoded.value" :values="decoded.value.values" />
     <template v-else>
       <pre tabindex="0">{{ [...event.topics, event.data].join('\n') }}</pre>
-      <p v-if="2 * event.data_size + 2 > event.data.length" class="faint">{{ t('Truncated. Full size:', '内容已截断，完整大小：') }} {{ bytes(event.data_size) }}</p>
+      <p v-if="isTruncated(event)" class="faint">{{ t('Truncated. Full size:', '内容已截断，完整大小：') }} {{ bytes(event.data_size) }}</p>
     </template>
   </div>
 </template>

@@ -10,9 +10,9 @@ import { t } from '../text/language';
 import EventItem from './EventItem.vue';
 import PageTurner from './PageTurner.vue';
 
-const props = defineProps<{ address: string; only: 'events' | 'transfers' }>();
-const pages = usePages<TransactionSummary>('transactions', () => ({ address: props.address, only: props.only, count: 10 }));
-const wanted = (one: TransactionSummary): LogEntry[] => (one.events ?? []).filter(event => props.only === 'transfers' || event.address === props.address).reverse();
+const props = defineProps<{ address: string }>();
+const pages = usePages<TransactionSummary>('transactions', () => ({ address: props.address, only: 'events', count: 10 }));
+const wanted = (one: TransactionSummary): LogEntry[] => (one.events ?? []).filter(event => event.address === props.address).reverse();
 </script>
 
 <template>

@@ -7,11 +7,14 @@ import { abiOf, explained } from '../abi/contracts';
 import { blank, typeOf, valueOf, type Typed, type Value } from '../abi/values';
 import { command, consoleCommand, groupOptions, request } from '../api/equivalents';
 import { group, web3 } from '../api/node';
-import { useAction } from '../api/query';
+import { useAction, useQuery } from '../api/query';
 import type { Transaction } from '../api/types';
 import { account } from '../keys/accounts';
 import { callWords, orderOf, type Order } from '../keys/send';
 import { t } from '../text/language';
+import { inBaseUnits, returnsAmount, suffixOf, takesAmount } from '../tokens/amounts';
+import { tokenAt } from '../tokens/metadata';
+import TokenAmount from '../tokens/TokenAmount.vue';
 import { NButton } from '../ui';
 import ErrorNote from './ErrorNote.vue';
 import EventItem from './EventItem.vue';
@@ -25,7 +28,12 @@ const props = defineProps<{ address: string; entry: Entry }>();
 const typed = shallowRef<Typed[]>(props.entry.inputs.map(one => blank(one))), wei = ref('');
 const answer = shallowRef<Shown[]>(), last = shallowRef<Transaction>(), action = useAction();
 
-const values = (): Value[] => props.entry.inputs.map((one, i) => valueOf(one, typed.value[i]));
+const token = useQuery(async () => (takesAmount(props.entry) || returnsAmount(props.entry) ? tokenAt(props.address) : null));
+const unit = computed(() => (token.value?.decimals === undefined ? undefined : token.value));
+const amountIndex = takesAmount(props.entry) ? props.entry.inputs.length - 1 : -1;
+
+const valueAt = (i: number): Value => valueOf(props.entry.inputs[i], unit.value && i === amountIndex ? inBaseUnits(String(typed.value[i]), unit.value) : typed.value[i]);
+const values = (): Value[] => props.entry.inputs.map((_, i) => valueAt(i));
 const asked = (): unknown[] => [{ from: account.value?.address, to: props.address, data: encodeCall(props.entry, values()) }, 'latest'];
 const order = (): Order => orderOf(props.address, props.entry, values(), valueOf({ name: 'wei', type: 'uint256' }, wei.value || '0') as bigint);
 const show = (output: string): void => { answer.value = shown(props.entry.outputs, decode(props.entry.outputs, output)); };
@@ -40,6 +48,14 @@ function showDecided(transaction: Transaction): void {
   last.value = transaction;
   if (transaction.output !== '0x') show(transaction.output);
 }
+
+const amount = computed(() => {
+  try {
+    return valueAt(amountIndex) as bigint;
+  } catch {
+    return undefined;
+  }
+});
 
 const same = computed(() => {
   try {
@@ -58,6 +74,10 @@ if (onlyReads(props.entry) && !props.entry.inputs.length) void ask();
 <template>
   <form class="stack" @submit.prevent>
     <ValueField v-for="(one, i) in entry.inputs" :key="i" :parameter="one" :name="one.name || String(i)" :model-value="typed[i]" @update:model-value="typed = typed.with(i, $event)" />
+    <p v-if="unit && amountIndex >= 0" class="wraps" data-preview>
+      <template v-if="amount !== undefined">= <TokenAmount :of="{ token: address, standard: 'ERC-20', amount }" /><br></template>
+      <span class="faint">{{ t(`Enter an amount such as “12 ${suffixOf(unit)}”. A plain number is in base units.`, `请输入金额，如“12 ${suffixOf(unit)}”。纯数字按最小单位计。`) }}</span>
+    </p>
     <TextField v-if="entry.stateMutability === 'payable'" v-model="wei" :label="t('Value (wei)', '金额（wei）')" hint="1.5 ether" />
     <template v-if="onlyReads(entry)">
       <div><NButton attr-type="submit" :disabled="action.isBusy" @click="ask">{{ t('Call', '调用') }}</NButton></div>
@@ -65,7 +85,10 @@ if (onlyReads(props.entry) && !props.entry.inputs.length) void ask();
       <SameAs v-if="same" v-bind="same" />
     </template>
     <SendButton v-else :button="t('Send', '发送')" :order="order" :after="showDecided" @begin="answer = last = undefined" />
-    <div aria-live="polite" data-answer><ValueList v-if="answer" :values="answer" /></div>
+    <div aria-live="polite" data-answer>
+      <ValueList v-if="answer" :values="answer" />
+      <p v-if="answer && unit && returnsAmount(entry)" class="wraps">= <TokenAmount :of="{ token: address, standard: 'ERC-20', amount: BigInt(answer[0].text) }" /></p>
+    </div>
     <EventItem v-for="event in last?.events?.slice(0, 10)" :key="`${last?.hash} ${event.place}`" :event="event" />
   </form>
 </template>

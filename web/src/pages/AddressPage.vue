@@ -12,6 +12,7 @@ import AbiForm from '../components/AbiForm.vue';
 import AddressLink from '../components/AddressLink.vue';
 import ApiForm from '../components/ApiForm.vue';
 import ContractRules from '../components/ContractRules.vue';
+import CopyButton from '../components/CopyButton.vue';
 import ErrorNote from '../components/ErrorNote.vue';
 import EventList from '../components/EventList.vue';
 import MethodList from '../components/MethodList.vue';
@@ -25,6 +26,8 @@ import { sendOptions, type Order } from '../keys/send';
 import { bytes, coins, count, short, visible } from '../text/format';
 import { t } from '../text/language';
 import { word } from '../text/words';
+import TokenPanel from '../tokens/TokenPanel.vue';
+import TransferList from '../tokens/TransferList.vue';
 import { NButton } from '../ui';
 
 interface Account { balance: string; nonce: number; code_size: number; creator: string | null; created_by: string | null }
@@ -57,7 +60,7 @@ function payment(): Order {
     <ErrorNote :error="account.error" />
     <template v-if="account.value && contract.value">
       <section class="panel">
-        <h2><span class="mono">{{ own }}</span> <bdi v-if="labels.has(own)" data-label>{{ visible(labels.get(own)!) }}</bdi></h2>
+        <h2><span class="mono">{{ own }}</span><CopyButton :text="own" /> <bdi v-if="labels.has(own)" data-label>{{ visible(labels.get(own)!) }}</bdi></h2>
         <dl class="facts">
           <dt>{{ t('Type', '类型') }}</dt>
           <dd>{{ account.value.code_size ? `${word('contract')}, ${bytes(account.value.code_size)}` : t('account', '账户') }} <WasmTag :kind="contract.value.kind" /> <span v-if="state.value && state.value !== 'normal'" class="tag error">{{ word(state.value) }}</span></dd>
@@ -75,13 +78,15 @@ function payment(): Order {
           <ApiForm method="set-label" :fixed="{ group, address: own }" :button="t('Save label', '保存标签')" :fields="[{ name: 'label', label: t('Label', '标签'), first: labels.get(own) }]" @done="readLabels" />
         </details>
       </section>
+      <TokenPanel v-if="account.value.code_size" :address="own" />
       <div class="row" role="group" :aria-label="t('Address views', '地址详情')">
         <NButton v-for="[name, title] in tabs" :key="name" :type="tab === name ? 'primary' : 'default'" :aria-pressed="tab === name" @click="tab = name">{{ title }}</NButton>
       </div>
       <section :key="tab" class="panel">
         <h2 class="unseen">{{ tabs.find(([name]) => name === tab)?.[1] }}</h2>
         <TransactionList v-if="tab === 'transactions'" :of="{ address: own }" />
-        <EventList v-else-if="tab === 'transfers' || tab === 'events'" :address="own" :only="tab" />
+        <TransferList v-else-if="tab === 'transfers'" :address="own" />
+        <EventList v-else-if="tab === 'events'" :address="own" />
         <MethodList v-else-if="tab === 'methods' && abi.some(one => one.type === 'function')" :address="own" :abi="abi" />
         <StorageSlots v-else-if="tab === 'storage'" :address="own" />
         <ContractRules v-else-if="tab === 'rules'" :address="own" :abi="abi" />

@@ -7,10 +7,12 @@ import { callGroup, group, link, status } from '../api/node';
 import { useQuery } from '../api/query';
 import type { Block } from '../api/types';
 import BlockSigners from '../components/BlockSigners.vue';
+import CopyButton from '../components/CopyButton.vue';
 import ErrorNote from '../components/ErrorNote.vue';
 import SameAs from '../components/SameAs.vue';
+import TimeStamp from '../components/TimeStamp.vue';
 import TransactionList from '../components/TransactionList.vue';
-import { count, time, visible } from '../text/format';
+import { count, visible } from '../text/format';
 import { t } from '../text/language';
 
 const props = defineProps<{ number: string }>();
@@ -28,8 +30,8 @@ const block = useQuery(() => callGroup<Block>('block', { number: props.number })
           <RouterLink v-if="block.value.number < status!.number" :to="link(`block/${block.value.number + 1}`)">{{ t('Next', '下一块') }}</RouterLink>
         </div>
         <dl class="facts">
-          <dt>{{ t('Hash', '哈希') }}</dt><dd class="mono">{{ block.value.hash }}</dd>
-          <dt>{{ t('Time', '时间') }}</dt><dd>{{ time(block.value.time_ms) }}</dd>
+          <dt>{{ t('Hash', '哈希') }}</dt><dd class="mono">{{ block.value.hash }}<CopyButton :text="block.value.hash" /></dd>
+          <dt>{{ t('Time', '时间') }}</dt><dd><TimeStamp :ms="block.value.time_ms" /></dd>
           <dt>{{ t('Proposer', '出块节点') }}</dt><dd>{{ visible(block.value.proposer) || '–' }} · {{ t('epoch', '纪元') }} {{ block.value.epoch }}, {{ t('view', '视图') }} {{ block.value.view }}</dd>
           <dt>{{ t('Signed by', '签名节点') }}</dt><dd><BlockSigners :block="block.value" /></dd>
           <dt>Gas</dt><dd>{{ count(block.value.gas_used) }}</dd>

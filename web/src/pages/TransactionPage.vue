@@ -7,24 +7,30 @@ import { decodeCall, decodeOutput, reasonOf, signatureOf } from '../abi/coding';
 import { abiOf, recipientOf } from '../abi/contracts';
 import { isOffline } from '../api/client';
 import { command, groupOptions, request } from '../api/equivalents';
-import { callGroup, group, head, link, session } from '../api/node';
-import { useQuery, type Query } from '../api/query';
+import { callGroup, group, head, link, session, web3 } from '../api/node';
+import { useAction, useQuery, type Query } from '../api/query';
 import type { Block, Transaction } from '../api/types';
 import AddressLink from '../components/AddressLink.vue';
 import BlockSigners from '../components/BlockSigners.vue';
 import CallTrace from '../components/CallTrace.vue';
+import CopyButton from '../components/CopyButton.vue';
 import ErrorNote from '../components/ErrorNote.vue';
 import EventItem from '../components/EventItem.vue';
 import PartTurner from '../components/PartTurner.vue';
 import PathLink from '../components/PathLink.vue';
 import SameAs from '../components/SameAs.vue';
+import TimeStamp from '../components/TimeStamp.vue';
 import ValueList from '../components/ValueList.vue';
-import { bytes, coins, count, cut, time, visible } from '../text/format';
+import StateChanges from '../explorer/StateChanges.vue';
+import TransactionSummary from '../explorer/TransactionSummary.vue';
+import { download } from '../text/files';
+import { bytes, coins, count, cut, visible } from '../text/format';
 import { t } from '../text/language';
+import TransactionTransfers from '../tokens/TransactionTransfers.vue';
 import { NButton } from '../ui';
 
 const props = defineProps<{ hash: string }>();
-const firstEvent = ref(0), isTraced = ref(false), isDecided = ref(false);
+const firstEvent = ref(0), isTraced = ref(false), showsChanges = ref(false), isDecided = ref(false), proving = useAction();
 
 const found: Query<{ tx: Transaction; isLink: boolean; abi: Awaited<ReturnType<typeof abiOf>>; block?: Block }> = useQuery(async () => {
   const tx = await callGroup<Transaction>('transaction', { hash: props.hash, from: firstEvent.value });
@@ -39,21 +45,26 @@ const isScale = computed(() => Boolean(tx.value?.path));
 const input = computed(() => (tx.value?.to ? decodeCall(found.value!.abi, tx.value.input, { isScale: isScale.value }) : undefined));
 const output = computed(() => (input.value && tx.value?.status === 0 ? decodeOutput(input.value.entry, tx.value.output, isScale.value) : []));
 const reason = computed(() => (tx.value?.status ? reasonOf(found.value!.abi, tx.value.output) || tx.value.message : ''));
+
+const saveProof = (): Promise<void> => proving.run(async () => {
+  download(`proof-${props.hash.slice(0, 10)}.json`, JSON.stringify(await web3('hanse_getProof', { kind: 'receipt', hash: tx.value!.hash })));
+});
 </script>
 
 <template>
   <div class="stack">
     <ErrorNote :error="found.error" />
     <template v-if="tx">
+      <TransactionSummary :tx="tx" :method="input?.entry.name" />
       <section class="panel">
-        <h2 class="mono">{{ tx.hash }}</h2>
+        <h2 class="mono">{{ tx.hash }}<CopyButton :text="tx.hash" /></h2>
         <dl class="facts">
           <dt>{{ t('Status', '状态') }}</dt>
           <dd v-if="tx.block === null"><span class="tag warning">{{ t('pending', '待处理') }}</span></dd>
           <dd v-else-if="tx.status" data-reason><span class="tag error">{{ t('failed', '失败') }} · {{ tx.status }}</span> {{ cut(visible(reason), 2_000) }}</dd>
           <dd v-else><span class="tag good">{{ t('success', '成功') }}</span></dd>
           <template v-if="found.value?.block">
-            <dt>{{ t('Block', '区块') }}</dt><dd><RouterLink :to="link(`block/${tx.block}`)">#{{ count(tx.block) }}</RouterLink> · {{ time(tx.time_ms) }}</dd>
+            <dt>{{ t('Block', '区块') }}</dt><dd><RouterLink :to="link(`block/${tx.block}`)">#{{ count(tx.block) }}</RouterLink> · <TimeStamp :ms="tx.time_ms" /></dd>
             <dt>{{ t('Block signed by', '区块签名节点') }}</dt><dd><BlockSigners :block="found.value.block" /></dd>
           </template>
           <dt>{{ t('From', '发送方') }}</dt><dd><AddressLink :address="tx.from" is-whole /></dd>
@@ -65,6 +76,7 @@ const reason = computed(() => (tx.value?.status ? reasonOf(found.value!.abi, tx.
         </dl>
         <SameAs :command="command('receipt', tx.hash, ...groupOptions())" :request="request('transaction', { group, hash: tx.hash })" />
       </section>
+      <TransactionTransfers :tx="tx" />
       <section v-if="tx.input !== '0x'" class="panel" data-input>
         <h2>{{ t('Input data', '输入数据') }} <code v-if="input">{{ cut(visible(signatureOf(input.entry)), 200) }}</code> <span v-if="isScale" class="tag">SCALE</span></h2>
         <ValueList v-if="input" :values="input.values" />
@@ -84,6 +96,18 @@ const reason = computed(() => (tx.value?.status ? reasonOf(found.value!.abi, tx.
         <h2>{{ t('Call trace', '调用追踪') }}</h2>
         <CallTrace v-if="isTraced" :hash="tx.hash" :is-scale="isScale" />
         <div v-else><NButton @click="isTraced = true">{{ t('Trace transaction', '追踪交易') }}</NButton></div>
+      </section>
+      <section v-if="tx.block !== null" class="panel" data-changes>
+        <h2>{{ t('State changes', '状态变更') }}</h2>
+        <StateChanges v-if="showsChanges" :hash="tx.hash" />
+        <div v-else><NButton @click="showsChanges = true">{{ t('Show state changes', '显示状态变更') }}</NButton></div>
+      </section>
+      <section v-if="tx.block !== null" class="panel" data-proof>
+        <h2>{{ t('Proof', '证明') }}</h2>
+        <p class="faint">{{ t('Anyone who has the genesis file of this group can verify the receipt offline.', '持有本群组创世配置的任何人都可离线验证该回执。') }}</p>
+        <div><NButton :disabled="proving.isBusy" @click="saveProof">{{ t('Download proof', '下载证明') }}</NButton></div>
+        <ErrorNote :error="proving.error" />
+        <SameAs :command="command('proof', 'make', 'proof.json', '--receipt', tx.hash, ...groupOptions())" />
       </section>
     </template>
   </div>

@@ -17,11 +17,13 @@ export function count(number: number | bigint | null | undefined, digits: 0 | 1 
   return number === null || number === undefined ? '–' : number.toLocaleString(locale(), { maximumFractionDigits: digits });
 }
 
-/** Of wei, exactly. */
-export function coins(wei: string): string {
-  const fraction = (BigInt(wei) % 10n ** 18n).toString().padStart(18, '0').replace(/0+$/, '');
-  return count(BigInt(wei) / 10n ** 18n) + (fraction && `.${fraction}`);
+/** Formats an amount of base units exactly. */
+export function decimal(amount: bigint, decimals: number): string {
+  const unit = 10n ** BigInt(decimals), fraction = (amount % unit).toString().padStart(decimals, '0').replace(/0+$/, '');
+  return count(amount / unit) + (fraction && `.${fraction}`);
 }
+
+export const coins = (wei: string): string => decimal(BigInt(wei), 18);
 
 export function bytes(size: number): string {
   const power = Math.min(4, Math.max(0, Math.floor(Math.log2(Math.max(size, 1)) / 10)));
@@ -30,6 +32,15 @@ export function bytes(size: number): string {
 
 /** In the browser's zone, as 2026-01-31 23:59:59. */
 export const time = (ms: number): string => new Date(ms).toLocaleString('sv-SE');
+export const timeWithZone = (ms: number): string => new Date(ms).toLocaleString('sv-SE', { timeZoneName: 'shortOffset' });
+
+const TIME_UNITS = [['day', 86_400_000], ['hour', 3_600_000], ['minute', 60_000]] as const;
+
+/** Formats a distance from now, such as "3 minutes ago". */
+export function relativeTime(offsetMs: number): string {
+  const [unit, size] = TIME_UNITS.find(([, ms]) => Math.abs(offsetMs) >= ms) ?? ['second', 1_000] as const;
+  return new Intl.RelativeTimeFormat(locale()).format(Math.trunc(offsetMs / size), unit);
+}
 
 export const messageOf = (error: unknown): string => {
   const { shortMessage, message } = (error ?? {}) as { shortMessage?: string; message?: string };

@@ -1,0 +1,118 @@
+// SPDX-License-Identifier: Apache-2.0
+// Copyright the Hanse authors
+// An auditor follows ERC-20, ERC-721 and ERC-1155 tokens through the explorer.
+import assert from 'node:assert/strict';
+import { readFileSync } from 'node:fs';
+import { join } from 'node:path';
+import { accounts, root } from '../e2e/harness/chain.mjs';
+import { go, look, press, see, shownFor, type, withBrowser } from './browser.mjs';
+import { api, compile, deploy, shell, walletAt, withDev } from './nodes.mjs';
+
+const kOddSymbol = '=1<img src=x>';
+const kOdd = `contract Odd {
+  event Transfer(address indexed from, address indexed to, uint256 value);
+  string public symbol = "${kOddSymbol}";
+  uint256 slot = 5;
+  function decimals() external pure returns (uint8) { for (;;) {} }
+  function transfer(address to, uint256 count) external { delete slot; for (uint256 i; i < count; ++i) emit Transfer(to, msg.sender, 7); }
+}`;
+const [alice, bob] = accounts.map(one => one.address.toLowerCase());
+
+const template = name => compile(readFileSync(join(root, `web/templates/${name}.sol`), 'utf8'))[name];
+const open = async (page, sending) => go(page, `group0/transaction/${(await sending).hash}`);
+const seeSummary = (page, text) => page.locator('[data-summary]', { hasText: text }).waitFor();
+const rowsOf = async within => (await within.locator('tbody tr').allInnerTexts()).map(text => text.replace(/\s+/g, ' ').trim());
+
+async function downloaded(page, button) {
+  const [download] = await Promise.all([page.waitForEvent('download'), press(page, button)]);
+  return download.path();
+}
+
+async function sendInTokenUnits(page, rye) {
+  await see(page.locator('[data-token]'), /^1,000,000$/);
+  const form = page.locator('[data-method=transfer]');
+  await form.locator('summary').first().click();
+  await type(form, 'to (address)', bob);
+  await type(form, 'value (uint256)', '12');
+  await see(form.locator('[data-preview]'), '0.000000000000000012 RYE');
+  for (const text of ['1,500 RYE', `0.${'1'.repeat(19)} RYE`]) {
+    await type(form, 'value (uint256)', text);
+    await press(form, 'Send');
+    await see(form, 'without commas and with at most 18 decimal places');
+  }
+  await type(form, 'value (uint256)', ' １,250.5 rye ');
+  await press(form, 'Send');
+  await see(form, 'Confirmed:');
+  assert.equal(await rye.balanceOf(bob), 12_505n * 10n ** 17n);
+  await form.getByRole('status').getByRole('link').click();
+}
+
+async function auditTransaction(page, dev) {
+  await seeSummary(page, 'Alice sent 1,250.5 RYE (Grain) to Bob.');
+  const hash = page.url().split('/').at(-1);
+  await press(page.locator('h2.mono'), 'Copy');
+  await see(page, 'Copied');
+  assert.equal(await page.evaluate(() => navigator.clipboard.readText()), hash);
+  await shell(await shownFor(page.locator('[data-proof]')));
+  const check = file => shell(`hanse proof check ${file} --genesis ${dev.folder}/groups/group0/genesis`);
+  const verdict = await check(await downloaded(page, 'Download proof'));
+  assert(verdict.includes(hash), verdict);
+  assert.equal(await check('proof.json'), verdict);
+  await press(page, 'Show state changes');
+  await see(page.locator('[data-changes]'), `0x${(12_505n * 10n ** 17n).toString(16)}`);
+  await look(page, 'token-transaction');
+}
+
+async function describeOtherTransactions(page, wallet, { rye, deeds, crates, odd }) {
+  await open(page, rye.deploymentTransaction());
+  await seeSummary(page, 'Alice deployed the contract Grain.');
+  await see(page.locator('[data-transfers]'), 'minted');
+  await open(page, wallet.sendTransaction({ to: bob, value: 15n * 10n ** 17n }));
+  await seeSummary(page, 'Alice sent 1.5 coins to Bob.');
+  await open(page, rye.transfer(bob, 10n ** 40n, { gasLimit: 100_000 }));
+  await seeSummary(page, 'Alice failed to call transfer on Grain.');
+  await (await deeds.mint(bob, '')).wait();
+  for (const id of [3, 4]) await (await crates.mint(alice, id, 5_000)).wait();
+  await (await crates.safeBatchTransferFrom(alice, bob, [3, 4], [1_000, 2], '0x')).wait();
+
+  const forged = await odd.transfer(bob, 1);
+  await open(page, forged);
+  await seeSummary(page, 'Alice called transfer on Odd.');
+  await press(page, 'Show state changes');
+  await see(page.locator('[data-changes]'), 'Nonce');
+  const changes = (await rowsOf(page.locator('[data-changes]'))).filter(row => !row.includes('Balance'));
+  assert.deepEqual(changes.sort(), [`Alice Nonce ${forged.nonce} ${forged.nonce + 1}`, 'Odd Slot 0x1 0x5 0x0']);
+}
+
+async function auditAccount(page, { rye, odd }) {
+  await go(page, `group0/address/${bob}?tab=transfers`);
+  for (const text of ['1,250.5 RYE (Grain)', '1 DEED (Deeds)', '1,000 × #3 ERC-1155 (Crates)']) await see(page.locator('[data-balances]'), text);
+  await see(page.getByRole('table'), kOddSymbol);
+  assert.deepEqual((await rowsOf(page)).map(row => row.replace(/^.*:\d\d /, '')), [`Bob Alice 7 base units ${kOddSymbol} (Odd)`,
+    'Alice Bob 2 × #4 ERC-1155 (Crates)', 'Alice Bob 1,000 × #3 ERC-1155 (Crates)', 'minted Bob #1 DEED (Deeds)', 'Alice Bob 1,250.5 RYE (Grain)']);
+  await look(page, 'token-account');
+  await odd.transfer(bob, 21);
+  await see(page, 'Open this transaction to see its other transfers');
+  const file = readFileSync(await downloaded(page, 'Export page as CSV'), 'utf8');
+  for (const part of ['more transfers may be missing', `"'${kOddSymbol}"`, `"ERC-20","${rye.at}","RYE","${alice}","${bob}","","1250.5","'1250500000000000000000"`])
+    assert(file.includes(part), `${part} is not in ${file}`);
+}
+
+export const run = () => withDev(dev => withBrowser(async newTab => {
+  const page = await newTab({ permissions: ['clipboard-read', 'clipboard-write'] }), wallet = walletAt(dev.web3), erc20 = template('ERC20Token');
+  const rye = await deploy(wallet, erc20, 'Rye', 'RYE', 10n ** 24n), deeds = await deploy(wallet, template('ERC721Token'), 'Deed', 'DEED');
+  const crates = await deploy(wallet, template('ERC1155Token'), ''), odd = await deploy(wallet, compile(kOdd).Odd);
+  await api(dev.url, 'save-contract', { address: rye.at, abi: erc20.abi });
+  for (const [label, address] of Object.entries({ Alice: alice, Bob: bob, Grain: rye.at, Deeds: deeds.at, Crates: crates.at, Odd: odd.at }))
+    await api(dev.url, 'set-label', { address, label });
+  await page.goto(`${dev.url}/#/group0/address/${rye.at}?tab=methods`);
+  await sendInTokenUnits(page, rye);
+  await auditTransaction(page, dev);
+  await describeOtherTransactions(page, wallet, { rye, deeds, crates, odd });
+  await auditAccount(page, { rye, odd });
+  for (const [token, standard] of [[deeds, 'ERC-721'], [crates, 'ERC-1155'], [rye, 'ERC-20']]) {
+    await go(page, `group0/address/${token.at}?tab=transfers`);
+    await see(page.locator('[data-token]'), standard);
+  }
+  await look(page, 'token');
+}));

@@ -1,0 +1,42 @@
+<!-- SPDX-License-Identifier: Apache-2.0 -->
+<!-- Copyright the Hanse authors -->
+<script setup lang="ts">
+// One sentence on what a transaction did.
+import { computed } from 'vue';
+import type { Transaction } from '../api/types';
+import AddressLink from '../components/AddressLink.vue';
+import PathLink from '../components/PathLink.vue';
+import { coins, cut, visible } from '../text/format';
+import { t } from '../text/language';
+import TokenAmount from '../tokens/TokenAmount.vue';
+import { transfersIn } from '../tokens/transfers';
+
+const props = defineProps<{ tx: Transaction; method?: string }>();
+
+// A contract can emit any event, so a transfer describes the transaction only if the sender asked that token for one.
+const transfer = computed(() => {
+  const { from, to, value, event_count: eventCount, events = [] } = props.tx, [first, second] = events.flatMap(transfersIn);
+  const isOnlyEffect = !second && value === '0' && events.length === eventCount;
+  return isOnlyEffect && ['transfer', 'transferFrom', 'safeTransferFrom'].includes(props.method ?? '') && first?.token === to && first.from === from ? first : undefined;
+});
+const amount = computed(() => `${coins(props.tx.value)} ${t(coins(props.tx.value) === '1' ? 'coin' : 'coins', '个原生币')}`);
+
+function verb(base: string, past: string, chinese: string): string {
+  if (props.tx.block === null) return t(`is waiting to ${base}`, `正在等待${chinese}`);
+  return props.tx.status ? t(`failed to ${base}`, `未能${chinese}`) : t(past, `${chinese}了`);
+}
+</script>
+
+<template>
+  <p class="note" :class="tx.block === null ? 'warning' : tx.status ? 'error' : 'good'" data-summary>
+    <AddressLink :address="tx.from" />{{ ' ' }}
+    <template v-if="transfer">{{ t('sent', '发送了') }} <TokenAmount :of="transfer" /> {{ t('to', '给') }} <AddressLink :address="transfer.to" /></template>
+    <template v-else-if="tx.created">{{ t('deployed the contract', '部署了合约') }} <AddressLink :address="tx.created" /></template>
+    <template v-else-if="!tx.to">{{ verb('deploy', 'deployed', '部署') }} {{ t('a contract', '合约') }}</template>
+    <template v-else-if="tx.input === '0x'">{{ verb('send', 'sent', '发送') }} <strong>{{ amount }}</strong> {{ t('to', '给') }} <AddressLink :address="tx.to" /></template>
+    <template v-else>
+      {{ verb('call', 'called', '调用') }} <strong>{{ cut(visible(method ?? tx.input.slice(0, 10)), 60) }}</strong>{{ t(' on ', '，目标为 ') }}<PathLink v-if="tx.path" :path="tx.path" /><AddressLink v-else :address="tx.to" />
+      <template v-if="tx.value !== '0'">{{ t(' with ', '，附带 ') }}<strong>{{ amount }}</strong></template>
+    </template>{{ t('.', '。') }}
+  </p>
+</template>

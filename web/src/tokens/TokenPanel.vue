@@ -1,0 +1,29 @@
+<!-- SPDX-License-Identifier: Apache-2.0 -->
+<!-- Copyright the Hanse authors -->
+<script setup lang="ts">
+import { head } from '../api/node';
+import { useQuery, type Query } from '../api/query';
+import { cut, decimal, visible } from '../text/format';
+import { t } from '../text/language';
+import { tokenAt, type Token } from './metadata';
+
+const props = defineProps<{ address: string }>();
+let isToken = true;
+const token: Query<Token | null> = useQuery(async () => {
+  const found = isToken ? await tokenAt(props.address) : null;
+  isToken = Boolean(found ?? token.value);
+  return found;
+}, [head]);
+</script>
+
+<template>
+  <section v-if="token.value" class="panel" data-token>
+    <h2><bdi>{{ cut(visible(token.value.name), 100) || t('Token', '代币') }}</bdi> <span class="tag">{{ token.value.standard }}</span></h2>
+    <dl class="facts">
+      <dt>{{ t('Symbol', '符号') }}</dt><dd><bdi>{{ cut(visible(token.value.symbol), 100) || '–' }}</bdi></dd>
+      <template v-if="token.value.decimals !== undefined"><dt>{{ t('Decimals', '小数位数') }}</dt><dd>{{ token.value.decimals }}</dd></template>
+      <template v-if="token.value.supply !== undefined"><dt>{{ t('Total supply', '发行总量') }}</dt><dd>{{ decimal(token.value.supply, token.value.decimals ?? 0) }}</dd></template>
+    </dl>
+    <p class="faint">{{ t('The contract reports these values. Any contract can use any name, so check the address.', '以上信息由合约自行提供。任何合约都可使用任意名称，请核对地址。') }}</p>
+  </section>
+</template>

@@ -1,0 +1,36 @@
+// SPDX-License-Identifier: Apache-2.0
+// Copyright the Hanse authors
+// What a token contract reports about itself. Any contract can claim any name, so pages show its address as well.
+import { decode, encodeCall, entryOf } from '../abi/coding';
+import { contractAt } from '../abi/contracts';
+import { groupCache } from '../api/cache';
+import { web3 } from '../api/node';
+
+export type Standard = 'ERC-20' | 'ERC-721' | 'ERC-1155';
+/** The standards make both values optional. Without `decimals`, amounts are in base units. */
+export interface Unit { symbol: string; decimals?: number }
+export interface Token extends Unit { standard: Standard; name: string; supply?: bigint }
+
+const CALL_GAS = '0xf4240';  // 1,000,000: opening a page must not let a contract keep the node busy.
+const DECIMALS_MAX = 77n;  // A uint256 has at most 78 digits.
+
+/** Calls an optional function, such as `name() returns (string)`. Returns undefined if the call fails. */
+export async function readOptional<Value>(to: string, line: string, ...values: unknown[]): Promise<Value | undefined> {
+  const entry = { ...entryOf(`function ${line}`), kind: (await contractAt(to)).kind };
+  return web3<string>('eth_call', { to, gas: CALL_GAS, data: encodeCall(entry, values) }, 'latest')
+    .then(output => decode(entry.outputs, output)[0] as Value).catch(() => undefined);
+}
+
+export const { get: unitOf } = groupCache(async (address): Promise<Unit> => {
+  const [symbol = '', decimals] = await Promise.all([readOptional<string>(address, 'symbol() returns (string)'), readOptional<bigint>(address, 'decimals() returns (uint256)')]);
+  return { symbol, decimals: decimals !== undefined && decimals <= DECIMALS_MAX ? Number(decimals) : undefined };
+});
+
+/** Returns null if the contract is not a token. */
+export async function tokenAt(address: string): Promise<Token | null> {
+  const supports = (id: string): Promise<boolean | undefined> => readOptional(address, 'supportsInterface(bytes4) returns (bool)', id);
+  const [unit, name = '', supply, is721, is1155] = await Promise.all([unitOf(address), readOptional<string>(address, 'name() returns (string)'),
+    readOptional<bigint>(address, 'totalSupply() returns (uint256)'), supports('0x80ac58cd'), supports('0xd9b67a26')]);
+  if (Boolean(is721) !== Boolean(is1155)) return { standard: is721 ? 'ERC-721' : 'ERC-1155', name, supply, symbol: unit.symbol };
+  return supply !== undefined && unit.symbol ? { standard: 'ERC-20', name, supply, ...unit } : null;
+}
