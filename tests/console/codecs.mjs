@@ -1,13 +1,13 @@
 // SPDX-License-Identifier: Apache-2.0
 // Copyright the Hanse authors
-// Unit tests of the page's codecs for WebAssembly contracts. They need neither a node nor a browser.
+// Unit tests of the page's codecs for WebAssembly contracts and token amounts. They need neither a node nor a browser.
 import assert from 'node:assert/strict';
 import { join } from 'node:path';
 import { ethers, root } from '../e2e/harness/chain.mjs';
 import { saved, webPackage } from './nodes.mjs';
 
 const { outputFiles: [bundle] } = webPackage('esbuild').buildSync({
-  stdin: { contents: ['abi/coding', 'abi/scale', 'api/node', 'keys/native', 'wasm/deployment'].map(name => `export * from './${name}';`).join(''), resolveDir: join(root, 'web/src') },
+  stdin: { contents: ['abi/coding', 'abi/scale', 'api/node', 'keys/native', 'tokens/amounts', 'wasm/deployment'].map(name => `export * from './${name}';`).join(''), resolveDir: join(root, 'web/src') },
   banner: { js: 'const localStorage = { getItem: () => "en" }, document = { documentElement: {}, createElement() {} }, addEventListener = () => {};' },
   bundle: true, write: false, format: 'esm', external: ['crypto'],
 });
@@ -17,6 +17,13 @@ const { decodeCall, decodeEvent, decodeScale, encodeScale, entriesOf, entryOf, i
 const parameters = types => entryOf(`function f(${types})`).inputs;
 const texts = decoded => decoded?.values.map(one => one.text);
 const zeros = size => '00'.repeat(size);
+
+function tokenAmountsAreExact() {
+  const euro = { symbol: 'EUR', decimals: 6 };
+  for (const [typed, expected] of [['12.5 EUR', '12500000'], ['.5 eur', '500000'], ['1,000', '1000'], ['0x10', '16']]) assert.equal(codecs.inBaseUnits(typed, euro), expected);
+  for (const typed of ['1.5 ether', '1 gwei', '0x10 EUR', '1,500 EUR', '0.0000001 EUR', '12 USD']) assert.throws(() => codecs.inBaseUnits(typed, euro), /1500.5 EUR/, typed);
+  for (const [symbol, expected] of [['000', '1000'], ['wei', '1']]) assert.equal(codecs.inBaseUnits(`1 ${symbol}`, { symbol, decimals: 18 }), expected);
+}
 
 function scaleMatchesVectors() {
   for (const [type, value, hex] of [
@@ -71,6 +78,7 @@ function deploymentsCarryModuleAbiAndArguments() {
 }
 
 export function run() {
+  tokenAmountsAreExact();
   scaleMatchesVectors();
   scaleRejectsMalformedData();
   liquidEventsHaveTwoTopicForms();

@@ -35,7 +35,7 @@ async function sendInTokenUnits(page, rye) {
   await type(form, 'to (address)', bob);
   await type(form, 'value (uint256)', '12');
   await see(form.locator('[data-preview]'), '0.000000000000000012 RYE');
-  for (const text of ['1,500 RYE', `0.${'1'.repeat(19)} RYE`]) {
+  for (const text of ['1,500 RYE', '12.5', '12 USD', `0.${'1'.repeat(19)} RYE`]) {
     await type(form, 'value (uint256)', text);
     await press(form, 'Send');
     await see(form, 'without commas and with at most 18 decimal places');
@@ -44,7 +44,11 @@ async function sendInTokenUnits(page, rye) {
   await press(form, 'Send');
   await see(form, 'Confirmed:');
   assert.equal(await rye.balanceOf(bob), 12_505n * 10n ** 17n);
-  await form.getByRole('status').getByRole('link').click();
+  const hash = await form.getByRole('status').getByRole('link').getAttribute('title');
+  await type(form, 'value (uint256)', 'typo');
+  await press(form, 'Send');
+  await form.getByRole('status').waitFor({ state: 'detached' });
+  await open(page, { hash });
 }
 
 async function auditTransaction(page, dev) {
@@ -69,6 +73,8 @@ async function describeOtherTransactions(page, wallet, { rye, deeds, crates, odd
   await see(page.locator('[data-transfers]'), 'minted');
   await open(page, wallet.sendTransaction({ to: bob, value: 15n * 10n ** 17n }));
   await seeSummary(page, 'Alice sent 1.5 coins to Bob.');
+  await open(page, rye.attach(bob).transfer(bob, 1));
+  await seeSummary(page, 'Alice sent data and 0 coins to Bob, which is not a contract');
   await open(page, rye.transfer(bob, 10n ** 40n, { gasLimit: 100_000 }));
   await seeSummary(page, 'Alice failed to call transfer on Grain.');
   await (await deeds.mint(bob, '')).wait();
@@ -94,7 +100,8 @@ async function auditAccount(page, { rye, odd }) {
   await odd.transfer(bob, 21);
   await see(page, 'Open this transaction to see its other transfers');
   const file = readFileSync(await downloaded(page, 'Export page as CSV'), 'utf8');
-  for (const part of ['more transfers may be missing', `"'${kOddSymbol}"`, `"ERC-20","${rye.at}","RYE","${alice}","${bob}","","1250.5","'1250500000000000000000"`])
+  assert.equal(file.split('\n').filter(line => line.includes(odd.at)).length, 1 + 21);
+  for (const part of [`"'${kOddSymbol}"`, `"ERC-20","${rye.at}","RYE","${alice}","${bob}","","1250.5","'1250500000000000000000"`])
     assert(file.includes(part), `${part} is not in ${file}`);
 }
 

@@ -41,6 +41,10 @@ async function keepsEarlierDraft(page, dev) {
   await page.reload();
   await see(editor(page), 'contract Greeter');
   assert.deepEqual(await fileNames(page), ['Greeter-2.sol', 'Greeter.sol']);
+  await write(page, '// a mistake');
+  for (const name of ['Greeter.sol', 'Greeter-2.sol']) await press(page, name);
+  await editor(page).press('Control+z');
+  await see(editor(page), 'contract Greeter');
   await answer(page, 'Rename', 'Greeter', 'Greeter.sol already exists');
   await answer(page, 'New file', '../outside', 'Use letters');
 }
@@ -62,10 +66,34 @@ async function buildsToken(page) {
   await see(page.locator('[data-answer]'), '1,500.25 RYE');
   await look(page, 'workbench-project');
 
-  const [download] = await Promise.all([page.waitForEvent('download'), press(page, 'Download')]);
+  const [download] = await Promise.all([page.waitForEvent('download'), press(page, 'Download project')]);
   const files = webPackage('fflate').unzipSync(readFileSync(await download.path()));
   assert.deepEqual(Object.keys(files), ['contracts/Rye.sol', 'contracts/lib/Supply.sol']);
   assert.equal(String(Buffer.from(files['contracts/Rye.sol'])), kToken);
+  await page.locator('[data-deployed] h2 a').click();
+  await see(page.locator('[data-token]'), 'ERC-20');
+  await page.goBack();
+  await page.locator('[data-deployed]').waitFor();
+  return saved('黑麦.zip', readFileSync(await download.path()));
+}
+
+async function warnsAboutSharedFiles(page, zip) {
+  await page.getByLabel('Open local file').setInputFiles(zip);
+  await page.locator('option:checked', { hasText: '黑麦-2' }).waitFor({ state: 'attached' });
+  await press(page, 'lib/Supply.sol');
+  await press(page, 'Save to node');
+  await see(page, 'Remove from node');
+  await press(page, 'Save to node');
+  await see(page.getByRole('dialog'), 'The node already has a lib/Supply.sol');
+  await press(page, 'Replace');
+  await page.getByRole('dialog').waitFor({ state: 'detached' });
+  await answer(page, 'Delete file');
+  await press(page, 'Compile');
+  await see(page, 'came from the node or the templates: lib/Supply.sol');
+  await answer(page, 'Delete project');
+  await choose(page, kProjectLabel, '黑麦');
+  await press(page, 'Compile');
+  await see(page, 'Deploy Rye');
 }
 
 async function sharesWithOtherTab(page) {
@@ -101,7 +129,7 @@ async function reportsFullStorage(page) {
 export const run = () => withDev(dev => withBrowser(async newTab => {
   const page = await newTab();
   await keepsEarlierDraft(page, dev);
-  await buildsToken(page);
+  await warnsAboutSharedFiles(page, await buildsToken(page));
   await sharesWithOtherTab(page);
   await reportsFullStorage(page);
 }));

@@ -1,7 +1,7 @@
 <!-- SPDX-License-Identifier: Apache-2.0 -->
 <!-- Copyright the Hanse authors -->
 <script setup lang="ts">
-import { computed, ref, shallowRef } from 'vue';
+import { computed, ref, shallowRef, watch } from 'vue';
 import { decode, encodeCall, onlyReads, shown, type Entry, type Shown } from '../abi/coding';
 import { abiOf, explained } from '../abi/contracts';
 import { blank, typeOf, valueOf, type Typed, type Value } from '../abi/values';
@@ -68,6 +68,7 @@ const same = computed(() => {
     return undefined;
   }
 });
+if (onlyReads(props.entry)) watch(typed, () => { answer.value = undefined; });
 if (onlyReads(props.entry) && !props.entry.inputs.length) void ask();
 </script>
 
@@ -76,7 +77,7 @@ if (onlyReads(props.entry) && !props.entry.inputs.length) void ask();
     <ValueField v-for="(one, i) in entry.inputs" :key="i" :parameter="one" :name="one.name || String(i)" :model-value="typed[i]" @update:model-value="typed = typed.with(i, $event)" />
     <p v-if="unit && amountIndex >= 0" class="wraps" data-preview>
       <template v-if="amount !== undefined">= <TokenAmount :of="{ token: address, standard: 'ERC-20', amount }" /><br></template>
-      <span class="faint">{{ t(`Enter an amount such as “12 ${suffixOf(unit)}”. A plain number is in base units.`, `请输入金额，如“12 ${suffixOf(unit)}”。纯数字按最小单位计。`) }}</span>
+      <span class="faint">{{ t(`Enter an amount such as “12 ${suffixOf(unit)}”. A plain number is in base units, and one token has 10^${unit.decimals} of them.`, `请输入金额，如“12 ${suffixOf(unit)}”。纯数字按最小单位计，1 个代币等于 10^${unit.decimals} 个最小单位。`) }}</span>
     </p>
     <TextField v-if="entry.stateMutability === 'payable'" v-model="wei" :label="t('Value (wei)', '金额（wei）')" hint="1.5 ether" />
     <template v-if="onlyReads(entry)">

@@ -49,9 +49,9 @@ async function check(order: Order, found: Transaction): Promise<void> {
 }
 
 const send = (): Promise<void> => action.run(async () => {
-  const order = props.order();
   sent.value = undefined;
   emit('begin');
+  const order = props.order();
   sent.value = { ...await submit(account.value!, order), order };
   const found = await decided(sent.value.hash);
   await check(order, found);

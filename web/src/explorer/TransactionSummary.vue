@@ -3,6 +3,8 @@
 <script setup lang="ts">
 // One sentence on what a transaction did.
 import { computed } from 'vue';
+import { web3 } from '../api/node';
+import { useQuery } from '../api/query';
 import type { Transaction } from '../api/types';
 import AddressLink from '../components/AddressLink.vue';
 import PathLink from '../components/PathLink.vue';
@@ -21,6 +23,13 @@ const transfer = computed(() => {
 });
 const amount = computed(() => `${coins(props.tx.value)} ${t(coins(props.tx.value) === '1' ? 'coin' : 'coins', '个原生币')}`);
 
+// Built-in contracts have no code either, but they have low addresses or return a value.
+const hasNoContract = useQuery(async () => {
+  const { to, input, output, path, status, event_count: eventCount } = props.tx;
+  const hadNoEffect = status === 0 && input !== '0x' && output === '0x' && eventCount === 0 && !path;
+  return hadNoEffect && BigInt(to ?? 0) >= 2n ** 32n && await web3('eth_getCode', to, 'latest') === '0x';
+}, [() => props.tx.block]);
+
 function verb(base: string, past: string, chinese: string): string {
   if (props.tx.block === null) return t(`is waiting to ${base}`, `正在等待${chinese}`);
   return props.tx.status ? t(`failed to ${base}`, `未能${chinese}`) : t(past, `${chinese}了`);
@@ -34,6 +43,9 @@ function verb(base: string, past: string, chinese: string): string {
     <template v-else-if="tx.created">{{ t('deployed the contract', '部署了合约') }} <AddressLink :address="tx.created" /></template>
     <template v-else-if="!tx.to">{{ verb('deploy', 'deployed', '部署') }} {{ t('a contract', '合约') }}</template>
     <template v-else-if="tx.input === '0x'">{{ verb('send', 'sent', '发送') }} <strong>{{ amount }}</strong> {{ t('to', '给') }} <AddressLink :address="tx.to" /></template>
+    <template v-else-if="hasNoContract.value">
+      {{ t('sent data and', '发送了数据和') }} <strong>{{ amount }}</strong> {{ t('to', '给') }} <AddressLink :address="tx.to" />{{ t(', which is not a contract', '，该地址不是合约') }}
+    </template>
     <template v-else>
       {{ verb('call', 'called', '调用') }} <strong>{{ cut(visible(method ?? tx.input.slice(0, 10)), 60) }}</strong>{{ t(' on ', '，目标为 ') }}<PathLink v-if="tx.path" :path="tx.path" /><AddressLink v-else :address="tx.to" />
       <template v-if="tx.value !== '0'">{{ t(' with ', '，附带 ') }}<strong>{{ amount }}</strong></template>

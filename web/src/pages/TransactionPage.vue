@@ -104,7 +104,7 @@ const saveProof = (): Promise<void> => proving.run(async () => {
       </section>
       <section v-if="tx.block !== null" class="panel" data-proof>
         <h2>{{ t('Proof', '证明') }}</h2>
-        <p class="faint">{{ t('Anyone who has the genesis file of this group can verify the receipt offline.', '持有本群组创世配置的任何人都可离线验证该回执。') }}</p>
+        <p class="faint">{{ t('Anyone who has the genesis file of this group can verify the receipt, on the Proofs page or offline with “hanse proof check”.', '持有本群组创世配置的任何人都可在“证明”页面或用“hanse proof check”离线验证该回执。') }}</p>
         <div><NButton :disabled="proving.isBusy" @click="saveProof">{{ t('Download proof', '下载证明') }}</NButton></div>
         <ErrorNote :error="proving.error" />
         <SameAs :command="command('proof', 'make', 'proof.json', '--receipt', tx.hash, ...groupOptions())" />

@@ -14,6 +14,7 @@ import ErrorNote from '../components/ErrorNote.vue';
 import FileField from '../components/FileField.vue';
 import MethodList from '../components/MethodList.vue';
 import SameAs from '../components/SameAs.vue';
+import { readText } from '../text/files';
 import { cut, visible } from '../text/format';
 import { t } from '../text/language';
 import { NButton } from '../ui';
@@ -21,16 +22,20 @@ import { compile, templates, type Compilation } from '../workbench/compiler';
 import DeployForm from '../workbench/DeployForm.vue';
 import FileTabs from '../workbench/FileTabs.vue';
 import ProjectBar from '../workbench/ProjectBar.vue';
+import PromptButton from '../workbench/PromptButton.vue';
 import SolidityEditor from '../workbench/SolidityEditor.vue';
-import { addFile, file as name, files, project, text } from '../workbench/workspace';
+import { addFile, addProject, file as name, files, project, text } from '../workbench/workspace';
+import { sourcesInZip } from '../workbench/zip';
 
 const compilation = shallowRef<Compilation>(), compiledFiles = shallowRef(new Map<string, string>());
-const deployed = shallowRef<{ address: string; abi: Entry[] }>(), chosen = ref(''), notice = ref('');
+const deployed = shallowRef<{ address: string; abi: Entry[] } | undefined>(history.state?.deployed), chosen = ref(''), notice = ref('');
 // After any change to the project, the contract must be compiled again before it can be deployed.
 const isCurrent = computed(() => files.value.size === compiledFiles.value.size && [...files.value].every(([file, content]) => compiledFiles.value.get(file) === content));
 const contract = computed(() => (isCurrent.value ? compilation.value?.contracts.find(one => one.name === chosen.value) : undefined));
 const problems = computed(() => compilation.value?.problems.toSorted((a, b) => Number(b.isError) - Number(a.isError)) ?? []);
 const problemsHere = computed(() => problems.value.filter(one => one.file === name.value));
+const outsideImports = computed(() => Object.keys(compilation.value?.sources ?? {}).filter(file => !compiledFiles.value.has(file) && !file.startsWith('@openzeppelin/')));
+watch(deployed, () => history.replaceState({ ...history.state, deployed: deployed.value }, ''));  // For the Back button.
 watch(project, () => { compilation.value = undefined; });
 watch([project, name], () => { notice.value = ''; }, { flush: 'sync' });
 
@@ -45,6 +50,11 @@ function take(content: string, file: string): void {
   if (added !== file) notice.value = t(`The project already has a different ${file}, so this file was added as ${added}.`, `项目中已有内容不同的 ${file}，因此该文件已添加为 ${added}。`);
 }
 
+async function openLocal(file: File): Promise<void> {
+  if (/\.zip$/i.test(file.name)) addProject(file.name.slice(0, -4), await sourcesInZip(file));
+  else take(await readText(file), file.name);
+}
+
 const open = (choice: string): Promise<void> => filing.run(async () => {
   const file = choice.replace(/^saved:/, '');
   if (choice) take(file === choice ? templates.get(file)! : (await call<{ text: string }>('source', { name: file })).text, file);
@@ -57,6 +67,7 @@ const run = (): Promise<void> => compiling.run(async () => {
   chosen.value = (contracts.find(one => `${one.name}.sol` === baseName) ?? contracts.at(-1))?.name ?? '';
 });
 
+const isOnNode = computed(() => saved.value?.some(one => one.name === name.value));
 const save = (): Promise<void> => filing.run(() => call('save-source', { name: name.value, text: text.value }).then(saved.reload));
 </script>
 
@@ -71,14 +82,17 @@ const save = (): Promise<void> => filing.run(() => call('save-source', { name: n
       </div>
       <p v-if="notice" class="note" role="status">{{ visible(notice) }}</p>
       <FileTabs :problems="problems" />
-      <SolidityEditor :key="`${project}\n${name}`" v-model="text" :problems="problemsHere" />
+      <!-- Each file keeps its own editor, and so its undo history. -->
+      <KeepAlive :max="20"><SolidityEditor :key="`${project}\n${name}`" v-model="text" :problems="problemsHere" /></KeepAlive>
       <ErrorNote :error="compiling.error || filing.error" />
       <pre v-for="(problem, i) in problems.slice(0, 50)" :key="i" class="note" :class="problem.isError ? 'error' : 'warning'" tabindex="0" data-problem>{{ visible(problem.text, false) }}</pre>
       <div class="row fields">
-        <FileField :label="t('Open local file', '打开本地文件')" :take="take" />
+        <FileField :label="t('Open local file (.sol or .zip)', '打开本地文件（.sol 或 .zip）')" :open="openLocal" />
         <template v-if="may('developer')">
-          <NButton size="small" @click="save">{{ t('Save to node', '保存到节点') }}</NButton>
-          <ApiButton v-if="saved.value?.some(one => one.name === name)" method="remove-source" :given="{ name }" :button="t('Remove from node', '从节点删除')" :subject="name" @done="saved.reload" />
+          <PromptButton v-if="isOnNode" :button="t('Save to node', '保存到节点')" :act="save" :confirm="t('Replace', '替换')"
+                        :warning="t(`The node already has a ${name}, which all its users and projects share. Replace it?`, `节点上已有 ${name}，由所有用户和项目共用。是否替换？`)" />
+          <NButton v-else size="small" @click="save">{{ t('Save to node', '保存到节点') }}</NButton>
+          <ApiButton v-if="isOnNode" method="remove-source" :given="{ name }" :button="t('Remove from node', '从节点删除')" :subject="name" @done="saved.reload" />
         </template>
       </div>
       <SameAs v-if="may('developer')" :command="command('console', folder(), 'save-source', `name=${name}`, `text=@${name}`)" :request="request('save-source', { name, text: '…' })" />
@@ -87,8 +101,12 @@ const save = (): Promise<void> => filing.run(() => call('save-source', { name: n
     <div class="stack">
       <section class="panel" data-deploy>
         <h2>{{ t('Deploy', '部署') }} {{ contract?.name }}</h2>
+        <p v-if="contract && outsideImports.length" class="note warning">
+          {{ t('These imports are not in the project, and came from the node or the templates:', '以下导入不在项目中，来自节点或模板：') }} {{ visible(outsideImports.join(', ')) }}
+        </p>
         <ChoiceField v-if="contract && compilation && compilation.contracts.length > 1" v-model="chosen" :label="t('Contract', '合约')" :choices="compilation.contracts.map(one => [one.name, one.name])" />
         <DeployForm v-if="contract" :key="contract.name + JSON.stringify(contract.abi)" :contract="contract" :compilation="compilation!" @deployed="deployed = { address: $event, abi: entriesOf(contract.abi) }" />
+        <p v-else-if="compilation && isCurrent" class="faint">{{ problems[0]?.isError ? t('Fix the errors and compile again.', '请修正错误后重新编译。') : t('The compiled file has no deployable contract.', '所编译的文件中没有可部署的合约。') }}</p>
         <p v-else class="faint">{{ t('Compile first (Ctrl+S).', '请先编译（Ctrl+S）。') }}</p>
       </section>
       <section v-if="deployed" :key="deployed.address" class="panel" :data-deployed="deployed.address">

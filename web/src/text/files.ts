@@ -31,7 +31,7 @@ export function download(name: string, content: BlobPart): void {
 // A spreadsheet would run a formula, round a long number, and take hex or leading zeros for a number.
 function cell(value: unknown): string {
   const text = String(value ?? '');
-  const wouldChange = typeof value === 'string' && /^\s*[=+\-@＝＋－＠]|^[\t\r\n]|^\d{16,}$|^0\d+$/.test(text);
+  const wouldChange = typeof value === 'string' && /^\s*[=+\-@＝＋－＠]|^[\t\r\n]|^\d{16,}$|^[\d.]{17,}$|^0\d+$/.test(text);
   return `"${wouldChange ? "'" : ''}${text.replaceAll('"', '""')}"`;
 }
 

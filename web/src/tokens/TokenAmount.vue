@@ -6,11 +6,11 @@ import { link, nameOf } from '../api/node';
 import { useQuery } from '../api/query';
 import { count, cut, decimal, visible } from '../text/format';
 import { t } from '../text/language';
-import { unitOf } from './metadata';
+import { unitOf, type Unit } from './metadata';
 import type { Holding } from './transfers';
 
 const props = defineProps<{ of: Holding }>();
-const unit = useQuery(async () => ({ token: props.of.token, ...await unitOf(props.of.token) }), [() => props.of.token]);
+const unit = useQuery(async () => ({ token: props.of.token, ...await unitOf(props.of.token).catch((): Unit => ({ symbol: '' })) }), [() => props.of.token]);
 </script>
 
 <template>

@@ -22,7 +22,7 @@ const token: Query<Token | null> = useQuery(async () => {
     <dl class="facts">
       <dt>{{ t('Symbol', '符号') }}</dt><dd><bdi>{{ cut(visible(token.value.symbol), 100) || '–' }}</bdi></dd>
       <template v-if="token.value.decimals !== undefined"><dt>{{ t('Decimals', '小数位数') }}</dt><dd>{{ token.value.decimals }}</dd></template>
-      <template v-if="token.value.supply !== undefined"><dt>{{ t('Total supply', '发行总量') }}</dt><dd>{{ decimal(token.value.supply, token.value.decimals ?? 0) }}</dd></template>
+      <template v-if="token.value.supply !== undefined"><dt>{{ t('Total supply', '发行总量') }}</dt><dd>{{ decimal(token.value.supply, token.value.decimals ?? 0) }}{{ token.value.standard === 'ERC-20' && token.value.decimals === undefined ? t(' base units', ' 最小单位') : '' }}</dd></template>
     </dl>
     <p class="faint">{{ t('The contract reports these values. Any contract can use any name, so check the address.', '以上信息由合约自行提供。任何合约都可使用任意名称，请核对地址。') }}</p>
   </section>

@@ -5,10 +5,11 @@
 import { computed } from 'vue';
 import { RouterLink } from 'vue-router';
 import { isTruncated } from '../abi/coding';
-import { link } from '../api/node';
-import { usePages } from '../api/query';
-import type { TransactionSummary } from '../api/types';
+import { link, web3 } from '../api/node';
+import { useAction, usePages } from '../api/query';
+import type { LogEntry, TransactionSummary } from '../api/types';
 import DataTable from '../components/DataTable.vue';
+import ErrorNote from '../components/ErrorNote.vue';
 import PageTurner from '../components/PageTurner.vue';
 import { csv, download } from '../text/files';
 import { decimal, short, time } from '../text/format';
@@ -27,27 +28,30 @@ const LISTED_EVENTS_MAX = 20;  // The node's limit for each transaction in a lis
 const props = defineProps<{ address: string }>();
 const pages = usePages<TransactionSummary>('transactions', () => ({ address: props.address, only: 'transfers' }));
 
-function rowsOf(tx: TransactionSummary): Row[] {
-  const events = tx.events ?? [];
-  const isPartial = events.some(isTruncated) || (events.length === LISTED_EVENTS_MAX && events.at(-1)!.place + 1 < tx.event_count);
-  const transfers = events.flatMap(transfersIn).filter(one => [one.token, one.from, one.to].includes(props.address));
-  return [...isPartial ? [{ tx }] : [], ...transfers.reverse().map(transfer => ({ tx, transfer }))];
+function isPartial({ events = [], event_count: total }: TransactionSummary): boolean {
+  return events.some(isTruncated) || (events.length === LISTED_EVENTS_MAX && events.at(-1)!.place + 1 < total);
 }
+
+const transfersOf = (events: LogEntry[] = []): Transfer[] => events.flatMap(transfersIn).filter(one => [one.token, one.from, one.to].includes(props.address)).reverse();
+const rowsOf = (tx: TransactionSummary): Row[] => [...isPartial(tx) ? [{ tx }] : [], ...transfersOf(tx.events).map(transfer => ({ tx, transfer }))];
 const rows = computed(() => pages.query.value?.items.flatMap(rowsOf));
 const ownTransfers = computed(() => (rows.value ?? []).flatMap(row => row.transfer ?? []).filter(one => [one.from, one.to].includes(props.address)));
 
-async function cellsOf({ tx, transfer }: Row): Promise<unknown[]> {
-  const start = [tx.hash, tx.block, new Date(tx.time_ms).toISOString()];
-  if (!transfer) return [...start, 'more transfers may be missing', ...Array(7).fill('')];
-  const { standard, token, from, to, id, amount } = transfer, unit = await unitOf(token);
-  const decimals = standard === 'ERC-20' ? unit.decimals : 0;
-  return [...start, standard, token, unit.symbol, from, to, id?.toString(), decimals === undefined ? '' : decimal(amount, decimals).replaceAll(',', ''), String(amount)];
+async function cellsOf(tx: TransactionSummary, { standard, token, from, to, id, amount }: Transfer): Promise<unknown[]> {
+  const unit = await unitOf(token), decimals = standard === 'ERC-20' ? unit.decimals : 0;
+  return [tx.hash, tx.block, new Date(tx.time_ms).toISOString(), standard, token, unit.symbol, from, to, id?.toString(),
+    decimals === undefined ? '' : decimal(amount, decimals).replaceAll(',', ''), String(amount)];
 }
 
-async function save(): Promise<void> {
-  const heads = ['hash', 'block', 'time', 'standard', 'token', 'symbol', 'from', 'to', 'id', 'amount', 'base_units'];
-  download('transfers.csv', csv([heads, ...await Promise.all(rows.value!.map(cellsOf))]));
-}
+const exporting = useAction();
+const save = (): Promise<void> => exporting.run(async () => {
+  const lines: unknown[][] = [['hash', 'block', 'time', 'standard', 'token', 'symbol', 'from', 'to', 'id', 'amount', 'base_units']];
+  for (const tx of pages.query.value!.items) {
+    const events = isPartial(tx) ? (await web3<{ logs: LogEntry[] }>('eth_getTransactionReceipt', tx.hash)).logs : tx.events;
+    for (const transfer of transfersOf(events)) lines.push(await cellsOf(tx, transfer));
+  }
+  download(`transfers-${props.address.slice(0, 10)}.csv`, csv(lines));
+});
 </script>
 
 <template>
@@ -64,4 +68,5 @@ async function save(): Promise<void> {
   <PageTurner :pages="pages">
     <NButton v-if="rows?.length" size="small" @click="save">{{ t('Export page as CSV', '导出本页 CSV') }}</NButton>
   </PageTurner>
+  <ErrorNote :error="exporting.error" />
 </template>

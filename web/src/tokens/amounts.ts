@@ -16,14 +16,13 @@ export const returnsAmount = (entry: Entry): boolean => RETURN_AMOUNT.includes(s
 /** The word that users type after an amount. A symbol such as "000" or "wei" must not change what a number means. */
 export const suffixOf = ({ symbol }: Unit): string => (/^\p{L}[\p{L}\d]{0,15}$/u.test(symbol) && !/^(g?wei|ether)$/i.test(symbol.normalize('NFKC')) ? symbol : 'tokens');
 
-/** Converts "12.5 RYE" to base units. Returns text without the token's suffix unchanged. */
+/** Converts "12.5 RYE" or a plain number to base units. "ether" is accepted only if it equals one token. */
 export function inBaseUnits(typed: string, unit: Unit): string {
   const fold = (text: string): string => text.normalize('NFKC').trim().toLowerCase();
-  const [, number, suffix] = /^([\d.,_ ]{1,200}) (\S+)$/.exec(fold(typed)) ?? [];
-  if (unit.decimals === undefined || suffix !== fold(suffixOf(unit))) return typed;
+  const [, number, suffix] = /^([\d.,_ ]{1,200}) (\S+)$/.exec(fold(typed)) ?? [], example = `1500${unit.decimals ? '.5' : ''} ${suffixOf(unit)}`;
   try {
-    return String(wholeNumber(`${number.trim()}e${unit.decimals}`));
-  } catch {
-    throw new Error(t(`enter the amount without commas and with at most ${unit.decimals} decimal places`, `金额不能含逗号，且最多 ${unit.decimals} 位小数`));
-  }
+    if (suffix === fold(suffixOf(unit))) return String(wholeNumber(`${number.trim().replace(/^\./, '0.')}e${unit.decimals}`));
+    if (unit.decimals === 18 || !/(gwei|ether)$/.test(fold(typed))) return String(wholeNumber(typed));
+  } catch { /* The error below fits the token better. */ }
+  throw new Error(t(`enter an amount such as “${example}”, without commas and with at most ${unit.decimals} decimal places`, `请输入金额，如“${example}”，不能含逗号，且最多 ${unit.decimals} 位小数`));
 }

@@ -4,6 +4,7 @@
 import { decode, encodeCall, entryOf } from '../abi/coding';
 import { contractAt } from '../abi/contracts';
 import { groupCache } from '../api/cache';
+import { ApiError } from '../api/client';
 import { web3 } from '../api/node';
 
 export type Standard = 'ERC-20' | 'ERC-721' | 'ERC-1155';
@@ -14,11 +15,14 @@ export interface Token extends Unit { standard: Standard; name: string; supply?:
 const CALL_GAS = '0xf4240';  // 1,000,000: opening a page must not let a contract keep the node busy.
 const DECIMALS_MAX = 77n;  // A uint256 has at most 78 digits.
 
-/** Calls an optional function, such as `name() returns (string)`. Returns undefined if the call fails. */
+/** Calls an optional function, such as `name() returns (string)`. Returns undefined if the contract does not support it. */
 export async function readOptional<Value>(to: string, line: string, ...values: unknown[]): Promise<Value | undefined> {
   const entry = { ...entryOf(`function ${line}`), kind: (await contractAt(to)).kind };
   return web3<string>('eth_call', { to, gas: CALL_GAS, data: encodeCall(entry, values) }, 'latest')
-    .then(output => decode(entry.outputs, output)[0] as Value).catch(() => undefined);
+    .then(output => decode(entry.outputs, output)[0] as Value).catch(error => {
+      if (error instanceof ApiError && error.status !== 200) throw error;
+      return undefined;
+    });
 }
 
 export const { get: unitOf } = groupCache(async (address): Promise<Unit> => {

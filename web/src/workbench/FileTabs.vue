@@ -21,7 +21,7 @@ defineProps<{ problems: Problem[] }>();
     <div class="row">
       <PromptButton :button="t('New file', '新建文件')" :act="createFile" />
       <PromptButton :button="t('Rename', '重命名')" :act="renameFile" :initial="file" />
-      <PromptButton :button="t('Delete file', '删除文件')" :act="deleteFile" :warning="t(`Delete ${file}? You cannot undo this.`, `删除 ${file}？此操作无法撤销。`)" />
+      <PromptButton v-if="files.size > 1" :button="t('Delete file', '删除文件')" :act="deleteFile" :warning="t(`Delete ${file}? You cannot undo this.`, `删除 ${file}？此操作无法撤销。`)" />
     </div>
   </div>
 </template>

@@ -47,7 +47,7 @@ function sourceFinder(files: Map<string, string>): FindSource {
 
 async function withImports(name: string, text: string, find: FindSource, sources: Record<string, string>): Promise<void> {
   sources[name] = text;
-  for (const [, path] of text.matchAll(/^\s*import\b[^"';]*["']([^"'\n]+)["']/gm)) {
+  for (const [, path] of text.matchAll(/(?:^|[;}])[ \t]*import\b[^"';]*["']([^"'\n]+)["']/gm)) {
     const other = path.startsWith('.') ? decodeURI(new URL(path, `file:///${name}`).pathname.slice(1)) : path;
     if (Object.hasOwn(sources, other)) continue;
     const found = await find(other);

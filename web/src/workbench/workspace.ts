@@ -28,7 +28,7 @@ export const text = computed({
 });
 
 function checkName(name: string): void {
-  if (!name.split('/').every(part => NAME.test(part))) throw new Error(t('Use letters, digits, spaces and _ - . in the name, and start it with a letter or digit.', '名称只能包含字母、数字、空格和 _ - .，且须以字母或数字开头。'));
+  if (!name.split('/').every(part => NAME.test(part))) throw new Error(t('Use letters, digits, spaces and _ - . / in the name, and start it with a letter or digit.', '名称只能包含字母、数字、空格和 _ - . /，且须以字母或数字开头。'));
   if (new TextEncoder().encode(name).length > NAME_SIZE_MAX) throw new Error(t(`The name exceeds ${NAME_SIZE_MAX} bytes.`, `名称超过 ${NAME_SIZE_MAX} 字节。`));
 }
 
@@ -60,9 +60,16 @@ export function renameFile(typed: string): void {
 
 export function createProject(typed: string): void {
   const name = typed.trim();
-  checkName(name);
   if (projects.value.includes(name)) throw new Error(t(`${name} already exists.`, `${name} 已存在。`));
-  writeFile(name, 'Contract.sol', EMPTY_SOURCE);
+  addProject(name, [['Contract.sol', EMPTY_SOURCE]]);
+}
+
+/** Adds a project and opens it. If the name is taken, the new project gets a number. */
+export function addProject(wanted: string, sources: [string, string][]): void {
+  checkName(wanted);
+  let name = wanted;
+  for (let copy = 2; projects.value.includes(name); copy++) name = `${wanted}-${copy}`;
+  for (const [path, content] of sources) writeFile(name, path, content);
   project.value = name;
 }
 
