@@ -47,7 +47,7 @@ TEST(ConsenterVotes, AreValidOnlyForTheirSignerAndDigestWithEachKeyType) {
 TEST(ConsenterVotes, CommitOnlyTheSignedBlockWithP256AndSm2) {
   SignatureCache cache;
   const Hash digest = sha256_of({"commit"});
-  const BlockSeal seal{.data_hash = sha256_of({"block"})};
+  const BlockSeal seal{.number = 1, .data_hash = sha256_of({"block"})};
   for (EVP_PKEY* key :
        {EVP_PKEY_Q_keygen(nullptr, nullptr, "EC", "P-256"), EVP_PKEY_Q_keygen(nullptr, nullptr, "SM2")}) {
     const x509::Identity pem = self_signed(key);
