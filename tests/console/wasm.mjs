@@ -114,7 +114,7 @@ async function decodePathTransaction(page, dev, note) {
   await see(page.locator('[data-output]'), 'salt');
   await press(page, 'Trace transaction');
   await see(page, 'swap(amber) → salt');
-  await page.locator('[data-path]').click();
+  await page.locator('.facts [data-path]').click();
   await page.locator('h2').getByRole('link', { name: 'trade', exact: true }).click();
   await page.locator('td').getByRole('link', { name: 'note', exact: true }).click();
   await page.locator('p', { hasText: 'Contract address' }).getByTitle(note).click();
