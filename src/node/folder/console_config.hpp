@@ -32,7 +32,9 @@ struct ConsoleConfig {
   std::string cert_file, key_file;
   std::uint32_t session_minutes = 720;
   std::vector<std::string> signers;
-  std::string sign_in_file;  // Configures sign-in by OIDC and LDAP. Empty: only local users can sign in.
+  std::string sign_in_file;            // Configures sign-in by OIDC and LDAP. Empty: only local users can sign in.
+  std::string compiler_directory;      // Additional Solidity compilers for source verification.
+  std::string organisation_directory;  // Empty: the console offers no task that needs the organisation's keys.
   IndexDepth index = IndexDepth::off;
   bool is_development = false;  // Set by `hanse dev`; it has no configuration key.
 

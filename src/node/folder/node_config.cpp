@@ -93,6 +93,8 @@ void for_each_key(auto& config, auto&& key) {
   key("console", "session_minutes", console.session_minutes, Number{1, 525'600, "minutes"}, "Lifetime of a login session.");
   key("console", "signers", console.signers, kOrigins, "Signing services that the console may call from the browser.");
   key("console", "sign_in", console.sign_in_file, path, "File that configures [login through OIDC and LDAP](../operate/single-sign-on.md). If unset, only local users can log in.");
+  key("console", "compilers", console.compiler_directory, path, "Directory with additional Solidity compilers for source verification.");
+  key("console", "organisation", console.organisation_directory, path, "Chain or organisation directory whose CA and governor keys console administrators may use. If unset, they can use none.");
   key("console", "index", console.index, Choice{kIndexDepths}, "What to index by address, even if the console is disabled. `calls` also re-executes each block to index internal calls.");
 
   key("storage", "engine", config.storage, Choice{"rocksdb, memory, tikv"}, "Storage engine for the ledger. **`memory` loses all data when the process stops.** The engine cannot be changed once a ledger exists.");
