@@ -4,7 +4,6 @@
 
 #include <fcntl.h>
 #include <spawn.h>
-#include <sys/mman.h>
 #include <sys/wait.h>
 #include <unistd.h>
 
@@ -15,32 +14,12 @@
 #include <cstring>
 #include <thread>
 
+#include "os/memory_file.hpp"
+
 namespace hanse {
 namespace {
 
 constexpr int kFileCount = 3;  // stdin, stdout, stderr
-
-class MemoryFile {
- public:
-  MemoryFile() {
-    const int made = ::memfd_create("hanse", MFD_CLOEXEC);
-    descriptor_ = ::fcntl(made, F_DUPFD_CLOEXEC, kFileCount);  // so that dup2 in the child cannot overwrite it
-    ::close(made);
-  }
-  ~MemoryFile() { ::close(descriptor_); }
-  MemoryFile(const MemoryFile&) = delete;
-
-  bool is_good() const { return descriptor_ >= 0; }
-  int descriptor() const { return descriptor_; }
-  std::string text() const {
-    std::string text(1u << 20, '\0');
-    text.resize(static_cast<std::size_t>(std::max<ssize_t>(0, ::pread(descriptor_, text.data(), text.size(), 0))));
-    return text;
-  }
-
- private:
-  int descriptor_ = -1;
-};
 
 std::vector<char*> null_terminated(std::vector<std::string>& strings) {
   std::vector<char*> pointers(strings.size() + 1);
