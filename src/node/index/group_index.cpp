@@ -17,7 +17,7 @@ using Node = port::Caller<port::NodePort>;
 constexpr std::chrono::seconds kFollowEvery{1}, kRetryAfter{10};
 constexpr std::chrono::milliseconds kBatchWithin{250};  // bounds a query's wait for the thread
 constexpr std::chrono::seconds kCatchUpWithin{3};       // bounds its wait for missing blocks
-constexpr std::size_t kBatchSizeMax = 100'000, kJobsMax = 1'024;
+constexpr std::size_t kBatchSizeMax = 100'000, kBalancesPerBatchMax = 20'000, kJobsMax = 1'024;
 constexpr std::size_t kAnswerBytesMax = 64u << 20;
 constexpr kv::StoreMemory kStoreMemory{8u << 20, 16u << 20};
 
@@ -41,11 +41,13 @@ Result<void> add_calls(const Node& node, const port::BlockView& block, const Log
 }
 
 Result<void> add_block(const Node& node, const port::BlockView& block, IndexDepth depth, const Log& log,
-                       index::Batch& batch) {
+                       index::Batch& batch, index::TokenBatch* tokens) {
   if (block.transactions.empty()) return {};
   const auto receipts = TRY(port::ask(node, port::GetBlockReceipts{block.hash}));
   for (std::size_t i = 0; i < std::min(block.transactions.size(), receipts.size()); ++i)
     batch.add(block.transactions[i], receipts[i]);
+  if (tokens != nullptr)
+    for (const Receipt& receipt : receipts) tokens->add(receipt);
   return depth == IndexDepth::calls ? add_calls(node, block, log, batch) : Result<void>();
 }
 
@@ -192,8 +194,9 @@ void GroupIndex::run() {
   std::unique_lock lock(mutex_);
   for (;;) {
     const auto has_work = [this] { return !is_open_ || must_rebuild_ || !jobs_.empty(); };
-    if (is_current.value_or(true) && config_.is_on_demand) wakes_.wait(lock, has_work);
-    else if (is_current.value_or(true)) wakes_.wait_for(lock, is_current ? kFollowEvery : kRetryAfter, has_work);
+    const bool is_idle = !is_current || (*is_current && !needs_backfill());
+    if (is_idle && config_.is_on_demand) wakes_.wait(lock, has_work);
+    else if (is_idle) wakes_.wait_for(lock, is_current ? kFollowEvery : kRetryAfter, has_work);
     if (!is_open_) break;
     std::deque<Job> jobs = std::exchange(jobs_, {});
     if (std::exchange(must_rebuild_, false)) head_.reset();
@@ -207,6 +210,7 @@ void GroupIndex::run() {
       log_.warn("indexing has stalled: {}", stall_reason);
     if (is_open_) {
       progress_.number = head_ ? head_->number : 0;
+      progress_.token_number = tokens_.last;
       progress_.stall_reason = stall_reason;
     }
     lock.unlock();
@@ -233,6 +237,7 @@ Result<void> GroupIndex::open_store() {
   store_.reset();
   head_.reset();
   store_ = TRY(config_.folder.empty() ? kv::open_memory() : kv::open_rocksdb(config_.folder, kStoreMemory));
+  tokens_ = TRY(index::read_token_range(*store_->snapshot()));
   head_ = TRY(index::read_head(*store_->snapshot()));
   return {};
 }
@@ -259,36 +264,68 @@ Result<bool> GroupIndex::follow() {
     if (!opened && !can_replace(opened.error().code)) return pass(opened);
   }
   const auto chain = TRY(port::ask(node_, port::GetHead{}));
-  if (head_ && head_->depth == config_.depth && head_->hash == chain.hash) return true;
+  if (head_ && head_->depth == config_.depth && head_->hash == chain.hash && !needs_backfill()) return true;
   const auto known = head_ ? port::ask(node_, port::GetBlock{head_->number}) : port::BlockView();
   if (!known && known.error().code != Code::not_found && known.error().code != Code::not_supported) return pass(known);
   if (!known || head_ != index::Head{config_.depth, known->header.number, known->hash}) TRY(reset_index());
+  if (needs_backfill()) TRY(backfill_tokens());
   TRY(add_blocks(chain.number));
   return head_->number >= chain.number;
+}
+
+Result<void> GroupIndex::backfill_tokens() {
+  const auto until = std::chrono::steady_clock::now() + kBatchWithin;
+  index::TokenBatch batch(config_.suite);
+  index::TokenRange range = tokens_;
+  while (range.last < head_->number && batch.size() < kBalancesPerBatchMax &&
+         std::chrono::steady_clock::now() < until) {
+    const auto receipts = port::ask(node_, port::GetBlockReceipts{range.last + 1});
+    if (!receipts && receipts.error().code == Code::not_supported) {
+      range.first = TRY(first_whole_above(node_, range.last + 1, head_->number));
+      range.last = range.first - 1;
+      continue;
+    }
+    if (!receipts) return pass(receipts);
+    for (const Receipt& receipt : *receipts) batch.add(receipt);
+    ++range.last;
+  }
+  const kv::WriteBatch rows = TRY(std::move(batch).rows(*store_->snapshot(), range));
+  TRY(store_->write(rows, false));
+  tokens_ = range;
+  if (!needs_backfill()) log_.info("added token balances to the index, up to block {}", range.last);
+  return {};
 }
 
 Result<void> GroupIndex::add_blocks(BlockNumber last) {
   const auto until = std::chrono::steady_clock::now() + kBatchWithin;
   index::Batch batch(config_.suite);
+  index::TokenBatch tokens(config_.suite);
   index::Head head = *head_;
-  while (head.number < last && batch.size() < kBatchSizeMax && std::chrono::steady_clock::now() < until) {
+  index::TokenRange range = tokens_;
+  while (head.number < last && batch.size() < kBatchSizeMax && tokens.size() < kBalancesPerBatchMax &&
+         std::chrono::steady_clock::now() < until) {
     auto block = port::ask(node_, port::GetBlock{head.number + 1, true});
     if (!block && block.error().code == Code::not_supported) {
       head = TRY(before_first_whole(node_, head));
+      range.first = head.number + 1;
       log_.info("the index starts at block {}, the oldest on this node", head.number + 1);
       if (head.number >= last) break;
       block = port::ask(node_, port::GetBlock{head.number + 1, true});
     }
     if (!block) return pass(block);
     if (block->header.parent_hash != head.hash) break;  // the next pass rebuilds the index
-    TRY(add_block(node_, *block, config_.depth, log_, batch));
+    TRY(add_block(node_, *block, config_.depth, log_, batch, needs_backfill() ? nullptr : &tokens));
     head.number = block->header.number;
     head.hash = block->hash;
   }
+  if (!needs_backfill()) range.last = head.number;
+  kv::WriteBatch rows = TRY(std::move(tokens).rows(*store_->snapshot(), range));
+  rows.append(std::move(batch).rows(head));
   // Not synced: blocks lost in a power cut are indexed again.
-  auto written = store_->write(std::move(batch).rows(head), false);
-  if (written) head_ = head;
-  return written;
+  TRY(store_->write(rows, false));
+  head_ = head;
+  tokens_ = range;
+  return {};
 }
 
 template <class Request, class Answer>
@@ -307,6 +344,17 @@ Result<void> GroupIndex::read(const Read& read) {
     promise.set_value(rows ? Result<void>() : pass(rows));
   });
   return future.get();
+}
+
+Result<void> GroupIndex::read_tokens(const Read& read) {
+  Result<void> is_ready;
+  TRY(this->read([&](const kv::Snapshot& rows) {
+    if (needs_backfill())
+      is_ready = fail(Code::unreachable, "token balances are being indexed and have reached block {} of {}",
+                      tokens_.last, head_->number);
+    else read(rows);
+  }));
+  return is_ready;
 }
 
 void GroupIndex::handle(port::SearchTransactions request, port::ReplyTo<port::SearchTransactions> reply) {

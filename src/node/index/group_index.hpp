@@ -3,6 +3,9 @@
 // The address index of one group. While it is open, its own thread indexes decided blocks once a second and serves
 // queries. A query first indexes the few missing blocks, so its result covers every receipt that a client has seen. If
 // the last indexed block differs from the ledger's, as after a revert or a restore, the index is rebuilt.
+//
+// Token balances record their own last block. If it is behind, because a release without them wrote the index, they
+// are backfilled between queries, and the address entries stay available.
 #pragma once
 
 #include <condition_variable>
@@ -13,6 +16,7 @@
 #include "access/port/caller.hpp"
 #include "base/log.hpp"
 #include "node/index/index_rows.hpp"
+#include "node/index/token_balances.hpp"
 #include "protocol/ports/index_port.hpp"
 
 namespace hanse::node {
@@ -26,7 +30,7 @@ struct IndexConfig {
 
 struct IndexProgress {
   IndexDepth depth = IndexDepth::off;
-  BlockNumber number = 0;
+  BlockNumber number = 0, token_number = 0;
   std::string stall_reason;  // Empty unless indexing has stalled.
 };
 
@@ -48,6 +52,8 @@ class GroupIndex {
   // Runs `read` on the index's thread and waits for it. Errors: those of the index port.
   using Read = std::function<void(const kv::Snapshot& rows)>;
   Result<void> read(const Read& read);
+  // Like read(), but also fails with unreachable while token balances are being backfilled.
+  Result<void> read_tokens(const Read& read);
 
  private:
   using Job = std::move_only_function<void(Result<const kv::Snapshot*> rows)>;
@@ -60,6 +66,8 @@ class GroupIndex {
   Result<void> open_store();
   Result<void> reset_index();
   Result<void> add_blocks(BlockNumber last);
+  bool needs_backfill() const { return head_ && tokens_.last < head_->number; }
+  Result<void> backfill_tokens();  // Indexes one batch.
 
   // Used only by the index thread.
   IndexConfig config_;
@@ -67,6 +75,7 @@ class GroupIndex {
   Log log_;
   std::unique_ptr<kv::KvStore> store_;
   std::optional<index::Head> head_;
+  index::TokenRange tokens_;
 
   mutable std::mutex mutex_;  // Guards the members below.
   std::condition_variable wakes_;

@@ -5,8 +5,6 @@
 namespace hanse::node::index {
 namespace {
 
-Address address_in(const Hash& topic) { return Address::of(BytesView(topic).last(Address::kSize)); }
-
 // Calls write(address, items of that address) in the order of the addresses; items are in the order of `number`.
 template <class Item>
 void by_address(std::vector<Item>& items, const auto& number, const auto& write) {
@@ -22,20 +20,6 @@ void by_address(std::vector<Item>& items, const auto& number, const auto& write)
 }
 
 }  // namespace
-
-Batch::Batch(Suite suite)
-    : transfer_(hash_of(suite, as_bytes("Transfer(address,address,uint256)"))),
-      transfer_single_(hash_of(suite, as_bytes("TransferSingle(address,address,address,uint256,uint256)"))),
-      transfer_batch_(hash_of(suite, as_bytes("TransferBatch(address,address,address,uint256[],uint256[])"))) {}
-
-std::optional<TransferParties> Batch::parties_of(const LogEntry& log) const {
-  const std::vector<Hash>& topics = log.topics;
-  if (topics.size() >= 3 && topics[0] == transfer_)
-    return TransferParties{address_in(topics[1]), address_in(topics[2])};
-  if (topics.size() == 4 && (topics[0] == transfer_single_ || topics[0] == transfer_batch_))
-    return TransferParties{address_in(topics[2]), address_in(topics[3])};
-  return std::nullopt;
-}
 
 // Merges repeated addresses within a transaction early, because sorting dominates the cost of a batch.
 void Batch::touch(const Address& address, Position position, unsigned parts) {
@@ -61,7 +45,7 @@ void Batch::add(const Transaction& tx, const Receipt& receipt) {
     creations_.push_back({*receipt.contract_address, tx.sender, position});
   }
   for (const LogEntry& log : receipt.logs) {
-    const auto parties = parties_of(log);
+    const auto parties = transfers_.parties_of(log);
     touch(log.address, position, parties ? kEmitted | kInTransfer : kEmitted);
     if (parties) {
       touch(parties->from, position, kInTransfer);

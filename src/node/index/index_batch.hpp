@@ -5,18 +5,13 @@
 
 #include "access/rpc/call_list.hpp"
 #include "node/index/index_rows.hpp"
-#include "protocol/block.hpp"
+#include "node/index/token_transfers.hpp"
 
 namespace hanse::node::index {
 
-// The parties of an ERC-20, ERC-721 or ERC-1155 transfer.
-struct TransferParties {
-  Address from, to;
-};
-
 class Batch {
  public:
-  explicit Batch(Suite suite);
+  explicit Batch(Suite suite) : transfers_(suite) {}
 
   void add(const Transaction& tx, const Receipt& receipt);
   void add(BlockNumber block, const rpc::TracedCall& call);
@@ -33,10 +28,9 @@ class Batch {
     Address address;
     NonceAt at;
   };
-  std::optional<TransferParties> parties_of(const LogEntry& log) const;
   void touch(const Address& address, Position position, unsigned parts);
 
-  Hash transfer_, transfer_single_, transfer_batch_;  // topics
+  TransferDecoder transfers_;
   std::vector<Touch> touches_;
   std::vector<Sent> sent_;
   std::vector<Creation> creations_;
