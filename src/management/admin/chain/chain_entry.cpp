@@ -8,6 +8,7 @@
 #include <map>
 
 #include "access/net/address.hpp"
+#include "base/hex.hpp"
 #include "crypto/x509/x509.hpp"
 #include "keys/certificate_files.hpp"
 #include "keys/key_file.hpp"
@@ -109,6 +110,19 @@ Result<std::string> authorities_for(const node::NodeConfig& node, const Invitati
   return bundle;
 }
 
+// Adds lines of the form "ADDRESS ORGANISATION" to conf/governors, which the console shows as labels.
+void name_governors(const node::NodeConfig& node, std::span<const NodeRequest> requests, CertificateChange& change) {
+  const std::string file = node.folder + "/conf/governors";
+  auto text = node::path_exists(file) ? read_text_file(file) : std::string();
+  if (requests.empty() || !text) return;
+  if (!text->empty() && !text->ends_with('\n')) *text += '\n';
+  for (const NodeRequest& request : requests)
+    for (const RequestedGroup& group : request.groups)
+      if (!text->contains(to_hex0x(group.governor)))
+        *text += fmt::format("{} {}\n", to_hex0x(group.governor), request.organisation);
+  change.write(file, *text, kPublicMode);
+}
+
 Result<void> enter(const node::NodeConfig& node, const Invitation& chain, CertificateChange& change) {
   for (const node::GroupFolder& group : node.groups) {
     const auto genesis = TRY(genesis_for(node, group, chain));
@@ -157,6 +171,7 @@ Result<void> plan_org_trust(const NodeRequest& newcomer, const Nodes& nodes, Cer
     change.write(node.gateway.ca_file, more, kPublicMode);
     std::vector<std::string> peers = node.gateway.peers;
     if (std::ranges::find(peers, newcomer.address) == peers.end()) peers.push_back(newcomer.address);
+    name_governors(node, {&newcomer, 1}, change);
     TRY(set_peers(node, peers, change));
   }
   return {};
@@ -187,12 +202,16 @@ Result<void> plan_org_distrust(const std::string& folder, const std::string& org
 
 }  // namespace
 
-Result<CertificateReport> enter_chain(const std::string& folder, const Invitation& chain, bool force) {
+Result<CertificateReport> enter_chain(const std::string& folder, const Invitation& chain, bool force,
+                                      std::span<const NodeRequest> founders) {
   const PkiChange command{
       .folder = folder, .operation = "chain assemble or join", .scope = PkiScope::membership, .force = force};
   return run_pki_change(command,
                         [&](const Nodes& nodes, CertificateChange& change, CertificateReport&) -> Result<void> {
-                          for (const node::NodeConfig& node : nodes) TRY(enter(node, chain, change));
+                          for (const node::NodeConfig& node : nodes) {
+                            TRY(enter(node, chain, change));
+                            name_governors(node, founders, change);
+                          }
                           return {};
                         });
 }

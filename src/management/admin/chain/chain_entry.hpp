@@ -12,8 +12,9 @@
 namespace hanse::admin {
 
 // Installs the invitation in all nodes of the directory, or in none. A node that has blocks keeps its genesis. Errors:
-// bad_config, wrong_genesis, io.
-Result<CertificateReport> enter_chain(const std::string& folder, const Invitation& chain, bool force = false);
+// bad_config, wrong_genesis, io. The requests of `founders` supply the names of their governors.
+Result<CertificateReport> enter_chain(const std::string& folder, const Invitation& chain, bool force = false,
+                                      std::span<const NodeRequest> founders = {});
 // Returns an invitation to `groups`, or by default to the groups with which the chain was created. Errors: bad_config
 // (no address to give), group_not_found, io.
 Result<Invitation> invite(const std::string& folder, const std::vector<std::string>& groups = {});

@@ -85,7 +85,7 @@ Result<AssembledChain> assemble_chain(const AssembleRequest& options) {
   TRY(plan_for_own_nodes(nodes, plan));
   const auto assembly = TRY(assemble(std::move(plan), std::move(requests)));
   TRY(check_own_nodes(nodes, assembly.chain));
-  const auto entered = TRY(enter_chain(options.folder, assembly.chain, options.force));
+  const auto entered = TRY(enter_chain(options.folder, assembly.chain, options.force, assembly.nodes));
   return AssembledChain{assembly, entered};
 }
 
