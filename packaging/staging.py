@@ -125,7 +125,7 @@ def stage_program(folder: pathlib.Path, machine: Machine) -> None:
                         "fish": "fish/vendor_completions.d/hanse.fish"}.items():
         write(folder / "share" / path, output_of(PROGRAM, "completion", shell))
     stage_monitoring(folder)
-    for name in ("soljson.js", "LICENSE"):
+    for name in ("soljson.js", "soljson-gm.js", "LICENSE"):
         write(folder / "share/hanse/solc" / name, (PROGRAM.parent / "solc" / name).read_bytes())
     for page in filter(pathlib.Path.is_file, (ROOT / "docs").rglob("*")):   # Errors and alerts cite these pages.
         write(folder / "share/doc/hanse" / page.relative_to(ROOT), page.read_bytes())

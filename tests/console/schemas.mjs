@@ -95,6 +95,15 @@ async function useChain(chain) {
   await call('amop-listen', { topic: 'rye' });
 }
 
+async function useToken(chain) {
+  const content = 'contract Coin { event Transfer(address indexed, address indexed, uint); constructor() { emit Transfer(address(0), msg.sender, 5); } }';
+  const wallet = walletAt(chain.web3(0)), [compiler] = await call('compilers'), input = { language: 'Solidity', sources: { coin: { content } } };
+  const { at: address } = await deploy(wallet, (await call('compile', { compiler, input, path: 'coin' })).contracts.coin.Coin);
+  await call('verify-contract', { address, compiler, input, name: 'Coin' });
+  for (const method of ['verified-source', 'contract', 'tokens', 'holders']) await call(method, { address });
+  for (const method of ['verified-source', 'holdings']) await call(method, { address: wallet.address });
+}
+
 async function useExports() {
   await call('save-exporter', { name: 'books', url });
   await call('exporters');
@@ -116,6 +125,7 @@ async function useAlerts() {
   await until('the metric is known', 30_000, () => call('save-rule', { name: 'always', metric: 'hanse_peers', comparison: 'below', threshold: 9.5 }));
   await until('the rule applies', 30_000, async () => (await call('alerts')).items.some(one => one.kind === 'rule'));
   await until('there is a sample', 30_000, async () => (await call('samples')).items.length);
+  await until('there is an hourly sample', 30_000, async () => (await call('samples', { seconds: 30 * 86_400 })).items.length);
   for (const method of ['status', 'rules']) await call(method);
   await call('remove-rule', { name: 'always' });
 }
@@ -159,7 +169,7 @@ export async function run() {
     await call('openapi.json');
     assert.equal(document.paths['/api/v1/blocks'].get.parameters.find(one => one.name === 'count').schema.maximum, 1000);
     assert.deepEqual(misfits((await ask(url, 'block')).answer, answerOf(document.components.responses.Error), 'an error'), []);
-    for (const use of [useUsers, useChain, useExports, useAlerts, useStandstill]) await use(chain);
+    for (const use of [useUsers, useChain, useToken, useExports, useAlerts, useStandstill]) await use(chain);
   });
   await withChain({ nodes: 1, args: ['--console', 'admin'] }, chain => withProviders(chain, providers => useProviders(chain, providers)));
   await withChain({ nodes: 2, funded: false, args: ['--console', 'admin'] }, useCommittee);

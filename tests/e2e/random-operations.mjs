@@ -16,7 +16,7 @@ import { requireStrace } from './harness/interrupt.mjs';
 import { buildNetwork, describeNetwork } from './operations/build.mjs';
 import { certificateProcedures } from './operations/certificates.mjs';
 import { GroupExporter } from './operations/exporter.mjs';
-import { checkInvariants, checkNothingIsLost, watchLeaders } from './operations/invariants.mjs';
+import { checkInvariants, checkNothingIsLost, checkTokenBalances, watchLeaders } from './operations/invariants.mjs';
 import { memberProcedures } from './operations/members.mjs';
 import { Network } from './operations/network.mjs';
 import { Random } from './operations/random.mjs';
@@ -59,6 +59,7 @@ async function runProcedures(network, signal) {
   }
   await Promise.all(network.loads.map(load => load.pause()));
   await checkNothingIsLost(network.loads, true);
+  for (const group of network.groups) await checkTokenBalances(group);
   await network.exporter.checkRows();
 }
 

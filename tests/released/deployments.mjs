@@ -102,6 +102,8 @@ const groups = {
     await start(chain);
     await checkResponses(chain, corrections);
     for (const i of [0, 1]) assert((await post(`${chain.console(i)}/api/v1/login`, JSON.stringify(kLogin), 30_000)).status === 200, 'the stored password is rejected');
+    for (const i of [0, 1])
+      await until('token balances are added to the stored index', 60_000, async () => chain.json('console', nodeDir(chain, i), 'tokens').last_block === await height(chain, 'group0', i));
     assert(chain.json('proposal', 'vote', chain.dir, '2').status === 'passed', 'the open proposal does not pass');
     for (const i of [0, 1]) {
       chain.run('chain', 'stop', nodeDir(chain, i));

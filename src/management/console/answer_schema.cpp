@@ -29,7 +29,7 @@ constexpr NamedShape kNamedShapes[] = {
     {"Status", "{group:text chain:text started_ms:integer chain_id:integer is_sm:flag consensus:text is_governed:flag "
                "number:integer hash:hash epoch:integer view:integer pending:integer transaction_count:integer failed_count:integer "
                "rate:number latency_ms:number|null quorum:integer members:[Member] settings:[{key:text value:text since:integer}] "
-               "alerts:[Alert] indexed:integer|null}"},
+               "alerts:[Alert] indexed:integer|null tokens_indexed:integer|null}"},
     {"BlockSummary", "{number:integer hash:hash time_ms:integer transaction_count:integer gas_used:integer proposer:text}"},
     {"Block", "{...BlockSummary web3_hash:hash parent_hash:hash state_root:hash transactions_root:hash receipts_root:hash epoch:integer view:integer "
               "sealers:[{id:text name:text weight:integer has_signed:flag}]}"},
@@ -39,6 +39,12 @@ constexpr NamedShape kNamedShapes[] = {
     {"Transaction", "{...TransactionSummary is_native:flag nonce:text gas_limit:integer output?:data message?:text gas_price?:wei}"},
     {"TracedCall", "{place:integer depth:integer type:text from:address to:address|null value:wei gas_used:integer input:data "
                    "input_size:integer output:data error:text}"},
+
+    {"Standard", "'ERC-20'|'ERC-721'|'ERC-1155'"},
+    {"Holdings", "{items:[{holder:address token:address standard:Standard id:text|null amount:wei}] older:data|null first_block:integer last_block:integer}"},
+    {"Match", "'exact'|'partial'"},
+    {"VerifiedSource", "{name:text path:text match:Match compiler:text abi:text constructor_arguments:data|null at_ms:integer "
+                       "settings:{*:any} sources:{*:{content:text}}}"},
 
     {"Network", "{neighbours:[{address:text certificate:text nodes:[{group:text id:text name:text}]}] peers:[text] allow:[text] "
                 "deny:[text] counters:{*:number} "

@@ -9,6 +9,7 @@
 #include "access/net/tls/tls.hpp"
 #include "management/console/api.hpp"
 #include "management/console/page_files.hpp"
+#include "management/console/verification/etherscan.hpp"
 #include "os/files.hpp"
 
 namespace hanse::console {
@@ -17,6 +18,7 @@ namespace {
 constexpr std::size_t kWorkerCount = 4;
 // For each identity provider. The short queue keeps the wait bounded while a provider hangs.
 constexpr std::size_t kProviderWorkerCount = 2, kProviderJobsMax = 16;
+constexpr std::size_t kCompilerJobsMax = 8;
 constexpr std::size_t kRequestBytesMax = 2 * kTransactionBytesMax + (64u << 10);
 constexpr std::chrono::seconds kTraceKeptFor{60};
 
@@ -81,7 +83,8 @@ struct Console::Impl {
   void forget_old();
   Result<bool> load_sign_in();
   std::vector<Finding> own_findings() const;
-  Workers& workers_for(std::string_view path);
+  Workers& workers_for(std::string_view path, bool is_post);
+  net::HttpResponse answer_any_api(const net::HttpRequest& request, std::string_view path) const;
 
   const NodeContext node;
   const std::shared_ptr<const net::TlsContext> tls;  // second owner: the server
@@ -98,6 +101,7 @@ struct Console::Impl {
   Watch watch{node, *database, [this] { return own_findings(); }, [this] { forget_old(); }, stop.get_token()};
   const Services services{node, *database, users, sign_in, trail, watch, amop, kept, stop.get_token()};
   Workers workers{kWorkerCount};
+  Workers compiler_worker{1, kCompilerJobsMax};
   std::optional<Workers> ldap_workers, oidc_workers;
 };
 
@@ -121,11 +125,19 @@ std::vector<Finding> Console::Impl::own_findings() const {
   return found;
 }
 
-// A provider that hangs must not delay other requests, least of all local logins.
-Workers& Console::Impl::workers_for(std::string_view path) {
+// A compiler, or a provider that hangs, must not delay other requests, least of all local logins.
+Workers& Console::Impl::workers_for(std::string_view path, bool is_post) {
+  if (is_post && (path.ends_with("/compile") || path.ends_with("/verify-contract") || etherscan_group(path)))
+    return compiler_worker;
   if (ldap_workers && path.ends_with("/login-ldap")) return *ldap_workers;
   if (oidc_workers && (path.ends_with("/login-oidc") || path.ends_with("/login-oidc-start"))) return *oidc_workers;
   return workers;
+}
+
+net::HttpResponse Console::Impl::answer_any_api(const net::HttpRequest& request, std::string_view path) const {
+  const auto api = [this](const net::HttpRequest& call) { return answer_api(services, owner_token, call); };
+  const auto group = etherscan_group(path);
+  return group ? answer_etherscan(request, group->empty() ? wallet_group(node) : *group, api) : api(request);
 }
 
 void Console::Impl::forget_old() {
@@ -148,18 +160,19 @@ void Console::Impl::handle(net::HttpRequest request, net::HttpReply reply) {
         403, tls ? "remote access to the console requires https://"
                  : "remote access to the console requires TLS; set [console] certificate and key, or use `ssh -L`"));
   const std::string path = request.target.substr(0, request.target.find('?'));
-  const bool is_api = path.starts_with(kApiPath);
+  const bool is_api = path.starts_with(kApiPath) || etherscan_group(path);
   if (!is_api && request.method != "GET" && request.method != "HEAD")
     return answer(plain_response(405, "this path requires GET"));
   if (!is_api && !path.starts_with(kCompilerPath)) return answer(page_or_redirect(node, request, path));
   const std::size_t bytes = request.body.size();
+  Workers& pool = workers_for(path, request.method == "POST");
   Workers::Job job = [this, request = std::move(request), path, is_api, answer] {
     if (!is_api) return answer(compiler_file(request, path));
-    net::HttpResponse response = answer_api(services, owner_token, request);
+    net::HttpResponse response = answer_any_api(request, path);
     response.fields.push_back({"Cache-Control", "no-store"});
     answer(std::move(response));
   };
-  if (!workers_for(path).post(job, bytes)) answer(plain_response(503, "the console is busy; try again"));
+  if (!pool.post(job, bytes)) answer(plain_response(503, "the console is busy; try again"));
 }
 
 Console::Console(std::unique_ptr<Impl> impl) : impl_(std::move(impl)) {}

@@ -44,6 +44,12 @@ constexpr char kExternalSessionsSchema[] =
     "CREATE TABLE IF NOT EXISTS external_sessions (token TEXT PRIMARY KEY, name TEXT NOT NULL, "
     "display_name TEXT NOT NULL, role TEXT NOT NULL, fingerprint TEXT NOT NULL, until_ms INTEGER NOT NULL)";
 constexpr char kAuditChainedSchema[] = "CREATE TABLE IF NOT EXISTS audit_chained (id INTEGER PRIMARY KEY)";
+constexpr char kExplorerSchema[] = R"(
+CREATE TABLE IF NOT EXISTS verified_contracts (ledger TEXT, address TEXT, code_hash TEXT, level TEXT, abi TEXT, source TEXT,
+                                               PRIMARY KEY (ledger, address));
+CREATE TABLE IF NOT EXISTS member_names (node TEXT PRIMARY KEY, name TEXT NOT NULL);
+CREATE TABLE IF NOT EXISTS hourly_samples AS SELECT * FROM samples WHERE false;
+CREATE UNIQUE INDEX IF NOT EXISTS sample_hours ON hourly_samples (ledger, at_s / 3600))";
 
 Result<Bytes> image_of(sqlite3* handle) {
   sqlite3_int64 size = 0;
@@ -119,7 +125,8 @@ Result<std::unique_ptr<Database>> Database::open(const std::string& path) {
   const std::int64_t version = stored.at(0).at("user_version");
   if (version > kSchemaVersion) return fail(Code::newer_data, "{} was written by a newer version of Hanse", path);
   if (version == 0 && !has_run(kSchema)) return std::unexpected(made->last_error());
-  for (const char* table : {kReceiverOptionsSchema, kExportersSchema, kExternalSessionsSchema, kAuditChainedSchema})
+  for (const char* table :
+       {kReceiverOptionsSchema, kExportersSchema, kExternalSessionsSchema, kAuditChainedSchema, kExplorerSchema})
     if (!has_run(table)) return std::unexpected(made->last_error());
   if (!is_encrypted) return made;
   TRY(made->save_encrypted(true));

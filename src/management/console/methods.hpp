@@ -78,6 +78,10 @@ std::vector<const Method*> methods_of(const NodeContext& node);  // Includes Nod
 Handler status, quorum, blocks, block, account, search, rebuild_index, web3, send;
 // transaction_methods.cpp
 Handler transactions, transaction, trace, contracts;
+// token_methods.cpp
+Handler tokens, holders, holdings;
+// verification_methods.cpp
+Handler compilers, compile, verify_contract, verified_source;
 // record_methods.cpp
 Handler session, log_in, log_out, list_users, save_user, remove_user, change_password;
 Handler labels, set_label, contract, save_contract, sources, source, save_source, remove_source;
@@ -109,6 +113,9 @@ Result<Json> empty_response(const Result<Value>& failed) {
 
 // Returns "evm", "stylus" or "liquid" for an account's code, or null if the code is empty.
 Json contract_kind(BytesView code);
+
+// Returns one row if the `address` argument was verified with this code, and otherwise none.
+Result<Json> select_verified(const Call& call, BytesView code, std::string_view columns);
 
 // Returns the services in the node's directory, by name.
 std::map<std::string, site::ServiceConfig> services_in(const node::NodeConfig& config);

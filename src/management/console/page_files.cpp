@@ -90,12 +90,17 @@ net::HttpResponse page_file(const net::HttpRequest& request, std::string_view pa
   return response;
 }
 
+std::vector<std::string> bundled_compiler_directories() {
+  const fs::path directory = own_program().parent_path();
+  return {directory / "solc", directory / "../share/hanse/solc"};
+}
+
 net::HttpResponse compiler_file(const net::HttpRequest& request, std::string_view path) {
   const std::string_view name = path.substr(kCompilerPath.size());
   if (name != "soljson.js" && name != "LICENSE") return plain_response(404, "file not found");
   std::error_code failed;
-  const fs::path beside = own_program().parent_path();
-  for (const fs::path& file : {beside / "solc" / name, beside / "../share/hanse/solc" / name}) {
+  for (const std::string& directory : bundled_compiler_directories()) {
+    const fs::path file = fs::path(directory) / name;
     const std::uintmax_t size = fs::file_size(file, failed);
     if (failed) continue;
     const std::string tag =

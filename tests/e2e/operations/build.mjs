@@ -1,7 +1,7 @@
 // SPDX-License-Identifier: Apache-2.0
 // Copyright the Hanse authors
 // Builds and starts a network with a random mix of features.
-import { mkdirSync, renameSync, writeFileSync } from 'node:fs';
+import { appendFileSync, mkdirSync, renameSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { freePorts } from '../harness/chain.mjs';
 import { freeFabricPort } from '../fabric/channel.mjs';
@@ -51,6 +51,7 @@ async function createSideGroup(network) {
 
 async function addFeatures(network, node) {
   const { random } = network;
+  appendFileSync(node.configFile, '\n[console]\nenabled = yes\nindex = transactions\n');
   if (random.percent(30)) await network.run('encryption', 'on', node.dir, '--password-file', network.passwordFile);
   if (random.percent(55)) return;
   await network.run('site', 'split', node.dir, '--rpcs', 1, '--gateways', 1, '--site-port', await network.sitePort());

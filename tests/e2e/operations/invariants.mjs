@@ -5,6 +5,7 @@ import { readFileSync } from 'node:fs';
 import { request } from 'node:https';
 import { join } from 'node:path';
 import { assert, now, option, sleep } from '../harness/chain.mjs';
+import { kTokenHolder } from './load.mjs';
 
 const kTimeoutMs = option('wait-ms', 90_000);
 // A primary that was frozen needs a moment to learn that it has been replaced. It cannot vote meanwhile.
@@ -37,6 +38,19 @@ export async function checkNothingIsLost(loads, all = false) {
     await Promise.all(load.nodes.map(node => eventually(`${node.dir} lost a transaction of ${load.name}`, () => load.verify(node, transactions))));
     load.lastVerified = count - 1;
   }
+}
+
+// Each console's index has counted every acknowledged mint exactly once.
+export async function checkTokenBalances(group) {
+  for (const node of group.nodes.filter(one => one.setting('index') === 'transactions'))
+    await eventually(`${node.dir} has wrong token balances in ${group.id}`, async () => {
+      const primary = await node.standby?.leads() ? node.standby : node;
+      const { ok, text } = await primary.page(`api/v1/holdings?group=${group.id}&address=${kTokenHolder}&count=1000`);
+      assert(ok, text);
+      const { items, first_block: firstBlock } = JSON.parse(text);
+      for (const { token } of group.load.acknowledged.filter(one => one.token && one.blockNumber >= firstBlock))
+        assert(items.find(one => one.token.endsWith(token.toLowerCase()))?.amount === '1', token);
+    });
 }
 
 // Every process is ready, and every sealer and orderer votes.

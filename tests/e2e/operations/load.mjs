@@ -8,6 +8,10 @@ import { assert, ethers, hanse, sleep } from '../harness/chain.mjs';
 import { signNative } from '../history/native.mjs';
 import { calldata, counters } from '../wasm/counters.mjs';
 
+export const kTokenHolder = `0x${'cd'.repeat(20)}`;
+// Creation code that emits Transfer(0, kTokenHolder, 1).
+const kMint = `0x60015f5273${kTokenHolder.slice(2)}5f7f${ethers.id('Transfer(address,address,uint256)').slice(2)}60205fa3`;
+
 class Load {
   acknowledged = [];
   lastError = 'none';
@@ -47,14 +51,15 @@ export class GroupLoad extends Load {
     Object.assign(this, { group, name: `group ${group.id}` });
   }
   get nodes() { return this.group.nodes; }
-  // Cycles through a Stylus counter, a Liquid counter and an empty account. Each counter is deployed on its first turn.
+  // Cycles through a Stylus counter, a Liquid counter, an empty account and a new token. Each counter is deployed on its first turn.
   #payload(turn) {
+    if (turn > counters.length) return { to: '', input: kMint };
     if (!counters[turn]) return { to: `0x${'ab'.repeat(20)}`, input: '0x' };
     const to = this.#counterAddresses[turn] ?? '';
     return { to, input: to ? calldata('add', 1) : counters[turn].deployment(0) };
   }
   async send(node) {
-    const turn = this.acknowledged.length % (counters.length + 1);
+    const turn = this.acknowledged.length % (counters.length + 2);
     const blockLimit = await node.call('getBlockNumber', this.group) + 500;
     const { hash, encoded } = signNative(this.#key, { blockLimit, group: this.group.id, nonce: randomUUID(), ...this.#payload(turn) });
     const { blockNumber, status, contractAddress, output } = await node.call('sendTransaction', this.group, encoded, false);
@@ -63,7 +68,7 @@ export class GroupLoad extends Load {
       assert(status === 0, `${hash} failed with status ${status}`);
       this.#counterAddresses[turn] ??= contractAddress;
     }
-    return { hash, blockNumber, output };
+    return { hash, blockNumber, output, token: turn > counters.length && contractAddress };
   }
   async verify(node, transactions) {
     for (const { hash, blockNumber, output } of transactions) {

@@ -61,10 +61,37 @@ void Watch::run() {
   ::pthread_setname_np(::pthread_self(), "hanse-watch");
   // Close the previous run's alerts. They are raised again if the problem persists.
   save("UPDATE alerts SET until_ms = ?1 WHERE until_ms IS NULL", {wall_ms()});
+  load_names();
   do {
     poll_node();
     on_poll_();
   } while (pause_for(kWatchInterval, stop_));
+}
+
+// If the database is damaged, offline members are shown by ID, and apply_rules() raises the alert.
+void Watch::load_names() {
+  std::ignore = for_each_row("SELECT * FROM member_names", [&](const Json& row) {
+    const std::lock_guard lock(mutex_);
+    if (const auto node = fixed_from_hex<NodeId::kSize>(row.value("node", "")))
+      saved_names_[*node] = row.value("name", "");
+  });
+}
+
+void Watch::save_names(const Ledger& ledger) {
+  const node::NetworkFacts facts = ledger.network();
+  for (const auto& [node, name] : facts.names) {
+    std::unique_lock lock(mutex_);
+    const bool is_new = std::exchange(saved_names_[node], name) != name;
+    lock.unlock();
+    if (is_new) save("INSERT OR REPLACE INTO member_names VALUES (?1, ?2)", {to_hex(node), name});
+  }
+}
+
+std::map<NodeId, std::string> Watch::member_names(const Ledger& ledger) const {
+  std::map<NodeId, std::string> names = ledger.network().names;
+  const std::lock_guard lock(mutex_);
+  names.insert(saved_names_.begin(), saved_names_.end());
+  return names;
 }
 
 void Watch::poll_node() {
@@ -111,7 +138,8 @@ void Watch::poll_group(const Ledger& ledger, Moment& now, std::vector<Finding>& 
   std::deque<BlockNumber>& numbers = numbers_[ledger.id()];
   numbers.push_back(status->number);
   const bool knows_earlier = std::ssize(numbers) > kBehindAfterMs / kWatchInterval.count();
-  find_in_group({std::move(info->config), info->self, std::move(status->peers), ledger.network().names,
+  save_names(ledger);
+  find_in_group({std::move(info->config), info->self, std::move(status->peers), member_names(ledger),
                  std::move(*problems), knows_earlier ? numbers.front() : 0},
                 found);
   if (knows_earlier) numbers.pop_front();
@@ -155,6 +183,12 @@ void Watch::save_sample(const std::string& group, const Series& rates) {
         sum("hanse_pending_transactions"), sum("hanse_peers"), sum("hanse_view_changes_total"),
         number_or_null(sum_of(rates, kCpuSeries)), number_or_null(sum_of(rates, kMemorySeries)),
         sum("hanse_disk_free_bytes"), sum("hanse_peer_bytes_total")});
+  save(fmt::format("INSERT OR REPLACE INTO hourly_samples SELECT ledger, {} FROM samples WHERE ledger = ?1 AND at_s >= "
+                   "(SELECT coalesce(max(at_s), 0) / ?2 * ?2 FROM hourly_samples WHERE ledger = ?1 AND at_s <= ?3) "
+                   "GROUP BY at_s / ?2",
+                   kSampleAggregates),
+       {group, kHourSeconds, now_s});
+  save("DELETE FROM hourly_samples WHERE at_s < ?1", {now_s - kHourlySamplesKeptSeconds});
   save("DELETE FROM samples WHERE at_s < ?1", {now_s - kSamplesKeptSeconds});
 }
 

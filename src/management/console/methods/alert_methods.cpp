@@ -17,15 +17,13 @@ std::string scheme_and_host(const std::string& url) {
 
 Result<Json> samples(const Call& call) {
   constexpr std::int64_t kPointsMax = 360;
-  const std::int64_t seconds = std::min(call.arguments.number_or("seconds", 3'600), kSamplesKeptSeconds),
-                     step = std::max(kSampleSeconds, seconds / kPointsMax);
-  auto rows = TRY(call.database.run(
-      "SELECT max(at_s) AS at_s, avg(rate) AS rate, avg(latency_ms) AS latency_ms, max(pending) AS pending, min(peers) "
-      "AS peers, "
-      "avg(view_changes) AS view_changes, avg(cores) AS cores, max(memory_bytes) AS memory_bytes, min(disk_free_bytes) "
-      "AS disk_free_bytes, "
-      "avg(peer_bytes) AS peer_bytes FROM samples WHERE ledger = ?1 AND at_s > ?2 GROUP BY at_s / ?3 ORDER BY 1",
-      {call.ledger.id(), wall_ms() / 1000 - seconds, step}));
+  const std::int64_t seconds = std::min(call.arguments.number_or("seconds", kHourSeconds), kHourlySamplesKeptSeconds);
+  const bool is_hourly = seconds > kSamplesKeptSeconds;
+  const std::int64_t step = std::max(is_hourly ? kHourSeconds : kSampleSeconds, seconds / kPointsMax);
+  auto rows = TRY(
+      call.database.run(fmt::format("SELECT {} FROM {} WHERE ledger = ?1 AND at_s > ?2 GROUP BY at_s / ?3 ORDER BY 1",
+                                    kSampleAggregates, is_hourly ? "hourly_samples" : "samples"),
+                        {call.ledger.id(), wall_ms() / 1000 - seconds, step}));
   return Json{{"items", std::move(rows)}, {"step_s", step}};
 }
 

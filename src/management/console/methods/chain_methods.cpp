@@ -15,7 +15,7 @@ namespace {
 using Names = std::map<NodeId, std::string>;
 
 Names names_in(const Call& call, const port::GetGroupInfo::Reply& info) {
-  Names names = call.ledger.network().names;
+  Names names = call.watch.member_names(call.ledger);
   names[info.self] = info.node_name;
   return names;
 }
@@ -137,7 +137,8 @@ Result<Json> status(const Call& call) {
               {"members", members_json(info, now, names_in(call, info))},
               {"settings", settings_json(config)},
               {"alerts", std::move(raised)},
-              {"indexed", index.depth == node::IndexDepth::off ? Json() : Json(index.number)}};
+              {"indexed", index.depth == node::IndexDepth::off ? Json() : Json(index.number)},
+              {"tokens_indexed", index.depth == node::IndexDepth::off ? Json() : Json(index.token_number)}};
 }
 
 Result<Json> quorum(const Call& call) {

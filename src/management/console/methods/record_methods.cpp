@@ -1,8 +1,12 @@
 // SPDX-License-Identifier: Apache-2.0
 // Copyright the Hanse authors
 // Handlers for users, sessions, labels, saved contracts and source files.
+#include <sstream>
+
 #include "access/net/address.hpp"
+#include "base/text_encoding.hpp"
 #include "management/console/methods.hpp"
+#include "os/files.hpp"
 
 namespace hanse::console {
 namespace {
@@ -134,8 +138,18 @@ Result<Json> save_user(const Call& call) {
 Result<Json> remove_user(const Call& call) { return remove_named(call, "users"); }
 
 Result<Json> labels(const Call& call) {
-  return call.database.run("SELECT address, label FROM labels WHERE ledger = ?1 ORDER BY label LIMIT ?2",
-                           {call.ledger.id(), kLabelsListedMax});
+  Json all = TRY(call.database.run("SELECT address, label FROM labels WHERE ledger = ?1 ORDER BY label LIMIT ?2",
+                                   {call.ledger.id(), kLabelsListedMax}));
+  // `hanse chain assemble` and `hanse org trust` record whose governor each account is. A saved label takes precedence.
+  std::istringstream governors(read_text_file(call.node.config.folder + "/conf/governors").value_or(""));
+  for (std::string word, organisation; governors >> word && std::getline(governors, organisation);) {
+    const auto address = fixed_from_hex<Address::kSize>(word);
+    if (!address) continue;
+    const Json hex = to_hex0x(*address);
+    if (std::ranges::none_of(all, [&](const Json& saved) { return saved.at("address") == hex; }))
+      all.push_back({{"address", hex}, {"label", fmt::format("{} governor", trimmed(organisation))}});
+  }
+  return all;
 }
 
 Result<Json> set_label(const Call& call) {
@@ -158,6 +172,9 @@ Result<Json> contract(const Call& call) {
   answer["implementation"] = hex_or_null(implementation_of(call, address, deployed.code));
   answer["kind"] = contract_kind(deployed.code);
   answer["path"] = deployed.path;
+  answer["verified"] = nullptr;
+  const Json verified = TRY(select_verified(call, deployed.code, "abi, level AS verified"));
+  if (!verified.empty()) answer.update(verified.front());
   return answer;
 }
 

@@ -9,6 +9,7 @@ namespace {
 using node::index::Position;
 
 constexpr BlockNumber kBlocksScannedMax = 2'000;  // for one page: most blocks of a quiet chain may be empty
+constexpr std::size_t kFilteredPerPage = 300;
 constexpr std::size_t kEventsOfPage = 100, kEventsInList = 20;
 constexpr std::size_t kDataShownMax = 64u << 10, kDataInListMax = 2'048;
 
@@ -52,10 +53,10 @@ Json events_about(const Receipt& receipt, const Address& address) {
   return events;
 }
 
-Result<node::index::Found> newest_in_chain(const Call& call, Position before, std::size_t count) {
+Result<node::index::Found> newest_in_chain(const Call& call, BlockNumber first, Position before, std::size_t count) {
   using namespace node::index;
   const auto head = TRY(call.ask(port::GetHead{}));
-  const BlockNumber lowest = call.arguments.number_or("block", 1),
+  const BlockNumber lowest = std::max(first, call.arguments.number_or("block", 1)),
                     highest = std::min({head.number, block_of(before), call.arguments.number_or("block", head.number)});
   Found found;
   for (BlockNumber number = highest; number >= lowest; --number) {
@@ -82,17 +83,18 @@ Result<node::index::Found> newest_in_chain(const Call& call, Position before, st
   return found;
 }
 
-Result<node::index::Found> newest_of_address(const Call& call, Position before, std::size_t count) {
+Result<node::index::Found> newest_of_address(const Call& call, BlockNumber lowest, Position before, std::size_t count) {
   using namespace node::index;
   const std::string only = call.arguments.text("only");
   const unsigned parts = only == "transfers" ? kInTransfer : only == "events" ? kEmitted : kAnyPart;
   Result<Found> found;
   TRY(call.ledger.index->read([&](const kv::Snapshot& rows) {
-    found = newest_before(rows, Address::of(call.arguments.bytes("address")), parts, before, count);
+    found =
+        newest_before(rows, Address::of(call.arguments.bytes("address")), parts, before, count, position_of(lowest));
   }));
   if (!found || found->older) return found;
   // The index starts at the first unpruned block. Its last page links to one that reports the pruning.
-  const auto first = call.ask(port::GetBlockReceipts{BlockNumber{1}});
+  const auto first = call.ask(port::GetBlockReceipts{std::max<BlockNumber>(lowest, 1)});
   if (first || first.error().code != Code::not_supported) return found;
   if (found->positions.empty())
     return fail(Code::not_supported, "earlier blocks are not indexed: {}", first.error().text);
@@ -102,6 +104,54 @@ Result<node::index::Found> newest_of_address(const Call& call, Position before, 
 
 Position position_before(const Call& call) {
   return static_cast<Position>(call.arguments.number_or("before", node::index::kPositionEnd));
+}
+
+// Returns the first block at or after a time, or the next block's number if there is none. If that block may have been
+// pruned, the result is a pruned block, so that a list reports the gap.
+Result<BlockNumber> first_block_since(const Call& call, TimeMs time_ms) {
+  BlockNumber earlier = 0, later = TRY(call.ask(port::GetHead{})).number + 1;
+  bool is_earlier_pruned = false;
+  while (later - earlier > 1) {
+    const BlockNumber middle = earlier + (later - earlier) / 2;
+    const auto block = call.ask(port::GetBlock{middle});
+    if (!block && block.error().code != Code::not_supported) return pass(block);
+    if (block && block->header.timestamp_ms >= time_ms) {
+      later = middle;
+    } else {
+      earlier = middle;
+      is_earlier_pruned = !block;
+    }
+  }
+  return is_earlier_pruned ? earlier : later;
+}
+
+Result<node::index::Found> find_candidates(const Call& call, std::size_t count) {
+  const Arguments& arguments = call.arguments;
+  BlockNumber first = 0;
+  Position before = position_before(call);
+  if (arguments.has("since_ms")) first = TRY(first_block_since(call, arguments.number_or("since_ms", 0)));
+  if (arguments.has("until_ms")) {
+    const BlockNumber end = TRY(first_block_since(call, arguments.number_or("until_ms", 0)));
+    before = std::min(before, node::index::position_of(end));
+  }
+  if (arguments.has("direction") || arguments.has("status")) count = std::max(count, kFilteredPerPage);
+  return arguments.has("address") ? newest_of_address(call, first, before, count)
+                                  : newest_in_chain(call, first, before, count);
+}
+
+// In a list of transfers, the direction is that of the tokens. Otherwise, "out" means that the address is the sender.
+bool passes_filters(const Call& call, const port::TransactionView& view) {
+  const Arguments& arguments = call.arguments;
+  if (arguments.has("status") && (view.receipt->status == 0) != (arguments["status"] == "success")) return false;
+  if (!arguments.has("direction")) return true;
+  const Address address = Address::of(arguments.bytes("address"));
+  const bool is_out = arguments["direction"] == "out";
+  if (arguments["only"] != "transfers") return is_out == (view.transaction.sender == address);
+  const node::index::TransferDecoder decoder(call.ledger.endpoint.suite);
+  return std::ranges::any_of(view.receipt->logs, [&](const LogEntry& log) {
+    const auto parties = decoder.parties_of(log);
+    return parties && (is_out ? parties->from : parties->to) == address;
+  });
 }
 
 Result<std::shared_ptr<const std::vector<rpc::TracedCall>>> traced_calls(const Call& call) {
@@ -129,22 +179,27 @@ Result<Json> transactions(const Call& call) {
   const Arguments& arguments = call.arguments;
   if (arguments.has("address") ? arguments.has("block") : arguments.has("only"))
     return fail(Code::bad_request, "`only` requires `address`, and `block` cannot be combined with `address`");
+  if (arguments.has("direction") && !arguments.has("address"))
+    return fail(Code::bad_request, "`direction` requires `address`");
   const auto count = static_cast<std::size_t>(page_count(call));
-  const auto found = TRY(arguments.has("address") ? newest_of_address(call, position_before(call), count)
-                                                  : newest_in_chain(call, position_before(call), count));
+  auto found = TRY(find_candidates(call, count));
   Json items = Json::array();
-  const auto read = node::visit_transactions(
-      call.ledger.endpoint.node, found.positions, [&](const port::TransactionView& view) -> Result<void> {
-        Json& item = items.emplace_back(transaction_summary(view));
-        if (arguments.has("only"))
-          item["events"] = events_about(*view.receipt, Address::of(arguments.bytes("address")));
-        return {};
-      });
-  if (!read && read.error().code == Code::not_supported && !items.empty()) {  // the next page says that it is not kept
-    const Position oldest = found.positions[items.size() - 1];
-    return Json{{"items", std::move(items)}, {"older", oldest}};
+  std::size_t visited = 0;
+  const auto add = [&](const port::TransactionView& view) -> Result<void> {
+    if (items.size() == count) return {};
+    ++visited;
+    if (!passes_filters(call, view)) return {};
+    Json& item = items.emplace_back(transaction_summary(view));
+    if (arguments.has("only")) item["events"] = events_about(*view.receipt, Address::of(arguments.bytes("address")));
+    return {};
+  };
+  while (items.size() < count && visited < found.positions.size()) {
+    const auto next = std::span(found.positions).subspan(visited, std::min(count, found.positions.size() - visited));
+    const auto read = node::visit_transactions(call.ledger.endpoint.node, next, add);
+    if (!read && read.error().code == Code::not_supported && visited > 0) break;  // The next page reports the pruning.
+    if (!read) return pass(read);
   }
-  if (!read) return pass(read);
+  if (visited < found.positions.size()) found.older = found.positions[visited - 1];
   return Json{{"items", std::move(items)}, {"older", found.older ? Json(*found.older) : Json()}};
 }
 
