@@ -4,6 +4,7 @@
 // What the console costs a node, and how quickly it answers on a long chain.
 //   --rounds 5 --txs 100000      one node with the index and without, in turn
 //   --chain 1000000              ERC-20 transfers on the chain that is then asked
+//   --holders 100000             their number of recipients
 import assert from 'node:assert/strict';
 import { readdirSync, readFileSync, statSync } from 'node:fs';
 import { join } from 'node:path';
@@ -17,9 +18,9 @@ const cpuMs = pid => 10 * readFileSync(`/proc/${pid}/stat`, 'utf8').split(') ')[
 const caughtUp = url => until('the index has every block', 600_000, async () => (await ask(url, 'contracts')).status === 200);
 
 // Microseconds of the node's CPU for a transaction, until the index has it too.
-async function load(chain, workload, txs, hasIndex) {
+async function load(chain, workload, txs, hasIndex, receivers = 100_000) {
   const [pid] = chain.pids(), before = cpuMs(pid);
-  const { committed } = await chain.jsonLater('bench', workload, '--rpc', chain.web3(0), '--txs', String(txs), '--receivers', '100000');
+  const { committed } = await chain.jsonLater('bench', workload, '--rpc', chain.web3(0), '--txs', String(txs), '--receivers', String(receivers));
   if (hasIndex) await caughtUp(chain.console(0));
   return 1000 * (cpuMs(pid) - before) / committed;
 }
@@ -55,6 +56,9 @@ async function timeQuestions(url) {
     '25 transactions of a busy sender': one => ['transactions', { address: one.from, before: one.block * 2 ** 20 }],
     '25 events of the token': one => ['transactions', { address: token, only: 'events', before: one.block * 2 ** 20 }],
     'transfers to an infrequent recipient': one => ['transactions', { address: one.receiver, only: 'transfers' }],
+    'the largest holders of the token': () => ['holders', { address: token }],
+    'holdings of an account': one => ['holdings', { address: one.receiver }],
+    'transactions before a time': one => ['transactions', { until_ms: one.time_ms + 1, status: 'success' }],
   };
   const rows = [];
   for (const [name, question] of Object.entries(questions)) {
@@ -67,6 +71,32 @@ async function timeQuestions(url) {
     rows.push([name, median(times).toFixed(1), Math.max(...times).toFixed(1)]);
   }
   console.log(`${table(['latency of 50 queries, ms', 'median', 'max'], rows)}\n`);
+}
+
+// Measures navigation within a loaded tab, until the first content appears.
+async function timePages(url) {
+  const [token] = (await api(url, 'tokens')).items, { items } = await api(url, 'transactions', { count: 7 }), times = {};
+  await withBrowser(async newTab => {
+    const page = await newTab();
+    await page.goto(url);
+    await page.locator('.chart').first().waitFor();
+    const sizes = await page.evaluate(() => performance.getEntries().map(one => one.encodedBodySize ?? 0));
+    console.log(`first load: ${Math.round(sizes.reduce((sum, size) => sum + size) / 1000)} kB; the token has ${token.holders} holders`);
+    for (const { hash, from, block } of items) {
+      const paths = { blocks: 'blocks', block: `block/${block}`, transactions: 'transactions', transaction: `transaction/${hash}`, tokens: 'tokens',
+        holders: `address/${token.address}?tab=holders`, address: `address/${from}`, overview: '' };
+      for (const [name, path] of Object.entries(paths)) {
+        await sleep(500);
+        (times[name] ??= []).push(await page.evaluate(async target => {
+          const row = () => document.querySelector('main tbody tr'), old = row(), began = performance.now();
+          location.hash = `#/group0/${target}`;
+          while (!row() || row() === old) await new Promise(requestAnimationFrame);
+          return performance.now() - began;
+        }, path));
+      }
+    }
+  });
+  console.log(`${table(['page', 'ms'], Object.entries(times).map(([name, all]) => [name, summary(all, 0)]))}\n`);
 }
 
 async function idleShare(pid) {
@@ -93,11 +123,12 @@ async function withTenTabs(chain) {
 async function askLongChain(chain) {
   const txs = option('chain', 1_000_000), url = chain.console(0), folder = join(chain.node(0), 'groups/group0/index');
   chain.start();
-  const cost = await load(chain, 'erc20', txs, true);
+  const cost = await load(chain, 'erc20', txs, true, option('holders', 100_000));
   chain.stop();
   const bytes = readdirSync(folder).reduce((sum, name) => sum + statSync(join(folder, name)).size, 0);
   chain.start();
   await timeQuestions(url);
+  await timePages(url);
   await withTenTabs(chain);
   const [pid] = chain.pids(), before = cpuMs(pid);
   await api(url, 'rebuild-index');

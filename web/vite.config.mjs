@@ -8,6 +8,7 @@ import vue from '@vitejs/plugin-vue';
 function licences() {
   const generateBundle = function (_, bundle) {
     const ids = Object.values(bundle).flatMap(chunk => Object.keys(chunk.modules ?? {}));
+    ids.push(fileURLToPath(new URL('node_modules/lucide-static', import.meta.url)));  // Only icons.css refers to it.
     const folders = new Set(ids.flatMap(id => id.match(/\/.*node_modules\/(?:@[^/]+\/)?[^/]+/) ?? []));
     const texts = [...folders].sort().map(folder => {
       const { name, version, license } = JSON.parse(readFileSync(`${folder}/package.json`, 'utf8'));

@@ -4,8 +4,8 @@
 import assert from 'node:assert/strict';
 import { readFileSync } from 'node:fs';
 import { join } from 'node:path';
-import { accounts, root } from '../e2e/harness/chain.mjs';
-import { go, look, press, see, shownFor, type, withBrowser } from './browser.mjs';
+import { accounts, root, rpc, until } from '../e2e/harness/chain.mjs';
+import { choose, go, look, press, search, see, shownFor, type, withBrowser } from './browser.mjs';
 import { api, compile, deploy, shell, walletAt, withDev } from './nodes.mjs';
 
 const kOddSymbol = '=1<img src=x>';
@@ -13,6 +13,7 @@ const kOdd = `contract Odd {
   event Transfer(address indexed from, address indexed to, uint256 value);
   string public symbol = "${kOddSymbol}";
   uint256 slot = 5;
+  function balanceOf(address) external pure returns (uint256) { return 3; }
   function decimals() external pure returns (uint8) { for (;;) {} }
   function transfer(address to, uint256 count) external { delete slot; for (uint256 i; i < count; ++i) emit Transfer(to, msg.sender, 7); }
 }`;
@@ -24,7 +25,7 @@ const seeSummary = (page, text) => page.locator('[data-summary]', { hasText: tex
 const rowsOf = async within => (await within.locator('tbody tr').allInnerTexts()).map(text => text.replace(/\s+/g, ' ').trim());
 
 async function downloaded(page, button) {
-  const [download] = await Promise.all([page.waitForEvent('download'), press(page, button)]);
+  const [download] = await Promise.all([page.waitForEvent('download'), page.getByRole('button', { name: button }).last().click()]);
   return download.path();
 }
 
@@ -99,10 +100,61 @@ async function auditAccount(page, { rye, odd }) {
   await look(page, 'token-account');
   await odd.transfer(bob, 21);
   await see(page, 'Open this transaction to see its other transfers');
-  const file = readFileSync(await downloaded(page, 'Export page as CSV'), 'utf8');
+  const file = readFileSync(await downloaded(page, 'Export as CSV'), 'utf8');
   assert.equal(file.split('\n').filter(line => line.includes(odd.at)).length, 1 + 21);
   for (const part of [`"'${kOddSymbol}"`, `"ERC-20","${rye.at}","RYE","${alice}","${bob}","","1250.5","'1250500000000000000000"`])
     assert(file.includes(part), `${part} is not in ${file}`);
+}
+
+const seeRows = (page, rows) => until(`the table is ${rows}`, 30_000, async () => {
+  assert.deepEqual((await rowsOf(page)).map(row => row.replace(/^.*:\d\d /, '')), rows);
+  return true;
+});
+
+async function filterLists(page, dev) {
+  await choose(page, 'Direction', 'in');
+  await page.reload();
+  await seeRows(page, ['Alice Bob 2 × #4 ERC-1155 (Crates)', 'Alice Bob 1,000 × #3 ERC-1155 (Crates)', 'minted Bob #1 DEED (Deeds)', 'Alice Bob 1,250.5 RYE (Grain)']);
+  await go(page, 'group0/transactions');
+  await choose(page, 'Result', 'failed');
+  await seeRows(page, ['Alice Grain transfer 0']);
+  await type(page, 'Last day', '2020-01-31');
+  await see(page, 'No transactions found.');
+
+  for (const subject of [{}, { address: alice, direction: 'out' }]) {
+    const { items: all } = await api(dev.url, 'transactions', { count: 1_000 }), found = [];
+    const filters = { ...subject, status: 'success', since_ms: all.at(-3).time_ms, until_ms: all[1].time_ms, count: 2 };
+    for (let before; before !== null;) {
+      const { items, older } = await api(dev.url, 'transactions', { ...filters, before });
+      found.push(...items);
+      before = older;
+    }
+    assert(found.length > 2);
+    assert.deepEqual(found, all.filter(one => !one.status && one.time_ms >= filters.since_ms && one.time_ms < filters.until_ms));
+  }
+}
+
+async function auditHolders(page, dev, { rye, crates, odd }) {
+  await go(page, 'group0/tokens');
+  await see(page, 'events do not add up');
+  await look(page, 'tokens');
+  await search(page, 'rye');
+  await press(page, 'Holders');
+  const holders = ['1 Alice 998,749.5 RYE 99.87%', '2 Bob 1,250.5 RYE 0.13%'];
+  await seeRows(page, holders);
+  await look(page, 'holders');
+  assert.match(readFileSync(await downloaded(page, 'Export as CSV'), 'utf8'), new RegExp(`"${bob}".*"1250.5"`));
+  const snapshot = await rpc(dev.web3, 'evm_snapshot');
+  await rye.transfer(bob, await rye.balanceOf(alice));
+  await seeRows(page, ['1 Bob 1,000,000 RYE 100%']);
+  await rpc(dev.web3, 'evm_revert', snapshot);
+  await seeRows(page, holders);
+
+  await go(page, `group0/address/${crates.at}?tab=inventory`);
+  await type(page, 'Start at token ID', '4');
+  await seeRows(page, ['Bob 2 × #4 ERC-1155 –', 'Alice 4,998 × #4 ERC-1155 –']);
+  await go(page, `group0/address/${odd.at}?tab=holders`);
+  for (const text of ['this list is unreliable', 'the contract reports 3 base units']) await see(page, text);
 }
 
 export const run = () => withDev(dev => withBrowser(async newTab => {
@@ -117,6 +169,8 @@ export const run = () => withDev(dev => withBrowser(async newTab => {
   await auditTransaction(page, dev);
   await describeOtherTransactions(page, wallet, { rye, deeds, crates, odd });
   await auditAccount(page, { rye, odd });
+  await filterLists(page, dev);
+  await auditHolders(page, dev, { rye, crates, odd });
   for (const [token, standard] of [[deeds, 'ERC-721'], [crates, 'ERC-1155'], [rye, 'ERC-20']]) {
     await go(page, `group0/address/${token.at}?tab=transfers`);
     await see(page.locator('[data-token]'), standard);

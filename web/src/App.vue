@@ -4,10 +4,11 @@
 import { computed, ref, watch, watchEffect } from 'vue';
 import { RouterLink, RouterView, useRoute } from 'vue-router';
 import { isOffline } from './api/client';
-import { group, link, offers, session, status, statusError } from './api/node';
+import { group, indexProgress, link, offers, session, status, statusError } from './api/node';
 import ErrorNote from './components/ErrorNote.vue';
 import LoginDialog from './components/LoginDialog.vue';
 import TopBar from './components/TopBar.vue';
+import './icons.css';
 import mark from './mark.svg';
 import { pages } from './router';
 import { t } from './text/language';
@@ -39,7 +40,7 @@ watch(() => route.path, () => {
       </div>
       <div v-for="[section, name] in sections" :key="section" class="menu-section">
         <p>{{ name }}</p>
-        <RouterLink v-for="page in offered.filter(one => one.section === section)" :key="page.path" :to="link(page.path)" :class="{ here: route.meta.page === page }">
+        <RouterLink v-for="page in offered.filter(one => one.section === section)" :key="page.path" :to="link(page.path)" :data-icon="page.path || 'overview'" :class="{ here: route.meta.page === page }">
           {{ t(...page.title) }}
           <span v-if="page.path === 'alerts' && status?.alerts.length" class="count">{{ status.alerts.length }}</span>
         </RouterLink>
@@ -52,6 +53,10 @@ watch(() => route.path, () => {
         <p v-if="isOffline" class="note error" role="alert">
           {{ t('The node is not responding. Data may be out of date. Reconnecting…', '节点无响应，数据可能已过期。正在重新连接…') }}
         </p>
+        <label v-if="indexProgress !== undefined" class="note" data-indexing>
+          {{ t(`Indexing block ${indexProgress} of ${status!.number}. Some address and token lists are not available yet.`, `正在索引区块 ${indexProgress} / ${status!.number}，部分地址和代币列表暂不可用。`) }}
+          <progress :value="indexProgress" :max="status!.number" />
+        </label>
         <h1>{{ title }}</h1>
         <ErrorNote v-if="!isOffline && !route.meta.page?.isOfNode" :error="statusError" />
         <RouterView v-if="canShow" :key="group + route.path" />

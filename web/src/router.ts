@@ -20,6 +20,7 @@ export const pages: Page[] = [
   { path: 'block/:number', title: ['Block', '区块'], component: () => import('./pages/BlockPage.vue') },
   { path: 'transactions', title: ['Transactions', '交易'], section: 'chain', component: () => import('./pages/TransactionsPage.vue') },
   { path: 'transaction/:hash', title: ['Transaction', '交易'], component: () => import('./pages/TransactionPage.vue') },
+  { path: 'tokens', title: ['Tokens', '代币'], section: 'chain', component: () => import('./pages/TokensPage.vue') },
   { path: 'contracts', title: ['Accounts and contracts', '账户与合约'], section: 'chain', component: () => import('./pages/ContractsPage.vue') },
   { path: 'address/:address', title: ['Address', '地址'], component: () => import('./pages/AddressPage.vue') },
   { path: 'files', title: ['Tables and files', '表与文件'], section: 'chain', component: () => import('./pages/FilesPage.vue') },

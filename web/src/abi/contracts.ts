@@ -4,7 +4,7 @@
 import { groupCache } from '../api/cache';
 import { ApiError } from '../api/client';
 import { builtIn, callGroup, web3 } from '../api/node';
-import type { ContractKind, TransactionSummary } from '../api/types';
+import type { ContractKind, Match, TransactionSummary } from '../api/types';
 import { t } from '../text/language';
 import { decode, encodeCall, entriesOf, entryOf, reasonOf, withKind, type Entry } from './coding';
 
@@ -67,7 +67,7 @@ const KNOWN = entriesOf([
 export const known = (name: string): Entry => KNOWN.find(one => one.name === name)!;
 
 /** Of a proxy, `abi` has the entries of its implementation too. It is empty where what was saved or deployed is no ABI. */
-export interface Contract { abi: Entry[]; implementation: string | null; kind: ContractKind | null; path: string }
+export interface Contract { abi: Entry[]; implementation: string | null; kind: ContractKind | null; path: string; verified?: Match | null }
 
 function entriesIn(json: string): Entry[] {
   try {

@@ -15,6 +15,12 @@ export const labels = shallowRef(new Map<string, string>());
 /** Changes with every new block, and not with each answer. */
 export const head = computed(() => status.value?.hash);
 
+/** The last indexed block while the index is far behind the chain. A development chain is indexed only on demand. */
+export const indexProgress = computed(() => {
+  const LAG_MAX = 200, { number = 0, tokens_indexed: indexed = null } = status.value ?? {};
+  return indexed !== null && number - indexed > LAG_MAX && !session.value?.is_development ? indexed : undefined;
+});
+
 const ROLES: Role[] = ['none', 'viewer', 'developer', 'admin'];
 export const may = (role: Role): boolean => ROLES.indexOf(session.value?.role ?? 'none') >= ROLES.indexOf(role);
 /** Of the methods that only some nodes have. */

@@ -4,8 +4,8 @@
 import { onScopeDispose, ref, shallowReactive, watch, type Ref, type WatchSource } from 'vue';
 import { messageOf } from '../text/format';
 import { generation, type Arguments } from './client';
-import { callGroup, head } from './node';
-import type { Page } from './types';
+import { callGroup, head, indexProgress } from './node';
+import type { Cursor, Page } from './types';
 
 export interface Query<Value> { value?: Value; error: string; reload: () => Promise<void> }
 
@@ -29,17 +29,21 @@ export function useQuery<Value>(read: () => Promise<Value>, sources: WatchSource
   return query;
 }
 
-export interface Pages<Item> { query: Query<Page<Item>>; trail: Ref<number[]> }
+export interface Pages<Item> { query: Query<Page<Item>>; trail: Ref<Cursor[]>; read: (more: Arguments) => Promise<Page<Item>> }
 
 /** A list, the newest first. Its first page follows the chain; `trail` has the places of those that were turned to. */
 export function usePages<Item>(method: string, given: () => Arguments, ask = callGroup, everyMs = 0): Pages<Item> {
   const wanted = (): string => JSON.stringify(given());
   // Going back in the browser finds the page that was left.
-  const trail = ref<number[]>([...history.state?.[method + wanted()] ?? []]);
+  const trail = ref<Cursor[]>([...history.state?.[method + wanted()] ?? []]);
   watch(() => [...trail.value], places => history.replaceState({ ...history.state, [method + wanted()]: places }, ''));
-  watch(wanted, () => { trail.value = []; });
-  const query = useQuery(() => ask<Page<Item>>(method, { ...given(), before: trail.value.at(-1) }), [wanted, () => trail.value.at(-1) ?? head.value], everyMs);
-  return { query, trail };
+  watch(wanted, () => {
+    trail.value = [];
+    query.value = undefined;
+  });
+  const read = (more: Arguments): Promise<Page<Item>> => ask(method, { ...given(), ...more });
+  const query = useQuery(() => read({ before: trail.value.at(-1) }), [wanted, () => trail.value.at(-1) ?? head.value, indexProgress], everyMs);
+  return { query, trail, read };
 }
 
 export interface Action { isBusy: boolean; isDone: boolean; error: string; run: (work: () => Promise<unknown>) => Promise<void> }

@@ -59,12 +59,17 @@ export interface Status {
   settings: { key: string; value: string; since: number }[];
   alerts: Alert[];
   indexed: number | null;
+  tokens_indexed: number | null;
 }
 
 export type WasmKind = 'stylus' | 'liquid';
 export type ContractKind = 'evm' | WasmKind;
 
-export interface Page<Item> { items: Item[]; older: number | null }
+export type Match = 'exact' | 'partial';
+
+export type Cursor = number | string;
+/** Lists of token balances also state which blocks they cover. */
+export interface Page<Item> { items: Item[]; older: Cursor | null; first_block?: number; last_block?: number }
 
 export interface BlockSummary { number: number; hash: string; time_ms: number; transaction_count: number; gas_used: number; proposer: string }
 

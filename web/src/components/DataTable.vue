@@ -18,5 +18,5 @@ defineProps<{ label: string; heads: string[]; count: number | undefined; empty?:
       <tbody><slot /></tbody>
     </table>
   </div>
-  <p v-else-if="count === 0" class="faint">{{ empty ?? t('No data.', '暂无数据。') }}</p>
+  <p v-else-if="count === 0" class="empty">{{ empty ?? t('No data.', '暂无数据。') }}</p>
 </template>

@@ -36,7 +36,7 @@ onMounted(() => addEventListener('keydown', event => {
 <template>
   <header class="top">
     <form role="search" @submit.prevent="search">
-      <NInput ref="input" v-model:value="text" :placeholder="t('Hash, block, address or name (Ctrl+K)', '哈希、块高、地址或名称（Ctrl+K）')" :input-props="{ 'aria-label': t('Search', '搜索') }" />
+      <NInput ref="input" v-model:value="text" :placeholder="t('Hash, block, address, token or name (Ctrl+K)', '哈希、块高、地址、代币或名称（Ctrl+K）')" :input-props="{ 'aria-label': t('Search', '搜索') }" />
     </form>
     <select v-if="session?.groups?.length" :value="group" :aria-label="t('Group', '群组')" @change="router.push(link(route.meta.page.section ? route.meta.page.path : '', chosen($event)))">
       <option v-for="one in session.groups" :key="one.id" :value="one.id">{{ one.id }}</option>

@@ -1,20 +1,20 @@
 <!-- SPDX-License-Identifier: Apache-2.0 -->
 <!-- Copyright the Hanse authors -->
 <script setup lang="ts">
-import { computed, ref } from 'vue';
+import { computed, defineAsyncComponent, ref } from 'vue';
 import { RouterLink, useRoute, useRouter } from 'vue-router';
-import { ACCOUNTS, contractAt, read } from '../abi/contracts';
+import { ACCOUNTS, contractAt, forgetAbis, read } from '../abi/contracts';
 import { parseAddress, valueOf } from '../abi/values';
 import { command } from '../api/equivalents';
-import { callGroup, group, head, labels, link, may, readLabels, status } from '../api/node';
+import { callGroup, group, head, indexProgress, labels, link, may, readLabels, status } from '../api/node';
 import { useQuery } from '../api/query';
-import AbiForm from '../components/AbiForm.vue';
 import AddressLink from '../components/AddressLink.vue';
 import ApiForm from '../components/ApiForm.vue';
 import ContractRules from '../components/ContractRules.vue';
 import CopyButton from '../components/CopyButton.vue';
 import ErrorNote from '../components/ErrorNote.vue';
 import EventList from '../components/EventList.vue';
+import LoadingRows from '../components/LoadingRows.vue';
 import MethodList from '../components/MethodList.vue';
 import PathLink from '../components/PathLink.vue';
 import SendButton from '../components/SendButton.vue';
@@ -23,14 +23,19 @@ import TextField from '../components/TextField.vue';
 import TransactionList from '../components/TransactionList.vue';
 import WasmTag from '../components/WasmTag.vue';
 import { sendOptions, type Order } from '../keys/send';
+import VerifiedTag from '../source/VerifiedTag.vue';
 import { bytes, coins, count, short, visible } from '../text/format';
 import { t } from '../text/language';
 import { word } from '../text/words';
+import { totalsOf } from '../tokens/balances';
+import HolderList from '../tokens/HolderList.vue';
+import TokenBalances from '../tokens/TokenBalances.vue';
 import TokenPanel from '../tokens/TokenPanel.vue';
 import TransferList from '../tokens/TransferList.vue';
-import { NButton } from '../ui';
 
 interface Account { balance: string; nonce: number; code_size: number; creator: string | null; created_by: string | null }
+
+const SourceTab = defineAsyncComponent(() => import('../source/SourceTab.vue'));
 
 const props = defineProps<{ address: string }>();
 const own = props.address.toLowerCase(), wei = ref(''), route = useRoute(), router = useRouter();
@@ -38,16 +43,24 @@ const tab = computed({ get: () => String(route.query.tab ?? 'transactions'), set
 const account = useQuery(async () => callGroup<Account>('account', { address: parseAddress(props.address) }), [head]);
 const contract = useQuery(() => contractAt(own)), abi = computed(() => contract.value?.abi ?? []);
 useQuery(readLabels);
+const token = useQuery(() => totalsOf(own), [head, indexProgress]);
 const state = useQuery(async () => (status.value!.is_governed ? ['normal', 'frozen', 'abolished'][Number((await read<[bigint]>(ACCOUNTS, 'getAccountStatus(address) returns (uint8)', own))[0])] : undefined), [head]);
 
 // A Liquid contract has no storage slots and rejects coins.
 const hasTab = (name: string): boolean => contract.value?.kind !== 'liquid' || !['storage', 'pay'].includes(name);
 const tabs = computed(() => [
   ['transactions', t('Transactions', '交易')], ['transfers', t('Token transfers', '代币转账')],
+  ...token.value ? [['holders', t('Holders', '持有者')]] : [],
+  ...token.value && token.value.standard !== 'ERC-20' ? [['inventory', t('Inventory', '藏品列表')]] : [],
   ...account.value?.code_size || abi.value.length ? [['methods', t('Methods', '方法')], ['events', t('Events', '事件')], ['storage', t('Storage', '存储')], ['abi', t('ABI and source', 'ABI 与源码')]] : [],
   ...account.value?.code_size && status.value!.is_governed ? [['rules', t('Permissions', '权限')]] : [],
   ['pay', t('Transfer', '转账')],
 ].filter(([name]) => hasTab(name)));
+
+async function showVerified(): Promise<void> {
+  forgetAbis();
+  await Promise.all([contract.reload(), readLabels()]);
+}
 
 function payment(): Order {
   const value = valueOf({ name: 'wei', type: 'uint256' }, wei.value) as bigint;
@@ -59,33 +72,40 @@ function payment(): Order {
   <div class="stack">
     <ErrorNote :error="account.error" />
     <template v-if="account.value && contract.value">
-      <section class="panel">
-        <h2><span class="mono">{{ own }}</span><CopyButton :text="own" /> <bdi v-if="labels.has(own)" data-label>{{ visible(labels.get(own)!) }}</bdi></h2>
-        <dl class="facts">
-          <dt>{{ t('Type', '类型') }}</dt>
-          <dd>{{ account.value.code_size ? `${word('contract')}, ${bytes(account.value.code_size)}` : t('account', '账户') }} <WasmTag :kind="contract.value.kind" /> <span v-if="state.value && state.value !== 'normal'" class="tag error">{{ word(state.value) }}</span></dd>
-          <template v-if="contract.value.path"><dt>{{ t('Path', '路径') }}</dt><dd><PathLink :path="contract.value.path" /></dd></template>
-          <dt>{{ t('Balance', '余额') }}</dt><dd data-balance>{{ coins(account.value.balance) }}</dd>
-          <dt>Nonce</dt><dd>{{ count(account.value.nonce) }}</dd>
-          <template v-if="contract.value.implementation"><dt>{{ t('Implementation', '实现合约') }}</dt><dd data-implementation><AddressLink :address="contract.value.implementation" is-whole /></dd></template>
-          <template v-if="account.value.creator">
-            <dt>{{ t('Creator', '创建者') }}</dt>
-            <dd><AddressLink :address="account.value.creator" /> · <RouterLink class="mono" :to="link(`transaction/${account.value.created_by}`)">{{ short(account.value.created_by!) }}</RouterLink></dd>
-          </template>
-        </dl>
-        <details v-if="may('developer')">
-          <summary class="faint">{{ t('Edit label', '编辑标签') }}</summary>
-          <ApiForm method="set-label" :fixed="{ group, address: own }" :button="t('Save label', '保存标签')" :fields="[{ name: 'label', label: t('Label', '标签'), first: labels.get(own) }]" @done="readLabels" />
-        </details>
-      </section>
-      <TokenPanel v-if="account.value.code_size" :address="own" />
-      <div class="row" role="group" :aria-label="t('Address views', '地址详情')">
-        <NButton v-for="[name, title] in tabs" :key="name" :type="tab === name ? 'primary' : 'default'" :aria-pressed="tab === name" @click="tab = name">{{ title }}</NButton>
+      <div class="columns even">
+        <section class="panel">
+          <h2><span class="mono">{{ own }}</span><CopyButton :text="own" /> <bdi v-if="labels.has(own)" data-label>{{ visible(labels.get(own)!) }}</bdi></h2>
+          <dl class="facts">
+            <dt>{{ t('Type', '类型') }}</dt>
+            <dd>{{ account.value.code_size ? `${word('contract')}, ${bytes(account.value.code_size)}` : t('account', '账户') }} <WasmTag :kind="contract.value.kind" /><VerifiedTag v-if="contract.value.kind === 'evm'" :match="contract.value.verified" /> <span v-if="state.value && state.value !== 'normal'" class="tag error">{{ word(state.value) }}</span></dd>
+            <template v-if="contract.value.path"><dt>{{ t('Path', '路径') }}</dt><dd><PathLink :path="contract.value.path" /></dd></template>
+            <dt>{{ t('Coin balance', '原生币余额') }}</dt><dd data-balance>{{ coins(account.value.balance) }}</dd>
+            <dt>Nonce</dt><dd>{{ count(account.value.nonce) }}</dd>
+            <template v-if="contract.value.implementation"><dt>{{ t('Implementation', '实现合约') }}</dt><dd data-implementation><AddressLink :address="contract.value.implementation" is-whole /></dd></template>
+            <template v-if="account.value.creator">
+              <dt>{{ t('Creator', '创建者') }}</dt>
+              <dd><AddressLink :address="account.value.creator" /> · <RouterLink class="mono" :to="link(`transaction/${account.value.created_by}`)">{{ short(account.value.created_by!) }}</RouterLink></dd>
+            </template>
+          </dl>
+          <details v-if="may('developer')">
+            <summary class="faint">{{ t('Edit label', '编辑标签') }}</summary>
+            <ApiForm method="set-label" :fixed="{ group, address: own }" :button="t('Save label', '保存标签')" :fields="[{ name: 'label', label: t('Label', '标签'), first: labels.get(own) }]" @done="readLabels" />
+          </details>
+        </section>
+        <TokenPanel v-if="account.value.code_size" :address="own" :totals="token.value" />
+        <TokenBalances v-if="status!.indexed !== null" :owner="own" :hides-if-empty="account.value.code_size > 0" />
+      </div>
+      <div class="tabs" role="group" :aria-label="t('Address views', '地址详情')">
+        <button v-for="[name, title] in tabs" :key="name" :aria-pressed="tab === name" @click="tab = name">{{ title }}</button>
       </div>
       <section :key="tab" class="panel">
         <h2 class="unseen">{{ tabs.find(([name]) => name === tab)?.[1] }}</h2>
         <TransactionList v-if="tab === 'transactions'" :of="{ address: own }" />
-        <TransferList v-else-if="tab === 'transfers'" :address="own" />
+        <TransferList v-else-if="tab === 'transfers'" :address="own" :is-token="Boolean(token.value)" />
+        <template v-else-if="tab === 'holders' || tab === 'inventory'">
+          <HolderList v-if="token.value" :token="token.value" :by-id="tab === 'inventory'" />
+          <ErrorNote :error="token.error" />
+        </template>
         <EventList v-else-if="tab === 'events'" :address="own" />
         <MethodList v-else-if="tab === 'methods' && abi.some(one => one.type === 'function')" :address="own" :abi="abi" />
         <StorageSlots v-else-if="tab === 'storage'" :address="own" />
@@ -94,8 +114,9 @@ function payment(): Order {
           <TextField v-model="wei" :label="t('Value (wei)', '转账金额（wei）')" hint="1.5 ether" />
           <SendButton :button="t('Send', '发送')" :order="payment" />
         </form>
-        <AbiForm v-else :address="own" @saved="contract.reload().then(() => tab = 'methods')" />
+        <SourceTab v-else :address="own" :contract="contract.value" @verified="showVerified" @saved="contract.reload().then(() => tab = 'methods')" />
       </section>
     </template>
+    <LoadingRows v-else-if="!account.error" />
   </div>
 </template>

@@ -2,13 +2,14 @@
 <!-- Copyright the Hanse authors -->
 <script setup lang="ts">
 import { RouterLink, useRoute, useRouter } from 'vue-router';
-import { callGroup, link } from '../api/node';
+import { callGroup, group as currentGroup, link } from '../api/node';
 import { useQuery } from '../api/query';
 import DataTable from '../components/DataTable.vue';
 import ErrorNote from '../components/ErrorNote.vue';
 import { visible } from '../text/format';
 import { t } from '../text/language';
 import { word } from '../text/words';
+import { findTokens } from '../tokens/search';
 
 interface Hit { kind: string; id: string | number; group: string; name: string }
 
@@ -18,6 +19,8 @@ const placeOf = ({ kind, id, group }: Hit): string => link(kind === 'node' ? 'no
 const hits = useQuery(async () => {
   if (!route.query.text) return [];
   const found = await callGroup<Hit[]>('search', { text: route.query.text });
+  const text = String(route.query.text), tokens = /^(0x|\/|[#\d,]+$)/i.test(text) ? [] : await findTokens(text).catch(() => []);
+  for (const token of tokens) if (!found.some(one => one.id === token.id)) found.push({ ...token, kind: 'address', group: currentGroup.value });
   if (found.length === 1 && route.meta.page.path === 'search') await router.replace(placeOf(found[0]));
   return found;
 }, [() => route.query.text]);

@@ -16,6 +16,7 @@ import CallTrace from '../components/CallTrace.vue';
 import CopyButton from '../components/CopyButton.vue';
 import ErrorNote from '../components/ErrorNote.vue';
 import EventItem from '../components/EventItem.vue';
+import LoadingRows from '../components/LoadingRows.vue';
 import PartTurner from '../components/PartTurner.vue';
 import PathLink from '../components/PathLink.vue';
 import SameAs from '../components/SameAs.vue';
@@ -80,7 +81,7 @@ const saveProof = (): Promise<void> => proving.run(async () => {
       <section v-if="tx.input !== '0x'" class="panel" data-input>
         <h2>{{ t('Input data', '输入数据') }} <code v-if="input">{{ cut(visible(signatureOf(input.entry)), 200) }}</code> <span v-if="isScale" class="tag">SCALE</span></h2>
         <ValueList v-if="input" :values="input.values" />
-        <p v-else-if="tx.to" class="faint">{{ t('To decode this data, save the ABI on the contract page.', '在合约页面保存 ABI 后即可解码。') }}</p>
+        <p v-else-if="tx.to" class="faint">{{ t('To decode this data, verify the source or save the ABI on the contract page.', '在合约页面验证源码或保存 ABI 后即可解码。') }}</p>
         <details :open="!input && Boolean(tx.to)"><summary class="faint">{{ bytes(tx.input.length / 2 - 1) }}</summary><pre tabindex="0">{{ cut(tx.input, 65_536) }}</pre></details>
       </section>
       <section v-if="output.length" class="panel" data-output>
@@ -110,5 +111,6 @@ const saveProof = (): Promise<void> => proving.run(async () => {
         <SameAs :command="command('proof', 'make', 'proof.json', '--receipt', tx.hash, ...groupOptions())" />
       </section>
     </template>
+    <LoadingRows v-else-if="!found.error" />
   </div>
 </template>

@@ -96,7 +96,7 @@ const save = (): Promise<void> => filing.run(() => call('save-source', { name: n
         </template>
       </div>
       <SameAs v-if="may('developer')" :command="command('console', folder(), 'save-source', `name=${name}`, `text=@${name}`)" :request="request('save-source', { name, text: '…' })" />
-      <p class="faint">{{ t('The compiler runs in your browser. You can import from @openzeppelin/contracts.', '编译器在浏览器本地运行，可从 @openzeppelin/contracts 导入合约。') }} <a href="/solc/LICENSE">{{ t('Compiler licence', '编译器许可证') }}</a></p>
+      <p class="faint">{{ t('You can import from @openzeppelin/contracts. Deploying shares the source with this console’s users.', '可从 @openzeppelin/contracts 导入合约。部署后，本控制台的用户均可查看源码。') }} <a href="/solc/LICENSE">{{ t('Compiler licence', '编译器许可证') }}</a></p>
     </section>
     <div class="stack">
       <section class="panel" data-deploy>
@@ -105,9 +105,12 @@ const save = (): Promise<void> => filing.run(() => call('save-source', { name: n
           {{ t('These imports are not in the project, and came from the node or the templates:', '以下导入不在项目中，来自节点或模板：') }} {{ visible(outsideImports.join(', ')) }}
         </p>
         <ChoiceField v-if="contract && compilation && compilation.contracts.length > 1" v-model="chosen" :label="t('Contract', '合约')" :choices="compilation.contracts.map(one => [one.name, one.name])" />
-        <DeployForm v-if="contract" :key="contract.name + JSON.stringify(contract.abi)" :contract="contract" :compilation="compilation!" @deployed="deployed = { address: $event, abi: entriesOf(contract.abi) }" />
-        <p v-else-if="compilation && isCurrent" class="faint">{{ problems[0]?.isError ? t('Fix the errors and compile again.', '请修正错误后重新编译。') : t('The compiled file has no deployable contract.', '所编译的文件中没有可部署的合约。') }}</p>
-        <p v-else class="faint">{{ t('Compile first (Ctrl+S).', '请先编译（Ctrl+S）。') }}</p>
+        <!-- The form keeps its arguments while the source is edited. -->
+        <KeepAlive :max="1">
+          <DeployForm v-if="contract" :key="contract.name + JSON.stringify(contract.abi)" :contract="contract" :compilation="compilation!" @deployed="deployed = { address: $event, abi: entriesOf(contract.abi) }" />
+        </KeepAlive>
+        <p v-if="!contract && compilation && isCurrent" class="faint">{{ problems[0]?.isError ? t('Fix the errors and compile again.', '请修正错误后重新编译。') : t('The compiled file has no deployable contract.', '所编译的文件中没有可部署的合约。') }}</p>
+        <p v-else-if="!contract" class="faint">{{ t('Compile first (Ctrl+S).', '请先编译（Ctrl+S）。') }}</p>
       </section>
       <section v-if="deployed" :key="deployed.address" class="panel" :data-deployed="deployed.address">
         <h2><AddressLink :address="deployed.address" is-whole /></h2>

@@ -54,7 +54,7 @@ export function sentencesOf({ fact, block: { number, hash } }: Facts): string[] 
   ];
   if (fact.kind === 'transaction') return [...sent, t('This proof does not show whether it succeeded; use a receipt proof for that.', '此证明不包含执行结果；如需确认交易是否成功，请使用回执证明。')];
   if (!fact.succeeded) return [...sent, t('It failed: no value was transferred, and its changes were reverted.', '交易失败：金额未转移，其操作已回滚。')];
-  return [...sent, t(`It succeeded and emitted ${fact.logs.length} event(s).`, `交易成功，共有 ${fact.logs.length} 个事件。`),
+  return [...sent, t(`It succeeded and emitted ${fact.logs.length} event${fact.logs.length === 1 ? '' : 's'}.`, `交易成功，共有 ${fact.logs.length} 个事件。`),
     ...(fact.kind === 'event' ? [ofLog(fact.logs[fact.log], fact.log)] : fact.logs.map(ofLog))];
 }
 

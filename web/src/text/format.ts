@@ -1,6 +1,6 @@
 // SPDX-License-Identifier: Apache-2.0
 // Copyright the Hanse authors
-import { isChinese } from './language';
+import { isChinese, t } from './language';
 
 const locale = (): string => (isChinese.value ? 'zh-CN' : 'en-GB');
 
@@ -33,13 +33,15 @@ export function bytes(size: number): string {
 /** In the browser's zone, as 2026-01-31 23:59:59. */
 export const time = (ms: number): string => new Date(ms).toLocaleString('sv-SE');
 export const timeWithZone = (ms: number): string => new Date(ms).toLocaleString('sv-SE', { timeZoneName: 'shortOffset' });
+/** The heading of a column of local times. */
+export const timeHeading = (): string => `${t('Time', '时间')} (${Intl.DateTimeFormat().resolvedOptions().timeZone})`;
 
 const TIME_UNITS = [['day', 86_400_000], ['hour', 3_600_000], ['minute', 60_000]] as const;
 
 /** Formats a distance from now, such as "3 minutes ago". */
 export function relativeTime(offsetMs: number): string {
   const [unit, size] = TIME_UNITS.find(([, ms]) => Math.abs(offsetMs) >= ms) ?? ['second', 1_000] as const;
-  return new Intl.RelativeTimeFormat(locale()).format(Math.trunc(offsetMs / size), unit);
+  return new Intl.RelativeTimeFormat(locale(), { numeric: unit === 'second' ? 'auto' : 'always' }).format(Math.trunc(offsetMs / size), unit);
 }
 
 export const messageOf = (error: unknown): string => {

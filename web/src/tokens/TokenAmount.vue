@@ -9,7 +9,7 @@ import { t } from '../text/language';
 import { unitOf, type Unit } from './metadata';
 import type { Holding } from './transfers';
 
-const props = defineProps<{ of: Holding }>();
+const props = defineProps<{ of: Holding; isBrief?: boolean }>();
 const unit = useQuery(async () => ({ token: props.of.token, ...await unitOf(props.of.token).catch((): Unit => ({ symbol: '' })) }), [() => props.of.token]);
 </script>
 
@@ -20,7 +20,7 @@ const unit = useQuery(async () => ({ token: props.of.token, ...await unitOf(prop
     <strong v-else-if="unit.value.decimals === undefined">{{ count(of.amount) }} {{ t('base units', '最小单位') }}</strong>
     <strong v-else>{{ decimal(of.amount, unit.value.decimals) }}</strong>
     {{ ' ' }}<bdi class="tag">{{ cut(visible(unit.value.symbol), 16) || of.standard }}</bdi>
-    (<RouterLink :to="link(`address/${of.token}`)" :title="of.token"><bdi>{{ cut(nameOf(of.token), 32) }}</bdi></RouterLink>)
+    <template v-if="!isBrief"> (<RouterLink :to="link(`address/${of.token}`)" :title="of.token"><bdi>{{ cut(nameOf(of.token), 32) }}</bdi></RouterLink>)</template>
   </span>
   <span v-else>…</span>
 </template>

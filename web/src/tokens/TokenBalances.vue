@@ -1,34 +1,26 @@
 <!-- SPDX-License-Identifier: Apache-2.0 -->
 <!-- Copyright the Hanse authors -->
 <script setup lang="ts">
-// The node has no index of holders, so this asks the contracts that appear in `transfers`.
-import { useQuery } from '../api/query';
+import { usePages } from '../api/query';
+import ExportButton from '../components/ExportButton.vue';
+import PageTurner from '../components/PageTurner.vue';
 import { t } from '../text/language';
-import { readOptional } from './metadata';
-import TokenAmount from './TokenAmount.vue';
-import type { Holding } from './transfers';
+import { BALANCE_HEADS, balanceRows, type Balance } from './balances';
+import CheckedBalance from './CheckedBalance.vue';
 
-const SHOWN_MAX = 10, REFRESH_MS = 5_000;
-
-const props = defineProps<{ owner: string; transfers: Holding[] }>();
-const keyOf = (one: Holding): string => `${one.token} ${one.standard === 'ERC-1155' ? one.id : ''}`;
-
-async function balanceOf({ token, standard, id }: Holding): Promise<Holding[]> {
-  const hasIds = standard === 'ERC-1155';
-  const amount = await (hasIds ? readOptional<bigint>(token, 'balanceOf(address, uint256) returns (uint256)', props.owner, id)
-    : readOptional<bigint>(token, 'balanceOf(address) returns (uint256)', props.owner));
-  return amount === undefined ? [] : [{ token, standard, amount, id: hasIds ? id : undefined }];
-}
-
-const balances = useQuery(async () => {
-  const tokens = [...new Map(props.transfers.map(one => [keyOf(one), one])).values()];
-  return (await Promise.all(tokens.slice(0, SHOWN_MAX).map(balanceOf))).flat();
-}, [() => props.transfers.map(keyOf).join()], REFRESH_MS);
+const props = defineProps<{ owner: string; hidesIfEmpty?: boolean }>();
+const pages = usePages<Balance>('holdings', () => ({ address: props.owner, count: 10 }));
 </script>
 
 <template>
-  <div v-if="balances.value?.length" class="note" data-balances>
-    <p class="faint">{{ t(`Current balances of the tokens listed below (up to ${SHOWN_MAX})`, `下列代币的当前余额（最多 ${SHOWN_MAX} 种）`) }}</p>
-    <p v-for="one in balances.value" :key="keyOf(one)"><TokenAmount :of="one" /></p>
-  </div>
+  <section v-if="!hidesIfEmpty || pages.query.value?.items.length || pages.trail.value.length" class="panel" data-balances>
+    <h2>{{ t('Token holdings', '持有的代币') }}</h2>
+    <p v-for="one in pages.query.value?.items" :key="`${one.token} ${one.standard} ${one.id}`" class="wraps">
+      <CheckedBalance :balance="one" :block="pages.query.value!.last_block!" /> <span v-if="one.id === null && one.standard !== 'ERC-20'" class="faint">{{ t('in total', '合计') }}</span>
+    </p>
+    <p v-if="pages.query.value?.items.length === 0 && !pages.query.value.older" class="faint">{{ t('No tokens found.', '暂无代币。') }}</p>
+    <PageTurner :pages="pages" is-ranked>
+      <ExportButton :pages="pages" :name="`holdings-${owner.slice(0, 10)}`" :heads="BALANCE_HEADS" :rows-of="balanceRows" />
+    </PageTurner>
+  </section>
 </template>

@@ -16,9 +16,12 @@ const CALL_GAS = '0xf4240';  // 1,000,000: opening a page must not let a contrac
 const DECIMALS_MAX = 77n;  // A uint256 has at most 78 digits.
 
 /** Calls an optional function, such as `name() returns (string)`. Returns undefined if the contract does not support it. */
-export async function readOptional<Value>(to: string, line: string, ...values: unknown[]): Promise<Value | undefined> {
+export const readOptional = <Value>(to: string, line: string, ...values: unknown[]): Promise<Value | undefined> => readOptionalAt('latest', to, line, values);
+
+/** Also returns undefined if the node no longer has the block's state. */
+export async function readOptionalAt<Value>(block: string, to: string, line: string, values: unknown[]): Promise<Value | undefined> {
   const entry = { ...entryOf(`function ${line}`), kind: (await contractAt(to)).kind };
-  return web3<string>('eth_call', { to, gas: CALL_GAS, data: encodeCall(entry, values) }, 'latest')
+  return web3<string>('eth_call', { to, gas: CALL_GAS, data: encodeCall(entry, values) }, block)
     .then(output => decode(entry.outputs, output)[0] as Value).catch(error => {
       if (error instanceof ApiError && error.status !== 200) throw error;
       return undefined;
@@ -30,11 +33,14 @@ export const { get: unitOf } = groupCache(async (address): Promise<Unit> => {
   return { symbol, decimals: decimals !== undefined && decimals <= DECIMALS_MAX ? Number(decimals) : undefined };
 });
 
-/** Returns null if the contract is not a token. */
-export async function tokenAt(address: string): Promise<Token | null> {
+export const { get: tokenNameOf } = groupCache(async address => await readOptional<string>(address, 'name() returns (string)') ?? '');
+
+/** Returns null if the contract is not a token. `emitted` is the standard of its events, if that is known. */
+export async function tokenAt(address: string, emitted?: Standard): Promise<Token | null> {
   const supports = (id: string): Promise<boolean | undefined> => readOptional(address, 'supportsInterface(bytes4) returns (bool)', id);
-  const [unit, name = '', supply, is721, is1155] = await Promise.all([unitOf(address), readOptional<string>(address, 'name() returns (string)'),
+  const [unit, name, supply, is721, is1155] = await Promise.all([unitOf(address), tokenNameOf(address),
     readOptional<bigint>(address, 'totalSupply() returns (uint256)'), supports('0x80ac58cd'), supports('0xd9b67a26')]);
   if (Boolean(is721) !== Boolean(is1155)) return { standard: is721 ? 'ERC-721' : 'ERC-1155', name, supply, symbol: unit.symbol };
-  return supply !== undefined && unit.symbol ? { standard: 'ERC-20', name, supply, ...unit } : null;
+  if (emitted && emitted !== 'ERC-20') return { standard: emitted, name, supply, symbol: unit.symbol };
+  return emitted || (supply !== undefined && unit.symbol) ? { standard: 'ERC-20', name, supply, ...unit } : null;
 }

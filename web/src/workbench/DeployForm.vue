@@ -6,7 +6,7 @@ import { encode, entriesOf } from '../abi/coding';
 import { forgetAbis } from '../abi/contracts';
 import { blank, valueOf, type Typed, type Value } from '../abi/values';
 import { command, quoted } from '../api/equivalents';
-import { callGroup, group, readLabels, session } from '../api/node';
+import { callGroup, group, readLabels, session, status } from '../api/node';
 import { useAction } from '../api/query';
 import type { Transaction } from '../api/types';
 import ErrorNote from '../components/ErrorNote.vue';
@@ -15,7 +15,7 @@ import TextField from '../components/TextField.vue';
 import ValueField from '../components/ValueField.vue';
 import { sendOptions, type Order } from '../keys/send';
 import { download } from '../text/files';
-import { bytes } from '../text/format';
+import { bytes, messageOf } from '../text/format';
 import { t } from '../text/language';
 import { NButton } from '../ui';
 import type { Compilation, Compiled } from './compiler';
@@ -27,7 +27,7 @@ const emit = defineEmits<{ deployed: [address: string] }>();
 
 const abi = computed(() => entriesOf(props.contract.abi));
 const constructor = abi.value.find(one => one.type === 'constructor'), inputs = constructor?.inputs ?? [];
-const typed = shallowRef<Typed[]>(inputs.map(one => blank(one))), wei = ref(''), action = useAction();
+const typed = shallowRef<Typed[]>(inputs.map(one => blank(one))), wei = ref(''), verification = ref(''), action = useAction();
 const values = (): Value[] => inputs.map((one, i) => valueOf(one, typed.value[i]));
 
 function order(): Order {
@@ -42,13 +42,18 @@ async function remember({ created: address }: Transaction): Promise<void> {
   forgetAbis();
   await readLabels();
   emit('deployed', address!);
+  const { version: compiler, path, input } = props.compilation;
+  verification.value = t('Verifying the source…', '正在验证源码…');
+  void callGroup('verify-contract', { address, compiler, input, name: `${path}:${props.contract.name}` }).then(forgetAbis).then(
+    () => { verification.value = t('The source is verified, and shown on the contract’s page.', '源码已验证，可在合约页面查看。'); },
+    error => { verification.value = `${t('The contract is deployed, but its source is not verified:', '合约已部署，但源码未验证：')} ${messageOf(error)}`; });
 }
 
 const save = (kind: string, write: typeof hardhatProject): Promise<void> => action.run(async () => {
   const { name, abi: json, bytecode } = props.contract, { web3, native, web3_group: first } = session.value!;
   const files = write({ contract: name, abi: json, bytecode, sources: props.compilation.sources, compilerVersion: props.compilation.version,
     constructorArguments: JSON.parse(JSON.stringify(values(), (_, value) => (typeof value === 'bigint' ? String(value) : value))), encodedArguments: encode(inputs, values()),
-    web3Url: `http://${web3}${first === group.value ? '' : `/groups/${group.value}`}`, nativeAddress: native ?? '', group: group.value, isSm: false });
+    web3Url: `http://${web3}${first === group.value ? '' : `/groups/${group.value}`}`, nativeAddress: native ?? '', group: group.value, isSm: status.value!.is_sm });
   downloadZip(`${name}-${kind}.zip`, files);
 });
 </script>
@@ -60,8 +65,9 @@ const save = (kind: string, write: typeof hardhatProject): Promise<void> => acti
     <TextField v-if="constructor?.stateMutability === 'payable'" v-model="wei" :label="t('Value (wei)', '金额（wei）')" hint="1.5 ether" />
     <SendButton :button="t('Deploy', '部署')" :order="order" :after="remember" />
   </form>
+  <p v-if="verification" class="faint wraps" data-verification>{{ verification }}</p>
   <div class="row">
-    <NButton size="small" @click="save('hardhat', hardhatProject)">{{ t('Export Hardhat project', '导出 Hardhat 项目') }}</NButton>
+    <NButton v-if="!status!.is_sm" size="small" @click="save('hardhat', hardhatProject)">{{ t('Export Hardhat project', '导出 Hardhat 项目') }}</NButton>
     <NButton size="small" @click="save('maven', mavenProject)">{{ t('Export Maven project', '导出 Maven 项目') }}</NButton>
     <NButton size="small" @click="download(`${contract.name}.json`, JSON.stringify(contract, null, 2))">{{ t('Export ABI and bytecode', '导出 ABI 与字节码') }}</NButton>
   </div>

@@ -2,7 +2,7 @@
 <!-- Copyright the Hanse authors -->
 <script setup lang="ts">
 import { setDiagnostics } from '@codemirror/lint';
-import { Compartment, type Extension } from '@codemirror/state';
+import { Compartment, EditorState, type Extension } from '@codemirror/state';
 import { oneDarkHighlightStyle } from '@codemirror/theme-one-dark';
 import { syntaxHighlighting } from '@codemirror/language';
 import { solidity } from '@replit/codemirror-lang-solidity';
@@ -12,7 +12,7 @@ import { isChinese, t } from '../text/language';
 import { isDark } from '../theme';
 import type { Problem } from './compiler';
 
-const props = defineProps<{ problems: Problem[] }>();
+const props = defineProps<{ problems: Problem[]; isReadOnly?: boolean }>();
 const text = defineModel<string>({ required: true });
 const box = ref<HTMLElement>(), looks = new Compartment();
 let editor: EditorView;
@@ -30,7 +30,7 @@ function showProblems(): void {
 
 onMounted(() => {
   const onChange = EditorView.updateListener.of(update => { if (update.docChanged) text.value = update.state.doc.toString(); });
-  editor = new EditorView({ parent: box.value, doc: text.value, extensions: [basicSetup, solidity, onChange, looks.of(look())] });
+  editor = new EditorView({ parent: box.value, doc: text.value, extensions: [basicSetup, solidity, onChange, EditorState.readOnly.of(props.isReadOnly), props.isReadOnly ? EditorView.lineWrapping : [], looks.of(look())] });
   showProblems();
 });
 onBeforeUnmount(() => editor.destroy());
@@ -42,12 +42,13 @@ watch(() => props.problems, showProblems);
 </script>
 
 <template>
-  <div ref="box" class="editor" />
+  <div ref="box" class="editor" :class="{ fitted: isReadOnly }" />
 </template>
 
 <style scoped>
 .editor { overflow: hidden; border: 1px solid var(--line); border-radius: 6px; }
 .editor :deep(.cm-editor) { height: min(62vh, 640px); }
+.fitted :deep(.cm-editor) { height: auto; max-height: 80vh; }
 .editor :deep(.cm-scroller) { font-family: var(--mono); font-size: 13px; }
 .editor :deep(.cm-gutters) { background: var(--inset); color: var(--faint); }
 .editor :deep(.cm-activeLine) { background: transparent; }

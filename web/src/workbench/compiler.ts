@@ -1,13 +1,14 @@
 // SPDX-License-Identifier: Apache-2.0
 // Copyright the Hanse authors
 import { call } from '../api/client';
+import { callGroup } from '../api/node';
 import { t } from '../text/language';
 import CompilerWorker from './compiler.worker?worker';
 
 /** `from` and `to` count characters of `file`. All three are missing if the problem has no location. */
 export interface Problem { isError: boolean; text: string; brief: string; file?: string; from?: number; to?: number }
 export interface Compiled { name: string; abi: unknown[]; bytecode: string }
-export interface Compilation { version: string; sources: Record<string, string>; problems: Problem[]; contracts: Compiled[] }
+export interface Compilation { version: string; path: string; input: object; sources: Record<string, string>; problems: Problem[]; contracts: Compiled[] }
 
 interface Output {
   errors?: { severity: string; message: string; formattedMessage: string; sourceLocation?: { file: string; start: number; end: number } }[];
@@ -19,10 +20,10 @@ export const templates = new Map(Object.entries(TEMPLATE_FILES).map(([path, text
 
 let worker: Worker | undefined;
 
-function run(input: unknown): Promise<{ version: string; output: string }> {
+function run(input: unknown): Promise<{ version: string; output: Output }> {
   return new Promise((resolve, reject) => {
     worker ??= new CompilerWorker();
-    worker.onmessage = message => resolve(message.data);
+    worker.onmessage = ({ data }) => resolve({ version: data.version, output: JSON.parse(data.output) });
     worker.onerror = error => {
       worker?.terminate();
       worker = undefined;
@@ -55,17 +56,30 @@ async function withImports(name: string, text: string, find: FindSource, sources
   }
 }
 
-export async function compile(name: string, files: Map<string, string>, isSm: boolean): Promise<Compilation> {
-  if (isSm) throw new Error(t('The browser compiler does not support SM groups, whose selectors use SM3. Compile with the SM build of FISCO BCOS\'s solc and deploy with `hanse contract deploy`.',
-    '此编译器使用 Keccak-256 生成选择器，不适用于国密群组。请用 FISCO BCOS 的国密 solc 编译，再用 hanse contract deploy 部署。'));
+/** Returns a file and everything that it imports. */
+export async function sourcesOf(name: string, files: Map<string, string>): Promise<Record<string, string>> {
   const sources: Record<string, string> = Object.create(null);
   await withImports(name, files.get(name) ?? '', sourceFinder(files), sources);
-  const settings = { optimizer: { enabled: true, runs: 200 }, evmVersion: 'cancun', outputSelection: { [name]: { '*': ['abi', 'evm.bytecode.object'] } } };
-  const { version, output } = await run({ language: 'Solidity', settings, sources: Object.fromEntries(Object.entries(sources).map(([file, content]) => [file, { content }])) });
-  const { errors = [], contracts = {} }: Output = JSON.parse(output);
+  return sources;
+}
+
+export const standardInput = (sources: Record<string, string>, settings: object): object =>
+  ({ language: 'Solidity', settings, sources: Object.fromEntries(Object.entries(sources).map(([file, content]) => [file, { content }])) });
+
+// The browser's compiler hashes with Keccak, so SM groups use the newest SM compiler on the node.
+async function runOnNode(input: object, path: string): Promise<{ version: string; output: Output }> {
+  const [version] = await callGroup<string[]>('compilers');
+  if (!version) throw new Error(t('No Solidity compiler is installed on the node.', '节点未安装 Solidity 编译器。'));
+  return { version, output: await callGroup('compile', { compiler: version, path, input }) };
+}
+
+export async function compile(name: string, files: Map<string, string>, isSm: boolean): Promise<Compilation> {
+  const sources = await sourcesOf(name, files);
+  const input = standardInput(sources, { optimizer: { enabled: true, runs: 200 }, evmVersion: 'cancun', outputSelection: { [name]: { '*': ['abi', 'evm.bytecode.object'] } } });
+  const { version, output: { errors = [], contracts = {} } } = await (isSm ? runOnNode(input, name) : run(input));
   const placeOf = (file: string, offset: number): number => new TextDecoder().decode(new TextEncoder().encode(sources[file]).subarray(0, Math.max(0, offset))).length;
   return {
-    version, sources,
+    version, path: name, input, sources,
     problems: errors.map(({ severity, message, formattedMessage, sourceLocation: at }) => ({
       isError: severity === 'error', text: formattedMessage.trim(), brief: message, ...at && { file: at.file, from: placeOf(at.file, at.start), to: placeOf(at.file, at.end) } })),
     contracts: Object.entries(contracts[name] ?? {}).filter(([, one]) => one.evm.bytecode.object).map(([contract, one]) => ({ name: contract, abi: one.abi, bytecode: `0x${one.evm.bytecode.object}` })),
