@@ -1,5 +1,7 @@
 // SPDX-License-Identifier: Apache-2.0
 // Copyright the Hanse authors
+#include <filesystem>
+
 #include "codec/json_writer.hpp"
 #include "management/admin/storage/encryption.hpp"
 #include "management/cli/chain/chain_options.hpp"
@@ -13,6 +15,7 @@ struct Options {
   std::string folder;
   GroupOptions groups;
   bool open = false;
+  bool console_organisation = false;
   ChainPlan plan;
 };
 
@@ -67,6 +70,10 @@ std::string as_text(const Options& options, const ChainPlan& plan) {
               : "  open governance: any account that can send transactions can change members and settings\n";
   text += describe_encryption(plan);
   if (plan.console.enabled) text += fmt::format("  console of node0: http://127.0.0.1:{}\n", plan.console_port);
+  if (options.console_organisation)
+    text += fmt::format(
+        "  {} can use this chain's CA, node and governor keys through the console\n",
+        plan.console.local_role == node::ConsoleRole::admin ? "every user of this machine" : "administrators");
   if (plan.fund_test_accounts)
     text += "  ten test accounts have 10,000 coins each; their keys are public, so use them for development only\n";
   return text + fmt::format("next: hanse chain start {}", options.folder);
@@ -77,6 +84,12 @@ Result<Answer> chain_new(const Options& options) {
   plan.governed = !options.open && !plan.fund_test_accounts;
   plan.groups = TRY(options.groups.parse());
   if (options.groups.sm) plan.certificates = Suite::sm;
+  if (options.console_organisation) {
+    if (!plan.console.enabled) return fail(Code::bad_config, "--console-organisation requires --console");
+    std::error_code error;
+    plan.console.organisation_directory = std::filesystem::absolute(options.folder, error).lexically_normal();
+    if (error) return fail(Code::io, "cannot resolve {}: {}", options.folder, error.message());
+  }
   TRY(write_chain(plan, options.folder));
   return Answer{as_text(options, plan), as_json(options, plan)};
 }
@@ -113,6 +126,8 @@ void add_chain_new(Commands& commands, Command& chain) {
          },
          "enable the console and its index; local users get this role without logging in")
       ->one_of_ignoring_case({"none", "viewer", "developer", "admin"});
+  app.add_flag("--console-organisation", options->console_organisation,
+               "let console administrators use the CA, node and governor keys in DIR");
 }
 
 }  // namespace hanse::cli
