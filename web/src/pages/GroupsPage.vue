@@ -1,8 +1,11 @@
 <!-- SPDX-License-Identifier: Apache-2.0 -->
 <!-- Copyright the Hanse authors -->
 <script setup lang="ts">
-import { ref, watch } from 'vue';
+import { computed, ref, watch } from 'vue';
 import { RouterLink } from 'vue-router';
+import TaskForm from '../administration/TaskForm.vue';
+import TaskLinks from '../administration/TaskLinks.vue';
+import { useTasks } from '../administration/tasks';
 import { call } from '../api/client';
 import { command, folder, request } from '../api/equivalents';
 import { link, may, readSession, session } from '../api/node';
@@ -19,6 +22,8 @@ interface Group { group: string; status: string; suite: string; consensus?: stri
 interface Listed { groups: Group[]; errors?: { text: string }[]; proposed?: { group: string; genesis: string; in: string; decided: boolean }[] }
 
 const ACTIONS: Record<string, string[]> = { running: ['stop', 'remove'], stopped: ['start', 'remove'], removed: ['recover'] };
+const tasks = useTasks();
+const newGroup = computed(() => tasks.value?.find(task => task.name === 'group-new'));
 const isForced = ref(false);
 const groups = useQuery(() => call<Listed>('groups'), [], 4_000);
 // A node cannot give up the last group that it runs.
@@ -52,12 +57,17 @@ watch(() => groups.value?.groups.map(one => one.status).join(), () => readSessio
         {{ one.decided ? t(`${one.group} has been approved. Start it with:`, `${one.group} 已获通过，启动命令：`) : t(`${one.group} is awaiting votes. To start it once approved, run:`, `${one.group} 正在等待投票。运行以下命令，通过后即可启动：`) }}
         <span class="mono">{{ command('group', 'join', folder(), one.genesis, '--in', one.in, '--wait') }}</span>
       </p>
+      <TaskLinks :tasks="['group-join', 'group-leave', 'group-key', 'group-usage']" />
       <SameAs :command="command('group', 'list', folder())" :request="request('groups', {})" />
     </section>
     <section class="panel">
       <h2>{{ t('New group', '新建群组') }}</h2>
-      <p class="faint">{{ t('Use the CLI to create, join or leave a group. These actions need the keys in your organisation directory:', '创建、加入和退出群组需要用机构目录中的密钥签名，因此请使用命令：') }}</p>
-      <pre tabindex="0">{{ ['new', 'join', 'leave', 'usage'].map(verb => command('group', verb, '--help')).join('\n') }}</pre>
+      <ErrorNote :error="tasks.error" />
+      <TaskForm v-if="newGroup" :task="newGroup" :button="t('Create group', '创建群组')" @finished="groups.reload" />
+      <template v-else-if="!may('admin')">
+        <p class="faint">{{ t('Creating a group requires the administrator role.', '创建群组需要管理员角色。') }}</p>
+        <SameAs :command="command('group', 'new', 'DIR', 'GROUP')" />
+      </template>
     </section>
   </div>
 </template>

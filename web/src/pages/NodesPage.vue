@@ -3,9 +3,11 @@
 <script setup lang="ts">
 import { computed } from 'vue';
 import { RouterLink } from 'vue-router';
+import TaskLinks from '../administration/TaskLinks.vue';
+import { taskLink } from '../administration/tasks';
 import { call } from '../api/client';
 import { command, folder, request } from '../api/equivalents';
-import { callGroup, group, link, session, status } from '../api/node';
+import { callGroup, group, link, may, session, status } from '../api/node';
 import { useQuery } from '../api/query';
 import type { Network } from '../api/types';
 import DataTable from '../components/DataTable.vue';
@@ -36,7 +38,7 @@ const daysLeft = (ms: number): number => Math.floor((ms - Date.now()) / 86_400_0
           {{ t('view changes since startup', '启动以来的视图切换次数') }}: {{ network.value?.counters[`hanse_view_changes_total{group="${group}"}`] ?? 0 }}
         </span>
       </div>
-      <DataTable :label="t('Members', '节点列表')" :count="members.length" :heads="[t('Node', '节点'), t('Role', '角色'), t('Weight', '权重'), t('Block height', '块高'), t('If this node fails', '该节点故障的影响'), t('Node ID', '节点 ID')]">
+      <DataTable :label="t('Members', '节点列表')" :count="members.length" :heads="[t('Node', '节点'), t('Role', '角色'), t('Weight', '权重'), t('Block height', '块高'), t('If this node fails', '该节点故障的影响'), t('Node ID', '节点 ID'), ...may('admin') ? [''] : []]">
         <tr v-for="one in members" :key="one.id" :data-member="one.name">
           <td>{{ visible(one.name) }} <span v-if="one.is_self" class="tag">{{ word('own') }}</span> <span v-if="one.is_leader" class="tag good">{{ t('leader', '主节点') }}</span></td>
           <td>{{ word(one.role) }}</td><td>{{ one.weight }}</td>
@@ -44,8 +46,14 @@ const daysLeft = (ms: number): number => Math.floor((ms - Date.now()) / 86_400_0
           <td v-else>{{ count(one.number) }} <span v-if="status!.number - one.number > 1" class="tag warning">−{{ count(status!.number - one.number) }}</span></td>
           <td class="wraps" :class="{ bad: one.without.level === 'error' }">{{ one.number === null ? '' : one.without.text }}</td>
           <td><details><summary class="mono">{{ one.id.slice(0, 16) }}</summary><pre tabindex="0">{{ one.id }}</pre></details></td>
+          <td v-if="may('admin')">
+            <RouterLink v-if="one.role === 'observer'" :to="taskLink('node-promote', { node: one.id, group })">{{ t('Promote', '设为共识节点') }}</RouterLink>
+            <RouterLink v-else :to="taskLink('node-demote', { node: one.id, group })">{{ t('Demote', '设为观察节点') }}</RouterLink>
+            · <RouterLink :to="taskLink('node-remove', { node: one.id, group })">{{ t('Remove', '移除') }}</RouterLink>
+          </td>
         </tr>
       </DataTable>
+      <TaskLinks :tasks="['node-add', 'node-suspend', 'doctor', 'backup']" />
       <p class="faint">
         {{ t('Manage members with', '管理节点请使用') }} <code>hanse node add|promote|demote|remove</code><template v-if="status!.is_governed">, <RouterLink :to="link('governance')">{{ t('or create a proposal', '或发起提案') }}</RouterLink></template>
       </p>
@@ -61,6 +69,7 @@ const daysLeft = (ms: number): number => Math.floor((ms - Date.now()) / 86_400_0
           <td>{{ one.links.filter(each => each.up).length }} / {{ one.links.length }}</td><td class="mono">{{ one.build }}</td>
         </tr>
       </DataTable>
+      <TaskLinks :tasks="['site-add-rpc', 'site-add-gateway', 'site-restart', 'site-remove']" />
     </section>
     <section class="panel">
       <h2>{{ t('Certificates', '证书') }}</h2>
@@ -72,6 +81,7 @@ const daysLeft = (ms: number): number => Math.floor((ms - Date.now()) / 86_400_0
           <td class="mono wraps">{{ visible(one.file) }}</td>
         </tr>
       </DataTable>
+      <TaskLinks :tasks="['certificate-renew', 'certificate-revoke', 'certificate-trust']" />
     </section>
   </div>
 </template>
