@@ -114,6 +114,14 @@ async function useExports() {
   await call('reconcile', { ...upload, rules: [['field.id', 'file', 'Id'], ['field.id', 'chain', 'transaction_hash'], ['match.id', 'keys', 'id']] });
 }
 
+async function useTasks() {
+  await call('tasks');
+  await call('task-command', { name: 'backup' });
+  const job = await call('start-task', { name: 'backup', confirm: true });
+  for (const method of ['cancel-task', 'task-job']) await call(method, job);
+  await call('task-jobs');
+}
+
 async function useAlerts() {
   const hook = createServer((_, response) => response.end()).unref();
   await once(hook.listen(0, '127.0.0.1'), 'listening');
@@ -169,7 +177,7 @@ export async function run() {
     await call('openapi.json');
     assert.equal(document.paths['/api/v1/blocks'].get.parameters.find(one => one.name === 'count').schema.maximum, 1000);
     assert.deepEqual(misfits((await ask(url, 'block')).answer, answerOf(document.components.responses.Error), 'an error'), []);
-    for (const use of [useUsers, useChain, useToken, useExports, useAlerts, useStandstill]) await use(chain);
+    for (const use of [useUsers, useChain, useToken, useExports, useTasks, useAlerts, useStandstill]) await use(chain);
   });
   await withChain({ nodes: 1, args: ['--console', 'admin'] }, chain => withProviders(chain, providers => useProviders(chain, providers)));
   await withChain({ nodes: 2, funded: false, args: ['--console', 'admin'] }, useCommittee);

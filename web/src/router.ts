@@ -39,6 +39,7 @@ export const pages: Page[] = [
   { path: 'amop', title: ['AMOP tester', 'AMOP 测试'], section: 'build', isOfNode: true, component: () => import('./pages/AmopPage.vue') },
   { path: 'nodes', title: ['Nodes and consensus', '节点与共识'], section: 'operate', component: () => import('./pages/NodesPage.vue') },
   { path: 'groups', title: ['Groups', '群组'], section: 'operate', isOfNode: true, component: () => import('./pages/GroupsPage.vue') },
+  { path: 'administration', title: ['Administration', '运维管理'], section: 'operate', isOfNode: true, component: () => import('./pages/AdministrationPage.vue') },
   { path: 'network', title: ['Network', '网络'], section: 'operate', component: () => import('./pages/NetworkPage.vue') },
   { path: 'metrics', title: ['Metrics', '监控指标'], section: 'operate', component: () => import('./pages/MetricsPage.vue') },
   { path: 'alerts', title: ['Alerts', '告警'], section: 'operate', isOfNode: true, component: () => import('./pages/AlertsPage.vue') },

@@ -123,6 +123,7 @@ Json Arguments::summary(std::span<const Field> fields) const {
     if (!has(field.name) || field.kind == Kind::secret) continue;
     const Json& value = (*this)[field.name];
     const std::string whole = value.is_string() ? text(field.name) : json_text(value);
+    if (field.name == "values" && whole.contains("\"password\"")) continue;      // A task's misplaced password.
     const bool is_shown = whole.size() <= kNameSizeMax && field.name != "file";  // Uploads are private.
     summary[field.name] = is_shown ? value : Json("sha256:" + to_hex(sha256(as_bytes(whole))));
   }

@@ -136,7 +136,7 @@ std::span<const Method> own_methods() {
 
 std::vector<const Method*> methods_of(const NodeContext& node) {
   std::vector<const Method*> all;
-  for (const std::span<const Method> some : {own_methods(), node.more_methods})
+  for (const std::span<const Method> some : {own_methods(), task_methods(), node.more_methods})
     for (const Method& one : some) all.push_back(&one);
   return all;
 }

@@ -13,11 +13,13 @@
 #include "management/console/amop_tester.hpp"
 #include "management/console/arguments.hpp"
 #include "management/console/sign_in/sign_in.hpp"
+#include "management/console/tasks/task_jobs.hpp"
 
 namespace hanse::console {
 
 // The state that handlers keep between requests.
 struct HandlerState {
+  TaskJobs task_jobs;
   const TimeMs started_ms = wall_ms();
   std::mutex reconcile_mutex;                // Held by the running ReconcileJob.
   std::mutex mutex;                          // Guards the members below.
@@ -99,6 +101,8 @@ Handler samples, alerts, rules, save_rule, remove_rule, receivers, save_receiver
 Handler exporters, save_exporter, remove_exporter;
 // reconcile_methods.cpp
 Handler reconcile_preview, reconcile_tables, reconcile_upload;
+// tasks/task_methods.cpp
+std::span<const Method> task_methods();
 // open_api.cpp
 Handler open_api;
 
