@@ -147,17 +147,27 @@ Speed measure_hashes(Suite suite, double seconds) {
 
 }  // namespace
 
-std::vector<Speed> measure_crypto(double seconds_each) {
-  return {measure_signers("secp256k1 recover", Suite::standard, kBatch, seconds_each),
-          measure_signers("SM2 verify", Suite::sm, 128 * kBatch, seconds_each),
-          measure_signers("SM2 verify, returning key", Suite::sm, kBatch, seconds_each),
-          measure_p256(seconds_each),
-          measure_sealers(Suite::standard, seconds_each),
-          measure_sealers(Suite::sm, seconds_each),
-          measure_hashes(Suite::standard, seconds_each),
-          measure_hashes(Suite::sm, seconds_each),
-          measure_hinted("secp256k1 batch of 100", Suite::standard, seconds_each),
-          measure_hinted("SM2 batch of 100", Suite::sm, seconds_each)};
+std::vector<Speed> measure_crypto(double seconds_each, const OnProgress& on_progress) {
+  const std::function<Speed()> measurements[] = {
+      [&] { return measure_signers("secp256k1 recover", Suite::standard, kBatch, seconds_each); },
+      [&] { return measure_signers("SM2 verify", Suite::sm, 128 * kBatch, seconds_each); },
+      [&] { return measure_signers("SM2 verify, returning key", Suite::sm, kBatch, seconds_each); },
+      [&] { return measure_p256(seconds_each); },
+      [&] { return measure_sealers(Suite::standard, seconds_each); },
+      [&] { return measure_sealers(Suite::sm, seconds_each); },
+      [&] { return measure_hashes(Suite::standard, seconds_each); },
+      [&] { return measure_hashes(Suite::sm, seconds_each); },
+      [&] { return measure_hinted("secp256k1 batch of 100", Suite::standard, seconds_each); },
+      [&] { return measure_hinted("SM2 batch of 100", Suite::sm, seconds_each); },
+  };
+  ProgressStage stage(on_progress, "measuring", ProgressUnit::items, std::size(measurements));
+  std::vector<Speed> speeds;
+  speeds.reserve(std::size(measurements));
+  for (const auto& measurement : measurements) {
+    speeds.push_back(measurement());
+    stage.advance();
+  }
+  return speeds;
 }
 
 std::string_view name_of_lanes() { return lanes::engines().empty() ? "none" : lanes::engines().front().name; }

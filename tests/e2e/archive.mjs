@@ -2,6 +2,7 @@
 // SPDX-License-Identifier: Apache-2.0
 // Copyright the Hanse authors
 // Old blocks move into files and come back, also into a node that joined by snapshot; meanwhile nodes say what they do not keep.
+// It also checks the progress bars of the storage and benchmark commands.
 //   --heavy 12    transactions of 100 KB, whose space must come back
 //   --kills 6     of `hanse archive make`, ever later
 import { deepStrictEqual as same } from 'node:assert';
@@ -11,6 +12,7 @@ import { once } from 'node:events';
 import { cpSync, readFileSync, readdirSync, renameSync, rmSync, statSync, truncateSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
 const { accept, accounts, assert, freePorts, hanse, option, rpc, setKey, sleep, until } = await import('./harness/chain.mjs');
+const { expectProgress, kEraseLine, runOnTerminal } = await import('./harness/terminal.mjs');
 
 const logs = '0x600760286000a1';  // init code that logs one topic and 40 bytes
 const heavyBytes = 100_000, heavyCount = option('heavy', 12);
@@ -110,6 +112,35 @@ async function checkLeftBehind(chain, archive) {
   renameSync(join(chain.dir, 'node1/groups/group0/data.initialised'), join(chain.dir, 'node1/groups/group0/data.lost'));
   await start(chain);
   await chain.agree(60_000);
+}
+
+// The chain is running, and node0 has archived blocks.
+async function checkProgressBars(chain, archive, genesis) {
+  const [node0, backup, password] = ['node0', 'shown-backup', 'password'].map(name => join(chain.dir, name));
+  const completed = (...stages) => new RegExp(stages.map(stage => `${stage} \\[={16}] 100%`).join('[^]*'));
+  await expectProgress(/running \[=+ +] \d+%, \d+\/30 tx, \d:\d\d left/, 'bench', 'transfer', '--rpc', chain.web3(0), '--txs', '30', '--rate', '10');
+  await expectProgress(completed('adding senders', 'adding accounts'), 'bench', 'run', '--rpc', chain.web3(0), '--accounts', '100', '--txs', '10');
+  await expectProgress(completed('group0: copying', 'computing checksums'), 'backup', node0, backup);
+  chain.stop();
+  rmSync(join(node0, 'groups/group0/data'), { recursive: true });
+  await expectProgress(completed('computing checksums', 'group0: copying'), 'restore', backup, node0);
+  const failure = await runOnTerminal(['restore', backup, node0]).catch(error => error);
+  assert(failure.stderr.includes(`${kEraseLine}error: nothing was restored`), `the error does not replace the bar: ${failure.stderr}`);
+  await expectProgress(completed('restoring'), 'archive', 'restore', node0, '--from', archive);
+  await expectProgress(completed('archiving'), 'archive', 'make', node0, '--out', archive, '--keep', `${kept}`);
+
+  const check = ['archive', 'check', archive, '--genesis', genesis];
+  const piped = spawnSync(hanse, check, { encoding: 'utf8', env: { ...process.env, TERM: 'xterm' } });
+  same(await expectProgress(completed('verifying'), ...check), piped.stdout);
+  same(piped.stderr, '');
+  same((await runOnTerminal(check, 'dumb')).stderr, '');
+  same((await runOnTerminal([...check, '-o', 'json'])).stderr, '');
+
+  writeFileSync(password, randomBytes(16).toString('hex'), { mode: 0o600 });
+  await expectProgress(completed('group0/data: encrypting'), 'encryption', 'on', node0, '--encrypt-password-file', password);
+  await expectProgress(completed('group0/data: re-encrypting'), 'encryption', 'rotate', node0);
+  chain.start();
+  await expectProgress(/node0: re-encrypting/, 'encryption', 'rotate', node0);
 }
 
 async function makeWithKills(...args) {
@@ -217,4 +248,5 @@ await accept('archive', { nodes: 1, room: 1, consensus: 'raft' }, async chain =>
   await joinBySnapshot(chain);
   await checkLightClient(chain, genesis);
   await checkLeftBehind(chain, archive);
+  await checkProgressBars(chain, archive, genesis);
 });

@@ -7,6 +7,7 @@
 
 #include "base/text_encoding.hpp"
 #include "fabric/snapshot/import.hpp"
+#include "fabric/snapshot/join_progress.hpp"
 #include "fabric/transport/stores.hpp"
 
 namespace hanse::fabric {
@@ -18,6 +19,7 @@ constexpr const char* kUnfinishedStore = "_joining";  // No channel can have thi
 
 SnapshotJoin::SnapshotJoin(PeerContext& context, OpenChannel open)
     : context_(context), open_(std::move(open)), jobs_(context.runtime.client_jobs()) {
+  remove_join_progress(context_.snapshot_folder);
   discard_store();
 }
 
@@ -35,6 +37,7 @@ Result<void> SnapshotJoin::start(const std::string& directory) {
   jobs_->post([this, directory, metadata = std::move(metadata)] {
     auto built = build_store(directory, metadata);
     if (!built) discard_store();
+    remove_join_progress(context_.snapshot_folder);
     context_.service.loop.post([this, built = std::move(built)] { finish(built); });
   });
   return {};
@@ -44,7 +47,8 @@ Result<void> SnapshotJoin::build_store(const std::string& directory, const Snaps
   discard_store();
   const auto store =
       TRY(open_channel_store(context_.folder + "/" + kUnfinishedStore, context_.service.databases.memory().database));
-  TRY(import_snapshot(directory, metadata, store, stop_.get_token()));
+  TRY(import_snapshot(directory, metadata, store, stop_.get_token(),
+                      make_join_progress_writer(context_.snapshot_folder)));
   store->settle();
   return {};
 }

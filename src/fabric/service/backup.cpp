@@ -84,11 +84,13 @@ Result<BackedUpChannel> last_block_of(const ChannelStore& name, const std::strin
   return BackedUpChannel{name, loaded.head.number, Hash::of(as_bytes(hash_of(loaded.head.header())))};
 }
 
-Result<BackedUpChannel> back_up(const node::NodeConfig& config, const ChannelStore& store, const ChannelFiles& backup) {
+Result<BackedUpChannel> back_up(const node::NodeConfig& config, const ChannelStore& store, const ChannelFiles& backup,
+                                const OnProgress& on_progress) {
   const ChannelFiles files{config.folder};
   const std::string to = backup.folder_of(store);
-  TRY(copy_to(fs::path(node::copy_folder(files.copy_name())) / store.name(), to));
+  TRY(node::copy_directory(fs::path(node::copy_folder(files.copy_name())) / store.name(), to, on_progress));
   if (path_exists(files.mark_of(store))) TRY(copy_to(files.mark_of(store), backup.mark_of(store)));
+  report_progress(on_progress, {"verifying"});
   if (const auto whole = kv::verify_rocksdb(to); !whole)
     return fail(whole.error(), "no backup was created: the copy of {} failed verification: {}", files.folder_of(store),
                 whole.error().text);
@@ -96,11 +98,12 @@ Result<BackedUpChannel> back_up(const node::NodeConfig& config, const ChannelSto
 }
 
 Result<BackedUpChannels> back_up_stores(const node::NodeConfig& config, const std::vector<ChannelStore>& stores,
-                                        const ChannelFiles& backup) {
+                                        const ChannelFiles& backup, const OnProgress& on_progress) {
   if (node::is_encrypted(config))  // Copied after the databases, in case their key was rotated meanwhile.
     TRY(node::copy_keys_file(node::keys_file_in(config.folder), backup.folder));
   BackedUpChannels all;
-  for (const ChannelStore& store : stores) all.push_back(TRY(back_up(config, store, backup)));
+  for (const ChannelStore& store : stores)
+    all.push_back(TRY(back_up(config, store, backup, with_subject(on_progress, store.name()))));
   return all;
 }
 
@@ -141,8 +144,9 @@ Result<BackedUpChannel> restore(const ChannelFiles& backup, ConfigFile& facts, c
   const ChannelFiles files{config.folder};
   const std::string to = files.folder_of(store);
   TRY(node::begin_filling(to));
-  TRY(node::copy_files(backup.folder_of(store), to));
-  if (node::is_encrypted(config)) TRY(kv::encrypt_store(to));  // The backup may predate encryption.
+  const OnProgress on_progress = with_subject(options.on_progress, store.name());
+  TRY(node::copy_files(backup.folder_of(store), to, on_progress));
+  if (node::is_encrypted(config)) TRY(kv::encrypt_store(to, on_progress));  // The backup may predate encryption.
   auto restored = TRY(last_block_of(store, to));
   if (to_hex(restored.block) != facts.text_or(store.name(), "block_hash", ""))
     return fail(Code::corrupt, "the last block in {} does not match the backup's metadata", backup.folder_of(store));
@@ -196,7 +200,8 @@ Result<void> copy_stores(const ChannelFiles& files, const OpenStores& open, cons
 }
 
 Result<BackedUpChannels> back_up_channels(const node::NodeConfig& config, const ChannelFiles& backup,
-                                          const std::function<Result<void>()>& copy, std::string& facts) {
+                                          const std::function<Result<void>()>& copy, std::string& facts,
+                                          const OnProgress& on_progress) {
   const ChannelFiles files{config.folder};
   Result<void> copied;
   if (files.has_settings()) copied = copy_to(files.settings_file(), backup.settings_file());
@@ -207,7 +212,7 @@ Result<BackedUpChannels> back_up_channels(const node::NodeConfig& config, const 
   const std::vector<ChannelStore> stores = channels_of(files);
   if (copied && stores.empty()) return BackedUpChannels();
   if (copied) copied = copy();
-  const auto all = copied ? back_up_stores(config, stores, backup) : pass(copied);
+  const auto all = copied ? back_up_stores(config, stores, backup, on_progress) : pass(copied);
   std::error_code ignored;
   fs::remove_all(node::copy_folder(files.copy_name()), ignored);
   for (const BackedUpChannel& one : all.value_or(BackedUpChannels()))

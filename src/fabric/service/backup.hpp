@@ -20,7 +20,8 @@ Result<void> copy_stores(const node::ChannelFiles& files, const OpenStores& open
 // Backs up the channels and appends a section for each database to `facts`. `copy` must put the databases into the
 // copy_folder() of ChannelFiles::copy_name().
 Result<node::BackedUpChannels> back_up_channels(const node::NodeConfig& config, const node::ChannelFiles& backup,
-                                                const std::function<Result<void>()>& copy, std::string& facts);
+                                                const std::function<Result<void>()>& copy, std::string& facts,
+                                                const OnProgress& on_progress = {});
 
 bool lacks_any_of(const node::ChannelFiles& backup, const node::ChannelFiles& files);
 

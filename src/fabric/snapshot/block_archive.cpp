@@ -19,6 +19,7 @@ namespace fs = std::filesystem;
 
 struct BlockSpan {
   std::uint64_t first = 0, last = 0;
+  std::uint64_t count() const { return last - first + 1; }
   std::string file_name() const { return fmt::format("{}-{}.blocks", first, last); }
 };
 
@@ -52,34 +53,47 @@ Result<void> read_block_file(const LedgerView& view, const std::string& path, Bl
     const bool is_intact = digest_of(bytes) == checksum && is_block_of(ledger, number, bytes);
     TRY(ledger.status());
     if (!is_intact) return fail(Code::corrupt, "block {} in {} is damaged or belongs to another ledger", number, path);
-    if (visit) TRY(visit(number, bytes));
+    TRY(visit(number, bytes));
   }
   return file.finish();
 }
 
-Result<void> write_block_file(const LedgerView& view, const std::string& path, BlockSpan span) {
+Result<void> verify_block_file(const LedgerView& view, const std::string& path, BlockSpan span,
+                               const OnProgress& on_progress) {
+  ProgressStage stage(on_progress, "verifying", ProgressUnit::blocks, span.count());
+  return read_block_file(view, path, span, [&](std::uint64_t, const std::string&) -> Result<void> {
+    stage.advance();
+    return {};
+  });
+}
+
+Result<void> write_block_file(const LedgerView& view, const std::string& path, BlockSpan span,
+                              const OnProgress& on_progress) {
+  ProgressStage stage(on_progress, "archiving", ProgressUnit::blocks, span.count());
   RecordWriter file(path);
   RowReader ledger(view);
   for (std::uint64_t number = span.first; number <= span.last; ++number) {
     const std::string bytes = ledger.block(number).value_or("");
     file.write_string(bytes);
     file.write_string(digest_of(bytes));
+    stage.advance();
   }
   TRY(ledger.status());
   TRY(file.finish());
-  return read_block_file(view, path, span, nullptr);
+  return verify_block_file(view, path, span, on_progress);
 }
 
 // An existing file is never replaced: it may be another ledger's only copy.
-Result<void> add_block_file(const LedgerView& view, const std::string& archive, BlockSpan span) {
+Result<void> add_block_file(const LedgerView& view, const std::string& archive, BlockSpan span,
+                            const OnProgress& on_progress) {
   const std::string path = archive + "/" + span.file_name();
   std::error_code error;
-  if (fs::exists(path, error)) return read_block_file(view, path, span, nullptr);
+  if (fs::exists(path, error)) return verify_block_file(view, path, span, on_progress);
   fs::create_directories(archive, error);
   if (error) return fail(Code::io, "cannot create {}: {}", archive, error.message());
   // Several peers may write to one archive at the same time.
   const std::string unfinished = fmt::format("{}.{:08x}.tmp", path, std::random_device()());
-  auto written = write_block_file(view, unfinished, span);
+  auto written = write_block_file(view, unfinished, span, on_progress);
   if (written) fs::rename(unfinished, path, error);
   if (error) written = fail(Code::io, "cannot create {}: {}", path, error.message());
   fs::remove(unfinished, error);
@@ -109,29 +123,34 @@ std::optional<BlockSpan> find_block_file(RowReader& ledger, const std::string& a
 
 }  // namespace
 
-Result<MovedBlocks> archive_blocks(const std::string& database, std::uint64_t before, const std::string& archive) {
+Result<MovedBlocks> archive_blocks(const std::string& database, std::uint64_t before, const std::string& archive,
+                                   const OnProgress& on_progress) {
   ViewPtr view = TRY(open_ledger(database));
   if (before >= view->head.height) return fail(Code::bad_request, "the peer does not have block {}", before);
   const std::uint64_t first = std::max(before, view->first_block);
   const MovedBlocks moved{first - view->first_block, first};
   if (moved.count > 0) {
-    TRY(add_block_file(*view, archive, {view->first_block, first - 1}));
+    TRY(add_block_file(*view, archive, {view->first_block, first - 1}, on_progress));
     TRY(sync_path(archive));
     TRY(sync_path(archive + "/.."));
     TRY(set_first_block(*view, first));
   }
   view.reset();
+  report_progress(on_progress, {"freeing disk space"});
   const kv::KeyRange range{to_bytes(as_bytes(row_key(RowTag::block, 1))),
                            to_bytes(as_bytes(row_key(RowTag::block, first)))};
   if (first > 1) TRY(kv::erase_ranges(database, {&range, 1}));
   return moved;
 }
 
-Result<MovedBlocks> restore_blocks(const std::string& database, const std::string& archive) {
+Result<MovedBlocks> restore_blocks(const std::string& database, const std::string& archive,
+                                   const OnProgress& on_progress) {
   const ViewPtr view = TRY(open_ledger(database));
+  ProgressStage stage;
   const auto write_block = [&](std::uint64_t number, const std::string& bytes) {
     kv::WriteBatch batch;
     kv::put_packed(batch, as_bytes(row_key(RowTag::block, number)), as_bytes(bytes));
+    stage.advance();
     return view->store->write(batch, false);
   };
   RowReader ledger(*view);
@@ -142,6 +161,7 @@ Result<MovedBlocks> restore_blocks(const std::string& database, const std::strin
     if (!span)
       return fail(Code::not_found, "{} has no file that ends with block {}; the peer has the blocks from {} on",
                   archive, first - 1, first);
+    stage = ProgressStage(on_progress, "restoring " + span->file_name(), ProgressUnit::blocks, span->count());
     TRY(read_block_file(*view, archive + "/" + span->file_name(), *span, write_block));
     first = span->first;
     TRY(set_first_block(*view, first));

@@ -8,6 +8,7 @@
 // The ledger keeps the hash and the validation results of every block, and checks the files against them.
 // Both functions can be interrupted and called again.
 #pragma once
+#include "base/progress.hpp"
 #include "fabric/ledger/view.hpp"
 
 namespace hanse::fabric {
@@ -19,9 +20,11 @@ struct MovedBlocks {
 
 // Archives the blocks below `before`, which must be a block of the ledger. `database` is the ledger's directory.
 // Errors: bad_request, corrupt, in_use, io.
-Result<MovedBlocks> archive_blocks(const std::string& database, std::uint64_t before, const std::string& archive);
+Result<MovedBlocks> archive_blocks(const std::string& database, std::uint64_t before, const std::string& archive,
+                                   const OnProgress& on_progress = {});
 
 // Restores all archived blocks, the newest file first. Errors: not_found (a file is missing), corrupt, in_use, io.
-Result<MovedBlocks> restore_blocks(const std::string& database, const std::string& archive);
+Result<MovedBlocks> restore_blocks(const std::string& database, const std::string& archive,
+                                   const OnProgress& on_progress = {});
 
 }  // namespace hanse::fabric

@@ -7,6 +7,7 @@
 #include "fabric/snapshot/collection_history.hpp"
 #include "fabric/snapshot/record_files.hpp"
 #include "fabric/wire/envelopes.hpp"
+#include "os/disk_usage.hpp"
 #include "os/files.hpp"
 
 namespace hanse::fabric {
@@ -20,12 +21,14 @@ Result<void> check_running(const std::stop_token& stop) {
   return {};
 }
 
-Result<void> check_file_hash(const std::string& path, const std::string& expected, const std::stop_token& stop) {
+Result<void> check_file_hash(const std::string& path, const std::string& expected, const std::stop_token& stop,
+                             ProgressStage& stage) {
   std::ifstream file(path, std::ios::binary);
   StreamingSha256 hash;
   for (std::string buffer(1U << 20, 0); file;) {
     file.read(buffer.data(), std::ssize(buffer));
     hash.add({buffer.data(), static_cast<std::size_t>(file.gcount())});
+    stage.advance(static_cast<std::uint64_t>(file.gcount()));
     TRY(check_running(stop));
   }
   if (!file.eof()) return fail(Code::io, "cannot read {}: {}", path, std::generic_category().message(errno));
@@ -36,8 +39,9 @@ Result<void> check_file_hash(const std::string& path, const std::string& expecte
 
 class SnapshotImport {
  public:
-  SnapshotImport(const OpenSnapshotFile& open, const SnapshotMetadata& metadata, ViewPtr empty, std::stop_token stop)
-      : open_(open), metadata_(metadata), view_(std::move(empty)), stop_(std::move(stop)) {
+  SnapshotImport(const OpenSnapshotFile& open, const SnapshotMetadata& metadata, ViewPtr empty, std::stop_token stop,
+                 ProgressStage stage)
+      : open_(open), metadata_(metadata), view_(std::move(empty)), stop_(std::move(stop)), stage_(std::move(stage)) {
     writer_.emplace(*view_);
   }
 
@@ -62,13 +66,19 @@ class SnapshotImport {
 
   RecordReader open(const std::string& pair, const char* suffix) const { return {pair + suffix, open_(pair + suffix)}; }
 
+  std::string read_record(RecordReader& data) {
+    std::string record = data.read_string();
+    read_bytes_ += record.size() + 1;  // Most length prefixes take one byte.
+    return record;
+  }
+
   Result<void> import_state(const std::string& pair, const AddRow& add) {
     RecordReader summary = open(pair, kMetadataSuffix);
     RecordReader data = open(pair, kDataSuffix);
     for (std::uint64_t left = summary.read_number(); left > 0 && !summary.has_failed(); --left) {
       const Scope scope = scope_of_namespace(summary.read_string());
       for (std::uint64_t records = summary.read_number(); records > 0; --records) {
-        const std::string bytes = data.read_string();
+        const std::string bytes = read_record(data);
         if (data.has_failed()) return data.finish();
         auto record = decode_record(bytes);
         if (record && record->second.version.block > metadata_.last_block)
@@ -117,8 +127,8 @@ class SnapshotImport {
     RecordReader summary = open(kConfigHistoryFiles, kMetadataSuffix);
     RecordReader data = open(kConfigHistoryFiles, kDataSuffix);
     for (std::uint64_t left = summary.read_number(); left > 0; --left) {
-      const std::string key = data.read_string();
-      const std::string collections = data.read_string();
+      const std::string key = read_record(data);
+      const std::string collections = read_record(data);
       if (data.has_failed()) break;
       TRY(add_collection_history(key, collections, *writer_));
       TRY(count_row(key.size() + collections.size()));
@@ -132,7 +142,7 @@ class SnapshotImport {
     RecordReader data = open(kTxIdFiles, kDataSuffix);
     const std::string location = encode(TxLocation());
     for (std::uint64_t left = summary.read_number(); left > 0; --left) {
-      const std::string id = data.read_string();
+      const std::string id = read_record(data);
       if (data.has_failed()) break;
       writer_->add(row_key(RowTag::tx_location, id), location);
       TRY(count_row(id.size()));
@@ -151,6 +161,7 @@ class SnapshotImport {
     const auto batch = TRY(std::move(*writer_).finish());
     writer_.emplace(*view_);
     unflushed_bytes_ = 0;
+    stage_.set_done(read_bytes_);
     return view_->store->write(batch, false);
   }
 
@@ -158,6 +169,8 @@ class SnapshotImport {
   const SnapshotMetadata& metadata_;
   const ViewPtr view_;
   const std::stop_token stop_;
+  ProgressStage stage_;
+  std::uint64_t read_bytes_ = 0;
   std::optional<LedgerWriter> writer_;
   std::size_t unflushed_bytes_ = 0;
   std::optional<StateRow> config_;
@@ -174,20 +187,25 @@ Result<SnapshotMetadata> read_snapshot_metadata(const std::string& directory) {
 }
 
 Result<void> import_snapshot(const std::string& directory, const SnapshotMetadata& metadata,
-                             const std::shared_ptr<kv::KvStore>& store, const std::stop_token& stop) {
+                             const std::shared_ptr<kv::KvStore>& store, const std::stop_token& stop,
+                             const OnProgress& on_progress) {
   const std::string prefix = directory + "/";
-  for (const auto& [name, hash] : metadata.file_hashes) TRY(check_file_hash(prefix + name, hash, stop));
+  std::uint64_t total_bytes = 0;
+  for (const auto& [name, hash] : metadata.file_hashes) total_bytes += total_file_bytes(prefix + name);
+  ProgressStage verifying(on_progress, "verifying", ProgressUnit::bytes, total_bytes);
+  for (const auto& [name, hash] : metadata.file_hashes) TRY(check_file_hash(prefix + name, hash, stop, verifying));
   const auto open = [&](const std::string& name) -> std::unique_ptr<std::istream> {
     if (!metadata.file_hashes.contains(name)) return nullptr;
     return std::make_unique<std::ifstream>(prefix + name, std::ios::binary);
   };
-  return import_records(open, metadata, store, stop);
+  return import_records(open, metadata, store, stop, {on_progress, "importing", ProgressUnit::bytes, total_bytes});
 }
 
 Result<void> import_records(const OpenSnapshotFile& open, const SnapshotMetadata& metadata,
-                            const std::shared_ptr<kv::KvStore>& store, const std::stop_token& stop) {
+                            const std::shared_ptr<kv::KvStore>& store, const std::stop_token& stop,
+                            ProgressStage stage) {
   ViewPtr empty = TRY(LedgerView::of(store));
-  return SnapshotImport(open, metadata, std::move(empty), stop).run();
+  return SnapshotImport(open, metadata, std::move(empty), stop, std::move(stage)).run();
 }
 
 }  // namespace hanse::fabric

@@ -277,12 +277,14 @@ void send_all(Run& run, std::deque<NodeSender>& senders) {
   const LoadPlan& plan = run.plan();
   std::vector<Places> batches(senders.size());
   const std::size_t count = plan.transactions.size();
+  ProgressStage stage(plan.on_progress, "running", ProgressUnit::transactions, count);
   const auto start = Clock::now();
   std::size_t sent = 0, seen = 0;
   auto progress_at = start;
   while (!run.over() && run.settled_count() < count) {
     const auto now = Clock::now();
     const std::size_t settled = run.settled_count();
+    stage.set_done(settled);
     const double elapsed = std::chrono::duration<double>(now - start).count();
     std::size_t due = plan.rate > 0 ? static_cast<std::size_t>(elapsed * plan.rate) + 1
                                     : settled + (plan.batch > 1 ? kBatchWindow : kWindow);

@@ -11,6 +11,7 @@
 #include <vector>
 
 #include "access/net/client/server_url.hpp"
+#include "base/progress.hpp"
 #include "base/result.hpp"
 #include "crypto/suite.hpp"
 #include "management/bench/bench_line.hpp"
@@ -30,7 +31,8 @@ struct LoadPlan {
   bool may_refuse = false;           // a node that is busy is no error: what it refuses is counted and not sent again
   bool answers_are_receipts = false; // no block is asked for
   Way way = Way::http;
-  std::size_t batch = 1;  // transactions in one request; they leave together
+  std::size_t batch = 1;        // transactions in one request; they leave together
+  OnProgress on_progress = {};  // Counts the committed and the rejected transactions.
 };
 
 struct LoadReport {

@@ -33,21 +33,24 @@ Result<LoadReport> bench_web3(Workload workload, const LoadRequest& options) {
     if (!address) return fail(Code::bad_request, "--token: {}", address.error().text);
     token = *address;
   }
+  report_progress(options.on_progress, {"preparing transactions"});
   auto transactions = TRY(prepare_load(workload, options.receivers, token, options.urls, options.count,
                                        waits ? "eth_sendRawTransactionSync" : "eth_sendRawTransaction"));
-  return run_with_services(
-      {options.urls, std::move(transactions), options.rate, options.pids, is_flood, waits, way, options.batch});
+  return run_with_services({options.urls, std::move(transactions), options.rate, options.pids, is_flood, waits, way,
+                            options.batch, options.on_progress});
 }
 
 Result<LoadReport> bench_native(const LoadRequest& options) {
   const Way way = choose_transport(options.urls, Way::wire_messages);
+  report_progress(options.on_progress, {"preparing transactions"});
   auto transactions = TRY(prepare_native_load(options.group, options.urls, options.count));
   return run_with_services({.urls = options.urls,
                             .transactions = std::move(transactions),
                             .rate = options.rate,
                             .pids = options.pids,
                             .answers_are_receipts = true,
-                            .way = way});
+                            .way = way,
+                            .on_progress = options.on_progress});
 }
 
 }  // namespace hanse::bench

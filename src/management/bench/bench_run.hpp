@@ -16,6 +16,7 @@ struct LoadRequest {
   std::string token;
   std::string group = "group0";
   std::size_t batch = 1;
+  OnProgress on_progress = {};
 };
 
 // Selects WebSockets for transactions if all URLs are ws:// or wss://. Other requests always use HTTP.

@@ -9,10 +9,12 @@
 
 #include "base/hex.hpp"
 #include "fabric/snapshot/import.hpp"
+#include "fabric/snapshot/join_progress.hpp"
 #include "fabric/wire/snapshot.hpp"
 #include "management/admin/chain/chain_files.hpp"
 #include "management/admin/process/node_process.hpp"
 #include "management/admin/site/node_pair.hpp"
+#include "os/disk_usage.hpp"
 #include "os/files.hpp"
 
 namespace hanse::fabric {
@@ -50,12 +52,24 @@ std::vector<CompletedSnapshot> list_completed(const node::ChannelFiles& files, c
   return all;
 }
 
+// Not even the peer knows a snapshot's size in advance, so the previous snapshot's size serves as the total until the
+// new snapshot exceeds it.
+Progress measure_unfinished_snapshot(const node::ChannelFiles& files, const std::string& id,
+                                     std::uint64_t previous_bytes) {
+  const std::uint64_t bytes = total_file_bytes(files.snapshots_folder() + "/temp/" + id);
+  return {"writing the snapshot", ProgressUnit::bytes, bytes, bytes < previous_bytes ? previous_bytes : 0};
+}
+
 // The peer chooses the block, so its request is the one that was not pending before.
-Result<void> take_snapshot_now(LocalNetwork& network, const LocalNode& peer, const std::string& id) {
+Result<void> take_snapshot_now(LocalNetwork& network, const LocalNode& peer, const std::string& id,
+                               const OnProgress& on_progress) {
   const std::uint64_t height = TRY(network.height(peer, id));
   const auto before = TRY(query_pending(network, peer, id));
+  const auto earlier = list_completed(peer.settings.files, id);
+  const std::uint64_t previous_bytes = earlier.empty() ? 0 : total_file_bytes(earlier.back().directory);
   TRY(network.call_snapshot_service(peer, kGenerateSnapshot, id));
   while (true) {
+    if (on_progress) on_progress(measure_unfinished_snapshot(peer.settings.files, id, previous_bytes));
     const auto pending = TRY(query_pending(network, peer, id));
     if (std::ranges::includes(before, pending)) break;
     std::this_thread::sleep_for(kSnapshotPollInterval);
@@ -88,7 +102,7 @@ Result<node::ChannelFiles> stopped_peer_files(const PeerChoice& choice, const st
 
 }  // namespace
 
-Result<PeerSnapshots> manage_snapshots(const SnapshotOptions& options) {
+Result<PeerSnapshots> manage_snapshots(const SnapshotOptions& options, const OnProgress& on_progress) {
   const auto network = TRY(LocalNetwork::open(options.peer.folder));
   const LocalNode* peer = TRY(choose_peer(*network, options.peer));
   const std::string& id = options.channel_id;
@@ -97,18 +111,21 @@ Result<PeerSnapshots> manage_snapshots(const SnapshotOptions& options) {
   } else if (options.block != 0) {
     TRY(network->call_snapshot_service(*peer, kGenerateSnapshot, id, options.block));
   } else if (!options.only_lists) {
-    TRY(take_snapshot_now(*network, *peer, id));
+    TRY(take_snapshot_now(*network, *peer, id, on_progress));
   }
   auto pending = TRY(query_pending(*network, *peer, id));
   return PeerSnapshots{std::move(pending), list_completed(peer->settings.files, id)};
 }
 
-Result<std::string> join_by_snapshot(const PeerChoice& choice, const std::string& directory) {
+Result<std::string> join_by_snapshot(const PeerChoice& choice, const std::string& directory,
+                                     const OnProgress& on_progress) {
   const auto network = TRY(LocalNetwork::open(choice.folder));
   const LocalNode* peer = TRY(choose_peer(*network, choice));
   const auto before = TRY(joined_channels(*network, *peer));
   TRY(network->query_peer(*peer, {"", "cscc", {"JoinChainBySnapshot", fs::absolute(directory).string()}}));
   while (true) {
+    if (on_progress)
+      on_progress(read_join_progress(peer->settings.files.snapshots_folder()).value_or(Progress{"joining"}));
     const std::string response = TRY(network->query_peer(*peer, {"", "cscc", {"JoinBySnapshotStatus"}}));
     if (!TRY(decode<JoinBySnapshotStatus>(response)).in_progress) break;
     std::this_thread::sleep_for(kSnapshotPollInterval);
@@ -136,7 +153,7 @@ Result<std::string> leave_channel(const PeerChoice& choice, const std::string& c
   return kept;
 }
 
-Result<MovedBlocks> archive_channel(const ArchiveOptions& options) {
+Result<MovedBlocks> archive_channel(const ArchiveOptions& options, const OnProgress& on_progress) {
   const std::string& id = options.channel_id;
   const node::ChannelFiles files = TRY(stopped_peer_files(options.peer, id));
   const auto locks = TRY(admin::lock_pair(files.folder));
@@ -150,14 +167,14 @@ Result<MovedBlocks> archive_channel(const ArchiveOptions& options) {
         "only blocks before a snapshot can be archived, and the peer {}; start it and run `hanse channel snapshot`",
         newest ? fmt::format("has none after block {}", *newest) : "has none");
   return archive_blocks(files.folder_of({node::kPeerRole, id}), options.before != 0 ? options.before : *newest,
-                        fs::path(options.directory) / id);
+                        fs::path(options.directory) / id, on_progress);
 }
 
-Result<MovedBlocks> unarchive_channel(const ArchiveOptions& options) {
+Result<MovedBlocks> unarchive_channel(const ArchiveOptions& options, const OnProgress& on_progress) {
   const std::string& id = options.channel_id;
   const node::ChannelFiles files = TRY(stopped_peer_files(options.peer, id));
   const auto locks = TRY(admin::lock_pair(files.folder));
-  return restore_blocks(files.folder_of({node::kPeerRole, id}), fs::path(options.directory) / id);
+  return restore_blocks(files.folder_of({node::kPeerRole, id}), fs::path(options.directory) / id, on_progress);
 }
 
 }  // namespace hanse::fabric

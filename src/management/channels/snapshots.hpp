@@ -31,11 +31,12 @@ struct PeerSnapshots {
 };
 
 // Requests or cancels a snapshot, and returns the channel's snapshots afterwards. Errors: those of the peer.
-Result<PeerSnapshots> manage_snapshots(const SnapshotOptions& options);
+Result<PeerSnapshots> manage_snapshots(const SnapshotOptions& options, const OnProgress& on_progress = {});
 
 // Makes the running peer join by the snapshot in `directory`, which is a path on the peer's machine. Waits until the
 // peer has joined, and returns the channel's name. Errors: those of the peer; refused if the import fails.
-Result<std::string> join_by_snapshot(const PeerChoice& choice, const std::string& directory);
+Result<std::string> join_by_snapshot(const PeerChoice& choice, const std::string& directory,
+                                     const OnProgress& on_progress = {});
 
 // Moves the channel's database out of a stopped peer, and returns its new path. The node's orderer is not affected.
 // Errors: in_use (the node is running, or the new path exists), not_found, not_supported (a remote peer), io.
@@ -50,7 +51,7 @@ struct ArchiveOptions {
 
 // These move a stopped peer's blocks to and from an archive. The node's orderer is not affected. Errors: those of
 // leave_channel() and of block_archive.hpp; refused if the peer has no snapshot that covers the blocks.
-Result<MovedBlocks> archive_channel(const ArchiveOptions& options);
-Result<MovedBlocks> unarchive_channel(const ArchiveOptions& options);
+Result<MovedBlocks> archive_channel(const ArchiveOptions& options, const OnProgress& on_progress = {});
+Result<MovedBlocks> unarchive_channel(const ArchiveOptions& options, const OnProgress& on_progress = {});
 
 }  // namespace hanse::fabric

@@ -119,17 +119,24 @@ Result<Summary> check_file(const Origin& origin, const ListedFile& file, Depth d
   return summary;
 }
 
-Result<Summary> check_archive(const Origin& origin, const std::string& file_or_folder) {
+Result<Summary> check_archive(const Origin& origin, const std::string& file_or_folder, const OnProgress& on_progress) {
+  Progress progress{"verifying", ProgressUnit::blocks};
+  const auto count_block = [&](const Block&, const CheckedBlock&) -> Result<void> {
+    ++progress.done;
+    report_progress(on_progress, progress);
+    return {};
+  };
   if (std::error_code ignored; !fs::is_directory(file_or_folder, ignored))
-    return check_records(origin, file_or_folder, Depth::contents, {});
+    return check_records(origin, file_or_folder, Depth::contents, count_block);
   const auto files = TRY(list_some_files(file_or_folder));
   for (std::size_t i = 1; i < files.size(); ++i)  // find gaps by name before hours of reading
     if (const BlockNumber last = files[i - 1].last; files[i].first != last + 1)
       return fail(Code::corrupt, "{} has a gap: blocks {} to {} are missing", file_or_folder, last + 1,
                   files[i].first - 1);
+  progress.total = static_cast<std::uint64_t>(files.back().last - files.front().first) + 1;
   Summary all;
   for (const ListedFile& file : files) {
-    const auto one = TRY(check_file(origin, file, Depth::contents));
+    const auto one = TRY(check_file(origin, file, Depth::contents, count_block));
     if (all.file_count == 0) {
       all.first = one.first;
       all.parent_hash = one.parent_hash;

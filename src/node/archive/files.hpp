@@ -5,6 +5,7 @@
 
 #include <functional>
 
+#include "base/progress.hpp"
 #include "node/archive/check.hpp"
 #include "storage/ledger/ledger.hpp"
 
@@ -37,7 +38,8 @@ using BlockVisitor = std::function<Result<void>(const Block&, const CheckedBlock
 Result<Summary> check_file(const Origin& origin, const ListedFile& file, Depth depth, const BlockVisitor& visit = {});
 
 // Verifies one file of any name, or all files of a directory, which must cover consecutive blocks.
-Result<Summary> check_archive(const Origin& origin, const std::string& file_or_folder);
+Result<Summary> check_archive(const Origin& origin, const std::string& file_or_folder,
+                              const OnProgress& on_progress = {});
 
 // Shared by archiving and restoring. Both move Tag::first_whole, the first complete block of a stopped node's ledger,
 // one file at a time. The ledger's views do not see the change, so reopen the ledger before further use.

@@ -122,7 +122,7 @@ Result<BlockNumber> write_file(const LedgerView& view, const Origin& origin, con
 
 // Verifies that the file on disk matches the ledger from `first` to `last`, and counts those transactions.
 Result<Summary> read_back(const LedgerView& view, const Origin& origin, const ListedFile& file, BlockNumber first,
-                          BlockNumber last) {
+                          BlockNumber last, ProgressStage& stage) {
   TRY(sync_file(file.path));
   std::uint64_t transaction_count = 0;
   const auto compare = [&](const Block& block, const CheckedBlock& checked) -> Result<void> {
@@ -131,6 +131,7 @@ Result<Summary> read_back(const LedgerView& view, const Origin& origin, const Li
     if (own != checked.proven.hash)
       return fail(Code::corrupt, "block {} belongs to a different history than this node's", block.number());
     transaction_count += block.receipts.size();
+    stage.advance();
     return {};
   };
   auto summary = TRY(check_file(origin, file, Depth::contents, compare));
@@ -140,11 +141,11 @@ Result<Summary> read_back(const LedgerView& view, const Origin& origin, const Li
 }
 
 Result<Summary> add_file(const LedgerView& view, const Origin& origin, const MakeRequest& request, BlockNumber first,
-                         BlockNumber last_max) {
+                         BlockNumber last_max, ProgressStage& stage) {
   const fs::path folder = request.folder;
   const std::string unfinished = (folder / kUnfinished).string();
   const auto last = write_file(view, origin, {unfinished, first, last_max}, request);
-  auto summary = last ? read_back(view, origin, {unfinished, first, *last}, first, *last) : pass(last);
+  auto summary = last ? read_back(view, origin, {unfinished, first, *last}, first, *last, stage) : pass(last);
   std::error_code error, ignored;
   if (summary) fs::rename(unfinished, folder / file_name(first, *last), error);
   if (!summary || error) fs::remove(unfinished, ignored);
@@ -173,7 +174,7 @@ Result<void> check_folder(const Origin& origin, std::span<const ListedFile> file
 BlockNumber kept_count_min(const GroupConfig& config) { return snapshot::recent_block_count(config) + 1; }
 
 Result<Moved> write_archive(ledger::Ledger& ledger, const Origin& origin, const MakeRequest& request,
-                            const BeforeMove& before_move) {
+                            const BeforeMove& before_move, const OnProgress& on_progress) {
   const auto view = ledger.view();
   const BlockNumber head = view->head().number, kept = kept_count_min(view->config());
   Moved moved{.first_whole = first_whole_of(*view)};
@@ -190,13 +191,15 @@ Result<Moved> write_archive(ledger::Ledger& ledger, const Origin& origin, const 
   if (!request.keys_file.empty()) TRY(copy_keys_file(request.keys_file, request.folder));
   const auto files = TRY(list_files(request.folder));
   TRY(check_folder(origin, files, moved.first_whole, request.below));
+  ProgressStage stage(on_progress, "archiving", ProgressUnit::blocks,
+                      static_cast<std::uint64_t>(request.below - moved.first_whole));
   while (moved.first_whole < request.below) {
     const BlockNumber first = moved.first_whole, last = request.below - 1;
     const auto next = std::ranges::lower_bound(files, first, {}, &ListedFile::last);
     const auto file =
-        TRY(next == files.end()   ? add_file(*view, origin, request, first, last)
-            : next->first > first ? add_file(*view, origin, request, first, std::min(last, next->first - 1))
-                                  : read_back(*view, origin, *next, first, std::min(last, next->last)));
+        TRY(next == files.end()   ? add_file(*view, origin, request, first, last, stage)
+            : next->first > first ? add_file(*view, origin, request, first, std::min(last, next->first - 1), stage)
+                                  : read_back(*view, origin, *next, first, std::min(last, next->last), stage));
     TRY(sync_path(request.folder));
     TRY(write_first_whole(ledger, file.last + 1, before_move));
     moved.first_whole = file.last + 1;

@@ -23,7 +23,7 @@ BlockNumber kept_count_min(const GroupConfig& config);
 // Writes the files and advances first_whole, but deletes nothing. Errors: bad_request (the blocks must be kept, or the
 // archive has a gap), wrong_genesis, in_use, corrupt, io.
 Result<Moved> write_archive(ledger::Ledger& ledger, const Origin& origin, const MakeRequest& request,
-                            const BeforeMove& before_move = {});
+                            const BeforeMove& before_move = {}, const OnProgress& on_progress = {});
 
 // Erases the transactions and receipts below `first_whole` from a closed store, and frees their disk space.
 Result<void> erase_archived(const std::string& data_folder, BlockNumber first_whole);

@@ -88,7 +88,7 @@ Result<Hash> hash_before_first_whole(const ledger::LedgerView& view) {
 // Restores the blocks up to `last`. Verifies that the headers lead to `last_hash` before it writes anything, so that
 // certified blocks from another history never reach the database.
 Result<Summary> restore_file(ledger::Ledger& ledger, const Origin& origin, const ListedFile& file, BlockNumber last,
-                             const Hash& last_hash) {
+                             const Hash& last_hash, ProgressStage& stage) {
   const auto compare = [&](const Block& block, const CheckedBlock& checked) -> Result<void> {
     if (block.number() != last || checked.proven.hash == last_hash) return {};
     return fail(Code::corrupt, "block {} belongs to a different history than this node's", last);
@@ -99,6 +99,7 @@ Result<Summary> restore_file(ledger::Ledger& ledger, const Origin& origin, const
     Result<void> good = compare(block, checked);
     if (!good || block.number() > last) return good;
     transaction_count += block.receipts.size();
+    stage.advance();
     good = invalidate_log_index(ledger, block);
     return good ? write_block(ledger, rows_of_block(origin.config.suite, block, checked), block.number()) : good;
   });
@@ -109,7 +110,7 @@ Result<Summary> restore_file(ledger::Ledger& ledger, const Origin& origin, const
 }  // namespace
 
 Result<Moved> restore_archive(ledger::Ledger& ledger, const Origin& origin, const std::string& folder,
-                              const BeforeMove& before_move) {
+                              const BeforeMove& before_move, const OnProgress& on_progress) {
   const auto files = TRY(list_some_files(folder));
   Moved moved{.first_whole = first_whole_of(*ledger.view())};
   if (moved.first_whole == 1) return moved;
@@ -117,13 +118,15 @@ Result<Moved> restore_archive(ledger::Ledger& ledger, const Origin& origin, cons
   const auto stopped_by = [&](const Error& error) {
     return fail(error, "{}; the node's oldest complete block is now {}", error.text, moved.first_whole);
   };
+  const BlockNumber block_count = std::max<BlockNumber>(moved.first_whole - files.front().first, 0);
+  ProgressStage stage(on_progress, "restoring", ProgressUnit::blocks, static_cast<std::uint64_t>(block_count));
   for (auto file = files.rbegin(); file != files.rend(); ++file) {
     const BlockNumber last = moved.first_whole - 1;
     if (file->first > last) continue;
     if (file->last < last)
       return stopped_by(
           {Code::not_found, fmt::format("{} has a gap: blocks {} to {} are missing", folder, file->last + 1, last)});
-    const auto restored = restore_file(ledger, origin, *file, last, last_hash);
+    const auto restored = restore_file(ledger, origin, *file, last, last_hash, stage);
     if (!restored) return stopped_by(restored.error());
     if (const auto lowered = write_first_whole(ledger, file->first, before_move); !lowered)
       return stopped_by(lowered.error());

@@ -13,6 +13,6 @@ namespace hanse::node::archive {
 // After an error, the files already restored stay in the ledger, and the message says so. Errors: not_found (the
 // archive has a gap), wrong_genesis, corrupt, io.
 Result<Moved> restore_archive(ledger::Ledger& ledger, const Origin& origin, const std::string& folder,
-                              const BeforeMove& before_move = {});
+                              const BeforeMove& before_move = {}, const OnProgress& on_progress = {});
 
 }  // namespace hanse::node::archive

@@ -71,8 +71,8 @@ Result<Outcome> with_ledger(const NodeConfig& config, const GroupFolder& group, 
 
 }  // namespace
 
-Result<Outcome> archive_group(const NodeConfig& config, const std::string& group, const std::string& to,
-                              Extent extent) {
+Result<Outcome> archive_group(const NodeConfig& config, const std::string& group, const std::string& to, Extent extent,
+                              const OnProgress& on_progress) {
   const auto folder = TRY(chosen_group(config, group));
   auto outcome =
       with_ledger(config, folder, [&](ledger::Ledger& ledger, const Origin& origin, const BeforeMove& before) {
@@ -80,9 +80,10 @@ Result<Outcome> archive_group(const NodeConfig& config, const std::string& group
                              {.folder = to,
                               .below = extent.below.value_or(ledger.view()->head().number - extent.keep + 1),
                               .keys_file = is_encrypted(config) ? keys_file_in(config.folder) : ""},
-                             before);
+                             before, on_progress);
       });
   if (!outcome) return outcome;
+  report_progress(on_progress, {"freeing disk space"});
   if (const auto erased = erase_archived(folder.data_folder, outcome->moved.first_whole); !erased)
     return fail(erased.error(),
                 "archived the blocks below {} but cannot free their space: {}; fix this and run the command again",
@@ -91,11 +92,12 @@ Result<Outcome> archive_group(const NodeConfig& config, const std::string& group
   return outcome;
 }
 
-Result<Outcome> restore_group(const NodeConfig& config, const std::string& group, const std::string& from) {
+Result<Outcome> restore_group(const NodeConfig& config, const std::string& group, const std::string& from,
+                              const OnProgress& on_progress) {
   const auto folder = TRY(chosen_group(config, group));
   auto outcome =
       with_ledger(config, folder, [&](ledger::Ledger& ledger, const Origin& origin, const BeforeMove& before) {
-        return restore_archive(ledger, origin, from, before);
+        return restore_archive(ledger, origin, from, before, on_progress);
       });
   if (outcome) outcome->store_bytes_after = bytes_in(folder.data_folder);
   return outcome;

@@ -21,7 +21,9 @@ struct Outcome {
 };
 
 // `group` may be empty where the node has only one.
-Result<Outcome> archive_group(const NodeConfig& config, const std::string& group, const std::string& to, Extent extent);
-Result<Outcome> restore_group(const NodeConfig& config, const std::string& group, const std::string& from);
+Result<Outcome> archive_group(const NodeConfig& config, const std::string& group, const std::string& to, Extent extent,
+                              const OnProgress& on_progress = {});
+Result<Outcome> restore_group(const NodeConfig& config, const std::string& group, const std::string& from,
+                              const OnProgress& on_progress = {});
 
 }  // namespace hanse::node::archive

@@ -81,7 +81,8 @@ EncryptedPart part_of_store(const StoreFolder& of) {
   if (store->state == Store::encrypted) return {folder, State::encrypted, fmt::format("{} files", store->file_count)};
   if (is_retired) return {folder, State::encrypted, "uses an earlier key; no longer written to"};
   if (!store->problem.empty()) return {folder, State::failing, store->problem};
-  return {folder, State::rotating, fmt::format("{} of {} files remaining", store->files_left, store->file_count)};
+  return {folder, State::rotating, fmt::format("{} of {} files remaining", store->files_left, store->file_count),
+          store->files_left};
 }
 
 EncryptedPart part_under(const std::string& path, const Result<encryption::Header>& header, const NodeKeys& keys) {
@@ -245,16 +246,18 @@ Result<void> encrypt_private_keys(const NodeConfig& config) {
   return {};
 }
 
-Result<void> encrypt_stores(const NodeConfig& config, bool is_running) {
+Result<void> encrypt_stores(const NodeConfig& config, bool is_running, const OnProgress& on_progress) {
   for (const StoreFolder& store : stores_of(config)) {
     const auto is_in_use = [&](const GroupFolder& group) {
       return group.status == GroupStatus::running && is_same_file(group.data_folder, store.path);
     };
     if (is_running && std::ranges::any_of(config.groups, is_in_use)) continue;
+    const fs::path path = store.path;
+    const OnProgress on_store_progress = with_subject(on_progress, path.parent_path().filename() / path.filename());
     Result<void> done;
-    if (part_of_store(store).state == State::plain) done = kv::encrypt_store(store.path);
+    if (part_of_store(store).state == State::plain) done = kv::encrypt_store(store.path, on_store_progress);
     if (const State state = part_of_store(store).state; done && state != State::encrypted && !store.is_retired)
-      done = kv::reencrypt_store(store.path);
+      done = kv::reencrypt_store(store.path, on_store_progress);
     if (!done && !(is_running && done.error().code == Code::in_use)) return done;
   }
   return {};

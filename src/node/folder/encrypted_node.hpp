@@ -4,6 +4,7 @@
 // step completes it.
 #pragma once
 
+#include "base/progress.hpp"
 #include "keys/encryption/node_keys.hpp"
 #include "node/folder/node_config.hpp"
 
@@ -24,6 +25,7 @@ struct EncryptedPart {
   std::string path;
   State state = State::encrypted;
   std::string detail;
+  std::uint64_t files_left = 0;  // The number of files under an earlier key, for a database that is rotating.
 };
 std::string_view name_of(EncryptedPart::State state);
 
@@ -42,7 +44,7 @@ Result<void> write_next_key(const NodeConfig& config, const encryption::Encrypti
 
 // These two functions encrypt with the newest key. A running node re-encrypts its open databases itself.
 Result<void> encrypt_private_keys(const NodeConfig& config);
-Result<void> encrypt_stores(const NodeConfig& config, bool is_running);
+Result<void> encrypt_stores(const NodeConfig& config, bool is_running, const OnProgress& on_progress = {});
 
 // Copies the node's encryption.ini to a backup or archive. Fails with bad_key if another node's file is there.
 Result<void> copy_keys_file(const std::string& keys_file, const std::string& to_folder);

@@ -11,6 +11,7 @@
 #include <filesystem>
 #include <vector>
 
+#include "os/disk_usage.hpp"
 #include "os/files.hpp"
 
 namespace hanse::node {
@@ -78,8 +79,9 @@ Result<void> begin_filling(const std::string& directory) {
   return remove_contents(directory);
 }
 
-Result<void> copy_files(const std::string& from, const std::string& directory) {
+Result<void> copy_files(const std::string& from, const std::string& directory, const OnProgress& on_progress) {
   const auto contents = TRY(contents_of(from));
+  ProgressStage stage(on_progress, "copying", ProgressUnit::bytes, total_file_bytes(from));
   for (const fs::path& path : contents) {
     const fs::path copy = directory / path.filename();
     std::error_code error;
@@ -88,8 +90,17 @@ Result<void> copy_files(const std::string& from, const std::string& directory) {
     if (!error)
       fs::permissions(copy, fs::perms::owner_write, fs::perm_options::add, error);  // backups may be read-only
     if (error) return fail(Code::io, "cannot write {}: {}", copy.string(), error.message());
+    stage.advance(total_file_bytes(path));
   }
   return {};
+}
+
+Result<void> copy_directory(const std::string& from, const std::string& to, const OnProgress& on_progress) {
+  std::error_code error;
+  fs::create_directories(fs::path(to).parent_path(), error);
+  if (!error) fs::create_directory(to, from, error);
+  if (error) return fail(Code::io, "cannot write {}: {}", to, error.message());
+  return copy_files(from, to, on_progress);
 }
 
 Result<void> finish_filling(const std::string& directory) {

@@ -7,6 +7,7 @@
 
 #include <string>
 
+#include "base/progress.hpp"
 #include "base/result.hpp"
 
 namespace hanse::node {
@@ -21,7 +22,9 @@ bool is_own_volume(const std::string& directory);
 // Creates the directory, marks it durably as incomplete, and deletes its contents.
 Result<void> begin_filling(const std::string& directory);
 // Copies the files of `from`, without subdirectories.
-Result<void> copy_files(const std::string& from, const std::string& directory);
+Result<void> copy_files(const std::string& from, const std::string& directory, const OnProgress& on_progress = {});
+// Creates `to` with the permissions of `from`, and then calls copy_files().
+Result<void> copy_directory(const std::string& from, const std::string& to, const OnProgress& on_progress);
 // Syncs the contents, then removes the mark durably.
 Result<void> finish_filling(const std::string& directory);
 // Deletes an incomplete directory, or only its contents if it is a volume. Leaves any other directory alone.

@@ -55,7 +55,8 @@ ChannelDiagnosis diagnose_node_channels(const std::string& node_folder, TimeMs n
   return fabric::diagnose_files({node_folder}, now_ms);
 }
 
-Result<BackedUp> back_up_node(const NodeConfig& config, const std::string& to, bool is_running) {
+Result<BackedUp> back_up_node(const NodeConfig& config, const std::string& to, bool is_running,
+                              const OnProgress& on_progress) {
   const ChannelFiles files{config.folder};
   const auto copy_group = [&](const GroupFolder& group) {
     return is_running ? request_copy(group.data_folder, kCopiedWithin) : copy_closed_store(group);
@@ -65,10 +66,11 @@ Result<BackedUp> back_up_node(const NodeConfig& config, const std::string& to, b
                       : fabric::copy_stores(files, {}, copy_folder(files.copy_name()));
   };
   Result<BackedUpChannels> channels;
-  const auto groups = TRY(write_backup(config, to, copy_group, [&](std::string& facts) -> Result<void> {
-    channels = fabric::back_up_channels(config, {to}, copy_channels, facts);
+  const auto back_up_channels = [&](std::string& facts) -> Result<void> {
+    channels = fabric::back_up_channels(config, {to}, copy_channels, facts, on_progress);
     return channels ? Result<void>() : pass(channels);
-  }));
+  };
+  const auto groups = TRY(write_backup(config, to, copy_group, back_up_channels, on_progress));
   return BackedUp{groups, *channels};
 }
 

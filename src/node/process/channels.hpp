@@ -28,7 +28,8 @@ struct BackedUp {
 };
 
 // These extend write_backup() and restore_backup() to channels. A running node copies its databases on request.
-Result<BackedUp> back_up_node(const NodeConfig& config, const std::string& to, bool is_running);
+Result<BackedUp> back_up_node(const NodeConfig& config, const std::string& to, bool is_running,
+                              const OnProgress& on_progress = {});
 Result<BackedUp> restore_node(const std::string& from, const NodeConfig& config, const RestoreOptions& options);
 
 }  // namespace hanse::node

@@ -8,16 +8,17 @@
 #include <cstdint>
 #include <string>
 
+#include "base/progress.hpp"
 #include "base/result.hpp"
 
 namespace hanse::kv {
 
 // Encrypts a closed database file by file, even a corrupt one. Does nothing if it is already encrypted. After a crash,
 // the call must be repeated before the database can be opened. Fails with in_use, io or a key error.
-Result<void> encrypt_store(const std::string& folder);
+Result<void> encrypt_store(const std::string& folder, const OnProgress& on_progress = {});
 
 // Re-encrypts a closed database under the node's newest key; an open one does so itself. Fails as open_rocksdb() does.
-Result<void> reencrypt_store(const std::string& folder);
+Result<void> reencrypt_store(const std::string& folder, const OnProgress& on_progress = {});
 
 struct StoreEncryption {
   enum class State : std::uint8_t {

@@ -5,6 +5,7 @@ import assert from 'node:assert/strict';
 import { appendFileSync, cpSync, readFileSync, readdirSync, rmSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { until } from '../harness/chain.mjs';
+import { expectProgress } from '../harness/terminal.mjs';
 import { waitUntilReady } from './administration.mjs';
 import { acceptChannel, load } from './channel.mjs';
 import { withProbe } from './probed.mjs';
@@ -150,6 +151,19 @@ class SnapshotTest {
     await restart();
     assert.deepEqual(await allBlocks(), blocks);
   }
+
+  async checkProgressBars() {
+    const { chain, network: { channel } } = this, archive = join(chain.dir, 'shown-archive');
+    const expectBar = (pattern, ...args) => expectProgress(pattern, 'channel', ...args, '--dir', this.node(1));
+    await expectBar(/writing the snapshot/, 'snapshot', channel);
+    const { directory } = (await this.snapshot(1, '--list')).completed.at(-1);
+    chain.run('chain', 'stop', this.node(1));
+    await expectBar(/archiving \[=+] 100%[^]*verifying \[=+] 100%/, 'archive', channel, archive);
+    await expectBar(/restoring \S+ \[=+] 100%/, 'unarchive', channel, archive);
+    await this.command(1, 'leave', channel);
+    chain.start();
+    await expectBar(/joining|verifying|importing/, 'join-snapshot', directory);
+  }
 }
 
 export const run = () => acceptChannel('fabric, snapshots', { orderers: 1 }, (chain, descriptor) =>
@@ -163,4 +177,5 @@ export const run = () => acceptChannel('fabric, snapshots', { orderers: 1 }, (ch
     await test.checkRestartedAndEqual();
     await test.archiveAndRestore(1, snapshot.block + 1);
     await test.archiveAndRestore(0, 0);
+    await test.checkProgressBars();
   }));

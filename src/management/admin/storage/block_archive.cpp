@@ -32,18 +32,20 @@ Result<node::archive::Outcome> move_blocks(
 
 }  // namespace
 
-Result<node::archive::Outcome> archive_make(const ArchiveRequest& request, const Notify& notify) {
+Result<node::archive::Outcome> archive_make(const ArchiveRequest& request, const Notify& notify,
+                                            const OnProgress& on_progress) {
   if (!request.below && !request.keep)
     return fail(Code::bad_request, "specify the blocks to archive with --below or --keep");
   return move_blocks(request, notify, "make", [&](const node::NodeConfig& config) {
     return node::archive::archive_group(config, request.group, request.archive,
-                                        {request.below, request.keep.value_or(0)});
+                                        {request.below, request.keep.value_or(0)}, on_progress);
   });
 }
 
-Result<node::archive::Outcome> archive_restore(const ArchiveRequest& request, const Notify& notify) {
+Result<node::archive::Outcome> archive_restore(const ArchiveRequest& request, const Notify& notify,
+                                               const OnProgress& on_progress) {
   return move_blocks(request, notify, "restore", [&](const node::NodeConfig& config) {
-    return node::archive::restore_group(config, request.group, request.archive);
+    return node::archive::restore_group(config, request.group, request.archive, on_progress);
   });
 }
 

@@ -16,9 +16,11 @@ struct ArchiveRequest {
 };
 
 // Archives the blocks `below` a number, or all but the last `keep`. Fails on a stale member of a pair.
-Result<node::archive::Outcome> archive_make(const ArchiveRequest& request, const Notify& notify);
+Result<node::archive::Outcome> archive_make(const ArchiveRequest& request, const Notify& notify,
+                                            const OnProgress& on_progress = {});
 // Verifies the archive and copies its blocks back into the node.
-Result<node::archive::Outcome> archive_restore(const ArchiveRequest& request, const Notify& notify);
+Result<node::archive::Outcome> archive_restore(const ArchiveRequest& request, const Notify& notify,
+                                               const OnProgress& on_progress = {});
 // Proves a transaction or receipt from the archive alone, and writes the new file `proof_file`.
 Result<VerifiedProof> archive_prove(const ArchiveRequest& request);
 

@@ -13,7 +13,8 @@
 namespace hanse::admin {
 namespace {
 
-Result<node::BackedUp> back_up_process(const std::string& node_folder, const std::string& to, const Notify& notify) {
+Result<node::BackedUp> back_up_process(const std::string& node_folder, const std::string& to, const Notify& notify,
+                                       const OnProgress& on_progress) {
   if (stands_by(process_at(node_folder, Role::node)))
     return fail(Code::refused, "{} is currently the standby; run the backup on the primary's machine", node_folder);
   const auto config = TRY(node::load_node_config(node_folder));
@@ -23,7 +24,7 @@ Result<node::BackedUp> back_up_process(const std::string& node_folder, const std
   std::optional<NodeLock> lock;  // keeps a stopped node from starting during the backup
   const bool is_running = running_process(node_folder).has_value();
   if (!is_running) lock.emplace(TRY(NodeLock::take(node_folder)));
-  auto written = TRY(node::back_up_node(config, to, is_running));
+  auto written = TRY(node::back_up_node(config, to, is_running, on_progress));
   const node::ChannelFiles channels{node_folder};
   for (const node::ChannelStore& store : channels.lost())
     notify(fmt::format("warning: {} is missing and was not backed up", channels.folder_of(store)));
@@ -80,10 +81,11 @@ void warn_of_channels(const node::ChannelFiles& files, const node::BackedUpChann
 
 }  // namespace
 
-Result<node::BackedUp> back_up(const std::string& node_folder, const std::string& to, const Notify& notify) {
+Result<node::BackedUp> back_up(const std::string& node_folder, const std::string& to, const Notify& notify,
+                               const OnProgress& on_progress) {
   const auto current = TRY(current_member(node_folder));
   if (!current.warning.empty()) notify(fmt::format("warning: {}", current.warning));
-  return back_up_process(current.node.folder, to, notify);
+  return back_up_process(current.node.folder, to, notify, on_progress);
 }
 
 Result<RestoreReport> restore_backup(const std::string& from, const std::string& node_folder,

@@ -14,7 +14,8 @@ struct RestoreReport {
 };
 
 // Copies the databases of a running or stopped node to the directory `to`, and verifies the copy.
-Result<node::BackedUp> back_up(const std::string& node_folder, const std::string& to, const Notify& notify);
+Result<node::BackedUp> back_up(const std::string& node_folder, const std::string& to, const Notify& notify,
+                               const OnProgress& on_progress = {});
 // Restores the databases that a stopped node has lost.
 Result<RestoreReport> restore_backup(const std::string& from, const std::string& node_folder,
                                      const node::RestoreOptions& options, const Notify& notify);

@@ -95,9 +95,9 @@ NodeEncryption inspect_encryption(const LocalNode& one) {
 }
 
 // Opening the console's database brings it under the newest key.
-Result<void> encrypt_files_of(const LocalNode& one) {
+Result<void> encrypt_files_of(const LocalNode& one, const OnProgress& on_progress) {
   TRY(node::encrypt_private_keys(one.config));
-  TRY(node::encrypt_stores(one.config, one.pid != 0));
+  TRY(node::encrypt_stores(one.config, one.pid != 0, with_subject(on_progress, one.config.name)));
   const std::string database = node::console_database_in(one.config);
   const bool is_open = one.pid != 0 && one.config.console.enabled && !stands_by(one);
   if (!is_open && (node::path_exists(database) || node::path_exists(database + ".enc")))
@@ -106,10 +106,10 @@ Result<void> encrypt_files_of(const LocalNode& one) {
 }
 
 // A standby has copies of its node's keys, and of encryption.ini.
-Result<void> encrypt_all(const std::vector<LocalNode>& both) {
-  if (auto done = encrypt_files_of(both.front()); !done || both.size() == 1) return done;
+Result<void> encrypt_all(const std::vector<LocalNode>& both, const OnProgress& on_progress) {
+  if (auto done = encrypt_files_of(both.front(), on_progress); !done || both.size() == 1) return done;
   TRY(apply_site_change(plan_sync(both.front().folder)));
-  return encrypt_files_of(both.back());
+  return encrypt_files_of(both.back(), on_progress);
 }
 
 Result<std::vector<NodeLock>> lock_stopped(const std::vector<LocalNode>& both) {
@@ -170,13 +170,19 @@ void warn_of_remote_standby(const LocalNode& home, const Notify& notify) {
 }
 
 // Waits until no part of the running node is still being re-encrypted. Fails if the rotation makes no progress.
-Result<void> wait_for_rotation(const LocalNode& one) {
+Result<void> wait_for_rotation(const LocalNode& one, const OnProgress& on_progress) {
   const auto keys = TRY(encryption::load_node_keys(node::keys_file_in(one.config.folder)));
   std::string last;
+  std::uint64_t file_count = 0;
   for (auto changed = std::chrono::steady_clock::now();; std::this_thread::sleep_for(std::chrono::milliseconds(200))) {
     std::string left;
-    for (const node::EncryptedPart& part : node::encrypted_parts(one.config, keys))
+    std::uint64_t files_left = 0;
+    for (const node::EncryptedPart& part : node::encrypted_parts(one.config, keys)) {
       if (part.state == PartState::rotating) left += fmt::format(" {} {}", part.path, part.detail);
+      files_left += part.files_left;
+    }
+    file_count = std::max(file_count, files_left);
+    report_progress(on_progress, {"re-encrypting", ProgressUnit::files, file_count - files_left, file_count});
     if (left.empty() || !running_process(one.folder)) return {};
     const auto now = std::chrono::steady_clock::now();
     if (std::exchange(last, left) != left) changed = now;
@@ -204,7 +210,8 @@ Result<std::vector<NodeEncryption>> encryption_status(const std::string& folder)
   return all;
 }
 
-Result<std::vector<NodeEncryption>> encryption_on(const EncryptionRequest& request, const Notify& notify) {
+Result<std::vector<NodeEncryption>> encryption_on(const EncryptionRequest& request, const Notify& notify,
+                                                  const OnProgress& on_progress) {
   const auto nodes = TRY(load_nodes(request.folder));
   std::vector<std::vector<LocalNode>> sites;
   for (const LocalNode& home : nodes) {
@@ -221,14 +228,15 @@ Result<std::vector<NodeEncryption>> encryption_on(const EncryptionRequest& reque
     const auto lock = TRY(KeysLock::take(both.front().folder));
     const auto stopped = TRY(lock_stopped(both));
     TRY(begin_encryption(both.front(), request.plan));
-    TRY(encrypt_all(both));
+    TRY(encrypt_all(both, on_progress));
   }
   for (node::PendingOperation& operation : operations) TRY(operation.finish());
   for (const LocalNode& home : nodes) warn_of_remote_standby(home, notify);
   return encryption_status(request.folder);
 }
 
-Result<std::vector<NodeEncryption>> encryption_rotate(const EncryptionRequest& request, const Notify& notify) {
+Result<std::vector<NodeEncryption>> encryption_rotate(const EncryptionRequest& request, const Notify& notify,
+                                                      const OnProgress& on_progress) {
   const auto nodes = TRY(load_nodes(request.folder));
   for (const LocalNode& home : nodes) {
     TRY(refuse_standby(home));
@@ -243,12 +251,13 @@ Result<std::vector<NodeEncryption>> encryption_rotate(const EncryptionRequest& r
     const auto both = TRY(with_standby(home));
     const auto stopped = TRY(lock_stopped(both));
     TRY(node::write_next_key(home.config, request.plan.value_or(encryption::EncryptionPlan())));
-    TRY(encrypt_all(both));
+    TRY(encrypt_all(both, on_progress));
     all.insert(all.end(), both.begin(), both.end());
   }
   for (node::PendingOperation& operation : operations) TRY(operation.finish());
   for (const LocalNode& home : nodes) warn_of_remote_standby(home, notify);
-  for (const LocalNode& one : all) TRY(request.no_wait ? Result<void>() : wait_for_rotation(one));
+  for (const LocalNode& one : all)
+    TRY(request.no_wait ? Result<void>() : wait_for_rotation(one, with_subject(on_progress, one.config.name)));
   return encryption_status(request.folder);
 }
 

@@ -30,9 +30,11 @@ bool is_healthy(const NodeEncryption& status);
 // Inspects each node and standby in the directory without changing anything.
 Result<std::vector<NodeEncryption>> encryption_status(const std::string& folder);
 // Encrypts the nodes and returns their status. Errors: in_use if one of them is running.
-Result<std::vector<NodeEncryption>> encryption_on(const EncryptionRequest& request, const Notify& notify);
+Result<std::vector<NodeEncryption>> encryption_on(const EncryptionRequest& request, const Notify& notify,
+                                                  const OnProgress& on_progress = {});
 // Re-encrypts the nodes under new keys and, unless `no_wait` is set, waits until running nodes have finished.
-Result<std::vector<NodeEncryption>> encryption_rotate(const EncryptionRequest& request, const Notify& notify);
+Result<std::vector<NodeEncryption>> encryption_rotate(const EncryptionRequest& request, const Notify& notify,
+                                                      const OnProgress& on_progress = {});
 // Writes a private key or an archive file in plain form. It never replaces an existing file.
 Result<void> decrypt_file(const std::string& from, const std::string& to);
 

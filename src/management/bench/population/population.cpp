@@ -72,8 +72,10 @@ struct Addition {
 };
 
 Result<void> add_addresses(sdk::Web3Client& client, const Address& token, const Addition& addition,
-                           const admin::Notify& notify) {
+                           const PopulationRequest& request) {
   const sdk::Account from = TRY(payer());
+  ProgressStage stage(request.on_progress, fmt::format("adding {}", addition.name), ProgressUnit::items,
+                      addition.count);
   std::uint64_t per_tx = kAddressesPerTxMax;
   for (std::uint64_t done = 0; done < addition.count;) {
     const std::uint64_t count = std::min(per_tx, addition.count - done);
@@ -92,7 +94,9 @@ Result<void> add_addresses(sdk::Web3Client& client, const Address& token, const 
       continue;
     }
     done += count;
-    if (done % kProgressEvery < count) notify(fmt::format("added {} of {} {}", done, addition.count, addition.name));
+    stage.set_done(done);
+    if (!request.on_progress && done % kProgressEvery < count)
+      request.notify(fmt::format("added {} of {} {}", done, addition.count, addition.name));
   }
   return {};
 }
@@ -137,9 +141,8 @@ Result<PopulationStatus> prepare_population(const net::ServerUrl& url, const Pop
   if (status.token == Address()) status.token = TRY(deploy_population(client, fee));
   // Senders come first, so that the accounts displace them from the nodes' caches.
   const auto senders_input = std::bind_front(add_senders_input, status.token, coins);
-  TRY(add_addresses(client, status.token, {"senders", status.senders, senders, coins, senders_input}, request.notify));
-  TRY(add_addresses(client, status.token, {"accounts", status.accounts, accounts, 1, add_accounts_input},
-                    request.notify));
+  TRY(add_addresses(client, status.token, {"senders", status.senders, senders, coins, senders_input}, request));
+  TRY(add_addresses(client, status.token, {"accounts", status.accounts, accounts, 1, add_accounts_input}, request));
   return read_population(client);
 }
 

@@ -11,6 +11,7 @@
 #include <functional>
 
 #include "access/sdk/client.hpp"
+#include "base/progress.hpp"
 #include "management/admin/notify.hpp"
 
 namespace hanse::bench {
@@ -20,6 +21,7 @@ struct PopulationRequest {
   std::uint64_t senders = 100'000;  // The number of unused senders that are needed.
   admin::Notify notify;             // Is told what will be written before anything is sent, and then the progress.
   std::function<bool()> confirm;    // Is called after that notice if accounts are missing. False cancels.
+  OnProgress on_progress = {};      // If set, it receives the progress instead of `notify`.
 };
 
 struct PopulationStatus {

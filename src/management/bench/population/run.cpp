@@ -95,6 +95,7 @@ Result<PopulationReport> measure_load(const LoadPlan& plan, const std::vector<in
   if (!pids.empty()) before = TRY(read_usage_when_idle(pids, notify));
   report.load = TRY(run_load(plan));
   if (pids.empty()) return report;
+  report_progress(plan.on_progress, {"waiting until the nodes are idle"});
   report.usage = usage_between(before, TRY(read_usage_when_idle(pids, notify)));
   report.load.cpu_us_per_tx = report.usage->cpu_us / static_cast<double>(report.load.committed);
   return report;
@@ -122,6 +123,7 @@ Result<PopulationReport> run_population_load(Traffic traffic, PopulationRequest 
   population.senders = load.count;
   const PopulationStatus status = TRY(prepare_population(load.urls.front(), population));
 
+  report_progress(load.on_progress, {"preparing transactions"});
   sdk::Web3Client client(load.urls.front());
   const BlockNumber reserved_in = TRY(reserve_senders(client, status, load.count));
   for (const net::ServerUrl& url : load.urls) TRY(wait_for_block(url, reserved_in));
@@ -140,8 +142,10 @@ Result<PopulationReport> run_population_load(Traffic traffic, PopulationRequest 
       .rate = load.rate,
       .answers_are_receipts = waits,
       .way = way,
-      .batch = load.batch};
+      .batch = load.batch,
+      .on_progress = load.on_progress};
   PopulationReport report = TRY(measure_load(plan, with_services(load.pids), population.notify));
+  report_progress(load.on_progress, {"verifying"});
   TRY(verify_load(plan, reserved_in + 1, balances));
   report.description = describe_traffic(traffic, population.accounts);
   report.population = status;

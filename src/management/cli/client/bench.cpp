@@ -11,6 +11,7 @@
 #include "management/bench/population/run.hpp"
 #include "management/cli/client/rpc_options.hpp"
 #include "management/cli/command.hpp"
+#include "management/cli/progress/progress_bar.hpp"
 
 namespace hanse::cli {
 namespace {
@@ -48,11 +49,12 @@ std::string report_text(const LoadReport& report) {
   return text;
 }
 
-Result<Answer> bench_crypto(double seconds) {
+Result<Answer> bench_crypto(double seconds, Format format) {
+  ProgressBar bar(format);
   Answer answer{fmt::format("SIMD: {}\n{:<24} {:>10} {:>12} {:>7}\n", name_of_lanes(), "ns per operation", "SIMD",
                             "library", "ratio")};
   nlohmann::ordered_json json{{"lanes", name_of_lanes()}, {"operations", nlohmann::ordered_json::array()}};
-  for (const Speed& one : measure_crypto(seconds)) {
+  for (const Speed& one : measure_crypto(seconds, bar.on_progress())) {
     const double ratio = one.one_by_one_ns / one.by_lanes_ns;
     answer.text += fmt::format("{:<24} {:>10.0f} {:>12.0f} {:>7.2f}\n", one.operation, one.by_lanes_ns, one.one_by_one_ns, ratio);
     json["operations"].push_back({{"operation", one.operation}, {"by_lanes_ns", one.by_lanes_ns}, {"one_by_one_ns", one.one_by_one_ns}, {"ratio", ratio}});
@@ -111,8 +113,9 @@ struct LoadOptions : LoadRequest {
   std::vector<std::string> url_texts{"http://127.0.0.1:8545"};
   net::ClientCredentials credentials;
 
-  LoadRequest request() const {
+  LoadRequest request(ProgressBar& bar) const {
     LoadRequest load = *this;
+    load.on_progress = bar.on_progress();
     for (const std::string& url : url_texts) load.urls.push_back(net::with_environment({url, credentials}));
     return load;
   }
@@ -154,8 +157,13 @@ void add_accounts_option(Command& app, bench::PopulationRequest& request) {
                                           "setting this option skips the confirmation prompt")
                                ->check(Range(std::uint64_t{1}, kAccountsMax))
                                ->capture_default_str();
-  request.notify = print_notice;
   request.confirm = [accounts] { return accounts->count() > 0 || confirm_on_terminal(); };
+}
+
+bench::PopulationRequest with_progress_bar(bench::PopulationRequest request, ProgressBar& bar) {
+  request.notify = bar.notify();
+  request.on_progress = bar.on_progress();
+  return request;
 }
 
 void add_bench_run(Commands& commands, Command& noun) {
@@ -165,9 +173,11 @@ void add_bench_run(Commands& commands, Command& noun) {
     std::string workload = "erc20";
   };
   const auto options = std::make_shared<Options>();
-  const auto action = [options](Format) -> Result<Answer> {
+  const auto action = [options](Format format) -> Result<Answer> {
+    ProgressBar bar(format);
     const auto traffic = TRY(bench::parse_traffic(options->workload));
-    return render_with(render_run, bench::run_population_load(traffic, options->population, options->load.request()));
+    return render_with(render_run, bench::run_population_load(traffic, with_progress_bar(options->population, bar),
+                                                              options->load.request(bar)));
   };
   Command& app = commands.add(noun, "run",
                               "benchmark a test chain with a million accounts and a different sender for each "
@@ -191,9 +201,10 @@ void add_bench_prepare(Commands& commands, Command& noun) {
     bench::PopulationRequest population;
   };
   const auto options = std::make_shared<Options>();
-  const auto action = [options](Format) {
-    return render_with(render_population,
-                       bench::prepare_population(net::with_environment(options->url), options->population));
+  const auto action = [options](Format format) {
+    ProgressBar bar(format);
+    return render_with(render_population, bench::prepare_population(net::with_environment(options->url),
+                                                                    with_progress_bar(options->population, bar)));
   };
   Command& app = commands.add(noun, "prepare", "create the accounts and senders for `hanse bench run` in advance",
                               "hanse bench prepare --accounts 1000000 --senders 100000", action);
@@ -218,7 +229,10 @@ void add_bench(Commands& commands) {
     options->url_texts = {urls};
     Command& app =
         commands.add(noun, verb, description, fmt::format("hanse bench {} --rpc {} --txs 20000 -o json", verb, urls),
-                     [action, options](Format) { return render_with(render_load, action(options->request())); });
+                     [action, options](Format format) {
+                       ProgressBar bar(format);
+                       return render_with(render_load, action(options->request(bar)));
+                     });
     add_load_options(app, *options);
     return std::pair<Command*, std::shared_ptr<LoadOptions>>(&app, options);
   };
@@ -246,8 +260,9 @@ void add_bench(Commands& commands) {
   native->add_option("--group", options->group, "group ID")->capture_default_str();
 
   const auto seconds = std::make_shared<double>(1);
-  Command& crypto = commands.add(noun, "crypto", "measure signature and hash speed on this CPU, with and without SIMD",
-                                 "hanse bench crypto -o json", [seconds](Format) { return bench_crypto(*seconds); });
+  Command& crypto =
+      commands.add(noun, "crypto", "measure signature and hash speed on this CPU, with and without SIMD",
+                   "hanse bench crypto -o json", [seconds](Format format) { return bench_crypto(*seconds, format); });
   crypto.add_option("--seconds", *seconds, "time to spend measuring each operation, in seconds")
       ->check(Range(0.01, 60.0))
       ->capture_default_str();

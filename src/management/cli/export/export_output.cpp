@@ -8,6 +8,7 @@
 
 #include "base/text_encoding.hpp"
 #include "codec/json_writer.hpp"
+#include "management/cli/progress/progress_bar.hpp"
 #include "management/export/model/values.hpp"
 
 namespace hanse::cli {
@@ -41,11 +42,6 @@ std::string verify_report_json(const exporter::VerifyReport& report) {
   for (const auto& [table, reason] : report.unchecked_tables)
     json.begin_object().key("table").text(table).key("reason").text(reason).end_object();
   return json.end_array().end_object().take();
-}
-
-bool can_draw_progress() {
-  const char* terminal = std::getenv("TERM");
-  return ::isatty(STDERR_FILENO) != 0 && (terminal == nullptr || std::string_view(terminal) != "dumb");
 }
 
 }  // namespace

@@ -4,6 +4,7 @@
 #include "fabric/query/collation.hpp"
 #include "management/channels/snapshots.hpp"
 #include "management/cli/fabric/commands.hpp"
+#include "management/cli/progress/progress_bar.hpp"
 
 namespace hanse::fabric {
 namespace {
@@ -13,8 +14,9 @@ void add_peer_options(cli::Command& app, PeerChoice& peer) {
   app.add_option("--node", peer.node_name, "node to act on, if the directory has several peers");
 }
 
-Result<cli::Answer> channel_snapshot(const SnapshotOptions& options) {
-  const PeerSnapshots snapshots = TRY(manage_snapshots(options));
+Result<cli::Answer> channel_snapshot(const SnapshotOptions& options, cli::Format format) {
+  cli::ProgressBar bar(format);
+  const PeerSnapshots snapshots = TRY(manage_snapshots(options, bar.on_progress()));
   std::string text;
   Json json{{"completed", Json::array()}, {"pending", snapshots.pending}};
   for (const auto& [block, directory, hash, commit_hash] : snapshots.completed) {
@@ -32,7 +34,7 @@ void add_channel_snapshot(cli::Commands& commands, cli::Command& channel) {
   const auto options = std::make_shared<SnapshotOptions>();
   cli::Command& app = commands.add(channel, "snapshot", "take a snapshot of a peer's ledger, in Fabric's format",
                                    "hanse channel snapshot mychannel --dir /tmp/chain/node0",
-                                   [options](cli::Format) { return channel_snapshot(*options); });
+                                   [options](cli::Format format) { return channel_snapshot(*options, format); });
   app.add_option("NAME", options->channel_id, "channel name")->required();
   add_peer_options(app, options->peer);
   cli::Option* block =
@@ -50,8 +52,9 @@ struct PeerAndArgument {
   std::string argument;
 };
 
-Result<cli::Answer> channel_join_snapshot(const PeerAndArgument& options) {
-  const std::string id = TRY(join_by_snapshot(options.peer, options.argument));
+Result<cli::Answer> channel_join_snapshot(const PeerAndArgument& options, cli::Format format) {
+  cli::ProgressBar bar(format);
+  const std::string id = TRY(join_by_snapshot(options.peer, options.argument, bar.on_progress()));
   return cli::Answer{"the peer has joined " + id, Json{{"channel", id}}.dump()};
 }
 
@@ -70,14 +73,18 @@ Result<cli::Answer> moved_blocks_answer(std::string_view verb, const Result<Move
 
 void add_archive_commands(cli::Commands& commands, cli::Command& channel) {
   const auto options = std::make_shared<ArchiveOptions>();
-  cli::Command& archive =
-      commands.add(channel, "archive", "move a stopped peer's old blocks into unencrypted files",
-                   "hanse channel archive mychannel /mnt/archive --dir /tmp/chain/node0",
-                   [options](cli::Format) { return moved_blocks_answer("archived", archive_channel(*options)); });
-  cli::Command& unarchive =
-      commands.add(channel, "unarchive", "copy archived blocks back into a stopped peer",
-                   "hanse channel unarchive mychannel /mnt/archive --dir /tmp/chain/node0",
-                   [options](cli::Format) { return moved_blocks_answer("restored", unarchive_channel(*options)); });
+  cli::Command& archive = commands.add(
+      channel, "archive", "move a stopped peer's old blocks into unencrypted files",
+      "hanse channel archive mychannel /mnt/archive --dir /tmp/chain/node0", [options](cli::Format format) {
+        cli::ProgressBar bar(format);
+        return moved_blocks_answer("archived", archive_channel(*options, bar.on_progress()));
+      });
+  cli::Command& unarchive = commands.add(
+      channel, "unarchive", "copy archived blocks back into a stopped peer",
+      "hanse channel unarchive mychannel /mnt/archive --dir /tmp/chain/node0", [options](cli::Format format) {
+        cli::ProgressBar bar(format);
+        return moved_blocks_answer("restored", unarchive_channel(*options, bar.on_progress()));
+      });
   for (cli::Command* app : {&archive, &unarchive}) {
     app->add_option("NAME", options->channel_id, "channel name")->required();
     app->add_option("ARCHIVE", options->directory, "archive directory")->required();
@@ -94,7 +101,7 @@ void add_snapshot_commands(cli::Commands& commands, cli::Command& channel) {
   const auto options = std::make_shared<PeerAndArgument>();
   cli::Command& join = commands.add(channel, "join-snapshot", "join a running peer to a channel with a ledger snapshot",
                                     "hanse channel join-snapshot /mnt/snapshots/mychannel/1000 --dir /tmp/chain/node4",
-                                    [options](cli::Format) { return channel_join_snapshot(*options); });
+                                    [options](cli::Format format) { return channel_join_snapshot(*options, format); });
   join.add_option("SNAPSHOT", options->argument, "snapshot directory on the peer's machine")->required();
   add_peer_options(join, options->peer);
   cli::Command& leave = commands.add(channel, "leave", "remove a stopped peer from a channel; its database is kept",

@@ -6,6 +6,7 @@
 #include "management/admin/storage/block_archive.hpp"
 #include "management/cli/client/proof.hpp"
 #include "management/cli/command.hpp"
+#include "management/cli/progress/progress_bar.hpp"
 #include "node/archive/files.hpp"
 
 namespace hanse::cli {
@@ -33,9 +34,10 @@ Answer moved_blocks(const node::archive::Outcome& outcome, std::string_view verb
           json.end_object().take()};
 }
 
-Result<Answer> archive_check(const ArchiveRequest& options) {
+Result<Answer> archive_check(const ArchiveRequest& options, ProgressBar& bar) {
   const auto genesis = TRY(Genesis::load(options.genesis_file));
-  const auto all = TRY(node::archive::check_archive(node::archive::Origin(genesis), options.archive));
+  const auto all =
+      TRY(node::archive::check_archive(node::archive::Origin(genesis), options.archive, bar.on_progress()));
   JsonWriter json;
   json.begin_object().key("group").text(genesis.config.group_id).key("first").number(all.first);
   json.key("last").number(all.last).key("last_hash").hex(all.last_hash);
@@ -49,16 +51,18 @@ Result<Answer> archive_check(const ArchiveRequest& options) {
 }
 
 // Sanitises error messages, which may quote an untrusted file.
-Action archive_action(Result<Answer> (*act)(const ArchiveRequest&), std::shared_ptr<ArchiveRequest> options) {
-  return [act, options = std::move(options)](Format) -> Result<Answer> {
-    auto answer = act(*options);
+Action archive_action(Result<Answer> (*act)(const ArchiveRequest&, ProgressBar&),
+                      std::shared_ptr<ArchiveRequest> options) {
+  return [act, options = std::move(options)](Format format) -> Result<Answer> {
+    ProgressBar bar(format);
+    auto answer = act(*options, bar);
     if (!answer) answer.error().text = printable(answer.error().text);
     return answer;
   };
 }
 
-Result<Answer> run_archive_make(const ArchiveRequest& options) {
-  const auto outcome = TRY(archive_make(options, print_notice));
+Result<Answer> run_archive_make(const ArchiveRequest& options, ProgressBar& bar) {
+  const auto outcome = TRY(archive_make(options, bar.notify(), bar.on_progress()));
   Answer answer = moved_blocks(outcome, "archived");
   if (outcome.moved.first_whole == 1) return answer;
   constexpr std::string_view kWarning =
@@ -69,11 +73,11 @@ Result<Answer> run_archive_make(const ArchiveRequest& options) {
   return answer;
 }
 
-Result<Answer> run_archive_restore(const ArchiveRequest& options) {
-  return moved_blocks(TRY(archive_restore(options, print_notice)), "restored");
+Result<Answer> run_archive_restore(const ArchiveRequest& options, ProgressBar& bar) {
+  return moved_blocks(TRY(archive_restore(options, bar.notify(), bar.on_progress())), "restored");
 }
 
-Result<Answer> run_archive_prove(const ArchiveRequest& options) {
+Result<Answer> run_archive_prove(const ArchiveRequest& options, ProgressBar&) {
   return render_proof(archive_prove(options), options.proof_file);
 }
 

@@ -4,6 +4,7 @@
 #include "codec/json_writer.hpp"
 #include "management/admin/storage/node_backup.hpp"
 #include "management/cli/command.hpp"
+#include "management/cli/progress/progress_bar.hpp"
 
 namespace hanse::cli {
 namespace {
@@ -39,14 +40,17 @@ Answer render_backup(const node::BackedUp& all, std::string_view folder, std::st
   return answer;
 }
 
-Result<Answer> run_backup(const std::string& node_folder, const std::string& to) {
-  const node::BackedUp written = TRY(back_up(node_folder, to, print_notice));
+Result<Answer> run_backup(const std::string& node_folder, const std::string& to, Format format) {
+  ProgressBar bar(format);
+  const node::BackedUp written = TRY(back_up(node_folder, to, bar.notify(), bar.on_progress()));
   return render_backup(written, to, "backed up");
 }
 
-Result<Answer> run_restore(const std::string& from, const std::string& node_folder,
-                           const node::RestoreOptions& options) {
-  const RestoreReport restored = TRY(restore_backup(from, node_folder, options, print_notice));
+Result<Answer> run_restore(const std::string& from, const std::string& node_folder, node::RestoreOptions options,
+                           Format format) {
+  ProgressBar bar(format);
+  options.on_progress = bar.on_progress();
+  const RestoreReport restored = TRY(restore_backup(from, node_folder, options, bar.notify()));
   Answer answer = render_backup(restored.contents, node_folder, "restored");
   answer.text += restored.next_step;
   return answer;
@@ -63,13 +67,13 @@ void add_backup(Commands& commands) {
   Command& backup =
       commands.add(commands.root(), "backup", "back up a running or stopped node's databases, and verify the backup",
                    "hanse backup /tmp/chain/node0 /mnt/backups/node0-monday",
-                   [options](Format) { return run_backup(options->node, options->backup); });
+                   [options](Format format) { return run_backup(options->node, options->backup, format); });
   backup.add_option("DIR", options->node, "node directory")->required();
   backup.add_option("TO", options->backup, "new or empty directory on another disk")->required();
-  Command& restored = commands.add(commands.root(), "restore", "restore a node's missing databases from a backup",
-                                   "hanse restore /mnt/backups/node0-monday /tmp/chain/node0", [options](Format) {
-                                     return run_restore(options->backup, options->node, options->restore);
-                                   });
+  Command& restored = commands.add(
+      commands.root(), "restore", "restore a node's missing databases from a backup",
+      "hanse restore /mnt/backups/node0-monday /tmp/chain/node0",
+      [options](Format format) { return run_restore(options->backup, options->node, options->restore, format); });
   restored.add_option("FROM", options->backup, "backup directory from `hanse backup`")->required();
   restored.add_option("DIR", options->node, "directory of a stopped node; it must contain the node's keys")->required();
   restored.add_option("--group", options->restore.group, "restore only this group, instead of all missing databases");

@@ -7,6 +7,7 @@
 #include "base/hex.hpp"
 #include "codec/json_writer.hpp"
 #include "management/admin/storage/node_encryption.hpp"
+#include "management/cli/progress/progress_bar.hpp"
 
 namespace hanse::cli {
 namespace {
@@ -22,7 +23,7 @@ std::string render_node_encryption(const NodeEncryption& one, JsonWriter& json) 
       fmt::format("{}  {}, key {} ({} older), protected by {}\n", one.name, cipher, id, one.earlier_key_count, service);
   json.key("cipher").text(cipher).key("key").text(id).key("service").text(service);
   json.key("earlier_keys").number(one.earlier_key_count).key("parts").begin_array();
-  for (const auto& [path, state, detail] : one.parts) {
+  for (const auto& [path, state, detail, files_left] : one.parts) {
     text += fmt::format("  {:10} {}{}{}\n", name_of(state), path, detail.empty() ? "" : ": ", detail);
     json.begin_object().key("path").text(path).key("state").text(name_of(state));
     json.key("detail").text(detail).end_object();
@@ -44,8 +45,9 @@ Answer render_encryption(const std::vector<NodeEncryption>& nodes) {
   return answer;
 }
 
-Result<Answer> run_encryption_on(const EncryptionRequest& options) {
-  auto answer = render_with(render_encryption, encryption_on(options, print_notice));
+Result<Answer> run_encryption_on(const EncryptionRequest& options, Format format) {
+  ProgressBar bar(format);
+  auto answer = render_with(render_encryption, encryption_on(options, bar.notify(), bar.on_progress()));
   if (answer)
     answer->text +=
         "Back up each encryption.ini. Unallocated disk blocks, earlier backups and archives may still contain "
@@ -53,8 +55,9 @@ Result<Answer> run_encryption_on(const EncryptionRequest& options) {
   return answer;
 }
 
-Result<Answer> run_encryption_rotate(const EncryptionRequest& options) {
-  auto answer = render_with(render_encryption, encryption_rotate(options, print_notice));
+Result<Answer> run_encryption_rotate(const EncryptionRequest& options, Format format) {
+  ProgressBar bar(format);
+  auto answer = render_with(render_encryption, encryption_rotate(options, bar.notify(), bar.on_progress()));
   if (answer && answer->exit_code == 0)
     answer->text += "Back up each encryption.ini again: older copies cannot decrypt new data.";
   return answer;
@@ -106,14 +109,14 @@ void add_encryption(Commands& commands) {
 
   Command& on = commands.add(noun, "on", "encrypt a stopped node's data; rerun the command if it is interrupted",
                              "hanse encryption on /tmp/chain/node0 --password-file /mnt/keys/hanse",
-                             [options](Format) { return run_encryption_on(*options); });
+                             [options](Format format) { return run_encryption_on(*options, format); });
   on.add_option("DIR", options->folder, kFolderHelp)->required();
   add_encryption_options(on, "", options->plan);
 
   Command& rotate = commands.add(noun, "rotate", "re-encrypt all data with new keys; the node can keep running",
                                  "hanse encryption rotate /tmp/chain/node0\n"
                                  "  hanse encryption rotate /tmp/chain/node0 --password-file /mnt/keys/hanse-2",
-                                 [options](Format) { return run_encryption_rotate(*options); });
+                                 [options](Format format) { return run_encryption_rotate(*options, format); });
   rotate.add_option("DIR", options->folder, kFolderHelp)->required();
   add_encryption_options(rotate, "", options->plan);
   rotate.add_flag("--no-wait", options->no_wait,

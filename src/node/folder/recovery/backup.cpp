@@ -19,6 +19,7 @@
 #include "node/folder/encrypted_node.hpp"
 #include "node/folder/pending_operation.hpp"
 #include "node/folder/store_directory.hpp"
+#include "os/disk_usage.hpp"
 #include "os/files.hpp"
 #include "storage/kv/verify_store.hpp"
 
@@ -53,13 +54,16 @@ Result<std::string> sum_of(const fs::path& path) {
 
 using Sums = std::map<std::string, std::string>;  // by path within the backup
 
-Result<Sums> sums_in(const fs::path& folder) {
+Result<Sums> sums_in(const fs::path& folder, const OnProgress& on_progress) {
+  ProgressStage stage(on_progress, "computing checksums", ProgressUnit::bytes,
+                      total_file_bytes(folder) - total_file_bytes(folder / kSums));
   Sums sums;
   std::error_code error;
   for (fs::recursive_directory_iterator at(folder, error), end; !error && at != end; at.increment(error)) {
     if (at->path().filename() == "lost+found") at.disable_recursion_pending();
     if (at->is_directory() || at->path().filename() == kSums) continue;
     sums[at->path().lexically_relative(folder).string()] = TRY(sum_of(at->path()));
+    stage.advance(total_file_bytes(at->path()));
   }
   TRY(done(error, folder, "read"));
   return sums;
@@ -71,10 +75,10 @@ std::string to_text(const Sums& sums) {
   return text;
 }
 
-Result<void> check_sums(const fs::path& folder) {
+Result<void> check_sums(const fs::path& folder, const OnProgress& on_progress) {
   const auto listed = read_small_file((folder / kSums).string());
   if (!listed) return fail(Code::corrupt, "{} is not a complete backup: {}", folder.string(), listed.error().text);
-  const auto found = TRY(sums_in(folder));
+  const auto found = TRY(sums_in(folder, on_progress));
   if (to_text(found) == *listed) return {};
   for (const auto& [name, sum] : found)
     if (listed->find(fmt::format("{}  {}\n", sum, name)) == listed->npos)
@@ -83,17 +87,15 @@ Result<void> check_sums(const fs::path& folder) {
 }
 
 Result<BackedUpGroup> back_up(const NodeConfig& config, const GroupFolder& group, const fs::path& to,
-                              std::string& facts) {
+                              std::string& facts, const OnProgress& on_progress) {
+  TRY(copy_directory(copy_folder(group.data_folder), to / "data", on_progress));
   std::error_code error;
-  fs::create_directories(to, error);
-  TRY(done(error, to, "create"));
-  fs::copy(copy_folder(group.data_folder), to / "data", error);
-  TRY(done(error, to / "data", "write"));
   for (const auto& [from, name] :
        {std::pair(group.genesis_file, "genesis"), std::pair(group.data_folder + ".config", "data.config")})
     if (fs::exists(from, error)) fs::copy_file(from, to / name, error);
   if (is_encrypted(config))  // after the store, whose key a rotation may have changed meanwhile
     TRY(copy_keys_file(keys_file_in(config.folder), to.parent_path().parent_path()));
+  report_progress(on_progress, {"verifying"});
   if (const auto whole = kv::verify_rocksdb((to / "data").string()); !whole)
     return fail(whole.error(), "backup failed: cannot verify the copy of {}: {}", group.data_folder,
                 whole.error().text);
@@ -134,7 +136,7 @@ Result<void> copy_closed_store(const GroupFolder& group) {
 
 Result<BackedUpGroups> write_backup(const NodeConfig& config, const std::string& to,
                                     const std::function<Result<void>(const GroupFolder&)>& copy_store,
-                                    const BackUpMore& more) {
+                                    const BackUpMore& more, const OnProgress& on_progress) {
   std::error_code error;
   if (!can_fill(to)) return fail(Code::bad_config, "{} already exists; use a new or empty directory", to);
   auto operation = TRY(PendingOperation::begin(
@@ -151,16 +153,18 @@ Result<BackedUpGroups> write_backup(const NodeConfig& config, const std::string&
           fs::exists(group.data_folder, error) || fs::exists(group.data_folder + ".initialised", error);
       if (group.status == GroupStatus::stopped && !has_run) continue;
       TRY(group.status == GroupStatus::running ? copy_store(group) : copy_closed_store(group));
-      const auto one = back_up(config, group, fs::path(to) / "groups" / group.id, facts);
+      const auto one =
+          back_up(config, group, fs::path(to) / "groups" / group.id, facts, with_subject(on_progress, group.id));
       fs::remove_all(copy_folder(group.data_folder), error);
       if (!one) return pass(one);
       out.push_back(*one);
     }
     TRY(more ? more(facts) : Result<void>());
     TRY(write_small_file(to + "/" + kFacts, facts, kPublicMode));
-    const auto sums = TRY(sums_in(to));
+    const auto sums = TRY(sums_in(to, on_progress));
     TRY(write_small_file(to + "/" + kSums, to_text(sums), kPublicMode));
     TRY(operation.finish());
+    report_progress(on_progress, {"syncing to disk"});
     TRY(finish_filling(to));
     return out;
   };
@@ -169,8 +173,8 @@ Result<BackedUpGroups> write_backup(const NodeConfig& config, const std::string&
   return written;
 }
 
-Result<ConfigFile> verify_backup(const std::string& folder) {
-  TRY(check_sums(folder));
+Result<ConfigFile> verify_backup(const std::string& folder, const OnProgress& on_progress) {
+  TRY(check_sums(folder, on_progress));
   return ConfigFile::load(folder + "/" + kFacts);
 }
 

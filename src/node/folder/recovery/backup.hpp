@@ -15,6 +15,7 @@
 #include <vector>
 
 #include "base/config_file.hpp"
+#include "base/progress.hpp"
 #include "base/result.hpp"
 #include "node/folder/node_config.hpp"
 
@@ -37,10 +38,10 @@ using BackUpMore = std::function<Result<void>(std::string& facts)>;
 // a database.
 Result<BackedUpGroups> write_backup(const NodeConfig& config, const std::string& to,
                                     const std::function<Result<void>(const GroupFolder&)>& copy_store,
-                                    const BackUpMore& more = {});
+                                    const BackUpMore& more = {}, const OnProgress& on_progress = {});
 
 // Checks all files against their checksums, and returns backup.ini. Errors: corrupt (names the file), io.
-Result<ConfigFile> verify_backup(const std::string& folder);
+Result<ConfigFile> verify_backup(const std::string& folder, const OnProgress& on_progress = {});
 
 // Copies a database that no process has open to copy_folder().
 Result<void> copy_closed_store(const GroupFolder& group);

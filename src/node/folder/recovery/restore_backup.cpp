@@ -80,10 +80,11 @@ Result<BackedUpGroup> fill_store(ConfigFile& facts, const fs::path& from, const 
   const auto own = TRY(identity_of(group, group.genesis_file));
   const fs::path source = from / "groups" / group.id;
   const std::string& data = group.data_folder;
-  TRY(copy_files(source / "data", data));
+  const OnProgress on_progress = with_subject(options.on_progress, group.id);
+  TRY(copy_files(source / "data", data, on_progress));
   if (std::error_code ignored; !fs::exists(data + ".config", ignored) && fs::exists(source / "data.config", ignored))
     TRY(copy_file_atomically(source / "data.config", data + ".config"));
-  if (is_encrypted(config)) TRY(kv::encrypt_store(data));  // the backup may predate encryption
+  if (is_encrypted(config)) TRY(kv::encrypt_store(data, on_progress));  // the backup may predate encryption
   TRY(erase_pair_mark(data));
   const auto ledger = TRY(open_ledger(data, own.genesis, config.history_blocks));
   const auto view = ledger->view();
@@ -117,6 +118,7 @@ Result<BackedUpGroups> restore_groups(ConfigFile& facts, const std::string& from
   BackedUpGroups restored;
   for (const GroupFolder& group : groups) restored.push_back(TRY(fill_store(facts, from, config, group, options)));
   TRY(more ? more(facts) : Result<void>());
+  report_progress(options.on_progress, {"syncing to disk"});
   for (const GroupFolder& group : groups) TRY(activate_store(facts, group));
   // After a rollback of all members, data.config may be of an epoch above all backups. The node writes it again.
   for (const GroupFolder& group : groups)
@@ -154,7 +156,7 @@ Error nothing_to_restore(const std::string& from, const NodeConfig& config, cons
 
 Result<RestoredGroups> restore_backup(const std::string& from, const NodeConfig& config, const RestoreOptions& options,
                                       const RestoreMore& more) {
-  auto facts = TRY(verify_backup(from));
+  auto facts = TRY(verify_backup(from, options.on_progress));
   TRY(check_belongs(facts, from, config));
   TRY(check_named_group(facts, from, config, options.group));
   RestoredGroups out;

@@ -15,6 +15,7 @@ struct RestoreOptions {
   std::string group = {};     // empty: all groups and channels
   bool votes = false;         // every member is being restored
   bool skips_absent = false;  // as in ordering::RestoredBackup
+  OnProgress on_progress = {};
 };
 
 struct RestoredGroups {

@@ -278,7 +278,8 @@ Result<bool> EncryptedFiles::reencrypt_file(const Key& key, const std::string& n
   return done;
 }
 
-Result<bool> EncryptedFiles::rotate(const encryption::NodeKeys& node, const std::stop_token& stop) {
+Result<bool> EncryptedFiles::rotate(const encryption::NodeKeys& node, const std::stop_token& stop,
+                                    const OnProgress& on_progress) {
   auto paused = pause_rotation();
   const Key& node_key = node.ring.front();
   if (keys_.wrapped_by != node_key.id()) {
@@ -299,9 +300,11 @@ Result<bool> EncryptedFiles::rotate(const encryption::NodeKeys& node, const std:
     TRY(result_of(GetChildren(folder_.path(), {}, &names, nullptr)));
   }
   bool is_done = true;
+  ProgressStage stage(on_progress, "re-encrypting", ProgressUnit::files, names.size());
   for (const std::string& name : names) {
     is_done &= TRY(reencrypt_file(key, name, stop));
     paused.unlock();
+    stage.advance();
     while (waiting_copies_ > 0) std::this_thread::yield();  // a backup need not wait for all files
     paused.lock();
   }

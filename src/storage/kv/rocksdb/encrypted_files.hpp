@@ -25,7 +25,8 @@ class EncryptedFiles final : public rocksdb::FileSystemWrapper {
   // Re-encrypts all files under a data key as recent as the node's newest key. Returns false if files are still being
   // written under an older key; call it again then. Only one thread may call at a time. Fails with io, corrupt or
   // bad_key (the key ring is another node's); the database remains usable.
-  Result<bool> rotate(const encryption::NodeKeys& node, const std::stop_token& stop = {});
+  Result<bool> rotate(const encryption::NodeKeys& node, const std::stop_token& stop = {},
+                      const OnProgress& on_progress = {});
 
   // Pauses rotation while the returned lock is held, so that the database can be copied.
   std::unique_lock<std::mutex> pause_rotation();

@@ -156,19 +156,29 @@ Result<void> EncryptedFolder::encrypt_file(const Key& key, const std::string& na
 
 // Deletes each plaintext file once its encrypted copy is durable. CURRENT comes last: after that, all plaintext files
 // belong to the format marker.
-Result<void> EncryptedFolder::convert(const NodeKeys& node) const {
+Result<void> EncryptedFolder::convert(const NodeKeys& node, const OnProgress& on_progress) const {
   if (has(kStoreKeys) || (is_encrypted() && !has(kConvertingKeys))) return {};
   const Key& node_key = node.ring.front();
   const auto keys = has(kConvertingKeys) ? read_keys(node, kConvertingKeys)
                                          : write_keys(node_key, {Key::generate(node_key.cipher)}, kConvertingKeys);
   const auto all = TRY(keys ? names() : pass(keys));
   if (!has(kEncryptedCurrent)) {
+    std::vector<std::pair<std::string, std::uint64_t>> files;
+    std::uint64_t total_bytes = 0;
     for (const std::string& name : all) {
       bool is_folder = false;
       static_cast<void>(disk_.IsDirectory(path_ + "/" + name, {}, &is_folder, nullptr));
       if (is_folder || name == "CURRENT" || !is_plain_file_of_rocksdb(name)) continue;
+      std::uint64_t size = 0;
+      static_cast<void>(disk_.GetFileSize(path_ + "/" + name, {}, &size, nullptr));
+      files.emplace_back(name, size);
+      total_bytes += size;
+    }
+    ProgressStage stage(on_progress, "encrypting", ProgressUnit::bytes, total_bytes);
+    for (const auto& [name, size] : files) {
       TRY(encrypt_file(keys->ring.front(), name));
       TRY(result_of(disk_.DeleteFile(path_ + "/" + name, {}, nullptr)));
+      stage.advance(size);
     }
     TRY(sync());
     if (has(kCurrent)) TRY(encrypt_file(keys->ring.front(), "CURRENT"));

@@ -55,7 +55,7 @@ class EncryptedFolder {
   Result<std::optional<encryption::Header>> header_of(const std::string& name) const;
 
   // These implement store_encryption.hpp. The caller of convert() must hold the directory's lock.
-  Result<void> convert(const encryption::NodeKeys& node) const;
+  Result<void> convert(const encryption::NodeKeys& node, const OnProgress& on_progress = {}) const;
   Result<StoreEncryption> state(const encryption::NodeKeys& node) const;
 
  private:

@@ -91,18 +91,18 @@ Result<void> verify_rocksdb(const std::string& folder) {
   return found ? inspect_rocksdb_on(machine(), folder, found->files, true) : pass(found);
 }
 
-Result<void> encrypt_store(const std::string& folder) {
+Result<void> encrypt_store(const std::string& folder, const OnProgress& on_progress) {
   const auto node = TRY(encryption::keys_for(folder));
-  return with_lock(machine(), folder, [&] { return on_disk(folder).convert(node); });
+  return with_lock(machine(), folder, [&] { return on_disk(folder).convert(node, on_progress); });
 }
 
 // Opening removes the tables that a crash left half written.
-Result<void> reencrypt_store(const std::string& folder) {
+Result<void> reencrypt_store(const std::string& folder, const OnProgress& on_progress) {
   const auto found = TRY(files_of(folder, false));
   if (!found.files) return fail(Code::bad_config, "{} is not encrypted", folder);
   const auto store = TRY(open_rocksdb_on(machine(), folder, {}, found.files));
   for (;; std::this_thread::sleep_for(std::chrono::milliseconds(50))) {
-    const auto rotated = TRY(found.files->rotate(found.node));
+    const auto rotated = TRY(found.files->rotate(found.node, {}, on_progress));
     if (rotated) return {};
   }
 }
