@@ -14,11 +14,11 @@ const section = (help, title) => (help.split(`\n${title}:\n`)[1] ?? '').split(/\
 function* commands(...words) {
   const help = '\n' + execFileSync(hanse, [...words, '--help'], { encoding: 'utf8' }), name = words.join(' ');
   yield `command ${name}`.trim();
-  for (const { name: names, type, required } of section(help, 'Options'))
-    for (const option of names.split(',')) {
-      yield `option ${name} ${option}${type ? ' VALUE' : ''}`;
-      if (required) yield `must ${name} ${option}`;
-    }
+  for (const { name: names, type, required } of section(help, 'Options')) {
+    const spellings = names.split(',');
+    for (const option of spellings) yield `option ${name} ${option}${type ? ' VALUE' : ''}`;
+    if (required) yield `must ${name} ${spellings.at(-1)}`; // The oldest spelling is last, and identifies the option.
+  }
   for (const [i, { required }] of section(help, 'Positionals').entries()) {
     yield `argument ${name} ${i + 1}`;
     if (required) yield `must ${name} ${i + 1}`;

@@ -122,7 +122,7 @@ Result<AccessExplanation> explain_access(const auth::Policy& policy, const Acces
   auth::Action action{query.method, TRY(access_of_method(query.method)), query.group, {}, query.topic};
   if (query.sender) {
     const auto sender = fixed_from_hex<Address::kSize>(*query.sender);
-    if (!sender) return fail(Code::bad_request, "--sender must be an address of 40 hex digits");
+    if (!sender) return fail(Code::bad_request, "--from must be an address of 40 hex digits");
     action.sender = *sender;
   }
   auth::ClientEntry client;

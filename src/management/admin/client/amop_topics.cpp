@@ -56,7 +56,7 @@ Result<sdk::AmopClient> connect_amop(const TopicRequest& request) {
 Result<std::string> enter_topic(sdk::AmopClient& client, const TopicRequest& request, bool publishes,
                                 const Notify& notify) {
   if (!request.is_private()) return request.topic;
-  if (request.key.empty()) return fail(Code::bad_request, "the topic is private; specify your account with --key");
+  if (request.key.empty()) return fail(Code::bad_request, "the topic is private; specify your account with --from");
   const auto key = TRY(find_account(request.accounts, request.key, Suite::standard));
   auto topic = TRY(private_name(request, address_of(key.suite, key.public_key)));
   const auto rights = TRY(client.show_key(key, topic));

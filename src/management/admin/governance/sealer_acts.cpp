@@ -152,7 +152,7 @@ Result<ActReport> begin_act(const ActRequest& request, const LocalGroup& group, 
   SignedAct act{std::move(what), {}};
   TRY(add_signatures(keys, act));
   if (!request.file.empty()) return save_act(group, act, request.file);
-  return send_act(request, group, act, "use --file FILE to save the decision for other operators to sign");
+  return send_act(request, group, act, "use --out FILE to save the decision for other operators to sign");
 }
 
 Result<NodeId> node_named(const LocalGroup& group, const std::string& name) {

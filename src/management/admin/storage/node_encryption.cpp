@@ -138,7 +138,9 @@ Result<void> begin_encryption(const LocalNode& home, std::optional<encryption::E
                 name_of(keys.cipher), describe(keys.service));
   }
   TRY(refuse_standby(home));
-  if (!plan) return fail(Code::bad_config, "specify a key service with --password-file, --vault or --pkcs11");
+  if (!plan)
+    return fail(Code::bad_config,
+                "specify a key service with --encrypt-password-file, --encrypt-vault or --encrypt-pkcs11");
   const auto is_sm = [](const node::GroupFolder& group) {
     const auto genesis = Genesis::load(group.genesis_file);
     return genesis && genesis->config.suite == Suite::sm;

@@ -87,7 +87,7 @@ void add_client_queries(Commands& commands, Command& client) {
   app.add_option("--client", query->client, "name of the calling client; pass this or --role");
   app.add_option("--role", query->role, "role of the caller")->excludes("--client");
   app.add_option("--group", query->group, "group that the call is sent to");
-  app.add_option("--sender", query->sender, "address of the account that sends the transaction");
+  app.add_option("--from,--sender", query->sender, "address of the account that sends the transaction");
   app.add_option("--topic", query->topic, "AMOP topic");
 }
 

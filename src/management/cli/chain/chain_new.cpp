@@ -115,7 +115,7 @@ void add_chain_new(Commands& commands, Command& chain) {
   add_wasm_port_option(app, plan);
   add_remote_clients_option(
       app, [options](bool is_secured) { options->plan.secures_remote_clients = is_secured; }, "secured");
-  add_encryption_options(app, "encrypt-", plan.encryption);
+  add_encryption_options(app, false, plan.encryption);
   add_form_options(app, plan.site, "air");
   app.add_option_function(
          "--console",

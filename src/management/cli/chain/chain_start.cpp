@@ -86,7 +86,8 @@ void add_chain_run(Commands& commands, Command& chain) {
                                 "hanse chain start /tmp/chain",
                                 [options](Format) { return chain_start(options->folder, options->wait_s); });
   start.add_option("DIR", options->folder, "chain, node or service directory")->required();
-  start.add_option("--wait", options->wait_s, "seconds to wait for each node to respond")->capture_default_str();
+  start.add_option("--timeout,--wait", options->wait_s, "seconds to wait for each node to respond")
+      ->capture_default_str();
   Command& stop =
       commands.add(chain, "stop", "stop the services, then the nodes; any process still running after 15 s is killed",
                    "hanse chain stop /tmp/chain", [options](Format) { return chain_stop(options->folder); });

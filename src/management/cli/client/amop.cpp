@@ -70,7 +70,7 @@ Result<Answer> subscribe(const TopicRequest& options, Format format) {
 void add_shared(Command& app, TopicRequest& options) {
   app.add_option("--rpc", options.url.text, "URL of a node's FISCO BCOS endpoint")->capture_default_str();
   add_credential_options(app, options.url.credentials);
-  app.add_option("--key", options.key,
+  app.add_option("--from,--key", options.key,
                  "account to use for a private topic: a stored address, a key file, or test0 to test9");
   app.add_option("--owner", options.owner, "address or account that owns the private topic (default: yours)");
   app.add_option("--allow", options.allowed,
@@ -86,7 +86,7 @@ void add_amop(Commands& commands) {
   const auto sent = std::make_shared<TopicRequest>(), heard = std::make_shared<TopicRequest>();
   Command& publishing = commands.add(noun, "publish", "send a message to one subscriber and print its reply",
                                      "hanse amop publish orders \"100 t of rye\"\n"
-                                     "  hanse amop publish orders \"100 t of rye\" --key test0 --allow test1",
+                                     "  hanse amop publish orders \"100 t of rye\" --from test0 --allow test1",
                                      [sent](Format) { return publish(*sent); });
   publishing.add_option("TOPIC", sent->topic, "topic name")->required();
   publishing.add_option(kMessage, sent->text, "message to send")->required();
@@ -94,7 +94,7 @@ void add_amop(Commands& commands) {
   add_shared(publishing, *sent);
   Command& listening = commands.add(noun, "subscribe", "print a topic's messages as they arrive",
                                     "hanse amop subscribe orders\n"
-                                    "  hanse amop subscribe orders --key test1 --owner test0",
+                                    "  hanse amop subscribe orders --from test1 --owner test0",
                                     [heard](Format format) { return subscribe(*heard, format); });
   listening.add_option("TOPIC", heard->topic, "topic name")->required();
   listening.add_option("--answer", heard->text, "reply to send to publishers (default: an acknowledgement)");

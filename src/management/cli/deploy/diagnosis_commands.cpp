@@ -106,7 +106,7 @@ void add_deploy_logs(Commands& commands, Command& noun) {
                   "earliest time, such as 2030-01-31T12:00:00Z, or an age such as 15m, 2h or 7d");
   verb.add_option("--until", options->until, "latest time, in the same formats as --since");
   verb.add_option("--text", options->text, "show only lines that contain this plain text, ignoring case");
-  verb.add_option("--lines", options->lines, "number of recent matching lines to show")
+  verb.add_option("--limit,--lines", options->lines, "number of recent matching lines to show")
       ->check(Range(std::uint64_t{1}, std::uint64_t{deploy::kLogLinesMax}))
       ->capture_default_str();
 }

@@ -135,8 +135,8 @@ void declare(Command& app, DevOptions& options) {
       ->check(Range(std::size_t{1}, kNodeCountMax))
       ->capture_default_str();
   app.add_flag("--native", plan.native_rules, kNativeHelp);
-  app.add_option("--data", options.folder, "store the chain in this directory (default: discard it on exit)");
-  app.add_option("--chain-id", options.chain_id, "Ethereum chain ID (default: 20200)");
+  app.add_option("--dir,--data", options.folder, "store the chain in this directory (default: discard it on exit)");
+  app.add_option("--web3-chain-id,--chain-id", options.chain_id, "Ethereum chain ID (default: 20200)");
   app.add_option("--accounts", options.account_count, "number of funded accounts (default: 10)")
       ->check(Range(std::uint64_t{0}, kAccountsMax));
   app.add_option("--balance", options.balance, "balance of each account, in coins (default: 10000)")

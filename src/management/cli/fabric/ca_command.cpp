@@ -124,7 +124,8 @@ void add_ca_new(cli::Commands& commands, cli::Command& noun) {
   parent->needs(id);
   app.add_option("--parent-password-file", options->parent_password_file, "file with that identity's password")
       ->needs(parent);
-  app.add_option("--parent-cert", plan.parent.ca_file, "CA certificate that verifies the parent's TLS certificate")
+  app.add_option("--parent-ca,--parent-cert", plan.parent.ca_file,
+                 "CA certificate that verifies the parent's TLS certificate")
       ->needs(parent);
   app.add_option("--parent-name", plan.parent.name, "the parent's CA name, if its server has several CAs")
       ->needs(parent);

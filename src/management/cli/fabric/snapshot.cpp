@@ -90,7 +90,9 @@ void add_archive_commands(cli::Commands& commands, cli::Command& channel) {
     app->add_option("ARCHIVE", options->directory, "archive directory")->required();
     add_peer_options(*app, options->peer);
   }
-  archive.add_option("--before", options->before, "first block to keep (default: the block of the newest snapshot)")
+  archive
+      .add_option("--below,--before", options->before,
+                  "first block to keep (default: the block of the newest snapshot)")
       ->check(cli::Range(std::uint64_t{1}, std::numeric_limits<std::uint64_t>::max(), "BLOCK"));
 }
 

@@ -78,9 +78,10 @@ struct ActCommand {
   void add_new_act_options() const {
     add_group_option();
     add_sender_options();
-    app.add_option("--file", options->file,
+    app.add_option("--out,--file", options->file,
                    "write the decision to this file for other operators to sign, instead of submitting it");
-    app.add_option("--wait", options->wait, "number of blocks before the decision expires if it has not been submitted")
+    app.add_option("--expiry-blocks,--wait", options->wait,
+                   "number of blocks before the decision expires if it has not been submitted")
         ->check(Range(BlockNumber{1}, precompiled::kActBlocksMax - 1))
         ->capture_default_str();
   }
@@ -117,7 +118,7 @@ void add_committee(Commands& commands, Command& node) {
       "hanse committee sign /tmp/chain/node2 act.txt",
       [](const ActRequest& request) { return committee_sign(request, confirm_signature); }, render_act);
   signing.app
-      .add_option("FILE", signing.options->file, "file created by `committee new --file` or `node suspend --file`")
+      .add_option("FILE", signing.options->file, "file created by `committee new --out` or `node suspend --out`")
       ->required();
   signing.app.add_flag("--yes", signing.options->is_sure, "do not ask for confirmation");
   const ActCommand sending = add(
@@ -125,7 +126,7 @@ void add_committee(Commands& commands, Command& node) {
       "hanse committee send /tmp/chain/node2 act.txt", committee_send, render_act);
   sending.app
       .add_option("FILES", sending.options->files,
-                  "one or more signed copies of the file created by `committee new --file` or `node suspend --file`")
+                  "one or more signed copies of the file created by `committee new --out` or `node suspend --out`")
       ->required();
   sending.add_sender_options();
   sending.app.add_flag("--force", sending.options->force, kForceHelp);

@@ -85,7 +85,7 @@ std::string validate_address(const std::string& typed) {
 void add_group_usage(Commands& commands, Command& group) {
   auto options = std::make_shared<UsageOptions>();
   Command& app = commands.add(group, "usage", "report transactions, gas, traffic and storage by group and account",
-                              "hanse group usage /tmp/chain group0 --from-block 1000 --top 10",
+                              "hanse group usage /tmp/chain group0 --from-block 1000 --limit 10",
                               [options](Format format) { return show_usage(*options, format); });
   const Range block(BlockNumber{0}, std::numeric_limits<BlockNumber>::max());
   std::vector<std::string> columns;
@@ -98,7 +98,8 @@ void add_group_usage(Commands& commands, Command& group) {
   app.add_option("--from-block", options->first, "first block to include")->check(block)->capture_default_str();
   app.add_option("--to-block", options->last, "last block to include (default: latest)")->check(block);
   app.add_option("--account", options->account, "report only this address")->check(validate_address);
-  app.add_option("--top", options->top, "maximum number of accounts (default: 20 for text, all for JSON and CSV)")
+  app.add_option("--limit,--top", options->top,
+                 "maximum number of accounts (default: 20 for text, all for JSON and CSV)")
       ->check(Range(1, std::numeric_limits<int>::max()));
   app.add_option("--by", options->by, "column to sort by")->one_of_ignoring_case(columns)->capture_default_str();
   app.add_flag("--csv", options->csv, "print CSV, with one row per account");

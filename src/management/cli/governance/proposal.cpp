@@ -190,7 +190,7 @@ void add_proposal(Commands& commands) {
   fresh.add_option("VALUES", options->values, "arguments for CHANGE; separate multiple changes with `and`")
       ->required()
       ->expected(1, kWordsMax);
-  fresh.add_option("--blocks", options->voting_blocks, "voting period, in blocks")
+  fresh.add_option("--expiry-blocks,--blocks", options->voting_blocks, "voting period, in blocks")
       ->check(Range(BlockNumber{0}, precompiled::kVotingBlocksMax))
       ->capture_default_str();
   Command& voting =

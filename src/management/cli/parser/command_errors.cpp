@@ -54,6 +54,7 @@ struct Line {
     Words names{"--help"};
     for (const OptionEntry& option : command.options)
       if (!option.is_argument()) std::ranges::copy(option.names, std::back_inserter(names));
+    for (const OptionEntry& option : command.options) std::ranges::copy(option.aliases, std::back_inserter(names));
     return names;
   }
   bool is_given(const OptionEntry& option) const {

@@ -26,7 +26,8 @@ OptionEntry entry_of(const CLI::Option& option) {
                     .required = option.get_required(),
                     .repeated = option.get_items_expected_max() > 1};
   for (const std::string& name : option.get_snames()) entry.names.push_back("-" + name);
-  for (const std::string& name : option.get_lnames()) entry.names.push_back("--" + name);
+  for (const std::string& name : option.get_lnames() | std::views::take(1)) entry.names.push_back("--" + name);
+  for (const std::string& name : option.get_lnames() | std::views::drop(1)) entry.aliases.push_back("--" + name);
   if (entry.names.empty()) entry.names.push_back(option.get_name(true));
   if (option.get_type_size() == 0) return entry;    // a flag
   const std::string type = option.get_type_name();  // "TEXT", "UINT:UINT in [1 - 65535]", "TEXT:{text,json}"

@@ -20,6 +20,7 @@ struct OptionEntry {
   std::vector<std::string> choices;  // empty: any value
   std::string range;                 // of a number, "1 to 64"; empty: any
   bool required = false, repeated = false;
+  std::vector<std::string> aliases = {};  // The long names after the first. They are accepted but not completed.
 
   bool is_argument() const { return !names.front().starts_with('-'); }
 };

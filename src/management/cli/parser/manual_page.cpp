@@ -44,6 +44,7 @@ std::string section_of(const CommandEntry& command) {
   std::string text = fmt::format(".SS {}\n{}\n", synopsis_of(command), roff(command.description));
   for (const OptionEntry& option : command.options) {
     text += fmt::format(".TP\n{}\n{}", names_of(option), roff(option.description));
+    if (!option.aliases.empty()) text += roff(fmt::format(" (alias: `{}`)", fmt::join(option.aliases, "`, `")));
     if (!option.otherwise.empty()) text += fmt::format(" (default: {})", roff(option.otherwise));
     if (!option.choices.empty()) text += roff(fmt::format(" [{}]", fmt::join(option.choices, ", ")));
     if (!option.range.empty()) text += roff(fmt::format(" [{}]", option.range));

@@ -11,7 +11,7 @@ namespace {
 
 Result<Answer> light_run(const LightRequest& options, Format format) {
   if (options.urls.empty() && options.upstreams_file.empty())
-    return usage_error("hanse light run", "--from or --upstreams is required");
+    return usage_error("hanse light run", "--rpc or --upstreams is required");
   return without_output(run_light(options, [format](const RunningLightClient& running) {
     const auto& [group, url, fingerprint] = running;
     print_output(
@@ -28,18 +28,18 @@ void add_light(Commands& commands) {
   const auto options = std::make_shared<LightRequest>();
   Command& run =
       commands.add(noun, "run", "serve verified JSON-RPC responses until SIGINT or SIGTERM",
-                   "hanse light run --genesis ./genesis --from http://10.0.0.1:8545 --from http://10.0.0.2:8545",
+                   "hanse light run --genesis ./genesis --rpc http://10.0.0.1:8545 --rpc http://10.0.0.2:8545",
                    [options](Format format) { return light_run(*options, format); });
   light::LightConfig& config = options->config;
   run.add_option("--genesis", options->genesis_file, "trusted genesis file, obtained from the group's members")
       ->required();
   const Option* from =
-      run.add_option("--from", options->urls, "upstream node URL; repeatable; required without --upstreams")
+      run.add_option("--rpc,--from", options->urls, "upstream node URL; repeatable; required without --upstreams")
           ->allow_extra_args(false);
   run.add_option("--upstreams", options->upstreams_file, "file with the URL and credentials of each upstream node")
       ->excludes(from);
   run.add_option("--group", options->group, "access this group through the FISCO BCOS API");
-  run.add_option("--host", config.host, "address to listen on")->capture_default_str();
+  run.add_option("--listen,--host", config.host, "address to listen on")->capture_default_str();
   run.add_option("--port", config.port, "port to listen on; 0 picks a free port")->capture_default_str();
   run.add_option("--allowed-origins", options->origins, "comma-separated browser origins to allow; * allows all")
       ->delimiter(',');

@@ -39,7 +39,7 @@ void add_signer(Commands& commands) {
                                  "hanse signer add-key /tmp/signer --from governor.pem",
                                  [options](Format) { return signer_add_key(*options); });
   Command& allowing = commands.add(noun, "allow", "issue an access token and set its permissions",
-                                   "hanse signer allow /tmp/signer payments --as 0xf39f… --to 0x5fbd…",
+                                   "hanse signer allow /tmp/signer payments --from 0xf39f… --to 0x5fbd…",
                                    [options](Format) { return signer_allow(*options); });
   Command& running =
       commands.add(noun, "run", "run the service in the foreground; SIGHUP reloads access tokens",
@@ -54,7 +54,7 @@ void add_signer(Commands& commands) {
   adding.add_option("--accounts", options->accounts, "directory of account keys")->capture_default_str();
   adding.add_flag("--sm", options->sm, "use an SM2 key, for SM groups");
   allowing.add_option("NAME", options->caller, "caller name, used in the log")->required();
-  allowing.add_option("--as", options->signs_as, "accounts the caller may sign with")->required();
+  allowing.add_option("--from,--as", options->signs_as, "accounts the caller may sign with")->required();
   allowing.add_option("--to", options->receivers,
                       "allowed recipient addresses (by default, all addresses and contract deployments are allowed)");
   allowing.add_option("--value-max", options->value_max, "maximum value plus fee per transaction, in wei")

@@ -148,7 +148,7 @@ void add_site(Commands& commands) {
   upgrade.add_option("DIR", options->folder, kSitesHelp)->required();
   upgrade.add_option("NAME", options->names, "processes to restart (default: all running processes)");
   upgrade.add_option("--program", options->start.program, "path of the new binary (default: this binary)");
-  upgrade.add_option("--wait", options->start.within_s, "seconds to wait for each process to become ready")
+  upgrade.add_option("--timeout,--wait", options->start.within_s, "seconds to wait for each process to become ready")
       ->capture_default_str();
 
   Command& logs =
@@ -156,7 +156,7 @@ void add_site(Commands& commands) {
                    "hanse site log /tmp/chain/node0 --call order-17", [options](Format) { return show_log(*options); });
   logs.add_option("DIR", options->folder, kSitesHelp)->required();
   logs.add_option("--call", options->call_id, "show only the request with this ID");
-  logs.add_option("--lines", options->line_count_max, "number of recent lines to show")
+  logs.add_option("--limit,--lines", options->line_count_max, "number of recent lines to show")
       ->check(Range(1, 10'000'000))
       ->capture_default_str();
 }

@@ -93,10 +93,10 @@ void add_archive(Commands& commands) {
   };
 
   Command& make = commands.add(noun, "make", "move the transactions and receipts of old blocks to archive files",
-                               "hanse archive make /tmp/chain/node0 --to /mnt/archive/group0 --keep 100000",
+                               "hanse archive make /tmp/chain/node0 --out /mnt/archive/group0 --keep 100000",
                                archive_action(run_archive_make, options));
   of_node(make);
-  make.add_option("--to", options->archive, "new or existing archive directory for this group")->required();
+  make.add_option("--out,--to", options->archive, "new or existing archive directory for this group")->required();
   Option* below = make.add_option("--below", options->below, "archive the blocks below this number")->check(number);
   make.add_option("--keep", options->keep, "archive all but this many recent blocks")->check(number)->excludes(below);
 

@@ -71,7 +71,7 @@ Result<Answer> encryption_decrypt(const EncryptionRequest& options) {
 
 }  // namespace
 
-void add_encryption_options(Command& app, const std::string& prefix, std::optional<encryption::EncryptionPlan>& plan) {
+void add_encryption_options(Command& app, bool has_short_aliases, std::optional<encryption::EncryptionPlan>& plan) {
   using encryption::KeyService;
   const auto add = [&](const std::string& name, std::string KeyService::* member, const char* text) {
     const auto set = [&plan, member](const std::string& value) {
@@ -83,13 +83,16 @@ void add_encryption_options(Command& app, const std::string& prefix, std::option
     };
     app.add_option_function(name, set, text);
   };
-  add("--" + prefix + "password-file", &KeyService::password_file,
+  const auto names_for = [&](std::string_view service) {
+    return has_short_aliases ? fmt::format("--encrypt-{0},--{0}", service) : fmt::format("--encrypt-{}", service);
+  };
+  add(names_for("password-file"), &KeyService::password_file,
       "encrypt data with the password in this file; keep the file on another disk");
-  add("--" + prefix + "vault", &KeyService::vault_url,
+  add(names_for("vault"), &KeyService::vault_url,
       "encrypt data with this Vault or OpenBao key: https://HOST:8200/v1/transit/keys/NAME");
   add("--vault-token-file", &KeyService::vault_token_file, "file containing the Vault token");
   add("--vault-ca", &KeyService::vault_ca, "PEM CA certificate for Vault (default: the system CAs)");
-  add("--" + prefix + "pkcs11", &KeyService::pkcs11,
+  add(names_for("pkcs11"), &KeyService::pkcs11,
       "encrypt data with the AES key at this PKCS#11 URI, which must include module-path and pin-source");
   app.add_option_function(
          "--cipher",
@@ -108,17 +111,17 @@ void add_encryption(Commands& commands) {
   constexpr const char* kFolderHelp = "chain or node directory";
 
   Command& on = commands.add(noun, "on", "encrypt a stopped node's data; rerun the command if it is interrupted",
-                             "hanse encryption on /tmp/chain/node0 --password-file /mnt/keys/hanse",
+                             "hanse encryption on /tmp/chain/node0 --encrypt-password-file /mnt/keys/hanse",
                              [options](Format format) { return run_encryption_on(*options, format); });
   on.add_option("DIR", options->folder, kFolderHelp)->required();
-  add_encryption_options(on, "", options->plan);
+  add_encryption_options(on, true, options->plan);
 
   Command& rotate = commands.add(noun, "rotate", "re-encrypt all data with new keys; the node can keep running",
                                  "hanse encryption rotate /tmp/chain/node0\n"
-                                 "  hanse encryption rotate /tmp/chain/node0 --password-file /mnt/keys/hanse-2",
+                                 "  hanse encryption rotate /tmp/chain/node0 --encrypt-password-file /mnt/keys/hanse-2",
                                  [options](Format format) { return run_encryption_rotate(*options, format); });
   rotate.add_option("DIR", options->folder, kFolderHelp)->required();
-  add_encryption_options(rotate, "", options->plan);
+  add_encryption_options(rotate, true, options->plan);
   rotate.add_flag("--no-wait", options->no_wait,
                   "do not wait for a running node to finish; check progress with `hanse encryption status`");
 

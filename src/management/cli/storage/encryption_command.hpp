@@ -12,7 +12,8 @@ namespace hanse::cli {
 
 void add_encryption(Commands& commands);
 
-// Adds --<prefix>password-file, --<prefix>vault, --<prefix>pkcs11 and related options. Using any of them sets `plan`.
-void add_encryption_options(Command& app, const std::string& prefix, std::optional<encryption::EncryptionPlan>& plan);
+// Adds the options that choose the key service and the cipher. With `has_short_aliases`, the --encrypt-* options are
+// also accepted without that prefix.
+void add_encryption_options(Command& app, bool has_short_aliases, std::optional<encryption::EncryptionPlan>& plan);
 
 }  // namespace hanse::cli

@@ -79,13 +79,13 @@ void add_recover(Commands& commands) {
   lost->add_option("DIR", options->folder, of_node)->required();
   Command* state =
       add("collect", "step 2, on each intact node: write a recovery statement and stop voting in earlier views",
-          "hanse recover collect /tmp/chain/node0 --lost 0a1b2c3d4e5f6071-8899aabbccddeeff --to node0.statement",
+          "hanse recover collect /tmp/chain/node0 --lost 0a1b2c3d4e5f6071-8899aabbccddeeff --out node0.statement",
           run_recover_collect);
   state->add_option("DIR", options->folder, of_node)->required();
   state->add_option("--lost", options->request.lost, "output of `hanse recover lost`; repeat for each lost node")
       ->required()
       ->allow_extra_args(false);
-  state->add_option("--to", options->to, "file to create")->required();
+  state->add_option("--out,--to", options->to, "file to create")->required();
   state->add_option("--view", options->request.view, "view to resume in; set this only if `recover apply` asks for it");
   may_lose_blocks(state);
   Command* taken =
