@@ -9,10 +9,10 @@
 #include <cctype>
 #include <filesystem>
 
+#include "base/nearest_word.hpp"
 #include "base/text_encoding.hpp"
 #include "management/cli/command.hpp"
 #include "management/cli/parser/command_table.hpp"
-#include "management/cli/parser/nearest_word.hpp"
 #include "protocol/checksum_address.hpp"
 
 namespace hanse::cli {

@@ -1,11 +1,11 @@
 // SPDX-License-Identifier: Apache-2.0
 // Copyright the Hanse authors
-#include "management/cli/parser/nearest_word.hpp"
+#include "base/nearest_word.hpp"
 
 #include <algorithm>
 #include <cctype>
 
-namespace hanse::cli {
+namespace hanse {
 namespace {
 
 constexpr std::size_t kPrefixMin = 3;  // shortest prefix that counts as a match
@@ -53,4 +53,4 @@ std::optional<std::string> nearest_word(std::string_view typed, const std::vecto
   return nearest == nullptr ? std::nullopt : std::optional(*nearest);
 }
 
-}  // namespace hanse::cli
+}  // namespace hanse

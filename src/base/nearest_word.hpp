@@ -7,10 +7,10 @@
 #include <string_view>
 #include <vector>
 
-namespace hanse::cli {
+namespace hanse {
 
 // Returns the word of `known` that was probably meant, or nothing if none is close. It tolerates a wrong, missing,
 // doubled or swapped letter, a different case, missing dashes and a prefix.
 std::optional<std::string> nearest_word(std::string_view typed, const std::vector<std::string>& known);
 
-}  // namespace hanse::cli
+}  // namespace hanse

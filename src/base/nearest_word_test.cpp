@@ -1,10 +1,10 @@
 // SPDX-License-Identifier: Apache-2.0
 // Copyright the Hanse authors
-#include "management/cli/parser/nearest_word.hpp"
+#include "base/nearest_word.hpp"
 
 #include <gtest/gtest.h>
 
-namespace hanse::cli {
+namespace hanse {
 namespace {
 
 const std::vector<std::string> kKnown = {"dev",    "chain",   "node",    "tx",        "status",
@@ -31,4 +31,4 @@ TEST(NearestWord, IsNoneWhereNothingIsNear) {
 }
 
 }  // namespace
-}  // namespace hanse::cli
+}  // namespace hanse
