@@ -5,6 +5,7 @@
 #include "management/admin/client/local_access.hpp"
 #include "management/admin/client/node_client.hpp"
 #include "management/admin/process/chain_control.hpp"
+#include "management/admin/site/node_pair.hpp"
 #include "management/admin/site/site_addresses.hpp"
 #include "management/cli/command.hpp"
 
@@ -37,10 +38,19 @@ class Report {
   JsonWriter nodes_, services_;
 };
 
+// Returns nothing unless the process serves the console. Of a node and its standby, only the primary does.
+std::optional<std::string> find_console_url(const LocalProcess& process) {
+  if (!is_node(process.role) || stands_by(process)) return std::nullopt;
+  const auto config = node::load_node_config(process.folder);
+  if (!config || !config->console.enabled || !config->rpc.console_port) return std::nullopt;
+  return local_url(config->rpc, *config->rpc.console_port, config->console.cert_file.empty());
+}
+
 std::string started_line(const LocalProcess& process) {
   std::string line = fmt::format("process {}", process.pid);
   if (const auto config = load_process_config(process); config && (config->rpc.web3_port || config->rpc.native_port))
     line += "  " + client_urls(with_inherited_web3_tls(config->rpc, process.folder));
+  if (const auto url = find_console_url(process)) line += "  console " + *url;
   return process.was_running ? line + "  (already running)" : line;
 }
 
