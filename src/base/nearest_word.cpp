@@ -5,6 +5,8 @@
 #include <algorithm>
 #include <cctype>
 
+#include "base/text_encoding.hpp"
+
 namespace hanse {
 namespace {
 
@@ -51,6 +53,11 @@ std::optional<std::string> nearest_word(std::string_view typed, const std::vecto
     least = changes;
   }
   return nearest == nullptr ? std::nullopt : std::optional(*nearest);
+}
+
+std::string did_you_mean(std::string_view typed, const std::vector<std::string>& known) {
+  const auto near = nearest_word(typed, known);
+  return near && *near != typed ? "; did you mean \"" + printable(*near) + "\"?" : "";
 }
 
 }  // namespace hanse

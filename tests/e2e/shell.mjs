@@ -133,6 +133,19 @@ function checkManyRows(chain) {
   assert.deepEqual(sql('select count(*) from many').rows, [['120']]);
 }
 
+function checkSuggestions(chain) {
+  for (const [status, meant, ...args] of [
+    [2, 'web3', 'balance', '--profile', 'wbe3'],
+    [1, 'Points', 'contract', 'call', 'Ponts', 'symbol'],
+    [1, 'symbol', 'contract', 'call', 'Points', 'symbl'],
+    [2, 'run', 'light', 'rnu'],
+    [2, '--limit', 'audit', 'search', chain.dir, '--top', '5'],
+    [1, 'frozen', 'proposal', 'new', chain.dir, 'account', accounts[1].address, 'frozn'],
+  ]) expectOutput(status, new RegExp(`did you mean "${meant}"`), ...args);
+  for (const [input, meant] of [['selct * from many', 'select'], ['sned', 'send'], ['use acount test1', 'account'], ['select idd from many', 'id']])
+    assert.match(spawnSync(hanse, ['shell'], { input, encoding: 'utf8' }).stderr, new RegExp(`did you mean "${meant}"`));
+}
+
 // Types each text on a pseudo-terminal, and waits for the output that belongs to it.
 async function onTerminal(steps) {
   const child = spawn('python3', ['-c', 'import pty, sys; pty.spawn(sys.argv[1:])', hanse, 'shell'], { env: { ...process.env, TERM: 'xterm' } });
@@ -176,6 +189,7 @@ await accept('shell', { nodes: 1, args: ['--group', 'group0:standard', '--group'
   checkNames(chain);
   for (const profile of ['web3', 'sm']) checkSql(profile);
   checkManyRows(chain);
+  checkSuggestions(chain);
   await checkTerminal(chain);
   process.chdir(root);
 });

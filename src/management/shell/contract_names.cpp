@@ -8,6 +8,7 @@
 
 #include "access/sdk/client.hpp"
 #include "base/hex.hpp"
+#include "base/nearest_word.hpp"
 #include "base/text_encoding.hpp"
 #include "management/admin/client/abi_text.hpp"
 #include "management/admin/client/contract_code.hpp"
@@ -102,17 +103,19 @@ Result<NamedContract> find_contract(const admin::Endpoint& endpoint, const std::
 Result<abi::Declaration> find_function(const NamedContract& contract, const std::string& text,
                                        std::size_t argument_count) {
   std::vector<std::string> overloads;
+  std::vector<std::string> names;
   std::vector<const abi::Declaration*> fitting;
   for (const abi::Declaration& function : contract.functions) {
     if (function.signature() == text) return function;
+    names.push_back(function.name);
     if (function.name != text) continue;
     overloads.push_back(function.signature());
     if (function.inputs.children.size() == argument_count) fitting.push_back(&function);
   }
   if (fitting.size() == 1) return *fitting.front();
   if (overloads.empty())
-    return fail(Code::not_found, "the contract's ABI has no function {:.100}; see `hanse contract list NAME`",
-                printable(text));
+    return fail(Code::not_found, "the contract's ABI has no function {:.100}; see `hanse contract list NAME`{}",
+                printable(text), did_you_mean(text, names));
   if (fitting.empty())
     return fail(Code::bad_request, "got {} argument(s) for {}", argument_count, fmt::join(overloads, " or "));
   return fail(Code::bad_request, "{} is overloaded; use one of these signatures: {}", text, fmt::join(overloads, ", "));

@@ -5,6 +5,7 @@
 #include <algorithm>
 #include <filesystem>
 
+#include "base/nearest_word.hpp"
 #include "base/text_encoding.hpp"
 #include "management/admin/client/account_store.hpp"
 #include "os/files.hpp"
@@ -33,7 +34,8 @@ Result<std::string> NamedFiles::path_of(const std::string& name) const {
 Result<std::string> NamedFiles::find(const std::string& name) const {
   std::string path = TRY(path_of(name));
   if (std::error_code error; fs::exists(path, error) || error) return path;
-  return fail(Code::not_found, "there is no {0} named {1}; see `hanse {0} list`", kind, name);
+  return fail(Code::not_found, "there is no {0} named {1}; see `hanse {0} list`{2}", kind, name,
+              did_you_mean(name, names()));
 }
 
 Result<void> NamedFiles::write(const std::string& name, std::string_view text) const {

@@ -8,6 +8,7 @@
 #include <set>
 
 #include "base/hex.hpp"
+#include "base/nearest_word.hpp"
 #include "base/text_encoding.hpp"
 #include "codec/abi.hpp"
 #include "management/admin/client/contract_calls.hpp"
@@ -207,8 +208,8 @@ class StatementRunner {
   Result<std::size_t> index_of(const std::string& column) const {
     const auto found = std::ranges::find(columns_, column);
     if (found != columns_.end()) return static_cast<std::size_t>(found - columns_.begin());
-    return fail(Code::not_found, "the table has no column {:.100}; its columns are {}", printable(column),
-                fmt::join(columns_, ", "));
+    return fail(Code::not_found, "the table has no column {:.100}; its columns are {}{}", printable(column),
+                fmt::join(columns_, ", "), did_you_mean(column, columns_));
   }
 
   Bytes calldata(std::string_view signature, Arguments arguments) const {

@@ -9,6 +9,7 @@
 #include "access/net/client/credential_settings.hpp"
 #include "access/net/tls/tls_protocol.hpp"
 #include "base/lower_case.hpp"
+#include "base/nearest_word.hpp"
 #include "base/percent_coding.hpp"
 #include "base/text_encoding.hpp"
 
@@ -59,7 +60,8 @@ Result<void> check_tls_settings(const ClientCredentials& given, bool is_https) {
   if (!given.has_certificate())
     return fail(Code::bad_config, "{} requires {} or {}", name(tls_protocol), name(sdk), name(certificate));
   if (std::ranges::count(kTlsProtocolNames, given.tls_protocol) == 0)
-    return fail(Code::bad_config, "{}: expected tls, tlcp or tls-sm", name(tls_protocol));
+    return fail(Code::bad_config, "{}: expected tls, tlcp or tls-sm{}", name(tls_protocol),
+                did_you_mean(given.tls_protocol, {kTlsProtocolNames.begin(), kTlsProtocolNames.end()}));
   return {};
 }
 

@@ -9,6 +9,7 @@
 #include "access/rpc/facades.hpp"
 #include "base/hex.hpp"
 #include "base/lower_case.hpp"
+#include "base/nearest_word.hpp"
 #include "base/text_encoding.hpp"
 #include "management/admin/name_list.hpp"
 #include "management/admin/site/node_pair.hpp"
@@ -21,9 +22,9 @@ Error unknown_policy_name(std::string_view kind, const std::string& name, const 
   std::vector<std::string> names;
   names.reserve(known.size());
   for (const auto& entry : known) names.push_back(entry.first);
-  return {Code::not_found, fmt::format("the policy has no {} \"{:.64}\"; available: {}", kind,
+  return {Code::not_found, fmt::format("the policy has no {} \"{:.64}\"; available: {}{}", kind,
                                        name.starts_with(auth::kApiKeyPrefix) ? "hk_…" : printable(name),
-                                       names.empty() ? "none" : some_of(names))};
+                                       names.empty() ? "none" : some_of(names), did_you_mean(name, names))};
 }
 
 Result<auth::Access> access_of_method(const std::string& name) {

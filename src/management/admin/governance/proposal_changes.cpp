@@ -6,6 +6,7 @@
 #include <limits>
 
 #include "base/lower_case.hpp"
+#include "base/nearest_word.hpp"
 #include "management/admin/client/abi_text.hpp"
 
 namespace hanse::admin {
@@ -46,8 +47,9 @@ Result<void> read_rates(Words values, ProposedChange& change) {
 Result<void> read_threshold(Words values, ProposedChange& change) {
   change.name = in_lower_case(values[0]);
   if (subject_named(change.name)) return read_number(values[1], change.rate);
-  return fail(Code::bad_request, "unknown subject \"{}\": expected one of {}", values[0],
-              fmt::join(kSubjectNames, ", "));
+  return fail(Code::bad_request, "unknown subject \"{}\": expected one of {}{}", values[0],
+              fmt::join(kSubjectNames, ", "),
+              did_you_mean(values[0], {std::begin(kSubjectNames), std::end(kSubjectNames)}));
 }
 
 Result<void> read_rules(Words values, ProposedChange& change) {
@@ -96,7 +98,8 @@ Result<void> read_account_status(Words values, ProposedChange& change) {
     change = precompiled::status_change(change.account, status);
     if (change.name == values[1]) return read_account(values[0], change.account);
   }
-  return fail(Code::bad_request, "invalid account status \"{}\": expected normal, frozen or abolished", values[1]);
+  return fail(Code::bad_request, "invalid account status \"{}\": expected normal, frozen or abolished{}", values[1],
+              did_you_mean(values[1], {"normal", "frozen", "abolished"}));
 }
 
 Result<void> read_mint(Words values, ProposedChange& change) {
@@ -132,8 +135,9 @@ constexpr Kind kKinds[] = {
 Result<ProposedChange> read_change(Words words) {
   const auto kind = words.empty() ? std::end(kKinds) : std::ranges::find(kKinds, words.front(), &Kind::name);
   if (kind == std::end(kKinds))
-    return fail(Code::bad_request, "unknown change \"{}\": expected one of {}", words.empty() ? "" : words.front(),
-                fmt::join(names_of_changes(), ", "));
+    return fail(Code::bad_request, "unknown change \"{}\": expected one of {}{}", words.empty() ? "" : words.front(),
+                fmt::join(names_of_changes(), ", "),
+                words.empty() ? "" : did_you_mean(words.front(), names_of_changes()));
   if (words.size() != kind->value_count + 1) return fail(Code::bad_request, "{} expects {}", kind->name, kind->values);
   ProposedChange change{.type = kind->type};
   TRY(kind->read(words.subspan(1), change));

@@ -41,6 +41,7 @@ struct Line {
   explicit Line(const CLI::App& root) : path(root.get_name()), all(command_table(root)) {
     const CLI::App* app = &root;
     for (auto next = app->get_subcommands(); !next.empty(); next = app->get_subcommands()) {
+      is_only_verb = app != &root && app->get_subcommands({}).size() == 1;
       app = next.front();
       path += " " + app->get_name();
     }
@@ -66,6 +67,7 @@ struct Line {
   CommandEntry command;                              // with no path
   std::vector<std::pair<std::string, Words>> given;  // values by the option's name
   Words unknown;
+  bool is_only_verb = false;
 };
 
 std::string unknown_command(const Line& line, const std::string& word) {
@@ -74,10 +76,35 @@ std::string unknown_command(const Line& line, const std::string& word) {
   std::ranges::copy(line.options(), std::back_inserter(known));
   if (const auto near = nearest_word(word, known)) return fmt::format("{}; did you mean {}?", text, in_quotes(*near));
   Words elsewhere;  // `hanse status` for `hanse chain status`
+  Words verbs;
+  verbs.reserve(line.all.size());
+  for (const CommandEntry& one : line.all) verbs.push_back(one.path.substr(one.path.rfind(' ') + 1));
+  const std::string verb = nearest_word(word, verbs).value_or(word);
   for (const CommandEntry& one : line.all)
-    if (one.path.ends_with(" " + word)) elsewhere.push_back(in_quotes(one.path));
+    if (one.path.ends_with(" " + verb)) elsewhere.push_back(in_quotes(one.path));
   if (!elsewhere.empty()) return fmt::format("{}; did you mean {}?", text, any_of(elsewhere));
   return fmt::format("{}; available commands: {}", text, fmt::join(line.command.next, ", "));
+}
+
+// Returns this command's name for an option that another command accepts as `alias`.
+std::optional<std::string> find_common_name(const Line& line, const std::string& alias) {
+  const Words known = line.options();
+  for (const CommandEntry& command : line.all)
+    for (const OptionEntry& option : command.options)
+      if (std::ranges::count(option.aliases, alias) > 0 && std::ranges::count(known, option.names.back()) > 0)
+        return option.names.back();
+  return std::nullopt;
+}
+
+// A noun's only verb may be omitted, so the parser takes a mistyped verb for the first argument.
+std::optional<UsageError> find_mistyped_verb(const Line& line) {
+  if (!line.is_only_verb || line.unknown.empty()) return std::nullopt;
+  const auto argument = std::ranges::find_if(line.given, [](const auto& one) { return !is_option(one.first); });
+  const std::string& word = argument == line.given.end() ? line.unknown.front() : argument->second.front();
+  const std::size_t space = line.path.rfind(' ');
+  const std::string hint = did_you_mean(word, {line.path.substr(space + 1)});
+  if (hint.empty() || is_option(word)) return std::nullopt;
+  return UsageError{line.path.substr(0, space), fmt::format("unknown command {}{}", in_quotes(word), hint)};
 }
 
 std::string unknown_option(const Line& line, const std::string& word) {
@@ -87,6 +114,8 @@ std::string unknown_option(const Line& line, const std::string& word) {
     return fmt::format("{} must come after {}", name, in_quotes(line.path));
   const std::string text = fmt::format("unknown option {}", in_quotes(name));
   if (const auto near = nearest_word(name, known)) return fmt::format("{}; did you mean {}?", text, in_quotes(*near));
+  if (const auto common = find_common_name(line, name))
+    return fmt::format("{}; did you mean {}?", text, in_quotes(*common));
   return fmt::format("{}; see `{} --help`", text, line.path);
 }
 
@@ -190,6 +219,7 @@ std::string problem_of(const std::string& value, bool is_folder, bool may_be_emp
 
 UsageError usage_error(const CLI::App& root, const CLI::ParseError& problem) {
   const Line line(root);
+  if (const auto mistyped = find_mistyped_verb(line)) return *mistyped;
   const auto text = [&]() -> std::string {
     const auto option = std::ranges::find_if(line.unknown, is_option);
     if (!line.command.next.empty() && !line.unknown.empty() && option != line.unknown.begin())

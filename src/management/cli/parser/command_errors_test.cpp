@@ -64,6 +64,11 @@ TEST(CommandErrors, AnUnknownCommandIsNamedWithTheNearest) {
   expect_error({"node", "members"}, R"(hanse node: unknown command "members"; available commands: run, call)");
 }
 
+TEST(CommandErrors, AMistypedVerbIsCorrectedWithoutItsNounAndWhereItIsOptional) {
+  expect_error({"staus", "x"}, R"(hanse: unknown command "staus"; did you mean "chain status"?)");
+  expect_error({"tx", "shwo", "0x88"}, R"(hanse tx: unknown command "shwo"; did you mean "show"?)");
+}
+
 TEST(CommandErrors, AnUnknownOptionIsNamedWithTheNearest) {
   expect_error({"chain", "new", "x", "--node", "5"},
                R"(hanse chain new: unknown option "--node"; did you mean "--nodes"?)");

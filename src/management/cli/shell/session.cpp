@@ -8,6 +8,7 @@
 #include <filesystem>
 
 #include "base/hex.hpp"
+#include "base/nearest_word.hpp"
 #include "base/text_encoding.hpp"
 #include "management/cli/command.hpp"
 #include "management/shell/command_line.hpp"
@@ -76,6 +77,12 @@ Result<int> ShellSession::run_line(std::string_view line, bool wants_json) {
   }
   argv = expand_short_form(std::move(argv));
   const CommandEntry& command = find_command(table_, argv);
+  if (command.path.empty() && !argv.empty() && !argv.front().starts_with('-')) {
+    // The child process corrects commands, but it does not know the shell's own words.
+    const auto near = nearest_word(argv.front(), complete("", ""));
+    if (near && *near != argv.front() && std::ranges::count(command.next, *near) == 0)
+      return fail(Code::bad_request, R"(unknown command "{}"; did you mean "{}"?)", printable(argv.front()), *near);
+  }
   if (!option_value(argv, "--profile")) argv = apply_profile(command, std::move(argv), profile_);
   if (wants_json && !option_value(argv, "-o") && !option_value(argv, "--output"))
     argv.insert(argv.begin(), "--output=json");
@@ -88,7 +95,8 @@ Result<void> ShellSession::use(const Argv& argv) {
     return {};
   }
   if (argv.size() != 3 || argv[1] != "account")
-    return fail(Code::bad_request, "expected `use account ACCOUNT` or `use profile NAME`");
+    return fail(Code::bad_request, "expected `use account ACCOUNT` or `use profile NAME`{}",
+                argv.size() < 2 ? "" : did_you_mean(argv[1], complete("use", "")));
   TRY(find_account(profile_.accounts, argv[2], Suite::standard));
   profile_.from = argv[2];
   return {};
