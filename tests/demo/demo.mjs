@@ -3,9 +3,11 @@
 // The first five minutes: a four-process chain, OpenZeppelin's ERC-20, 2,000 transfers through two nodes, the leader
 // killed in the middle; at the end all four nodes must tell the same. Exit code 0 only if everything holds.
 // A few seconds at full speed follow, with a new sender for every transfer.   --txs 20000
+// On a terminal, the chain then keeps running so that the user can open the console.   --browse-seconds 120
+import { once } from "node:events";
 import { readFileSync } from "node:fs";
 import { Contract, ContractFactory, Interface, JsonRpcProvider, Transaction, keccak256 } from "ethers";
-import { Chain, accounts, option, sleep } from "../e2e/harness/chain.mjs";
+import { Chain, accounts, option, sleep, until } from "../e2e/harness/chain.mjs";
 import { longestGapAfter, percentile, sendAll } from "./load.mjs";
 import { compileToken } from "./token.mjs";
 
@@ -16,7 +18,10 @@ const ACCOUNTS = 10;
 const TRANSFERS = 2000;
 const RATE_PER_SECOND = 200;
 const FULL_SPEED_TRANSFERS = option("txs", 20_000);
+const BROWSE_SECONDS = option("browse-seconds", process.stdin.isTTY && process.stdout.isTTY ? 120 : 0);
 const FIRST_BALANCE = 1_000_000n;
+
+let isBrowsing = false; // All checks have passed, so Ctrl-C is a normal way to finish.
 
 const say = (text) => console.log(text);
 const check = (holds, text) => {
@@ -100,10 +105,29 @@ async function runAtFullSpeed(chain, urls) {
   return report;
 }
 
+async function checkConsole(url, token) {
+  check((await fetch(url)).ok, `the console at ${url} does not serve its page`);
+  await until("the console's index lists the token's transactions", 60_000, async () => {
+    const response = await fetch(`${url}/api/v1/transactions?address=${token.address}`);
+    return (await response.json()).items.length > 0;
+  });
+}
+
+async function pauseForBrowsing(url) {
+  isBrowsing = true;
+  say(`\nExplore the blocks, the token and the nodes in the console: ${url}`);
+  say(`The chain stops in ${BROWSE_SECONDS} seconds, or when you press Enter. For more time, pass --browse-seconds N.`);
+  process.stdin.resume();
+  await sleep(200); // Discards what was typed during the build and the run.
+  await Promise.race([sleep(BROWSE_SECONDS * 1000), once(process.stdin, "data")]);
+}
+
 async function story(chain) {
-  chain.start();
+  const consoleUrl = chain.start().match(/console (http\S+)/)?.[1];
+  check(consoleUrl, "`hanse chain start` did not print the console's address");
   say(`1  Started ${NODES} nodes in ${chain.dir}${chain.form === "air" ? "" : ", each behind two RPC services and two gateways"}`);
   if (chain.form === "max") say("   Each node also has two executors and a standby, and stores its ledger in a TiKV mock");
+  say(`   Console: ${consoleUrl}`);
   const urls = await chain.all((i) => chain.web3(i));
   const providers = urls.map((url) => new JsonRpcProvider(url, undefined, { pollingInterval: 50 }));
   const wallets = accounts.slice(0, ACCOUNTS);
@@ -125,6 +149,7 @@ async function story(chain) {
   await checkBalances(providers, wallets, token, balances);
   say(`5  Verified ${ACCOUNTS} balances and ${TRANSFERS} transfers on all ${NODES} nodes`);
   for (const provider of providers) provider.destroy();
+  await checkConsole(consoleUrl, token);
   const fast = await runAtFullSpeed(chain, urls);
 
   const row = (name, value) => say(`   ${name.padEnd(34)}${value}`);
@@ -136,16 +161,17 @@ async function story(chain) {
   row("latency p50 / p99", `${percentile(load.latencies, 0.5).toFixed(1)} / ${percentile(load.latencies, 0.99).toFixed(1)} ms`);
   row("CPU per block, all nodes", `${(cpu / 1000 / (head.block_number - blockBefore)).toFixed(1)} ms`);
   row("longest block gap after the kill", `${longestGapAfter(load.blockTimes, killed.at).toFixed(0)} ms`);
+  if (BROWSE_SECONDS > 0) await pauseForBrowsing(consoleUrl);
 }
 
-const chain = await Chain.make({ nodes: NODES });
+const chain = await Chain.make({ nodes: NODES, args: ["--console", "developer"] });
 const stopAndLeave = (code) => {
   chain.stop();
   if (code === 0) chain.remove();
   else say(`Kept the chain directory for inspection: ${chain.dir}`);
   process.exit(code);
 };
-process.on("SIGINT", () => stopAndLeave(130));
+process.on("SIGINT", () => stopAndLeave(isBrowsing ? 0 : 130));
 try {
   await story(chain);
   say("\nAll checks passed. Stopping the chain and removing its directory.");

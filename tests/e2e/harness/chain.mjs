@@ -107,7 +107,7 @@ export class Chain {
   async jsonLater(...args) { return JSON.parse((await promisify(execFile)(this.program, [...args, '-o', 'json'])).stdout); }
   start() {
     noteStarted(this);
-    this.run('chain', 'start', this.dir);
+    return this.run('chain', 'start', this.dir);
   }
   status() { return this.json('chain', 'status', this.dir).nodes; }
   pids() { return this.status().map(node => node.pid); }
