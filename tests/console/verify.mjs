@@ -70,7 +70,7 @@ async function useFoundry(page, dev, wallet) {
   succeeded(await forge('build'));
   const { abi, bytecode } = readJson('out/Box.sol/Box.json'), box = await deploy(wallet, { abi, evm: { bytecode } });
   const args = [...(await recipesFor(page, box.at))[0].replace('NAME', 'src/Box.sol:Box').split(' ').slice(1), '--watch',
-    '--compiler-version', webPackage('solc').version().replace('.Emscripten.clang', '')];
+    '--compilation-profile', 'default', '--compiler-version', webPackage('solc').version().replace('.Emscripten.clang', '')];
   saved('project/src/Box.sol', kBox.replace('2 *', '3 *'));
   const rejected = await forge(...args);
   assert.match(rejected.err, /differs from the deployed code at byte \d+/);

@@ -78,7 +78,7 @@ const recipes = computed(() => [
       <summary class="faint">{{ t('Verify with Foundry or Hardhat', '使用 Foundry 或 Hardhat 验证') }}</summary>
       <div class="stack">
         <p>{{ t('If this console requires a login, replace “local” with a login token. In Hardhat 2, keep apiKey an object: a plain string sends your source to etherscan.io.', '如控制台需要登录，请将“local”替换为登录令牌。在 Hardhat 2 中 apiKey 必须为对象：使用字符串会把源码发送到 etherscan.io。') }}</p>
-        <p>{{ t('Offline, forge also needs the full compiler version, such as', '离线时，forge 还需要完整的编译器版本，例如') }} <code>--compiler-version 0.8.37+commit.f401782d</code></p>
+        <p>{{ t('Offline, forge also needs its compiler in ~/.svm, and options such as', '离线时，forge 还需要~/.svm 中的编译器，以及类似如下的选项：') }} <code>--compilation-profile default --compiler-version 0.8.37+commit.f401782d</code></p>
         <div v-for="recipe in recipes" :key="recipe"><pre tabindex="0" data-recipe>{{ recipe }}</pre><CopyButton :text="recipe" /></div>
       </div>
     </details>
