@@ -52,23 +52,29 @@ bool deny_system_calls() {
 
 // These restrictions apply permanently to the calling thread and its children, so the thread must end afterwards.
 Result<pid_t> restrict_thread_and_spawn(const SandboxedProgram& program, const SpawnOptions& options) {
-  constexpr int kNiceness = 5;
   if (::prctl(PR_SET_NO_NEW_PRIVS, 1, 0, 0, 0) != 0 || !deny_system_calls() ||
       (can_restrict_files() && !restrict_files(program.readable_paths)))
     return fail(Code::not_supported, "cannot create a sandbox on this machine: {}", std::strerror(errno));
   const auto child = spawn_process(options);
   if (!child) return fail(Code::io, "cannot start {}: {}", options.executable, child.error().text);
-  // The CPU limit ends the child even if this process dies.
+  return *child;
+}
+
+// The CPU limit ends the child even if this process dies.
+bool limit_resources(pid_t child, const SandboxedProgram& program) {
+  constexpr int kNiceness = 5;
   const std::pair<decltype(RLIMIT_CPU), rlim_t> limits[] = {{RLIMIT_DATA, program.memory_bytes},
                                                             {RLIMIT_FSIZE, program.output_bytes},
                                                             {RLIMIT_CPU, 2 * program.timeout.count()},
                                                             {RLIMIT_CORE, 0}};
   for (const auto& [resource, value] : limits) {
-    const rlimit limit{value, value};
-    ::prlimit(*child, resource, &limit, nullptr);
+    rlimit limit{};
+    ::getrlimit(resource, &limit);
+    limit.rlim_cur = limit.rlim_max = std::min(limit.rlim_max, value);
+    if (::prlimit(child, resource, &limit, nullptr) != 0 && errno != ESRCH) return false;
   }
-  ::setpriority(PRIO_PGRP, static_cast<id_t>(*child), kNiceness);
-  return *child;
+  ::setpriority(PRIO_PGRP, static_cast<id_t>(child), kNiceness);
+  return true;
 }
 
 }  // namespace
@@ -92,6 +98,10 @@ Result<ProgramResult> run_sandboxed(const SandboxedProgram& program, const std::
   Result<pid_t> spawned;
   std::thread([&] { spawned = restrict_thread_and_spawn(program, options); }).join();
   const pid_t child = TRY(std::move(spawned));
+  if (!limit_resources(child, program)) {
+    kill_and_reap(child);
+    return fail(Code::not_supported, "cannot limit the resources of {}: prlimit failed", options.executable);
+  }
   const auto deadline = std::chrono::steady_clock::now() + program.timeout;
   int status = -1;
   while (::waitpid(child, &status, WNOHANG) == 0) {

@@ -14,7 +14,7 @@ const SAMPLES = { name: `0x${'11'.repeat(20)}`, text: 'a=b:1', node: 'node1', se
 const follow = (within, name) => within.getByRole('link', { name, exact: true }).first().click();
 
 async function waitForJob(url, started) {
-  await until('the job ends', 60_000, async () => (await api(url, 'task-job', started)).state !== 'running');
+  await until('the job ends', 60_000, async () => (await api(url, 'task-jobs')).find(job => job.id === started.id).state !== 'running');
   return api(url, 'task-job', started);
 }
 
@@ -101,6 +101,10 @@ async function createGroup(page, chain) {
   assert((await api(chain.console(1), 'session')).groups.some(one => one.id === 'trade'));
   await follow(page, '← All tasks');
   await look(page, 'administration');
+  await go(page, 'group0/governance');
+  await see(page.locator('[data-effect]'), 'Create the group trade');
+  await go(page, 'trade/administration?task=proposal-new');
+  await see(page, '--group=trade');
 }
 
 async function withoutOptIn(page, chain) {
@@ -137,9 +141,11 @@ async function checkGuards(chain) {
 async function checkSecrets(chain) {
   const url = chain.console(0), caKey = join(chain.dir, 'ca/ca.key');
   await runTask(url, 'client-init');
-  const added = await runTask(url, 'client-add', { values: { client: 'payments', role: 'app' } });
-  const [apiKey] = /[\w-]{40,}/.exec(added.output);
+  const added = await api(url, 'start-task', { name: 'client-add', values: { client: 'payments', role: 'app' }, confirm: true });
+  await until('the job ends', 60_000, async () => (await api(url, 'task-jobs'))[0].state === 'succeeded');
   assert.equal(chain.json('console', chain.node(0), 'task-job', `id=${added.id}`).output, null, 'another administrator');
+  const [apiKey] = /[\w-]{40,}/.exec((await api(url, 'task-job', added)).output);
+  assert.equal((await api(url, 'task-job', added)).output, null, 'a second request');
 
   execFileSync('openssl', ['pkey', '-in', caKey, '-out', `${caKey}.new`, '-aes256', '-passout', `pass:${PASSWORD}`]);
   renameSync(`${caKey}.new`, caKey);

@@ -173,7 +173,7 @@ async function followLinks(page, chain, contract) {
     await page.goto(`${chain.console(0)}/${path}`);
     await see(page.locator('main'), text);
   }
-  assert.equal(await page.getByRole('button', { name: 'Transfer' }).count(), 0);
+  assert.equal(await page.getByRole('button', { name: 'Send coins here' }).count(), 0);
 }
 
 async function rejectTypingErrors(chain) {

@@ -13,7 +13,7 @@ const GAS_PRICE = 7, SPEND_MAX = 100 + 1.5 * 21_000 * GAS_PRICE;   // the signer
 
 async function pay(page, to, wei, group = 'group0') {
   await go(page, `${group}/address/${to}`);
-  await press(page, 'Transfer');
+  await press(page, 'Send coins here');
   await type(page, 'Value (wei)', wei);
   await page.keyboard.press('Enter');
 }

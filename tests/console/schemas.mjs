@@ -102,6 +102,8 @@ async function useToken(chain) {
   await call('verify-contract', { address, compiler, input, name: 'Coin' });
   for (const method of ['verified-source', 'contract', 'tokens', 'holders']) await call(method, { address });
   for (const method of ['verified-source', 'holdings']) await call(method, { address: wallet.address });
+  await call('remove-verification', { address });
+  assert.equal(await call('verified-source', { address }), null);
 }
 
 async function useExports() {

@@ -155,6 +155,9 @@ async function auditHolders(page, dev, { rye, crates, odd }) {
   await seeRows(page, ['Bob 2 × #4 ERC-1155 –', 'Alice 4,998 × #4 ERC-1155 –']);
   await go(page, `group0/address/${odd.at}?tab=holders`);
   for (const text of ['this list is unreliable', 'the contract reports 3 base units']) await see(page, text);
+  assert.match(readFileSync(await downloaded(page, 'Export as CSV'), 'utf8'), /"154","\d+","3"/);
+  await go(page, `group0/address/${crates.at}?tab=methods`);
+  await see(page, 'balanceOf(address,uint256)');
 }
 
 export const run = () => withDev(dev => withBrowser(async newTab => {

@@ -5,9 +5,9 @@ import assert from 'node:assert/strict';
 import { copyFileSync, mkdirSync, readFileSync, symlinkSync } from 'node:fs';
 import { join } from 'node:path';
 import { foundry, here as tools, program } from '../conformance/ethereum/web3/programs.mjs';
-import { root, rpc } from '../e2e/harness/chain.mjs';
+import { ethers, root, rpc } from '../e2e/harness/chain.mjs';
 import { requirePackages } from '../e2e/harness/npm.mjs';
-import { go, look, press, see, type, withBrowser } from './browser.mjs';
+import { choose, go, look, press, see, type, withBrowser } from './browser.mjs';
 import { api, ask, compile, deploy, saved, scratch, utf16, walletAt, webPackage, withChain, withDev } from './nodes.mjs';
 
 const kVault = `// SPDX-License-Identifier: MIT
@@ -53,7 +53,7 @@ async function useHardhat(page, dev, wallet) {
   assert.match(await hardhat('verify', fees.at), /already been verified/);
   await page.goto(/Successfully verified.*\n(http\S+)/.exec(await hardhat('verify', vault.at, '4200'))[1]);
   await press(page, 'ABI and source');
-  for (const text of ['Exact match', '4200', '金库 <img src=x>']) await see(page.locator('[data-source]'), text);
+  for (const text of ['Exact match', '4200', fees.at, '金库 <img src=x>']) await see(page.locator('[data-source]'), text);
   await look(page, 'verified-source');
   await press(page, 'Methods');
   await page.locator('[data-method=net] summary').first().click();
@@ -87,12 +87,15 @@ async function improveAMatch(page, dev, wallet) {
   await go(page, `group0/address/${address}?tab=abi`);
   await page.getByLabel(/^Solidity file/).setInputFiles(saved('Box.sol', utf16(kBox.replace('= 7', '= 8'))));
   await see(page, 'Box.sol');
+  await choose(page, 'EVM version', 'cancun');
+  await type(page, 'Optimiser runs', '200');
   await press(page, 'Verify');
   await see(page, /it compiles to \d+ bytes, but the deployed code has \d+/);
   await look(page, 'verify');
-  await type(page, 'Optimiser runs (empty: off)', '');
+  await type(page, 'Optimiser runs', '');
   await press(page, 'Verify');
   for (const text of ['Partial match', 'The constructor is not verified']) await see(page, text);
+  assert.deepEqual(await api(dev.url, 'labels'), []);
 
   assert.deepEqual(await verify(inputOf(kBox, { decoy: { content: 'contract Decoy {}' } })), { match: 'exact', is_saved: true });
   assert.deepEqual(await verify(inputOf(kBox.replace('Box {', 'Box { /* audited */'))), { match: 'partial', is_saved: false });
@@ -110,6 +113,24 @@ async function improveAMatch(page, dev, wallet) {
   await rpc(dev.web3, 'anvil_setCode', address, code.replace(push(7), push(9)));
   assert.equal(await api(dev.url, 'verified-source', { address }), null);
   assert.match((await verify(inputOf(kBox))).error.text, /differs from the deployed code/);
+}
+
+async function detectSettings(page, dev, wallet) {
+  const source = `${kBox}\r\ncontract Other {}\r\n`, { at: address } = await deploy(wallet, compile(source).Box);
+  await go(page, `group0/address/${address}?tab=abi`);
+  await see(page.locator('h2'), address);
+  await page.getByLabel(/^Solidity file/).setInputFiles(saved('test', source));
+  await see(page.locator('[data-verify]'), /^test$/);
+  await press(page, 'Verify');
+  await see(page, 'Exact match');
+  assert.equal((await api(dev.url, 'verified-source', { address })).name, 'Box');
+  assert((await api(dev.url, 'labels')).some(one => one.label.startsWith(`Box ${address.slice(0, 8)}`)));
+
+  // Setting the ERC-1967 slot turns the contract into a proxy, which is no longer marked as verified.
+  const { at: implementation } = await deploy(wallet, compile(source).Other), slot = BigInt(ethers.id('eip1967.proxy.implementation')) - 1n;
+  await rpc(dev.web3, 'anvil_setStorageAt', address, ethers.toBeHex(slot), ethers.zeroPadValue(implementation, 32));
+  await page.reload();
+  await see(page, 'proxy to unverified code');
 }
 
 async function useLoginAndInstalledCompilers(chain) {
@@ -130,7 +151,7 @@ async function useLoginAndInstalledCompilers(chain) {
   assert.match(answer.error.text, /does not use SM3/);
   chain.stop();
   chain.start();
-  const source = await api(url, 'verified-source', { address });
+  const source = chain.json('console', chain.node(0), 'verified-source', `address=${address}`);
   assert.deepEqual([source.match, source.constructor_arguments], ['partial', '0x']);
 }
 
@@ -143,7 +164,7 @@ export async function run() {
   await withDev(dev => withBrowser(async newTab => {
     const page = await newTab();
     await page.goto(dev.url);
-    for (const use of [improveAMatch, useHardhat, useFoundry]) await use(page, dev, walletAt(dev.web3));
+    for (const use of [improveAMatch, detectSettings, useHardhat, useFoundry]) await use(page, dev, walletAt(dev.web3));
   }));
   await withChain({ nodes: 1, args: ['--console', 'viewer', '--group', 'group0', '--group', 'guomi:sm'] }, useLoginAndInstalledCompilers);
 }

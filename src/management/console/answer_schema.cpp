@@ -44,7 +44,7 @@ constexpr NamedShape kNamedShapes[] = {
     {"Holdings", "{items:[{holder:address token:address standard:Standard id:text|null amount:wei}] older:data|null first_block:integer last_block:integer}"},
     {"Match", "'exact'|'partial'"},
     {"VerifiedSource", "{name:text path:text match:Match compiler:text abi:text constructor_arguments:data|null at_ms:integer "
-                       "settings:{*:any} sources:{*:{content:text}}}"},
+                       "libraries:{*:address} settings:{*:any} sources:{*:{content:text}}}"},
 
     {"Network", "{neighbours:[{address:text certificate:text nodes:[{group:text id:text name:text}]}] peers:[text] allow:[text] "
                 "deny:[text] counters:{*:number} "

@@ -18,7 +18,6 @@ namespace {
 constexpr std::size_t kWorkerCount = 4;
 // For each identity provider. The short queue keeps the wait bounded while a provider hangs.
 constexpr std::size_t kProviderWorkerCount = 2, kProviderJobsMax = 16;
-constexpr std::size_t kCompilerJobsMax = 8;
 constexpr std::size_t kRequestBytesMax = 2 * kTransactionBytesMax + (64u << 10);
 constexpr std::chrono::seconds kTraceKeptFor{60};
 
@@ -101,7 +100,7 @@ struct Console::Impl {
   Watch watch{node, *database, [this] { return own_findings(); }, [this] { forget_old(); }, stop.get_token()};
   const Services services{node, *database, users, sign_in, trail, watch, amop, kept, stop.get_token()};
   Workers workers{kWorkerCount};
-  Workers compiler_worker{1, kCompilerJobsMax};
+  Workers compiler_workers{kWorkerCount};
   std::optional<Workers> ldap_workers, oidc_workers;
 };
 
@@ -128,7 +127,7 @@ std::vector<Finding> Console::Impl::own_findings() const {
 // A compiler, or a provider that hangs, must not delay other requests, least of all local logins.
 Workers& Console::Impl::workers_for(std::string_view path, bool is_post) {
   if (is_post && (path.ends_with("/compile") || path.ends_with("/verify-contract") || etherscan_group(path)))
-    return compiler_worker;
+    return compiler_workers;
   if (ldap_workers && path.ends_with("/login-ldap")) return *ldap_workers;
   if (oidc_workers && (path.ends_with("/login-oidc") || path.ends_with("/login-oidc-start"))) return *oidc_workers;
   return workers;

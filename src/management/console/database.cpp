@@ -45,8 +45,8 @@ constexpr char kExternalSessionsSchema[] =
     "display_name TEXT NOT NULL, role TEXT NOT NULL, fingerprint TEXT NOT NULL, until_ms INTEGER NOT NULL)";
 constexpr char kAuditChainedSchema[] = "CREATE TABLE IF NOT EXISTS audit_chained (id INTEGER PRIMARY KEY)";
 constexpr char kExplorerSchema[] = R"(
-CREATE TABLE IF NOT EXISTS verified_contracts (ledger TEXT, address TEXT, code_hash TEXT, level TEXT, abi TEXT, source TEXT,
-                                               PRIMARY KEY (ledger, address));
+CREATE TABLE IF NOT EXISTS verified_contracts (ledger TEXT, address TEXT, code_hash TEXT, level TEXT, size INTEGER,
+                                               abi TEXT, source TEXT, PRIMARY KEY (ledger, address));
 CREATE TABLE IF NOT EXISTS member_names (node TEXT PRIMARY KEY, name TEXT NOT NULL);
 CREATE TABLE IF NOT EXISTS hourly_samples AS SELECT * FROM samples WHERE false;
 CREATE UNIQUE INDEX IF NOT EXISTS sample_hours ON hourly_samples (ledger, at_s / 3600))";

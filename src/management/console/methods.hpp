@@ -22,6 +22,7 @@ struct HandlerState {
   TaskJobs task_jobs;
   const TimeMs started_ms = wall_ms();
   std::mutex reconcile_mutex;                // Held by the running ReconcileJob.
+  std::mutex compiler_mutex;                 // Held while compiling or verifying.
   std::mutex mutex;                          // Guards the members below.
   Registry unseen_metrics;                   // Keeps the console's RPC calls out of the client metrics.
   std::map<std::string, rpc::JsonRpc> web3;  // by group
@@ -83,7 +84,7 @@ Handler transactions, transaction, trace, contracts;
 // token_methods.cpp
 Handler tokens, holders, holdings;
 // verification_methods.cpp
-Handler compilers, compile, verify_contract, verified_source;
+Handler compilers, compile, verify_contract, verified_source, remove_verification;
 // record_methods.cpp
 Handler session, log_in, log_out, list_users, save_user, remove_user, change_password;
 Handler labels, set_label, contract, save_contract, sources, source, save_source, remove_source;

@@ -79,7 +79,7 @@ Bytes listing_key(const Holding& holding) {
 
 TokenTotals totals_of(const Token& token, BytesView value) {
   FieldReader fields{value};
-  return {token, fields.number(), fields.number(), fields.number(), fields.sum()};
+  return {token, fields.number(), fields.number(), fields.number(), fields.sum(), fields.number()};
 }
 
 // The counts in `totals` are changes, which may wrap around.
@@ -146,7 +146,8 @@ void TokenBatch::add(const Transfer& transfer) {
     if (!transfer.to.is_zero()) changes_[balance_key(transfer.to, transfer.token, id)].add({transfer.amount});
   };
   change(std::nullopt);
-  if (transfer.id) change(transfer.id);
+  if (transfer.token.standard == TokenStandard::erc1155 && size() >= kIdChangesMax) ++totals.skipped_ids;
+  else if (transfer.id) change(transfer.id);
 }
 
 Result<kv::WriteBatch> TokenBatch::rows(const kv::Snapshot& stored, const TokenRange& range) && {
@@ -165,8 +166,9 @@ Result<kv::WriteBatch> TokenBatch::rows(const kv::Snapshot& stored, const TokenR
     const Bytes key = joined(kTotalsTag, token);
     TokenTotals totals = totals_of(token, TRY(stored.get(key)).value_or(Bytes()));
     totals.supply.add(change.supply);
-    rows.put(key, joined(totals.transfers + change.transfers, totals.holders + change.holders,
-                         totals.unexplained + change.unexplained, totals.supply));
+    rows.put(key,
+             joined(totals.transfers + change.transfers, totals.holders + change.holders,
+                    totals.unexplained + change.unexplained, totals.supply, totals.skipped_ids + change.skipped_ids));
   }
   rows.put(joined(kRangeTag), joined(range.first, range.last));
   return rows;

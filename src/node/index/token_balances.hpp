@@ -33,6 +33,8 @@ struct TokenTotals {
   std::uint64_t transfers = 0, holders = 0;
   std::uint64_t unexplained = 0;  // The number of accounts whose sum is negative or exceeds 256 bits.
   Sum supply;                     // Mints minus burns.
+  std::uint64_t skipped_ids =
+      0;  // The number of transfers that changed only totals, because their block was too large.
 };
 
 struct Holding {
@@ -46,6 +48,9 @@ struct Holding {
 // Collects the balance changes of a range of blocks, so that each balance is read and written once.
 class TokenBatch {
  public:
+  // An ERC-1155 batch event costs so little gas per ID that one block can change millions of balances.
+  static constexpr std::size_t kIdChangesMax = 200'000;
+
   explicit TokenBatch(Suite suite) : decoder_(suite) {}
 
   void add(const Receipt& receipt);

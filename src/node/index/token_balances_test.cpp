@@ -78,6 +78,16 @@ TEST(TokenBalances, DistinguishTheLargestBalanceFromMinusOne) {
   EXPECT_EQ(all_pages(*store, list_holders, token), (std::vector<Holding>{{account(1), token, {}, largest}}));
 }
 
+TEST(TokenBalances, KeepTotalsButSkipIdsInAHugeBlock) {
+  const auto store = kv::open_memory();
+  const Token token{account(99), TokenStandard::erc1155};
+  std::vector<Transfer> transfers(TokenBatch::kIdChangesMax + 9);
+  for (std::size_t id = 0; id < transfers.size(); ++id) transfers[id] = {{account(0), account(1)}, token, id, 1};
+  write_transfers(*store, transfers);
+  EXPECT_EQ(all_pages(*store, list_holders, token).at(0).amount, U256(transfers.size()));
+  EXPECT_EQ(list_tokens(*store->snapshot(), {}, 1).value().at(0).skipped_ids, 10u);
+}
+
 TEST(TransferDecoder, AcceptsBothHashesInSmGroups) {
   for (const Suite suite : {Suite::standard, Suite::sm}) {
     const Hash topic = hash_of(suite, as_bytes("Transfer(address,address,uint256)"));

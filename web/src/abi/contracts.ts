@@ -22,6 +22,13 @@ export const TRANSFER_EVENTS = [
 const KNOWN = entriesOf([
   'error Error(string reason)',
   'error Panic(uint256 code)',
+  'error ERC20InsufficientBalance(address sender, uint256 balance, uint256 needed)',
+  'error ERC20InsufficientAllowance(address spender, uint256 allowance, uint256 needed)',
+  'error ERC721NonexistentToken(uint256 tokenId)',
+  'error ERC721InsufficientApproval(address operator, uint256 tokenId)',
+  'error ERC1155InsufficientBalance(address sender, uint256 balance, uint256 needed, uint256 tokenId)',
+  'error OwnableUnauthorizedAccount(address account)',
+  'error AccessControlUnauthorizedAccount(address account, bytes32 neededRole)',
   'function transfer(address to, uint256 amount)',
   'function transferFrom(address from, address to, uint256 amount)',
   'function approve(address spender, uint256 amount)',
@@ -67,7 +74,7 @@ const KNOWN = entriesOf([
 export const known = (name: string): Entry => KNOWN.find(one => one.name === name)!;
 
 /** Of a proxy, `abi` has the entries of its implementation too. It is empty where what was saved or deployed is no ABI. */
-export interface Contract { abi: Entry[]; implementation: string | null; kind: ContractKind | null; path: string; verified?: Match | null }
+export interface Contract { abi: Entry[]; implementation: string | null; kind: ContractKind | null; path: string; verified?: Match | null; implementationVerified?: Match | null }
 
 function entriesIn(json: string): Entry[] {
   try {
@@ -82,9 +89,11 @@ async function readOwnContract(address: string): Promise<Contract> {
   return { ...found, abi: withKind(entriesIn(found.abi), found.kind) };
 }
 
-async function readContract(address: string): Promise<Contract> {
+export async function readContract(address: string): Promise<Contract> {
   const own = await readOwnContract(address);
-  return own.implementation ? { ...own, abi: [...(await readOwnContract(own.implementation)).abi, ...own.abi] } : own;
+  if (!own.implementation) return own;
+  const { abi, verified } = await readOwnContract(own.implementation);
+  return { ...own, abi: [...abi, ...own.abi], implementationVerified: verified };
 }
 
 export const { get: contractAt, clear: forgetAbis } = groupCache<Contract>(address => readContract(address).catch(() => ({ abi: [], implementation: null, kind: null, path: '' })));

@@ -15,6 +15,7 @@ import { t } from '../text/language';
 import { NButton } from '../ui';
 import { titleOf } from './catalogue';
 import JobState from './JobState.vue';
+import TaskLinks from './TaskLinks.vue';
 import type { Job } from './tasks';
 
 const props = defineProps<{ id: number }>();
@@ -37,7 +38,7 @@ const saveOutput = ({ task, arguments: words, output }: Job): void => download(`
     <template v-if="job">
       <p class="row" role="status"><strong>{{ titleOf(job.task) }}</strong> <JobState :state="job.state" /> <span class="faint">{{ visible(job.error) }}</span></p>
       <pre v-if="job.output" tabindex="0" data-shows="output">{{ visible(job.output, false) }}</pre>
-      <p v-else-if="job.output === null" class="faint">{{ t('The output can contain an API key, so only the user who started the job can see it.', '输出可能包含 API 密钥，仅发起人可见。') }}</p>
+      <p v-else-if="job.output === null" class="faint">{{ t('The output can contain an API key, so only the user who started the job can see it, and only once.', '输出可能包含 API 密钥，仅向发起人显示一次。') }}</p>
       <div v-if="job.state === 'running'" class="row">
         <span class="faint">{{ t('The job continues if you leave this page.', '离开本页后任务仍会继续。') }}</span>
         <ApiButton method="cancel-task" :given="{ id }" :button="t('Interrupt', '中断')" :subject="titleOf(job.task)">
@@ -48,7 +49,8 @@ const saveOutput = ({ task, arguments: words, output }: Job): void => download(`
         <NButton v-for="(content, name) in job.files" :key="name" size="small" type="primary" @click="save(name, content)">{{ t('Download', '下载') }} {{ name }}</NButton>
         <NButton v-if="job.output" size="small" @click="saveOutput(job)">{{ t('Save output', '保存输出') }}</NButton>
       </div>
-      <SameAs :command="command(...job.arguments)" />
+      <TaskLinks v-if="job.task === 'client-add' && job.state === 'failed'" :tasks="['client-init']" />
+      <SameAs :command="command(...job.arguments)" :is-open="job.task === 'backup'" />
     </template>
   </div>
 </template>

@@ -5,7 +5,7 @@
 import { computed, reactive, ref } from 'vue';
 import { call } from '../api/client';
 import { command } from '../api/equivalents';
-import { status } from '../api/node';
+import { group, status } from '../api/node';
 import { useAction, useQuery } from '../api/query';
 import ErrorNote from '../components/ErrorNote.vue';
 import ModalDialog from '../components/ModalDialog.vue';
@@ -16,13 +16,14 @@ import { NButton } from '../ui';
 import { descriptionOf, titleOf } from './catalogue';
 import EnableNote from './EnableNote.vue';
 import JobOutput from './JobOutput.vue';
-import { presentationOf } from './labels';
+import { presentationOf, TASKS_FOR_ALL_GROUPS } from './labels';
 import TaskField from './TaskField.vue';
 import type { Parameter, Task } from './tasks';
 
 const props = defineProps<{ task: Task; initial?: Record<string, string>; button?: string }>();
 const emit = defineEmits<{ finished: [] }>();
-const fields = reactive(Object.fromEntries(props.task.parameters.map(({ name }) => [name, props.initial?.[name] ?? ''])));
+const defaultOf = (name: string): string => (name === 'group' && !TASKS_FOR_ALL_GROUPS.includes(props.task.name) ? group.value : '');
+const fields = reactive(Object.fromEntries(props.task.parameters.map(({ name }) => [name, props.initial?.[name] || defaultOf(name)])));
 const action = useAction(), isConfirming = ref(false), jobId = ref(0), confirmedCommand = ref('');
 
 const labelOf = (name: string): string => presentationOf(props.task.name, name).label;
@@ -46,7 +47,7 @@ const error = computed(() => (preview.error || action.error).replace(/^\w+(?=: )
 async function start(): Promise<void> {
   const confirm = isConfirming.value, file = uploads.value.map(one => [one.name, fields[one.name]]);
   isConfirming.value = false;
-  const job = await call<{ id: number }>('start-task', { name: props.task.name, values: values.value, file, password: fields.password, confirm });
+  const job = await call<{ id: number }>('start-task', { name: props.task.name, values: values.value, file: file.length ? file : undefined, password: fields.password, confirm });
   jobId.value = job.id;
   if (fields.password) fields.password = '';
 }

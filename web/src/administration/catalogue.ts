@@ -19,7 +19,7 @@ export const CATEGORIES: Category[] = [
         about: ['Shows the block height, peers and problems of the local nodes.', '显示本地节点的块高、连接和问题。'] },
       'backup': {
         title: ['Back up this node', '备份本节点'],
-        about: ['Writes a verified copy of the databases to backups/ in the node directory. It needs as much free space as the ledger. Move it to another disk afterwards.', '将数据库备份到节点目录的 backups/ 并校验。所需空间与账本相当，完成后请移至其他磁盘。'] },
+        about: ['Writes a verified copy of the databases to backups/ in the node directory, named after the time at which the job starts. It needs as much free space as the ledger. Move the backup to another disk afterwards.', '将数据库备份到节点目录的 backups/ 并校验，目录以任务开始时间命名。所需空间与账本相当，完成后请移至其他磁盘。'] },
       'encryption-status': {
         title: ['Show encryption status', '查看加密状态'],
         about: ['Shows what is encrypted on this node, and whether the key is available.', '显示本节点已加密的内容及密钥是否可用。'] },
@@ -93,7 +93,7 @@ export const CATEGORIES: Category[] = [
         about: ['Lists certificates, CAs and revocation lists with their expiry dates.', '列出证书、CA 和吊销列表及其有效期。'] },
       'certificate-renew': {
         title: ['Renew node certificates', '续期节点证书'],
-        about: ['Renews the certificates of all local nodes with your CA, without a restart.', '用本机构 CA 续期所有本地节点的证书，无需重启。'] },
+        about: ['Renews the certificates of all local nodes with your CA, without a restart. A certificate cannot outlast its CA.', '用本机构 CA 续期所有本地节点的证书，无需重启。证书有效期不会超过 CA。'] },
       'certificate-request': {
         title: ['Request a node certificate', '申请节点证书'],
         about: ['Creates a signing request for this node, for a CA on another machine.', '为本节点生成证书签名请求，交由其他机器上的 CA 签发。'] },
@@ -134,10 +134,10 @@ export const CATEGORIES: Category[] = [
         about: ['Shows whether the policy allows a call, and why. The job fails if the call is denied.', '显示策略是否允许某个调用及其原因。调用被拒绝时任务显示为失败。'] },
       'client-init': {
         title: ['Turn on access control', '启用访问控制'],
-        about: ['Installs a starter policy. Clients without a credential may be rejected from then on.', '安装初始策略。此后没有凭据的客户端可能被拒绝。'] },
+        about: ['Installs a starter policy and starts the hash-chained audit log. By default, existing applications are rejected immediately, even with an SDK certificate, until you add them to the policy.', '安装初始策略并启用哈希链审计日志。默认情况下，现有应用（包括持有 SDK 证书的应用）会立即被拒绝，直到将其加入策略。'] },
       'client-add': {
         title: ['Create an API key', '创建 API 密钥'],
-        about: ['Adds a client with a new key. Copy the key from the output, because the policy stores only its hash.', '添加客户端并生成密钥。策略中只保存哈希，请从输出中复制密钥。'] },
+        about: ['Adds a client with a new key, which it sends as “Authorization: Bearer KEY”. Access control must be on. Copy the key from the output, because the policy stores only its hash.', '添加客户端并生成密钥，通过“Authorization: Bearer KEY”发送。须先启用访问控制。策略中只保存哈希，请从输出中复制密钥。'] },
       'client-add-certificate': {
         title: ['Add a client by certificate', '按证书添加客户端'],
         about: ['Gives a role to the holder of a TLS client certificate.', '为 TLS 客户端证书的持有者分配角色。'] },
@@ -178,7 +178,7 @@ export const CATEGORIES: Category[] = [
         about: ['Applies a decision that enough sealers have signed.', '执行已获足够共识节点签名的决议。'] },
       'proposal-new': {
         title: ['Propose a change', '发起提案'],
-        about: ["Creates a proposal and votes with one of your organisation's keys. It applies immediately if that vote suffices.", '发起提案并用本机构的一个密钥投票，票数足够时立即生效。'] },
+        about: ["Proposes a change to a setting, member or permission, and votes with one of your organisation's keys. It applies immediately if that vote suffices.", '发起修改配置、成员或权限的提案，并用本机构的一个密钥投票，票数足够时立即生效。'] },
       'proposal-vote': {
         title: ['Vote on a proposal', '为提案投票'],
         about: ["Votes with all of your organisation's keys. The Governance page lists the proposals.", '用本机构的全部密钥投票。提案列表见治理页面。'] },

@@ -102,7 +102,7 @@ const CHOICES: Record<string, Text> = {
   sent_bytes: ['Traffic', '流量'],
   stored_bytes: ['Storage', '存储'],
 };
-const TASKS_FOR_ALL_GROUPS = ['node-add', 'node-promote', 'node-demote', 'node-remove', 'committee-account'];
+export const TASKS_FOR_ALL_GROUPS = ['node-add', 'node-promote', 'node-demote', 'node-remove', 'committee-account'];
 
 export function presentationOf(task: string, parameter: string): { label: string; hint: string; isAdvanced: boolean } {
   const { label, hint = '', isAdvanced = false } = LABELS[`${task}.${parameter}`] ?? LABELS[parameter] ?? { label: [parameter, parameter] as Text };

@@ -52,6 +52,8 @@ const ACTIONS: Record<string, [string, string]> = {
   'send': SEND, 'eth_sendRawTransaction': SEND, 'eth_sendTransaction': SEND, 'sendTransaction': SEND,
   'set-label': ['Label an address', '设置地址标签'], 'save-contract': ['Save a contract’s ABI', '保存合约 ABI'],
   'save-source': ['Save a source file', '保存源文件'], 'remove-source': ['Delete a source file', '删除源文件'],
+  'verify-contract': ['Verify a contract’s source', '验证合约源码'], 'remove-verification': ['Remove a verified source', '删除已验证的源码'],
+  'start-task': ['Start a task', '启动任务'], 'finish-task': ['Finish a task', '结束任务'], 'cancel-task': ['Interrupt a task', '中断任务'],
   'change-group': ['Change a group’s state', '变更群组状态'], 'rebuild-index': ['Rebuild the index', '重建索引'],
   'save-rule': ['Save an alert rule', '保存告警规则'], 'remove-rule': ['Delete an alert rule', '删除告警规则'],
   'save-receiver': ['Save an alert receiver', '保存告警接收方'], 'remove-receiver': ['Delete an alert receiver', '删除告警接收方'],
@@ -63,14 +65,14 @@ const OUTCOMES: Record<string, [string, string]> = {
   'would-deny': ['Allowed, but against the policy', '已放行，但违反策略'], 'rate-limited': ['Too many requests', '请求过多'],
 };
 const SOURCES: Record<string, [string, string]> = {
-  console: ['console', '控制台'], web3: ['Web3 port', 'Web3 端口'], native: ['FISCO BCOS port', 'FISCO BCOS 端口'], cli: ['command line', '命令行'], node: ['node', '节点'],
+  console: ['console', '控制台'], web3: ['Web3 port', 'Web3 端口'], native: ['FISCO BCOS port', 'FISCO BCOS 端口'], cli: ['command line or console task', '命令行或控制台任务'], node: ['node', '节点'],
   audit: ['audit log', '审计日志'],
 };
 
 const translated = (words: Record<string, [string, string]>, name: string): string => (Object.hasOwn(words, name) ? t(...words[name]) : name);
 export const actionText = (entry: Entry): string => translated(ACTIONS, entry.action);
 export const callerText = (entry: Entry): string => (entry.caller === '(hanse console)' ? t('Operator (hanse console)', '运维人员（hanse console）') : entry.caller);
-export const outcomeText = (entry: Entry): string => translated(OUTCOMES, entry.outcome);
+export const outcomeText = (entry: Entry): string => (entry.action === 'start-task' && entry.outcome === 'ok' ? t('Started', '已启动') : translated(OUTCOMES, entry.outcome));
 export const sourceText = (entry: Entry): string => translated(SOURCES, entry.source);
 
 export function entriesAsCsv(entries: Entry[]): string {

@@ -47,7 +47,7 @@ const save = (): Promise<void> => action.run(async () => {
     <TextField v-model="abi" :label="t('ABI or compiler artifact (JSON)', 'ABI 或编译产物（JSON）')" type="textarea" />
     <div class="row">
       <FileField :label="t('Import ABI', '导入 ABI')" :take="text => abi = text" />
-      <FileField :label="t('Import source code', '导入源码')" :take="text => source = text" />
+      <FileField :label="t('Attach source code without verifying it', '附加源码（不验证）')" :take="text => source = text" />
     </div>
     <div><NButton type="primary" :disabled="action.isBusy" @click="save">{{ t('Save ABI', '保存 ABI') }}</NButton></div>
     <ErrorNote :error="action.error" />

@@ -9,7 +9,7 @@ defineProps<{ label: string; heads: string[]; count: number | undefined; empty?:
 
 <template>
   <div v-if="count" class="scrolls" role="group" :aria-label="label" tabindex="0">
-    <table>
+    <table :class="{ wide: heads.length > 3 }" :style="Object.fromEntries(heads.map((head, i) => [`--head-${i + 1}`, JSON.stringify(head)]))">
       <thead>
         <tr>
           <th v-for="(head, i) in heads" :key="i" scope="col"><span :class="{ unseen: !head }">{{ head || t('Actions', '操作') }}</span></th>

@@ -11,7 +11,7 @@ import { t } from '../text/language';
 import { NButton } from '../ui';
 import ErrorNote from './ErrorNote.vue';
 
-const props = defineProps<{ pages: Pages<Item>; name: string; heads: string[]; rowsOf: (item: Item) => Promise<unknown[][]> }>();
+const props = defineProps<{ pages: Pages<Item>; name: string; heads: string[]; rowsOf: (item: Item, page: Page<Item>) => Promise<unknown[][]> }>();
 const ROWS_MAX = 10_000, action = useAction(), rowCount = ref(0), isStopped = ref(false);
 onScopeDispose(() => { isStopped.value = true; });
 
@@ -21,7 +21,7 @@ async function collect(rows: unknown[][]): Promise<void> {
     if (isStopped.value) throw new Error(t('The export was stopped.', '导出已停止。'));
     if (rows.length >= ROWS_MAX) throw new Error(t('The list is too long. Narrow it, or use “hanse export”.', '列表过长。请缩小范围，或使用“hanse export”。'));
     const page: Page<Item> = await props.pages.read({ before, count: 1_000 });
-    for (const item of page.items) rows.push(...await props.rowsOf(item));
+    for (const item of page.items) rows.push(...await props.rowsOf(item, page));
     rowCount.value = rows.length;
     blocks.add(page.last_block);
     before = page.older;

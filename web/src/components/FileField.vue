@@ -23,3 +23,9 @@ async function read(event: Event): Promise<void> {
     <ErrorNote :error="action.error" />
   </div>
 </template>
+
+<style scoped>
+/* The input is cleared after each file, so the browser would always show "No file chosen". */
+input { color: transparent; }
+input::file-selector-button { color: var(--text); }
+</style>

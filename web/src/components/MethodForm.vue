@@ -77,7 +77,7 @@ if (onlyReads(props.entry) && !props.entry.inputs.length) void ask();
     <ValueField v-for="(one, i) in entry.inputs" :key="i" :parameter="one" :name="one.name || String(i)" :model-value="typed[i]" @update:model-value="typed = typed.with(i, $event)" />
     <p v-if="unit && amountIndex >= 0" class="wraps" data-preview>
       <template v-if="amount !== undefined">= <TokenAmount :of="{ token: address, standard: 'ERC-20', amount }" /><br></template>
-      <span class="faint">{{ t(`Enter an amount such as “12 ${suffixOf(unit)}”. A plain number is in base units, and one token has 10^${unit.decimals} of them.`, `请输入金额，如“12 ${suffixOf(unit)}”。纯数字按最小单位计，1 个代币等于 10^${unit.decimals} 个最小单位。`) }}</span>
+      <span class="faint">{{ t(`Enter an amount such as “12 ${suffixOf(unit)}”. A plain number is in base units (1 token = 10^${unit.decimals} base units).`, `请输入金额，如“12 ${suffixOf(unit)}”。纯数字按最小单位计，1 个代币等于 10^${unit.decimals} 个最小单位。`) }}</span>
     </p>
     <TextField v-if="entry.stateMutability === 'payable'" v-model="wei" :label="t('Value (wei)', '金额（wei）')" hint="1.5 ether" />
     <template v-if="onlyReads(entry)">

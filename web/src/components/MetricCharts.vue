@@ -25,7 +25,7 @@ const samples = useQuery(async () => {
 
 const charts = computed(() => ([
   ['rate', t('Transactions per second', '每秒交易数（TPS）'), plain], ['latency_ms', t('Block latency (ms)', '出块耗时（毫秒）'), plain],
-  ['pending', t('Pending transactions', '待处理交易'), plain], ['peers', t('Connected members', '已连接节点'), plain],
+  ['pending', t('Pending transactions', '待处理交易'), plain], ['peers', t('Other members connected', '已连接的其他节点'), plain],
   ['view_changes', t('View changes per minute', '每分钟视图切换次数'), plain], ['peer_bytes', t('Peer traffic per second', '每秒节点间流量'), bytes],
   ['cores', t('CPU usage (cores)', 'CPU 使用量（核）'), plain], ['memory_bytes', t('Memory usage', '内存使用量'), bytes],
   ['disk_free_bytes', t('Free disk space', '磁盘剩余空间'), bytes],
@@ -43,7 +43,7 @@ const charts = computed(() => ([
     <ErrorNote :error="samples.error" />
     <p v-if="samples.value?.length === 0" class="empty">{{ t('No data yet. Metrics are sampled every 10 seconds.', '暂无数据，指标每 10 秒采样一次。') }}</p>
     <div v-else-if="samples.value" class="columns" :class="{ small: only }">
-      <TimeChart v-for="{ name, ...chart } in charts" :key="name" v-bind="chart" :height="only ? 110 : 160" :seconds="seconds" />
+      <TimeChart v-for="{ name, ...chart } in charts" :key="name" v-bind="chart" :height="only ? 110 : 160" :shows-lowest="['peers', 'disk_free_bytes'].includes(name)" :seconds="seconds" />
     </div>
   </div>
 </template>

@@ -21,7 +21,7 @@ import SameAs from './SameAs.vue';
 /** `order` throws while the form is not right. */
 const props = defineProps<{ button: string; order: () => Order; after?: (transaction: Transaction) => unknown; isPlain?: boolean }>();
 const emit = defineEmits<{ begin: [] }>();
-const action = useAction();
+const action = useAction(), isSimulating = shallowRef(false);
 const sent = shallowRef<{ hash: string; transaction?: string; order: Order }>();
 
 const REFUSALS: Record<number, [string, string]> = {
@@ -51,8 +51,10 @@ async function check(order: Order, found: Transaction): Promise<void> {
 const send = (): Promise<void> => action.run(async () => {
   sent.value = undefined;
   emit('begin');
+  isSimulating.value = false;
   const order = props.order();
-  sent.value = { ...await submit(account.value!, order), order };
+  isSimulating.value = true;
+  sent.value = { ...await submit(account.value!, order, () => { isSimulating.value = false; }), order };
   const found = await decided(sent.value.hash);
   await check(order, found);
   await props.after?.(found);
@@ -71,6 +73,7 @@ const send = (): Promise<void> => action.run(async () => {
       </span>
     </div>
     <ErrorNote :error="action.error" />
+    <p v-if="action.error && isSimulating" class="faint">{{ t('The simulation failed, so no transaction was sent.', '模拟执行失败，因此未发送交易。') }}</p>
     <SameAs v-if="wanted" :command="wanted.command" :request="sameRequest" />
   </div>
 </template>

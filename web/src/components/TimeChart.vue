@@ -8,13 +8,14 @@ import { time } from '../text/format';
 import { isChinese, t } from '../text/language';
 import { isDark } from '../theme';
 
-const props = defineProps<{ title: string; times: number[]; values: (number | null)[]; format: (value: number) => string; height: number; seconds: number }>();
+const props = defineProps<{ title: string; times: number[]; values: (number | null)[]; format: (value: number) => string; height: number; seconds: number; showsLowest: boolean }>();
 const box = ref<HTMLElement>(), hovered = ref<number | null>();
 const resized = new ResizeObserver(() => plot?.setSize({ width: box.value!.clientWidth, height: props.height }));
 let plot: uPlot | undefined;
 
 const known = computed(() => props.values.filter(value => value !== null));
-const summary = computed(() => (known.value.length ? `${props.format(known.value.at(-1)!)} · ${t('peak', '峰值')} ${props.format(Math.max(...known.value))}` : t('no data yet', '暂无数据')));
+const extreme = (): string => (props.showsLowest ? `${t('lowest', '最低')} ${props.format(Math.min(...known.value))}` : `${t('peak', '峰值')} ${props.format(Math.max(...known.value))}`);
+const summary = computed(() => (known.value.length ? `${props.format(known.value.at(-1)!)} · ${extreme()}` : t('no data yet', '暂无数据')));
 const pointed = computed(() => {
   const i = hovered.value ?? -1, value = props.values[i] ?? null;
   return value === null ? '' : `${props.format(value)} · ${time(1000 * props.times[i]).slice(5)}`;
@@ -34,7 +35,7 @@ function draw(): void {
     width: box.value!.clientWidth, height: props.height, legend: { show: false }, cursor: { y: false, drag: { x: false } },
     hooks: { setCursor: [({ cursor }) => { hovered.value = cursor.idx; }] },
     scales: { x: { range: timeRange }, y: { range: (_, __, most) => [0, 1.1 * most || 1] } },
-    axes: [{ ...axis, size: 28, space: 80, values: (_, all, __, ___, step) => all.map(at => time(1000 * at).slice(...step >= 86_400 ? [5, 10] : [11, step < 60 ? 19 : 16])) }, { ...axis, size: 64, values: (_, all) => all.map(props.format) }],
+    axes: [{ ...axis, size: 28, space: 60, values: (_, all, __, ___, step) => all.map(at => time(1000 * at).slice(...step >= 86_400 ? [5, 10] : [11, step < 60 ? 19 : 16])) }, { ...axis, size: 64, values: (_, all) => all.map(props.format) }],
     series: [{}, { stroke: colour('--link'), fill: `${colour('--link')}22`, width: 2 }],
   }, [props.times, props.values], box.value);
 }

@@ -2,7 +2,9 @@
 <!-- Copyright the Hanse authors -->
 <script setup lang="ts">
 import { computed } from 'vue';
-import { head } from '../api/node';
+import { RouterLink } from 'vue-router';
+import { taskLink } from '../administration/tasks';
+import { head, link, may } from '../api/node';
 import { useQuery } from '../api/query';
 import AddressLink from '../components/AddressLink.vue';
 import SendButton from '../components/SendButton.vue';
@@ -10,7 +12,7 @@ import { account } from '../keys/accounts';
 import { count, cut, visible } from '../text/format';
 import { t } from '../text/language';
 import { word } from '../text/words';
-import { effectOf } from './changes';
+import { effectOf, newGroupIn, type Effect } from './changes';
 import { committeeOrder, stateAfterAgreeing, voteOrder, type Committee, type Proposal } from './committee';
 import { outlookWith } from './quorum';
 
@@ -18,7 +20,8 @@ const props = defineProps<{ proposal: Proposal; committee: Committee }>();
 const isOpen = computed(() => props.proposal.state === 'open');
 const weightOf = (governors: Iterable<string>): number => [...governors].reduce((sum, one) => sum + (props.committee.weights.get(one) ?? 0), 0);
 const missing = computed(() => [...props.committee.weights.keys()].filter(one => ![...props.proposal.agree, ...props.proposal.against].includes(one)));
-const effects = computed(() => props.proposal.changes.map((change, i) => ({ ...effectOf(change, props.committee), ...isOpen.value ? {} : { now: props.proposal.replaced[i], members: undefined } })));
+const newGroup = computed(() => newGroupIn(props.proposal.changes));
+const effects = computed((): Effect[] => newGroup.value ? [newGroup.value] : props.proposal.changes.map((change, i) => ({ ...effectOf(change, props.committee), ...isOpen.value ? {} : { now: props.proposal.replaced[i], members: undefined } })));
 const outlooks = useQuery(() => Promise.all(effects.value.map(one => one.members && outlookWith(one.members))), [() => JSON.stringify(effects.value)]);
 const after = useQuery(async () => (isOpen.value && account.value ? stateAfterAgreeing(props.proposal.id, account.value.address) : undefined), [head, () => account.value?.address]);
 </script>
@@ -48,7 +51,9 @@ const after = useQuery(async () => (isOpen.value && account.value ? stateAfterAg
         <SendButton :button="t('Approve', '同意')" :order="() => voteOrder(proposal.id, true)" />
         <SendButton is-plain :button="t('Reject', '反对')" :order="() => voteOrder(proposal.id, false)" />
       </template>
-      <p v-else class="faint">{{ t('The selected account has already voted or is not eligible to vote.', '当前签名账户已投票，或没有投票权。') }}</p>
+      <p v-else-if="account" class="faint">{{ t('The selected account has already voted or is not eligible to vote.', '当前签名账户已投票，或没有投票权。') }}</p>
+      <RouterLink v-else :to="link('keys')">{{ t('Import a governor key to vote', '导入治理委员私钥后投票') }}</RouterLink>
+      <RouterLink v-if="!after.value && may('admin')" :to="taskLink('proposal-vote', { proposal: String(proposal.id) })">{{ t('Vote with the organisation’s keys on the node', '使用节点上的机构密钥投票') }}</RouterLink>
       <SendButton v-if="account?.address === proposal.proposer" is-plain :button="t('Withdraw', '撤回')" :order="() => committeeOrder('revokeProposal', [BigInt(proposal.id)], 'withdraw', [String(proposal.id)])" />
     </template>
   </article>

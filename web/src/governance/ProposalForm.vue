@@ -2,6 +2,9 @@
 <!-- Copyright the Hanse authors -->
 <script setup lang="ts">
 import { computed, ref, watch } from 'vue';
+import { RouterLink } from 'vue-router';
+import { taskLink } from '../administration/tasks';
+import { may } from '../api/node';
 import ChoiceField from '../components/ChoiceField.vue';
 import SendButton from '../components/SendButton.vue';
 import TextField from '../components/TextField.vue';
@@ -25,4 +28,5 @@ watch(name, () => { typed.value = kind.value.fields.map(field => [field.choices?
     <p v-if="kind.note" class="faint">{{ kind.note }}</p>
     <SendButton :button="t('Propose and approve', '发起提案并同意')" :order="() => proposalOrder(kind, typed)" />
   </form>
+  <RouterLink v-if="may('admin')" :to="taskLink('proposal-new')">{{ t('Propose with the organisation’s keys on the node', '使用节点上的机构密钥发起提案') }}</RouterLink>
 </template>

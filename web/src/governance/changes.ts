@@ -85,6 +85,15 @@ function effectOnSetting(key: string, value: string): Effect {
   return { ...effect, then: `${value} (${count(BigInt(value))} wei)`, warning };
 }
 
+/** A proposal for a new group spells its ID and genesis digest as three reserved accounts (admin/governance/group_proposal.cpp). */
+export function newGroupIn(changes: Change[]): Effect | undefined {
+  const MARK = '0x68616e7365', spelled = changes.map(([kind, account, , name]) => (kind === 61n && name === 'abolished' ? account : '-')).join();
+  const [, form, id, start, rest] = new RegExp(`^${MARK}0([12])(\\w+),${MARK}03(\\w+),${MARK}04(\\w+)$`).exec(spelled) ?? [];
+  if (!form) return undefined;
+  const name = form === '1' ? String.fromCharCode(...id.match(/../g)!.map(byte => parseInt(byte, 16)).filter(Boolean)) : t('(long ID)', '（ID 较长）');
+  return { what: t(`Create the group ${name} with the genesis fingerprint`, `创建群组 ${name}，创世配置指纹`), then: (start + rest).match(/..../g)!.slice(0, 10).join(' ') };
+}
+
 export function effectOf([kind, account, contract, name, value, weight, rate, adds]: Change, committee: Committee): Effect {
   switch (Number(kind)) {
     case 11: return { what: `${t('Weight of governor', '委员权重')} ${account}`, now: String(committee.weights.get(account) ?? 0), then: String(weight) };

@@ -92,10 +92,11 @@ async function sendByWallet(fields: Fields): Promise<string> {
 }
 
 /** Answers its hash, and what was sent to the node unless a wallet did. A call that would revert is not sent. */
-export async function submit(from: Account, order: Order): Promise<{ hash: string; transaction?: string }> {
+export async function submit(from: Account, order: Order, onSimulated?: () => void): Promise<{ hash: string; transaction?: string }> {
   const asked = { from: from.address, to: order.to, data: order.data, value: toQuantity(order.value ?? 0n) };
   const abi = order.abi ?? await abiOf(order.to ?? null);
   const needed = BigInt(await explained(web3<string>('eth_estimateGas', asked), abi));
+  onSimulated?.();
   const { gas, price } = await chooseFees(asked, order.byPath ? needed + PATH_GAS : needed);
   if (order.byPath) return deployAtPath(from, order.byPath, gas);
   const fields = { ...asked, gas: toQuantity(gas), chainId: toQuantity(status.value!.chain_id), maxFeePerGas: toQuantity(price), maxPriorityFeePerGas: toQuantity(price) };

@@ -3,7 +3,8 @@
 <script setup lang="ts">
 import { computed, defineAsyncComponent, ref } from 'vue';
 import { RouterLink, useRoute, useRouter } from 'vue-router';
-import { ACCOUNTS, contractAt, forgetAbis, read } from '../abi/contracts';
+import { withKind } from '../abi/coding';
+import { ACCOUNTS, forgetAbis, read, readContract } from '../abi/contracts';
 import { parseAddress, valueOf } from '../abi/values';
 import { command } from '../api/equivalents';
 import { callGroup, group, head, indexProgress, labels, link, may, readLabels, status } from '../api/node';
@@ -29,6 +30,7 @@ import { t } from '../text/language';
 import { word } from '../text/words';
 import { totalsOf } from '../tokens/balances';
 import HolderList from '../tokens/HolderList.vue';
+import { methodsOf } from '../tokens/methods';
 import TokenBalances from '../tokens/TokenBalances.vue';
 import TokenPanel from '../tokens/TokenPanel.vue';
 import TransferList from '../tokens/TransferList.vue';
@@ -41,7 +43,13 @@ const props = defineProps<{ address: string }>();
 const own = props.address.toLowerCase(), wei = ref(''), route = useRoute(), router = useRouter();
 const tab = computed({ get: () => String(route.query.tab ?? 'transactions'), set: name => void router.replace({ query: { tab: name } }) });
 const account = useQuery(async () => callGroup<Account>('account', { address: parseAddress(props.address) }), [head]);
-const contract = useQuery(() => contractAt(own)), abi = computed(() => contract.value?.abi ?? []);
+const isProxy = ref(false), contract = useQuery(async () => {
+  const found = await readContract(own);
+  isProxy.value = Boolean(found.implementation);
+  return found;
+}, [() => isProxy.value && head.value]);
+const standard = computed(() => token.value?.standard);
+const abi = computed(() => (contract.value?.abi.length ? contract.value.abi : withKind(methodsOf(standard.value), contract.value?.kind ?? null)));
 useQuery(readLabels);
 const token = useQuery(() => totalsOf(own), [head, indexProgress]);
 const state = useQuery(async () => (status.value!.is_governed ? ['normal', 'frozen', 'abolished'][Number((await read<[bigint]>(ACCOUNTS, 'getAccountStatus(address) returns (uint8)', own))[0])] : undefined), [head]);
@@ -54,7 +62,7 @@ const tabs = computed(() => [
   ...token.value && token.value.standard !== 'ERC-20' ? [['inventory', t('Inventory', '藏品列表')]] : [],
   ...account.value?.code_size || abi.value.length ? [['methods', t('Methods', '方法')], ['events', t('Events', '事件')], ['storage', t('Storage', '存储')], ['abi', t('ABI and source', 'ABI 与源码')]] : [],
   ...account.value?.code_size && status.value!.is_governed ? [['rules', t('Permissions', '权限')]] : [],
-  ['pay', t('Transfer', '转账')],
+  ['pay', t('Send coins here', '向此地址转入原生币')],
 ].filter(([name]) => hasTab(name)));
 
 async function showVerified(): Promise<void> {
@@ -70,21 +78,21 @@ function payment(): Order {
 
 <template>
   <div class="stack">
-    <ErrorNote :error="account.error" />
+    <ErrorNote :error="account.error || contract.error" />
     <template v-if="account.value && contract.value">
       <div class="columns even">
         <section class="panel">
           <h2><span class="mono">{{ own }}</span><CopyButton :text="own" /> <bdi v-if="labels.has(own)" data-label>{{ visible(labels.get(own)!) }}</bdi></h2>
           <dl class="facts">
             <dt>{{ t('Type', '类型') }}</dt>
-            <dd>{{ account.value.code_size ? `${word('contract')}, ${bytes(account.value.code_size)}` : t('account', '账户') }} <WasmTag :kind="contract.value.kind" /><VerifiedTag v-if="contract.value.kind === 'evm'" :match="contract.value.verified" /> <span v-if="state.value && state.value !== 'normal'" class="tag error">{{ word(state.value) }}</span></dd>
+            <dd>{{ account.value.code_size ? `${word('contract')}, ${bytes(account.value.code_size)}` : t('account', '账户') }} <WasmTag :kind="contract.value.kind" /><VerifiedTag v-if="contract.value.kind === 'evm'" :match="contract.value.verified" :is-only-proxy="isProxy && !contract.value.implementationVerified" /> <span v-if="state.value && state.value !== 'normal'" class="tag error">{{ word(state.value) }}</span></dd>
             <template v-if="contract.value.path"><dt>{{ t('Path', '路径') }}</dt><dd><PathLink :path="contract.value.path" /></dd></template>
             <dt>{{ t('Coin balance', '原生币余额') }}</dt><dd data-balance>{{ coins(account.value.balance) }}</dd>
             <dt>Nonce</dt><dd>{{ count(account.value.nonce) }}</dd>
-            <template v-if="contract.value.implementation"><dt>{{ t('Implementation', '实现合约') }}</dt><dd data-implementation><AddressLink :address="contract.value.implementation" is-whole /></dd></template>
+            <template v-if="contract.value.implementation"><dt>{{ t('Implementation', '实现合约') }}</dt><dd data-implementation><AddressLink :address="contract.value.implementation" is-whole /> <VerifiedTag :match="contract.value.implementationVerified" /></dd></template>
             <template v-if="account.value.creator">
               <dt>{{ t('Creator', '创建者') }}</dt>
-              <dd><AddressLink :address="account.value.creator" /> · <RouterLink class="mono" :to="link(`transaction/${account.value.created_by}`)">{{ short(account.value.created_by!) }}</RouterLink></dd>
+              <dd><AddressLink :address="account.value.creator" /> {{ t('in transaction', '创建交易') }} <RouterLink class="mono" :to="link(`transaction/${account.value.created_by}`)">{{ short(account.value.created_by!) }}</RouterLink></dd>
             </template>
           </dl>
           <details v-if="may('developer')">
@@ -108,6 +116,9 @@ function payment(): Order {
         </template>
         <EventList v-else-if="tab === 'events'" :address="own" />
         <MethodList v-else-if="tab === 'methods' && abi.some(one => one.type === 'function')" :address="own" :abi="abi" />
+        <p v-else-if="tab === 'methods' && contract.value.implementation" class="empty">
+          <RouterLink :to="link(`address/${contract.value.implementation}?tab=abi`)">{{ t('Verify the implementation, or save its ABI, to call its methods through this proxy.', '验证实现合约或保存其 ABI 后，即可通过此代理调用其方法。') }}</RouterLink>
+        </p>
         <StorageSlots v-else-if="tab === 'storage'" :address="own" />
         <ContractRules v-else-if="tab === 'rules'" :address="own" :abi="abi" />
         <form v-else-if="tab === 'pay'" class="stack" @submit.prevent>
@@ -117,6 +128,6 @@ function payment(): Order {
         <SourceTab v-else :address="own" :contract="contract.value" @verified="showVerified" @saved="contract.reload().then(() => tab = 'methods')" />
       </section>
     </template>
-    <LoadingRows v-else-if="!account.error" />
+    <LoadingRows v-else-if="!account.error && !contract.error" />
   </div>
 </template>

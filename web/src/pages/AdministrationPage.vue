@@ -24,7 +24,7 @@ const jobs = useQuery(async () => (may('admin') ? call<JobSummary[]>('task-jobs'
 const chosen = computed(() => tasks.value?.find(task => task.name === route.query.task));
 const jobId = computed(() => Number(route.query.job));
 // A link can fill in only these fields, so that it cannot set a collapsed option such as `force`.
-const initial = computed(() => ({ node: String(route.query.node ?? ''), group: String(route.query.group ?? '') }));
+const initial = computed(() => ({ node: String(route.query.node ?? ''), group: String(route.query.group ?? ''), proposal: String(route.query.proposal ?? '') }));
 
 function matchesFilter(task: string): boolean {
   const text = `${task} ${titleOf(task)} ${descriptionOf(task)}`.toLowerCase();

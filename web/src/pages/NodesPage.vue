@@ -44,7 +44,7 @@ const daysLeft = (ms: number): number => Math.floor((ms - Date.now()) / 86_400_0
           <td>{{ word(one.role) }}</td><td>{{ one.weight }}</td>
           <td v-if="one.number === null"><span class="tag error">{{ t('not connected', '未连接') }}</span></td>
           <td v-else>{{ count(one.number) }} <span v-if="status!.number - one.number > 1" class="tag warning">−{{ count(status!.number - one.number) }}</span></td>
-          <td class="wraps" :class="{ bad: one.without.level === 'error' }">{{ one.number === null ? '' : one.without.text }}</td>
+          <td class="wraps">{{ one.number === null ? '' : one.without.text }}</td>
           <td><details><summary class="mono">{{ one.id.slice(0, 16) }}</summary><pre tabindex="0">{{ one.id }}</pre></details></td>
           <td v-if="may('admin')">
             <RouterLink v-if="one.role === 'observer'" :to="taskLink('node-promote', { node: one.id, group })">{{ t('Promote', '设为共识节点') }}</RouterLink>
@@ -53,7 +53,7 @@ const daysLeft = (ms: number): number => Math.floor((ms - Date.now()) / 86_400_0
           </td>
         </tr>
       </DataTable>
-      <TaskLinks :tasks="['node-add', 'node-suspend', 'doctor', 'backup']" />
+      <TaskLinks :tasks="['chain-start', 'node-add', 'node-suspend', 'doctor', 'backup']" />
       <p class="faint">
         {{ t('Manage members with', '管理节点请使用') }} <code>hanse node add|promote|demote|remove</code><template v-if="status!.is_governed">, <RouterLink :to="link('governance')">{{ t('or create a proposal', '或发起提案') }}</RouterLink></template>
       </p>

@@ -30,6 +30,7 @@ const hits = useQuery(async () => {
   <section class="panel">
     <h2>{{ visible(String(route.query.text ?? '')) }}</h2>
     <ErrorNote :error="hits.error" />
+    <p v-if="hits.value?.some(hit => hit.kind === 'address')" class="note warning">{{ t('Any contract can use any name, so check the address.', '任何合约都可使用任意名称，请核对地址。') }}</p>
     <DataTable :label="t('Search results', '搜索结果')" :count="hits.value?.length" :heads="[t('Result', '结果'), t('Type', '类型'), t('Group', '群组')]"
                :empty="t('No results on this node. Check the hash, block number or name.', '本节点未找到结果，请检查哈希、块高或名称。')">
       <tr v-for="hit in hits.value" :key="placeOf(hit) + hit.id">

@@ -4,7 +4,8 @@
 import { ref } from 'vue';
 import { RouterLink } from 'vue-router';
 import { known, SYSTEM_CONFIG } from '../abi/contracts';
-import { link, status } from '../api/node';
+import { taskLink } from '../administration/tasks';
+import { link, may, status } from '../api/node';
 import ChoiceField from '../components/ChoiceField.vue';
 import DataTable from '../components/DataTable.vue';
 import SendButton from '../components/SendButton.vue';
@@ -37,6 +38,7 @@ const order = (): Order => (status.value!.is_governed ? proposalOrder(kinds()[0]
         </div>
         <SendButton :button="status!.is_governed ? t('Propose and approve', '发起提案并同意') : t('Apply', '提交')" :order="order" />
       </form>
+      <RouterLink v-if="status!.is_governed && may('admin')" :to="taskLink('proposal-new')">{{ t('Propose with the organisation’s keys on the node', '使用节点上的机构密钥发起提案') }}</RouterLink>
       <p v-if="status!.is_governed" class="faint">{{ t('The change takes effect once the committee approves it:', '委员会通过后生效：') }} <RouterLink :to="link('governance')">{{ t('Governance', '治理') }}</RouterLink></p>
     </section>
   </div>

@@ -62,7 +62,7 @@ const saveProof = (): Promise<void> => proving.run(async () => {
         <dl class="facts">
           <dt>{{ t('Status', '状态') }}</dt>
           <dd v-if="tx.block === null"><span class="tag warning">{{ t('pending', '待处理') }}</span></dd>
-          <dd v-else-if="tx.status" data-reason><span class="tag error">{{ t('failed', '失败') }} · {{ tx.status }}</span> {{ cut(visible(reason), 2_000) }}</dd>
+          <dd v-else-if="tx.status" data-reason><span class="tag error">{{ t('failed', '失败') }}</span> {{ cut(visible(reason), 2_000) }} <span class="faint">({{ t('status', '状态码') }} {{ tx.status }})</span></dd>
           <dd v-else><span class="tag good">{{ t('success', '成功') }}</span></dd>
           <template v-if="found.value?.block">
             <dt>{{ t('Block', '区块') }}</dt><dd><RouterLink :to="link(`block/${tx.block}`)">#{{ count(tx.block) }}</RouterLink> · <TimeStamp :ms="tx.time_ms" /></dd>

@@ -85,7 +85,6 @@ const save = (): Promise<void> => filing.run(() => call('save-source', { name: n
       <!-- Each file keeps its own editor, and so its undo history. -->
       <KeepAlive :max="20"><SolidityEditor :key="`${project}\n${name}`" v-model="text" :problems="problemsHere" /></KeepAlive>
       <ErrorNote :error="compiling.error || filing.error" />
-      <pre v-for="(problem, i) in problems.slice(0, 50)" :key="i" class="note" :class="problem.isError ? 'error' : 'warning'" tabindex="0" data-problem>{{ visible(problem.text, false) }}</pre>
       <div class="row fields">
         <FileField :label="t('Open local file (.sol or .zip)', '打开本地文件（.sol 或 .zip）')" :open="openLocal" />
         <template v-if="may('developer')">
@@ -112,6 +111,7 @@ const save = (): Promise<void> => filing.run(() => call('save-source', { name: n
         <p v-if="!contract && compilation && isCurrent" class="faint">{{ problems[0]?.isError ? t('Fix the errors and compile again.', '请修正错误后重新编译。') : t('The compiled file has no deployable contract.', '所编译的文件中没有可部署的合约。') }}</p>
         <p v-else-if="!contract" class="faint">{{ t('Compile first (Ctrl+S).', '请先编译（Ctrl+S）。') }}</p>
       </section>
+      <pre v-for="(problem, i) in problems.slice(0, 50)" :key="i" class="note" :class="problem.isError ? 'error' : 'warning'" tabindex="0" data-problem>{{ visible(problem.text, false) }}</pre>
       <section v-if="deployed" :key="deployed.address" class="panel" :data-deployed="deployed.address">
         <h2><AddressLink :address="deployed.address" is-whole /></h2>
         <MethodList v-bind="deployed" />
@@ -122,5 +122,6 @@ const save = (): Promise<void> => filing.run(() => call('save-source', { name: n
 
 <style scoped>
 .bench { display: grid; grid-template-columns: minmax(0, 3fr) minmax(0, 2fr); align-items: start; gap: 16px; }
+[data-problem] { white-space: pre; }
 @media (max-width: 1100px) { .bench { grid-template-columns: minmax(0, 1fr); } }
 </style>

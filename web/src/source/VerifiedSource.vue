@@ -6,6 +6,7 @@ import { decodeOutput, entriesOf } from '../abi/coding';
 import { callGroup } from '../api/node';
 import { useQuery } from '../api/query';
 import type { Match } from '../api/types';
+import AddressLink from '../components/AddressLink.vue';
 import ChoiceField from '../components/ChoiceField.vue';
 import ErrorNote from '../components/ErrorNote.vue';
 import TimeStamp from '../components/TimeStamp.vue';
@@ -19,6 +20,7 @@ import SolidityEditor from '../workbench/SolidityEditor.vue';
 interface Source {
   name: string; path: string; match: Match; compiler: string; abi: string; constructor_arguments: string | null; at_ms: number;
   settings: { optimizer?: { enabled?: boolean; runs?: number }; evmVersion?: string; viaIR?: boolean };
+  libraries: Record<string, string>;
   sources: Record<string, { content: string }>;
 }
 
@@ -37,10 +39,10 @@ const saveInput = ({ name, sources, settings }: Source): void =>
 <template>
   <ErrorNote :error="found.error" />
   <div v-if="source" class="stack" data-source>
-    <p v-if="source.match === 'exact'" class="note good">{{ t('Exact match: this node compiled the source below, and got the deployed code and its metadata hash.', '完全匹配：本节点编译以下源码，得到的代码及元数据哈希与链上一致。') }}</p>
-    <p v-else class="note warning">{{ t('Partial match: the source compiles to the deployed code, but its comments and names may differ from the original.', '部分匹配：源码的编译结果与链上代码一致，但注释和名称可能与原始源码不同。') }}</p>
+    <p v-if="source.match === 'exact'" class="note good">{{ t('Exact match: this source compiles to exactly the deployed code, including its metadata hash.', '完全匹配：本节点编译以下源码，得到的代码及元数据哈希与链上一致。') }}</p>
+    <p v-else class="note warning">{{ t('Partial match: the source compiles to the deployed code, but its comments, names, file paths or compiler settings may differ from the original.', '部分匹配：源码的编译结果与链上代码一致，但注释、名称、文件路径或编译设置可能与原始源码不同。') }}</p>
     <p v-if="source.constructor_arguments === null" class="note warning">
-      {{ t('The constructor is not verified, because the creation code is different or unavailable. The initial state and immutables may differ from the source.', '创建代码不一致或不可用，因此构造函数未经验证。初始状态和 immutable 变量可能与源码不符。') }}
+      {{ t('The constructor is not verified, because the creation code differs or is unavailable, as it is for contracts that a factory created. The initial state and immutables may differ from the source.', '创建代码不一致或不可用（如由工厂合约创建），因此构造函数未经验证。初始状态和 immutable 变量可能与源码不符。') }}
     </p>
     <dl class="facts">
       <dt>{{ t('Contract', '合约') }}</dt><dd>{{ source.name }}</dd>
@@ -49,6 +51,10 @@ const saveInput = ({ name, sources, settings }: Source): void =>
       <dt>{{ t('Verified', '验证时间') }}</dt><dd><TimeStamp :ms="source.at_ms" /></dd>
     </dl>
     <template v-if="constructorValues.length"><h3>{{ t('Constructor arguments', '构造函数参数') }}</h3><ValueList :values="constructorValues" /></template>
+    <div v-if="Object.keys(source.libraries).length" class="note warning">
+      <p>{{ t('This verification does not cover the linked libraries. Check each of them:', '本次验证不包含所链接的库，请逐一核对：') }}</p>
+      <p v-for="(library, name) in source.libraries" :key="name">{{ visible(name) }} <AddressLink :address="library" is-whole /></p>
+    </div>
     <div class="row fields">
       <ChoiceField :model-value="path" :label="t('File', '文件')" :choices="Object.keys(source.sources).map(one => [one, visible(one)])" @update:model-value="chosen = $event" />
       <NButton @click="saveInput(source)">{{ t('Download sources', '下载源码') }}</NButton>

@@ -14,12 +14,12 @@ import TextField from '../components/TextField.vue';
 import { visible } from '../text/format';
 import { t } from '../text/language';
 import { NButton } from '../ui';
-import { sourcesOf, standardInput } from '../workbench/compiler';
+import { verifyFile, type Verdict } from './attempts';
 
 const props = defineProps<{ address: string }>();
 const emit = defineEmits<{ verified: [] }>();
 const EVM_VERSIONS = ['osaka', 'prague', 'cancun', 'shanghai', 'paris', 'london', 'berlin', 'istanbul'];
-const form = reactive({ name: '', compiler: '', runs: '200', evmVersion: 'cancun' }), action = useAction();
+const form = reactive({ name: '', compiler: '', runs: '', evmVersion: '' }), action = useAction();
 const file = shallowRef<{ name: string; text: string; input?: unknown }>();
 const compilers = useQuery(async () => {
   const versions = await callGroup<string[]>('compilers');
@@ -31,21 +31,16 @@ const compilers = useQuery(async () => {
 function take(text: string, name: string): void {
   const json = text.trimStart().startsWith('{') ? JSON.parse(text) : undefined;
   file.value = { name, text, input: json?.input ?? json };
-  if (!json) form.name = [...text.matchAll(/^[ \t]*(?:contract|library)\s+([\w$]+)/gm)].at(-1)?.[1] ?? '';
   if (compilers.value?.includes(json?.solcVersion)) form.compiler = json.solcVersion;
 }
 
-async function inputOf(name: string, text: string): Promise<unknown> {
-  const runs = form.runs.replace(/[\s,_]/g, '');
-  if (!/^\d{0,10}$/.test(runs)) throw new Error(t('Optimiser runs must be a whole number.', '优化次数必须为整数。'));
-  return standardInput(await sourcesOf(name, new Map([[name, text]])), { optimizer: { enabled: runs !== '', runs: Number(runs || 200) }, evmVersion: form.evmVersion || undefined });
-}
-
-const given = computed(() => ({ group: group.value, address: props.address, name: form.name, compiler: form.compiler }));
+const given = computed(() => ({ group: group.value, address: props.address, name: form.name.trim() || '*', compiler: form.compiler }));
+const submit = (input: unknown): Promise<Verdict> => callGroup('verify-contract', { ...given.value, input });
 const verify = (): Promise<void> => action.run(async () => {
   if (!file.value) throw new Error(t('Choose a source file first.', '请先选择源码文件。'));
-  const input = file.value.input ?? await inputOf(file.value.name, file.value.text);
-  const { is_saved: isSaved } = await callGroup<{ is_saved: boolean }>('verify-contract', { ...given.value, input });
+  const { name, text, input } = file.value, runs = form.runs.replace(/[\s,_]/g, '');
+  if (!/^\d{0,10}$/.test(runs)) throw new Error(t('Optimiser runs must be a whole number.', '优化次数必须为整数。'));
+  const { is_saved: isSaved } = await (input ? submit(input) : verifyFile(name, text, runs, form.evmVersion, submit));
   if (!isSaved) throw new Error(t('This source matches no better than the one that is already verified.', '该源码的匹配程度不高于已验证的源码。'));
   emit('verified');
 });
@@ -60,16 +55,16 @@ const recipes = computed(() => [
 <template>
   <form class="stack" data-verify @submit.prevent="verify">
     <h3>{{ t('Verify the source', '验证源码') }}</h3>
-    <p class="faint">{{ t('The node compiles the source and compares it with the deployed code. All console users can read a verified source.', '节点将编译源码并与链上代码比对。所有控制台用户均可查看已验证的源码。') }}</p>
+    <p class="faint">{{ t('The node compiles the source and compares it with the deployed code. All console users can read a verified source. For several files or viaIR, upload JSON.', '节点将编译源码并与链上代码比对。所有控制台用户均可查看已验证的源码。多文件或 viaIR 请上传 JSON。') }}</p>
     <FileField :label="t('Solidity file, standard JSON input or build-info file', 'Solidity 文件、标准 JSON 输入或 build-info 文件')" :take="take" />
     <p v-if="file" class="mono wraps">{{ visible(file.name) }}</p>
     <p v-if="compilers.value?.length === 0" class="note warning">{{ t('No compiler for this group is installed in the node’s [console] compilers directory.', '节点的 [console] compilers 目录中没有适用于本群组的编译器。') }}</p>
     <div class="row fields">
-      <TextField v-model="form.name" :label="t('Contract name', '合约名称')" />
+      <TextField v-model="form.name" :label="t('Contract name', '合约名称')" :hint="t('Detect', '自动检测')" />
       <ChoiceField v-model="form.compiler" :label="t('Compiler', '编译器')" :choices="compilers.value ?? []" />
       <template v-if="!file?.input">
-        <TextField v-model="form.runs" :label="t('Optimiser runs (empty: off)', '优化次数（留空为关闭）')" />
-        <ChoiceField v-model="form.evmVersion" :label="t('EVM version', 'EVM 版本')" :choices="[['', t('default', '默认')], ...EVM_VERSIONS]" />
+        <TextField v-model="form.runs" :label="t('Optimiser runs', '优化次数')" :hint="t('Try off and 200', '尝试关闭和 200')" />
+        <ChoiceField v-model="form.evmVersion" :label="t('EVM version', 'EVM 版本')" :choices="[['', t('Try common ones', '尝试常用版本')], ...EVM_VERSIONS]" />
       </template>
       <NButton type="primary" attr-type="submit" :disabled="action.isBusy">{{ action.isBusy ? t('Compiling…', '编译中…') : t('Verify', '验证') }}</NButton>
     </div>

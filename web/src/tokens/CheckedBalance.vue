@@ -4,15 +4,12 @@
 // An indexed balance, with a warning if the contract reported another one at the same block.
 import { useQuery } from '../api/query';
 import { t } from '../text/language';
-import { holdingOf, type Balance } from './balances';
-import { readOptionalAt } from './metadata';
+import { holdingOf, reportedBalance, type Balance } from './balances';
 import TokenAmount from './TokenAmount.vue';
 
 const props = defineProps<{ balance: Balance; block: number; isBrief?: boolean }>();
 const reported = useQuery(async () => {
-  const { balance, block } = props, holding = holdingOf(balance), hasId = balance.id !== null;
-  if (hasId !== (balance.standard === 'ERC-1155')) return undefined;
-  const amount = await readOptionalAt<bigint>(`0x${block.toString(16)}`, balance.token, `balanceOf(address${hasId ? ', uint256' : ''}) returns (uint256)`, hasId ? [balance.holder, holding.id] : [balance.holder]);
+  const holding = holdingOf(props.balance), amount = await reportedBalance(props.balance, props.block);
   return amount === undefined || amount === holding.amount ? undefined : { ...holding, amount };
 }, [() => JSON.stringify(props.balance)]);
 </script>

@@ -31,6 +31,7 @@ const percentOf = (one: Balance): number => Number(BigInt(one.amount) * 1_000_00
   <p v-if="token.unexplained" class="note warning">
     {{ t('The transfer events of this token do not add up, so this list is unreliable. Accounts with an impossible balance:', '该代币的转账事件无法对平，此列表不可靠。余额异常的账户数：') }} {{ count(token.unexplained) }}
   </p>
+  <p v-if="byId && token.skipped_ids" class="note warning">{{ t('This list is unreliable, because a block transferred too many IDs to index.', '某个区块转移的 ID 过多，未能全部索引，此列表不可靠。') }}</p>
   <DataTable :label="t('Holders', '持有者')" :count="page?.items.length" :empty="t('No holders found.', '暂无持有者。')"
              :heads="byId ? [t('Owner', '所有者'), t('Token', '代币'), t('Metadata URI', '元数据 URI')] : [t('Rank', '排名'), t('Holder', '持有者'), t('Balance', '余额'), t('Share', '占比')]">
     <tr v-for="(one, i) in page?.items" :key="`${one.holder} ${one.id}`">
@@ -44,7 +45,7 @@ const percentOf = (one: Balance): number => Number(BigInt(one.amount) * 1_000_00
   </DataTable>
   <PageTurner :pages="pages" is-ranked>
     <ExportButton :pages="pages" :name="`holders-${token.address.slice(0, 10)}`" :heads="BALANCE_HEADS" :rows-of="balanceRows" />
-    <span v-if="page" class="faint">{{ t('Calculated from transfer events up to block', '根据转账事件计算，截至区块') }} {{ count(page.last_block) }}</span>
+    <span v-if="page" class="faint">{{ t(`Calculated from transfer events up to block ${count(page.last_block)}. Balances that changed without an event are not ranked correctly.`, `根据截至区块 ${count(page.last_block)} 的转账事件计算。未产生事件的余额变动不会反映在排名中。`) }}</span>
   </PageTurner>
 </template>
 

@@ -5,7 +5,7 @@ import { usePages } from '../api/query';
 import ExportButton from '../components/ExportButton.vue';
 import PageTurner from '../components/PageTurner.vue';
 import { t } from '../text/language';
-import { BALANCE_HEADS, balanceRows, type Balance } from './balances';
+import { BALANCE_HEADS, holdingRows, type Balance } from './balances';
 import CheckedBalance from './CheckedBalance.vue';
 
 const props = defineProps<{ owner: string; hidesIfEmpty?: boolean }>();
@@ -20,7 +20,7 @@ const pages = usePages<Balance>('holdings', () => ({ address: props.owner, count
     </p>
     <p v-if="pages.query.value?.items.length === 0 && !pages.query.value.older" class="faint">{{ t('No tokens found.', '暂无代币。') }}</p>
     <PageTurner :pages="pages" is-ranked>
-      <ExportButton :pages="pages" :name="`holdings-${owner.slice(0, 10)}`" :heads="BALANCE_HEADS" :rows-of="balanceRows" />
+      <ExportButton :pages="pages" :name="`holdings-${owner.slice(0, 10)}`" :heads="BALANCE_HEADS" :rows-of="holdingRows" />
     </PageTurner>
   </section>
 </template>

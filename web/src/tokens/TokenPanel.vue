@@ -26,6 +26,6 @@ const token: Query<Token | null> = useQuery(async () => {
       <template v-if="token.value.supply !== undefined"><dt>{{ t('Total supply', '发行总量') }}</dt><dd>{{ decimal(token.value.supply, token.value.decimals ?? 0) }}{{ token.value.standard === 'ERC-20' && token.value.decimals === undefined ? t(' base units', ' 最小单位') : '' }}</dd></template>
       <template v-if="totals"><dt>{{ t('Holders', '持有者') }}</dt><dd>{{ count(totals.holders) }}</dd><dt>{{ t('Transfers', '转账次数') }}</dt><dd>{{ count(totals.transfers) }}</dd></template>
     </dl>
-    <p class="faint">{{ t('The contract reports these values. Any contract can use any name, so check the address.', '以上信息由合约自行提供。任何合约都可使用任意名称，请核对地址。') }}</p>
+    <p class="faint">{{ t('The contract reports its own name, symbol, decimals and supply. Any contract can use any name, so check the address.', '名称、符号、小数位数和总量由合约自行提供。任何合约都可使用任意名称，请核对地址。') }}</p>
   </section>
 </template>

@@ -6,7 +6,7 @@ import { wholeNumber } from '../abi/values';
 import { t } from '../text/language';
 import type { Unit } from './metadata';
 
-const TAKE_AMOUNT = ['transfer(address,uint256)', 'transferFrom(address,address,uint256)', 'approve(address,uint256)', 'mint(address,uint256)', 'burn(uint256)', 'burnFrom(address,uint256)'];
+const TAKE_AMOUNT = ['transfer(address,uint256)', 'transferFrom(address,address,uint256)', 'approve(address,uint256)', 'mint(address,uint256)', 'mint(uint256)', 'burn(uint256)', 'burnFrom(address,uint256)'];
 const RETURN_AMOUNT = ['balanceOf(address)', 'allowance(address,address)', 'totalSupply()'];
 
 /** Whether the last parameter is an amount, if the contract is an ERC-20 token. */
@@ -24,5 +24,5 @@ export function inBaseUnits(typed: string, unit: Unit): string {
     if (suffix === fold(suffixOf(unit))) return String(wholeNumber(`${number.trim().replace(/^\./, '0.')}e${unit.decimals}`));
     if (unit.decimals === 18 || !/(gwei|ether)$/.test(fold(typed))) return String(wholeNumber(typed));
   } catch { /* The error below fits the token better. */ }
-  throw new Error(t(`enter an amount such as “${example}”, without commas and with at most ${unit.decimals} decimal places`, `请输入金额，如“${example}”，不能含逗号，且最多 ${unit.decimals} 位小数`));
+  throw new Error(t(`enter the amount and its symbol, such as “${example}”, without commas and with at most ${unit.decimals} decimal places`, `请输入金额及代币符号，如“${example}”，不能含逗号，且最多 ${unit.decimals} 位小数`));
 }

@@ -63,6 +63,7 @@ Result<Json> tokens(const Call& call) {
                        {"standard", standard_name(one.token.standard)},
                        {"transfers", one.transfers},
                        {"holders", one.holders},
+                       {"skipped_ids", one.skipped_ids},
                        {"unexplained", one.unexplained},
                        {"supply", one.supply.high == 0 ? Json(one.supply.low.to_decimal()) : Json()}});
     }

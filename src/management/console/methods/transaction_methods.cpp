@@ -193,8 +193,9 @@ Result<Json> transactions(const Call& call) {
     if (arguments.has("only")) item["events"] = events_about(*view.receipt, Address::of(arguments.bytes("address")));
     return {};
   };
+  const std::size_t step = std::max<std::size_t>(count, kPageCountDefault);  // Each step reads its blocks again.
   while (items.size() < count && visited < found.positions.size()) {
-    const auto next = std::span(found.positions).subspan(visited, std::min(count, found.positions.size() - visited));
+    const auto next = std::span(found.positions).subspan(visited, std::min(step, found.positions.size() - visited));
     const auto read = node::visit_transactions(call.ledger.endpoint.node, next, add);
     if (!read && read.error().code == Code::not_supported && visited > 0) break;  // The next page reports the pruning.
     if (!read) return pass(read);

@@ -55,12 +55,29 @@ Result<Json> best_match(const Call& call, const DeployedCode& deployed) {
   return unlinked && unlinked->at("match") == "exact" ? unlinked : linked;
 }
 
-// An exact match replaces a partial one, and can add the constructor. Nothing else replaces a verification.
-bool improves_on(const Json& source, const Json& saved) {
-  if (saved.is_null()) return true;
-  if (source.at("match") != "exact") return false;
-  return saved.at("match") != "exact" ||
-         (saved.at("constructor_arguments").is_null() && !source.at("constructor_arguments").is_null());
+// Only a verification with a higher rank replaces a saved one.
+std::pair<bool, bool> rank_of(const Json& source) {
+  return {source.at("match") == "exact", !source.at("constructor_arguments").is_null()};
+}
+
+Result<void> save_verification(const Call& call, BytesView code, const Json& source) {
+  constexpr std::size_t kStoredBytesMax = 128u << 20;  // An encrypted node holds its console database in memory.
+  const std::string text = json_text(source);
+  const Json stored = TRY(call.database.run("SELECT coalesce(sum(size), 0) AS size FROM verified_contracts"));
+  if (stored.at(0).at("size").get<std::size_t>() + text.size() > kStoredBytesMax)
+    return fail(Code::too_large, "verified sources would exceed {} MiB; ask an administrator to remove some",
+                kStoredBytesMax >> 20);
+  const Json& address = call.arguments["address"];
+  TRY(call.database.run(
+      "INSERT OR REPLACE INTO verified_contracts VALUES (?1, ?2, ?3, ?4, ?5, ?6, ?7)",
+      {call.ledger.id(), address, to_hex(sha256(code)), source.at("match"), text.size(), source.at("abi"), text}));
+  // A partial match does not prove the contract's name. The deployer chose that name, so the address stays visible.
+  const std::string hex = address;
+  const std::string label = fmt::format("{:.16} {:.8}…{}", source.value("name", ""), hex, hex.substr(hex.size() - 6));
+  if (source.at("match") == "exact")
+    TRY(call.database.run("INSERT OR IGNORE INTO labels VALUES (?1, ?2, ?3)",
+                          {call.ledger.id(), address, label}));
+  return {};
 }
 
 }  // namespace
@@ -78,6 +95,7 @@ Result<Json> compilers(const Call& call) {
 }
 
 Result<Json> compile(const Call& call) {
+  const std::lock_guard lock(call.kept.compiler_mutex);
   Json input = TRY(parse_compiler_input(call.arguments.text("input")));
   select_output(input, call.arguments.text("path") + ":*");
   return compile_input(call, input);
@@ -94,17 +112,18 @@ Result<Json> verify_contract(const Call& call) {
   const Bytes code = TRY(call.ask(port::GetAccount{address})).code;
   if (code.empty()) return fail(Code::not_found, "{} is not a contract", to_hex0x(address));
   if (contract_kind(code) != "evm") return fail(Code::not_supported, "WebAssembly contracts cannot be verified");
+  const std::lock_guard lock(call.kept.compiler_mutex);
   Json source = TRY(best_match(call, {address, code, creation_input(call, address)}));
   source["at_ms"] = wall_ms();
-  const bool is_saved = improves_on(source, TRY(verified_source(call)));
-  if (is_saved) {
-    TRY(call.database.run("INSERT OR REPLACE INTO verified_contracts VALUES (?1, ?2, ?3, ?4, ?5, ?6)",
-                          {call.ledger.id(), to_hex0x(address), to_hex(sha256(code)), source.at("match"),
-                           source.at("abi"), json_text(source)}));
-    TRY(call.database.run("INSERT OR IGNORE INTO labels VALUES (?1, ?2, ?3)",
-                          {call.ledger.id(), to_hex0x(address), source.at("name")}));
-  }
+  const Json saved = TRY(verified_source(call));
+  const bool is_saved = saved.is_null() || rank_of(source) > rank_of(saved);
+  if (is_saved) TRY(save_verification(call, code, source));
   return Json{{"match", source.at("match")}, {"is_saved", is_saved}};
+}
+
+Result<Json> remove_verification(const Call& call) {
+  return empty_response(call.database.run("DELETE FROM verified_contracts WHERE ledger = ?1 AND address = ?2",
+                                          {call.ledger.id(), call.arguments["address"]}));
 }
 
 }  // namespace hanse::console

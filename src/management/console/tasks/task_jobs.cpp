@@ -8,6 +8,7 @@
 #include <unistd.h>
 
 #include <algorithm>
+#include <csignal>
 #include <filesystem>
 #include <thread>
 
@@ -70,6 +71,7 @@ Result<void> wait_for_command(pid_t child, const std::stop_token& stop) {
   int status = -1;
   while (::waitpid(child, &status, WNOHANG) == 0) {
     if (stop.stop_requested() || std::chrono::steady_clock::now() > deadline) {
+      ::kill(-child, SIGKILL);  // Nodes that the command started have their own process groups.
       if (kill_and_reap(child) == 0) return {};
       return fail(Code::timeout, "the command {} and may be partly applied",
                   stop.stop_requested() ? "was interrupted" : "timed out");
@@ -136,6 +138,7 @@ void remove_stale_directories(const std::string& directory) {
 }  // namespace
 
 struct TaskJobs::Job {
+  bool is_output_claimed = false;
   JobStatus status;
   Files files;
   JobStream output;
@@ -203,6 +206,13 @@ Result<JobReport> TaskJobs::report(std::int64_t id) const {
   return fail(Code::not_found,
               "job {} not found; the node keeps the last {} jobs until it restarts, so check the audit log", id,
               kKeptJobsMax);
+}
+
+bool TaskJobs::claim_output(std::int64_t id) {
+  const std::lock_guard lock(mutex_);
+  for (Job& job : jobs_)
+    if (job.status.id == id) return !std::exchange(job.is_output_claimed, true);
+  return false;
 }
 
 Result<void> TaskJobs::cancel(std::int64_t id) {

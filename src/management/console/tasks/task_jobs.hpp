@@ -54,6 +54,7 @@ class TaskJobs {
   Result<std::int64_t> start(TaskPlan plan, JobOptions options);
   std::vector<JobStatus> list() const;              // Newest first.
   Result<JobReport> report(std::int64_t id) const;  // Errors: not_found.
+  bool claim_output(std::int64_t id);               // Returns true only the first time for each job.
   Result<void> cancel(std::int64_t id);  // Kills the job if it is running, without waiting. Errors: not_found.
 
  private:

@@ -123,7 +123,9 @@ Result<Json> list_jobs(const Call& call) {
 Result<Json> get_job(const Call& call) {
   const auto report = TRY(call.kept.task_jobs.report(call.arguments.number_or("id", 0)));
   const Task* const task = TRY(find_task(report.status.task));
-  const bool is_hidden = task->prints_secret && report.status.user != user_of(call.visitor);
+  bool is_hidden = task->prints_secret && (report.status.is_running || report.status.user != user_of(call.visitor));
+  if (task->prints_secret && !is_hidden && !report.status.error)
+    is_hidden = !call.kept.task_jobs.claim_output(report.status.id);
   Json job = job_json(report.status);
   job["arguments"] = report.status.arguments;
   job["error"] = report.status.error ? report.status.error->text : "";
@@ -158,7 +160,7 @@ std::span<const Method> task_methods() {
       {"task-jobs", Role::admin, reads, {}, list_jobs, "list the recent jobs, newest first",
        "[{id:integer task:text user:text started_ms:integer state:'running'|'succeeded'|'failed'}]"},
       {"task-job", Role::admin, reads, {kId}, get_job,
-       "get a job's state, output and result files in base64; `output` is null if it holds another user's API key",
+       "get a job's state, output and result files in base64; a new API key is returned once, to the job's user",
        "{id:integer task:text user:text started_ms:integer state:'running'|'succeeded'|'failed' arguments:[text] "
        "error:text output:text|null files:{*:text}}"},
       {"cancel-task", Role::admin, changes, {kId}, cancel_job, "kill a running job, without undoing its changes"},

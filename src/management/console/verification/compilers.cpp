@@ -2,6 +2,7 @@
 // Copyright the Hanse authors
 #include "management/console/verification/compilers.hpp"
 
+#include <sys/mman.h>
 #include <unistd.h>
 
 #include <cstring>
@@ -42,6 +43,12 @@ void add_compilers(const std::string& directory, bool is_sm, std::vector<Compile
 }
 
 Result<fs::path> find_node_js() {
+  void* const page = ::mmap(nullptr, 1, PROT_WRITE | PROT_EXEC, MAP_PRIVATE | MAP_ANONYMOUS, -1, 0);
+  if (page == MAP_FAILED)
+    return fail(Code::not_supported,
+                "this compiler needs Node.js, which cannot run under a policy such as systemd's "
+                "MemoryDenyWriteExecute; add a native solc to [console] compilers");
+  ::munmap(page, 1);
   const char* const path = std::getenv("PATH");
   for (const auto directory : std::views::split(std::string_view(path != nullptr ? path : "/usr/bin"), ':')) {
     std::error_code failed;

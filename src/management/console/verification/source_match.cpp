@@ -9,7 +9,8 @@ namespace {
 
 // Code is compared as hex, because unlinked code has placeholders that are not hex digits.
 constexpr std::size_t kHashDigits = 2 * Hash::kSize, kAddressDigits = 2 * Address::kSize;
-constexpr char kMismatchAdvice[] = "check the source, compiler version, optimiser runs, EVM version and libraries";
+constexpr char kMismatchAdvice[] =
+    "check the source, contract name, compiler version, optimiser runs, viaIR, EVM version and libraries";
 
 std::pair<std::string, std::string> file_and_contract(std::string_view name) {
   const std::size_t colon = name.rfind(':');
@@ -17,20 +18,25 @@ std::pair<std::string, std::string> file_and_contract(std::string_view name) {
   return {std::string(name.substr(0, colon)), std::string(name.substr(colon + 1))};
 }
 
-Result<std::pair<std::string, Json>> find_contract(const Json& output, std::string_view name) {
+struct CompiledContract {
+  std::string path, name;
+  Json output;
+};
+
+Result<std::vector<CompiledContract>> find_contracts(const Json& output, std::string_view wanted) {
   for (const Json& error : output.value("errors", Json::array()))
     if (error.at("severity") == "error")
       return fail(Code::bad_request, "the source does not compile: {:.1000}",
                   trimmed(error.value("formattedMessage", "")));
-  const auto [file, contract] = file_and_contract(name);
+  const auto [wanted_path, wanted_name] = file_and_contract(wanted);
   const Json files = output.value("contracts", Json::object());
-  std::vector<std::string> paths;
+  std::vector<CompiledContract> found;
   for (const auto& [path, contracts] : files.items())
-    if ((file == "*" || file == path) && contracts.contains(contract)) paths.push_back(path);
-  if (paths.empty()) return fail(Code::bad_request, "the source has no contract {}", name);
-  if (paths.size() > 1)
-    return fail(Code::bad_request, "several files define {0}; choose one, such as {1}:{0}", name, paths[0]);
-  return std::pair{paths[0], files.at(paths[0]).at(contract)};
+    for (const auto& [name, contract] : contracts.items())
+      if ((wanted_path == "*" || wanted_path == path) && (wanted_name == "*" || wanted_name == name))
+        found.push_back({path, name, contract});
+  if (found.empty()) return fail(Code::bad_request, "the source has no contract named '{}'", wanted);
+  return found;
 }
 
 // Copies the value at the first reference to all of them, so deployed code that has different values does not match.
@@ -79,6 +85,17 @@ Json constructor_arguments(const Json& input, const Json& evm, const DeployedCod
   return sent.starts_with(compiled) ? Json("0x" + sent.substr(compiled.size())) : Json();
 }
 
+// Returns the addresses that were linked after compiling, and those in the compiler's settings.
+Json linked_libraries(const Json& metadata, const Json& bytecode, BytesView code) {
+  Json addresses = metadata.at("settings").value("libraries", Json::object());
+  const Json files = bytecode.value("linkReferences", Json::object());
+  for (const auto& [path, libraries] : files.items())
+    for (const auto& [name, references] : libraries.items())
+      addresses[fmt::format("{}:{}", path, name)] =
+          "0x" + to_hex(code).substr(2 * references.at(0).at("start").get<std::size_t>(), kAddressDigits);
+  return addresses;
+}
+
 // Returns true for an exact match and false for a partial one.
 Result<bool> compare_code(const Json& input, const Json& bytecode, const DeployedCode& deployed) {
   const std::string code = to_hex(deployed.code), object = bytecode.at("object");
@@ -96,6 +113,22 @@ Result<bool> compare_code(const Json& input, const Json& bytecode, const Deploye
   if (compiled == code) return false;
   return fail(Code::bad_request, "the source does not match: its code differs from the deployed code at byte {}; {}",
               (std::ranges::mismatch(compiled, code).in2 - code.begin()) / 2, kMismatchAdvice);
+}
+
+// Returns the contract that matches best, and whether the match is exact.
+Result<std::pair<CompiledContract, bool>> choose_contract(const Json& input,
+                                                          const std::vector<CompiledContract>& candidates,
+                                                          const DeployedCode& deployed) {
+  const CompiledContract* partial = nullptr;
+  for (const CompiledContract& contract : candidates) {
+    const auto is_exact = compare_code(input, contract.output.at("evm").at("deployedBytecode"), deployed);
+    if (!is_exact && candidates.size() == 1) return pass(is_exact);
+    if (is_exact && *is_exact) return std::pair{contract, true};
+    if (is_exact) partial = &contract;
+  }
+  if (partial != nullptr) return std::pair{*partial, false};
+  return fail(Code::bad_request, "none of the source's {} contracts matches the deployed code; {}", candidates.size(),
+              kMismatchAdvice);
 }
 
 }  // namespace
@@ -142,19 +175,26 @@ Result<void> check_selectors(const Json& output, Suite suite) {
 
 Result<Json> match_source(const Json& input, const Json& output, std::string_view name,
                           const DeployedCode& deployed) try {
-  const auto [path, contract] = TRY(find_contract(output, name));
+  const auto candidates = TRY(find_contracts(output, name));
+  const auto [chosen, is_exact] = TRY(choose_contract(input, candidates, deployed));
+  const Json& contract = chosen.output;
   const Json& evm = contract.at("evm");
-  const bool is_exact = TRY(compare_code(input, evm.at("deployedBytecode"), deployed));
   const Json metadata = TRY(parse_json(contract.value("metadata", "")));
   // Files that the contract does not import are dropped, because they could mislead a reader.
   Json sources = Json::object(), settings = input.at("settings");
   for (const auto& used : metadata.at("sources").items()) sources[used.key()] = input.at("sources").at(used.key());
   settings.erase("outputSelection");
-  return Json{
-      {"name", file_and_contract(name).second},  {"path", path},
-      {"match", is_exact ? "exact" : "partial"}, {"compiler", metadata.at("compiler").at("version")},
-      {"abi", json_text(contract.at("abi"))},    {"constructor_arguments", constructor_arguments(input, evm, deployed)},
-      {"settings", std::move(settings)},         {"sources", std::move(sources)}};
+  if (const Json& used = metadata.at("settings"); used.contains("evmVersion"))
+    settings["evmVersion"] = used.at("evmVersion");
+  return Json{{"name", chosen.name},
+              {"path", chosen.path},
+              {"match", is_exact ? "exact" : "partial"},
+              {"compiler", metadata.at("compiler").at("version")},
+              {"abi", json_text(contract.at("abi"))},
+              {"constructor_arguments", constructor_arguments(input, evm, deployed)},
+              {"libraries", linked_libraries(metadata, evm.at("deployedBytecode"), deployed.code)},
+              {"settings", std::move(settings)},
+              {"sources", std::move(sources)}};
 } catch (const std::exception& error) {
   return fail(Code::bad_request, "cannot read the compiler's output: {}", error.what());
 }
