@@ -87,7 +87,7 @@ async function useTable(page, dev) {
   await see(page.getByRole('table'), '=HYPERLINK("x")<b>');
   await press(page, 'Insert');
   await see(page, 'Key already exists (-51506)');
-  const [download] = await Promise.all([page.waitForEvent('download'), press(page, 'Export as CSV')]);
+  const [download] = await Promise.all([page.waitForEvent('download'), press(page, 'Export page as CSV')]);
   assert.equal(readFileSync(await download.path(), 'utf8'), '\ufeff"id","buyer","amount"\r\n"a1","\'=HYPERLINK(""x"")<b>","\'007"\r\n');
   await look(page, 'table');
 

@@ -214,7 +214,7 @@ A role controls the messages of an SDK's WebSocket connection under these names.
 {}
 ## Development methods
 
-Served on the Ethereum port, and only by [`hanse dev`](../getting-started.md) with a single node and without `--data`.
+Served on the Ethereum port, and only by [`hanse dev`](../getting-started.md) with a single node and without `--dir`.
 
 {})";
   return fmt::format(kPage, page_of_errors(), page(all_described(web3::methods())),

@@ -75,8 +75,7 @@ Result<void> save_verification(const Call& call, BytesView code, const Json& sou
   const std::string hex = address;
   const std::string label = fmt::format("{:.16} {:.8}…{}", source.value("name", ""), hex, hex.substr(hex.size() - 6));
   if (source.at("match") == "exact")
-    TRY(call.database.run("INSERT OR IGNORE INTO labels VALUES (?1, ?2, ?3)",
-                          {call.ledger.id(), address, label}));
+    TRY(call.database.run("INSERT OR IGNORE INTO labels VALUES (?1, ?2, ?3)", {call.ledger.id(), address, label}));
   return {};
 }
 
