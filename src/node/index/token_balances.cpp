@@ -82,14 +82,19 @@ TokenTotals totals_of(const Token& token, BytesView value) {
   return {token, fields.number(), fields.number(), fields.number(), fields.sum(), fields.number()};
 }
 
+// RocksDB inserts neighbouring keys faster, so each kind of write is collected separately.
+struct BalanceWrites {
+  kv::WriteBatch balances, unlisted, listed;
+};
+
 // The counts in `totals` are changes, which may wrap around.
 void update_balance(BytesView key, const Sum& before, const Sum& after, std::map<Token, TokenTotals>& totals,
-                    kv::WriteBatch& rows) {
-  if (after == Sum()) rows.erase(key);
-  else rows.put(key, joined(after));
+                    BalanceWrites& writes) {
+  if (after == Sum()) writes.balances.erase(key);
+  else writes.balances.put(key, joined(after));
   const Holding holding = holding_of(key, after);
-  if (before.is_balance()) rows.erase(listing_key(holding_of(key, before)));
-  if (after.is_balance()) rows.put(listing_key(holding), holding.id ? joined(after) : Bytes());
+  if (before.is_balance()) writes.unlisted.erase(listing_key(holding_of(key, before)));
+  if (after.is_balance()) writes.listed.put(listing_key(holding), holding.id ? joined(after) : Bytes());
   if (holding.id) return;
   TokenTotals& token = totals[holding.token];
   token.holders += std::uint64_t{after.is_balance()} - std::uint64_t{before.is_balance()};
@@ -155,13 +160,16 @@ Result<kv::WriteBatch> TokenBatch::rows(const kv::Snapshot& stored, const TokenR
   keys.reserve(changes_.size());
   for (const auto& [key, change] : changes_) keys.push_back(key);
   const kv::Values balances = TRY(stored.get_all(keys));
-  kv::WriteBatch rows;
+  BalanceWrites writes;
   for (auto balance = balances.begin(); auto& [key, sum] : changes_) {
     const Sum before = *balance ? FieldReader{**balance}.sum() : Sum();
     ++balance;
     sum.add(before);
-    if (sum != before) update_balance(key, before, sum, totals_, rows);
+    if (sum != before) update_balance(key, before, sum, totals_, writes);
   }
+  kv::WriteBatch rows = std::move(writes.balances);
+  rows.append(std::move(writes.unlisted));
+  rows.append(std::move(writes.listed));
   for (const auto& [token, change] : totals_) {
     const Bytes key = joined(kTotalsTag, token);
     TokenTotals totals = totals_of(token, TRY(stored.get(key)).value_or(Bytes()));
