@@ -8,10 +8,11 @@ import { writeFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { root } from '../e2e/harness/chain.mjs';
 import { go, press, see, withBrowser } from './browser.mjs';
-import { shell, withChain, withDev } from './nodes.mjs';
+import { withConsortium } from './consortium.mjs';
+import { shell, withDev } from './nodes.mjs';
 
 async function capture(page, name, height) {
-  await page.setViewportSize({ width: 1200, height });
+  await page.setViewportSize({ width: 1280, height });
   await page.mouse.move(0, 0);
   await page.evaluate(() => scrollTo(0, 0));
   const input = await page.screenshot({ animations: 'disabled' });
@@ -25,6 +26,7 @@ async function captureTutorial(page, dev) {
   const address = await page.locator('[data-deployed]').getAttribute('data-deployed');
   await page.locator('[data-method=greeting] summary').first().click();
   await see(page.locator('[data-answer]'), 'Hello, Hanse!');
+  await see(page, 'The source is verified');
   await capture(page, 'workbench', 740);
 
   const call = '"setGreeting(string)" "Hello, consortium"';
@@ -35,16 +37,15 @@ async function captureTutorial(page, dev) {
   await page.close();
 }
 
-async function captureOverview(page, chain) {
-  chain.start();
-  await page.goto(chain.console(0));
-  await page.locator('[data-block="0"]').waitFor();
-  await shell(`hanse bench transfer --txs 12000 --rate 1000 --batch 50 --rpc ${chain.web3(0)}`);
-  await capture(page, 'overview', 612);
+async function captureOverview(page, { url, web3 }) {
+  await page.goto(url);
+  await press(page, '15 minutes');
+  for (const rate of [500, 1200, 800, 1000]) await shell(`hanse bench erc20 --txs ${12 * rate} --rate ${rate} --batch 50 --rpc ${web3}`);
+  await capture(page, 'overview', 720);
   await page.close();
 }
 
 await withBrowser(async newTab => {
   await withDev(async dev => captureTutorial(await newTab(), dev), '--no-open');
-  await withChain({ args: ['--console', 'admin'] }, async chain => captureOverview(await newTab(), chain));
+  await withConsortium(async chain => captureOverview(await newTab(), chain));
 });
