@@ -111,10 +111,12 @@ const seeRows = (page, rows) => until(`the table is ${rows}`, 30_000, async () =
   return true;
 });
 
-async function filterLists(page, dev) {
+async function filterLists(page, dev, rye) {
   await choose(page, 'Direction', 'in');
   await page.reload();
   await seeRows(page, ['Alice Bob 2 × #4 ERC-1155 (Crates)', 'Alice Bob 1,000 × #3 ERC-1155 (Crates)', 'minted Bob #1 DEED (Deeds)', 'Alice Bob 1,250.5 RYE (Grain)']);
+  await type(page, 'Token contract address', rye.target);
+  await seeRows(page, ['Alice Bob 1,250.5 RYE (Grain)']);
   await go(page, 'group0/transactions');
   await choose(page, 'Result', 'failed');
   await seeRows(page, ['Alice Grain transfer 0']);
@@ -172,7 +174,7 @@ export const run = () => withDev(dev => withBrowser(async newTab => {
   await auditTransaction(page, dev);
   await describeOtherTransactions(page, wallet, { rye, deeds, crates, odd });
   await auditAccount(page, { rye, odd });
-  await filterLists(page, dev);
+  await filterLists(page, dev, rye);
   await auditHolders(page, dev, { rye, crates, odd });
   for (const [token, standard] of [[deeds, 'ERC-721'], [crates, 'ERC-1155'], [rye, 'ERC-20']]) {
     await go(page, `group0/address/${token.at}?tab=transfers`);

@@ -2,7 +2,7 @@
 // Copyright the Hanse authors
 // Developers verify sources with Hardhat, Foundry, the API and the page.
 import assert from 'node:assert/strict';
-import { copyFileSync, mkdirSync, readFileSync, symlinkSync } from 'node:fs';
+import { mkdirSync, readFileSync, symlinkSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { foundry, here as tools, program } from '../conformance/ethereum/web3/programs.mjs';
 import { ethers, root, rpc } from '../e2e/harness/chain.mjs';
@@ -131,12 +131,23 @@ async function detectSettings(page, dev, wallet) {
   await rpc(dev.web3, 'anvil_setStorageAt', address, ethers.toBeHex(slot), ethers.zeroPadValue(implementation, 32));
   await page.reload();
   await see(page, 'proxy to unverified code');
+
+  // A call is decoded with the implementation of its time.
+  await api(dev.url, 'save-contract', { address: implementation, abi: [{ type: 'function', name: 'pay', inputs: [] }] });
+  await rpc(dev.web3, 'evm_mine');
+  const { hash } = await wallet.sendTransaction({ to: address, data: ethers.id('pay()').slice(0, 10), gasLimit: 100_000 });
+  await rpc(dev.web3, 'anvil_setStorageAt', address, ethers.toBeHex(slot), ethers.zeroPadValue(wallet.address, 32));
+  await go(page, `group0/transaction/${hash}`);
+  await page.reload();
+  await see(page.locator('[data-input]'), 'pay()');
 }
 
 async function useLoginAndInstalledCompilers(chain) {
   const url = chain.console(0), login = { name: 'dora', password: 'rye and salt' };
   mkdirSync(join(chain.node(0), 'solc'));
-  copyFileSync(join(root, 'web/node_modules/solc/soljson.js'), join(chain.node(0), `solc/soljson-v${compiler}-gm.js`));
+  // An executable with solc's command line. Its name claims SM3, but it uses Keccak.
+  writeFileSync(join(chain.node(0), `solc/solc-${compiler}-gm`), `#!/usr/bin/env node\n${readFileSync(join(root, 'web/node_modules/solc/soljson.js'))}
+    if (process.argv[2] === '--standard-json') console.log(Module.cwrap('solidity_compile', 'string', ['string'])(require('fs').readFileSync(0, 'utf8')));`, { mode: 0o755 });
   chain.edit(0, text => text.replace('[console]', '[console]\ncompilers = solc'));
   chain.start();
   const owner = { authorization: `Bearer ${readFileSync(join(chain.node(0), 'console/token'), 'utf8').trim()}` };

@@ -103,6 +103,14 @@ export async function abiOf(address: string | null): Promise<Entry[]> {
   return [...contract?.abi ?? [], ...KNOWN, ...contract?.kind === 'stylus' ? withKind(KNOWN, 'stylus') : []];
 }
 
+/** Like abiOf(), but prefers the implementation that an ERC-1967 proxy had before `block`, if the node still has that state. */
+export async function abiAtBlock(address: string | null, block: number | null): Promise<Entry[]> {
+  const IMPLEMENTATION_SLOT = '0x360894a13ba1a3210667c828492db98dca3e2076cc3735a920a3ca505d382bbc';
+  if (!address || !block || !(await contractAt(address)).implementation) return abiOf(address);
+  const slot = await web3<string>('eth_getStorageAt', address, IMPLEMENTATION_SLOT, `0x${(block - 1).toString(16)}`).catch(() => '0x0');
+  return [...BigInt(slot) ? (await contractAt(`0x${slot.slice(-40)}`)).abi : [], ...await abiOf(address)];
+}
+
 /** Returns the address whose ABI decodes a transaction. For a link, that is its current target, which may not be the contract that ran. */
 export async function recipientOf({ to, path }: TransactionSummary): Promise<string | null> {
   if (!to || !path || (await contractAt(to)).path) return to;

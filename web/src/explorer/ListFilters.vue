@@ -15,6 +15,7 @@ const [direction, status, since, until] = ['direction', 'status', 'since', 'unti
     <ChoiceField v-if="hasStatus" v-model="status" :label="t('Result', '结果')" :choices="[['', t('All', '全部')], ['success', t('Successful', '成功')], ['failed', t('Unsuccessful', '失败')]]" />
     <label class="field"><span>{{ t('First day', '开始日期') }}</span><input v-model="since" type="date" max="9999-12-31"></label>
     <label class="field"><span>{{ t('Last day', '结束日期') }}</span><input v-model="until" type="date" max="9999-12-31"></label>
+    <slot />
   </div>
   <p v-if="until && since > until" class="note warning">{{ t('The first day is after the last day.', '开始日期晚于结束日期。') }}</p>
 </template>

@@ -4,7 +4,7 @@
 import { computed, ref } from 'vue';
 import { RouterLink } from 'vue-router';
 import { decodeCall, decodeOutput, reasonOf, signatureOf } from '../abi/coding';
-import { abiOf, recipientOf } from '../abi/contracts';
+import { abiAtBlock, recipientOf } from '../abi/contracts';
 import { isOffline } from '../api/client';
 import { command, groupOptions, request } from '../api/equivalents';
 import { callGroup, group, head, link, session, web3 } from '../api/node';
@@ -33,11 +33,11 @@ import { NButton } from '../ui';
 const props = defineProps<{ hash: string }>();
 const firstEvent = ref(0), isTraced = ref(false), showsChanges = ref(false), isDecided = ref(false), proving = useAction();
 
-const found: Query<{ tx: Transaction; isLink: boolean; abi: Awaited<ReturnType<typeof abiOf>>; block?: Block }> = useQuery(async () => {
+const found: Query<{ tx: Transaction; isLink: boolean; abi: Awaited<ReturnType<typeof abiAtBlock>>; block?: Block }> = useQuery(async () => {
   const tx = await callGroup<Transaction>('transaction', { hash: props.hash, from: firstEvent.value });
   const recipient = await recipientOf(tx);
   isDecided.value = tx.block !== null;
-  return { tx, isLink: recipient !== tx.to, abi: await abiOf(recipient), block: isDecided.value ? await callGroup<Block>('block', { number: tx.block }) : undefined };
+  return { tx, isLink: recipient !== tx.to, abi: await abiAtBlock(recipient, tx.block), block: isDecided.value ? await callGroup<Block>('block', { number: tx.block }) : undefined };
 }, [firstEvent, () => isDecided.value || head.value], session.value?.is_development ? 2_000 : 0);
 
 // A development chain can take a transaction back.

@@ -11,7 +11,8 @@ import type { LogEntry, TransactionSummary } from '../api/types';
 import DataTable from '../components/DataTable.vue';
 import ExportButton from '../components/ExportButton.vue';
 import PageTurner from '../components/PageTurner.vue';
-import { useFilters } from '../explorer/filters';
+import TextField from '../components/TextField.vue';
+import { useFilters, useQueryParameter } from '../explorer/filters';
 import ListFilters from '../explorer/ListFilters.vue';
 import { short, time, timeHeading } from '../text/format';
 import { t } from '../text/language';
@@ -26,7 +27,7 @@ interface Row { tx: TransactionSummary; transfer?: Transfer }
 const LISTED_EVENTS_MAX = 20;  // The node's limit for each transaction in a list.
 
 const props = defineProps<{ address: string; isToken?: boolean }>();
-const filters = useFilters();
+const filters = useFilters(), onlyToken = useQueryParameter('token');
 const pages = usePages<TransactionSummary>('transactions', () => ({ ...filters.value, address: props.address, only: 'transfers' }));
 
 function isPartial({ events = [], event_count: total }: TransactionSummary): boolean {
@@ -34,7 +35,7 @@ function isPartial({ events = [], event_count: total }: TransactionSummary): boo
 }
 
 const partiesOf = ({ token, from, to }: Transfer): string[] => (filters.value.direction ? [filters.value.direction === 'in' ? to : from] : [token, from, to]);
-const transfersOf = (events: LogEntry[] = []): Transfer[] => events.flatMap(transfersIn).filter(one => partiesOf(one).includes(props.address)).reverse();
+const transfersOf = (events: LogEntry[] = []): Transfer[] => events.flatMap(transfersIn).filter(one => partiesOf(one).includes(props.address) && one.token.includes(onlyToken.value.trim().toLowerCase())).reverse();
 const rowsOf = (tx: TransactionSummary): Row[] => [...isPartial(tx) ? [{ tx }] : [], ...transfersOf(tx.events).map(transfer => ({ tx, transfer }))];
 const rows = computed(() => pages.query.value?.items.flatMap(rowsOf));
 
@@ -51,7 +52,9 @@ async function exportedRows(tx: TransactionSummary): Promise<unknown[][]> {
 </script>
 
 <template>
-  <ListFilters :has-direction="!isToken" />
+  <ListFilters :has-direction="!isToken">
+    <TextField v-if="!isToken" v-model="onlyToken" :label="t('Token contract address', '代币合约地址')" hint="0x…" />
+  </ListFilters>
   <DataTable :label="t('Token transfers', '代币转账')" :count="rows?.length" :empty="pages.query.value?.older ? t('No transfers in this block range. Try older blocks.', '当前区块范围内没有转账，请查看更早的区块。') : t('No token transfers found.', '暂无代币转账。')"
              :heads="[t('Transaction', '交易'), timeHeading(), t('From', '发送方'), t('To', '接收方'), t('Amount', '数量')]">
     <tr v-for="({ tx, transfer }, i) in rows" :key="i">
@@ -62,6 +65,6 @@ async function exportedRows(tx: TransactionSummary): Promise<unknown[][]> {
     </tr>
   </DataTable>
   <PageTurner :pages="pages">
-    <ExportButton :key="JSON.stringify(filters)" :pages="pages" :name="`transfers-${address.slice(0, 10)}`" :heads="HEADS" :rows-of="exportedRows" />
+    <ExportButton :key="JSON.stringify(filters) + onlyToken" :pages="pages" :name="`transfers-${address.slice(0, 10)}`" :heads="HEADS" :rows-of="exportedRows" />
   </PageTurner>
 </template>
