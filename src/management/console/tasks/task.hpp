@@ -55,6 +55,7 @@ enum class TaskRisk : std::uint8_t {
   dangerous,  // Requires confirmation.
 };
 
+// NOLINTNEXTLINE(clang-analyzer-optin.performance.Padding): the order lets the table omit the rare fields.
 struct Task {
   std::string_view name;
   TaskAccess access = TaskAccess::organisation;

@@ -72,7 +72,7 @@ Result<Json> submit_source(const EtherscanRequest& request) {
     return fail(Code::not_found, "Unable to locate ContractCode at {}", address);
   if (!verified) return fail(Code::bad_request, "Fail - Unable to verify: {}", verified.error().text);
   if (verified->at("is_saved") == false) return fail(Code::bad_request, "Contract source code already verified");
-  return address;
+  return Json(address);
 }
 
 Json source_code_of(const Json& contract, const Json& source) {
