@@ -36,6 +36,7 @@ abstract contract Test {
 
     /// @dev Maps a fuzzed number into the range from `min` to `max`, inclusive.
     function bound(uint256 value, uint256 min, uint256 max) internal pure returns (uint256) {
+        if (min <= value && value <= max) return value;
         return min + (value % (max - min + 1));
     }
 }

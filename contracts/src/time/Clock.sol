@@ -12,7 +12,6 @@ library Clock {
     /// @notice Returns the block's time. The result is correct from 1974 to 5137.
     /// @return Unix time in seconds, rounded down.
     function nowSeconds() internal view returns (uint256) {
-        // slither-disable-next-line timestamp (a proposer cannot move the time by a factor of 1,000)
         return block.timestamp < MILLISECONDS_MIN ? block.timestamp : block.timestamp / 1000;
     }
 }
