@@ -1,0 +1,1 @@
+../../../verifiers/solidity/arguments.mjs
