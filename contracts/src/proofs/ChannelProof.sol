@@ -1,1 +1,0 @@
-../../../verifiers/solidity/ChannelProof.sol
