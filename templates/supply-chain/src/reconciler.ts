@@ -63,7 +63,8 @@ export class Reconciler {
       if ((error as ExecFileException).code !== exitCodeDifferences) throw error;
     }
     const summary: Summary = JSON.parse(readFileSync(`${report}.json`, 'utf8'));
-    const matched = summary.classes.find(entry => entry.class === 'matched')?.lines ?? 0;
+    const matches = summary.classes.filter(entry => ['matched', 'within_tolerance'].includes(entry.class));
+    const matched = matches.reduce((sum, entry) => sum + entry.lines, 0);
     this.byDay.set(day, { day, closed, matched, differences: summary.differences, lines: summary.first_differences });
   }
 }
