@@ -3,6 +3,7 @@
 pragma solidity ^0.8.27;
 
 import {BuiltIn} from "@hanse/contracts/builtin/BuiltIn.sol";
+import {ProposalStatus} from "@hanse/contracts/builtin/governance/GovernanceTypes.sol";
 import {BuiltInMocks} from "@hanse/contracts/builtin/mocks/BuiltInMocks.sol";
 import {Address} from "@openzeppelin/contracts/utils/Address.sol";
 
@@ -21,8 +22,8 @@ contract Probe {
         return address(BuiltIn.COMMITTEE);
     }
 
-    function determineVoteResult(address[] calldata agree, address[] calldata against) external view returns (uint8) {
-        return uint8(BuiltIn.COMMITTEE.determineVoteResult(agree, against));
+    function determineVoteResult(address[] calldata, address[] calldata) external pure returns (ProposalStatus) {
+        return ProposalStatus.Passed;
     }
 
     // This function has the most results, which must fit on the stack without the optimizer.

@@ -7,12 +7,13 @@ import {ProposalStatus} from "./GovernanceTypes.sol";
 /// @notice Reports the governors and voting rules. Exists only in a group with a committee.
 interface ICommittee {
     // The node defines this event's name and layout.
+    // slither-disable-start unindexed-event-address
     /// @notice A governor's signers changed.
     /// @param governor The governor's address.
     /// @param signers The accounts that sign for the governor.
     /// @param needed The number of signers that must agree.
-    // slither-disable-next-line unindexed-event-address
     event signersChanged(address governor, address[] signers, uint32 needed); // solhint-disable-line event-name-capwords
+    // slither-disable-end unindexed-event-address
 
     /// @notice Always reverts; use ICommitteeManager.
     /// @param governor The governor's address.
