@@ -186,12 +186,18 @@ public final class Generate {
         return true;
     }
 
-    /** The generated code compiles but casts incorrectly if a view returns a struct among several results. */
+    /**
+     * The generated code compiles but throws if a view returns nothing, an array of fixed-size arrays, or a struct
+     * among several results.
+     */
     private static boolean failsAtRunTime(JsonNode member) {
-        JsonNode outputs = member.path("outputs");
-        return member.path("stateMutability").asText().matches("view|pure")
-                && outputs.size() > 1
-                && outputs.valueStream().anyMatch(result -> result.get("type").asText().equals("tuple"));
+        if (!member.path("stateMutability").asText().matches("view|pure")) {
+            return false;
+        }
+        List<String> types = member.path("outputs").valueStream().map(result -> result.get("type").asText()).toList();
+        return types.isEmpty()
+                || types.stream().anyMatch(type -> type.matches(".*\\d]\\[.*"))
+                || (types.size() > 1 && types.contains("tuple"));
     }
 
     private static Object generatorField(String name) throws ReflectiveOperationException {
