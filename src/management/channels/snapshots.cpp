@@ -165,7 +165,7 @@ Result<MovedBlocks> archive_channel(const ArchiveOptions& options, const OnProgr
     return fail(
         Code::refused,
         "only blocks before a snapshot can be archived, and the peer {}; start it and run `hanse channel snapshot`",
-        newest ? fmt::format("has none after block {}", *newest) : "has none");
+        newest ? fmt::format("has no snapshot after block {}", *newest) : "has no snapshot");
   return archive_blocks(files.folder_of({node::kPeerRole, id}), options.before != 0 ? options.before : *newest,
                         fs::path(options.directory) / id, on_progress);
 }

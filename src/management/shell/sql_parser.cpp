@@ -31,7 +31,7 @@ Result<SqlCondition> like_condition(std::string column, std::string_view pattern
     else if (pattern[i] != '%' && pattern[i] != '_') text += pattern[i];
     else
       return fail(Code::bad_request,
-                  "LIKE supports only % at the start and the end; write \\_ or \\% for those characters");
+                  "LIKE supports only a leading or trailing %; write \\_ or \\% to match a literal _ or %");
   }
   SqlOperator comparison = has_open_end ? SqlOperator::starts_with : SqlOperator::equal;
   if (has_open_start) comparison = has_open_end ? SqlOperator::contains : SqlOperator::ends_with;
@@ -206,7 +206,7 @@ class SqlParser {
       std::string text = TRY(read_quoted());
       return SqlValue{std::move(text), true};
     }
-    if (accept("null")) return fail(Code::bad_request, "tables have no NULL; use an empty string");
+    if (accept("null")) return fail(Code::bad_request, "tables do not support NULL; use an empty string");
     for (const std::string_view quote : {"‘", "’", "“", "”"})
       if (rest_.starts_with(quote)) return fail(Code::bad_request, "replace the curly quotes with straight ones");
     if (!is_at_word()) return unexpected("a value");

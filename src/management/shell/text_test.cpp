@@ -96,7 +96,7 @@ TEST(Sql, RejectsWhatTablesCannotDo) {
                             {"update t set a = a+1 where b = 1", "at \"+1"},
                             {"select * from t where a like 'x_y'", "LIKE supports only"},
                             {"select * from t where a = ‘x’", "curly quotes"},
-                            {"insert into t values (1, NULL)", "no NULL"},
+                            {"insert into t values (1, NULL)", "do not support NULL"},
                             {"insert into t values ('a", "missing the closing"},
                             {"create table t(a, b)", "exactly one PRIMARY KEY"},
                             {"create table t(a primary key, b text unique)", "at \"unique"}};

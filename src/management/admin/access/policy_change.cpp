@@ -38,7 +38,7 @@ Result<void> check_staged_policies(const PolicyPlan& plan) {
     if (::stat(path.c_str(), &before) != 0) continue;
     const bool is_kept = ::lchown(staged_path(path).c_str(), before.st_uid, before.st_gid) == 0;
     if (!is_kept && before.st_uid != ::geteuid())
-      return fail(Code::io, "cannot keep the owner of {}: {}; run the command as that user or as root", path,
+      return fail(Code::io, "cannot preserve the owner of {}: {}; run the command as that user or as root", path,
                   std::strerror(errno));
   }
   return {};

@@ -94,7 +94,8 @@ Result<Invitation> read_invitation(std::string_view saved, const std::string& na
     }
     auto genesis = TRY(Genesis::parse(own, fmt::format("{}, group {}", name, printable(id))));
     if (genesis.config.group_id != id)
-      return fail(Code::bad_config, "{}: group {} has the genesis of {}", name, printable(id), genesis.config.group_id);
+      return fail(Code::bad_config, "{}: the genesis listed for group {} belongs to group {}", name, printable(id),
+                  genesis.config.group_id);
     invitation.groups.push_back(std::move(genesis));
   }
   TRY(check_groups(invitation.groups, name));

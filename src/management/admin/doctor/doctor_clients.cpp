@@ -141,7 +141,7 @@ void look_at_agreement(const LocalProcess& process, const rpc::RpcConfig& own, c
     out.push_back(process.role == Role::standby
                       ? client_warning("its access policy differs from the node's", "hanse site sync " + site)
                       : client_warning(fmt::format("the access policy differs from that of {}, which shares the RPC "
-                                                   "services, so clients get either policy",
+                                                   "services, so either policy may apply to a client",
                                                    site),
                                        "make the policies identical, then run: hanse client reload " + site));
   if (process.role == Role::node && own.web3_cert_file.empty() != home.web3_cert_file.empty())

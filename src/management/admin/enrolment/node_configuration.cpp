@@ -134,7 +134,7 @@ Result<void> plan_policy_copy(const ConfigureRequest& request, CertificateChange
   for (const std::string& name : names) {
     const std::string target = fmt::format("{}/conf/{}", request.folder, name);
     if (name.ends_with(".key") || name == "crl.pem" || std::ranges::count(change.files(), target, &FileWrite::path) > 0)
-      return fail(Code::bad_config, "{} refers to {}, a name that the node's own files use; rename that file",
+      return fail(Code::bad_config, "{} refers to {}, a name reserved for the node's own files; rename that file",
                   files.policy(), name);
     auto text = TRY(read_small_file(fmt::format("{}/{}", files.folder, name)));
     change.write_as_is(target, std::move(text), kSecretMode);
@@ -157,7 +157,7 @@ Result<void> check_client_files(const node::NodeConfig& config, const Certificat
     if (!file.empty() && !node::path_exists(file) && std::ranges::count(change.files(), file, &FileWrite::path) == 0)
       return fail(Code::bad_config,
                   "the settings secure the client ports with {}, which does not exist; approve the node, or leave the "
-                  "ports open as they were",
+                  "ports unsecured",
                   file);
   return rpc::check_clients_secured(config.rpc, !config.rpc.access_policy_file.empty(),
                                     !config.rpc.web3_cert_file.empty());

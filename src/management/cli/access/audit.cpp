@@ -91,7 +91,8 @@ Result<Answer> run_audit_verify(const AuditVerifyArguments& arguments) {
   }
   for (const std::string& other : auth::find_audit_logs(arguments.directory).value_or(std::vector<std::string>()))
     if (std::ranges::count(logs, other) == 0)
-      print_notice(fmt::format("warning: {} was not verified; run the command for it with its own heads", other));
+      print_notice(
+          fmt::format("warning: {} was not verified; verify it separately, with the heads recorded for it", other));
   answer.json = json.end_array().key("ok").boolean(answer.exit_code == kDone).end_object().take();
   return answer;
 }
@@ -156,7 +157,7 @@ void add_audit_search(Commands& commands, Command& audit) {
                                  "hanse audit search /tmp/chain --kind denial --since 2026-01-31",
                                  [arguments](Format) { return run_audit_search(*arguments); });
   search.add_option("DIR", arguments->directory, kAuditDirectoryHelp)->required();
-  search.add_option("--text", arguments->text, "part of any field, ignoring case");
+  search.add_option("--text", arguments->text, "text to find in any field, ignoring case");
   search.add_option("--kind", arguments->kind, "the kind of event")
       ->one_of_ignoring_case({"change", "denial", "login", "read"});
   search.add_option("--caller", arguments->caller, "caller name (exact match, case-insensitive)");

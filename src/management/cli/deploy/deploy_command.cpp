@@ -60,8 +60,9 @@ void add_deploy_init(Commands& commands, Command& noun) {
 
 void add_deploy_plan(Commands& commands, Command& noun) {
   const auto options = std::make_shared<ChangeOptions>();
-  Command& verb = commands.add(noun, "plan", "show the steps that apply would take, without changing anything",
-                               "hanse deploy plan bank-a", [options](Format) { return deploy_plan(*options); });
+  Command& verb =
+      commands.add(noun, "plan", "show the steps that `hanse deploy apply` would take, without changing anything",
+                   "hanse deploy plan bank-a", [options](Format) { return deploy_plan(*options); });
   add_deployment_argument(verb, options->path);
   const auto add_goal = [&](const char* name, deploy::Goal goal, const char* help) {
     return verb.add_flag_callback(name, [options, goal] { options->goal = goal; }, help);

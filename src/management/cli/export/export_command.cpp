@@ -136,7 +136,7 @@ void add_export_verify(Commands& commands, Command& noun) {
   verify
       .add_option("--sample", options.sample_size, "check this many random blocks (default: 100, or the whole range)")
       ->check(Range(1u, 100'000u));
-  verify.add_flag("--all", arguments->verifies_all, "check every block, and the mirrors of current state")
+  verify.add_flag("--all", arguments->verifies_all, "check every block, and the tables that mirror current state")
       ->excludes("--from-block")
       ->excludes("--to-block")
       ->excludes("--sample");

@@ -119,7 +119,8 @@ void add_ca_new(cli::Commands& commands, cli::Command& noun) {
   app.add_option("--key", plan.settings.key, "pkcs11: URI of a P-256 key; the key is generated if it is missing");
   cli::Option* parent =
       app.add_option("--parent", plan.parent.url, "URL of the CA that certifies this intermediate CA");
-  cli::Option* id = app.add_option("--parent-id", plan.parent.id, "identity at the parent that has hf.IntermediateCA");
+  cli::Option* id =
+      app.add_option("--parent-id", plan.parent.id, "identity at the parent CA; needs the hf.IntermediateCA attribute");
   id->needs(parent);
   parent->needs(id);
   app.add_option("--parent-password-file", options->parent_password_file, "file with that identity's password")
@@ -152,7 +153,7 @@ void add_ca_import(cli::Commands& commands, cli::Command& noun) {
 }  // namespace
 
 void add_ca(cli::Commands& commands) {
-  cli::Command& noun = commands.noun("ca", "run a certificate authority for Fabric CA's clients");
+  cli::Command& noun = commands.noun("ca", "run a certificate authority for Fabric CA clients");
   add_ca_new(commands, noun);
   add_ca_import(commands, noun);
   const auto options = std::make_shared<CaOptions>();

@@ -26,7 +26,7 @@ constexpr const char* kShellHelp = R"(Type any hanse command without "hanse", or
   deploy FILE [ARGUMENTS]                deploy a contract, and name it after its file
   call NAME FUNCTION [ARGUMENTS]         read from a contract
   send NAME FUNCTION [ARGUMENTS]         send a transaction to a contract
-  contract list [NAME]                   list the named contracts, or one's functions
+  contract list [NAME]                   list the named contracts, or one contract's functions
   show tables, select, insert, ...       run SQL on the group's tables
   use account ACCOUNT, use profile NAME  change the signing account or the connection
   help COMMAND, --help                   describe a command, or list all commands
