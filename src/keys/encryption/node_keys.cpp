@@ -72,7 +72,7 @@ Result<KeyRing> unwrap_keys(const WrappedKeys& keys) {
   if (keys.earlier.empty()) return ring;
   const auto plain = decrypt(ring, keys.earlier);
   const auto earlier = plain ? decode_keys(*plain) : pass(plain);
-  if (!earlier) return fail(Code::bad_key, "[key] earlier is damaged; restore the file from a backup");
+  if (!earlier) return fail(Code::bad_key, "the value of [key] earlier is damaged; restore the file from a backup");
   ring.insert(ring.end(), earlier->begin(), earlier->end());
   return ring;
 }

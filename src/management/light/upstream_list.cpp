@@ -36,7 +36,7 @@ Result<std::vector<net::ServerUrl>> load_upstreams(const std::string& path) {
   std::vector<net::ServerUrl> upstreams;
   for (const std::string& section : file.sections()) {
     if (!section.starts_with("upstream ") || std::ranges::count(file.sections(), section) > 1)
-      return std::unexpected(file.error_at(section, "url", "each section must be [upstream NAME], with its own name"));
+      return std::unexpected(file.error_at(section, "url", "each section must be [upstream NAME], with a unique name"));
     net::ServerUrl upstream(file.text_or(section, "url", ""), net::read_credentials(file, section, directory));
     if (upstream.text.empty()) return std::unexpected(file.error_at(section, "url", "is required"));
     if (const auto checked = net::check_server_url(upstream); !checked)

@@ -68,7 +68,7 @@ Result<void> CarryOver::select_earlier_runs(bool may_rewind) {
     return fail(Code::wrong_genesis, "the state file belongs to another ledger; set [reconcile] state to another path");
   if (latest.to_ms > run_.to_ms && !may_rewind)
     return fail(Code::bad_request,
-                "the state file is already reconciled up to {}; to repeat an earlier period, add --rewind and then "
+                "the state file already covers the time up to {}; to repeat an earlier period, add --rewind and then "
                 "repeat the later periods too",
                 format(latest.to_ms));
   if (run_.from_ms < latest.from_ms && !may_rewind)
@@ -111,7 +111,7 @@ Result<BlockRange> CarryOver::find_blocks(Ledger& ledger, const exporter::TableP
     if (blocks.first > previous + 1 || blocks.last < previous)
       return fail(Code::not_found,
                   "the previous run ended at block {}, but the ledger has only blocks {} to {}; use a complete export, "
-                  "or after a restore repeat the affected periods with --rewind",
+                  "or, if the ledger was restored, repeat the affected periods with --rewind",
                   previous, blocks.first, blocks.last);
     if (!has_unordered_times(*table)) blocks.first = previous + 1;
   }

@@ -222,7 +222,7 @@ Result<MatchRule> read_match_rule(ConfigFile& config, const std::string& name, c
   const RulesSection section{config, "match." + name};
   MatchRule rule{name};
   auto keys = section.list("keys");
-  if (keys.empty()) return section.reject("keys", "list at least one field, amount or date");
+  if (keys.empty()) return section.reject("keys", "list at least one key: a field name, `amount` or `date`");
   rule.has_amount_key = std::erase(keys, "amount") > 0;
   rule.has_date_key = std::erase(keys, "date") > 0;
   rule.keys = TRY(find_fields(section, "keys", keys, rules));

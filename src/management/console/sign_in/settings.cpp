@@ -138,7 +138,7 @@ Result<ProviderSettings> read_provider(const SectionReader& reader, std::string_
   }
   if (settings.roles.empty())
     return reader.reject("viewer_groups",
-                         "is missing; set it, developer_groups or admin_groups, or no user can log in");
+                         "is missing; no user can log in until you set this key, developer_groups or admin_groups");
   return settings;
 }
 

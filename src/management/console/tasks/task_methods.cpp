@@ -160,7 +160,8 @@ std::span<const Method> task_methods() {
       {"task-jobs", Role::admin, reads, {}, list_jobs, "list the recent jobs, newest first",
        "[{id:integer task:text user:text started_ms:integer state:'running'|'succeeded'|'failed'}]"},
       {"task-job", Role::admin, reads, {kId}, get_job,
-       "get a job's state, output and result files in base64; a new API key is returned once, to the job's user",
+       "get a job's state, output and result files in base64; a new API key is returned only once, to the user who "
+       "started the job",
        "{id:integer task:text user:text started_ms:integer state:'running'|'succeeded'|'failed' arguments:[text] "
        "error:text output:text|null files:{*:text}}"},
       {"cancel-task", Role::admin, changes, {kId}, cancel_job, "kill a running job, without undoing its changes"},

@@ -13,7 +13,8 @@ constexpr std::int64_t kClockErrorMs = std::chrono::milliseconds(admin::kClockTo
 constexpr std::int64_t kClockWarningMs = 1'000;
 constexpr const char* kClockFix = "correct the clock and keep it synchronised (chrony, systemd-timesyncd)";
 constexpr const char* kQuorumFix =
-    "add sealers or spread them: PBFT needs more than two thirds of the weight to stay up, and Raft more than half";
+    "add sealers or spread them across more hosts or zones: PBFT needs more than two thirds of the weight to stay up, "
+    "and Raft more than half";
 
 // Returns by how much two clocks differ at least.
 std::int64_t certain_difference_ms(const ClockOffset& a, const ClockOffset& b) {

@@ -83,7 +83,8 @@ void check_open_files(const Deployment& deployment, const Process& process, cons
   report.warning(
       "limits", fmt::format("{} is limited to {} open files, but may need {}", process.name, limit->second, needed),
       report.host.uses_sudo
-          ? fmt::format("remove any LimitNOFILE in a drop-in of hanse@{}.service; in a container, raise its limit",
+          ? fmt::format("remove LimitNOFILE from any drop-in file for hanse@{}.service; in a container, raise the "
+                        "container's limit",
                         process.name)
           : fmt::format("ask an administrator to raise the user's hard limit to {} in /etc/security/limits.conf and in "
                         "user@.service (LimitNOFILE), and to restart that service",
@@ -146,7 +147,8 @@ CheckFindings login_findings(const Host& host, const HostSurvey& survey) {
   if (survey.login_error) {
     const bool is_host_key = survey.login_error->code == Code::refused;
     report.error("ssh", "cannot log in: " + survey.login_error->text,
-                 is_host_key ? "compare the fingerprint with `ssh-keygen -l` for the key in /etc/ssh on the host itself"
+                 is_host_key ? "on the host itself, run `ssh-keygen -l` on the key in /etc/ssh and compare the "
+                               "fingerprints"
                              : fmt::format("start the host, and make `ssh {}` work without a prompt", host.ssh));
     return report.findings;
   }
@@ -175,7 +177,8 @@ CheckFindings host_findings(const Deployment& deployment, const Host& host, cons
         "system", "cannot use the agent: " + survey.agent_error->text,
         survey.agent_error->code == Code::unknown_method
             ? "run `hanse deploy upgrade` with a newer release"
-            : "check the release, and that install_directory is writable, has free space and is not mounted noexec");
+            : "check the release, and make sure that install_directory is writable, has free space and is not mounted "
+              "noexec");
   if (!survey.facts) return report.findings;
   const std::vector<const Process*> processes = active_processes(deployment, host.name);
   check_system(*survey.facts, report);

@@ -63,8 +63,9 @@ void connect_to_node(ProcessDraft& draft, const Deployment& deployment) {
     add_client_certificate(draft, deployment);
     return;
   }
-  draft.section.reject("host", fmt::format("cannot reach {}, which accepts only local clients; choose its host, or set "
-                                           "rpc.listen_host for that node or one of its RPC services",
+  draft.section.reject("host", fmt::format("cannot reach {}, which accepts only local clients; run the exporter on "
+                                           "that node's host, or set rpc.listen_host for that node or one of its "
+                                           "RPC services",
                                            process.node));
 }
 

@@ -125,8 +125,8 @@ class ChannelPlanner {
     }
     if (const Process* node = find_joined_node())
       return fail(Code::in_use,
-                  "{0} has already joined a channel {1}, but {2} is missing; restore that file, or get it with `peer "
-                  "channel fetch 0`",
+                  "{0} has already joined a channel named {1}, but {2} is missing; restore that file, or get it with "
+                  "`peer channel fetch 0`",
                   node->name, channel_.name, genesis_path(deployment_, channel_));
     plan_.steps.push_back(creation_step());
     for (const Process* node : nodes_)

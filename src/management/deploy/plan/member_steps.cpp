@@ -113,7 +113,9 @@ class MemberPlanner {
       return;
     }
     if (const ProposalState* open = find_own_open_proposal(proposal)) {
-      wait(fmt::format("proposal {0}, to {1}, needs more votes; other members run `hanse deploy vote {0}`", open->id,
+      wait(fmt::format(
+          "proposal {0} (to {1}) needs more votes; ask the other members to run `hanse deploy vote {0}`",
+          open->id,
                        what));
       return;
     }

@@ -36,7 +36,7 @@ void report_drift(const Context& context, const Process& process, Plan& plan) {
   if (release_on_host(context, process.host, record.release).is_damaged)
     add(fmt::format("files in releases/{} were modified; delete that directory and apply again", record.release));
   if (record.release != context.release_id(context.deployment.find_host(process.host)->release))
-    add("its release is not the one in the file; run `hanse deploy upgrade`, or edit the file");
+    add("its release differs from the one in the deployment file; run `hanse deploy upgrade`, or edit the file");
 }
 
 InstallRequest install_request(const Context& context, const Process& process, const std::string& release,

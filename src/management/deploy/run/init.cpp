@@ -50,9 +50,9 @@ std::string starter_text(const InitRequest& request) {
   const std::size_t count = request.hosts.empty() ? kPlaceholderHosts : request.hosts.size();
   for (std::size_t i = 0; i < count; ++i)
     text += fmt::format(
-        "\n[host host{0}]\nssh = {1}\n# address = where other hosts reach it, if that differs\n\n[node node{0}]\nhost "
-        "= "
-        "host{0}\n",
+        "\n[host host{0}]\nssh = {1}\n"
+        "# address = the address that other hosts use to reach this host, if different\n\n"
+        "[node node{0}]\nhost = host{0}\n",
         i, request.hosts.empty() ? fmt::format("USER@HOST{}.invalid", i) : printable(request.hosts[i]));
   return text;
 }

@@ -167,7 +167,8 @@ class Verifier {
     TRY(compare(comparison, {{-kBlockNumberMax, kBlockNumberMax}}));
     if (TRY(config_.sink.read_checkpoint()).revision == checkpoint_.revision) return {};
     report_ = std::move(before);
-    report_.unchecked_tables[comparison.table()->name] = "the exporter committed during the check; stop it first";
+    report_.unchecked_tables[comparison.table()->name] = "the exporter committed during the check; stop the exporter "
+                                                         "and verify again";
     return {};
   }
 

@@ -91,8 +91,8 @@ class FileSink final : public Sink {
       for (const DataFile& file : files) {
         if (file.revision <= revision_max) continue;
         return fail(Code::bad_config,
-                    "{} has files after revision {}, which the manifest does not record and the export would "
-                    "duplicate; remove them or choose another path",
+                    "{} has files newer than revision {} that are not in the manifest, so the export would duplicate "
+                    "them; remove them or choose another path",
                     directory, revision_max);
       }
       TRY(create_synced_directory(directory));

@@ -106,7 +106,7 @@ std::vector<TextRow> total_rows(const Summary& summary) {
   for (const ClassTotal& one : summary.classes)
     if (one.sides != Tallies()) rows.push_back(tally_row(name_of(one.row_class), one.sides));
   rows.push_back(tally_row("Total", summary.total()));
-  if (summary.carried != Tallies()) rows.push_back(tally_row("of which carried", summary.carried));
+  if (summary.carried != Tallies()) rows.push_back(tally_row("of which carried over", summary.carried));
   align_decimals(rows, 2);
   align_decimals(rows, 4);
   return rows;

@@ -76,7 +76,7 @@ class FileRecordReader {
     const auto total = read_amount();
     const bool has_amount = std::ranges::any_of(row_.cells[SavedRow::kAmount].text, is_digit) ||
                             std::ranges::any_of(row_.cells[SavedRow::kDebit].text, is_digit);
-    if (!has_amount) report_other(RowClass::not_data, "total without an amount, not checked");
+    if (!has_amount) report_other(RowClass::not_data, "total row not checked because it has no amount");
     else if (total && equals_a_sum(*total)) report_other(RowClass::not_data, "correct total");
     else report_other(RowClass::wrong_total, "the readable rows above this total add up to " + all_.written.to_text());
     if (has_amount) section_ = {};
