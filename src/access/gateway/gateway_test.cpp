@@ -345,7 +345,7 @@ TEST(Gateway, TwoProcessesWithOneNodeKeyAreNoticedByAllThree) {
   EXPECT_TRUE(notices(two.a)) << two.a.log_text();
   EXPECT_TRUE(notices(copy)) << copy.log_text();
   EXPECT_TRUE(notices(two.b)) << two.b.log_text();
-  EXPECT_TRUE(two.a.wait_for_log("one node key runs in two places: the other is"));
+  EXPECT_TRUE(two.a.wait_for_log("one node key runs in two places: the other process is"));
   EXPECT_TRUE(two.a.wait_for_peers(1)) << "the first one stays";
   EXPECT_EQ(two.a.gateway->outlook("group0").names.at(two.b.id()), "b");
   copy.stop();

@@ -251,7 +251,8 @@ bool Roster::may_take_over(Session& arrived) {
                          kTwoProcessesFor);
     if (came_later) {
       arrived.refuse({Refusal::two_processes,
-                      fmt::format("{}: the other is {}", released::kOneKeyInTwoPlaces, other.session->describe())});
+                      fmt::format("{}: the other process is {}", released::kOneKeyInTwoPlaces,
+                                  other.session->describe())});
       return false;
     }
     if (replaced_.size() >= kReplacedMax) replaced_.clear();
@@ -357,7 +358,8 @@ void Roster::heed(const Session& session, const Error& why) {
 // The process restarted and is not there to hear it, or there are two.
 void Roster::remove(const Hash& certificate, const Session& successor) {
   const auto at = admitted_.find(certificate);
-  at->second.session->dismiss(fmt::format("{}: the other is {}", released::kOneKeyInTwoPlaces, successor.describe()));
+  at->second.session->dismiss(
+      fmt::format("{}: the other process is {}", released::kOneKeyInTwoPlaces, successor.describe()));
   admitted_.erase(at);
   refresh();
 }

@@ -43,7 +43,7 @@ Result<x509::CertificateTemplate> shared_fields(const Call& call) {
   if (!requests) return fields;
   for (const AttributeRequest& request : *requests)
     if (std::ranges::count(call.settings.pseudonym_attributes, request.name) == 0)
-      return reject(kBadRequestField, "This CA does not put the attribute '{:.255}' into pseudonyms", request.name);
+      return reject(kBadRequestField, "This CA does not allow the attribute '{:.255}' in pseudonyms", request.name);
   const auto attributes = TRY(select_attributes(call.caller, requests));
   fields.raw_extensions.push_back(attribute_extension(*attributes));
   return fields;

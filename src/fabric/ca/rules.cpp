@@ -59,9 +59,9 @@ Result<void> check_may_grant(const Identity& registrar, const Attribute& granted
     return {};
   }
   if (!lists_types(own->value, granted.value))
-    return reject(kUnauthorized, "{} exceeds that of '{}'", name, registrar.id);
+    return reject(kUnauthorized, "{} lists types that the registrar '{}' cannot grant", name, registrar.id);
   if (name == kDelegateRoles && !lists_types(value_of(result, kRoles), granted.value))
-    return reject(kUnauthorized, "{} exceeds {}", name, kRoles);
+    return reject(kUnauthorized, "{} lists types that are not in {}", name, kRoles);
   return {};
 }
 

@@ -247,7 +247,7 @@ Result<std::string> Chaincodes::identify(const net::TlsPeer& client, const std::
   if (client.certificate_hash != Hash()) {
     const auto found = launches_.find(name);
     if (found != launches_.end() && found->second.certificate_hash == client.certificate_hash) return name;
-    return fail(Code::bad_certificate, "the client certificate was not issued for this start of the chaincode");
+    return fail(Code::bad_certificate, "the client certificate was not issued for the chaincode's current launch");
   }
   for (const auto& [id, launched] : launches_)
     if (!name.empty() && launched.secret_name == name) return id;

@@ -149,7 +149,8 @@ class QueryRunner {
     }
     const EndorsementPlan found = find_layouts(identities, requirement.policies, budget_);
     if (found.layouts.empty() && budget_.is_spent())
-      return fail(Code::bad_request, "the policies are too large to plan; send fewer interests or key policies");
+      return fail(Code::bad_request,
+                  "the policies are too complex to compute an endorsement plan; send fewer interests or key policies");
     if (found.layouts.empty()) return explain_no_layout(requirement.policies, identities);
 
     EndorsementDescriptor descriptor{interest.calls.front().name};

@@ -146,7 +146,7 @@ void BlockPuller::on_response(const DeliverResponse& response) {
 void BlockPuller::on_newest_header(std::uint64_t newest) {
   const std::uint64_t lag = next_ - 1 - std::min(newest, next_ - 1);
   if (lag > (follows_leader_ ? kLeaderLagMax : 0)) {
-    drop_source(fmt::format("it is behind, at block {}", newest));
+    drop_source(fmt::format("it is lagging: its latest block is {}", newest));
     return;
   }
   is_served_ = true;

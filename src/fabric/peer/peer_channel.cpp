@@ -244,7 +244,8 @@ std::vector<port::Problem> PeerChannel::problems() const {
   else if (const auto differences = forks_.differences(); !differences.empty())
     all.push_back(
         {ProblemKind::misconduct, Severity::warning,
-         fmt::format("the ledger of {} peer(s) differs from this one: {}", differences.size(), list_some(differences)),
+         fmt::format("this peer's ledger differs from that of {} other peer(s): {}", differences.size(),
+                     list_some(differences)),
          kSeeRunbook});
   if (!store_problem_.empty())
     all.push_back({ProblemKind::disk_failing, Severity::error, "cannot commit blocks: " + store_problem_,

@@ -65,7 +65,7 @@ Result<std::unique_ptr<site::Service>> start_executor_service(const site::Servic
     log.error("cannot start: {}", started.error().text);
     return pass(started);
   }
-  log.info("serving {} node(s) with {}", config.nodes.size(), config.rpc.client_version);
+  log.info("serving {} node(s), version {}", config.nodes.size(), config.rpc.client_version);
   return service;
 }
 

@@ -82,7 +82,7 @@ void Pair::Impl::handle_input(Asked& asked) {
 
 void Pair::Impl::lose_standby(const std::string& why) {
   if (standby->is_lost) return;
-  log.warn("lost the standby, continuing alone once etcd is updated: {}", why);
+  log.warn("lost the standby; will continue without it once etcd is updated: {}", why);
   replicator->end();
   failure_reason = why;
   standby->is_lost = true;

@@ -10,11 +10,12 @@ DeviceVotes::DeviceVotes(const KeyPair& key, DeviceRequests& requests, Registry&
       requests_(requests),
       on_signed_(std::move(on_signed)),
       up_(registry.gauge("hanse_key_device_up", "1 if the device that holds the node key can sign.", labels)),
-      signatures_(registry.counter("hanse_key_device_signatures_total", "Valid key device signatures.", labels)),
+      signatures_(registry.counter("hanse_key_device_signatures_total", "Valid signatures produced by the key device.",
+                                   labels)),
       failures_(registry.counter("hanse_key_device_failures_total", "Key device errors, bad signatures and timeouts.",
                                  labels)),
       busy_us_(registry.counter("hanse_key_device_microseconds_total",
-                                "Time that the key device spent on valid signatures.", labels)),
+                                "Time that the key device spent producing valid signatures.", labels)),
       dropped_(registry.counter("hanse_key_device_dropped_votes_total",
                                 "Votes dropped because the key device failed or was too slow.", labels)) {}
 

@@ -293,7 +293,7 @@ Result<void> NodeProcess::Impl::open_all(const NodeConfig& config) {
   }
   failover = TRY(Failover::start(settings, memory.of_group, channel_memory.database, threads, metrics, log));
   if (failover->pair().role() == failover::Pair::Role::primary) return lead();
-  log.info("{} is on standby with {}", config.name, config.rpc.client_version);
+  log.info("{} is on standby, running {}", config.name, config.rpc.client_version);
   return failover->serve_console([this] {
     auto found = access->gate().problems();
     if (key_service) std::ranges::move(key_service->problems(), std::back_inserter(found));

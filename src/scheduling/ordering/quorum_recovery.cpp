@@ -190,8 +190,8 @@ Result<void> check_agrees(const Statement& one, const Statement& furthest) {
                 name_of(one), name_of(furthest));
   if (one.view != furthest.view)
     return fail(Code::bad_config,
-                "{} resumes in view {}, but {} in view {}; recreate the statement from {} with --view {}", name_of(one),
-                one.view, name_of(furthest), furthest.view, name_of(one), furthest.view);
+                "{} resumes in view {}, but {} resumes in view {}; recreate the statement from {} with --view {}",
+                name_of(one), one.view, name_of(furthest), furthest.view, name_of(one), furthest.view);
   if (one.decided == furthest.decided && one.header != furthest.header)
     return fail(Code::bad_config, "{} and {} have different blocks at height {}", name_of(one), name_of(furthest),
                 one.decided);

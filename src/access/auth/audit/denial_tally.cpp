@@ -28,7 +28,7 @@ void DenialTally::add(const AuditEvent& event, std::string_view fields, std::int
                                                 .caller = event.caller,
                                                 .address = event.address,
                                                 .outcome = event.outcome,
-                                                .detail = "further denials, too varied to list"});
+                                                .detail = "further denials, of too many kinds to list"});
   if (add_to(by_caller_, kCallerBytesMax, caller, unix_ms)) return;
   if (others_.count++ == 0) others_.first_unix_ms = unix_ms;
 }

@@ -88,7 +88,7 @@ class PolicyParser {
 
   void read_contract(const std::string& name, SectionReader section) {
     const auto addresses = section.addresses("address").value_or(std::vector<Address>());
-    if (addresses.size() != 1) section.reject("address", "must be one address");
+    if (addresses.size() != 1) section.reject("address", "must be a single address");
     const Address contract = addresses.empty() ? Address() : addresses.front();
     std::vector<ContractFunction>& functions = contracts_[name];
     for (const std::string& item : split_list(section.required_text("functions"))) {

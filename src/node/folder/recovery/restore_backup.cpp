@@ -147,7 +147,7 @@ Error nothing_to_restore(const std::string& from, const NodeConfig& config, cons
   if (groups.kept.empty()) return {Code::bad_config, "nothing was restored, because no database is missing"};
   return {Code::bad_config,
           fmt::format("nothing was restored, because no database is missing. {} exists; move it away only if it is "
-                      "damaged, because this node then loses all blocks newer than the backup",
+                      "damaged, because this node would then lose all blocks newer than the backup",
                       groups.kept.size() == 1 ? find_group(config, groups.kept.front())->data_folder
                                               : "Each group's database")};
 }

@@ -96,7 +96,8 @@ Result<Envelope> decode_peer<group::Bodies>(BytesView body) {
   TRY(check_count(message.hints.size(), count, "hints"));
   for (const TransactionHint& hint : message.hints)
     if (hint.index >= count)
-      return fail(Code::bad_encoding, "the message has {} transactions, but a hint for index {}", count, hint.index);
+      return fail(Code::bad_encoding, "the message has {} transactions, but a hint refers to index {}", count,
+                  hint.index);
   return message;
 }
 
