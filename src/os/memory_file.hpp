@@ -25,11 +25,15 @@ class MemoryFile {
 
   bool is_good() const { return descriptor_ >= 0; }
   int descriptor() const { return descriptor_; }
-  std::string text(std::size_t size_max = 1u << 20) const {
+  std::size_t size() const {
     struct stat status{};
     ::fstat(descriptor_, &status);
-    std::string text(std::min(size_max, static_cast<std::size_t>(status.st_size)), '\0');
-    text.resize(static_cast<std::size_t>(std::max<ssize_t>(0, ::pread(descriptor_, text.data(), text.size(), 0))));
+    return static_cast<std::size_t>(status.st_size);
+  }
+  std::string text(std::size_t size_max = 1u << 20, std::size_t offset = 0) const {
+    std::string text(std::min(size_max, size()), '\0');
+    const ssize_t count = ::pread(descriptor_, text.data(), text.size(), static_cast<off_t>(offset));
+    text.resize(static_cast<std::size_t>(std::max<ssize_t>(0, count)));
     return text;
   }
 

@@ -53,6 +53,13 @@ std::vector<std::string> launched_arguments(const std::filesystem::path& executa
 
 std::filesystem::path own_program() { return launched_program(read_executable_link()); }
 
+std::filesystem::path bundled_directory(std::string_view name) {
+  const std::filesystem::path directory = own_program().parent_path();
+  std::error_code absent;
+  if (std::filesystem::is_directory(directory / name, absent)) return directory / name;
+  return directory.parent_path() / "share/hanse" / name;
+}
+
 std::string own_executable() {
   const std::filesystem::path executable = read_executable_link();
   return is_bundled_loader(executable) ? launched_program(executable).string() : kExecutableLink;

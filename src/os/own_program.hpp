@@ -25,6 +25,9 @@ std::vector<std::string> launched_arguments(const std::filesystem::path& executa
 // Returns the absolute path of this program, or an empty path if /proc is not mounted.
 std::filesystem::path own_program();
 
+// Returns the path of a directory that ships with the program: next to it in a build tree, or else in share/hanse.
+std::filesystem::path bundled_directory(std::string_view name);
+
 // Returns the path to execute for a child that should run the same version as this process. If a package upgrade has
 // replaced the files, the child still runs this version, except under the bundled loader, where it runs the new one.
 std::string own_executable();

@@ -4,6 +4,7 @@
 
 #include <fcntl.h>
 #include <spawn.h>
+#include <sys/resource.h>
 #include <sys/wait.h>
 #include <unistd.h>
 
@@ -12,6 +13,8 @@
 #include <cerrno>
 #include <csignal>
 #include <cstring>
+#include <filesystem>
+#include <fstream>
 #include <thread>
 
 #include "os/memory_file.hpp"
@@ -80,6 +83,43 @@ int kill_and_reap(pid_t child) {
   return status;
 }
 
+std::optional<int> wait_for_exit(pid_t child, std::chrono::milliseconds timeout, const std::stop_token& stop) {
+  const auto deadline = std::chrono::steady_clock::now() + timeout;
+  int status = -1;
+  while (::waitpid(child, &status, WNOHANG) == 0) {
+    if (stop.stop_requested() || std::chrono::steady_clock::now() >= deadline) return std::nullopt;
+    std::this_thread::sleep_for(std::chrono::milliseconds(10));
+  }
+  return status;
+}
+
+void signal_process_tree(pid_t child, int signal) {
+  std::vector<pid_t> tree{child};
+  for (std::size_t i = 0; i < tree.size(); ++i) {
+    std::error_code gone;
+    for (std::filesystem::directory_iterator thread(fmt::format("/proc/{}/task", tree[i]), gone), end; thread != end;
+         thread.increment(gone)) {
+      std::ifstream children(thread->path() / "children");
+      for (pid_t one = 0; children >> one;) tree.push_back(one);
+    }
+  }
+  for (const pid_t one : tree) ::kill(one, signal);
+}
+
+bool limit_resources(pid_t child, const ResourceLimits& limits) {
+  const std::pair<decltype(RLIMIT_CPU), rlim_t> values[] = {{RLIMIT_DATA, limits.memory_bytes},
+                                                            {RLIMIT_FSIZE, limits.file_bytes},
+                                                            {RLIMIT_CPU, limits.cpu_time.count()},
+                                                            {RLIMIT_CORE, 0}};
+  for (const auto& [resource, value] : values) {
+    rlimit limit{};
+    ::getrlimit(resource, &limit);
+    limit.rlim_cur = limit.rlim_max = std::min(limit.rlim_max, value);
+    if (::prlimit(child, resource, &limit, nullptr) != 0 && errno != ESRCH) return false;
+  }
+  return true;
+}
+
 Result<ProgramResult> run_program(const Program& program, const std::stop_token& stop) {
   const std::string& name = program.argv.front();
   const std::array<MemoryFile, kFileCount> files{};
@@ -90,14 +130,10 @@ Result<ProgramResult> run_program(const Program& program, const std::stop_token&
   if (!child && child.error().code == Code::not_found)
     return fail(Code::not_found, "{} is not installed on the node's machine", name);
   if (!child) return fail(Code::io, "cannot start {}: {}", name, child.error().text);
-  const auto deadline = std::chrono::steady_clock::now() + program.timeout;
-  int status = -1;
-  while (::waitpid(*child, &status, WNOHANG) == 0) {
-    if (stop.stop_requested() || std::chrono::steady_clock::now() > deadline) {
-      kill_and_reap(*child);
-      return fail(Code::timeout, "{} did not finish within {} s", name, program.timeout.count());
-    }
-    std::this_thread::sleep_for(std::chrono::milliseconds(10));
+  const auto status = wait_for_exit(*child, program.timeout, stop);
+  if (!status) {
+    kill_and_reap(*child);
+    return fail(Code::timeout, "{} did not finish within {} s", name, program.timeout.count());
   }
   return ProgramResult{status == 0, files[1].text(), files[2].text()};
 }

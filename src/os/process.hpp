@@ -49,6 +49,20 @@ Result<pid_t> spawn_process(SpawnOptions options);
 // Kills a child, reaps it and returns its wait status. A child that has already exited keeps its own status.
 int kill_and_reap(pid_t child);
 
+// Reaps a child and returns its wait status. Returns nothing if it is still running at the timeout or a stop request.
+std::optional<int> wait_for_exit(pid_t child, std::chrono::milliseconds timeout, const std::stop_token& stop = {});
+
+// Sends a signal to a child that has not been reaped, and to its descendants.
+void signal_process_tree(pid_t child, int signal);
+
+struct ResourceLimits {
+  std::uint64_t memory_bytes = 0, file_bytes = 0;
+  std::chrono::seconds cpu_time{0};  // It ends the child even if this process dies.
+};
+
+// Lowers a child's limits and disables its core dumps. Returns false if the system rejects that.
+bool limit_resources(pid_t child, const ResourceLimits& limits);
+
 struct Program {
   std::vector<std::string> argv;  // argv[0] is looked up in PATH.
   std::chrono::seconds timeout{60};

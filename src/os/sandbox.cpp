@@ -8,7 +8,6 @@
 #include <sys/prctl.h>
 #include <sys/resource.h>
 #include <sys/syscall.h>
-#include <sys/wait.h>
 
 #include <array>
 #include <csignal>
@@ -60,23 +59,6 @@ Result<pid_t> restrict_thread_and_spawn(const SandboxedProgram& program, const S
   return *child;
 }
 
-// The CPU limit ends the child even if this process dies.
-bool limit_resources(pid_t child, const SandboxedProgram& program) {
-  constexpr int kNiceness = 5;
-  const std::pair<decltype(RLIMIT_CPU), rlim_t> limits[] = {{RLIMIT_DATA, program.memory_bytes},
-                                                            {RLIMIT_FSIZE, program.output_bytes},
-                                                            {RLIMIT_CPU, 2 * program.timeout.count()},
-                                                            {RLIMIT_CORE, 0}};
-  for (const auto& [resource, value] : limits) {
-    rlimit limit{};
-    ::getrlimit(resource, &limit);
-    limit.rlim_cur = limit.rlim_max = std::min(limit.rlim_max, value);
-    if (::prlimit(child, resource, &limit, nullptr) != 0 && errno != ESRCH) return false;
-  }
-  ::setpriority(PRIO_PGRP, static_cast<id_t>(child), kNiceness);
-  return true;
-}
-
 }  // namespace
 
 bool can_restrict_files() {
@@ -98,19 +80,17 @@ Result<ProgramResult> run_sandboxed(const SandboxedProgram& program, const std::
   Result<pid_t> spawned;
   std::thread([&] { spawned = restrict_thread_and_spawn(program, options); }).join();
   const pid_t child = TRY(std::move(spawned));
-  if (!limit_resources(child, program)) {
+  if (!limit_resources(child, {program.memory_bytes, program.output_bytes, 2 * program.timeout})) {
     kill_and_reap(child);
     return fail(Code::not_supported, "cannot limit the resources of {}: prlimit failed", options.executable);
   }
-  const auto deadline = std::chrono::steady_clock::now() + program.timeout;
-  int status = -1;
-  while (::waitpid(child, &status, WNOHANG) == 0) {
-    if (stop.stop_requested() || std::chrono::steady_clock::now() > deadline) {
-      ::kill(-child, SIGKILL);
-      kill_and_reap(child);
-      return fail(Code::timeout, "{} did not finish within {} s", options.executable, program.timeout.count());
-    }
-    std::this_thread::sleep_for(std::chrono::milliseconds(10));
+  constexpr int kNiceness = 5;
+  ::setpriority(PRIO_PGRP, static_cast<id_t>(child), kNiceness);
+  const auto status = wait_for_exit(child, program.timeout, stop);
+  if (!status) {
+    ::kill(-child, SIGKILL);
+    kill_and_reap(child);
+    return fail(Code::timeout, "{} did not finish within {} s", options.executable, program.timeout.count());
   }
   return ProgramResult{status == 0, files[1].text(program.output_bytes), files[2].text()};
 }

@@ -9,7 +9,6 @@
 
 #include <cstring>
 #include <filesystem>
-#include <thread>
 
 #include "base/text_encoding.hpp"
 #include "os/files.hpp"
@@ -36,31 +35,16 @@ std::vector<std::string> job_environment() {
   return environment;
 }
 
-// prlimit() fails only if the child has already exited or has inherited a lower limit.
-void limit_job(pid_t child) {
-  const std::pair<decltype(RLIMIT_CPU), rlim_t> limits[] = {{RLIMIT_DATA, kJobMemoryBytesMax},
-                                                            {RLIMIT_FSIZE, kJobFileBytesMax},
-                                                            {RLIMIT_CPU, 2 * kJobTimeout.count()},
-                                                            {RLIMIT_CORE, 0}};
-  for (const auto& [resource, value] : limits) {
-    const rlimit limit{value, value};
-    ::prlimit(child, resource, &limit, nullptr);
-  }
-}
-
 Result<void> wait_for_job(pid_t child, const std::stop_token& stop) {
-  const auto deadline = std::chrono::steady_clock::now() + kJobTimeout;
-  int status = 0;
-  while (::waitpid(child, &status, WNOHANG) == 0) {
-    if (stop.stop_requested() || std::chrono::steady_clock::now() > deadline) {
-      kill_and_reap(child);
-      return fail(Code::timeout, "the reconciliation did not finish within {} s; {}", kJobTimeout.count(), kJobAdvice);
-    }
-    std::this_thread::sleep_for(std::chrono::milliseconds(10));
+  const auto status = wait_for_exit(child, kJobTimeout, stop);
+  if (!status) {
+    kill_and_reap(child);
+    return fail(Code::timeout, "the reconciliation did not finish within {} s; {}", kJobTimeout.count(), kJobAdvice);
   }
-  if (!WIFSIGNALED(status)) return {};
-  return fail(Code::too_large, "the reconciliation ended with signal {}, probably at a resource limit; {}",
-              WTERMSIG(status), kJobAdvice);
+  if (!WIFSIGNALED(*status)) return {};
+  return fail(Code::too_large,
+              "the reconciliation was terminated by signal {}, probably because it hit a resource limit; {}",
+              WTERMSIG(*status), kJobAdvice);
 }
 
 }  // namespace
@@ -97,7 +81,7 @@ Result<Json> ReconcileJob::run(const std::vector<std::string>& arguments, const 
     options.files.push_back({.path = path(name), .flags = O_WRONLY | O_CREAT | O_TRUNC, .mode = kSecretMode});
   const auto child = spawn_process(std::move(options));
   if (!child) return fail(Code::io, "cannot start hanse reconcile: {}", child.error().text);
-  limit_job(*child);
+  limit_resources(*child, {kJobMemoryBytesMax, kJobFileBytesMax, 2 * kJobTimeout});
   TRY(wait_for_job(*child, stop));
   auto output = parse_json(TRY(read_small_file(path("stdout"))));
   if (!output) return fail(Code::bad_request, "{}", trimmed(read_small_file(path("stderr")).value_or("")));

@@ -2,7 +2,6 @@
 // Copyright the Hanse authors
 #include "management/console/tasks/task_jobs.hpp"
 
-#include <sys/mman.h>
 #include <sys/stat.h>
 #include <sys/wait.h>
 #include <unistd.h>
@@ -14,6 +13,7 @@
 
 #include "management/console/tasks/task.hpp"
 #include "os/files.hpp"
+#include "os/memory_file.hpp"
 #include "os/process.hpp"
 
 namespace hanse::console {
@@ -23,30 +23,14 @@ namespace fs = std::filesystem;
 using Files = std::map<std::string, std::string>;
 
 constexpr std::size_t kRunningJobsMax = 4, kKeptJobsMax = 20;
-constexpr off_t kOutputBytesMax = 1 << 20;
+constexpr std::size_t kOutputBytesMax = 1 << 20;
 constexpr std::chrono::hours kTaskTimeout{24};  // Backing up or syncing a large ledger takes hours.
 
-// An anonymous file in memory.
-class JobStream {
- public:
-  JobStream() = default;
-  JobStream(const JobStream&) = delete;
-  ~JobStream() { ::close(descriptor_); }
-
-  int descriptor() const { return descriptor_; }
-
-  std::string tail() const {
-    struct stat status = {};
-    if (::fstat(descriptor_, &status) != 0) return "";
-    const off_t size = std::min(status.st_size, kOutputBytesMax);
-    std::string text(static_cast<std::size_t>(size), '\0');
-    if (::pread(descriptor_, text.data(), text.size(), status.st_size - size) != size) return "";
-    return size < status.st_size ? "[earlier output was dropped]\n" + text : text;
-  }
-
- private:
-  const int descriptor_ = ::memfd_create("hanse-task", MFD_CLOEXEC);
-};
+std::string tail_of(const MemoryFile& output) {
+  const std::size_t size = output.size();
+  if (size <= kOutputBytesMax) return output.text(kOutputBytesMax);
+  return "[earlier output was dropped]\n" + output.text(kOutputBytesMax, size - kOutputBytesMax);
+}
 
 // A profile would add options to the command, and a node that the command starts must not notify systemd.
 std::vector<std::string> task_environment() {
@@ -67,25 +51,21 @@ Result<void> create_job_directory(const fs::path& directory) {
 }
 
 Result<void> wait_for_command(pid_t child, const std::stop_token& stop) {
-  const auto deadline = std::chrono::steady_clock::now() + kTaskTimeout;
-  int status = -1;
-  while (::waitpid(child, &status, WNOHANG) == 0) {
-    if (stop.stop_requested() || std::chrono::steady_clock::now() > deadline) {
-      ::kill(-child, SIGKILL);  // Nodes that the command started have their own process groups.
-      if (kill_and_reap(child) == 0) return {};
-      return fail(Code::timeout, "the command {} and may be partly applied",
-                  stop.stop_requested() ? "was interrupted" : "timed out");
-    }
-    std::this_thread::sleep_for(std::chrono::milliseconds(20));
+  const auto status = wait_for_exit(child, kTaskTimeout, stop);
+  if (!status) {
+    ::kill(-child, SIGKILL);  // Nodes that the command started have their own process groups.
+    if (kill_and_reap(child) == 0) return {};
+    return fail(Code::timeout, "the command {}, so its changes may be only partly applied",
+                stop.stop_requested() ? "was interrupted" : "timed out");
   }
   if (status == 0) return {};
-  if (WIFSIGNALED(status)) return fail(Code::io, "the command was ended by signal {}", WTERMSIG(status));
-  return fail(Code::io, "the command exited with status {}", WEXITSTATUS(status));
+  if (WIFSIGNALED(*status)) return fail(Code::io, "the command was terminated by signal {}", WTERMSIG(*status));
+  return fail(Code::io, "the command exited with status {}", WEXITSTATUS(*status));
 }
 
 Result<Files> run_command(const TaskPlan& plan, const std::string& executable, const fs::path& directory,
-                          const JobStream& output, const std::stop_token& stop) {
-  const JobStream input;
+                          const MemoryFile& output, const std::stop_token& stop) {
+  const MemoryFile input;
   if (input.descriptor() < 0 || output.descriptor() < 0) return fail(Code::io, "out of memory or file descriptors");
   TRY(write_and_sync(input.descriptor(), plan.input, "the command's input"));
   ::lseek(input.descriptor(), 0, SEEK_SET);
@@ -117,7 +97,7 @@ Result<Files> run_command(const TaskPlan& plan, const std::string& executable, c
 }
 
 // A task without files runs in the permanent parent directory, because a node that it starts inherits that directory.
-Result<Files> run_job(const TaskPlan& plan, const JobOptions& options, std::int64_t id, const JobStream& output,
+Result<Files> run_job(const TaskPlan& plan, const JobOptions& options, std::int64_t id, const MemoryFile& output,
                       const std::stop_token& stop) {
   if (plan.files.empty() && plan.results.empty())
     return run_command(plan, options.executable, options.directory, output, stop);
@@ -141,7 +121,7 @@ struct TaskJobs::Job {
   bool is_output_claimed = false;
   JobStatus status;
   Files files;
-  JobStream output;
+  MemoryFile output;
   std::jthread thread;  // Last, so that it is joined before the other members are destroyed.
 };
 
@@ -202,7 +182,7 @@ std::vector<JobStatus> TaskJobs::list() const {
 Result<JobReport> TaskJobs::report(std::int64_t id) const {
   const std::lock_guard lock(mutex_);
   for (const Job& job : jobs_)
-    if (job.status.id == id) return JobReport{job.status, job.output.tail(), job.files};
+    if (job.status.id == id) return JobReport{job.status, tail_of(job.output), job.files};
   return fail(Code::not_found,
               "job {} not found; the node keeps the last {} jobs until it restarts, so check the audit log", id,
               kKeptJobsMax);
