@@ -8,6 +8,7 @@ mod frames;
 mod javascript;
 mod journal;
 mod machine;
+mod mnemonic;
 mod outcome;
 mod secp256k1;
 mod sm2;
