@@ -12,3 +12,7 @@ add_custom_command(
 enable_language(ASM)
 add_library(page STATIC EXCLUDE_FROM_ALL ${CMAKE_BINARY_DIR}/page.s)
 target_link_libraries(module_management_console PUBLIC ZLIB::ZLIB INTERFACE page)   # programs wait for it, and no library does
+
+# The project templates and the contract library, also next to the program.
+add_custom_target(kit COMMAND ${Python3_EXECUTABLE} ${CMAKE_SOURCE_DIR}/packaging/kit.py ${CMAKE_BINARY_DIR}/kit
+                  COMMENT "developer kit" VERBATIM)

@@ -3,6 +3,7 @@
 # What a person starts: the product (`hanse`), the simulator (`hanse-sim`) and Ethereum's state tests (`hanse-statetest`).
 if(EXISTS ${CMAKE_SOURCE_DIR}/src/program/hanse_main.cpp)
   add_executable(hanse src/program/hanse_main.cpp)
+  add_dependencies(hanse kit)
   # glibc's malloc takes longer the longer a node runs; the sanitizers bring their own.
   target_link_libraries(hanse PRIVATE module_management_cli $<$<CONFIG:Release>:PkgConfig::jemalloc>)
   # Packages for other systems than the Debian that it is built on carry its libraries there, ahead of LD_LIBRARY_PATH. A build

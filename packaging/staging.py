@@ -127,6 +127,8 @@ def stage_program(folder: pathlib.Path, machine: Machine) -> None:
     stage_monitoring(folder)
     for name in ("soljson.js", "soljson-gm.js", "LICENSE"):
         write(folder / "share/hanse/solc" / name, (PROGRAM.parent / "solc" / name).read_bytes())
+    for file in filter(pathlib.Path.is_file, (PROGRAM.parent / "kit").rglob("*")):
+        write(folder / "share/hanse" / file.relative_to(PROGRAM.parent), file.read_bytes())
     for page in filter(pathlib.Path.is_file, (ROOT / "docs").rglob("*")):   # Errors and alerts cite these pages.
         write(folder / "share/doc/hanse" / page.relative_to(ROOT), page.read_bytes())
     write(folder / "share/doc/hanse/notices.gz", gzip.compress(notices(machine).encode(), mtime=0))

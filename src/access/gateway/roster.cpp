@@ -250,9 +250,8 @@ bool Roster::may_take_over(Session& arrived) {
       note_two_processes(arrived.groups(), fmt::format("{} and {}", other.session->describe(), arrived.describe()),
                          kTwoProcessesFor);
     if (came_later) {
-      arrived.refuse({Refusal::two_processes,
-                      fmt::format("{}: the other process is {}", released::kOneKeyInTwoPlaces,
-                                  other.session->describe())});
+      arrived.refuse({Refusal::two_processes, fmt::format("{}: the other process is {}", released::kOneKeyInTwoPlaces,
+                                                          other.session->describe())});
       return false;
     }
     if (replaced_.size() >= kReplacedMax) replaced_.clear();

@@ -242,11 +242,10 @@ std::vector<port::Problem> PeerChannel::problems() const {
     all.push_back({ProblemKind::halted, Severity::error, "stopped committing blocks: " + halt_reason_, kSeeRunbook});
   // Only a warning, because one false report must not make every peer unready.
   else if (const auto differences = forks_.differences(); !differences.empty())
-    all.push_back(
-        {ProblemKind::misconduct, Severity::warning,
-         fmt::format("this peer's ledger differs from that of {} other peer(s): {}", differences.size(),
-                     list_some(differences)),
-         kSeeRunbook});
+    all.push_back({ProblemKind::misconduct, Severity::warning,
+                   fmt::format("this peer's ledger differs from that of {} other peer(s): {}", differences.size(),
+                               list_some(differences)),
+                   kSeeRunbook});
   if (!store_problem_.empty())
     all.push_back({ProblemKind::disk_failing, Severity::error, "cannot commit blocks: " + store_problem_,
                    "free up disk space or check the disk; the peer retries every second"});

@@ -51,8 +51,8 @@ void check_votes(const OrderedChannel& channel, std::vector<Problem>& out) {
   if (silent > 0 && voting < quorum_weight(config.consensus, config.consenters.size()))
     out.push_back(
         {ProblemKind::no_quorum, Severity::error,
-         fmt::format("no quorum: only {} of {} consenters are voting; {} connected consenter(s) are not voting",
-                     voting, config.consenters.size(), silent),
+         fmt::format("no quorum: only {} of {} consenters are voting; {} connected consenter(s) are not voting", voting,
+                     config.consenters.size(), silent),
          is_silent || !core.silent.empty()
              ? "restart stopped or hung orderers; if all are running, put back the original database of a non-voting "
                "orderer"

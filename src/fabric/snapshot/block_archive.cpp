@@ -159,8 +159,8 @@ Result<MovedBlocks> restore_blocks(const std::string& database, const std::strin
   while (first > 0 && ledger.outcome(first - 1)) {
     const auto span = find_block_file(ledger, archive, first - 1);
     if (!span)
-      return fail(Code::not_found, "{} has no file that ends with block {}; the peer's oldest block is {}",
-                  archive, first - 1, first);
+      return fail(Code::not_found, "{} has no file that ends with block {}; the peer's oldest block is {}", archive,
+                  first - 1, first);
     stage = ProgressStage(on_progress, "restoring " + span->file_name(), ProgressUnit::blocks, span->count());
     TRY(read_block_file(*view, archive + "/" + span->file_name(), *span, write_block));
     first = span->first;

@@ -8,6 +8,7 @@
 #include "management/cli/fabric/ca_command.hpp"
 #include "management/cli/fabric/commands.hpp"
 #include "management/cli/privacy/privacy_command.hpp"
+#include "management/cli/projects/project_commands.hpp"
 #include "management/cli/reconcile/reconcile_command.hpp"
 #include "management/cli/shell/commands.hpp"
 #include "management/cli/storage/encryption_command.hpp"
@@ -16,6 +17,7 @@ namespace hanse::cli {
 
 void add_all_commands(Commands& commands) {
   add_dev(commands, fabric::dev_extension());
+  add_new_project(commands);
   Command& chain = commands.noun("chain", "create and manage a chain on this machine");
   add_chain_new(commands, chain);
   add_chain_assemble(commands, chain);

@@ -90,19 +90,12 @@ net::HttpResponse page_file(const net::HttpRequest& request, std::string_view pa
   return response;
 }
 
-std::vector<std::string> bundled_compiler_directories() {
-  const fs::path directory = own_program().parent_path();
-  return {directory / "solc", directory / "../share/hanse/solc"};
-}
-
 net::HttpResponse compiler_file(const net::HttpRequest& request, std::string_view path) {
   const std::string_view name = path.substr(kCompilerPath.size());
   if (name != "soljson.js" && name != "LICENSE") return plain_response(404, "file not found");
   std::error_code failed;
-  for (const std::string& directory : bundled_compiler_directories()) {
-    const fs::path file = fs::path(directory) / name;
-    const std::uintmax_t size = fs::file_size(file, failed);
-    if (failed) continue;
+  const fs::path file = bundled_directory("solc") / name;
+  if (const std::uintmax_t size = fs::file_size(file, failed); !failed) {
     const std::string tag =
         fmt::format("\"{}-{}\"", size, fs::last_write_time(file, failed).time_since_epoch().count());
     net::HttpResponse response{.content_type = media_type(name),

@@ -29,6 +29,5 @@ net::HttpResponse plain_response(int status, std::string_view text);
 // for other paths. The path may start with /groups/ID, as on the Web3 port; otherwise it refers to `group`.
 std::optional<std::string> explorer_location(std::string_view path, std::string_view group);
 
-std::vector<std::string> bundled_compiler_directories();  // The build tree's, then the package's.
 
 }  // namespace hanse::console

@@ -41,13 +41,6 @@ Result<std::vector<abi::Declaration>> functions_in(const std::string& abi) {
   return declarations;
 }
 
-// Returns "" for plain bytecode, and for a WebAssembly module without --abi.
-std::string abi_of_deployment(const admin::ContractRequest& request) {
-  if (!request.abi_file.empty()) return read_text_file(request.abi_file).value_or("");
-  const auto code = admin::parse_contract_code(read_text_file(request.file).value_or(""), request.contract);
-  return code ? code->abi : "";
-}
-
 }  // namespace
 
 NamedFiles contract_files(const admin::Endpoint& endpoint) {
@@ -65,19 +58,6 @@ Result<void> add_contract(const admin::Endpoint& endpoint, const std::string& na
   const auto compact = admin::parse_contract_abi(abi);  // An artifact is much larger than its ABI.
   const Json entry{{"address", to_hex0x(parsed)}, {"code_hash", code_hash}, {"abi", compact ? compact->json : abi}};
   return contract_files(endpoint).write(name, json_text(entry));
-}
-
-Result<admin::Outcome> deploy_named(const admin::ContractRequest& request, const std::string& name,
-                                    const admin::Notify& notify) {
-  TRY(contract_files(request.endpoint).path_of(name));
-  const auto previous = load_contract(request.endpoint, name);
-  admin::Outcome outcome = TRY(admin::contract_deploy(request, notify));
-  if (const auto added = add_contract(request.endpoint, name, outcome.contract_address, abi_of_deployment(request));
-      !added)
-    notify(fmt::format("warning: the contract was deployed, but its name was not saved: {}", added.error().text));
-  else if (previous)
-    notify(fmt::format("note: {} now refers to the new contract instead of {}", name, previous->address));
-  return outcome;
 }
 
 Result<NamedContract> load_contract(const admin::Endpoint& endpoint, const std::string& name) {

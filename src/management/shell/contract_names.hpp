@@ -21,9 +21,6 @@ NamedFiles contract_files(const admin::Endpoint& endpoint);
 // no code), bad_encoding, and those of NamedFiles and of the node.
 Result<void> add_contract(const admin::Endpoint& endpoint, const std::string& name, const std::string& address,
                           const std::string& abi);
-// Deploys a contract and names it. If only the naming fails, reports that through `notify` and still succeeds.
-Result<admin::Outcome> deploy_named(const admin::ContractRequest& request, const std::string& name,
-                                    const admin::Notify& notify);
 
 Result<NamedContract> load_contract(const admin::Endpoint& endpoint, const std::string& name);  // Works offline.
 // Like load_contract(), but fails with not_found if the chain has other code at that address.

@@ -58,8 +58,9 @@ class CsvReader final : public Reader {
                   kColumnCountMax);
     }
     if (status == CsvStatus::unclosed_quote) {
-      return fail(Code::bad_encoding, "{}, line {}: a quote is not closed; add the closing quote, and double any "
-                                      "quotes inside the value",
+      return fail(Code::bad_encoding,
+                  "{}, line {}: a quote is not closed; add the closing quote, and double any "
+                  "quotes inside the value",
                   input_.name(), line);
     }
     Result<void> fits = input_.check_row_size(input_.window().size());

@@ -87,7 +87,7 @@ Result<void> check_siwe_times(const SiweMessage& message, TimeMs now_ms) {
 // EIP-191, version 0x45, which is what personal_sign produces.
 Result<void> check_personal_signature(std::string_view message, BytesView signature, const Address& account) {
   if (signature.size() != 65)
-    return fail(Code::refused, "the signature must have 65 bytes; contract accounts (EIP-1271) are not supported");
+    return fail(Code::refused, "the signature must be 65 bytes long; contract accounts (EIP-1271) are not supported");
   Bytes normalised = to_bytes(signature);
   if (normalised.back() >= 27) normalised.back() -= 27;
   const std::string prefixed = fmt::format("{}Ethereum Signed Message:\n{}{}", '\x19', message.size(), message);

@@ -6,7 +6,10 @@
 #include <cstring>
 #include <filesystem>
 #include <fstream>
+#include <numeric>
+#include <random>
 
+#include "access/net/io.hpp"
 #include "crypto/mnemonic.hpp"
 #include "management/admin/chain/test_accounts.hpp"
 #include "os/files.hpp"
@@ -34,23 +37,51 @@ Result<void> check_alone(const DevOptions& options) {
                                      {"--state", !options.state_file.empty()},
                                      {"--load-state", !options.load_file.empty()},
                                      {"--dump-state", !options.dump_file.empty()}})
-    if (is_set) return fail(Code::bad_config, "{} requires a single node and cannot be used with --data", name);
+    if (is_set) return fail(Code::bad_config, "{} requires a single node and cannot be used with --data or --sm", name);
+  return {};
+}
+
+Result<void> assign_free_ports(ChainPlan& plan) {
+  const std::array ports{&plan.p2p_port, &plan.rpc_port, &plan.web3_port, &plan.console_port};
+  std::vector<unsigned> offsets(ports.size() * plan.node_count);
+  std::iota(offsets.begin(), offsets.end(), 0u);
+  const std::uint16_t first = TRY(find_free_ports(offsets));
+  for (std::size_t i = 0; i < ports.size(); ++i) *ports[i] = static_cast<std::uint16_t>(first + i * plan.node_count);
   return {};
 }
 
 }  // namespace
 
+Result<std::uint16_t> find_free_ports(const std::vector<unsigned>& offsets) {
+  constexpr int kAttempts = 100;
+  std::random_device random;
+  std::uniform_int_distribution<std::uint16_t> distribution(10'000, 19'000);  // below the ports of outgoing connections
+  for (int attempt = 0; attempt < kAttempts; ++attempt) {
+    const std::uint16_t first = distribution(random);
+    const auto is_free = [first](unsigned offset) {
+      return net::check_port_is_free("127.0.0.1", static_cast<std::uint16_t>(first + offset)).has_value();
+    };
+    if (std::ranges::all_of(offsets, is_free)) return first;
+  }
+  return fail(Code::io, "cannot find {} free ports on 127.0.0.1", offsets.size());
+}
+
 std::string DevOptions::words() const { return mnemonic.value_or(std::string(kTestMnemonic)); }
 std::uint64_t DevOptions::coins() const { return balance.value_or(kTestAccountEther); }
 
 Result<std::vector<KeyPair>> accounts_of(const DevOptions& options) {
-  return keys_of_mnemonic(options.words(), options.account_count.value_or(std::size(kTestAccountSecrets)));
+  auto keys = TRY(keys_of_mnemonic(options.words(), options.account_count.value_or(std::size(kTestAccountSecrets))));
+  // The accounts test0 to test9 have the same private keys in both suites.
+  if (options.is_sm)
+    for (KeyPair& key : keys) key = TRY(KeyPair::from_secret(Suite::sm, key.secret));
+  return keys;
 }
 
 Result<ChainPlan> chain_of(const DevOptions& options, const std::vector<KeyPair>& accounts) {
   TRY(check_alone(options));
   ChainPlan plan = options.plan;
-  plan.groups = {{.id = "group0"}};
+  plan.groups = {{.id = "group0", .suite = options.suite()}};
+  if (options.uses_free_ports) TRY(assign_free_ports(plan));
   plan.balances = balances_of(options, accounts);
   plan.web3_chain_id = options.chain_id.value_or(plan.web3_chain_id);
   plan.block_gas_limit = options.gas_limit.value_or(GroupConfig().block_gas_limit);
@@ -86,6 +117,7 @@ Result<void> check_kept(const DevOptions& options, const std::vector<KeyPair>& a
   if (options.plan.native_rules && !kept.config.features.has(Feature::native_rules)) wrong = "--native";
   if (asks_for_accounts && balances_of(options, accounts) != kept.balances)
     wrong = "--accounts, --balance or --mnemonic";
+  if (options.is_sm && kept.config.suite != Suite::sm) wrong = "--sm";
   if (wrong == nullptr) return {};
   return fail(Code::bad_config,
               "{} contains a chain that was created with different settings; omit {} or use another directory",

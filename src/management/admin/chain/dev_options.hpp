@@ -20,6 +20,7 @@ struct DevOptions {
   ChainPlan plan;
   std::string folder;  // empty: a temporary one, removed at the end
   bool no_open = false, quiet = false;
+  bool is_sm = false, uses_free_ports = false;
 
   // These apply when the chain is created.
   std::optional<std::uint64_t> chain_id, gas_limit, account_count, balance;
@@ -32,7 +33,8 @@ struct DevOptions {
 
   std::string words() const;    // the mnemonic
   std::uint64_t coins() const;  // of each account
-  bool is_development() const { return folder.empty() && plan.node_count == 1; }
+  bool is_development() const { return folder.empty() && plan.node_count == 1 && !is_sm; }
+  Suite suite() const { return is_sm ? Suite::sm : Suite::standard; }
   const std::string& file_to_dump() const { return state_file.empty() ? dump_file : state_file; }
 };
 
@@ -42,6 +44,9 @@ Result<ChainPlan> chain_of(const DevOptions& options, const std::vector<KeyPair>
 Result<node::DevelopmentPlan> development_of(const DevOptions& options, const std::vector<KeyPair>& accounts);
 // Fails unless the existing chain, whose genesis is `kept`, matches the options.
 Result<void> check_kept(const DevOptions& options, const std::vector<KeyPair>& accounts, const Genesis& kept);
+
+// Returns a random port such that the loopback ports at all `offsets` from it are free. Errors: io.
+Result<std::uint16_t> find_free_ports(const std::vector<unsigned>& offsets);
 
 // State files are named as in anvil: if the path is a directory, the file is state.json in it.
 std::string state_file(const std::string& path);

@@ -159,12 +159,16 @@ Result<Outcome> deploy_evm(const ContractRequest& options, std::string_view cont
   const auto constructor = TRY(encode_constructor(options, {code->abi, code->constructor}));
   append(code->init_code, constructor.arguments);
   const auto group = TRY(connect(options.endpoint));
+  if (code->suite && *code->suite != group->suite())
+    return fail(Code::bad_request, "{} was compiled for the other crypto suite; compile it {} --sm", options.file,
+                group->suite() == Suite::sm ? "with" : "without");
   return sign_and_send(*group, options, {.input = std::move(code->init_code), .abi = std::move(code->abi)});
 }
 
 }  // namespace
 
 Result<Outcome> contract_deploy(const ContractRequest& options, const Notify& notify) {
+  if (!options.artifact.empty()) return deploy_evm(options, options.artifact);
   if (options.file.ends_with(".wasm")) {
     const auto contract = TRY(read_wasm_contract(options.file));
     return deploy_wasm(options, contract, notify);

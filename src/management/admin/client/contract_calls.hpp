@@ -18,6 +18,7 @@ struct ContractRequest {
   std::string accounts = default_account_folder();
   std::string from, value = "0";
   std::string file, contract, constructor;  // deploy
+  std::string artifact;                     // deploy: if set, it is used instead of the file's content
   std::string abi_file, path;               // deploy, WebAssembly only
   std::string address, function, data;      // call, send
   std::vector<std::string> arguments;

@@ -160,6 +160,7 @@ Result<ContractCode> parse_contract_code(std::string_view text, std::string_view
   contract.init_code = TRY(parse_hex_code(hex->get_ref<const std::string&>()));
   if (const Json* abi = member(found, "abi")) contract.abi = abi->is_string() ? abi->get<std::string>() : abi->dump();
   contract.constructor = constructor_in(contract.abi).value_or("()");
+  if (const Json* suite = member(found, "suite")) contract.suite = *suite == "sm" ? Suite::sm : Suite::standard;
   return contract;
 }
 

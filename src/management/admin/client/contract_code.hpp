@@ -5,10 +5,12 @@
 // standard output, Hardhat's build-info).
 #pragma once
 
+#include <optional>
 #include <string>
 
 #include "base/bytes.hpp"
 #include "base/result.hpp"
+#include "crypto/suite.hpp"
 
 namespace hanse::admin {
 
@@ -16,6 +18,7 @@ struct ContractCode {
   Bytes init_code;
   std::string abi;          // JSON text; empty when the file has none
   std::string constructor = "()";  // its types by the ABI, as "(string,uint256)"
+  std::optional<Suite> suite;      // known only for artifacts of `hanse contract compile`
 };
 
 // `contract` chooses among several, as "Token" or "contracts/Token.sol:Token"; empty: the one that has code. Errors:

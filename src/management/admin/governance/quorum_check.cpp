@@ -22,8 +22,8 @@ Result<void> reject_risks(const std::vector<std::string>& risks) {
 Result<RunningGroup> query_group(const LocalNode& node, const std::string& id) {
   const auto url = native_url(node.config);
   if (!url)
-    return fail(Code::unreachable,
-                "{} has no native RPC port, and none of its RPC services is running on this machine", node.name);
+    return fail(Code::unreachable, "{} has no native RPC port, and none of its RPC services is running on this machine",
+                node.name);
   auto members = ask_members(*url, id);
   if (!members) return fail(members.error(), "group {} at {}: {}", id, node.name, members.error().text);
   return RunningGroup{id, *url, std::move(*members)};

@@ -256,7 +256,8 @@ Result<std::vector<std::string>> certificates_of(const std::string& who, const N
   if (found.empty() && number_in_name(who, Role::node))  // a node that has moved to its machine
     found = TRY(authority.issued_to(fmt::format("{}-{}", organisation_of(authority.name()), who)));
   if (found.empty())
-    return fail(Code::not_found, "{} is not a file, or a node or client known to CA {}; specify its certificate file",
+    return fail(Code::not_found,
+                "{} is neither a file nor the name of a node or client known to CA {}; specify its certificate file",
                 who, authority.name());
   return found;
 }

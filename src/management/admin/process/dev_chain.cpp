@@ -80,9 +80,12 @@ Result<void> run_dev_chain(const DevOptions& options, const DevHooks& hooks, con
   auto nodes = TRY(start_nodes(configs, development));
   if (hooks.after_start) TRY(hooks.after_start(home));
   for (NodeLock& one : locks) TRY(one.tell_serving());
-  if (hooks.on_ready) hooks.on_ready({accounts, configs, home, genesis.config.web3_chain_id});
-  while (!stop.wait_for(nodes.front()->poll_interval()))
+  if (hooks.on_ready) TRY(hooks.on_ready({accounts, configs, home, genesis.config.web3_chain_id}));
+  while (!stop.wait_for(nodes.front()->poll_interval())) {
+    if (hooks.should_stop && hooks.should_stop()) break;
     for (const auto& node : nodes) node->answer_copy_requests();
+  }
+  if (hooks.before_stop) hooks.before_stop();
   const std::string& file = options.file_to_dump();
   const auto state = file.empty() ? Result<std::string>() : nodes.front()->dump_state();
   nodes.clear();

@@ -20,7 +20,9 @@ struct DevChain {
 // Each hook is optional. An error from one ends the run.
 struct DevHooks {
   std::function<Result<void>(const std::string& home)> before_start, after_start;
-  std::function<void(const DevChain&)> on_ready;
+  std::function<Result<void>(const DevChain&)> on_ready;
+  std::function<bool()> should_stop;  // polled while the chain runs
+  std::function<void()> before_stop;
   // Reports what a single in-memory node executes. It is called on the node's threads.
   std::function<void(const node::RunReport&)> on_run;
 };

@@ -75,10 +75,11 @@ Result<Answer> node_configure(const ConfigureOptions& options) {
 void add_enrol(Commands& commands, Command& node) {
   const auto options = std::make_shared<EnrolOptions>();
   EnrolRequest& request = options->request;
-  Command& app =
-      commands.add(node, "enrol", "create a node's missing keys on its own machine, and print its public enrolment",
-                   "hanse node enrol /tmp/node0 --name node0 --address 10.0.0.1:30300 --ca ca.crt --governor 0xf39f…",
-                   [options](Format) { return node_enrol(*options); });
+  Command& app = commands.add(
+      node, "enrol",
+      "create a node's missing keys on its own machine, and print its enrolment request, which contains no secrets",
+      "hanse node enrol /tmp/node0 --name node0 --address 10.0.0.1:30300 --ca ca.crt --governor 0xf39f…",
+      [options](Format) { return node_enrol(*options); });
   app.add_option("DIR", request.folder, "node directory; created if missing")->required();
   app.add_option("--name", request.name, "node name, unique in the organisation")->required();
   app.add_option("--address", request.address, "host:port that peers use to reach the node")->required();
@@ -100,7 +101,7 @@ void add_approve(Commands& commands, Command& node) {
                               "hanse node approve /tmp/bank-a enrolments.txt --create",
                               [request](Format) { return render_with(render_approval, approve_nodes(*request)); });
   app.add_option("DIR", request->folder, "your organisation's directory")->required();
-  app.add_option("ENROLMENTS", request->bundle_files, "files with the output of `hanse node enrol`");
+  app.add_option("ENROLMENTS", request->bundle_files, "files containing the output of `hanse node enrol`");
   const Option* create = app.add_flag("--create", chain.creates, "create a chain whose sealers are the approved nodes");
   app.add_option("--members", chain.member_files, "request files of the other founders' nodes")->needs(create);
   app.add_option("--join", chain.invitation_file, "join the chain described in this invitation file")->excludes(create);
@@ -127,10 +128,10 @@ void add_approve(Commands& commands, Command& node) {
 void add_configure(Commands& commands, Command& node) {
   const auto options = std::make_shared<ConfigureOptions>();
   ConfigureRequest& request = options->request;
-  Command& app =
-      commands.add(node, "configure", "install an enrolled node's approval and write its config.ini, before each start",
-                   "hanse node configure /tmp/node0 --name node0 --settings settings.ini --approval approval",
-                   [options](Format) { return node_configure(*options); });
+  Command& app = commands.add(
+      node, "configure", "install an enrolled node's approval and write its config.ini; run this before each start",
+      "hanse node configure /tmp/node0 --name node0 --settings settings.ini --approval approval",
+      [options](Format) { return node_configure(*options); });
   app.add_option("DIR", request.folder, "node directory")->required();
   app.add_option("--name", request.name, "name that the node enrolled with")->required();
   app.add_option("--settings", request.settings_file, "file with settings for config.ini, such as the ports")

@@ -6,7 +6,9 @@
 #include "management/admin/client/wasm_contract.hpp"
 #include "management/cli/client/rpc_options.hpp"
 #include "management/cli/command.hpp"
+#include "management/cli/projects/project_commands.hpp"
 #include "management/cli/shell/commands.hpp"
+#include "management/projects/deployment.hpp"
 #include "management/shell/amount.hpp"
 #include "management/shell/contract_names.hpp"
 
@@ -61,10 +63,12 @@ Result<ContractRequest> with_value_in_wei(ContractRequest request) {
   return request;
 }
 
-Result<Answer> run_deploy(const ContractRequest& options, const std::string& name) {
+Result<Answer> run_deploy(const ContractRequest& options, const projects::DeploymentOptions& deployment) {
   const ContractRequest request = TRY(with_value_in_wei(options));
-  return render_with(render_outcome, name.empty() ? contract_deploy(request, print_notice)
-                                                  : shell::deploy_named(request, name, print_notice));
+  const auto deployed = TRY(projects::deploy_contract(request, deployment, print_notice));
+  Answer answer = render_outcome(deployed.outcome);
+  if (!deployed.name.empty()) answer.text += fmt::format("name         {}\n", deployed.name);
+  return answer;
 }
 
 Result<Answer> run_call(ContractRequest request) {
@@ -99,23 +103,31 @@ void add_target(Command& app, ContractRequest& options) {
 
 void add_contract(Commands& commands) {
   auto options = std::make_shared<ContractRequest>();
-  const auto name = std::make_shared<std::string>();
-  Command& noun = commands.noun("contract", "deploy and call contracts");
+  const auto deployment = std::make_shared<projects::DeploymentOptions>();
+  Command& noun = commands.noun("contract", "compile, deploy and call contracts");
+  add_contract_compile(commands, noun);
   Command& deploying = commands.add(noun, "deploy", "deploy a contract and wait for the receipt",
-                                    "hanse contract deploy Token.json Coin 1000 --from test0",
-                                    [options, name](Format) { return run_deploy(*options, *name); });
+                                    "hanse contract deploy Token.sol Coin 1000 --from test0",
+                                    [options, deployment](Format) { return run_deploy(*options, *deployment); });
   deploying
-      .add_option("FILE", options->file, "file with hex bytecode, a JSON compiler artifact or a WebAssembly module")
+      .add_option("FILE", options->file,
+                  "file with Solidity source, hex bytecode, a JSON compiler artifact or a WebAssembly module")
       ->required();
   deploying.add_word_list(kVerbatim, options->arguments,
                           "constructor arguments; write arrays as [a,b] and tuples as (a,b)");
-  deploying.add_option("--name", *name, "local name under which to save the address and ABI");
+  deploying.add_option(
+      "--name", deployment->name,
+      "local name under which to save the address and ABI (default for a Solidity file: the contract's name)");
+  deploying.add_option("--console-url", deployment->console_url, "console to register the ABI with");
+  deploying.add_option("--console-token-file", deployment->console_token_file,
+                       "file with a console token that has the developer role");
   deploying.add_option("--contract", options->contract, "contract name, if FILE contains several");
   deploying.add_option("--constructor", options->constructor,
                        "constructor parameter types, such as \"(string,uint256)\"; required if FILE has no ABI");
   deploying.add_option("--abi", options->abi_file, "file with the JSON ABI of a WebAssembly contract");
   deploying.add_option("--path", options->path,
                        "BFS path for a WebAssembly contract, such as /apps/token; requires --group");
+  add_compiler_options(deploying, deployment->compiler);
   add_signer(deploying, *options);
   add_endpoint_options(deploying, options->endpoint);
 
@@ -141,6 +153,7 @@ void add_contract(Commands& commands) {
       "--check-code", options->checks_code,
       "fail if the return value is negative; FISCO BCOS built-in contracts report errors as negative values");
   add_contract_names(commands, noun);
+  add_contract_library(commands, noun);
 }
 
 }  // namespace hanse::cli

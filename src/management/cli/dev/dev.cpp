@@ -15,6 +15,7 @@
 #include "management/cli/chain/chain_options.hpp"
 #include "management/cli/dev/live_output.hpp"
 #include "management/cli/dev/run_text.hpp"
+#include "os/foreground_program.hpp"
 #include "os/process.hpp"
 #include "protocol/checksum_address.hpp"
 
@@ -82,7 +83,7 @@ std::string as_text(const Shown& shown) {
                                  with_commas(options.coins()));
   for (std::size_t i = 0; i < accounts.size(); ++i)
     text += fmt::format("  {}  {}  {}\n", name_of(accounts, i),
-                        checksum_address(Suite::standard, address_of(accounts[i])), to_hex0x(accounts[i].secret));
+                        checksum_address(options.suite(), address_of(accounts[i])), to_hex0x(accounts[i].secret));
   text += fmt::format("  mnemonic: {}\n\nchain id {}\n", printable(options.words()), chain_id);
   for (std::size_t i = 0; i < configs.size(); ++i) {
     text += fmt::format("  node{}  {}", i, client_urls(configs[i].rpc));
@@ -93,18 +94,34 @@ std::string as_text(const Shown& shown) {
   text += fmt::format("\n{}\n", options.folder.empty() ? "data is discarded on exit; use --data DIR to keep it"
                                                        : "data is stored in " + home);
   if (!accounts.empty() && name_of(accounts, 0) == "test0")
-    text +=
-        fmt::format("next: hanse contract deploy FILE --from test0 --rpc {}\n", web3_url(configs.front()).value_or(""));
+    text += fmt::format("next: hanse contract deploy FILE --from test0 --rpc {}\n",
+                        options.is_sm ? native_url(configs.front()).value_or("").text + " --group group0"
+                                      : web3_url(configs.front()).value_or(""));
   return text + more.text + "press Ctrl-C to stop\n";
 }
 
-Result<Answer> dev(DevOptions options, const DevExtension& extension, Format format) {
+std::map<std::string, std::string> as_environment(const Shown& shown) {
+  const node::NodeConfig& first = shown.configs.front();
+  return {{"HANSE_WEB3_URL", web3_url(first).value_or("")},
+          {"HANSE_RPC_URL", native_url(first).value_or("").text},
+          {"HANSE_CONSOLE_URL", console_url(first)},
+          {"HANSE_SUITE", shown.options.is_sm ? "sm" : "standard"},
+          {"HANSE_PRIVATE_KEY", shown.accounts.empty() ? "" : to_hex0x(shown.accounts.front().secret)},
+          {"HANSE_DEV_DIR", shown.home},
+          {"HANSE_DEV_JSON", as_json(shown)}};
+}
+
+Result<Answer> dev(DevOptions options, const std::vector<std::string>& argv, const DevExtension& extension,
+                   Format format) {
   const StopSignals stop;  // before the thread of LiveOutput, which must inherit the blocked signals
   LiveOutput output(STDOUT_FILENO);
   Answer more;
-  DevHooks hooks;
+  ForegroundProgram program;
+  DevHooks hooks{.should_stop = [&program] { return program.poll_exit(); },
+                 .before_stop = [&program] { program.finish(); }};
   if (extension.is_wanted()) {
     options.plan.node_count = std::max<std::size_t>(options.plan.node_count, 2);
+    if (options.uses_free_ports) TRY(extension.choose_free_ports(options.plan.node_count));
     hooks.before_start = extension.prepare;
     hooks.after_start = [&](const std::string& home) -> Result<void> {
       more = TRY(extension.finish(home));
@@ -113,7 +130,7 @@ Result<Answer> dev(DevOptions options, const DevExtension& extension, Format for
   }
   if (format == Format::text && !options.quiet)
     hooks.on_run = [&output](const node::RunReport& run) { output.write(text_of(run)); };
-  hooks.on_ready = [&](const DevChain& chain) {
+  hooks.on_ready = [&](const DevChain& chain) -> Result<void> {
     const Shown shown{options, chain.accounts, chain.configs, chain.home, chain.chain_id, more};
     if (!options.quiet) print_output(format == Format::json ? as_json(shown) : as_text(shown));
     const node::NodeConfig& first = chain.configs.front();
@@ -121,10 +138,12 @@ Result<Answer> dev(DevOptions options, const DevExtension& extension, Format for
       if (serves_remote_clients(config.rpc) && config.rpc.access_policy_file.empty())
         print_notice(fmt::format("warning: {} listens on {} without access control; anyone who reaches it can use it",
                                  config.name, config.rpc.listen_host));
-    if (!options.no_open && first.console.enabled) open_in_browser(console_url(first));
+    if (!options.no_open && argv.empty() && first.console.enabled) open_in_browser(console_url(first));
     output.begin();
+    return argv.empty() ? Result<void>() : program.start(argv, as_environment(shown));
   };
-  return without_output(run_dev_chain(options, hooks, stop));
+  TRY(run_dev_chain(options, hooks, stop));
+  return Answer{.exit_code = static_cast<ExitCode>(program.finish())};
 }
 
 void declare(Command& app, DevOptions& options) {
@@ -134,6 +153,7 @@ void declare(Command& app, DevOptions& options) {
          "number of nodes; a multi-node chain runs real consensus and does not provide the development RPC methods")
       ->check(Range(std::size_t{1}, kNodeCountMax))
       ->capture_default_str();
+  app.add_flag("--sm", options.is_sm, "use SM2 and SM3; such a chain serves only the FISCO BCOS API and the console");
   app.add_flag("--native", plan.native_rules, kNativeHelp);
   app.add_option("--dir,--data", options.folder, "store the chain in this directory (default: discard it on exit)");
   app.add_option("--web3-chain-id,--chain-id", options.chain_id, "Ethereum chain ID (default: 20200)");
@@ -158,6 +178,10 @@ void declare(Command& app, DevOptions& options) {
   app.add_flag("--no-open", options.no_open, "do not open the console in a browser");
   add_port_options(app, plan);
   add_wasm_port_option(app, plan);
+  Option* free_ports =
+      app.add_flag("--free-ports", options.uses_free_ports,
+                   "choose unused ports for a new chain, so that several chains can run at the same time");
+  for (const char* name : {"--p2p-port", "--rpc-port", "--web3-port", "--console-port"}) free_ports->excludes(name);
 }
 
 }  // namespace
@@ -165,8 +189,12 @@ void declare(Command& app, DevOptions& options) {
 void add_dev(Commands& commands, const DevExtension& extension) {
   auto options = std::make_shared<DevOptions>();
   options->plan.node_count = 1;
-  Command& app = commands.add(commands.root(), "dev", "run a development chain with funded accounts", "hanse dev",
-                              [options, extension](Format format) { return dev(*options, extension, format); });
+  const auto argv = std::make_shared<std::vector<std::string>>();
+  Command& app =
+      commands.add(commands.root(), "dev", "run a development chain with funded accounts", "hanse dev",
+                   [options, argv, extension](Format format) { return dev(*options, *argv, extension, format); });
+  app.add_word_list(kVerbatim, *argv,
+                    "after --, a command to run against the chain; the chain stops when the command exits");
   declare(app, *options);
   extension.declare(app);
 }

@@ -10,6 +10,7 @@ namespace hanse::cli {
 struct DevExtension {
   std::function<void(Command&)> declare;  // its options
   std::function<bool()> is_wanted;
+  std::function<Result<void>(std::size_t node_count)> choose_free_ports;
   std::function<Result<void>(const std::string& home)> prepare;   // before the nodes start
   std::function<Result<Answer>(const std::string& home)> finish;  // after they start; printed with the banner
 };

@@ -87,8 +87,8 @@ Answer export_verify_answer(const exporter::VerifyReport& report) {
     text += fmt::format("and {} more\n", differences.count - differences.examples.size());
   for (const auto& [table, reason] : report.unchecked_tables)
     text += fmt::format("not checked: {} ({})\n", table, printable(reason));
-  text += fmt::format("checked {} rows in {} block(s) between blocks {} and {}: {} difference{}",
-                      report.row_count, report.block_count, report.first_block, report.last_block, differences.count,
+  text += fmt::format("checked {} rows in {} block(s) between blocks {} and {}: {} difference{}", report.row_count,
+                      report.block_count, report.first_block, report.last_block, differences.count,
                       differences.count == 1 ? "" : "s");
   return {text, verify_report_json(report), differences.count == 0 ? kDone : kFailed};
 }

@@ -6,6 +6,7 @@
 #include "base/hex.hpp"
 #include "base/text_encoding.hpp"
 #include "fabric/query/collation.hpp"
+#include "management/admin/chain/dev_options.hpp"
 #include "management/channels/ca/development_cas.hpp"
 #include "management/channels/deployment.hpp"
 #include "management/cli/fabric/commands.hpp"
@@ -95,6 +96,15 @@ Result<void> prepare_with_cas(const std::string& home, const NetworkPlan& plan,
   return {};
 }
 
+// Nodes and CAs use up to five ports at each multiple of 1000 above the first port.
+Result<void> choose_free_ports(NetworkPlan& plan, std::size_t node_count) {
+  std::vector<unsigned> offsets;
+  for (unsigned thousands = 0; thousands < 2 * node_count; ++thousands)
+    for (unsigned i = 0; i < 5; ++i) offsets.push_back(1000 * thousands + i);
+  plan.first_port = TRY(admin::find_free_ports(offsets));
+  return {};
+}
+
 }  // namespace
 
 void add_chaincode(cli::Commands& commands) {
@@ -174,9 +184,11 @@ cli::DevExtension dev_extension() {
                            "subsequent node's ports are 2000 higher")
                 ->check(cli::Range(1, 65'532))
                 ->capture_default_str()
-                ->needs(flag);
+                ->needs(flag)
+                ->excludes("--free-ports");
           },
           [wanted] { return wanted->is_wanted; },
+          [wanted](std::size_t node_count) { return choose_free_ports(wanted->plan, node_count); },
           [wanted](const std::string& home) { return prepare_with_cas(home, wanted->plan, wanted->authorities); },
           [wanted](const std::string& home) { return finish_development(home, wanted->authorities); }};
 }

@@ -8,6 +8,7 @@
 #include "management/admin/pki/client_certificates.hpp"
 #include "management/admin/pki/node_certificates.hpp"
 #include "management/admin/pki/web3_certificates.hpp"
+#include "management/cli/pki/certificate_inspection.hpp"
 #include "management/cli/pki/report_output.hpp"
 
 namespace hanse::cli {
@@ -56,8 +57,9 @@ void add_certificate_web3(Commands& commands, Command& certificate) {
                  "host name or IP address that clients use; repeatable (default: those of the current certificate)")
       ->delimiter(',')
       ->allow_extra_args(false);
-  app.add_option("--out", options->output_folder,
-                 "write web3.crt and web3.key to this directory for a node on another machine, and change no node");
+  app.add_option(
+      "--out", options->output_folder,
+      "write web3.crt and web3.key to this directory for a node on another machine, without changing any local node");
   app.add_flag("--force", options->force, "replace a certificate that came from another CA");
   add_authority_options(app, options->authority, kWeb3CertificateDays);
 }
@@ -110,6 +112,7 @@ void add_certificate(Commands& commands) {
            "hanse certificate show ./mychain", [options](Format) { return show_certificates(options->folder); })
       .add_option("DIR", options->folder, "chain or node directory")
       ->required();
+  add_certificate_inspection(commands, noun);
   Command& renewed = add("renew", "renew node certificates, including expired ones, using the local CA",
                          "hanse certificate renew ./mychain/node0", renew_node_certificates);
   renewed.add_flag(

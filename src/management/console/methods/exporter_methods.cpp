@@ -64,9 +64,8 @@ Result<Json> save_exporter(const Call& call) {
       "INSERT OR REPLACE INTO exporters SELECT ?1, ?2 WHERE (SELECT count(*) FROM exporters WHERE name != ?1) < ?3 "
       "RETURNING name",
       {call.arguments["name"], url, kExporterCountMax}));
-  if (saved.empty()) return fail(Code::too_large,
-          "the limit of {} exporters has been reached; remove one first",
-          kExporterCountMax);
+  if (saved.empty())
+    return fail(Code::too_large, "the limit of {} exporters has been reached; remove one first", kExporterCountMax);
   return Json::object();
 }
 

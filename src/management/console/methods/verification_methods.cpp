@@ -5,30 +5,30 @@
 #include <ranges>
 
 #include "management/console/methods.hpp"
-#include "management/console/verification/compilers.hpp"
 #include "management/console/verification/source_match.hpp"
+#include "management/solidity/compilers.hpp"
 
 namespace hanse::console {
 namespace {
 
+using solidity::Compiler;
+
 std::vector<Compiler> compilers_of(const Call& call) {
   const node::ConsoleConfig& config = call.node.config.console;
-  return find_compilers(
-      config.is_development ? developer_compiler_directories() : std::vector{config.compiler_directory},
+  return solidity::find_compilers(
+      config.is_development ? solidity::developer_compiler_directories() : std::vector{config.compiler_directory},
       call.ledger.endpoint.suite == Suite::sm);
 }
 
 Result<Json> compile_input(const Call& call, const Json& input) {
   const std::vector<Compiler> all = compilers_of(call);
   const std::string wanted = call.arguments.text("compiler");
-  const auto found = std::ranges::find(all, version_in(wanted), &Compiler::version);
+  const auto found = std::ranges::find(all, solidity::version_in(wanted), &Compiler::version);
   if (found == all.end())
     return fail(Code::not_supported, "solc {} is not installed for this group (installed: {}); add it to {}", wanted,
                 all.empty() ? "none" : fmt::to_string(fmt::join(all | std::views::transform(&Compiler::version), ", ")),
                 call.node.config.console.is_development ? "~/.svm" : "the node's [console] compilers directory");
-  Json output = TRY(run_compiler(*found, input, call.stop));
-  TRY(check_selectors(output, call.ledger.endpoint.suite));
-  return output;
+  return solidity::run_compiler(*found, input, call.ledger.endpoint.suite, {.stop = call.stop, .parse = parse_json});
 }
 
 Bytes creation_input(const Call& call, const Address& address) {

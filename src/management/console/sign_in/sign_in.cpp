@@ -127,9 +127,8 @@ Result<ExternalSession> SignIn::create_session(const ExternalUser& user, const P
   const Role role = settings.role_of(user.groups);
   const auto namesakes = TRY(database_.run("SELECT name FROM users WHERE name = ?1", {user.name}));
   if (!namesakes.empty())
-    return fail(Code::refused,
-          "a local user named {} already exists; ask an administrator to remove that user",
-          user.name);
+    return fail(Code::refused, "a local user named {} already exists; ask an administrator to remove that user",
+                user.name);
   attempt.note.caller = user.name;
   if (role == Role::none) {
     attempt.note.detail = fmt::format("account: {}; groups ({}): {}", user.origin, user.groups.size(),

@@ -161,18 +161,6 @@ void select_output(Json& input, std::string_view name) {
                                "evm.deployedBytecode.immutableReferences"};
 }
 
-Result<void> check_selectors(const Json& output, Suite suite) {
-  for (const Json& contracts : output.value("contracts", Json::object()))
-    for (const Json& contract : contracts) {
-      const Json selectors = contract.value("/evm/methodIdentifiers"_json_pointer, Json::object());
-      for (const auto& [signature, selector] : selectors.items())
-        if (selector != to_hex(hash_of(suite, as_bytes(signature))).substr(0, 8))
-          return fail(Code::bad_request, "the installed compiler does not use {} for selectors, as this group requires",
-                      suite == Suite::sm ? "SM3" : "Keccak-256");
-    }
-  return {};
-}
-
 Result<Json> match_source(const Json& input, const Json& output, std::string_view name,
                           const DeployedCode& deployed) try {
   const auto candidates = TRY(find_contracts(output, name));

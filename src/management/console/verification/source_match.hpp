@@ -12,8 +12,6 @@ namespace hanse::console {
 Result<Json> parse_compiler_input(std::string_view text);
 // Requests what match_source() needs for `name`, which is "Contract", "path/File.sol:Contract" or "*" for any.
 void select_output(Json& input, std::string_view name);
-// Fails with bad_request if a selector in the compiler's output does not use the suite's hash.
-Result<void> check_selectors(const Json& output, Suite suite);
 
 struct DeployedCode {
   Address address;

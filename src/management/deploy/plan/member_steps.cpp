@@ -113,10 +113,8 @@ class MemberPlanner {
       return;
     }
     if (const ProposalState* open = find_own_open_proposal(proposal)) {
-      wait(fmt::format(
-          "proposal {0} (to {1}) needs more votes; ask the other members to run `hanse deploy vote {0}`",
-          open->id,
-                       what));
+      wait(fmt::format("proposal {0} (to {1}) needs more votes; ask the other members to run `hanse deploy vote {0}`",
+                       open->id, what));
       return;
     }
     Step step{.action = Action::vote,

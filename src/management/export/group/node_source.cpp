@@ -14,8 +14,9 @@ Result<SourceBlock> decode_exported_block(Suite suite, port::ExportedBlock expor
   for (port::ExportedTransaction& entry : exported.transactions) {
     auto parsed = parse_transaction(suite, {entry.kind, std::move(entry.encoded)});
     if (!parsed)
-      return fail(Code::bad_encoding, "cannot decode transaction {} of block {}: {}; use the same version of hanse as "
-                                      "the node",
+      return fail(Code::bad_encoding,
+                  "cannot decode transaction {} of block {}: {}; use the same version of hanse as "
+                  "the node",
                   block.transactions.size(), block.header.number, parsed.error().text);
     parsed->tx.hash = entry.hash;
     parsed->tx.sender = entry.sender;

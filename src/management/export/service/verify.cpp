@@ -167,8 +167,9 @@ class Verifier {
     TRY(compare(comparison, {{-kBlockNumberMax, kBlockNumberMax}}));
     if (TRY(config_.sink.read_checkpoint()).revision == checkpoint_.revision) return {};
     report_ = std::move(before);
-    report_.unchecked_tables[comparison.table()->name] = "the exporter committed during the check; stop the exporter "
-                                                         "and verify again";
+    report_.unchecked_tables[comparison.table()->name] =
+        "the exporter committed during the check; stop the exporter "
+        "and verify again";
     return {};
   }
 

@@ -1,6 +1,6 @@
 // SPDX-License-Identifier: Apache-2.0
 // Copyright the Hanse authors
-#include "management/console/verification/compilers.hpp"
+#include "management/solidity/compilers.hpp"
 
 #include <sys/mman.h>
 #include <unistd.h>
@@ -9,12 +9,13 @@
 #include <filesystem>
 #include <ranges>
 
+#include "base/hex.hpp"
 #include "base/text_encoding.hpp"
-#include "management/console/page_files.hpp"
 #include "os/files.hpp"
+#include "os/own_program.hpp"
 #include "os/sandbox.hpp"
 
-namespace hanse::console {
+namespace hanse::solidity {
 namespace {
 
 namespace fs = std::filesystem;
@@ -55,9 +56,21 @@ Result<fs::path> find_node_js() {
     fs::path file = fs::canonical(fs::path(directory.begin(), directory.end()) / "node", failed);
     if (!failed && fs::is_regular_file(file, failed)) return file;
   }
-  return fail(
-      Code::not_supported,
-      "this compiler needs Node.js on the node's machine; install it, or add a native solc to [console] compilers");
+  return fail(Code::not_supported,
+              "this compiler needs Node.js, which is not in PATH; install it, or choose a native solc (--solc, or "
+              "[console] compilers on a node)");
+}
+
+Result<void> check_selectors(const Json& output, Suite suite) {
+  for (const Json& contracts : output.value("contracts", Json::object()))
+    for (const Json& contract : contracts) {
+      const Json selectors = contract.value("/evm/methodIdentifiers"_json_pointer, Json::object());
+      for (const auto& [signature, selector] : selectors.items())
+        if (selector != to_hex(hash_of(suite, as_bytes(signature))).substr(0, 8))
+          return fail(Code::bad_request, "the installed compiler does not use {} for selectors, as this group requires",
+                      suite == Suite::sm ? "SM3" : "Keccak-256");
+    }
+  return {};
 }
 
 }  // namespace
@@ -74,9 +87,9 @@ std::vector<Compiler> find_compilers(const std::vector<std::string>& directories
   std::vector<Compiler> found;
   for (const std::string& directory : directories) add_compilers(directory, is_sm, found);
   // web/build writes the bundled compiler's version in the first line of its licence.
-  for (const std::string& directory : bundled_compiler_directories())
-    if (const auto licence = read_small_file(directory + "/LICENSE"))
-      found.push_back({version_in(*licence), directory + (is_sm ? "/soljson-gm.js" : "/soljson.js")});
+  const fs::path bundled = bundled_directory("solc");
+  if (const auto licence = read_small_file(bundled / "LICENSE"))
+    found.push_back({version_in(*licence), bundled / (is_sm ? "soljson-gm.js" : "soljson.js")});
   std::ranges::stable_sort(found, [](const Compiler& a, const Compiler& b) {
     if (a.version == b.version) return !a.path.ends_with(".js") && b.path.ends_with(".js");
     return ::strverscmp(a.version.c_str(), b.version.c_str()) > 0;
@@ -92,23 +105,28 @@ std::vector<std::string> developer_compiler_directories() {
   return {home + "/.svm", home + "/.local/share/svm", home + "/.cache/hardhat-nodejs"};
 }
 
-Result<Json> run_compiler(const Compiler& compiler, const Json& input, const std::stop_token& stop) {
-  const std::string text = json_text(input);
-  SandboxedProgram program{
-      .argv = {compiler.path, "--standard-json"}, .readable_paths = {compiler.path}, .input = text};
+Result<Json> run_compiler(const Compiler& compiler, const Json& input, Suite suite, const CompilerLimits& limits) {
+  const std::string text = input.dump(-1, ' ', false, Json::error_handler_t::replace);
+  SandboxedProgram program{.argv = {compiler.path, "--standard-json"},
+                           .readable_paths = {compiler.path},
+                           .input = text,
+                           .timeout = limits.timeout,
+                           .output_bytes = limits.output_bytes};
   if (compiler.path.ends_with(".js")) {
     const fs::path node = TRY(find_node_js()), prefix = node.parent_path().parent_path();
     program.argv = {node, "-e", kRunSoljson, compiler.path};
     program.readable_paths = {compiler.path, fs::path(compiler.path).replace_filename("soljson.js"), node,
                               prefix / "lib", prefix / "share/nodejs"};
   }
-  const ProgramResult result = TRY(run_sandboxed(program, stop));
-  auto output = parse_json(result.output);
-  if (output && output->is_object()) return output;
+  const ProgramResult result = TRY(run_sandboxed(program, limits.stop));
+  if (auto output = limits.parse(result.output); output && output->is_object()) {
+    TRY(check_selectors(*output, suite));
+    return output;
+  }
   constexpr std::size_t kShownMax = 500;
   return fail(Code::execution_failed, "solc {} crashed, or exceeded {} MiB of memory or {} MiB of output: {}",
               compiler.version, program.memory_bytes >> 20, program.output_bytes >> 20,
               printable(result.errors.substr(result.errors.size() - std::min(result.errors.size(), kShownMax))));
 }
 
-}  // namespace hanse::console
+}  // namespace hanse::solidity
