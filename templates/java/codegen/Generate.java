@@ -35,6 +35,8 @@ import org.springframework.util.FileSystemUtils;
  * with a warning, so that the project still builds. The REST API does not depend on the wrappers.
  */
 public final class Generate {
+    /** The crypto suites to compile for. Remove one that you do not use to speed up the build. */
+    private static final List<String> SUITES = List.of("standard", "sm");
     /** Further options for {@code hanse contract compile}, such as "--via-ir". */
     private static final List<String> COMPILE_OPTIONS = List.of();
 
@@ -60,9 +62,20 @@ public final class Generate {
     public static void main(String[] args) throws Exception {
         ((Logger) LoggerFactory.getLogger("org.fisco")).setLevel(Level.OFF);
         Path output = Path.of(args[0]);
-        compile("--out", output.resolve("standard").toString());
-        compile("--out", output.resolve("sm").toString(), "--sm");
-        ObjectNode contracts = readArtifacts(output);
+        List<String> suites = new ArrayList<>();
+        for (String suite : SUITES) {
+            if (compile(output, suite)) {
+                suites.add(suite);
+            }
+        }
+        if (suites.isEmpty()) {
+            System.exit(1);
+        }
+        // One suite can fail alone, because the checksum of an address literal depends on the hash function.
+        if (!suites.equals(SUITES)) {
+            System.err.printf("warning: the contracts compile only for the %s suite%n", suites.get(0));
+        }
+        ObjectNode contracts = readArtifacts(output, suites);
 
         // The index is written last, so it exists only when the wrappers are complete.
         Path index = output.resolve("resources/contracts.json");
@@ -78,23 +91,23 @@ public final class Generate {
         Files.writeString(index, contracts.toString());
     }
 
-    private static void compile(String... options) throws IOException, InterruptedException {
+    private static boolean compile(Path output, String suite) throws IOException, InterruptedException {
         var command = new ArrayList<>(List.of("hanse", "contract", "compile", "contracts"));
-        command.addAll(List.of(options));
-        command.addAll(COMPILE_OPTIONS);
-        int status = new ProcessBuilder(command).inheritIO().start().waitFor();
-        if (status != 0) {
-            System.exit(status);
+        command.addAll(List.of("--out", output.resolve(suite).toString()));
+        if (suite.equals("sm")) {
+            command.add("--sm");
         }
+        command.addAll(COMPILE_OPTIONS);
+        return new ProcessBuilder(command).inheritIO().start().waitFor() == 0;
     }
 
-    private static ObjectNode readArtifacts(Path output) throws IOException {
+    private static ObjectNode readArtifacts(Path output, List<String> suites) throws IOException {
         ObjectNode contracts = JSON.createObjectNode();
-        for (Path file : findFiles(output.resolve("standard"), ".abi")) {
+        for (Path file : findFiles(output.resolve(suites.get(0)), ".abi")) {
             String name = file.getFileName().toString().replaceFirst("\\.abi$", "");
             ObjectNode contract = contracts.putObject(name);
             contract.set("abi", JSON.readTree(file.toFile()));
-            for (String suite : List.of("standard", "sm")) {
+            for (String suite : suites) {
                 Path bytecode = output.resolve(suite).resolve(name + ".bin");
                 contract.put(suite, Files.exists(bytecode) ? Files.readString(bytecode).strip() : "");
             }
@@ -171,8 +184,8 @@ public final class Generate {
         ((List<?>) generatorField("structsNamedTypeList")).clear();
         String abi = JSON.createArrayNode().addAll(accepted).addAll(members).toString();
         try {
-            new ContractWrapper(false).generateJavaFiles(name, contract.get("standard").asText(),
-                    contract.get("sm").asText(), abi, draft.toString(), PACKAGE, false, 0);
+            new ContractWrapper(false).generateJavaFiles(name, contract.path("standard").asText(),
+                    contract.path("sm").asText(), abi, draft.toString(), PACKAGE, false, 0);
         } catch (RuntimeException | ClassNotFoundException unsupported) {
             return false;
         }

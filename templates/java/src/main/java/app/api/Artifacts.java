@@ -25,6 +25,9 @@ class Artifacts {
         for (var entry : index.properties()) {
             String name = entry.getKey();
             JsonNode contract = entry.getValue();
+            if (!contract.has(suite)) {
+                throw new IllegalStateException("The contracts were not compiled for this group's suite: " + suite);
+            }
             byName.put(name, Artifact.parse(name, contract.get("abi"), contract.get(suite).asText()));
         }
     }

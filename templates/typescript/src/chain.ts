@@ -1,0 +1,58 @@
+// SPDX-License-Identifier: Apache-2.0
+// Copyright the Hanse authors
+// The connection to a node, and the account that signs this service's transactions.
+import { readFileSync } from 'node:fs';
+import { createPublicClient, createWalletClient, defineChain, getAddress, http, publicActions } from 'viem';
+import type { Abi, Address, ContractConstructorArgs, Hash, Hex, TransactionReceipt } from 'viem';
+import { privateKeyToAccount } from 'viem/accounts';
+
+const { HANSE_WEB3_URL, HANSE_RPC_TOKEN, HANSE_PRIVATE_KEY, HANSE_PRIVATE_KEY_FILE, HANSE_SUITE } = process.env;
+
+function readPrivateKey(): Hex {
+  const text = HANSE_PRIVATE_KEY_FILE ? readFileSync(HANSE_PRIVATE_KEY_FILE, 'utf8') : HANSE_PRIVATE_KEY;
+  const digits = text?.trim().match(/^(?:0x)?([0-9a-f]{64})$/i)?.[1];
+  if (!digits) throw new Error('HANSE_PRIVATE_KEY_FILE must name a UTF-8 file that contains a key of 64 hex digits');
+  return `0x${digits}`;
+}
+
+if (HANSE_SUITE === 'sm') throw new Error('viem cannot sign for an SM group; use the java template');
+if (!HANSE_WEB3_URL) throw new Error('set HANSE_WEB3_URL, or use `npm run dev` to start a development chain');
+
+const headers: Record<string, string> = HANSE_RPC_TOKEN ? { Authorization: `Bearer ${HANSE_RPC_TOKEN}` } : {};
+const transport = http(HANSE_WEB3_URL, { fetchOptions: { headers } });
+const chain = defineChain({
+  id: await createPublicClient({ transport }).getChainId(),
+  name: 'Hanse',
+  nativeCurrency: { name: 'Coin', symbol: 'COIN', decimals: 18 },
+  rpcUrls: { default: { http: [HANSE_WEB3_URL] } },
+});
+
+export const client = createWalletClient({
+  account: privateKeyToAccount(readPrivateKey()),
+  chain,
+  transport,
+  pollingInterval: 100,
+  ccipRead: false, // Otherwise any contract could make this service request a URL of its choice.
+}).extend(publicActions);
+
+export class RevertedInBlock extends Error {}
+
+let lastSubmission: Promise<unknown> = Promise.resolve();
+
+/** Submits a transaction and waits for its block, which is final. Submissions are queued, so nonces never collide. */
+export async function transact(submit: () => Promise<Hash>): Promise<TransactionReceipt> {
+  const submission = lastSubmission.then(submit, submit);
+  lastSubmission = submission;
+  const receipt = await client.waitForTransactionReceipt({ hash: await submission, checkReplacement: false });
+  if (receipt.status === 'reverted') throw new RevertedInBlock(`transaction ${receipt.transactionHash} reverted`);
+  return receipt;
+}
+
+/** Deploys a contract from generated/contracts.ts and returns its address. */
+export async function deploy<const A extends Abi>(
+  { abi, bytecode }: { abi: A; bytecode: Hex },
+  args?: ContractConstructorArgs<A>,
+): Promise<Address> {
+  const receipt = await transact(() => client.deployContract({ abi: abi as Abi, bytecode, args: args as unknown[] }));
+  return getAddress(receipt.contractAddress!);
+}
