@@ -9,6 +9,10 @@ add_test(NAME tools/docs_check COMMAND ${Python3_EXECUTABLE} ${CMAKE_SOURCE_DIR}
 add_test(NAME tools COMMAND ${Python3_EXECUTABLE} ${CMAKE_SOURCE_DIR}/tools/tools_test)
 add_test(NAME tools/test_runner COMMAND node ${CMAKE_SOURCE_DIR}/tests/e2e/harness/runner_test.mjs)
 
+# The contract library: unit, fuzz and invariant tests, then the linters.
+add_test(NAME contracts/forge COMMAND ${CMAKE_SOURCE_DIR}/contracts/forge test)
+add_test(NAME contracts/check COMMAND ${CMAKE_SOURCE_DIR}/contracts/check)
+
 # Fabric's messages in src/fabric/wire, compared with the published ones.
 add_test(NAME fabric/wire/descriptors COMMAND ${CMAKE_SOURCE_DIR}/tests/conformance/fabric/descriptors.mjs)
 
@@ -116,6 +120,10 @@ if(TARGET hanse)
   hanse_acceptance_test(client-commands)
   hanse_acceptance_test(shell)
   hanse_acceptance_test(manual)
+  hanse_acceptance_test(keys)
+  hanse_acceptance_test(kit --stages compile,library,typescript)
+  hanse_acceptance_test(builtin-interfaces)
+  hanse_acceptance_test(exchange)
   hanse_acceptance_test(couchdb --seeds 3 --queries 200)
   hanse_acceptance_test(fabric --kills 2 --ready-ms 60000 --skip timeouts,upgrade --device $<TARGET_FILE:test-device>)
   hanse_acceptance_test(fabric-ca --stages server,keys,channel)

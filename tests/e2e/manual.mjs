@@ -1,7 +1,7 @@
 #!/usr/bin/env node
 // SPDX-License-Identifier: Apache-2.0
 // Copyright the Hanse authors
-// Runs the commands of the README, the tutorial and the quick starts. `--only TEXT` selects pages by file name, and
+// Runs the commands of the README, the tutorial and other guides. `--only TEXT` selects pages by file name, and
 // `--verbose` prints the output of each command. `--page FILE` runs another page. The pages follow these conventions:
 // - An `sh` block contains commands, which must succeed. The directory and exported variables carry over.
 // - A `text` block directly after it is its standard output. `…` matches any text within a line, or any number of
@@ -27,6 +27,8 @@ const kPages = [
   { file: 'docs/develop/quickstart-ethereum.md', quotes: 'ethereum/hardhat.config.cjs', check: checkCompiledGreeter },
   { file: 'docs/develop/quickstart-fisco-bcos.md', quotes: 'fisco-bcos/config.toml', needsMaven: true },
   { file: 'docs/develop/quickstart-fabric.md' },
+  { file: 'docs/develop/compile.md' },
+  { file: 'docs/develop/keys.md' },
 ];
 const kCoveredByCi = new Map([
   ['./dev setup', '.ci/run installs its packages with the same script'],

@@ -2,10 +2,8 @@
 // Copyright the Hanse authors
 // Starts the supply-chain template and follows the manual's walkthrough in Chromium. `--screenshot FILE` saves the page.
 import assert from 'node:assert/strict';
-import { spawn } from 'node:child_process';
-import { delimiter, dirname, resolve } from 'node:path';
 import { press, see, type, withBrowser } from '../../console/browser.mjs';
-import { hanse, option, until } from '../harness/chain.mjs';
+import { option } from '../harness/chain.mjs';
 
 async function walkThrough(page) {
   async function step(...buttons) {
@@ -36,30 +34,12 @@ async function walkThrough(page) {
   assert.ok(await page.evaluate('document.documentElement.scrollWidth <= innerWidth'), 'the page fits a phone');
 }
 
-export default async function ({ generate, run }) {
-  const cwd = await generate('supply-chain');
-  await run(cwd, 'npm ci --omit=dev --prefer-offline');
-  const env = { ...process.env, PORT: '0', PATH: dirname(resolve(hanse)) + delimiter + process.env.PATH };
-  // Like Ctrl-C, `timeout` signals the whole process group. It also stops the application if this test is killed.
-  const child = spawn('timeout', ['--signal=INT', '300', 'npm', 'start'], { cwd, env, stdio: ['ignore', 'pipe', 'inherit'] });
-  let output = '';
-  let closed = false;
-  child.stdout.on('data', chunk => {
-    output += chunk;
-  });
-  child.once('close', () => {
-    closed = true;
-  });
-  try {
-    await until('the service starts', 180_000, () => closed || output.includes('Ctrl-C'));
-    assert.ok(!closed, output);
-    await withBrowser(async newTab => {
-      const page = await newTab({ viewport: { width: 1180, height: 860 } });
-      await page.goto(output.match(/Page: +(\S+)/)[1]);
-      await walkThrough(page);
-    });
-  } finally {
-    child.kill('SIGINT');
-    await until('the service stops', 30_000, () => closed);
-  }
+export default async function ({ generate, runDocumented, withServer }) {
+  const project = await generate('supply-chain');
+  await runDocumented('supply-chain', 'test', project);
+  await withServer(project, 'npm start', /Page: +(\S+)[^]*Ctrl-C/, url => withBrowser(async newTab => {
+    const page = await newTab({ viewport: { width: 1180, height: 860 } });
+    await page.goto(url);
+    await walkThrough(page);
+  }));
 }

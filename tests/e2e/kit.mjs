@@ -1,0 +1,30 @@
+#!/usr/bin/env node
+// SPDX-License-Identifier: Apache-2.0
+// Copyright the Hanse authors
+// The developer kit, used from an installed package outside the checkout. Projects download their own dependencies.
+//   --stages a,b    the stages to run (default: all)
+//   --prefix DIR    use the package that is installed in DIR, such as /usr (default: install this build temporarily)
+import assert from 'node:assert/strict';
+import { execFileSync } from 'node:child_process';
+import { mkdtempSync, rmSync } from 'node:fs';
+import { tmpdir } from 'node:os';
+import { join } from 'node:path';
+import { option, root } from './harness/chain.mjs';
+import { scenario } from './harness/runner.mjs';
+import { openWorkspace } from './kit/workspace.mjs';
+
+const kStages = ['compile', 'library', 'typescript', 'fabric', 'supply-chain', 'java', 'gradle', 'rust'];
+const kInstall = 'import pathlib, sys, staging; staging.stage_program(pathlib.Path(sys.argv[1]), staging.THIS)';
+
+const stages = option('stages', kStages.join()).split(',');
+for (const stage of stages) assert(kStages.includes(stage), `unknown stage ${stage}; choose from ${kStages}`);
+
+const directory = mkdtempSync(join(tmpdir(), 'hanse-kit-'));
+process.on('exit', () => rmSync(directory, { recursive: true, force: true }));
+const prefix = option('prefix', '') || join(directory, 'usr');
+if (!option('prefix', '')) execFileSync('python3', ['-B', '-c', kInstall, prefix], { cwd: join(root, 'packaging') });
+
+for (const stage of stages) {
+  const { default: check } = await import(`./kit/${stage}.mjs`);
+  await scenario(stage, () => check(openWorkspace(join(directory, stage), prefix)));
+}

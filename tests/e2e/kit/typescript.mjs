@@ -1,0 +1,54 @@
+// SPDX-License-Identifier: Apache-2.0
+// Copyright the Hanse authors
+// Follows docs/develop/new-project.md: the default template, its page, an added contract, and existing contracts.
+import assert from 'node:assert/strict';
+import { readFileSync, renameSync } from 'node:fs';
+import { join } from 'node:path';
+import { press, see, type, withBrowser } from '../../console/browser.mjs';
+import { now, post, root } from '../harness/chain.mjs';
+
+const kStarted = /application +(\S+)\n/;
+const notes = readFileSync(join(root, 'docs/develop/new-project.md'), 'utf8').match(/```solidity\n(.*?)```/s)[1];
+
+async function usePage(url) {
+  await withBrowser(async newTab => {
+    const page = await newTab();
+    await page.goto(url);
+    await type(page, 'Item', '<b>钢卷</b>');
+    await press(page, 'Place order');
+    await see(page, '<b>钢卷</b>');
+    await press(page, 'Confirm delivery');
+    await see(page, 'Delivered');
+  });
+}
+
+async function useNotes(url) {
+  async function call(path, body) {
+    const { status, text } = await post(`${url}/api/${path}`, JSON.stringify(body), 60_000);
+    assert.equal(status, 200, text);
+    return JSON.parse(text);
+  }
+  const { address } = await call('Notes', {});
+  const { events: [{ args: { author } }] } = await call(`Notes/${address}/write`, { text: 'hello' });
+  assert.deepEqual(await call(`Notes/${address}/notes`, { author }), { result: 'hello' });
+  const { paths } = await (await fetch(`${url}/openapi.json`)).json();
+  assert.equal(paths['/api/Notes/{address}/write'].post.summary, "Replaces the caller's note.");
+}
+
+export default async function ({ directory, generate, run, runDocumented, withServer, write }) {
+  const startedAt = now();
+  const project = await generate('typescript');
+  write(project, 'contracts/Notes.sol', notes);
+  await withServer(project, 'npm install && npm run dev', kStarted, async url => {
+    console.log(`from hanse new to a running page: ${Math.round((now() - startedAt) / 1000)} s`);
+    await usePage(url);
+    await useNotes(url);
+  });
+  assert.match(await runDocumented('typescript', 'test', project), /pass [1-9]/);
+
+  write(directory, 'Notes.sol', notes);
+  const existing = await generate('typescript', '--contracts', 'Notes.sol');
+  renameSync(join(project, 'node_modules'), join(existing, 'node_modules'));
+  await withServer(existing, 'npm run dev', kStarted, useNotes);
+  assert.match(await run(existing, 'npm test'), /pass [1-9]/);
+}
