@@ -128,7 +128,7 @@ function checkManyRows(chain) {
   for (let i = 0; i < keys.length; i += 155) chain.run('contract', 'send', 'Points', 'fill', table, `[${keys.slice(i, i + 155)}]`);
   assert.deepEqual(sql('select id from many').rows.flat(), keys);
   assert.deepEqual(sql('select id from many where id != 600 limit 510 offset 100').rows.flat(), keys.filter(key => key !== '600').slice(100, 610));
-  expectOutput(1, /at most 500 rows, not 620/, 'sql', 'delete from many where id >= 0');
+  expectOutput(1, /at most 500 rows, but this one would change 620/, 'sql', 'delete from many where id >= 0');
   assert.equal(sql('delete from many where id >= 0 limit 500').rows_changed, 500);
   assert.deepEqual(sql('select count(*) from many').rows, [['120']]);
 }

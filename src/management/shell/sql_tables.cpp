@@ -179,7 +179,8 @@ class StatementRunner {
     const std::uint64_t row_count = statement_.limit ? *statement_.limit : TRY(count_rows());
     if (row_count > kRowsPerCall)
       return fail(Code::too_large,
-                  "a transaction can change at most {0} rows, not {1}; narrow the condition, or add LIMIT {0}",
+                  "a transaction can change at most {0} rows, but this one would change {1}; narrow the condition, or "
+                  "add LIMIT {0}",
                   kRowsPerCall, row_count);
     const abi::Tail conditions = encode_conditions(statement_.conditions);
     const U256 offset(statement_.offset), limit(statement_.limit.value_or(kRowsPerCall));

@@ -256,7 +256,7 @@ Result<Recovery> recovery_of(std::span<const Statement> statements, const LostLo
   if (statements.empty()) return fail(Code::bad_config, "no statements were given");
   const Statement& furthest = *std::ranges::max_element(statements, {}, &Statement::view);
   if (std::ranges::all_of(furthest.config.sealers, [](const Sealer& one) { return one.weight == 0; }))
-    return fail(Code::bad_config, "{} reports a group without sealers", name_of(furthest));
+    return fail(Code::bad_config, "{} reports a group with no sealers", name_of(furthest));
   const SealerSet sealers(furthest.config);
   for (const Statement& one : statements) {
     TRY(check_agrees(one, furthest));

@@ -141,7 +141,7 @@ void add_audit_verify(Commands& commands, Command& audit) {
                                  "hanse audit verify /tmp/chain/node0 --heads-from node0.log",
                                  [arguments](Format) { return run_audit_verify(*arguments); });
   verify.add_option("DIR", arguments->directory, kAuditDirectoryHelp)->required();
-  verify.add_option("--head", arguments->heads, "a recorded head that DIR's own log must still contain")
+  verify.add_option("--head", arguments->heads, "a saved head hash that the log in DIR must still contain")
       ->type_name("SEQ:HASH")
       ->allow_extra_args(false)
       ->check(audit_option_problem<auth::parse_audit_head>);
@@ -163,10 +163,10 @@ void add_audit_search(Commands& commands, Command& audit) {
   search.add_option("--caller", arguments->caller, "caller name (exact match, case-insensitive)");
   search
       .add_option("--since", arguments->since,
-                  "at or after this date or time, such as 2026-01-31T09:30; UTC by default")
+                  "show only records at or after this date or time, such as 2026-01-31T09:30; UTC by default")
       ->type_name("TIME")
       ->check(audit_option_problem<auth::parse_audit_time>);
-  search.add_option("--until", arguments->until, "before this date or time")
+  search.add_option("--until", arguments->until, "show only records before this date or time")
       ->type_name("TIME")
       ->check(audit_option_problem<auth::parse_audit_time>);
   search.add_option("--limit", arguments->limit, "the maximum number of records")

@@ -51,11 +51,11 @@ void add_client_changes(Commands& commands, Command& client) {
       ->excludes("--days")
       ->excludes("--no-expiry")
       ->excludes("--key-file");
-  Command& rotated = add("rotate", "give a client a new API key; its older keys expire after an overlap",
+  Command& rotated = add("rotate", "give a client a new API key; its older keys expire after a grace period",
                          "hanse client rotate ./mychain payments --overlap 2h", rotate_client_key);
   rotated
       .add_option("--overlap", request->overlap,
-                  "how long older keys stay valid: 0, or a time such as 30s, 10m, 2h or 7d")
+                  "how long older keys stay valid: 0, or a duration such as 30s, 10m, 2h or 7d")
       ->capture_default_str();
   add_key_options(rotated, *request);
   add("revoke", "reject all credentials of a client, or remove one of its API keys",
@@ -68,7 +68,7 @@ void add_client_changes(Commands& commands, Command& client) {
 void add_client_queries(Commands& commands, Command& client) {
   const auto folder = std::make_shared<std::string>();
   commands
-      .add(client, "list", "list the clients of the access policy, with their roles, key IDs and certificates",
+      .add(client, "list", "list the clients in the access policy, with their roles, key IDs and certificates",
            "hanse client list ./mychain",
            [folder](Format) -> Result<Answer> {
              return render_client_list(TRY(list_policies(*folder)), wall_clock_ms());
@@ -77,15 +77,15 @@ void add_client_queries(Commands& commands, Command& client) {
       ->required();
   const auto query = std::make_shared<AccessQuery>();
   Command& app =
-      commands.add(client, "explain", "show whether the policy allows a call, and why; exits with status 1 if not",
+      commands.add(client, "explain", "show whether the policy allows a call, and why; exit with status 1 if not",
                    "hanse client explain ./mychain eth_sendRawTransaction --client payments",
                    [folder, query](Format) -> Result<Answer> {
                      return render_explanations(TRY(list_policies(*folder)), *query, wall_clock_ms());
                    });
   app.add_option("DIR", *folder, kPolicyFolderHelp)->required();
   app.add_option("METHOD", query->method, "JSON-RPC method")->required();
-  app.add_option("--client", query->client, "name of the calling client; pass this or --role");
-  app.add_option("--role", query->role, "role of the caller")->excludes("--client");
+  app.add_option("--client", query->client, "the calling client's name; either this or --role is required");
+  app.add_option("--role", query->role, "the caller's role")->excludes("--client");
   app.add_option("--group", query->group, "group that the call is sent to");
   app.add_option("--from,--sender", query->sender, "address of the account that sends the transaction");
   app.add_option("--topic", query->topic, "AMOP topic");

@@ -83,7 +83,8 @@ void add_wasm_port_option(Command& app, ChainPlan& plan) {
 void add_remote_clients_option(Command& app, const std::function<void(bool)>& set, const std::string& otherwise) {
   app.add_option_function(
          "--remote-clients", [set](const std::string& choice) { set(choice == "secured"); },
-         "secured: RPC ports that do not listen on loopback require an access policy and Web3 TLS; open: they do not; "
+         "with secured, RPC ports that do not listen on loopback require an access policy and Web3 TLS; open removes "
+         "this requirement; "
          "default: " +
              otherwise)
       ->one_of_ignoring_case({"secured", "open"});

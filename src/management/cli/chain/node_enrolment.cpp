@@ -89,7 +89,7 @@ void add_enrol(Commands& commands, Command& node) {
   app.add_option("--web3-host", request.web3_hosts, "name or IP address that Web3 clients use; repeatable")
       ->allow_extra_args(false);
   add_group_options(app, options->groups, options->plan);
-  app.get_option("--group")->description("group of the node, as ID, ID:standard or ID:sm; repeatable");
+  app.get_option("--group")->description("group that the node belongs to, as ID, ID:standard or ID:sm; repeatable");
   app.get_option("--sm")->description("use SM2 and SM3 unless a group specifies its suite");
 }
 
@@ -103,7 +103,7 @@ void add_approve(Commands& commands, Command& node) {
   app.add_option("DIR", request->folder, "your organisation's directory")->required();
   app.add_option("ENROLMENTS", request->bundle_files, "files containing the output of `hanse node enrol`");
   const Option* create = app.add_flag("--create", chain.creates, "create a chain whose sealers are the approved nodes");
-  app.add_option("--members", chain.member_files, "request files of the other founders' nodes")->needs(create);
+  app.add_option("--members", chain.member_files, "request files for the other founders' nodes")->needs(create);
   app.add_option("--join", chain.invitation_file, "join the chain described in this invitation file")->excludes(create);
   app.add_flag("--force", chain.force, "let --create or --join replace the chain of nodes that have not started");
   app.add_flag("--renew", request->renews, "issue new certificates for all approved nodes");
@@ -133,11 +133,12 @@ void add_configure(Commands& commands, Command& node) {
       "hanse node configure /tmp/node0 --name node0 --settings settings.ini --approval approval",
       [options](Format) { return node_configure(*options); });
   app.add_option("DIR", request.folder, "node directory")->required();
-  app.add_option("--name", request.name, "name that the node enrolled with")->required();
+  app.add_option("--name", request.name, "name under which the node was enrolled")->required();
   app.add_option("--settings", request.settings_file, "file with settings for config.ini, such as the ports")
       ->required();
-  app.add_option("--approval", request.approval_folder, "copy of the directory from `hanse node approve`")->required();
-  app.add_flag("--wait", options->waits, "wait until the approval covers this node");
+  app.add_option("--approval", request.approval_folder, "copy of the directory written by `hanse node approve`")
+      ->required();
+  app.add_flag("--wait", options->waits, "wait until this node has been approved");
 }
 
 }  // namespace

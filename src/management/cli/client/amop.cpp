@@ -72,7 +72,7 @@ void add_shared(Command& app, TopicRequest& options) {
   add_credential_options(app, options.url.credentials);
   app.add_option("--from,--key", options.key,
                  "account to use for a private topic: a stored address, a key file, or test0 to test9");
-  app.add_option("--owner", options.owner, "address or account that owns the private topic (default: yours)");
+  app.add_option("--owner", options.owner, "address or account that owns the private topic (default: your account)");
   app.add_option("--allow", options.allowed,
                  "address or account allowed to use your private topic; repeatable; replaces the previous list")
       ->allow_extra_args(false);

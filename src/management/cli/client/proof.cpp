@@ -65,7 +65,7 @@ void add_proof(Commands& commands) {
                                 "hanse proof check paid.json --genesis node0/groups/group0/genesis",
                                 [=](Format) { return render_proof(check_proof_file(*options), ""); });
   check.add_option("FILE", options->file, "proof file")->required();
-  Option* genesis = check.add_option("--genesis", options->genesis_file, "trusted genesis file of the group");
+  Option* genesis = check.add_option("--genesis", options->genesis_file, "a trusted copy of the group's genesis file");
   check.add_option("--fingerprint", options->fingerprint, "40-digit genesis fingerprint to use instead of --genesis")
       ->excludes(genesis);
 }

@@ -53,7 +53,7 @@ void add_deploy_init(Commands& commands, Command& noun) {
   verb.add_option("DIR", request->directory, "new directory, or an organisation's directory")->required();
   verb.add_option("--name", request->organisation, "organisation name (default: the directory's name)");
   verb.add_option("--release", request->release, "Hanse tarball to install on the hosts");
-  verb.add_option("--host", request->hosts, "ssh destination of a host that gets one node; repeatable")
+  verb.add_option("--host", request->hosts, "ssh destination of a host that will run one node; repeatable")
       ->allow_extra_args(false);
   verb.add_flag("--sm", request->sm, "use SM2 and SM3");
 }
@@ -94,7 +94,7 @@ void add_deploy_status(Commands& commands, Command& noun) {
     return render_with(status_answer, deploy::deployment_status(deployment));
   };
   Command& verb =
-      commands.add(noun, "status", "show processes, groups and drift; exits with status 3 on any problem or drift",
+      commands.add(noun, "status", "show processes, groups and drift; exit with status 3 on any problem or drift",
                    "hanse deploy status bank-a", action);
   add_deployment_argument(verb, *path);
 }
@@ -151,7 +151,7 @@ void add_deploy(Commands& commands) {
   add_deploy_plan(commands, noun);
   add_deploy_change(
       commands, noun, deploy::Goal::apply, "apply",
-      "make the hosts match the deployment file; exits with status 3 while it waits for other organisations");
+      "make the hosts match the deployment file; exit with status 3 while it waits for other organisations");
   add_deploy_status(commands, noun);
   add_deploy_change(commands, noun, deploy::Goal::upgrade, "upgrade",
                     "upgrade processes one at a time to the release in the deployment file, without losing quorum");

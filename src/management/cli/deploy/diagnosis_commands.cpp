@@ -77,11 +77,10 @@ void add_deploy_check(Commands& commands, Command& noun) {
     const auto deployment = TRY(deploy::load_deployment(*path));
     return render_with(host_check_answer, deploy::check_deployment(deployment));
   };
-  Command& verb =
-      commands.add(noun, "check",
-                   "check the hosts' systems, clocks, ports, disks and limits; unpacks the release on a host "
-                   "that has none, and changes nothing else",
-                   "hanse deploy check bank-a", action);
+  Command& verb = commands.add(noun, "check",
+                               "check the hosts' systems, clocks, ports, disks and limits; the only change is to "
+                               "unpack the release on hosts that have none",
+                               "hanse deploy check bank-a", action);
   add_deployment_argument(verb, *path);
 }
 

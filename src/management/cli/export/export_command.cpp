@@ -91,7 +91,7 @@ void add_export_init(Commands& commands, Command& noun) {
       "hanse export init --sink postgresql --abi Token.json=0x5FbDB2315678afecb367f032d93F642f64180aa3", action);
   init.add_option("CONFIG", options->path, "file to create")->capture_default_str();
   add_export_node_options(init, options->node);
-  init.add_option("--certificates", options->node.credentials.sdk_directory, "the same as --rpc-sdk")
+  init.add_option("--certificates", options->node.credentials.sdk_directory, "alias for --rpc-sdk")
       ->excludes("--rpc-sdk");
   init.add_option("--sink", options->sink, "type of destination; mysql includes MariaDB")
       ->one_of(exporter::sink_types())
@@ -126,7 +126,7 @@ void add_export_status(Commands& commands, Command& noun) {
 void add_export_verify(Commands& commands, Command& noun) {
   const auto arguments = std::make_shared<ExportArguments>();
   Command& verify = commands.add(
-      noun, "verify", "compare exported rows with the chain; exits with status 1 if they differ",
+      noun, "verify", "compare exported rows with the chain; exit with status 1 if they differ",
       "hanse export verify --from-block 1000 --to-block 1999", with_export_config(arguments, export_verify));
   add_export_config_options(verify, *arguments);
   exporter::VerifyOptions& options = arguments->verify;

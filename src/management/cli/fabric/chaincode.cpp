@@ -180,7 +180,7 @@ cli::DevExtension dev_extension() {
                                              "also create a Fabric channel with sample chaincode and CAs; uses at "
                                              "least two nodes, one per organisation");
             app.add_option("--fabric-port", wanted->plan.first_port,
-                           "orderer port of node0; the peer, chaincode and osnadmin use the next three ports; each "
+                           "node0's orderer port; the peer, chaincode and osnadmin use the next three ports; each "
                            "subsequent node's ports are 2000 higher")
                 ->check(cli::Range(1, 65'532))
                 ->capture_default_str()

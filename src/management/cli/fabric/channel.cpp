@@ -106,7 +106,7 @@ void add_channel_new(cli::Commands& commands, cli::Command& channel) {
       ->check(cli::Range(1, 100'000))
       ->capture_default_str();
   app.add_option("--fabric-port", options->network.first_port,
-                 "orderer port of node0; the peer, chaincode and osnadmin use the next three ports; each subsequent "
+                 "node0's orderer port; the peer, chaincode and osnadmin use the next three ports; each subsequent "
                  "node's ports are 2000 higher")
       ->check(cli::Range(1, 65'532))
       ->capture_default_str();

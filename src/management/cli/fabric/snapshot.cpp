@@ -39,9 +39,10 @@ void add_channel_snapshot(cli::Commands& commands, cli::Command& channel) {
   add_peer_options(app, options->peer);
   cli::Option* block =
       app.add_option("--block", options->block, "schedule the snapshot for this block (default: take it now)");
-  cli::Option* cancel = app.add_option("--cancel", options->cancelled_block, "cancel this block's pending snapshot")
-                            ->check(cli::Range(std::uint64_t{1}, std::numeric_limits<std::uint64_t>::max(), "BLOCK"))
-                            ->excludes(block);
+  cli::Option* cancel =
+      app.add_option("--cancel", options->cancelled_block, "cancel the pending snapshot for this block")
+          ->check(cli::Range(std::uint64_t{1}, std::numeric_limits<std::uint64_t>::max(), "BLOCK"))
+          ->excludes(block);
   app.add_flag("--list", options->only_lists, "only list the completed and pending snapshots")
       ->excludes(block)
       ->excludes(cancel);
@@ -101,9 +102,10 @@ void add_archive_commands(cli::Commands& commands, cli::Command& channel) {
 void add_snapshot_commands(cli::Commands& commands, cli::Command& channel) {
   add_channel_snapshot(commands, channel);
   const auto options = std::make_shared<PeerAndArgument>();
-  cli::Command& join = commands.add(channel, "join-snapshot", "join a running peer to a channel with a ledger snapshot",
-                                    "hanse channel join-snapshot /mnt/snapshots/mychannel/1000 --dir /tmp/chain/node4",
-                                    [options](cli::Format format) { return channel_join_snapshot(*options, format); });
+  cli::Command& join =
+      commands.add(channel, "join-snapshot", "join a running peer to a channel using a ledger snapshot",
+                   "hanse channel join-snapshot /mnt/snapshots/mychannel/1000 --dir /tmp/chain/node4",
+                   [options](cli::Format format) { return channel_join_snapshot(*options, format); });
   join.add_option("SNAPSHOT", options->argument, "snapshot directory on the peer's machine")->required();
   add_peer_options(join, options->peer);
   cli::Command& leave = commands.add(channel, "leave", "remove a stopped peer from a channel; its database is kept",

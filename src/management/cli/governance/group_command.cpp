@@ -200,12 +200,12 @@ void add_group_founding(Commands& commands, Command& group) {
   Command* join = add("join", "vote for a new group and start it locally once it is approved", "./bank-b trade.genesis",
                       std::bind_front(run_founding, group_join));
   add_founding_options(*found, *options);
-  join->add_option("FILE", options->file, "genesis file of the group")->required();
+  join->add_option("FILE", options->file, "the group's genesis file")->required();
   for (Command* app : {key, found}) app->add_flag("--sm", options->sm, "use SM2 and SM3");
   for (Command* app : {found, join}) {
     app->add_flag("--web3", options->web3, "serve the group to Ethereum clients at /groups/ID on the Web3 port");
-    Option* in =
-        app->add_option("--in", options->agreed_in, "existing group whose committee votes (default: the first group)");
+    Option* in = app->add_option("--in", options->agreed_in,
+                                 "existing group whose committee votes on the new one (default: the first group)");
     app->add_flag("--no-proposal", options->without_proposal, "skip the committee vote")->excludes(in);
     app->add_flag("--wait", options->waits, "wait for the vote, then start the group");
     add_signer_options(*app, *options);

@@ -56,7 +56,7 @@ void add_group_signature_verbs(Scheme scheme) {
   PrivacyOptions& options = *scheme.options;
   const auto verb = [&](const char* name, const char* description, const char* rest, auto action) -> Command& {
     Command& app = scheme.verb(name, description, rest, action);
-    app.add_option("DIR", options.folder, "directory with the group's parameters and keys")->required();
+    app.add_option("DIR", options.folder, "directory containing the group's parameters and keys")->required();
     return app;
   };
   verb("new", "generate group parameters and keys in a new directory", "jury", group_signature_new)

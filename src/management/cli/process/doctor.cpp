@@ -68,7 +68,7 @@ Answer render_diagnosis(const std::vector<Examined>& nodes) {
 void add_doctor(Commands& commands) {
   auto folder = std::make_shared<std::string>();
   Command& app = commands.add(
-      commands.root(), "doctor", "diagnose problems and suggest fixes; exits with status 0 if no problems are found",
+      commands.root(), "doctor", "diagnose problems and suggest fixes; exit with status 0 if no problems are found",
       "hanse doctor /tmp/chain", [folder](Format) { return render_with(render_diagnosis, examine_folder(*folder)); });
   app.add_option("DIR", *folder, "chain, node or service directory")->required();
 }

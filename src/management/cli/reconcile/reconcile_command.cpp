@@ -99,7 +99,7 @@ void add_business_file_options(Command& command, ReconcileOptions& options) {
           return set ? "" : set.error().text;
         });
   }
-  command.add_option("--name", options.request.file_name, "name of the file in reports and messages");
+  command.add_option("--name", options.request.file_name, "file name to show in reports and messages");
 }
 
 }  // namespace
@@ -109,7 +109,7 @@ void add_reconcile(Commands& commands) {
   reconcile::Request& request = options->request;
   Command& command =
       commands.add(commands.root(), "reconcile",
-                   "compare a file of business records with the ledger; exits with status 3 if they differ",
+                   "compare a file of business records with the ledger; exit with status 3 if they differ",
                    "hanse reconcile rules.ini january.csv --from 2026-01-01 --to 2026-01-31 --report january.html\n"
                    "  hanse reconcile --preview january.csv",
                    [=](Format) { return run_reconcile(*options); });

@@ -131,7 +131,7 @@ void add_site(Commands& commands) {
   Command& noun = commands.noun("site", "manage a node's services and standby in Pro and Max modes");
   Command& status = commands.add(
       noun, "status",
-      "show each process's status, listing problems first; exits with status 0 if all processes are healthy",
+      "show each process's status, listing problems first; exit with status 0 if all processes are healthy",
       "hanse site status /tmp/chain/node0",
       [options](Format) { return render_with(render_status, site_status(options->folder)); });
   status.add_option("DIR", options->folder, kSitesHelp)->required();

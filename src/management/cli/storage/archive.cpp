@@ -104,7 +104,7 @@ void add_archive(Commands& commands) {
                                 "hanse archive check /mnt/archive/group0 --genesis node0/groups/group0/genesis",
                                 archive_action(archive_check, options));
   check.add_option("FILE_OR_DIR", options->archive, "archive file or directory")->required();
-  check.add_option("--genesis", options->genesis_file, "trusted genesis file of the group")->required();
+  check.add_option("--genesis", options->genesis_file, "a trusted copy of the group's genesis file")->required();
 
   Command& restored = commands.add(noun, "restore", "verify an archive and restore its blocks to a node",
                                    "hanse archive restore /tmp/chain/node0 --from /mnt/archive/group0",

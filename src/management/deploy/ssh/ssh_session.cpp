@@ -82,8 +82,7 @@ Result<std::string> SshSession::read_marker(std::chrono::seconds timeout) {
     if (!line) return std::unexpected(explain(line.error()));
     if (line->starts_with("hanse-deploy ")) return line;
   }
-  return fail(Code::bad_frame,
-              "the login scripts print too much output; make them silent for non-interactive sessions");
+  return fail(Code::bad_frame, "the login scripts print too much output; silence them for non-interactive sessions");
 }
 
 Error SshSession::explain(const Error& error) const {
