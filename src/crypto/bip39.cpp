@@ -37,6 +37,20 @@ std::string to_nfkd(std::string_view text) {
   return result;
 }
 
+struct NumberedWord {
+  unsigned number = 0;  // 0 if no number precedes the word
+  std::string word;
+};
+
+// Returns the size of the whitespace, punctuation or byte-order mark with which the text starts, or 0.
+std::size_t separator_size(std::string_view text) {
+  const char c = text.front();
+  if (static_cast<unsigned char>(c) < 0x80) return (c >= 'a' && c <= 'z') || (c >= '0' && c <= '9') ? 0 : 1;
+  // U+2000 to U+203F are general punctuation, and U+3000 to U+303F are CJK punctuation.
+  const bool is_separator = text.starts_with("\xe2\x80") || text.starts_with("\xe3\x80") || text.starts_with("\ufeff");
+  return is_separator ? std::min<std::size_t>(3, text.size()) : 0;
+}
+
 std::vector<std::size_t> unknown_positions(const std::vector<std::string>& words,
                                            const std::vector<std::string>& list) {
   std::vector<std::size_t> positions;
@@ -95,12 +109,23 @@ Result<std::string> encode(BytesView entropy, std::string_view language) {
 }
 
 std::vector<std::string> split_words(std::string_view text) {
-  std::vector<std::string> words(1);
-  for (const char c : in_lower_case(to_nfkd(text))) {
-    if ((c >= 'a' && c <= 'z') || static_cast<unsigned char>(c) >= 0x80) words.back() += c;
-    else if (!words.back().empty()) words.emplace_back();
+  const std::string lower = in_lower_case(to_nfkd(text));
+  std::vector<NumberedWord> found(1);
+  for (std::string_view rest = lower; !rest.empty();) {
+    const std::size_t separator = separator_size(rest);
+    const bool is_digit = rest.front() >= '0' && rest.front() <= '9';
+    if ((separator > 0 || is_digit) && !found.back().word.empty()) found.emplace_back();
+    if (is_digit) found.back().number = found.back().number * 10 + static_cast<unsigned>(rest.front() - '0');
+    else if (separator == 0) found.back().word += rest.front();
+    rest.remove_prefix(std::max<std::size_t>(separator, 1));
   }
-  if (words.back().empty()) words.pop_back();
+  if (found.back().word.empty()) found.pop_back();
+  // Recovery cards are often numbered in columns, but typed row by row.
+  if (std::ranges::find(found, 0u, &NumberedWord::number) == found.end())
+    std::ranges::stable_sort(found, {}, &NumberedWord::number);
+  std::vector<std::string> words;
+  words.reserve(found.size());
+  for (NumberedWord& one : found) words.push_back(std::move(one.word));
   return words;
 }
 

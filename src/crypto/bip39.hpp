@@ -17,7 +17,8 @@ const std::vector<std::string>& languages();
 // Returns the words for 16, 20, 24, 28 or 32 bytes of entropy, separated by spaces. Errors: bad_key.
 Result<std::string> encode(BytesView entropy, std::string_view language);
 
-// Splits text into lower-case words in NFKD form. Punctuation and numbers, as in a numbered list, are separators.
+// Splits text into lower-case words in NFKD form. Punctuation and numbers are separators. If every word is
+// numbered, the numbers determine the order.
 std::vector<std::string> split_words(std::string_view text);
 
 // Detects the language, checks the words and the checksum, and returns the 64-byte seed.

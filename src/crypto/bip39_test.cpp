@@ -34,6 +34,12 @@ TEST(Bip39, IgnoresCaseNumbersAndSeparators) {
   EXPECT_EQ(seed.value(), bip39::seed_of(kElevenWords + "junk", "").value());
 }
 
+TEST(Bip39, OrdersWordsThatAreNumberedInColumns) {
+  EXPECT_EQ(bip39::split_words("1. a  10. c\n2. b  11. d"), (std::vector<std::string>{"a", "b", "c", "d"}));
+  EXPECT_EQ(bip39::split_words("\ufeff\u201c2\u3001\u4e00 1\u3001\u7684\u3002\u201d"),
+            (std::vector<std::string>{"\u7684", "\u4e00"}));
+}
+
 TEST(Bip39, NormalisesThePassphrase) {
   const std::string words = kElevenWords + "junk";
   EXPECT_EQ(bip39::seed_of(words, "caf\u00e9").value(), bip39::seed_of(words, "cafe\u0301").value());

@@ -8,6 +8,7 @@
 
 #include "base/check.hpp"
 #include "crypto/bip32.hpp"
+#include "crypto/bip39.hpp"
 
 namespace hanse {
 namespace {
@@ -33,20 +34,25 @@ std::string normalized(std::string_view words) {
   return count >= 12 && count <= 24 && count % 3 == 0 ? text : "";
 }
 
-}  // namespace
-
-Result<std::vector<KeyPair>> keys_of_mnemonic(std::string_view words, std::size_t count) {
+// `hanse dev --mnemonic` accepts any English words, so the word list and the checksum are not enforced.
+Result<Bytes> unchecked_seed(std::string_view words) {
   const std::string text = normalized(words);
-  if (text.empty()) return fail(Code::bad_key, "a mnemonic must have 12, 15, 18, 21 or 24 English words");
+  if (text.empty()) return bip39::seed_of(words, "");
   constexpr std::string_view kSalt = "mnemonic";
-  FixedBytes<64> seed;
+  Bytes seed(64);
   CHECK(PKCS5_PBKDF2_HMAC(text.data(), static_cast<int>(text.size()),
                           reinterpret_cast<const unsigned char*>(kSalt.data()), static_cast<int>(kSalt.size()), kRounds,
-                          EVP_sha512(), static_cast<int>(seed.bytes.size()), seed.bytes.data()) == 1);
+                          EVP_sha512(), static_cast<int>(seed.size()), seed.data()) == 1);
+  return seed;
+}
+
+}  // namespace
+
+Result<std::vector<KeyPair>> keys_of_mnemonic(std::string_view words, std::size_t count, Suite suite) {
+  const Bytes seed = TRY(unchecked_seed(words));
   std::vector<KeyPair> keys;
   keys.reserve(count);
-  for (std::uint32_t i = 0; i < count; ++i)
-    keys.push_back(TRY(bip32::derive_key(Suite::standard, seed, bip32::account_path(i))));
+  for (std::uint32_t i = 0; i < count; ++i) keys.push_back(TRY(bip32::derive_key(suite, seed, bip32::account_path(i))));
   return keys;
 }
 

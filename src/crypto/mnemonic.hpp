@@ -11,8 +11,9 @@
 
 namespace hanse {
 
-// Derives the first `count` accounts, ignoring letter case and extra whitespace. Fails with bad_key unless there are
-// 12, 15, 18, 21 or 24 words of ASCII letters. The BIP-39 word list and checksum are not checked.
-Result<std::vector<KeyPair>> keys_of_mnemonic(std::string_view words, std::size_t count);
+// Derives the first `count` accounts, ignoring letter case and extra whitespace. For 12, 15, 18, 21 or 24 words of
+// ASCII letters, the BIP-39 word list and checksum are not checked. Errors: those of bip39::seed_of() for any other
+// text.
+Result<std::vector<KeyPair>> keys_of_mnemonic(std::string_view words, std::size_t count, Suite suite = Suite::standard);
 
 }  // namespace hanse

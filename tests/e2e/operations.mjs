@@ -9,6 +9,7 @@ import { cpSync, mkdirSync, readFileSync, readdirSync, renameSync, rmSync, symli
 import { totalmem } from 'node:os';
 import { join } from 'node:path';
 import { allLogs, callWith, kAccessDenied, writePolicy } from './harness/access.mjs';
+import { deployLibraryContract, useLibraryContract } from './operations/library-contract.mjs';
 import { calldata, counters } from './wasm/counters.mjs';
 const { accept, accounts, assert, ethers, freePorts, hanse, option, rpc, transfer, until } = await import('./harness/chain.mjs');
 
@@ -279,6 +280,7 @@ await accept('operations', { room: 4 }, async chain => {
   await checkMemoryBudgets(chain);
   assert((await page(chain, 0, 'healthz')).text === 'ok\n' && (await page(chain, 0, 'readyz')).text === 'ready\n', 'a new chain is not well');
   await decide(chain, 0, 2);
+  deployLibraryContract(chain);
   portsAreTaken(chain);
   await noQuorum(chain);
   await startsWhatCanStart(chain);
@@ -290,6 +292,7 @@ await accept('operations', { room: 4 }, async chain => {
   await twoDisksLost(chain);
   await distinctSenders(chain);
   await checkWasmCounters(chain);
+  useLibraryContract(chain);
   await twoProcesses(chain);
   assert((await callWith(chain.web3(0), {}, 'txpool_inspect')).json.error?.code === kAccessDenied, 'node 0 has lost its policy');
   checkAuditLog(chain);

@@ -7,8 +7,10 @@
 #include <cerrno>
 #include <cstdio>
 #include <cstring>
+#include <utility>
 
 #include "access/rpc/version.hpp"
+#include "base/text_encoding.hpp"
 #include "codec/json_writer.hpp"
 #include "management/cli/parser/command_errors.hpp"
 #include "management/cli/shell/profile_options.hpp"
@@ -97,6 +99,18 @@ void check_no_terminator(const Words& words) {
                             CLI::ExitCodes::ExtrasError);
 }
 
+// `hanse dev` runs only a command that follows --. Any other stray word is a mistake.
+void check_dev_command(const CLI::App& root, const Words& words) {
+  for (const CLI::App* verb : root.get_subcommands()) {
+    const CLI::Option* const command = verb->get_name() == "dev" ? verb->get_option_no_throw(kVerbatim) : nullptr;
+    const auto after_dashes = std::max<std::ptrdiff_t>(0, words.end() - std::ranges::find(words, "--") - 1);
+    if (command != nullptr && std::cmp_greater(command->count(), after_dashes))
+      throw CLI::ParseError(fmt::format("unexpected argument \"{}\"; to run a command, put it after --",
+                                        printable(command->results().front())),
+                            CLI::ExitCodes::ExtrasError);
+  }
+}
+
 }  // namespace
 
 Result<Answer> without_output(const Result<void>& result) { return result ? Result<Answer>() : pass(result); }
@@ -142,6 +156,7 @@ int Commands::run(int argc, const char* const* argv) {
   try {
     check_no_terminator(typed);
     app_->parse(std::move(words));
+    check_dev_command(*app_, typed);
   } catch (const CLI::ParseError& problem) {
     if (problem.get_exit_code() == 0) return app_->exit(problem);  // prints help or version
     const UsageError error = usage_error(*app_, problem);

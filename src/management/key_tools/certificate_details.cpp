@@ -49,16 +49,49 @@ std::string extension_text(X509_EXTENSION* extension) {
   return value;
 }
 
-// OpenSSL's own check cannot verify SM2 signatures on revocation lists.
-Result<void> check_revocation(X509* certificate, X509* issuer, const TrustSettings& trust) {
+// Returns whether a current list covers the certificate. OpenSSL's own check cannot verify SM2 signatures on lists.
+Result<bool> check_revocation(X509* certificate, X509* issuer, const TrustSettings& trust) {
+  bool is_covered = false;
   for (const x509::CrlHandle& list : trust.revocation_lists) {
+    if (!x509::is_signed_by(list.get(), X509_get0_pubkey(issuer))) continue;
     X509_REVOKED* entry = nullptr;
-    if (X509_CRL_get0_by_cert(list.get(), &entry, certificate) == 1 &&
-        x509::is_signed_by(list.get(), X509_get0_pubkey(issuer)))
+    if (X509_CRL_get0_by_cert(list.get(), &entry, certificate) == 1)
       return fail(Code::bad_certificate, "{} has been revoked",
                   printable(name_text(X509_get_subject_name(certificate))));
+    const ASN1_TIME* const next_update = X509_CRL_get0_nextUpdate(list.get());
+    if (next_update == nullptr || x509::seconds_of(next_update) >= trust.time_s) is_covered = true;
   }
-  return {};
+  return is_covered;
+}
+
+// Errors: not_found (an issuer is missing), bad_certificate.
+Result<std::vector<x509::X509Handle>> build_chain(X509* certificate, const TrustSettings& trust, unsigned long flags) {
+  const OpensslHandle<X509_STORE, X509_STORE_free> store(X509_STORE_new());
+  const OpensslHandle<STACK_OF(X509), free_certificate_stack> untrusted(sk_X509_new_null());
+  for (const x509::X509Handle& root : trust.roots) X509_STORE_add_cert(store.get(), root.get());
+  for (const x509::X509Handle& one : trust.intermediates) sk_X509_push(untrusted.get(), one.get());
+  const OpensslHandle<X509_STORE_CTX, X509_STORE_CTX_free> context(X509_STORE_CTX_new());
+  X509_STORE_CTX_init(context.get(), store.get(), certificate, untrusted.get());
+  X509_VERIFY_PARAM* const parameters = X509_STORE_CTX_get0_param(context.get());
+  X509_VERIFY_PARAM_set_flags(parameters, flags);
+  X509_VERIFY_PARAM_set_time(parameters, trust.time_s);
+  if (!trust.host.empty() && X509_VERIFY_PARAM_set1_ip_asc(parameters, trust.host.c_str()) != 1)
+    X509_VERIFY_PARAM_set1_host(parameters, trust.host.c_str(), 0);
+  const bool is_valid = X509_verify_cert(context.get()) == 1;
+  ERR_clear_error();
+  if (is_valid) {
+    const OpensslHandle<STACK_OF(X509), free_certificate_stack> stack(X509_STORE_CTX_get1_chain(context.get()));
+    std::vector<x509::X509Handle> chain;
+    while (X509* const next = sk_X509_shift(stack.get())) chain.emplace_back(next);
+    return chain;
+  }
+  X509* const at_fault = X509_STORE_CTX_get_current_cert(context.get());
+  const CertificateDetails details = describe_certificate(at_fault != nullptr ? at_fault : certificate);
+  const int error = X509_STORE_CTX_get_error(context.get());
+  if (error == X509_V_ERR_UNABLE_TO_GET_ISSUER_CERT_LOCALLY || error == X509_V_ERR_UNABLE_TO_GET_ISSUER_CERT)
+    return fail(Code::not_found, "{} was issued by {}, which is not among the given CAs", printable(details.subject),
+                printable(details.issuer));
+  return fail(Code::bad_certificate, "{}: {}", printable(details.subject), X509_verify_cert_error_string(error));
 }
 
 }  // namespace
@@ -96,38 +129,22 @@ CertificateDetails describe_certificate(X509* certificate) {
   return details;
 }
 
-Result<std::vector<CertificateDetails>> verify_chain(X509* certificate, const TrustSettings& trust) {
+Result<VerifiedChain> verify_chain(X509* certificate, const TrustSettings& trust) {
   for (const x509::CrlHandle& list : trust.revocation_lists)
     if (!x509::signer_of(list.get(), trust.roots) && !x509::signer_of(list.get(), trust.intermediates))
       return fail(Code::bad_certificate, "the revocation list from {} is not signed by any of the given CAs",
                   printable(name_text(X509_CRL_get_issuer(list.get()))));
-  const OpensslHandle<X509_STORE, X509_STORE_free> store(X509_STORE_new());
-  const OpensslHandle<STACK_OF(X509), free_certificate_stack> untrusted(sk_X509_new_null());
-  for (const x509::X509Handle& root : trust.roots) X509_STORE_add_cert(store.get(), root.get());
-  for (const x509::X509Handle& one : trust.intermediates) sk_X509_push(untrusted.get(), one.get());
-  const OpensslHandle<X509_STORE_CTX, X509_STORE_CTX_free> context(X509_STORE_CTX_new());
-  X509_STORE_CTX_init(context.get(), store.get(), certificate, untrusted.get());
-  X509_VERIFY_PARAM* const parameters = X509_STORE_CTX_get0_param(context.get());
-  X509_VERIFY_PARAM_set_flags(parameters, X509_V_FLAG_PARTIAL_CHAIN);
-  X509_VERIFY_PARAM_set_time(parameters, trust.time_s);
-  if (!trust.host.empty() && X509_VERIFY_PARAM_set1_ip_asc(parameters, trust.host.c_str()) != 1)
-    X509_VERIFY_PARAM_set1_host(parameters, trust.host.c_str(), 0);
-  const bool is_valid = X509_verify_cert(context.get()) == 1;
-  ERR_clear_error();
-  if (!is_valid) {
-    X509* const at_fault = X509_STORE_CTX_get_current_cert(context.get());
-    const CertificateDetails details = describe_certificate(at_fault != nullptr ? at_fault : certificate);
-    const int error = X509_STORE_CTX_get_error(context.get());
-    if (error == X509_V_ERR_UNABLE_TO_GET_ISSUER_CERT_LOCALLY || error == X509_V_ERR_UNABLE_TO_GET_ISSUER_CERT)
-      return fail(Code::bad_certificate, "{} was issued by {}, which is not among the given CAs",
-                  printable(details.subject), printable(details.issuer));
-    return fail(Code::bad_certificate, "{}: {}", printable(details.subject), X509_verify_cert_error_string(error));
-  }
-  const STACK_OF(X509)* const chain = X509_STORE_CTX_get0_chain(context.get());
-  std::vector<CertificateDetails> result;
-  for (int i = 0; i < sk_X509_num(chain); ++i) {
-    if (i + 1 < sk_X509_num(chain)) TRY(check_revocation(sk_X509_value(chain, i), sk_X509_value(chain, i + 1), trust));
-    result.push_back(describe_certificate(sk_X509_value(chain, i)));
+  // A partial chain ends at the first trusted CA, whose own revocation would go unnoticed, so it is only the fallback.
+  auto chain = build_chain(certificate, trust, 0);
+  if (!chain && chain.error().code == Code::not_found)
+    chain = build_chain(certificate, trust, X509_V_FLAG_PARTIAL_CHAIN);
+  if (!chain) return pass(chain);
+  VerifiedChain result;
+  for (std::size_t i = 0; i < chain->size(); ++i) {
+    result.certificates.push_back(describe_certificate((*chain)[i].get()));
+    if (i + 1 == chain->size()) break;
+    const bool is_covered = TRY(check_revocation((*chain)[i].get(), (*chain)[i + 1].get(), trust));
+    if (!is_covered) result.unchecked.push_back(result.certificates.back().subject);
   }
   return result;
 }

@@ -33,8 +33,13 @@ struct TrustSettings {
   std::int64_t time_s = 0;
 };
 
+struct VerifiedChain {
+  std::vector<CertificateDetails> certificates;  // The last one is the trusted CA.
+  std::vector<std::string> unchecked;            // subjects that no current revocation list covers
+};
+
 // Returns the chain from the certificate to a root. Each revocation list must be signed by one of the given CAs, and
-// applies even if it has expired. Errors: bad_certificate, which names the certificate at fault.
-Result<std::vector<CertificateDetails>> verify_chain(X509* certificate, const TrustSettings& trust);
+// applies even if it has expired. Errors: not_found (an issuer is missing), bad_certificate.
+Result<VerifiedChain> verify_chain(X509* certificate, const TrustSettings& trust);
 
 }  // namespace hanse::key_tools

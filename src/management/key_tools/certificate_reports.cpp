@@ -52,19 +52,14 @@ bool may_contain_certificates(const fs::path& file) {
   return !content || content->contains("CERTIFICATE-----") || decode_certificates(*content).has_value();
 }
 
-Result<std::set<std::string>> certificate_files_in(const std::vector<std::string>& paths) {
-  std::set<std::string> files;
-  for (const std::string& path : paths) {
-    std::error_code error, ignored;
-    if (!fs::is_directory(path, ignored)) {
-      files.insert(path);
-      continue;
-    }
-    for (fs::recursive_directory_iterator entry(path, error), end; entry != end; entry.increment(error))
-      if (entry->is_regular_file(ignored) && may_contain_certificates(entry->path())) files.insert(entry->path());
-    if (error) return fail(Code::io, "cannot search {}: {}", printable(path), error.message());
+// Does not follow links to directories, which could form a cycle.
+void search_directory(const fs::path& directory, std::set<std::string>& files, std::vector<std::string>& problems) {
+  std::error_code error, ignored;
+  for (fs::directory_iterator entry(directory, error), end; entry != end; entry.increment(error)) {
+    if (entry->is_directory(ignored) && !entry->is_symlink(ignored)) search_directory(entry->path(), files, problems);
+    else if (entry->is_regular_file(ignored) && may_contain_certificates(entry->path())) files.insert(entry->path());
   }
-  return files;
+  if (error) problems.push_back(fmt::format("cannot search {}: {}", directory.string(), error.message()));
 }
 
 }  // namespace
@@ -78,9 +73,14 @@ Result<std::vector<CertificateDetails>> inspect_certificates(const std::string& 
   return details;
 }
 
-Result<CertificateListing> find_certificates(const std::vector<std::string>& paths) {
+CertificateListing find_certificates(const std::vector<std::string>& paths) {
   CertificateListing listing;
-  const auto files = TRY(certificate_files_in(paths));
+  std::set<std::string> files;
+  for (const std::string& path : paths) {
+    std::error_code ignored;
+    if (fs::is_directory(path, ignored)) search_directory(path, files, listing.problems);
+    else files.insert(path);
+  }
   if (files.empty()) listing.problems.emplace_back("no certificates found");
   for (const std::string& file : files) {
     auto found = inspect_certificates(file);
@@ -93,8 +93,7 @@ Result<CertificateListing> find_certificates(const std::vector<std::string>& pat
   return listing;
 }
 
-Result<std::vector<std::vector<CertificateDetails>>> verify_certificates(const VerificationRequest& request,
-                                                                         std::int64_t now_s) {
+Result<std::vector<VerifiedChain>> verify_certificates(const VerificationRequest& request, std::int64_t now_s) {
   TrustSettings trust{.host = request.host, .time_s = now_s};
   TRY(append_certificates(request.file, trust.intermediates));
   std::vector<X509*> subjects;
@@ -104,7 +103,7 @@ Result<std::vector<std::vector<CertificateDetails>>> verify_certificates(const V
   for (const std::string& file : request.root_files) TRY(append_certificates(file, trust.roots));
   for (const std::string& file : request.intermediate_files) TRY(append_certificates(file, trust.intermediates));
   for (const std::string& file : request.revocation_files) TRY(append_revocation_lists(file, trust.revocation_lists));
-  std::vector<std::vector<CertificateDetails>> chains;
+  std::vector<VerifiedChain> chains;
   chains.reserve(subjects.size());
   for (X509* const subject : subjects) chains.push_back(TRY(verify_chain(subject, trust)));
   return chains;

@@ -20,8 +20,8 @@ struct CertificateListing {
   std::vector<std::string> problems;           // files that could not be read
 };
 
-// Searches directories recursively for files named *.crt, *.cer, *.cert, *.der or *.pem. Errors: io.
-Result<CertificateListing> find_certificates(const std::vector<std::string>& paths);
+// Searches directories recursively for files named *.crt, *.cer, *.cert, *.der or *.pem.
+CertificateListing find_certificates(const std::vector<std::string>& paths);
 
 struct VerificationRequest {
   std::string file;  // may also contain intermediate CAs
@@ -31,7 +31,6 @@ struct VerificationRequest {
 
 // Returns a chain for each certificate in the file that is not a CA, or for the first one if all are CAs.
 // Errors: those of inspect_certificates() and verify_chain().
-Result<std::vector<std::vector<CertificateDetails>>> verify_certificates(const VerificationRequest& request,
-                                                                         std::int64_t now_s);
+Result<std::vector<VerifiedChain>> verify_certificates(const VerificationRequest& request, std::int64_t now_s);
 
 }  // namespace hanse::key_tools

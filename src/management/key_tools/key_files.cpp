@@ -27,6 +27,10 @@ Result<KeyPair> decrypt_key(const std::string& text, Suite suite, const std::str
   return key;
 }
 
+bool requires_password(std::string_view extension) {
+  return extension == ".p12" || extension == ".pfx" || extension == ".json";
+}
+
 Result<std::string> encode_key(const std::string& file, const KeyPair& key, const std::string& password_file) {
   if (key.device) return fail(Code::bad_key, "cannot export a key that is stored in a hardware device");
   std::filesystem::path name = file;
@@ -35,12 +39,11 @@ Result<std::string> encode_key(const std::string& file, const KeyPair& key, cons
     if (!password_file.empty()) return fail(Code::bad_key, "{}: a hex file cannot be protected by a password", file);
     return to_hex0x(key.secret) + "\n";
   }
-  const bool needs_password = extension == ".p12" || extension == ".pfx" || extension == ".json";
-  if (!needs_password && extension != ".pem")
+  if (!requires_password(extension) && extension != ".pem")
     return fail(Code::bad_key, "{}: the extension must be .pem, .p12 (PKCS#12), .json (Ethereum keystore) or .hex",
                 file);
   std::string password;
-  if (needs_password || !password_file.empty()) password = TRY(admin::read_password(password_file, true)).text;
+  if (!is_written_unencrypted(file, password_file)) password = TRY(admin::read_password(password_file, true)).text;
   return admin::format_key(name.replace_extension(extension), key, password);
 }
 
@@ -51,6 +54,10 @@ Result<KeyPair> read_key(const std::string& file, Suite suite, const std::string
   auto key = decrypt_key(input.content, suite, password_file);
   if (!key) return fail(key.error(), "{}: {}", input.origin, key.error().text);
   return key;
+}
+
+bool is_written_unencrypted(const std::string& file, const std::string& password_file) {
+  return password_file.empty() && !requires_password(in_lower_case(std::filesystem::path(file).extension().string()));
 }
 
 Result<admin::StoredAccount> write_key(const std::string& file, const KeyPair& key, const std::string& password_file) {

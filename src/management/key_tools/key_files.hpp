@@ -11,6 +11,9 @@ namespace hanse::key_tools {
 // which do not name their curve. Errors: bad_key, and those of read_secret().
 Result<KeyPair> read_key(const std::string& file, Suite suite, const std::string& password_file);
 
+// Returns whether write_key() would leave the key unencrypted.
+bool is_written_unencrypted(const std::string& file, const std::string& password_file);
+
 // Creates a file in the format that its extension names: .hex, or one of format_key()'s. Errors: in_use, bad_key, io.
 Result<admin::StoredAccount> write_key(const std::string& file, const KeyPair& key, const std::string& password_file);
 

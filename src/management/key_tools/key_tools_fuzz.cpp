@@ -25,7 +25,7 @@ FUZZ_TARGET(certificate_details, .per_byte = 256, .fixed = 2u << 20) {
   X509* const first = certificates->front().get();
   const CertificateDetails details = describe_certificate(first);
   const auto chain = verify_chain(first, {.roots = std::move(*certificates), .time_s = details.valid_from_s});
-  if (chain) CHECK(chain->front().fingerprint == details.fingerprint);
+  if (chain) CHECK(chain->certificates.front().fingerprint == details.fingerprint);
 }
 
 }  // namespace

@@ -64,7 +64,8 @@ Result<void> add_directory(const fs::path& directory, ContractFiles& found) {
     if (source_names.contains(file.stem()) || !(is_lone_abi || has_extension(file, ".json"))) continue;
     // Projects contain other JSON files too.
     const std::string text = read_text_file(file).value_or("");
-    if (!is_lone_abi && (!text.contains("\"inputs\"") || file.parent_path().filename() == "build-info")) continue;
+    const bool has_abi = text.contains("\"inputs\"") && (trimmed(text).starts_with('[') || text.contains("\"abi\""));
+    if (!is_lone_abi && (!has_abi || file.parent_path().filename() == "build-info")) continue;
     Json artifact = TRY(read_artifact(file));
     TRY(add_artifact(found.artifacts, std::move(artifact)));
   }

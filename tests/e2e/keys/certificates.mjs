@@ -38,7 +38,7 @@ await scenario('verify follows a chain, and names the certificate at fault', () 
   const verify = ['certificate', 'verify', '--ca', 'pki/root.crt'];
   const bundle = write('bundle.pem', read('pki/server.crt') + read('pki/branch.crt'));
   for (const host of ['server.example', '127.0.0.1']) {
-    assert.deepEqual(subjectsOf(json(...verify, bundle, '--host', host).chains[0]), ['CN=server', 'CN=branch', 'CN=root']);
+    assert.deepEqual(subjectsOf(json(...verify, bundle, '--host', host).chains[0].certificates), ['CN=server', 'CN=branch', 'CN=root']);
   }
   expectFailure(/CN=server.*hostname mismatch/, ...verify, bundle, '--host', 'other.example');
   expectFailure(/issued by CN=branch.*not among the given CAs/, ...verify, 'pki/server.crt');
@@ -47,11 +47,23 @@ await scenario('verify follows a chain, and names the certificate at fault', () 
   expectFailure(/CN=server.*has expired/, ...verify, 'expired.crt', '--intermediate', 'pki/branch.crt');
 });
 
+await scenario('verify notices a revoked intermediate CA, and says what it could not check', () => {
+  const settings = write('ca.cnf', `[ca]\ndefault_ca = own\n[own]\ndatabase = ${write('index.txt', '')}\ndefault_md = sha256\n`);
+  const asRoot = `ca -config ${settings} -cert pki/root.crt -keyfile pki/root-key.pem`;
+  const verify = ['certificate', 'verify', 'pki/server.crt', '--ca', write('cas.pem', read('pki/branch.crt') + read('pki/root.crt'))];
+  openssl(`${asRoot} -gencrl -crldays 1 -out empty.crl`);
+  assert.deepEqual(json(...verify, '--crl', 'empty.crl').chains[0].revocation_unchecked, ['CN=server,O=银行']);
+  openssl(`${asRoot} -revoke pki/branch.crt`);
+  openssl(`${asRoot} -gencrl -crldays 1 -out revoked.crl`);
+  expectFailure(/CN=branch.* has been revoked/, ...verify, '--crl', 'revoked.crl');
+  assert.equal(json(...verify.with(4, 'pki/branch.crt')).chains[0].certificates.length, 2, 'an intermediate CA can be trusted alone');
+});
+
 await scenario("verify checks a chain's P-256 and SM2 certificates and their revocation", () => {
   json('chain', 'new', 'chain', '--sm', '--nodes', 1);
   json('client', 'new', 'chain', 'payments');
   const verify = ['certificate', 'verify', 'chain/clients/payments/sdk.crt', '--ca', 'chain/ca/ca.crt'];
-  assert.deepEqual(json(...verify).chains.map(([leaf]) => leaf.key), ['EC prime256v1', 'EC SM2', 'EC SM2']);
+  assert.deepEqual(json(...verify).chains.map(chain => chain.certificates[0].key), ['EC prime256v1', 'EC SM2', 'EC SM2']);
   json('certificate', 'revoke', 'chain', 'payments');
   expectFailure(/CN=payments.* has been revoked/, ...verify, '--crl', 'chain/ca/ca.crl');
   const sm2 = write('sm2.crt', read('chain/clients/payments/sdk.crt').split(/(?=-----BEGIN)/)[1]);

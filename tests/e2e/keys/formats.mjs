@@ -6,7 +6,7 @@ import { statSync } from 'node:fs';
 import { join } from 'node:path';
 import { ethers } from '../harness/chain.mjs';
 import { scenario } from '../harness/runner.mjs';
-import { directory, expectFailure, json, openssl, read, write } from './shell.mjs';
+import { attempt, directory, expectFailure, json, openssl, read, write } from './shell.mjs';
 
 write('old', 'old password\n');
 write('new', 'new password\n');
@@ -33,6 +33,10 @@ await scenario('keystores pass between Hanse and ethers', () => {
   assert.equal(wallet.privateKey, read('secp256k1.hex').trim());
   write('ethers.json', ethers.encryptKeystoreJsonSync(wallet, 'old password', { scrypt: { N: 1024 } }));
   assert.equal(json('account', 'import', 'ethers.json', '--password-file', 'old').address, wallet.address.toLowerCase());
+});
+
+await scenario('a conversion that removes the password warns', () => {
+  assert.match(attempt(['account', 'convert', 'ethers.json', 'plain.pem', '--password-file', 'old']).stderr, /plain\.pem is not encrypted/);
 });
 
 await scenario('a conversion that cannot work writes nothing', () => {

@@ -30,6 +30,7 @@ async function checkArtifacts({ directory, attempt, run, write }) {
   assert.match(await run(directory, 'hanse contract compile'), /^up to date/);
 
   write(directory, 'artifacts/mine.txt', '');
+  write(directory, 'contracts/turbo.json', '{ "tasks": { "build": { "inputs": [] } } }');
   rmSync(join(directory, 'contracts/Old.sol'));
   await run(directory, 'hanse contract compile');
   assert.equal(artifact(), compiled);
@@ -51,6 +52,8 @@ hanse contract deploy artifacts/Box.json 4 --from test0 --rpc "$HANSE_RPC_URL" -
   const sm = await attempt(directory, 'hanse dev --sm --free-ports -q -- sh sm.sh');
   assert.match(sm.output, /name +Box\n8\n[^]*compiled for the other crypto suite/);
   assert.equal(sm.status, 1);
+  await run(directory, 'hanse dev --sm --free-ports -q --dir kept -- true');
+  assert.equal(await run(directory, 'hanse dev -q --dir kept -- printenv HANSE_SUITE'), 'sm\n');
 }
 
 async function checkNewProject({ directory, attempt }) {
@@ -66,6 +69,7 @@ async function checkNewProject({ directory, attempt }) {
     assert(!existsSync(join(directory, 'app')), `${command} left a directory`);
   }
   assert.equal((await attempt(directory, 'hanse dev --free-ports -q -- sh -c "exit 7"')).status, 7);
+  assert.equal((await attempt(directory, 'hanse dev --free-ports mychain')).status, 2, 'a command must follow --');
 }
 
 export default async function (workspace) {

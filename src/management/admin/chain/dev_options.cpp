@@ -70,10 +70,11 @@ std::string DevOptions::words() const { return mnemonic.value_or(std::string(kTe
 std::uint64_t DevOptions::coins() const { return balance.value_or(kTestAccountEther); }
 
 Result<std::vector<KeyPair>> accounts_of(const DevOptions& options) {
-  auto keys = TRY(keys_of_mnemonic(options.words(), options.account_count.value_or(std::size(kTestAccountSecrets))));
+  const std::size_t count = options.account_count.value_or(std::size(kTestAccountSecrets));
+  if (options.mnemonic || !options.is_sm) return keys_of_mnemonic(options.words(), count, options.suite());
   // The accounts test0 to test9 have the same private keys in both suites.
-  if (options.is_sm)
-    for (KeyPair& key : keys) key = TRY(KeyPair::from_secret(Suite::sm, key.secret));
+  auto keys = TRY(keys_of_mnemonic(options.words(), count));
+  for (KeyPair& key : keys) key = TRY(KeyPair::from_secret(Suite::sm, key.secret));
   return keys;
 }
 

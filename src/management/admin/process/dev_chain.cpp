@@ -56,6 +56,14 @@ Result<std::vector<NodeLock>> lock_nodes(const std::vector<node::NodeConfig>& co
 
 }  // namespace
 
+bool contains_sm_chain(const std::string& directory) {
+  if (directory.empty() || !chain_nodes(directory)) return false;
+  const auto configs = load_configs(directory);
+  if (!configs || configs->front().groups.empty()) return false;
+  const auto genesis = Genesis::load(configs->front().groups.front().genesis_file);
+  return genesis && genesis->config.suite == Suite::sm;
+}
+
 Result<void> run_dev_chain(const DevOptions& options, const DevHooks& hooks, const StopSignals& stop) {
   allow_open_files();
   std::signal(SIGPIPE, SIG_IGN);  // a closed connection must not kill the process

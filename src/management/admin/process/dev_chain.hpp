@@ -17,6 +17,9 @@ struct DevChain {
   std::uint64_t chain_id = 0;
 };
 
+// Returns whether the directory contains a chain whose first group uses the SM suite.
+bool contains_sm_chain(const std::string& directory);
+
 // Each hook is optional. An error from one ends the run.
 struct DevHooks {
   std::function<Result<void>(const std::string& home)> before_start, after_start;

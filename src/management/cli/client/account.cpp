@@ -82,7 +82,11 @@ Result<Answer> account_export(const AccountOptions& options) {
 
 Result<Answer> account_convert(const AccountOptions& options) {
   const KeyPair key = TRY(key_tools::read_key(options.input_file, options.suite(), options.password_file));
-  return render_with(render_account, key_tools::write_key(options.output_file, key, options.new_password_file));
+  const auto account = TRY(key_tools::write_key(options.output_file, key, options.new_password_file));
+  if (key_tools::is_written_unencrypted(options.output_file, options.new_password_file))
+    print_notice(fmt::format("warning: {} is not encrypted; to encrypt a PEM file, use --new-password-file",
+                             options.output_file));
+  return render_account(account);
 }
 
 Result<Answer> account_mnemonic(const AccountOptions& options) {

@@ -115,6 +115,7 @@ Result<Answer> dev(DevOptions options, const std::vector<std::string>& argv, con
                    Format format) {
   const StopSignals stop;  // before the thread of LiveOutput, which must inherit the blocked signals
   LiveOutput output(STDOUT_FILENO);
+  options.is_sm = options.is_sm || contains_sm_chain(options.folder);
   Answer more;
   ForegroundProgram program;
   DevHooks hooks{.should_stop = [&program] { return program.poll_exit(); },

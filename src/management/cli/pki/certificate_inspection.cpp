@@ -65,8 +65,8 @@ Answer render_inspection(const std::vector<CertificateDetails>& certificates) {
   return {text, json.end_array().end_object().take()};
 }
 
-Result<Answer> run_listing(const ListingOptions& options) {
-  const auto listing = TRY(key_tools::find_certificates(options.paths));
+Answer run_listing(const ListingOptions& options) {
+  const auto listing = key_tools::find_certificates(options.paths);
   const std::int64_t deadline_s = std::time(nullptr) + options.days.value_or(0) * kSecondsPerDay;
   Answer answer;
   JsonWriter json;
@@ -96,16 +96,21 @@ Result<Answer> run_verification(const key_tools::VerificationRequest& request) {
   std::string text;
   JsonWriter json;
   json.begin_object().key("chains").begin_array();
-  for (const auto& chain : chains) {
-    json.begin_array();
-    for (const CertificateDetails& one : chain) {
-      text += fmt::format("{:<11}{} (until {})\n", &one == &chain.front() ? "valid" : "issued by",
+  for (const auto& [certificates, unchecked] : chains) {
+    json.begin_object().key("certificates").begin_array();
+    for (const CertificateDetails& one : certificates) {
+      text += fmt::format("{:<11}{} (until {})\n", &one == &certificates.front() ? "valid" : "issued by",
                           printable(one.subject), date_of(one.valid_until_s));
       begin_certificate(json, one).end_object();
     }
-    json.end_array();
+    json.end_array().key("revocation_unchecked").begin_array();
+    for (const std::string& subject : unchecked) {
+      text += fmt::format("note: {} may have been revoked; to check, pass its issuer's current list with --crl\n",
+                          printable(subject));
+      json.text(subject);
+    }
+    json.end_array().end_object();
   }
-  if (request.revocation_files.empty()) text += "revocation was not checked; to check it, pass --crl";
   return Answer{text, json.end_array().end_object().take()};
 }
 
