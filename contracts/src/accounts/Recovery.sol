@@ -203,7 +203,11 @@ abstract contract Recovery is IRecovery {
             status = request.newStatus;
             emit StatusSet(status);
         } else {
+            Policy memory former = policy;
             policy = request.newPolicy;
+            // A removed recoverer's suspension, and its wait for the next one, must not return if it is appointed again.
+            if (!_isRecoverer(former.administrator)) delete suspensionOf[former.administrator];
+            if (!_isRecoverer(former.guardians)) delete suspensionOf[former.guardians];
             emit PolicySet(policy);
         }
     }

@@ -71,7 +71,7 @@ contract DeliveryVersusPayment {
 
     /// @notice The buyer is the zero address or the seller.
     error InvalidBuyer(address buyer);
-    /// @notice The token has no code.
+    /// @notice The token has no code, or the cash is an ERC-721 token.
     error InvalidToken(address token);
     /// @notice The quantity or the price is zero.
     error ZeroAmount();
@@ -91,6 +91,7 @@ contract DeliveryVersusPayment {
     function offer(Terms calldata terms) public virtual returns (uint256 id) {
         if (terms.buyer == address(0) || terms.buyer == msg.sender) revert InvalidBuyer(terms.buyer);
         if (Clock.nowSeconds() > terms.deadline) revert Expired(terms.deadline);
+        Clock.requireSeconds(terms.deadline);
         _checkTokens(terms);
         id = ++tradeCount;
         _trades[id] = Trade(msg.sender, Status.Open, terms);
@@ -141,6 +142,8 @@ contract DeliveryVersusPayment {
     function _checkTokens(Terms calldata terms) private view {
         if (terms.asset.code.length == 0) revert InvalidToken(terms.asset);
         if (address(terms.cash).code.length == 0) revert InvalidToken(address(terms.cash));
+        // An ERC-721 token would read the price as a token ID, and take that token from the buyer.
+        if (_isErc721(address(terms.cash))) revert InvalidToken(address(terms.cash));
         if (terms.quantity == 0 || terms.price == 0) revert ZeroAmount();
         if (!_matchesStandard(terms)) revert InvalidAsset();
     }
@@ -151,9 +154,13 @@ contract DeliveryVersusPayment {
         if (terms.standard == Standard.ERC1155) {
             return ERC165Checker.supportsInterface(terms.asset, type(IERC1155).interfaceId);
         }
-        bool isErc721 = ERC165Checker.supportsInterface(terms.asset, type(IERC721).interfaceId);
+        bool isErc721 = _isErc721(terms.asset);
         if (terms.standard == Standard.ERC721) return isErc721 && terms.quantity == 1;
         return !isErc721 && terms.tokenId == 0;
+    }
+
+    function _isErc721(address token) private view returns (bool) {
+        return ERC165Checker.supportsInterface(token, type(IERC721).interfaceId);
     }
 
     function _openTrade(uint256 id) private view returns (Trade storage trade) {

@@ -99,6 +99,8 @@ contract Receivables is ERC1155, ReentrancyGuard {
     error NothingToRedeem(uint256 id);
     /// @notice The cash token delivered less than the face value, for example because it charges a fee.
     error ShortPayment(uint256 received, uint256 amount);
+    /// @notice The cash token charged the payer more than the face value, for example because it adds a fee.
+    error ExcessCharge(uint256 amount);
 
     /// @notice Creates a register of invoices in one currency.
     /// @param cashToken An ERC-20 token without transfer fees or rebasing.
@@ -122,6 +124,7 @@ contract Receivables is ERC1155, ReentrancyGuard {
         if (debtor == address(0) || debtor == msg.sender) revert InvalidDebtor(debtor);
         if (amount == 0) revert ZeroAmount();
         if (Clock.nowSeconds() > dueTime) revert PastDue(dueTime);
+        Clock.requireSeconds(dueTime);
         if (idOf[msg.sender][number] != 0) revert DuplicateInvoice(idOf[msg.sender][number]);
         id = ++invoiceCount;
         idOf[msg.sender][number] = id;
@@ -157,9 +160,12 @@ contract Receivables is ERC1155, ReentrancyGuard {
         emit Paid(id, msg.sender, invoice.amount);
         // All invoices share one cash balance, so a short payment would be covered by other invoices' holders.
         uint256 opening = cash.balanceOf(address(this));
+        uint256 payerOpening = cash.balanceOf(msg.sender);
         cash.safeTransferFrom(msg.sender, address(this), invoice.amount);
         uint256 received = cash.balanceOf(address(this)) - opening;
         if (received < invoice.amount) revert ShortPayment(received, invoice.amount);
+        // A token that charges the sender would also charge that shared balance for each redemption.
+        if (cash.balanceOf(msg.sender) + invoice.amount < payerOpening) revert ExcessCharge(invoice.amount);
     }
 
     /// @notice Burns all of the caller's units and pays the caller their face value.

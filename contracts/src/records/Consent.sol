@@ -67,6 +67,7 @@ contract Consent {
         if (msg.sender != scope.subject) revert NotSubject(msg.sender);
         if (scope.provider == address(0) || scope.recipient == address(0)) revert InvalidScope();
         if (uses == 0 || expiresAt <= Clock.nowSeconds()) revert InvalidLimits();
+        Clock.requireSeconds(expiresAt);
         Grant memory granted = Grant(expiresAt, uses, termsHash);
         _grants[scopeId(scope)][_epochs[msg.sender]] = granted;
         emit Granted(scopeId(scope), msg.sender, scope, granted);

@@ -2,6 +2,7 @@
 // Copyright the Hanse authors
 pragma solidity ^0.8.27;
 
+import {Math} from "@openzeppelin/contracts/utils/math/Math.sol";
 import {Clock} from "../time/Clock.sol";
 
 /// @title Notarisation of documents by several signers
@@ -85,6 +86,7 @@ contract Evidence {
         if (signers.length > SIGNERS_MAX) revert TooManySigners();
         if (threshold == 0 || threshold > signers.length) revert InvalidThreshold();
         if (deadline <= Clock.nowSeconds()) revert DeadlinePassed();
+        Clock.requireSeconds(deadline);
         id = ++recordCount;
         for (uint256 i = 0; i < signers.length; ++i) {
             if (signers[i] == address(0) || _awaited[id][signers[i]]) revert InvalidSigner(signers[i]);
@@ -136,12 +138,22 @@ contract Evidence {
         return _records[id];
     }
 
-    /// @notice Finds an account's records of a document.
+    /// @notice Lists a page of an account's records of a document. The account can make the whole list any length.
     /// @param submitter The account.
     /// @param documentHash The document's hash.
-    /// @return The IDs, oldest first.
-    function findRecords(address submitter, bytes32 documentHash) external view returns (uint256[] memory) {
-        return _ids[submitter][documentHash];
+    /// @param start The first index.
+    /// @param end The index after the last. It may exceed the length of the list.
+    /// @return page The IDs, oldest first.
+    function findRecords(address submitter, bytes32 documentHash, uint256 start, uint256 end)
+        external
+        view
+        returns (uint256[] memory page)
+    {
+        uint256[] storage ids = _ids[submitter][documentHash];
+        page = new uint256[](Math.saturatingSub(Math.min(end, ids.length), start));
+        for (uint256 i = 0; i < page.length; ++i) {
+            page[i] = ids[start + i];
+        }
     }
 
     /// @notice Computes a record's status.

@@ -7,7 +7,7 @@ import {Clock} from "../time/Clock.sol";
 
 /// @title Origin and custody of goods
 /// @notice Tracks batches as they are produced from other batches, split, shipped, inspected and recalled. An
-/// authority, such as `PermissionGroups`, decides who can call `produce`, `inspect` and `orderRecall`.
+/// authority, such as `PermissionGroups`, decides who can call `produce`, `recall`, `inspect` and `orderRecall`.
 contract Traceability is AccessManaged {
     enum Kind {
         Produced,
@@ -181,13 +181,17 @@ contract Traceability is AccessManaged {
 
     // slither-disable-end reentrancy-benign,reentrancy-events
 
+    // slither-disable-start reentrancy-benign,reentrancy-events (`restricted` calls the authority before any read)
     /// @notice Permanently recalls every batch with the same origin. The step is added to the origin's history.
+    /// The authority must allow the caller, so that it can stop a stolen key from recalling the producer's goods.
     /// @param id A batch whose producer is the caller.
     /// @param reason Public text.
-    function recall(bytes32 id, string calldata reason) external {
+    function recall(bytes32 id, string calldata reason) external restricted {
         if (msg.sender != _find(id).producer) revert NotProducer(msg.sender);
         _recall(id, reason);
     }
+
+    // slither-disable-end reentrancy-benign,reentrancy-events
 
     // slither-disable-start reentrancy-benign,reentrancy-events (`restricted` calls the authority before any read)
     /// @notice Recalls like `recall`, as a regulator. The authority must allow the caller.

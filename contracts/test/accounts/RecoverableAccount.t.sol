@@ -178,6 +178,31 @@ contract RecoverableAccountTest is Test {
         account.suspend();
     }
 
+    function test_ReappointingARecovererDoesNotRestoreItsSuspension() external {
+        vm.prank(ADMIN);
+        account.suspend();
+        setAdministrator(address(0));
+        setAdministrator(ADMIN);
+        spend(OWNER);
+    }
+
+    function test_AReappointedRecovererCanSuspendANewKey() external {
+        vm.prank(ADMIN);
+        account.suspend();
+        setAdministrator(address(0));
+        completeAfter(DELAY, NEW_KEY, requestKey(GUARDIANS));
+        setAdministrator(ADMIN);
+        vm.prank(ADMIN);
+        account.suspend();
+    }
+
+    function test_ARemainingRecovererKeepsItsSuspension() external {
+        vm.prank(GUARDIANS);
+        account.suspend();
+        setAdministrator(address(0));
+        vm.assertTrue(account.isSuspended());
+    }
+
     function test_UnfreezingNeedsARecoverer() external {
         setStatus(IRecovery.Status.Frozen);
         completeAfter(DELAY, NEW_KEY, requestKey(GUARDIANS));
@@ -278,6 +303,12 @@ contract RecoverableAccountTest is Test {
     function requestKey(address party) private returns (uint256) {
         vm.prank(party);
         return account.requestKey(NEW_KEY);
+    }
+
+    function setAdministrator(address administrator) private {
+        vm.prank(GUARDIANS);
+        uint256 id = account.requestPolicy(IRecovery.Policy(administrator, GUARDIANS, DELAY, 0));
+        completeAfter(DELAY, GUARDIANS, id);
     }
 
     function setStatus(IRecovery.Status status) private {

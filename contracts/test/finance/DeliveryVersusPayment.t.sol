@@ -4,6 +4,7 @@ pragma solidity ^0.8.27;
 
 import {IERC20Errors} from "@openzeppelin/contracts/interfaces/draft-IERC6093.sol";
 import {DeliveryVersusPayment as Dvp} from "../../src/finance/DeliveryVersusPayment.sol";
+import {Clock} from "../../src/time/Clock.sol";
 import {Test} from "../Test.sol";
 import {MockCash, MockDeed} from "./Tokens.sol";
 
@@ -60,6 +61,17 @@ contract DeliveryVersusPaymentTest is Test {
         expectOfferRejected(Dvp.InvalidAsset.selector);
         terms.asset = address(new MockDeed(address(this), address(dvp), 10));
         expectOfferRejected(Dvp.InvalidAsset.selector);
+    }
+
+    // Settling would read the price as a token ID, and take that token from the buyer.
+    function test_RejectsAnErc721TokenAsCash() public {
+        terms.cash = MockCash(address(new MockDeed(BUYER, address(dvp), terms.price)));
+        expectOfferRejected(Dvp.InvalidToken.selector);
+    }
+
+    function test_RejectsADeadlineInMilliseconds() public {
+        terms.deadline = DEADLINE * 1000;
+        expectOfferRejected(Clock.NotSeconds.selector);
     }
 
     function test_DeliversExactlyOneErc721Token() public {

@@ -4,6 +4,8 @@ pragma solidity ^0.8.27;
 
 import {ReentrancyGuard} from "@openzeppelin/contracts/utils/ReentrancyGuard.sol";
 import {Receivables} from "../../src/finance/Receivables.sol";
+import {Clock} from "../../src/time/Clock.sol";
+import {OddToken} from "../exchange/OddToken.sol";
 import {Test} from "../Test.sol";
 import {MockCash} from "./Tokens.sol";
 
@@ -33,6 +35,11 @@ contract ReceivablesTest is Test {
         receivables.submit(BANK, 0, DUE, "B");
         vm.expectPartialRevert(Receivables.PastDue.selector);
         receivables.submit(BANK, 1, DUE - 31 days, "B");
+    }
+
+    function test_RejectsADueTimeInMilliseconds() public {
+        vm.expectPartialRevert(Clock.NotSeconds.selector);
+        receivables.submit(BANK, 1, DUE * 1000, "B");
     }
 
     function test_RejectsCashWithoutCode() public {
@@ -94,6 +101,20 @@ contract ReceivablesTest is Test {
         receivables.accept(1);
         cash.setFee(1);
         vm.expectRevert(abi.encodeWithSelector(Receivables.ShortPayment.selector, 999, 1000));
+        receivables.pay(1);
+    }
+
+    // Each redemption would pay this fee from the cash that belongs to other holders.
+    function test_RejectsCashThatChargesTheSender() public {
+        OddToken token = new OddToken();
+        receivables = new Receivables(token, "");
+        token.mint(address(this), 5000);
+        token.approve(address(receivables), 1000);
+        token.setMode(OddToken.Mode.ChargesSender);
+        vm.prank(SUPPLIER);
+        receivables.submit(address(this), 1000, DUE, "A");
+        receivables.accept(1);
+        vm.expectPartialRevert(Receivables.ExcessCharge.selector);
         receivables.pay(1);
     }
 

@@ -3,6 +3,7 @@
 pragma solidity ^0.8.27;
 
 import {Consent} from "../../src/records/Consent.sol";
+import {Clock} from "../../src/time/Clock.sol";
 import {RandomWalk, actor, walk} from "../RandomWalk.sol";
 import {InvariantTest} from "../Test.sol";
 
@@ -102,6 +103,12 @@ contract ConsentTest is InvariantTest {
         vm.expectPartialRevert(Consent.WrongTerms.selector);
         consent.recordDisclosure(scopeOf(0), "other", "second");
         vm.assertEq(consent.getGrant(scopeOf(0)).usesLeft, 1);
+    }
+
+    function test_RejectsAnExpiryInMilliseconds() external {
+        vm.prank(actor(1));
+        vm.expectPartialRevert(Clock.NotSeconds.selector);
+        consent.grant(scopeOf(1), EXPIRY * 1000, 1, "terms");
     }
 
     function test_RejectsMistakes() external {

@@ -3,6 +3,7 @@
 pragma solidity ^0.8.27;
 
 import {Evidence} from "../../src/records/Evidence.sol";
+import {Clock} from "../../src/time/Clock.sol";
 import {RandomWalk, actor, walk} from "../RandomWalk.sol";
 import {InvariantTest} from "../Test.sol";
 
@@ -85,9 +86,26 @@ contract EvidenceTest is InvariantTest {
         vm.prank(actor(0));
         uint256 other = evidence.submit(HASH, "", signers(1), 1, DEADLINE);
         uint256 id = evidence.submit(HASH, "", signers(1), 1, DEADLINE);
-        vm.assertEq(evidence.findRecords(address(this), HASH)[0], id);
+        vm.assertEq(evidence.findRecords(address(this), HASH, 0, 10)[0], id);
         vm.expectPartialRevert(Evidence.NotSubmitter.selector);
         evidence.withdraw(other);
+    }
+
+    function test_SubmitterCannotHideARecordByFloodingItsList() external {
+        uint256 id = evidence.submit(HASH, "", signers(1), 1, DEADLINE);
+        for (uint256 i = 0; i < 300; ++i) {
+            evidence.submit(HASH, "", signers(1), 1, DEADLINE);
+        }
+        // The small gas limit represents a node's limit for a call, which a longer list would exceed.
+        vm.assertEq(evidence.findRecords{gas: 30_000}(address(this), HASH, 0, 1)[0], id);
+        vm.assertEq(evidence.findRecords(address(this), HASH, 300, 400)[0], id + 300);
+        vm.assertEq(evidence.findRecords(address(this), HASH, 300, 400).length, 1);
+        vm.assertEq(evidence.findRecords(address(this), HASH, 400, 500).length, 0);
+    }
+
+    function test_RejectsADeadlineInMilliseconds() external {
+        vm.expectPartialRevert(Clock.NotSeconds.selector);
+        evidence.submit(HASH, "", signers(1), 1, DEADLINE * 1000);
     }
 
     function test_RejectsInvalidSubmissions() external {

@@ -60,6 +60,7 @@ contract TraceabilityTest is InvariantTest {
 
     function setUp() external {
         allow(goods.produce.selector, true);
+        allow(goods.recall.selector, true);
         milk = goods.produce("lot 1", 100, new Traceability.Input[](0), "Milk");
         vm.prank(actor(0));
         bytes32 traded = goods.produce("lot 1", 100, new Traceability.Input[](0), "");
@@ -126,6 +127,18 @@ contract TraceabilityTest is InvariantTest {
         vm.assertTrue(goods.isRecalled(slice));
         vm.expectPartialRevert(Traceability.BatchRecalled.selector);
         produce("butter", milk, 1);
+    }
+
+    function test_ADeniedProducerCannotRecall() external {
+        string[] memory denied = new string[](1);
+        denied[0] = "stolen keys";
+        address[] memory keys = new address[](1);
+        keys[0] = address(this);
+        groups.createGroup(denied[0]);
+        groups.addMembers(denied[0], keys);
+        groups.setRule(address(goods), goods.recall.selector, PermissionGroups.Rule(true, new string[](0), denied));
+        vm.expectPartialRevert(IAccessManaged.AccessManagedUnauthorized.selector);
+        goods.recall(milk, "");
     }
 
     function test_RecalledGoodsOnlyReturnToTheProducer() external {

@@ -21,6 +21,8 @@ import { Link } from './link.mjs';
 const kPageSize = 200;
 const kRetryMinMs = 1000;
 const kRetryMaxMs = 300_000;
+// Anyone can make a pass long by opening orders, and former sealers keep their authority until an epoch is followed.
+const kFollowIntervalMs = 5000;
 // Limits what a seller's token can cost the relayer in one attempt.
 const kReleaseGas = 1_000_000n;
 
@@ -29,6 +31,9 @@ export class Relayer {
   #context;
   /** @type {Map<Hex, {delayMs: number, dueMs: number}>} */
   #retries = new Map();
+  /** @type {Set<Hex>} The pending orders that sell other assets. An order's terms never change. */
+  #ignored = new Set();
+  #followDueMs = 0;
 
   /**
    * Finds the payment contract and the verifiers. Throws if the groups do not have a connected pair of contracts.
@@ -57,16 +62,24 @@ export class Relayer {
 
   /** Follows both groups' epochs and advances every order. An error is reported and does not stop the other orders. */
   async poll() {
+    await this.#followEpochs();
+    await this.#advanceAll().catch(error => this.#context.report('pending orders', error));
+  }
+
+  async #followEpochs() {
     const { toEscrow, toPayment, report } = this.#context;
     await toEscrow.follow().catch(error => report('payment group epochs', error));
     await toPayment.follow().catch(error => report('asset group epochs', error));
-    await this.#advanceAll().catch(error => report('pending orders', error));
+    this.#followDueMs = performance.now() + kFollowIntervalMs;
   }
 
   async #advanceAll() {
     const ids = await this.#pendingIds();
     this.#retries = new Map([...this.#retries].filter(([id]) => ids.has(id)));
+    this.#ignored = new Set([...this.#ignored].filter(id => ids.has(id)));
     for (const id of ids) {
+      if (this.#ignored.has(id)) continue;
+      if (performance.now() >= this.#followDueMs) await this.#followEpochs();
       const retry = this.#retries.get(id);
       if (retry && performance.now() < retry.dueMs) continue;
       try {
@@ -95,7 +108,10 @@ export class Relayer {
   async #advance(id) {
     const { assetGroup, escrow, payment, assets, toEscrow, report } = this.#context;
     const order = await assetGroup.read(escrow, 'orderOf', [id]);
-    if (assets && !assets.some(asset => isAddressEqual(asset, order.terms.asset))) return;
+    if (assets && !assets.some(asset => isAddressEqual(asset, order.terms.asset))) {
+      this.#ignored.add(id);
+      return;
+    }
     const [status] = await assetGroup.read(escrow, 'stateOf', [id]);
     if (status === Status.open) {
       const decision = await this.#advancePayment(id, order);

@@ -1,0 +1,1 @@
+../../../templates/supply-chain/contracts/Invoices.sol
