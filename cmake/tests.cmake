@@ -12,6 +12,7 @@ add_test(NAME tools/test_runner COMMAND node ${CMAKE_SOURCE_DIR}/tests/e2e/harne
 # The contract library: unit, fuzz and invariant tests, then the linters.
 add_test(NAME contracts/forge COMMAND ${CMAKE_SOURCE_DIR}/contracts/forge test)
 add_test(NAME contracts/check COMMAND ${CMAKE_SOURCE_DIR}/contracts/check)
+add_test(NAME contracts/relayer COMMAND node --test ${CMAKE_SOURCE_DIR}/contracts/test/exchange/relayer.test.mjs)
 
 # Fabric's messages in src/fabric/wire, compared with the published ones.
 add_test(NAME fabric/wire/descriptors COMMAND ${CMAKE_SOURCE_DIR}/tests/conformance/fabric/descriptors.mjs)
