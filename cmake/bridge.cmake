@@ -11,8 +11,8 @@ add_custom_command(
   DEPENDS ${bridge_sources} ${CMAKE_SOURCE_DIR}/bridge/Cargo.toml ${CMAKE_SOURCE_DIR}/bridge/Cargo.lock ${CMAKE_SOURCE_DIR}/bridge/build
   COMMENT "bridge (cargo)" USES_TERMINAL VERBATIM)
 add_custom_target(bridge_build DEPENDS ${bridge_lib})
+# Ninja makes each link wait for the file. A dependency on bridge_build would also delay the compilation of C++ sources.
 add_library(bridge INTERFACE)
-add_dependencies(bridge bridge_build)
 target_include_directories(bridge INTERFACE ${CMAKE_SOURCE_DIR}/bridge)
 target_link_libraries(bridge INTERFACE ${bridge_lib} Threads::Threads ${CMAKE_DL_LIBS} m)
 

@@ -29,5 +29,4 @@ net::HttpResponse plain_response(int status, std::string_view text);
 // for other paths. The path may start with /groups/ID, as on the Web3 port; otherwise it refers to `group`.
 std::optional<std::string> explorer_location(std::string_view path, std::string_view group);
 
-
 }  // namespace hanse::console
