@@ -11,6 +11,8 @@ import sys
 import tempfile
 from collections.abc import Iterator
 
+from together import included_by
+
 BASE = "44a8218"
 
 
@@ -46,6 +48,17 @@ def new_files(root: pathlib.Path) -> list[str]:
     added = git(root, "diff", "--name-only", "--diff-filter=A", "-M", "-l0", moved_tree(root)).stdout.splitlines()
     untracked = git(root, "ls-files", "-o", "--exclude-standard").stdout.splitlines()
     return sorted(name for name in {*added, *untracked} if (root / name).is_file())
+
+
+def affected_sources(root: pathlib.Path, commit: str, sources: list[str], settings: list[str]) -> list[str]:
+    """Returns the C++ sources that differ from `commit`, or that include a header that does. Returns all of them if one
+    of the files in `settings` differs, or if the history lacks the commit."""
+    difference = git(root, "diff", "--name-only", "--no-renames", commit, "--")
+    changed = {*difference.stdout.splitlines(), *git(root, "ls-files", "-o", "--exclude-standard").stdout.splitlines()}
+    if difference.returncode != 0 or changed.intersection(settings):
+        return sources
+    paths = {root / name for name in changed}
+    return [name for name in sources if name in changed or included_by(root / name, root) & paths]
 
 
 def new_lines(root: pathlib.Path) -> Iterator[tuple[str, int, str]]:

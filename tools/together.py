@@ -41,11 +41,11 @@ def defined_in(text: str) -> set[str]:
 
 
 @functools.cache
-def included_by(file: pathlib.Path) -> frozenset[pathlib.Path]:
+def included_by(file: pathlib.Path, root: pathlib.Path = ROOT) -> frozenset[pathlib.Path]:
     """Returns the project's headers that a file includes, directly or not."""
-    candidates = (base / name for name in INCLUDE.findall(file.read_text()) for base in (ROOT / "src", ROOT))
+    candidates = (base / name for name in INCLUDE.findall(file.read_text()) for base in (root / "src", root))
     direct = frozenset(header for header in candidates if header.is_file())
-    return direct.union(*map(included_by, direct))
+    return direct.union(*(included_by(header, root) for header in direct))
 
 
 @functools.cache
