@@ -43,7 +43,8 @@ await scenario('verify follows a chain, and names the certificate at fault', () 
   expectFailure(/CN=server.*hostname mismatch/, ...verify, bundle, '--host', 'other.example');
   expectFailure(/issued by CN=branch.*not among the given CAs/, ...verify, 'pki/server.crt');
   expectFailure(/CN=server.*invalid CA certificate/, ...verify, 'pki/forged.crt', '--intermediate', bundle);
-  openssl('x509 -in pki/server.crt -days -1 -CA pki/branch.crt -CAkey pki/branch-key.pem -out expired.crt');
+  openssl('req -new -key pki/server-key.pem -subj /CN=server -out server.csr');
+  openssl('x509 -req -in server.csr -days -1 -CA pki/branch.crt -CAkey pki/branch-key.pem -out expired.crt');
   expectFailure(/CN=server.*has expired/, ...verify, 'expired.crt', '--intermediate', 'pki/branch.crt');
 });
 
@@ -62,13 +63,12 @@ await scenario('verify notices a revoked intermediate CA, and says what it could
 await scenario("verify checks a chain's P-256 and SM2 certificates and their revocation", () => {
   json('chain', 'new', 'chain', '--sm', '--nodes', 1);
   json('client', 'new', 'chain', 'payments');
-  const verify = ['certificate', 'verify', 'chain/clients/payments/sdk.crt', '--ca', 'chain/ca/ca.crt'];
-  assert.deepEqual(json(...verify).chains.map(chain => chain.certificates[0].key), ['EC prime256v1', 'EC SM2', 'EC SM2']);
+  const verify = name => ['certificate', 'verify', `chain/clients/payments/${name}.crt`, '--ca', 'chain/ca/ca.crt'];
+  const names = ['sdk', 'sm_sdk', 'sm_ensdk'];
+  assert.deepEqual(names.map(name => json(...verify(name)).chains[0].certificates[0].key), ['EC prime256v1', 'EC SM2', 'EC SM2']);
   json('certificate', 'revoke', 'chain', 'payments');
-  expectFailure(/CN=payments.* has been revoked/, ...verify, '--crl', 'chain/ca/ca.crl');
-  const sm2 = write('sm2.crt', read('chain/clients/payments/sdk.crt').split(/(?=-----BEGIN)/)[1]);
-  expectFailure(/has been revoked/, ...verify.with(2, sm2), '--crl', 'chain/ca/ca.crl');
-  expectFailure(/not signed by any of the given CAs/, 'certificate', 'verify', 'pki/branch.crt', '--ca', 'pki/root.crt', '--crl', 'chain/ca/ca.crl');
+  for (const name of names) expectFailure(/CN=payments has been revoked/, ...verify(name), '--crl', 'chain/ca/crl.pem');
+  expectFailure(/not signed by any of the given CAs/, 'certificate', 'verify', 'pki/branch.crt', '--ca', 'pki/root.crt', '--crl', 'chain/ca/crl.pem');
 });
 
 await scenario('list reports expiry, and fails on a damaged file', () => {

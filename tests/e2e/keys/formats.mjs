@@ -12,7 +12,7 @@ write('old', 'old password\n');
 write('new', 'new password\n');
 
 for (const curve of ['secp256k1', 'SM2']) {
-  await scenario(`a ${curve} key passes from OpenSSL through every format and back`, () => {
+  await scenario(`a key on ${curve} passes from OpenSSL through every format and back`, () => {
     const suite = curve === 'SM2' ? ['--sm'] : [];
     openssl(`genpkey -algorithm EC -pkeyopt ec_paramgen_curve:${curve} -out ${curve}.pem`);
     openssl(`pkcs12 -export -nocerts -inkey ${curve}.pem -passout file:old -out ${curve}.pfx`);

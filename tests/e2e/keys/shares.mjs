@@ -3,12 +3,14 @@
 // Key shares, exchanged with shamir-mnemonic, the reference implementation of SLIP-39.
 import assert from 'node:assert/strict';
 import { execFileSync } from 'node:child_process';
+import { existsSync } from 'node:fs';
 import { join, resolve } from 'node:path';
 import { ethers, hanse, root } from '../harness/chain.mjs';
 import { scenario } from '../harness/runner.mjs';
 import { expectFailure, json, options, read, savedOnWindows, write } from './shell.mjs';
 
 const python = join(root, 'build/tools/slip39/bin/python');
+assert(existsSync(python), 'shamir-mnemonic is not installed. Run: ./dev setup test');
 
 // Answers each prompt of a command on a pseudo-terminal, and prints everything that the terminal shows.
 const kTypist = `
@@ -34,7 +36,7 @@ const wordsOf = file => read(file).trim().split('\n').at(-1);
 write('share-passphrase', 'open sesame\n');
 
 for (const suite of ['standard', 'sm']) {
-  await scenario(`a ${suite} key is split and recovered`, () => {
+  await scenario(`a key of the ${suite} suite is split and recovered`, () => {
     const { address } = json('account', 'new', ...(suite === 'sm' ? ['--sm'] : []));
     json('account', 'export', address, `${suite}-key.hex`);
     const { files } = json('account', 'split', address, suite, '--threshold', 3, '--shares', 5, '--passphrase-file', 'share-passphrase');

@@ -135,7 +135,7 @@ void add_certificate_inspection(Commands& commands, Command& certificate) {
 
   const auto request = std::make_shared<key_tools::VerificationRequest>();
   Command& verify = commands.add(certificate, "verify", "verify a certificate's chain of trust",
-                                 "hanse certificate verify sdk.crt --ca ca.crt --crl ca.crl",
+                                 "hanse certificate verify sdk.crt --ca ca.crt --crl crl.pem",
                                  [request](Format) { return run_verification(*request); });
   verify.add_option("FILE", request->file, "certificate file in PEM or DER format")->required();
   verify.add_option("--ca", request->root_files, "file with trusted CA certificates; repeatable")
