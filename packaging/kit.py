@@ -10,7 +10,9 @@ import shutil
 import sys
 
 ROOT = pathlib.Path(__file__).resolve().parent.parent
-BUILD_OUTPUT = {"node_modules", "target", "build", "dist", "artifacts", "generated", ".gradle"}
+# Running a template or an example creates these directories. Some of them contain keys.
+BUILD_OUTPUT = {"node_modules", "target", "build", "dist", "artifacts", "generated", "cache", ".gradle", "data",
+                "mychain", "network"}
 COPYRIGHT = re.compile(rb"^(//|#|--) Copyright the Hanse authors\n", re.MULTILINE)
 
 
@@ -43,4 +45,5 @@ def main() -> None:
     replace_tree(kit / "packages/@hanse/contracts", read_tree(ROOT / "contracts/src") | licence)
 
 
-main()
+if __name__ == "__main__":
+    main()

@@ -12,6 +12,8 @@ import re
 import subprocess
 from typing import NamedTuple
 
+import kit
+
 ROOT = pathlib.Path(__file__).resolve().parent.parent
 PROGRAM = ROOT / "build" / os.environ.get("HANSE_PRESET", "release") / "hanse"
 SUMMARY = "consortium ledger shared by several organisations"
@@ -131,6 +133,8 @@ def stage_program(folder: pathlib.Path, machine: Machine) -> None:
         write(folder / "share/hanse" / file.relative_to(PROGRAM.parent), file.read_bytes())
     for page in filter(pathlib.Path.is_file, (ROOT / "docs").rglob("*")):   # Errors and alerts cite these pages.
         write(folder / "share/doc/hanse" / page.relative_to(ROOT), page.read_bytes())
+    for name, content in kit.read_tree(ROOT / "examples").items():   # The tutorial and the quick starts use them.
+        write(folder / "share/doc/hanse/examples" / name, content)
     write(folder / "share/doc/hanse/notices.gz", gzip.compress(notices(machine).encode(), mtime=0))
 
 

@@ -67,8 +67,8 @@ std::string advice_for(const Json& output) {
   for (const Json& one : output.value("errors", Json::array())) {
     const std::string code = one.value("errorCode", "");
     if (code == kSourceNotFound)
-      return "\n\nImports are looked up in the working directory, lib and node_modules. For other locations, use "
-             "remappings.txt or --remap.";
+      return "\n\nImports are looked up in the working directory, lib, node_modules and the bundled packages in " +
+             solidity::bundled_packages().string() + ". For other locations, use remappings.txt or --remap.";
     if (code == kWrongVersion) return "\n\nChoose another compiler with --solc, or change the pragma.";
   }
   return "";

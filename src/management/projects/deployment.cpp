@@ -63,6 +63,8 @@ Result<void> post_to_console(const DeploymentOptions& options, std::string_view 
   const auto response = transfer(request);
   if (!response) return std::unexpected(response.error().error);
   if (response->status == 200) return {};
+  if (response->status == 405)
+    return fail(Code::refused, "the console is not enabled; set [console] enabled = yes in config.ini");
   const Json body = Json::parse(response->body, nullptr, false);
   const auto text = "/error/text"_json_pointer;
   if (!body.contains(text) || !body[text].is_string()) return fail(Code::refused, "HTTP status {}", response->status);

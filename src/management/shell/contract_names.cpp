@@ -68,8 +68,8 @@ Result<NamedContract> load_contract(const admin::Endpoint& endpoint, const std::
     if (!entry.contains(key) || !entry[key].is_string())
       return fail(Code::corrupt, "{} is damaged; replace it with `hanse contract add`", path);
   auto functions = TRY(functions_in(entry["abi"].get<std::string>()));
-  return NamedContract{entry["address"].get<std::string>(), entry["code_hash"].get<std::string>(),
-                       std::move(functions)};
+  return NamedContract{entry["address"].get<std::string>(), entry["code_hash"].get<std::string>(), std::move(functions),
+                       entry["abi"].get<std::string>()};
 }
 
 Result<NamedContract> find_contract(const admin::Endpoint& endpoint, const std::string& name) {
@@ -105,6 +105,7 @@ Result<bool> resolve_names(admin::ContractRequest& request) {
   if (!is_valid_name(request.address)) return true;
   const NamedContract contract = TRY(find_contract(request.endpoint, request.address));
   request.address = contract.address;
+  request.abi = contract.abi_text;
   const auto function = find_function(contract, request.function, request.arguments.size());
   if (!function && (request.function.empty() || request.function.contains('('))) return true;
   if (!function) return pass(function);

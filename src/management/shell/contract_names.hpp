@@ -13,6 +13,7 @@ namespace hanse::shell {
 struct NamedContract {
   std::string address, code_hash;
   std::vector<abi::Declaration> functions;
+  std::string abi_text;
 };
 
 NamedFiles contract_files(const admin::Endpoint& endpoint);

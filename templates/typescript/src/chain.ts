@@ -1,6 +1,7 @@
 // SPDX-License-Identifier: Apache-2.0
 // Copyright the Hanse authors
 // The connection to a node, and the account that signs this service's transactions.
+import { createPrivateKey } from 'node:crypto';
 import { readFileSync } from 'node:fs';
 import { createPublicClient, createWalletClient, defineChain, getAddress, http, publicActions } from 'viem';
 import type { Abi, Address, ContractConstructorArgs, Hash, Hex, TransactionReceipt } from 'viem';
@@ -10,8 +11,12 @@ const { HANSE_WEB3_URL, HANSE_RPC_TOKEN, HANSE_PRIVATE_KEY, HANSE_PRIVATE_KEY_FI
 
 function readPrivateKey(): Hex {
   const text = HANSE_PRIVATE_KEY_FILE ? readFileSync(HANSE_PRIVATE_KEY_FILE, 'utf8') : HANSE_PRIVATE_KEY;
+  if (text?.includes('-----BEGIN')) {
+    const { crv, d } = createPrivateKey(text).export({ format: 'jwk' });
+    if (crv === 'secp256k1' && d) return `0x${Buffer.from(d, 'base64url').toString('hex')}`;
+  }
   const digits = text?.trim().match(/^(?:0x)?([0-9a-f]{64})$/i)?.[1];
-  if (!digits) throw new Error('HANSE_PRIVATE_KEY_FILE must name a UTF-8 file that contains a key of 64 hex digits');
+  if (!digits) throw new Error('HANSE_PRIVATE_KEY_FILE must name a UTF-8 file with a secp256k1 key in PEM or hex format');
   return `0x${digits}`;
 }
 

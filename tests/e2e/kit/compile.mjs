@@ -10,7 +10,9 @@ const kBox = `${kHeader}import {twice} from "math/Twice.sol";
 /// @notice 盒子
 contract Box {
     uint256 public value;
+    error TooSmall(uint256 given, string unit);
     constructor(uint256 half) { value = twice(half); }
+    function check(uint256 given) external view { if (given < value) revert TooSmall(given, "kg"); }
 }
 `;
 
@@ -42,15 +44,19 @@ async function checkDeployment({ directory, attempt, run, write }) {
   write(directory, 'standard.sh', `set -e
 hanse contract deploy contracts/Box.sol 21 --from test0 --rpc "$HANSE_WEB3_URL"
 hanse contract call Box value --rpc "$HANSE_WEB3_URL"
+hanse contract call Box check 1 --rpc "$HANSE_WEB3_URL" 2>&1 || true
+hanse contract send Box check 2 --from test0 --rpc "$HANSE_WEB3_URL" 2>&1 || true
 curl -sS "$HANSE_CONSOLE_URL/api/v1/contract" --json '{"address": "0x5fbdb2315678afecb367f032d93f642f64180aa3"}'`);
-  assert.match(await run(directory, 'hanse dev --free-ports -q -- sh standard.sh'), /name +Box\n42\n.*"abi":.*half/);
+  assert.match(await run(directory, 'hanse dev --free-ports -q -- sh standard.sh'), /name +Box\n42\n.*TooSmall\(1, "?kg"?\)\n.*TooSmall\(2, "?kg"?\)\n.*"abi":.*half/);
 
   write(directory, 'sm.sh', `set -e
 hanse contract deploy contracts/Box.sol 4 --from test0 --rpc "$HANSE_RPC_URL" --group group0
 hanse contract call Box value --rpc "$HANSE_RPC_URL" --group group0
+hanse contract call Box check 1 --rpc "$HANSE_RPC_URL" --group group0 2>&1 || true
+hanse contract send Box check 2 --from test0 --rpc "$HANSE_RPC_URL" --group group0 2>&1 || true
 hanse contract deploy artifacts/Box.json 4 --from test0 --rpc "$HANSE_RPC_URL" --group group0`);
   const sm = await attempt(directory, 'hanse dev --sm --free-ports -q -- sh sm.sh');
-  assert.match(sm.output, /name +Box\n8\n[^]*compiled for the other crypto suite/);
+  assert.match(sm.output, /name +Box\n8\n.*TooSmall\(1, "?kg"?\)\n.*TooSmall\(2, "?kg"?\)\n[^]*SM group; compile it with --sm/);
   assert.equal(sm.status, 1);
   await run(directory, 'hanse dev --sm --free-ports -q --dir kept -- true');
   assert.equal(await run(directory, 'hanse dev -q --dir kept -- printenv HANSE_SUITE'), 'sm\n');

@@ -49,6 +49,7 @@ export default async function ({ directory, generate, run, runDocumented, withSe
   write(directory, 'Notes.sol', notes);
   const existing = await generate('typescript', '--contracts', 'Notes.sol');
   renameSync(join(project, 'node_modules'), join(existing, 'node_modules'));
-  await withServer(existing, 'npm run dev', kStarted, useNotes);
+  await run(existing, 'hanse account export test1 key.pem');
+  await withServer(existing, 'npm run dev', kStarted, useNotes, { HANSE_PRIVATE_KEY_FILE: 'key.pem' });
   assert.match(await run(existing, 'npm test'), /pass [1-9]/);
 }

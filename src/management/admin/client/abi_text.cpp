@@ -317,7 +317,7 @@ Result<U256> parse_number(std::string_view text) {
 
 Result<Address> parse_address(std::string_view text) {
   auto address = fixed_from_hex<Address::kSize>(text);
-  if (!address) return fail(Code::bad_request, "invalid address \"{}\": {}", text, address.error().text);
+  if (!address) return fail(Code::bad_request, "invalid address \"{}\": expected 0x and 40 hex digits", text);
   return address;
 }
 

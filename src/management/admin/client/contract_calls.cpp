@@ -5,7 +5,9 @@
 #include <fmt/format.h>
 
 #include <algorithm>
+#include <nlohmann/json.hpp>
 
+#include "access/sdk/client.hpp"
 #include "base/hex.hpp"
 #include "base/text_encoding.hpp"
 #include "management/admin/client/abi_text.hpp"
@@ -18,6 +20,30 @@
 namespace hanse::admin {
 namespace {
 
+// An Error has no field for a revert's output, so the call is repeated. Returns no bytes if the node rejects that.
+Bytes query_revert_output(const Endpoint& endpoint, const Order& order) {
+  using Json = nlohmann::json;
+  Json call{{"data", to_hex0x(order.input)}, {"value", order.value.to_quantity()}};
+  if (order.to) call["to"] = to_hex0x(*order.to);
+  if (order.from) call["from"] = to_hex0x(*order.from);
+  const Json tracer{{"tracer", "callTracer"}, {"tracerConfig", {{"onlyTopCall", true}}}};
+  sdk::JsonRpcClient node(server_of(endpoint));
+  const auto response =
+      endpoint.group.empty()
+          ? node.call("debug_traceCall", Json::array({call, "latest", tracer}).dump())
+          : node.call("call", Json::array({endpoint.group, "", call.value("to", ""), call["data"]}).dump());
+  const Json result = Json::parse(response.value_or(""), nullptr, false);
+  if (!result.contains("output") || !result["output"].is_string()) return {};
+  return from_hex(result["output"].get<std::string>()).value_or(Bytes());
+}
+
+// Replaces the selector of a custom error with its name, if the ABI declares it.
+Error with_error_name(const Error& error, const Endpoint& endpoint, const Order& order, const std::string& abi) {
+  if (error.code != Code::execution_reverted || abi.empty()) return error;
+  const auto name = describe_custom_error(abi, query_revert_output(endpoint, order));
+  return name ? error.with_text("execution reverted: " + *name) : error;
+}
+
 Result<Outcome> sign_and_send(GroupClient& group, const ContractRequest& options, Order order) {
   const auto key = TRY(find_account(options.accounts, options.from, group.suite()));
   if (key.suite != group.suite())
@@ -27,10 +53,13 @@ Result<Outcome> sign_and_send(GroupClient& group, const ContractRequest& options
   if (!value) return fail(Code::bad_request, "--value {}: {}", options.value, value.error().text);
   order.value = *value;
   auto outcome = group.send(key, order);
-  if (outcome && !outcome->succeeded)
-    return fail(Code::execution_failed, "transaction {} failed in block {}: {}", outcome->transaction_hash,
-                outcome->block_number, outcome->message);
-  return outcome;
+  const std::string& abi = order.to ? options.abi : order.abi;
+  order.from = address_of(key.suite, key.public_key);
+  if (!outcome) return std::unexpected(with_error_name(outcome.error(), options.endpoint, order, abi));
+  if (outcome->succeeded) return outcome;
+  const auto name = describe_custom_error(abi, outcome->output);
+  return fail(Code::execution_failed, "transaction {} failed in block {}: {}{}", outcome->transaction_hash,
+              outcome->block_number, outcome->message, name ? ": " + *name : "");
 }
 
 struct Prepared {
@@ -160,8 +189,9 @@ Result<Outcome> deploy_evm(const ContractRequest& options, std::string_view cont
   append(code->init_code, constructor.arguments);
   const auto group = TRY(connect(options.endpoint));
   if (code->suite && *code->suite != group->suite())
-    return fail(Code::bad_request, "{} was compiled for the other crypto suite; compile it {} --sm", options.file,
-                group->suite() == Suite::sm ? "with" : "without");
+    return fail(Code::bad_request, "{} was compiled for {}", options.file,
+                group->suite() == Suite::sm ? "standard groups, but this is an SM group; compile it with --sm"
+                                            : "SM groups, but this is a standard group; compile it without --sm");
   return sign_and_send(*group, options, {.input = std::move(code->init_code), .abi = std::move(code->abi)});
 }
 
@@ -197,7 +227,9 @@ Result<CallOutput> contract_call(const ContractRequest& options) {
     if (!caller) return fail(Code::bad_request, "--from must be an address for a call: {}", caller.error().text);
     prepared.order.from = *caller;
   }
-  const auto output = TRY(prepared.group->call(prepared.order));
+  const auto result = prepared.group->call(prepared.order);
+  if (!result) return std::unexpected(with_error_name(result.error(), options.endpoint, prepared.order, options.abi));
+  const Bytes& output = *result;
   if (output.empty() && !prepared.function.outputs.empty())
     return fail(Code::not_found, "{} returned no data; is there a contract at that address?", options.address);
   const auto values = decode_values(prepared.function.outputs, output);

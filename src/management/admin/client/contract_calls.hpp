@@ -21,6 +21,7 @@ struct ContractRequest {
   std::string artifact;                     // deploy: if set, it is used instead of the file's content
   std::string abi_file, path;               // deploy, WebAssembly only
   std::string address, function, data;      // call, send
+  std::string abi;                          // call, send: if set, custom errors are decoded with this JSON ABI
   std::vector<std::string> arguments;
   bool checks_code = false;  // send
 };

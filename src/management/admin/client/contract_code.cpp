@@ -7,6 +7,7 @@
 
 #include "base/hex.hpp"
 #include "base/text_encoding.hpp"
+#include "management/admin/client/abi_text.hpp"
 
 namespace hanse::admin {
 namespace {
@@ -174,6 +175,25 @@ Result<ContractAbi> parse_contract_abi(std::string_view text) {
     return fail(Code::bad_encoding, "the ABI is nested more than {} levels deep", kDepthMax);
   const std::string json = entries->dump();
   return ContractAbi{json, constructor_in(json).value_or("")};
+}
+
+std::optional<std::string> describe_custom_error(std::string_view abi, BytesView output) {
+  constexpr std::size_t kSelectorSize = 4;
+  const auto checked = parse_contract_abi(abi);  // It limits the depth.
+  if (!checked || output.size() < kSelectorSize) return std::nullopt;
+  for (const Json& entry : Json::parse(checked->json)) {
+    const Json *type = member(&entry, "type"), *name = member(&entry, "name"), *inputs = member(&entry, "inputs");
+    if (!type || *type != "error" || !name || !name->is_string() || !inputs) continue;
+    const auto error = parse_signature(name->get<std::string>() + types_in(*inputs));
+    const auto has_selector = [&](Suite suite) {
+      return equal(BytesView(hash_of(suite, as_bytes(error->canonical))).first(kSelectorSize),
+                   output.first(kSelectorSize));
+    };
+    if (!error || !(has_selector(Suite::standard) || has_selector(Suite::sm))) continue;
+    if (const auto values = decode_values(error->inputs, output.subspan(kSelectorSize)))
+      return printable(fmt::format("{}({})", error->name, fmt::join(*values, ", ")));
+  }
+  return std::nullopt;
 }
 
 }  // namespace hanse::admin

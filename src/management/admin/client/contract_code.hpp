@@ -33,4 +33,7 @@ struct ContractAbi {
 // Accepts a JSON ABI, or an object with the ABI in its member `abi`. Errors: bad_encoding.
 Result<ContractAbi> parse_contract_abi(std::string_view text);
 
+// Returns a text such as "WrongStatus(2)" if the JSON ABI declares the custom error in a revert's output.
+std::optional<std::string> describe_custom_error(std::string_view abi, BytesView output);
+
 }  // namespace hanse::admin
