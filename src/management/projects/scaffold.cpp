@@ -141,9 +141,9 @@ Result<ProjectTemplate> create_project(const ProjectRequest& request) {
                 fmt::join(templates | std::views::transform(&ProjectTemplate::name), ", "));
   FileTree files = TRY(read_bundled_tree(template_directory() / chosen->name));
   files.erase(kManifest);
-  for (auto& [path, text] : files) {
-    replace_every(text, "hanse-app", package_name(request.directory, '-'));
-    replace_every(text, "hanse_app", package_name(request.directory, '_'));
+  for (const char separator : {'-', '_'}) {
+    const std::string name = package_name(request.directory, separator);
+    for (auto& [path, text] : files) replace_every(text, fmt::format("hanse{}app", separator), name);
   }
   if (!request.contracts.empty()) {
     if (chosen->sample.empty())

@@ -54,7 +54,7 @@ void add_certificate_web3(Commands& commands, Command& certificate) {
                               [options](Format) { return answer_from(issue_web3_certificates(*options)); });
   app.add_option("DIR", options->folder, "chain, organisation or node directory")->required();
   app.add_option("--host", options->hosts,
-                 "host name or IP address that clients use; repeatable (default: those of the current certificate)")
+                 "host name or IP address that clients use; repeatable (default: the hosts in the current certificate)")
       ->delimiter(',')
       ->allow_extra_args(false);
   app.add_option(
