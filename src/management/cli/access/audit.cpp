@@ -12,7 +12,7 @@
 namespace hanse::cli {
 namespace {
 
-constexpr const char* kAuditDirectoryHelp = "the directory of a chain, a node, an RPC service or an audit log";
+constexpr const char* kAuditDirectoryHelp = "chain, node, RPC service or audit log directory";
 
 struct AuditVerifyArguments {
   std::string directory;
@@ -137,11 +137,12 @@ Result<Answer> run_audit_search(const AuditSearchArguments& arguments) {
 
 void add_audit_verify(Commands& commands, Command& audit) {
   const auto arguments = std::make_shared<AuditVerifyArguments>();  // shared with the action
-  Command& verify = commands.add(audit, "verify", "check that no record was edited, removed, inserted or reordered",
-                                 "hanse audit verify /tmp/chain/node0 --heads-from node0.log",
-                                 [arguments](Format) { return run_audit_verify(*arguments); });
+  Command& verify =
+      commands.add(audit, "verify", "check that no record has been edited, removed, inserted or reordered",
+                   "hanse audit verify /tmp/chain/node0 --heads-from node0.log",
+                   [arguments](Format) { return run_audit_verify(*arguments); });
   verify.add_option("DIR", arguments->directory, kAuditDirectoryHelp)->required();
-  verify.add_option("--head", arguments->heads, "a saved head hash that the log in DIR must still contain")
+  verify.add_option("--head", arguments->heads, "saved head hash that the log in DIR must still contain")
       ->type_name("SEQ:HASH")
       ->allow_extra_args(false)
       ->check(audit_option_problem<auth::parse_audit_head>);
@@ -157,8 +158,8 @@ void add_audit_search(Commands& commands, Command& audit) {
                                  "hanse audit search /tmp/chain --kind denial --since 2026-01-31",
                                  [arguments](Format) { return run_audit_search(*arguments); });
   search.add_option("DIR", arguments->directory, kAuditDirectoryHelp)->required();
-  search.add_option("--text", arguments->text, "text to find in any field, ignoring case");
-  search.add_option("--kind", arguments->kind, "the kind of event")
+  search.add_option("--text", arguments->text, "text to search for in any field (case-insensitive)");
+  search.add_option("--kind", arguments->kind, "kind of event")
       ->one_of_ignoring_case({"change", "denial", "login", "read"});
   search.add_option("--caller", arguments->caller, "caller name (exact match, case-insensitive)");
   search
@@ -169,7 +170,7 @@ void add_audit_search(Commands& commands, Command& audit) {
   search.add_option("--until", arguments->until, "show only records before this date or time")
       ->type_name("TIME")
       ->check(audit_option_problem<auth::parse_audit_time>);
-  search.add_option("--limit", arguments->limit, "the maximum number of records")
+  search.add_option("--limit", arguments->limit, "maximum number of records")
       ->check(Range(1u, 100'000u))
       ->capture_default_str();
 }

@@ -40,7 +40,7 @@ void add_client_changes(Commands& commands, Command& client) {
                        "hanse client add ./mychain payments --role app\n"
                        "  hanse client add ./mychain sdk --role app --certificate ./mychain/sdk/sdk.crt",
                        add_policy_client);
-  added.add_option("--role", request->role, "role from the policy, such as admin, app or reader")->required();
+  added.add_option("--role", request->role, "role defined in the policy, such as admin, app or reader")->required();
   added.add_option("--account", request->accounts, "address of an account that the client owns; repeatable")
       ->allow_extra_args(false);
   add_key_options(added, *request);
@@ -58,10 +58,10 @@ void add_client_changes(Commands& commands, Command& client) {
                   "how long older keys stay valid: 0, or a duration such as 30s, 10m, 2h or 7d")
       ->capture_default_str();
   add_key_options(rotated, *request);
-  add("revoke", "reject all credentials of a client, or remove one of its API keys",
+  add("revoke", "reject all of a client's credentials, or remove one of its API keys",
       "hanse client revoke ./mychain payments\n  hanse client revoke ./mychain payments --key 3f9a1c07",
       revoke_policy_client)
-      .add_option("--key", request->key_id, "remove only the key with this ID from `hanse client list`")
+      .add_option("--key", request->key_id, "remove only the key with this ID, as shown by `hanse client list`")
       ->check(reject_empty_value);
 }
 

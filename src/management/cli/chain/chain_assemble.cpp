@@ -113,7 +113,7 @@ void add_chain_assemble(Commands& commands, Command& chain) {
                   "group to invite the organisation to; repeatable (default: the chain's initial groups)")
       ->allow_extra_args(false);
   add("join", "configure your nodes to join an existing chain", "hanse chain join /tmp/bank-e chain0.invitation",
-      "invitation file from `hanse chain invite`", chain_join)
+      "invitation file written by `hanse chain invite`", chain_join)
       .add_flag("--force", other->force, kForceHelp);
 }
 

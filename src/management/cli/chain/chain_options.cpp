@@ -19,7 +19,7 @@ void add_group_options(Command& app, GroupOptions& options, ChainPlan& plan) {
       ->capture_default_str();
   app.add_option("--chain", plan.chain_id, "FISCO BCOS chain ID")->capture_default_str();
   app.add_flag("--sm", options.sm,
-               "use SM2 and SM3 unless a group specifies its suite; a new chain also gets TLCP certificates");
+               "use SM2 and SM3 unless a group specifies its own suite; a new chain also gets TLCP certificates");
 }
 
 void add_genesis_options(Command& app, ChainPlan& plan, bool& open) {
@@ -54,7 +54,7 @@ void add_genesis_options(Command& app, ChainPlan& plan, bool& open) {
       ->capture_default_str();
   app.add_flag("--native", plan.native_rules, kNativeHelp);
   app.add_flag("--fund-test-accounts", plan.fund_test_accounts,
-               "fund each account of the public test mnemonic with 10,000 coins; implies --open");
+               "give 10,000 coins to each account derived from the public test mnemonic; implies --open");
   app.add_flag("--open", open, "do not create a committee; any account can then change members and settings");
   app.add_option("--empty-blocks", plan.empty_blocks,
                  "number of empty blocks to produce, one per second, after a block with transactions; for tools that "
@@ -83,7 +83,7 @@ void add_wasm_port_option(Command& app, ChainPlan& plan) {
 void add_remote_clients_option(Command& app, const std::function<void(bool)>& set, const std::string& otherwise) {
   app.add_option_function(
          "--remote-clients", [set](const std::string& choice) { set(choice == "secured"); },
-         "with secured, RPC ports that do not listen on loopback require an access policy and Web3 TLS; open removes "
+         "secured requires an access policy and Web3 TLS on non-loopback RPC ports; open removes "
          "this requirement; "
          "default: " +
              otherwise)

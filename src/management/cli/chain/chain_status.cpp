@@ -89,9 +89,9 @@ void add_chain_status(Commands& commands, Command& chain) {
     bool checks = false;
   };
   auto options = std::make_shared<Options>();
-  Command& app = commands.add(
-      chain, "status", "show the status and problems of each node", "hanse chain status /tmp/chain -o json",
-      [options](Format) { return chain_status(options->folder, options->group, options->checks); });
+  Command& app =
+      commands.add(chain, "status", "show each node's status and any problems", "hanse chain status /tmp/chain -o json",
+                   [options](Format) { return chain_status(options->folder, options->group, options->checks); });
   app.add_option("DIR", options->folder, "chain or node directory")->required();
   app.add_option("--group", options->group, "group ID (default: the first group)");
   app.add_flag("--check", options->checks,

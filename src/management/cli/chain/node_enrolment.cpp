@@ -81,16 +81,16 @@ void add_enrol(Commands& commands, Command& node) {
       "hanse node enrol /tmp/node0 --name node0 --address 10.0.0.1:30300 --ca ca.crt --governor 0xf39f…",
       [options](Format) { return node_enrol(*options); });
   app.add_option("DIR", request.folder, "node directory; created if missing")->required();
-  app.add_option("--name", request.name, "node name, unique in the organisation")->required();
+  app.add_option("--name", request.name, "node name, unique within the organisation")->required();
   app.add_option("--address", request.address, "host:port that peers use to reach the node")->required();
   app.add_option("--ca", request.ca_file, "the organisation's CA certificate")->required();
-  app.add_option("--governor", request.governor, "the organisation's governor account, from `hanse org new`");
+  app.add_option("--governor", request.governor, "the organisation's governor account, as printed by `hanse org new`");
   app.add_option("--sm-governor", request.sm_governor, "the organisation's governor account for SM groups");
-  app.add_option("--web3-host", request.web3_hosts, "name or IP address that Web3 clients use; repeatable")
+  app.add_option("--web3-host", request.web3_hosts, "host name or IP address that Web3 clients use; repeatable")
       ->allow_extra_args(false);
   add_group_options(app, options->groups, options->plan);
   app.get_option("--group")->description("group that the node belongs to, as ID, ID:standard or ID:sm; repeatable");
-  app.get_option("--sm")->description("use SM2 and SM3 unless a group specifies its suite");
+  app.get_option("--sm")->description("use SM2 and SM3 unless a group specifies its own suite");
 }
 
 void add_approve(Commands& commands, Command& node) {
@@ -105,7 +105,8 @@ void add_approve(Commands& commands, Command& node) {
   const Option* create = app.add_flag("--create", chain.creates, "create a chain whose sealers are the approved nodes");
   app.add_option("--members", chain.member_files, "request files for the other founders' nodes")->needs(create);
   app.add_option("--join", chain.invitation_file, "join the chain described in this invitation file")->excludes(create);
-  app.add_flag("--force", chain.force, "let --create or --join replace the chain of nodes that have not started");
+  app.add_flag("--force", chain.force,
+               "let --create or --join replace the existing chain; use only before any node has started");
   app.add_flag("--renew", request->renews, "issue new certificates for all approved nodes");
   app.add_option("--trust", request->trusted_files,
                  "add another organisation's node request, CA certificate or revocation list; repeatable")
@@ -134,7 +135,7 @@ void add_configure(Commands& commands, Command& node) {
       [options](Format) { return node_configure(*options); });
   app.add_option("DIR", request.folder, "node directory")->required();
   app.add_option("--name", request.name, "name under which the node was enrolled")->required();
-  app.add_option("--settings", request.settings_file, "file with settings for config.ini, such as the ports")
+  app.add_option("--settings", request.settings_file, "file containing settings for config.ini, such as port numbers")
       ->required();
   app.add_option("--approval", request.approval_folder, "copy of the directory written by `hanse node approve`")
       ->required();

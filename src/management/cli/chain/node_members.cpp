@@ -63,13 +63,14 @@ void add_node_members(Commands& commands, Command& node) {
     app.add_option("--from", options->from,
                    "signing account, as in `hanse contract send` (default: the governance keys in DIR, or a new "
                    "account if the group has no committee)");
-    app.add_option("--accounts", options->accounts, "directory of account keys")->capture_default_str();
+    app.add_option("--accounts", options->accounts, "directory containing account keys")->capture_default_str();
     return {app, std::move(options)};
   };
   const auto add_named = [&](const std::string& verb, const std::string& description,
                              Result<MembershipResult> (*run)(const MembershipRequest&)) {
     auto [app, options] = add(verb, description, fmt::format("hanse node {} /tmp/chain node4", verb), run);
-    app.add_option("NODE", options->node, "name of a local node, such as node4, or ID of a remote node")->required();
+    app.add_option("NODE", options->node, "name of a local node, such as node4, or the ID of a remote node")
+        ->required();
     app.add_flag("--force", options->force, kForceHelp);
     return std::pair<Command&, std::shared_ptr<MembershipRequest>>(app, options);
   };

@@ -131,7 +131,7 @@ void add_node_request(Commands& commands, Command& node) {
   app.add_option("DIR", options->folder, "your organisation's directory")->required();
   app.add_option("--host", options->host, "host name or IP address that peers use to reach the node")->required();
   app.add_option("--key", options->key_files,
-                 "node key file from `hanse key new`, one per crypto suite (default: generate keys)")
+                 "node key file written by `hanse key new`, one per crypto suite (default: generate keys)")
       ->allow_extra_args(false);
   app.add_option("--index", options->first_index,
                  "lowest node number to use; set this if earlier nodes have been moved to other machines")

@@ -155,7 +155,7 @@ struct AccountVerbs {
   }
   Command& add_with_store(const char* verb, const char* description, const char* example, Run run) const {
     Command& command = add(verb, description, example, run);
-    command.add_option("--accounts", options->folder, "directory of account keys")->capture_default_str();
+    command.add_option("--accounts", options->folder, "directory containing account keys")->capture_default_str();
     return command;
   }
 };
@@ -216,12 +216,12 @@ void add_mnemonic_verbs(const AccountVerbs& verbs) {
   Command& derive = verbs.add_with_store("derive", "derive accounts from a mnemonic and store them",
                                          "hanse account derive wallet.txt --count 3", account_derive);
   derive.add_option("FILE", request.file,
-                    "file with a BIP-39 mnemonic or a hex seed, or - for standard input; omit it to be prompted");
-  const Option* index = derive.add_option("--index", request.index, "last index of the path m/44'/60'/0'/0/INDEX")
+                    "file containing a BIP-39 mnemonic or a hex seed, or - for standard input; omit it to be prompted");
+  const Option* index = derive.add_option("--index", request.index, "value of INDEX in the path m/44'/60'/0'/0/INDEX")
                             ->check(Range(0u, bip32::kHardened - 1))
                             ->capture_default_str();
-  derive.add_option("--path", request.path, "complete BIP-32 path")->excludes(index);
-  derive.add_option("--count", request.count, "number of consecutive accounts")
+  derive.add_option("--path", request.path, "full BIP-32 derivation path")->excludes(index);
+  derive.add_option("--count", request.count, "number of consecutive accounts to derive")
       ->check(Range(1u, kCountMax))
       ->capture_default_str();
   derive.add_flag("--sm", options.sm, "derive SM2 keys, for SM groups");

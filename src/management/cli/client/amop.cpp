@@ -76,7 +76,7 @@ void add_shared(Command& app, TopicRequest& options) {
   app.add_option("--allow", options.allowed,
                  "address or account allowed to use your private topic; repeatable; replaces the previous list")
       ->allow_extra_args(false);
-  app.add_option("--accounts", options.accounts, "directory of account keys")->capture_default_str();
+  app.add_option("--accounts", options.accounts, "directory containing account keys")->capture_default_str();
 }
 
 }  // namespace

@@ -129,7 +129,7 @@ void add_load_options(Command& app, LoadOptions& options) {
   app.add_option("--txs", options.count, "number of transactions; all are signed before timing starts")
       ->check(Range(std::size_t{1}, kTransactionsMax))
       ->capture_default_str();
-  app.add_option("--rate", options.rate, "transactions per second (default: as fast as the chain commits)")
+  app.add_option("--rate", options.rate, "transactions per second (default: as fast as the chain can commit them)")
       ->check(Range(0.1, 1e6));
   app.add_option("--pids", options.pids,
                  "process IDs of the nodes, used to report the CPU time of the nodes and their services")

@@ -94,7 +94,7 @@ void add_target(Command& app, ContractRequest& options) {
   app.add_option("ADDRESS", options.address, "contract address or name")->required();
   app.add_option(
       "FUNCTION", options.function,
-      "function signature, such as \"balanceOf(address)(uint256)\"; a named contract needs only the function's name");
+      "function signature, such as \"balanceOf(address)(uint256)\"; for a named contract, the function name is enough");
   app.add_word_list(kVerbatim, options.arguments, "function arguments; write arrays as [a,b] and tuples as (a,b)");
   app.add_option("--data", options.data, "hex calldata to use instead of FUNCTION");
 }
@@ -111,7 +111,7 @@ void add_contract(Commands& commands) {
                                     [options, deployment](Format) { return run_deploy(*options, *deployment); });
   deploying
       .add_option("FILE", options->file,
-                  "file with Solidity source, hex bytecode, a JSON compiler artifact or a WebAssembly module")
+                  "file containing Solidity source, hex bytecode, a JSON compiler artifact or a WebAssembly module")
       ->required();
   deploying.add_word_list(kVerbatim, options->arguments,
                           "constructor arguments; write arrays as [a,b] and tuples as (a,b)");
@@ -120,11 +120,11 @@ void add_contract(Commands& commands) {
       "local name under which to save the address and ABI (default for a Solidity file: the contract's name)");
   deploying.add_option("--console-url", deployment->console_url, "console to register the ABI with");
   deploying.add_option("--console-token-file", deployment->console_token_file,
-                       "file with a console token that has the developer role");
+                       "file containing a console token that has the developer role");
   deploying.add_option("--contract", options->contract, "contract name, if FILE contains several");
   deploying.add_option("--constructor", options->constructor,
                        "constructor parameter types, such as \"(string,uint256)\"; required if FILE has no ABI");
-  deploying.add_option("--abi", options->abi_file, "file with the JSON ABI of a WebAssembly contract");
+  deploying.add_option("--abi", options->abi_file, "file containing the JSON ABI of a WebAssembly contract");
   deploying.add_option("--path", options->path,
                        "BFS path for a WebAssembly contract, such as /apps/token; requires --group");
   add_compiler_options(deploying, deployment->compiler);

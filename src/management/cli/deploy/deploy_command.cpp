@@ -16,7 +16,7 @@ namespace hanse::cli {
 namespace {
 
 constexpr const char* kDeployForceHelp =
-    "proceed even if a quorum check or version check fails, or outside the upgrade window";
+    "proceed even if a quorum check or version check fails, or the upgrade window is closed";
 
 struct ChangeOptions : deploy::ApplyOptions {
   std::string path, release;
@@ -53,7 +53,7 @@ void add_deploy_init(Commands& commands, Command& noun) {
   verb.add_option("DIR", request->directory, "new directory, or an organisation's directory")->required();
   verb.add_option("--name", request->organisation, "organisation name (default: the directory's name)");
   verb.add_option("--release", request->release, "Hanse tarball to install on the hosts");
-  verb.add_option("--host", request->hosts, "ssh destination of a host that will run one node; repeatable")
+  verb.add_option("--host", request->hosts, "SSH destination of a host that will run one node; repeatable")
       ->allow_extra_args(false);
   verb.add_flag("--sm", request->sm, "use SM2 and SM3");
 }
@@ -67,8 +67,10 @@ void add_deploy_plan(Commands& commands, Command& noun) {
   const auto add_goal = [&](const char* name, deploy::Goal goal, const char* help) {
     return verb.add_flag_callback(name, [options, goal] { options->goal = goal; }, help);
   };
-  const Option* upgrade = add_goal("--upgrade", deploy::Goal::upgrade, "show the steps of `hanse deploy upgrade`");
-  add_goal("--rollback", deploy::Goal::rollback, "show the steps of `hanse deploy rollback`")->excludes(upgrade);
+  const Option* upgrade =
+      add_goal("--upgrade", deploy::Goal::upgrade, "show the steps that `hanse deploy upgrade` would take");
+  add_goal("--rollback", deploy::Goal::rollback, "show the steps that `hanse deploy rollback` would take")
+      ->excludes(upgrade);
   verb.add_flag("--force", options->force, "show the steps that would be taken with --force");
 }
 
@@ -83,7 +85,7 @@ void add_deploy_change(Commands& commands, Command& noun, deploy::Goal goal, con
     verb.add_option("--release", options->release,
                     "Hanse tarball to upgrade to; its path is saved in the deployment file");
   verb.add_option("--plan", options->expected_plan,
-                  "ID that `hanse deploy plan` printed; fail if the steps have changed");
+                  "plan ID printed by `hanse deploy plan`; fail if the steps have changed");
   verb.add_flag("--force", options->force, kDeployForceHelp);
 }
 
@@ -129,7 +131,7 @@ void add_deploy_agent(Commands& commands, Command& noun) {
     const std::string json = deploy::encode(deploy::describe_this_release());
     return Answer{json, json};
   };
-  Command& verb = commands.add(noun, "agent", "run the host agent; the other deploy commands start it over ssh",
+  Command& verb = commands.add(noun, "agent", "run the host agent; the other deploy commands start it over SSH",
                                "hanse deploy agent --describe", action);
   verb.add_flag("--describe", options->describes, "print this release's agent protocol and store formats, and exit");
   verb.add_option("--install-directory", options->install_directory, "directory for releases and deployment records");
@@ -149,9 +151,8 @@ void add_deploy(Commands& commands) {
   add_deploy_init(commands, noun);
   add_deploy_check(commands, noun);
   add_deploy_plan(commands, noun);
-  add_deploy_change(
-      commands, noun, deploy::Goal::apply, "apply",
-      "make the hosts match the deployment file; exit with status 3 while it waits for other organisations");
+  add_deploy_change(commands, noun, deploy::Goal::apply, "apply",
+                    "make the hosts match the deployment file; exit with status 3 if waiting for other organisations");
   add_deploy_status(commands, noun);
   add_deploy_change(commands, noun, deploy::Goal::upgrade, "upgrade",
                     "upgrade processes one at a time to the release in the deployment file, without losing quorum");

@@ -78,8 +78,8 @@ void add_deploy_check(Commands& commands, Command& noun) {
     return render_with(host_check_answer, deploy::check_deployment(deployment));
   };
   Command& verb = commands.add(noun, "check",
-                               "check the hosts' systems, clocks, ports, disks and limits; the only change is to "
-                               "unpack the release on hosts that have none",
+                               "check the hosts' systems, clocks, ports, disks and limits; nothing is changed, except "
+                               "that the release is unpacked on hosts that have no release yet",
                                "hanse deploy check bank-a", action);
   add_deployment_argument(verb, *path);
 }
@@ -95,16 +95,17 @@ void add_deploy_logs(Commands& commands, Command& noun) {
     if (format == Format::text) print_deployment_logs(logs);
     return Answer{"", format == Format::json ? deploy::json_of(logs) : "", logs.problems.empty() ? kDone : kFailed};
   };
-  Command& verb = commands.add(noun, "logs", "search the logs and journals of all hosts, merged by time",
-                               "hanse deploy logs bank-a --level warn --since 2h", action);
+  Command& verb =
+      commands.add(noun, "logs", "search the logs and journals on all hosts, and merge the results in time order",
+                   "hanse deploy logs bank-a --level warn --since 2h", action);
   add_deployment_argument(verb, options->path);
   verb.add_option("--process", options->processes, "show only this process; repeatable")->allow_extra_args(false);
   verb.add_option("--level", options->level, "lowest level to show")
       ->one_of_ignoring_case({"trace", "debug", "info", "warn", "error"});
   verb.add_option("--since", options->since,
-                  "earliest time, such as 2030-01-31T12:00:00Z, or an age such as 15m, 2h or 7d");
-  verb.add_option("--until", options->until, "latest time, in the same formats as --since");
-  verb.add_option("--text", options->text, "show only lines that contain this plain text, ignoring case");
+                  "earliest time to show, such as 2030-01-31T12:00:00Z, or an age such as 15m, 2h or 7d");
+  verb.add_option("--until", options->until, "latest time to show, in the same formats as --since");
+  verb.add_option("--text", options->text, "show only lines that contain this literal text (case-insensitive)");
   verb.add_option("--limit,--lines", options->lines, "number of recent matching lines to show")
       ->check(Range(std::uint64_t{1}, std::uint64_t{deploy::kLogLinesMax}))
       ->capture_default_str();

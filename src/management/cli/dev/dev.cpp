@@ -154,7 +154,7 @@ void declare(Command& app, DevOptions& options) {
          "number of nodes; a multi-node chain runs real consensus and does not provide the development RPC methods")
       ->check(Range(std::size_t{1}, kNodeCountMax))
       ->capture_default_str();
-  app.add_flag("--sm", options.is_sm, "use SM2 and SM3; such a chain serves only the FISCO BCOS API and the console");
+  app.add_flag("--sm", options.is_sm, "use SM2 and SM3; an SM chain serves only the FISCO BCOS API and the console");
   app.add_flag("--native", plan.native_rules, kNativeHelp);
   app.add_option("--dir,--data", options.folder, "store the chain in this directory (default: discard it on exit)");
   app.add_option("--web3-chain-id,--chain-id", options.chain_id, "Ethereum chain ID (default: 20200)");
@@ -195,7 +195,7 @@ void add_dev(Commands& commands, const DevExtension& extension) {
       commands.add(commands.root(), "dev", "run a development chain with funded accounts", "hanse dev",
                    [options, argv, extension](Format format) { return dev(*options, *argv, extension, format); });
   app.add_word_list(kVerbatim, *argv,
-                    "after --, a command to run against the chain; the chain stops when the command exits");
+                    "command to run against the chain, given after --; the chain stops when the command exits");
   declare(app, *options);
   extension.declare(app);
 }

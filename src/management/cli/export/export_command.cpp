@@ -77,7 +77,7 @@ void add_export_node_options(Command& command, exporter::SourceOverride& node) {
 
 void add_export_config_options(Command& command, ExportArguments& arguments) {
   command.add_option("CONFIG", arguments.config,
-                     "configuration file (default: export.ini; if that file is missing, exports to hanse.db)");
+                     "configuration file (default: export.ini; if that file is missing, data is exported to hanse.db)");
   add_export_node_options(command, arguments.node);
 }
 
@@ -134,7 +134,8 @@ void add_export_verify(Commands& commands, Command& noun) {
   verify.add_option("--from-block", options.first_block, "first block to check")->check(blocks);
   verify.add_option("--to-block", options.last_block, "last block to check")->check(blocks);
   verify
-      .add_option("--sample", options.sample_size, "check this many random blocks (default: 100, or the whole range)")
+      .add_option("--sample", options.sample_size,
+                  "check this many random blocks (default: 100, or every block if a range is given)")
       ->check(Range(1u, 100'000u));
   verify.add_flag("--all", arguments->verifies_all, "check every block, and the tables that mirror current state")
       ->excludes("--from-block")

@@ -116,19 +116,20 @@ void add_ca_new(cli::Commands& commands, cli::Command& noun) {
       ->check(cli::Range(0, 65'535))
       ->capture_default_str();
   app.add_flag("--no-tls", options->is_plain, kPlainHelp);
-  app.add_option("--key", plan.settings.key, "pkcs11: URI of a P-256 key; the key is generated if it is missing");
+  app.add_option("--key", plan.settings.key, "PKCS#11 URI of a P-256 key; the key is generated if it is missing");
   cli::Option* parent =
-      app.add_option("--parent", plan.parent.url, "URL of the CA that certifies this intermediate CA");
-  cli::Option* id =
-      app.add_option("--parent-id", plan.parent.id, "identity at the parent CA; needs the hf.IntermediateCA attribute");
+      app.add_option("--parent", plan.parent.url, "URL of the parent CA that issues this CA's certificate");
+  cli::Option* id = app.add_option("--parent-id", plan.parent.id,
+                                   "identity at the parent CA; must have the hf.IntermediateCA attribute");
   id->needs(parent);
   parent->needs(id);
-  app.add_option("--parent-password-file", options->parent_password_file, "file with that identity's password")
+  app.add_option("--parent-password-file", options->parent_password_file,
+                 "file containing the password for --parent-id")
       ->needs(parent);
   app.add_option("--parent-ca,--parent-cert", plan.parent.ca_file,
-                 "CA certificate that verifies the parent's TLS certificate")
+                 "CA certificate used to verify the parent's TLS certificate")
       ->needs(parent);
-  app.add_option("--parent-name", plan.parent.name, "the parent's CA name, if its server has several CAs")
+  app.add_option("--parent-name", plan.parent.name, "the parent's CA name, if its server hosts several CAs")
       ->needs(parent);
 }
 
@@ -137,17 +138,18 @@ void add_ca_import(cli::Commands& commands, cli::Command& noun) {
   cli::Command& app = commands.add(noun, "import", "create a CA from a Fabric CA server's key and SQLite database",
                                    "hanse ca import /etc/hyperledger/fabric-ca-server /tmp/ca --name ca-org1",
                                    [options](cli::Format) { return ca_import(*options); });
-  app.add_option("SOURCE", options->source, "the Fabric CA server's home directory, which is not changed")->required();
+  app.add_option("SOURCE", options->source, "the Fabric CA server's home directory, which is left unchanged")
+      ->required();
   app.add_option("DIR", options->folder, "new CA directory")->required();
   app.add_option("--name", options->name, "CA name (default: from the server's configuration file)");
   app.add_option("--host", options->hosts,
-                 "host name for a new TLS certificate; repeatable (default: keep the old one)")
+                 "host name for a new TLS certificate; repeatable (default: keep the existing certificate)")
       ->allow_extra_args(false);
   app.add_option("--listen", options->listen_host, kListenHelp);
   app.add_option("--port", options->port, "port to listen on (default: from the server's configuration file)")
       ->check(cli::Range(0, 65'535));
   app.add_flag("--no-tls", options->is_plain, kPlainHelp);
-  app.add_option("--key", options->key, "file or pkcs11: URI of the CA's key (default: search the server's keystore)");
+  app.add_option("--key", options->key, "path or PKCS#11 URI of the CA's key (default: search the server's keystore)");
 }
 
 }  // namespace
@@ -170,7 +172,7 @@ void add_ca(cli::Commands& commands) {
                                      [options](cli::Format) { return ca_trace(*options); });
   trace.add_option("CERTIFICATE", options->certificate_file, "PEM certificate")->required();
   cli::Option* folder = trace.add_option("--dir", options->folder, "look up the owner in this CA directory");
-  trace.add_option("--auditor-key", options->auditor_key_file, "auditor's private key, to decrypt the owner's ID")
+  trace.add_option("--auditor-key", options->auditor_key_file, "auditor's private key, used to decrypt the owner's ID")
       ->excludes(folder);
 }
 

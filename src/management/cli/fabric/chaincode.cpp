@@ -121,14 +121,14 @@ void add_chaincode(cli::Commands& commands) {
   run.add_option("SOURCE", options->source, "chaincode source directory")->required();
   deployment
       .add_option("PACKAGE", options->source,
-                  "file from `peer lifecycle chaincode package`, or `sample` for the built-in sample")
+                  "file written by `peer lifecycle chaincode package`, or `sample` for the built-in sample")
       ->required();
   for (cli::Command* app : {&run, &deployment}) {
     app->add_option("--name", options->plan.name, "chaincode name")->required();
     app->add_option("--policy", options->plan.policy,
                     "endorsement policy, such as OR('Org1MSP.peer', 'Org2MSP.peer') (default: majority)");
     app->add_option("--collections", options->plan.collections_file,
-                    "private data collection definitions, in the JSON format of `peer lifecycle`");
+                    "private data collection definitions, in the JSON format used by `peer lifecycle`");
   }
   deployment
       .add_option("--version", options->plan.version,

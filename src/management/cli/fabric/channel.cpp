@@ -99,7 +99,7 @@ void add_channel_new(cli::Commands& commands, cli::Command& channel) {
                  "ordering protocol (default: pbft for four or more nodes, otherwise raft)")
       ->one_of_ignoring_case({"raft", "pbft"});
   app.add_option("--validation", options->validation,
-                 "validation rules; use legacy only if nodes of an older release must join")
+                 "validation rules; use legacy only if nodes running an older release must join")
       ->one_of_ignoring_case({"fabric", "legacy"})
       ->capture_default_str();
   app.add_option("--block-size", options->channel.batch.max_message_count, "maximum number of transactions per block")
@@ -144,8 +144,8 @@ void add_channel_update(cli::Commands& commands, cli::Command& channel) {
                    [options](cli::Format) { return channel_update(*options); });
   app.add_option("NAME", options->channel_id, "channel name")->required();
   app.add_option("--dir", options->folder, "chain or node directory")->required();
-  cli::Option* from =
-      app.add_option("--from", options->from_file, "partially signed update from --out or `peer channel signconfigtx`");
+  cli::Option* from = app.add_option("--from", options->from_file,
+                                     "partially signed update written by --out or `peer channel signconfigtx`");
   const auto several = [&](const char* name, std::vector<std::string>& into, const char* help) {
     return app.add_option(name, into, help)->allow_extra_args(false);
   };
@@ -161,7 +161,7 @@ void add_channel_update(cli::Commands& commands, cli::Command& channel) {
       ->check(cli::Range(1, 100'000))
       ->excludes(from);
   app.add_option("--validation", options->validation,
-                 "validate later blocks exactly as Fabric does; nodes of an older release stop at this update")
+                 "validate later blocks exactly as Fabric does; nodes running an older release stop at this update")
       ->one_of_ignoring_case({"fabric"})
       ->excludes(from);
   several("--sign", options->signers, "MSPID=DIR: also sign as the administrator in this MSP directory");

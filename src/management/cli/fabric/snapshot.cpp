@@ -11,7 +11,7 @@ namespace {
 
 void add_peer_options(cli::Command& app, PeerChoice& peer) {
   app.add_option("--dir", peer.folder, "node, chain or organisation directory")->required();
-  app.add_option("--node", peer.node_name, "node to act on, if the directory has several peers");
+  app.add_option("--node", peer.node_name, "node to act on, if the directory contains several peers");
 }
 
 Result<cli::Answer> channel_snapshot(const SnapshotOptions& options, cli::Format format) {
@@ -93,7 +93,7 @@ void add_archive_commands(cli::Commands& commands, cli::Command& channel) {
   }
   archive
       .add_option("--below,--before", options->before,
-                  "first block to keep (default: the block of the newest snapshot)")
+                  "first block to keep (default: the block at which the latest snapshot was taken)")
       ->check(cli::Range(std::uint64_t{1}, std::numeric_limits<std::uint64_t>::max(), "BLOCK"));
 }
 

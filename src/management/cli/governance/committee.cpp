@@ -73,7 +73,7 @@ struct ActCommand {
   void add_group_option() const { app.add_option("--group", options->group, "group ID (default: the first group)"); }
   void add_sender_options() const {
     app.add_option("--from", options->from, "sending account, as in `hanse contract send` (default: a new account)");
-    app.add_option("--accounts", options->accounts, "directory of account keys")->capture_default_str();
+    app.add_option("--accounts", options->accounts, "directory containing account keys")->capture_default_str();
   }
   void add_new_act_options() const {
     add_group_option();
@@ -134,7 +134,7 @@ void add_committee(Commands& commands, Command& node) {
       node, "suspend", "temporarily suspend a sealer, using the other sealers' node keys instead of a committee vote",
       "hanse node suspend /tmp/chain node3 --blocks 1000", node_suspend, render_act);
   suspending.app
-      .add_option("NODE", suspending.options->node, "name of a local node, such as node4, or ID of a remote node")
+      .add_option("NODE", suspending.options->node, "name of a local node, such as node4, or the ID of a remote node")
       ->required();
   suspending.add_new_act_options();
   suspending.app.add_flag("--force", suspending.options->force, kForceHelp);

@@ -148,7 +148,7 @@ void add_target_options(Command& app, GroupTarget& target) {
 void add_signer_options(Command& app, GroupTarget& target) {
   app.add_option("--from", target.from,
                  "signing account, as in `hanse contract send` (default: the governance keys in DIR)");
-  app.add_option("--accounts", target.accounts, "directory of account keys")->capture_default_str();
+  app.add_option("--accounts", target.accounts, "directory containing account keys")->capture_default_str();
 }
 
 void add_status_verb(Commands& commands, Command& group, GroupVerb verb, const std::string& name,
@@ -166,7 +166,7 @@ void add_status_verb(Commands& commands, Command& group, GroupVerb verb, const s
 }
 
 void add_founding_options(Command& app, FoundingRequest& options) {
-  app.add_option("GROUP", options.id, "new group ID: 1 to 64 letters, digits, _ or -")->required();
+  app.add_option("GROUP", options.id, "ID of the new group: 1 to 64 letters, digits, _ or -")->required();
   const auto add_list = [&app](const std::string& name, std::vector<std::string>& values, const std::string& help) {
     app.add_option(name, values, help + "; repeatable")->allow_extra_args(false);
   };
@@ -205,7 +205,7 @@ void add_group_founding(Commands& commands, Command& group) {
   for (Command* app : {found, join}) {
     app->add_flag("--web3", options->web3, "serve the group to Ethereum clients at /groups/ID on the Web3 port");
     Option* in = app->add_option("--in", options->agreed_in,
-                                 "existing group whose committee votes on the new one (default: the first group)");
+                                 "existing group whose committee votes on the new group (default: the first group)");
     app->add_flag("--no-proposal", options->without_proposal, "skip the committee vote")->excludes(in);
     app->add_flag("--wait", options->waits, "wait for the vote, then start the group");
     add_signer_options(*app, *options);

@@ -97,7 +97,7 @@ void add_group_usage(Commands& commands, Command& group) {
   add_credential_options(app, options->url.credentials);
   app.add_option("--from-block", options->first, "first block to include")->check(block)->capture_default_str();
   app.add_option("--to-block", options->last, "last block to include (default: latest)")->check(block);
-  app.add_option("--account", options->account, "report only this address")->check(validate_address);
+  app.add_option("--account", options->account, "report only on this address")->check(validate_address);
   app.add_option("--limit,--top", options->top,
                  "maximum number of accounts (default: 20 for text, all for JSON and CSV)")
       ->check(Range(1, std::numeric_limits<int>::max()));

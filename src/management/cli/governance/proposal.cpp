@@ -175,12 +175,12 @@ void add_proposal(Commands& commands) {
     app.add_option("DIR", options->folder, "chain or node directory")->required();
     if (takes_id) app.add_option("ID", options->id, "proposal ID")->required();
     app.add_option("--group", options->group, "group ID (default: the first group, or group0 with --rpc)");
-    app.add_option("--rpc", options->rpc.text, "URL of a FISCO BCOS port to use instead of a node in DIR");
+    app.add_option("--rpc", options->rpc.text, "URL of a FISCO BCOS endpoint to use instead of a node in DIR");
     add_credential_options(app, options->rpc.credentials);
     if (!signs) return app;
     app.add_option("--from", options->from,
                    "signing account, as in `hanse contract send` (default: the governance keys in DIR)");
-    app.add_option("--accounts", options->accounts, "directory of account keys")->capture_default_str();
+    app.add_option("--accounts", options->accounts, "directory containing account keys")->capture_default_str();
     return app;
   };
   Command& fresh = add("new", "create a proposal with one or more changes, and vote for it",
@@ -193,9 +193,9 @@ void add_proposal(Commands& commands) {
   fresh.add_option("--expiry-blocks,--blocks", options->voting_blocks, "voting period, in blocks")
       ->check(Range(BlockNumber{0}, precompiled::kVotingBlocksMax))
       ->capture_default_str();
-  Command& voting =
-      add("vote", "vote with every governance key in DIR that has not voted; the deciding vote applies the proposal",
-          "hanse proposal vote /tmp/chain 3", proposal_vote, render_proposal, true, true);
+  Command& voting = add(
+      "vote", "vote with every governance key in DIR that has not yet voted; the deciding vote applies the proposal",
+      "hanse proposal vote /tmp/chain 3", proposal_vote, render_proposal, true, true);
   voting.add_flag("--against", options->disagrees, "vote against the proposal");
   for (Command* app : {&fresh, &voting}) app->add_flag("--force", options->force, kForceHelp);
   add("list", "list recent proposals", "hanse proposal list /tmp/chain", proposal_list, render_proposals, false, false)

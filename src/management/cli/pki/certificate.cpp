@@ -60,7 +60,7 @@ void add_certificate_web3(Commands& commands, Command& certificate) {
   app.add_option(
       "--out", options->output_folder,
       "write web3.crt and web3.key to this directory for a node on another machine, without changing any local node");
-  app.add_flag("--force", options->force, "replace a certificate that came from another CA");
+  app.add_flag("--force", options->force, "replace a certificate issued by another CA");
   add_authority_options(app, options->authority, kWeb3CertificateDays);
 }
 
@@ -77,7 +77,7 @@ void add_certificate_trust(Commands& commands, Command& certificate) {
       add("revoke", "revoke node or client certificates",
           "hanse certificate revoke ./mychain node2\n  hanse certificate revoke ./mychain", revoke_certificates);
   revoked.add_option("WHO", options->who,
-                     "node names, client names or certificate files; omit to re-sign the revocation list");
+                     "node names, client names or certificate files; omit them to re-sign the revocation list");
   revoked.add_flag("--force", options->force, kForceHelp);
   add_authority_options(revoked, options->authority);
   add("trust", "trust certificates issued by another CA", "hanse certificate trust ./mychain bank-b-ca.crt",
@@ -87,11 +87,12 @@ void add_certificate_trust(Commands& commands, Command& certificate) {
   Command& distrusted = add("distrust", "stop trusting a CA, and reject the certificates it issued",
                             "hanse certificate distrust ./mychain chain0-ca", distrust_authority);
   distrusted.add_flag("--force", options->force, kForceHelp);
-  distrusted.add_option("NAME", options->name, "CA name from `hanse certificate show`, or a prefix of its fingerprint")
+  distrusted
+      .add_option("NAME", options->name, "CA name as shown by `hanse certificate show`, or a prefix of its fingerprint")
       ->required();
   Command& replaced = add("new-authority", "start a CA rotation by creating a new CA alongside the current one",
                           "hanse certificate new-authority ./mychain", rotate_authority);
-  replaced.add_flag("--sm", options->sm, "also issue TLCP certificates (default if the current CA issues them)");
+  replaced.add_flag("--sm", options->sm, "also issue TLCP certificates (the default if the current CA issues them)");
   add_authority_options(replaced, options->authority);
 }
 
@@ -125,13 +126,13 @@ void add_certificate(Commands& commands) {
   asked.add_flag("--sm", options->sm, "also request TLCP certificates, generating two SM2 keys if needed");
   Command& issued = add("issue", "issue a node certificate from a signing request",
                         "hanse certificate issue ./mychain node7.csr node7.crt", issue_node_certificate);
-  issued.add_option("REQUEST", options->file, "file from `hanse certificate request`")->required();
+  issued.add_option("REQUEST", options->file, "file written by `hanse certificate request`")->required();
   issued.add_option("FILE", options->output_file, "certificate file to create")->required();
   issued.add_flag("--force", options->force, "issue the certificate even if the key has been revoked");
   add_authority_options(issued, options->authority);
   Command& installed = add("install", "install an issued certificate or revocation lists",
                            "hanse certificate install ./node0 node0.crt", install_certificate_file);
-  installed.add_option("FILE", options->file, "PEM file with a certificate or revocation lists")->required();
+  installed.add_option("FILE", options->file, "PEM file containing a certificate or revocation lists")->required();
   installed.add_flag("--force", options->force, kForceHelp);
   add_certificate_web3(commands, noun);
   add_certificate_trust(commands, noun);
@@ -162,7 +163,7 @@ void add_client(Commands& commands) {
   Command& issued = add("issue", "issue a client certificate from a signing request",
                         "hanse client issue ./mychain sdk.csr ./for-payments", issue_client_certificate);
   issued.add_option("DIR", options->folder, "chain directory")->required();
-  issued.add_option("REQUEST", options->file, "file from `hanse client request`")->required();
+  issued.add_option("REQUEST", options->file, "file written by `hanse client request`")->required();
   issued.add_option("FOLDER", options->to, "output directory for ca.crt and sdk.crt")->required();
   issued.add_option("--name", options->name, "override the name in the request");
   issued.add_flag("--force", options->force, "issue the certificate even if the key has been revoked");

@@ -118,12 +118,13 @@ Result<Answer> run_verification(const key_tools::VerificationRequest& request) {
 
 void add_certificate_inspection(Commands& commands, Command& certificate) {
   const auto listing = std::make_shared<ListingOptions>();
-  Command& list = commands.add(certificate, "list", "list the certificates in any files or directories by expiry date",
+  Command& list = commands.add(certificate, "list",
+                               "list the certificates in the given files or directories, sorted by expiry date",
                                "hanse certificate list ./mychain /etc/payments --expires-within 30",
                                [listing](Format) { return run_listing(*listing); });
   list.add_option("PATH", listing->paths, "certificate files, or directories to search")->required();
   list.add_option("--expires-within", listing->days,
-                  "list only certificates that expire within this many days, and exit with 1 if there are any")
+                  "list only certificates that expire within this many days, and exit with status 1 if there are any")
       ->type_name("DAYS");
 
   const auto file = std::make_shared<std::string>();
@@ -138,13 +139,14 @@ void add_certificate_inspection(Commands& commands, Command& certificate) {
                                  "hanse certificate verify sdk.crt --ca ca.crt --crl crl.pem",
                                  [request](Format) { return run_verification(*request); });
   verify.add_option("FILE", request->file, "certificate file in PEM or DER format")->required();
-  verify.add_option("--ca", request->root_files, "file with trusted CA certificates; repeatable")
+  verify.add_option("--ca", request->root_files, "file containing trusted CA certificates; repeatable")
       ->required()
       ->allow_extra_args(false);
   verify
-      .add_option("--intermediate", request->intermediate_files, "file with intermediate CA certificates; repeatable")
+      .add_option("--intermediate", request->intermediate_files,
+                  "file containing intermediate CA certificates; repeatable")
       ->allow_extra_args(false);
-  verify.add_option("--crl", request->revocation_files, "file with revocation lists; repeatable")
+  verify.add_option("--crl", request->revocation_files, "file containing revocation lists; repeatable")
       ->allow_extra_args(false);
   verify.add_option("--host", request->host, "host name or IP address that the certificate must cover");
 }

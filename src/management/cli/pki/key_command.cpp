@@ -71,7 +71,7 @@ void add_key(Commands& commands) {
   Command& checking = add("check", "test a key on a PKCS#11 or SDF device and measure its signing speed",
                           "hanse key check node.key", key_check, render_device_check);
   for (Command* app : {&showing, &checking}) app->add_option("FILE", options->file, "key file")->required();
-  checking.add_option("--count", options->count, "number of signatures")
+  checking.add_option("--count", options->count, "number of signatures to generate")
       ->check(Range(1, 1'000'000))
       ->capture_default_str();
 }

@@ -56,7 +56,7 @@ void add_group_signature_verbs(Scheme scheme) {
   PrivacyOptions& options = *scheme.options;
   const auto verb = [&](const char* name, const char* description, const char* rest, auto action) -> Command& {
     Command& app = scheme.verb(name, description, rest, action);
-    app.add_option("DIR", options.folder, "directory containing the group's parameters and keys")->required();
+    app.add_option("DIR", options.folder, "directory for the group's parameters and keys")->required();
     return app;
   };
   verb("new", "generate group parameters and keys in a new directory", "jury", group_signature_new)
@@ -92,7 +92,7 @@ void add_ring_verbs(Scheme scheme) {
   verify.add_option("FILE", options.file, "signature file, or - for standard input")->required();
   for (Command* app : {&sign, &verify}) {
     app->add_option(kMessage, options.message, "message to sign or verify")->required();
-    app->add_option("--ring", options.ring_file, "file with the members' public keys, one per line")->required();
+    app->add_option("--ring", options.ring_file, "file containing the members' public keys, one per line")->required();
   }
   for (Command* app : {&make, &sign, &verify})
     app->add_option("--parameters", options.parameters_file,

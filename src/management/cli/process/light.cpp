@@ -33,10 +33,11 @@ void add_light(Commands& commands) {
   light::LightConfig& config = options->config;
   run.add_option("--genesis", options->genesis_file, "trusted genesis file, obtained from the group's members")
       ->required();
-  const Option* from =
-      run.add_option("--rpc,--from", options->urls, "upstream node URL; repeatable; required without --upstreams")
-          ->allow_extra_args(false);
-  run.add_option("--upstreams", options->upstreams_file, "file with the URL and credentials of each upstream node")
+  const Option* from = run.add_option("--rpc,--from", options->urls,
+                                      "upstream node URL; repeatable; required unless --upstreams is given")
+                           ->allow_extra_args(false);
+  run.add_option("--upstreams", options->upstreams_file,
+                 "file containing the URL and credentials of each upstream node")
       ->excludes(from);
   run.add_option("--group", options->group, "access this group through the FISCO BCOS API");
   run.add_option("--listen,--host", config.host, "address to listen on")->capture_default_str();

@@ -50,8 +50,8 @@ void add_signer(Commands& commands) {
     app->add_option("--password-file", options->password_file,
                     "read the password from the first line of this file instead of prompting");
   adding.add_option("--from", options->from,
-                    "address from `hanse account list`, or a key file (default: generate a key)");
-  adding.add_option("--accounts", options->accounts, "directory of account keys")->capture_default_str();
+                    "address shown by `hanse account list`, or a key file (default: generate a key)");
+  adding.add_option("--accounts", options->accounts, "directory containing account keys")->capture_default_str();
   adding.add_flag("--sm", options->sm, "use an SM2 key, for SM groups");
   allowing.add_option("NAME", options->caller, "caller name, used in the log")->required();
   allowing.add_option("--from,--as", options->signs_as, "accounts the caller may sign with")->required();

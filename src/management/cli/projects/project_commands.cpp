@@ -72,11 +72,11 @@ void add_new_project(Commands& commands) {
 
 void add_compiler_options(Command& command, projects::CompilerOptions& options) {
   command.add_option("--solc", options.solc,
-                     "path of a Solidity compiler, or a version that Foundry or Hardhat has installed (default: the "
+                     "path to a Solidity compiler, or a version that Foundry or Hardhat has installed (default: the "
                      "bundled compiler)");
   command
       .add_option("--optimizer-runs", options.optimizer_runs,
-                  "expected number of calls to optimise for; 0 disables the optimizer")
+                  "expected number of calls to optimise for; 0 disables the optimiser")
       ->capture_default_str();
   command.add_flag("--via-ir", options.via_ir, "compile through Yul, which avoids most \"stack too deep\" errors");
   command.add_option("--evm-version", options.evm_version, "EVM version to compile for (default: cancun)");

@@ -84,8 +84,8 @@ void add_period_options(Command& command, reconcile::Request& request) {
   Option* to = command.add_option("--to", request.to, "last day (inclusive) or end time (exclusive)");
   from->check(check_date)->type_name("DATE");
   to->check(check_date)->type_name("DATE");
-  command.add_option("--from-block", request.from_block, "first block")->excludes(from);
-  command.add_option("--to-block", request.to_block, "last block")->excludes(to);
+  command.add_option("--from-block", request.from_block, "first block to compare")->excludes(from);
+  command.add_option("--to-block", request.to_block, "last block to compare")->excludes(to);
 }
 
 void add_business_file_options(Command& command, ReconcileOptions& options) {

@@ -64,7 +64,8 @@ void add_contract_names(Commands& commands, Command& contract) {
   for (Command* app : {&add, &list, &remove})
     app->add_option("NAME", options->name, "contract name")->required(app != &list);
   add.add_option("ADDRESS", options->address, "contract address")->required();
-  add.add_option("--abi", options->abi_file, "file with a JSON ABI, a compiler artifact or Solidity declarations");
+  add.add_option("--abi", options->abi_file,
+                 "file containing a JSON ABI, a compiler artifact or Solidity declarations");
   for (Command* app : {&add, &list, &remove}) add_endpoint_options(*app, options->endpoint);
 }
 

@@ -47,7 +47,7 @@ Result<Answer> run_transfer(const PaymentOptions& options) {
 
 void add_payments(Commands& commands) {
   const auto options = std::make_shared<PaymentOptions>();
-  Command& balance = commands.add(commands.root(), "balance", "show an account's balance of coins or tokens",
+  Command& balance = commands.add(commands.root(), "balance", "show an account's coin or token balance",
                                   "hanse balance test0", [options](Format) { return show_balance(*options); });
   balance.add_option("ACCOUNT", options->account, "address, contract name, key file or test account (default: --from)");
   Command& transfer = commands.add(
@@ -58,7 +58,7 @@ void add_payments(Commands& commands) {
       ->required();
   transfer
       .add_option("AMOUNT", options->amount,
-                  "amount in wei, or with the unit gwei or ether; with --token, a number of tokens")
+                  "amount in wei, or with a gwei or ether suffix; with --token, a number of tokens")
       ->required();
   for (Command* app : {&balance, &transfer}) {
     app->add_option("--token", options->token, "address or name of an ERC-20 token (default: the native coin)")

@@ -28,8 +28,8 @@ Result<Answer> list_profiles(const std::vector<std::string>& names) {
 
 Option* add_account_options(Command& command, std::string& from, std::string& accounts) {
   Option* option = command.add_option(
-      "--from", from, "signing account: an address from `hanse account list`, a key file, or test0 to test9");
-  command.add_option("--accounts", accounts, "directory of account keys")->capture_default_str();
+      "--from", from, "signing account: an address shown by `hanse account list`, a key file, or test0 to test9");
+  command.add_option("--accounts", accounts, "directory containing account keys")->capture_default_str();
   return option;
 }
 

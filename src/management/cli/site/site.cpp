@@ -147,12 +147,12 @@ void add_site(Commands& commands) {
       });
   upgrade.add_option("DIR", options->folder, kSitesHelp)->required();
   upgrade.add_option("NAME", options->names, "processes to restart (default: all running processes)");
-  upgrade.add_option("--program", options->start.program, "path of the new binary (default: this binary)");
+  upgrade.add_option("--program", options->start.program, "path to the new binary (default: this binary)");
   upgrade.add_option("--timeout,--wait", options->start.within_s, "seconds to wait for each process to become ready")
       ->capture_default_str();
 
   Command& logs =
-      commands.add(noun, "log", "show the logs of all site processes, merged by time",
+      commands.add(noun, "log", "show the logs of all site processes, merged in time order",
                    "hanse site log /tmp/chain/node0 --call order-17", [options](Format) { return show_log(*options); });
   logs.add_option("DIR", options->folder, kSitesHelp)->required();
   logs.add_option("--call", options->call_id, "show only the request with this ID");

@@ -110,7 +110,7 @@ void add_archive(Commands& commands) {
                                    "hanse archive restore /tmp/chain/node0 --from /mnt/archive/group0",
                                    archive_action(run_archive_restore, options));
   of_node(restored);
-  restored.add_option("--from", options->archive, "archive created by `hanse archive make` on any node of the group")
+  restored.add_option("--from", options->archive, "archive created by `hanse archive make` on any node in the group")
       ->required();
 
   Command& prove = commands.add(noun, "prove", "create a transaction proof from an archive, without a node",

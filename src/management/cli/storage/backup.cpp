@@ -74,7 +74,7 @@ void add_backup(Commands& commands) {
       commands.root(), "restore", "restore a node's missing databases from a backup",
       "hanse restore /mnt/backups/node0-monday /tmp/chain/node0",
       [options](Format format) { return run_restore(options->backup, options->node, options->restore, format); });
-  restored.add_option("FROM", options->backup, "backup directory from `hanse backup`")->required();
+  restored.add_option("FROM", options->backup, "backup directory written by `hanse backup`")->required();
   restored.add_option("DIR", options->node, "directory of a stopped node; it must contain the node's keys")->required();
   restored.add_option("--group", options->restore.group, "restore only this group, instead of all missing databases");
   restored.add_flag(

@@ -91,7 +91,7 @@ void add_encryption_options(Command& app, bool has_short_aliases, std::optional<
   add(names_for("vault"), &KeyService::vault_url,
       "encrypt data with this Vault or OpenBao key: https://HOST:8200/v1/transit/keys/NAME");
   add("--vault-token-file", &KeyService::vault_token_file, "file containing the Vault token");
-  add("--vault-ca", &KeyService::vault_ca, "PEM CA certificate for Vault (default: the system CAs)");
+  add("--vault-ca", &KeyService::vault_ca, "CA certificate for Vault, in PEM format (default: the system CAs)");
   add(names_for("pkcs11"), &KeyService::pkcs11,
       "encrypt data with the AES key at this PKCS#11 URI, which must include module-path and pin-source");
   app.add_option_function(

@@ -67,7 +67,7 @@ void add_recover(Commands& commands) {
   };
   const auto may_lose_blocks = [&](Command* app) {
     app->add_flag("--lose-blocks", options->request.loses_blocks,
-                  "proceed even if a quorum of sealers lost their disks; acknowledged transactions may be lost");
+                  "proceed even if a quorum of sealers have lost their disks; acknowledged transactions may be lost");
   };
   const char* const of_node = "node directory";
   Command* chain = add("chain", "run all recovery steps; all nodes must be in one directory",
