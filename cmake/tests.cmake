@@ -9,6 +9,14 @@ add_test(NAME tools/docs_check COMMAND ${Python3_EXECUTABLE} ${CMAKE_SOURCE_DIR}
 add_test(NAME tools COMMAND ${Python3_EXECUTABLE} ${CMAKE_SOURCE_DIR}/tools/tools_test)
 add_test(NAME tools/test_runner COMMAND node ${CMAKE_SOURCE_DIR}/tests/e2e/harness/runner_test.mjs)
 
+# Sanitizers bring their own allocator.
+if(CMAKE_BUILD_TYPE STREQUAL "Release")
+  add_executable(allocator_test src/node/process/allocator_test_main.cpp src/node/process/allocator.cpp)
+  target_include_directories(allocator_test PRIVATE src)
+  target_link_libraries(allocator_test PRIVATE PkgConfig::jemalloc fmt::fmt Threads::Threads)
+  add_test(NAME node/process/allocator COMMAND allocator_test)
+endif()
+
 # The contract library: unit, fuzz and invariant tests, then the linters.
 add_test(NAME contracts/forge COMMAND ${CMAKE_SOURCE_DIR}/contracts/forge test)
 add_test(NAME contracts/check COMMAND ${CMAKE_SOURCE_DIR}/contracts/check)

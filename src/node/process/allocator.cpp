@@ -36,10 +36,19 @@ void* map_extent(extent_hooks_t* /*hooks*/, void* at, std::size_t size, std::siz
   return extent;
 }
 
+// Reports that two extents may be merged, which holds for memory from mmap. jemalloc 5.3's own hook first initialises
+// the thread's cache. In a thread that has only freed memory, that allocation waits for a lock that the thread itself
+// holds.
+bool merge_extents(extent_hooks_t* /*hooks*/, void* /*first*/, std::size_t /*first_size*/, void* /*second*/,
+                   std::size_t /*second_size*/, bool /*committed*/, unsigned /*arena*/) {
+  return false;  // Hooks return false on success.
+}
+
 void install_hooks() {
   if (mallctl == nullptr || default_hooks() == nullptr) return;
   static extent_hooks_t hooks = *default_hooks();
   hooks.alloc = map_extent;
+  hooks.merge = merge_extents;
   void* pointer = &hooks;
   for (unsigned arena = 0; arena < read_setting<unsigned>("opt.narenas"); ++arena)
     mallctl(fmt::format("arena.{}.extent_hooks", arena).c_str(), nullptr, nullptr, static_cast<void*>(&pointer),
