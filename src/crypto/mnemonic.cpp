@@ -4,6 +4,7 @@
 
 #include <openssl/evp.h>
 
+#include <algorithm>
 #include <cctype>
 
 #include "base/check.hpp"
@@ -36,8 +37,9 @@ std::string normalized(std::string_view words) {
 
 // `hanse dev --mnemonic` accepts any English words, so the word list and the checksum are not enforced.
 Result<Bytes> unchecked_seed(std::string_view words) {
+  if (std::ranges::any_of(words, [](unsigned char byte) { return byte > 0x7f; })) return bip39::seed_of(words, "");
   const std::string text = normalized(words);
-  if (text.empty()) return bip39::seed_of(words, "");
+  if (text.empty()) return fail(Code::bad_key, "a mnemonic must have 12, 15, 18, 21 or 24 words");
   constexpr std::string_view kSalt = "mnemonic";
   Bytes seed(64);
   CHECK(PKCS5_PBKDF2_HMAC(text.data(), static_cast<int>(text.size()),
