@@ -63,7 +63,7 @@ if(TARGET hanse-sim AND TARGET hanse)
   add_test(NAME sim/old_statuses COMMAND hanse-sim --whole --seed 43020)   # a site sends them again and again
   add_test(NAME sim/observers_backlog COMMAND hanse-sim --consensus rpbft --seed 34795)   # which no sealer knows
   add_test(NAME sim/whole_plants COMMAND ${CMAKE_SOURCE_DIR}/tests/sim/plants $<TARGET_FILE:hanse-sim> $<TARGET_FILE:hanse> --whole)
-  set_tests_properties(sim/seeds sim/seven sim/byzantine sim/lost_quorum sim/plants sim/whole_plants PROPERTIES RUN_SERIAL ON TIMEOUT 1200)   # on all cores
+  set_tests_properties(sim/seeds sim/seven sim/byzantine sim/lost_quorum sim/plants sim/whole_plants PROPERTIES RUN_SERIAL ON COST 2000 TIMEOUT 1200)   # on all cores
   set_tests_properties(sim/whole sim/lost_body PROPERTIES COST 1000 TIMEOUT 1200)
 endif()
 
@@ -78,7 +78,8 @@ set_tests_properties(system/statetests PROPERTIES ENVIRONMENT HANSE_STATETEST=$<
 if(TARGET hanse)
   function(hanse_acceptance_test name)
     add_test(NAME system/${name} COMMAND ${CMAKE_SOURCE_DIR}/tests/e2e/${name}.mjs ${ARGN})
-    set_tests_properties(system/${name} PROPERTIES ENVIRONMENT HANSE=$<TARGET_FILE:hanse> RESOURCE_LOCK chains TIMEOUT 600 SKIP_RETURN_CODE 77)
+    set_tests_properties(system/${name} PROPERTIES ENVIRONMENT HANSE=$<TARGET_FILE:hanse> RESOURCE_LOCK chains TIMEOUT 600 SKIP_RETURN_CODE 77
+                         COST 1500)   # They run one at a time, so they start before the unit tests.
   endfunction()
   hanse_acceptance_test(crash --rounds 3 --start-up-ms 60000)
   hanse_acceptance_test(failover --rounds 1 --gap-ms 60000)
@@ -149,12 +150,17 @@ if(TARGET hanse)
   add_test(NAME tools/reference COMMAND ${Python3_EXECUTABLE} ${CMAKE_SOURCE_DIR}/tools/reference --check $<TARGET_FILE:hanse>)
   add_test(NAME system/templates COMMAND ${CMAKE_SOURCE_DIR}/tests/console/templates.mjs)
   add_test(NAME system/projects COMMAND ${CMAKE_SOURCE_DIR}/tests/console/projects.mjs)
-  set_tests_properties(system/templates system/projects PROPERTIES ENVIRONMENT HANSE=$<TARGET_FILE:hanse> RESOURCE_LOCK chains TIMEOUT 600)
-  set_tests_properties(system/console system/fabric system/recovery PROPERTIES TIMEOUT 1200)
+  set_tests_properties(system/templates system/projects PROPERTIES ENVIRONMENT HANSE=$<TARGET_FILE:hanse> RESOURCE_LOCK chains TIMEOUT 600 COST 1500)
+  # The longest ones run last, and are skipped if a CI run is about to exceed its time limit (.ci/run).
+  set(long_tests system/console system/export system/fabric system/max system/recovery)
+  set_tests_properties(${long_tests} PROPERTIES TIMEOUT 1200 COST 1100)
+  set_property(TEST ${long_tests} APPEND PROPERTY ENVIRONMENT HANSE_LONG_TEST=1)
+  # These do not take ports from the harness, so they can run alongside the others.
+  set_tests_properties(system/keys system/kit system/manual PROPERTIES RESOURCE_LOCK developer_tools TIMEOUT 1200)
   add_test(NAME system/packaging COMMAND ${Python3_EXECUTABLE} ${CMAKE_SOURCE_DIR}/packaging/packaging_test)
-  set_tests_properties(system/packaging PROPERTIES ENVIRONMENT HANSE=$<TARGET_FILE:hanse> RESOURCE_LOCK chains TIMEOUT 600)
+  set_tests_properties(system/packaging PROPERTIES ENVIRONMENT HANSE=$<TARGET_FILE:hanse> RESOURCE_LOCK chains TIMEOUT 600 COST 1500)
   add_test(NAME system/demo COMMAND ${CMAKE_SOURCE_DIR}/tests/demo/run --txs 500)
-  set_tests_properties(system/demo PROPERTIES ENVIRONMENT HANSE=$<TARGET_FILE:hanse> RESOURCE_LOCK chains TIMEOUT 600)
+  set_tests_properties(system/demo PROPERTIES ENVIRONMENT HANSE=$<TARGET_FILE:hanse> RESOURCE_LOCK chains TIMEOUT 600 COST 1500)
 endif()
 
 include(${CMAKE_CURRENT_LIST_DIR}/verifiers.cmake)

@@ -10,7 +10,11 @@ import { join } from 'node:path';
 import { fileURLToPath } from 'node:url';
 import { promisify } from 'node:util';
 import { requirePackages } from './npm.mjs';
-import { scenario } from './runner.mjs';
+import { scenario, skipScript } from './runner.mjs';
+
+if (process.env.HANSE_LONG_TEST && Date.now() / 1000 > Number(process.env.HANSE_LONG_TESTS_UNTIL ?? Infinity)) {
+  await skipScript('this CI run has too little time left for a long test');
+}
 
 export const root = fileURLToPath(new URL('../../..', import.meta.url));
 export const hanse = process.env.HANSE ?? join(root, 'build/release/hanse');
