@@ -29,7 +29,7 @@ class Slip39 : public testing::Test {
     return named;
   }
 
-  std::mt19937 random_{39};
+  std::mt19937 random_{39};  // NOLINT(bugprone-random-generator-seed): the tests are repeatable
   const Bytes secret_ = random_bytes(32);
 };
 

@@ -23,8 +23,8 @@ Result<LocalGroup> find_local_group(const std::string& folder, const std::string
   });
   const auto url = running == nodes.end() ? std::nullopt : native_url(running->config);
   if (!url)
-    return fail(Code::unreachable, "no local node of {} is running {}with a native RPC port or an RPC service", folder,
-                id.empty() ? "" : "group " + id + " ");
+    return fail(Code::unreachable, "no running node in {} has a native RPC port or an RPC service{}", folder,
+                id.empty() ? "" : " for group " + id);
   LocalGroup group{.id = id.empty() ? running->config.groups.front().id : id, .chain_id = running->config.chain_id};
   group.client = TRY(connect_native(*url, group.id));
   group.members = TRY(ask_members(*url, group.id));

@@ -111,7 +111,7 @@ Result<BytesView> decode_piece(BytesView stored, Sequence sequence) {
     const BytesView piece = stored.first(stored.size() - kChecksumBytes);
     if (read_be<std::uint32_t>(stored.data() + piece.size()) == checksum(piece, sequence)) return piece;
   }
-  return fail(Code::corrupt, "checksum mismatch in a value of batch {}", sequence);
+  return fail(Code::corrupt, "checksum mismatch in a value written by batch {}", sequence);
 }
 
 bool stays_in_journal(BytesView key) { return !key.empty() && (key[0] == kLogTag || key[0] == kFormatTag); }
