@@ -133,8 +133,8 @@ def stage_program(folder: pathlib.Path, machine: Machine) -> None:
         write(folder / "share/hanse" / file.relative_to(PROGRAM.parent), file.read_bytes())
     for page in filter(pathlib.Path.is_file, (ROOT / "docs").rglob("*")):   # Errors and alerts cite these pages.
         write(folder / "share/doc/hanse" / page.relative_to(ROOT), page.read_bytes())
-    for name, content in kit.read_tree(ROOT / "examples").items():   # The tutorial and the quick starts use them.
-        write(folder / "share/doc/hanse/examples" / name, content)
+    for file, content in kit.read_tree(ROOT / "examples").items():   # The tutorial and the quick starts use them.
+        write(folder / "share/doc/hanse/examples" / file, content)
     write(folder / "share/doc/hanse/notices.gz", gzip.compress(notices(machine).encode(), mtime=0))
 
 

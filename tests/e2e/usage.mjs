@@ -136,7 +136,7 @@ await accept('usage', { args: ['--group', 'group0', '--group', 'group1:sm'] }, a
   checkOptions(chain, sent);
   await checkMetrics(chain, sent);
   chain.stop();
-  assert(spawnSync(hanse, ['group', 'usage', chain.dir]).stderr.includes('RPC service for group group0'), 'a stopped chain is named as the cause');
+  assert(spawnSync(hanse, ['group', 'usage', chain.dir]).stderr.includes('is running group group0'), 'a stopped chain is named as the cause');
   chain.start();
   await checkMembers();
   await checkPeers(chain);
