@@ -166,7 +166,7 @@ TEST(Certificate, AllThatSomebodyHasIsRevoked) {
   };
   EXPECT_TRUE(says(problem("node1")->fix, "hanse certificate renew " + chain.path("node1") + " --new-key"));
   EXPECT_TRUE(says(problem("node0")->text, "is not valid yet"));
-  EXPECT_TRUE(says(hanse({"certificate", "revoke", chain.dir, "nobody"}).err, "nobody is not a file"));
+  EXPECT_TRUE(says(hanse({"certificate", "revoke", chain.dir, "nobody"}).err, "nobody is neither a file"));
   EXPECT_DONE(hanse({"certificate", "renew", chain.path("node1"), "--new-key"}));
   EXPECT_TRUE(chain.good(1)) << "and certified anew";
 
