@@ -134,7 +134,8 @@ async function envelope(check, { url }) {
 
 async function blockSeenByCode(check, { url }) {
   const block = await rpc(url, 'eth_getBlockByNumber', 'latest', false);
-  const sees = async code => rpc(url, 'eth_call', { data: `0x${code}60005260206000f3` }, block.number);
+  // The result starts with a zero byte, because EIP-3541 rejects a deployment whose result starts with 0xef.
+  const sees = async code => rpc(url, 'eth_call', { data: `0x${code}60015260216000f3` }, block.number);
   const fields = {
     number: '43',
     timestamp: '42',
