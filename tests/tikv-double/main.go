@@ -1,28 +1,37 @@
 // SPDX-License-Identifier: Apache-2.0
 // Copyright the Hanse authors
 
-// A stand-in for a TiKV cluster, for tests and the demo: it serves the placement driver (PD) and the raw calls that Hanse
-// makes, over the mock cluster that client-go ships for its own tests. README.md says what it is not.
+// Command tikv-double is a mock TiKV cluster for tests and the demo. It serves the placement driver (PD) and the raw
+// key-value calls, with the checks and error formats of version 8.1.2, and injects faults on command. See README.md.
 package main
 
 import (
+	"errors"
 	"flag"
 	"fmt"
-	"io"
 	"log"
-	"net"
+	"math"
 	"os"
-	"path/filepath"
 	"strings"
+	"time"
 
+	"github.com/pingcap/kvproto/pkg/keyspacepb"
+	"github.com/pingcap/kvproto/pkg/kvrpcpb"
 	"github.com/pingcap/kvproto/pkg/pdpb"
 	"github.com/pingcap/kvproto/pkg/tikvpb"
-	"github.com/tikv/client-go/v2/testutils"
 	"google.golang.org/grpc"
+	"google.golang.org/grpc/keepalive"
 )
 
-// TiKV's default for one entry of its Raft log.
-const requestBytesMax = 8 << 20
+type config struct {
+	pd, kv, splits, keyspaces   []string
+	dir, tlsDir                 string
+	api                         kvrpcpb.APIVersion
+	regionRows                  int
+	dieAt                       int64
+	election, latency           time.Duration
+	whileStdin, noRegions, tidb bool
+}
 
 func must(err error) {
 	if err != nil {
@@ -30,63 +39,76 @@ func must(err error) {
 	}
 }
 
-func listen(address string) net.Listener {
-	resolved, err := net.ResolveTCPAddr("tcp", address)
-	must(err)
-	if !resolved.IP.IsLoopback() {
-		must(fmt.Errorf("%s is no loopback address, and this server lets anybody in", address))
+func splitList(list string) []string {
+	return strings.FieldsFunc(list, func(r rune) bool { return r == ',' })
+}
+
+func parseFlags() *config {
+	c := &config{}
+	pd := flag.String("pd", "127.0.0.1:0", "HOST:PORT of each PD member, comma-separated; port 0 selects a free port")
+	kv := flag.String("kv", "127.0.0.1:0,127.0.0.1:0", "HOST:PORT of each store, comma-separated")
+	splits := flag.String("split", "", "keys at which a new cluster is split, comma-separated")
+	keyspaces := flag.String("keyspaces", "", "keyspace names besides DEFAULT, comma-separated")
+	api := flag.Int("api-version", 1, "storage API version: 1 or 2")
+	flag.StringVar(&c.dir, "dir", "", "directory for entries and regions (default: keep them in memory)")
+	flag.StringVar(&c.tlsDir, "tls", "", "require mutual TLS, and write the client's PEM files to this directory")
+	flag.IntVar(&c.regionRows, "region-rows", 0, "minimum number of entries written between splits")
+	flag.Int64Var(&c.dieAt, "die-at", 0, "crash at this step; each write has a step before and a step after it is stored")
+	flag.DurationVar(&c.election, "election", 300*time.Millisecond, "duration of a leader election")
+	flag.DurationVar(&c.latency, "latency", 0, "delay added to every call")
+	flag.BoolVar(&c.whileStdin, "while-stdin", false, "read commands from standard input, and exit when it closes")
+	flag.BoolVar(&c.noRegions, "no-regions", false, "fail every region lookup by key")
+	flag.BoolVar(&c.tidb, "tidb", false, "store a TiDB metadata key in the column family write")
+	flag.Parse()
+
+	c.pd = splitList(*pd)
+	c.kv = splitList(*kv)
+	c.splits = splitList(*splits)
+	c.keyspaces = append([]string{"DEFAULT"}, splitList(*keyspaces)...)
+	if len(c.pd) == 0 || len(c.kv) == 0 {
+		must(errors.New("-pd and -kv need at least one address each"))
 	}
-	listener, err := net.ListenTCP("tcp", resolved)
-	must(err)
-	return listener
+	switch *api {
+	case 1:
+		c.api = kvrpcpb.APIVersion_V1
+	case 2:
+		c.api = kvrpcpb.APIVersion_V2
+	default:
+		must(errors.New("-api-version must be 1 or 2"))
+	}
+	return c
 }
 
 func main() {
-	pdAddress := flag.String("pd", "127.0.0.1:0", "HOST:PORT of the placement driver; port 0: any")
-	kvAddresses := flag.String("kv", "127.0.0.1:0,127.0.0.1:0", "HOST:PORT of each store, with commas")
-	dir := flag.String("dir", "", "where rows and regions are kept; none: in memory")
-	splits := flag.String("split", "hanse/,hanse0", "keys at which a new cluster's regions begin, with commas")
-	regionRows := flag.Int("region-rows", 0, "so many rows at least are put between two splits")
-	whileStdin := flag.Bool("while-stdin", false, "end when the standard input closes")
-	dieAt := flag.Int64("die-at", 0, "kill -9 itself at this step; each write is two: before it is stored, and after")
-	noRegions := flag.Bool("no-regions", false, "the placement driver fails each question for the region of a key")
-	tlsDir := flag.String("tls", "", "demand TLS, and write a client's ca.pem, cert.pem and key.pem to this folder")
-	flag.Parse()
-	if *whileStdin {
-		go func() {
-			_, _ = io.Copy(io.Discard, os.Stdin)
-			os.Exit(0)
-		}()
+	config := parseFlags()
+	counters := &counters{}
+	options := []grpc.ServerOption{
+		grpc.MaxRecvMsgSize(math.MaxInt32),
+		grpc.KeepaliveEnforcementPolicy(keepalive.EnforcementPolicy{MinTime: time.Millisecond, PermitWithoutStream: true}),
 	}
+	if config.tlsDir != "" {
+		options = append(options, mutualTLS(config.tlsDir))
+	}
+	pdEndpoints := newEndpoints(config.pd, config.latency, &counters.connections, options)
+	kvEndpoints := newEndpoints(config.kv, config.latency, &counters.connections, options)
+	members := &members{endpoints: pdEndpoints, election: config.election}
+	cluster := openCluster(config, kvEndpoints)
 
-	pdListener := listen(*pdAddress)
-	var listeners []net.Listener
-	var addresses []string
-	for _, address := range strings.Split(*kvAddresses, ",") {
-		listener := listen(address)
-		listeners, addresses = append(listeners, listener), append(addresses, listener.Addr().String())
+	for i, endpoint := range kvEndpoints {
+		tikvpb.RegisterTikvServer(endpoint.server, &kvServer{store: i, config: config, cluster: cluster, counters: counters})
+		endpoint.serve()
 	}
+	for i, endpoint := range pdEndpoints {
+		pd := &pdServer{member: i, config: config, members: members, cluster: cluster, counters: counters}
+		pdpb.RegisterPDServer(endpoint.server, pd)
+		keyspacepb.RegisterKeyspaceServer(endpoint.server, pd)
+		endpoint.serve()
+	}
+	fmt.Println("pd", pdEndpoints.addresses(), "kv", kvEndpoints.addresses())
 
-	rowsDir := ""
-	if *dir != "" {
-		must(os.MkdirAll(*dir, 0o700))
-		rowsDir = filepath.Join(*dir, "rows")
+	if !config.whileStdin {
+		select {}
 	}
-	client, cluster, driver, err := testutils.NewMockTiKV(rowsDir, nil)
-	must(err)
-	shared := &rawStore{client: client, regions: openRegions(cluster, addresses, *dir, *splits, *regionRows), dieAt: *dieAt}
-
-	scheme, options := "http://", []grpc.ServerOption{grpc.MaxRecvMsgSize(requestBytesMax)}
-	if *tlsDir != "" {
-		scheme, options = "https://", append(options, mutualTLS(*tlsDir))
-	}
-	for i, listener := range listeners {
-		server := grpc.NewServer(options...)
-		tikvpb.RegisterTikvServer(server, &kvServer{rawStore: shared, address: addresses[i]})
-		go func(listener net.Listener) { must(server.Serve(listener)) }(listener)
-	}
-	server := grpc.NewServer(options...)
-	pdpb.RegisterPDServer(server, &pdServer{url: scheme + pdListener.Addr().String(), driver: driver, noRegions: *noRegions})
-	fmt.Println("pd", pdListener.Addr(), "kv", strings.Join(addresses, ","))
-	must(server.Serve(pdListener))
+	controller := &controller{members: members, cluster: cluster, counters: counters}
+	controller.run(os.Stdin, os.Stdout)
 }
