@@ -23,6 +23,10 @@ struct Call {
   Clock::time_point deadline;
 };
 
+std::string authorization_field(std::string_view value) {
+  return value.empty() ? "" : fmt::format("Authorization: {}\r\n", value);
+}
+
 }  // namespace
 
 struct HttpClient::Shared {
@@ -30,10 +34,18 @@ struct HttpClient::Shared {
   std::string authority;                      // "host:port"
   std::atomic<std::size_t> pending_count = 0;
 
-  std::string authorization_line() const {
-    std::string value = config.endpoint ? config.endpoint->authorization() : "";
-    if (!config.bearer_token.empty()) value = "Bearer " + config.bearer_token;
-    return value.empty() ? "" : "Authorization: " + value + "\r\n";
+  std::string authorization() const {
+    if (!config.bearer_token.empty()) return "Bearer " + config.bearer_token;
+    return config.endpoint ? config.endpoint->authorization() : "";
+  }
+  std::string post_request(std::string_view target, std::string_view fields, std::string_view body) const {
+    return fmt::format(
+        "POST {} HTTP/1.1\r\nHost: {}\r\n{}Content-Type: application/json\r\nContent-Length: {}\r\n\r\n{}", target,
+        authority, fields, body.size(), body);
+  }
+  std::shared_ptr<const TlsContext> tls() const {
+    if (config.endpoint) return config.endpoint->tls();
+    return config.tls ? config.tls() : nullptr;
   }
 };
 
@@ -72,6 +84,7 @@ class HttpClient::Connection : public std::enable_shared_from_this<Connection> {
   std::uint64_t incarnation_ = 0;   // operations of an earlier socket are recognised by it
   enum class State { closed, connecting, open } state_ = State::closed;
   bool sweeping_ = false;
+  bool has_received_ = false;  // on the current socket
   std::deque<Call> waiting_, sent_;
   std::string writing_;
   HttpResponseParser parser_;
@@ -97,12 +110,13 @@ void HttpClient::Connection::connect() {
 void HttpClient::Connection::on_connected(Result<Tcp::socket> socket) {
   if (!socket) return close(lost(socket.error().text));
   socket_ = std::make_shared<HttpSocket>(std::move(*socket));
-  const auto& endpoint = shared_->config.endpoint;
-  if (!endpoint || !endpoint->tls()) {
+  has_received_ = false;
+  auto tls = shared_->tls();
+  if (!tls) {
     on_opened({});
     return;
   }
-  socket_->dial_tls(endpoint->tls(), [self = shared_from_this(), incarnation = incarnation_](ErrorCode error) {
+  socket_->dial_tls(std::move(tls), [self = shared_from_this(), incarnation = incarnation_](ErrorCode error) {
     if (incarnation == self->incarnation_) self->on_opened(error);
   });
 }
@@ -112,7 +126,8 @@ Error HttpClient::Connection::socket_error(ErrorCode error) const {
     return problem->with_text(fmt::format("{}: {}", shared_->authority, problem->text));
   if (state_ == State::connecting)
     return lost("the server closed the connection during the TLS handshake; check that this port uses TLS");
-  return lost(error ? error.message() : "the server closed the connection");
+  const std::string why = error ? error.message() : "the server closed the connection";
+  return lost(socket_->has_tls() || has_received_ ? why : why + shared_->config.plain_closed_hint);
 }
 
 Error HttpClient::Connection::invalid_response() const {
@@ -161,6 +176,7 @@ void HttpClient::Connection::read() {
 
 void HttpClient::Connection::on_read(ErrorCode error, std::size_t count) {
   end_ += count;
+  has_received_ |= count > 0;
   std::size_t begin = 0;
   bool stays = !error;
   while (stays && begin < end_ && !sent_.empty()) {
@@ -271,9 +287,16 @@ void HttpClient::send(std::string request, Callback callback) {
 
 void HttpClient::post(std::string_view target, std::string_view body, Callback callback) {
   if (!has_room(callback)) return;
-  send(fmt::format("POST {} HTTP/1.1\r\nHost: {}\r\n{}Content-Type: application/json\r\nContent-Length: {}\r\n\r\n{}",
-                   target, shared_->authority, shared_->authorization_line(), body.size(), body),
-       std::move(callback));
+  send(shared_->post_request(target, authorization_field(shared_->authorization()), body), std::move(callback));
+}
+
+// etcd recognises requests from its JSON gateway by their Accept field. It treats the others as coming from the user
+// named in its own server certificate, and then does not ask for a login.
+void HttpClient::post_as(std::string_view authorization, std::string_view target, std::string_view body,
+                         Callback callback) {
+  if (!has_room(callback)) return;
+  const std::string fields = authorization_field(authorization) + "Accept: application/json\r\n";
+  send(shared_->post_request(target, fields, body), std::move(callback));
 }
 
 void HttpClient::get(std::string_view target, Callback callback) {

@@ -19,7 +19,8 @@
 
 namespace hanse::net {
 
-class Endpoint;  // client/endpoint.hpp
+class Endpoint;    // client/endpoint.hpp
+class TlsContext;  // tls/tls.hpp
 
 struct HttpClientConfig {
   std::string host;
@@ -32,6 +33,10 @@ struct HttpClientConfig {
   std::string bearer_token;  // of posts; empty: they have none
   // If set, it supplies the host, the port, TLS and the credential. Other clients of the same server may share it.
   std::shared_ptr<const Endpoint> endpoint = {};
+  // Without `endpoint`, it supplies the TLS context of each new connection, or null for none. Called on the pool.
+  std::function<std::shared_ptr<const TlsContext>()> tls = {};
+  // Appended to the error if a plain connection is closed before any response, which is how some TLS ports react.
+  std::string plain_closed_hint = {};
 };
 
 class HttpClient {
@@ -45,6 +50,8 @@ class HttpClient {
   // and the calls behind on it end as unreachable: whether the server acted on them is unknown.
   void post(std::string_view target, std::string_view body, Callback callback);
   void get(std::string_view target, Callback callback);
+  // Like post(), with this value of the Authorization field, or none if it is empty. It must not contain a line break.
+  void post_as(std::string_view authorization, std::string_view target, std::string_view body, Callback callback);
   // The same, waiting for the answer; not from a thread of the pool.
   Result<HttpResponse> post_and_wait(std::string_view target, std::string_view body);
   Result<HttpResponse> get_and_wait(std::string_view target);
