@@ -1,6 +1,6 @@
 // SPDX-License-Identifier: Apache-2.0
 // Copyright the Hanse authors
-#include "management/admin/chain/config_text.hpp"
+#include "node/folder/config_edit.hpp"
 
 #include <algorithm>
 #include <ranges>
@@ -8,7 +8,7 @@
 #include "base/config_file.hpp"
 #include "base/text_encoding.hpp"
 
-namespace hanse::admin {
+namespace hanse::node {
 namespace {
 
 struct IniLine {
@@ -89,4 +89,4 @@ Result<std::string> edit_config(std::string_view saved, std::string_view name, c
   return out;
 }
 
-}  // namespace hanse::admin
+}  // namespace hanse::node
