@@ -24,7 +24,7 @@ target_link_libraries(planted_cores ${planted_scope} module_protocol module_code
 # The dispatcher of a group once more, for the same reason: group_host and what it drives, without threads and processes.
 file(GLOB_RECURSE planted_host_sources CONFIGURE_DEPENDS ${CMAKE_SOURCE_DIR}/src/node/group/*.cpp ${CMAKE_SOURCE_DIR}/src/node/queries/*.cpp
      ${CMAKE_SOURCE_DIR}/src/node/failover/*.cpp)
-list(FILTER planted_host_sources EXCLUDE REGEX "(_test|_bench|_fuzz|/etcd)\\.cpp$")
+list(FILTER planted_host_sources EXCLUDE REGEX "(_test|_bench|_fuzz|/etcd|/etcd_messages)\\.cpp$")
 compile_together(planted_host planted_host_sources)
 add_library(planted_host STATIC EXCLUDE_FROM_ALL ${planted_host_sources})
 # The executors' archive alone: as a target it would bring the product's cores, which have no plants.

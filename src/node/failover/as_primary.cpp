@@ -56,10 +56,14 @@ void Pair::Impl::update_etcd_row() {
       return resign("both the standby and etcd are unreachable");
     }
   }
-  if (!may_query_etcd(is_true ? config.silence_ms : etcd_error.empty() ? 0 : tick_ms())) return;
+  if (is_true) {
+    if (may_query_etcd(config.silence_ms)) poll_etcd();
+    return;
+  }
+  if (!may_query_etcd(etcd_error || !write_error.empty() ? tick_ms() : 0)) return;
   PairRow next = *known.row;
   next.standby = synced_copy;
-  query_etcd(is_true ? std::nullopt : std::optional(std::move(next)));
+  query_etcd(std::move(next));
 }
 
 // Replication starts only if etcd names no standby and no write is in flight, so the requester cannot be taking over.

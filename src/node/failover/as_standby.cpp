@@ -13,7 +13,7 @@ void Pair::Impl::stand_by() {
     if (std::exchange(following->acknowledged, following->sequence) < following->sequence)
       ReplicationWire::notify(*dialed, Stored{{following->copy}, following->sequence});
     const bool is_named = known.row && known.row->standby == following->copy;
-    if (may_query_etcd(is_named || !following->is_complete ? config.silence_ms : tick_ms())) query_etcd(std::nullopt);
+    if (may_query_etcd(is_named || !following->is_complete ? config.silence_ms : tick_ms())) poll_etcd();
     return;
   }
   if (is_asking) return;

@@ -31,6 +31,10 @@ struct Revision {
 // error, the write may have been applied or may still be applied later.
 using Etcd = std::function<void(std::optional<Revision> swap, port::OneReply<Revision> reply)>;
 
+// Returns a write whose comparison always fails, so it acts as a read. etcd rejects it wherever it would reject a real
+// write with Code::refused: when it is out of space, or when the user may only read.
+inline Revision write_probe() { return {-1, PairRow()}; }
+
 struct Candidate {
   std::string name;
   std::uint64_t life = 0;

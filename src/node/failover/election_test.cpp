@@ -4,7 +4,7 @@
 
 #include <gtest/gtest.h>
 
-#include "node/failover/etcd.hpp"
+#include "node/failover/etcd_messages.hpp"
 
 namespace hanse::failover {
 namespace {

@@ -1,7 +1,8 @@
 // SPDX-License-Identifier: Apache-2.0
 // Copyright the Hanse authors
-// The messages between a primary and its standby (docs/internals/wire.md §9). Each names a "copy": one replication
-// session, which starts with a full transfer, then stays in sync, and ends permanently at its first error.
+// The messages between a primary and its standby (docs/internals/wire.md §9). Each but SettingsOffer names a "copy":
+// one replication session, which starts with a full transfer, then stays in sync, and ends permanently at its first
+// error.
 #pragma once
 
 #include "access/port/wire.hpp"
@@ -50,6 +51,44 @@ struct End : CopyMessage {  // from either
   static void fields(auto& self, auto&& field) { field(1, self.copy), field(2, self.reason); }
 };
 
-using ReplicationWire = port::Wire<port::PortId::replication, std::tuple<Follow, Rows, Stored, End>>;
+// A version vector: how often the process that has it, and the other process, have edited a setting.
+struct SettingVersion {
+  std::uint64_t own = 0, other = 0;
+  bool operator==(const SettingVersion&) const = default;
+  static void fields(auto& self, auto&& field) {
+    field(1, self.own);
+    field(2, self.other);
+  }
+};
+
+using SettingValue = std::optional<std::string>;  // A key's value or a file's text. Absent if the key is not set.
+
+struct OfferedSetting {
+  std::string name;  // Never a path: the receiver decides where the setting is stored.
+  SettingValue value;
+  SettingVersion version;
+  bool operator==(const OfferedSetting&) const = default;
+  static void fields(auto& self, auto&& field) {
+    field(1, self.name);
+    field(2, self.value);
+    field(3, self.version);
+  }
+};
+
+// All shared settings of the sender, which may have either role. Older releases ignore this message.
+struct SettingsOffer {
+  static constexpr port::Delivery kDelivery{.is_ordered = true};  // It arrives before the rows that are sent after it.
+  bool is_primary = false;
+  std::vector<OfferedSetting> settings = {};
+  std::vector<std::string> revocation_lists = {};  // The text of each crl.pem.
+  bool operator==(const SettingsOffer&) const = default;
+  static void fields(auto& self, auto&& field) {
+    field(1, self.is_primary);
+    field(2, self.settings);
+    field(3, self.revocation_lists);
+  }
+};
+
+using ReplicationWire = port::Wire<port::PortId::replication, std::tuple<Follow, Rows, Stored, End, SettingsOffer>>;
 
 }  // namespace hanse::failover

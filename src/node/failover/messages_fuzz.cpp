@@ -2,7 +2,8 @@
 // Copyright the Hanse authors
 #include "base/fuzz_target.hpp"
 #include "node/failover/apply_rows.hpp"
-#include "node/failover/etcd.hpp"
+#include "node/failover/etcd_messages.hpp"
+#include "node/failover/setting_versions.hpp"
 
 namespace hanse::failover {
 namespace {
@@ -32,6 +33,24 @@ FUZZ_TARGET(replication, .per_byte = 512) {
 FUZZ_TARGET(etcd_answer, .per_byte = 512) {
   const auto revision = parse_etcd_answer(as_text(input));
   if (revision && revision->row) CHECK(revision->number > 0 && !etcd_request("key", *revision).empty());
+  static_cast<void>(parse_etcd_cluster_id(as_text(input)));
+  CHECK(!parse_etcd_token(as_text(input)).value_or("").contains('\n'));
+  CHECK(!parse_etcd_rejection(400, as_text(input)).error.text.contains('\n'));
+}
+
+// Saved versions survive a round trip, and an offered setting is not taken a second time.
+FUZZ_TARGET(settings_offer, .per_byte = 512) {
+  if (const auto saved = SettingVersions::decode(input))
+    CHECK(SettingVersions::decode(saved->encode()).value().encode() == saved->encode());
+  const auto offer = tars::decode<SettingsOffer>(input);
+  if (!offer) return;
+  CHECK(tars::decode<SettingsOffer>(tars::encode(*offer)) == *offer);
+  SettingVersions versions;
+  for (const OfferedSetting& offered : offer->settings) {
+    versions.observe(offered.name, "local", true);
+    versions.agree(offered);
+    CHECK(!versions.should_take(offered, false));
+  }
 }
 
 }  // namespace

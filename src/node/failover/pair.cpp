@@ -9,6 +9,8 @@ namespace hanse::failover {
 namespace {
 
 constexpr std::size_t kInboxMax = 100'000;  // a primary drops its standby long before this
+// Each write probe costs etcd a round of consensus and a disk write.
+constexpr TimeMs kSilencesPerWriteProbe = 5;
 
 class PairEnd final : public site::Endpoint {
  public:
@@ -21,6 +23,7 @@ class PairEnd final : public site::Endpoint {
   }
   void handle(Follow follow) { push(Asked{channel_, std::move(follow)}); }
   void handle(End end) { push(std::move(end)); }
+  void handle(const SettingsOffer&) {}  // The pair's owner takes these off the link.
   void handle(Rows rows) {
     if (auto received = receive_rows(std::move(rows))) push(std::move(*received));
   }
@@ -45,6 +48,13 @@ std::vector<SharedStore> in_order(const Stores& stores) {
   return {all.begin(), all.end()};
 }
 
+Error explain_etcd_error(const Error& error, bool is_rejected_write) {
+  if (is_rejected_write) return error.with_text("etcd rejects writes: " + error.text);
+  if (error.code == Code::unreachable || error.code == Code::timeout)
+    return {Code::unreachable, "etcd is unavailable: " + error.text};
+  return error.with_text("cannot use etcd: " + error.text);
+}
+
 }  // namespace
 
 Pair::Impl::Impl(PairConfig given, Stores opened, Etcd client, node::Runtime& threads, Registry& metrics, Log lines)
@@ -62,7 +72,8 @@ Pair::Impl::Impl(PairConfig given, Stores opened, Etcd client, node::Runtime& th
       prng(config.seed),
       candidate{
           .name = config.name, .life = prng.next() | 1, .founds = config.founds, .promoted_over = config.promoted_over},
-      asked_ms(runtime.steady_ms() - config.silence_ms) {}
+      asked_ms(runtime.steady_ms() - config.silence_ms),
+      wrote_ms(runtime.steady_ms() - kSilencesPerWriteProbe * config.silence_ms) {}
 
 // Drains the inbox before reading the clock, so that a paused process does not see a false timeout.
 std::chrono::milliseconds Pair::Impl::turn() {
@@ -96,24 +107,43 @@ void Pair::Impl::handle_input(End& end) {
 }
 
 void Pair::Impl::query_etcd(std::optional<PairRow> put) {
-  is_asking = true;
-  asked_ms = now_ms;
-  if (freshness == Freshness::stale) freshness = Freshness::asked;
   if (put) doubtful = known.number;
-  etcd(put ? std::optional(Revision{known.number, std::move(put)}) : std::nullopt,
-       [inbox = inbox](Result<Revision> answer) { inbox->push_answer(std::move(answer)); });
+  send_to_etcd(put ? std::optional(Revision{known.number, std::move(put)}) : std::nullopt);
+}
+
+void Pair::Impl::poll_etcd() {
+  const bool is_probe_due = now_ms - wrote_ms >= kSilencesPerWriteProbe * config.silence_ms;
+  send_to_etcd(is_probe_due ? std::optional(write_probe()) : std::nullopt);
+}
+
+void Pair::Impl::send_to_etcd(std::optional<Revision> swap) {
+  is_asking = true;
+  is_writing = swap.has_value();
+  asked_ms = now_ms;
+  if (is_writing) wrote_ms = now_ms;
+  if (freshness == Freshness::stale) freshness = Freshness::asked;
+  etcd(std::move(swap), [inbox = inbox](Result<Revision> answer) { inbox->push_answer(std::move(answer)); });
 }
 
 void Pair::Impl::handle_input(Result<Revision>& answer) {
   is_asking = false;
+  if (is_writing && !answer && answer.error().code == Code::refused) {
+    const Error rejection = explain_etcd_error(answer.error(), true);
+    if (std::exchange(write_error, rejection.text) != rejection.text) log.warn("{}", write_error);
+    if (etcd_error && etcd_error->code == Code::unreachable) etcd_error.reset();
+    if (freshness == Freshness::asked) freshness = Freshness::stale;
+    return;
+  }
+  if (is_writing && answer && !std::exchange(write_error, "").empty()) log.info("etcd accepts writes again");
   etcd_went_back = answer && role == Role::primary && answer->number < known.number;
-  std::string why;
-  if (!answer) why = "etcd is unavailable: " + answer.error().text;
-  if (etcd_went_back) why = fmt::format("{} or was restored", released::kEtcdLostData);
-  if (why != etcd_error) why.empty() ? log.info("etcd is available again") : log.warn("{}", why);
-  etcd_error = why;
-  if (freshness == Freshness::asked) freshness = why.empty() ? Freshness::fresh : Freshness::stale;
-  if (!why.empty()) return;
+  std::optional<Error> error;
+  if (!answer) error = explain_etcd_error(answer.error(), false);
+  if (etcd_went_back) error = Error{Code::corrupt, fmt::format("{} or was restored", released::kEtcdLostData)};
+  if (error && (!etcd_error || etcd_error->text != error->text)) log.warn("{}", error->text);
+  if (!error && etcd_error) log.info("etcd is available again");
+  etcd_error = std::move(error);
+  if (freshness == Freshness::asked) freshness = etcd_error ? Freshness::stale : Freshness::fresh;
+  if (etcd_error) return;
   known = std::move(*answer);
   if (doubtful != known.number) doubtful.reset();
 }
@@ -136,6 +166,18 @@ Result<void> Pair::Impl::attach(const std::string& name) {
   return {};
 }
 
+void Pair::Impl::add_etcd_problem(std::vector<port::Problem>& found) const {
+  if (!etcd_error && write_error.empty()) return;
+  const bool is_down = etcd_error && etcd_error->code == Code::unreachable;
+  const std::string fix =
+      etcd_went_back
+          ? "failover is impossible; stop both processes and run `hanse site promote --votes` on this one"
+          : fmt::format("{}; until then failover is impossible, and the primary stops if it loses its standby",
+                        is_down ? "bring etcd back up" : "see docs/operate/runbooks/sites.md#etcd-errors");
+  found.push_back(
+      {port::ProblemKind::failover, port::Severity::error, etcd_error ? etcd_error->text : write_error, fix});
+}
+
 void Pair::Impl::publish() {
   const Replicator::Status sent = replicator->status();
   const std::uint64_t copy = following ? following->copy : sent.copy;
@@ -147,12 +189,7 @@ void Pair::Impl::publish() {
 
   using port::Severity;
   std::vector<port::Problem> found;
-  if (!etcd_error.empty())
-    found.push_back(
-        {port::ProblemKind::failover, Severity::error, etcd_error,
-         etcd_went_back
-             ? "failover is impossible; stop both processes and run `hanse site promote --votes` on this one"
-             : "bring etcd back up; until then failover is impossible, and the primary stops if it loses its standby"});
+  add_etcd_problem(found);
   if (!is_in_sync) {
     const bool copies = following ? following->sequence > 0 : copy != 0;
     const std::string why = copies                   ? "it is still copying, or etcd does not list it as in sync yet"

@@ -39,6 +39,9 @@ struct Pair::Impl {
   void handle_input(End& end);
   void handle_input(Result<Revision>& answer);
   void query_etcd(std::optional<PairRow> put);
+  void poll_etcd();  // Reads the key, and now and then also checks that etcd accepts writes.
+  void send_to_etcd(std::optional<Revision> swap);
+  void add_etcd_problem(std::vector<port::Problem>& found) const;
   bool may_query_etcd(TimeMs every_ms) const { return !is_asking && now_ms - asked_ms >= every_ms; }
   Result<void> write_marks(StoreMark::State state, std::uint64_t term);
   Result<void> attach(const std::string& name);  // Does nothing if the database is already attached.
@@ -82,7 +85,11 @@ struct Pair::Impl {
   Revision known;  // the newest row that was read
   // The revision at which a write was attempted. Until the revision changes, that write may still be applied.
   std::optional<std::int64_t> doubtful;
-  std::string etcd_error, failure_reason;
+  bool is_writing = false;  // The request in flight is a write or a write_probe().
+  TimeMs wrote_ms = 0;      // When the last of those was sent.
+  std::optional<Error> etcd_error;
+  std::string write_error;  // Why etcd rejected the last write. Reads do not clear it.
+  std::string failure_reason;
   bool etcd_went_back = false;  // etcd's last response had a lower revision than this primary knew.
 
   struct Following {

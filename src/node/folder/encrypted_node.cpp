@@ -91,7 +91,7 @@ EncryptedPart part_under(const std::string& path, const Result<encryption::Heade
   return {path, header->key == keys.ring.front().id() ? State::encrypted : State::rotating};
 }
 
-// Returns nothing if the file is not a private key, or has its own password.
+// Returns nothing if the file is neither a private key nor the etcd password, or has its own password.
 std::optional<EncryptedPart> part_of_key(const NodeConfig& config, const std::string& path, const NodeKeys& keys) {
   std::error_code ignored;
   if (!fs::is_regular_file(path, ignored)) return std::nullopt;
@@ -103,7 +103,8 @@ std::optional<EncryptedPart> part_of_key(const NodeConfig& config, const std::st
     if (fs::is_symlink(path, ignored)) return std::nullopt;
     return part_under(path, encryption::decode_header(*encryption::encrypted_bytes_in(*text)), keys);
   }
-  if (!encryption::has_open_private_key(*text)) return std::nullopt;
+  if (!encryption::has_open_private_key(*text) && !is_same_file(path, config.failover.etcd_credentials.password_file))
+    return std::nullopt;
   if (fs::is_symlink(path, ignored) || !is_covered_by_keys(config, path))
     return {{path, State::left_out, "it is a symlink or outside the node's directories, so it may be shared"}};
   if (is_same_file(path, config.tikv.key_file)) return {{path, State::left_out, "the TiKV client reads it directly"}};
@@ -119,8 +120,10 @@ std::vector<EncryptedPart> parts_of_keys(const NodeConfig& config, const NodeKey
   for (fs::recursive_directory_iterator at(config.folder + "/fabric-keys", failed), end; !failed && at != end;
        at.increment(failed))
     paths.insert(at->path().lexically_normal());
-  for (const std::string& path : {config.gateway.key_file, config.rpc.key_file, config.console.key_file,
-                                  config.rpc.web3_key_file, config.site.link.key_file, config.tikv.key_file})
+  for (const std::string& path :
+       {config.gateway.key_file, config.rpc.key_file, config.console.key_file, config.rpc.web3_key_file,
+        config.site.link.key_file, config.tikv.key_file, config.failover.etcd_credentials.key_file,
+        config.failover.etcd_credentials.password_file})
     paths.insert(fs::path(path).lexically_normal());
   std::vector<EncryptedPart> parts;
   for (const std::string& path : paths)
@@ -240,8 +243,8 @@ Result<void> encrypt_private_keys(const NodeConfig& config) {
   for (const GroupFolder& group : config.groups) TRY(link_keys_file(config, group));
   for (const EncryptedPart& part : parts_of_keys(config, keys)) {
     if (part.state != State::plain && part.state != State::rotating) continue;
-    const auto pem = TRY(read_pem_file(part.path));
-    TRY(write_small_file(part.path, encrypt_pem(keys.ring.front(), pem), kSecretMode));
+    const auto text = TRY(part.state == State::plain ? read_text_file(part.path) : read_pem_file(part.path));
+    TRY(write_small_file(part.path, encrypt_pem(keys.ring.front(), text), kSecretMode));
   }
   return {};
 }

@@ -9,14 +9,16 @@
 #include <string>
 #include <vector>
 
-#include "access/net/address.hpp"
 #include "base/log.hpp"
+#include "node/failover/etcd.hpp"
 #include "node/folder/node_config.hpp"
 
 namespace hanse::node {
 
-std::vector<net::HostPort> etcd_endpoints(const FailoverSettings& failover);
-// Returns the primary's PairRow::life, or 0 if the key does not exist. Errors: unreachable.
+// Creates a client without connecting. Errors: bad_config, and those of EtcdClient::open().
+Result<std::unique_ptr<failover::EtcdClient>> open_etcd(const FailoverSettings& failover, std::uint32_t timeout_ms);
+// Returns the primary's PairRow::life, or 0 if the key does not exist. It also checks that etcd accepts writes, without
+// which no process can become primary. Errors: those of open_etcd() and EtcdClient::exchange().
 Result<std::uint64_t> life_in_etcd(const FailoverSettings& failover);
 
 // Fails with unreachable if the ledger is in TiKV and TiKV does not respond.

@@ -10,9 +10,10 @@
 #include "access/site/service_listener.hpp"
 #include "base/hex.hpp"
 #include "fabric/service/credentials.hpp"
-#include "node/failover/etcd.hpp"
+#include "node/failover/settings_link.hpp"
 #include "node/folder/open_store.hpp"
 #include "node/folder/promotion.hpp"
+#include "node/folder/settings_sync.hpp"
 #include "node/process/channel_replicas.hpp"
 #include "node/process/group_slot.hpp"
 
@@ -34,8 +35,10 @@ struct Failover::Impl {
   Result<void> add_channels(const kv::StoreMemory& memory);
   Result<void> open_links();
   void report_package_error(const Error& error);
+  bool sync_settings(bool is_forced);
 
   const NodeConfig& config;
+  Runtime& runtime;
   Registry& metrics;
   const Log log;
   failover::Stores stores = {};
@@ -45,7 +48,11 @@ struct Failover::Impl {
   bool is_peer = false;
   std::optional<PackageReplica> packages = {};
   std::string package_error = {};
-  std::optional<failover::EtcdClient> etcd = {};
+  bool is_leading = false;  // start_leading() has been called.
+  SettingsSync settings{config, log};
+  failover::SettingsLink settings_link = {};
+  TimeMs settings_synced_ms = 0;
+  std::unique_ptr<failover::EtcdClient> etcd = {};
   std::unique_ptr<Pair> pair = {};
   std::unique_ptr<site::ServiceListener> listener = {};
   std::unique_ptr<site::NodeDialer> dialer = {};
@@ -94,13 +101,25 @@ void Failover::Impl::report_package_error(const Error& error) {
     log.error("cannot replicate chaincode packages; install them again after a failover: {}", error.text);
 }
 
+// A process that is about to take over still loses conflicts, so that it starts with its former primary's settings.
+bool Failover::Impl::sync_settings(bool is_forced) {
+  const TimeMs now_ms = runtime.steady_ms();
+  auto received = settings_link.take_received();
+  if (!received && !is_forced && now_ms - settings_synced_ms < SettingsSync::kSettleMs) return false;
+  settings_synced_ms = now_ms;
+  if (received) settings.receive(std::move(*received));
+  const bool has_changed = settings.update(now_ms, is_leading && pair->role() == Pair::Role::primary, is_forced);
+  settings_link.publish(settings.offer());
+  return has_changed;
+}
+
 Result<void> Failover::Impl::open_links() {
   const auto link = TRY(site::link_config(config.site.link, site::Role::node, site::Role::node));
   const auto peer = TRY(net::parse_host_port(config.failover.peer));
   const auto side = [&](bool is_dialed) {
     const auto join = [this, is_dialed](const site::Peer& other) {
       if (is_dialed) dialer->set_ready();
-      return pair->join(other.channel, is_dialed);
+      return settings_link.join(other.channel, is_dialed, pair->join(other.channel, is_dialed));
     };
     return site::LinkSide{{.build = kVersion, .chain_id = config.chain_id}, site::Role::node, link, metrics, log, join};
   };
@@ -115,14 +134,16 @@ Failover::Failover(std::unique_ptr<Impl> impl) : impl_(std::move(impl)) {}
 Result<std::unique_ptr<Failover>> Failover::start(const NodeConfig& config, const MemoryShare& memory,
                                                   const kv::StoreMemory& channel_memory, Runtime& runtime,
                                                   Registry& metrics, const Log& log) {
-  std::unique_ptr<Impl> impl(new Impl{config, metrics, log.with("failover")});
+  std::unique_ptr<Impl> impl(new Impl{config, runtime, metrics, log.with("failover")});
   const auto promotion = TRY(read_promotion(config.folder));
   TRY(impl->open_stores(memory));
   TRY(impl->add_channels(channel_memory));
   // A start that fails at this port must not have named itself in etcd.
   TRY(net::check_port_is_free(config.site.listen_host, *config.failover.port));
   const std::uint32_t silence_ms = config.site.link.silence_ms;
-  failover::EtcdClient& etcd = impl->etcd.emplace(etcd_endpoints(config.failover), config.failover.key, silence_ms);
+  impl->etcd = TRY(open_etcd(config.failover, silence_ms));
+  failover::EtcdClient& etcd = *impl->etcd;
+  impl->sync_settings(true);  // The first offer must be ready before a standby can connect.
   std::random_device entropy;
   impl->pair = TRY(Pair::open({.name = config.name,
                                .identity = impl->identity,
@@ -139,6 +160,7 @@ Result<std::unique_ptr<Failover>> Failover::start(const NodeConfig& config, cons
 }
 
 Failover::~Failover() {
+  impl_->sync_settings(true);
   wait_for(impl_->config.site.link.silence_ms, [this] { return !pair().has_unsent_rows(); });
   impl_->console.close();
   pair().stop();
@@ -152,13 +174,22 @@ Pair& Failover::pair() { return *impl_->pair; }
 
 Result<void> Failover::serve_console(std::function<std::vector<port::Problem>()> other_problems) {
   return impl_->console.open(impl_->config.rpc, impl_->metrics, [this, other_problems = std::move(other_problems)] {
-    auto found = pair().problems();
+    auto found = problems();
     std::ranges::move(other_problems(), std::back_inserter(found));
     return found;
   });
 }
 
+std::vector<port::Problem> Failover::problems() const {
+  auto found = impl_->pair->problems();
+  std::ranges::move(impl_->settings.problems(), std::back_inserter(found));
+  return found;
+}
+
+bool Failover::sync_settings(bool is_forced) { return impl_->sync_settings(is_forced); }
+
 Result<void> Failover::start_leading() {
+  impl_->is_leading = true;
   impl_->console.close();
   if (impl_->is_peer) {
     auto packages = PackageReplica::open({impl_->config.folder}, pair());
@@ -190,7 +221,7 @@ Result<void> Failover::reload_certificates() {
   const auto link = TRY(site::link_config(impl_->config.site.link, site::Role::node, site::Role::node));
   impl_->listener->set_tls(link.tls);
   impl_->dialer->set_tls(link.tls);
-  return {};
+  return impl_->etcd->reload_certificates();
 }
 
 }  // namespace hanse::node

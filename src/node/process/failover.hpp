@@ -26,6 +26,11 @@ class Failover {
   void replicate_packages();     // Call it periodically after start_leading().
   bool must_restart();           // Returns true if the process has resigned or a database has failed.
   Result<void> reload_certificates();
+  std::vector<port::Problem> problems() const;  // Thread-safe.
+
+  // Exchanges shared settings with the other process (settings_sync.hpp), and returns true if a file has changed, which
+  // the process must then reload. Call it periodically, and with `is_forced` before the files are loaded.
+  bool sync_settings(bool is_forced);
 
  private:
   struct Impl;

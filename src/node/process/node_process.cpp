@@ -172,7 +172,7 @@ std::vector<port::Problem> NodeProcess::Impl::site_problems() {
   if (executors) found = executors->problems();
   if (key_service) std::ranges::move(key_service->problems(), std::back_inserter(found));
   std::ranges::move(access->gate().problems(), std::back_inserter(found));
-  if (failover) std::ranges::move(failover->pair().problems(), std::back_inserter(found));
+  if (failover) std::ranges::move(failover->problems(), std::back_inserter(found));
   return found;
 }
 
@@ -303,7 +303,15 @@ Result<void> NodeProcess::Impl::open_all(const NodeConfig& config) {
 
 // Lists and certificates may have changed since the settings were read, and a standby does not look at them.
 Result<void> NodeProcess::Impl::lead() {
-  if (const auto read = load_node_config(settings.folder)) settings.gateway = read->gateway;
+  if (failover->sync_settings(true))
+    if (const auto taken = failover->reload_certificates(); !taken)
+      log.error("cannot reload the failover certificates: {}", taken.error().text);
+  if (const auto read = load_node_config(settings.folder)) {
+    settings.gateway = read->gateway;
+    settings.rpc.ca_file = read->rpc.ca_file;
+    settings.rpc.plain = read->rpc.plain;
+    settings.rpc.allowed = read->rpc.allowed;
+  }
   certificates.refresh(settings, metrics);
   access->reload();
   TRY(failover->start_leading());
@@ -388,9 +396,11 @@ void NodeProcess::Impl::reload_certificates() {
 void NodeProcess::reload() {
   impl_->log.flush();
   if (impl_->key_service) impl_->key_service->request_check();
-  if (impl_->failover)
+  if (impl_->failover) {
+    impl_->failover->sync_settings(true);
     if (const auto taken = impl_->failover->reload_certificates(); !taken)
       impl_->log.error("cannot reload the failover certificates: {}", taken.error().text);
+  }
   impl_->access->reload();
   if (impl_->stands_by()) return;
   impl_->access->apply_tls(*impl_->rpc);
@@ -402,6 +412,7 @@ void NodeProcess::reload() {
 
 Result<void> NodeProcess::follow_role() {
   if (impl_->failover) impl_->failover->replicate_packages();
+  if (impl_->failover && impl_->failover->sync_settings(false)) reload();
   if (!impl_->stands_by() || impl_->failover->pair().role() != failover::Pair::Role::primary) return {};
   auto served = impl_->lead();
   if (!served) impl_->log.error("cannot take over: {}", served.error().text);

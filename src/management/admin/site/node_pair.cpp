@@ -130,6 +130,14 @@ Result<std::vector<NodeLock>> lock_pair(const std::string& folder) {
 void sync_standby(const std::string& node_folder, CertificateReport& report) {
   const auto config = node::load_node_config(node_folder);
   if (!config || !config->failover.port) return;
+  if (config->failover.sync_config && has_remote_member(*config)) {
+    report.next.push_back(fmt::format(
+        "the other process of {} is on another machine. Unless it runs an older release, it receives CAs, revocation "
+        "lists, settings and the access policy by itself. It STILL USES THE OLD FILES for certificates, keys and "
+        "groups: if these changed, copy them there and send it SIGHUP",
+        config->name));
+    return;
+  }
   if (config->failover.begins_as_standby) {
     report.next.push_back(
         fmt::format("{} is a standby: make the same change in its node's directory, or `hanse site sync` will undo it",

@@ -8,7 +8,10 @@
 
 #include "access/net/tls/tls.hpp"
 #include "base/hex.hpp"
+#include "keys/encryption/encrypted_pem.hpp"
+#include "keys/encryption/node_keys.hpp"
 #include "keys/key_file.hpp"
+#include "keys/pem_file.hpp"
 #include "management/admin/access/policy_holders.hpp"
 #include "management/admin/site/pair_checks.hpp"
 #include "management/admin/site/site_authority.hpp"
@@ -32,6 +35,8 @@ Result<FileWrites> files_for(const node::NodeConfig& home, const node::NodeConfi
   config.name = own.name;
   config.site = own.site;
   config.failover = own.failover;
+  config.failover.etcd_credentials = home.failover.etcd_credentials;
+  config.failover.sync_config = home.failover.sync_config;
   config.log = own.log;
   config.rpc.listen_host = own.rpc.listen_host;
   config.rpc.native_port = own.rpc.native_port;
@@ -61,6 +66,8 @@ Result<FileWrites> files_for(const node::NodeConfig& home, const node::NodeConfi
         &config.tikv.key_file, &config.console.cert_file, &config.console.key_file, &config.rpc.web3_ca_file,
         &config.rpc.web3_cert_file, &config.rpc.web3_key_file})
     copy(*path);
+  node::EtcdCredentials& etcd = config.failover.etcd_credentials;
+  for (std::string* path : {&etcd.ca_file, &etcd.cert_file, &etcd.key_file, &etcd.password_file}) copy(*path);
   if (node::is_encrypted(home)) copies.emplace_back(node::keys_file_in(home.folder), node::keys_file_in(own.folder));
   for (node::GroupFolder& group : config.groups) {
     const std::string from = folder_of(group), to = fmt::format("{}/groups/{}", own.folder, group.id);
@@ -124,6 +131,48 @@ Result<node::NodeConfig> standby_beside(const node::NodeConfig& home, PortAlloca
   return own;
 }
 
+// Returns the files that the --etcd-* options name, as the node will store them, and points `etcd` at those copies.
+Result<FileWrites> import_etcd_files(const node::NodeConfig& home, node::EtcdCredentials& etcd) {
+  FileWrites files;
+  const auto add = [&](std::string& path, const char* name, const std::string& text, unsigned mode) -> Result<void> {
+    path = fs::path(home.folder) / "conf" / name;
+    files.push_back({path, text, mode});
+    if (mode != kSecretMode || !node::is_encrypted(home)) return {};
+    const auto keys = TRY(encryption::load_node_keys(node::keys_file_in(home.folder)));
+    files.back().text = encryption::encrypt_pem(keys.ring.front(), text);
+    return {};
+  };
+  if (!etcd.ca_file.empty()) {
+    const std::string authorities = TRY(read_pem_file(etcd.ca_file));
+    TRY(add(etcd.ca_file, "etcd-ca.crt", authorities, kPublicMode));
+  }
+  if (!etcd.cert_file.empty()) {
+    const std::string certificate = TRY(read_pem_file(etcd.cert_file));
+    const std::string key = TRY(read_open_key_file(etcd.key_file));
+    // One file may contain both.
+    TRY(add(etcd.cert_file, "etcd.crt", certificate,
+            encryption::has_open_private_key(certificate) ? kSecretMode : kPublicMode));
+    TRY(add(etcd.key_file, "etcd.key", key, kSecretMode));
+  }
+  if (!etcd.password_file.empty()) {
+    const std::string password = TRY(failover::read_etcd_password(etcd.password_file));
+    TRY(add(etcd.password_file, "etcd.password", password + '\n', kSecretMode));
+  }
+  return files;
+}
+
+// Keys that are not needed are left out, because older releases reject them.
+void add_optional_failover_keys(const node::NodeConfig& home, std::vector<ConfigEdit>& edits) {
+  const node::EtcdCredentials& etcd = home.failover.etcd_credentials;
+  for (const auto& [key, value] : {std::pair{"etcd_ca", path_inside(etcd.ca_file, home.folder)},
+                                   {"etcd_certificate", path_inside(etcd.cert_file, home.folder)},
+                                   {"etcd_key", path_inside(etcd.key_file, home.folder)},
+                                   {"etcd_user", etcd.user},
+                                   {"etcd_password_file", path_inside(etcd.password_file, home.folder)}})
+    if (!value.empty()) edits.push_back({"failover", key, value});
+  if (!home.failover.sync_config) edits.push_back({"failover", "sync_config", "no"});
+}
+
 // Fails if either member has left the pair: a standby that continues alone must keep its own files.
 Result<node::NodeConfig> load_paired_standby(const node::NodeConfig& home) {
   auto own = node::load_node_config(home.folder + "/" + kStandbyName);
@@ -169,19 +218,29 @@ Result<SiteChange> plan_add_standby(const std::string& folder, const SitePlan& p
   failover = {.port = ports.take(home.config.site.listen_host),
               .etcd = plan.etcd,
               .key = fmt::format("/hanse/{}/{:.16}/{:08x}", home.config.chain_id, to_hex(key.public_key),
-                                 std::random_device()())};
+                                 std::random_device()()),
+              .etcd_credentials = plan.etcd_credentials,
+              .sync_config = plan.sync_config};
+  TRY(node::open_etcd(failover, home.config.site.link.silence_ms));  // Checks the files even if etcd is not contacted.
   TRY(home.pid != 0 ? node::life_in_etcd(failover) : 0);
+  const auto etcd_files = TRY(import_etcd_files(home.config, failover.etcd_credentials));
   const auto own = TRY(standby_beside(home.config, ports));
   const LocalProcess standby = process_at(own.folder, Role::standby);
   SiteChange change{.adds_standby = true};
   change.restarts.push_back(home);
   TRY(write_files_for(home.config, own, change));  // first, so that its own key is encrypted like them
+  for (const FileWrite& file : etcd_files)
+    for (const fs::path folder : {home.config.folder, own.folder})
+      change.files.write_as_is(folder / path_inside(file.path, home.config.folder), file.text, file.mode);
   TRY(authority.certify(standby, change));
   TRY(set_service_standbys(home.folder, &own, change));
-  TRY(change.edit(home, {{"failover", "port", std::to_string(failover.port.value_or(0))},
-                         {"failover", "peer", dial_address({own.site.listen_host, own.failover.port.value_or(0)})},
-                         {"failover", "etcd", fmt::format("{}", fmt::join(failover.etcd, ", "))},
-                         {"failover", "key", failover.key}}));
+  std::vector<ConfigEdit> edits{
+      {"failover", "port", std::to_string(failover.port.value_or(0))},
+      {"failover", "peer", dial_address({own.site.listen_host, own.failover.port.value_or(0)})},
+      {"failover", "etcd", fmt::format("{}", fmt::join(failover.etcd, ", "))},
+      {"failover", "key", failover.key}};
+  add_optional_failover_keys(home.config, edits);
+  TRY(change.edit(home, edits));
   if (home.pid != 0) change.starts.push_back(standby);
   change.report.done.push_back(fmt::format("{} is the standby of {}, with metrics port {}", standby.name, home.name,
                                            own.rpc.console_port.value_or(0)));
@@ -244,7 +303,9 @@ Result<void> take_out_standby(const LocalNode& home, SiteChange& change) {
   change.retired_folders.push_back(home.folder + "/" + kStandbyName);
   TRY(set_service_standbys(home.folder, nullptr, change));
   std::vector<ConfigEdit> edits;
-  for (const char* key : {"port", "peer", "etcd", "key", "begins_as"}) edits.push_back({"failover", key, std::nullopt});
+  for (const char* key : {"port", "peer", "etcd", "key", "begins_as", "etcd_ca", "etcd_certificate", "etcd_key",
+                          "etcd_user", "etcd_password_file", "sync_config"})
+    edits.push_back({"failover", key, std::nullopt});
   return change.edit(home, edits);
 }
 

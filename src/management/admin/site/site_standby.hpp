@@ -21,7 +21,7 @@ std::vector<std::string> stale_files(const LocalProcess& standby);  // that diff
 
 // site_switch.cpp
 constexpr const char* kSwitchCommand = "site switch DIR";  // as the site's journal names it
-// Checks for a member of a pair that etcd and TiKV respond and still have their data.
+// Checks for a member of a pair that etcd and TiKV respond and still have their data, and that etcd accepts writes.
 Result<void> check_could_start(const LocalProcess& process);
 Result<void> check_is_synced(const LocalProcess& process);  // a standby has no stale files
 // Restarts the primary so that its standby takes over. Fails unless the standby is in sync.

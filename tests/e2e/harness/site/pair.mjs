@@ -22,8 +22,8 @@ export class Pair {
   receipts;
 
   // Starts etcd and chooses ports. The node stays as it is until the commands `split` and `addStandby` run.
-  static async prepare(chain) {
-    const etcd = await startEtcd(join(chain.dir, '../etcd'));
+  static async prepare(chain, etcdFlags = []) {
+    const etcd = await startEtcd(join(chain.dir, '../etcd'), etcdFlags);
     chain.startedServers = { etcd };
     const node = join(chain.dir, 'node0');
     const ports = ['--site-port', String(await freePorts(28500, 16))];

@@ -1,0 +1,36 @@
+// SPDX-License-Identifier: Apache-2.0
+// Copyright the Hanse authors
+// Carries SettingsOffer messages over a pair's two links, alongside replication.
+//
+// A process sends its offer on the links that it has accepted, first when a link opens and then after each change. A
+// standby replicates over the same link, so it has the offer before it has any row that was written later. Offers are
+// accepted only on the dialed link, which leads to [failover] peer; any node of the site can open the other kind.
+// Thread-safe.
+#pragma once
+
+#include <mutex>
+#include <set>
+
+#include "access/site/endpoint.hpp"
+#include "node/failover/messages.hpp"
+
+namespace hanse::failover {
+
+class SettingsLink {
+ public:
+  // Returns an endpoint that passes all other messages on to `replication`. It must not outlive this object.
+  std::unique_ptr<site::Endpoint> join(std::shared_ptr<port::Channel> channel, bool is_dialed,
+                                       std::unique_ptr<site::Endpoint> replication);
+  void publish(const SettingsOffer& offer);      // Does nothing if the offer has not changed.
+  std::optional<SettingsOffer> take_received();  // Returns the newest offer once. It replaces any earlier one.
+
+ private:
+  class LinkEnd;
+
+  std::mutex mutex_;  // Guards the members below.
+  SettingsOffer published_;
+  std::optional<SettingsOffer> received_;
+  std::set<std::shared_ptr<port::Channel>> accepted_;  // Shared with their links.
+};
+
+}  // namespace hanse::failover

@@ -1,0 +1,63 @@
+// SPDX-License-Identifier: Apache-2.0
+// Copyright the Hanse authors
+// Keeps the shared settings (shared_settings.hpp) of one process of a pair equal to the other's. It watches the files,
+// produces this process's offer, and applies what is newer in the other's (failover/setting_versions.hpp).
+//
+// Each setting is validated and written on its own, so that one that fails does not hold up a revocation; it is retried
+// at each update. A value that the other process never had is copied to config-sync/replaced/ before it is replaced.
+// The versions are saved in config-sync/versions. Use it from one thread; problems() is thread-safe.
+#pragma once
+
+#include <mutex>
+
+#include "node/failover/setting_versions.hpp"
+#include "node/folder/shared_settings.hpp"
+#include "protocol/ports/health_port.hpp"
+
+namespace hanse::node {
+
+class SettingsSync {
+ public:
+  // Files count as edited once they have been unchanged for this long, so that half of a change is not sent.
+  static constexpr TimeMs kSettleMs = 500;
+
+  SettingsSync(NodeConfig config, Log log);
+
+  void receive(failover::SettingsOffer offer) { received_ = std::move(offer); }
+  // Reads the files, applies the last received offer and refreshes offer(). With `is_forced` it does not wait for edits
+  // to settle. Returns true if it has changed a file, which the process must then reload.
+  bool update(TimeMs now_ms, bool is_primary, bool is_forced);
+  const failover::SettingsOffer& offer() const { return offer_; }  // Empty if [failover] sync_config is off.
+  std::vector<port::Problem> problems() const;
+
+ private:
+  struct Snapshot {
+    SettingValues values;
+    std::vector<std::string> revocation_lists;
+    bool operator==(const Snapshot&) const = default;
+  };
+  using Errors = std::map<std::string, std::string>;  // The text for each setting that cannot be applied.
+
+  bool is_enabled() const { return config_.failover.port && config_.failover.sync_config; }
+  Snapshot read_snapshot();  // Also refreshes `config_`.
+  bool apply_offer(bool is_primary, Errors& errors);
+  Result<void> take_setting(const failover::OfferedSetting& offered);
+  Result<bool> merge_revocation_lists();
+  Result<void> keep_copy(const PlannedWrite& write, const std::string& name) const;
+  Result<void> save_versions();
+  void report(Errors errors);
+
+  NodeConfig config_;  // The last valid config.ini.
+  const Log log_;
+  const std::string directory_;
+  failover::SettingVersions versions_;
+  Bytes saved_versions_;
+  Snapshot snapshot_;
+  TimeMs settled_at_ms_ = 0;
+  failover::SettingsOffer offer_, received_;
+
+  mutable std::mutex mutex_;  // Guards the next member.
+  Errors errors_;
+};
+
+}  // namespace hanse::node
