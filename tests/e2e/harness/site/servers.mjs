@@ -6,7 +6,7 @@ import { once } from 'node:events';
 import { existsSync, mkdirSync, openSync } from 'node:fs';
 import { connect } from 'node:net';
 import { dirname, join } from 'node:path';
-import { freePorts, hanse, option, post, root, until } from '../chain.mjs';
+import { freePorts, hanse, option, root, until } from '../chain.mjs';
 
 export class Server {
   /** @type {string[]} */ words;
@@ -32,13 +32,15 @@ export class Server {
   }
 }
 
-export async function startEtcd(folder) {
+const unpackedEtcd = join(root, 'build/tools/usr/bin/etcd');
+export const etcdProgram = existsSync(unpackedEtcd) ? unpackedEtcd : 'etcd';
+
+export async function startEtcd(folder, flags = []) {
   const port = await freePorts(22000, 2), [clients, peers] = [port, port + 1].map(one => `http://127.0.0.1:${one}`);
-  const unpacked = join(root, 'build/tools/usr/bin/etcd');
-  return new Server(folder, `127.0.0.1:${port}`, [existsSync(unpacked) ? unpacked : 'etcd', '--data-dir', folder,
+  return new Server(folder, `127.0.0.1:${port}`, [etcdProgram, '--data-dir', folder,
     '--listen-client-urls', clients, '--advertise-client-urls', clients, '--listen-peer-urls', peers,
-    '--initial-advertise-peer-urls', peers, '--initial-cluster', `default=${peers}`, '--heartbeat-interval', '10', '--election-timeout', '100'],
-  async () => (await post(`${clients}/v3/kv/range`, '{"key":"eA=="}', 500)).status === 200).start();
+    '--initial-advertise-peer-urls', peers, '--initial-cluster', `default=${peers}`, '--heartbeat-interval', '10', '--election-timeout', '100', ...flags],
+  async () => (await fetch(`${clients}/health`, { signal: AbortSignal.timeout(2000) })).ok).start();
 }
 
 async function startTikv(folder, flags) {
