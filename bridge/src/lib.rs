@@ -12,7 +12,6 @@ mod mnemonic;
 mod outcome;
 mod secp256k1;
 mod sm2;
-mod tikv;
 mod trace;
 mod vm;
 mod vrf;

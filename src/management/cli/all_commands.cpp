@@ -12,6 +12,7 @@
 #include "management/cli/reconcile/reconcile_command.hpp"
 #include "management/cli/shell/commands.hpp"
 #include "management/cli/storage/encryption_command.hpp"
+#include "management/cli/storage/storage_command.hpp"
 
 namespace hanse::cli {
 
@@ -59,6 +60,7 @@ void add_all_commands(Commands& commands) {
   add_audit(commands);
   add_backup(commands);
   add_archive(commands);
+  add_storage(commands);
   add_export(commands);
   add_reconcile(commands);
   add_encryption(commands);

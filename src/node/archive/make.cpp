@@ -211,11 +211,15 @@ Result<Moved> write_archive(ledger::Ledger& ledger, const Origin& origin, const 
   return moved;
 }
 
+std::vector<kv::KeyRange> archived_ranges(BlockNumber first_whole) {
+  if (first_whole <= 1) return {};
+  return {{key_of(Tag::body), key_of(Tag::body, first_whole)},
+          {key_of(Tag::receipt), key_of(Tag::receipt, first_whole)}};
+}
+
 Result<void> erase_archived(const std::string& data_folder, BlockNumber first_whole) {
   if (first_whole <= 1) return {};
-  const kv::KeyRange ranges[] = {{key_of(Tag::body), key_of(Tag::body, first_whole)},
-                                 {key_of(Tag::receipt), key_of(Tag::receipt, first_whole)}};
-  return kv::erase_ranges(data_folder, ranges);
+  return kv::erase_ranges(data_folder, archived_ranges(first_whole));
 }
 
 }  // namespace hanse::node::archive

@@ -7,6 +7,7 @@
 
 #include "node/archive/check.hpp"
 #include "node/archive/files.hpp"
+#include "storage/kv/erase_ranges.hpp"
 
 namespace hanse::node::archive {
 
@@ -25,6 +26,8 @@ BlockNumber kept_count_min(const GroupConfig& config);
 Result<Moved> write_archive(ledger::Ledger& ledger, const Origin& origin, const MakeRequest& request,
                             const BeforeMove& before_move = {}, const OnProgress& on_progress = {});
 
+// Returns the keys of the transactions and receipts below `first_whole`.
+std::vector<kv::KeyRange> archived_ranges(BlockNumber first_whole);
 // Erases the transactions and receipts below `first_whole` from a closed store, and frees their disk space.
 Result<void> erase_archived(const std::string& data_folder, BlockNumber first_whole);
 

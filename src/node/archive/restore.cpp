@@ -5,6 +5,7 @@
 #include <limits>
 
 #include "codec/tars.hpp"
+#include "storage/kv/copy_store.hpp"
 #include "storage/ledger/log_index.hpp"
 
 namespace hanse::node::archive {
@@ -51,7 +52,11 @@ Result<void> write_block(ledger::Ledger& ledger, const kv::WriteBatch& rows, Blo
     if (!own) good = pass(own);
     else if (!*own) batch.put(key, *value);
   });
-  return good ? ledger.write(batch, false) : good;
+  TRY(good);
+  auto written = ledger.write(batch, false);
+  if (written || !kv::is_write_buffer_full(written.error())) return written;
+  ledger.settle();
+  return ledger.write(batch, false);
 }
 
 // The log index is append-only. Deletes its sections from `number` on, newest first, so that the node rebuilds them.

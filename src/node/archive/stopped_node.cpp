@@ -13,6 +13,7 @@
 #include "node/folder/open_store.hpp"
 #include "os/files.hpp"
 #include "storage/kv/access_check.hpp"
+#include "storage/kv/tikv/open_tikv.hpp"
 
 namespace hanse::node::archive {
 namespace {
@@ -20,7 +21,6 @@ namespace {
 namespace fs = std::filesystem;
 
 Result<GroupFolder> chosen_group(const NodeConfig& config, const std::string& id) {
-  TRY(check_ledger_is_local(config));
   if (config.storage == StorageEngine::memory)
     return fail(Code::not_supported, "{} keeps its blocks in memory and has no database", config.folder);
   if (id.empty() && config.groups.size() == 1) return config.groups.front();
@@ -54,6 +54,20 @@ Result<void> remove_index(const GroupFolder& group) {
   return {};
 }
 
+// Only TiKV needs the node's key, to identify its database.
+Result<std::unique_ptr<ledger::Ledger>> open_group_ledger(const NodeConfig& config, const GroupFolder& group,
+                                                          const Genesis& genesis) {
+  if (config.storage != StorageEngine::tikv) return open_ledger(group.data_folder, genesis, config.history_blocks);
+  const auto own = TRY(identity_of(group, group.genesis_file));
+  return open_ledger_at(place_of(config, group, genesis, own.key.public_key, {}));
+}
+
+Result<void> free_archived(const NodeConfig& config, const GroupFolder& group, BlockNumber first_whole) {
+  if (config.storage != StorageEngine::tikv) return erase_archived(group.data_folder, first_whole);
+  auto journal = TRY(kv::open_rocksdb(group.data_folder));
+  return kv::erase_tikv_ranges(cluster_of(config.tikv), std::move(journal), archived_ranges(first_whole));
+}
+
 // Opens the ledger, calls `move`, and closes the database again.
 template <class Move>
 Result<Outcome> with_ledger(const NodeConfig& config, const GroupFolder& group, const Move& move) {
@@ -62,11 +76,11 @@ Result<Outcome> with_ledger(const NodeConfig& config, const GroupFolder& group, 
     return fail(Code::not_found, "{} has no usable database; start the node and let it catch up", group.data_folder);
   const auto genesis = TRY(Genesis::load(group.genesis_file));
   const std::uint64_t bytes_before = bytes_in(group.data_folder);
-  const auto ledger = TRY(open_ledger(group.data_folder, genesis, config.history_blocks));
+  const auto ledger = TRY(open_group_ledger(config, group, genesis));
   const Result<Moved> moved = move(*ledger, Origin(genesis), [&] { return remove_index(group); });
   ledger->settle();
   if (!moved) return pass(moved);
-  return Outcome{group.id, *moved, bytes_before};
+  return Outcome{group.id, *moved, bytes_before, 0, config.storage == StorageEngine::tikv};
 }
 
 }  // namespace
@@ -84,7 +98,7 @@ Result<Outcome> archive_group(const NodeConfig& config, const std::string& group
       });
   if (!outcome) return outcome;
   report_progress(on_progress, {"freeing disk space"});
-  if (const auto erased = erase_archived(folder.data_folder, outcome->moved.first_whole); !erased)
+  if (const auto erased = free_archived(config, folder, outcome->moved.first_whole); !erased)
     return fail(erased.error(),
                 "archived the blocks below {} but cannot free their space: {}; fix this and run the command again",
                 outcome->moved.first_whole, erased.error().text);

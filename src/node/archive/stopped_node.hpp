@@ -18,6 +18,7 @@ struct Outcome {
   std::string group;
   Moved moved;
   std::uint64_t store_bytes_before = 0, store_bytes_after = 0;
+  bool is_on_tikv = false;  // The sizes are then those of the journal.
 };
 
 // `group` may be empty where the node has only one.

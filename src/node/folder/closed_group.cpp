@@ -46,19 +46,16 @@ Result<std::unique_ptr<ledger::Ledger>> open_ledger(const std::string& data, con
   return ledger::Ledger::open(std::move(store), genesis, history_blocks);
 }
 
-Result<void> check_ledger_is_local(const NodeConfig& config) {
-  if (config.storage != StorageEngine::tikv) return {};
-  return fail(Code::not_supported, "{} stores its ledger in TiKV; this command requires RocksDB", config.folder);
-}
-
 Result<void> check_ledger_location(const NodeConfig& config, const GroupFolder& group) {
   if (config.storage != StorageEngine::memory && was_used(group.data_folder)) return {};
   const fs::path directory = folder_of(group);
   if (was_used(directory / "data"))
-    return fail(Code::bad_config, "this node's ledger is in {}/data; set [storage] engine back to rocksdb",
+    return fail(Code::bad_config,
+                "this node's ledger is in {}/data; set [storage] engine back to rocksdb, and see `hanse storage move`",
                 directory.string());
   if (was_used(directory / "journal"))
-    return fail(Code::bad_config, "this node's ledger is in TiKV; set [storage] engine back to tikv");
+    return fail(Code::bad_config,
+                "this node's ledger is in TiKV; set [storage] engine back to tikv, and see `hanse storage move`");
   for (const fs::path& parent : {fs::path(config.folder) / "groups", directory.parent_path()}) {
     std::error_code error;
     for (fs::directory_iterator at(parent, error), end; !error && at != end; at.increment(error))
@@ -85,7 +82,8 @@ Result<void> check_no_partial_restore(const NodeConfig& config) {
   for (const std::string& store : stores)
     if (is_incomplete(store))
       return fail(Code::bad_config,
-                  "the restore of {} was interrupted: run `hanse restore` again, or empty that directory", store);
+                  "the restore of {} was interrupted: run `hanse restore`{} again, or empty that directory", store,
+                  config.storage == StorageEngine::tikv ? " or `hanse storage rebuild-journal`" : "");
   return {};
 }
 

@@ -23,9 +23,6 @@ Result<GroupIdentity> identity_of(const GroupFolder& group, const std::string& g
 Result<std::unique_ptr<ledger::Ledger>> open_ledger(const std::string& data, const Genesis& genesis,
                                                     BlockNumber history_blocks);
 
-// Fails with not_supported if the ledger is in TiKV. Call it before working on a database's files.
-Result<void> check_ledger_is_local(const NodeConfig& config);
-
 // Checks that keep a node from starting a second history beside a ledger that it already has. They change nothing.
 //
 // Errors: bad_config, if [storage] engine or the group's line in [groups] leads away from the group's ledger.

@@ -7,6 +7,7 @@
 #include "node/folder/memory_budget.hpp"
 #include "node/folder/paths.hpp"
 #include "node/folder/service_config.hpp"
+#include "node/folder/shared_settings.hpp"
 
 namespace hanse::node {
 namespace {
@@ -22,6 +23,24 @@ bool is_origin(const std::string& text) {
   return host < text.size() && std::ranges::all_of(text.substr(host), is_allowed);
 }
 constexpr List kOrigins{"origins such as `https://host:port`", is_origin};
+
+// These forms omit a key that has its default, because earlier releases reject the key.
+struct TextUnlessEmpty : Text {
+  std::optional<std::string> write(const std::string& value) const {
+    return value.empty() ? std::nullopt : std::optional(value);
+  }
+};
+struct NumberUnlessDefault : Number {
+  std::uint64_t usual;
+  std::optional<std::string> write(std::uint64_t value) const {
+    return value == usual ? std::nullopt : Number::write(value);
+  }
+};
+struct FlagUnlessYes : Choice {
+  FlagUnlessYes() : Choice{"no, yes"} {}
+  std::optional<std::string> write(bool value) const { return value ? std::nullopt : Choice::write(value); }
+  std::string shown(bool value) const { return value ? "yes" : "no"; }
+};
 
 constexpr char kEncryptionPage[] = R"(
 # encryption.ini
@@ -85,6 +104,13 @@ void for_each_key(auto& config, auto&& key) {
   key("failover", "etcd", failover.etcd, kAddresses, "Required with `port`. Endpoints of the etcd cluster that records which process is the primary.");
   key("failover", "key", failover.key, Text(), "Required with `port`. The pair's key in etcd. Nothing else may use this key.");
   key("failover", "begins_as", failover.begins_as_standby, Choice{"primary, standby"}, "This process's role when the pair first starts. After that, etcd determines the role.");
+  auto& etcd = failover.etcd_credentials;
+  key("failover", "etcd_ca", etcd.ca_file, path, "CA certificate of [etcd's servers](../operate/high-availability.md#secure-etcd), in PEM format. Each server certificate must contain its host from `etcd`. If unset, connections to etcd are not encrypted.");
+  key("failover", "etcd_certificate", etcd.cert_file, path, "Client certificate for etcd. Requires `etcd_ca`. If etcd has authentication enabled, it must have no common name.");
+  key("failover", "etcd_key", etcd.key_file, path, "Required with `etcd_certificate`. Its private key.");
+  key("failover", "etcd_user", etcd.user, TextUnlessEmpty(), "The etcd user, who needs read and write permission on `key`.");
+  key("failover", "etcd_password_file", etcd.password_file, path, "Required with `etcd_user`. File whose first line is the password.");
+  key("failover", "sync_config", failover.sync_config, FlagUnlessYes(), "Whether this process [exchanges settings](../operate/high-availability.md#change-configuration-or-certificates), CAs, revocation lists and the access policy with the other process.");
 
   key("console", "enabled", console.enabled, Choice{"no, yes"}, "Whether to serve the [console](../develop/console.md) and its [API](console-api.md) (`/api/v1`) on `[rpc] console_port`.");
   key("console", "local_role", console.local_role, Choice{kConsoleRoles}, "Role granted to every user of this machine without logging in.");
@@ -97,11 +123,13 @@ void for_each_key(auto& config, auto&& key) {
   key("console", "organisation", console.organisation_directory, path, "Chain or organisation directory whose CA and governor keys console administrators may use. If unset, they can use none.");
   key("console", "index", console.index, Choice{kIndexDepths}, "What to index by address, even if the console is disabled. `calls` also re-executes each block to index internal calls.");
 
-  key("storage", "engine", config.storage, Choice{"rocksdb, memory, tikv"}, "Storage engine for the ledger. **`memory` loses all data when the process stops.** The engine cannot be changed once a ledger exists.");
+  key("storage", "engine", config.storage, Choice{"rocksdb, memory, tikv"}, "Storage engine for the ledger. **`memory` loses all data when the process stops.** Once a ledger exists, change the engine only with `hanse storage move`.");
   key("storage", "history_blocks", config.history_blocks, Number{.min = 0, .max = kNoMax, .unit = "blocks", .max_name = "all"}, "Number of past blocks whose state clients can query. 0 keeps only the latest state.");
   key("storage", "join", config.joining, Choice{"replay, snapshot"}, "How a node with an empty ledger catches up. `replay` executes every block; `snapshot` downloads a recent state from other members.");
 
   key("tikv", "endpoints", config.tikv.endpoints, kAddresses, "Required with `engine = tikv`. The cluster's Placement Driver (PD) endpoints.");
+  key("tikv", "keyspace", config.tikv.keyspace, TextUnlessEmpty(), "The [keyspace](../operate/tikv.md#share-a-cluster), such as `DEFAULT`. Required if the cluster uses API V2, and not allowed otherwise.");
+  key("tikv", "timeout_ms", config.tikv.timeout_ms, NumberUnlessDefault{{100, 600'000, "ms"}, TikvSettings().timeout_ms}, "How long a read or flush may retry without progress before the node reports a failure. Keep it above TiKV's election time.");
   key("tikv", "ca", config.tikv.ca_file, path, "The cluster's CA certificate, in PEM format. If unset, connections to TiKV are not encrypted.");
   key("tikv", "certificate", config.tikv.cert_file, path, "Required with `ca`. Client certificate for the cluster.");
   key("tikv", "key", config.tikv.key_file, path, "Required with `ca`. Private key for `certificate`.");
@@ -114,10 +142,28 @@ void for_each_key(auto& config, auto&& key) {
 }
 // clang-format on
 
+// Returns true for the keys that may differ within a pair, and for those that say where the node's ledger is.
+bool belongs_to_one_process(std::string_view section, std::string_view key) {
+  return section == "node" || section == "site" || section == "failover" || section == "log" || key == "listen_host" ||
+         key.ends_with("_port") || key == "engine" || key == "keyspace";
+}
+
+void check_etcd_credentials(const EtcdCredentials& etcd, Reader& reader) {
+  if (etcd.cert_file.empty() != etcd.key_file.empty())
+    reader.refuse("failover", etcd.key_file.empty() ? "etcd_key" : "etcd_certificate", "is missing");
+  if (!etcd.cert_file.empty() && etcd.ca_file.empty())
+    reader.refuse("failover", "etcd_certificate", "requires etcd_ca, which enables TLS");
+  if (etcd.user.empty() != etcd.password_file.empty())
+    reader.refuse("failover", etcd.user.empty() ? "etcd_user" : "etcd_password_file", "is missing");
+}
+
 void check_failover(const NodeConfig& config, Reader& reader) {
   const FailoverSettings& failover = config.failover;
+  const EtcdCredentials& etcd = failover.etcd_credentials;
+  check_etcd_credentials(etcd, reader);
   if (!failover.port) {
-    if (!failover.peer.empty() || !failover.etcd.empty() || failover.begins_as_standby)
+    if (!failover.peer.empty() || !failover.etcd.empty() || failover.begins_as_standby || !etcd.ca_file.empty() ||
+        !etcd.user.empty() || !failover.sync_config)
       reader.refuse("failover", "port", "is missing");
     return;
   }
@@ -134,8 +180,9 @@ void check_storage(const NodeConfig& config, Reader& reader) {
   if (is_on_tikv == tikv.endpoints.empty())
     reader.refuse("tikv", "endpoints", is_on_tikv ? "is missing" : "requires [storage] engine = tikv");
   if (!(tikv.ca_file + tikv.cert_file + tikv.key_file).empty()) reader.require_tls("tikv", tikv);
-  if (config.joining == Joining::snapshot && (is_on_tikv || config.failover.port))
-    reader.refuse("storage", "join", "= snapshot is not supported with TiKV or failover");
+  if (!is_on_tikv && !tikv.keyspace.empty()) reader.refuse("tikv", "keyspace", "requires [storage] engine = tikv");
+  if (config.joining == Joining::snapshot && config.failover.port)
+    reader.refuse("storage", "join", "= snapshot is not supported with failover");
 }
 
 Result<NodeConfig> read_config(ConfigFile& file, const std::string& folder) {
@@ -209,6 +256,16 @@ std::string to_text(NodeConfig config) {
   if (config.console == ConsoleConfig()) writer.left_out.insert("console");
   for_each_key(config, writer);
   return writer.text;
+}
+
+SettingValues shared_config_keys(NodeConfig config) {
+  SettingValues values;
+  for_each_key(config, [&]<class Form>(std::string_view section, std::string_view key, auto& member, const Form& form,
+                                       std::string_view) {
+    if (!std::same_as<Form, Path> && !belongs_to_one_process(section, key))
+      values[fmt::format("[{}] {}", section, key)] = form.write(member);
+  });
+  return values;
 }
 
 gateway::GatewayConfig served_gateway(const NodeConfig& config) {

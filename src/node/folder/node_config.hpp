@@ -36,6 +36,15 @@ struct GroupFolder {
 struct TikvSettings {
   std::vector<std::string> endpoints;        // of the placement drivers
   std::string ca_file, cert_file, key_file;  // empty: no TLS
+  std::string keyspace;                      // Selects API V2. Empty means API V1.
+  std::uint32_t timeout_ms = 30'000;         // Limits one call of the cluster, including its retries.
+};
+
+// How a failover pair connects and logs in to etcd.
+struct EtcdCredentials {
+  std::string ca_file;              // Empty means no TLS.
+  std::string cert_file, key_file;  // An optional client certificate.
+  std::string user, password_file;  // An optional login.
 };
 
 // The settings of one process in a failover pair (docs/operate/high-availability.md).
@@ -45,6 +54,8 @@ struct FailoverSettings {
   std::vector<std::string> etcd;
   std::string key;  // the pair's key in etcd
   bool begins_as_standby = false;
+  EtcdCredentials etcd_credentials = {};
+  bool sync_config = true;  // The standby copies the primary's configuration, CAs and revocation lists.
 };
 
 struct NodeConfig {

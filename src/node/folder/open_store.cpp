@@ -24,6 +24,7 @@ namespace fs = std::filesystem;
 
 std::string initialised(const std::string& folder) { return folder + ".initialised"; }
 std::string lost(const std::string& folder) { return folder + ".lost"; }
+std::string lost_in_tikv(const std::string& folder) { return folder + ".lost-tikv"; }
 std::string kept_config(const std::string& folder) { return folder + ".config"; }
 
 // Free after the first of the names that nothing has.
@@ -44,16 +45,46 @@ Result<void> set_aside(const std::string& folder, const Log& log) {
   return sync_path(fs::path(folder).parent_path().string());
 }
 
-// A ledger of the genesis block alone, and the record that keeps this node silent.
+std::uint64_t add_votes_lost(ledger::ConsensusLog& log, kv::WriteBatch& batch,
+                             const std::optional<ordering::RestoredBackup>& backup) {
+  std::random_device entropy;
+  const std::uint64_t question = std::uint64_t{entropy()} << 32 | (entropy() | 1u);
+  const ordering::Record record = ordering::VotesLostRecord{.question = question, .backup = backup};
+  log.add(batch, {log.next_position(), std::nullopt, tars::encode(record)});
+  return question;
+}
+
+// This process may be a standby, so the cluster is left alone until the ledger is opened.
+Result<void> begin_journal(const StorePlace& place) {
+  const auto journal = TRY(kv::open_rocksdb(place.folder, place.memory));
+  const bool is_cluster_damaged = path_exists(lost_in_tikv(place.folder));
+  TRY(kv::plan_tikv_start(*journal, is_cluster_damaged ? kv::TikvStart::new_database : kv::TikvStart::rebuild));
+  auto log = TRY(ledger::ConsensusLog::load(*journal->snapshot()));
+  kv::WriteBatch batch;
+  add_votes_lost(log, batch, std::nullopt);
+  return journal->write(batch, true);
+}
+
+// Creates a genesis-only ledger, or on TiKV a new journal, with a record that stops this node from voting.
 Result<void> begin_again(const StorePlace& place) {
-  auto local = TRY(kv::open_rocksdb(place.folder, place.memory));
-  auto store = TRY(ledger_store(place, std::move(local)));
+  if (place.tikv) return begin_journal(place);
+  auto store = TRY(kv::open_rocksdb(place.folder, place.memory));
   const auto ledger = TRY(ledger::Ledger::open(std::move(store), place.genesis));
   TRY(note_votes_lost(*ledger));
   return {};
 }
 
+// The journal has a quarter of the database's memory.
+kv::TikvOptions tikv_options(const StorePlace& place) {
+  return {{3 * place.memory.cache_bytes, 3 * place.memory.write_buffer_bytes}, owner_of(place)};
+}
+
 Result<void> replace_lost(const StorePlace& place, const Log& log) {
+  if (!can_fetch_again(place) && place.tikv)
+    return fail(Code::bad_config,
+                "{} is marked as lost, and the group has no quorum without this node; move it away, and run `hanse "
+                "storage rebuild-journal` or restore a backup",
+                place.folder);
   if (!can_fetch_again(place))
     return fail(
         Code::bad_config,
@@ -71,7 +102,9 @@ Result<void> replace_lost(const StorePlace& place, const Log& log) {
 Result<void> check_mark(const StorePlace& place) {
   const std::string of_other_engine = fs::path(place.folder).replace_filename(place.tikv ? "data" : "journal");
   if (path_exists(initialised(of_other_engine)))
-    return fail(Code::bad_config, "this node's ledger is {}; revert the change to [storage] engine",
+    return fail(Code::bad_config,
+                "this node's ledger is {}; if `hanse storage move` was interrupted, run it again; otherwise revert the "
+                "change to [storage] engine",
                 place.tikv ? "in " + of_other_engine : "in TiKV");
   const std::string mark = initialised(place.folder);
   if (!path_exists(mark)) return {};
@@ -81,6 +114,11 @@ Result<void> check_mark(const StorePlace& place) {
     return fail(Code::bad_config, "{} belongs to node key {:.16}…, but node.key is {:.16}…; restore the original key",
                 place.folder, writer, self);
   if (path_exists(place.folder + "/CURRENT")) return {};
+  if (place.tikv)
+    return fail(Code::bad_config,
+                "{} is missing, but this node has already voted; put the directory back or run `hanse storage "
+                "rebuild-journal`. See docs/operate/runbooks/sites.md#lost-journal",
+                place.folder);
   return fail(
       Code::bad_config,
       "{} is missing, but this node has already voted; put the directory back or run `hanse restore`. Without a "
@@ -110,16 +148,48 @@ Result<std::unique_ptr<kv::KvStore>> open_once(const StorePlace& place, const Lo
 
 StorePlace place_of(const NodeConfig& config, const GroupFolder& group, const Genesis& genesis, const NodeId& self,
                     const kv::StoreMemory& memory) {
-  if (config.storage != StorageEngine::tikv) return {group.data_folder, genesis, self, memory};
-  return {group.data_folder, genesis, self, {memory.cache_bytes / 4, memory.write_buffer_bytes / 4}, config.tikv};
+  if (config.storage != StorageEngine::tikv)
+    return {group.data_folder, genesis, self, memory, std::nullopt, config.history_blocks};
+  const kv::StoreMemory of_journal{memory.cache_bytes / 4, memory.write_buffer_bytes / 4};
+  return {group.data_folder, genesis, self, of_journal, config.tikv, config.history_blocks};
 }
 
-// The journal has a quarter of the store's memory.
+kv::TikvCluster cluster_of(const TikvSettings& settings) {
+  return {settings.endpoints, settings.ca_file,  settings.cert_file,
+          settings.key_file,  settings.keyspace, std::chrono::milliseconds(settings.timeout_ms)};
+}
+
+std::string owner_of(const StorePlace& place) {
+  Bytes identity = to_bytes(place.self);
+  append(identity, config_hash(place.genesis.config));
+  return to_hex(sha256(identity)).substr(0, 32);
+}
+
 Result<std::unique_ptr<kv::KvStore>> ledger_store(const StorePlace& place, std::unique_ptr<kv::KvStore> local) {
   if (!place.tikv) return local;
-  const auto& [endpoints, ca_file, cert_file, key_file] = *place.tikv;
-  return kv::open_tikv({endpoints, ca_file, cert_file, key_file}, std::move(local),
-                       {3 * place.memory.cache_bytes, 3 * place.memory.write_buffer_bytes});
+  return kv::open_tikv(cluster_of(*place.tikv), std::move(local), tikv_options(place));
+}
+
+Result<std::unique_ptr<kv::KvStore>> served_store(const StorePlace& place, std::unique_ptr<kv::KvStore> local,
+                                                  const Log& log) {
+  if (!place.tikv) return local;
+  kv::TikvOptions options = tikv_options(place);
+  options.log = log;
+  options.filters_keys = true;
+  return kv::open_tikv(cluster_of(*place.tikv), std::move(local), options);
+}
+
+Result<std::unique_ptr<ledger::Ledger>> open_ledger_at(const StorePlace& place) {
+  auto local = TRY(kv::open_rocksdb(place.folder, place.memory));
+  auto store = TRY(ledger_store(place, std::move(local)));
+  return ledger::Ledger::open(std::move(store), place.genesis, place.history_blocks);
+}
+
+Result<std::unique_ptr<ledger::Ledger>> inspect_ledger_at(const StorePlace& place) {
+  if (!place.tikv) return open_ledger_at(place);
+  auto journal = TRY(kv::open_rocksdb(place.folder, place.memory));
+  auto store = TRY(kv::open_tikv(cluster_of(*place.tikv), std::move(journal), {.is_reader = true}));
+  return ledger::Ledger::open(std::move(store), place.genesis, place.history_blocks);
 }
 
 // The hash in front says which group it is of: the files of another one may have stood here.
@@ -168,7 +238,8 @@ Result<void> replace_store(const StorePlace& place, const Log& log) {
   std::error_code error;
   fs::remove(lost(place.folder), error);
   if (error) return fail(Code::io, "cannot remove {}: {}", lost(place.folder), error.message());
-  return sync_path(fs::path(place.folder).parent_path().string());
+  TRY(sync_path(fs::path(place.folder).parent_path().string()));
+  return remove_tree(lost_in_tikv(place.folder));
 }
 
 bool is_given_up(const std::string& folder) {
@@ -176,11 +247,8 @@ bool is_given_up(const std::string& folder) {
 }
 
 Result<std::uint64_t> note_votes_lost(ledger::Ledger& ledger, std::optional<ordering::RestoredBackup> backup) {
-  std::random_device entropy;
-  const std::uint64_t question = std::uint64_t{entropy()} << 32 | (entropy() | 1u);
-  const ordering::Record record = ordering::VotesLostRecord{.question = question, .backup = backup};
   kv::WriteBatch batch;
-  ledger.log().add(batch, {ledger.log().next_position(), std::nullopt, tars::encode(record)});
+  const std::uint64_t question = add_votes_lost(ledger.log(), batch, backup);
   TRY(ledger.write(batch, true));
   return question;
 }
@@ -189,12 +257,18 @@ Result<void> give_up_store(const std::string& folder, const std::string& why) {
   return write_small_file(lost(folder), why, kPublicMode);
 }
 
+Result<void> give_up_tikv_data(const std::string& folder, const std::string& why) {
+  TRY(write_small_file(lost_in_tikv(folder), why, kPublicMode));
+  return give_up_store(folder, why);
+}
+
 Result<std::unique_ptr<kv::KvStore>> open_store(const StorePlace& place, const Log& log) {
   auto store = open_once(place, log);
   if (store || store.error().code != Code::corrupt) return store;
   if (!can_fetch_again(place))
-    return fail(Code::corrupt, "{}; the group has no quorum without this node, so restore it from a backup",
-                store.error().text);
+    return fail(
+        Code::corrupt, "{}; the group has no quorum without this node, so {}", store.error().text,
+        place.tikv ? "move the journal away and run `hanse storage rebuild-journal`" : "restore it from a backup");
   log.error("{}", store.error().text);
   TRY(give_up_store(place.folder, store.error().text));
   return open_once(place, log);

@@ -9,6 +9,7 @@
 //   data.initialised   the node id that wrote data
 //   data.config        the newest configuration that this node was in: a store that cannot be read does not tell it
 //   data.lost          why data is not to be used any more; a new ledger is begun at the next start
+//   journal.lost-tikv  set with journal.lost if the data in TiKV is damaged too; otherwise the node resumes from it
 //   data.damaged-…     what was set aside, with the time; nothing reads it again
 #pragma once
 
@@ -19,6 +20,7 @@
 #include "node/folder/node_config.hpp"
 #include "protocol/genesis.hpp"
 #include "storage/kv/kv_store.hpp"
+#include "storage/kv/tikv/tikv_cluster.hpp"
 #include "storage/ledger/ledger.hpp"
 
 namespace hanse::node {
@@ -29,6 +31,7 @@ struct StorePlace {
   NodeId self;
   kv::StoreMemory memory = {};
   std::optional<TikvSettings> tikv = {};  // with it the folder holds only a journal
+  BlockNumber history_blocks = 0;
 };
 
 StorePlace place_of(const NodeConfig& config, const GroupFolder& group, const Genesis& genesis, const NodeId& self,
@@ -36,6 +39,18 @@ StorePlace place_of(const NodeConfig& config, const GroupFolder& group, const Ge
 
 // Where the ledger is: in the store of the folder itself, or in TiKV with that as its journal. Errors: io, corrupt.
 Result<std::unique_ptr<kv::KvStore>> ledger_store(const StorePlace& place, std::unique_ptr<kv::KvStore> local);
+// Does the same for a running node, which also benefits from background work.
+Result<std::unique_ptr<kv::KvStore>> served_store(const StorePlace& place, std::unique_ptr<kv::KvStore> local,
+                                                  const Log& log);
+// Opens the ledger of a stopped node as it is, without replacing a damaged database.
+Result<std::unique_ptr<ledger::Ledger>> open_ledger_at(const StorePlace& place);
+// Does the same, but never writes to TiKV, so it is safe for a journal that may be outdated. Fails with not_found if
+// the journal belongs to no database yet.
+Result<std::unique_ptr<ledger::Ledger>> inspect_ledger_at(const StorePlace& place);
+
+kv::TikvCluster cluster_of(const TikvSettings& settings);
+// Returns the name under which TiKV records this node's databases of this group.
+std::string owner_of(const StorePlace& place);
 
 // Errors: bad_config (the folder is gone, or another key wrote it), in_use, newer_data, older_data, corrupt, io.
 Result<std::unique_ptr<kv::KvStore>> open_store(const StorePlace& place, const Log& log);
@@ -63,5 +78,7 @@ Result<void> replace_store(const StorePlace& place, const Log& log);
 
 // From the next start on the store is not used any more. Durable when it returns.
 Result<void> give_up_store(const std::string& folder, const std::string& why);
+// Also records that the node must not resume from its data in TiKV.
+Result<void> give_up_tikv_data(const std::string& folder, const std::string& why);
 
 }  // namespace hanse::node

@@ -5,12 +5,11 @@
 #include <charconv>
 #include <filesystem>
 
-#include "node/failover/etcd.hpp"
 #include "node/folder/closed_group.hpp"
 #include "node/folder/open_store.hpp"
 #include "os/files.hpp"
 #include "storage/kv/format.hpp"
-#include "storage/kv/tikv/client.hpp"
+#include "storage/kv/tikv/tikv_admin.hpp"
 
 namespace hanse::node {
 namespace {
@@ -47,31 +46,37 @@ StoreMark mark_of(const GroupFolder& group) {
   return mark.state == StoreMark::State::incomplete ? StoreMark() : mark;
 }
 
+Result<failover::Revision> exchange_with_etcd(const FailoverSettings& settings,
+                                              const std::optional<failover::Revision>& swap) {
+  const auto etcd = TRY(open_etcd(settings, kAnswerWithinMs));
+  return etcd->exchange_and_wait(swap);
+}
+
 }  // namespace
 
-std::vector<net::HostPort> etcd_endpoints(const FailoverSettings& failover) {
+Result<std::unique_ptr<failover::EtcdClient>> open_etcd(const FailoverSettings& failover, std::uint32_t timeout_ms) {
   std::vector<net::HostPort> endpoints;
   for (const std::string& endpoint : failover.etcd)
     if (auto address = net::parse_host_port(endpoint)) endpoints.push_back(std::move(*address));
-  return endpoints;
+  if (endpoints.empty()) return fail(Code::bad_config, "etcd endpoints must be HOST:PORT");
+  const auto& [ca_file, cert_file, key_file, user, password_file] = failover.etcd_credentials;
+  return failover::EtcdClient::open(
+      {std::move(endpoints), failover.key, timeout_ms, ca_file, cert_file, key_file, user, password_file});
 }
 
 Result<std::uint64_t> life_in_etcd(const FailoverSettings& failover) {
-  const std::vector<net::HostPort> endpoints = etcd_endpoints(failover);
-  if (endpoints.empty()) return fail(Code::unreachable, "etcd endpoints must be HOST:PORT");
-  const auto known = failover::EtcdClient(endpoints, failover.key, kAnswerWithinMs).read();
-  if (!known) return fail(Code::unreachable, "etcd is unavailable, so nothing was changed: {}", known.error().text);
-  return known->row ? known->row->life : 0;
+  const auto known = exchange_with_etcd(failover, failover::write_probe());
+  if (known) return known->row ? known->row->life : 0;
+  return fail(known.error(), "etcd {}, so nothing was changed: {}",
+              known.error().code == Code::unreachable ? "is unavailable" : "cannot be used", known.error().text);
 }
 
 Result<void> check_tikv_answers(const NodeConfig& config) {
   if (config.storage != StorageEngine::tikv) return {};
-  const auto& [endpoints, ca_file, cert_file, key_file] = config.tikv;
-  const auto client = kv::tikv::Client::make({endpoints, ca_file, cert_file, key_file}, "hanse/",
-                                             std::chrono::milliseconds(kAnswerWithinMs));
-  const kv::tikv::RawRange nothing{{0}, {1}};
-  const auto rows = client ? client->scan({&nothing, 1}, 1, kv::tikv::Fetch::keys) : pass(client);
-  if (!rows) return fail(Code::unreachable, "TiKV is unavailable, so nothing was changed: {}", rows.error().text);
+  kv::TikvCluster cluster = cluster_of(config.tikv);
+  cluster.timeout = std::chrono::milliseconds(kAnswerWithinMs);
+  if (const auto checked = kv::check_tikv(cluster); !checked)
+    return fail(Code::unreachable, "TiKV is unavailable, so nothing was changed: {}", checked.error().text);
   return {};
 }
 
@@ -87,10 +92,7 @@ bool has_led_later(const NodeConfig& one, const NodeConfig& other) {
 }
 
 Freshness check_freshness(const NodeConfig& config) {
-  std::optional<failover::PairRow> row;
-  if (const auto endpoints = etcd_endpoints(config.failover); !endpoints.empty())
-    row =
-        failover::EtcdClient(endpoints, config.failover.key, kAnswerWithinMs).read().value_or(failover::Revision()).row;
+  const auto row = exchange_with_etcd(config.failover, std::nullopt).value_or(failover::Revision()).row;
   const auto promotion = read_promotion(config.folder).value_or(std::nullopt);
   if (promotion && (!row || row->life == *promotion)) return Freshness::current;
 

@@ -8,12 +8,16 @@
 #include "node/folder/recovery/backup.hpp"
 #include "node/process/allocator.hpp"
 #include "node/process/genesis_check.hpp"
+#include "node/process/tikv_monitor.hpp"
 #include "node/queries/node_service.hpp"
+#include "node/runtime/client_jobs.hpp"
 #include "node/runtime/threads.hpp"
 #include "node/snapshot/snapshots.hpp"
 
 namespace hanse::node {
 namespace {
+
+constexpr std::size_t kRemoteReadThreads = 8, kRemoteReadsMax = 20'000;
 
 Result<Genesis> read_genesis(const NodeConfig& config, const GroupFolder& group) {
   auto genesis = TRY(Genesis::load(group.genesis_file));
@@ -89,11 +93,15 @@ struct GroupSlot::Running {
   }
 
   const std::string data_folder;  // empty: in memory
+  std::optional<TikvMonitor> tikv;  // The host's health check uses it.
   const std::unique_ptr<GroupHost> host;
   Snapshots snapshots;
   GenesisCheck genesis;
   NodeService service;
   std::optional<Epoch> kept_epoch;  // the epoch that save_config() last saved
+  std::atomic<std::size_t> remote_read_count = 0;  // Waiting or running.
+  // Set on TiKV, where a read can take seconds. On a link's thread, that would stop the heartbeats and drop the link.
+  std::optional<ClientJobs> remote_reads;
 };
 
 GroupSlot::GroupSlot(port::GroupName name, Runtime& runtime, Registry& metrics, const Log& log)
@@ -112,15 +120,17 @@ GroupSlot::~GroupSlot() { close(); }
 // open, so it is replaced at the next start.
 Result<std::unique_ptr<GroupHost>> GroupSlot::open_host(const StorePlace& place, const GroupHostConfig& config,
                                                         failover::Pair* pair) {
-  TRY(install_fetched_store(place.folder));
+  TRY(install_fetched_store(place));
   for (bool again = false;; again = true) {
     auto store = pair ? pair->store(name_.id) : open_unpaired(place, log_);
     if (!store) return pass(store);
-    store = ledger_store(place, std::move(*store));
+    store = served_store(place, std::move(*store), log_);
+    const bool is_opened = store.has_value();
     auto host = store ? GroupHost::open(config, std::move(*store), runtime_, metrics_, log_) : pass(store);
     if (host || again || host.error().code != Code::corrupt || !can_fetch_again(place)) return host;
     log_.error("{}: {}", place.folder, host.error().text);
-    TRY(give_up_store(place.folder, host.error().text));
+    const bool is_damaged_in_tikv = place.tikv && (is_opened || host.error().cause == Cause::tikv_failure);
+    TRY((is_damaged_in_tikv ? give_up_tikv_data : give_up_store)(place.folder, host.error().text));
     if (pair) return host;
   }
 }
@@ -142,9 +152,14 @@ Result<void> GroupSlot::start(const NodeConfig& config, const GroupFolder& group
   if (config.joining == Joining::snapshot && !data_folder.empty()) join = {data_folder, memory.store};
   running_ =
       std::make_unique<Running>(std::move(host), data_folder, config.name, network, runtime_, std::move(join), log_);
-  network.facts = [of_process = std::move(network.facts), &genesis = running_->genesis] {
+  if (place.tikv) {
+    running_->tikv.emplace(cluster_of(*place.tikv), metrics_, name_.id);
+    running_->remote_reads.emplace(kRemoteReadThreads);
+  }
+  network.facts = [of_process = std::move(network.facts), &group = *running_] {
     NetworkFacts facts = of_process();
-    facts.other_genesis = genesis.differences();
+    facts.other_genesis = group.genesis.differences();
+    if (group.tikv) std::ranges::move(group.tikv->problems(), std::back_inserter(facts.of_site));
     return facts;
   };
   running_->host->start(std::move(network));
@@ -192,7 +207,8 @@ bool GroupSlot::must_restart() {
   if (!broken || (broken->code == Code::corrupt && !can_fetch_again(group.place()))) return false;
   if (!takes_writes(group.data_folder)) return false;  // neither a new store nor the old one would open
   if (broken->code != Code::corrupt) return true;
-  const auto marked = give_up_store(group.data_folder, broken->text);
+  const auto marked =
+      (broken->cause == Cause::tikv_failure ? give_up_tikv_data : give_up_store)(group.data_folder, broken->text);
   if (!marked) log_.error("{}", marked.error().text);
   return marked.has_value();
 }
@@ -222,7 +238,20 @@ void GroupSlot::handle(Request request, port::ReplyTo<Request> reply) {
           (kMayStillRun ? "; check for the receipt on another member before signing the transaction again" : "");
     reply(std::move(result));
   };
-  guard_.use([&](Running& group) { group.service.handle(std::move(request), std::move(explained)); });
+  constexpr bool kMayRead = !kMayStillRun && !std::same_as<Request, port::GetHead>;
+  guard_.use([&](Running& group) {
+    if (!kMayRead || !group.remote_reads) {
+      group.service.handle(std::move(request), std::move(explained));
+    } else if (group.remote_read_count >= kRemoteReadsMax) {
+      explained(fail(Code::rate_limited, "too many requests are waiting for TiKV; try again later"));
+    } else {
+      ++group.remote_read_count;
+      group.remote_reads->post([this, &group, request = std::move(request), reply = std::move(explained)]() mutable {
+        guard_.use([&](Running&) { group.service.handle(std::move(request), std::move(reply)); });
+        --group.remote_read_count;
+      });
+    }
+  });
 }
 
 void GroupSlot::handle(port::GetProblems, port::ReplyTo<port::GetProblems> reply) {
@@ -248,7 +277,7 @@ site::RelayedGroup GroupSlot::for_gateway() {
       if (!group.genesis.passes(from, message) || !group.snapshots.passes(from, message)) return;
       constexpr std::size_t kInlineBytesMax = 2u << 10;  // more work would hold up the other peers' messages
       std::optional<RunInline> here;
-      if (message.size() <= kInlineBytesMax) here.emplace();
+      if (message.size() <= kInlineBytesMax && !group.remote_reads) here.emplace();
       group.host->on_message(from, std::move(message));
     });
   };

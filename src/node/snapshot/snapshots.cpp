@@ -5,7 +5,7 @@
 #include <filesystem>
 
 #include "codec/tars.hpp"
-#include "node/folder/open_store.hpp"
+#include "node/folder/ledger_copy.hpp"
 #include "node/folder/store_directory.hpp"
 #include "os/files.hpp"
 
@@ -29,9 +29,17 @@ Result<void> rename_folder(const std::string& from, const std::string& to) {
   return sync_path(fs::path(to).parent_path().string());
 }
 
-Result<void> move_to_volume(const std::string& data_folder) {
+Result<void> import_fetched(const StorePlace& place) {
+  const auto source = TRY(kv::open_rocksdb(fetched(place.folder)));
+  TRY(import_ledger(place, *source->snapshot()));
+  return {};
+}
+
+// Is used where the fetched directory cannot simply be renamed.
+Result<void> copy_fetched(const StorePlace& place) {
+  const std::string& data_folder = place.folder;
   TRY(begin_filling(data_folder));
-  TRY(copy_files(fetched(data_folder), data_folder));
+  TRY(place.tikv ? import_fetched(place) : copy_files(fetched(data_folder), data_folder));
   TRY(finish_filling(data_folder));
   TRY(rename_folder(fetched(data_folder), partial(data_folder)));
   return remove_tree(partial(data_folder));
@@ -65,10 +73,11 @@ bool has_recovered_claims(const kv::Snapshot& store) {
 
 }  // namespace
 
-Result<void> install_fetched_store(const std::string& data_folder) {
+Result<void> install_fetched_store(const StorePlace& place) {
+  const std::string& data_folder = place.folder;
   TRY(remove_tree(partial(data_folder)));
   if (std::error_code ignored; !fs::exists(fetched(data_folder), ignored)) return {};
-  if (is_own_volume(data_folder)) return move_to_volume(data_folder);
+  if (place.tikv || is_own_volume(data_folder)) return copy_fetched(place);
   TRY(remove_tree(data_folder));
   return rename_folder(fetched(data_folder), data_folder);
 }

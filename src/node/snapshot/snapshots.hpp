@@ -7,6 +7,7 @@
 
 #include <atomic>
 
+#include "node/folder/open_store.hpp"
 #include "node/group/group_host.hpp"
 #include "node/runtime/strand_queue.hpp"
 #include "node/snapshot/fetch.hpp"
@@ -15,7 +16,7 @@
 namespace hanse::node {
 
 // Replaces the database with a completely fetched one, if there is one. Call it before opening the database.
-Result<void> install_fetched_store(const std::string& data_folder);
+Result<void> install_fetched_store(const StorePlace& place);
 
 struct SnapshotJoin {
   std::string data_folder;

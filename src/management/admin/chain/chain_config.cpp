@@ -67,6 +67,21 @@ Result<void> check_plan(const ChainPlan& plan) {
   return check_ports(plan);
 }
 
+Result<void> check_standby_options(const SitePlan& plan) {
+  const auto& [ca_file, cert_file, key_file, user, password_file] = plan.etcd_credentials;
+  if (plan.etcd.empty() && (!(ca_file + cert_file + key_file + user + password_file).empty() || !plan.sync_config))
+    return fail(Code::bad_config, "the --etcd-* options and --no-sync-config require --etcd");
+  if (cert_file.empty() != key_file.empty())
+    return fail(Code::bad_config, "--etcd-certificate and --etcd-key must be given together");
+  if (!cert_file.empty() && ca_file.empty())
+    return fail(Code::bad_config, "--etcd-certificate requires --etcd-ca, which enables TLS");
+  if (user.empty() != password_file.empty())
+    return fail(Code::bad_config, "--etcd-user and --etcd-password-file must be given together");
+  if (std::ranges::any_of(user, [](unsigned char c) { return c < ' '; }))
+    return fail(Code::bad_config, "--etcd-user must not contain control characters");
+  return {};
+}
+
 Result<void> check_form(const SitePlan& plan) {
   for (const auto* addresses : {&plan.etcd, &plan.tikv})
     for (const std::string& address : *addresses)
@@ -74,6 +89,9 @@ Result<void> check_form(const SitePlan& plan) {
         return fail(Code::bad_config, "invalid address {}: expected HOST:PORT", address);
   if (plan.form != Form::max && (plan.executor_count > 0 || !plan.tikv.empty()))
     return fail(Code::bad_config, "--executors and --tikv require --form max");
+  if (plan.tikv.empty() && !plan.tikv_keyspace.empty())
+    return fail(Code::bad_config, "--tikv-keyspace requires --tikv");
+  TRY(check_standby_options(plan));
   if (!plan.has_services() && !plan.etcd.empty())
     return fail(Code::bad_config, "an Air node cannot have a standby; --etcd requires --form pro or max");
   if (plan.has_services() || plan.rpc_count + plan.gateway_count == 0) return {};

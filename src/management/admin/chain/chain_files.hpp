@@ -45,6 +45,9 @@ struct SitePlan {
   std::uint16_t first_port = 0;   // of those that an Air node does not have
   std::vector<std::string> etcd;  // with it the node has a standby
   std::vector<std::string> tikv;  // with it the ledger is there
+  std::string tikv_keyspace = {};
+  node::EtcdCredentials etcd_credentials = {};  // The files are copied into the node's conf/.
+  bool sync_config = true;                      // See [failover] sync_config.
 
   bool has_services() const { return form > Form::air; }
 

@@ -122,7 +122,7 @@ Finding unreadable_store(const Error& error) {
             runbook_for("health")};
   return {true, "data", error.text,
           "start the node to download the blocks again, but only if a quorum of other sealers is running with intact "
-          "data; otherwise restore a backup"};
+          "data; otherwise restore a backup, or on TiKV run `hanse storage rebuild-journal`"};
 }
 
 bool is_read_soon(const std::string& data) {
@@ -152,6 +152,8 @@ std::string fix_of_missing_store(const std::string& data, const node::NodeConfig
   if (config.failover.port)
     return "put the directory back; do not restore a backup while the other member of the pair has the ledger (see "
            "docs/operate/high-availability.md)";
+  if (config.storage == node::StorageEngine::tikv)
+    return "put the directory back, or run `hanse storage rebuild-journal`; see docs/operate/runbooks/sites.md#lost-journal";
   return fmt::format(
       "put the directory back, or restore a backup. Warning: discarding the data is safe only if a quorum of other "
       "sealers is running with intact data; otherwise the group stalls and blocks may be lost (see `hanse recover`). "
@@ -163,7 +165,7 @@ void look_at_store(const std::string& data, const Patient& node, Findings& out) 
   const bool there = node::path_exists(data + "/CURRENT");
   if (node::path_exists(data + ".lost"))
     out.push_back({false, "data", data + " is marked as lost",
-                   "start the node to create an empty database and download the blocks. Warning: the node cannot vote "
+                   "start the node to replace the database and download the missing blocks. Warning: the node cannot vote "
                    "again unless a quorum of other sealers is running with intact data",
                    "docs/operate/runbooks/recovery.md#lost-disk"});
   else if (!there && node::path_exists(data + ".initialised"))

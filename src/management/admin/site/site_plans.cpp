@@ -5,6 +5,7 @@
 #include <filesystem>
 
 #include "base/config_file.hpp"
+#include "management/admin/chain/chain_config.hpp"
 #include "management/admin/name_list.hpp"
 #include "management/admin/site/site_authority.hpp"
 #include "management/admin/site/site_journal.hpp"
@@ -16,6 +17,7 @@ namespace {
 Result<SiteChange> plan_addition(const SiteRequest& request) {
   if ((request.role == "node") == request.node_folder.empty())
     return fail(Code::bad_request, "--node is required for `hanse site add node` and not allowed for other roles");
+  TRY(check_standby_options(request.plan));
   if (request.role == "node") return plan_add_node(request.folder, request.node_folder, request.plan.first_port);
   if (request.role == "standby") return plan_add_standby(request.folder, request.plan);
   if (!request.plan.etcd.empty()) return fail(Code::bad_request, "--etcd applies only to `hanse site add standby`");
@@ -86,9 +88,10 @@ Result<void> make_site(const std::string& node_folder, const SitePlan& plan, Por
   TRY(apply_site_change(plan_split(node_folder, plan, busy)));
   if (!plan.tikv.empty()) {
     SiteChange change;
-    TRY(change.edit(
-        process_at(node_folder, Role::node),
-        {{"storage", "engine", "tikv"}, {"tikv", "endpoints", fmt::to_string(fmt::join(plan.tikv, ", "))}}));
+    std::vector<ConfigEdit> edits{{"storage", "engine", "tikv"},
+                                  {"tikv", "endpoints", fmt::to_string(fmt::join(plan.tikv, ", "))}};
+    if (!plan.tikv_keyspace.empty()) edits.push_back({"tikv", "keyspace", plan.tikv_keyspace});
+    TRY(change.edit(process_at(node_folder, Role::node), edits));
     TRY(apply_site_change(std::move(change)));
   }
   for (std::size_t count = plan.count_of(Role::executor); count > 0; --count)

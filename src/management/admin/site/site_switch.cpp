@@ -86,6 +86,9 @@ Result<CertificateReport> site_switch(const std::string& folder, const StartOpti
     return fail(Code::not_found, "no primary with a standby is running in {}; check `hanse site status`", home);
   TRY(check_could_start(primary->process));
   TRY(check_is_synced(both.back()));
+  // The standby has its own connection and credentials, so it may be the only one that cannot use etcd.
+  if (const auto standby = other_member(primary->process.folder); standby && standby->config.failover.port)
+    TRY(node::life_in_etcd(standby->config.failover));
   if (!primary->is_in_sync)
     return fail(Code::refused, "the standby of {} is not in sync; run `hanse site status {}` for details",
                 primary->process.name, home);
@@ -108,7 +111,8 @@ Result<CertificateReport> site_promote(const std::string& folder, bool has_votes
   if (is_paired && node::has_led_later(other->config, config) && node::has_led_later(config, other->config))
     return fail(Code::refused,
                 "{} and {} each have the newest database of a different group, so neither can be promoted. If the last "
-                "primary lost a database while the pair was in sync, move groups/*/data* of that process elsewhere and "
+                "primary lost a database while the pair was in sync, move groups/*/data* (on TiKV, journal*) of that "
+                "process elsewhere and "
                 "promote the other process with --votes. Otherwise see docs/operate/runbooks/sites.md#no-primary",
                 folder, other->folder);
   if (const auto later = later_leader(folder))

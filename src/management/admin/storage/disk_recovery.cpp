@@ -36,6 +36,11 @@ Result<StoppedNode> lock_stopped_node(const std::string& folder, const Notify& n
 // A stale member must not speak for its node, and a node has not lost a log that its other member still has.
 Result<void> check_speaks_for_pair(const StoppedNode& stopped, const node::GroupFolder& group) {
   if (!stopped.config.failover.port) return {};
+  if (stopped.is_stale && stopped.config.storage == node::StorageEngine::tikv)  // Both members use the same keys.
+    return fail(Code::refused,
+                "this node has a standby. {} If both have lost their journals, first follow "
+                "docs/operate/runbooks/sites.md#lost-journal",
+                stopped.warning);
   const auto log = TRY(node::inspect_log(stopped.config, group));
   if (log.kind == node::LogState::Kind::intact) {
     if (!stopped.is_stale) return {};

@@ -18,7 +18,6 @@ Result<node::BackedUp> back_up_process(const std::string& node_folder, const std
   if (stands_by(process_at(node_folder, Role::node)))
     return fail(Code::refused, "{} is currently the standby; run the backup on the primary's machine", node_folder);
   const auto config = TRY(node::load_node_config(node_folder));
-  TRY(node::check_ledger_is_local(config));
   if (config.storage == node::StorageEngine::memory)
     return fail(Code::not_supported, "{} stores its blocks in memory, so there is nothing to back up", node_folder);
   std::optional<NodeLock> lock;  // keeps a stopped node from starting during the backup
@@ -91,7 +90,6 @@ Result<node::BackedUp> back_up(const std::string& node_folder, const std::string
 Result<RestoreReport> restore_backup(const std::string& from, const std::string& node_folder,
                                      const node::RestoreOptions& options, const Notify& notify) {
   const auto config = TRY(restore_target(node_folder));
-  TRY(node::check_ledger_is_local(config));
   if (config.storage == node::StorageEngine::memory)
     return fail(Code::not_supported, "{} stores its blocks in memory; set [storage] engine = rocksdb first",
                 node_folder);

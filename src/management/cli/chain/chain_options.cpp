@@ -110,6 +110,19 @@ void add_etcd_option(Command& app, SitePlan& plan) {
       ->type_name("HOST:PORT,…")
       ->delimiter(',')
       ->allow_extra_args(false);
+  node::EtcdCredentials& etcd = plan.etcd_credentials;
+  app.add_option("--etcd-ca", etcd.ca_file, "connect to etcd with TLS, and trust this CA certificate")
+      ->type_name("FILE");
+  app.add_option("--etcd-certificate", etcd.cert_file,
+                 "client certificate for etcd; it must have no common name if etcd has authentication enabled")
+      ->type_name("FILE");
+  app.add_option("--etcd-key", etcd.key_file, "private key for --etcd-certificate")->type_name("FILE");
+  app.add_option("--etcd-user", etcd.user, "log in to etcd as this user")->type_name("NAME");
+  app.add_option("--etcd-password-file", etcd.password_file, "file whose first line is the password of --etcd-user")
+      ->type_name("FILE");
+  app.add_flag_callback(
+      "--no-sync-config", [&plan] { plan.sync_config = false; },
+      "do not exchange settings and revocation lists between the node and its standby");
 }
 
 void add_form_options(Command& app, SitePlan& plan, const std::string& otherwise) {
@@ -131,6 +144,7 @@ void add_form_options(Command& app, SitePlan& plan, const std::string& otherwise
       ->type_name("HOST:PORT,…")
       ->delimiter(',')
       ->allow_extra_args(false);
+  app.add_option("--tikv-keyspace", plan.tikv_keyspace, "keyspace, for a TiKV cluster with API V2")->type_name("NAME");
 }
 
 }  // namespace hanse::cli

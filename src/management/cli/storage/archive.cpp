@@ -28,9 +28,11 @@ Answer moved_blocks(const node::archive::Outcome& outcome, std::string_view verb
       moved.block_count == 0 ? fmt::format("no blocks {}", verb)
                              : fmt::format("{} block(s) with {} transaction(s) {}: {} file(s), {}", moved.block_count,
                                            moved.transaction_count, verb, moved.file_count, archive_size(moved.bytes));
-  return {fmt::format("{}  {}\nThe node stores blocks {} and later. Database size: {} before, {} after.", outcome.group,
-                      what, moved.first_whole, archive_size(outcome.store_bytes_before),
-                      archive_size(outcome.store_bytes_after)),
+  const std::string sizes =
+      outcome.is_on_tikv ? ""
+                         : fmt::format(" Database size: {} before, {} after.", archive_size(outcome.store_bytes_before),
+                                       archive_size(outcome.store_bytes_after));
+  return {fmt::format("{}  {}\nThe node stores blocks {} and later.{}", outcome.group, what, moved.first_whole, sizes),
           json.end_object().take()};
 }
 

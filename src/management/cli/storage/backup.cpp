@@ -80,6 +80,8 @@ void add_backup(Commands& commands) {
   restored.add_flag(
       "--votes", options->restore.votes,
       "resume voting from the newest backup; use only when restoring every member of the group or channel");
+  restored.add_flag("--replace-tikv", options->restore.replaces_tikv,
+                    "restore even if TiKV still has the node's ledger; its newer blocks are then no longer used");
   restored.add_flag(
       "--skip-absent", options->restore.skips_absent,
       "do not wait for members that are permanently offline; any blocks stored only on those members are lost");

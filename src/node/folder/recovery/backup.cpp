@@ -17,11 +17,13 @@
 #include "base/hex.hpp"
 #include "node/folder/closed_group.hpp"
 #include "node/folder/encrypted_node.hpp"
+#include "node/folder/ledger_copy.hpp"
 #include "node/folder/pending_operation.hpp"
 #include "node/folder/store_directory.hpp"
 #include "os/disk_usage.hpp"
 #include "os/files.hpp"
 #include "storage/kv/verify_store.hpp"
+#include "storage/ledger/verify_ledger.hpp"
 
 namespace hanse::node {
 namespace {
@@ -86,9 +88,31 @@ Result<void> check_sums(const fs::path& folder, const OnProgress& on_progress) {
   return fail(Code::corrupt, "{} is damaged: a file listed in {} is missing", folder.string(), kSums);
 }
 
-Result<BackedUpGroup> back_up(const NodeConfig& config, const GroupFolder& group, const fs::path& to,
-                              std::string& facts, const OnProgress& on_progress) {
-  TRY(copy_directory(copy_folder(group.data_folder), to / "data", on_progress));
+// A backup always contains RocksDB databases, so that it can be restored to either engine.
+Result<void> export_from_tikv(const NodeConfig& config, const GroupFolder& group, const CopyLocalStore& copy,
+                              const fs::path& to, const OnProgress& on_progress) {
+  if (is_encrypted(config)) TRY(copy_keys_file(keys_file_in(config.folder), to.parent_path().parent_path()));
+  std::error_code error;
+  fs::create_directories(to / "data", error);
+  if (!error) fs::permissions(to / "data", fs::status(group.data_folder, error).permissions(), error);
+  TRY(done(error, to / "data", "create"));
+  const auto own = TRY(identity_of(group, group.genesis_file));
+  const StorePlace place{to / "data", own.genesis, own.key.public_key, {}, std::nullopt, config.history_blocks};
+  return with_ledger_copy(config, group, copy, [&](std::unique_ptr<kv::KvStore> store) -> Result<void> {
+    TRY(import_ledger(place, *store->snapshot(), on_progress));
+    return {};
+  });
+}
+
+Result<BackedUpGroup> back_up(const NodeConfig& config, const GroupFolder& group, const CopyLocalStore& copy,
+                              const fs::path& to, std::string& facts, const OnProgress& on_progress) {
+  const bool is_on_tikv = config.storage == StorageEngine::tikv;
+  if (is_on_tikv) {
+    TRY(export_from_tikv(config, group, copy, to, on_progress));
+  } else {
+    TRY(copy(group));
+    TRY(copy_directory(copy_folder(group.data_folder), to / "data", on_progress));
+  }
   std::error_code error;
   for (const auto& [from, name] :
        {std::pair(group.genesis_file, "genesis"), std::pair(group.data_folder + ".config", "data.config")})
@@ -101,6 +125,7 @@ Result<BackedUpGroup> back_up(const NodeConfig& config, const GroupFolder& group
                 whole.error().text);
   const auto own = TRY(identity_of(group, (to / "genesis").string()));
   const auto ledger = TRY(open_ledger((to / "data").string(), own.genesis, config.history_blocks));
+  if (is_on_tikv) TRY(ledger::verify_ledger(*ledger->view(), on_progress));  // The cluster may have lost a region.
   BackedUpGroup out{group.id, ledger->view()->head().number, ledger->view()->head().header};
   facts += fmt::format("\n[{}]\nnode = {}\nblock_number = {}\nblock_hash = {}\n", group.id, to_hex(own.key.public_key),
                        out.number, to_hex(out.block));
@@ -152,9 +177,9 @@ Result<BackedUpGroups> write_backup(const NodeConfig& config, const std::string&
       const bool has_run =
           fs::exists(group.data_folder, error) || fs::exists(group.data_folder + ".initialised", error);
       if (group.status == GroupStatus::stopped && !has_run) continue;
-      TRY(group.status == GroupStatus::running ? copy_store(group) : copy_closed_store(group));
+      const CopyLocalStore copy = group.status == GroupStatus::running ? copy_store : copy_closed_store;
       const auto one =
-          back_up(config, group, fs::path(to) / "groups" / group.id, facts, with_subject(on_progress, group.id));
+          back_up(config, group, copy, fs::path(to) / "groups" / group.id, facts, with_subject(on_progress, group.id));
       fs::remove_all(copy_folder(group.data_folder), error);
       if (!one) return pass(one);
       out.push_back(*one);

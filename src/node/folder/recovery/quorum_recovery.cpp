@@ -18,7 +18,6 @@ constexpr std::size_t kDigits = 16;
 std::string digits(const NodeId& node) { return to_hex(node).substr(0, kDigits); }
 
 Result<GroupIdentity> identify(const NodeConfig& config, const GroupFolder& group) {
-  TRY(check_ledger_is_local(config));
   TRY(check_no_partial_restore(config));
   TRY(check_ledger_location(config, group));
   if (config.storage != StorageEngine::memory) return identity_of(group, group.genesis_file);
@@ -31,7 +30,7 @@ Result<std::unique_ptr<StoppedGroup>> open(const NodeConfig& config, const Group
   if (is_given_up(group.data_folder))
     return fail(Code::bad_config, "{} is lost; run `hanse recover lost` to replace it and print the ID of the lost log",
                 group.data_folder);
-  auto ledger = TRY(open_ledger(group.data_folder, own.genesis, config.history_blocks));
+  auto ledger = TRY(open_ledger_at(place_of(config, group, own.genesis, own.key.public_key, {})));
   return StoppedGroup::open(std::move(ledger), own.key);
 }
 
@@ -76,7 +75,8 @@ Result<std::vector<ordering::LostLog>> parse_lost(const GroupConfig& config, con
   return fail(
       Code::refused,
       "the sealers that lost their logs form a quorum, so clients may have seen committed blocks that no other node "
-      "has. Put back the `data` directory of one of those sealers, or use --lose-blocks to discard any such blocks "
+      "has. Put back the `data` or `journal` directory of one of those sealers, or use --lose-blocks to discard any "
+      "such blocks "
       "permanently");
 }
 
@@ -161,7 +161,10 @@ Result<LogState> inspect_log(const NodeConfig& config, const GroupFolder& group)
     const bool has_run = path_exists(data + ".initialised") || path_exists(data + ".lost");
     return LogState{has_run ? lost : blank, own.key.public_key};
   }
-  const auto stopped = TRY(open(config, group));
+  auto ledger = inspect_ledger_at(place_of(config, group, own.genesis, own.key.public_key, {}));
+  if (!ledger && config.storage == StorageEngine::tikv && ledger.error().code == Code::not_found)
+    return LogState{lost, own.key.public_key};
+  const auto stopped = TRY(ledger ? StoppedGroup::open(std::move(*ledger), own.key) : pass(ledger));
   const auto is_new = TRY(stopped->is_new_to_its_group());
   LogState state{is_new ? blank : intact, own.key.public_key, stopped->config()};
   if (stopped->lost_log()) state.kind = lost;
@@ -170,7 +173,7 @@ Result<LogState> inspect_log(const NodeConfig& config, const GroupFolder& group)
 
 Result<std::optional<ordering::LostLog>> find_lost_log(const NodeConfig& config, const GroupFolder& group) {
   const auto own = TRY(identify(config, group));
-  const StorePlace place{group.data_folder, own.genesis, own.key.public_key};
+  const StorePlace place = place_of(config, group, own.genesis, own.key.public_key, {});
   if (is_given_up(group.data_folder)) TRY(replace_store(place, Log()));
   const auto stopped = TRY(open(config, group));
   if (const auto lost = stopped->lost_log()) return lost;

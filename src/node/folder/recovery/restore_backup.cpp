@@ -9,11 +9,17 @@
 #include "node/folder/closed_group.hpp"
 #include "node/folder/encrypted_node.hpp"
 #include "node/folder/group_status.hpp"
+#include "node/folder/ledger_copy.hpp"
 #include "node/folder/open_store.hpp"
+#include "node/folder/paths.hpp"
 #include "node/folder/pending_operation.hpp"
 #include "node/folder/store_directory.hpp"
 #include "os/files.hpp"
 #include "storage/kv/store_encryption.hpp"
+#include "storage/kv/tikv/open_tikv.hpp"
+#include "storage/kv/tikv/tikv_admin.hpp"
+#include "storage/kv/verify_store.hpp"
+#include "storage/ledger/verify_ledger.hpp"
 
 namespace hanse::node {
 namespace {
@@ -75,37 +81,51 @@ std::optional<ordering::RestoredBackup> barrier_for(const ledger::LedgerView& vi
   return is_alone && backup.epoch_min == 0 ? std::nullopt : std::optional(backup);
 }
 
+// Records when a node that has lost its latest votes may vote again.
+Result<BackedUpGroup> plan_voting(ledger::Ledger& ledger, const StorePlace& place, const RestoreOptions& options) {
+  const auto view = ledger.view();
+  BackedUpGroup out{place.genesis.config.group_id, view->head().number, view->head().header};
+  TRY(keep_config(place, view->config()));
+  out.silent = !options.votes && can_fetch_again(place);
+  const auto barrier = out.silent ? std::nullopt : barrier_for(*view, place, options);
+  out.waits_for_members = barrier.has_value();
+  if (out.silent || barrier) TRY(note_votes_lost(ledger, barrier));
+  return out;
+}
+
+Result<void> copy_from_backup(const fs::path& source, const NodeConfig& config, const StorePlace& place,
+                              const OnProgress& on_progress) {
+  if (place.tikv)
+    return kv::read_rocksdb(source, place.folder, [&](const kv::Snapshot& backup) -> Result<void> {
+      TRY(import_ledger(place, backup, on_progress));
+      return {};
+    });
+  TRY(copy_files(source, place.folder, on_progress));
+  if (is_encrypted(config)) TRY(kv::encrypt_store(place.folder, on_progress));  // the backup may predate encryption
+  return erase_pair_mark(place.folder);
+}
+
 Result<BackedUpGroup> fill_store(ConfigFile& facts, const fs::path& from, const NodeConfig& config,
                                  const GroupFolder& group, const RestoreOptions& options) {
   const auto own = TRY(identity_of(group, group.genesis_file));
   const fs::path source = from / "groups" / group.id;
   const std::string& data = group.data_folder;
-  const OnProgress on_progress = with_subject(options.on_progress, group.id);
-  TRY(copy_files(source / "data", data, on_progress));
+  const StorePlace place = place_of(config, group, own.genesis, own.key.public_key, {});
+  TRY(copy_from_backup(source / "data", config, place, with_subject(options.on_progress, group.id)));
   if (std::error_code ignored; !fs::exists(data + ".config", ignored) && fs::exists(source / "data.config", ignored))
     TRY(copy_file_atomically(source / "data.config", data + ".config"));
-  if (is_encrypted(config)) TRY(kv::encrypt_store(data, on_progress));  // the backup may predate encryption
-  TRY(erase_pair_mark(data));
-  const auto ledger = TRY(open_ledger(data, own.genesis, config.history_blocks));
-  const auto view = ledger->view();
-  BackedUpGroup out{group.id, view->head().number, view->head().header};
-  if (to_hex(out.block) != facts.text_or(group.id, "block_hash", ""))
+  const auto ledger = TRY(open_ledger_at(place));
+  if (to_hex(ledger->view()->head().header) != facts.text_or(group.id, "block_hash", ""))
     return fail(Code::corrupt, "the last block in {} does not match backup.ini", source.string());
-
-  const StorePlace place{data, own.genesis, own.key.public_key};
-  TRY(keep_config(place, view->config()));
-  out.silent = !options.votes && can_fetch_again(place);
-  const auto barrier = out.silent ? std::nullopt : barrier_for(*view, place, options);
-  out.waits_for_members = barrier.has_value();
-  if (out.silent || barrier) TRY(note_votes_lost(*ledger, barrier));
-  return out;
+  return plan_voting(*ledger, place, options);
 }
 
 // The index may describe blocks above the backup. A snapshot or data.lost would replace the restored database.
-Result<void> activate_store(ConfigFile& facts, const GroupFolder& group) {
+Result<void> activate_store(const std::string& node_id, const GroupFolder& group) {
   const std::string& data = group.data_folder;
-  TRY(write_small_file(data + ".initialised", facts.text_or(group.id, "node", ""), kPublicMode));
-  for (const std::string& path : {folder_of(group) + "/index", data + ".fetched", data + ".restoring", data + ".lost"})
+  TRY(write_small_file(data + ".initialised", node_id, kPublicMode));
+  for (const std::string& path :
+       {folder_of(group) + "/index", data + ".fetched", data + ".restoring", data + ".lost", data + ".lost-tikv"})
     TRY(remove_tree(path));
   TRY(sync_path(folder_of(group)));
   return finish_filling(data);
@@ -119,7 +139,7 @@ Result<BackedUpGroups> restore_groups(ConfigFile& facts, const std::string& from
   for (const GroupFolder& group : groups) restored.push_back(TRY(fill_store(facts, from, config, group, options)));
   TRY(more ? more(facts) : Result<void>());
   report_progress(options.on_progress, {"syncing to disk"});
-  for (const GroupFolder& group : groups) TRY(activate_store(facts, group));
+  for (const GroupFolder& group : groups) TRY(activate_store(facts.text_or(group.id, "node", ""), group));
   // After a rollback of all members, data.config may be of an epoch above all backups. The node writes it again.
   for (const GroupFolder& group : groups)
     if (std::error_code ignored; options.votes) fs::remove(group.data_folder + ".config", ignored);
@@ -139,6 +159,39 @@ std::string restore_command(const std::string& from, const NodeConfig& config, c
   return fmt::format("hanse restore {} {}{}{}{}", fs::absolute(from, ignored).string(), config.folder,
                      options.group.empty() ? "" : " --group " + options.group, options.votes ? " --votes" : "",
                      options.skips_absent ? " --skip-absent" : "");
+}
+
+Result<BackedUpGroup> rebuild_journal(const NodeConfig& config, const GroupFolder& group,
+                                      const RestoreOptions& options) {
+  const auto own = TRY(identity_of(group, group.genesis_file));
+  const StorePlace place = place_of(config, group, own.genesis, own.key.public_key, {});
+  if (const std::string mark = place.folder + ".lost-tikv"; path_exists(mark))
+    return fail(
+        Code::refused,
+        "{} marks the data in TiKV as damaged; restore a backup, or delete that file if the cluster has been repaired",
+        mark);
+  TRY(begin_filling(place.folder));
+  auto journal = TRY(kv::open_rocksdb(place.folder));
+  TRY(kv::rebuild_tikv_journal(cluster_of(config.tikv), *journal, owner_of(place)));
+  journal.reset();
+  auto ledger = TRY(open_ledger_at(place));
+  TRY(ledger::verify_ledger(*ledger->view(), with_subject(options.on_progress, group.id)));
+  auto rebuilt = TRY(plan_voting(*ledger, place, options));
+  ledger.reset();
+  TRY(activate_store(to_hex(own.key.public_key), group));
+  return rebuilt;
+}
+
+// If only the journal was lost, the cluster has more blocks than any backup.
+Result<void> check_tikv_has_no_ledger(const NodeConfig& config, const GroupFolder& group) {
+  const auto own = TRY(identity_of(group, group.genesis_file));
+  const auto databases =
+      TRY(kv::tikv_databases(cluster_of(config.tikv), owner_of({group.data_folder, own.genesis, own.key.public_key})));
+  if (std::ranges::none_of(databases, &kv::TikvDatabase::is_current)) return {};
+  return fail(Code::refused,
+              "TiKV still has the ledger of group {}, which may be newer than the backup; resume from it with `hanse "
+              "storage rebuild-journal`, or add --replace-tikv if it is damaged",
+              group.id);
 }
 
 Error nothing_to_restore(const std::string& from, const NodeConfig& config, const RestoredGroups& groups) {
@@ -171,6 +224,8 @@ Result<RestoredGroups> restore_backup(const std::string& from, const NodeConfig&
       TRY(PendingOperation::begin(config.folder, kRestoreOperation, restore_command(from, config, options)));
   if (lacking.empty() && !more && !operation.is_resumed())
     return std::unexpected(nothing_to_restore(from, config, out));
+  if (config.storage == StorageEngine::tikv && !options.replaces_tikv && !operation.is_resumed())
+    for (const GroupFolder& group : lacking) TRY(check_tikv_has_no_ledger(config, group));
   auto restored = restore_groups(facts, from, config, lacking, options, more);
   if (!restored) {
     for (const GroupFolder& group : lacking) abandon_filling(group.data_folder);
@@ -181,6 +236,34 @@ Result<RestoredGroups> restore_backup(const std::string& from, const NodeConfig&
   TRY(operation.finish());
   out.restored = std::move(*restored);
   return out;
+}
+
+bool lacks_journal(const GroupFolder& group) {
+  if (can_fill(group.data_folder)) return true;
+  if (!path_exists(group.data_folder + "/CURRENT")) return false;
+  const auto journal = kv::open_rocksdb(group.data_folder);
+  if (!journal) return false;
+  const auto prefix = kv::tikv_prefix(**journal);
+  return !prefix && prefix.error().code == Code::not_found;
+}
+
+Result<BackedUpGroups> rebuild_journals(const NodeConfig& config, const RestoreOptions& options) {
+  BackedUpGroups rebuilt;
+  for (const GroupFolder& group : config.groups) {
+    if (group.status == GroupStatus::removed || (!options.group.empty() && group.id != options.group)) continue;
+    const bool is_unused = group.status == GroupStatus::stopped && !path_exists(group.data_folder + ".initialised");
+    if ((is_unused && options.group.empty()) || !lacks_journal(group)) continue;
+    auto one = rebuild_journal(config, group, options);
+    if (!one) {
+      abandon_filling(group.data_folder);
+      return fail(one.error(), "cannot rebuild the journal of group {}: {}", group.id, one.error().text);
+    }
+    rebuilt.push_back(std::move(*one));
+  }
+  if (!rebuilt.empty()) return rebuilt;
+  return fail(Code::bad_config,
+              "no journal is missing. Move a journal away only if it is damaged or out of date, because this node then "
+              "loses its record of votes and its unflushed blocks");
 }
 
 }  // namespace hanse::node

@@ -16,6 +16,7 @@ struct RestoreOptions {
   bool votes = false;         // every member is being restored
   bool skips_absent = false;  // as in ordering::RestoredBackup
   OnProgress on_progress = {};
+  bool replaces_tikv = false;  // The backup replaces a ledger that TiKV still has.
 };
 
 struct RestoredGroups {
@@ -32,5 +33,12 @@ using RestoreMore = std::function<Result<void>(ConfigFile& facts)>;
 // database.
 Result<RestoredGroups> restore_backup(const std::string& from, const NodeConfig& config, const RestoreOptions& options,
                                       const RestoreMore& more = {});
+
+// Returns true if the journal is missing, or is the empty one that a node creates before it finds its ledger in TiKV.
+bool lacks_journal(const GroupFolder& group);
+
+// Rebuilds the missing journals of a node on TiKV. The ledger in the cluster takes the place of a backup, and is
+// verified. Errors: bad_config (no journal is missing), not_found (the cluster has no such ledger), corrupt, io.
+Result<BackedUpGroups> rebuild_journals(const NodeConfig& config, const RestoreOptions& options);
 
 }  // namespace hanse::node

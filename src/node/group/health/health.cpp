@@ -114,7 +114,8 @@ void check_membership(const HealthInputs& facts, std::vector<Problem>& out) {
          fmt::format("this node needs block {}, but the oldest block on its connected peers is {}", core.decided + 1,
                      *first),
          "start a member that has all blocks, or run `hanse archive restore` on a peer. Alternatively stop this node, "
-         "set [storage] join = snapshot, rename groups/ID/data.initialised to data.lost and restart it"});
+         "set [storage] join = snapshot, rename groups/ID/data.initialised to data.lost and restart it. On TiKV, see "
+         "docs/operate/tikv.md#download-the-ledger-again"});
   if (!is_member(facts.config, facts.self))
     out.push_back({ProblemKind::not_member, Severity::not_ready,
                    fmt::format("this node is not a member of the group; its latest block is {} ({})", core.appended,
@@ -202,7 +203,7 @@ void check_environment(const HealthInputs& facts, std::vector<Problem>& out) {
 
 std::string fix_of_disk(const Error& error) {
   if (error.cause == Cause::tikv_failure)
-    return fmt::format("{} with its data intact; if any data was missing, also restart the node",
+    return fmt::format("{} with its data intact, or see docs/operate/runbooks/sites.md#tikv-lost-data",
                        released::kRestoreTikv);
   if (error.code == Code::corrupt) return "check the disk, and see docs/operate/runbooks/recovery.md#damaged-database";
   return "free some disk space or check the disk for faults; the node resumes automatically";
@@ -222,7 +223,10 @@ Health evaluate_health(const HealthInputs& facts) {
                             fix_of_disk(*facts.store_error)});
   else if (facts.store_outage)
     out.problems.push_back({ProblemKind::disk_failing, Severity::not_ready, facts.store_outage->text,
-                            fmt::format("{}; the node then resumes automatically", released::kRestoreTikv)});
+                            fmt::format("{}{}; the node then resumes automatically", released::kRestoreTikv,
+                                        facts.store_outage->code == Code::refused
+                                            ? " to a writable state by adding a store or freeing disk space"
+                                            : "")});
   check_membership(facts, out.problems);
   const Voters voters = voters_of(facts);
   out.voting = voters.count;

@@ -9,6 +9,7 @@
 
 #include "os/files.hpp"
 #include "storage/kv/access_check.hpp"
+#include "storage/kv/rocksdb/diagnosis.hpp"
 #include "storage/kv/rocksdb/encrypted_files.hpp"
 #include "storage/kv/rocksdb/rocks_store.hpp"
 #include "storage/kv/verify_store.hpp"
@@ -72,6 +73,17 @@ void follow_keys(const std::stop_token& stop, EncryptedFiles& files, const std::
 
 }  // namespace
 
+Result<void> with_lock(rocksdb::Env& env, const std::string& folder, const std::function<Result<void>()>& work) {
+  Diagnosis diagnosis(folder);
+  rocksdb::FileLock* lock = nullptr;
+  if (const auto made = env.CreateDirIfMissing(folder); !made.ok()) return std::unexpected(diagnosis.error_of(made));
+  if (const auto locked = env.LockFile(folder + "/LOCK", &lock); !locked.ok())
+    return std::unexpected(diagnosis.error_of(locked));
+  auto good = work();
+  if (const auto unlocked = env.UnlockFile(lock); !unlocked.ok()) return std::unexpected(diagnosis.error_of(unlocked));
+  return good;
+}
+
 Result<std::unique_ptr<KvStore>> open_rocksdb(const std::string& folder, const StoreMemory& most) {
   const auto found = TRY(files_of(folder, true));
   auto store = open_rocksdb_on(machine(), folder, most, found.files);
@@ -89,6 +101,15 @@ Result<void> verify_rocksdb(const std::string& folder) {
   TRY(check_access(folder));
   const auto found = files_of(folder, false);
   return found ? inspect_rocksdb_on(machine(), folder, found->files, true) : pass(found);
+}
+
+Result<void> read_rocksdb(const std::string& folder, const std::string& node_database,
+                          const std::function<Result<void>(const Snapshot&)>& read) {
+  if (!on_disk(folder).is_encrypted()) return read_rocksdb_on(machine(), folder, nullptr, read);
+  const auto node = TRY(encryption::keys_for(node_database));
+  auto keys = TRY(on_disk(folder).open_keys(node, false));
+  const auto files = std::make_shared<EncryptedFiles>(machine().GetFileSystem(), folder, std::move(keys));
+  return read_rocksdb_on(machine(), folder, files, read);
 }
 
 Result<void> encrypt_store(const std::string& folder, const OnProgress& on_progress) {

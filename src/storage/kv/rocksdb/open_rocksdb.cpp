@@ -431,17 +431,6 @@ Result<std::unique_ptr<Opened>> open_with(rocksdb::Env& env, const std::shared_p
 
 }  // namespace
 
-Result<void> with_lock(rocksdb::Env& env, const std::string& folder, const std::function<Result<void>()>& work) {
-  Diagnosis diagnosis(folder);
-  rocksdb::FileLock* lock = nullptr;
-  if (const auto made = env.CreateDirIfMissing(folder); !made.ok()) return std::unexpected(diagnosis.error_of(made));
-  if (const auto locked = env.LockFile(folder + "/LOCK", &lock); !locked.ok())
-    return std::unexpected(diagnosis.error_of(locked));
-  auto good = work();
-  if (const auto unlocked = env.UnlockFile(lock); !unlocked.ok()) return std::unexpected(diagnosis.error_of(unlocked));
-  return good;
-}
-
 // Logs are checked under the folder's lock: one that another process is writing would look torn.
 Result<std::unique_ptr<KvStore>> open_rocksdb_on(rocksdb::Env& disk, const std::string& folder, const StoreMemory& most,
                                                  const std::shared_ptr<EncryptedFiles>& encrypted) {
@@ -481,6 +470,17 @@ Result<void> inspect_rocksdb_on(rocksdb::Env& disk, const std::string& folder,
     return std::unexpected(diagnosis->error_of(whole));
   const auto row = TRY(read(*opened->db, *opened->families, {}, Bytes{kFormatTag}, *diagnosis));
   return row ? check_format_row(*row, folder) : Result<void>();
+}
+
+Result<void> read_rocksdb_on(rocksdb::Env& disk, const std::string& folder,
+                             const std::shared_ptr<EncryptedFiles>& encrypted,
+                             const std::function<Result<void>(const Snapshot&)>& use) {
+  const auto diagnosis = std::make_shared<Diagnosis>(folder);
+  const auto opened = TRY(open_with(disk, encrypted, folder, diagnosis, {}, true));
+  const RocksSnapshot snapshot(*opened->db, *opened->families, *diagnosis);
+  const auto format = TRY(snapshot.get(Bytes{kFormatTag}));
+  if (format) TRY(check_format_row(*format, folder));
+  return use(snapshot);
 }
 
 void keep_thread(KvStore& store, std::jthread thread) { static_cast<RocksStore&>(store).keep(std::move(thread)); }

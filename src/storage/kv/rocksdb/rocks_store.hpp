@@ -21,6 +21,11 @@ Result<std::unique_ptr<KvStore>> open_rocksdb_on(rocksdb::Env& env, const std::s
 Result<void> inspect_rocksdb_on(rocksdb::Env& env, const std::string& folder,
                                 const std::shared_ptr<EncryptedFiles>& encrypted, bool reads_all = false);
 
+// See read_rocksdb().
+Result<void> read_rocksdb_on(rocksdb::Env& env, const std::string& folder,
+                             const std::shared_ptr<EncryptedFiles>& encrypted,
+                             const std::function<Result<void>(const Snapshot&)>& use);
+
 // Of a store that was opened here: the thread ends before the store is closed.
 void keep_thread(KvStore& store, std::jthread thread);
 

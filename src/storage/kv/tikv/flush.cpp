@@ -60,11 +60,6 @@ bool TikvStore::wait_for_work() {
   return !shared_->stopped && !shared_->broken;
 }
 
-bool TikvStore::is_stopped() const {
-  const std::lock_guard lock(shared_->mutex);
-  return shared_->stopped;
-}
-
 // Avoids an extra sync if the writer has already synced further batches.
 Result<void> TikvStore::await_replication() {
   bool hurried = false;
@@ -80,7 +75,9 @@ Result<void> TikvStore::await_replication() {
     shared->changed.notify_all();
   });
   std::unique_lock lock(shared_->mutex);
+  shared_->awaits_standby = true;
   shared_->changed.wait(lock, [&] { return shared_->stopped || shared_->replicated == sequence; });
+  shared_->awaits_standby = false;
   if (shared_->stopped) return fail(Code::io, "the database is closing");
   replicated_ = sequence;
   return {};
@@ -94,29 +91,33 @@ Result<void> TikvStore::flush() {
     const std::shared_lock lock(rows_mutex_);
     batches = overlay_.oldest(replicated_, std::min(kFlushBytes, overlay_bytes_max_ / 4));
   }
-  TRY(put_batches(batches));
   const Horizon horizon{batches.back()->sequence, batches.back()->forgotten_below};
+  TRY(put_batches(batches, horizon));
   // Only a mark beyond the journal that was opened tells a predecessor that it is deposed.
   if (horizon.sequence > opened_at_) horizons_.emplace_back(Clock::now(), horizon);
   remove_from_overlay(batches);
   return {};
 }
 
-Result<void> TikvStore::put_batches(std::span<const Batch* const> batches) {
-  const Sequence last = batches.back()->sequence;
+// After a failure everything is written again, because a recovered region may have lost the part that it had taken.
+Result<void> TikvStore::put_batches(std::span<const Batch* const> batches, const Horizon& horizon) {
   TRY(check_marks());
-  announced_ = std::max<Sequence>(announced_, last);
-  TRY(put_mark(client_, Space::announced, last));
-  std::vector<Sequence> pins;  // Later readers have a sequence of at least `last`.
+  announced_ = std::max<Sequence>(announced_, horizon.sequence);
+  TRY(put_mark(client_, Space::announced, horizon.sequence));
+  std::vector<Sequence> pins;  // Later readers see all of these batches.
   {
     const std::lock_guard lock(pins_mutex_);
     pins.assign(pins_.begin(), pins_.end());
   }
   const std::vector<NewVersion> versions = versions_of(batches, pins);
-  TRY(put_versions(client_, versions, [this] { return is_stopped(); }));
-  TRY(put_mark(client_, Space::completed, last));
+  TRY(put_versions(client_, versions));
+  if (const auto added = add_witnesses(versions, horizon); !added) return confirm(added);
+  TRY(put_mark(client_, Space::completed, horizon.sequence));
   unswept_count_ += 2;  // the marks
-  for (const NewVersion& version : versions) unswept_count_ += is_written_once(version.change.key) ? 0 : 1;
+  for (const NewVersion& version : versions) {
+    unswept_count_ += is_written_once(version.change.key) ? 0 : 1;
+    filter_.add(version.change.key);
+  }
   return {};
 }
 
@@ -139,6 +140,8 @@ Result<void> TikvStore::trim_journal() {
   WriteBatch batch;
   for (Sequence sequence = trimmed_ + 1; sequence <= flushed; ++sequence) batch.erase(batch_key(sequence));
   batch.put(Bytes{kProgressTag}, encode_progress({flushed, sweep_.position()}));
+  const std::lock_guard witnesses_lock(witnesses_mutex_);
+  witnesses_.save(batch);
   const std::lock_guard lock(write_mutex_);
   TRY(journal_->write(batch, false));
   trimmed_ = flushed;
@@ -155,7 +158,12 @@ Result<void> TikvStore::sweep() {
     const std::lock_guard lock(pins_mutex_);
     if (!pins_.empty()) horizon.sequence = std::min(horizon.sequence, *pins_.begin());
   }
-  return sweep_.advance(count, horizon, [this] { return is_stopped(); });
+  const auto swept = sweep_.advance(count, horizon);
+  if (!swept && swept.error().code == Code::corrupt) return swept;
+  // Nothing waits for the sweep, so its failure leaves the node ready.
+  if (!swept && !is_sweep_failing_) log_.warn("cannot delete old versions, and will try again: {}", swept.error().text);
+  is_sweep_failing_ = !swept;
+  return {};
 }
 
 }  // namespace hanse::kv::tikv

@@ -1,24 +1,55 @@
 // SPDX-License-Identifier: Apache-2.0
 // Copyright the Hanse authors
-// A store whose rows are in a TiKV cluster, behind a small local journal (docs/internals/storage.md §10).
+// A database whose entries are in a TiKV cluster, behind a small local journal (docs/internals/storage.md §10).
+//
+// The journal receives every write before TiKV does, and identifies the database's keys in the cluster. An `owner`
+// names one node's copy of one ledger; the cluster records it, so that the database can be found without the journal.
+//
+// Errors: bad_config, io (naming the endpoints), corrupt (the journal and the cluster do not match) and newer_data.
+// They have Cause::tikv_failure if the cluster is at fault rather than the journal.
 #pragma once
 
-#include <string>
-
-#include "storage/kv/kv_store.hpp"
+#include "base/log.hpp"
+#include "storage/kv/erase_ranges.hpp"
+#include "storage/kv/tikv/tikv_cluster.hpp"
 
 namespace hanse::kv {
 
-struct TikvCluster {
-  std::vector<std::string> endpoints;        // of the placement driver: HOST:PORT
-  std::string ca_file, cert_file, key_file;  // PEM; all empty: no TLS
+struct TikvOptions {
+  StoreMemory memory = {};
+  std::string owner = {};  // If set, this becomes the owner's current database.
+  Log log = {};
+  bool filters_keys = false;  // Scans the keys in the background, so that reads of absent keys need no request.
+  bool is_reader = false;     // Never writes to the cluster.
+  // Lets a reader use a copy of a running node's journal, which the cluster has since overtaken. It must be
+  // TikvHold::announced() of a hold that was placed before the copy was made.
+  std::optional<std::uint64_t> held_at = {};
 };
 
-// Opens the database. `journal` receives every write before TiKV does, and identifies this database's keys in the
-// cluster; an empty journal starts a new database. It gets one non-empty batch at a time, from either of two threads,
-// and syncs and when_replicated() may be concurrent. Fails with bad_config, io (naming the endpoints), corrupt (the
-// journal and the cluster do not match) or newer_data.
+// Opens the database. An empty journal starts a new one, but fails with corrupt if the owner already has a database.
+// The journal gets one non-empty batch at a time, from either of two threads, and syncs and when_replicated() may be
+// concurrent. copy_to() of the result copies only the journal.
 Result<std::unique_ptr<KvStore>> open_tikv(const TikvCluster& cluster, std::unique_ptr<KvStore> journal,
-                                           const StoreMemory& most = {});
+                                           const TikvOptions& options = {});
+
+enum class TikvStart : std::uint8_t { new_database, rebuild };
+
+// Tells the next open_tikv() how to start from an empty journal, without contacting the cluster now: a standby must not
+// disturb its primary. A rebuild starts a new database if the owner has none.
+Result<void> plan_tikv_start(KvStore& journal, TikvStart start);
+
+// Prepares an empty journal for a new database. It replaces the owner's current one once it is opened with that owner.
+Result<void> begin_tikv_database(const TikvCluster& cluster, KvStore& journal, const std::string& owner);
+
+// Prepares an empty journal for the owner's current database, as of its last complete flush. Later writes and the
+// consensus log are lost. A process that still has the old journal stops. Fails with not_found if there is no database.
+Result<void> rebuild_tikv_journal(const TikvCluster& cluster, KvStore& journal, const std::string& owner);
+
+// Flushes the journal, and deletes the ranges with all their versions. This is not atomic, but can be repeated.
+Result<void> erase_tikv_ranges(const TikvCluster& cluster, std::unique_ptr<KvStore> journal,
+                               std::span<const KeyRange> ranges);
+
+// Returns the prefix of the database's keys in the cluster. Fails with not_found if the journal is empty.
+Result<std::string> tikv_prefix(const KvStore& journal);
 
 }  // namespace hanse::kv

@@ -7,17 +7,17 @@
 namespace hanse::kv::tikv {
 namespace {
 
-constexpr Tuning kImpatient = [] {
-  Tuning tuning = kOnDemand;
-  tuning.timeout = std::chrono::milliseconds(250);
-  return tuning;
-}();
+TikvCluster impatient(TikvCluster cluster) {
+  cluster.timeout = std::chrono::milliseconds(250);
+  return cluster;
+}
 
 // A busy machine may miss the short timeout.
 std::unique_ptr<KvStore> open_impatient(const TikvCluster& cluster, const std::shared_ptr<JournalDisk>& disk,
                                         const StoreMemory& most = {0}) {
   Result<std::unique_ptr<KvStore>> store;
-  eventually([&] { return (store = try_open(cluster, disk, kImpatient, most)) || store.error().code != Code::io; });
+  eventually(
+      [&] { return (store = try_open(impatient(cluster), disk, kOnDemand, most)) || store.error().code != Code::io; });
   return opened(std::move(store));
 }
 
@@ -140,7 +140,7 @@ TEST_F(Outage, AFrozenServerIsNotWaitedFor) {
   ASSERT_TRUE(flushes(*store));
   cluster_.signal(SIGSTOP);
   EXPECT_TRUE(eventually([&] { return text_at(*store, "a").contains("no response within 250 ms"); }));
-  EXPECT_EQ(try_open(cluster_.address(), disk_->copy(), kImpatient).error().code, Code::io);
+  EXPECT_EQ(try_open(impatient(cluster_.address()), disk_->copy()).error().code, Code::io);
   cluster_.signal(SIGCONT);
   EXPECT_TRUE(eventually([&] { return text_at(*store, "a") == "1"; }));
 }
@@ -148,12 +148,12 @@ TEST_F(Outage, AFrozenServerIsNotWaitedFor) {
 TEST_F(Outage, APutFailsWhileThePlacementDriverKnowsNoRegion) {
   cluster_.start({"-no-regions"});
   const RawRow row{{1}, {2}};
-  EXPECT_FALSE(Client::make(cluster_.address(), "hanse/", std::chrono::milliseconds(800))->put({&row, 1}));
+  EXPECT_FALSE(Client::make(impatient(cluster_.address()), "hanse/")->put({&row, 1}));
 }
 
 TEST_F(Outage, ARangeMayBeginWhereARegionEnds) {
   cluster_.start({"-split", "hanse/b"});
-  const Client client = Client::make(cluster_.address(), "hanse/", kOnDemand.timeout).value();
+  const Client client = Client::make(cluster_.address(), "hanse/").value();
   ASSERT_TRUE(client.put(std::vector<RawRow>{{{'a'}, {1}}, {{'b'}, {2}}}));
   const auto rows = client.scan(std::vector<RawRange>{{{'a'}, {'a', 1}}, {{'b'}, {'b', 1}}}, 1, Fetch::rows);
   ASSERT_TRUE(rows) << rows.error().text;
@@ -174,10 +174,11 @@ TEST_F(Outage, AClusterThatLostItsRowsIsNoticed) {
   ASSERT_TRUE(write_row(*store, "a", "1"));
   ASSERT_TRUE(flushes(*store));
   cluster_.start({});
-  for (const Error& error : {store->get(as_bytes("a")).error(), try_open(cluster_.address(), disk_->copy()).error()}) {
-    EXPECT_EQ(error.code, Code::corrupt);
-    EXPECT_NE(error.text.find("flushed data is missing"), std::string::npos) << error.text;
-  }
+  const Error error = store->get(as_bytes("a")).error();
+  EXPECT_EQ(error.code, Code::corrupt);
+  EXPECT_NE(error.text.find("flushed data is missing"), std::string::npos) << error.text;
+  // At a start, a wrong endpoint is the likelier cause, and must not make the node discard its journal.
+  EXPECT_EQ(try_open(cluster_.address(), disk_->copy()).error().code, Code::bad_config);
   EXPECT_TRUE(store->broken());
 }
 
@@ -188,8 +189,12 @@ TEST_F(Outage, TlsNeedsTheClustersAuthority) {
   };
   cluster_.start({"-tls", folder_.path() / "old"});
   cluster_.start({"-tls", folder_.path() / "new"});
-  EXPECT_EQ(try_open(cluster_.address(), disk_).error().code, Code::io);
-  EXPECT_EQ(try_open(with_files("old"), disk_).error().code, Code::io);
+  for (const auto& [cluster, cause] :
+       {std::pair(cluster_.address(), "does not require TLS"), std::pair(with_files("old"), "certificate")}) {
+    const Error error = try_open(cluster, disk_).error();
+    EXPECT_EQ(error.code, Code::io);
+    EXPECT_TRUE(error.text.contains(cause)) << error.text;
+  }
   const auto store = opened(try_open(with_files("new"), disk_));
   ASSERT_TRUE(write_row(*store, "a", "1"));
   ASSERT_TRUE(flushes(*store));

@@ -9,6 +9,7 @@ namespace {
 constexpr std::uint32_t kFirstPageRows = 4;   // most scans want one row
 constexpr std::size_t kPageBytes = 1u << 20;  // pages grow until they have this
 constexpr std::size_t kGrowthMax = 16;
+constexpr std::chrono::seconds kFilterRetryAfter{5};
 
 // Merges two sorted lists; the overlay wins on equal keys. Omits tombstones and keys at or above `last`.
 std::vector<Overlay::Row> merged(std::vector<Overlay::Row> overlay, std::vector<Overlay::Row> cluster, BytesView last) {
@@ -91,14 +92,6 @@ Result<std::optional<Bytes>> TikvStore::get(BytesView key) const {
   return read_one(key, pin.sequence());
 }
 
-// Apparent corruption may be garbage collection by a new primary, so check for a takeover first.
-Result<void> TikvStore::confirm(const Result<void>& answer) const {
-  if (!answer && answer.error().code != Code::corrupt) return noted(answer.error());
-  if (const auto error = broken()) return std::unexpected(*error);
-  if (Clock::now() >= marks_seen_at_.load() + tuning_.lease) TRY(check_marks());
-  return answer ? answer : break_with(answer.error());
-}
-
 Result<std::optional<Bytes>> TikvStore::read_one(BytesView key, Sequence sequence) const {
   auto values = TRY(read({&key, 1}, sequence));
   return std::move(values.front());
@@ -114,7 +107,8 @@ Result<Values> TikvStore::read(std::span<const BytesView> keys, Sequence sequenc
     for (std::size_t i = 0; i < keys.size(); ++i) {
       if (const auto* value = overlay_.find(keys[i], sequence)) {
         if (*value) values[i] = to_bytes(**value);
-      } else if (flushed > 0 && keys[i].size() <= kKeyBytesMax && !cache_.find(keys[i], flushed, values[i])) {
+      } else if (flushed > 0 && keys[i].size() <= kKeyBytesMax && filter_.may_contain(keys[i]) &&
+                 !cache_.find(keys[i], flushed, values[i])) {
         missed.push_back(i);
       }
     }
@@ -139,7 +133,7 @@ Result<Values> TikvStore::read(std::span<const BytesView> keys, Sequence sequenc
 }
 
 Result<void> TikvStore::fetch(std::span<const BytesView> keys, Sequence sequence, std::span<Fetched> fetched) const {
-  auto newest = TRY(newest_versions(client_, keys, sequence));
+  auto newest = TRY(newest_versions(client_, keys, sequence, gaps_, Fetch::rows));
   for (std::size_t i = 0; i < keys.size(); ++i) {
     std::optional<StoredVersion>& stored = newest[i];
     if (!stored) continue;
@@ -151,7 +145,6 @@ Result<void> TikvStore::fetch(std::span<const BytesView> keys, Sequence sequence
 
 // Each page is read by itself, overlay and cluster as of one moment, so a long scan holds no batch in the overlay.
 Result<void> TikvStore::scan(BytesView first, BytesView last, Sequence sequence, const Visit& visit) const {
-  Pager pager(client_, Fetch::rows);
   std::uint32_t limit = kFirstPageRows;
   for (Bytes from = to_bytes(first); less(from, last);) {
     std::vector<Overlay::Row> recent, stored;
@@ -162,7 +155,7 @@ Result<void> TikvStore::scan(BytesView first, BytesView last, Sequence sequence,
       recent = overlay_.range(from, last, sequence, limit);
     }
     RawRange keys{std::move(from), recent.size() == limit ? successor(recent.back().key) : to_bytes(last)};
-    if (flushed > 0) TRY(confirm(fetch_page(pager, keys, flushed, limit, stored)));
+    if (flushed > 0) TRY(confirm(fetch_page(keys, flushed, limit, stored)));
     std::size_t bytes = 0;
     for (const auto& [key, value] : merged(std::move(recent), std::move(stored), keys.last)) {
       if (!visit(key, *value)) return {};
@@ -171,29 +164,56 @@ Result<void> TikvStore::scan(BytesView first, BytesView last, Sequence sequence,
     from = std::move(keys.last);
     const std::size_t fitting = limit * std::min(kGrowthMax, kPageBytes / (bytes + 1));
     limit = static_cast<std::uint32_t>(
-        std::clamp<std::size_t>(fitting == 0 ? limit / 2 : fitting, kFirstPageRows, kPageRowsMax));
+        std::clamp<std::size_t>(fitting == 0 ? limit / 2 : fitting, kFirstPageRows, kValuesPerScanMax));
   }
   return {};
 }
 
-Result<void> TikvStore::fetch_page(Pager& pager, RawRange& keys, Sequence sequence, std::uint32_t limit,
+Result<void> TikvStore::fetch_page(RawRange& keys, Sequence sequence, std::uint32_t limit,
                                    std::vector<Overlay::Row>& rows) const {
-  auto page = TRY(
-      pager.next({versions_from(Space::rows, keys.first, sequence), before_versions(Space::rows, keys.last)}, limit));
-  if (page.is_full) {
-    // Where only later versions of the last key were met, the next page begins with the one that counts.
-    const Version& reached = page.versions.back().version;
-    keys.last = reached.sequence <= sequence ? successor(reached.key) : reached.key;
-  } else if (page.end) {
-    keys.last = page.end->key;
+  const auto is_visible = [&](const Version& version) {
+    return version.sequence <= sequence && !is_in_gap(gaps_, version.sequence);
+  };
+  const RawRange range{versions_from(Space::rows, keys.first, sequence), before_versions(Space::rows, keys.last)};
+  auto page = TRY(scan_versions(client_, range, limit, Fetch::rows));
+  if (page.size() == limit) {
+    // If the page ends before the visible version of its last key, the next page starts with that key.
+    const Version& reached = page.back().version;
+    keys.last = is_visible(reached) ? successor(reached.key) : reached.key;
   }
-  for (StoredVersion& stored : page.versions) {
-    if (stored.version.sequence > sequence || (!rows.empty() && rows.back().key == stored.version.key)) continue;
+  for (StoredVersion& stored : page) {
+    if (!is_visible(stored.version) || (!rows.empty() && rows.back().key == stored.version.key)) continue;
     Bytes key = stored.version.key;
     auto value = TRY(value_of(client_, std::move(stored), forgotten_below_));
     rows.push_back({std::move(key), std::move(value)});
   }
   return {};
+}
+
+void TikvStore::fill_filter() {
+  for (const std::uint8_t tag : KeyFilter::tags()) {
+    auto is_complete = fill_filter(tag);
+    for (; !is_complete; is_complete = fill_filter(tag)) {
+      std::unique_lock lock(shared_->mutex);
+      if (shared_->changed.wait_for(lock, kFilterRetryAfter, [&] { return shared_->stopped || shared_->broken; }))
+        return;
+    }
+    if (*is_complete) filter_.mark_complete(tag);
+  }
+}
+
+// Returns false if the filter is full. An unavailable cluster is not reported, because nothing waits for this scan.
+Result<bool> TikvStore::fill_filter(std::uint8_t tag) {
+  RawRange rest{before_versions(Space::rows, Bytes{tag}),
+                before_versions(Space::rows, Bytes{static_cast<std::uint8_t>(tag + 1)})};
+  for (;;) {
+    const auto page = TRY(scan_versions(client_, rest, kPageRowsMax, Fetch::keys));
+    TRY(confirm({}));
+    for (const StoredVersion& stored : page)
+      if (!filter_.add(stored.version.key)) return false;
+    if (page.size() < kPageRowsMax) return true;
+    rest.first = successor(encode_version(page.back().version));
+  }
 }
 
 }  // namespace hanse::kv::tikv

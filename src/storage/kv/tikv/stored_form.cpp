@@ -2,6 +2,7 @@
 // Copyright the Hanse authors
 #include "storage/kv/tikv/stored_form.hpp"
 
+#include <sys/random.h>
 #include <xxhash.h>
 
 #include "base/hex.hpp"
@@ -10,7 +11,7 @@
 namespace hanse::kv::tikv {
 namespace {
 
-constexpr std::uint8_t kForm = 1, kPiecesSpace = 'x';
+constexpr std::uint8_t kForm = 1, kFormWithGaps = 2;
 constexpr std::size_t kGroupBytes = 8;
 constexpr std::uint8_t kMoreGroups = kGroupBytes + 1;
 constexpr std::size_t kSuffixBytes = sizeof(Sequence) + sizeof(std::uint16_t);
@@ -149,20 +150,26 @@ Result<std::vector<Change>> decode_changes(BytesView batch) {
   return changes;
 }
 
-Bytes encode_identity(const StoreId& id) {
-  Bytes out{kForm};
-  append(out, id);
+Result<StoreId> random_id() {
+  StoreId id;
+  if (::getentropy(id.bytes.data(), StoreId::kSize) != 0) return fail(Code::io, "cannot generate random bytes");
+  return id;
+}
+
+Bytes encode_identity(const Identity& identity) {
+  Bytes out{identity.has_gaps ? kFormWithGaps : kForm};
+  append(out, identity.id);
   return out;
 }
 
-Result<StoreId> decode_identity(BytesView stored) {
-  if (!stored.empty() && stored[0] > kForm)
+Result<Identity> decode_identity(BytesView stored) {
+  if (!stored.empty() && stored[0] > kFormWithGaps)
     return fail(Code::newer_data,
-                "the data in TiKV uses format {}, but this version supports format {}; run the newer version of hanse "
-                "that wrote it",
-                stored[0], kForm);
-  if (stored.size() != 1 + StoreId::kSize || stored[0] != kForm) return fail(Code::corrupt, "invalid key prefix entry");
-  return StoreId::of(stored.subspan(1));
+                "the data in TiKV uses format {}, but this version supports formats up to {}; run the newer version of "
+                "hanse that wrote it",
+                stored[0], kFormWithGaps);
+  if (stored.size() != 1 + StoreId::kSize || stored[0] < kForm) return fail(Code::corrupt, "invalid key prefix entry");
+  return Identity{StoreId::of(stored.subspan(1)), stored[0] == kFormWithGaps};
 }
 
 std::string prefix_of(const StoreId& id) { return "hanse/" + to_hex(id) + "/"; }
@@ -179,6 +186,39 @@ Result<Progress> decode_progress(BytesView stored) {
       read_be<Sequence>(stored.data()) > kSequenceMax)
     return fail(Code::corrupt, "invalid flush progress entry");
   return Progress{read_be<Sequence>(stored.data()), to_bytes(stored.subspan(sizeof(Sequence)))};
+}
+
+Bytes encode_horizon(const Horizon& horizon) {
+  Bytes out;
+  append_be(out, horizon.sequence);
+  append_be(out, horizon.forgotten_below);
+  return out;
+}
+
+Result<Horizon> decode_horizon(BytesView stored) {
+  if (stored.size() != 2 * sizeof(Sequence)) return fail(Code::corrupt, "invalid witness entry");
+  return Horizon{read_be<Sequence>(stored.data()), read_be<std::uint64_t>(stored.data() + sizeof(Sequence))};
+}
+
+Bytes encode_gap(const Gap& gap) {
+  Bytes out{kGapsSpace};
+  append_be(out, gap.after);
+  append_be(out, gap.last);
+  return out;
+}
+
+Result<Gap> decode_gap(BytesView stored) {
+  if (stored.size() != 1 + 2 * sizeof(Sequence) || stored[0] != kGapsSpace) return no_version(stored);
+  const Gap gap{read_be<Sequence>(&stored[1]), read_be<Sequence>(&stored[1 + sizeof(Sequence)])};
+  if (gap.after >= gap.last || gap.last > kSequenceMax) return no_version(stored);
+  return gap;
+}
+
+Sequence skip_gaps(std::span<const Gap> gaps, Sequence sequence) {
+  const auto contains = [&](const Gap& gap) { return gap.after < sequence && sequence <= gap.last; };
+  for (auto gap = std::ranges::find_if(gaps, contains); gap != gaps.end(); gap = std::ranges::find_if(gaps, contains))
+    sequence = gap->after;
+  return sequence;
 }
 
 }  // namespace hanse::kv::tikv

@@ -19,6 +19,9 @@ Bytes successor(BytesView key);  // Returns the smallest key above `key`.
 // The marks are versions of the empty key, without a value.
 enum class Space : std::uint8_t { announced = 'a', completed = 'c', rows = 'r' };
 
+// The first bytes of the other cluster keys. They sort after the versions, where no release's sweep looks.
+constexpr std::uint8_t kGapsSpace = 'v', kHoldsSpace = 'w', kPiecesSpace = 'x';
+
 // A decoded cluster key: batch `sequence` set or erased `key`.
 struct Version {
   Space space = Space::rows;
@@ -42,7 +45,8 @@ Bytes encode_piece(BytesView piece, Sequence sequence);
 Result<BytesView> decode_piece(BytesView stored, Sequence sequence);
 
 // Rows of the journal.
-constexpr std::uint8_t kBatchTag = 0x85, kLogTag = 0x8d, kIdentityTag = 0xa0, kProgressTag = 0xa1;
+constexpr std::uint8_t kBatchTag = 0x85, kLogTag = 0x8d, kIdentityTag = 0xa0, kProgressTag = 0xa1, kWitnessTag = 0xa2;
+constexpr std::uint8_t kStartTag = 0xa3;  // A TikvStart, until the journal has an identity.
 bool stays_in_journal(BytesView key);  // True for the consensus log and for the metadata of one replica.
 
 struct Change {
@@ -54,8 +58,14 @@ void append_change(Bytes& batch, const Change& change);
 Result<std::vector<Change>> decode_changes(BytesView batch);  // The changes borrow from `batch`.
 
 using StoreId = FixedBytes<16>;
-Bytes encode_identity(const StoreId& id);
-Result<StoreId> decode_identity(BytesView stored);  // also newer_data
+Result<StoreId> random_id();  // Fails with io.
+
+struct Identity {
+  StoreId id;
+  bool has_gaps = false;  // The journal was rebuilt. Releases that do not know gaps then reject it.
+};
+Bytes encode_identity(const Identity& identity);
+Result<Identity> decode_identity(BytesView stored);  // Also fails with newer_data.
 std::string prefix_of(const StoreId& id);
 
 struct Progress {
@@ -64,5 +74,22 @@ struct Progress {
 };
 Bytes encode_progress(const Progress& progress);
 Result<Progress> decode_progress(BytesView stored);
+
+struct Horizon {
+  Sequence sequence = 0;  // The cluster has all batches up to this one.
+  std::uint64_t forgotten_below = 0;
+};
+Bytes encode_horizon(const Horizon& horizon);
+Result<Horizon> decode_horizon(BytesView stored);
+
+// The batches in (after, last] were lost with a journal. Their versions may exist in part, and are ignored.
+struct Gap {
+  Sequence after = 0, last = 0;
+};
+Bytes encode_gap(const Gap& gap);
+Result<Gap> decode_gap(BytesView stored);
+// Returns the last batch at or before `sequence` that is in no gap.
+Sequence skip_gaps(std::span<const Gap> gaps, Sequence sequence);
+inline bool is_in_gap(std::span<const Gap> gaps, Sequence sequence) { return skip_gaps(gaps, sequence) != sequence; }
 
 }  // namespace hanse::kv::tikv

@@ -35,6 +35,8 @@ FUZZ_TARGET(tikv_stored_form) {
   check_batch(input);
   if (const auto piece = decode_piece(input, 1)) CHECK(equal(encode_piece(*piece, 1), input));
   if (const auto id = decode_identity(input)) CHECK(equal(encode_identity(*id), input));
+  if (const auto horizon = decode_horizon(input)) CHECK(equal(encode_horizon(*horizon), input));
+  if (const auto gap = decode_gap(input)) CHECK(equal(encode_gap(*gap), input) && is_in_gap({&*gap, 1}, gap->last));
   if (const auto progress = decode_progress(input)) CHECK(equal(encode_progress(*progress), input));
 }
 

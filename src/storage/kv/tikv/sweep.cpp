@@ -32,33 +32,34 @@ bool is_written_once(BytesView key) {
   });
 }
 
-Result<void> Sweep::advance(std::size_t count, const Horizon& horizon, const std::function<bool()>& stopped) {
-  for (credit_ += count; credit_ >= kPageRows && !stopped();) {
+Result<void> Sweep::advance(std::size_t count, const Horizon& horizon) {
+  std::size_t credit = std::exchange(credit_, 0) + count;
+  const auto is_held = TRY(credit >= kPageRows ? holds_.is_held(client_) : false);
+  while (credit >= kPageRows && !is_held) {
     const auto range = stretch_from(position_);
     if (!range) {
       position_.clear();
       newest_.reset();
-      pager_.rewind();
       break;
     }
-    const auto seen = sweep_page(*range, horizon);
-    credit_ = seen ? credit_ - std::max(*seen, kRequestRows) : 0;
-    if (!seen) return pass(seen);
+    const auto seen = TRY(sweep_page(*range, horizon));
+    credit -= std::max(seen, kRequestRows);
   }
-  credit_ %= kPageRows;
+  credit_ = credit % kPageRows;
   return {};
 }
 
 Result<std::size_t> Sweep::sweep_page(const RawRange& range, const Horizon& horizon) {
-  const auto page = TRY(pager_.next(range, kPageRows));
+  const auto page = TRY(scan_versions(client_, range, kPageRows, Fetch::keys));
   std::vector<Bytes> versions;
-  for (const StoredVersion& stored : page.versions) {
+  for (const StoredVersion& stored : page) {
     const Version& version = stored.version;
     if (version.sequence > horizon.sequence) continue;
     const bool is_superseded = newest_ && newest_->space == version.space && newest_->key == version.key &&
                                newest_->sequence > version.sequence;
-    if (!is_superseded) newest_ = version;
-    if (!is_superseded && (version.piece_count == 0 || !is_forgotten(version, horizon.forgotten_below))) continue;
+    const bool is_dead = is_superseded || (version.space == Space::rows && is_in_gap(gaps_, version.sequence));
+    if (!is_dead) newest_ = version;
+    if (!is_dead && (version.piece_count == 0 || !is_forgotten(version, horizon.forgotten_below))) continue;
     // Pieces go first: without their version nothing would lead to them.
     std::vector<Bytes> pieces;
     for (std::uint16_t index = 1; index < version.piece_count; ++index) pieces.push_back(piece_key(version, index));
@@ -66,9 +67,8 @@ Result<std::size_t> Sweep::sweep_page(const RawRange& range, const Horizon& hori
     versions.push_back(encode_version(version));
   }
   TRY(client_.erase(versions));
-  if (page.is_full) position_ = successor(encode_version(page.versions.back().version));
-  else position_ = page.end ? before_versions(page.end->space, page.end->key) : range.last;
-  return page.versions.size();
+  position_ = page.size() == kPageRows ? successor(encode_version(page.back().version)) : range.last;
+  return page.size();
 }
 
 }  // namespace hanse::kv::tikv

@@ -6,24 +6,20 @@
 // arrive at any later time, and would otherwise resurrect the value.
 #pragma once
 
-#include "storage/kv/tikv/versions.hpp"
+#include "storage/kv/tikv/sweep_hold.hpp"
 
 namespace hanse::kv::tikv {
-
-struct Horizon {
-  Sequence sequence = 0;  // no reader is before it, and the cluster has all up to it
-  std::uint64_t forgotten_below = 0;
-};
 
 bool is_written_once(BytesView key);  // The sweep skips these keys.
 
 class Sweep {
  public:
-  Sweep(const Client& client, Bytes position)
-      : client_(client), pager_(client, Fetch::keys), position_(std::move(position)) {}
+  Sweep(const Client& client, std::span<const Gap> gaps, Bytes position, std::chrono::milliseconds hold_expiry)
+      : client_(client), gaps_(gaps), holds_(hold_expiry), position_(std::move(position)) {}
 
   // Visits about `count` versions, stopping at the end of the cycle. Less than a page is carried over to the next call.
-  Result<void> advance(std::size_t count, const Horizon& horizon, const std::function<bool()>& stopped);
+  // No reader may be before the horizon. It does nothing while there is a hold.
+  Result<void> advance(std::size_t count, const Horizon& horizon);
   const Bytes& position() const { return position_; }
 
  private:
@@ -31,7 +27,8 @@ class Sweep {
   Result<std::size_t> sweep_page(const RawRange& range, const Horizon& horizon);
 
   const Client& client_;
-  Pager pager_;
+  const std::span<const Gap> gaps_;
+  HoldWatcher holds_;
   Bytes position_;
   std::optional<Version> newest_;  // the last one met that is the newest of its key at the horizon
   std::size_t credit_ = 0;

@@ -9,6 +9,7 @@
 
 #include <csignal>
 #include <filesystem>
+#include <ranges>
 #include <sstream>
 
 #include "os/process.hpp"
@@ -18,7 +19,11 @@ namespace hanse::kv::tikv {
 
 class TestCluster {
  public:
-  explicit TestCluster(std::vector<std::string> flags = {}) { start(std::move(flags)); }
+  // By default it has one PD member and two stores. `replica_count` gives it that many of each.
+  explicit TestCluster(std::vector<std::string> flags = {}, int replica_count = 0) {
+    for (int count = 1; count < replica_count; ++count) kv_ = pd_ += ",127.0.0.1:0";
+    start(std::move(flags));
+  }
   ~TestCluster() { kill(); }
   TestCluster(const TestCluster&) = delete;
   TestCluster& operator=(const TestCluster&) = delete;
@@ -37,35 +42,58 @@ class TestCluster {
     ::close(input[0]);
     ::close(output[1]);
     input_ = input[1];
-    std::string line, word;
-    for (char next = 0; ::read(output[0], &next, 1) == 1 && next != '\n';) line += next;
-    ::close(output[0]);
+    output_ = output[0];
+    const std::string line = read_line();
+    std::string word;
     CHECK(line.starts_with("pd "));
     std::istringstream(line) >> word >> pd_ >> word >> kv_;
   }
 
   void kill() {
     if (runs()) kill_and_reap(pid_);
-    if (input_ >= 0) ::close(input_);
+    for (int* descriptor : {&input_, &output_})
+      if (*descriptor >= 0) ::close(std::exchange(*descriptor, -1));
     pid_ = 0;
-    input_ = -1;
   }
   bool runs() {
     if (pid_ != 0 && ::waitpid(pid_, nullptr, WNOHANG) != 0) pid_ = 0;
     return pid_ != 0;
   }
   void signal(int number) { CHECK(runs() && ::kill(pid_, number) == 0); }
-  TikvCluster address() const { return {.endpoints = {pd_}}; }
+  TikvCluster address() const {
+    TikvCluster cluster;
+    for (const auto endpoint : std::views::split(pd_, ','))
+      cluster.endpoints.emplace_back(endpoint.begin(), endpoint.end());
+    return cluster;
+  }
+
+  // Runs one of the commands in the mock's README, and returns its value.
+  std::string command(std::string line) const {
+    line += '\n';
+    CHECK(::write(input_, line.data(), line.size()) == std::ssize(line));
+    const std::string reply = read_line();
+    if (!reply.starts_with("ok")) throw std::runtime_error(reply);
+    return reply.substr(2);
+  }
+  std::uint64_t count(const std::string& name) const { return std::stoull(command("count " + name)); }
 
  private:
+  std::string read_line() const {
+    std::string line;
+    for (char next = 0; ::read(output_, &next, 1) == 1 && next != '\n';) line += next;
+    return line;
+  }
+
   std::string pd_ = "127.0.0.1:0", kv_ = "127.0.0.1:0,127.0.0.1:0";
   pid_t pid_ = 0;
-  int input_ = -1;
+  int input_ = -1, output_ = -1;
 };
 
 // For tests that leave the cluster alone: the one that HANSE_TIKV names, else one double for all of them.
 inline TikvCluster shared_cluster() {
-  if (const char* given = std::getenv("HANSE_TIKV")) return {.endpoints = {given}};
+  const char* keyspace = std::getenv("HANSE_TIKV_KEYSPACE");
+  if (const char* given = std::getenv("HANSE_TIKV"))
+    return {.endpoints = {given}, .keyspace = keyspace ? keyspace : ""};
   static const TestCluster cluster;
   return cluster.address();
 }

@@ -61,7 +61,7 @@ class TestJournal final : public KvStore {
 
 inline Result<std::unique_ptr<KvStore>> try_open(const TikvCluster& cluster, std::shared_ptr<JournalDisk> disk,
                                                  const Tuning& tuning = kOnDemand, const StoreMemory& most = {0}) {
-  return open_tuned(cluster, std::make_unique<TestJournal>(std::move(disk)), most, tuning);
+  return open_tuned(cluster, std::make_unique<TestJournal>(std::move(disk)), {most}, tuning);
 }
 
 inline std::unique_ptr<KvStore> opened(Result<std::unique_ptr<KvStore>> store) {
@@ -95,12 +95,16 @@ inline std::string listing(const Snapshot& snapshot, BytesView first = {}, Bytes
 // The cluster's keys of the store that has this journal.
 inline Client raw_client(const TikvCluster& cluster, JournalDisk& disk) {
   const auto id = decode_identity(TestJournal(disk.copy()).get(Bytes{kIdentityTag})->value());
-  return Client::make(cluster, prefix_of(*id), kOnDemand.timeout).value();
+  return Client::make(cluster, prefix_of(id->id)).value();
 }
 
 inline std::vector<RawRow> raw_rows(const Client& client, std::uint8_t space) {
-  const RawRange range{{space}, {static_cast<std::uint8_t>(space + 1)}};
-  return client.scan({&range, 1}, kPageRowsMax, Fetch::rows).value();
+  std::vector<RawRow> rows;
+  for (RawRange rest{{space}, {static_cast<std::uint8_t>(space + 1)}};; rest.first = successor(rows.back().key)) {
+    const auto page = client.scan({&rest, 1}, kPageRowsMax, Fetch::rows).value();
+    rows.insert(rows.end(), page.begin(), page.end());
+    if (page.size() < kPageRowsMax) return rows;
+  }
 }
 
 // For what the store's own thread brings about.

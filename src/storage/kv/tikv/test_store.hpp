@@ -10,11 +10,7 @@
 namespace hanse::kv::tikv {
 
 // It flushes when it is settled and not by itself, and each flush is followed by a whole round of the sweep.
-constexpr Tuning kOnDemand{.timeout = std::chrono::seconds(20),
-                           .flush_interval = std::chrono::hours(1),
-                           .grace = {},
-                           .settle_max = std::chrono::seconds(60),
-                           .swept_per_written = 1u << 24};
+constexpr Tuning kOnDemand{.flush_interval = std::chrono::hours(1), .grace = {}, .swept_per_written = 1u << 24};
 
 // Settles what is below after each sync and each `period`th write; 0: never, not even when it is asked to.
 class SettlingStore final : public KvStore {
@@ -41,7 +37,7 @@ class SettlingStore final : public KvStore {
 
 inline Result<std::unique_ptr<KvStore>> open_settling(std::unique_ptr<KvStore> journal, std::size_t period) {
   auto store = open_tuned(shared_cluster(), std::make_unique<SettlingStore>(std::move(journal), 0),
-                          {.cache_bytes = 4u << 10}, kOnDemand);
+                          {.memory = {.cache_bytes = 4u << 10}}, kOnDemand);
   if (!store) return store;
   return std::make_unique<SettlingStore>(std::move(*store), period);
 }

@@ -3,26 +3,41 @@
 #include "storage/kv/tikv/tikv_store.hpp"
 
 namespace hanse::kv::tikv {
+namespace {
 
-TikvStore::TikvStore(Client client, std::unique_ptr<KvStore> journal, Progress progress,
-                     std::vector<std::unique_ptr<Batch>> batches, const StoreMemory& most, const Tuning& tuning)
+constexpr std::chrono::seconds kSettleMax{10};
+
+std::size_t filter_bytes(const TikvOptions& options) {
+  return options.filters_keys ? options.memory.cache_bytes / 4 : 0;
+}
+
+}  // namespace
+
+TikvStore::TikvStore(Client client, std::unique_ptr<KvStore> journal, Recovered recovered, const TikvOptions& options,
+                     const Tuning& tuning)
     : client_(std::move(client)),
       journal_(std::move(journal)),
-      overlay_bytes_max_(most.write_buffer_bytes),
+      overlay_bytes_max_(options.memory.write_buffer_bytes),
       tuning_(tuning),
-      cache_(most.cache_bytes),
-      opened_at_(progress.flushed + batches.size()),
+      is_reader_(options.is_reader),
+      log_(options.log),
+      gaps_(std::move(recovered.gaps)),
+      cache_(options.memory.cache_bytes - filter_bytes(options)),
+      filter_(filter_bytes(options)),
+      witnesses_(std::move(recovered.witnesses)),
+      opened_at_(recovered.progress.flushed + recovered.batches.size()),
       sequence_(opened_at_),
-      synced_(progress.flushed),
-      flushed_(progress.flushed),
+      synced_(recovered.progress.flushed),
+      flushed_(recovered.progress.flushed),
       announced_(opened_at_),
-      replicated_(progress.flushed),
-      trimmed_(progress.flushed),
-      sweep_(client_, std::move(progress.swept_to)) {
-  for (auto& batch : batches) overlay_.add(std::move(batch));
+      replicated_(recovered.progress.flushed),
+      trimmed_(recovered.progress.flushed),
+      sweep_(client_, gaps_, std::move(recovered.progress.swept_to), tuning.hold_expiry) {
+  for (auto& batch : recovered.batches) overlay_.add(std::move(batch));
   overlay_bytes_ = overlay_.bytes();
   shared_->replicated = shared_->settled = replicated_;
-  thread_ = std::thread([this] { run(); });
+  if (!is_reader_) flush_thread_ = std::jthread([this] { run(); });
+  if (filter_.bytes() > 0) filter_thread_ = std::jthread([this] { fill_filter(); });
 }
 
 TikvStore::~TikvStore() {
@@ -31,7 +46,9 @@ TikvStore::~TikvStore() {
     shared_->stopped = true;
   }
   shared_->changed.notify_all();
-  thread_.join();
+  client_.close();
+  flush_thread_ = {};
+  filter_thread_ = {};
   CHECK(pins_.empty());
 }
 
@@ -119,37 +136,20 @@ std::optional<Error> TikvStore::away() const {
   return shared_->failure;
 }
 
-Result<void> check_completed(const Client& client, const Marks& marks, Sequence flushed) {
-  if (marks.completed >= flushed) return {};
-  return client.named({Code::corrupt, fmt::format("flushed data is missing under {}: the last batch is {}, expected "
-                                                  "{}; this is the wrong cluster, or it has lost data",
-                                                  client.prefix(), marks.completed, flushed)});
-}
-
-Result<void> TikvStore::check_marks() const {
-  const Clock::time_point asked_at = Clock::now();
-  const Sequence flushed = flushed_;
-  const auto marks = read_marks(client_);
-  if (!marks) return noted(marks.error());
-  if (const auto whole = check_completed(client_, *marks, flushed); !whole) return break_with(whole.error());
-  if (marks->announced > announced_) {
-    const auto text = fmt::format("another process has taken over the data under {}", client_.prefix());
-    return break_with(client_.named({Code::io, text}).error());
-  }
-  marks_seen_at_ = asked_at;
-  return {};
-}
-
+// Waits as long as the flush makes progress or is retrying, but not for a standby that does not respond.
 void TikvStore::settle() {
+  if (is_reader_) return;
   {
     std::unique_lock lock(shared_->mutex);
     const Sequence sequence = sequence_;
     const std::uint64_t failure_count = shared_->failure_count;
     shared_->hurried = shared_->settled < sequence;
     shared_->changed.notify_all();
-    shared_->changed.wait_for(lock, tuning_.settle_max, [&] {
+    const auto is_over = [&] {
       return shared_->settled >= sequence || shared_->failure_count > failure_count || shared_->broken;
-    });
+    };
+    while (!shared_->changed.wait_for(lock, kSettleMax, is_over))
+      if (shared_->awaits_standby) break;
   }
   const std::lock_guard lock(write_mutex_);
   journal_->settle();
@@ -157,11 +157,24 @@ void TikvStore::settle() {
 
 StoreMemory TikvStore::memory() const {
   const StoreMemory journal = journal_->memory();
-  return {journal.cache_bytes + cache_.bytes(), journal.write_buffer_bytes + overlay_bytes_};
+  return {journal.cache_bytes + cache_.bytes() + filter_.bytes(), journal.write_buffer_bytes + overlay_bytes_};
 }
 
-Result<void> TikvStore::copy_to(const std::string& folder) const {
-  return fail(Code::not_supported, "{}: cannot copy a TiKV database; create a snapshot instead", folder);
+// The journal must forget the witnesses before the cluster loses them.
+Result<void> TikvStore::erase_range(const KeyRange& range) {
+  RawRange keys{before_versions(Space::rows, range.first), before_versions(Space::rows, range.last)};
+  {
+    const std::lock_guard witnesses_lock(witnesses_mutex_);
+    witnesses_.erase(keys);
+    WriteBatch batch;
+    witnesses_.save(batch);
+    const std::lock_guard lock(write_mutex_);
+    TRY(journal_->write(batch, false));
+  }
+  TRY(sync_journal());
+  TRY(client_.erase_range(keys));
+  keys.first.front() = keys.last.front() = kPiecesSpace;
+  return client_.erase_range(keys);
 }
 
 }  // namespace hanse::kv::tikv

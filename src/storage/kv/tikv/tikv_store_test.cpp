@@ -66,7 +66,6 @@ TEST_F(OnTikv, AFlushMovesRowsFromTheJournalAndLeavesTheConsensusLog) {
   EXPECT_EQ(versions(), "a@1 ");
   EXPECT_EQ(in_journal(kBatchTag), "");
   EXPECT_NE(in_journal(kLogTag), "");
-  EXPECT_EQ(store_->copy_to("there").error().code, Code::not_supported);
 }
 
 TEST_F(OnTikv, NothingIsFlushedBeforeItIsSyncedAndTheStandbyHasIt) {
@@ -226,7 +225,7 @@ TEST_F(OnTikv, AJournalWithAGapOrOfAnotherKindIsRefused) {
   };
   EXPECT_EQ(refusal(disk_->copy(), batch_key(1), std::nullopt), Code::corrupt);
   EXPECT_EQ(refusal(disk_->copy(), batch_key(2), "cut"), Code::corrupt);
-  EXPECT_EQ(refusal(disk_->copy(), Bytes{kIdentityTag}, "\2"), Code::newer_data);
+  EXPECT_EQ(refusal(disk_->copy(), Bytes{kIdentityTag}, "\3"), Code::newer_data);
   EXPECT_EQ(refusal(std::make_shared<JournalDisk>(), Bytes{0x80}, "a ledger's head"), Code::corrupt);
 }
 
@@ -307,7 +306,11 @@ void run_against_memory(const TikvCluster& cluster, std::uint64_t seed) {
   const StoreMemory most{.cache_bytes = seed % 3 * 6'000};
   const auto disk = std::make_shared<JournalDisk>();
   const auto model = open_memory();
-  auto store = opened(try_open(cluster, disk, tuning, most));
+  const auto open = [&] {
+    return opened(
+        open_tuned(cluster, std::make_unique<TestJournal>(disk), {.memory = most, .filters_keys = true}, tuning));
+  };
+  auto store = open();
   std::vector<std::pair<std::unique_ptr<Snapshot>, std::unique_ptr<Snapshot>>> snapshots;
   for (int step = 0; step < 200 && !testing::Test::HasFailure(); ++step) {
     SCOPED_TRACE(fmt::format("seed {} step {}", seed, step));
@@ -319,7 +322,7 @@ void run_against_memory(const TikvCluster& cluster, std::uint64_t seed) {
     if (prng.chance(1, 60)) {
       snapshots.clear();
       store.reset();
-      store = opened(try_open(cluster, disk, tuning, most));
+      store = open();
     }
     const Bytes key = random_key(prng);
     ASSERT_EQ(store->get(key).value(), model->get(key).value());
@@ -341,6 +344,32 @@ TEST(TikvModel, AnswersAsTheStoreInMemoryDoes) {
     const TestCluster fresh({"-split", seed % 4 < 2 ? "" : "hanse0"});  // whose regions split soon; the last has no end
     run_against_memory(fresh.address(), seed);
   }
+}
+
+// Disabled because it takes minutes. `./dev accept tikv-cluster` runs it, and watches the cluster's disk.
+TEST(TikvLong, DISABLED_OverwritesLeaveABoundedNumberOfVersions) {
+  constexpr std::uint64_t kKeyCount = 5'000, kBatchRows = 250;
+  const char* given = std::getenv("HANSE_TIKV_SECONDS");
+  const auto end = std::chrono::steady_clock::now() + std::chrono::seconds(given ? std::stoi(given) : 120);
+  const TemporaryFolder folder("tikv");
+  auto journal = opened(open_rocksdb(folder.path() / "journal"));
+  const KvStore& journal_view = *journal;
+  const auto store = opened(open_tikv(shared_cluster(), std::move(journal)));
+  Prng prng(1);
+  std::uint64_t written_count = 0;
+  for (; std::chrono::steady_clock::now() < end; written_count += kBatchRows) {
+    WriteBatch batch;
+    for (std::uint64_t i = 0; i < kBatchRows; ++i) {
+      Bytes value;
+      while (value.size() < 1'000) append_be(value, prng.next());
+      batch.put(to_bytes(std::to_string((written_count + i) % kKeyCount)), value);
+    }
+    ASSERT_TRUE(store->write(batch, true) && flush_all(*store));
+  }
+  const std::size_t left =
+      raw_rows(Client::make(shared_cluster(), tikv_prefix(journal_view).value()).value(), 'r').size();
+  fmt::print("{} versions of 1 kB were written to {} keys, and {} are left\n", written_count, kKeyCount, left);
+  EXPECT_LT(left, written_count / 3);
 }
 
 // Random keys of the size of an account's, a journal on a disk, and the settings of a node.

@@ -7,8 +7,8 @@
 namespace hanse::kv::tikv {
 namespace {
 
-// Limits per client call. Each call gets the full timeout.
-constexpr std::size_t kPutBytes = 512u << 10, kPutRows = 2'048, kKeysTogether = 512;
+// Limits per client call, which keep requests and responses far below the size limits of Raft and gRPC.
+constexpr std::size_t kPutBytes = 512u << 10, kPutRows = 2'048, kKeysTogether = kValuesPerScanMax;
 constexpr std::uint16_t kPiecesTogether = 16;
 
 Result<StoredVersion> stored_version(const Client& client, RawRow row) {
@@ -23,21 +23,24 @@ RawRange range_of(Space space, BytesView key, Sequence sequence) {
 
 }  // namespace
 
-Result<void> put_versions(const Client& client, std::span<const NewVersion> versions,
-                          const std::function<bool()>& stopped) {
+Version version_of(const NewVersion& version) {
+  const auto& [key, value] = version.change;
+  return {Space::rows, to_bytes(key), version.sequence, value ? piece_count_of(*value) : std::uint16_t{0}};
+}
+
+Result<void> put_versions(const Client& client, std::span<const NewVersion> versions) {
   std::vector<RawRow> rows;
   std::size_t bytes = 0;
-  for (const auto& [change, sequence] : versions) {
-    BytesView rest = change.value.value_or(BytesView());
-    const Version version{Space::rows, to_bytes(change.key), sequence,
-                          change.value ? piece_count_of(rest) : std::uint16_t{0}};
+  for (const NewVersion& next : versions) {
+    BytesView rest = next.change.value.value_or(BytesView());
+    const Version version = version_of(next);
     for (std::uint16_t index = 0; index == 0 || index < version.piece_count; ++index) {
       const BytesView piece = rest.first(std::min(rest.size(), kPieceBytes));
       rest = rest.subspan(piece.size());
-      rows.push_back({index == 0 ? encode_version(version) : piece_key(version, index), encode_piece(piece, sequence)});
+      rows.push_back(
+          {index == 0 ? encode_version(version) : piece_key(version, index), encode_piece(piece, version.sequence)});
       bytes += rows.back().key.size() + piece.size();
       if (bytes < kPutBytes && rows.size() < kPutRows) continue;
-      if (stopped()) return client.named({Code::io, "the database is closing"});
       TRY(client.put(rows));
       rows.clear();
       bytes = 0;
@@ -47,19 +50,26 @@ Result<void> put_versions(const Client& client, std::span<const NewVersion> vers
 }
 
 Result<std::vector<std::optional<StoredVersion>>> newest_versions(const Client& client, std::span<const BytesView> keys,
-                                                                  Sequence sequence) {
+                                                                  Sequence sequence, std::span<const Gap> gaps,
+                                                                  Fetch fetch) {
   std::vector<std::optional<StoredVersion>> newest(keys.size());
-  for (std::size_t begin = 0; begin < keys.size(); begin += kKeysTogether) {
+  sequence = skip_gaps(gaps, sequence);
+  for (std::size_t begin = 0; begin < keys.size() && sequence > 0; begin += kKeysTogether) {
     const auto some = keys.subspan(begin, std::min(kKeysTogether, keys.size() - begin));
     std::vector<RawRange> ranges;
     ranges.reserve(some.size());
     for (const BytesView key : some) ranges.push_back(range_of(Space::rows, key, sequence));
-    auto rows = TRY(client.scan(ranges, 1, Fetch::rows));
+    auto rows = TRY(client.scan(ranges, 1, fetch));
     std::size_t at = 0;
     for (RawRow& row : rows) {
-      while (!less(row.key, ranges[at].last)) ++at;  // the client has checked that each row is in a range
-      if (newest[begin + at]) continue;              // an older version, from the next region
-      newest[begin + at] = TRY(stored_version(client, std::move(row)));
+      while (!less(row.key, ranges[at].last)) ++at;  // The client has checked that each row is in a range.
+      auto stored = TRY(stored_version(client, std::move(row)));
+      if (is_in_gap(gaps, stored.version.sequence)) {
+        auto older = TRY(newest_versions(client, some.subspan(at, 1), stored.version.sequence, gaps, fetch));
+        newest[begin + at] = std::move(older.front());
+      } else {
+        newest[begin + at] = std::move(stored);
+      }
     }
   }
   return newest;
@@ -115,24 +125,35 @@ Result<void> put_mark(const Client& client, Space space, Sequence sequence) {
   return client.put({&row, 1});
 }
 
-Result<Page> Pager::next(RawRange range, std::uint32_t limit) {
-  const auto place_of = [](const Version& fence) { return before_versions(fence.space, fence.key); };
-  while (!fences_.empty() && !less(range.first, place_of(fences_.front()))) fences_.pop_front();
-  Page page;
-  if (!fences_.empty() && less(place_of(fences_.front()), range.last)) {
-    page.end = fences_.front();
-    range.last = place_of(*page.end);
+Result<std::vector<Gap>> read_gaps(const Client& client) {
+  const RawRange all{{kGapsSpace}, {kGapsSpace + 1}};
+  const auto rows = TRY(client.scan({&all, 1}, kPageRowsMax, Fetch::keys));
+  if (rows.empty())
+    return client.named(
+        {Code::corrupt, fmt::format("the record of a rebuilt journal is missing under {}", client.prefix())});
+  if (rows.size() == kPageRowsMax)
+    return client.named({Code::io, "the journal was rebuilt too often; restore the ledger from a backup"});
+  std::vector<Gap> gaps;
+  for (const RawRow& row : rows) {
+    const auto gap = decode_gap(row.key);
+    if (!gap) return client.named(gap.error());
+    gaps.push_back(*gap);
   }
-  auto rows = TRY(client_.scan({&range, 1}, limit, fetch_));
-  page.is_full = rows.size() >= limit;
-  std::vector<Version> fences;
-  for (std::size_t i = 0; i < rows.size(); i += i < limit ? 1 : limit) {
-    auto stored = TRY(stored_version(client_, std::move(rows[i])));
-    if (i < limit) page.versions.push_back(std::move(stored));
-    else fences.push_back(std::move(stored.version));
-  }
-  fences_.insert(fences_.begin(), fences.begin(), fences.end());
-  return page;
+  return gaps;
+}
+
+Result<void> put_gap(const Client& client, const Gap& gap) {
+  const RawRow row{encode_gap(gap), encode_piece({}, gap.last)};
+  return client.put({&row, 1});
+}
+
+Result<std::vector<StoredVersion>> scan_versions(const Client& client, const RawRange& range, std::uint32_t limit,
+                                                 Fetch fetch) {
+  auto rows = TRY(client.scan({&range, 1}, limit, fetch));
+  std::vector<StoredVersion> versions;
+  versions.reserve(rows.size());
+  for (RawRow& row : rows) versions.push_back(TRY(stored_version(client, std::move(row))));
+  return versions;
 }
 
 }  // namespace hanse::kv::tikv

@@ -5,9 +5,8 @@
 #pragma once
 
 #include <atomic>
-#include <deque>
 
-#include "storage/kv/tikv/client.hpp"
+#include "storage/kv/tikv/client/client.hpp"
 #include "storage/kv/tikv/stored_form.hpp"
 
 namespace hanse::kv::tikv {
@@ -21,13 +20,13 @@ struct NewVersion {
   Change change;
   Sequence sequence = 0;
 };
-// Writes the versions. Polls `stopped` between requests, and fails with Code::io if it returns true.
-Result<void> put_versions(const Client& client, std::span<const NewVersion> versions,
-                          const std::function<bool()>& stopped);
+Version version_of(const NewVersion& version);
+Result<void> put_versions(const Client& client, std::span<const NewVersion> versions);
 
-// Returns each key's newest version at or before `sequence`. The keys must ascend.
+// Returns each key's newest version at or before `sequence` that is in no gap. The keys must ascend.
 Result<std::vector<std::optional<StoredVersion>>> newest_versions(const Client& client, std::span<const BytesView> keys,
-                                                                  Sequence sequence);
+                                                                  Sequence sequence, std::span<const Gap> gaps,
+                                                                  Fetch fetch);
 // Returns the value, or nothing for a tombstone or a history entry below `forgotten_below` that is being collected.
 Result<std::optional<Bytes>> value_of(const Client& client, StoredVersion stored,
                                       const std::atomic<std::uint64_t>& forgotten_below);
@@ -41,25 +40,14 @@ struct Marks {
 Result<Marks> read_marks(const Client& client);
 Result<void> put_mark(const Client& client, Space space, Sequence sequence);
 
-struct Page {
-  std::vector<StoredVersion> versions;
-  bool is_full = false;  // more may follow directly behind the last one
-  // A page that is not full is complete below this key, or for the whole range if this is unset.
-  std::optional<Version> end;
-};
+Result<std::vector<Gap>> read_gaps(const Client& client);
+Result<void> put_gap(const Client& client, const Gap& gap);
 
-// Pages through a range in key order. A scan's limit applies per region, so the first page of a long range returns
-// entries from every region. Their keys are kept as fences, and later pages scan only up to the next fence.
-class Pager {
- public:
-  Pager(const Client& client, Fetch fetch) : client_(client), fetch_(fetch) {}
-  Result<Page> next(RawRange range, std::uint32_t limit);
-  void rewind() { fences_.clear(); }
+// Even with values of the largest size, so many fit in one gRPC message.
+constexpr std::uint32_t kValuesPerScanMax = 384;
 
- private:
-  const Client& client_;
-  Fetch fetch_;
-  std::deque<Version> fences_;  // rising
-};
+// Returns the first `limit` versions in the range, in cluster order.
+Result<std::vector<StoredVersion>> scan_versions(const Client& client, const RawRange& range, std::uint32_t limit,
+                                                 Fetch fetch);
 
 }  // namespace hanse::kv::tikv

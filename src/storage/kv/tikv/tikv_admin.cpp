@@ -1,0 +1,53 @@
+// SPDX-License-Identifier: Apache-2.0
+// Copyright the Hanse authors
+#include "storage/kv/tikv/tikv_admin.hpp"
+
+#include "storage/kv/tikv/catalog.hpp"
+#include "storage/kv/tikv/sweep_hold.hpp"
+
+namespace hanse::kv {
+
+Result<void> check_tikv(const TikvCluster& cluster) {
+  const auto client = TRY(tikv::Client::make(cluster, "hanse/"));
+  const tikv::RawRange nothing{{0}, {1}};
+  TRY(client.scan({&nothing, 1}, 1, tikv::Fetch::keys));
+  return {};
+}
+
+Result<std::vector<TikvStoreInfo>> tikv_stores(const TikvCluster& cluster) {
+  const auto client = TRY(tikv::Client::make(cluster, "hanse/"));
+  return client.stores();
+}
+
+Result<std::vector<TikvDatabase>> tikv_databases(const TikvCluster& cluster, const std::string& owner) {
+  const auto catalog = TRY(tikv::Catalog::open(cluster, owner));
+  const auto entries = TRY(catalog.list());
+  std::vector<TikvDatabase> databases;
+  databases.reserve(entries.size());
+  for (const auto& entry : entries)
+    databases.push_back({tikv::prefix_of(entry.id), entry.generation > 0 && &entry == &entries.back()});
+  return databases;
+}
+
+// The entry is first demoted, so that a partly deleted database is never recovered, but can be deleted again.
+Result<void> delete_tikv_database(const TikvCluster& cluster, const std::string& owner, const std::string& prefix) {
+  const auto catalog = TRY(tikv::Catalog::open(cluster, owner));
+  const auto entries = TRY(catalog.list());
+  const auto entry = std::ranges::find(entries, prefix, [](const auto& one) { return tikv::prefix_of(one.id); });
+  if (entry == entries.end()) return fail(Code::not_found, "this node has no database under {} in TiKV", prefix);
+  TRY(catalog.add({entry->id}));
+  const auto client = TRY(tikv::Client::make(cluster, prefix));
+  TRY(client.erase_range({{}, tikv::end_of_keys()}));
+  return catalog.remove(entry->id);
+}
+
+Result<TikvHold> TikvHold::place(const TikvCluster& cluster, const std::string& prefix) {
+  auto client = TRY(tikv::Client::make(cluster, prefix));
+  auto hold = TRY(tikv::SweepHold::place(std::move(client)));
+  const auto marks = TRY(tikv::read_marks(hold->client()));
+  return TikvHold(std::move(hold), marks.announced);
+}
+
+Result<void> TikvHold::check() const { return hold_->check(); }
+
+}  // namespace hanse::kv
