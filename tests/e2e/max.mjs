@@ -4,91 +4,24 @@
 // Sites of the Max form lose primaries, standbys, executors, etcd and TiKV under load, grow and shrink, and agree with the other forms.
 //   --stages takeover,kills,growing,disasters,mistakes,members   --tikv HOST:PORT: a real cluster instead of the stand-in
 //   --takeovers 10 --rate 500 --vote-ms 500: the bound   --rounds 1000   --txs 100000   --seed 1
-import { spawn, spawnSync } from 'node:child_process';
+import { spawn } from 'node:child_process';
 import { cpSync, readFileSync, renameSync, rmSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
-import { accept, accounts, assert, ethers, freePorts, hanse, now, option, rpc, setKey, sleep, transfer, until } from './harness/chain.mjs';
+import { accept, accounts, assert, hanse, now, option, rpc, setKey, sleep, transfer, until } from './harness/chain.mjs';
 import { generator } from './history/faults.mjs';
 import { urlOf } from './harness/site/clients.mjs';
 import { allReady, faults, page, pidOf } from './harness/site/faults.mjs';
 import { deployHeavy, editFile, metric, signHeavy } from './harness/site/heavy.mjs';
+import { endings, endStartedClients, folderOf, inStep, makeMax, morePorts, nobodyComplains, Patient, payer, said, siteOf } from './harness/site/max.mjs';
 
-const folderOf = (chain, i) => join(chain.dir, `node${i}`);
-const siteOf = (chain, i) => Object.fromEntries(chain.processes(folderOf(chain, i)).map(one => [one.role === 'node' ? 'node' : one.name, one]));
-const morePorts = async () => ['--site-port', String(await freePorts(6800, 32))];
-const said = (...args) => { const { stdout, stderr } = spawnSync(hanse, args, { encoding: 'utf8', timeout: 60_000 }); return stdout + stderr; };
 const says = (one, words) => until(`${one.name} says ${words}`, 60_000, async () => words.test(await (await page(one, 'problems')).text()));
 const quantile = (times, q) => times.toSorted((a, b) => a - b)[Math.min(times.length - 1, Math.floor(q * times.length))].toFixed(0);
-const endings = [];   // of what a stage has started, also when it fails
 
-// A node of a chain that has not run becomes a Max site.
-async function makeMax(chain, i, { onTikv, hasStandby = true }) {
-  const folder = folderOf(chain, i), ports = await morePorts(), { etcd, tikv } = await chain.servers();
-  chain.run('site', 'split', folder, '--rpcs', '1', '--gateways', '1', ...ports);
-  if (onTikv) editFile(join(folder, 'config.ini'), text => `${setKey('engine', 'tikv')(text)}\n[tikv]\nendpoints = ${tikv.address}\n`);
-  for (let count = 0; count < 2; count++) chain.run('site', 'add', 'executor', folder, ...ports);
-  if (hasStandby) chain.run('site', 'add', 'standby', folder, '--etcd', etcd.address, ...ports);
-  return siteOf(chain, i);
-}
-
-// The primary and the standby, once that one could take over.
-async function inStep(site) {
-  let pair;
-  await until('the standby is in step', 120_000, async () => {
-    pair = await metric(site.node, 'hanse_failover_primary') ? [site.node, site.standby0] : [site.standby0, site.node];
-    return await metric(pair[0], 'hanse_failover_primary') && await metric(pair[0], 'hanse_standby_in_step') && await metric(pair[1], 'hanse_standby_in_step');
-  });
-  return pair;
-}
-
-// Sends until it has a receipt, as clients must whose node may lose its pool, and keeps what it was told.
-class Patient {
-  constructor(url, next) {
-    Object.assign(this, { url, receipts: [], longest: 0 });
-    this.running = this.run(next);
-    this.running.catch(() => {});   // end() throws it
-    endings.push(() => { this.over = true; });
-  }
-  async run(next) {
-    for (let count = 0; !this.over; count++) {
-      const began = now();
-      await Promise.all((await next(count)).map(raw => this.commit(raw)));
-      this.longest = Math.max(this.longest, now() - began);
-    }
-  }
-  commit(raw) {
-    let sentAt = -Infinity;
-    return until(`a receipt at ${this.url}`, 120_000, async () => {
-      if (now() - sentAt > 200) { sentAt = now(); await rpc(this.url, 'eth_sendRawTransaction', raw).catch(() => {}); }
-      const receipt = await rpc(this.url, 'eth_getTransactionReceipt', ethers.keccak256(raw));
-      return receipt && this.receipts.push(receipt);
-    });
-  }
-  async end(...urls) {
-    this.over = true;
-    await this.running;
-    assert(this.receipts.length > 0, 'a client was told nothing');
-    for (const told of this.receipts)
-      for (const url of urls) {
-        let found;
-        await until(`${url} has ${told.transactionHash}`, 60_000, async () => (found = await rpc(url, 'eth_getTransactionReceipt', told.transactionHash)));
-        assert(told.status === '0x1' && JSON.stringify(found) === JSON.stringify(told), `${JSON.stringify(told)} was told, ${url} has ${JSON.stringify(found)}`);
-      }
-  }
-}
-const payer = (url, account = accounts[8]) => new Patient(url, async nonce => [await transfer(account, nonce, accounts[9].address)]);
 async function burner(url) {
   const contract = await deployHeavy(url);
   return new Patient(url, async () => { await sleep(100); return Promise.all(Array.from({ length: 8 }, () => signHeavy(contract, 50_000))); });
 }
 const partsAway = async (...nodes) => (await Promise.all(nodes.map(one => metric(one, 'hanse_parts_total{where="executor"')))).reduce((a, b) => a + b);
-
-// No member has halted, fallen silent for lost votes, or seen a sealer contradict itself.
-async function nobodyComplains(chain) {
-  await chain.agree(120_000);
-  for (const { name, problems } of chain.processes())
-    for (const { problem, text } of problems) assert(!/halted|votes_lost|misconduct|executor/.test(problem), `${name}: ${text}`);
-}
 
 async function takeover(chain, onTikv) {
   await chain.servers(['-region-rows', '960000']);   // as TiKV; with tiny regions each read is many calls
@@ -312,7 +245,7 @@ async function mistakes(chain) {
   wipe(node);
   await leadsAfterStart(standby0);
 
-  editFile(join(standby0.folder, 'config.ini'), setKey('deny', 'ab'.repeat(64)));
+  editFile(join(standby0.folder, 'config.ini'), text => setKey('deny', 'ab'.repeat(64))(text).replace('[failover]\n', '$&sync_config = no\n'));
   assert(/files differ/.test(said('site', 'switch', node.folder)), 'a pair with different lists switched');
   assert(/overwrote `deny = abab/.test(said('site', 'sync', node.folder)), 'a list was replaced in silence');
   await chain.jsonLater('site', 'switch', node.folder);
@@ -394,6 +327,6 @@ const stages = {
 for (const name of option('stages', Object.keys(stages).join()).split(',')) {
   assert(stages[name], `there is no stage ${name}`);
   for (const [stage, nodes] of stages[name])
-    await accept(`max, ${name}`, { nodes, form: 'air' }, chain => stage(chain).finally(() => endings.splice(0).forEach(end => end())));
+    await accept(`max, ${name}`, { nodes, form: 'air' }, chain => stage(chain).finally(endStartedClients));
 }
 process.exit();

@@ -35,11 +35,13 @@ export class Process {
     const { text } = await this.page('metrics').catch(() => ({ text: '' }));
     return /^hanse_block_number/m.test(text) && !/^hanse_failover_primary\S* 0$/m.test(text);
   }
-  deleteStore(group) { rmSync(join(this.dir, 'groups', group.id, 'data'), { recursive: true }); }
+  get usesRocksDb() { return this.setting('engine') !== 'tikv'; }
+  storeOf(group) { return join(this.dir, 'groups', group.id, this.usesRocksDb ? 'data' : 'journal'); }
+  deleteStore(group) { rmSync(this.storeOf(group), { recursive: true }); }
   // Deletes the store and declares it lost, as docs/operate/runbooks/recovery.md#lost-disk, says.
   loseStore(group) {
     this.deleteStore(group);
-    renameSync(join(this.dir, 'groups', group.id, 'data.initialised'), join(this.dir, 'groups', group.id, 'data.lost'));
+    renameSync(`${this.storeOf(group)}.initialised`, `${this.storeOf(group)}.lost`);
   }
 }
 
@@ -56,7 +58,6 @@ export class Node extends Process {
   get processes() { return [this, ...this.services('standby|rpc|gateway|executor')]; }
   get isSite() { return this.services('rpc').length > 0; }
   get isEncrypted() { return existsSync(join(this.dir, 'encryption.ini')); }
-  get usesRocksDb() { return this.setting('engine') !== 'tikv'; }
   get nativePorts() { return (this.isSite ? this.services('rpc') : [this]).map(one => Number(one.setting('native_port'))); }
   call(method, group, ...params) { return rpc(`http://127.0.0.1:${this.nativePorts[0]}`, method, group.id, '', ...params); }
   // A node that `hanse node add` created has a different key in each group.

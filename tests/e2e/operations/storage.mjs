@@ -5,7 +5,7 @@ import { readFileSync, writeFileSync } from 'node:fs';
 import { setKey } from '../harness/chain.mjs';
 import { checkNothingIsLost, checkProgress, checkRecovered } from './invariants.mjs';
 
-const hasOneStore = node => !node.standby && node.usesRocksDb;
+const hasOneStore = node => !node.standby;
 const stores = groups => groups.flatMap(group => group.nodes.filter(hasOneStore).map(node => ({ group, node, dir: `${node.dir} in ${group.id}` })));
 const redundantStores = network => stores(network.groups.filter(group => group.tolerance > 0));
 
@@ -47,7 +47,7 @@ export const storageProcedures = {
       await checkProgress(network.loads);
       await network.crash(node);
       node.deleteStore(group);
-      await network.runWithKill('restore', backup, node.dir);
+      await network.runWithKill('restore', backup, node.dir, '--replace-tikv');
       await network.start(node);
     },
   },
@@ -66,7 +66,7 @@ export const storageProcedures = {
       await network.stop(...group.nodes);
       for (const { node, dir } of backups) {
         node.deleteStore(group);
-        await network.runWithKill('restore', dir, node.dir, '--votes');
+        await network.runWithKill('restore', dir, node.dir, '--votes', '--replace-tikv');
       }
       await network.start(...backups.map(({ node }) => node));
       await checkNothingIsLost([group.load]);
@@ -76,7 +76,7 @@ export const storageProcedures = {
   // Two of four or five PBFT sealers lose their disks. Before that, one survivor and the idle half of each pair fall behind.
   recoverQuorum: {
     targets: network => network.groups.filter(({ consensus, nodes }) =>
-      consensus === 'pbft' && [4, 5].includes(nodes.length) && nodes.every(node => node.usesRocksDb) && nodes.filter(hasOneStore).length > 1),
+      consensus === 'pbft' && [4, 5].includes(nodes.length) && nodes.filter(hasOneStore).length > 1),
     async run(network, group) {
       const lost = network.random.sample(group.nodes.filter(hasOneStore), 2), survivors = group.nodes.filter(node => !lost.includes(node));
       for (const node of survivors.filter(one => one.standby)) await network.crash(network.random.pick([node, node.standby]));
@@ -93,6 +93,17 @@ export const storageProcedures = {
       await network.start(...network.random.sample(network.nodes));
     },
   },
+  moveLedger: {
+    targets: network => network.nodes.filter(hasOneStore),
+    async run(network, node) {
+      const cluster = ['--tikv', await network.server('tikv')], toTikv = node.usesRocksDb;
+      await network.stop(node);
+      await network.runWithKill('storage', 'move', node.dir, '--to', ...(toTikv ? ['tikv', ...cluster] : ['rocksdb']));
+      await network.runWithKill('storage', 'prune', node.dir, ...(toTikv ? [] : cluster));
+      await network.start(node);
+    },
+  },
+  verifyStorage: { targets: network => network.nodes, run: (network, node) => network.run('storage', 'verify', node.dir) },
   // The node may refuse to start. If it does start, it must still have its ledger.
   startWithWrongEngine: {
     targets: network => network.nodes.filter(hasOneStore),

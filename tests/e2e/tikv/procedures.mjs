@@ -1,0 +1,194 @@
+// SPDX-License-Identifier: Apache-2.0
+// Copyright the Hanse authors
+// The procedures of docs/operate/tikv.md and its runbooks: moves, backups, archives, lost journals and lost regions.
+import { readFileSync, rmSync, writeFileSync } from 'node:fs';
+import { join } from 'node:path';
+import { assert, rpc, sleep, until } from '../harness/chain.mjs';
+import { payer, said } from '../harness/site/max.mjs';
+import { clusterKey } from '../harness/site/tikv.mjs';
+import { answersOf, clusterOptions, databasesOf, expectAnswers, heightAt, journalOf, load, loseJournal, moveToTikv, nextNonce, nodeFolder, pay, prefixOf } from './ledger.mjs';
+
+const kAccountsTag = 0x61;
+const expectOutput = (words, ...args) => {
+  const output = said(...args);
+  assert(words.test(output), `hanse ${args.slice(0, 2).join(' ')}: ${output}`);
+};
+const start = (chain, folder = chain.dir) => chain.jsonLater('chain', 'start', folder);
+const stop = (chain, folder = chain.dir) => chain.jsonLater('chain', 'stop', folder);
+const problemsOf = async (chain, i) => (await fetch(`${chain.console(i)}/problems`)).text();
+
+async function loseAccounts(chain, folder, cluster) {
+  const prefix = await prefixOf(chain, folder);
+  await cluster.split([clusterKey(prefix, kAccountsTag), clusterKey(prefix, kAccountsTag + 1)]);
+  await start(chain);
+  await pay(chain.web3(0));
+  await chain.agree(60_000);
+  await stop(chain, folder);
+  await cluster.command(`lose ${clusterKey(prefix, kAccountsTag)}`);
+}
+
+export async function move(chain, cluster) {
+  const folder = nodeFolder(chain, 0), url = chain.web3(0), password = join(chain.dir, '../password');
+  writeFileSync(password, 'a password for tests\n');
+  chain.run('encryption', 'on', folder, '--password-file', password);
+  chain.start();
+  await load(chain, 0, 2000);
+  await pay(url);
+  expectOutput(/is running|stop/, 'storage', 'move', folder, '--to', 'tikv', ...clusterOptions(cluster));
+  let top = await heightAt(url), answers = await answersOf(url, top);
+  await stop(chain);
+  expectOutput(/Connection refused/, 'storage', 'move', folder, '--to', 'tikv', '--tikv', `127.0.0.1:${chain.ports.p2p}`);
+  const there = await moveToTikv(chain, folder, cluster);
+  for (const directory of there.leftovers) rmSync(directory, { recursive: true });
+  await start(chain);
+  await expectAnswers(url, top, answers);
+
+  await load(chain, 0, 200);
+  await chain.jsonLater('backup', folder, join(chain.dir, '../backup'));
+  top = await heightAt(url);
+  answers = await answersOf(url, top);
+  await stop(chain);
+  rmSync(journalOf(folder), { recursive: true });
+  await chain.jsonLater('restore', join(chain.dir, '../backup'), folder, '--replace-tikv');
+  const back = await chain.jsonLater('storage', 'move', folder, '--to', 'rocksdb');
+  const { deleted } = await chain.jsonLater('storage', 'prune', folder, ...clusterOptions(cluster));
+  assert(deleted.length === 2, `pruning deleted ${deleted}`);
+  await start(chain);
+  await expectAnswers(url, top, answers);
+
+  await stop(chain);
+  rmSync(join(folder, 'groups/group0/data'), { recursive: true });
+  await chain.jsonLater('restore', join(chain.dir, '../backup'), folder);
+  await start(chain);
+  await expectAnswers(url, top, answers);
+  await pay(url);
+  console.log(`an encrypted ledger moved to TiKV (${there.groups[0].entries} entries) and back (${back.groups[0].entries}), and its backup from TiKV ` +
+    `was restored to both engines, with ${answers.length} equal answers`);
+}
+
+// The node is its group's only sealer, so no other member can give anything back.
+export async function alone(chain, cluster) {
+  const folder = nodeFolder(chain, 0), url = chain.web3(0), aside = name => join(chain.dir, '..', name);
+  await moveToTikv(chain, folder, cluster);
+  chain.start();
+  await load(chain, 0, 500);
+  const client = payer(url, await nextNonce(url));
+  await until('a receipt', 60_000, () => client.receipts.length > 0);
+  const before = await heightAt(url), [backedUp] = (await chain.jsonLater('backup', folder, aside('backup'))).groups;
+  assert(backedUp.block_number >= before, `the backup ends at block ${backedUp.block_number}, before block ${before}`);
+  await chain.jsonLater('storage', 'verify', folder);
+  await client.end(url);
+  const top = await heightAt(url), answers = await answersOf(url, top), backedUpAnswers = await answersOf(url, backedUp.block_number);
+
+  await stop(chain);
+  expectOutput(/no journal is missing/, 'storage', 'rebuild-journal', folder);
+  rmSync(journalOf(folder), { recursive: true });
+  expectOutput(/rebuild-journal/, 'node', 'run', '--dir', folder);
+  expectOutput(/cannot prune/, 'storage', 'prune', folder);
+  rmSync(`${journalOf(folder)}.initialised`);   // The whole disk was lost, so only the cluster knows of the ledger.
+  expectOutput(/TiKV has this node's ledger/, 'node', 'run', '--dir', folder);
+  const [rebuilt] = (await chain.jsonLater('storage', 'rebuild-journal', folder)).groups;
+  assert(rebuilt.block_number === top, `the node resumes from block ${rebuilt.block_number} instead of ${top}`);
+  await start(chain);
+  await expectAnswers(url, top, answers);
+  await pay(url);
+
+  await stop(chain);
+  const archived = await chain.jsonLater('archive', 'make', folder, '--to', aside('archive'), '--keep', '1');
+  assert(archived.transactions >= 500, `${archived.transactions} transactions were archived`);
+  await start(chain);
+  assert(await rpc(url, 'eth_getBlockReceipts', '0x1').then(() => false, error => /archived/.test(error.message)), 'an archived block is still served');
+  await stop(chain);
+  await chain.jsonLater('archive', 'restore', folder, '--from', aside('archive'));
+  await chain.jsonLater('storage', 'verify', folder);
+  await start(chain);
+  await expectAnswers(url, top, answers);
+
+  await stop(chain);
+  if (cluster.command) {
+    await loseAccounts(chain, folder, cluster);
+    expectOutput(/group0 is damaged/, 'storage', 'verify', folder);
+    expectOutput(/a region has lost data/, 'node', 'run', '--dir', folder);
+  }
+  rmSync(journalOf(folder), { recursive: true });
+  if (cluster.command) expectOutput(/cannot rebuild the journal.*state/, 'storage', 'rebuild-journal', folder);
+  expectOutput(/TiKV still has the ledger/, 'restore', aside('backup'), folder);
+  await chain.jsonLater('restore', aside('backup'), folder, '--replace-tikv');
+  assert((await chain.jsonLater('storage', 'prune', folder)).deleted.length === 1, 'the replaced database was not deleted');
+  await start(chain);
+  await expectAnswers(url, backedUp.block_number, backedUpAnswers);
+  await pay(url);
+  console.log('an only sealer on TiKV was backed up under load, rebuilt its journal, archived its blocks, and was restored');
+}
+
+export async function members(chain, cluster) {
+  const folders = [2, 3].map(i => nodeFolder(chain, i)), [, folder] = folders;
+  const rejoins = async () => {
+    await start(chain);
+    await until('the node votes again', 120_000, async () => {
+      await pay(chain.web3(0));
+      return !/votes_lost|behind|disk_failing/.test(await problemsOf(chain, 3));
+    });
+    await chain.agree(60_000);
+  };
+  for (const one of folders) await moveToTikv(chain, one, cluster);
+  chain.start();
+  await load(chain, 0, 300);
+  const prefix = await prefixOf(chain, folder), client = payer(chain.web3(0), await nextNonce(chain.web3(0)));
+  await sleep(500);
+  process.kill(chain.pids()[3], 'SIGKILL');
+  await client.end(chain.web3(0));
+  loseJournal(folder);
+  await rejoins();
+  assert(await prefixOf(chain, folder) === prefix, 'the node did not resume from its data in TiKV');
+
+  await stop(chain);
+  folders.forEach(loseJournal);
+  await chain.jsonLater('recover', 'chain', chain.dir);
+  await rejoins();
+
+  if (cluster.command) {
+    await stop(chain, folder);
+    await loseAccounts(chain, folder, cluster);
+    await rejoins();
+    assert(await prefixOf(chain, folder) !== prefix, 'the node kept its damaged data');
+  }
+  await chain.jsonLater('storage', 'verify', folder);
+
+  await stop(chain, folder);
+  loseJournal(folder);
+  writeFileSync(`${journalOf(folder)}.lost-tikv`, '');
+  chain.configure(3, 'storage', 'join', 'snapshot');
+  await rejoins();
+  assert(/fetched the snapshot/.test(readFileSync(join(folder, 'log/node.log'), 'utf8')), 'the node did not join by snapshot');
+  await stop(chain, folder);
+  await chain.jsonLater('storage', 'prune', folder);
+  assert((await databasesOf(chain, folder)).length === 1, 'unused databases are left');
+  await chain.jsonLater('storage', 'verify', folder);
+  console.log('members on TiKV recovered from lost journals and a lost quorum, and joined by snapshot');
+}
+
+// Only the mock can be slow or full on demand.
+export async function limits(chain, cluster) {
+  const folder = nodeFolder(chain, 0), url = chain.web3(0);
+  await moveToTikv(chain, folder, cluster);
+  await cluster.command('store 1 available 10');
+  chain.start();
+  await until('the node warns of a full store', 60_000, async () => /disk_room.*TiKV store/.test(await problemsOf(chain, 0)));
+  await pay(url);
+
+  // A read that takes longer than the heartbeat timeout must not cut the RPC service off from its node.
+  await stop(chain);
+  await start(chain);
+  await cluster.set('store', 0, 'hang');
+  const [block] = await Promise.all([rpc(url, 'eth_getBlockReceipts', '0x1').then(() => rpc(url, 'eth_getBlockByNumber', '0x1', false)),
+    sleep(2000).then(() => cluster.set('store', 0, 'up'))]);
+  assert(block.transactions.length === 1, JSON.stringify(block));
+
+  for (const store of [0, 1, 2]) await cluster.command(`store ${store} full`);
+  await pay(url);
+  await until('the node names the full disk', 60_000, async () => /has a full disk.*adding a store/.test(await problemsOf(chain, 0)));
+  for (const store of [0, 1, 2]) await cluster.command(`store ${store} ok`);
+  await until('the node recovers', 60_000, async () => !/disk_failing/.test(await problemsOf(chain, 0)));
+  console.log('a slow read, a nearly full store and a full one are survived and reported');
+}

@@ -1,0 +1,25 @@
+// SPDX-License-Identifier: Apache-2.0
+// Copyright the Hanse authors
+// Runs the TiKV scenarios, each on a new chain.
+import { join } from 'node:path';
+import { accept, assert, option } from '../harness/chain.mjs';
+import { endStartedClients } from '../harness/site/max.mjs';
+import { startEtcd } from '../harness/site/servers.mjs';
+import { faults } from './faults.mjs';
+import { alone, limits, members, move } from './procedures.mjs';
+
+const stages = { faults: [faults, 2, 'air'], move: [move, 1, 'air'], alone: [alone, 1, 'air'], members: [members, 4, 'air'], limits: [limits, 1, 'pro'] };
+
+// `clusterFor` returns the cluster for a stage. Clusters with a method kill() are ended after the stage.
+export async function runStages(defaults, clusterFor) {
+  for (const name of option('stages', defaults).split(',').filter(one => one !== 'space')) {
+    assert(stages[name], `there is no stage ${name}`);
+    const [stage, nodes, form] = stages[name];
+    await accept(`tikv, ${name}`, { nodes, form }, async chain => {
+      const directory = join(chain.dir, '..');
+      chain.startedServers = { tikv: await clusterFor(directory) };
+      if (name === 'faults') chain.startedServers.etcd = await startEtcd(join(directory, 'etcd'));
+      await stage(chain, chain.startedServers.tikv).finally(endStartedClients);
+    });
+  }
+}
