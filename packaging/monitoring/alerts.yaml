@@ -133,6 +133,13 @@ groups:
         annotations:
           summary: "{{ $labels.instance }}: certificate ({{ $labels.certificate }}) expires in {{ $value | humanizeDuration }}"
           runbook: "docs/operate/runbooks/network.md#expiring-certificate"
+      - alert: HanseTikvRoom
+        expr: hanse_tikv_free_ratio < 0.2
+        for: 10m
+        labels: {severity: warning}
+        annotations:
+          summary: "A TiKV store of {{ $labels.instance }} is over 80% full"
+          runbook: "docs/operate/runbooks/sites.md#tikv-is-low-on-space"
       - alert: HanseDiskRoom
         expr: hanse_disk_free_bytes < hanse_disk_needed_bytes
         for: 10m
