@@ -3,12 +3,13 @@
 // The procedures of docs/operate/tikv.md and its runbooks: moves, backups, archives, lost journals and lost regions.
 import { readFileSync, rmSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
-import { assert, rpc, sleep, until } from '../harness/chain.mjs';
+import { accounts, assert, rpc, setKey, sleep, until } from '../harness/chain.mjs';
+import { editFile } from '../harness/site/heavy.mjs';
 import { payer, said } from '../harness/site/max.mjs';
 import { clusterKey } from '../harness/site/tikv.mjs';
 import { answersOf, clusterOptions, databasesOf, expectAnswers, heightAt, journalOf, load, loseJournal, moveToTikv, nextNonce, nodeFolder, pay, prefixOf } from './ledger.mjs';
 
-const kAccountsTag = 0x61;
+const kAccountsTag = 0x61, kKeptBlocks = 257;
 const expectOutput = (words, ...args) => {
   const output = said(...args);
   assert(words.test(output), `hanse ${args.slice(0, 2).join(' ')}: ${output}`);
@@ -69,6 +70,7 @@ export async function move(chain, cluster) {
 // The node is its group's only sealer, so no other member can give anything back.
 export async function alone(chain, cluster) {
   const folder = nodeFolder(chain, 0), url = chain.web3(0), aside = name => join(chain.dir, '..', name);
+  editFile(join(folder, 'groups/group0/genesis'), setKey('block_limit', 100));   // That many blocks cannot be archived.
   await moveToTikv(chain, folder, cluster);
   chain.start();
   await load(chain, 0, 500);
@@ -91,10 +93,10 @@ export async function alone(chain, cluster) {
   assert(rebuilt.block_number === top, `the node resumes from block ${rebuilt.block_number} instead of ${top}`);
   await start(chain);
   await expectAnswers(url, top, answers);
-  await pay(url);
+  while (await heightAt(url) < top + kKeptBlocks) await pay(url);
 
   await stop(chain);
-  const archived = await chain.jsonLater('archive', 'make', folder, '--to', aside('archive'), '--keep', '1');
+  const archived = await chain.jsonLater('archive', 'make', folder, '--to', aside('archive'), '--keep', String(kKeptBlocks));
   assert(archived.transactions >= 500, `${archived.transactions} transactions were archived`);
   await start(chain);
   assert(await rpc(url, 'eth_getBlockReceipts', '0x1').then(() => false, error => /archived/.test(error.message)), 'an archived block is still served');
@@ -108,7 +110,10 @@ export async function alone(chain, cluster) {
   if (cluster.command) {
     await loseAccounts(chain, folder, cluster);
     expectOutput(/group0 is damaged/, 'storage', 'verify', folder);
-    expectOutput(/a region has lost data/, 'node', 'run', '--dir', folder);
+    said('chain', 'start', folder);
+    const balance = await rpc(url, 'eth_getBalance', accounts[9].address, 'latest').catch(error => error.message);
+    assert(/a region has lost data/.test(balance), `a lost account has the balance ${balance}`);
+    await stop(chain);
   }
   rmSync(journalOf(folder), { recursive: true });
   if (cluster.command) expectOutput(/cannot rebuild the journal.*state/, 'storage', 'rebuild-journal', folder);

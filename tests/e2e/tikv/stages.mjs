@@ -8,14 +8,20 @@ import { startEtcd } from '../harness/site/servers.mjs';
 import { faults } from './faults.mjs';
 import { alone, limits, members, move } from './procedures.mjs';
 
-const stages = { faults: [faults, 2, 'air'], move: [move, 1, 'air'], alone: [alone, 1, 'air'], members: [members, 4, 'air'], limits: [limits, 1, 'pro'] };
+const stages = {
+  faults: [faults, { nodes: 2 }],
+  move: [move, { nodes: 1 }],
+  alone: [alone, { nodes: 1, consensus: 'raft' }],   // Raft allows archiving after far fewer blocks.
+  members: [members, { nodes: 4 }],
+  limits: [limits, { nodes: 1, form: 'pro' }],
+};
 
 // `clusterFor` returns the cluster for a stage. Clusters with a method kill() are ended after the stage.
 export async function runStages(defaults, clusterFor) {
   for (const name of option('stages', defaults).split(',').filter(one => one !== 'space')) {
     assert(stages[name], `there is no stage ${name}`);
-    const [stage, nodes, form] = stages[name];
-    await accept(`tikv, ${name}`, { nodes, form }, async chain => {
+    const [stage, options] = stages[name];
+    await accept(`tikv, ${name}`, { form: 'air', ...options }, async chain => {
       const directory = join(chain.dir, '..');
       chain.startedServers = { tikv: await clusterFor(directory) };
       if (name === 'faults') chain.startedServers.etcd = await startEtcd(join(directory, 'etcd'));

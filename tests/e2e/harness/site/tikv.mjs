@@ -92,7 +92,7 @@ export class RealCluster {
   // Calls PD's HTTP API. A body makes it a POST.
   async ask(path, body, member = 0) {
     const reply = await fetch(`http://127.0.0.1:${this.port + member}/pd/api/v1/${path}`,
-      { method: body ? 'POST' : 'GET', body: body && JSON.stringify(body), signal: AbortSignal.timeout(120_000) });
+      { method: body ? 'POST' : 'GET', body: body && JSON.stringify(body), signal: AbortSignal.timeout(10_000) });
     const text = await reply.text();
     assert(reply.ok, `PD: ${path}: ${text}`);
     return JSON.parse(text);
@@ -115,7 +115,20 @@ export class RealCluster {
       await sleep(2000);
     });
   }
-  split(keys) { return this.ask('regions/split', { split_keys: keys.map(regionKey), retry_limit: 10 }); }
+  split(keys) {
+    const boundaries = keys.map(key => regionKey(key).toUpperCase()).toSorted();
+    return until('regions are split', 300_000, async () => {
+      let isDone = true;
+      for (const { id, start_key: start, end_key: end } of (await this.ask('regions')).regions) {
+        const inside = boundaries.filter(key => start < key && (!end || key < end));
+        if (inside.length === 0) continue;
+        isDone = false;   // PD rejects the next request while the region has another operator.
+        await this.ask('operators', { name: 'split-region', region_id: id, policy: 'usekey', keys: inside }).catch(() => {});
+      }
+      await sleep(1000);
+      return isDone;
+    });
+  }
   // Adds a fourth store, and moves the leading replica of up to ten regions there.
   async moveRegions() {
     const { address } = await this.addStore();
