@@ -92,13 +92,13 @@ struct GroupSlot::Running {
     else log.error("{}", saved.error().text);
   }
 
-  const std::string data_folder;  // empty: in memory
+  const std::string data_folder;    // empty: in memory
   std::optional<TikvMonitor> tikv;  // The host's health check uses it.
   const std::unique_ptr<GroupHost> host;
   Snapshots snapshots;
   GenesisCheck genesis;
   NodeService service;
-  std::optional<Epoch> kept_epoch;  // the epoch that save_config() last saved
+  std::optional<Epoch> kept_epoch;                 // the epoch that save_config() last saved
   std::atomic<std::size_t> remote_read_count = 0;  // Waiting or running.
   // Set on TiKV, where a read can take seconds. On a link's thread, that would stop the heartbeats and drop the link.
   std::optional<ClientJobs> remote_reads;

@@ -10,7 +10,7 @@ namespace hanse::admin {
 
 // Validates the numbers of nodes and groups, and that ports do not overlap. Errors: bad_config.
 Result<void> check_plan(const ChainPlan& plan);
-Result<void> check_form(const SitePlan& plan);  // refuses services for an Air node
+Result<void> check_form(const SitePlan& plan);             // refuses services for an Air node
 Result<void> check_standby_options(const SitePlan& plan);  // Rejects incomplete etcd credentials.
 
 struct Founders {

@@ -153,7 +153,8 @@ std::string fix_of_missing_store(const std::string& data, const node::NodeConfig
     return "put the directory back; do not restore a backup while the other member of the pair has the ledger (see "
            "docs/operate/high-availability.md)";
   if (config.storage == node::StorageEngine::tikv)
-    return "put the directory back, or run `hanse storage rebuild-journal`; see docs/operate/runbooks/sites.md#lost-journal";
+    return "put the directory back, or run `hanse storage rebuild-journal`; see "
+           "docs/operate/runbooks/sites.md#lost-journal";
   return fmt::format(
       "put the directory back, or restore a backup. Warning: discarding the data is safe only if a quorum of other "
       "sealers is running with intact data; otherwise the group stalls and blocks may be lost (see `hanse recover`). "
@@ -164,10 +165,11 @@ std::string fix_of_missing_store(const std::string& data, const node::NodeConfig
 void look_at_store(const std::string& data, const Patient& node, Findings& out) {
   const bool there = node::path_exists(data + "/CURRENT");
   if (node::path_exists(data + ".lost"))
-    out.push_back({false, "data", data + " is marked as lost",
-                   "start the node to replace the database and download the missing blocks. Warning: the node cannot vote "
-                   "again unless a quorum of other sealers is running with intact data",
-                   "docs/operate/runbooks/recovery.md#lost-disk"});
+    out.push_back(
+        {false, "data", data + " is marked as lost",
+         "start the node to replace the database and download the missing blocks. Warning: the node cannot vote "
+         "again unless a quorum of other sealers is running with intact data",
+         "docs/operate/runbooks/recovery.md#lost-disk"});
   else if (!there && node::path_exists(data + ".initialised"))
     out.push_back({true, "data", data + " is missing, but this node has voted", fix_of_missing_store(data, node.config),
                    "docs/operate/runbooks/recovery.md#lost-disk"});

@@ -47,7 +47,7 @@ Result<BytesView> decode_piece(BytesView stored, Sequence sequence);
 // Rows of the journal.
 constexpr std::uint8_t kBatchTag = 0x85, kLogTag = 0x8d, kIdentityTag = 0xa0, kProgressTag = 0xa1, kWitnessTag = 0xa2;
 constexpr std::uint8_t kStartTag = 0xa3;  // A TikvStart, until the journal has an identity.
-bool stays_in_journal(BytesView key);  // True for the consensus log and for the metadata of one replica.
+bool stays_in_journal(BytesView key);     // True for the consensus log and for the metadata of one replica.
 
 struct Change {
   BytesView key;

@@ -93,7 +93,7 @@ class TikvStore final : public KvStore {
     std::mutex mutex;
     std::condition_variable changed;
     bool stopped = false;
-    bool hurried = false;     // the next flush does not wait for more batches
+    bool hurried = false;  // the next flush does not wait for more batches
     bool awaits_standby = false;
     Sequence replicated = 0;  // the last batch for which the journal has called back
     Sequence settled = 0;     // flushed, out of the journal and swept for
