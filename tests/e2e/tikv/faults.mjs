@@ -72,7 +72,7 @@ export async function faults(chain, cluster) {
   await nobodyComplains(chain);
   const [verified] = (await chain.jsonLater('storage', 'verify', folder)).groups, head = await chain.agree();
   assert(verified.state_root === head.state_root, `TiKV has the state root ${verified.state_root}, and the Air node ${head.state_root}`);
-  const top = Math.min(await heightAt(url), 40);
-  await expectAnswers(url, top, await answersOf(chain.web3(0), top));
+  const height = await heightAt(url), top = Math.min(height, 40);
+  await expectAnswers(url, top, await answersOf(chain.web3(0), top, height), height);
   console.log(`${client.receipts.length} receipts are unchanged on both nodes, with ${await cluster.regionCount()} regions and the same state root`);
 }

@@ -28,8 +28,9 @@ export async function pay(url) {
   await until('a receipt', 120_000, () => rpc(url, 'eth_getTransactionReceipt', hash));
 }
 
-// Returns what a node says about each block up to `top`: its transactions, receipts, and the state and proof of some accounts.
-export async function answersOf(url, top) {
+// Returns what a node says about each block up to `top`: its transactions, its receipts, and the state of some accounts.
+// The last answer is a proof at block `proven`, which must be recent.
+export async function answersOf(url, top, proven = top) {
   const answers = [];
   for (let number = 0; number <= top; number++) {
     const block = ethers.toQuantity(number), receipts = await rpc(url, 'eth_getBlockReceipts', block);
@@ -39,11 +40,11 @@ export async function answersOf(url, top) {
       for (const log of logs) answers.push(await rpc(url, 'eth_call', { to: log.address, data: `0x70a08231${log.topics.at(-1).slice(2)}` }, block));
     }
   }
-  answers.push(await rpc(url, 'eth_getProof', accounts[8].address, [], ethers.toQuantity(top)));
+  answers.push(await rpc(url, 'eth_getProof', accounts[8].address, [], ethers.toQuantity(proven)));
   return answers.map(answer => JSON.stringify(answer));
 }
 
-export async function expectAnswers(url, top, expected) {
-  const found = await answersOf(url, top), at = expected.findIndex((answer, i) => answer !== found[i]);
+export async function expectAnswers(url, top, expected, proven = top) {
+  const found = await answersOf(url, top, proven), at = expected.findIndex((answer, i) => answer !== found[i]);
   assert(at < 0 && found.length === expected.length, `answer ${at} differs: ${found[at]?.slice(0, 300)} instead of ${expected[at]?.slice(0, 300)}`);
 }

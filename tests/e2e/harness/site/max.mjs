@@ -35,8 +35,11 @@ export async function inStep(site) {
 
 // Sends until it has a receipt, as clients must whose node may lose its pool, and keeps what it was told.
 export class Patient {
+  receipts = [];
+  longest = 0;
+
   constructor(url, next) {
-    Object.assign(this, { url, receipts: [], longest: 0 });
+    this.url = url;
     this.running = this.run(next);
     this.running.catch(() => {});   // end() throws it
     endings.push(() => { this.over = true; });
