@@ -81,10 +81,10 @@ struct Pair::Impl {
   Prng prng;
   Candidate candidate;
   TimeMs now_ms = 0, asked_ms = 0;
-  bool is_asking = false;
   Revision known;  // the newest row that was read
   // The revision at which a write was attempted. Until the revision changes, that write may still be applied.
   std::optional<std::int64_t> doubtful;
+  bool is_asking = false;
   bool is_writing = false;  // The request in flight is a write or a write_probe().
   TimeMs wrote_ms = 0;      // When the last of those was sent.
   std::optional<Error> etcd_error;

@@ -214,7 +214,7 @@ Result<std::string> plan_file_text(const NodeConfig& config, const SharedFile& f
   }
   const SharedFile* const owner = file.path.empty() ? nullptr : find_shared_file(files, file.path);
   const bool has_own_file = owner && owner->name() == file.name();
-  const std::string path = has_own_file ? file.path : (fs::path(config.folder) / file.default_path).string();
+  std::string path = has_own_file ? file.path : (fs::path(config.folder) / file.default_path).string();
   if (!has_own_file && is_named_by_config(config, path))
     return fail(Code::refused, "{} is in use for another purpose", path);
   std::string text = TRY(decode_text(saved, path));

@@ -158,7 +158,7 @@ Result<void> TikvStore::sweep() {
     const std::lock_guard lock(pins_mutex_);
     if (!pins_.empty()) horizon.sequence = std::min(horizon.sequence, *pins_.begin());
   }
-  const auto swept = sweep_.advance(count, horizon);
+  auto swept = sweep_.advance(count, horizon);
   if (!swept && swept.error().code == Code::corrupt) return swept;
   // Nothing waits for the sweep, so its failure leaves the node ready.
   if (!swept && !is_sweep_failing_) log_.warn("cannot delete old versions, and will try again: {}", swept.error().text);

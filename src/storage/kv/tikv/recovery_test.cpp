@@ -11,7 +11,8 @@ class TikvRecovery : public testing::Test {
  protected:
   static constexpr char kOwner[] = "owner";
 
-  Result<std::unique_ptr<KvStore>> open(const std::shared_ptr<JournalDisk>& disk, TikvOptions options = {{0}, kOwner}) {
+  Result<std::unique_ptr<KvStore>> open(const std::shared_ptr<JournalDisk>& disk,
+                                        const TikvOptions& options = {{0}, kOwner}) {
     return open_tuned(cluster_.address(), std::make_unique<TestJournal>(disk), options, tuning_);
   }
   void flushed(std::string_view key, std::optional<std::string_view> value) {

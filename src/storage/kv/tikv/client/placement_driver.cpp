@@ -66,7 +66,7 @@ Result<PlacementDriver::Leader> PlacementDriver::leader(Clock::time_point deadli
   const auto found = std::ranges::find_if(replies, names_leader);
   if (found == replies.end()) return std::unexpected(explain(calls, replies, cluster_id == 0));
   const auto response = TRY(members_in(*found, cluster_id));
-  const Leader named{client_address(response.leader).value_or(""), response.header.cluster_id};
+  Leader named{client_address(response.leader).value_or(""), response.header.cluster_id};
   if (const auto failure = connections_.failure_of(named.address))
     return fail(Code::io, "PD leader {}: {}", named.address, failure->text);
 
