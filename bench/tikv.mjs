@@ -42,8 +42,8 @@ async function compareRegionCounts(chain) {
   for (const count of [10, 5000]) {
     const boundary = i => Math.floor(i * 65_536 / count);   // They divide the transaction index.
     await cluster.split(Array.from({ length: count }, (_, i) => clusterKey(prefix, 0x84, boundary(i) >> 8, boundary(i) & 255)));
-    chain.stop();
-    chain.start();
+    await chain.jsonLater('chain', 'stop', chain.dir);
+    await chain.jsonLater('chain', 'start', chain.dir);
     await timeReads(url, hashes.slice(500, 1000));
     medians.push(await timeReads(url, hashes.slice(0, 500)));
   }
