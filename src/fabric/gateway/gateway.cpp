@@ -54,6 +54,7 @@ struct Gateway::Submission {
   std::vector<ErrorDetail> left;  // orderers that have not been tried
   std::vector<ErrorDetail> details;
   std::size_t lacking = 1;  // The number of orderers that must still accept the envelope.
+  std::size_t running = 1;  // The number of orderers that are being tried at the same time.
 };
 
 net::GrpcMethods Gateway::methods() {
@@ -67,7 +68,8 @@ net::GrpcMethods Gateway::methods() {
            with_decoded<SignedRequest>(std::bind_front(&Gateway::chaincode_events, this))}};
 }
 
-// The local orderer is trusted. Otherwise, under PBFT, f + 1 orderers must accept the envelope.
+// The local orderer is trusted. Otherwise, under PBFT, f + 1 orderers must accept the envelope. Fabric's
+// BFT orderers forward an envelope to their leader only after a timeout, so they all get it at once.
 void Gateway::submit(const GrpcStreamPtr& stream, SubmitRequest request) {
   if (!request.transaction) return stream->finish({GrpcCode::invalid_argument, "a prepared transaction is required"});
   if (request.transaction->signature.empty())
@@ -87,10 +89,13 @@ void Gateway::submit(const GrpcStreamPtr& stream, SubmitRequest request) {
   if (config.consensus != ConsensusKind::raft)
     submission->lacking += faulty_weight_max(config.consensus, config.consenters.size());
   if (peer_.context().own_orderer(config.id)) left.push_back({});
-  submit_to_next(submission);
+  else if (config.consensus != ConsensusKind::raft && config.origin != Origin::hanse)
+    submission->running = std::max<std::size_t>(left.size(), 1);
+  for (std::size_t count = submission->running; count > 0; --count) submit_to_next(submission);
 }
 
 void Gateway::submit_to_next(const std::shared_ptr<Submission>& submission) {
+  if (submission->left.empty() && --submission->running > 0) return;
   if (submission->left.empty())
     return submission->stream->finish(error_status(GrpcCode::unavailable,
                                                    "no orderers could successfully process transaction",
@@ -104,7 +109,8 @@ void Gateway::submit_to_next(const std::shared_ptr<Submission>& submission) {
     orderer.message = printable(fmt::format("received unsuccessful response from orderer: status={}, info={}",
                                             name_of(response.status), response.info));
     const bool is_rejection = response.status >= Status::bad_request && response.status < Status::internal_server_error;
-    if (is_rejection && (is_own || submission->config->consensus == ConsensusKind::raft || submission->left.empty()))
+    const bool is_last = submission->left.empty() && submission->running == 1;
+    if (is_rejection && (is_own || submission->config->consensus == ConsensusKind::raft || is_last))
       return submission->stream->finish({GrpcCode::aborted, orderer.message});
     if (response.status != Status::success && !is_own) submission->details.push_back(std::move(orderer));
     submit_to_next(submission);

@@ -138,7 +138,8 @@ void LedgerWriter::expire(std::uint64_t block) {
 }
 
 void LedgerWriter::add_missing(const PrivateRef& ref, const KeyWrite& write) {
-  if (!row<PrivateRef>(row_key(RowTag::missing, ref))) return;
+  const auto missing = row<PrivateRef>(row_key(RowTag::missing, ref));
+  if (!missing || missing->value_hash != ref.value_hash) return;
   erase(row_key(RowTag::missing, ref));
   put(row_key(RowTag::private_write, ref), encode(write));
   const std::string location = row_key(RowTag::state, ref.scope, ref.key_hash);

@@ -27,7 +27,7 @@ class LedgerWriter {
   void set_hashed(const PrivateRef& ref, std::optional<StateRow> row, bool writes_value, bool is_purge, bool is_member);
   void schedule_expiry(const PrivateRef& ref, std::uint64_t block_to_live);  // 0 means that it never expires.
   void expire(std::uint64_t block);
-  // Stores a private write if it is recorded as missing. The caller must have checked it against the hashes.
+  // Stores a private write if it is recorded as missing with these hashes, which must be those of `write`.
   void add_missing(const PrivateRef& ref, const KeyWrite& write);
   void drop_transient(std::int64_t before_ms);
 

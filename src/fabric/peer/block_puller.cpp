@@ -14,6 +14,7 @@ constexpr TimeMs kWithheldAfterMs = 3'000, kHeaderWithinMs = 10'000, kSilentAfte
 // After it drops a leader, a peer uses the orderers for a while. That also happens whenever the leader has been silent
 // for kSilentAfterMs, so a leader that withholds blocks cannot hold up its organisation for long.
 constexpr TimeMs kAvoidLeaderMs = 5'000;
+constexpr TimeMs kProbeOrdererEveryMs = 5'000;
 constexpr std::uint64_t kLeaderLagMax = 4 * kAhead;  // In blocks, behind those that this peer has received.
 
 }  // namespace
@@ -48,6 +49,35 @@ void BlockPuller::follow_election() {
   --rotation_;
 }
 
+// A false claim only makes this peer switch to the next source, so the header's signatures are not verified.
+void BlockPuller::check_for_withholding() {
+  const ChannelConfig& config = *state_.config;
+  const TimeMs now_ms = context_.runtime.steady_ms();
+  if (config.consensus == ConsensusKind::raft || orderer_link() != OrdererLink::remote ||
+      now_ms - probed_ms_ < kProbeOrdererEveryMs)
+    return;
+  probed_ms_ = now_ms;
+  const bool is_starved = next_ == state_.view->head.height;
+  if (std::exchange(claimed_height_, 0) > next_ && is_starved) {
+    drop_source("another orderer has newer blocks");
+    return;
+  }
+  std::vector<std::string> others;
+  for (const Organisation& one : config.orderers)
+    std::ranges::remove_copy(one.addresses, std::back_inserter(others), source_);
+  if (others.empty()) return;
+  const auto client =
+      context_.dialer.client(others[probe_count_++ % others.size()], config.tls_authorities(config.orderers));
+  if (!client) return;
+  const Envelope seek =
+      seek_envelope(context_.signer, config.id, context_.dialer.certificate_hash(), seek_newest_header());
+  (*client)->call(kOrdererDeliver, encode(seek), std::chrono::milliseconds(kProbeOrdererEveryMs - kWithheldAfterMs),
+                  [this](const net::GrpcAnswer& answer) {
+                    const auto response = decode<DeliverResponse>(answer.value_or("")).value_or(DeliverResponse());
+                    claimed_height_ = decode<Block>(response.block.value_or("")).value_or(Block()).header.number + 1;
+                  });
+}
+
 void BlockPuller::tick(std::uint64_t recent_height) {
   recent_height_ = recent_height;
   const TimeMs now_ms = context_.runtime.steady_ms();
@@ -66,6 +96,7 @@ void BlockPuller::tick(std::uint64_t recent_height) {
   const bool has_source = own ? own->height() == next_ : stream_ && !awaits_header_;
   if (!problem_.empty() && has_source && std::ranges::none_of(discovery_.alive(), is_ahead))
     problem_.clear();  // the channel is idle
+  check_for_withholding();
   follow_election();
   if (!own_ && !stream_) choose_source();
   pull();

@@ -3,7 +3,7 @@
 // Fetches a peer's blocks from the local orderer, else from its organisation's leader (leader_election.hpp), else from
 // the channel's orderers, else from other peers. It switches to the next source if one fails, sends an invalid block,
 // or withholds blocks that other peers have. It first requests a remote source's newest header, which shows that the
-// source works even if the channel is idle.
+// source works even if the channel is idle. Under BFT it also asks the other orderers for theirs, in turn.
 #pragma once
 #include "fabric/peer/discovery.hpp"
 #include "fabric/peer/fork_detector.hpp"
@@ -43,6 +43,7 @@ class BlockPuller {
   Counter& received_counter(const char* source) const;
   std::optional<RemotePeer> find_leader() const;
   void follow_election();
+  void check_for_withholding();
   void choose_source();
   void connect(const RemotePeer& source);  // An orderer has only an address.
   void on_newest_header(std::uint64_t newest);
@@ -70,6 +71,9 @@ class BlockPuller {
   bool follows_leader_ = false;  // True if `source_peer_` is the organisation's leader.
   std::uint64_t recent_height_ = 0;
   TimeMs avoids_leader_until_ms_ = 0;
+  TimeMs probed_ms_ = 0;
+  std::size_t probe_count_ = 0;
+  std::uint64_t claimed_height_ = 0;  // By the orderer that was probed last.
   Counter &from_orderers_, &from_peers_;
 };
 

@@ -1,7 +1,6 @@
 // SPDX-License-Identifier: Apache-2.0
 // Copyright the Hanse authors
-// Compares what other peers report about their blocks with this peer's ledger. A commit hash covers the validation
-// codes and the writes of all blocks so far, so two peers that differ once differ at every later block.
+// Compares what other peers report about their blocks with this peer's ledger.
 //
 // A difference does not show which peer is wrong, and a report may be false. Any difference therefore raises an alarm,
 // but this peer must stop only if it differs from most organisations. The detector has no clock and does no I/O.
@@ -9,20 +8,10 @@
 #include <functional>
 
 #include "fabric/config/channel_config.hpp"
+#include "fabric/validator/commit_summary.hpp"
 #include "protocol/types.hpp"
 
 namespace hanse::fabric {
-
-// The result of validating one block.
-struct CommitSummary {
-  std::uint64_t block = 0;
-  std::string commit_hash;  // May be empty: a Fabric peer that joined before version 1.4.2 has none.
-  std::string codes;        // The transaction filter. Empty if it is unknown.
-  bool operator==(const CommitSummary&) const = default;
-};
-
-// Returns the summary that the sending peer has put into the block's metadata.
-CommitSummary summary_in(const Block& block);
 
 class ForkDetector {
  public:

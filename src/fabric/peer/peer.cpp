@@ -218,7 +218,7 @@ net::GrpcMethods Peer::methods() {
   };
   return {{kPeerDeliver, deliver("event/Block", nullptr)},
           {"/protos.Deliver/DeliverFiltered", deliver("event/FilteredBlock", filtered_block)},
-          {"/protos.Deliver/DeliverWithPrivateData", deliver("event/Block", block_with_private_data)},
+          {kDeliverWithPrivateData, deliver("event/Block", block_with_private_data)},
           {kProbePeer, for_peers([](PeerChannel& channel, const IdentityPtr& peer, const std::string& data,
                                     const GrpcStreamPtr& stream) {
              const PeerStatus reported = decode<PeerStatus>(data).value_or(PeerStatus());

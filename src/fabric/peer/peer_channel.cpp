@@ -44,6 +44,8 @@ PeerChannel::PeerChannel(PeerContext& context, ChannelState state)
   log_.info("opened the channel at height {}; consensus: {}; validation rules: {}", height(),
             state_.config->describe_consensus(), name_of_rules(*state_.config));
   height_gauge_.set(static_cast<double>(height()));
+  if (!context.reference_peer.empty())
+    reference_.emplace(context, *this, context.reference_peer, std::bind_front(&PeerChannel::own_summary, this));
   discovery_.set_config(state_.config);
   on_packages_changed();
   puller_.tick(earlier_height());
@@ -130,6 +132,9 @@ void PeerChannel::check_for_fork() {
   diverged_gauge_.set(static_cast<double>(differences.size()));
   if (forks_.is_outvoted(state_.config->peers))
     halt("its ledger differs from that of most organisations: " + list_some(differences));
+  if (!reference_) return;
+  reference_->tick();
+  if (!reference_->difference().empty()) halt("its ledger differs from the reference: " + reference_->difference());
 }
 
 void PeerChannel::halt(std::string reason) {
@@ -252,6 +257,9 @@ std::vector<port::Problem> PeerChannel::problems() const {
   if (!puller_.problem().empty())
     all.push_back({ProblemKind::behind, Severity::warning, puller_.problem(),
                    "the peer is trying other sources; if this persists, check the channel's orderers"});
+  if (reference_ && !reference_->problem().empty())
+    all.push_back({ProblemKind::behind, Severity::warning, reference_->problem(),
+                   "start that peer and join it to the channel, or remove compare_with from fabric.ini"});
   if (!snapshots_.failure().empty())
     all.push_back({ProblemKind::behind, Severity::warning, snapshots_.failure(),
                    "fix the cause, and request a new snapshot with `hanse channel snapshot`"});

@@ -5,6 +5,7 @@
 #pragma once
 #include "fabric/peer/block_puller.hpp"
 #include "fabric/peer/private_data.hpp"
+#include "fabric/peer/reference_peer.hpp"
 #include "fabric/peer/snapshot_requests.hpp"
 #include "protocol/ports/health_port.hpp"
 
@@ -75,6 +76,7 @@ class PeerChannel final : public BlockSource {
   Gauge& diverged_gauge_;
   std::map<ValidationCode, Counter*> transaction_counters_;
   ForkDetector forks_;
+  std::optional<ReferencePeer> reference_;
   PeerDiscovery discovery_;
   Committer committer_;
   PrivateData private_data_;

@@ -195,11 +195,11 @@ Result<void> Service::Impl::start_peer() {
                      service.log.with("chaincode"));
   TRY(open_port([this] { return chaincodes->start(); }));
   peer_dialer.emplace(loop, own.tls, settings.reached_at);
-  peer.emplace(
-      PeerContext{service, runtime, *peer_dialer, *chaincodes, own.signer, settings.files.role_folder(node::kPeerRole),
-                  settings.peer_address, settings.bootstrap, own_orderer, settings.peer->requires_client_auth,
-                  settings.files.snapshots_folder(), settings.follows_couchdb, settings.elects_leader},
-      std::move(own.msp));
+  peer.emplace(PeerContext{service, runtime, *peer_dialer, *chaincodes, own.signer,
+                           settings.files.role_folder(node::kPeerRole), settings.peer_address, settings.bootstrap,
+                           own_orderer, settings.peer->requires_client_auth, settings.files.snapshots_folder(),
+                           settings.follows_couchdb, settings.elects_leader, settings.reference_peer},
+               std::move(own.msp));
   endorser.emplace(*peer);
   gateway.emplace(*peer, *endorser,
                   [this](Envelope envelope, auto reply) { orderer->broadcast(std::move(envelope), std::move(reply)); });

@@ -87,6 +87,8 @@ void read_peer(SettingsReader& in, Settings& out) {
       out.bootstrap.push_back(in.address("peer", "bootstrap", address));
   out.follows_couchdb = in.unwrap(in.file.flag_or("peer", "couchdb_rules", false));
   out.elects_leader = in.unwrap(in.file.flag_or("peer", "leader_election", true));
+  if (const auto named = in.file.text_or("peer", "compare_with", ""); !named.empty())
+    out.reference_peer = in.address("peer", "compare_with", named);
   out.chaincode_port = in.port("chaincode", "port", out.peer->port + 1);
   out.builds_chaincode = in.unwrap(in.file.flag_or("chaincode", "build", false));
   out.is_development = in.unwrap(in.file.flag_or("chaincode", "development", false));

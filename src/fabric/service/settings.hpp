@@ -37,6 +37,7 @@ struct Settings {
   std::vector<std::string> bootstrap;
   bool follows_couchdb = false;
   bool elects_leader = true;
+  std::string reference_peer;
   std::uint16_t chaincode_port = 0;
   bool builds_chaincode = false, is_development = false;
   std::int64_t chaincode_timeout_ms = 0;

@@ -7,6 +7,8 @@
 
 namespace hanse::fabric {
 
+inline constexpr const char* kDeliverWithPrivateData = "/protos.Deliver/DeliverWithPrivateData";
+
 // The blocks of a channel at an orderer or a peer. Subscribers share ownership, so a channel can be removed at any
 // time.
 class BlockSource {

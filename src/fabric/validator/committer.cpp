@@ -4,6 +4,7 @@
 
 #include <algorithm>
 
+#include "fabric/validator/commit_summary.hpp"
 #include "fabric/wire/envelopes.hpp"
 
 namespace hanse::fabric {
@@ -199,8 +200,13 @@ Result<ValidatedBlock> Committer::validate(NextBlock next) {
   }
   const bool follows = next.block.header.number == head.height && next.block.header.previous_hash == head.hash;
   if (!next.is_trusted || !follows) TRY(check_block(next.block, channel, cache_));
-  auto validated = validate_block(std::move(next.block), channel, cache_, runtime_);
-  if (validated && channel.config->origin != state_.config->origin) state_ = std::move(channel);
+  const CommitSummary recorded = next.imported ? summary_in(next.block) : CommitSummary();
+  auto validated = TRY(validate_block(std::move(next.block), channel, cache_, runtime_));
+  if (next.imported)
+    if (const std::string difference = describe_difference(recorded, summary_in(validated.block)); !difference.empty())
+      return fail(Code::refused, "the source has {}", difference);
+  if (channel.config->origin != state_.config->origin) state_ = std::move(channel);
+  imported_ = std::move(next.imported);
   return validated;
 }
 
@@ -222,7 +228,7 @@ Result<bool> Committer::commit_next() {
       return true;
     }
     validated_ = std::move(*validated);
-    auto wanted = missing_private_data();
+    auto wanted = imported_ ? std::vector<PrivateRef>() : missing_private_data();
     waits_until_ms_ = wanted.empty() ? 0 : runtime_.steady_ms() + kFetchTimeoutMs;
     if (!wanted.empty()) routes_.fetch(std::move(wanted));
   }
@@ -230,6 +236,8 @@ Result<bool> Committer::commit_next() {
   const ViewPtr view = state_.view;
   LedgerWriter writer(*view);
   add_changes(*validated_, *state_.definitions, own_msp_id_, writer);
+  if (imported_)
+    for (const auto& [ref, write] : *imported_) writer.add_missing(ref, write);
   OutcomePtr outcome = add_block(*validated_, view->head, state_.config->origin, writer);
   TRY(write(std::move(writer)));
   unpublished_.push_back(std::move(outcome));

@@ -26,9 +26,14 @@ struct CommitterRoutes {
 
 class Committer {
  public:
+  using PrivateWrites = std::vector<std::pair<PrivateRef, KeyWrite>>;
+
   struct NextBlock {
     Block block;
     bool is_trusted = false;  // True for the local orderer's blocks, whose signatures need no check.
+    // Set for a block from another peer's ledger. It is rejected unless this peer reaches the result that its metadata
+    // records, and it waits for no further private data.
+    std::optional<PrivateWrites> imported = {};
   };
   struct Transient {
     std::vector<PrivateValue> values;
@@ -38,7 +43,7 @@ class Committer {
     std::vector<PrivateValue> values;
   };
   struct Reconciled {
-    std::vector<std::pair<PrivateRef, KeyWrite>> writes;
+    PrivateWrites writes;
   };
   struct WantedIndexes {
     std::vector<Index> indexes;
@@ -83,6 +88,7 @@ class Committer {
   const CommitterRoutes routes_;
   std::deque<NextBlock> blocks_;
   std::optional<ValidatedBlock> validated_;
+  std::optional<PrivateWrites> imported_;  // Belongs to `validated_`.
   TimeMs waits_until_ms_ = 0, swept_at_ms_ = 0;
   std::vector<Index> unbuilt_;
   std::vector<OutcomePtr> unpublished_;

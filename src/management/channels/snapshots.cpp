@@ -24,17 +24,6 @@ namespace fs = std::filesystem;
 
 constexpr auto kSnapshotPollInterval = std::chrono::milliseconds(100);
 
-Result<const LocalNode*> choose_peer(const LocalNetwork& network, const PeerChoice& choice) {
-  const std::vector<const LocalNode*> peers = network.peers();
-  std::vector<std::string> names;
-  for (const LocalNode* peer : peers) {
-    names.push_back(admin::folder_name(peer->folder));
-    if (choice.node_name.empty() ? peers.size() == 1 : names.back() == choice.node_name) return peer;
-  }
-  if (peers.empty()) return fail(Code::not_found, "{} has no peer", choice.folder);
-  return fail(Code::bad_request, "choose a peer with --node: {}", fmt::join(names, ", "));
-}
-
 Result<std::vector<std::uint64_t>> query_pending(LocalNetwork& network, const LocalNode& peer, const std::string& id) {
   const std::string response = TRY(network.call_snapshot_service(peer, kQueryPendingSnapshots, id));
   return decode_pending_snapshots(response);
@@ -88,19 +77,34 @@ Result<std::vector<std::string>> joined_channels(LocalNetwork& network, const Lo
   return names;
 }
 
-Result<node::ChannelFiles> stopped_peer_files(const PeerChoice& choice, const std::string& channel_id) {
-  const auto network = TRY(LocalNetwork::open(choice.folder));
-  const LocalNode* peer = TRY(choose_peer(*network, choice));
-  if (network->is_remote()) return fail(Code::not_supported, "run this command on the peer's host");
-  if (admin::running_process(peer->settings.files.folder))
-    return fail(Code::in_use, "the node is running; stop it first with: hanse chain stop {}", peer->folder);
-  auto files = TRY(peer->primary_files());
+Result<node::ChannelFiles> joined_peer_files(const PeerChoice& choice, const std::string& channel_id) {
+  auto files = TRY(stopped_peer_files(choice));
   if (std::ranges::count(channels_in(files.role_folder(node::kPeerRole)), channel_id) == 0)
     return fail(Code::not_found, "the peer has not joined the channel {}", channel_id);
   return files;
 }
 
 }  // namespace
+
+Result<const LocalNode*> choose_peer(const LocalNetwork& network, const PeerChoice& choice) {
+  const std::vector<const LocalNode*> peers = network.peers();
+  std::vector<std::string> names;
+  for (const LocalNode* peer : peers) {
+    names.push_back(admin::folder_name(peer->folder));
+    if (choice.node_name.empty() ? peers.size() == 1 : names.back() == choice.node_name) return peer;
+  }
+  if (peers.empty()) return fail(Code::not_found, "{} has no peer", choice.folder);
+  return fail(Code::bad_request, "choose a peer with --node: {}", fmt::join(names, ", "));
+}
+
+Result<node::ChannelFiles> stopped_peer_files(const PeerChoice& choice) {
+  const auto network = TRY(LocalNetwork::open(choice.folder));
+  const LocalNode* peer = TRY(choose_peer(*network, choice));
+  if (network->is_remote()) return fail(Code::not_supported, "run this command on the peer's host");
+  if (admin::running_process(peer->settings.files.folder))
+    return fail(Code::in_use, "the node is running; stop it first with: hanse chain stop {}", peer->folder);
+  return peer->primary_files();
+}
 
 Result<PeerSnapshots> manage_snapshots(const SnapshotOptions& options, const OnProgress& on_progress) {
   const auto network = TRY(LocalNetwork::open(options.peer.folder));
@@ -138,7 +142,7 @@ Result<std::string> join_by_snapshot(const PeerChoice& choice, const std::string
 }
 
 Result<std::string> leave_channel(const PeerChoice& choice, const std::string& channel_id) {
-  const node::ChannelFiles files = TRY(stopped_peer_files(choice, channel_id));
+  const node::ChannelFiles files = TRY(joined_peer_files(choice, channel_id));
   const node::ChannelStore store{node::kPeerRole, channel_id};
   std::string kept = files.left_folder() + "/" + channel_id;
   std::error_code error;
@@ -155,7 +159,7 @@ Result<std::string> leave_channel(const PeerChoice& choice, const std::string& c
 
 Result<MovedBlocks> archive_channel(const ArchiveOptions& options, const OnProgress& on_progress) {
   const std::string& id = options.channel_id;
-  const node::ChannelFiles files = TRY(stopped_peer_files(options.peer, id));
+  const node::ChannelFiles files = TRY(joined_peer_files(options.peer, id));
   const auto locks = TRY(admin::lock_pair(files.folder));
   std::optional<std::uint64_t> newest;
   for (const admin::LocalProcess& member : admin::pair_members(files.folder))
@@ -172,7 +176,7 @@ Result<MovedBlocks> archive_channel(const ArchiveOptions& options, const OnProgr
 
 Result<MovedBlocks> unarchive_channel(const ArchiveOptions& options, const OnProgress& on_progress) {
   const std::string& id = options.channel_id;
-  const node::ChannelFiles files = TRY(stopped_peer_files(options.peer, id));
+  const node::ChannelFiles files = TRY(joined_peer_files(options.peer, id));
   const auto locks = TRY(admin::lock_pair(files.folder));
   return restore_blocks(files.folder_of({node::kPeerRole, id}), fs::path(options.directory) / id, on_progress);
 }

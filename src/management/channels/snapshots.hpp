@@ -12,6 +12,10 @@ struct PeerChoice {
   std::string folder, node_name;
 };
 
+Result<const LocalNode*> choose_peer(const LocalNetwork& network, const PeerChoice& choice);
+// Errors: in_use (the node is running), not_found, not_supported (a remote peer).
+Result<node::ChannelFiles> stopped_peer_files(const PeerChoice& choice);
+
 struct SnapshotOptions {
   PeerChoice peer;
   std::string channel_id;

@@ -32,6 +32,7 @@ void add_all_commands(Commands& commands) {
   add_group(commands);
   fabric::add_channel(commands);
   fabric::add_chaincode(commands);
+  fabric::add_migrate(commands);
   fabric::add_ca(commands);
   add_site(commands);
   add_service_run(commands);

@@ -9,11 +9,6 @@
 namespace hanse::fabric {
 namespace {
 
-void add_peer_options(cli::Command& app, PeerChoice& peer) {
-  app.add_option("--dir", peer.folder, "node, chain or organisation directory")->required();
-  app.add_option("--node", peer.node_name, "node to act on, if the directory contains several peers");
-}
-
 Result<cli::Answer> channel_snapshot(const SnapshotOptions& options, cli::Format format) {
   cli::ProgressBar bar(format);
   const PeerSnapshots snapshots = TRY(manage_snapshots(options, bar.on_progress()));
@@ -98,6 +93,11 @@ void add_archive_commands(cli::Commands& commands, cli::Command& channel) {
 }
 
 }  // namespace
+
+void add_peer_options(cli::Command& app, PeerChoice& peer) {
+  app.add_option("--dir", peer.folder, "node, chain or organisation directory")->required();
+  app.add_option("--node", peer.node_name, "node to act on, if the directory contains several peers");
+}
 
 void add_snapshot_commands(cli::Commands& commands, cli::Command& channel) {
   add_channel_snapshot(commands, channel);

@@ -2,8 +2,6 @@
 // Copyright the Hanse authors
 #include "management/export/channel/deliver_client.hpp"
 
-#include <future>
-
 #include "base/text_encoding.hpp"
 #include "fabric/msp/msp_folder.hpp"
 #include "fabric/transport/deliver.hpp"
@@ -12,9 +10,6 @@
 
 namespace hanse::exporter {
 namespace {
-
-constexpr std::size_t kDeliveryBytesMax = 8U << 20;
-constexpr const char* kDeliverWithPrivateData = "/protos.Deliver/DeliverWithPrivateData";
 
 Result<net::PemFile> read_pem(std::string path, const std::string& default_directory) {
   if (path.empty()) {
@@ -27,12 +22,6 @@ Result<net::PemFile> read_pem(std::string path, const std::string& default_direc
   std::string text = TRY(read_text_file(path));
   return net::PemFile{std::move(path), std::move(text)};
 }
-
-struct DeliverCall {
-  std::vector<std::string> messages;
-  std::size_t bytes = 0;
-  std::promise<net::GrpcStatus> ended;
-};
 
 }  // namespace
 
@@ -48,38 +37,23 @@ Result<std::unique_ptr<DeliverClient>> DeliverClient::open(const ChannelSourceOp
   auto certified = TRY(net::parse_host_port(options.peer));
   if (!options.tls_server_name.empty()) certified.host = options.tls_server_name;
 
-  auto opened = std::make_unique<DeliverClient>(options, std::move(signer));
-  fabric::Dialer dialer(opened->loop_, tls, {{net::to_text(certified), options.peer}});
-  opened->certificate_hash_ = dialer.certificate_hash();
-  opened->client_ = TRY(dialer.client(net::to_text(certified), authorities));
-  return opened;
+  auto peer = TRY(fabric::BlockingDeliver::open(
+      {options.channel, options.peer, net::to_text(certified), authorities, tls}, std::move(signer)));
+  return std::make_unique<DeliverClient>(options, std::move(peer));
 }
 
 Result<Delivery> DeliverClient::fetch(const fabric::SeekInfo& seek, bool with_private_data,
                                       std::chrono::milliseconds timeout) {
-  const std::string request = fabric::encode(seek_envelope(signer_, options_.channel, certificate_hash_, seek));
-  const auto call = std::make_shared<DeliverCall>();  // The stream's handlers are the other owners.
-  auto ended = call->ended.get_future();
-  loop_.run_and_wait([&] {
-    const auto stream = client_->open(with_private_data ? kDeliverWithPrivateData : fabric::kPeerDeliver, timeout);
-    stream->on_message = [call, stream](std::string message) {
-      call->bytes += message.size();
-      call->messages.push_back(std::move(message));
-      if (call->bytes >= kDeliveryBytesMax) stream->cancel();
-    };
-    stream->on_end = [call](const net::GrpcStatus& status) { call->ended.set_value(status); };
-    stream->send(request);
-    stream->finish();
-  });
-  const net::GrpcStatus status = ended.get();
+  const auto [messages, status] =
+      peer_->fetch(with_private_data ? fabric::kDeliverWithPrivateData : fabric::kPeerDeliver, seek, timeout);
   if (status.code == net::GrpcCode::unimplemented)
     return fail(Code::refused, "{} is not a Fabric peer; check [source] peer", options_.peer);
-  if (call->messages.empty())
+  if (messages.empty())
     return fail(status.code == net::GrpcCode::deadline_exceeded ? Code::timeout : Code::unreachable,
                 "cannot read blocks from peer {}: {}", options_.peer, printable(status.message));
 
   Delivery delivery;
-  for (const std::string& message : call->messages) {
+  for (const std::string& message : messages) {
     auto response = TRY(fabric::decode<fabric::DeliverResponse>(message));
     if (response.block) {
       delivery.blocks.push_back({to_bytes(*response.block), {}});

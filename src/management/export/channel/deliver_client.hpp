@@ -1,9 +1,9 @@
 // SPDX-License-Identifier: Apache-2.0
 // Copyright the Hanse authors
-// Makes blocking calls to a peer's Deliver service, one at a time, over one connection.
+// Reads blocks from the peer that an export's configuration names.
 #pragma once
 
-#include "fabric/transport/transport.hpp"
+#include "fabric/transport/blocking_deliver.hpp"
 #include "management/export/channel/channel_source.hpp"
 
 namespace hanse::exporter {
@@ -16,9 +16,8 @@ struct Delivery {
 class DeliverClient {
  public:
   static Result<std::unique_ptr<DeliverClient>> open(const ChannelSourceOptions& options);
-  DeliverClient(ChannelSourceOptions options, fabric::Signer signer)
-      : options_(std::move(options)), signer_(std::move(signer)) {}
-  ~DeliverClient() { loop_.stop(); }
+  DeliverClient(ChannelSourceOptions options, std::unique_ptr<fabric::BlockingDeliver> peer)
+      : options_(std::move(options)), peer_(std::move(peer)) {}
 
   // Returns the first few megabytes of the requested blocks. Errors: timeout, unreachable, refused, bad_encoding.
   Result<Delivery> fetch(const fabric::SeekInfo& seek, bool with_private_data, std::chrono::milliseconds timeout);
@@ -27,10 +26,7 @@ class DeliverClient {
   Result<void> check_status(fabric::Status status) const;
 
   const ChannelSourceOptions options_;
-  const fabric::Signer signer_;
-  std::string certificate_hash_;
-  net::IoLoop loop_;
-  fabric::ClientPtr client_;
+  const std::unique_ptr<fabric::BlockingDeliver> peer_;
 };
 
 }  // namespace hanse::exporter

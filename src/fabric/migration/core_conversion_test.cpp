@@ -1,0 +1,73 @@
+// SPDX-License-Identifier: Apache-2.0
+// Copyright the Hanse authors
+#include "fabric/migration/core_conversion.hpp"
+
+#include <gtest/gtest.h>
+
+namespace hanse::fabric {
+namespace {
+
+constexpr const char* kCoreYaml = R"(
+peer:
+  listenAddress: 0.0.0.0:7051
+  localMspId: Org1MSP
+  mspConfigPath: msp
+  gossip: {externalEndpoint: "peer0:7051", bootstrap: "127.0.0.1:7051 peer1:7051", pullInterval: 4s}
+  tls: {enabled: true, cert: {file: /tls/server.crt}, key: {file: /tls/server.key}}
+vm:
+  endpoint: unix:///var/run/docker.sock
+chaincode:
+  executetimeout: 1m30s
+  externalBuilders:
+    - {name: ccaas_builder, path: /opt/hyperledger/ccaas_builder}
+    - {Name: k8s, Path: builders/k8s, propagateEnvironment: [A, B]}
+)";
+
+class CoreConversion : public testing::Test {
+ protected:
+  CoreConversion() { core_.add_yaml(kCoreYaml, "core.yaml").value(); }
+  Result<ConvertedSettings> convert() { return convert_core_values(core_, "/etc/fabric", "peer9:7051"); }
+
+  CoreValues core_;
+};
+
+TEST_F(CoreConversion, WritesTheSettingsAndNamesThoseThatItIgnores) {
+  EXPECT_EQ(convert().value().text,
+            "[fabric]\nlisten_host = 0.0.0.0\n\n[peer]\nport = 7051\nmsp_id = Org1MSP\nmsp = /etc/fabric/msp\n"
+            "tls_cert = /tls/server.crt\ntls_key = /tls/server.key\naddress = peer0:7051\nbootstrap = peer1:7051\n"
+            "compare_with = peer9:7051\n\n[chaincode]\ntimeout_ms = 90000\n\n"
+            "[builder.k8s]\npath = /etc/fabric/builders/k8s\npropagate_environment = A, B\n");
+  EXPECT_EQ(core_.ignored(), (std::vector<std::string>{"peer.gossip.pullInterval", "vm.*"}));
+}
+
+TEST_F(CoreConversion, VariablesReplaceKeys) {
+  ASSERT_TRUE(core_.add_environment(
+      "# peer\nexport CORE_PEER_LOCALMSPID=\"Org2MSP\"\n  - CORE_LEDGER_STATE_STATEDATABASE=CouchDB\nHOME=/root\n"
+      "CHAINCODE_AS_A_SERVICE_BUILDER_CONFIG={\"peerName\":\"peer0\"}\n",
+      "env"));
+  const std::string text = convert().value().text;
+  for (const char* line : {"msp_id = Org2MSP\n", "couchdb_rules = true\n", "[variables]\npeerName = peer0\n"})
+    EXPECT_TRUE(text.contains(line)) << line;
+}
+
+TEST_F(CoreConversion, NamesTheSettingThatItCannotConvert) {
+  const CoreValues original = core_;
+  for (const auto& [assignment, words] : {std::pair("peer.tls.enabled=false", "peer.tls.enabled is not true"),
+                                          {"chaincode.executetimeout=30", "must be a duration"},
+                                          {"peer.localMspId=", "peer.localMspId is not set"},
+                                          {"peer.localMspId=a\n[orderer]", "has a line break"},
+                                          {"chaincode.externalBuilders=[1]", "must be a list of mappings"}}) {
+    core_ = original;
+    ASSERT_TRUE(core_.add_assignment(assignment));
+    const auto converted = convert();
+    ASSERT_FALSE(converted) << assignment;
+    EXPECT_TRUE(converted.error().text.contains(words)) << converted.error().text;
+  }
+}
+
+TEST_F(CoreConversion, RejectsAliasesThatExpandWithoutEnd) {
+  EXPECT_FALSE(core_.add_yaml("a: &a {b: *a}", "core.yaml"));
+}
+
+}  // namespace
+}  // namespace hanse::fabric
