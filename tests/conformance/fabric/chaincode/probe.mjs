@@ -206,8 +206,8 @@ export class Probe {
   #seen = new Set();
   #server = new grpc.Server({ 'grpc.max_receive_message_length': -1 });
 
-  // Listens on a free port of this machine; `package` is what the peers install. `tls` is {ca, cert, key, mutual}.
-  static async start(label, tls) {
+  // Listens on this machine, by default on a free port; `package` is what the peers install. `tls` is {ca, cert, key, mutual}.
+  static async start(label, tls, requestedPort = 0) {
     const probe = new Probe(), connect = {
       path: '/protos.Chaincode/Connect', requestStream: true, responseStream: true,
       requestDeserialize: bytes => decode(peer.ChaincodeMessage, bytes), responseSerialize: fields => encode(peer.ChaincodeMessage, fields),
@@ -215,7 +215,7 @@ export class Probe {
     probe.#server.addService({ connect }, { connect: call => probe.sessions.push(new Session(probe, call)) });
     const credentials = tls
       ? grpc.ServerCredentials.createSsl(tls.ca, [{ cert_chain: tls.cert, private_key: tls.key }], Boolean(tls.mutual)) : grpc.ServerCredentials.createInsecure();
-    const port = await new Promise((done, fail) => probe.#server.bindAsync('127.0.0.1:0', credentials, (error, bound) => (error ? fail(error) : done(bound))));
+    const port = await new Promise((done, fail) => probe.#server.bindAsync(`127.0.0.1:${requestedPort}`, credentials, (error, bound) => (error ? fail(error) : done(bound))));
     const client = tls?.mutual && { client_auth_required: true, client_cert: String(tls.cert), client_key: String(tls.key) };
     probe.address = `127.0.0.1:${port}`;
     probe.package = ccaasPackage(label, probe.address, tls && { tls_required: true, root_cert: String(tls.ca), ...client });

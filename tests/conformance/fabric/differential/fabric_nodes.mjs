@@ -17,17 +17,22 @@ const kBuilder = {
 const kSoftwareKeys = { Default: 'SW', SW: { Hash: 'SHA2', Security: 256 } };
 const local = port => `127.0.0.1:${port}`;
 
+// Writes a configuration file and returns its path. JSON is valid YAML.
+function writeConfig(directory, name, config) {
+  mkdirSync(directory, { recursive: true });
+  writeFileSync(join(directory, name), JSON.stringify(config));
+  return join(directory, name);
+}
+
 class FabricNode {
-  // JSON is valid YAML.
-  constructor(command, directory, configName, config) {
-    mkdirSync(directory, { recursive: true });
-    writeFileSync(join(directory, configName), JSON.stringify(config));
+  constructor(command, directory) {
     this.logFile = join(directory, 'log');
     const log = openSync(this.logFile, 'w');
     this.process = spawn(command[0], command.slice(1), { env: { PATH: process.env.PATH, FABRIC_CFG_PATH: directory }, stdio: ['ignore', log, log] });
     closeSync(log);
-    this.exited = once(this.process, 'exit');
-    process.on('exit', () => this.process.kill('SIGKILL'));
+    const kill = () => this.process.kill('SIGKILL');
+    process.on('exit', kill);
+    this.exited = once(this.process, 'exit').finally(() => process.off('exit', kill));
   }
 
   started() {
@@ -37,25 +42,31 @@ class FabricNode {
 
   lastLines() { return readFileSync(this.logFile, 'utf8').split('\n').slice(-30).map(line => line.slice(0, 400)).join('\n'); }
 
-  stop() {
-    this.process.kill('SIGKILL');
+  stop(signal = 'SIGKILL') {
+    this.process.kill(signal);
     return this.exited;
   }
 }
 
-// `home` contains the node's msp and tls directories. The peer uses `port` and the next one.
-export function startPeer({ binaries, directory, home, mspId, port, privateDataWait = '60s' }) {
+// Writes a peer's core.yaml and returns its path. `home` contains the node's msp and tls directories. The peer uses `port` and
+// the next one. `bootstrap` lists addresses of peers of the same organisation. `reconcileInterval`, such as '1s', enables the
+// reconciliation of private data. `gossip` and `privateData` override keys of peer.gossip and peer.gossip.pvtData.
+export function writePeerConfig({ directory, home, mspId, port, privateDataWait = '60s', bootstrap = [`localhost:${port}`], reconcileInterval, gossip, privateData }) {
   const builder = join(directory, 'builder'), file = name => ({ file: join(home, 'tls', name) });
   mkdirSync(join(builder, 'bin'), { recursive: true });
   for (const [name, script] of Object.entries(kBuilder)) writeFileSync(join(builder, 'bin', name), `#!/bin/sh\n${script}\n`, { mode: 0o755 });
-  return new FabricNode([join(binaries, 'peer'), 'node', 'start'], directory, 'core.yaml', {
+  return writeConfig(directory, 'core.yaml', {
     peer: {
       id: mspId, networkId: 'test', listenAddress: local(port), address: `localhost:${port}`, chaincodeListenAddress: local(port + 1), chaincodeAddress: local(port + 1),
       localMspId: mspId, localMspType: 'bccsp', mspConfigPath: join(home, 'msp'), fileSystemPath: join(directory, 'data'), BCCSP: kSoftwareKeys,
       tls: { enabled: true, cert: file('server.crt'), key: file('server.key'), rootcert: file('ca.crt') },
       gossip: {
-        bootstrap: `localhost:${port}`, externalEndpoint: `localhost:${port}`, orgLeader: true, useLeaderElection: false, state: { enabled: false },
-        pvtData: { pullRetryThreshold: privateDataWait, pushAckTimeout: '3s', reconciliationEnabled: false },
+        bootstrap: bootstrap.join(' '), externalEndpoint: `localhost:${port}`, orgLeader: true, useLeaderElection: false, state: { enabled: false },
+        pvtData: {
+          pullRetryThreshold: privateDataWait, pushAckTimeout: '3s', reconciliationEnabled: Boolean(reconcileInterval), reconcileSleepInterval: reconcileInterval,
+          ...privateData,
+        },
+        ...gossip,
       },
       authentication: { timewindow: '15m' }, gateway: { enabled: true }, discovery: { enabled: true },
       handlers: {
@@ -74,11 +85,18 @@ export function startPeer({ binaries, directory, home, mspId, port, privateDataW
   });
 }
 
+// The options are `binaries` and those of writePeerConfig(). A peer that is started again in the same directory keeps its ledger.
+export function startPeer(options) {
+  writePeerConfig(options);
+  return new FabricNode([join(options.binaries, 'peer'), 'node', 'start'], options.directory);
+}
+
 export function startOrderer({ binaries, directory, home, mspId, port, adminPort }) {
   const ca = [join(home, 'tls/ca.crt')], tls = { Enabled: true, Certificate: join(home, 'tls/server.crt'), PrivateKey: join(home, 'tls/server.key') };
-  return new FabricNode([join(binaries, 'orderer')], directory, 'orderer.yaml', {
+  writeConfig(directory, 'orderer.yaml', {
     General: {
       ListenAddress: '127.0.0.1', ListenPort: port, TLS: { ...tls, RootCAs: ca }, LocalMSPDir: join(home, 'msp'), LocalMSPID: mspId, BCCSP: kSoftwareKeys,
+      BootstrapMethod: 'none', // Fabric 2.5 otherwise expects a system channel.
       Cluster: { ClientCertificate: tls.Certificate, ClientPrivateKey: tls.PrivateKey, RootCAs: ca },
     },
     FileLedger: { Location: join(directory, 'data') },
@@ -88,4 +106,5 @@ export function startOrderer({ binaries, directory, home, mspId, port, adminPort
     ChannelParticipation: { Enabled: true, MaxRequestBodySize: '1 MB' },
     Consensus: { WALDir: join(directory, 'wal'), SnapDir: join(directory, 'snapshots') },
   });
+  return new FabricNode([join(binaries, 'orderer')], directory);
 }

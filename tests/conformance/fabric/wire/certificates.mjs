@@ -28,7 +28,9 @@ function partsOf({ certificate }) {
 }
 
 // An identity that is valid for `lifeMs` from the moment at which `authority` is. Without an authority it is a root.
-export function issue(authority, { name = 'issued', units = ['client'], mspId = authority.mspId, isCa = !authority, isForTlsClients = false, lifeMs = 3650 * kDayMs } = {}) {
+// A TLS server needs a `hostName`.
+export function issue(authority, { name = 'issued', units = ['client'], mspId = authority.mspId, isCa = !authority, isForTlsClients = false, hostName,
+  lifeMs = 3650 * kDayMs } = {}) {
   const { publicKey, privateKey } = generateKeyPairSync('ec', { namedCurve: 'P-256' }), keyInfo = publicKey.export({ type: 'spki', format: 'der' });
   const subject = sequence(...units.map(unit => attribute(kUnit, unit)), attribute(kCommonName, name)), keyId = sha256(keyInfo);
   const issuer = authority ? partsOf(authority) : { subject, keyId, from: Date.now() - kDayMs };
@@ -36,6 +38,7 @@ export function issue(authority, { name = 'issued', units = ['client'], mspId = 
     sequence(kKeyUsage, kTrue, octets(element(0x03, isCa ? Buffer.of(1, 0x86) : Buffer.of(7, 0x80)))),
     sequence(kConstraints, kTrue, octets(isCa ? sequence(kTrue) : sequence())),
     sequence(kSubjectKey, octets(octets(keyId))), authorityKey(issuer.keyId),
+    ...hostName ? [sequence(oid('551d11'), octets(sequence(element(0x82, Buffer.from(hostName)))))] : [],
     ...isForTlsClients ? [sequence(oid('551d25'), octets(sequence(oid('2b06010505070302'))))] : []);
   const body = sequence(element(0xa0, integer(2)), integer(toBigInt(randomBytes(15))), kEcdsaWithSha256, issuer.subject,
     sequence(time(issuer.from), time(issuer.from + lifeMs)), subject, keyInfo, element(0xa3, extensions));
