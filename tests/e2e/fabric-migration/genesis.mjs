@@ -1,0 +1,48 @@
+// SPDX-License-Identifier: Apache-2.0
+// Copyright the Hanse authors
+// Creates two organisations, the orderers' identities and a genesis block that Fabric's own nodes accept.
+import { Chain } from '../harness/chain.mjs';
+import { editSettings, freeFabricPort, load, without } from '../fabric/channel.mjs';
+import { editGenesis } from '../fabric/following.mjs';
+
+const { genesisLike } = await load('facts/genesis.mjs');
+const { setValue } = await load('wire/configuration.mjs');
+const { common, encode, make, orderer } = await load('wire/messages.mjs');
+
+const kOrgCount = 2;
+const kBatchTimeout = '50ms';
+// The timeouts are long, so that a busy machine causes no view change.
+const kSmartBftOptions = {
+  requestBatchMaxCount: 100, requestBatchMaxBytes: 10 << 20, requestBatchMaxInterval: kBatchTimeout, incomingMessageBufferSize: 200, requestPoolSize: 400,
+  requestForwardTimeout: '2s', requestComplainTimeout: '20s', requestAutoRemoveTimeout: '3m', viewChangeResendInterval: '5s', viewChangeTimeout: '20s',
+  leaderHeartbeatTimeout: '1m', leaderHeartbeatCount: 10, collectTimeout: '1s',
+};
+
+function adaptToFabric(root, { consensus, version, smartBft }) {
+  const { Application, Orderer } = root.groups;
+  for (const mspId of Object.keys(Application.groups).sort().slice(kOrgCount)) delete Application.groups[mspId];
+  setValue(Orderer, 'BatchTimeout', orderer.BatchTimeout, { timeout: kBatchTimeout });
+  if (consensus === 'bft') {
+    const metadata = encode(orderer.smartbft.Options, { ...kSmartBftOptions, ...smartBft });
+    setValue(Orderer, 'ConsensusType', orderer.ConsensusType, { type: 'BFT', metadata });
+  }
+  if (version.startsWith('2.')) setValue(root, 'Capabilities', common.Capabilities, { capabilities: { V2_0: make(common.Capability) } });
+}
+
+// Returns the descriptor of a Network in a new temporary directory. `consensus` is 'raft' or 'bft', `version` is Fabric's,
+// `smartBft` overrides SmartBFT's options, and `change` may edit the channel group.
+export async function createChannel({ consensus, version, orderers = consensus === 'bft' ? 4 : 1, smartBft, change = () => {} }) {
+  const nodes = Math.max(orderers, kOrgCount);
+  const chain = await Chain.make({ nodes });
+  const create = (name, ...args) => chain.json('channel', 'new', name, '--dir', chain.dir, '--no-join', '--validation', 'legacy', ...args);
+  create('unused', '--fabric-port', String(await freeFabricPort(nodes)));
+  for (let i = orderers; i < nodes; i++) editSettings(chain, i, without('orderer'));
+  const descriptor = create('mychannel', '--consensus', consensus === 'bft' ? 'pbft' : 'raft');
+  editGenesis(descriptor, genesis => genesisLike(genesis, {
+    change: root => {
+      adaptToFabric(root, { consensus, version, smartBft });
+      change(root);
+    },
+  }));
+  return { ...descriptor, peers: descriptor.peers.slice(0, kOrgCount) };
+}
