@@ -19,7 +19,7 @@ void add_live_peer(std::vector<LivePeer>& all, IdentityPtr identity, PeerStatus 
 
 void add_remote_peers(std::vector<LivePeer>& all, const PeerChannel& channel) {
   for (RemotePeer& remote : channel.discovery().alive())
-    add_live_peer(all, std::move(remote.identity), std::move(remote.status));
+    if (!remote.is_internal) add_live_peer(all, std::move(remote.identity), std::move(remote.status));
 }
 
 ChannelView capture_channel(const Peer& peer, const PeerChannel& channel) {

@@ -8,6 +8,7 @@
 
 #include "access/net/address.hpp"
 #include "base/text_encoding.hpp"
+#include "fabric/gossip/gossip_identity.hpp"
 #include "fabric/lifecycle/requirement.hpp"
 #include "fabric/planner/layouts.hpp"
 #include "fabric/wire/envelopes.hpp"
@@ -15,27 +16,17 @@
 namespace hanse::fabric {
 namespace {
 
-// Gossip's name for a peer.
-std::string pki_id_of(const Identity& identity) {
-  const auto parts = decode<SerializedIdentity>(identity.serialized).value_or(SerializedIdentity());
-  return std::string(as_text(sha256_of({parts.msp_id, parts.certificate})));
-}
-
 // The envelopes are unsigned. Clients parse them, but trust the peer that they asked.
 DiscoveredPeer describe_member(const LivePeer& peer, const PeerTime& time) {
   const GossipMessage alive{.tag = kGossipTagEmpty,
-                            .alive_msg = AliveMessage{{peer.address, pki_id_of(*peer.identity)}, time}};
+                            .alive_msg = AliveMessage{{peer.address, pki_id_of(peer.identity->serialized)}, time}};
   return {.membership_info = {encode(alive)}, .identity = peer.identity->serialized};
 }
 
-// As in Fabric, a chaincode's version is the sequence number of its definition.
 DiscoveredPeer describe_in_channel(const LivePeer& peer, const ChannelView& channel, const PeerTime& time) {
-  StateInfo info{.timestamp = time, .pki_id = pki_id_of(*peer.identity), .properties = {peer.height}};
-  info.channel_mac = as_text(sha256_of({info.pki_id, channel.config->id}));
-  for (const std::string& name : peer.chaincodes)
-    if (const auto found = channel.definitions->chaincodes.find(name); found != channel.definitions->chaincodes.end())
-      info.properties.chaincodes.push_back({name, std::to_string(found->second.committed.sequence)});
-  info.properties.chaincodes.push_back({kLifecycle, "1"});
+  const std::string pki_id = pki_id_of(peer.identity->serialized);
+  StateInfo info{time, pki_id, channel_mac_of(pki_id, channel.config->id),
+                 properties_of(peer.height, peer.chaincodes, *channel.definitions)};
   DiscoveredPeer described = describe_member(peer, time);
   described.state_info =
       Envelope{encode(GossipMessage{.tag = kGossipTagChannelOrOrganisation, .state_info = std::move(info)})};

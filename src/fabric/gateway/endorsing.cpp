@@ -68,14 +68,19 @@ class PlannerHost : public std::enable_shared_from_this<PlannerHost> {
     if (const auto own = channel_.config()->msps->identify(context_.signer.identity().serialized))
       all.insert(all.begin(), {*own, channel_.status()});
     Planner::PeersFound found;
-    for (auto& [identity, status, client] : all) {
-      clients_[status.address] = std::move(client);
-      found.peers.push_back({std::move(status.address), std::move(identity), std::move(status.chaincodes)});
+    for (RemotePeer& one : all) {
+      clients_[one.status.address] = {std::move(one.client), one.runs_fabric()};
+      found.peers.push_back({std::move(one.status.address), std::move(one.identity), std::move(one.status.chaincodes)});
     }
     step(std::move(found));
   }
 
  private:
+  struct Client {
+    ClientPtr client;  // Null for the local peer.
+    bool runs_fabric = false;
+  };
+
   void step(Planner::Event event) {
     if (!stream_->is_open()) return;
     if (auto effect = planner_.step(std::move(event))) std::visit([this](auto& one) { perform(one); }, *effect);
@@ -86,8 +91,10 @@ class PlannerHost : public std::enable_shared_from_this<PlannerHost> {
   }
 
   void perform(const Planner::SendProposal& send) {
-    if (const ClientPtr client = clients_.at(send.address)) {
-      client->call(kEndorseAtHeight, encode(ProposalAtHeight{proposal_->signed_proposal, channel_.height()}),
+    if (const auto [client, runs_fabric] = clients_.at(send.address); client) {
+      const SignedProposal& proposal = proposal_->signed_proposal;
+      client->call(runs_fabric ? kProcessProposal : kEndorseAtHeight,
+                   runs_fabric ? encode(proposal) : encode(ProposalAtHeight{proposal, channel_.height()}),
                    endorsement_timeout(context_.chaincodes),
                    [self = shared_from_this(), peer = send.peer](const net::GrpcAnswer& answer) {
                      self->step(Planner::Responded{peer, from_remote_peer(answer)});
@@ -130,7 +137,7 @@ class PlannerHost : public std::enable_shared_from_this<PlannerHost> {
   const ProposalPtr proposal_;
   const std::size_t rotation_;
   Planner planner_;
-  std::map<std::string, ClientPtr> clients_;  // By address. The local peer's entry is null.
+  std::map<std::string, Client> clients_;  // By address.
 };
 
 }  // namespace

@@ -186,6 +186,7 @@ CollectionSet Simulation::hashed_set(const Scope& scope, const Touched& touched,
   for (const auto& [key, entry] : touched.metadata) {
     hashed.metadata_writes.push_back({digest_of(key), {entry}});
     plain.metadata_writes.push_back({key});
+    out.private_values.push_back({tx_id_, scope, {key}});  // Names the key for Fabric's peers; see private_sets.hpp.
   }
   const std::string private_set = encode(plain);
   return {scope.collection, encode(hashed), private_set.empty() ? "" : digest_of(private_set)};

@@ -4,6 +4,9 @@
 
 #include <algorithm>
 
+#include "base/text_encoding.hpp"
+#include "fabric/gossip/gossip.hpp"
+
 namespace hanse::fabric {
 namespace {
 
@@ -11,12 +14,8 @@ constexpr std::size_t kContactsMax = 1000, kOthersMax = 200, kAddressBytesMax = 
 constexpr auto kPeerMessage = static_cast<HeaderType>(100);  // Fabric does not use this type.
 constexpr TimeMs kForgetAfterMs = 600'000;
 
-// If an MSP has no NodeOUs, any of its members may be a peer.
-bool is_channel_peer(const ChannelConfig& config, const IdentityPtr& identity) {
-  if (!identity || !config.organisation(identity->msp_id) || identity->has_expired(wall_ms())) return false;
-  const auto& units = config.msps->find(identity->msp_id)->config().node_units;
-  return identity->has(units && units->enable ? Role::peer : Role::member) && config.check(kReaders, identity);
-}
+// Fabric's peers accept any consenter key and have Fabric's validation rules, but reject SM3.
+constexpr std::uint32_t kVersionOfFabricPeers = 2;
 
 }  // namespace
 
@@ -28,9 +27,30 @@ void PeerDiscovery::set_config(ConfigPtr config) {
   for (auto& [address, contact] : contacts_) {
     IdentityPtr& known = contact.remote.identity;
     if (known) known = config_->msps->identify(known->serialized).value_or(nullptr);
-    if (!is_channel_peer(*config_, known)) known = nullptr;
+    if (!is_channel_peer(*config_, known, wall_ms())) known = nullptr;
   }
   for (const std::string& address : seeds_) learn(address);
+  refresh_fabric_peers();
+}
+
+void PeerDiscovery::refresh_fabric_peers() {
+  const std::vector<RemotePeer> before = std::exchange(fabric_peers_, {});
+  for (const GossipPeer& peer : context_.gossip->peers_of(*config_)) {
+    const auto client = context_.dialer.client(peer.address, authorities_);
+    if (!client) continue;
+    PeerStatus status{
+        .address = peer.address, .height = peer.properties.ledger_height, .protocol_version = kVersionOfFabricPeers};
+    for (const auto& [name, version] : peer.properties.chaincodes) {
+      const auto defined = state_.definitions->chaincodes.find(name);
+      if (defined != state_.definitions->chaincodes.end() &&
+          version == std::to_string(defined->second.committed.sequence))
+        status.chaincodes.push_back(name);
+    }
+    if (std::ranges::count(before, peer.pki_id, &RemotePeer::gossip_id) == 0)
+      log_.info("found Fabric peer {} of {} at {}", peer.identity->name, peer.identity->msp_id,
+                printable(peer.address));
+    fabric_peers_.push_back({peer.identity, std::move(status), *client, peer.pki_id, peer.is_internal});
+  }
 }
 
 void PeerDiscovery::learn(const std::string& address) {
@@ -43,6 +63,7 @@ void PeerDiscovery::learn(const std::string& address) {
 }
 
 void PeerDiscovery::probe_all(std::function<void()> then) {
+  refresh_fabric_peers();
   const TimeMs now_ms = context_.runtime.steady_ms();
   std::erase_if(contacts_, [&](const auto& one) {
     return one.second.pending_count == 0 && !seeds_.contains(one.first) &&
@@ -78,8 +99,10 @@ void PeerDiscovery::probe(const std::string& address, Contact& contact, const st
   PeerStatus own = own_();
   own.waits = then != nullptr;
   (*client)->call(kProbePeer, signed_message(encode(own)), std::chrono::seconds(3),
-                  [this, end](const net::GrpcAnswer& answer) {
-                    if (!answer) return end(nullptr, "", answer.error().message);
+                  [this, end, address](const net::GrpcAnswer& answer) {
+                    const bool runs_fabric = !answer && answer.error().code == GrpcCode::unimplemented;
+                    if (runs_fabric) context_.gossip->connect(address);
+                    if (!answer) return end(nullptr, "", runs_fabric ? "" : answer.error().message);
                     open(*answer, nullptr, [end](const IdentityPtr& peer, const std::string& status) {
                       end(peer, status, "it is not a peer of the channel, or the clocks are out of sync");
                     });
@@ -95,7 +118,7 @@ void PeerDiscovery::on_probe_result(const std::string& address, const IdentityPt
       peer && peer->fingerprint == context_.signer.identity().fingerprint && reported.address == context_.address;
   const bool is_there = peer && !contact.is_self && reported.address == address;
   if (is_there && !contact.remote.identity) log_.info("found peer {} of {} at {}", peer->name, peer->msp_id, address);
-  if (!peer && contact.problem != problem) log_.warn("cannot reach peer {}: {}", address, problem);
+  if (!peer && !problem.empty() && contact.problem != problem) log_.warn("cannot reach peer {}: {}", address, problem);
   contact.problem = peer ? "" : problem;
   contact.remote.identity = is_there ? peer : nullptr;
   contact.remote.status = reported;
@@ -112,12 +135,13 @@ std::string PeerDiscovery::answer(const IdentityPtr& peer, const PeerStatus& rep
     else if (remote.identity->fingerprint == peer->fingerprint) remote.status = reported;
   }
   PeerStatus own = own_();
-  for (const RemotePeer& one : alive()) own.others.push_back(one.status.address);
+  for (const RemotePeer& one : alive())
+    if (!one.is_internal) own.others.push_back(one.status.address);
   return signed_message(encode(own));
 }
 
 std::vector<RemotePeer> PeerDiscovery::alive() const {
-  std::vector<RemotePeer> all;
+  std::vector<RemotePeer> all = fabric_peers_;
   for (const auto& [address, contact] : contacts_)
     if (contact.remote.identity) all.push_back(contact.remote);
   return all;
@@ -142,7 +166,7 @@ void PeerDiscovery::open(std::string_view message, const Hash* shown, Opened the
   context_.service.signatures.check(
       *config_->msps, payload->signer.creator, {envelope->payload}, envelope->signature,
       [config = config_, data = std::move(payload->data), then = std::move(then)](const IdentityPtr& sender) mutable {
-        if (is_channel_peer(*config, sender)) then(sender, std::move(data));
+        if (is_channel_peer(*config, sender, wall_ms())) then(sender, std::move(data));
         else then(nullptr, "");
       });
 }

@@ -5,9 +5,12 @@
 //
 // Every message between peers is an envelope signed by the sender's MSP identity and bound to its TLS certificate. A
 // peer signs its own address, so private data never goes to a host that merely claims to belong to an organisation.
+//
+// A peer that does not implement the probe runs Fabric, and is reached through fabric/gossip instead.
 #pragma once
 #include <set>
 
+#include "fabric/lifecycle/definitions.hpp"
 #include "fabric/peer/peer_context.hpp"
 
 namespace hanse::fabric {
@@ -39,14 +42,20 @@ struct RemotePeer {
   IdentityPtr identity;
   PeerStatus status;
   ClientPtr client;
+  std::string gossip_id = {};  // The PKI-ID of a peer that runs Fabric. Empty for a Hanse peer.
+  bool is_internal = false;    // True if other organisations must not learn of it.
+
+  bool runs_fabric() const { return !gossip_id.empty(); }
 };
 
 class PeerDiscovery {
  public:
-  PeerDiscovery(PeerContext& context, Log log, std::function<PeerStatus()> own)
-      : context_(context), log_(std::move(log)), own_(std::move(own)) {}
+  // The caller keeps `state` up to date.
+  PeerDiscovery(PeerContext& context, const ChannelState& state, Log log, std::function<PeerStatus()> own)
+      : context_(context), state_(state), log_(std::move(log)), own_(std::move(own)) {}
 
   void set_config(ConfigPtr config);
+  void learn(const std::string& address);  // Starts to probe the address.
   // Exchanges status with all peers. If `then` is set, each peer first catches up with this one, and `then` is called
   // once all have responded or failed.
   void probe_all(std::function<void()> then = {});
@@ -69,18 +78,20 @@ class PeerDiscovery {
     std::string problem;
   };
 
-  void learn(const std::string& address);
+  void refresh_fabric_peers();
   void probe(const std::string& address, Contact& contact, const std::function<void()>& then = {});
   void on_probe_result(const std::string& address, const IdentityPtr& peer, std::string_view status,
                        const std::string& problem);
 
   PeerContext& context_;
+  const ChannelState& state_;
   const Log log_;
   const std::function<PeerStatus()> own_;
   ConfigPtr config_;
   std::string authorities_;
   std::set<std::string> seeds_;
   std::map<std::string, Contact> contacts_;  // By address.
+  std::vector<RemotePeer> fabric_peers_;
 };
 
 }  // namespace hanse::fabric

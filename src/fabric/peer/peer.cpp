@@ -3,52 +3,11 @@
 #include "fabric/peer/peer.hpp"
 
 #include "fabric/lifecycle/definitions.hpp"
+#include "fabric/peer/private_sets.hpp"
 #include "fabric/transport/stores.hpp"
 
 namespace hanse::fabric {
 namespace {
-
-// Finds the key with that hash among the writes up to that version, so a purged key stays unknown.
-std::optional<std::string> find_private_key(const PrivateRef& ref, RowReader& reader) {
-  const auto current = reader.state({ref.scope, ref.key_hash});
-  if (current && current->version == ref.version && !current->private_key.empty()) return current->private_key;
-  std::optional<std::string> key;
-  reader.scan(versions_key(RowTag::private_write, ref.scope, ref.key_hash), end_of(row_key(RowTag::private_write, ref)),
-              [&](std::string_view, std::string_view value) {
-                key = reader.decoded<KeyWrite>(value).key;
-                return false;
-              });
-  return key;
-}
-
-bool has_missing_write(const PrivateRef& ref, RowReader& reader) {
-  bool is_found = false;
-  reader.scan(versions_key(RowTag::missing, ref.scope, ref.key_hash), end_of(row_key(RowTag::missing, ref)),
-              [&](std::string_view, std::string_view) {
-                is_found = true;
-                return false;
-              });
-  return is_found;
-}
-
-// Returns an empty set while a write is missing.
-KeySet rebuild_set(const Scope& scope, const HashedSet& hashed, const Version& version, RowReader& reader) {
-  KeySet set;
-  for (const KeyWrite& one : hashed.writes) {
-    const PrivateRef ref{"", version, scope, one.key};
-    if (auto write = reader.row<KeyWrite>(row_key(RowTag::private_write, ref))) set.writes.push_back(std::move(*write));
-    else if (auto key = one.is_delete ? find_private_key(ref, reader) : std::nullopt)
-      set.writes.push_back({std::move(*key), true});
-    else if (has_missing_write(ref, reader)) return {};
-  }
-  // The private set names only the key. The metadata itself is in the hashed set.
-  for (const MetadataWrite& one : hashed.metadata_writes) {
-    const PrivateRef ref{"", version, scope, one.key};
-    if (auto key = find_private_key(ref, reader)) set.metadata_writes.push_back({std::move(*key)});
-    else if (has_missing_write(ref, reader)) return {};
-  }
-  return set;
-}
 
 bool may_deliver(const Scope& scope, std::uint64_t block, const ChannelState& state, const IdentityPtr& client,
                  RowReader& reader) {
@@ -60,8 +19,7 @@ bool may_deliver(const Scope& scope, std::uint64_t block, const ChannelState& st
   return !collection->config.member_only_read || collection->admits(client);
 }
 
-// Rebuilds a transaction's private write sets for DeliverWithPrivateData. The peer stores private data per key, so that
-// it can purge single keys.
+// Rebuilds a transaction's private write sets for DeliverWithPrivateData.
 //
 // Returns the collections of the transaction at `version` that `client` may read, by their definitions at that block.
 // A collection is omitted if it has expired, or while this peer lacks one of its writes. Each set hashes to the
@@ -74,7 +32,8 @@ PrivateSet read_private_set(const ReadWriteSet& results, const Version& version,
     for (const CollectionSet& hashes : one.collections) {
       const Scope scope{one.name, hashes.collection};
       if (!may_deliver(scope, version.block, state, client, reader)) continue;
-      std::string set = encode(rebuild_set(scope, decode_committed<HashedSet>(hashes.set), version, reader));
+      std::string set =
+          rebuild_private_set({"", version, scope}, decode_committed<HashedSet>(hashes.set), reader).value_or("");
       if (!set.empty()) of_chaincode.collections.push_back({hashes.collection, std::move(set)});
     }
     if (!of_chaincode.collections.empty()) all.namespaces.push_back(std::move(of_chaincode));
@@ -134,7 +93,47 @@ Result<DeliverResponse> block_with_private_data(const BlockSource& source, std::
 Peer::Peer(PeerContext context, Msp own_msp)
     : context_(std::move(context)),
       own_msp_(alone(std::move(own_msp)), true),
-      snapshot_join_(context_, [this](const std::string& channel_id) { return open(channel_id, nullptr); }) {}
+      gossip_(context_.service, context_.dialer, context_.signer, context_.address, gossip_routes()),
+      snapshot_join_(context_, [this](const std::string& channel_id) { return open(channel_id, nullptr); }) {
+  context_.gossip = &gossip_;
+}
+
+GossipRoutes Peer::gossip_routes() {
+  const auto describe_channels = [this] {
+    std::vector<GossipChannel> all;
+    for (const auto& [id, channel] : channels_)
+      all.push_back({channel->config(),
+                     properties_of(channel->height(), channel->status().chaincodes, *channel->state().definitions)});
+    return all;
+  };
+  const auto learn = [this](const std::string& address) {
+    for (const auto& [id, channel] : channels_) channel->discovery().learn(address);
+  };
+  return {describe_channels, learn, std::bind_front(&Peer::handle_private_message, this)};
+}
+
+void Peer::handle_private_message(const std::string& pki_id, GossipMessage message) {
+  PeerChannel* channel = find(message.channel);
+  const IdentityPtr sender = channel ? gossip_.identity_in(pki_id, *channel->config()) : nullptr;
+  if (!sender) return;
+  if (message.private_data) {
+    channel->private_data().handle_push(
+        message.private_data->payload, [this, pki_id, nonce = message.nonce](const Result<void>& kept) {
+          gossip_.send(pki_id, {.nonce = nonce, .ack = Acknowledgement{kept ? "" : kept.error().text}});
+        });
+    return;
+  }
+  // A set is rebuilt with the help of its block, which the other peer may have received first.
+  std::uint64_t height = 0;
+  for (const PvtDataDigest& digest : message.private_req->digests) height = std::max(height, digest.block + 1);
+  channel->when_current(height, [this, channel, pki_id, sender, message = std::move(message)]() mutable {
+    gossip_.send(pki_id,
+                 {.nonce = message.nonce,
+                  .channel = message.channel,
+                  .tag = kGossipTagChannel,
+                  .private_res = channel->private_data().handle_fetch(sender, std::move(*message.private_req))});
+  });
+}
 
 Peer::~Peer() {
   for (const auto& [id, channel] : channels_) channel->stop();
@@ -159,6 +158,7 @@ Result<void> Peer::open(const std::string& channel_id, const Block* genesis) {
 void Peer::tick() {
   context_.chaincodes.tick();
   context_.chaincodes.stop_unused(packages_in_use(channels_));
+  gossip_.tick();
   for (const auto& [id, channel] : channels_) channel->tick();
   context_.service.loop.after(std::chrono::milliseconds(250), [this] { tick(); });
 }
@@ -216,27 +216,32 @@ net::GrpcMethods Peer::methods() {
          },
          std::move(render), context_.requires_client_auth, resource == "event/FilteredBlock"});
   };
-  return {{kPeerDeliver, deliver("event/Block", nullptr)},
-          {"/protos.Deliver/DeliverFiltered", deliver("event/FilteredBlock", filtered_block)},
-          {kDeliverWithPrivateData, deliver("event/Block", block_with_private_data)},
-          {kProbePeer, for_peers([](PeerChannel& channel, const IdentityPtr& peer, const std::string& data,
-                                    const GrpcStreamPtr& stream) {
+  net::GrpcMethods all{
+      {kPeerDeliver, deliver("event/Block", nullptr)},
+      {"/protos.Deliver/DeliverFiltered", deliver("event/FilteredBlock", filtered_block)},
+      {kDeliverWithPrivateData, deliver("event/Block", block_with_private_data)},
+      {kProbePeer,
+       for_peers(
+           [](PeerChannel& channel, const IdentityPtr& peer, const std::string& data, const GrpcStreamPtr& stream) {
              const PeerStatus reported = decode<PeerStatus>(data).value_or(PeerStatus());
              channel.when_current(reported.waits ? reported.height : 0, [&channel, peer, reported, stream] {
                net::answer(*stream, channel.discovery().answer(peer, reported));
              });
            })},
-          {kFetchPrivate, for_peers([](PeerChannel& channel, const IdentityPtr& peer, const std::string& data,
-                                       const GrpcStreamPtr& stream) {
-             net::answer(*stream, channel.private_data().handle_fetch(peer, data));
-           })},
-          {kPushPrivate, for_peers([](PeerChannel& channel, const IdentityPtr&, const std::string& data,
-                                      const GrpcStreamPtr& stream) {
+      {kFetchPrivate, for_peers([](PeerChannel& channel, const IdentityPtr& peer, const std::string& data,
+                                   const GrpcStreamPtr& stream) {
+         net::answer(*stream, channel.private_data().handle_fetch(peer, data));
+       })},
+      {kPushPrivate,
+       for_peers(
+           [](PeerChannel& channel, const IdentityPtr&, const std::string& data, const GrpcStreamPtr& stream) {
              channel.private_data().handle_push(data, [stream](const Result<void>& kept) {
                net::answer(*stream,
                            kept ? net::GrpcAnswer() : grpc_failure(GrpcCode::failed_precondition, kept.error().text));
              });
            })}};
+  all.merge(gossip_.methods());
+  return all;
 }
 
 }  // namespace hanse::fabric

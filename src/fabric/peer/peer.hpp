@@ -2,6 +2,7 @@
 // Copyright the Hanse authors
 // A peer: its channels, the Deliver service, and the requests of other peers. Use it only on the loop.
 #pragma once
+#include "fabric/gossip/gossip.hpp"
 #include "fabric/peer/peer_channel.hpp"
 #include "fabric/peer/snapshot_join.hpp"
 
@@ -37,10 +38,13 @@ class Peer {
 
   Result<void> open(const std::string& channel_id, const Block* genesis);
   void tick();
+  GossipRoutes gossip_routes();
+  void handle_private_message(const std::string& pki_id, GossipMessage message);
   net::GrpcHandler for_peers(FromPeer handle);
 
   PeerContext context_;
   const MspSet own_msp_;
+  Gossip gossip_;
   Channels channels_;
   std::map<std::string, std::string> unopened_;
   SnapshotJoin snapshot_join_;

@@ -35,7 +35,7 @@ PeerChannel::PeerChannel(PeerContext& context, ChannelState state)
           "Other peers of a Fabric channel whose validation codes or commit hash differ from this peer's.",
           {{"channel", state_.config->id}})),
       forks_([this](std::uint64_t number) { return own_summary(number); }),
-      discovery_(context, log_, [this] { return status(); }),
+      discovery_(context, state_, log_, [this] { return status(); }),
       committer_(state_, context.msp_id(), context.follows_couchdb, context.service.signatures.cache(), context.runtime,
                  routes()),
       private_data_(context, state_, discovery_, committer_),

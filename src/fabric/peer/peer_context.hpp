@@ -7,6 +7,8 @@
 
 namespace hanse::fabric {
 
+class Gossip;
+
 struct PeerContext {
   const ServiceContext& service;
   node::Runtime& runtime;
@@ -23,6 +25,7 @@ struct PeerContext {
   bool follows_couchdb = false;     // True if the Fabric peers of channels that began under Fabric use CouchDB.
   bool elects_leader = true;        // If false, the peer never follows another peer of its organisation.
   std::string reference_peer = {};  // The address of a peer that must reach the same results, or "".
+  Gossip* gossip = nullptr;         // The Peer sets it.
 
   const std::string& msp_id() const { return signer.identity().msp_id; }
 };

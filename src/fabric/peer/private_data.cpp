@@ -4,6 +4,10 @@
 
 #include <algorithm>
 
+#include "base/text_encoding.hpp"
+#include "fabric/gossip/gossip.hpp"
+#include "fabric/peer/private_sets.hpp"
+
 namespace hanse::fabric {
 namespace {
 
@@ -44,6 +48,13 @@ struct PrivateData::Search {
   std::function<void(Committer::Reconciled)> then;
   std::size_t unanswered = 1;
 
+  // A value counts only if its hashes are among the open ones.
+  void add(const PrivateValue& value) {
+    while (auto wanted = open.extract(row_key(RowTag::transient, ref_of(value))))
+      found.writes.emplace_back(std::move(wanted.mapped()), KeyWrite{value.write.key, value.write.is_delete,
+                                                                     value.write.is_delete ? "" : value.write.value});
+  }
+
   void end_one() {
     if (then && (--unanswered == 0 || open.empty())) std::exchange(then, {})(std::move(found));
   }
@@ -61,6 +72,24 @@ void PrivateData::store(std::vector<PrivateValue> values, Done done) {
     });
   };
   committer_.push(Committer::Transient{std::move(values), std::move(on_stored)});
+}
+
+// The receiver decides by the collection's configuration which peers may fetch the set from it.
+void PrivateData::push_to_fabric(const RemotePeer& peer, const PrivateValues& part, const Collection& collection,
+                                 std::function<void(const net::GrpcAnswer&)> then) {
+  const PrivateValue& first = part.values.front();
+  PrivatePayload payload{first.scope.collection, first.scope.chaincode, first.tx_id, encode_private_set(part.values),
+                         state_.view->head.height};
+  payload.collection_configs.configs.push_back({collection.config});
+  context_.gossip->request(
+      peer.gossip_id,
+      {.channel = state_.config->id, .tag = kGossipTagChannel, .private_data = PrivateDataMessage{std::move(payload)}},
+      std::chrono::seconds(3), [then = std::move(then)](const Result<GossipMessage>& response) {
+        const std::string error = !response       ? response.error().text
+                                  : response->ack ? printable(response->ack->error)
+                                                  : "unexpected response";
+        then(error.empty() ? net::GrpcAnswer() : grpc_failure(GrpcCode::unavailable, error));
+      });
 }
 
 void PrivateData::distribute(const std::vector<PrivateValue>& values, const Definitions& definitions, Done done) {
@@ -82,14 +111,16 @@ void PrivateData::distribute(const std::vector<PrivateValue>& values, const Defi
     const auto counts = std::make_shared<std::pair<std::int64_t, std::int64_t>>(
         required, std::ssize(peers) - required);  // lacking, spare
     const std::string message = peers.empty() ? "" : discovery_.signed_message(encode(part));
-    for (const RemotePeer& peer : peers)
-      peer.client->call(kPushPrivate, message, std::chrono::seconds(3),
-                        [all, counts, address = peer.status.address](const net::GrpcAnswer& answer) {
-                          if (answer && --counts->first == 0) all->end_one({});
-                          if (!answer && --counts->second < 0)
-                            all->end_one(fail(Code::unreachable, "Failed disseminating private data to {}: {}", address,
-                                              answer.error().message));
-                        });
+    for (const RemotePeer& peer : peers) {
+      auto on_response = [all, counts, address = peer.status.address](const net::GrpcAnswer& answer) {
+        if (answer && --counts->first == 0) all->end_one({});
+        if (!answer && --counts->second < 0)
+          all->end_one(
+              fail(Code::unreachable, "Failed disseminating private data to {}: {}", address, answer.error().message));
+      };
+      if (peer.runs_fabric()) push_to_fabric(peer, part, *collection, std::move(on_response));
+      else peer.client->call(kPushPrivate, message, std::chrono::seconds(3), std::move(on_response));
+    }
   }
   store(values, [all](const Result<void>& stored) { all->end_one(stored); });
 }
@@ -97,10 +128,49 @@ void PrivateData::distribute(const std::vector<PrivateValue>& values, const Defi
 void PrivateData::handle_push(std::string_view values, Done done) {
   auto reported = decode<PrivateValues>(values);
   if (!reported) return done(pass(reported));
-  if (!std::ranges::all_of(reported->values,
-                           [this](const PrivateValue& one) { return is_member(one.scope, context_.msp_id()); }))
+  store_pushed(std::move(reported->values), std::move(done));
+}
+
+void PrivateData::handle_push(const PrivatePayload& payload, Done done) {
+  auto values = decode_private_set(payload.tx_id, {payload.chaincode, payload.collection}, payload.set);
+  if (values) store_pushed(std::move(*values), std::move(done));
+  else done(pass(values));
+}
+
+void PrivateData::store_pushed(std::vector<PrivateValue> values, Done done) {
+  if (!std::ranges::all_of(values, [this](const PrivateValue& one) { return is_member(one.scope, context_.msp_id()); }))
     return done(fail(Code::refused, "this peer's organisation is not a member of the collection"));
-  store(std::move(reported->values), std::move(done));
+  store(std::move(values), std::move(done));
+}
+
+RemotePvtDataResponse PrivateData::handle_fetch(const IdentityPtr& peer, RemotePvtDataRequest request) const {
+  std::erase_if(request.digests, [&](const PvtDataDigest& digest) {
+    const Collection* collection = state_.definitions->find(Scope{digest.chaincode, digest.collection});
+    return !collection || !collection->admits(peer);
+  });
+  RowReader reader(*state_.view);
+  RemotePvtDataResponse response{find_private_sets(std::move(request.digests), reader)};
+  return reader.status() ? std::move(response) : RemotePvtDataResponse();
+}
+
+void PrivateData::fetch_from_fabric(const std::shared_ptr<Search>& search, const RemotePeer& remote,
+                                    const PrivateRefs& asked) {
+  std::set<PvtDataDigest> digests;
+  for (const PrivateRef& ref : asked.refs)
+    digests.insert({ref.tx_id, ref.scope.chaincode, ref.scope.collection, ref.version.block, ref.version.tx});
+  const auto on_response = [search](const Result<GossipMessage>& response) {
+    if (response && response->private_res)
+      for (const auto& [digest, sets] : response->private_res->elements)
+        for (const std::string& set : sets)
+          if (const auto values = decode_private_set(digest.tx_id, {digest.chaincode, digest.collection}, set))
+            for (const PrivateValue& value : *values) search->add(value);
+    search->end_one();
+  };
+  context_.gossip->request(remote.gossip_id,
+                           {.channel = state_.config->id,
+                            .tag = kGossipTagChannel,
+                            .private_req = RemotePvtDataRequest{std::vector(digests.begin(), digests.end())}},
+                           std::chrono::seconds(10), on_response);
 }
 
 std::string PrivateData::handle_fetch(const IdentityPtr& peer, std::string_view refs) const {
@@ -123,14 +193,15 @@ void PrivateData::fetch_from(const std::shared_ptr<Search>& search, const Remote
     if (is_member(ref.scope, remote.identity->msp_id)) asked.refs.push_back(ref);
   if (asked.refs.empty()) return;
   ++search->unanswered;
+  if (remote.runs_fabric()) {
+    fetch_from_fabric(search, remote, asked);
+    return;
+  }
   remote.client->call(
       kFetchPrivate, discovery_.signed_message(encode(asked)), std::chrono::seconds(10),
       [search](const net::GrpcAnswer& answer) {
         for (const PrivateValue& value : decode<PrivateValues>(answer.value_or("")).value_or(PrivateValues()).values)
-          while (auto wanted = search->open.extract(row_key(RowTag::transient, ref_of(value))))
-            search->found.writes.emplace_back(
-                std::move(wanted.mapped()),
-                KeyWrite{value.write.key, value.write.is_delete, value.write.is_delete ? "" : value.write.value});
+          search->add(value);
         search->end_one();
       });
 }

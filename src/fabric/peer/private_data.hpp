@@ -6,6 +6,7 @@
 #pragma once
 #include "fabric/peer/discovery.hpp"
 #include "fabric/validator/committer.hpp"
+#include "fabric/wire/gossip.hpp"
 
 namespace hanse::fabric {
 
@@ -41,6 +42,9 @@ class PrivateData {
   // These handle the kPushPrivate and kFetchPrivate requests of an authenticated peer.
   void handle_push(std::string_view values, Done done);
   std::string handle_fetch(const IdentityPtr& peer, std::string_view refs) const;
+  // These handle the same requests of a Fabric peer.
+  void handle_push(const PrivatePayload& payload, Done done);
+  RemotePvtDataResponse handle_fetch(const IdentityPtr& peer, RemotePvtDataRequest request) const;
 
  private:
   struct Search;
@@ -51,8 +55,12 @@ class PrivateData {
 
   void scan_missing(const Scope& scope, RowReader& reader, std::vector<PrivateRef>& refs);
   void store(std::vector<PrivateValue> values, Done done);
+  void store_pushed(std::vector<PrivateValue> values, Done done);
+  void push_to_fabric(const RemotePeer& peer, const PrivateValues& part, const Collection& collection,
+                      std::function<void(const net::GrpcAnswer&)> then);
   void search(std::vector<PrivateRef> refs, std::function<void(Committer::Reconciled)> then);
   void fetch_from(const std::shared_ptr<Search>& search, const RemotePeer& remote);
+  void fetch_from_fabric(const std::shared_ptr<Search>& search, const RemotePeer& remote, const PrivateRefs& asked);
   bool is_member(const Scope& scope, const std::string& msp_id) const;
 
   PeerContext& context_;

@@ -26,7 +26,7 @@ net::GrpcServerConfig limited_grpc_config(GrpcPort port, const net::GrpcLimits& 
   // Every chaincode process connects from the loopback address.
   if (port == GrpcPort::chaincode) config.limits.connections_per_address_max = limits.connections_max;
   for (const auto& [path, handler] : methods)
-    if (path.starts_with("/hanse.") || path == kOrdererDeliver || path == kPeerDeliver)
+    if (path.starts_with("/hanse.") || path.starts_with("/gossip.") || path == kOrdererDeliver || path == kPeerDeliver)
       config.link_methods.insert(path);
 
   std::array<Counter*, kRejectionLabels.size()> counters{};

@@ -1,56 +1,14 @@
 // SPDX-License-Identifier: Apache-2.0
 // Copyright the Hanse authors
-// The messages of the discovery service, and the gossip messages in which it describes a peer.
+// The messages of the discovery service.
 #pragma once
+#include "fabric/wire/gossip.hpp"
 #include "fabric/wire/lifecycle.hpp"
 #include "fabric/wire/transaction.hpp"
 
 namespace hanse::fabric {
 
 inline constexpr const char* kDiscover = "/discovery.Discovery/Discover";
-
-inline constexpr std::int32_t kGossipTagEmpty = 1;
-inline constexpr std::int32_t kGossipTagChannelOrOrganisation = 5;
-
-struct PeerTime {
-  std::uint64_t inc_num = 0, seq_num = 0;
-  static void fields(auto& self, auto&& field) { field(1, self.inc_num), field(2, self.seq_num); }
-};
-
-struct GossipMember {
-  std::string endpoint, pki_id;
-  static void fields(auto& self, auto&& field) { field(1, self.endpoint), field(3, self.pki_id); }
-};
-
-struct AliveMessage {
-  GossipMember membership;
-  PeerTime timestamp;
-  static void fields(auto& self, auto&& field) { field(1, self.membership), field(2, self.timestamp); }
-};
-
-struct PeerProperties {
-  std::uint64_t ledger_height = 0;
-  std::vector<ChaincodeName> chaincodes;
-  static void fields(auto& self, auto&& field) { field(1, self.ledger_height), field(3, self.chaincodes); }
-};
-
-struct StateInfo {
-  PeerTime timestamp;
-  std::string pki_id, channel_mac;
-  PeerProperties properties;
-  static void fields(auto& self, auto&& field) {
-    field(2, self.timestamp), field(3, self.pki_id), field(4, self.channel_mac), field(5, self.properties);
-  }
-};
-
-struct GossipMessage {
-  std::int32_t tag = 0;
-  std::optional<AliveMessage> alive_msg;
-  std::optional<StateInfo> state_info;
-  static void fields(auto& self, auto&& field) {
-    field(3, self.tag), field(5, self.alive_msg), field(15, self.state_info);
-  }
-};
 
 struct DiscoveredPeer {
   std::optional<Envelope> state_info;

@@ -95,36 +95,40 @@ const kRenamed = `
   FabricMspConfig.revocation_lists=revocation_list FabricMspConfig.units=organizational_unit_identifiers
   FilteredAction.event=chaincode_event FilteredActions.actions=chaincode_actions
   FilteredBlock.transactions=filtered_transactions FilteredTransaction.actions=transaction_actions
-  FilteredTransaction.code=tx_validation_code HashedSet.reads=hashed_reads HashedSet.writes=hashed_writes
-  HeaderExtension.chaincode=chaincode_id InstalledChaincodes.chaincodes=installed_chaincodes
-  InvocationSpec.spec=chaincode_spec KeyRead.key=key_hash KeyRequest.key=id KeySet.ranges=range_queries_info
-  KeyValue.chaincode=namespace KeyWrite.key=key_hash KeyWrite.value=value_hash
-  ListedDefinitions.definitions=approved_chaincode_definitions ListedDefinitions.definitions=chaincode_definitions
-  MetadataEntry.name=metakey MetadataWrite.key=key_hash MspPrincipal.kind=principal_classification
-  MspRole.msp_id=msp_identifier NamespaceSet.collections=collection_hashed_rwset NamespaceSet.name=namespace
-  NamespaceSet.set=rwset NodeUnits.admin=admin_ou_identifier NodeUnits.client=client_ou_identifier
-  NodeUnits.orderer=orderer_ou_identifier NodeUnits.peer=peer_ou_identifier NumberValue.number=width
-  OrganizationUnit.certifiers=certifiers_identifier OrganizationUnit.msp_id=msp_identifier
-  OrganizationUnit.unit=organizational_unit_identifier Page.size=fetched_records_count Page.size=pageSize
-  PrincipalKind.unit=ORGANIZATION_UNIT PrivateNamespaceSet.collections=collection_pvt_rwset
-  PrivateNamespaceSet.name=namespace PrivateSet.namespaces=ns_pvt_rwset ProcessedTransaction.code=validationCode
-  ProcessedTransaction.envelope=transactionEnvelope ProposalPayload.transient=TransientMap
-  ProposalRequest.organisations=endorsing_organizations ProposalRequest.organisations=target_organizations
-  ProposalRequest.proposal=proposed_transaction ProposalRequest.tx_id=transaction_id
-  QueriedDefinition<Approvals>.last=approvals QueriedDefinition<ChaincodeSource>.last=source
-  QueryRequest.page=metadata QueryResponse.page=metadata RangeQuery.is_exhausted=itr_exhausted
-  RangeQuery.reads=raw_reads RangeQuery.summary=reads_merkle_hashes RangeReads.reads=kv_reads
-  RangeRequest.page=metadata RangeSummary.hashes=max_level_hashes ReadWriteSet.namespaces=ns_rwset
-  ResponsePayload.action=extension SeekInfo.fails_if_not_ready=behavior SeekInfo.headers_only=content_type
-  SerializedIdentity.certificate=id_bytes ShimAbilities.get_multiple_max=max_size_get_multiple_keys
-  ShimAbilities.use_get_multiple=use_get_multiple_keys ShimAbilities.write_batch_max=max_size_write_batch
-  ShimMessage.event=chaincode_event ShimType.register_chaincode=REGISTER SignedProposal.proposal=proposal_bytes
-  StateData.number=Int64 StateData.text=String StateMetadata.field_names=fields
-  StaticCollection.members=member_orgs_policy SubmitRequest.transaction=prepared_transaction
-  SubmitRequest.tx_id=transaction_id TextList.items=values TextValue.text=channel_id TextValue.text=name
-  TextValue.text=package_id TextValue.text=policy_ref TextValue.text=resultBytes TextValue.text=timeout
-  UnitIdentifier.unit=organizational_unit_identifier ValidationInfo.parameter=validation_parameter
-  ValidationInfo.plugin=validation_plugin Version.block=block_num Version.tx=tx_num WriteRecords.records=rec
+  FilteredTransaction.code=tx_validation_code GossipEnvelope.secret=secret_envelope HashedSet.reads=hashed_reads
+  HashedSet.writes=hashed_writes HeaderExtension.chaincode=chaincode_id
+  InstalledChaincodes.chaincodes=installed_chaincodes InvocationSpec.spec=chaincode_spec KeyRead.key=key_hash
+  KeyRequest.key=id KeySet.ranges=range_queries_info KeyValue.chaincode=namespace KeyWrite.key=key_hash
+  KeyWrite.value=value_hash ListedDefinitions.definitions=approved_chaincode_definitions
+  ListedDefinitions.definitions=chaincode_definitions MetadataEntry.name=metakey MetadataWrite.key=key_hash
+  MspPrincipal.kind=principal_classification MspRole.msp_id=msp_identifier
+  NamespaceSet.collections=collection_hashed_rwset NamespaceSet.name=namespace NamespaceSet.set=rwset
+  NodeUnits.admin=admin_ou_identifier NodeUnits.client=client_ou_identifier NodeUnits.orderer=orderer_ou_identifier
+  NodeUnits.peer=peer_ou_identifier NumberValue.number=width OrganizationUnit.certifiers=certifiers_identifier
+  OrganizationUnit.msp_id=msp_identifier OrganizationUnit.unit=organizational_unit_identifier
+  Page.size=fetched_records_count Page.size=pageSize PrincipalKind.unit=ORGANIZATION_UNIT
+  PrivateNamespaceSet.collections=collection_pvt_rwset PrivateNamespaceSet.name=namespace
+  PrivatePayload.chaincode=namespace PrivatePayload.collection=collection_name PrivatePayload.set=private_rwset
+  PrivatePayload.simulated_at_height=private_sim_height PrivateSet.namespaces=ns_pvt_rwset
+  ProcessedTransaction.code=validationCode ProcessedTransaction.envelope=transactionEnvelope
+  ProposalPayload.transient=TransientMap ProposalRequest.organisations=endorsing_organizations
+  ProposalRequest.organisations=target_organizations ProposalRequest.proposal=proposed_transaction
+  ProposalRequest.tx_id=transaction_id PvtDataDigest.block=block_seq PvtDataDigest.chaincode=namespace
+  PvtDataDigest.tx=seq_in_block PvtDataElement.sets=payload QueriedDefinition<Approvals>.last=approvals
+  QueriedDefinition<ChaincodeSource>.last=source QueryRequest.page=metadata QueryResponse.page=metadata
+  RangeQuery.is_exhausted=itr_exhausted RangeQuery.reads=raw_reads RangeQuery.summary=reads_merkle_hashes
+  RangeReads.reads=kv_reads RangeRequest.page=metadata RangeSummary.hashes=max_level_hashes
+  ReadWriteSet.namespaces=ns_rwset ResponsePayload.action=extension SeekInfo.fails_if_not_ready=behavior
+  SeekInfo.headers_only=content_type SerializedIdentity.certificate=id_bytes
+  ShimAbilities.get_multiple_max=max_size_get_multiple_keys ShimAbilities.use_get_multiple=use_get_multiple_keys
+  ShimAbilities.write_batch_max=max_size_write_batch ShimMessage.event=chaincode_event
+  ShimType.register_chaincode=REGISTER SignedProposal.proposal=proposal_bytes StateData.number=Int64
+  StateData.text=String StateMetadata.field_names=fields StaticCollection.members=member_orgs_policy
+  SubmitRequest.transaction=prepared_transaction SubmitRequest.tx_id=transaction_id TextList.items=values
+  TextValue.text=channel_id TextValue.text=name TextValue.text=package_id TextValue.text=policy_ref
+  TextValue.text=resultBytes TextValue.text=timeout UnitIdentifier.unit=organizational_unit_identifier
+  ValidationInfo.parameter=validation_parameter ValidationInfo.plugin=validation_plugin Version.block=block_num
+  Version.tx=tx_num WriteRecords.records=rec
 `.trim().split(/\s+/);
 
 // Fields that the structs do not declare. The decoder skips them.
@@ -221,7 +225,7 @@ function compareMessage(struct = '', message = '') {
   for (const [number, theirs] of published.messages.get(message)) {
     const field = ours.messages.get(struct).get(number);
     if (!field) {
-      // Of gossip, only the fields that discovery clients read are declared.
+      // Of gossip, only the fields that Hanse uses are declared.
       if (!message.startsWith('gossip.')) found.omitted.add(`${message}.${theirs.name}`);
       continue;
     }

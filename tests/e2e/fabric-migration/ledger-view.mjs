@@ -58,5 +58,5 @@ export async function expectView(node, expected) {
   assert(expected.privateData.length > 0, 'there is no private data to compare');
   assert.deepEqual(got.results, expected.results);
   assert.deepEqual(got.reads, expected.reads);
-  assert.deepEqual(got.privateData.filter(changesState), expected.privateData.filter(changesState));
+  assert.deepEqual(got.privateData, expected.privateData.filter(changesState));
 }

@@ -136,6 +136,7 @@ Result<void> GrpcConnection::take(BytesView received) {
     if (!is_ready_ && tls_->is_established()) {
       is_ready_ = true;
       peer_ = std::make_shared<TlsPeer>(tls_->peer());
+      for (const auto& [id, stream] : streams_) stream->peer_ = peer_;  // A client opens streams before the handshake.
     }
     if (tls_->out().size() > 2 * kWriteBytes)
       return fail(Code::too_large, "the peer is not reading from the connection");
