@@ -64,7 +64,12 @@ void Gossip::tick() {
 }
 
 void Gossip::dial(const std::string& address) {
-  if (const auto client = dialer_.client(address, authorities_)) add_link((*client)->open(kGossipStream), address);
+  const auto client = dialer_.client(address, authorities_);
+  if (!client) return;
+  const GrpcStreamPtr stream = (*client)->open(kGossipStream);
+  add_link(stream, address);
+  // The handler keeps the client, because the dialer may evict one that nothing else owns.
+  stream->on_end = [on_end = stream->on_end, kept = *client](const GrpcStatus& status) { on_end(status); };
 }
 
 void Gossip::add_link(const GrpcStreamPtr& stream, const std::string& dialled) {

@@ -53,11 +53,11 @@ void BlockPuller::follow_election() {
 void BlockPuller::check_for_withholding() {
   const ChannelConfig& config = *state_.config;
   const TimeMs now_ms = context_.runtime.steady_ms();
-  if (config.consensus == ConsensusKind::raft || orderer_link() != OrdererLink::remote ||
-      now_ms - probed_ms_ < kProbeOrdererEveryMs)
+  if (config.consensus == ConsensusKind::raft || config.origin == Origin::hanse ||
+      orderer_link() != OrdererLink::remote || now_ms - probed_ms_ < kProbeOrdererEveryMs)
     return;
   probed_ms_ = now_ms;
-  const bool is_starved = next_ == state_.view->head.height;
+  const bool is_starved = next_ == state_.view->head.height && now_ms - heard_ms_ > kWithheldAfterMs;
   if (std::exchange(claimed_height_, 0) > next_ && is_starved) {
     drop_source("another orderer has newer blocks");
     return;

@@ -11,6 +11,7 @@
 namespace hanse::fabric {
 namespace {
 
+constexpr std::size_t kDigestsPerRequest = 50;  // Fabric does not limit a response, and cannot send one over 100 MiB.
 constexpr std::size_t kRefsPerBatch = 1000, kAnswerBytesMax = 64u << 20;
 
 // Calls `done` once: with the first failure, or when all parts have succeeded.
@@ -133,8 +134,12 @@ void PrivateData::handle_push(std::string_view values, Done done) {
 
 void PrivateData::handle_push(const PrivatePayload& payload, Done done) {
   auto values = decode_private_set(payload.tx_id, {payload.chaincode, payload.collection}, payload.set);
-  if (values) store_pushed(std::move(*values), std::move(done));
-  else done(pass(values));
+  // Fabric does not try another receiver, so a peer that has not reached the collection's definition must accept the
+  // set. If it turns out not to be a member, it erases the values at commit.
+  if (!values) done(pass(values));
+  else if (state_.definitions->find(Scope{payload.chaincode, payload.collection}))
+    store_pushed(std::move(*values), std::move(done));
+  else store(std::move(*values), std::move(done));
 }
 
 void PrivateData::store_pushed(std::vector<PrivateValue> values, Done done) {
@@ -166,11 +171,15 @@ void PrivateData::fetch_from_fabric(const std::shared_ptr<Search>& search, const
             for (const PrivateValue& value : *values) search->add(value);
     search->end_one();
   };
-  context_.gossip->request(remote.gossip_id,
-                           {.channel = state_.config->id,
-                            .tag = kGossipTagChannel,
-                            .private_req = RemotePvtDataRequest{std::vector(digests.begin(), digests.end())}},
-                           std::chrono::seconds(10), on_response);
+  while (!digests.empty()) {
+    RemotePvtDataRequest request;
+    while (!digests.empty() && request.digests.size() < kDigestsPerRequest)
+      request.digests.push_back(std::move(digests.extract(digests.begin()).value()));
+    ++search->unanswered;
+    context_.gossip->request(
+        remote.gossip_id, {.channel = state_.config->id, .tag = kGossipTagChannel, .private_req = std::move(request)},
+        std::chrono::seconds(10), on_response);
+  }
 }
 
 std::string PrivateData::handle_fetch(const IdentityPtr& peer, std::string_view refs) const {
@@ -192,11 +201,11 @@ void PrivateData::fetch_from(const std::shared_ptr<Search>& search, const Remote
   for (const auto& [key, ref] : search->open)
     if (is_member(ref.scope, remote.identity->msp_id)) asked.refs.push_back(ref);
   if (asked.refs.empty()) return;
-  ++search->unanswered;
   if (remote.runs_fabric()) {
     fetch_from_fabric(search, remote, asked);
     return;
   }
+  ++search->unanswered;
   remote.client->call(
       kFetchPrivate, discovery_.signed_message(encode(asked)), std::chrono::seconds(10),
       [search](const net::GrpcAnswer& answer) {

@@ -9,7 +9,8 @@
 namespace hanse::fabric {
 namespace {
 
-constexpr std::size_t kFoundSetsBytesMax = 64U << 20;
+// A request is served on the loop, so everything that it reads counts towards the limit.
+constexpr std::size_t kFoundSetsBytesMax = 64U << 20, kBytesPerDigest = 4096;
 
 // Finds the key with that hash among the writes up to that version, so a purged key stays unknown.
 std::optional<std::string> find_private_key(const PrivateRef& ref, RowReader& reader) {
@@ -102,13 +103,17 @@ std::vector<PvtDataElement> find_private_sets(std::vector<PvtDataDigest> digests
   std::size_t bytes = 0;
   for (PvtDataDigest& digest : digests) {
     if (bytes >= kFoundSetsBytesMax) break;
-    if (std::exchange(loaded, digest.block) != digest.block)
-      data = decode<Block>(reader.block(digest.block).value_or("")).value_or(Block()).data.value_or(BlockData());
+    if (std::exchange(loaded, digest.block) != digest.block) {
+      const std::string block = reader.block(digest.block).value_or("");
+      bytes += std::min(block.size(), kFoundSetsBytesMax / 4);  // A huge block must leave room for its sets.
+      data = decode<Block>(block).value_or(Block()).data.value_or(BlockData());
+    }
     const Scope scope{digest.chaincode, digest.collection};
     const auto hashed =
         digest.tx < data.envelopes.size() ? find_hashed_set(data.envelopes[digest.tx], scope) : std::nullopt;
     auto set =
         hashed ? rebuild_private_set({digest.tx_id, {digest.block, digest.tx}, scope}, *hashed, reader) : std::nullopt;
+    bytes += kBytesPerDigest + (digest.tx < data.envelopes.size() ? data.envelopes[digest.tx].size() : 0);
     if (!set) continue;
     bytes += set->size();
     found.push_back({std::move(digest), {std::move(*set)}});

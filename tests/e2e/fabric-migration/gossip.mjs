@@ -105,7 +105,7 @@ async function endorseAcrossKinds(network) {
 async function rebuildFabricPeer(network, history) {
   const [org1] = network.orgs;
   await org1.fabric.stop();
-  const node = await network.addFabricPeer(org1, { bootstrap: [network.hansePeers[0].address], privateDataWait: '0s', reconcileInterval: '1s' });
+  const node = await network.addFabricPeer(org1, { bootstrap: [network.hansePeers[0].address], reconcileInterval: '1s' });
   await node.start();
   payloadOf(await network.joinPeer(asOrg(node)));
   await install(network, history.packages.at(-1), [asOrg(node)]);
