@@ -27,7 +27,7 @@ const kMixed = {
     { name: 'pulled', members: kBoth },
     { name: 'first', members: or('Org1MSP.member') }),
 };
-// A Fabric peer that cannot get a write set waits for 60 s before it commits the block.
+// Shorter than the minute for which a Fabric peer holds a block whose private data it cannot get.
 const kPromptMs = 30_000;
 
 const asOrg = node => ({ ...node.org, peer: node.client });
