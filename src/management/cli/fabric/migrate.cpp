@@ -133,7 +133,7 @@ void add_migrate(cli::Commands& commands) {
       "hanse migrate compare mychannel --dir /srv/peer1 --peer peer0.org1.example.com:7051",
       [options, first_block](cli::Format format) { return migrate_compare(*options, *first_block, format); });
   for (cli::Command* app : {&check, &import, &compare}) add_source_options(*app, *options);
-  compare.add_option("--from", *first_block, "first block to compare (default: the first that both peers have)");
+  compare.add_option("--from-block", *first_block, "first block to compare (default: the first that both peers have)");
 }
 
 }  // namespace hanse::fabric
