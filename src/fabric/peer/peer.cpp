@@ -220,26 +220,24 @@ net::GrpcMethods Peer::methods() {
       {kPeerDeliver, deliver("event/Block", nullptr)},
       {"/protos.Deliver/DeliverFiltered", deliver("event/FilteredBlock", filtered_block)},
       {kDeliverWithPrivateData, deliver("event/Block", block_with_private_data)},
-      {kProbePeer,
-       for_peers(
-           [](PeerChannel& channel, const IdentityPtr& peer, const std::string& data, const GrpcStreamPtr& stream) {
-             const PeerStatus reported = decode<PeerStatus>(data).value_or(PeerStatus());
-             channel.when_current(reported.waits ? reported.height : 0, [&channel, peer, reported, stream] {
-               net::answer(*stream, channel.discovery().answer(peer, reported));
-             });
-           })},
+      {kProbePeer, for_peers([](PeerChannel& channel, const IdentityPtr& peer, const std::string& data,
+                                const GrpcStreamPtr& stream) {
+         const PeerStatus reported = decode<PeerStatus>(data).value_or(PeerStatus());
+         channel.when_current(reported.waits ? reported.height : 0, [&channel, peer, reported, stream] {
+           net::answer(*stream, channel.discovery().answer(peer, reported));
+         });
+       })},
       {kFetchPrivate, for_peers([](PeerChannel& channel, const IdentityPtr& peer, const std::string& data,
                                    const GrpcStreamPtr& stream) {
          net::answer(*stream, channel.private_data().handle_fetch(peer, data));
        })},
       {kPushPrivate,
-       for_peers(
-           [](PeerChannel& channel, const IdentityPtr&, const std::string& data, const GrpcStreamPtr& stream) {
-             channel.private_data().handle_push(data, [stream](const Result<void>& kept) {
-               net::answer(*stream,
-                           kept ? net::GrpcAnswer() : grpc_failure(GrpcCode::failed_precondition, kept.error().text));
-             });
-           })}};
+       for_peers([](PeerChannel& channel, const IdentityPtr&, const std::string& data, const GrpcStreamPtr& stream) {
+         channel.private_data().handle_push(data, [stream](const Result<void>& kept) {
+           net::answer(*stream,
+                       kept ? net::GrpcAnswer() : grpc_failure(GrpcCode::failed_precondition, kept.error().text));
+         });
+       })}};
   all.merge(gossip_.methods());
   return all;
 }
