@@ -122,4 +122,9 @@ const Collection* Definitions::find(const Scope& scope) const {
   return found == among.end() ? nullptr : &found->second;
 }
 
+bool Definitions::is_member(const Scope& scope, const std::string& msp_id) const {
+  const Collection* collection = find(scope);
+  return collection && collection->organisations.contains(msp_id);
+}
+
 }  // namespace hanse::fabric

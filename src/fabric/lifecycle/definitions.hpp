@@ -44,6 +44,7 @@ struct Definitions {
 
   const Definition* find(const std::string& name) const;  // Also finds `_lifecycle`. Returns null if undefined.
   const Collection* find(const Scope& scope) const;       // Also finds implicit collections.
+  bool is_member(const Scope& scope, const std::string& msp_id) const;  // False if the collection is undefined.
 
   std::map<std::string, Definition> chaincodes;
   std::map<StateKey, Version> sequences;  // Caches the versions of the sequence keys, which every transaction reads.

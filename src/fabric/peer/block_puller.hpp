@@ -3,7 +3,7 @@
 // Fetches a peer's blocks from the local orderer, else from its organisation's leader (leader_election.hpp), else from
 // the channel's orderers, else from other peers. It switches to the next source if one fails, sends an invalid block,
 // or withholds blocks that other peers have. It first requests a remote source's newest header, which shows that the
-// source works even if the channel is idle. Under BFT it also asks the other orderers for theirs, in turn.
+// source works even if the channel is idle. Fabric's BFT orderers are also asked for their heights, in turn.
 #pragma once
 #include "fabric/peer/discovery.hpp"
 #include "fabric/peer/fork_detector.hpp"

@@ -61,11 +61,6 @@ struct PrivateData::Search {
   }
 };
 
-bool PrivateData::is_member(const Scope& scope, const std::string& msp_id) const {
-  const Collection* collection = state_.definitions->find(scope);
-  return collection && collection->organisations.contains(msp_id);
-}
-
 void PrivateData::store(std::vector<PrivateValue> values, Done done) {
   auto on_stored = [this, &loop = context_.service.loop, done = std::move(done)](const Result<void>& stored) mutable {
     loop.post([this, stored, done = std::move(done)]() mutable {
@@ -143,7 +138,9 @@ void PrivateData::handle_push(const PrivatePayload& payload, Done done) {
 }
 
 void PrivateData::store_pushed(std::vector<PrivateValue> values, Done done) {
-  if (!std::ranges::all_of(values, [this](const PrivateValue& one) { return is_member(one.scope, context_.msp_id()); }))
+  if (!std::ranges::all_of(values, [this](const PrivateValue& one) {
+        return state_.definitions->is_member(one.scope, context_.msp_id());
+      }))
     return done(fail(Code::refused, "this peer's organisation is not a member of the collection"));
   store(std::move(values), std::move(done));
 }
@@ -199,7 +196,7 @@ std::string PrivateData::handle_fetch(const IdentityPtr& peer, std::string_view 
 void PrivateData::fetch_from(const std::shared_ptr<Search>& search, const RemotePeer& remote) {
   PrivateRefs asked;
   for (const auto& [key, ref] : search->open)
-    if (is_member(ref.scope, remote.identity->msp_id)) asked.refs.push_back(ref);
+    if (state_.definitions->is_member(ref.scope, remote.identity->msp_id)) asked.refs.push_back(ref);
   if (asked.refs.empty()) return;
   if (remote.runs_fabric()) {
     fetch_from_fabric(search, remote, asked);

@@ -61,7 +61,6 @@ class PrivateData {
   void search(std::vector<PrivateRef> refs, std::function<void(Committer::Reconciled)> then);
   void fetch_from(const std::shared_ptr<Search>& search, const RemotePeer& remote);
   void fetch_from_fabric(const std::shared_ptr<Search>& search, const RemotePeer& remote, const PrivateRefs& asked);
-  bool is_member(const Scope& scope, const std::string& msp_id) const;
 
   PeerContext& context_;
   const ChannelState& state_;

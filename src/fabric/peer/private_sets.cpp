@@ -4,6 +4,7 @@
 
 #include <algorithm>
 
+#include "fabric/lifecycle/transaction_contents.hpp"
 #include "fabric/wire/envelopes.hpp"
 
 namespace hanse::fabric {
@@ -36,12 +37,7 @@ bool has_missing_write(const PrivateRef& ref, RowReader& reader) {
 }
 
 std::optional<HashedSet> find_hashed_set(const std::string& envelope, const Scope& scope) {
-  const auto payload = open_committed_payload(decode_committed<Envelope>(envelope).payload);
-  const auto actions = decode_committed<TransactionActions>(payload ? payload->data : "").actions;
-  const auto endorsed = actions.empty() ? std::nullopt : decode_committed<ActionPayload>(actions[0].payload).action;
-  if (!endorsed) return std::nullopt;
-  const auto action =
-      decode_committed<ChaincodeAction>(decode_committed<ResponsePayload>(endorsed->response_payload).action);
+  const ChaincodeAction action = read_contents(envelope).action;
   for (const NamespaceSet& chaincode : decode_committed<ReadWriteSet>(action.results).namespaces)
     for (const CollectionSet& hashes : chaincode.collections)
       if (chaincode.name == scope.chaincode && hashes.collection == scope.collection)

@@ -20,7 +20,7 @@ Result<std::vector<PrivateValue>> decode_private_set(const std::string& tx_id, c
 std::optional<std::string> rebuild_private_set(const PrivateRef& of, const HashedSet& hashed, RowReader& reader);
 
 // Finds the sets that a Fabric peer has requested, in blocks that this peer has committed. The caller must have checked
-// that the peer may have them. Stops after 64 MiB.
+// that the peer may have them. Stops after reading about 64 MiB.
 std::vector<PvtDataElement> find_private_sets(std::vector<PvtDataDigest> digests, RowReader& reader);
 
 }  // namespace hanse::fabric

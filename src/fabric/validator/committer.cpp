@@ -20,11 +20,6 @@ Origin origin_of(bool began_under_fabric, bool follows_couchdb) {
   return follows_couchdb ? Origin::fabric_with_couchdb : Origin::fabric;
 }
 
-bool is_member_of(const Scope& scope, const Definitions& definitions, const std::string& msp_id) {
-  const Collection* collection = definitions.find(scope);
-  return collection && collection->organisations.contains(msp_id);
-}
-
 // An id maps to its first transaction, unless another with that id in the same block is valid.
 void add_locations(const ValidatedBlock& validated, LedgerWriter& writer) {
   std::map<std::string_view, TxLocation> locations;
@@ -174,7 +169,7 @@ void Committer::handle_jobs(std::vector<Job>& jobs) {
     } else if (const auto* reconciled = std::get_if<Reconciled>(&job)) {
       if (has_old_view_) continue;  // The values will be fetched again.
       for (const auto& [ref, write] : reconciled->writes) {
-        if (is_member_of(ref.scope, *state_.definitions, own_msp_id_)) writer.add_missing(ref, write);
+        if (state_.definitions->is_member(ref.scope, own_msp_id_)) writer.add_missing(ref, write);
         has_old_definitions_ |= ref.scope.chaincode == kLifecycle;
       }
     } else if (const auto* after = std::get_if<PublishAfter>(&job)) {
@@ -243,7 +238,7 @@ Result<bool> Committer::commit_next() {
   add_changes(*validated_, *state_.definitions, own_msp_id_, writer);
   if (imported_)
     for (const auto& [ref, write] : *imported_)
-      if (is_member_of(ref.scope, *state_.definitions, own_msp_id_)) writer.add_missing(ref, write);
+      if (state_.definitions->is_member(ref.scope, own_msp_id_)) writer.add_missing(ref, write);
   OutcomePtr outcome = add_block(*validated_, view->head, state_.config->origin, writer);
   TRY(write(std::move(writer)));
   unpublished_.push_back(std::move(outcome));
