@@ -1,7 +1,7 @@
 // SPDX-License-Identifier: Apache-2.0
 // Copyright the Hanse authors
 // The procedures of docs/operate/tikv.md and its runbooks: moves, backups, archives, lost journals and lost regions.
-import { readFileSync, rmSync, writeFileSync } from 'node:fs';
+import { cpSync, readFileSync, rmSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { accounts, assert, rpc, setKey, sleep, until } from '../harness/chain.mjs';
 import { editFile } from '../harness/site/heavy.mjs';
@@ -39,7 +39,10 @@ export async function move(chain, cluster) {
   let top = await heightAt(url), answers = await answersOf(url, top);
   await stop(chain);
   expectOutput(/Connection refused/, 'storage', 'move', folder, '--to', 'tikv', '--tikv', `127.0.0.1:${chain.ports.p2p}`);
+  const oldCopy = join(chain.dir, '../old-copy');
+  cpSync(folder, oldCopy, { recursive: true });
   const there = await moveToTikv(chain, folder, cluster);
+  expectOutput(/may be in use/, 'storage', 'prune', oldCopy, ...clusterOptions(cluster));
   for (const directory of there.leftovers) rmSync(directory, { recursive: true });
   await start(chain);
   await expectAnswers(url, top, answers);

@@ -9,8 +9,10 @@
 #include "node/folder/closed_group.hpp"
 #include "node/folder/group_status.hpp"
 #include "node/folder/ledger_copy.hpp"
+#include "node/folder/paths.hpp"
 #include "node/folder/pending_operation.hpp"
 #include "node/folder/store_directory.hpp"
+#include "os/files.hpp"
 #include "storage/kv/tikv/open_tikv.hpp"
 
 namespace hanse::admin {
@@ -56,6 +58,29 @@ Result<std::string> prefix_in_use(const node::NodeConfig& config, const node::Gr
   if (config.storage != node::StorageEngine::tikv) return std::string();
   const auto journal = TRY(kv::open_rocksdb(group.data_folder));
   return kv::tikv_prefix(*journal);
+}
+
+// Names the database in TiKV from which the group's ledger was moved to RocksDB.
+std::string former_prefix_file(const node::GroupFolder& group) {
+  return node::folder_of(group) + "/former-tikv-prefix";
+}
+
+Result<void> record_former_prefixes(const node::NodeConfig& config) {
+  for (const node::GroupFolder& group : config.groups) {
+    if (node::is_given_up(group.data_folder)) continue;
+    const std::string prefix = TRY(prefix_in_use(config, group));
+    TRY(write_small_file(former_prefix_file(group), prefix, kPublicMode));
+  }
+  return {};
+}
+
+// A copy of a node's directory has the same keys, so the cluster's newest database may belong to the running original.
+Result<void> check_was_moved_from(const node::GroupFolder& group, const kv::TikvDatabase& database) {
+  if (read_small_file(former_prefix_file(group)) == database.prefix) return {};
+  return fail(Code::refused,
+              "cannot prune: the ledger of group {} under {} may be in use, because this directory was not moved from "
+              "it; check that you named the node's current directory and not a copy",
+              group.id, database.prefix);
 }
 
 // A rebuild makes the other member's journal unusable.
@@ -127,6 +152,7 @@ Result<node::MoveReport> move_storage(const std::string& node_folder, std::optio
   if (to)
     for (std::string* file : {&to->ca_file, &to->cert_file, &to->key_file})
       if (std::error_code ignored; !file->empty()) *file = std::filesystem::absolute(*file, ignored).lexically_normal();
+  if (!to && config.storage == node::StorageEngine::tikv) TRY(record_former_prefixes(config));
   return node::move_ledgers(config, to, on_progress);
 }
 
@@ -164,6 +190,8 @@ Result<std::vector<std::string>> prune_storage(const std::string& node_folder,
     const auto owner = TRY(tikv_owner_of(group));
     const auto databases = TRY(kv::tikv_databases(target, owner));
     const auto in_use = TRY(databases.empty() ? std::string() : prefix_in_use(config, group));
+    for (const kv::TikvDatabase& database : databases)
+      if (!is_on_tikv && database.is_current) TRY(check_was_moved_from(group, database));
     for (const kv::TikvDatabase& database : databases) {
       if (database.prefix == in_use || (is_on_tikv && database.is_current)) continue;
       TRY(kv::delete_tikv_database(target, owner, database.prefix));

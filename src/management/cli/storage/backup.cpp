@@ -81,7 +81,7 @@ void add_backup(Commands& commands) {
       "--votes", options->restore.votes,
       "resume voting from the newest backup; use only when restoring every member of the group or channel");
   restored.add_flag("--replace-tikv", options->restore.replaces_tikv,
-                    "restore even if TiKV still has the node's ledger; its newer blocks are then no longer used");
+                    "restore even if TiKV still has the node's ledger; the node ignores the newer blocks in TiKV");
   restored.add_flag(
       "--skip-absent", options->restore.skips_absent,
       "do not wait for members that are permanently offline; any blocks stored only on those members are lost");

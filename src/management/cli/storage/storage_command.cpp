@@ -109,7 +109,7 @@ Result<Answer> run_storage_move(const StorageOptions& options, Format format) {
     answer.text += fmt::format(" Once it is running, delete {}.", fmt::join(report.leftovers, ", "));
   if (report.is_unencrypted)
     bar.notify()("warning: Hanse does not encrypt a ledger in TiKV; enable TiKV's own encryption at rest");
-  if (!is_to_tikv) answer.text += " `hanse storage prune` deletes the data in the cluster.";
+  if (!is_to_tikv) answer.text += " To delete the data in the cluster, run `hanse storage prune DIR --tikv ENDPOINTS`.";
   json.end_array().key("leftovers").begin_array();
   for (const std::string& directory : report.leftovers) json.text(directory);
   answer.json = json.end_array().end_object().take();
