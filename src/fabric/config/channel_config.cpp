@@ -13,7 +13,6 @@ namespace {
 
 constexpr std::size_t kConsentersMax = 100;
 constexpr std::uint32_t kMessageCountMax = 100'000;
-constexpr const char* kPrivateDataCapability = "V1_1_PVTDATA_EXPERIMENTAL";  // V2_0 implies it.
 
 // Returns an empty message if the value is absent.
 template <class T>
@@ -211,15 +210,12 @@ Result<void> read_ordering(const ConfigGroup& orderer, ChannelConfig& config) {
 Result<void> read_application(const ConfigGroup& application, ChannelConfig& config) {
   config.application_capabilities = TRY(capabilities_in(
       application, "Application",
-      {"V1_1", "V1_2", "V1_3", "V1_4_2", "V2_0", "V2_5", kPrivateDataCapability, kFabricRulesCapability}));
+      {"V1_1", "V1_2", "V1_3", "V1_4_2", "V2_0", "V2_5", kFabricPeersCapability, kFabricRulesCapability}));
   config.acls = TRY(value_in<Acls>(application, "ACLs"));
   if (config.origin != Origin::hanse || config.has_capability(kFabricRulesCapability))
     config.rules = ValidationRules::fabric;
   if (!config.has_v2_lifecycle())
     mark_unorderable(config, fail(Code::not_supported, "the channel must enable Application capability V2_0 or V2_5"));
-  if (config.has_capability(kPrivateDataCapability))
-    mark_unorderable(config,
-                     fail(Code::not_supported, "Application capability {} is not supported", kPrivateDataCapability));
   return {};
 }
 

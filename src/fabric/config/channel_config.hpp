@@ -16,6 +16,10 @@ inline constexpr const char *kReaders = "/Channel/Application/Readers", *kWriter
 // of Hanse that lack those rules stop at it.
 inline constexpr const char* kFabricRulesCapability = "V1_1_RESOURCETREE_EXPERIMENTAL";
 
+// The Application capability with which Hanse's orderers create only blocks and configurations that Fabric's peers
+// accept. V2_0 implies it in Fabric, and the orderers of older Hanse releases reject it.
+inline constexpr const char* kFabricPeersCapability = "V1_1_PVTDATA_EXPERIMENTAL";
+
 // Which implementation ordered a channel's block 1. A channel that began under Fabric needs no capability.
 enum class Origin : std::uint8_t { hanse, fabric, fabric_with_couchdb };
 

@@ -60,16 +60,22 @@ ConfigGroup orderer_group(const ChannelPlan& plan) {
   return group;
 }
 
+void add_capability(ConfigGroup& group, const std::string& name) {
+  auto capabilities = *decode<Capabilities>(group.values.at("Capabilities").value);
+  if (capabilities.names.try_emplace(name).second) set_value(group, "Capabilities", encode(capabilities));
+}
+
 }  // namespace
 
 void set_value(ConfigGroup& group, const std::string& key, std::string value) {
   group.values.try_emplace(key, ConfigValue{.mod_policy = kAdmins}).first->second.value = std::move(value);
 }
 
-void enable_fabric_rules(ConfigGroup& application) {
-  auto capabilities = *decode<Capabilities>(application.values.at("Capabilities").value);
-  if (capabilities.names.try_emplace(kFabricRulesCapability).second)
-    set_value(application, "Capabilities", encode(capabilities));
+void enable_fabric_rules(ConfigGroup& application) { add_capability(application, kFabricRulesCapability); }
+
+void enable_fabric_peers(ConfigGroup& application) {
+  enable_fabric_rules(application);
+  add_capability(application, kFabricPeersCapability);
 }
 
 ConfigGroup organisation_group(const PeerOrganisationPlan& plan) {
@@ -118,6 +124,7 @@ Block genesis_block(const ChannelPlan& plan) {
   set_value(root, "HashingAlgorithm", encode(TextValue{"SHA256"}));
   set_value(root, "BlockDataHashingStructure", encode(NumberValue{~0u}));
   if (plan.rules == ValidationRules::fabric) enable_fabric_rules(application);
+  if (plan.has_fabric_peers) enable_fabric_peers(application);
   set_policy(application, "Endorsement", implicit(kMajority, "Endorsement"));
   set_policy(application, "LifecycleEndorsement", implicit(kMajority, "Endorsement"));
   for (const PeerOrganisationPlan& one : plan.peers) application.groups[one.msp.name] = organisation_group(one);

@@ -22,6 +22,7 @@ struct ChannelPlan {
   BatchSize batch{500, 10u << 20, 2u << 20};
   std::int64_t time_ms = 0;
   ValidationRules rules = ValidationRules::fabric;
+  bool has_fabric_peers = false;
 };
 
 Block genesis_block(const ChannelPlan& plan);
@@ -33,6 +34,8 @@ std::vector<BftConsenter> get_consenters(const ConfigGroup& orderer, ConsensusKi
 void set_consenters(ConfigGroup& orderer, ConsensusKind kind, const std::vector<BftConsenter>& consenters);
 // Adds the capability that enables Fabric's validation rules to the Application group of a valid configuration.
 void enable_fabric_rules(ConfigGroup& application);
+// Like enable_fabric_rules(), and also adds the capability that lets Fabric's own peers join.
+void enable_fabric_peers(ConfigGroup& application);
 void set_value(ConfigGroup& group, const std::string& key, std::string value);
 
 }  // namespace hanse::fabric

@@ -8,6 +8,7 @@
 #include "base/check.hpp"
 #include "base/text_encoding.hpp"
 #include "fabric/config/config_update.hpp"
+#include "fabric/config/fabric_checks.hpp"
 #include "fabric/config/genesis.hpp"
 
 namespace hanse::fabric {
@@ -129,6 +130,17 @@ Result<void> check_listed_admins(const ChannelConfig& current, const ChannelConf
   return {};
 }
 
+Result<void> check_fabric_peers(const ChannelConfig& current, const ChannelConfig& next, bool was_imported) {
+  if (!was_imported && !next.has_capability(kFabricPeersCapability)) return {};
+  const auto checked = check_like_fabric(next);
+  if (checked) return {};
+  // Fabric's peers run on the current configuration, so they tolerate what it already has.
+  const auto before = check_like_fabric(current);
+  const bool had_fabric_peers = was_imported || current.has_capability(kFabricPeersCapability);
+  if (had_fabric_peers && !before && before.error().text == checked.error().text) return {};
+  return fail(Code::bad_request, "Fabric's peers would stop at this configuration: {}", checked.error().text);
+}
+
 bool has_non_p256_consenter(const ChannelConfig& config) {
   return std::ranges::any_of(config.consenters, is_hashed_key_id, &ConsenterEntry::tls_key);
 }
@@ -140,22 +152,29 @@ bool has_sm3_organisation(const ChannelConfig& config) {
 
 }  // namespace
 
-Result<void> check_update_admission(const ChannelConfig& current, const ChannelConfig& next, std::int64_t now_ms) {
+Result<void> check_update_admission(const ChannelConfig& current, const ChannelConfig& next, std::int64_t now_ms,
+                                    bool was_imported) {
   TRY(next.orderable);
   TRY(check_maintenance(current, next));
   TRY(check_listed_admins(current, next));
+  TRY(check_fabric_peers(current, next, was_imported));
   TRY(check_consenter_changes(current, next, now_ms));
   return check_block_validation(current, next);
 }
 
 Result<void> check_consenter_certificates(const ChannelConfig& config) {
   TRY(config.orderable);
+  if (config.has_capability(kFabricPeersCapability))
+    if (const auto checked = check_like_fabric(config); !checked)
+      return fail(Code::bad_request, "Fabric's peers would reject this configuration: {}", checked.error().text);
   const ConsenterVerifier verifier(config);
   for (const BftConsenter& one : consenters_of(config)) TRY(verifier.verify(one));
   return {};
 }
 
 VersionRestriction restriction_for_older_nodes(const ChannelConfig& current, const ChannelConfig& next) {
+  if (!current.has_capability(kFabricPeersCapability) && next.has_capability(kFabricPeersCapability))
+    return {4, "cannot prepare the channel for Fabric's peers"};
   if (!has_sm3_organisation(current) && has_sm3_organisation(next)) return {3, "organisations cannot use SM2 and SM3"};
   if (current.rules == ValidationRules::legacy && next.rules == ValidationRules::fabric)
     return {2, "cannot enable Fabric's validation rules"};

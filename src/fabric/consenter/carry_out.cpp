@@ -131,14 +131,15 @@ void Consenter::on(const group::Execute& effect) {
     const ConfigPtr config = follows_head                 ? config_
                              : parent->second.next_config ? parent->second.next_config
                                                           : parent->second.config;
-    CutBlock block = cut_block(*config, follows_head ? head_ : parent->second.seal, *envelopes, cache_);
+    const BlockSeal& parent_seal = follows_head ? head_ : parent->second.seal;
+    CutBlock block = cut_block(*config, parent_seal, *envelopes, cache_, serves_fabric(*config));
     cuts_[hash] = {std::move(block), std::move(*envelopes), config};
   }
   const Cut& cut = cuts_[hash];
   ExecutionSummary summary{hash, cut.seal.hash()};
   seals_[summary.header] = cut.seal;
   for (const std::uint32_t index : cut.deferred) summary.not_run.push_back(sha256_of({*cut.envelopes[index]}));
-  if (cut.next_config) summary.next_config = group_config_of(*cut.next_config, genesis_);
+  if (cut.next_config) summary.next_config = group_config_of(*cut.next_config, chain_id_);
   events_.emplace_back(group::Executed{std::move(summary)});
 }
 

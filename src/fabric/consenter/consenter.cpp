@@ -33,7 +33,7 @@ Result<void> Consenter::restore() {
   self_ = restored.self = voter.key_id;
   name_ = {restored.config.suite, restored.config.chain_id, restored.config.group_id};
   config_ = loaded.config;
-  genesis_ = loaded.genesis;
+  chain_id_ = loaded.chain_id;
   head_ = loaded.head;
   head_proposal_ = restored.head.proposal;
   bodies_.clear();
@@ -47,7 +47,7 @@ Result<void> Consenter::restore() {
   store_id_ = loaded.store_id;
   stores_ = std::move(loaded.stores);
   StoreRank& rank = stores_.own_rank;
-  if (rank == StoreRank::unconfirmed && height() == 1 && config_->consenters.size() == 1 && keys_.votes_in(*config_)) {
+  if (rank == StoreRank::unconfirmed && is_at_base() && config_->consenters.size() == 1 && keys_.votes_in(*config_)) {
     rank = StoreRank::unwitnessed;
     TRY(blocks_.save(stores_));
   }
@@ -55,7 +55,7 @@ Result<void> Consenter::restore() {
   if ((rank == StoreRank::unconfirmed || rank == StoreRank::later) && restored.records.empty() &&
       !PLANTED(lost_disk_votes)) {
     restored.records.emplace_back(group::VotesLostRecord{static_cast<std::uint64_t>(store_id_)});
-    if (rank == StoreRank::unconfirmed) witnesses_.emplace(self_, store_id_);
+    if (rank == StoreRank::unconfirmed) witnesses_.emplace(self_, store_id_, blocks_.base().number + 1);
   }
   core_.emplace(std::move(restored), limits_);
   return {};

@@ -72,6 +72,12 @@ class Consenter final : private node::CoreHost {
   const ConfigPtr& config() const { return config_; }
   const NodeId& self() const { return self_; }
   std::uint64_t height() const { return head_.number + 1; }
+  // Returns true if this consenter has neither voted nor stored a block above its base.
+  bool is_unused() const { return is_at_base() && !blocks_.has_records(); }
+  // Returns true if Fabric's own nodes must accept the blocks that follow this configuration.
+  bool serves_fabric(const ChannelConfig& config) const {
+    return blocks_.base().number > 0 || config.has_capability(kFabricPeersCapability);
+  }
   const OrderedBlocks& blocks() const { return blocks_; }
   Result<Block> opened_block(std::uint64_t number) const {
     return blocks_.opened_block(number, [this](const Proposal& proposal) { return envelopes_of(proposal); });
@@ -88,6 +94,8 @@ class Consenter final : private node::CoreHost {
 
   Consenter(kv::KvStore& store, const OrdererKeys& keys, SignatureCache& cache, ConsenterRoutes routes, Log log)
       : CoreHost(log), blocks_(store), keys_(keys), cache_(cache), routes_(std::move(routes)), log_(std::move(log)) {}
+
+  bool is_at_base() const { return head_.number == blocks_.base().number; }
 
   // consenter.cpp: incoming events
   Result<void> restore();  // Creates the core from the store.
@@ -141,7 +149,7 @@ class Consenter final : private node::CoreHost {
   ordering::GroupName name_;
   NodeId self_;
   ConfigPtr config_;
-  Hash genesis_, head_proposal_;
+  Hash chain_id_, head_proposal_;
   BlockSeal head_;
   std::deque<group::Event> events_;
 

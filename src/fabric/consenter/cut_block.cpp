@@ -52,6 +52,9 @@ bool has_one_header(const EnvelopeView& view) {
   return protobuf::encoded_size(*decode<BorrowedPair>(view.payload)) == view.payload.size();
 }
 
+// Go rejects a string that is not UTF-8, and Fabric 2.5 rejects a block whose first header it cannot parse.
+bool parses_in_go(const EnvelopeView& view) { return open_payload(view.payload, ValidationRules::fabric).has_value(); }
+
 bool is_too_large(const EnvelopeView& view, const ChannelConfig& config) {
   return view.payload.size() + view.signature.size() > config.batch.absolute_max_bytes;
 }
@@ -73,8 +76,8 @@ std::vector<std::string_view> take_within(std::size_t bytes_max, std::span<const
 
 }  // namespace
 
-GroupConfig group_config_of(const ChannelConfig& config, const Hash& genesis) {
-  GroupConfig group{.chain_id = to_hex(genesis),
+GroupConfig group_config_of(const ChannelConfig& config, const Hash& chain_id) {
+  GroupConfig group{.chain_id = to_hex(chain_id),
                     .group_id = config.id,
                     .epoch = config.tree.sequence,
                     .tx_count_limit = config.batch.max_message_count,
@@ -101,22 +104,32 @@ BlockHeader BlockSeal::header() const {
   return {number, std::string(number == 0 ? "" : as_text(previous_hash)), std::string(as_text(data_hash))};
 }
 
-Hash BlockSeal::hash() const { return sha256_of({der_of(header()), std::to_string(last_config)}); }
+Hash BlockSeal::hash() const {
+  return sha256_of({der_of(header()), std::to_string(last_config), for_fabric ? " for Fabric" : ""});
+}
+
+std::string filler_envelope(const std::string& channel_id, const BlockSeal& seal) {
+  const SignatureHeader signer{"", std::string(as_text(seal.previous_hash))};
+  const ChannelHeader channel{HeaderType::message, 0, Timestamp(), channel_id, tx_id_of(signer)};
+  return encode(Envelope{encode(Payload{Header{encode(channel), encode(signer)}, "empty block"}), "unsigned"});
+}
 
 const char* writers_of(const ChannelConfig& config) {
   return config.is_in_maintenance ? "/Channel/Orderer/Writers" : "/Channel/Writers";
 }
 
 CutBlock cut_block(const ChannelConfig& config, const BlockSeal& parent, std::span<const EnvelopeBytes> envelopes,
-                   SignatureCache& cache) {
+                   SignatureCache& cache, bool for_fabric) {
   CutBlock cut{{parent.number + 1, sha256_of({der_of(parent.header())}), {}, parent.last_config}};
+  if (for_fabric) cut.seal.for_fabric = true;
   std::vector<std::uint32_t> signed_indexes;
   std::vector<SignatureCheck> checks;
   for (std::uint32_t i = 0; i < envelopes.size(); ++i) {
     const auto view = is_canonical_envelope(*envelopes[i]) ? view_envelope(*envelopes[i]) : std::nullopt;
     const IdentityPtr writer = view ? config.msps->identify(view->signer.creator).value_or(nullptr) : nullptr;
     bool is_included = writer && has_one_header(*view) && view->channel.channel_id == config.id &&
-                       !is_too_large(*view, config) && config.check(writers_of(config), writer);
+                       !is_too_large(*view, config) && config.check(writers_of(config), writer) &&
+                       (!for_fabric || parses_in_go(*view));
     const bool is_config = is_included && view->channel.type == HeaderType::config;
     if (is_config && envelopes.size() > 1) {
       cut.deferred.push_back(i);
@@ -135,7 +148,9 @@ CutBlock cut_block(const ChannelConfig& config, const BlockSeal& parent, std::sp
   for (std::size_t i = 0; i < checks.size(); ++i)
     if (!*checks[i].is_valid) cut.left_out.push_back(signed_indexes[i]);
   std::ranges::sort(cut.left_out);
-  cut.seal.data_hash = sha256_of_all(take_within(config.batch.preferred_max_bytes, envelopes, cut));
+  const std::vector<std::string_view> taken = take_within(config.batch.preferred_max_bytes, envelopes, cut);
+  cut.seal.data_hash =
+      taken.empty() && for_fabric ? sha256_of({filler_envelope(config.id, cut.seal)}) : sha256_of_all(taken);
   if (cut.next_config) cut.seal.last_config = cut.seal.number;
   return cut;
 }

@@ -13,7 +13,7 @@ inline constexpr std::size_t kEnvelopeBytesMax = 16u << 20;  // Applies even if 
 
 using EnvelopeBytes = std::shared_ptr<const std::string>;  // shared by the pool's bodies and the proposals that list it
 
-GroupConfig group_config_of(const ChannelConfig& config, const Hash& genesis);
+GroupConfig group_config_of(const ChannelConfig& config, const Hash& chain_id);
 TxSummary summary_of(std::string_view envelope, const ChannelConfig& config);
 
 // The fields of a block that the consenters agree on and sign.
@@ -21,11 +21,15 @@ struct BlockSeal {
   std::uint64_t number = 0;
   Hash previous_hash, data_hash;
   std::uint64_t last_config = 0;
+  // Present if Fabric's nodes must accept the block, and otherwise absent, as in older releases. Such a block is never
+  // empty, and its signatures have no consenter metadata.
+  std::optional<bool> for_fabric;
 
   BlockHeader header() const;  // Returns Fabric's header. That of block 0 has no previous hash.
   Hash hash() const;           // Returns the hash by which the core knows the header.
   static void fields(auto& self, auto&& field) {
     field(1, self.number), field(2, self.previous_hash), field(3, self.data_hash), field(4, self.last_config);
+    field(5, self.for_fabric);
   }
 };
 
@@ -41,7 +45,10 @@ struct CutBlock {
 // while it waited. Under Raft, signatures are not verified again. Envelopes beyond the preferred size, and a
 // configuration that is not proposed alone, are deferred, so a leader can neither oversize a block nor discard them.
 CutBlock cut_block(const ChannelConfig& config, const BlockSeal& parent, std::span<const EnvelopeBytes> envelopes,
-                   SignatureCache& cache);
+                   SignatureCache& cache, bool for_fabric);
+
+// Returns the only envelope of a block for Fabric's nodes that would otherwise be empty. Peers mark it invalid.
+std::string filler_envelope(const std::string& channel_id, const BlockSeal& seal);
 
 // Returns the name of the policy that an envelope's creator must satisfy.
 const char* writers_of(const ChannelConfig& config);

@@ -60,7 +60,7 @@ bool Witnesses::may_vote(const ChannelConfig& config, std::uint64_t height, bool
   // So only one fixed bare majority may start a channel: the first consenters of the configuration. The pause lets the
   // others object if an older version, which accepted any majority, started the channel.
   const auto confirms = [&](const ConsenterEntry& one) { return !is_awaited(one.vote_key, height); };
-  return height == 1 && now_ms - last_ms >= kObjectWithinMs &&
+  return height == first_height_ && now_ms - last_ms >= kObjectWithinMs &&
          std::ranges::all_of(std::span(config.consenters).first(quorum), confirms);
 }
 

@@ -55,7 +55,9 @@ bool is_dispensable(const ChannelConfig& config, const NodeId& consenter);
 // The responses that an unconfirmed consenter has received since it started.
 class Witnesses {
  public:
-  Witnesses(const NodeId& self, StoreId store) : self_(self), store_(store) {}
+  // `first_height` is the height of the channel before these consenters have ordered a block.
+  Witnesses(const NodeId& self, StoreId store, std::uint64_t first_height = 1)
+      : self_(self), store_(store), first_height_(first_height) {}
 
   // Records the response. Returns true the first time that its sender names another store.
   bool record_response(const NodeId& from, const Introduction& response, TimeMs now_ms);
@@ -72,6 +74,7 @@ class Witnesses {
   };
   NodeId self_;
   StoreId store_;
+  std::uint64_t first_height_;
   std::map<NodeId, Response> responses_;
 };
 

@@ -4,23 +4,15 @@
 
 #include <algorithm>
 
-#include "codec/tars.hpp"
+#include "fabric/consenter/rows.hpp"
 #include "fabric/wire/envelopes.hpp"
 #include "scheduling/group/payload.hpp"
-#include "storage/kv/packed_rows.hpp"
+#include "storage/kv/format.hpp"
 
 namespace hanse::fabric {
 namespace {
 
-// These tags share the key space with the consensus log.
-constexpr std::uint8_t kEnvelopesTag = 0x85, kOrderedTag = 0x86, kBeginningTag = 0xa0, kHeadTag = 0xa1;
-constexpr std::uint8_t kStoresTag = 0xa3;  // 0xa2 is the orderer's
-
-struct Beginning {
-  std::string genesis;
-  TimeMs time_ms = 0;
-  static void fields(auto& self, auto&& field) { field(1, self.genesis), field(2, self.time_ms); }
-};
+using namespace orderer_rows;
 
 // The seal lets a restarted consenter resend a Commit before it has cut the proposal again.
 struct KeptRecord {
@@ -28,24 +20,6 @@ struct KeptRecord {
   BlockSeal seal;
   static void fields(auto& self, auto&& field) { field(1, self.record), field(2, self.seal); }
 };
-
-Bytes numbered(std::uint8_t tag, BlockNumber number, BytesView rest = {}) {
-  Bytes key{tag};
-  append_be(key, number);
-  append(key, rest);
-  return key;
-}
-
-template <class T>
-Result<T> read_row(const kv::KvStore& store, const Bytes& key) {
-  auto row = TRY(store.get(key));
-  const auto plain = !row                      ? fail(Code::corrupt, "entry not found")
-                     : key[0] == kEnvelopesTag ? kv::unpacked(std::move(*row))
-                                               : std::move(*row);
-  auto value = plain ? tars::decode<T>(*plain) : pass(plain);
-  if (!value) return fail(Code::corrupt, "the orderer database is corrupt: {}", value.error().text);
-  return value;
-}
 
 }  // namespace
 
@@ -67,24 +41,46 @@ Result<void> OrderedBlocks::begin(kv::KvStore& store, const Block& genesis, Time
 
 Result<bool> OrderedBlocks::has_begun(const kv::KvStore& store) { return TRY(store.get(Bytes{kHeadTag})).has_value(); }
 
+Result<bool> OrderedBlocks::has_import(const kv::KvStore& store) {
+  return TRY(store.get(Bytes{kImportTag})).has_value();
+}
+
+Result<std::optional<OrderedBlocks::Tip>> OrderedBlocks::load_tip() {
+  const auto import = TRY(find_row<Import>(store_, {kImportTag}));
+  const auto head = TRY(find_row<BlockSeal>(store_, {kHeadTag}));
+  if (!import && !head) return std::nullopt;
+  has_import_ = import.has_value();
+  if (import) {
+    base_ = {import->last.number, sha256_of({der_of(import->last.header())})};
+    begun_ms_ = import->time_ms;
+  } else {
+    begun_ms_ = TRY(read_row<Beginning>(store_, {kBeginningTag})).time_ms;
+  }
+  Tip tip{head ? *head : import->last};
+  const auto config_block = TRY(opened_block(tip.seal.last_config));
+  tip.config = TRY(ChannelConfig::from(config_block, import ? import->origin : Origin::hanse));
+  channel_id_ = tip.config->id;
+  return tip;
+}
+
 Result<OrderedBlocks::Loaded> OrderedBlocks::load() {
-  const auto beginning = TRY(read_row<Beginning>(store_, {kBeginningTag}));
+  const auto tip = TRY(load_tip());
   const auto head = TRY(read_row<BlockSeal>(store_, {kHeadTag}));
-  const auto config_block = TRY(opened_block(head.last_config));
-  const auto config = TRY(ChannelConfig::from(config_block));
+  const ConfigPtr config = tip->config;
   TRY(config->orderable);
-  const auto genesis = TRY(decode<Block>(beginning.genesis));
-  Loaded loaded{.config = config, .head = head, .genesis = sha256_of({der_of(genesis.header)})};
+  Loaded loaded{.config = config, .head = head, .chain_id = base_.hash, .store_id = begun_ms_};
+  if (!has_import_) loaded.chain_id = sha256_of({der_of(TRY(opened_block(0)).header)});
   group::Restored& restored = loaded.restored;
-  restored.config = group_config_of(*config, loaded.genesis);
-  restored.head = {0, head.hash(), head.hash()};
-  loaded.store_id = beginning.time_ms;
-  const auto has_stores = TRY(store_.get(Bytes{kStoresTag}));
-  loaded.stores = TRY(has_stores ? read_row<KnownStores>(store_, {kStoresTag}) : KnownStores());
+  restored.config = group_config_of(*config, loaded.chain_id);
+  restored.head = {static_cast<BlockNumber>(base_.number), head.hash(), head.hash()};
+  loaded.stores = TRY(find_row<KnownStores>(store_, {kStoresTag})).value_or(KnownStores());
   const auto last = static_cast<BlockNumber>(head.number),
              span = static_cast<BlockNumber>(restored.config.block_limit_span);
   const BlockNumber back = std::max(span, ordering::history_needed(config->consensus));
-  for (BlockNumber number = std::max<BlockNumber>(1, last - back + 1); number <= last; ++number) {
+  const auto base = static_cast<BlockNumber>(base_.number);
+  // To the core, the base is the last block of an earlier epoch. Maintenance mode takes an update, so 0 is earlier.
+  if (base > 0 && base > last - back) restored.recent.push_back({base, 0});
+  for (BlockNumber number = std::max(base + 1, last - back + 1); number <= last; ++number) {
     const auto one = TRY(ordered(number));
     const ProposalHead& of = one.proposal.head;
     restored.recent.push_back(
@@ -118,6 +114,12 @@ Result<void> OrderedBlocks::load_records(Loaded& loaded) {
 Result<void> OrderedBlocks::save(const KnownStores& stores) {
   kv::WriteBatch batch;
   batch.put(Bytes{kStoresTag}, tars::encode(stores));
+  return write(batch);
+}
+
+// put_packed() sets a lower format, so each batch sets the right one last.
+Result<void> OrderedBlocks::write(kv::WriteBatch& batch) {
+  if (has_import_) kv::put_format(batch, kv::kImportedBlocksFormatVersion);
   return store_.write(batch, false);
 }
 
@@ -136,7 +138,7 @@ Result<void> OrderedBlocks::add_record(const group::Persist& persist, const Bloc
     add_envelopes(batch, key_of(*proposal), envelopes);
   log_.add(batch,
            {persist.position, ordering::number_of(persist.record), tars::encode(KeptRecord{persist.record, seal})});
-  return store_.write(batch, false);
+  return write(batch);
 }
 
 Result<void> OrderedBlocks::add_block(const OrderedBlock& block, const EnvelopeList& envelopes) {
@@ -150,7 +152,7 @@ Result<void> OrderedBlocks::add_block(const OrderedBlock& block, const EnvelopeL
   log_.erase_up_to(batch, decided.first);
   batch.put(numbered(kOrderedTag, decided.first), tars::encode(block));
   batch.put(Bytes{kHeadTag}, tars::encode(block.seal));
-  return store_.write(batch, false);
+  return write(batch);
 }
 
 Result<OrderedBlock> OrderedBlocks::ordered(BlockNumber number) const {
@@ -161,14 +163,24 @@ Result<std::vector<std::string>> OrderedBlocks::envelopes(const ProposalKey& key
   return read_row<std::vector<std::string>>(store_, numbered(kEnvelopesTag, key.first, key.second));
 }
 
+// Returns a block that is stored verbatim. Below the base there can also be blocks that this store ordered earlier.
+Result<std::optional<std::string>> OrderedBlocks::unordered_block(std::uint64_t number) const {
+  if (number > base_.number) return std::nullopt;
+  if (!has_import_) return TRY(read_row<Beginning>(store_, {kBeginningTag})).genesis;
+  auto row = TRY(store_.get(numbered(kImportedBlockTag, static_cast<BlockNumber>(number))));
+  if (!row) return std::nullopt;
+  const Bytes plain = TRY(kv::unpacked(std::move(*row)));
+  return std::string(as_text(plain));
+}
+
 Result<std::string> OrderedBlocks::block(std::uint64_t number) const {
-  if (number == 0) return TRY(read_row<Beginning>(store_, {kBeginningTag})).genesis;
+  if (auto stored = TRY(unordered_block(number))) return std::move(*stored);
   return encode(TRY(opened_block(number)));
 }
 
 Result<Block> OrderedBlocks::opened_block(
     std::uint64_t number, const std::function<std::optional<EnvelopeList>(const Proposal&)>& find_cached) const {
-  if (number == 0) return decode<Block>(TRY(block(0)));
+  if (const auto bytes = TRY(unordered_block(number))) return decode<Block>(*bytes);
   auto stored = TRY(ordered(static_cast<BlockNumber>(number)));
   const auto known = find_cached ? find_cached(stored.proposal) : std::nullopt;
   auto listed = TRY(known ? std::vector<std::string>() : envelopes(key_of(stored.proposal)));
@@ -177,6 +189,8 @@ Result<Block> OrderedBlocks::opened_block(
   Block block{stored.seal.header(), BlockData(), {std::vector<std::string>(kSlotCount)}};
   for (std::uint32_t i = 0; i < listed.size(); ++i)
     if (!std::ranges::binary_search(stored.left_out, i)) block.data->envelopes.push_back(std::move(listed[i]));
+  if (block.data->envelopes.empty() && stored.seal.for_fabric)
+    block.data->envelopes.push_back(filler_envelope(channel_id_, stored.seal));
   block.metadata.slots[kSignaturesSlot] = std::move(stored.signatures);
   block.metadata.slots[kLastConfigSlot] = encode(Metadata{encode(LastConfig{stored.seal.last_config})});
   return block;

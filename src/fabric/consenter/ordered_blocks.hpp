@@ -36,6 +36,14 @@ using EnvelopeList = std::vector<EnvelopeBytes>;
 
 inline ProposalKey key_of(const Proposal& proposal) { return {proposal.head.number, proposal.head.payload_hash}; }
 
+// The last block that the current consenters did not order themselves (block_import.hpp). Both fields are zero if that
+// is the genesis block.
+struct ChannelBase {
+  std::uint64_t number = 0;
+  Hash hash;
+  auto operator<=>(const ChannelBase&) const = default;
+};
+
 class OrderedBlocks {
  public:
   // The state from which a consenter starts.
@@ -43,20 +51,32 @@ class OrderedBlocks {
     group::Restored restored;
     ConfigPtr config;
     BlockSeal head;
-    Hash genesis;
+    Hash chain_id;  // The hash of the base, or of the genesis block.
     std::map<ProposalKey, EnvelopeList> proposed;
     std::vector<BlockSeal> voted_for;
     StoreId store_id = 0;
     KnownStores stores;
   };
+  // The newest block and the configuration that follows it.
+  struct Tip {
+    BlockSeal seal;
+    ConfigPtr config;
+  };
 
   // Initialises an empty store with the genesis block. has_begun() tells whether that has been done.
   static Result<void> begin(kv::KvStore& store, const Block& genesis, TimeMs now_ms);
   static Result<bool> has_begun(const kv::KvStore& store);
+  static Result<bool> has_import(const kv::KvStore& store);  // The import need not be finished.
 
   explicit OrderedBlocks(kv::KvStore& store) : store_(store) {}
   // Reads the store. Call it before the functions below.
   Result<Loaded> load();
+  // Like load(), for a caller that only reads blocks. It also works during an import. Returns nothing for a store
+  // without blocks.
+  Result<std::optional<Tip>> load_tip();
+
+  const ChannelBase& base() const { return base_; }
+  bool has_records() const { return log_.next_position() > 1; }
 
   // These three write without a sync.
   Result<void> save(const KnownStores& stores);
@@ -74,10 +94,16 @@ class OrderedBlocks {
  private:
   Result<OrderedBlock> ordered(BlockNumber number) const;
   Result<std::vector<std::string>> envelopes(const ProposalKey& key) const;
+  Result<std::optional<std::string>> unordered_block(std::uint64_t number) const;
+  Result<void> write(kv::WriteBatch& batch);
   void add_envelopes(kv::WriteBatch& batch, const ProposalKey& key, const EnvelopeList& envelopes);
   Result<void> load_records(Loaded& loaded);
 
   kv::KvStore& store_;
+  std::string channel_id_;
+  ChannelBase base_;
+  bool has_import_ = false;
+  TimeMs begun_ms_ = 0;
   ledger::ConsensusLog log_;
   std::set<ProposalKey> undecided_;  // The undecided proposals whose envelopes have been written.
 };

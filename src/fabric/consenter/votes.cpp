@@ -48,16 +48,18 @@ std::optional<CommitSignature> commit_signature_of(BytesView bytes) {
   return *decoded;
 }
 
+// Fabric's orderers parse the consenter metadata, so a block for them has the digest only in each signature's nonce.
 std::string signed_value(const BlockSeal& seal, std::string_view commit_digest) {
-  return encode(OrdererBlockMetadata{{seal.last_config}, std::string(commit_digest)});
+  return encode(OrdererBlockMetadata{{seal.last_config}, std::string(seal.for_fabric ? "" : commit_digest)});
 }
 
-std::string identifier_header(std::uint32_t consenter_id, const Hash& commit_digest) {
-  return encode(IdentifierHeader{consenter_id, std::string(as_text(commit_digest).substr(0, 24))});
+std::string identifier_header(std::uint32_t consenter_id, const Hash& commit_digest, const BlockSeal& seal) {
+  const std::size_t nonce_size = seal.for_fabric ? Hash::kSize : 24;
+  return encode(IdentifierHeader{consenter_id, std::string(as_text(commit_digest).substr(0, nonce_size))});
 }
 
 std::string block_message(std::uint32_t consenter_id, const Hash& commit_digest, const BlockSeal& seal) {
-  return signed_value(seal, as_text(commit_digest)) + identifier_header(consenter_id, commit_digest) +
+  return signed_value(seal, as_text(commit_digest)) + identifier_header(consenter_id, commit_digest, seal) +
          der_of(seal.header());
 }
 
@@ -144,7 +146,7 @@ std::string signatures_by_quorum(const BlockSeal& seal, const Hash& commit_diges
   for (const IndexedSignature& one : certificate.signatures)
     if (const auto commit = commit_signature_of(one.signature))
       metadata.signatures.push_back(
-          {"", commit->der(), identifier_header(config.consenters[one.node].id, commit_digest)});
+          {"", commit->der(), identifier_header(config.consenters[one.node].id, commit_digest, seal)});
   return encode(metadata);
 }
 

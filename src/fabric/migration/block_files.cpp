@@ -61,14 +61,19 @@ std::string encode_block_record(const Block& block) {
   return record;
 }
 
+std::string block_file_path(const std::string& directory, std::size_t index) {
+  return fmt::format("{}/blockfile_{:06}", directory, index);
+}
+
 Result<BlockFiles> BlockFiles::open(const std::string& directory) {
   BlockFiles all;
   for (std::size_t index = 0;; ++index) {
-    File file{fmt::format("{}/blockfile_{:06}", directory, index)};
+    File file{block_file_path(directory, index)};
     std::error_code error;
     file.size = std::filesystem::file_size(file.path, error);
     if (error == std::errc::no_such_file_or_directory) break;
     if (error) return fail(Code::io, "cannot read {}: {}", file.path, error.message());
+    all.end_.file_index = index;
     TRY(all.open_file(file));
     const auto length = all.read_length();
     if (!length) continue;
@@ -81,6 +86,7 @@ Result<BlockFiles> BlockFiles::open(const std::string& directory) {
   TRY(all.open_file(all.files_.back()));
   for (; const auto length = all.read_length(); ++all.next_) all.offset_ += *length;
   all.height_ = all.next_;
+  if (all.files_.back().path == block_file_path(directory, all.end_.file_index)) all.end_.offset = all.offset_;
   return all;
 }
 

@@ -13,6 +13,8 @@ namespace hanse::fabric {
 Result<Block> decode_block_record(std::string_view record);
 std::string encode_block_record(const Block& block);
 
+std::string block_file_path(const std::string& directory, std::size_t index);
+
 class BlockFiles {
  public:
   // Finds the first and the last complete block. Like Fabric, it ignores a torn record at the end of the last file.
@@ -23,6 +25,12 @@ class BlockFiles {
   std::uint64_t height() const { return height_; }
   // Returns a block in [first_block(), height()). Reading in ascending order is fastest. Errors: io, corrupt.
   Result<Block> read(std::uint64_t number);
+
+  struct Position {
+    std::size_t file_index = 0;
+    std::uint64_t offset = 0;
+  };
+  Position end() const { return end_; }  // Returns where Fabric would write the next block.
 
  private:
   struct File {
@@ -36,6 +44,7 @@ class BlockFiles {
 
   std::vector<File> files_;
   std::uint64_t height_ = 0;
+  Position end_;
   File current_;
   std::ifstream input_;
   std::uint64_t offset_ = 0;  // In `current_`.

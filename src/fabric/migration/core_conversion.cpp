@@ -4,18 +4,15 @@
 
 #include <fmt/ranges.h>
 
-#include <filesystem>
-
-#include "access/net/address.hpp"
 #include "base/lower_case.hpp"
-#include "base/text_encoding.hpp"
+#include "fabric/migration/settings_writer.hpp"
 
 namespace hanse::fabric {
 namespace {
 
-class CoreConverter {
+class CoreConverter : SettingsWriter {
  public:
-  CoreConverter(CoreValues& core, std::string directory) : core_(core), directory_(std::move(directory)) {}
+  using SettingsWriter::SettingsWriter;
 
   Result<ConvertedSettings> run(const std::string& reference_peer) && {
     const auto listen = required_address("peer.listenAddress");
@@ -36,37 +33,6 @@ class CoreConverter {
   }
 
  private:
-  // Text with a line break would add settings of its own.
-  void add_line(const std::string& line) {
-    if (printable(line) != line) core_.reject(printable(line), "has a line break or another control character");
-    out_.text += line + "\n";
-  }
-  void start_section(const std::string& name) {
-    if (!out_.text.empty()) out_.text += "\n";
-    add_line("[" + name + "]");
-  }
-  void add(const std::string& key, const std::string& value) {
-    if (!value.empty()) add_line(key + " = " + value);
-  }
-  void add_number(const std::string& key, std::uint64_t value) { add(key, value == 0 ? "" : std::to_string(value)); }
-  void add_flag(const std::string& key, bool value) { add(key, value ? "true" : ""); }
-  void warn(const std::string& text) { out_.warnings.push_back(printable(text)); }
-
-  std::string required(const std::string& key) {
-    std::string value = core_.text(key);
-    if (value.empty()) core_.reject(key, "is not set; if the peer gets it from its environment, pass that with --env");
-    return value;
-  }
-  net::HostPort required_address(const std::string& key) {
-    const std::string text = required(key);
-    const auto address = net::parse_host_port(text.starts_with(':') ? "0.0.0.0" + text : text);
-    if (!address) core_.reject(key, "must be HOST:PORT");
-    return address.value_or(net::HostPort());
-  }
-  std::string resolve(const std::string& path) const {
-    return (std::filesystem::path(directory_) / path).lexically_normal();
-  }
-
   void convert_identity() {
     if (core_.text("peer.localMspType") == "idemix") core_.reject("peer.localMspType", "is idemix; Hanse needs X.509");
     if (!core_.flag("peer.tls.enabled")) core_.reject("peer.tls.enabled", "is not true, but Hanse requires TLS");
@@ -80,10 +46,7 @@ class CoreConverter {
       warn("peer.tls.clientCert: Hanse presents peer.tls.cert instead, so that must allow client authentication");
     if (!core_.flag("peer.tls.clientAuthRequired")) return;
     add_flag("client_auth", true);
-    const std::vector<std::string> authorities = core_.words("peer.tls.clientRootCAs.files");
-    if (!authorities.empty()) add("client_ca", resolve(authorities.front()));
-    if (authorities.size() > 1)
-      warn("peer.tls.clientRootCAs: only the first file is used; put all CAs in one file, and set client_ca to it");
+    add_first_ca("client_ca", "peer.tls.clientRootCAs.files");
   }
 
   void convert_membership(std::uint16_t port) {
@@ -138,10 +101,6 @@ class CoreConverter {
       for (CoreValues::Item& handler : core_.items(key))
         if (!handler["library"].empty()) warn(fmt::format("{}: Hanse does not run {}", key, handler["library"]));
   }
-
-  CoreValues& core_;
-  const std::string directory_;
-  ConvertedSettings out_;
 };
 
 }  // namespace

@@ -15,5 +15,7 @@ struct ConvertedSettings {
 // bad_config.
 Result<ConvertedSettings> convert_core_values(CoreValues& core, const std::string& directory,
                                               const std::string& reference_peer);
+// Like convert_core_values(), for the values of an orderer.yaml.
+Result<ConvertedSettings> convert_orderer_values(CoreValues& values, const std::string& directory);
 
 }  // namespace hanse::fabric

@@ -69,5 +69,30 @@ TEST_F(CoreConversion, RejectsAliasesThatExpandWithoutEnd) {
   EXPECT_FALSE(core_.add_yaml("a: &a {b: *a}", "core.yaml"));
 }
 
+TEST(OrdererConversion, ReadsTheFileAndItsVariables) {
+  CoreValues values("ORDERER_");
+  ASSERT_TRUE(values.add_yaml(R"(
+General:
+  ListenAddress: 127.0.0.1
+  ListenPort: 7050
+  TLS: {Enabled: false, Certificate: tls/server.crt, PrivateKey: tls/server.key}
+  Cluster: {ListenPort: 7051}
+  LocalMSPDir: msp
+  LocalMSPID: OrdererMSP
+Admin: {ListenAddress: "127.0.0.1:9443", TLS: {Enabled: true}}
+)",
+                              "orderer.yaml"));
+  ASSERT_TRUE(values.add_environment(
+      "ORDERER_GENERAL_TLS_ENABLED=true\nORDERER_ADMIN_TLS_CLIENTROOTCAS=[/tls/ca.crt]\nCORE_PEER_ID=x\n", "env"));
+  const ConvertedSettings converted = convert_orderer_values(values, "/etc/fabric").value();
+  EXPECT_EQ(converted.text,
+            "[fabric]\nlisten_host = 127.0.0.1\n\n[orderer]\nport = 7050\nmsp_id = OrdererMSP\nmsp = /etc/fabric/msp\n"
+            "tls_cert = /etc/fabric/tls/server.crt\ntls_key = /etc/fabric/tls/server.key\nadmin_port = 9443\n"
+            "admin_ca = /tls/ca.crt\n");
+  ASSERT_EQ(converted.warnings.size(), 1U);
+  EXPECT_TRUE(converted.warnings.front().starts_with("General.Cluster.ListenPort"));
+  EXPECT_TRUE(values.ignored().empty());
+}
+
 }  // namespace
 }  // namespace hanse::fabric

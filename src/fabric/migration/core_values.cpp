@@ -23,7 +23,7 @@ constexpr std::size_t kYamlNodesMax = 10'000, kYamlBytesMax = 1U << 20;
 std::string variable_of(std::string_view name) {
   std::string key = in_lower_case(name);
   std::ranges::replace(key, '.', '_');
-  return key.starts_with("core_") ? key.substr(5) : key;
+  return key.starts_with("core_") || key.starts_with("orderer_") ? key.substr(key.find('_') + 1) : key;
 }
 
 std::vector<std::string> scalars_in(const YAML::Node& list) {
@@ -83,7 +83,7 @@ void CoreValues::set(const std::string& name, std::string text, bool is_list) {
 Result<void> CoreValues::add_yaml(const std::string& text, const std::string& name) {
   const auto root = load_yaml(text);
   if (!root) return fail(Code::bad_config, "{}: {}", name, root.error().text);
-  if (!root->IsMap()) return fail(Code::bad_config, "{} is not a Fabric peer's core.yaml", name);
+  if (!root->IsMap()) return fail(Code::bad_config, "{} is not a Fabric node's core.yaml or orderer.yaml", name);
   std::vector<std::pair<std::string, YAML::Node>> open{{"", *root}};
   while (!open.empty()) {
     const auto [path, node] = open.back();
@@ -107,7 +107,7 @@ Result<void> CoreValues::add_environment(const std::string& text, const std::str
       if (line.starts_with(prefix)) line = unquoted(trimmed(line.substr(prefix.size())));
     if (line.empty() || line.starts_with('#')) continue;
     if (!line.contains('=')) return fail(Code::bad_config, "{}, line {}: expected NAME=VALUE", name, number);
-    if (line.starts_with("CORE_") || line.starts_with("CHAINCODE_") || line.starts_with("FABRIC_"))
+    if (line.starts_with(prefix_) || line.starts_with("CHAINCODE_") || line.starts_with("FABRIC_"))
       TRY(add_assignment(line));
   }
   return {};
@@ -169,7 +169,8 @@ std::uint64_t CoreValues::duration_ms(const std::string& key) {
 std::vector<std::string> CoreValues::words(const std::string& key) {
   const Value* value = use(key);
   if (!value) return {};
-  if (value->is_list) return scalars_in(load_yaml(value->text).value_or(YAML::Node()));
+  // An orderer's variables write a list in brackets.
+  if (value->is_list || value->text.starts_with('[')) return scalars_in(load_yaml(value->text).value_or(YAML::Node()));
   std::istringstream input(value->text);
   return {std::istream_iterator<std::string>(input), {}};
 }

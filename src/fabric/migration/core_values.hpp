@@ -1,6 +1,6 @@
 // SPDX-License-Identifier: Apache-2.0
 // Copyright the Hanse authors
-// The settings of a Fabric peer as Viper reads them: keys ignore letter case, and a variable such as
+// The settings of a Fabric peer or orderer as Viper reads them: keys ignore letter case, and a variable such as
 // CORE_PEER_TLS_ENABLED replaces peer.tls.enabled. The class remembers which settings were read, and keeps the first
 // error.
 #pragma once
@@ -15,6 +15,9 @@ namespace hanse::fabric {
 class CoreValues {
  public:
   using Item = std::map<std::string, std::string>;  // The words of a nested list are joined with commas.
+
+  // `prefix` selects the variables of an environment file: CORE_ for a peer, ORDERER_ for an orderer.
+  explicit CoreValues(std::string prefix = "CORE_") : prefix_(std::move(prefix)) {}
 
   // These take decoded text. Later calls replace earlier values. `name` appears in errors: bad_config.
   Result<void> add_yaml(const std::string& text, const std::string& name);
@@ -44,7 +47,8 @@ class CoreValues {
   void set(const std::string& name, std::string text, bool is_list);
   const Value* use(const std::string& key);
 
-  std::map<std::string, Value> values_;  // By the variable's name in lower case, without CORE_.
+  std::string prefix_;
+  std::map<std::string, Value> values_;  // By the variable's name in lower case, without the prefix.
   Result<void> status_;
 };
 

@@ -2,15 +2,12 @@
 // Copyright the Hanse authors
 // The ledger of a stopped Fabric peer. Its state, history and indexes are not read, so its state database may be
 // CouchDB.
-#include <fcntl.h>
-#include <sys/file.h>
-#include <unistd.h>
-
 #include <algorithm>
 #include <filesystem>
 
 #include "fabric/migration/block_files.hpp"
 #include "fabric/migration/private_entries.hpp"
+#include "fabric/migration/store_lock.hpp"
 #include "storage/kv/rocksdb/leveldb_reader.hpp"
 
 namespace hanse::fabric {
@@ -19,18 +16,12 @@ namespace {
 class FileSource final : public LedgerSource {
  public:
   explicit FileSource(std::string channel_id) : channel_id_(std::move(channel_id)) {}
-  FileSource(const FileSource&) = delete;
-  ~FileSource() override {
-    if (lock_ >= 0) ::close(lock_);
-  }
 
   Result<void> open(const std::string& directory, SourceContent content) {
     const std::string ledgers = directory + "/ledgersData", private_store = ledgers + "/pvtdataStore";
     if (std::error_code absent; !std::filesystem::is_directory(ledgers, absent))
       return fail(Code::not_found, "{} has no ledgersData; specify the peer's fileSystemPath", directory);
-    // A running peer holds an exclusive flock on this file.
-    lock_ = ::open((private_store + "/LOCK").c_str(), O_RDONLY | O_CLOEXEC);
-    if (lock_ >= 0 && ::flock(lock_, LOCK_SH | LOCK_NB) != 0 && errno == EWOULDBLOCK)
+    if (lock_.emplace(private_store).is_in_use())
       return fail(Code::in_use, "the Fabric peer in {} is running; stop it, or read from it with --peer", directory);
     blocks_ = TRY(BlockFiles::open(ledgers + "/chains/chains/" + channel_id_));
     if (content == SourceContent::blocks_and_private_data) private_data_ = TRY(kv::LevelDbReader::open(private_store));
@@ -52,7 +43,7 @@ class FileSource final : public LedgerSource {
 
  private:
   const std::string channel_id_;
-  int lock_ = -1;
+  std::optional<LevelDbLock> lock_;
   BlockFiles blocks_;
   std::optional<kv::LevelDbReader> private_data_;
 };

@@ -35,6 +35,9 @@ class Msp {
   // Fails unless the certificate chains to a root CA. For all other rules, callers must check Identity::is_valid().
   Result<Identity> identify(std::string_view pem) const;
   std::string tls_authorities() const;  // Returns the TLS CA certificates as PEM.
+  // Applies the checks with which Fabric sets up an MSP and that from() omits. The error, bad_config, has a message
+  // that continues "the MSP".
+  Result<void> check_like_fabric() const;
 
  private:
   using Chain = std::vector<x509::X509Handle>;  // Runs from a certificate to its root.
@@ -43,6 +46,10 @@ class Msp {
   std::string certifiers_of(std::span<const x509::X509Handle> authorities) const;
   Result<Unit> unit_of(const UnitIdentifier& identifier) const;
   Result<void> validate(X509* certificate, Identity& identity) const;
+  Result<void> check_cas(std::string_view kind) const;
+  Result<void> check_admins() const;
+  Result<void> check_unit_cas() const;
+  Result<void> check_tls_cas() const;
   bool follows_fabric() const { return rules_.validation == ValidationRules::fabric; }
   bool is_revoked(X509* certificate, X509* issuer) const;
 

@@ -4,6 +4,8 @@
 
 #include <algorithm>
 
+#include "base/hex.hpp"
+
 namespace hanse::fabric {
 namespace {
 
@@ -56,18 +58,40 @@ void ConsenterLinks::dial(Link& link) {
   link.client = *client;
   link.stream = link.client->open(kStep);
   link.stream->send(link.channel_id);
-  link.stream->on_message = [this, &link](const std::string& version) {
-    link.protocol_version = decode<NumberValue>(version).value_or(NumberValue()).number;
-    if (std::exchange(link.is_connected, true)) return;
-    log_.info("connected to consenter {}", link.entry.address);
-    link.problem.clear();
-    on_peer_(link.entry.vote_key, true);
+  link.stream->on_message = [this, &link](const std::string& message) {
+    on_response(link, decode<LinkResponse>(message).value_or(LinkResponse()));
   };
   link.stream->on_end = [this, &link](const GrpcStatus& status) {
     link.stream.reset();
     report_problem(link, status.message);
     if (std::exchange(link.is_connected, false)) on_peer_(link.entry.vote_key, false);
   };
+}
+
+void ConsenterLinks::on_response(Link& link, const LinkResponse& response) {
+  link.protocol_version = response.protocol_version;
+  if (link.is_connected) return;
+  const bool has_base = response.base_hash.size() == Hash::kSize && response.base_number > 0;
+  link.base = has_base ? ChannelBase{response.base_number, Hash::of(as_bytes(response.base_hash))} : ChannelBase();
+  if (link.base != base_) {
+    report_problem(link,
+                   fmt::format("it took over the channel at block {} ({:.8}), and this orderer at block {} ({:.8})",
+                               link.base.number, to_hex(link.base.hash), base_.number, to_hex(base_.hash)));
+    return;
+  }
+  link.is_connected = true;
+  log_.info("connected to consenter {}", link.entry.address);
+  link.problem.clear();
+  on_peer_(link.entry.vote_key, true);
+}
+
+std::optional<ReportedBase> ConsenterLinks::later_base(std::size_t count) const {
+  std::map<ChannelBase, std::vector<std::string>, std::greater<>> reports;
+  for (const auto& [id, link] : links_)
+    if (link.base.number > base_.number) reports[link.base].push_back(link.entry.address);
+  for (auto& [base, addresses] : reports)
+    if (addresses.size() >= count) return ReportedBase{base, std::move(addresses)};
+  return std::nullopt;
 }
 
 void ConsenterLinks::report_problem(Link& link, const std::string& problem) {

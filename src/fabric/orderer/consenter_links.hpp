@@ -3,18 +3,37 @@
 // The connections between the consenters of a channel. Each consenter opens one outgoing stream to every other, at the
 // address in the configuration. The key of the TLS client certificate identifies the sender.
 #pragma once
+#include "fabric/consenter/ordered_blocks.hpp"
 #include "fabric/transport/transport.hpp"
 #include "protocol/types.hpp"
 
 namespace hanse::fabric {
 
-// The client sends the channel's id, then messages. The server responds once, with kProtocolVersion as a NumberValue.
+// The client sends the channel's id, then messages. The server responds once, with a LinkResponse.
 inline constexpr const char* kStep = "/hanse.Orderer/Step";
 
+struct LinkResponse {
+  std::uint32_t protocol_version = 0;
+  std::uint64_t base_number = 0;
+  std::string base_hash;
+  static void fields(auto& self, auto&& field) {
+    field(1, self.protocol_version);
+    field(2, self.base_number);
+    field(3, self.base_hash);
+  }
+};
+
+struct ReportedBase {
+  ChannelBase base;
+  std::vector<std::string> addresses;  // Of the consenters that report it.
+};
+
+// A link to a consenter with another base never counts as connected, and carries no messages.
 class ConsenterLinks {
  public:
-  ConsenterLinks(Dialer& dialer, Log log, std::function<void(const NodeId&, bool is_connected)> on_peer)
-      : dialer_(dialer), log_(std::move(log)), on_peer_(std::move(on_peer)) {}
+  ConsenterLinks(Dialer& dialer, Log log, const ChannelBase& base,
+                 std::function<void(const NodeId&, bool is_connected)> on_peer)
+      : dialer_(dialer), log_(std::move(log)), base_(base), on_peer_(std::move(on_peer)) {}
   ConsenterLinks(const ConsenterLinks&) = delete;
   ~ConsenterLinks();
 
@@ -27,6 +46,8 @@ class ConsenterLinks {
   std::size_t connected_count() const;
   // Returns the protocol version that the consenter announced last, or 0 if it has not been reached yet.
   std::uint64_t protocol_version(const NodeId& consenter) const;
+  // Returns the latest base above this orderer's that at least `count` consenters report.
+  std::optional<ReportedBase> later_base(std::size_t count) const;
 
  private:
   struct Link {
@@ -38,14 +59,17 @@ class ConsenterLinks {
     TimeMs due_ms = 0;
     std::string problem;  // The error that was logged last.
     std::uint64_t protocol_version = 0;
+    ChannelBase base;
   };
 
   void dial(Link& link);
+  void on_response(Link& link, const LinkResponse& response);
   void report_problem(Link& link, const std::string& problem);
   static void hang_up(Link& link);
 
   Dialer& dialer_;
   const Log log_;
+  const ChannelBase base_;
   const std::function<void(const NodeId&, bool)> on_peer_;
   std::vector<ConfigPtr> configs_;
   std::map<NodeId, Link> links_;

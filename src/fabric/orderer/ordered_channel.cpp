@@ -4,13 +4,14 @@
 
 #include <algorithm>
 
+#include "fabric/consenter/rows.hpp"
 #include "fabric/transport/stores.hpp"
 #include "fabric/wire/envelopes.hpp"
 
 namespace hanse::fabric {
 namespace {
 
-constexpr std::array<std::uint8_t, 1> kJoinedWithKey{0xa2};
+constexpr std::array<std::uint8_t, 1> kJoinedWithKey{orderer_rows::kJoinedWithTag};
 constexpr TimeMs kOpenAgainMs = 5'000, kRetryIntervalMs = 1'000, kNoQuorumTimeoutMs = 3'000;
 constexpr TimeMs kHangsAfterMs = 8'000;  // Consenters report their height even when idle.
 
@@ -28,6 +29,9 @@ Result<void> OrderedChannel::open(const Block* joined_with) {
   if (joined_with) batch.put(kJoinedWithKey, as_bytes(encode(*joined_with)));
   TRY(store_->write(batch, true));
   const auto row = TRY(store_->get(kJoinedWithKey));
+  const auto has_import = TRY(OrderedBlocks::has_import(*store_));
+  if (!row && has_import)
+    return fail(Code::not_found, "the import is not finished; stop the node and run `hanse migrate import-orderer`");
   if (!row) return fail(Code::not_found, "joining the channel was interrupted");
   const auto block = TRY(decode<Block>(as_text(*row)));
   const auto config = TRY(ChannelConfig::from(block));
@@ -35,7 +39,8 @@ Result<void> OrderedChannel::open(const Block* joined_with) {
   TRY(check_store_name(id_, config->id));
   joined_with_ = block;
   joined_config_ = config;
-  if (!has_begun && block.header.number > 0) return {};
+  if (!has_begun && has_import) open_links({});
+  if (!has_begun && (has_import || block.header.number > 0)) return {};
   if (!has_begun) TRY(OrderedBlocks::begin(*store_, block, context_.runtime.wall_ms()));
   return start_consenter();
 }
@@ -46,10 +51,7 @@ Result<void> OrderedChannel::start_consenter() {
       [this](SyncPoint point) { syncs_->push_answer(SyncPoint(point)); }, [this] { wake_followers(); }};
   const group::GroupLimits limits{.pool = {.bytes_max = context_.service.databases.memory().pool_bytes}};
   consenter_ = TRY(Consenter::open(*store_, context_.keys, context_.service.signatures.cache(), limits, routes, log_));
-  links_.emplace(context_.dialer, log_, [this](const NodeId& peer, bool is_connected) {
-    if (is_connected) heard_ms_[peer] = context_.runtime.steady_ms();
-    consenter_->on_peer(peer, is_connected);
-  });
+  open_links(consenter_->blocks().base());
   syncs_.emplace(0).start(context_.runtime, node::StrandKind::sync, [this] { return sync_once(); });
   had_quorum_ms_ = context_.runtime.steady_ms();
   log_.info("opened the channel at height {}; consensus: {}", height(), config()->describe_consensus());
@@ -58,8 +60,60 @@ Result<void> OrderedChannel::start_consenter() {
   return {};
 }
 
+void OrderedChannel::open_links(const ChannelBase& base) {
+  links_.emplace(context_.dialer, log_, base, [this](const NodeId& peer, bool is_connected) {
+    if (is_connected) heard_ms_[peer] = context_.runtime.steady_ms();
+    if (consenter_) consenter_->on_peer(peer, is_connected);
+  });
+}
+
+// Starts the fetch and returns true if enough consenters report a later base that one of them must be honest. A
+// consenter that has voted must keep its votes, so it never changes its base.
+Result<bool> OrderedChannel::fetch_later_base() {
+  if (consenter_ && !consenter_->is_unused()) return false;
+  const ConfigPtr known = joined_config_ ? joined_config_ : config();
+  const bool is_raft = known->consensus == ConsensusKind::raft;
+  auto reported = links_->later_base(is_raft ? 1 : faulty_weight_max(known->consensus, known->consenters.size()) + 1);
+  if (!reported) return false;
+  log_.info("fetching blocks up to {}, at which the other consenters took over the channel", reported->base.number);
+  stop_consenter();
+  joined_config_ = known;
+  auto import = TRY(BlockImport::open(*store_, id_));
+  fetch_.emplace(std::move(import), std::move(*reported), known, context_.dialer, context_.keys.identity,
+                 context_.service.signatures.cache());
+  return true;
+}
+
+Result<void> OrderedChannel::continue_fetch() {
+  const auto is_done = TRY(fetch_->tick(context_.runtime.steady_ms(), context_.runtime.wall_ms()));
+  failure_ = fetch_->describe();
+  if (!is_done) return {};
+  fetch_.reset();
+  return start_consenter();
+}
+
+// Prepares a store that has no consenter yet.
+Result<void> OrderedChannel::onboard() {
+  if (fetch_) return continue_fetch();
+  if (!links_) {
+    request_genesis();
+    return {};
+  }
+  failure_ = "waiting for the other consenters to report at which block they took over the channel";
+  links_->update({joined_config_}, context_.keys.voter(*joined_config_).identity().key_id,
+                 context_.runtime.steady_ms());
+  TRY(fetch_later_base());
+  return {};
+}
+
 void OrderedChannel::close() {
   if (!store_) return;
+  stop_consenter();
+  fetch_.reset();
+  store_.reset();
+}
+
+void OrderedChannel::stop_consenter() {
   if (consenter_ && !consenter_->failure()) consenter_->stop();
   if (syncs_) syncs_->stop();
   if (consenter_ && store_->write({}, true)) store_->settle();
@@ -67,7 +121,6 @@ void OrderedChannel::close() {
   links_.reset();
   syncs_.reset();
   consenter_.reset();
-  store_.reset();
   for (const auto& known : std::exchange(incoming_, {}))
     if (const GrpcStreamPtr stream = known.lock())
       stream->finish({GrpcCode::unavailable, "the remote orderer stopped the channel"});
@@ -128,8 +181,7 @@ void OrderedChannel::tick() {
   if (!consenter_) {
     if (steady_ms < due_ms_ || awaits_standby_) return;
     due_ms_ = steady_ms + kRetryIntervalMs;
-    if (store_) return request_genesis();
-    if (const auto opened = open(nullptr); !opened) fail_with(opened.error());
+    if (const auto opened = store_ ? onboard() : open(nullptr); !opened) fail_with(opened.error());
     return;
   }
   if (consenter_->failure()) return fail_with(Error(*consenter_->failure()));
@@ -145,6 +197,10 @@ void OrderedChannel::tick() {
   std::vector configs{config()};
   if (joined_config_) configs.push_back(joined_config_);
   links_->update(configs, consenter_->self(), steady_ms);
+  if (const auto is_fetching = fetch_later_base(); !is_fetching || *is_fetching) {
+    if (!is_fetching) fail_with(is_fetching.error());
+    return;
+  }
   if (links_->connected_count() + 1 >= quorum_weight(config()->consensus, config()->consenters.size())) {
     had_quorum_ms_ = steady_ms;
     has_reached_quorum_ = true;
@@ -167,7 +223,7 @@ void OrderedChannel::request_genesis() {
   (*client)->call(kOrdererDeliver, encode(seek), std::chrono::seconds(10),
                   [weak = weak_from_this(), generation = generation_, address](const net::GrpcAnswer& answer) {
                     const auto self = weak.lock();
-                    if (!self || self->generation_ != generation || self->consenter_) return;
+                    if (!self || self->generation_ != generation || self->links_) return;
                     const auto response = answer ? decode<DeliverResponse>(*answer)
                                                  : fail(Code::unreachable, "{}", answer.error().message);
                     const auto genesis = response ? decode<Block>(response->block.value_or("")) : pass(response);
@@ -176,6 +232,11 @@ void OrderedChannel::request_genesis() {
                       self->failure_ =
                           fmt::format("cannot fetch block 0 from {}: {}", address,
                                       response ? name_of(response->status.value_or(Status())) : response.error().text);
+                      return;
+                    }
+                    // Only a channel that began under Fabric can have a first configuration that Hanse cannot order.
+                    if (!(*config)->orderable) {
+                      self->open_links({});
                       return;
                     }
                     auto begun = OrderedBlocks::begin(*self->store_, *genesis, self->context_.runtime.wall_ms());
@@ -279,7 +340,11 @@ void OrderedChannel::flush_submissions() {
 }
 
 void OrderedChannel::accept_link(const GrpcStreamPtr& stream) {
-  const auto from = links_ ? links_->consenter_with(stream->peer()) : std::nullopt;
+  if (!consenter_) {
+    stream->finish({GrpcCode::unavailable, "the remote orderer is not running the channel yet"});
+    return;
+  }
+  const auto from = links_->consenter_with(stream->peer());
   if (!from)
     return stream->finish(
         {GrpcCode::permission_denied, "this orderer's TLS certificate is not in the remote consenter set"});
@@ -287,12 +352,14 @@ void OrderedChannel::accept_link(const GrpcStreamPtr& stream) {
   links_->dial_soon(*from);
   std::erase_if(incoming_, [](const auto& one) { return one.expired(); });
   incoming_.push_back(stream);
-  stream->send(encode(NumberValue{kProtocolVersion}));
+  const ChannelBase& base = consenter_->blocks().base();
+  stream->send(
+      encode(LinkResponse{kProtocolVersion, base.number, std::string(base.number > 0 ? as_text(base.hash) : "")}));
   context_.service.loop.post([weak = weak_from_this(), stream] {
     if (!stream->is_open()) return;
     stream->on_message = [weak, stream](const std::string& message) {
       const auto self = weak.lock();
-      const auto sender = self && self->links_ ? self->links_->consenter_with(stream->peer()) : std::nullopt;
+      const auto sender = self && self->consenter_ ? self->links_->consenter_with(stream->peer()) : std::nullopt;
       if (!sender) return stream->finish({GrpcCode::permission_denied, "this orderer is no longer a consenter"});
       self->heard_ms_[*sender] = self->context_.runtime.steady_ms();
       self->consenter_->on_message(*sender, as_bytes(message));

@@ -5,9 +5,10 @@
 //
 // An orderer that joins with a later configuration block requests block 0 from the consenters named there, and then
 // fetches all blocks with their certificates. It orders nothing until it has reached the block that it joined with.
+// If those consenters took the channel over from Fabric, it first fetches the blocks up to their base (base_fetch.hpp).
 #pragma once
 #include "fabric/consenter/consenter.hpp"
-#include "fabric/orderer/consenter_links.hpp"
+#include "fabric/orderer/base_fetch.hpp"
 #include "fabric/transport/deliver.hpp"
 #include "node/runtime/node_clock.hpp"
 #include "node/runtime/strand_queue.hpp"
@@ -60,6 +61,7 @@ class OrderedChannel final : public BlockSource, public std::enable_shared_from_
   const ConfigPtr& onboarding_config() const { return joined_config_; }
   const Consenter* consenter() const { return consenter_.get(); }       // Returns null unless it is running.
   const std::shared_ptr<kv::KvStore>& store() const { return store_; }  // Returns null unless it is open.
+  bool was_imported() const { return consenter_ && consenter_->blocks().base().number > 0; }
   std::size_t waiting_count() const { return consenter_ ? consenter_->status().pending : 0; }
 
   void submit(Consenter::Submission submission);
@@ -67,8 +69,13 @@ class OrderedChannel final : public BlockSource, public std::enable_shared_from_
 
  private:
   Result<void> start_consenter();
+  void stop_consenter();
+  void open_links(const ChannelBase& base);
+  Result<bool> fetch_later_base();
+  Result<void> continue_fetch();
   bool has_named_tls_key() const;
   void request_genesis();
+  Result<void> onboard();
   void flush_submissions();
   void fail_with(const Error& error);
   std::chrono::milliseconds sync_once();
@@ -80,7 +87,8 @@ class OrderedChannel final : public BlockSource, public std::enable_shared_from_
   node::NodeClock clock_;
   std::shared_ptr<kv::KvStore> store_;
   std::unique_ptr<Consenter> consenter_;
-  std::optional<ConsenterLinks> links_;
+  std::optional<ConsenterLinks> links_;  // Without a consenter, they only report the other consenters' base.
+  std::optional<BaseFetch> fetch_;
   std::optional<node::StrandQueue<SyncPoint>> syncs_;
   std::uint64_t generation_ = 0;  // Counts restarts, so that a new consenter receives no callback of an old one.
   std::optional<Block> joined_with_;

@@ -35,12 +35,12 @@ Result<void> check_writer(const ChannelConfig& config, const Envelope& envelope,
 }
 
 // An older node would reject the configuration and stop, so all nodes must be upgraded first.
-Result<void> check_node_versions(const OrderedChannel* channel, const ChannelConfig& config,
+Result<void> check_node_versions(const OrderedChannel& channel, const ChannelConfig& config,
                                  const ChannelConfig& next) {
   const auto [version, restriction] = restriction_for_older_nodes(config, next);
   if (version == 0) return {};
-  if (!channel || !channel->is_ordering()) return fail(Code::unreachable, "this orderer is not active on the channel");
-  const std::vector<std::string> outdated = channel->outdated_nodes(next, version);
+  if (!channel.is_ordering()) return fail(Code::unreachable, "this orderer is not active on the channel");
+  const std::vector<std::string> outdated = channel.outdated_nodes(next, version);
   if (outdated.empty()) return {};
   return fail(Code::bad_request, "{} while these nodes are outdated or unreachable: {}; upgrade and start them first",
               restriction, fmt::join(outdated, ", "));
@@ -99,14 +99,17 @@ std::shared_ptr<OrderedChannel> Orderer::find(const std::string& channel_id) con
 }
 
 // An update is ordered as the configuration that it leads to, which this orderer signs.
-Result<std::string> Orderer::admit(const ChannelConfig& config, const Envelope& envelope, const OpenedPayload& payload,
-                                   const IdentityPtr& writer) {
+Result<std::string> Orderer::admit(const OrderedChannel& channel, const ChannelConfig& config, const Envelope& envelope,
+                                   const OpenedPayload& payload, const IdentityPtr& writer) {
   const HeaderType type = payload.channel.type;
   const auto may = check_writer(config, envelope, writer);
   if (type == HeaderType::config)
     return fail(Code::bad_request, "message is of type that cannot be processed directly");
   if (type == HeaderType::orderer_transaction)
     return fail(Code::bad_request, "message is of type that is no longer supported");
+  if (channel.consenter() && channel.consenter()->serves_fabric(config))
+    if (const auto opened = open_payload(envelope.payload, ValidationRules::fabric); !opened)
+      return fail(Code::bad_request, "could not determine channel ID: {}", opened.error().text);
   if (type != HeaderType::config_update) {
     if (config.is_in_maintenance) return fail(Code::unreachable, "normal transactions are rejected: maintenance mode");
     if (may && encode(Payload{payload.header, payload.data}) != envelope.payload)
@@ -115,11 +118,11 @@ Result<std::string> Orderer::admit(const ChannelConfig& config, const Envelope& 
   }
   if (!may) return within("config update for existing channel did not pass initial checks", may.error());
   const auto next = apply_update(config, envelope, context_.service.signatures.cache());
-  const auto admissible = next ? check_update_admission(config, **next, wall_ms()) : pass(next);
+  const auto admissible = next ? check_update_admission(config, **next, wall_ms(), channel.was_imported()) : pass(next);
   if (!admissible)
     return fail(Code::bad_request, "error applying config update to existing channel '{}': {}", config.id,
                 admissible.error().text);
-  TRY(check_node_versions(find(config.id).get(), config, **next));
+  TRY(check_node_versions(channel, config, **next));
   const Signer& own = context_.keys.identity;
   const Envelope made = own.envelope({HeaderType::config, 0, timestamp_at(wall_ms()), config.id},
                                      encode(ConfigEnvelope{(*next)->tree, envelope}));
@@ -143,7 +146,7 @@ void Orderer::broadcast(Envelope envelope, std::move_only_function<void(Broadcas
   context_.service.signatures.check(
       *config->msps, opened->second.signer.creator, {opened->first.payload}, opened->first.signature,
       [this, channel, config, opened, reply = std::move(reply)](const IdentityPtr& writer) mutable {
-        auto admitted = admit(*config, opened->first, opened->second, writer);
+        auto admitted = admit(*channel, *config, opened->first, opened->second, writer);
         if (!admitted) return reply(response_to(pass(admitted)));
         channel->submit({std::move(*admitted),
                          [reply = std::move(reply)](const Result<void>& taken) mutable { reply(response_to(taken)); }});

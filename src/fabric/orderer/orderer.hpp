@@ -31,8 +31,8 @@ class Orderer {
 
  private:
   void tick();
-  Result<std::string> admit(const ChannelConfig& config, const Envelope& envelope, const OpenedPayload& payload,
-                            const IdentityPtr& writer);
+  Result<std::string> admit(const OrderedChannel& channel, const ChannelConfig& config, const Envelope& envelope,
+                            const OpenedPayload& payload, const IdentityPtr& writer);
   void serve_broadcast(const GrpcStreamPtr& stream);
   void serve_voters(const GrpcStreamPtr& stream, const std::string& request);
 

@@ -5,6 +5,7 @@
 #include <algorithm>
 #include <unordered_set>
 
+#include "fabric/config/block_check.hpp"
 #include "fabric/config/config_update.hpp"
 #include "fabric/wire/envelopes.hpp"
 
@@ -196,25 +197,6 @@ class SerialPass {
   std::unordered_set<std::string_view> ids_;
 };
 
-Signers signers_of(const Block& block, const ChannelConfig& config, SignatureCache& cache) {
-  Signers signers;
-  const auto metadata = decode<Metadata>(block.metadata.slots[kSignaturesSlot]);
-  if (!metadata || metadata->signatures.size() > kSignersMax) return signers;
-  const std::string header = der_of(block.header);
-  for (const MetadataSignature& one : metadata->signatures) {
-    std::string creator = decode<SignatureHeader>(one.signature_header).value_or(SignatureHeader()).creator;
-    if (creator.empty()) {
-      const auto named = decode<IdentifierHeader>(one.identifier_header).value_or(IdentifierHeader());
-      const auto consenter = std::ranges::find(config.consenters, named.identifier, &ConsenterEntry::id);
-      if (consenter != config.consenters.end()) creator = consenter->identity;
-    }
-    const std::string& own_header = one.signature_header.empty() ? one.identifier_header : one.signature_header;
-    if (auto signer = signer_of(config, cache, creator, {metadata->value, own_header, header}, one.signature))
-      signers.add(std::move(signer));
-  }
-  return signers;
-}
-
 }  // namespace
 
 PrivateRef ValidatedBlock::ref_of(const Change& change) const {
@@ -226,14 +208,7 @@ Result<void> check_block(const Block& block, const ChannelState& channel, Signat
   const LedgerHead& head = channel.view->head;
   if (block.header.number != head.height || block.header.previous_hash != head.hash)
     return fail(Code::refused, "block {} does not follow this peer's block {}", block.header.number, head.height - 1);
-  const auto is_canonical = [&](std::string_view bytes) { return is_canonical_envelope(bytes, channel.config->rules); };
-  if (!block.data || !std::ranges::all_of(block.data->envelopes, is_canonical) ||
-      hash_of(*block.data) != block.header.data_hash)
-    return fail(Code::refused, "the transactions in block {} do not match its header", block.header.number);
-  if (block.metadata.slots.empty() || !channel.config->policy("/Channel/Orderer/BlockValidation")
-                                           ->is_satisfied_by(signers_of(block, *channel.config, cache)))
-    return fail(Code::refused, "the signatures of block {} do not satisfy BlockValidation", block.header.number);
-  return {};
+  return verify_block(block, *channel.config, cache);
 }
 
 Result<ValidatedBlock> validate_block(Block block, const ChannelState& channel, SignatureCache& cache,

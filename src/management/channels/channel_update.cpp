@@ -254,6 +254,7 @@ Result<ConfigUpdateEnvelope> update_of(const ChannelConfig& config, const Update
   }
   ConfigGroup root = config.tree.channel_group;
   if (!options.validation.empty()) enable_fabric_rules(root.groups.at(kApplication));
+  if (options.enables_fabric_peers) enable_fabric_peers(root.groups.at(kApplication));
   TRY(change_organisations(root, config, options));
   TRY(change_consenters(root, config, options));
   if (BatchSize batch = config.batch; options.block_size) {
@@ -268,24 +269,6 @@ Result<ConfigUpdateEnvelope> update_of(const ChannelConfig& config, const Update
 }
 
 // Returns the signers given with --sign and the administrators of the local nodes.
-Result<std::vector<Signer>> administrators(const LocalNetwork& network, const ChannelConfig& config,
-                                           const UpdateOptions& options) {
-  std::vector<Signer> all;
-  TRY(for_each_assignment(options.signers, [&](const std::string& id, const std::string& folder) -> Result<void> {
-    const auto signer = TRY(read_signer(id, folder));
-    const auto known = config.msps->identify(signer.identity().serialized);
-    if (!known || !(*known)->is_valid())
-      return fail(Code::refused, "{} is not a valid signer for {}: {}", folder, id,
-                  known ? (*known)->problem : known.error().text);
-    all.push_back(signer);
-    return {};
-  }));
-  for (const LocalNode& node : network.nodes())
-    for (const auto& role : {node.settings.peer, node.settings.orderer})
-      if (const auto admin = role ? user_beside(*role, "Admin") : fail(Code::not_found, "none")) all.push_back(*admin);
-  return all;
-}
-
 // Fabric's rules reject some certificates that the legacy rules accept, and a locked-out administrator cannot undo
 // that.
 Result<void> check_signers_stay_valid(const std::vector<Signer>& signers, const ChannelConfig& current,
@@ -335,17 +318,6 @@ bool is_latest_update(LocalNetwork& network, const LocalNode& peer, const Update
   return wanted && applied && wanted->config_update == applied->config_update;
 }
 
-// Returns the number of distinct signers that the update has afterwards.
-std::size_t add_signatures(ConfigUpdateEnvelope& update, const std::vector<Signer>& signers) {
-  std::set<std::string> have_signed;
-  for (const ConfigSignature& one : update.signatures)
-    have_signed.insert(decode<SignatureHeader>(one.signature_header).value_or(SignatureHeader()).creator);
-  for (const Signer& signer : signers)
-    if (const std::string header = encode(signer.new_header()); have_signed.insert(signer.identity().serialized).second)
-      update.signatures.push_back({header, signer.sign({header, update.config_update})});
-  return have_signed.size();
-}
-
 // A peer whose organisation is being removed may never receive the block, so a remaining peer is preferred.
 const LocalNode& peer_to_watch(const ChannelPeers& peers, const ChannelConfig& next) {
   if (next.organisation(peers.current->settings.peer->msp_id)) return *peers.current;
@@ -374,7 +346,7 @@ Result<UpdateOutcome> sign_and_send(LocalNetwork& network, const ChannelPeers& p
   const ChannelConfig& config = *peers.config;
   auto update = TRY(update_of(config, options));
   const auto changes = TRY(list_changes(config, update, options));
-  const auto signers = TRY(administrators(network, config, options));
+  const auto signers = TRY(administrators(network, config, options.signers));
   const std::size_t signature_count = add_signatures(update, signers);
   const Signer submitter = TRY(user_beside(*peers.current->settings.peer, "Admin"));
   const Envelope envelope =
@@ -399,6 +371,34 @@ Result<UpdateOutcome> sign_and_send(LocalNetwork& network, const ChannelPeers& p
 }
 
 }  // namespace
+
+Result<std::vector<Signer>> administrators(const LocalNetwork& network, const ChannelConfig& config,
+                                           const Assignments& directories) {
+  std::vector<Signer> all;
+  TRY(for_each_assignment(directories, [&](const std::string& id, const std::string& folder) -> Result<void> {
+    const auto signer = TRY(read_signer(id, folder));
+    const auto known = config.msps->identify(signer.identity().serialized);
+    if (!known || !(*known)->is_valid())
+      return fail(Code::refused, "{} is not a valid signer for {}: {}", folder, id,
+                  known ? (*known)->problem : known.error().text);
+    all.push_back(signer);
+    return {};
+  }));
+  for (const LocalNode& node : network.nodes())
+    for (const auto& role : {node.settings.peer, node.settings.orderer})
+      if (const auto admin = role ? user_beside(*role, "Admin") : fail(Code::not_found, "none")) all.push_back(*admin);
+  return all;
+}
+
+std::size_t add_signatures(ConfigUpdateEnvelope& update, const std::vector<Signer>& signers) {
+  std::set<std::string> have_signed;
+  for (const ConfigSignature& one : update.signatures)
+    have_signed.insert(decode<SignatureHeader>(one.signature_header).value_or(SignatureHeader()).creator);
+  for (const Signer& signer : signers)
+    if (const std::string header = encode(signer.new_header()); have_signed.insert(signer.identity().serialized).second)
+      update.signatures.push_back({header, signer.sign({header, update.config_update})});
+  return have_signed.size();
+}
 
 Result<UpdateOutcome> update_channel(const UpdateOptions& options, const admin::Notify& warn) {
   const auto network = TRY(LocalNetwork::open(options.folder));

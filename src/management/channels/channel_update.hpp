@@ -4,6 +4,7 @@
 #pragma once
 #include "fabric/config/channel_config.hpp"
 #include "management/admin/notify.hpp"
+#include "management/channels/local_network.hpp"
 
 namespace hanse::fabric {
 
@@ -15,6 +16,7 @@ struct UpdateOptions {
   Assignments added, anchors, revocations, signers;
   std::vector<std::string> removed;
   std::optional<std::uint32_t> block_size;
+  bool enables_fabric_peers = false;
   bool is_forced = false;
 };
 
@@ -24,6 +26,12 @@ struct UpdateOutcome {
   std::size_t signature_count = 0;
   bool was_already_applied = false;
 };
+
+// Returns the signers in `directories`, and the administrators whose keys are stored alongside the local nodes' keys.
+Result<std::vector<Signer>> administrators(const LocalNetwork& network, const ChannelConfig& config,
+                                           const Assignments& directories);
+// Returns the number of distinct signers that the update has afterwards.
+std::size_t add_signatures(ConfigUpdateEnvelope& update, const std::vector<Signer>& signers);
 
 // Signs the update as each available administrator. Writes it to `out_file` if that is set. Otherwise sends it and
 // waits until a local peer has committed it. Repeating the channel's latest update succeeds without sending anything.

@@ -337,15 +337,25 @@ Result<std::uint64_t> LocalNetwork::height(const LocalNode& node, const std::str
     const auto info = TRY(decode<BlockchainInfo>(reported));
     return info.height;
   }
+  const auto block = TRY(orderer_block(node, channel_id, seek_newest_header()));
+  return block.header.number + 1;
+}
+
+Result<BroadcastResponse> LocalNetwork::broadcast_at(const LocalNode& node, const Envelope& envelope) {
+  const auto answer = TRY(call(node, {}, kBroadcast, encode(envelope)));
+  return decode<BroadcastResponse>(answer);
+}
+
+Result<Block> LocalNetwork::orderer_block(const LocalNode& node, const std::string& channel_id, const SeekInfo& seek) {
   const auto own = TRY(read_signer(node.settings.orderer->msp_id, node.settings.orderer->msp_folder));
   const auto tls = TRY(read_tls(*node.settings.orderer));
-  const Envelope seek = seek_envelope(own, channel_id, Dialer(loop_, tls, {}).certificate_hash(), seek_newest_header());
-  const auto answer = call(node, {}, kOrdererDeliver, encode(seek));
+  const Envelope request = seek_envelope(own, channel_id, Dialer(loop_, tls, {}).certificate_hash(), seek);
+  const auto answer = call(node, {}, kOrdererDeliver, encode(request));
   const auto response = answer ? decode<DeliverResponse>(*answer) : pass(answer);
   if (response && !response->block)
-    return fail(Code::refused, "the orderer returned {}", name_of(response->status.value_or(Status())));
-  const auto block = TRY(response ? decode<Block>(*response->block) : pass(response));
-  return block.header.number + 1;
+    return fail(response->status == Status::service_unavailable ? Code::timeout : Code::refused,
+                "the orderer returned {}", name_of(response->status.value_or(Status())));
+  return response ? decode<Block>(*response->block) : pass(response);
 }
 
 Result<VotersResponse> LocalNetwork::voters_at(const LocalNode& from, const ChannelConfig& config,

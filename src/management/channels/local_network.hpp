@@ -72,6 +72,10 @@ class LocalNetwork {
   Result<ConfigPtr> config(const LocalNode& peer, const std::string& channel_id);
   // Returns the channel's height at the node's peer, or at its orderer if it has no peer.
   Result<std::uint64_t> height(const LocalNode& node, const std::string& channel_id);
+  // These two call the orderer of a node whose settings have no peer. It may be a Fabric orderer at the same address.
+  // orderer_block() fails with timeout while the orderer has no leader.
+  Result<Block> orderer_block(const LocalNode& node, const std::string& channel_id, const SeekInfo& seek);
+  Result<BroadcastResponse> broadcast_at(const LocalNode& node, const Envelope& envelope);
   // Calls a method of the peer's snapshot service, such as kGenerateSnapshot.
   Result<std::string> call_snapshot_service(const LocalNode& peer, const char* path, const std::string& channel_id,
                                             std::uint64_t block_number = 0);

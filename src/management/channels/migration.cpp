@@ -16,16 +16,22 @@ namespace {
 
 namespace fs = std::filesystem;
 
-Result<CoreValues> read_core_values(const PeerFromCoreOptions& options) {
-  CoreValues core;
-  const auto yaml = TRY(read_text_file(options.core_file));
-  TRY(core.add_yaml(yaml, options.core_file));
+Result<CoreValues> read_core_values(const NodeFromFabricOptions& options, const std::string& file) {
+  CoreValues core(options.core_file.empty() ? "ORDERER_" : "CORE_");
+  const auto yaml = TRY(read_text_file(file));
+  TRY(core.add_yaml(yaml, file));
   if (!options.environment_file.empty()) {
     const auto environment = TRY(read_text_file(options.environment_file));
     TRY(core.add_environment(environment, options.environment_file));
   }
   for (const std::string& assignment : options.assignments) TRY(core.add_assignment(assignment));
   return core;
+}
+
+Result<void> check_credentials(const Settings& settings) {
+  if (settings.peer) TRY(read_credentials(*settings.peer));
+  if (settings.orderer) TRY(read_orderer_credentials(settings));
+  return {};
 }
 
 Result<Settings> settings_of_peer(const MigrationOptions& options) {
@@ -76,19 +82,25 @@ Result<std::size_t> copy_packages(const MigrationOptions& options, const node::C
 
 }  // namespace
 
-Result<PeerFromCore> create_peer_from_core(const PeerFromCoreOptions& options) {
-  CoreValues core = TRY(read_core_values(options));
-  auto converted = convert_core_values(core, fs::absolute(options.core_file).parent_path(), options.reference_peer);
-  if (!converted) return within(options.core_file, converted.error());
+Result<NodeFromFabric> create_node_from_fabric(const NodeFromFabricOptions& options) {
+  const bool is_peer = !options.core_file.empty();
+  if (is_peer == !options.orderer_file.empty())
+    return fail(Code::bad_request, "specify the Fabric node with either --core or --orderer-yaml");
+  const std::string& file = is_peer ? options.core_file : options.orderer_file;
+  CoreValues core = TRY(read_core_values(options, file));
+  const std::string directory = fs::absolute(file).parent_path();
+  auto converted =
+      is_peer ? convert_core_values(core, directory, options.reference_peer) : convert_orderer_values(core, directory);
+  if (!converted) return within(file, converted.error());
   const std::string node_folder = options.folder + "/node0";
   const auto settings = parse_settings(converted->text, node_folder);
   if (!settings) return within("the converted settings are invalid", settings.error());
-  if (const auto credentials = read_credentials(*settings->peer); !credentials)
-    return fail(credentials.error().code, "{}; to replace a path of the Fabric peer, pass --set KEY=PATH",
-                credentials.error().text);
+  if (const auto readable = check_credentials(*settings); !readable)
+    return fail(readable.error().code, "{}; to replace a path of the Fabric node, pass --set KEY=PATH",
+                readable.error().text);
   TRY(admin::write_chain(options.chain, options.folder));
   TRY(write_small_file(settings_file_in(node_folder), converted->text, kPublicMode));
-  return PeerFromCore{node_folder, core.used(), core.ignored(), std::move(converted->warnings)};
+  return NodeFromFabric{node_folder, core.used(), core.ignored(), std::move(converted->warnings)};
 }
 
 Result<MigrationReport> check_migration(const MigrationOptions& options, const OnProgress& on_progress) {

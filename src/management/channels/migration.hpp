@@ -10,22 +10,23 @@
 
 namespace hanse::fabric {
 
-struct PeerFromCoreOptions {
-  std::string folder;  // A new chain directory.
-  std::string core_file, environment_file;
+struct NodeFromFabricOptions {
+  std::string folder;                   // A new chain directory.
+  std::string core_file, orderer_file;  // Exactly one must be set.
+  std::string environment_file;
   std::vector<std::string> assignments;
   std::string reference_peer;
   admin::ChainPlan chain{.groups = {{"group0"}}, .node_count = 1, .governed = true};
 };
 
-struct PeerFromCore {
+struct NodeFromFabric {
   std::string node_folder;
   std::vector<std::string> used, ignored, warnings;
 };
 
-// Creates a node whose peer has the settings of a core.yaml. Writes nothing unless the peer's keys and certificates can
-// be read. Errors: bad_config, bad_encoding, bad_certificate, bad_key, io.
-Result<PeerFromCore> create_peer_from_core(const PeerFromCoreOptions& options);
+// Creates a peer with the settings of a core.yaml, or an orderer with those of an orderer.yaml. Writes nothing unless
+// the keys and certificates can be read. Errors: bad_config, bad_encoding, bad_certificate, bad_key, io.
+Result<NodeFromFabric> create_node_from_fabric(const NodeFromFabricOptions& options);
 
 struct MigrationOptions {
   PeerChoice peer;

@@ -84,26 +84,42 @@ Result<node::ChannelFiles> joined_peer_files(const PeerChoice& choice, const std
   return files;
 }
 
+Result<const LocalNode*> choose_among(const std::vector<const LocalNode*>& nodes, const PeerChoice& choice,
+                                      std::string_view role) {
+  std::vector<std::string> names;
+  for (const LocalNode* node : nodes) {
+    names.push_back(admin::folder_name(node->folder));
+    if (choice.node_name.empty() ? nodes.size() == 1 : names.back() == choice.node_name) return node;
+  }
+  if (nodes.empty()) return fail(Code::not_found, "{} has no {}", choice.folder, role);
+  return fail(Code::bad_request, "choose {} {} with --node: {}", role == "peer" ? "a" : "an", role,
+              fmt::join(names, ", "));
+}
+
 }  // namespace
 
 Result<const LocalNode*> choose_peer(const LocalNetwork& network, const PeerChoice& choice) {
-  const std::vector<const LocalNode*> peers = network.peers();
-  std::vector<std::string> names;
-  for (const LocalNode* peer : peers) {
-    names.push_back(admin::folder_name(peer->folder));
-    if (choice.node_name.empty() ? peers.size() == 1 : names.back() == choice.node_name) return peer;
-  }
-  if (peers.empty()) return fail(Code::not_found, "{} has no peer", choice.folder);
-  return fail(Code::bad_request, "choose a peer with --node: {}", fmt::join(names, ", "));
+  return choose_among(network.peers(), choice, "peer");
+}
+
+Result<const LocalNode*> choose_orderer(const LocalNetwork& network, const PeerChoice& choice) {
+  std::vector<const LocalNode*> orderers;
+  for (const LocalNode& node : network.nodes())
+    if (node.settings.orderer) orderers.push_back(&node);
+  return choose_among(orderers, choice, "orderer");
+}
+
+Result<node::ChannelFiles> stopped_files(const LocalNetwork& network, const LocalNode& node) {
+  if (network.is_remote()) return fail(Code::not_supported, "run this command on the node's host");
+  if (admin::running_process(node.settings.files.folder))
+    return fail(Code::in_use, "the node is running; stop it first with: hanse chain stop {}", node.folder);
+  return node.primary_files();
 }
 
 Result<node::ChannelFiles> stopped_peer_files(const PeerChoice& choice) {
   const auto network = TRY(LocalNetwork::open(choice.folder));
   const LocalNode* peer = TRY(choose_peer(*network, choice));
-  if (network->is_remote()) return fail(Code::not_supported, "run this command on the peer's host");
-  if (admin::running_process(peer->settings.files.folder))
-    return fail(Code::in_use, "the node is running; stop it first with: hanse chain stop {}", peer->folder);
-  return peer->primary_files();
+  return stopped_files(*network, *peer);
 }
 
 Result<PeerSnapshots> manage_snapshots(const SnapshotOptions& options, const OnProgress& on_progress) {

@@ -13,7 +13,9 @@ struct PeerChoice {
 };
 
 Result<const LocalNode*> choose_peer(const LocalNetwork& network, const PeerChoice& choice);
-// Errors: in_use (the node is running), not_found, not_supported (a remote peer).
+Result<const LocalNode*> choose_orderer(const LocalNetwork& network, const PeerChoice& choice);
+// Errors: in_use (the node is running), not_found, not_supported (a remote node).
+Result<node::ChannelFiles> stopped_files(const LocalNetwork& network, const LocalNode& node);
 Result<node::ChannelFiles> stopped_peer_files(const PeerChoice& choice);
 
 struct SnapshotOptions {

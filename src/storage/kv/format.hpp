@@ -12,6 +12,8 @@ constexpr std::uint32_t kFormatVersion = 4;
 constexpr std::uint32_t kPackedFormatVersion = 6;  // the same, from a store's first packed row on (packed_rows.hpp)
 // Format 4 while a checkpoint of the state trie is partly written (storage/ledger/trie_rows.hpp).
 constexpr std::uint32_t kPartialCheckpointFormatVersion = 7;
+// Format 6 in an orderer's database that has imported blocks (fabric/consenter/block_import.hpp).
+constexpr std::uint32_t kImportedBlocksFormatVersion = 8;
 constexpr std::uint8_t kFormatTag = 0xff;  // the row's key; it begins only keys that describe one copy of a store
 
 // Rows that are written once each, which a store may keep apart from those that change, by the first byte of their

@@ -52,6 +52,11 @@ void ConsensusLog::add(kv::WriteBatch& batch, LogRecord record) {
   }
 }
 
+void ConsensusLog::erase_all(kv::WriteBatch& batch) {
+  for (const auto& [number, position] : std::exchange(positions_, {})) batch.erase(position_key(position));
+  for (const std::uint64_t position : std::exchange(unnumbered_, {})) batch.erase(position_key(position));
+}
+
 void ConsensusLog::erase_up_to(kv::WriteBatch& batch, BlockNumber number) {
   const auto end = positions_.upper_bound(number);
   for (auto at = positions_.begin(); at != end; ++at) batch.erase(position_key(at->second));

@@ -30,6 +30,7 @@ class ConsensusLog {
 
   void add(kv::WriteBatch& batch, LogRecord record);
   void erase_up_to(kv::WriteBatch& batch, BlockNumber number);
+  void erase_all(kv::WriteBatch& batch);
 
  private:
   std::uint64_t next_position_ = 1;

@@ -7,7 +7,7 @@ import { until } from '../harness/chain.mjs';
 import { load } from '../fabric/channel.mjs';
 import { portOf } from '../fabric/following.mjs';
 
-const { startOrderer, startPeer, writePeerConfig } = await load('differential/fabric_nodes.mjs');
+const { startOrderer, startPeer, writeOrdererConfig, writePeerConfig } = await load('differential/fabric_nodes.mjs');
 const { common, encode, google, make, peer } = await load('wire/messages.mjs');
 const { Orderer, Peer } = await load('wire/nodes.mjs');
 
@@ -84,6 +84,7 @@ export class FabricOrderer extends RestartableNode {
       binaries: network.binaries, directory: join(network.directory, name), home, mspId: network.ordererOrg.mspId,
       port: portOf(addresses.address), adminPort: portOf(addresses.admin),
     };
+    writeOrdererConfig(this.options);
   }
 
   get client() { return this.network.orderers[this.index]; }

@@ -32,6 +32,7 @@ export function fabricVersion(binaries) {
 
 export class FabricNetwork extends Network {
   hansePeers = [];
+  hanseOrderers = [];
   // Addresses that new Hanse peers dial instead of those in the channel's configuration: {configured: actual}.
   redirects = {};
   #cleanups = [];
@@ -57,7 +58,7 @@ export class FabricNetwork extends Network {
     this.fabricOrderers = descriptor.orderers.map((addresses, i) => new FabricOrderer(this, i, addresses));
   }
 
-  get nodes() { return [...this.fabricOrderers, ...this.fabricPeers, ...this.hansePeers]; }
+  get nodes() { return [...this.fabricOrderers, ...this.fabricPeers, ...this.hanseOrderers, ...this.hansePeers]; }
 
   // Starts Fabric's nodes and joins them to the channel.
   async start() {
@@ -140,7 +141,7 @@ export class FabricNetwork extends Network {
     await Promise.all(this.#runningPeers().map(one => this.waitForHeight(one, height + 1)));
   }
 
-  #runningOrderers() { return this.fabricOrderers.filter(node => node.isRunning); }
+  #runningOrderers() { return [...this.fabricOrderers, ...this.hanseOrderers].filter(node => node.isRunning); }
   #runningPeers() { return this.orgs.map(org => org.fabric).filter(node => node.isRunning); }
 
   // Ends all nodes and removes their files. It does not wait for events, so it also works while the process exits.
@@ -149,7 +150,7 @@ export class FabricNetwork extends Network {
     for (const cleanup of this.#cleanups.splice(0)) cleanup();
     for (const node of this.nodes) node.client?.close();
     for (const node of [...this.fabricOrderers, ...this.fabricPeers]) node.kill();
-    for (const node of this.hansePeers) node.close();
+    for (const node of [...this.hansePeers, ...this.hanseOrderers]) node.close();
     rmSync(this.directory, { recursive: true, force: true, maxRetries: 5 });
   }
 }

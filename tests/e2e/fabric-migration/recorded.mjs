@@ -2,8 +2,13 @@
 // Copyright the Hanse authors
 // Imports, checks and follows a recorded history, without Fabric's binaries. With `--record`, it first records the history again.
 import assert from 'node:assert/strict';
+import { join } from 'node:path';
+import { scenario } from '../harness/runner.mjs';
+import { readBlocks } from './block-files.mjs';
 import { testFileCheck } from './check-files.mjs';
 import { testFollowingMocks } from './follow-mocks.mjs';
+import { HanseOrderer } from './hanse-orderer.mjs';
+import { expectStatus } from './hanse-peer.mjs';
 import { testFileImport } from './import-files.mjs';
 import { withLiveSource } from './live-source.mjs';
 import { withRecordedSource, writeRecording } from './recording.mjs';
@@ -20,11 +25,24 @@ function record() {
   });
 }
 
+// A peer's block files have the format of an orderer's.
+function testOrdererImport({ network, files }) {
+  return scenario(`${kName}: an orderer verifies and copies Fabric's blocks`, async () => {
+    const node = await HanseOrderer.create(network.fabricOrderers[0]);
+    const importFiles = async () => expectStatus(3, await node.import(join(files, 'ledgersData/chains'))).channels[0];
+    const height = readBlocks(files, network.channel).length;
+    const report = await importFiles();
+    assert.deepEqual([report.blocks, report.height, report.obstacles], [height, height, ['the channel is not in maintenance mode']]);
+    assert.deepEqual(await importFiles(), { ...report, blocks: 0 });
+  });
+}
+
 export async function run() {
   if (process.argv.includes('--record')) await record();
   await withRecordedSource(async source => {
     await testFileImport(kName, source);
     await testFileCheck(kName, source);
+    await testOrdererImport(source);
     await testFollowingMocks(kName, source);
   });
 }

@@ -12,6 +12,9 @@
 namespace hanse::fabric {
 namespace {
 
+constexpr const char* kFabricPeersHelp =
+    "create only blocks that Hyperledger Fabric's own peers accept; implies --validation fabric";
+
 cli::Answer join_answer(const JoinedChannel& joined, std::string text, Json json) {
   for (std::size_t i = 0; i < joined.outcomes.size(); ++i) {
     const std::string name = admin::folder_name(joined.nodes[i].folder);
@@ -102,6 +105,7 @@ void add_channel_new(cli::Commands& commands, cli::Command& channel) {
                  "validation rules; use legacy only if nodes running an older release must join")
       ->one_of_ignoring_case({"fabric", "legacy"})
       ->capture_default_str();
+  app.add_flag("--fabric-peers", options->channel.has_fabric_peers, kFabricPeersHelp);
   app.add_option("--block-size", options->channel.batch.max_message_count, "maximum number of transactions per block")
       ->check(cli::Range(1, 100'000))
       ->capture_default_str();
@@ -164,6 +168,7 @@ void add_channel_update(cli::Commands& commands, cli::Command& channel) {
                  "validate later blocks exactly as Fabric does; nodes running an older release stop at this update")
       ->one_of_ignoring_case({"fabric"})
       ->excludes(from);
+  app.add_flag("--fabric-peers", options->enables_fabric_peers, kFabricPeersHelp)->excludes(from);
   several("--sign", options->signers, "MSPID=DIR: also sign as the administrator in this MSP directory");
   app.add_option("--out", options->out_file, "write the update to this file instead of submitting it");
   app.add_flag("--force", options->is_forced, "proceed even if the channel would lose its quorum");

@@ -15,6 +15,7 @@ cli::DevExtension dev_extension();            // Returns the --fabric option of 
 void add_snapshot_commands(cli::Commands& commands, cli::Command& channel);  // Called by add_channel().
 
 struct PeerChoice;
+void add_handover(cli::Commands& commands, cli::Command& migrate);
 void add_peer_options(cli::Command& app, PeerChoice& peer);  // Adds --dir and --node.
 
 }  // namespace hanse::fabric

@@ -20,29 +20,35 @@ cli::Answer migration_answer(std::string text, const Json& json, bool is_match =
           is_match ? cli::kDone : kDoesNotMatch};
 }
 
-Result<cli::Answer> migrate_init(const PeerFromCoreOptions& options) {
-  const PeerFromCore peer = TRY(create_peer_from_core(options));
+Result<cli::Answer> migrate_init(const NodeFromFabricOptions& options) {
+  const NodeFromFabric peer = TRY(create_node_from_fabric(options));
   std::string text = fmt::format("created {}\nused: {}\nignored: {}\n", settings_file_in(peer.node_folder),
                                  fmt::join(peer.used, ", "), fmt::join(peer.ignored, ", "));
   for (const std::string& warning : peer.warnings) text += fmt::format("warning: {}\n", warning);
-  text += fmt::format("next: hanse migrate check CHANNEL --dir {} --peer HOST:PORT", options.folder);
+  text += options.core_file.empty()
+              ? fmt::format("next: hanse migrate import-orderer --dir {} --files DIR", options.folder)
+              : fmt::format("next: hanse migrate check CHANNEL --dir {} --peer HOST:PORT", options.folder);
   return migration_answer(
       text, {{"node", peer.node_folder}, {"used", peer.used}, {"ignored", peer.ignored}, {"warnings", peer.warnings}});
 }
 
 void add_migrate_init(cli::Commands& commands, cli::Command& migrate) {
-  const auto options = std::make_shared<PeerFromCoreOptions>();
+  const auto options = std::make_shared<NodeFromFabricOptions>();
   cli::Command& app =
-      commands.add(migrate, "init", "create a Hanse peer from a Fabric peer's core.yaml and MSP",
+      commands.add(migrate, "init", "create a Hanse peer or orderer from a Fabric node's settings and MSP",
                    "hanse migrate init /srv/peer1 --core /etc/hyperledger/fabric/core.yaml --env peer1.env",
                    [options](cli::Format) { return migrate_init(*options); });
   app.add_option("DIR", options->folder, "new or empty directory")->required();
-  app.add_option("--core", options->core_file, "the Fabric peer's core.yaml")->required();
-  app.add_option("--env", options->environment_file, "file with the peer's CORE_ variables, one NAME=VALUE per line");
+  cli::Option* core = app.add_option("--core", options->core_file, "the Fabric peer's core.yaml");
+  cli::Option* orderer =
+      app.add_option("--orderer-yaml", options->orderer_file, "the Fabric orderer's orderer.yaml")->excludes(core);
+  app.add_option("--env", options->environment_file,
+                 "file with the node's CORE_ or ORDERER_ variables, one NAME=VALUE per line");
   app.add_option("--set", options->assignments, "KEY=VALUE: replace a setting, such as peer.mspConfigPath; repeatable")
       ->allow_extra_args(false);
   app.add_option("--compare-with", options->reference_peer,
-                 "HOST:PORT of a Fabric peer of this organisation; the new peer halts if their results differ");
+                 "HOST:PORT of a Fabric peer of this organisation; the new peer halts if their results differ")
+      ->excludes(orderer);
   cli::add_port_options(app, options->chain);
 }
 
@@ -134,6 +140,7 @@ void add_migrate(cli::Commands& commands) {
       [options, first_block](cli::Format format) { return migrate_compare(*options, *first_block, format); });
   for (cli::Command* app : {&check, &import, &compare}) add_source_options(*app, *options);
   compare.add_option("--from-block", *first_block, "first block to compare (default: the first that both peers have)");
+  add_handover(commands, migrate);
 }
 
 }  // namespace hanse::fabric

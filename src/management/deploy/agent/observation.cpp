@@ -160,7 +160,7 @@ ReleaseInfo describe_release(const HostLayout& layout, const std::string& digest
 ReleaseInfo describe_this_release() {
   return {.protocol = kProtocol,
           .store_formats = {kv::kFormatVersion, kv::kEncryptedFormatVersion, kv::kPackedFormatVersion,
-                            kv::kPartialCheckpointFormatVersion}};
+                            kv::kPartialCheckpointFormatVersion, kv::kImportedBlocksFormatVersion}};
 }
 
 Result<HostState> observe_host(const HostLayout& layout, const ObserveRequest& request) {

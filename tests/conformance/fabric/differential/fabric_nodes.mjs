@@ -91,7 +91,7 @@ export function startPeer(options) {
   return new FabricNode([join(options.binaries, 'peer'), 'node', 'start'], options.directory);
 }
 
-export function startOrderer({ binaries, directory, home, mspId, port, adminPort }) {
+export function writeOrdererConfig({ directory, home, mspId, port, adminPort }) {
   const ca = [join(home, 'tls/ca.crt')], tls = { Enabled: true, Certificate: join(home, 'tls/server.crt'), PrivateKey: join(home, 'tls/server.key') };
   writeConfig(directory, 'orderer.yaml', {
     General: {
@@ -106,5 +106,9 @@ export function startOrderer({ binaries, directory, home, mspId, port, adminPort
     ChannelParticipation: { Enabled: true, MaxRequestBodySize: '1 MB' },
     Consensus: { WALDir: join(directory, 'wal'), SnapDir: join(directory, 'snapshots') },
   });
-  return new FabricNode([join(binaries, 'orderer')], directory);
+}
+
+export function startOrderer(options) {
+  writeOrdererConfig(options);
+  return new FabricNode([join(options.binaries, 'orderer')], options.directory);
 }

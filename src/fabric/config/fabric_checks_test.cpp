@@ -1,0 +1,93 @@
+// SPDX-License-Identifier: Apache-2.0
+// Copyright the Hanse authors
+#include "fabric/config/fabric_checks.hpp"
+
+#include <gtest/gtest.h>
+
+#include "crypto/x509/x509_revocation.hpp"
+#include "fabric/config/test_network.hpp"
+#include "fabric/config/update_admission.hpp"
+
+namespace hanse::fabric {
+namespace {
+
+constexpr auto kDay = x509::Validity::days(1);
+
+class FabricChecks : public testing::Test {
+ protected:
+  FabricChecks() { msp() = {.name = "A", .root_certs = {ca_.certificate}, .admins = {admin_}}; }
+
+  FabricMspConfig& msp() { return network_.plan.peers.front().msp; }
+  std::string problem(const std::function<void(ConfigGroup&)>& edit = [](ConfigGroup&) {}) const {
+    Config tree = network_.config()->tree;
+    edit(tree.channel_group);
+    const auto checked = check_like_fabric(*ChannelConfig::from("channel", tree).value());
+    return checked ? "" : checked.error().text;
+  }
+
+  TestNetwork network_;
+  const x509::Identity ca_ = x509::create_authority("ca", kDay).value();
+  const std::string admin_ = x509::issue(ca_, "admin", x509::Usage::node, kDay).value().certificate;
+};
+
+TEST_F(FabricChecks, AcceptANewChannel) { EXPECT_EQ(problem(), ""); }
+
+TEST_F(FabricChecks, RequireAnAdministrator) {
+  msp().admins.clear();
+  EXPECT_PRED_FORMAT2(testing::IsSubstring, "has no administrator", problem());
+  msp().node_units = NodeUnits{.enable = true, .admin = UnitIdentifier{"", "admin"}};
+  EXPECT_EQ(problem(), "");
+}
+
+TEST_F(FabricChecks, RejectARevokedOrForeignAdministrator) {
+  msp().revocation_lists = {x509::revoke(ca_, "", {&admin_, 1}, kDay).value()};
+  EXPECT_PRED_FORMAT2(testing::IsSubstring, "has been revoked", problem());
+  msp().admins = network_.plan.orderer_msp.admins;
+  EXPECT_PRED_FORMAT2(testing::IsSubstring, "invalid certificate in admincerts", problem());
+}
+
+TEST_F(FabricChecks, RejectAnAdministratorOutsideTheNodeUnits) {
+  msp().node_units = NodeUnits{.enable = true, .client = UnitIdentifier{"", "client"}};
+  EXPECT_PRED_FORMAT2(testing::IsSubstring, "neither a client's nor an admin's", problem());
+}
+
+TEST_F(FabricChecks, RejectALeafCertificateInThePlaceOfACa) {
+  msp().tls_root_certs = {admin_};
+  EXPECT_PRED_FORMAT2(testing::IsSubstring, "invalid TLS CAs", problem());
+  msp().tls_root_certs.clear();
+  msp().units = {{admin_, "unit"}};
+  EXPECT_PRED_FORMAT2(testing::IsSubstring, "is not one of its CAs", problem());
+}
+
+TEST_F(FabricChecks, RejectSm3) {
+  msp().crypto = CryptoConfig{kSm3Family};
+  EXPECT_PRED_FORMAT2(testing::IsSubstring, "SM3", problem());
+}
+
+TEST_F(FabricChecks, ApplyTheRulesForOrdererAddresses) {
+  const auto add_global = [](ConfigGroup& root) { set_value(root, "OrdererAddresses", encode(Addresses{{"a:1"}})); };
+  EXPECT_PRED_FORMAT2(testing::IsSubstring, "does not allow OrdererAddresses", problem(add_global));
+  EXPECT_PRED_FORMAT2(testing::IsSubstring, "requires Endpoints", problem([](ConfigGroup& root) {
+                        root.groups[kOrderer].groups["OrdererOrg"].values.erase("Endpoints");
+                      }));
+  EXPECT_EQ(problem([&](ConfigGroup& root) {
+              add_global(root);
+              set_value(root, "Capabilities", encode(Capabilities{{{"V2_0", {}}}}));
+            }),
+            "");
+}
+
+TEST_F(FabricChecks, ApplyToUpdatesOnlyIfTheChannelServesFabric) {
+  const ConfigPtr current = network_.config();
+  msp().admins.clear();
+  const ConfigPtr next = network_.config();
+  EXPECT_TRUE(check_update_admission(*current, *next, 0));
+  EXPECT_FALSE(check_update_admission(*current, *next, 0, true));
+  EXPECT_TRUE(check_update_admission(*next, *next, 0, true)) << "Fabric's peers already run on this defect";
+  network_.plan.has_fabric_peers = true;
+  EXPECT_FALSE(check_update_admission(*next, *network_.config(), 0));
+  EXPECT_EQ(restriction_for_older_nodes(*next, *network_.config()).version, 4U);
+}
+
+}  // namespace
+}  // namespace hanse::fabric

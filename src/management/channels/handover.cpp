@@ -1,0 +1,114 @@
+// SPDX-License-Identifier: Apache-2.0
+// Copyright the Hanse authors
+#include "management/channels/handover.hpp"
+
+#include <algorithm>
+#include <filesystem>
+
+#include "fabric/handover/orderer_export.hpp"
+#include "fabric/migration/store_lock.hpp"
+#include "fabric/service/credentials.hpp"
+#include "fabric/transport/stores.hpp"
+#include "fabric/wire/envelopes.hpp"
+#include "management/admin/site/node_pair.hpp"
+
+namespace hanse::fabric {
+namespace {
+
+namespace fs = std::filesystem;
+
+constexpr std::size_t kMemoryBytes = 256U << 20;
+
+struct StoppedOrderer {
+  Settings settings;
+  node::ChannelFiles files;
+  std::vector<admin::NodeLock> locks;
+
+  Result<std::shared_ptr<kv::KvStore>> open(const std::string& channel_id) const {
+    return open_channel_store(files.folder_of({node::kOrdererRole, channel_id}),
+                              ChannelMemory::divide(kMemoryBytes, 1).database);
+  }
+};
+
+Result<StoppedOrderer> lock_orderer(const PeerChoice& choice) {
+  const auto network = TRY(LocalNetwork::open(choice.folder));
+  const LocalNode* orderer = TRY(choose_orderer(*network, choice));
+  auto files = TRY(stopped_files(*network, *orderer));
+  auto locks = TRY(admin::lock_pair(files.folder));
+  return StoppedOrderer{orderer->settings, std::move(files), std::move(locks)};
+}
+
+Result<std::vector<std::string>> choose_channels(const HandoverOptions& options, const std::string& directory) {
+  const std::vector<std::string> all = channels_in(directory);
+  for (const std::string& id : options.channel_ids)
+    if (std::ranges::count(all, id) == 0) return fail(Code::not_found, "{} has no channel {}", directory, id);
+  if (all.empty()) return fail(Code::not_found, "{} has no channel", directory);
+  return options.channel_ids.empty() ? all : options.channel_ids;
+}
+
+Result<void> check_lock(const LevelDbLock& lock, const HandoverOptions& options) {
+  if (!lock.is_unreadable()) return {};
+  return fail(Code::io, "cannot read {}/index/LOCK; run this command as the Fabric orderer's user",
+              options.ledger_directory);
+}
+
+// A mistyped directory would leave the old log in place.
+Result<void> check_consensus_directories(const HandoverOptions& options, const std::vector<std::string>& ids) {
+  std::error_code absent;
+  const auto had_channel = [&](const std::string& id) {
+    return fs::exists(fs::path(options.ledger_directory) / "chains" / id, absent);
+  };
+  if (!fs::exists(options.ledger_directory + "/index", absent) || std::ranges::none_of(ids, had_channel)) return {};
+  for (const fs::directory_entry& entry : fs::directory_iterator(options.wal_directory, absent)) {
+    const std::string name = entry.path().filename();
+    if (name.starts_with('_') || std::ranges::count(ids, name) > 0) return {};
+  }
+  return fail(Code::not_found, "{} has no log of these channels; pass the orderer's Consensus.WALDir with --wal",
+              options.wal_directory);
+}
+
+}  // namespace
+
+Result<std::vector<CopiedChannel>> import_orderer(const HandoverOptions& options, const OnProgress& on_progress) {
+  const auto orderer = TRY(lock_orderer(options.node));
+  const auto own = TRY(read_orderer_credentials(orderer.settings));
+  const std::string chains = options.ledger_directory + "/chains";
+  if (std::error_code absent; !fs::is_directory(chains, absent))
+    return fail(Code::not_found, "{} has no directory chains; specify the orderer's FileLedger.Location",
+                options.ledger_directory);
+  const LevelDbLock lock(options.ledger_directory + "/index");
+  TRY(check_lock(lock, options));
+  const auto ids = TRY(choose_channels(options, chains));
+  std::vector<CopiedChannel> all;
+  for (const std::string& id : ids) {
+    const auto store = TRY(orderer.open(id));
+    const OrdererImport import{id, fmt::format("{}/{}", chains, id), !lock.is_in_use(), wall_ms()};
+    auto copied = import_ordered_blocks(import, *store, {own.signer, own.by_tls}, with_subject(on_progress, id));
+    if (!copied) return within("channel " + id, copied.error());
+    all.push_back(std::move(*copied));
+  }
+  return all;
+}
+
+Result<std::vector<CopiedChannel>> export_orderer(const HandoverOptions& options, const OnProgress& on_progress) {
+  const auto orderer = TRY(lock_orderer(options.node));
+  const std::string& ledger = options.ledger_directory;
+  if (std::error_code absent; !fs::is_directory(ledger + "/chains", absent) && !fs::is_empty(ledger, absent))
+    return fail(Code::not_found, "{} is neither an orderer's FileLedger.Location nor an empty directory", ledger);
+  const LevelDbLock lock(ledger + "/index");
+  TRY(check_lock(lock, options));
+  if (lock.is_in_use()) return fail(Code::in_use, "the Fabric orderer in {} is running; stop it first", ledger);
+  const auto ids = TRY(choose_channels(options, orderer.files.role_folder(node::kOrdererRole)));
+  TRY(check_consensus_directories(options, ids));
+  std::vector<CopiedChannel> all;
+  for (const std::string& id : ids) {
+    const auto store = TRY(orderer.open(id));
+    const OrdererExport target{id, ledger, {options.wal_directory, options.snapshot_directory}};
+    auto copied = export_ordered_blocks(target, *store, with_subject(on_progress, id));
+    if (!copied) return within("channel " + id, copied.error());
+    all.push_back(std::move(*copied));
+  }
+  return all;
+}
+
+}  // namespace hanse::fabric

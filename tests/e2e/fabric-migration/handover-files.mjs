@@ -1,0 +1,111 @@
+// SPDX-License-Identifier: Apache-2.0
+// Copyright the Hanse authors
+// The hand-over without Fabric's binaries: Hanse's orderers export a channel to block files, and take it over from those.
+import assert from 'node:assert/strict';
+import { appendFileSync, cpSync, mkdirSync, readFileSync, writeFileSync } from 'node:fs';
+import { join } from 'node:path';
+import { scenario } from '../harness/runner.mjs';
+import { load } from '../fabric/channel.mjs';
+import { kWithinMs } from './fabric-nodes.mjs';
+import { createChannel } from './genesis.mjs';
+import { HanseOrderer } from './hanse-orderer.mjs';
+import { expectStatus } from './hanse-peer.mjs';
+import { FabricNetwork, withNetwork } from './network.mjs';
+import { all, expectReady, expectRejections, fetchBlock, fetchConfigBlock, obstaclesIn, provokeFiller, rejoin, setMaintenance } from './orderer-steps.mjs';
+
+const { setValue } = await load('wire/configuration.mjs');
+const { common, encode, make } = await load('wire/messages.mjs');
+const { until } = await load('wire/network.mjs');
+const { envelope } = await load('wire/transactions.mjs');
+
+const kCapabilities = ['V2_5', 'V1_1_RESOURCETREE_EXPERIMENTAL', 'V1_1_PVTDATA_EXPERIMENTAL'];
+
+const blockFile = (network, files) => join(files, 'chains', network.channel, 'blockfile_000000');
+
+async function orderOne(network, nodes) {
+  const { height } = await nodes[0].status();
+  const sent = envelope({ signer: network.orgs[0].user, type: common.HeaderType.ENDORSER_TRANSACTION, channel: network.channel }, Buffer.from('data'));
+  await until('an orderer accepts an envelope', kWithinMs, async () => (await nodes[0].client.broadcast(sent)).status === common.Status.SUCCESS);
+  await all(nodes, node => until(`${node.name} has the block`, kWithinMs, async () => (await node.status()).height > height));
+}
+
+async function exportTo(node, name) {
+  const files = join(node.network.directory, name);
+  mkdirSync(files, { recursive: true });
+  return { files, result: await node.export({ files }) };
+}
+
+// Returns two directories of block files, each of which ends in maintenance mode. The second continues the first.
+async function exportTwice(network) {
+  const nodes = network.hanseOrderers;
+  const [first] = nodes;
+  await first.stop();
+  assert.deepEqual(obstaclesIn((await exportTo(first, 'early')).result), ['the channel is not in maintenance mode']);
+  await first.start();
+  await setMaintenance(first, nodes, 'on');
+  assert.match((await exportTo(first, 'early')).result.text, /the node is running/);
+  await first.stop();
+  const early = await exportTo(first, 'early');
+  expectStatus(0, early.result);
+  await first.start();
+  await setMaintenance(first, nodes, 'off');
+  await orderOne(network, nodes);
+  const height = await setMaintenance(first, nodes, 'on');
+  await all(nodes, node => node.stop());
+  cpSync(early.files, join(network.directory, 'late'), { recursive: true });
+  appendFileSync(blockFile(network, join(network.directory, 'late')), Buffer.of(0x7f, 1, 2)); // A torn record.
+  const late = await exportTo(first, 'late');
+  assert.equal(expectReady([late.result]).height, height);
+  return [early.files, late.files];
+}
+
+async function expectDamageIsRejected(node, files) {
+  const damaged = join(node.network.directory, 'damaged');
+  cpSync(files, damaged, { recursive: true });
+  const bytes = readFileSync(blockFile(node.network, damaged));
+  bytes[bytes.lastIndexOf('data')] ^= 1;
+  writeFileSync(blockFile(node.network, damaged), bytes);
+  assert.match((await node.import(damaged)).text, /do not match its header/);
+}
+
+async function exportAndTakeOver(network) {
+  for (const node of network.fabricOrderers) await HanseOrderer.create(node);
+  const nodes = network.hanseOrderers;
+  await all(nodes, node => node.start());
+  for (const node of nodes) assert.equal((await node.client.join(network.genesis)).status, 201);
+  await orderOne(network, nodes);
+  await expectRejections(nodes[0]);
+  const filler = await provokeFiller(nodes[0]);
+  const fillerBlock = await fetchBlock(nodes[0], filler);
+  const [early, late] = await exportTwice(network);
+
+  // One orderer is left at an earlier base, and must fetch the rest from the others.
+  const [first, lagging, ...others] = nodes;
+  assert.match((await first.import(early)).text, /the Hanse orderer already has/);
+  for (const node of nodes) node.loseChannels();
+  await expectDamageIsRejected(first, late);
+  expectReady([await lagging.import(early)]);
+  expectReady(await all([first, ...others], node => node.import(late)));
+  await all(nodes, node => node.start());
+  await setMaintenance(first, nodes, 'off');
+  await orderOne(network, nodes);
+  assert.deepEqual((await fetchBlock(lagging, filler)).data, fillerBlock.data);
+
+  await rejoin(lagging, first, network.genesis);
+  await orderOne(network, nodes);
+  await rejoin(lagging, first, encode(common.Block, await fetchConfigBlock(first)));
+  await orderOne(network, nodes);
+  await all(nodes, node => node.stop());
+  await all(nodes, node => node.start());
+  await orderOne(network, nodes);
+}
+
+export async function run() {
+  const capabilities = Object.fromEntries(kCapabilities.map(name => [name, make(common.Capability)]));
+  const change = root => setValue(root.groups.Application, 'Capabilities', common.Capabilities, { capabilities });
+  for (const [consensus, orderers] of [['raft', 3], ['bft', 4]])
+    await scenario(`fabric migration, hand-over through files, ${consensus}`, async () => {
+      const descriptor = await createChannel({ consensus, version: '3', orderers, change });
+      await withNetwork(new FabricNetwork(descriptor, { consensus }), exportAndTakeOver);
+    });
+}
