@@ -7,6 +7,8 @@ import { scenario } from '../harness/runner.mjs';
 import { readBlocks } from './block-files.mjs';
 import { testFileCheck } from './check-files.mjs';
 import { testFollowingMocks } from './follow-mocks.mjs';
+import { recordGossip } from './gossip-recording.mjs';
+import { testGossipReplay } from './gossip-replay.mjs';
 import { HanseOrderer } from './hanse-orderer.mjs';
 import { expectStatus } from './hanse-peer.mjs';
 import { testFileImport } from './import-files.mjs';
@@ -20,8 +22,9 @@ function record() {
   const [options] = selectNetworks('recording', ['raft']);
   assert(options, '--record needs --fabric-bin DIR');
   return withLiveSource(options, async source => {
+    const gossip = await recordGossip(source);
     await source.network.orgs[0].fabric.stop();
-    writeRecording(source);
+    writeRecording(source, gossip);
   });
 }
 
@@ -39,10 +42,11 @@ function testOrdererImport({ network, files }) {
 
 export async function run() {
   if (process.argv.includes('--record')) await record();
-  await withRecordedSource(async source => {
+  await withRecordedSource(async (source, gossip) => {
     await testFileImport(kName, source);
     await testFileCheck(kName, source);
     await testOrdererImport(source);
     await testFollowingMocks(kName, source);
+    await testGossipReplay(kName, source, gossip);
   });
 }

@@ -18,8 +18,8 @@ const kRecording = new URL('recorded.br', import.meta.url);
 // LevelDB's file LOG is a text log, with nothing that an import needs.
 const kRecordedFiles = /^(ledgersData\/chains\/chains|ledgersData\/pvtdataStore|lifecycle\/chaincodes)\/(?!LOG)/;
 
-// The Fabric peer must be stopped.
-export function writeRecording({ network, files, view, packages }) {
+// The Fabric peer must be stopped. `gossip` is the result of recordGossip().
+export function writeRecording({ network, files, view, packages }, gossip) {
   writeSession(kRecording, {
     version: fabricVersion(network.binaries),
     channel: network.channel,
@@ -30,11 +30,12 @@ export function writeRecording({ network, files, view, packages }) {
     files: filterTree(readTree(files), kRecordedFiles),
     view,
     packages,
+    gossip,
   });
 }
 
-// Calls body(source) with the probes running. Hanse peers dial newly reserved ports instead of the recorded nodes' addresses:
-// those of `network.orderers` and `network.peers`, where a test may start mocks. Call it outside a scenario.
+// Calls body(source, gossip) with the probes running. Hanse peers dial newly reserved ports instead of the recorded nodes'
+// addresses: those of `network.orderers` and `network.peers`, where a test may start mocks. Call it outside a scenario.
 export async function withRecordedSource(body) {
   const recorded = readSession(kRecording);
   for (const { address } of recorded.packages) markReserved(portOf(address));
@@ -56,6 +57,6 @@ export async function withRecordedSource(body) {
       const probe = await network.startProbe(installed.label, portOf(installed.address));
       probe.package = installed;
     }
-    await body(new Source(network, { ...recorded, files }));
+    await body(new Source(network, { ...recorded, files }), recorded.gossip);
   });
 }
