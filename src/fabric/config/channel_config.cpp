@@ -307,11 +307,12 @@ std::string ChannelConfig::describe_consensus() const {
 
 // Hanse's consenter metadata is empty under Raft, and a bare digest under BFT. Fabric's is a message, except under
 // solo.
-bool is_ordered_by_fabric(const Block& block, const ChannelConfig& config) {
+bool began_under_fabric(const Block& block, const ChannelConfig& config) {
   const auto type = value_in<ConsensusType>(config.tree.channel_group.groups.at(kOrderer), "ConsensusType");
   if (!is_known_consensus(*type)) return true;
   if (block.metadata.slots.empty()) return false;
   const auto metadata = decode<Metadata>(block.metadata.slots[kSignaturesSlot]).value_or(Metadata());
+  if (decode<OriginMark>(metadata.value).value_or(OriginMark()).began_under_fabric) return true;
   const std::size_t size =
       decode<OrdererBlockMetadata>(metadata.value).value_or(OrdererBlockMetadata()).consenter_metadata.size();
   return size != 0 && size != Hash::kSize;

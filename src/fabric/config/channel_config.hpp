@@ -75,9 +75,15 @@ struct ChannelConfig {
 
 using ConfigPtr = std::shared_ptr<const ChannelConfig>;  // All readers of this sequence share ownership.
 
-// Returns true if one of Fabric's orderers created this block, which follows `config`. The caller must have verified
-// the block's signatures, which cover the metadata that shows it.
-bool is_ordered_by_fabric(const Block& block, const ChannelConfig& config);
+// Hanse's orderers append this to the OrdererBlockMetadata of a channel that began under Fabric, which ignores it.
+struct OriginMark {
+  bool began_under_fabric = false;
+  static void fields(auto& self, auto&& field) { field(1000, self.began_under_fabric); }
+};
+
+// Returns true if one of Fabric's orderers created this block, which follows `config`, or if it has an OriginMark. The
+// caller must have verified the block's signatures, which cover the metadata that shows it.
+bool began_under_fabric(const Block& block, const ChannelConfig& config);
 
 // Returns the signer's identity, or null if the identity is unknown or the signature is invalid.
 IdentityPtr signer_of(const ChannelConfig& config, SignatureCache& cache, const std::string& serialized,

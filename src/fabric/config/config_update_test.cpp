@@ -181,7 +181,7 @@ TEST(ChannelOrigin, FollowsFromTheConsenterMetadataOrType) {
   for (const auto& [type, metadata, is_fabric] : cases) {
     set_type(tree.channel_group, type);
     const Block block{.metadata = {{encode(Metadata{encode(OrdererBlockMetadata{{}, metadata})})}}};
-    EXPECT_EQ(is_ordered_by_fabric(block, *ChannelConfig::from("channel", tree).value()), is_fabric) << type;
+    EXPECT_EQ(began_under_fabric(block, *ChannelConfig::from("channel", tree).value()), is_fabric) << type;
   }
 }
 

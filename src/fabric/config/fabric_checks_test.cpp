@@ -21,8 +21,8 @@ class FabricChecks : public testing::Test {
   std::string problem(const std::function<void(ConfigGroup&)>& edit = [](ConfigGroup&) {}) const {
     Config tree = network_.config()->tree;
     edit(tree.channel_group);
-    const auto checked = check_like_fabric(*ChannelConfig::from("channel", tree).value());
-    return checked ? "" : checked.error().text;
+    const auto defects = defects_for_fabric(*ChannelConfig::from("channel", tree).value());
+    return defects.empty() ? "" : defects.front();
   }
 
   TestNetwork network_;
@@ -75,6 +75,29 @@ TEST_F(FabricChecks, ApplyTheRulesForOrdererAddresses) {
               set_value(root, "Capabilities", encode(Capabilities{{{"V2_0", {}}}}));
             }),
             "");
+}
+
+TEST_F(FabricChecks, ParseTheBatchTimeoutAsGoDoes) {
+  for (const auto& [text, is_valid] : {std::pair("1m30.5s", true), {"500ms", true}, {"2ss", false}, {"1.2.3s", false}}) {
+    const std::string value = encode(TextValue{text});
+    const auto edit = [&](ConfigGroup& root) { set_value(root.groups[kOrderer], "BatchTimeout", value); };
+    EXPECT_EQ(problem(edit).empty(), is_valid) << text;
+  }
+}
+
+TEST_F(FabricChecks, RequireTheCapabilitiesThatFabricNeeds) {
+  EXPECT_NE(problem([](ConfigGroup& root) { root.groups[kOrderer].values.erase("Capabilities"); }), "");
+  const auto use_v2 = [](ConfigGroup& root) { set_value(root, "Capabilities", encode(Capabilities{{{"V2_0", {}}}})); };
+  EXPECT_EQ(problem(use_v2), "");
+  network_.plan.consensus = ConsensusKind::pbft;
+  EXPECT_EQ(problem(use_v2), "BFT requires the Channel capability V3_0");
+}
+
+TEST_F(FabricChecks, RejectANewDefectAlongsideAToleratedOne) {
+  msp().admins.clear();
+  const ConfigPtr current = network_.config();
+  network_.plan.peers.back().msp.admins.clear();
+  EXPECT_FALSE(check_update_admission(*current, *network_.config(), 0, true));
 }
 
 TEST_F(FabricChecks, ApplyToUpdatesOnlyIfTheChannelServesFabric) {

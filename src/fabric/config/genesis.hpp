@@ -34,8 +34,9 @@ std::vector<BftConsenter> get_consenters(const ConfigGroup& orderer, ConsensusKi
 void set_consenters(ConfigGroup& orderer, ConsensusKind kind, const std::vector<BftConsenter>& consenters);
 // Adds the capability that enables Fabric's validation rules to the Application group of a valid configuration.
 void enable_fabric_rules(ConfigGroup& application);
-// Like enable_fabric_rules(), and also adds the capability that lets Fabric's own peers join.
-void enable_fabric_peers(ConfigGroup& application);
+// Gives the Channel group of a valid configuration what Fabric's own nodes need: Fabric's validation rules,
+// kFabricPeersCapability and, under BFT, options for SmartBFT.
+void enable_fabric_peers(ConfigGroup& root);
 void set_value(ConfigGroup& group, const std::string& key, std::string value);
 
 }  // namespace hanse::fabric

@@ -132,13 +132,13 @@ Result<void> check_listed_admins(const ChannelConfig& current, const ChannelConf
 
 Result<void> check_fabric_peers(const ChannelConfig& current, const ChannelConfig& next, bool was_imported) {
   if (!was_imported && !next.has_capability(kFabricPeersCapability)) return {};
-  const auto checked = check_like_fabric(next);
-  if (checked) return {};
-  // Fabric's peers run on the current configuration, so they tolerate what it already has.
-  const auto before = check_like_fabric(current);
+  // If Fabric's peers run on the current configuration, they tolerate the defects that it has.
   const bool had_fabric_peers = was_imported || current.has_capability(kFabricPeersCapability);
-  if (had_fabric_peers && !before && before.error().text == checked.error().text) return {};
-  return fail(Code::bad_request, "Fabric's peers would stop at this configuration: {}", checked.error().text);
+  const auto tolerated = had_fabric_peers ? defects_for_fabric(current) : std::vector<std::string>();
+  for (const std::string& defect : defects_for_fabric(next))
+    if (std::ranges::count(tolerated, defect) == 0)
+      return fail(Code::bad_request, "Fabric's peers would stop at this configuration: {}", defect);
+  return {};
 }
 
 bool has_non_p256_consenter(const ChannelConfig& config) {
@@ -165,8 +165,8 @@ Result<void> check_update_admission(const ChannelConfig& current, const ChannelC
 Result<void> check_consenter_certificates(const ChannelConfig& config) {
   TRY(config.orderable);
   if (config.has_capability(kFabricPeersCapability))
-    if (const auto checked = check_like_fabric(config); !checked)
-      return fail(Code::bad_request, "Fabric's peers would reject this configuration: {}", checked.error().text);
+    if (const auto defects = defects_for_fabric(config); !defects.empty())
+      return fail(Code::bad_request, "Fabric's peers would reject this configuration: {}", defects.front());
   const ConsenterVerifier verifier(config);
   for (const BftConsenter& one : consenters_of(config)) TRY(verifier.verify(one));
   return {};

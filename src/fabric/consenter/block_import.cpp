@@ -41,7 +41,7 @@ Result<ConfigPtr> BlockImport::verify(const Block& block, SignatureCache& cache)
   if (block.header.previous_hash != (number == 0 ? "" : as_text(last_hash())))
     return fail(Code::wrong_genesis, "block {} does not follow the blocks that this orderer has", number);
   ConfigPtr config = config_;
-  if (number == 1 && is_ordered_by_fabric(block, *config))
+  if (number == 1 && began_under_fabric(block, *config))
     config = TRY(ChannelConfig::from(config->id, config->tree, Origin::fabric));
   if (number > 0) TRY(verify_block(block, *config, cache));
   if (number > 0 && !is_config_block(block)) return config;

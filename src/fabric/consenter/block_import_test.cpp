@@ -106,6 +106,18 @@ TEST_F(BlockImports, StartAgainAfterADiscard) {
   EXPECT_EQ(open().height(), 0U);
 }
 
+// A peer that joins with a snapshot chooses its validation rules by the next block.
+TEST(CutBlock, ShowsThatAChannelBeganUnderFabric) {
+  const TestNetwork network;
+  SignatureCache cache;
+  for (const Origin origin : {Origin::hanse, Origin::fabric}) {
+    const ConfigPtr config = ChannelConfig::from(genesis_block(network.plan), origin).value();
+    const BlockSeal seal = cut_block(*config, {}, {}, cache, true).seal;
+    const Block block{seal.header(), BlockData(), {{signature_by(network.signers.at('o'), seal).value()}}};
+    EXPECT_EQ(began_under_fabric(block, *config), origin == Origin::fabric);
+  }
+}
+
 TEST(CutBlock, FillsAnEmptyBlockOnlyForFabric) {
   const TestNetwork network;
   SignatureCache cache;

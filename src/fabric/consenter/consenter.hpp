@@ -72,6 +72,7 @@ class Consenter final : private node::CoreHost {
   const ConfigPtr& config() const { return config_; }
   const NodeId& self() const { return self_; }
   std::uint64_t height() const { return head_.number + 1; }
+  bool is_at_base() const { return head_.number == blocks_.base().number; }
   // Returns true if this consenter has neither voted nor stored a block above its base.
   bool is_unused() const { return is_at_base() && !blocks_.has_records(); }
   // Returns true if Fabric's own nodes must accept the blocks that follow this configuration.
@@ -94,8 +95,6 @@ class Consenter final : private node::CoreHost {
 
   Consenter(kv::KvStore& store, const OrdererKeys& keys, SignatureCache& cache, ConsenterRoutes routes, Log log)
       : CoreHost(log), blocks_(store), keys_(keys), cache_(cache), routes_(std::move(routes)), log_(std::move(log)) {}
-
-  bool is_at_base() const { return head_.number == blocks_.base().number; }
 
   // consenter.cpp: incoming events
   Result<void> restore();  // Creates the core from the store.

@@ -105,7 +105,8 @@ BlockHeader BlockSeal::header() const {
 }
 
 Hash BlockSeal::hash() const {
-  return sha256_of({der_of(header()), std::to_string(last_config), for_fabric ? " for Fabric" : ""});
+  const std::string origin = for_fabric ? fmt::format(" {}", std::to_underlying(*for_fabric)) : "";
+  return sha256_of({der_of(header()), std::to_string(last_config), origin});
 }
 
 std::string filler_envelope(const std::string& channel_id, const BlockSeal& seal) {
@@ -121,7 +122,7 @@ const char* writers_of(const ChannelConfig& config) {
 CutBlock cut_block(const ChannelConfig& config, const BlockSeal& parent, std::span<const EnvelopeBytes> envelopes,
                    SignatureCache& cache, bool for_fabric) {
   CutBlock cut{{parent.number + 1, sha256_of({der_of(parent.header())}), {}, parent.last_config}};
-  if (for_fabric) cut.seal.for_fabric = true;
+  if (for_fabric) cut.seal.for_fabric = config.origin;
   std::vector<std::uint32_t> signed_indexes;
   std::vector<SignatureCheck> checks;
   for (std::uint32_t i = 0; i < envelopes.size(); ++i) {

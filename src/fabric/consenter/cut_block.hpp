@@ -21,9 +21,9 @@ struct BlockSeal {
   std::uint64_t number = 0;
   Hash previous_hash, data_hash;
   std::uint64_t last_config = 0;
-  // Present if Fabric's nodes must accept the block, and otherwise absent, as in older releases. Such a block is never
-  // empty, and its signatures have no consenter metadata.
-  std::optional<bool> for_fabric;
+  // The channel's origin if Fabric's nodes must accept the block. Such a block is never empty, and its signatures have
+  // no consenter metadata. Otherwise absent, as in older releases.
+  std::optional<Origin> for_fabric;
 
   BlockHeader header() const;  // Returns Fabric's header. That of block 0 has no previous hash.
   Hash hash() const;           // Returns the hash by which the core knows the header.

@@ -50,7 +50,8 @@ std::optional<CommitSignature> commit_signature_of(BytesView bytes) {
 
 // Fabric's orderers parse the consenter metadata, so a block for them has the digest only in each signature's nonce.
 std::string signed_value(const BlockSeal& seal, std::string_view commit_digest) {
-  return encode(OrdererBlockMetadata{{seal.last_config}, std::string(seal.for_fabric ? "" : commit_digest)});
+  return encode(OrdererBlockMetadata{{seal.last_config}, std::string(seal.for_fabric ? "" : commit_digest)}) +
+         encode(OriginMark{seal.for_fabric.value_or(Origin::hanse) != Origin::hanse});
 }
 
 std::string identifier_header(std::uint32_t consenter_id, const Hash& commit_digest, const BlockSeal& seal) {

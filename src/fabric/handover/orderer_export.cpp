@@ -2,9 +2,9 @@
 // Copyright the Hanse authors
 #include "fabric/handover/orderer_export.hpp"
 
+#include <algorithm>
 #include <filesystem>
 
-#include "fabric/config/fabric_checks.hpp"
 #include "fabric/migration/block_files.hpp"
 #include "fabric/wire/envelopes.hpp"
 #include "os/files.hpp"
@@ -100,21 +100,40 @@ std::vector<std::string> obstacles_to_export(const OrderedBlocks::Tip& tip, bool
   const ChannelConfig& config = *tip.config;
   const bool is_bft = config.consensus != ConsensusKind::raft;
   std::vector<std::string> all;
-  if (is_own_block && !tip.seal.for_fabric) {
+  if ((is_own_block && !tip.seal.for_fabric) || (is_bft && !has_smartbft_options(config)))
     all.emplace_back("the channel is not prepared for Fabric; run `hanse channel update --fabric-peers` first");
-    if (const auto checked = check_like_fabric(config); !checked) all.push_back(checked.error().text);
-  }
-  if (is_bft && !has_smartbft_options(config)) all.emplace_back("the configuration has no SmartBFT options");
   if (!config.is_in_maintenance) all.emplace_back("the channel is not in maintenance mode");
   return all;
 }
 
-// The underscore keeps the new name from being a channel's.
+// The underscore keeps the name from being a channel's.
+std::string renamed_prefix(const std::string& channel_id) { return fmt::format("_{:.200}_", channel_id); }
+
+// Returns true if the directory has the channel's consensus state, or had it before an earlier export.
+bool has_state(const std::string& directory, const std::string& channel_id) {
+  std::error_code absent;
+  return std::ranges::any_of(fs::directory_iterator(directory, absent), [&](const fs::directory_entry& entry) {
+    const std::string name = entry.path().filename();
+    return name == channel_id || name.starts_with(renamed_prefix(channel_id));
+  });
+}
+
+// With a mistyped directory, the old state would stay in place. Fabric creates both when it starts a Raft channel.
+Result<void> check_directories(const OrdererExport& target, ConsensusKind kind) {
+  if (!has_state(target.wal_directory, target.channel_id))
+    return fail(Code::not_found, "{} has no log of this channel; pass the orderer's Consensus.WALDir with --wal",
+                target.wal_directory);
+  if (kind == ConsensusKind::raft && !has_state(target.snapshot_directory, target.channel_id))
+    return fail(Code::not_found, "{} has no directory for this channel; pass the orderer's Consensus.SnapDir with --snap",
+                target.snapshot_directory);
+  return {};
+}
+
 Result<void> set_aside(const std::string& directory, const std::string& channel_id, std::uint64_t height) {
   const fs::path from = fs::path(directory) / channel_id;
   std::error_code error;
   if (!fs::exists(from, error) && !error) return {};
-  if (!error) fs::rename(from, fs::path(directory) / fmt::format("_{:.200}.{}", channel_id, height), error);
+  if (!error) fs::rename(from, fs::path(directory) / (renamed_prefix(channel_id) + std::to_string(height)), error);
   if (error) return fail(Code::io, "cannot rename {}: {}", from.string(), error.message());
   return sync_path(directory);
 }
@@ -130,13 +149,19 @@ Result<CopiedChannel> export_ordered_blocks(const OrdererExport& target, kv::KvS
   const std::uint64_t height = tip->seal.number + 1;
   const auto existing = TRY(check_existing(directory, blocks, height));
   CopiedChannel copied{target.channel_id, 0, height, sha256_of({der_of(tip->seal.header())})};
-  if (existing.height == height) return copied;
+  if (existing.height == height) {
+    TRY(sync_path(block_file_path(directory, existing.end.file_index)));  // An earlier run may have been killed.
+    return copied;
+  }
   copied.obstacles = obstacles_to_export(*tip, tip->seal.number > blocks.base().number);
   if (!copied.obstacles.empty()) return copied;
 
-  for (const std::string& one : target.consensus_directories) TRY(set_aside(one, target.channel_id, existing.height));
   std::error_code absent;
-  BlockFileWriter writer(directory, existing.end, !fs::exists(target.ledger_directory + "/index", absent));
+  const bool has_index = fs::exists(target.ledger_directory + "/index", absent);
+  if (has_index && existing.height > 0 && blocks.base().number > 0) TRY(check_directories(target, tip->config->consensus));
+  TRY(set_aside(target.wal_directory, target.channel_id, existing.height));
+  TRY(set_aside(target.snapshot_directory, target.channel_id, existing.height));
+  BlockFileWriter writer(directory, existing.end, !has_index);
   copied.block_count = height - existing.height;
   ProgressStage stage(on_progress, "exporting", ProgressUnit::blocks, copied.block_count);
   for (std::uint64_t number = existing.height; number < height; ++number) {

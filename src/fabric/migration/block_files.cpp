@@ -85,9 +85,28 @@ Result<BlockFiles> BlockFiles::open(const std::string& directory) {
   if (all.files_.empty()) return fail(Code::not_found, "{} has no blocks", directory);
   TRY(all.open_file(all.files_.back()));
   for (; const auto length = all.read_length(); ++all.next_) all.offset_ += *length;
+  TRY(all.check_tail());
   all.height_ = all.next_;
   if (all.files_.back().path == block_file_path(directory, all.end_.file_index)) all.end_.offset = all.offset_;
   return all;
+}
+
+// What follows the last complete record must be zeros or a torn record, which is the start of the next block and no
+// more. Anything else is a damaged length, and treating it as the end would silently lose the later blocks.
+Result<void> BlockFiles::check_tail() {
+  if (offset_ >= current_.size) return {};
+  std::string tail(std::min(current_.size - offset_, kRecordBytesMax), 0);
+  input_.clear();
+  input_.seekg(static_cast<std::streamoff>(offset_));
+  if (!input_.read(tail.data(), std::ssize(tail)))
+    return fail(Code::io, "cannot read {} at offset {}", current_.path, offset_);
+  tail.resize(tail.find_last_not_of('\0') + 1);
+  std::string_view rest = tail;
+  const auto length = consume_varint(rest);
+  const std::string_view record = rest;
+  const auto number = consume_varint(rest);
+  if (!length || !number || (*length > 0 && *number == next_ && !decode_block_record(record))) return {};
+  return fail(Code::corrupt, "{} has a damaged record at offset {}, after block {}", current_.path, offset_, next_ - 1);
 }
 
 Result<void> BlockFiles::open_file(const File& file) {

@@ -40,6 +40,7 @@ class BlockFiles {
 
   Result<void> open_file(const File& file);
   std::optional<std::uint64_t> read_length();  // Returns nothing at the end of the file and at a torn record.
+  Result<void> check_tail();
   Result<Block> read_record(std::uint64_t length);
 
   std::vector<File> files_;

@@ -27,11 +27,24 @@ class FabricBlockFiles : public testing::Test {
 
 TEST_F(FabricBlockFiles, ReadsBlocksInAnyOrderAndIgnoresATornRecord) {
   write_file(0, {5, 6});
-  write_file(1, {7, 8, 9}, "\x50torn");
+  write_file(1, {7, 8, 9}, "\x50\x0a\x20torn");
   BlockFiles files = BlockFiles::open(directory_).value();
   EXPECT_EQ(files.first_block(), 5U);
   EXPECT_EQ(files.height(), 10U);
   for (const std::uint64_t number : {9, 5, 6, 7, 9, 8}) EXPECT_EQ(files.read(number).value().header.number, number);
+}
+
+TEST_F(FabricBlockFiles, IgnoresZerosAtTheEnd) {
+  write_file(0, {0, 1}, std::string(100, 0));
+  EXPECT_EQ(BlockFiles::open(directory_).value().height(), 2U);
+}
+
+TEST_F(FabricBlockFiles, DoesNotTakeADamagedLengthForTheEnd) {
+  const std::string rest = encode_block_record({{2}, BlockData{{"x"}}, {{"metadata"}}}) + "later blocks";
+  for (const std::string& length : {std::string(1, 0), std::string("\xff\x7f")}) {
+    write_file(0, {0, 1}, length + rest);
+    EXPECT_EQ(BlockFiles::open(directory_).error().code, Code::corrupt);
+  }
 }
 
 TEST_F(FabricBlockFiles, ReportsAGap) {

@@ -84,6 +84,9 @@ Result<void> Msp::check_cas(std::string_view kind) const {
 Result<void> Msp::check_like_fabric() const {
   if (!roots_) return {};
   if (uses_sm3()) return fail(Code::bad_config, "uses SM2 and SM3");
+  const std::string hash = config_.crypto.value_or(CryptoConfig()).identifier_hash_function;
+  if (!hash.empty() && hash != "SHA256" && hash != "SHA384" && hash != "SHA3_256" && hash != "SHA3_384")
+    return fail(Code::bad_config, "has an unknown identity identifier hash function");
   TRY(check_cas("CA"));
   TRY(check_tls_cas());
   TRY(check_unit_cas());

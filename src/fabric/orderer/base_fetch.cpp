@@ -8,7 +8,8 @@
 namespace hanse::fabric {
 namespace {
 
-constexpr TimeMs kRetryMs = 1'000, kSilenceMsMax = 20'000;
+constexpr TimeMs kRetryMs = 1'000, kSpeedCheckMs = 20'000;
+constexpr std::uint64_t kBlocksPerCheckMin = 5;
 
 }  // namespace
 
@@ -27,12 +28,14 @@ void BaseFetch::hang_up() {
   std::exchange(stream_, nullptr)->cancel();
 }
 
-// Block 0 is not signed, so a source can supply a whole false chain. That shows only when a later hash differs.
+// Block 0 is not signed, so a source can supply a whole false chain. That shows only when a later hash differs. Unless
+// the current source supplied all blocks, the false ones may be another's, so this source gets a second request.
 void BaseFetch::drop_source(const Error& error) {
   hang_up();
   problem_ = address_.empty() ? error.text : fmt::format("{}: {}", address_, error.text);
   if (error.code == Code::io) status_ = std::unexpected(error);
   if (error.code == Code::wrong_genesis) status_ = import_.discard();
+  if (error.code != Code::wrong_genesis || has_supplied_all_) ++source_;
 }
 
 Result<bool> BaseFetch::tick(TimeMs steady_ms, TimeMs wall_ms) {
@@ -46,25 +49,30 @@ Result<bool> BaseFetch::tick(TimeMs steady_ms, TimeMs wall_ms) {
     drop_source({Code::wrong_genesis, "the blocks do not lead to the base that the consenters report"});
     return false;
   }
-  if (std::exchange(seen_height_, import_.height()) != import_.height()) progressed_ms_ = steady_ms;
-  if (stream_ && steady_ms - progressed_ms_ > kSilenceMsMax) drop_source({Code::unreachable, "request timed out"});
-  if (!stream_ && (request_count_ == 0 || steady_ms - progressed_ms_ > kRetryMs)) request(steady_ms);
+  if (stream_ && steady_ms - *checked_ms_ > kSpeedCheckMs) {
+    if (import_.height() < checked_height_ + kBlocksPerCheckMin) drop_source({Code::unreachable, "it is too slow"});
+    checked_ms_ = steady_ms;
+    checked_height_ = import_.height();
+  }
+  if (!stream_ && (!checked_ms_ || steady_ms - *checked_ms_ > kRetryMs)) request(steady_ms);
   return false;
 }
 
 void BaseFetch::request(TimeMs steady_ms) {
-  progressed_ms_ = steady_ms;
-  address_ = target_.addresses[request_count_++ % target_.addresses.size()];
+  checked_ms_ = steady_ms;
+  checked_height_ = import_.height();
+  has_supplied_all_ = import_.height() == 0;
+  address_ = target_.addresses[source_ % target_.addresses.size()];
   const auto client = dialer_.client(address_, config_->tls_authorities(config_->orderers));
   if (!client) {
-    problem_ = client.error().text;
+    drop_source({Code::unreachable, client.error().text});
     return;
   }
   client_ = *client;
   stream_ = client_->open(kOrdererDeliver);
   stream_->on_end = [this](const GrpcStatus& status) {
-    problem_ = fmt::format("{}: {}", address_, status.message);
     stream_.reset();
+    if (import_.height() <= target_.base.number) drop_source({Code::unreachable, status.message});
   };
   stream_->on_message = [this](const std::string& message) {
     if (const auto handled = on_response(message); !handled) drop_source(handled.error());

@@ -34,11 +34,12 @@ class BaseFetch {
   SignatureCache& cache_;
   ClientPtr client_;
   GrpcStreamPtr stream_;
-  std::size_t request_count_ = 0;
+  std::size_t source_ = 0;          // Counts through the addresses.
+  bool has_supplied_all_ = false;  // True if the current source was asked for all blocks from block 0.
   std::string address_, problem_;
   Result<void> status_;
-  std::uint64_t seen_height_ = 0;
-  TimeMs progressed_ms_ = 0;
+  std::uint64_t checked_height_ = 0;  // The height at `checked_ms_`, which is a request or the last check of its speed.
+  std::optional<TimeMs> checked_ms_;
 };
 
 }  // namespace hanse::fabric

@@ -85,10 +85,13 @@ void ConsenterLinks::on_response(Link& link, const LinkResponse& response) {
   on_peer_(link.entry.vote_key, true);
 }
 
-std::optional<ReportedBase> ConsenterLinks::later_base(std::size_t count) const {
+std::optional<ReportedBase> ConsenterLinks::later_base(const ChannelConfig& config) const {
+  const std::size_t count =
+      config.consensus == ConsensusKind::raft ? 1 : faulty_weight_max(config.consensus, config.consenters.size()) + 1;
   std::map<ChannelBase, std::vector<std::string>, std::greater<>> reports;
   for (const auto& [id, link] : links_)
-    if (link.base.number > base_.number) reports[link.base].push_back(link.entry.address);
+    if (link.base.number > base_.number && std::ranges::count(config.consenters, id, &ConsenterEntry::vote_key) > 0)
+      reports[link.base].push_back(link.entry.address);
   for (auto& [base, addresses] : reports)
     if (addresses.size() >= count) return ReportedBase{base, std::move(addresses)};
   return std::nullopt;

@@ -67,13 +67,13 @@ void OrderedChannel::open_links(const ChannelBase& base) {
   });
 }
 
-// Starts the fetch and returns true if enough consenters report a later base that one of them must be honest. A
-// consenter that has voted must keep its votes, so it never changes its base.
+// Starts the fetch and returns true if the other consenters report a later base. A
+// consenter that has voted must keep its votes, unless it joined with a later block and is still at block 0: it may
+// have been the only consenter there, and so have elected itself.
 Result<bool> OrderedChannel::fetch_later_base() {
-  if (consenter_ && !consenter_->is_unused()) return false;
+  if (consenter_ && !consenter_->is_unused() && !(joined_config_ && height() == 1)) return false;
   const ConfigPtr known = joined_config_ ? joined_config_ : config();
-  const bool is_raft = known->consensus == ConsensusKind::raft;
-  auto reported = links_->later_base(is_raft ? 1 : faulty_weight_max(known->consensus, known->consenters.size()) + 1);
+  auto reported = links_->later_base(*known);
   if (!reported) return false;
   log_.info("fetching blocks up to {}, at which the other consenters took over the channel", reported->base.number);
   stop_consenter();

@@ -70,7 +70,7 @@ void check_votes(const OrderedChannel& channel, std::vector<Problem>& out) {
         {ProblemKind::votes_lost, Severity::warning,
          "restored from a backup; non-voting until in sync with all consenters",
          "restore and start every orderer of the channel; if one is permanently offline, restore with --skip-absent"});
-  else if (is_silent && core.decided == 0 && config.consensus == ConsensusKind::raft)
+  else if (is_silent && channel.consenter()->is_at_base() && config.consensus == ConsensusKind::raft)
     out.push_back({ProblemKind::votes_lost, Severity::warning,
                    "non-voting until enough consenters confirm that this orderer has not voted before",
                    "start the other orderers and join them in the order listed in the channel configuration"});

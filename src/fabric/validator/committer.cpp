@@ -15,8 +15,8 @@ constexpr TimeMs kTransientTtlMs = 3'600'000, kSweepEveryMs = 600'000;
 constexpr std::size_t kUnpublishedMax = 8, kIndexRowsPerBatch = 2'000;
 constexpr auto kTryAgain = std::chrono::milliseconds(1000);
 
-Origin origin_of(bool began_under_fabric, bool follows_couchdb) {
-  if (!began_under_fabric) return Origin::hanse;
+Origin origin_of(bool is_from_fabric, bool follows_couchdb) {
+  if (!is_from_fabric) return Origin::hanse;
   return follows_couchdb ? Origin::fabric_with_couchdb : Origin::fabric;
 }
 
@@ -194,7 +194,7 @@ Result<ValidatedBlock> Committer::validate(NextBlock next) {
   const LedgerHead& head = state_.view->head;
   ChannelState channel = state_;
   if (head.height == std::max<std::uint64_t>(1, state_.view->first_block)) {
-    const Origin origin = origin_of(is_ordered_by_fabric(next.block, *channel.config), follows_couchdb_);
+    const Origin origin = origin_of(began_under_fabric(next.block, *channel.config), follows_couchdb_);
     channel.config = TRY(ChannelConfig::from(channel.config->id, channel.config->tree, origin));
     channel.definitions = TRY(Definitions::read(channel.view, *channel.config, own_msp_id_));
   }

@@ -254,7 +254,7 @@ Result<ConfigUpdateEnvelope> update_of(const ChannelConfig& config, const Update
   }
   ConfigGroup root = config.tree.channel_group;
   if (!options.validation.empty()) enable_fabric_rules(root.groups.at(kApplication));
-  if (options.enables_fabric_peers) enable_fabric_peers(root.groups.at(kApplication));
+  if (options.enables_fabric_peers) enable_fabric_peers(root);
   TRY(change_organisations(root, config, options));
   TRY(change_consenters(root, config, options));
   if (BatchSize batch = config.batch; options.block_size) {

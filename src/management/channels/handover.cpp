@@ -52,21 +52,6 @@ Result<void> check_lock(const LevelDbLock& lock, const HandoverOptions& options)
               options.ledger_directory);
 }
 
-// A mistyped directory would leave the old log in place.
-Result<void> check_consensus_directories(const HandoverOptions& options, const std::vector<std::string>& ids) {
-  std::error_code absent;
-  const auto had_channel = [&](const std::string& id) {
-    return fs::exists(fs::path(options.ledger_directory) / "chains" / id, absent);
-  };
-  if (!fs::exists(options.ledger_directory + "/index", absent) || std::ranges::none_of(ids, had_channel)) return {};
-  for (const fs::directory_entry& entry : fs::directory_iterator(options.wal_directory, absent)) {
-    const std::string name = entry.path().filename();
-    if (name.starts_with('_') || std::ranges::count(ids, name) > 0) return {};
-  }
-  return fail(Code::not_found, "{} has no log of these channels; pass the orderer's Consensus.WALDir with --wal",
-              options.wal_directory);
-}
-
 }  // namespace
 
 Result<std::vector<CopiedChannel>> import_orderer(const HandoverOptions& options, const OnProgress& on_progress) {
@@ -99,11 +84,10 @@ Result<std::vector<CopiedChannel>> export_orderer(const HandoverOptions& options
   TRY(check_lock(lock, options));
   if (lock.is_in_use()) return fail(Code::in_use, "the Fabric orderer in {} is running; stop it first", ledger);
   const auto ids = TRY(choose_channels(options, orderer.files.role_folder(node::kOrdererRole)));
-  TRY(check_consensus_directories(options, ids));
   std::vector<CopiedChannel> all;
   for (const std::string& id : ids) {
     const auto store = TRY(orderer.open(id));
-    const OrdererExport target{id, ledger, {options.wal_directory, options.snapshot_directory}};
+    const OrdererExport target{id, ledger, options.wal_directory, options.snapshot_directory};
     auto copied = export_ordered_blocks(target, *store, with_subject(on_progress, id));
     if (!copied) return within("channel " + id, copied.error());
     all.push_back(std::move(*copied));

@@ -8,6 +8,7 @@
 #include <fstream>
 
 #include "base/text_encoding.hpp"
+#include "fabric/consenter/ordered_blocks.hpp"
 #include "fabric/service/waiting_packages.hpp"
 #include "fabric/wire/envelopes.hpp"
 #include "node/folder/paths.hpp"
@@ -49,7 +50,10 @@ Result<std::shared_ptr<kv::KvStore>> open_replica(const ChannelFiles& files, con
   const std::string path = files.data_folder() + "/" + name;
   auto store = TRY(fabric::open_channel_store(path, name == kPackagesDatabase ? kPackagesMemory : memory));
   kv::WriteBatch batch;
-  kv::put_format(batch, kv::kPackedFormatVersion);  // The primary may send compressed blocks at any time.
+  // The primary may send compressed blocks at any time.
+  const bool is_orderer = name.starts_with(kOrdererRole);
+  const auto has_import = TRY(is_orderer ? fabric::OrderedBlocks::has_import(*store) : false);
+  kv::put_format(batch, has_import ? kv::kImportedBlocksFormatVersion : kv::kPackedFormatVersion);
   TRY(store->write(batch, true));
   return store;
 }

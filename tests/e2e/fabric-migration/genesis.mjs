@@ -18,11 +18,11 @@ const kSmartBftOptions = {
   leaderHeartbeatTimeout: '1m', leaderHeartbeatCount: 10, collectTimeout: '1s',
 };
 
-function adaptToFabric(root, { consensus, version, smartBft }) {
+function adaptToFabric(root, { consensus, version, smartBft, isNative }) {
   const { Application, Orderer } = root.groups;
   for (const mspId of Object.keys(Application.groups).sort().slice(kOrgCount)) delete Application.groups[mspId];
   setValue(Orderer, 'BatchTimeout', orderer.BatchTimeout, { timeout: kBatchTimeout });
-  if (consensus === 'bft') {
+  if (consensus === 'bft' && !isNative) {
     const metadata = encode(orderer.smartbft.Options, { ...kSmartBftOptions, ...smartBft });
     setValue(Orderer, 'ConsensusType', orderer.ConsensusType, { type: 'BFT', metadata });
   }
@@ -30,17 +30,18 @@ function adaptToFabric(root, { consensus, version, smartBft }) {
 }
 
 // Returns the descriptor of a Network in a new temporary directory. `consensus` is 'raft' or 'bft', `version` is Fabric's,
-// `smartBft` overrides SmartBFT's options, and `change` may edit the channel group.
-export async function createChannel({ consensus, version, orderers = consensus === 'bft' ? 4 : 1, smartBft, change = () => {} }) {
+// `smartBft` overrides SmartBFT's options, and `change` may edit the channel group. With `isNative`, the channel is one
+// from `hanse channel new --fabric-peers`.
+export async function createChannel({ consensus, version, orderers = consensus === 'bft' ? 4 : 1, smartBft, isNative = false, change = () => {} }) {
   const nodes = Math.max(orderers, kOrgCount);
   const chain = await Chain.make({ nodes });
-  const create = (name, ...args) => chain.json('channel', 'new', name, '--dir', chain.dir, '--no-join', '--validation', 'legacy', ...args);
+  const create = (name, ...args) => chain.json('channel', 'new', name, '--dir', chain.dir, '--no-join', ...isNative ? ['--fabric-peers'] : ['--validation', 'legacy'], ...args);
   create('unused', '--fabric-port', String(await freeFabricPort(nodes)));
   for (let i = orderers; i < nodes; i++) editSettings(chain, i, without('orderer'));
   const descriptor = create('mychannel', '--consensus', consensus === 'bft' ? 'pbft' : 'raft');
   editGenesis(descriptor, genesis => genesisLike(genesis, {
     change: root => {
-      adaptToFabric(root, { consensus, version, smartBft });
+      adaptToFabric(root, { consensus, version, smartBft, isNative });
       change(root);
     },
   }));

@@ -11,14 +11,12 @@ import { createChannel } from './genesis.mjs';
 import { HanseOrderer } from './hanse-orderer.mjs';
 import { expectStatus } from './hanse-peer.mjs';
 import { FabricNetwork, withNetwork } from './network.mjs';
-import { all, expectReady, expectRejections, fetchBlock, fetchConfigBlock, obstaclesIn, provokeFiller, rejoin, setMaintenance } from './orderer-steps.mjs';
+import { all, expectReady, expectRejections, fetchBlock, fetchConfigBlock, obstaclesIn, provokeFiller, rejoin, setMaintenance, signedUpdate } from './orderer-steps.mjs';
 
-const { setValue } = await load('wire/configuration.mjs');
-const { common, encode, make } = await load('wire/messages.mjs');
+const { configEnvelopeOf, setValue } = await load('wire/configuration.mjs');
+const { common, decode, encode, orderer } = await load('wire/messages.mjs');
 const { until } = await load('wire/network.mjs');
 const { envelope } = await load('wire/transactions.mjs');
-
-const kCapabilities = ['V2_5', 'V1_1_RESOURCETREE_EXPERIMENTAL', 'V1_1_PVTDATA_EXPERIMENTAL'];
 
 const blockFile = (network, files) => join(files, 'chains', network.channel, 'blockfile_000000');
 
@@ -27,6 +25,37 @@ async function orderOne(network, nodes) {
   const sent = envelope({ signer: network.orgs[0].user, type: common.HeaderType.ENDORSER_TRANSACTION, channel: network.channel }, Buffer.from('data'));
   await until('an orderer accepts an envelope', kWithinMs, async () => (await nodes[0].client.broadcast(sent)).status === common.Status.SUCCESS);
   await all(nodes, node => until(`${node.name} has the block`, kWithinMs, async () => (await node.status()).height > height));
+}
+
+function editRaftConsenters(root, edit) {
+  const type = decode(orderer.ConsensusType, root.groups.Orderer.values.ConsensusType.value);
+  const metadata = decode(orderer.etcdraft.ConfigMetadata, type.metadata);
+  edit(metadata.consenters);
+  setValue(root.groups.Orderer, 'ConsensusType', orderer.ConsensusType, { ...type, metadata: encode(orderer.etcdraft.ConfigMetadata, metadata) });
+}
+
+// Returns the consenters that it removed from a Raft channel.
+function keepFirstConsenter(root, consensus) {
+  let removed;
+  if (consensus === 'raft') editRaftConsenters(root, consenters => { removed = consenters.splice(1); });
+  return removed;
+}
+
+async function joinChannel(node, block) { assert.equal((await node.client.join(block)).status, 201); }
+
+async function addConsenters([first, ...others], entries) {
+  const { network } = first;
+  await joinChannel(first, network.genesis);
+  for (const [i, node] of others.entries()) {
+    await orderOne(network, [first]);
+    const { config } = configEnvelopeOf(await fetchConfigBlock(first));
+    const update = signedUpdate(network, config, root => editRaftConsenters(root, consenters => consenters.push(entries[i])));
+    assert.equal((await first.client.broadcast(update)).status, common.Status.SUCCESS);
+    await joinChannel(node, await until('the consenter is added', kWithinMs, async () => {
+      const block = await fetchConfigBlock(first);
+      return configEnvelopeOf(block).config.sequence > config.sequence && encode(common.Block, block);
+    }));
+  }
 }
 
 async function exportTo(node, name) {
@@ -46,14 +75,13 @@ async function exportTwice(network) {
   assert.match((await exportTo(first, 'early')).result.text, /the node is running/);
   await first.stop();
   const early = await exportTo(first, 'early');
-  expectStatus(0, early.result);
   await first.start();
   await setMaintenance(first, nodes, 'off');
   await orderOne(network, nodes);
   const height = await setMaintenance(first, nodes, 'on');
   await all(nodes, node => node.stop());
   cpSync(early.files, join(network.directory, 'late'), { recursive: true });
-  appendFileSync(blockFile(network, join(network.directory, 'late')), Buffer.of(0x7f, 1, 2)); // A torn record.
+  appendFileSync(blockFile(network, join(network.directory, 'late')), Buffer.of(0x7f, expectStatus(0, early.result).channels[0].height, 32)); // A torn record.
   const late = await exportTo(first, 'late');
   assert.equal(expectReady([late.result]).height, height);
   return [early.files, late.files];
@@ -68,11 +96,11 @@ async function expectDamageIsRejected(node, files) {
   assert.match((await node.import(damaged)).text, /do not match its header/);
 }
 
-async function exportAndTakeOver(network) {
+async function exportAndTakeOver(network, raftConsenters) {
   for (const node of network.fabricOrderers) await HanseOrderer.create(node);
   const nodes = network.hanseOrderers;
   await all(nodes, node => node.start());
-  for (const node of nodes) assert.equal((await node.client.join(network.genesis)).status, 201);
+  await (raftConsenters ? addConsenters(nodes, raftConsenters) : all(nodes, node => joinChannel(node, network.genesis)));
   await orderOne(network, nodes);
   await expectRejections(nodes[0]);
   const filler = await provokeFiller(nodes[0]);
@@ -91,9 +119,8 @@ async function exportAndTakeOver(network) {
   await orderOne(network, nodes);
   assert.deepEqual((await fetchBlock(lagging, filler)).data, fillerBlock.data);
 
-  await rejoin(lagging, first, network.genesis);
-  await orderOne(network, nodes);
-  await rejoin(lagging, first, encode(common.Block, await fetchConfigBlock(first)));
+  // Under Raft, the first orderer is the only consenter of block 0.
+  await rejoin(first, lagging, raftConsenters ? encode(common.Block, await fetchConfigBlock(first)) : network.genesis);
   await orderOne(network, nodes);
   await all(nodes, node => node.stop());
   await all(nodes, node => node.start());
@@ -101,11 +128,10 @@ async function exportAndTakeOver(network) {
 }
 
 export async function run() {
-  const capabilities = Object.fromEntries(kCapabilities.map(name => [name, make(common.Capability)]));
-  const change = root => setValue(root.groups.Application, 'Capabilities', common.Capabilities, { capabilities });
   for (const [consensus, orderers] of [['raft', 3], ['bft', 4]])
     await scenario(`fabric migration, hand-over through files, ${consensus}`, async () => {
-      const descriptor = await createChannel({ consensus, version: '3', orderers, change });
-      await withNetwork(new FabricNetwork(descriptor, { consensus }), exportAndTakeOver);
+      let raftConsenters;
+      const descriptor = await createChannel({ consensus, version: '3', orderers, isNative: true, change: root => { raftConsenters = keepFirstConsenter(root, consensus); } });
+      await withNetwork(new FabricNetwork(descriptor, { consensus }), network => exportAndTakeOver(network, raftConsenters));
     });
 }

@@ -2,15 +2,17 @@
 // Copyright the Hanse authors
 // A network of two organisations moves completely to Hanse and back, while a client keeps submitting transactions.
 import assert from 'node:assert/strict';
+import { mkdirSync } from 'node:fs';
 import { setTimeout as sleep } from 'node:timers/promises';
+import { scenario } from '../harness/runner.mjs';
 import { load } from '../fabric/channel.mjs';
 import { kWithinMs } from './fabric-nodes.mjs';
 import { HanseOrderer } from './hanse-orderer.mjs';
 import { expectStatus } from './hanse-peer.mjs';
 import { History } from './history.mjs';
 import { expectResults, readResults } from './ledger-view.mjs';
-import { networkScenario } from './network.mjs';
-import { all, expectReady, expectRejections, fetchConfigBlock, obstaclesIn, provokeFiller, rejoin, setMaintenance } from './orderer-steps.mjs';
+import { FabricNetwork, fabricVersion, networkScenario, withNetwork } from './network.mjs';
+import { all, expectReady, expectRejections, fetchConfigBlock, handBack, handOver, obstaclesIn, provokeFiller, rejoin, setMaintenance } from './orderer-steps.mjs';
 import { selectNetworks } from './versions.mjs';
 
 const { install } = await load('wire/lifecycle.mjs');
@@ -71,28 +73,19 @@ class Client {
   }
 }
 
-async function handOver({ fabricOrderers, hanseOrderers }) {
-  const [first] = hanseOrderers;
-  for (const result of await all(hanseOrderers, node => node.import()))
+async function copyAndHandOver(network) {
+  for (const result of await all(network.hanseOrderers, node => node.import()))
     assert.deepEqual(obstaclesIn(result), ['the channel is not in maintenance mode', 'the Fabric orderer is running']);
-  const startMs = Date.now();
-  const height = await setMaintenance(first, fabricOrderers, 'on');
-  await all(fabricOrderers, node => node.stop());
-  assert.equal(expectReady(await all(hanseOrderers, node => node.import())).height, height);
-  await all(hanseOrderers, node => node.start());
-  await setMaintenance(first, hanseOrderers, 'off');
-  console.log(`the ordering was paused for ${Date.now() - startMs} ms`);
+  await handOver(network);
 }
 
-async function handBack({ fabricOrderers, hanseOrderers }) {
-  const [first] = hanseOrderers;
-  const height = await setMaintenance(first, hanseOrderers, 'on');
-  await all(hanseOrderers, node => node.stop());
-  assert.match((await first.export({ wal: first.files })).text, /pass the orderer's Consensus.WALDir/);
-  assert.equal(expectReady(await all(hanseOrderers, node => node.export())).height, height);
-  assert.equal(expectStatus(0, await first.export()).channels[0].blocks, 0);
-  await all(fabricOrderers, node => node.start());
-  await setMaintenance(first, fabricOrderers, 'off');
+function checkAndHandBack(network) {
+  const [first] = network.hanseOrderers;
+  return handBack(network, async () => {
+    assert.match((await first.export({ wal: first.files })).text, /pass the orderer's Consensus.WALDir/);
+    if (network.consensus === 'raft') assert.match((await first.export({ snap: first.files })).text, /pass the orderer's Consensus.SnapDir/);
+    expectStatus(0, await first.export());
+  });
 }
 
 // Until Hanse has ordered a block, Fabric's orderers can simply start again.
@@ -157,17 +150,17 @@ async function moveAndReturn(network) {
     await client.expectProgress('start');
     await abandonHandOver(network);
     await client.expectProgress('an abandoned hand-over');
-    await handOver(network);
+    await copyAndHandOver(network);
     await client.expectProgress('the hand-over');
     await serveFabricPeers(network, history, client);
     await replacePeers(network, history, client);
-    await handBack(network);
+    await checkAndHandBack(network);
     await client.expectProgress('the way back');
     await restorePeers(network, client);
     await network.fabricOrderers[0].kill();
     await client.expectProgress('a Fabric orderer was killed');
     await network.fabricOrderers[0].start();
-    await handOver(network);
+    await copyAndHandOver(network);
     await client.expectProgress('a second hand-over');
   } finally {
     await client.stop();
@@ -176,10 +169,27 @@ async function moveAndReturn(network) {
   console.log(`all ${client.acknowledged.length} acknowledged transactions are in the ledger`);
 }
 
+// Fabric's peers join a channel that Hanse created and orders, and Fabric's orderers then take it over.
+async function leaveHanse(network) {
+  for (const node of network.fabricOrderers) await HanseOrderer.create(node);
+  await all([...network.hanseOrderers, ...network.fabricPeers], node => node.start());
+  await network.join();
+  const history = new History(network);
+  await history.writeFirstPart();
+  await provokeFiller(network.hanseOrderers[0]);
+  for (const node of network.hanseOrderers) mkdirSync(node.files);
+  await handBack(network);
+  await history.writeSecondPart();
+  await setMaintenance(network.hanseOrderers[0], network.fabricOrderers, 'on'); // All orderers must reach that block.
+}
+
 export async function run() {
   for (const { name, ...options } of selectNetworks('handover', ['raft', 'bft'])) {
     const orderers = options.consensus === 'bft' ? 4 : 3;
     const smartBft = { requestComplainTimeout: '8s', leaderHeartbeatTimeout: '10s' };
     await networkScenario(name, { ...options, orderers, smartBft, peerOptions: { reconcileInterval: '2s' } }, moveAndReturn);
+    if (fabricVersion(options.binaries).startsWith('2.')) continue; // Hanse's own channels have the capability V3_0.
+    await scenario(`${name}, a channel that began under Hanse`, async () =>
+      withNetwork(await FabricNetwork.create({ ...options, orderers, isNative: true }), leaveHanse));
   }
 }

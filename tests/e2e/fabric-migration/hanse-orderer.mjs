@@ -33,8 +33,8 @@ export class HanseOrderer {
   // These three return the result of runHanse().
   import(files = this.files, options = {}) { return runHanse(['migrate', 'import-orderer', '--dir', this.chain.dir, '--files', files], options); }
 
-  export({ files = this.files, wal = join(this.fabric.options.directory, 'wal') } = {}) {
-    return runHanse(['migrate', 'export-orderer', '--dir', this.chain.dir, '--files', files, '--wal', wal, '--snap', join(this.fabric.options.directory, 'snapshots')]);
+  export({ files = this.files, wal = join(this.fabric.options.directory, 'wal'), snap = join(this.fabric.options.directory, 'snapshots') } = {}) {
+    return runHanse(['migrate', 'export-orderer', '--dir', this.chain.dir, '--files', files, '--wal', wal, '--snap', snap]);
   }
 
   maintenance(state) {

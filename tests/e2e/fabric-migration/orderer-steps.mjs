@@ -44,7 +44,25 @@ export function expectReady(results) {
 
 export const obstaclesIn = result => expectStatus(3, result).channels[0].obstacles;
 
-function signedUpdate(network, config, change) {
+export async function handOver({ fabricOrderers, hanseOrderers }) {
+  const height = await setMaintenance(hanseOrderers[0], fabricOrderers, 'on');
+  await all(fabricOrderers, node => node.stop());
+  assert.equal(expectReady(await all(hanseOrderers, node => node.import())).height, height);
+  await all(hanseOrderers, node => node.start());
+  await setMaintenance(hanseOrderers[0], hanseOrderers, 'off');
+}
+
+export async function handBack({ fabricOrderers, hanseOrderers }, beforeExport = () => {}) {
+  const height = await setMaintenance(hanseOrderers[0], hanseOrderers, 'on');
+  await all(hanseOrderers, node => node.stop());
+  await beforeExport();
+  assert.equal(expectReady(await all(hanseOrderers, node => node.export())).height, height);
+  await all(fabricOrderers, node => node.start());
+  // A SmartBFT orderer that starts late catches up only when further blocks follow.
+  await setMaintenance(hanseOrderers[0], fabricOrderers.slice(0, 1), 'off');
+}
+
+export function signedUpdate(network, config, change) {
   const admins = [...network.orgs, network.ordererOrg].map(org => org.admin);
   return updateEnvelope(configUpdate(network.channel, config, change), admins, { signer: admins[0] });
 }
