@@ -96,13 +96,17 @@ std::vector<PvtDataElement> find_private_sets(std::vector<PvtDataDigest> digests
   std::vector<PvtDataElement> found;
   std::optional<std::uint64_t> loaded;
   BlockData data;
+  std::string codes;
+  const auto is_valid = [&](std::uint64_t tx) { return tx < codes.size() && codes[tx] == 0; };
   std::size_t bytes = 0;
   for (PvtDataDigest& digest : digests) {
     if (bytes >= kFoundSetsBytesMax) break;
     if (std::exchange(loaded, digest.block) != digest.block) {
       const std::string block = reader.block(digest.block).value_or("");
       bytes += std::min(block.size(), kFoundSetsBytesMax / 4);  // A huge block must leave room for its sets.
-      data = decode<Block>(block).value_or(Block()).data.value_or(BlockData());
+      Block decoded = decode<Block>(block).value_or(Block());
+      data = std::move(decoded.data).value_or(BlockData());
+      codes = decoded.metadata.slots.size() > kFilterSlot ? decoded.metadata.slots[kFilterSlot] : "";
     }
     const Scope scope{digest.chaincode, digest.collection};
     const auto hashed =
@@ -110,7 +114,8 @@ std::vector<PvtDataElement> find_private_sets(std::vector<PvtDataDigest> digests
     auto set =
         hashed ? rebuild_private_set({digest.tx_id, {digest.block, digest.tx}, scope}, *hashed, reader) : std::nullopt;
     bytes += kBytesPerDigest + (digest.tx < data.envelopes.size() ? data.envelopes[digest.tx].size() : 0);
-    if (!set) continue;
+    // Fabric asks no other peer once it has any set, so an empty one is returned only if its keys were purged.
+    if (!set || (set->empty() && (hashed->writes.empty() || !is_valid(digest.tx)))) continue;
     bytes += set->size();
     found.push_back({std::move(digest), {std::move(*set)}});
   }
