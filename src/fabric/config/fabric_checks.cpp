@@ -64,7 +64,8 @@ Result<void> check_channel_values(const ChannelConfig& config) {
   const ConfigGroup& root = config.tree.channel_group;
   if (value_or_empty<NumberValue>(root, "BlockDataHashingStructure").number != ~0U)
     return fail(Code::bad_config, "the width in BlockDataHashingStructure must be {}", ~0U);
-  if (config.consensus != ConsensusKind::raft && !value_or_empty<Capabilities>(root, "Capabilities").names.contains("V3_0"))
+  if (config.consensus != ConsensusKind::raft &&
+      !value_or_empty<Capabilities>(root, "Capabilities").names.contains("V3_0"))
     return fail(Code::bad_config, "BFT requires the Channel capability V3_0");
   for (const auto& [resource, policy] : config.acls.policies)
     if (!is_utf8(resource) || !is_utf8(policy.text)) return fail(Code::bad_config, "an ACL is not valid UTF-8");

@@ -78,7 +78,8 @@ TEST_F(FabricChecks, ApplyTheRulesForOrdererAddresses) {
 }
 
 TEST_F(FabricChecks, ParseTheBatchTimeoutAsGoDoes) {
-  for (const auto& [text, is_valid] : {std::pair("1m30.5s", true), {"500ms", true}, {"2ss", false}, {"1.2.3s", false}}) {
+  for (const auto& [text, is_valid] :
+       {std::pair("1m30.5s", true), {"500ms", true}, {"2ss", false}, {"1.2.3s", false}}) {
     const std::string value = encode(TextValue{text});
     const auto edit = [&](ConfigGroup& root) { set_value(root.groups[kOrderer], "BatchTimeout", value); };
     EXPECT_EQ(problem(edit).empty(), is_valid) << text;

@@ -124,7 +124,8 @@ Result<void> check_directories(const OrdererExport& target, ConsensusKind kind) 
     return fail(Code::not_found, "{} has no log of this channel; pass the orderer's Consensus.WALDir with --wal",
                 target.wal_directory);
   if (kind == ConsensusKind::raft && !has_state(target.snapshot_directory, target.channel_id))
-    return fail(Code::not_found, "{} has no directory for this channel; pass the orderer's Consensus.SnapDir with --snap",
+    return fail(Code::not_found,
+                "{} has no directory for this channel; pass the orderer's Consensus.SnapDir with --snap",
                 target.snapshot_directory);
   return {};
 }
@@ -158,7 +159,8 @@ Result<CopiedChannel> export_ordered_blocks(const OrdererExport& target, kv::KvS
 
   std::error_code absent;
   const bool has_index = fs::exists(target.ledger_directory + "/index", absent);
-  if (has_index && existing.height > 0 && blocks.base().number > 0) TRY(check_directories(target, tip->config->consensus));
+  if (has_index && existing.height > 0 && blocks.base().number > 0)
+    TRY(check_directories(target, tip->config->consensus));
   TRY(set_aside(target.wal_directory, target.channel_id, existing.height));
   TRY(set_aside(target.snapshot_directory, target.channel_id, existing.height));
   BlockFileWriter writer(directory, existing.end, !has_index);

@@ -12,13 +12,13 @@ namespace hanse::fabric {
 
 struct OrdererExport {
   std::string channel_id;
-  std::string ledger_directory;                    // The Fabric orderer's FileLedger.Location.
+  std::string ledger_directory;                   // The Fabric orderer's FileLedger.Location.
   std::string wal_directory, snapshot_directory;  // Its Consensus.WALDir and Consensus.SnapDir.
 };
 
 // Writes nothing if the result has an obstacle. An interrupted export can be repeated. Errors: those of BlockFiles,
-// not_found (the store has no block, or a directory is wrong), wrong_genesis (the files have another chain), not_supported (Fabric would reject
-// a block), io.
+// not_found (the store has no block, or a directory is wrong), wrong_genesis (the files have another chain),
+// not_supported (Fabric would reject a block), io.
 Result<CopiedChannel> export_ordered_blocks(const OrdererExport& target, kv::KvStore& store,
                                             const OnProgress& on_progress);
 

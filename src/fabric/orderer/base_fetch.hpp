@@ -34,7 +34,7 @@ class BaseFetch {
   SignatureCache& cache_;
   ClientPtr client_;
   GrpcStreamPtr stream_;
-  std::size_t source_ = 0;          // Counts through the addresses.
+  std::size_t source_ = 0;         // Counts through the addresses.
   bool has_supplied_all_ = false;  // True if the current source was asked for all blocks from block 0.
   std::string address_, problem_;
   Result<void> status_;

@@ -46,8 +46,8 @@ class ConsenterLinks {
   std::size_t connected_count() const;
   // Returns the protocol version that the consenter announced last, or 0 if it has not been reached yet.
   std::uint64_t protocol_version(const NodeId& consenter) const;
-  // Returns the latest base above this orderer's that so many of the consenters in `config` report that one of them must
-  // be honest.
+  // Returns the latest base above this orderer's that so many of the consenters in `config` report that one of them
+  // must be honest.
   std::optional<ReportedBase> later_base(const ChannelConfig& config) const;
 
  private:

@@ -258,20 +258,26 @@ std::string describe_key(const StateKey& key) {
                      shown(key.scope.collection));
 }
 
-Result<void> check_transactions(std::span<const std::string> envelopes, const ChannelState& channel,
-                                SignatureCache& cache, std::span<CheckedTransaction> out) {
+LedgerChecks open_transactions(std::span<const std::string> envelopes, const ChannelConfig& config,
+                               SignatureCache& cache, std::span<CheckedTransaction> out) {
   std::vector<Opened> opened(envelopes.size());
   std::vector<SignatureCheck> checks;
-  for (std::size_t i = 0; i < envelopes.size(); ++i)
-    open_transaction(envelopes[i], *channel.config, opened[i], out[i], checks);
+  for (std::size_t i = 0; i < envelopes.size(); ++i) open_transaction(envelopes[i], config, opened[i], out[i], checks);
   cache.check(checks);
-  RowReader reader(*channel.view);
-  for (std::size_t i = 0; i < envelopes.size(); ++i) {
-    out[i].is_in_ledger = reader.find_tx(out[i].indexed_id).has_value();
-    if (out[i].is_valid())
-      check_signed(opened[i], std::span(checks).subspan(opened[i].first_check), channel, reader, out[i]);
-  }
-  return reader.status();
+  return [opened = std::move(opened), checks = std::move(checks), out](const ChannelState& channel) mutable {
+    RowReader reader(*channel.view);
+    for (std::size_t i = 0; i < out.size(); ++i) {
+      out[i].is_in_ledger = reader.find_tx(out[i].indexed_id).has_value();
+      if (out[i].is_valid())
+        check_signed(opened[i], std::span(checks).subspan(opened[i].first_check), channel, reader, out[i]);
+    }
+    return reader.status();
+  };
+}
+
+Result<void> check_transactions(std::span<const std::string> envelopes, const ChannelState& channel,
+                                SignatureCache& cache, std::span<CheckedTransaction> out) {
+  return open_transactions(envelopes, *channel.config, cache, out)(channel);
 }
 
 }  // namespace hanse::fabric

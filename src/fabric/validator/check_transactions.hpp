@@ -48,6 +48,12 @@ struct CheckedTransaction {
 Result<void> check_transactions(std::span<const std::string> envelopes, const ChannelState& channel,
                                 SignatureCache& cache, std::span<CheckedTransaction> out);
 
+// The two halves of check_transactions(). This function decodes the envelopes and verifies their signatures, which
+// depends only on the configuration. It returns the checks that need the ledger. `out` must outlive the result.
+using LedgerChecks = std::move_only_function<Result<void>(const ChannelState&)>;
+LedgerChecks open_transactions(std::span<const std::string> envelopes, const ChannelConfig& config,
+                               SignatureCache& cache, std::span<CheckedTransaction> out);
+
 std::string describe_key(const StateKey& key);
 
 }  // namespace hanse::fabric

@@ -123,6 +123,7 @@ Committer::Committer(ChannelState state, std::string own_msp_id, bool follows_co
 void Committer::stop() {
   if (is_stopping_.exchange(true)) return;
   jobs_.stop();
+  next_checks_.reset();
   state_.view->store->settle();
 }
 
@@ -190,7 +191,7 @@ bool Committer::must_publish() const {
 
 // The first block after block 0 or a snapshot shows whether the channel began under Fabric. If so, Fabric's rules apply
 // from that block on.
-Result<ValidatedBlock> Committer::validate(NextBlock next) {
+Result<ValidatedBlock> Committer::validate(NextBlock& next, std::unique_ptr<BlockChecks> checks) {
   const LedgerHead& head = state_.view->head;
   ChannelState channel = state_;
   if (head.height == std::max<std::uint64_t>(1, state_.view->first_block)) {
@@ -201,7 +202,9 @@ Result<ValidatedBlock> Committer::validate(NextBlock next) {
   const bool follows = next.block.header.number == head.height && next.block.header.previous_hash == head.hash;
   if (!next.is_trusted || !follows) TRY(check_block(next.block, channel, cache_));
   const CommitSummary recorded = next.imported ? summary_in(next.block) : CommitSummary();
-  auto validated = TRY(validate_block(std::move(next.block), channel, cache_, runtime_));
+  if (!checks || checks->config() != channel.config)
+    checks = std::make_unique<BlockChecks>(next.block.data->envelopes, channel.config, cache_, runtime_);
+  auto validated = TRY(validate_block(std::move(next.block), *checks, channel, cache_));
   if (next.imported)
     if (const std::string difference = describe_difference(recorded, summary_in(validated.block)); !difference.empty())
       return fail(Code::refused, "the source has {}", difference);
@@ -210,20 +213,33 @@ Result<ValidatedBlock> Committer::validate(NextBlock next) {
   return validated;
 }
 
+void Committer::start_next_checks() {
+  if (blocks_.empty() || !blocks_.front().block.data) return;
+  next_checks_ = std::make_unique<BlockChecks>(blocks_.front().block.data->envelopes, state_.config, cache_, runtime_);
+  next_checks_->start_in_background();
+}
+
+void Committer::drop_blocks() {
+  next_checks_.reset();
+  blocks_.clear();
+}
+
 Result<bool> Committer::commit_next() {
   TRY(refresh());
   if (is_halted_) {
-    blocks_.clear();
+    drop_blocks();
     validated_.reset();
     return true;
   }
   if (!validated_) {
     NextBlock next = std::move(blocks_.front());
     blocks_.pop_front();
+    auto checks = std::move(next_checks_);
     if (next.block.header.number < state_.view->head.height) return true;
-    auto validated = validate(std::move(next));
+    start_next_checks();
+    auto validated = validate(next, std::move(checks));
     if (!validated) {
-      blocks_.clear();
+      drop_blocks();
       routes_.rejected(validated.error());
       return true;
     }

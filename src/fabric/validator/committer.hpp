@@ -73,7 +73,9 @@ class Committer {
   void handle_jobs(std::vector<Job>& jobs);
   Result<bool> commit_next();  // Returns false while the block waits for private data.
   bool must_publish() const;
-  Result<ValidatedBlock> validate(NextBlock next);
+  Result<ValidatedBlock> validate(NextBlock& next, std::unique_ptr<BlockChecks> checks);
+  void start_next_checks();
+  void drop_blocks();
   Result<void> build_indexes();
   std::vector<PrivateRef> missing_private_data() const;
   Result<void> write(LedgerWriter writer);
@@ -87,6 +89,7 @@ class Committer {
   node::Runtime& runtime_;
   const CommitterRoutes routes_;
   std::deque<NextBlock> blocks_;
+  std::unique_ptr<BlockChecks> next_checks_;  // If set, it reads the envelopes of the first block in `blocks_`.
   std::optional<ValidatedBlock> validated_;
   std::optional<PrivateWrites> imported_;  // Belongs to `validated_`.
   TimeMs waits_until_ms_ = 0, swept_at_ms_ = 0;

@@ -12,8 +12,6 @@
 namespace hanse::fabric {
 namespace {
 
-constexpr std::size_t kTxsPerBatch = 32;  // Enough signatures to fill the SIMD lanes several times.
-
 struct CommittedWrite {
   std::string chaincode, collection, key;
   bool is_delete = false;
@@ -214,22 +212,20 @@ Result<void> check_block(const Block& block, const ChannelState& channel, Signat
 Result<ValidatedBlock> validate_block(Block block, const ChannelState& channel, SignatureCache& cache,
                                       node::Runtime& runtime) {
   CHECK(block.data);
-  const std::span<const std::string> envelopes = block.data->envelopes;  // Still valid after the block is moved.
+  BlockChecks checks(block.data->envelopes, channel.config, cache, runtime);
+  return validate_block(std::move(block), checks, channel, cache);
+}
+
+Result<ValidatedBlock> validate_block(Block block, BlockChecks& checks, const ChannelState& channel,
+                                      SignatureCache& cache) {
   ValidatedBlock validated{std::move(block)};
-  validated.transactions.resize(envelopes.size());
-  std::vector<Result<void>> pieces((envelopes.size() + kTxsPerBatch - 1) / kTxsPerBatch);
-  runtime.for_each(pieces.size(), [&](std::size_t piece) {
-    const std::size_t first = piece * kTxsPerBatch, count = std::min(kTxsPerBatch, envelopes.size() - first);
-    pieces[piece] = check_transactions(envelopes.subspan(first, count), channel, cache,
-                                       std::span(validated.transactions).subspan(first, count));
-  });
-  for (const Result<void>& piece : pieces) TRY(piece);
+  validated.transactions = TRY(checks.finish(channel));
   for (CheckedTransaction& tx : validated.transactions) {
     if (!tx.unsupported.empty())
       return fail(Code::not_supported, "cannot validate transaction {} in block {}: {}", tx.outcome.tx_id,
                   validated.block.header.number, tx.unsupported);
     if (tx.outcome.type != HeaderType::config) continue;
-    auto next = tx.is_valid() && envelopes.size() == 1
+    auto next = tx.is_valid() && validated.transactions.size() == 1
                     ? next_peer_config(*channel.config, tx.config, cache)
                     : fail(Code::refused, "it must have a valid signature and be the only transaction in its block");
     if (!next) {

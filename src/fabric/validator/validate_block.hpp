@@ -3,7 +3,7 @@
 // Decides which transactions of a block are valid. They are checked in parallel, and then in block order for duplicates
 // and read conflicts. The result is the same on every peer.
 #pragma once
-#include "fabric/validator/check_transactions.hpp"
+#include "fabric/validator/block_checks.hpp"
 #include "node/runtime/runtime.hpp"
 
 namespace hanse::fabric {
@@ -32,5 +32,8 @@ Result<void> check_block(const Block& block, const ChannelState& channel, Signat
 // not_supported (Fabric may validate the block differently, so the peer must stop).
 Result<ValidatedBlock> validate_block(Block block, const ChannelState& channel, SignatureCache& cache,
                                       node::Runtime& runtime);
+// Like the function above, with checks of the block's envelopes that may have been started.
+Result<ValidatedBlock> validate_block(Block block, BlockChecks& checks, const ChannelState& channel,
+                                      SignatureCache& cache);
 
 }  // namespace hanse::fabric

@@ -3,7 +3,7 @@
 // A Hanse orderer that `hanse migrate init` creates from the orderer.yaml of a Fabric orderer, whose keys and ports it takes over.
 import { existsSync, rmSync } from 'node:fs';
 import { join } from 'node:path';
-import { Chain, until } from '../harness/chain.mjs';
+import { Chain, noteStarted, until } from '../harness/chain.mjs';
 import { kWithinMs } from './fabric-nodes.mjs';
 import { expectStatus, runHanse } from './hanse-peer.mjs';
 import { reservePorts } from './ports.mjs';
@@ -25,7 +25,7 @@ export class HanseOrderer {
     const { network } = fabric;
     Object.assign(this, { fabric, network, name: `hanse-${fabric.name}`, files: join(fabric.options.directory, 'data') });
     const ports = { p2p: port, rpc: port + 1, web3: port + 2, console: port + 3 };
-    this.chain = Object.assign(new Chain(), { form: 'air', dir: join(network.directory, this.name), count: 1, ports });
+    this.chain = Object.assign(new Chain(), { form: 'air', dir: join(network.directory, this.name, 'chain'), count: 1, ports });
   }
 
   get client() { return this.fabric.client; }
@@ -45,6 +45,7 @@ export class HanseOrderer {
   async start() {
     this.isRunning = true;
     this.#wasStarted = true;
+    noteStarted(this.chain);
     expectStatus(0, await runHanse(['chain', 'start', this.chain.dir]));
     this.fabric.reconnect();
   }

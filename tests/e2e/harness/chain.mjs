@@ -66,7 +66,7 @@ function endAllAndLeave() {
   for (const chain of started) try { chain.end(); } catch (error) { console.error(error.message); }
   process.exit(130);
 }
-function noteStarted(chain) {
+export function noteStarted(chain) {
   if (started.size === 0) signals.forEach(signal => process.on(signal, endAllAndLeave));
   started.add(chain);
 }
