@@ -87,7 +87,14 @@ export async function alone(chain, cluster) {
 
   await stop(chain);
   expectOutput(/no journal is missing/, 'storage', 'rebuild-journal', folder);
+  const config = readFileSync(join(folder, 'config.ini'), 'utf8');
+  editFile(join(folder, 'config.ini'), setKey('endpoints', `127.0.0.1:${chain.ports.p2p}`));
+  expectOutput(/TiKV is unavailable[^]*#etcd-or-tikv-failure/, 'doctor', folder);
+  writeFileSync(join(folder, 'config.ini'), config);
+  assert(!/TiKV/.test(said('doctor', folder)), 'doctor reports a problem with a healthy cluster');
   rmSync(journalOf(folder), { recursive: true });
+  expectOutput(/sites.md#lost-journal/, 'doctor', folder);
+  expectOutput(/that directory is missing/, 'storage', 'status', folder);
   expectOutput(/rebuild-journal/, 'node', 'run', '--dir', folder);
   expectOutput(/cannot prune/, 'storage', 'prune', folder);
   rmSync(`${journalOf(folder)}.initialised`);   // The whole disk was lost, so only the cluster knows of the ledger.

@@ -72,6 +72,7 @@ Findings examine(const Patient& node) {
   look_at_pending_trust(node.config, out);
   look_at_keys(node, out);
   look_at_data(node, out);
+  look_at_tikv(node, out);
   look_at_channels(node, out);
   look_at_ports(node, out);
   look_at_origins(node.config.rpc, out);

@@ -153,8 +153,7 @@ std::string fix_of_missing_store(const std::string& data, const node::NodeConfig
     return "put the directory back; do not restore a backup while the other member of the pair has the ledger (see "
            "docs/operate/high-availability.md)";
   if (config.storage == node::StorageEngine::tikv)
-    return "put the directory back, or run `hanse storage rebuild-journal`; see "
-           "docs/operate/runbooks/sites.md#lost-journal";
+    return "put the directory back, or run `hanse storage rebuild-journal`";
   return fmt::format(
       "put the directory back, or restore a backup. Warning: discarding the data is safe only if a quorum of other "
       "sealers is running with intact data; otherwise the group stalls and blocks may be lost (see `hanse recover`). "
@@ -172,7 +171,8 @@ void look_at_store(const std::string& data, const Patient& node, Findings& out) 
          "docs/operate/runbooks/recovery.md#lost-disk"});
   else if (!there && node::path_exists(data + ".initialised"))
     out.push_back({true, "data", data + " is missing, but this node has voted", fix_of_missing_store(data, node.config),
-                   "docs/operate/runbooks/recovery.md#lost-disk"});
+                   node.config.storage == node::StorageEngine::tikv ? "docs/operate/runbooks/sites.md#lost-journal"
+                                                                    : "docs/operate/runbooks/recovery.md#lost-disk"});
   look_at_leftovers(data, out);
   look_at_copy(data, out);
   if (!there || node.pid) return;

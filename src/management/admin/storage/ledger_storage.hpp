@@ -13,6 +13,8 @@ namespace hanse::admin {
 struct GroupStorage {
   std::string group, directory;             // The directory has the ledger, or its journal.
   std::vector<kv::TikvDatabase> databases;  // Empty on RocksDB.
+  bool was_started = false;                 // True if the node has ever created the directory.
+  bool exists = false;
 };
 
 struct StorageStatus {
