@@ -159,6 +159,9 @@ Result<CopiedChannel> export_ordered_blocks(const OrdererExport& target, kv::KvS
 
   std::error_code absent;
   const bool has_index = fs::exists(target.ledger_directory + "/index", absent);
+  if (existing.height == 0 && fs::exists(fs::path(target.wal_directory) / target.channel_id, absent))
+    return fail(Code::not_found, "{} has a log of this channel, but {} has no blocks of it; check --files",
+                target.wal_directory, target.ledger_directory);
   if (has_index && existing.height > 0 && blocks.base().number > 0)
     TRY(check_directories(target, tip->config->consensus));
   TRY(set_aside(target.wal_directory, target.channel_id, existing.height));

@@ -2,8 +2,11 @@
 // Copyright the Hanse authors
 #include "fabric/handover/orderer_import.hpp"
 
+#include <fmt/ranges.h>
+
 #include <algorithm>
 
+#include "base/text_encoding.hpp"
 #include "fabric/consenter/block_import.hpp"
 #include "fabric/consenter/rows.hpp"
 #include "fabric/migration/block_files.hpp"
@@ -23,9 +26,29 @@ Result<void> check_continues(BlockFiles& files, const BlockImport& target) {
   return fail(Code::wrong_genesis, "block {} differs from the one that the Hanse orderer has", block.header.number);
 }
 
+std::string_view port_of(std::string_view address) { return address.substr(address.rfind(':') + 1); }
+
+// Fabric's orderers can listen for each other on a second port, which Hanse's do not have.
+std::vector<std::string> unmapped_cluster_addresses(const ChannelConfig& config, const OrdererImport& import) {
+  std::set<std::string, std::less<>> client_ports{std::to_string(import.port)};
+  for (const Organisation& one : config.orderers)
+    for (const std::string& address : one.addresses) client_ports.emplace(port_of(address));
+  std::vector<std::string> addresses;
+  for (const ConsenterEntry& one : config.consenters)
+    if (!client_ports.contains(port_of(one.address)) && !import.mapped_addresses.contains(one.address))
+      addresses.push_back(printable(one.address));
+  return addresses;
+}
+
+Result<void> check_identity(const ChannelConfig& config, const OrdererKeys& keys) {
+  const auto own = TRY(config.msps->identify(keys.identity.identity().serialized));
+  if (!own->is_valid()) return fail(Code::bad_certificate, "{}", own->problem);
+  return config.check("/Channel/Orderer/Writers", own);
+}
+
 // Those that need a configuration update come first, because Fabric's orderers must still be running for that.
 std::vector<std::string> obstacles_to_start(const BlockImport& target, const OrdererKeys& keys,
-                                            bool is_source_stopped) {
+                                            const OrdererImport& import) {
   const ChannelConfig& config = *target.config();
   const bool is_bft = config.consensus != ConsensusKind::raft;
   std::vector<std::string> all;
@@ -34,8 +57,15 @@ std::vector<std::string> obstacles_to_start(const BlockImport& target, const Ord
     all.emplace_back("the consenter set does not list this orderer's TLS certificate as a client certificate");
   else if (is_bft && !keys.votes_in(config))
     all.emplace_back("the consenter set does not list this orderer's identity");
+  if (const auto checked = check_identity(config, keys); !checked)
+    all.push_back(fmt::format("the channel rejects this orderer's identity ({}); check msp_id and msp in fabric.ini",
+                              checked.error().text));
+  if (const auto addresses = unmapped_cluster_addresses(config, import); !addresses.empty())
+    all.push_back(
+        fmt::format("Hanse has no cluster port; under [addresses] in fabric.ini, map {} to the client addresses",
+                    fmt::join(addresses, ", ")));
   if (const auto checked = target.check_base(); !checked) all.push_back(checked.error().text);
-  if (!is_source_stopped) all.emplace_back("the Fabric orderer is running");
+  if (!import.is_source_stopped) all.emplace_back("the Fabric orderer is running");
   return all;
 }
 
@@ -53,7 +83,7 @@ Result<CopiedChannel> import_ordered_blocks(const OrdererImport& import, kv::KvS
     TRY(target.add(block, cache));
   }
   CopiedChannel copied{import.channel_id, count, target.height(), target.last_hash(),
-                       obstacles_to_start(target, keys, import.is_source_stopped)};
+                       obstacles_to_start(target, keys, import)};
   const bool is_ready = copied.obstacles.empty();
   kv::WriteBatch batch;
   if (is_ready) {

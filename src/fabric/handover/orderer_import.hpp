@@ -21,6 +21,8 @@ struct OrdererImport {
   std::string block_directory;  // chains/CHANNEL under the Fabric orderer's FileLedger.Location.
   bool is_source_stopped = false;
   TimeMs now_ms = 0;
+  std::uint16_t port = 0;                  // The port on which the Hanse orderer listens.
+  std::set<std::string> mapped_addresses;  // The keys of its [addresses] section.
 };
 
 // Verifies and copies the blocks that `store` lacks. If there is no obstacle, the last block becomes the base from

@@ -35,7 +35,7 @@ class CoreConverter : SettingsWriter {
  private:
   void convert_identity() {
     if (core_.text("peer.localMspType") == "idemix") core_.reject("peer.localMspType", "is idemix; Hanse needs X.509");
-    if (!core_.flag("peer.tls.enabled")) core_.reject("peer.tls.enabled", "is not true, but Hanse requires TLS");
+    if (!core_.flag("peer.tls.enabled")) core_.reject("peer.tls.enabled", kNeedsTls);
     add("msp_id", required("peer.localMspId"));
     add("msp", resolve(required("peer.mspConfigPath")));
     add("tls_cert", resolve(required("peer.tls.cert.file")));

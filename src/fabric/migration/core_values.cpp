@@ -193,6 +193,11 @@ std::vector<CoreValues::Item> CoreValues::items(const std::string& key) {
   return all;
 }
 
+bool CoreValues::is_used(const std::string& key) const {
+  const auto found = values_.find(variable_of(key));
+  return found != values_.end() && (found->second.is_used || found->second.text.empty());
+}
+
 std::vector<std::string> CoreValues::used() const {
   std::vector<std::string> names;
   for (const auto& [key, value] : values_)

@@ -34,6 +34,7 @@ class CoreValues {
   void reject(const std::string& key, std::string_view why);
   const Result<void>& status() const { return status_; }
 
+  bool is_used(const std::string& key) const;
   std::vector<std::string> used() const;
   // Returns the other settings that have a value. A section of which nothing was read is listed once, as "NAME.*".
   std::vector<std::string> ignored() const;

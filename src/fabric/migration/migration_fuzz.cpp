@@ -29,13 +29,14 @@ FUZZ_TARGET(fabric_private_entry, .per_byte = 8192, .fixed = 1U << 20) {
     CHECK(ref.version.block == 7 && ref.value_hash.empty() == write.value.empty());
 }
 
-// The input is a core.yaml, and also an environment file. No value may add a line to fabric.ini.
+// The input is a core.yaml or an orderer.yaml, and also an environment file. No value may add a line to fabric.ini.
 FUZZ_TARGET(fabric_core_yaml, .per_byte = 8192, .fixed = 32U << 20) {
   using namespace hanse::fabric;
   const std::string text(hanse::as_text(input));
   CoreValues core;
   if (!core.add_yaml(text, "core.yaml") && !core.add_environment(text, "environment")) return;
-  const auto converted = convert_core_values(core, "/etc", "");
-  if (converted) CHECK(!converted->text.contains('\r') && converted->text.starts_with("[fabric]\n"));
+  CoreValues orderer = core;
+  for (const auto& converted : {convert_core_values(core, "/etc", ""), convert_orderer_values(orderer, "/etc")})
+    if (converted) CHECK(!converted->text.contains('\r') && converted->text.starts_with("[fabric]\n"));
   for (const std::string& name : core.ignored()) CHECK(!name.contains('\n'));
 }

@@ -26,7 +26,7 @@ class OrdererConverter : SettingsWriter {
 
  private:
   void convert_identity() {
-    if (!core_.flag("General.TLS.Enabled")) core_.reject("General.TLS.Enabled", "is not true, but Hanse requires TLS");
+    if (!core_.flag("General.TLS.Enabled")) core_.reject("General.TLS.Enabled", kNeedsTls);
     add("msp_id", required("General.LocalMSPID"));
     add("msp", resolve(required("General.LocalMSPDir")));
     add("tls_cert", resolve(required("General.TLS.Certificate")));

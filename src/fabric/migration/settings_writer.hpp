@@ -16,6 +16,9 @@ class SettingsWriter {
   SettingsWriter(CoreValues& core, std::string directory) : core_(core), directory_(std::move(directory)) {}
 
  protected:
+  static constexpr const char* kNeedsTls =
+      "is not true, but Hanse requires TLS; if the node enables it in its environment, pass that with --env";
+
   // Text with a line break would add settings of its own.
   void add_line(const std::string& line) {
     if (printable(line) != line) core_.reject(printable(line), "has a line break or another control character");

@@ -6,11 +6,13 @@
 #include <filesystem>
 
 #include "fabric/handover/orderer_export.hpp"
+#include "fabric/migration/block_files.hpp"
 #include "fabric/migration/store_lock.hpp"
 #include "fabric/service/credentials.hpp"
 #include "fabric/transport/stores.hpp"
 #include "fabric/wire/envelopes.hpp"
 #include "management/admin/site/node_pair.hpp"
+#include "os/files.hpp"
 
 namespace hanse::fabric {
 namespace {
@@ -46,6 +48,14 @@ Result<std::vector<std::string>> choose_channels(const HandoverOptions& options,
   return options.channel_ids.empty() ? all : options.channel_ids;
 }
 
+// The file has the path of the Fabric orderer's ledger, for check_no_blocks_are_left_behind().
+std::string ledger_note(const node::ChannelFiles& files) { return files.folder + "/fabric.handover"; }
+
+Result<void> remember_ledger(const node::ChannelFiles& files, const HandoverOptions& options) {
+  std::error_code ignored;
+  return write_small_file(ledger_note(files), fs::absolute(options.ledger_directory, ignored).string(), kPublicMode);
+}
+
 Result<void> check_lock(const LevelDbLock& lock, const HandoverOptions& options) {
   if (!lock.is_unreadable()) return {};
   return fail(Code::io, "cannot read {}/index/LOCK; run this command as the Fabric orderer's user",
@@ -64,10 +74,14 @@ Result<std::vector<CopiedChannel>> import_orderer(const HandoverOptions& options
   const LevelDbLock lock(options.ledger_directory + "/index");
   TRY(check_lock(lock, options));
   const auto ids = TRY(choose_channels(options, chains));
+  TRY(remember_ledger(orderer.files, options));
+  std::set<std::string> mapped;
+  for (const auto& [configured, actual] : orderer.settings.reached_at) mapped.insert(configured);
   std::vector<CopiedChannel> all;
   for (const std::string& id : ids) {
     const auto store = TRY(orderer.open(id));
-    const OrdererImport import{id, fmt::format("{}/{}", chains, id), !lock.is_in_use(), wall_ms()};
+    const OrdererImport import{id,        fmt::format("{}/{}", chains, id), !lock.is_in_use(),
+                               wall_ms(), orderer.settings.orderer->port,   mapped};
     auto copied = import_ordered_blocks(import, *store, {own.signer, own.by_tls}, with_subject(on_progress, id));
     if (!copied) return within("channel " + id, copied.error());
     all.push_back(std::move(*copied));
@@ -78,12 +92,15 @@ Result<std::vector<CopiedChannel>> import_orderer(const HandoverOptions& options
 Result<std::vector<CopiedChannel>> export_orderer(const HandoverOptions& options, const OnProgress& on_progress) {
   const auto orderer = TRY(lock_orderer(options.node));
   const std::string& ledger = options.ledger_directory;
+  if (std::error_code absent; !fs::is_directory(ledger, absent))
+    return fail(Code::not_found, "{} does not exist; check --files, or create the directory for a new orderer", ledger);
   if (std::error_code absent; !fs::is_directory(ledger + "/chains", absent) && !fs::is_empty(ledger, absent))
     return fail(Code::not_found, "{} is neither an orderer's FileLedger.Location nor an empty directory", ledger);
   const LevelDbLock lock(ledger + "/index");
   TRY(check_lock(lock, options));
   if (lock.is_in_use()) return fail(Code::in_use, "the Fabric orderer in {} is running; stop it first", ledger);
   const auto ids = TRY(choose_channels(options, orderer.files.role_folder(node::kOrdererRole)));
+  TRY(remember_ledger(orderer.files, options));
   std::vector<CopiedChannel> all;
   for (const std::string& id : ids) {
     const auto store = TRY(orderer.open(id));
@@ -93,6 +110,31 @@ Result<std::vector<CopiedChannel>> export_orderer(const HandoverOptions& options
     all.push_back(std::move(*copied));
   }
   return all;
+}
+
+Result<void> check_no_blocks_are_left_behind(const LocalNode& orderer, const std::string& channel_id,
+                                             std::uint64_t height) {
+  const node::ChannelFiles& files = orderer.settings.files;
+  if (orderer.is_serving()) {
+    const std::string ledger = read_small_file(ledger_note(files)).value_or("");
+    if (ledger.empty()) return {};
+    const auto blocks = BlockFiles::open(fmt::format("{}/chains/{}", ledger, channel_id));
+    if (!blocks || blocks->height() <= height) return {};
+    return fail(
+        Code::refused,
+        "the running Hanse orderer has {} blocks, but Fabric's in {} has {}, so resuming would fork the channel; "
+        "stop all orderers and run `hanse migrate import-orderer`",
+        height, ledger, blocks->height());
+  }
+  if (std::ranges::count(channels_in(files.role_folder(node::kOrdererRole)), channel_id) == 0) return {};
+  const auto store = TRY(StoppedOrderer{orderer.settings, files}.open(channel_id));
+  const auto tip = TRY(OrderedBlocks(*store).load_tip());
+  if (!tip || tip->seal.number < height) return {};
+  return fail(
+      Code::refused,
+      "the running Fabric orderer has {} blocks, but Hanse's has {}, so resuming would fork the channel; stop all "
+      "orderers and run `hanse migrate export-orderer`",
+      height, tip->seal.number + 1);
 }
 
 }  // namespace hanse::fabric

@@ -20,4 +20,9 @@ Result<std::vector<CopiedChannel>> import_orderer(const HandoverOptions& options
 // Errors: in_use (either orderer is running), not_found, those of orderer_export.hpp.
 Result<std::vector<CopiedChannel>> export_orderer(const HandoverOptions& options, const OnProgress& on_progress);
 
+// Fails with refused if the orderer that is stopped, of either kind, has more blocks than the `height` of the one that
+// is running. Fabric's files are those of the latest import or export.
+Result<void> check_no_blocks_are_left_behind(const LocalNode& orderer, const std::string& channel_id,
+                                             std::uint64_t height);
+
 }  // namespace hanse::fabric

@@ -264,7 +264,7 @@ Result<std::string> LocalNetwork::call(const LocalNode& from, const Target& to, 
     fmt::print(stderr, "{}\n", if_slow);
   auto answer = future.get();
   if (answer || answer.error().code != Code::unreachable || !to.address.empty() || is_remote() ||
-      admin::running_process(settings.files.folder))
+      expects_fabric_nodes_ || admin::running_process(settings.files.folder))
     return answer;
   return fail(Code::unreachable, "{}; {} is not running: start it with `hanse chain start {}`", answer.error().text,
               admin::folder_name(from.folder), folder_);

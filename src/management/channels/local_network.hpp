@@ -55,6 +55,8 @@ class LocalNetwork {
 
   const std::vector<LocalNode>& nodes() const { return nodes_; }
   std::vector<const LocalNode*> peers() const;
+  // Call this if Fabric's nodes may serve the ports. Errors then do not advise starting a stopped Hanse node.
+  void expect_fabric_nodes() { expects_fabric_nodes_ = true; }
   bool is_remote() const { return !remote_channels_.empty(); }
   // Returns the channels that the node has joined in this role or, if it is remote, should have joined.
   std::vector<std::string> channels_of(const LocalNode& node, std::string_view role) const;
@@ -99,6 +101,7 @@ class LocalNetwork {
 
   net::IoLoop loop_;
   std::string folder_;
+  bool expects_fabric_nodes_ = false;
   std::vector<LocalNode> nodes_;
   std::map<std::string, std::vector<std::string>> remote_channels_;  // by LocalNode::folder
   std::map<const LocalNode*, Dialer> dialers_;

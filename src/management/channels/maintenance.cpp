@@ -10,6 +10,7 @@
 #include "fabric/transport/deliver.hpp"
 #include "fabric/transport/stores.hpp"
 #include "fabric/wire/envelopes.hpp"
+#include "management/channels/handover.hpp"
 
 namespace hanse::fabric {
 namespace {
@@ -72,6 +73,7 @@ Result<MaintenanceChange> change_channel(LocalNetwork& network, const LocalNode&
       continue;
     }
     if (sent && Clock::now() - *sent < kResendInterval) continue;
+    if (!options.is_on) TRY(check_no_blocks_are_left_behind(orderer, id, current->height));
     const auto envelope = TRY(signed_update(network, orderer, *current->config, options));
     const auto response = TRY(network.broadcast_at(orderer, envelope));
     problem = fmt::format("the orderer returned {}: {}", name_of(response.status), printable(response.info));
@@ -90,6 +92,7 @@ Result<std::vector<MaintenanceChange>> set_maintenance(const MaintenanceOptions&
   const auto network = TRY(LocalNetwork::open(options.node.folder));
   orderer = *TRY(choose_orderer(*network, options.node));
   orderer.settings.peer.reset();
+  network->expect_fabric_nodes();
   const std::vector<std::string> ids =
       options.channel_ids.empty() ? network->channels_of(orderer, node::kOrdererRole) : options.channel_ids;
   if (ids.empty())

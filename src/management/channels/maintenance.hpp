@@ -22,7 +22,7 @@ struct MaintenanceChange {
 };
 
 // Returns once the orderer has each channel's new configuration block. It retries while the orderers elect a leader.
-// Errors: not_found, unreachable, refused (the signatures do not suffice), timeout.
+// Errors: not_found, unreachable, refused (the signatures do not suffice, or resuming would fork the channel), timeout.
 Result<std::vector<MaintenanceChange>> set_maintenance(const MaintenanceOptions& options);
 
 }  // namespace hanse::fabric

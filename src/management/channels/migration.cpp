@@ -4,6 +4,7 @@
 
 #include <filesystem>
 
+#include "base/text_encoding.hpp"
 #include "fabric/migration/core_conversion.hpp"
 #include "fabric/msp/msp_folder.hpp"
 #include "fabric/service/credentials.hpp"
@@ -92,6 +93,10 @@ Result<NodeFromFabric> create_node_from_fabric(const NodeFromFabricOptions& opti
   auto converted =
       is_peer ? convert_core_values(core, directory, options.reference_peer) : convert_orderer_values(core, directory);
   if (!converted) return within(file, converted.error());
+  for (const std::string& assignment : options.assignments)
+    if (const std::string key(trimmed(std::string_view(assignment).substr(0, assignment.find('='))));
+        !core.is_used(key))
+      converted->warnings.push_back(fmt::format("--set {} has no effect; check its spelling", printable(key)));
   const std::string node_folder = options.folder + "/node0";
   const auto settings = parse_settings(converted->text, node_folder);
   if (!settings) return within("the converted settings are invalid", settings.error());

@@ -96,6 +96,25 @@ async function expectDamageIsRejected(node, files) {
   assert.match((await node.import(damaged)).text, /do not match its header/);
 }
 
+async function expectWrongSettingsAreReported(node, files) {
+  const file = join(node.chain.dir, 'node0/fabric.ini');
+  const settings = readFileSync(file, 'utf8');
+  writeFileSync(file, settings.replace('msp_id = OrdererMSP', 'msp_id = Org1MSP'));
+  assert.match(obstaclesIn(await node.import(files)).join(), /rejects this orderer's identity/);
+  writeFileSync(file, settings);
+}
+
+// The Fabric orderer has continued since the import.
+async function expectStaleImportIsRejected(node, early, late) {
+  const files = join(node.network.directory, 'growing');
+  cpSync(early, files, { recursive: true });
+  expectReady([await node.import(files)]);
+  cpSync(late, files, { recursive: true });
+  await node.start();
+  assert.match((await node.maintenance('off')).text, /resuming would fork the channel/);
+  await node.stop();
+}
+
 async function exportAndTakeOver(network, raftConsenters) {
   for (const node of network.fabricOrderers) await HanseOrderer.create(node);
   const nodes = network.hanseOrderers;
@@ -112,7 +131,8 @@ async function exportAndTakeOver(network, raftConsenters) {
   assert.match((await first.import(early)).text, /the Hanse orderer already has/);
   for (const node of nodes) node.loseChannels();
   await expectDamageIsRejected(first, late);
-  expectReady([await lagging.import(early)]);
+  await expectWrongSettingsAreReported(first, late);
+  await expectStaleImportIsRejected(lagging, early, late);
   expectReady(await all([first, ...others], node => node.import(late)));
   await all(nodes, node => node.start());
   await setMaintenance(first, nodes, 'off');

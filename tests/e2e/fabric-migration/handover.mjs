@@ -2,7 +2,8 @@
 // Copyright the Hanse authors
 // A network of two organisations moves completely to Hanse and back, while a client keeps submitting transactions.
 import assert from 'node:assert/strict';
-import { mkdirSync } from 'node:fs';
+import { mkdirSync, mkdtempSync } from 'node:fs';
+import { join } from 'node:path';
 import { setTimeout as sleep } from 'node:timers/promises';
 import { scenario } from '../harness/runner.mjs';
 import { load } from '../fabric/channel.mjs';
@@ -84,6 +85,11 @@ function checkAndHandBack(network) {
   return handBack(network, async () => {
     assert.match((await first.export({ wal: first.files })).text, /pass the orderer's Consensus.WALDir/);
     if (network.consensus === 'raft') assert.match((await first.export({ snap: first.files })).text, /pass the orderer's Consensus.SnapDir/);
+    const empty = mkdtempSync(join(network.directory, 'empty-'));
+    assert.match((await first.export({ files: empty })).text, /has no blocks of it; check --files/);
+    await all(network.fabricOrderers, node => node.start());
+    assert.match((await first.maintenance('off')).text, /resuming would fork the channel/);
+    await all(network.fabricOrderers, node => node.stop());
     expectStatus(0, await first.export());
   });
 }
