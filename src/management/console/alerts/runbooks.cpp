@@ -31,8 +31,6 @@ constexpr std::pair<std::string_view, const char*> kRunbookBySubject[] = {
     {"interrupted", "docs/operate/runbooks/node.md#interrupted-command"},
     {"origins", "docs/operate/runbooks/node.md#exposed-port"},
     {"version", "docs/operate/runbooks/node.md#version-mismatch"},
-    {"access_control", "docs/operate/runbooks/access.md#access-control-problem"},
-    {"clients", "docs/operate/runbooks/access.md#access-control-problem"},
     {"peer", "docs/operate/runbooks/network.md#unreachable-peer"},
     {"no_peers", "docs/operate/runbooks/network.md#unreachable-peer"},
     {"duplicate_key", "docs/operate/runbooks/network.md#duplicate-node-key"},

@@ -155,7 +155,7 @@ Result<void> TikvStore::scan(BytesView first, BytesView last, Sequence sequence,
       recent = overlay_.range(from, last, sequence, limit);
     }
     RawRange keys{std::move(from), recent.size() == limit ? successor(recent.back().key) : to_bytes(last)};
-    if (flushed > 0) TRY(confirm(fetch_page(keys, flushed, limit, stored)));
+    if (flushed > 0) TRY(confirm(fetch_page(keys, flushed, limit, recent, stored)));
     std::size_t bytes = 0;
     for (const auto& [key, value] : merged(std::move(recent), std::move(stored), keys.last)) {
       if (!visit(key, *value)) return {};
@@ -170,7 +170,7 @@ Result<void> TikvStore::scan(BytesView first, BytesView last, Sequence sequence,
 }
 
 Result<void> TikvStore::fetch_page(RawRange& keys, Sequence sequence, std::uint32_t limit,
-                                   std::vector<Overlay::Row>& rows) const {
+                                   std::span<const Overlay::Row> replacing, std::vector<Overlay::Row>& rows) const {
   const auto is_visible = [&](const Version& version) {
     return version.sequence <= sequence && !is_in_gap(gaps_, version.sequence);
   };
@@ -183,6 +183,7 @@ Result<void> TikvStore::fetch_page(RawRange& keys, Sequence sequence, std::uint3
   }
   for (StoredVersion& stored : page) {
     if (!is_visible(stored.version) || (!rows.empty() && rows.back().key == stored.version.key)) continue;
+    if (std::ranges::binary_search(replacing, stored.version.key, less, &Overlay::Row::key)) continue;
     Bytes key = stored.version.key;
     auto value = TRY(value_of(client_, std::move(stored), forgotten_below_));
     rows.push_back({std::move(key), std::move(value)});

@@ -110,9 +110,9 @@ class TikvStore final : public KvStore {
   Result<std::optional<Bytes>> read_one(BytesView key, Sequence sequence) const;
   Result<void> scan(BytesView first, BytesView last, Sequence sequence, const Visit& visit) const;
   Result<void> fetch(std::span<const BytesView> keys, Sequence sequence, std::span<Fetched> fetched) const;
-  // Lowers keys.last to where the page ends.
+  // Lowers keys.last to where the page ends. Skips the keys of `replacing`, whose older versions may be half swept.
   Result<void> fetch_page(RawRange& keys, Sequence sequence, std::uint32_t limit,
-                          std::vector<Overlay::Row>& rows) const;
+                          std::span<const Overlay::Row> replacing, std::vector<Overlay::Row>& rows) const;
   void fill_filter();
   Result<bool> fill_filter(std::uint8_t tag);
 

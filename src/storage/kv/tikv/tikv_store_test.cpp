@@ -166,6 +166,21 @@ TEST_F(OnTikv, AValueMayBeLargerThanARequest) {
   EXPECT_NE(text_at(*store_, "a").find("is incomplete"), std::string::npos);
 }
 
+// The sweep may delete the pieces of an overwritten value while a scan that started before the flush is reading it.
+TEST_F(OnTikv, AScanDoesNotReadAValueThatTheOverlayReplaces) {
+  flushed("a", std::string(2 * kPieceBytes, 'x'));
+  ASSERT_TRUE(write_row(*store_, "a", "new"));
+  const auto pieces = raw_rows(raw_, 'x');
+  ASSERT_EQ(pieces.size(), 1u);
+  ASSERT_TRUE(raw_.erase({&pieces.front().key, 1}));
+  std::string found;
+  EXPECT_TRUE(store_->snapshot()->scan(as_bytes("a"), as_bytes("b"), [&](BytesView, BytesView value) {
+    found = as_text(value);
+    return true;
+  }));
+  EXPECT_EQ(found, "new");
+}
+
 TEST_F(OnTikv, AKeyThatTikvWouldRefuseIsRefusedAtOnce) {
   flushed(std::string(kKeyBytesMax, 'k'), "1");
   EXPECT_LT(raw_.prefix().size() + raw_rows(raw_, 'r').front().key.size(), 4'096u);
