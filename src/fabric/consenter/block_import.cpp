@@ -45,7 +45,7 @@ Result<ConfigPtr> BlockImport::verify(const Block& block, SignatureCache& cache)
     config = TRY(ChannelConfig::from(config->id, config->tree, Origin::fabric));
   if (number > 0) TRY(verify_block(block, *config, cache));
   if (number > 0 && !is_config_block(block)) return config;
-  const auto next = ChannelConfig::from(block, config ? config->origin : Origin::hanse);
+  auto next = ChannelConfig::from(block, config ? config->origin : Origin::hanse);
   if (!next) return within(fmt::format("block {}", number), next.error());
   if ((*next)->id != channel_id_)
     return fail(Code::wrong_genesis, "block {} belongs to channel {}, not {}", number, (*next)->id, channel_id_);
