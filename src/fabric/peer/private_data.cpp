@@ -148,9 +148,7 @@ void PrivateData::store_pushed(std::vector<PrivateValue> values, Done done) {
 RemotePvtDataResponse PrivateData::handle_fetch(const IdentityPtr& peer, RemotePvtDataRequest request) const {
   std::erase_if(request.digests, [&](const PvtDataDigest& digest) {
     const Collection* collection = state_.definitions->find(Scope{digest.chaincode, digest.collection});
-    if (!collection || !collection->admits(peer)) return true;
-    const std::uint64_t life = collection->config.block_to_live, height = state_.view->head.height;
-    return life != 0 && digest.block < height && height - 1 - digest.block > life;  // The values have expired.
+    return !collection || !collection->admits(peer);
   });
   RowReader reader(*state_.view);
   RemotePvtDataResponse response{find_private_sets(std::move(request.digests), reader)};

@@ -96,17 +96,13 @@ std::vector<PvtDataElement> find_private_sets(std::vector<PvtDataDigest> digests
   std::vector<PvtDataElement> found;
   std::optional<std::uint64_t> loaded;
   BlockData data;
-  std::string codes;
-  const auto is_valid = [&](std::uint64_t tx) { return tx < codes.size() && codes[tx] == 0; };
   std::size_t bytes = 0;
   for (PvtDataDigest& digest : digests) {
     if (bytes >= kFoundSetsBytesMax) break;
     if (std::exchange(loaded, digest.block) != digest.block) {
       const std::string block = reader.block(digest.block).value_or("");
       bytes += std::min(block.size(), kFoundSetsBytesMax / 4);  // A huge block must leave room for its sets.
-      Block decoded = decode<Block>(block).value_or(Block());
-      data = std::move(decoded.data).value_or(BlockData());
-      codes = decoded.metadata.slots.size() > kFilterSlot ? decoded.metadata.slots[kFilterSlot] : "";
+      data = decode<Block>(block).value_or(Block()).data.value_or(BlockData());
     }
     const Scope scope{digest.chaincode, digest.collection};
     const auto hashed =
@@ -114,8 +110,8 @@ std::vector<PvtDataElement> find_private_sets(std::vector<PvtDataDigest> digests
     auto set =
         hashed ? rebuild_private_set({digest.tx_id, {digest.block, digest.tx}, scope}, *hashed, reader) : std::nullopt;
     bytes += kBytesPerDigest + (digest.tx < data.envelopes.size() ? data.envelopes[digest.tx].size() : 0);
-    // Fabric asks no other peer once it has any set, so an empty one is returned only if its keys were purged.
-    if (!set || (set->empty() && (hashed->writes.empty() || !is_valid(digest.tx)))) continue;
+    // An empty set is returned too, as for an invalid transaction. It tells a Fabric peer not to wait for the values.
+    if (!set) continue;
     bytes += set->size();
     found.push_back({std::move(digest), {std::move(*set)}});
   }

@@ -213,10 +213,14 @@ async function expectFabricSets(source, node, recorded) {
 }
 
 // A Fabric peer that receives any set for a digest, even an empty one, does not send that digest to another peer.
+// Hanse keeps no values of invalid transactions, and returns an empty set for what it will never have. Without a response,
+// a Fabric peer would wait for pullRetryThreshold at each such block; the stage `gossip` fails in that case.
 async function expectNoOtherSets(node, recorded) {
   for (const { fabric, hanse } of await replayRequests(node, recorded)) {
     const expected = bytesByName(fabric);
-    const differing = [...bytesByName(hanse)].filter(([name, bytes]) => bytes !== expected.get(name));
+    const withValues = hanse.filter(one => one.payload.some(set => set.length > 0));
+    assert(withValues.length > 0 || fabric.length === 0, 'Hanse returned no values');
+    const differing = [...bytesByName(withValues)].filter(([name, bytes]) => bytes !== expected.get(name));
     assert.deepEqual(differing.map(([name]) => name), []);
   }
 }
@@ -288,7 +292,7 @@ export async function testGossipReplay(name, source, recorded) {
   await step('ignores forged alive messages and state info', () => ignoreForgedAnnouncements(source, imported, recorded));
   await step('ignores messages for another channel', () => ignoreOtherChannel(imported, recorded));
   await step("returns Fabric's private data, and only to members", () => expectFabricSets(source, imported, recorded));
-  await step('returns no set that Fabric does not return', () => expectNoOtherSets(imported, recorded));
+  await step('returns no values that Fabric does not return', () => expectNoOtherSets(imported, recorded));
   await imported.stop();
   await joined.start();
   await joined.join();
