@@ -22,7 +22,6 @@ class BlockImport {
   Hash last_hash() const;
   std::uint64_t last_config() const { return last_.last_config; }
   const ConfigPtr& config() const { return config_; }  // Null while the store has no block.
-  bool is_finished() const { return is_finished_; }    // True if the store can run a consenter.
 
   // Verifies the next block and writes it without a sync. Block 0 is trusted. Errors: wrong_genesis (the block belongs
   // to another chain), refused (its content or signatures are invalid), bad_config, not_supported, io.
@@ -44,7 +43,7 @@ class BlockImport {
   std::string channel_id_;
   BlockSeal last_;
   ConfigPtr config_;
-  bool is_finished_ = false;
+  bool is_finished_ = false;  // True if the store can run a consenter.
 };
 
 }  // namespace hanse::fabric

@@ -268,7 +268,6 @@ Result<ConfigUpdateEnvelope> update_of(const ChannelConfig& config, const Update
   return ConfigUpdateEnvelope{encode(*update)};
 }
 
-// Returns the signers given with --sign and the administrators of the local nodes.
 // Fabric's rules reject some certificates that the legacy rules accept, and a locked-out administrator cannot undo
 // that.
 Result<void> check_signers_stay_valid(const std::vector<Signer>& signers, const ChannelConfig& current,

@@ -51,6 +51,7 @@ Result<std::vector<std::string>> choose_channels(const HandoverOptions& options,
 // The file has the path of the Fabric orderer's ledger, for check_no_blocks_are_left_behind().
 std::string ledger_note(const node::ChannelFiles& files) { return files.folder + "/fabric.handover"; }
 
+// Call it only after a success, so that a mistyped directory cannot replace the right one.
 Result<void> remember_ledger(const node::ChannelFiles& files, const HandoverOptions& options) {
   std::error_code ignored;
   return write_small_file(ledger_note(files), fs::absolute(options.ledger_directory, ignored).string(), kPublicMode);
@@ -74,7 +75,6 @@ Result<std::vector<CopiedChannel>> import_orderer(const HandoverOptions& options
   const LevelDbLock lock(options.ledger_directory + "/index");
   TRY(check_lock(lock, options));
   const auto ids = TRY(choose_channels(options, chains));
-  TRY(remember_ledger(orderer.files, options));
   std::set<std::string> mapped;
   for (const auto& [configured, actual] : orderer.settings.reached_at) mapped.insert(configured);
   std::vector<CopiedChannel> all;
@@ -86,6 +86,7 @@ Result<std::vector<CopiedChannel>> import_orderer(const HandoverOptions& options
     if (!copied) return within("channel " + id, copied.error());
     all.push_back(std::move(*copied));
   }
+  TRY(remember_ledger(orderer.files, options));
   return all;
 }
 
@@ -100,7 +101,6 @@ Result<std::vector<CopiedChannel>> export_orderer(const HandoverOptions& options
   TRY(check_lock(lock, options));
   if (lock.is_in_use()) return fail(Code::in_use, "the Fabric orderer in {} is running; stop it first", ledger);
   const auto ids = TRY(choose_channels(options, orderer.files.role_folder(node::kOrdererRole)));
-  TRY(remember_ledger(orderer.files, options));
   std::vector<CopiedChannel> all;
   for (const std::string& id : ids) {
     const auto store = TRY(orderer.open(id));
@@ -109,6 +109,7 @@ Result<std::vector<CopiedChannel>> export_orderer(const HandoverOptions& options
     if (!copied) return within("channel " + id, copied.error());
     all.push_back(std::move(*copied));
   }
+  TRY(remember_ledger(orderer.files, options));
   return all;
 }
 

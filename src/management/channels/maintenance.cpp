@@ -88,7 +88,7 @@ Result<MaintenanceChange> change_channel(LocalNetwork& network, const LocalNode&
 }  // namespace
 
 Result<std::vector<MaintenanceChange>> set_maintenance(const MaintenanceOptions& options) {
-  LocalNode orderer;  // The network keeps its address.
+  LocalNode orderer;  // Declared first, because the network keeps a pointer to it.
   const auto network = TRY(LocalNetwork::open(options.node.folder));
   orderer = *TRY(choose_orderer(*network, options.node));
   orderer.settings.peer.reset();

@@ -110,6 +110,10 @@ async function expectStaleImportIsRejected(node, early, late) {
   cpSync(early, files, { recursive: true });
   expectReady([await node.import(files)]);
   cpSync(late, files, { recursive: true });
+  // A failed import from another directory must not disable the check.
+  const mistaken = join(node.network.directory, 'mistaken');
+  mkdirSync(join(mistaken, 'chains', node.network.channel), { recursive: true });
+  assert.match((await node.import(mistaken)).text, /has no blocks/);
   await node.start();
   assert.match((await node.maintenance('off')).text, /resuming would fork the channel/);
   await node.stop();
