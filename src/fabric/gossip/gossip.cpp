@@ -51,7 +51,7 @@ void Gossip::tick() {
   refresh();
   for (const auto& [stream, link] : std::map(links_)) {
     if (now_ms_ - link.heard_ms > (link.pki_id.empty() ? kHandshakeWithinMs : kDeadAfterMs))
-      close(stream, "it does not respond");
+      close(stream, "it is not responding");
     else if (!link.pki_id.empty()) announce(link);
   }
   std::erase_if(targets_, [this](const auto& one) { return now_ms_ - one.second.named_ms > kForgetTargetAfterMs; });
@@ -154,7 +154,7 @@ IdentityPtr Gossip::identity_in(const std::string& pki_id, const ChannelConfig& 
 void Gossip::send(const std::string& pki_id, const GossipMessage& message) {
   const auto found = streams_.find(pki_id);
   if (found == streams_.end()) return;
-  if (found->second->queued_bytes() > kLinkQueueBytesMax) close(found->second, "it does not read its messages");
+  if (found->second->queued_bytes() > kLinkQueueBytesMax) close(found->second, "it is not reading messages");
   else found->second->send(encode(unsigned_envelope(message)));
 }
 

@@ -81,7 +81,7 @@ Result<ExistingBlocks> check_existing(const std::string& directory, const Ordere
   if (!files && files.error().code == Code::not_found) return ExistingBlocks();
   if (!files) return pass(files);
   if (files->height() > height)
-    return fail(Code::refused, "the Fabric orderer already has {} blocks, and the Hanse orderer only {}",
+    return fail(Code::refused, "the Fabric orderer already has {} blocks, but the Hanse orderer has only {}",
                 files->height(), height);
   const std::uint64_t last = files->height() - 1;
   const auto theirs = TRY(files->read(last));
@@ -121,7 +121,7 @@ bool has_state(const std::string& directory, const std::string& channel_id) {
 // With a mistyped directory, the old state would stay in place. Fabric creates both when it starts a Raft channel.
 Result<void> check_directories(const OrdererExport& target, ConsensusKind kind) {
   if (!has_state(target.wal_directory, target.channel_id))
-    return fail(Code::not_found, "{} has no log of this channel; pass the orderer's Consensus.WALDir with --wal",
+    return fail(Code::not_found, "{} has no WAL for this channel; pass the orderer's Consensus.WALDir with --wal",
                 target.wal_directory);
   if (kind == ConsensusKind::raft && !has_state(target.snapshot_directory, target.channel_id))
     return fail(Code::not_found,
@@ -145,7 +145,7 @@ Result<CopiedChannel> export_ordered_blocks(const OrdererExport& target, kv::KvS
                                             const OnProgress& on_progress) {
   OrderedBlocks blocks(store);
   const auto tip = TRY(blocks.load_tip());
-  if (!tip) return fail(Code::not_found, "the Hanse orderer has no block of this channel");
+  if (!tip) return fail(Code::not_found, "the Hanse orderer has no blocks for this channel");
   const std::string directory = fmt::format("{}/chains/{}", target.ledger_directory, target.channel_id);
   const std::uint64_t height = tip->seal.number + 1;
   const auto existing = TRY(check_existing(directory, blocks, height));
@@ -160,7 +160,7 @@ Result<CopiedChannel> export_ordered_blocks(const OrdererExport& target, kv::KvS
   std::error_code absent;
   const bool has_index = fs::exists(target.ledger_directory + "/index", absent);
   if (existing.height == 0 && fs::exists(fs::path(target.wal_directory) / target.channel_id, absent))
-    return fail(Code::not_found, "{} has a log of this channel, but {} has no blocks of it; check --files",
+    return fail(Code::not_found, "{} has a WAL for this channel, but {} has no blocks for it; check --files",
                 target.wal_directory, target.ledger_directory);
   if (has_index && existing.height > 0 && blocks.base().number > 0)
     TRY(check_directories(target, tip->config->consensus));

@@ -18,7 +18,7 @@ namespace {
 Result<void> check_continues(BlockFiles& files, const BlockImport& target) {
   if (files.first_block() > 0) return fail(Code::corrupt, "the block files start at block {}", files.first_block());
   if (target.height() > files.height())
-    return fail(Code::refused, "the Hanse orderer already has {} blocks, and the Fabric orderer only {}",
+    return fail(Code::refused, "the Hanse orderer already has {} blocks, but the Fabric orderer has only {}",
                 target.height(), files.height());
   if (target.height() == 0) return {};
   const auto block = TRY(files.read(target.height() - 1));

@@ -12,7 +12,7 @@ Result<Comparison> compare_ledgers(LedgerSource& own, LedgerSource& other, std::
   Comparison result{std::max({first, own.first_block(), other.first_block()})};
   const std::uint64_t end = std::min(own.height(), other.height());
   if (result.first_block >= end)
-    return fail(Code::not_found, "the peers have no block in common from block {} on", result.first_block);
+    return fail(Code::not_found, "the peers have no blocks in common at or after block {}", result.first_block);
   ProgressStage stage(on_progress, "comparing", ProgressUnit::blocks, end - result.first_block);
   for (std::uint64_t number = result.first_block; number < end && result.difference.empty(); ++number) {
     const SourceBlock own_block = TRY(own.read(number));

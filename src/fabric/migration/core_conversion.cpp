@@ -41,7 +41,7 @@ class CoreConverter : SettingsWriter {
     add("tls_cert", resolve(required("peer.tls.cert.file")));
     add("tls_key", resolve(required("peer.tls.key.file")));
     if (in_lower_case(core_.text("peer.BCCSP.Default")) == "pkcs11")
-      warn("peer.BCCSP: name the token in the MSP's keystore/pkcs11.uri; see docs/operate/fabric-keys.md");
+      warn("peer.BCCSP: specify the token in the MSP's keystore/pkcs11.uri; see docs/operate/fabric-keys.md");
     if (!core_.text("peer.tls.clientCert.file").empty())
       warn("peer.tls.clientCert: Hanse presents peer.tls.cert instead, so that must allow client authentication");
     if (!core_.flag("peer.tls.clientAuthRequired")) return;

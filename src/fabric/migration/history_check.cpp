@@ -165,7 +165,7 @@ void HistoryCheck::add_config_findings(std::vector<MigrationFinding>& all) const
     if (is_idemix(organisation))
       all.push_back(
           {"idemix", false,
-           fmt::format("{} uses Idemix; a Hanse peer halts at any transaction of its clients", short_name(name)),
+           fmt::format("{} uses Idemix; a Hanse peer halts on any transaction from its clients", short_name(name)),
            fmt::format("{}, and remove the organisation from the channel", kMoveOffIdemix)});
   if (!config_->has_v2_lifecycle())
     all.push_back({"capability", true, "the channel still uses Fabric 1's validation rules", kEnableV2});

@@ -119,7 +119,7 @@ Result<void> check_same_ledger(LedgerSource& source, const LedgerView& view) {
   RowReader reader(view);
   if (reader.bytes(row_key(RowTag::block_number, hash_of(theirs.block.header))) || !reader.status())
     return reader.status();
-  return fail(Code::wrong_genesis, "the source has another ledger than this peer: block {} differs", number);
+  return fail(Code::wrong_genesis, "the source and this peer have different ledgers: block {} differs", number);
 }
 
 struct MissingValues {

@@ -32,7 +32,7 @@ class OrdererConverter : SettingsWriter {
     add("tls_cert", resolve(required("General.TLS.Certificate")));
     add("tls_key", resolve(required("General.TLS.PrivateKey")));
     if (in_lower_case(core_.text("General.BCCSP.Default")) == "pkcs11")
-      warn("General.BCCSP: name the token in the MSP's keystore/pkcs11.uri; see docs/operate/fabric-keys.md");
+      warn("General.BCCSP: specify the token in the MSP's keystore/pkcs11.uri; see docs/operate/fabric-keys.md");
     if (!core_.flag("General.TLS.ClientAuthRequired")) return;
     add_flag("client_auth", true);
     add_first_ca("client_ca", "General.TLS.ClientRootCAs");

@@ -74,7 +74,7 @@ class PeerSource final : public LedgerSource {
     }
     if (!fetched_.empty()) return {};
     if (status == Status::not_found)
-      return fail(Code::not_found, "peer {} has not joined channel {}, or has no blocks of it", address_, channel_id_);
+      return fail(Code::not_found, "peer {} has not joined channel {}, or has no blocks for it", address_, channel_id_);
     return fail(Code::refused,
                 "peer {} responded with {}; check this host's clock, and that this peer's identity satisfies the "
                 "channel's Readers policy",

@@ -46,7 +46,7 @@ Result<bool> BaseFetch::tick(TimeMs steady_ms, TimeMs wall_ms) {
       TRY(import_.finish(wall_ms));
       return true;
     }
-    drop_source({Code::wrong_genesis, "the blocks do not lead to the base that the consenters report"});
+    drop_source({Code::wrong_genesis, "the blocks do not chain to the hand-over block that the consenters report"});
     return false;
   }
   if (stream_ && steady_ms - *checked_ms_ > kSpeedCheckMs) {

@@ -99,7 +99,7 @@ Result<void> OrderedChannel::onboard() {
     request_genesis();
     return {};
   }
-  failure_ = "waiting for the other consenters to report at which block they took over the channel";
+  failure_ = "waiting for the other consenters to report the block at which they took over the channel";
   links_->update({joined_config_}, context_.keys.voter(*joined_config_).identity().key_id,
                  context_.runtime.steady_ms());
   TRY(fetch_later_base());

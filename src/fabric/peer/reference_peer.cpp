@@ -19,7 +19,7 @@ ReferencePeer::ReferencePeer(PeerContext& context, const BlockSource& channel, s
       own_(std::move(own)),
       compared_height_(context.service.metrics.gauge(
           "hanse_channel_compared_height",
-          "Height up to which a Fabric channel agrees with the peer in the setting compare_with.",
+          "Height up to which a Fabric channel matches the reference peer set in compare_with.",
           {{"channel", channel.config()->id}, {"peer", address_}})),
       next_(std::max(channel.height() - 1, channel.first_block())) {}
 

@@ -44,7 +44,7 @@ Result<std::vector<std::string>> choose_channels(const HandoverOptions& options,
   const std::vector<std::string> all = channels_in(directory);
   for (const std::string& id : options.channel_ids)
     if (std::ranges::count(all, id) == 0) return fail(Code::not_found, "{} has no channel {}", directory, id);
-  if (all.empty()) return fail(Code::not_found, "{} has no channel", directory);
+  if (all.empty()) return fail(Code::not_found, "{} has no channels", directory);
   return options.channel_ids.empty() ? all : options.channel_ids;
 }
 
@@ -70,7 +70,7 @@ Result<std::vector<CopiedChannel>> import_orderer(const HandoverOptions& options
   const auto own = TRY(read_orderer_credentials(orderer.settings));
   const std::string chains = options.ledger_directory + "/chains";
   if (std::error_code absent; !fs::is_directory(chains, absent))
-    return fail(Code::not_found, "{} has no directory chains; specify the orderer's FileLedger.Location",
+    return fail(Code::not_found, "{} has no `chains` directory; specify the orderer's FileLedger.Location",
                 options.ledger_directory);
   const LevelDbLock lock(options.ledger_directory + "/index");
   TRY(check_lock(lock, options));

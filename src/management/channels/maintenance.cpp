@@ -96,7 +96,7 @@ Result<std::vector<MaintenanceChange>> set_maintenance(const MaintenanceOptions&
   const std::vector<std::string> ids =
       options.channel_ids.empty() ? network->channels_of(orderer, node::kOrdererRole) : options.channel_ids;
   if (ids.empty())
-    return fail(Code::not_found, "the orderer in {} has no channel; run `hanse migrate import-orderer` first",
+    return fail(Code::not_found, "the orderer in {} has no channels; run `hanse migrate import-orderer` first",
                 orderer.folder);
   std::vector<MaintenanceChange> changes;
   for (const std::string& id : ids) {

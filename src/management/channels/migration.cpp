@@ -101,7 +101,7 @@ Result<NodeFromFabric> create_node_from_fabric(const NodeFromFabricOptions& opti
   const auto settings = parse_settings(converted->text, node_folder);
   if (!settings) return within("the converted settings are invalid", settings.error());
   if (const auto readable = check_credentials(*settings); !readable)
-    return fail(readable.error().code, "{}; to replace a path of the Fabric node, pass --set KEY=PATH",
+    return fail(readable.error().code, "{}; to override a path in the Fabric settings, pass --set KEY=PATH",
                 readable.error().text);
   TRY(admin::write_chain(options.chain, options.folder));
   TRY(write_small_file(settings_file_in(node_folder), converted->text, kPublicMode));

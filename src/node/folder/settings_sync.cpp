@@ -162,7 +162,7 @@ std::vector<port::Problem> SettingsSync::problems() const {
   for (const auto& entry : errors_)
     found.push_back(
         {port::ProblemKind::failover, port::Severity::warning, entry.second,
-         "fix the setting, or copy the file that it needs to this process; the old value stays until then"});
+         "fix the setting, or copy the file that it needs to this process; until then, the old value applies"});
   return found;
 }
 

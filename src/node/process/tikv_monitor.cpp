@@ -25,7 +25,7 @@ std::vector<port::Problem> low_space_problems(std::span<const kv::TikvStoreInfo>
 }
 
 TikvMonitor::TikvMonitor(const kv::TikvCluster& cluster, Registry& metrics, const std::string& group)
-    : free_ratio_(metrics.gauge("hanse_tikv_free_ratio", "Free share of the disk of the fullest TiKV store.",
+    : free_ratio_(metrics.gauge("hanse_tikv_free_ratio", "Fraction of disk space free on the fullest TiKV store.",
                                 {{"group", group}})) {
   free_ratio_.set(1);
   auto client = kv::tikv::Client::make(cluster, {});

@@ -86,7 +86,7 @@ function checkAndHandBack(network) {
     assert.match((await first.export({ wal: first.files })).text, /pass the orderer's Consensus.WALDir/);
     if (network.consensus === 'raft') assert.match((await first.export({ snap: first.files })).text, /pass the orderer's Consensus.SnapDir/);
     const empty = mkdtempSync(join(network.directory, 'empty-'));
-    assert.match((await first.export({ files: empty })).text, /has no blocks of it; check --files/);
+    assert.match((await first.export({ files: empty })).text, /has no blocks for it; check --files/);
     await all(network.fabricOrderers, node => node.start());
     assert.match((await first.maintenance('off')).text, /resuming would fork the channel/);
     await all(network.fabricOrderers, node => node.stop());

@@ -78,8 +78,8 @@ Result<void> record_former_prefixes(const node::NodeConfig& config) {
 Result<void> check_was_moved_from(const node::GroupFolder& group, const kv::TikvDatabase& database) {
   if (read_small_file(former_prefix_file(group)) == database.prefix) return {};
   return fail(Code::refused,
-              "cannot prune: the ledger of group {} under {} may be in use, because this directory was not moved from "
-              "it; check that you named the node's current directory and not a copy",
+              "cannot prune: the ledger of group {} under {} may be in use, because this directory has no record of "
+              "moving off it; check that you specified the node's current directory and not a copy",
               group.id, database.prefix);
 }
 

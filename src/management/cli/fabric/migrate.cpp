@@ -126,7 +126,7 @@ void add_migrate(cli::Commands& commands) {
   const auto options = std::make_shared<MigrationOptions>();
   const auto first_block = std::make_shared<std::uint64_t>(0);
   cli::Command& check =
-      commands.add(migrate, "check", "report what in a Fabric channel would not work; exit with status 3 for a blocker",
+      commands.add(migrate, "check", "check a Fabric channel for incompatibilities; exit with status 3 on a blocker",
                    "hanse migrate check mychannel --dir /srv/peer1 --peer peer0.org1.example.com:7051",
                    [options](cli::Format format) { return migrate_check(*options, format); });
   cli::Command& import =

@@ -161,7 +161,7 @@ Result<void> TikvStore::sweep() {
   auto swept = sweep_.advance(count, horizon);
   if (!swept && swept.error().code == Code::corrupt) return swept;
   // Nothing waits for the sweep, so its failure leaves the node ready.
-  if (!swept && !is_sweep_failing_) log_.warn("cannot delete old versions, and will try again: {}", swept.error().text);
+  if (!swept && !is_sweep_failing_) log_.warn("cannot delete old versions (will retry): {}", swept.error().text);
   is_sweep_failing_ = !swept;
   return {};
 }

@@ -132,7 +132,7 @@ Result<std::vector<Gap>> read_gaps(const Client& client) {
     return client.named(
         {Code::corrupt, fmt::format("the record of a rebuilt journal is missing under {}", client.prefix())});
   if (rows.size() == kPageRowsMax)
-    return client.named({Code::io, "the journal was rebuilt too often; restore the ledger from a backup"});
+    return client.named({Code::io, "the journal was rebuilt too many times; restore the ledger from a backup"});
   std::vector<Gap> gaps;
   for (const RawRow& row : rows) {
     const auto gap = decode_gap(row.key);

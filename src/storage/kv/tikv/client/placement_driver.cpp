@@ -20,7 +20,7 @@ std::optional<std::string> client_address(const wire::Member& member) {
 Result<wire::MembersResponse> members_in(const Reply& reply, std::uint64_t cluster_id) {
   if (!reply) return pass(reply);
   auto response = TRY(protobuf::decode<wire::MembersResponse>(*reply));
-  if (!client_address(response.leader)) return fail(Code::io, "no leader is elected");
+  if (!client_address(response.leader)) return fail(Code::io, "no leader has been elected");
   if (cluster_id != 0 && response.header.cluster_id != cluster_id)
     return fail(Code::unreachable, "it belongs to another cluster");
   return response;
@@ -39,7 +39,7 @@ Error PlacementDriver::explain(const std::vector<Call>& calls, const std::vector
   bool is_unreachable = true;
   for (std::size_t i = 0; i < calls.size(); ++i) {
     const Error error =
-        replies[i] ? Error{Code::io, "no leader is elected, or it belongs to another cluster"} : replies[i].error();
+        replies[i] ? Error{Code::io, "it has no leader or belongs to another cluster"} : replies[i].error();
     causes.push_back(fmt::format("PD {}: {}", calls[i].address, error.text));
     is_unreachable = is_unreachable && (error.code == Code::unreachable || error.code == Code::bad_config);
   }
@@ -48,7 +48,7 @@ Error PlacementDriver::explain(const std::vector<Call>& calls, const std::vector
   if (!is_first) return {Code::unreachable, text};
   return {Code::not_found,
           fmt::format("{}. Check that PD is running at these endpoints, and that it {}", text,
-                      uses_tls_ ? "uses TLS with the CA in [tikv] ca" : "does not require TLS, which needs [tikv] ca")};
+                      uses_tls_ ? "uses TLS with the CA in [tikv] ca" : "does not require TLS (or set [tikv] ca)")};
 }
 
 Result<PlacementDriver::Leader> PlacementDriver::leader(Clock::time_point deadline) {
@@ -97,7 +97,7 @@ Result<Response> PlacementDriver::ask(const char* method, Request request, Clock
 Result<wire::LedRegion> PlacementDriver::region(std::string key, Clock::time_point deadline) {
   auto response =
       TRY(ask<wire::RegionResponse>("/pdpb.PD/GetRegion", wire::RegionsRequest{.start_key = std::move(key)}, deadline));
-  if (!response.region) return fail(Code::io, "PD knows no region for a key");
+  if (!response.region) return fail(Code::io, "PD returned no region for a key");
   return wire::LedRegion{std::move(*response.region), response.leader};
 }
 
@@ -110,7 +110,7 @@ Result<std::vector<wire::LedRegion>> PlacementDriver::regions(std::string first,
 
 Result<TikvStoreInfo> PlacementDriver::store(std::uint64_t id, Clock::time_point deadline) {
   const auto details = TRY(ask<wire::StoreDetails>("/pdpb.PD/GetStore", wire::StoreRequest{.store_id = id}, deadline));
-  if (details.store.address.empty()) return fail(Code::io, "PD knows no store {}", id);
+  if (details.store.address.empty()) return fail(Code::io, "PD has no address for store {}", id);
   return TikvStoreInfo{id, details.store.address, details.store.version, details.stats.capacity,
                        details.stats.available};
 }

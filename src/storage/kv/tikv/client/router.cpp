@@ -94,7 +94,7 @@ Result<Region> Router::locate(BytesView key, Lookups& lookups, Clock::time_point
   }
   if (!found) return pass(found);
   if (!found->empty()) TRY(keys->keys_in_region(found->front().region.start_key, found->front().region.end_key));
-  return fail(Code::io, "PD knows no region for a key");
+  return fail(Code::io, "PD returned no region for a key");
 }
 
 Result<std::string> Router::address_of(std::uint64_t store_id, Clock::time_point deadline) {
