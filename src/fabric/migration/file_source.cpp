@@ -23,6 +23,8 @@ class FileSource final : public LedgerSource {
       return fail(Code::not_found, "{} has no ledgersData; specify the peer's fileSystemPath", directory);
     if (lock_.emplace(private_store).is_in_use())
       return fail(Code::in_use, "the Fabric peer in {} is running; stop it, or read from it with --peer", directory);
+    if (lock_->is_unreadable())
+      return fail(Code::io, "cannot read {}/LOCK; run this command as the Fabric peer's user", private_store);
     blocks_ = TRY(BlockFiles::open(ledgers + "/chains/chains/" + channel_id_));
     if (content == SourceContent::blocks_and_private_data) private_data_ = TRY(kv::LevelDbReader::open(private_store));
     return {};

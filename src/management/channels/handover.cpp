@@ -51,7 +51,7 @@ Result<std::vector<std::string>> choose_channels(const HandoverOptions& options,
 // The file has the path of the Fabric orderer's ledger, for check_no_blocks_are_left_behind().
 std::string ledger_note(const node::ChannelFiles& files) { return files.folder + "/fabric.handover"; }
 
-// Call it only after a success, so that a mistyped directory cannot replace the right one.
+// Call it only after a channel is copied, so that a mistyped directory cannot replace the right one.
 Result<void> remember_ledger(const node::ChannelFiles& files, const HandoverOptions& options) {
   std::error_code ignored;
   return write_small_file(ledger_note(files), fs::absolute(options.ledger_directory, ignored).string(), kPublicMode);
@@ -84,9 +84,9 @@ Result<std::vector<CopiedChannel>> import_orderer(const HandoverOptions& options
                                wall_ms(), orderer.settings.orderer->port,   mapped};
     auto copied = import_ordered_blocks(import, *store, {own.signer, own.by_tls}, with_subject(on_progress, id));
     if (!copied) return within("channel " + id, copied.error());
+    TRY(remember_ledger(orderer.files, options));
     all.push_back(std::move(*copied));
   }
-  TRY(remember_ledger(orderer.files, options));
   return all;
 }
 
@@ -107,9 +107,9 @@ Result<std::vector<CopiedChannel>> export_orderer(const HandoverOptions& options
     const OrdererExport target{id, ledger, options.wal_directory, options.snapshot_directory};
     auto copied = export_ordered_blocks(target, *store, with_subject(on_progress, id));
     if (!copied) return within("channel " + id, copied.error());
+    if (copied->obstacles.empty()) TRY(remember_ledger(orderer.files, options));
     all.push_back(std::move(*copied));
   }
-  TRY(remember_ledger(orderer.files, options));
   return all;
 }
 
@@ -117,9 +117,14 @@ Result<void> check_no_blocks_are_left_behind(const LocalNode& orderer, const std
                                              std::uint64_t height) {
   const node::ChannelFiles& files = orderer.settings.files;
   if (orderer.is_serving()) {
-    const std::string ledger = read_small_file(ledger_note(files)).value_or("");
-    if (ledger.empty()) return {};
+    if (std::error_code error; !fs::exists(ledger_note(files), error) && !error) return {};
+    const std::string ledger = TRY(read_small_file(ledger_note(files)));
     const auto blocks = BlockFiles::open(fmt::format("{}/chains/{}", ledger, channel_id));
+    if (!blocks && blocks.error().code != Code::not_found)
+      return fail(blocks.error().code,
+                  "cannot check that all of the Fabric orderer's blocks were imported: {}; make its files readable, or "
+                  "delete {} to skip this check",
+                  blocks.error().text, ledger_note(files));
     if (!blocks || blocks->height() <= height) return {};
     return fail(
         Code::refused,

@@ -116,6 +116,8 @@ async function expectStaleImportIsRejected(node, early, late) {
   assert.match((await node.import(mistaken)).text, /has no blocks/);
   await node.start();
   assert.match((await node.maintenance('off')).text, /resuming would fork the channel/);
+  mkdirSync(join(files, 'chains', node.network.channel, 'blockfile_000001')); // Not even root can read this as a file.
+  assert.match((await node.maintenance('off')).text, /cannot check that all/);
   await node.stop();
 }
 
