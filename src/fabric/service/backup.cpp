@@ -177,8 +177,8 @@ Result<void> check_has_other_consenters(const ChannelFiles& files, const Channel
   const auto loaded = TRY(OrderedBlocks(*store).load());
   if (loaded.config->consenters.size() > 1) return {};
   return fail(Code::refused,
-              "channel {} has no other consenter that could supply newer blocks, so an outdated database would fork "
-              "it; move {} elsewhere to promote without that channel",
+              "channel {} has no other consenter to fetch newer blocks from, so a stale database would fork the "
+              "channel; to promote this node without the channel, move {} aside",
               name.id, files.folder_of(name));
 }
 

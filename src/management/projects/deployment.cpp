@@ -18,7 +18,7 @@ Result<Json> choose_artifact(const Artifacts& artifacts, const admin::ContractRe
   std::vector<std::string> deployable;
   for (const auto& [name, artifact] : artifacts)
     if (artifact.at("bytecode") != "0x") deployable.push_back(name);
-  if (deployable.empty()) return fail(Code::not_found, "{} defines no contract that can be deployed", request.file);
+  if (deployable.empty()) return fail(Code::not_found, "{} contains no deployable contracts", request.file);
   std::string name = request.contract;
   if (name.empty())
     name = deployable.size() == 1 ? deployable.front() : std::filesystem::path(request.file).stem().string();

@@ -72,7 +72,7 @@ Result<void> Jwt::verify_signature(const KeySet& keys) const {
     if (key.verifies(text_, algorithm(), signature_)) return {};
     if (++tried == kKeysTriedMax) break;
   }
-  if (!is_known) return fail(Code::not_found, "the token is not signed with a known key of its issuer");
+  if (!is_known) return fail(Code::not_found, "the token is not signed with any of the issuer's known keys");
   if (tried == 0) return fail(Code::refused, "the token's algorithm (alg) does not match its key");
   return fail(Code::refused, "the token's signature is invalid");
 }
