@@ -5,6 +5,8 @@
 #include <algorithm>
 
 #include "base/text_encoding.hpp"
+#include "fabric/config/ordering_options.hpp"
+#include "fabric/wire/envelopes.hpp"
 
 namespace hanse::fabric {
 namespace {
@@ -13,6 +15,16 @@ template <class T>
 T value_or_empty(const ConfigGroup& group, const std::string& key) {
   const auto found = group.values.find(key);
   return found == group.values.end() ? T() : decode<T>(found->second.value).value_or(T());
+}
+
+// The field of FabricMSPConfig that belongs only in a node's local MSP.
+struct LocalMspFields {
+  std::optional<std::string> signing_identity;
+  static void fields(auto& self, auto&& field) { field(6, self.signing_identity); }
+};
+
+bool has_v3_capability(const ConfigGroup& root) {
+  return value_or_empty<Capabilities>(root, "Capabilities").names.contains("V3_0");
 }
 
 Result<void> check_orderer_addresses(const ConfigGroup& root) {
@@ -40,50 +52,56 @@ Result<void> check_organisation(const ChannelConfig& config, const ConfigGroup& 
     return fail(Code::bad_config, "organisation {:.250} has subgroups", name);
   if (!is_utf8(one.msp_id) || !std::ranges::all_of(one.addresses, is_utf8))
     return fail(Code::bad_config, "the MSP ID or an address of {:.250} is not valid UTF-8", name);
-  if (const auto checked = config.msps->find(one.msp_id)->check_like_fabric(); !checked)
+  const auto msp = value_or_empty<MspConfig>(parent.groups.at(one.group), "MSP");
+  if (decode<LocalMspFields>(msp.config).value_or(LocalMspFields()).signing_identity)
+    return fail(Code::bad_config, "the MSP of {:.250} contains a signing identity", name);
+  const bool allows_ed25519 = has_v3_capability(config.tree.channel_group);
+  if (const auto checked = config.msps->find(one.msp_id)->check_like_fabric(allows_ed25519); !checked)
     return fail(Code::bad_config, "the MSP of {:.250} {}", name, checked.error().text);
   return {};
 }
 
-// Accepts the positive durations of Go's time.ParseDuration().
-bool is_go_duration(std::string_view text) {
-  if (text.find_first_of("123456789") == text.npos) return false;
-  while (!text.empty()) {
-    const std::string_view number = text.substr(0, text.find_first_not_of("0123456789."));
-    text.remove_prefix(number.size());
-    const std::string_view unit = text.substr(0, text.find_first_of("0123456789."));
-    text.remove_prefix(unit.size());
-    const auto dot_count = static_cast<std::size_t>(std::ranges::count(number, '.'));
-    constexpr std::string_view kUnits[] = {"ns", "us", "µs", "μs", "ms", "s", "m", "h"};
-    if (dot_count > 1 || number.size() == dot_count || std::ranges::count(kUnits, unit) == 0) return false;
-  }
-  return true;
+bool are_policy_names_utf8(const ConfigGroup& group) {
+  for (const auto& [name, one] : group.policies)
+    if (one.policy && one.policy->type == kImplicitMetaPolicy &&
+        !is_utf8(decode<ImplicitMetaPolicy>(one.policy->value).value_or(ImplicitMetaPolicy()).sub_policy))
+      return false;
+  return std::ranges::all_of(group.groups, [](const auto& one) { return are_policy_names_utf8(one.second); });
 }
 
 Result<void> check_channel_values(const ChannelConfig& config) {
   const ConfigGroup& root = config.tree.channel_group;
   if (value_or_empty<NumberValue>(root, "BlockDataHashingStructure").number != ~0U)
     return fail(Code::bad_config, "the width in BlockDataHashingStructure must be {}", ~0U);
-  if (config.consensus != ConsensusKind::raft &&
-      !value_or_empty<Capabilities>(root, "Capabilities").names.contains("V3_0"))
+  if (config.consensus != ConsensusKind::raft && !has_v3_capability(root))
     return fail(Code::bad_config, "BFT requires the Channel capability V3_0");
   for (const auto& [resource, policy] : config.acls.policies)
     if (!is_utf8(resource) || !is_utf8(policy.text)) return fail(Code::bad_config, "an ACL is not valid UTF-8");
+  if (!are_policy_names_utf8(root)) return fail(Code::bad_config, "the name of a sub-policy is not valid UTF-8");
   return {};
 }
 
 Result<void> check_orderer_values(const ConfigGroup& orderer) {
   if (!orderer.values.contains("Capabilities")) return fail(Code::bad_config, "the Orderer group has no Capabilities");
-  if (!is_go_duration(value_or_empty<TextValue>(orderer, "BatchTimeout").text))
+  if (parse_go_duration(value_or_empty<TextValue>(orderer, "BatchTimeout").text) == 0)
     return fail(Code::bad_config, "BatchTimeout must be a duration such as 2s");
-  const auto type = value_or_empty<ConsensusType>(orderer, "ConsensusType");
-  if (type.type != "etcdraft") return {};
-  const auto options = decode<RaftMetadata>(type.metadata).value_or(RaftMetadata()).options.value_or(RaftOptions());
-  if (is_go_duration(options.tick_interval) && options.heartbeat_tick > 0 &&
-      options.election_tick > options.heartbeat_tick && options.max_inflight_blocks > 0)
-    return {};
-  return fail(Code::bad_config,
-              "the Raft options need a TickInterval, MaxInflightBlocks, and an ElectionTick above the HeartbeatTick");
+  return check_ordering_options(value_or_empty<ConsensusType>(orderer, "ConsensusType"),
+                                value_or_empty<BatchSize>(orderer, "BatchSize"));
+}
+
+// Fabric's peers apply the update again, and decode it more strictly than apply_update() does.
+Result<void> check_update_encoding(std::string_view config_envelope) {
+  constexpr auto kRules = ValidationRules::fabric;
+  const auto outer = TRY(decode_under<ConfigEnvelope>(kRules, config_envelope));
+  const Envelope update = outer.last_update.value_or(Envelope());
+  const auto payload = TRY(open_payload(update.payload, kRules));
+  if (payload.channel.type != HeaderType::config_update)
+    return fail(Code::bad_encoding, "its type is not CONFIG_UPDATE");
+  const auto envelope = TRY(decode_under<ConfigUpdateEnvelope>(kRules, payload.data));
+  TRY(decode_under<ConfigUpdate>(kRules, envelope.config_update));
+  for (const ConfigSignature& one : envelope.signatures)
+    TRY(decode_under<SignatureHeader>(kRules, one.signature_header));
+  return {};
 }
 
 }  // namespace
@@ -100,6 +118,26 @@ std::vector<std::string> defects_for_fabric(const ChannelConfig& config) {
   for (const Organisation& one : config.peers) add(check_organisation(config, root.groups.at(kApplication), one));
   for (const Organisation& one : config.orderers) add(check_organisation(config, root.groups.at(kOrderer), one));
   return defects;
+}
+
+Result<void> check_no_new_defects(const ChannelConfig& current, const ChannelConfig& next, bool serves_fabric) {
+  // If Fabric's peers run on the current configuration, they tolerate the defects that it has.
+  const auto tolerated = serves_fabric ? defects_for_fabric(current) : std::vector<std::string>();
+  for (const std::string& defect : defects_for_fabric(next))
+    if (std::ranges::count(tolerated, defect) == 0)
+      return fail(Code::bad_request, "Fabric's nodes would reject this configuration: {}", defect);
+  return {};
+}
+
+Result<void> check_update_for_fabric(const ChannelConfig& current, const ChannelConfig& next,
+                                     std::string_view config_envelope, bool serves_fabric) {
+  if (!serves_fabric && !next.has_capability(kFabricPeersCapability)) return {};
+  TRY(check_no_new_defects(current, next, serves_fabric));
+  if (const auto checked = check_update_encoding(config_envelope); !checked)
+    return fail(Code::bad_request,
+                "Fabric's nodes would reject this update because it is malformed or has unknown fields: {}",
+                checked.error().text);
+  return {};
 }
 
 }  // namespace hanse::fabric

@@ -5,6 +5,7 @@
 #include <gtest/gtest.h>
 
 #include "crypto/x509/x509_revocation.hpp"
+#include "fabric/config/ordering_options.hpp"
 #include "fabric/config/test_network.hpp"
 #include "fabric/config/update_admission.hpp"
 
@@ -23,6 +24,12 @@ class FabricChecks : public testing::Test {
     edit(tree.channel_group);
     const auto defects = defects_for_fabric(*ChannelConfig::from("channel", tree).value());
     return defects.empty() ? "" : defects.front();
+  }
+  bool accepts(const ChannelConfig& current, const ChannelConfig& next, bool serves_fabric,
+               const ConfigUpdateEnvelope& update = {}) const {
+    const Envelope envelope = network_.signers.at('B').envelope({HeaderType::config_update}, encode(update));
+    return check_update_for_fabric(current, next, encode(ConfigEnvelope{next.tree, envelope}), serves_fabric)
+        .has_value();
   }
 
   TestNetwork network_;
@@ -78,8 +85,12 @@ TEST_F(FabricChecks, ApplyTheRulesForOrdererAddresses) {
 }
 
 TEST_F(FabricChecks, ParseTheBatchTimeoutAsGoDoes) {
-  for (const auto& [text, is_valid] :
-       {std::pair("1m30.5s", true), {"500ms", true}, {"2ss", false}, {"1.2.3s", false}}) {
+  for (const auto& [text, is_valid] : {std::pair("1m30.5s", true),
+                                       {"500ms", true},
+                                       {"2ss", false},
+                                       {"1.2.3s", false},
+                                       {"0.1ns", false},
+                                       {"3000000h", false}}) {
     const std::string value = encode(TextValue{text});
     const auto edit = [&](ConfigGroup& root) { set_value(root.groups[kOrderer], "BatchTimeout", value); };
     EXPECT_EQ(problem(edit).empty(), is_valid) << text;
@@ -94,22 +105,54 @@ TEST_F(FabricChecks, RequireTheCapabilitiesThatFabricNeeds) {
   EXPECT_EQ(problem(use_v2), "BFT requires the Channel capability V3_0");
 }
 
+TEST_F(FabricChecks, RejectNamesThatAreNotUtf8) {
+  EXPECT_PRED_FORMAT2(testing::IsSubstring, "sub-policy", problem([](ConfigGroup& root) {
+                        root.groups[kApplication].policies["Extra"] = {
+                            0, TypedPolicy{kImplicitMetaPolicy, encode(ImplicitMetaPolicy{"\xff"})}, "Admins"};
+                      }));
+  msp().node_units = NodeUnits{.peer = UnitIdentifier{"", "\xff"}};
+  EXPECT_PRED_FORMAT2(testing::IsSubstring, "not valid UTF-8", problem());
+}
+
+TEST_F(FabricChecks, RejectUnknownFieldsInTheTreeOfAnUpdate) {
+  using namespace std::string_literals;
+  const ConfigPtr config = network_.config();
+  EXPECT_TRUE(accepts(*config, *config, true, {"\x1a\x02\x08\x00"s})) << "a write set with an explicit version 0";
+  EXPECT_FALSE(accepts(*config, *config, true, {"\x1a\x02\x30\x01"s})) << "a write set with field 6";
+  EXPECT_FALSE(accepts(*config, *config, true, {"\x1a\x02\x28\x01"s})) << "a mod_policy that is an integer";
+}
+
+TEST(OrderingOptions, FollowTheRulesOfSmartBft) {
+  using namespace std::string_literals;
+  // A field that is appended replaces the default.
+  const auto accepts = [](const std::string& field, const BatchSize& batch = ChannelPlan().batch) {
+    return check_ordering_options({"BFT", default_smartbft_options() + field}, batch).has_value();
+  };
+  EXPECT_TRUE(accepts("\x72\x02"s + "1s"));
+  EXPECT_FALSE(accepts("\x72\x01"s + "1")) << "a CollectTimeout without a unit";
+  EXPECT_FALSE(accepts("\x32\x02"s + "1m")) << "a RequestForwardTimeout above RequestComplainTimeout";
+  EXPECT_FALSE(accepts("\x52\x02"s + "1m")) << "a ViewChangeResendInterval above ViewChangeTimeout";
+  EXPECT_FALSE(accepts("\x28\x00"s)) << "a RequestPoolSize of 0";
+  EXPECT_FALSE(accepts("\x88\x01\x02"s)) << "LeaderRotation without DecisionsPerLeader";
+  EXPECT_FALSE(accepts("", {1, 1000, 1000}));
+}
+
 TEST_F(FabricChecks, RejectANewDefectAlongsideAToleratedOne) {
   msp().admins.clear();
   const ConfigPtr current = network_.config();
   network_.plan.peers.back().msp.admins.clear();
-  EXPECT_FALSE(check_update_admission(*current, *network_.config(), 0, true));
+  EXPECT_FALSE(accepts(*current, *network_.config(), true));
 }
 
 TEST_F(FabricChecks, ApplyToUpdatesOnlyIfTheChannelServesFabric) {
   const ConfigPtr current = network_.config();
   msp().admins.clear();
   const ConfigPtr next = network_.config();
-  EXPECT_TRUE(check_update_admission(*current, *next, 0));
-  EXPECT_FALSE(check_update_admission(*current, *next, 0, true));
-  EXPECT_TRUE(check_update_admission(*next, *next, 0, true)) << "Fabric's peers already run on this defect";
+  EXPECT_TRUE(accepts(*current, *next, false));
+  EXPECT_FALSE(accepts(*current, *next, true));
+  EXPECT_TRUE(accepts(*next, *next, true)) << "Fabric's peers already run on this defect";
   network_.plan.has_fabric_peers = true;
-  EXPECT_FALSE(check_update_admission(*next, *network_.config(), 0));
+  EXPECT_FALSE(accepts(*next, *network_.config(), false));
   EXPECT_EQ(restriction_for_older_nodes(*next, *network_.config()).version, 4U);
 }
 

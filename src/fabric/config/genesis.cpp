@@ -3,6 +3,7 @@
 #include "fabric/config/genesis.hpp"
 
 #include "fabric/config/channel_config.hpp"
+#include "fabric/config/ordering_options.hpp"
 #include "fabric/wire/envelopes.hpp"
 
 namespace hanse::fabric {
@@ -60,32 +61,6 @@ ConfigGroup orderer_group(const ChannelPlan& plan) {
   return group;
 }
 
-// The timeouts are those of Fabric's sample configtx.yaml. Hanse does not use them.
-struct SmartBftOptions {
-  std::uint64_t request_batch_max_count = 100, request_batch_max_bytes = 10U << 20;
-  std::string request_batch_max_interval = "200ms";
-  std::uint64_t incoming_message_buffer_size = 200, request_pool_size = 100'000;
-  std::string request_forward_timeout = "5s", request_complain_timeout = "20s", request_auto_remove_timeout = "3m";
-  std::string view_change_resend_interval = "5s", view_change_timeout = "20s", leader_heartbeat_timeout = "1m";
-  std::uint64_t leader_heartbeat_count = 10;
-  std::string collect_timeout = "1s";
-  static void fields(auto& self, auto&& field) {
-    field(1, self.request_batch_max_count);
-    field(2, self.request_batch_max_bytes);
-    field(3, self.request_batch_max_interval);
-    field(4, self.incoming_message_buffer_size);
-    field(5, self.request_pool_size);
-    field(6, self.request_forward_timeout);
-    field(7, self.request_complain_timeout);
-    field(8, self.request_auto_remove_timeout);
-    field(10, self.view_change_resend_interval);
-    field(11, self.view_change_timeout);
-    field(12, self.leader_heartbeat_timeout);
-    field(13, self.leader_heartbeat_count);
-    field(14, self.collect_timeout);
-  }
-};
-
 void add_capability(ConfigGroup& group, const std::string& name) {
   auto capabilities = *decode<Capabilities>(group.values.at("Capabilities").value);
   if (capabilities.names.try_emplace(name).second) set_value(group, "Capabilities", encode(capabilities));
@@ -105,7 +80,7 @@ void enable_fabric_peers(ConfigGroup& root) {
   std::string& value = root.groups.at(kOrderer).values.at("ConsensusType").value;
   auto type = *decode<ConsensusType>(value);
   if (type.type != "BFT" || !type.metadata.empty()) return;
-  type.metadata = encode(SmartBftOptions());
+  type.metadata = default_smartbft_options();
   value = encode(type);
 }
 

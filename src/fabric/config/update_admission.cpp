@@ -130,17 +130,6 @@ Result<void> check_listed_admins(const ChannelConfig& current, const ChannelConf
   return {};
 }
 
-Result<void> check_fabric_peers(const ChannelConfig& current, const ChannelConfig& next, bool was_imported) {
-  if (!was_imported && !next.has_capability(kFabricPeersCapability)) return {};
-  // If Fabric's peers run on the current configuration, they tolerate the defects that it has.
-  const bool had_fabric_peers = was_imported || current.has_capability(kFabricPeersCapability);
-  const auto tolerated = had_fabric_peers ? defects_for_fabric(current) : std::vector<std::string>();
-  for (const std::string& defect : defects_for_fabric(next))
-    if (std::ranges::count(tolerated, defect) == 0)
-      return fail(Code::bad_request, "Fabric's peers would stop at this configuration: {}", defect);
-  return {};
-}
-
 bool has_non_p256_consenter(const ChannelConfig& config) {
   return std::ranges::any_of(config.consenters, is_hashed_key_id, &ConsenterEntry::tls_key);
 }
@@ -152,12 +141,12 @@ bool has_sm3_organisation(const ChannelConfig& config) {
 
 }  // namespace
 
-Result<void> check_update_admission(const ChannelConfig& current, const ChannelConfig& next, std::int64_t now_ms,
-                                    bool was_imported) {
+Result<void> check_update_admission(const ChannelConfig& current, const ChannelConfig& next, std::int64_t now_ms) {
   TRY(next.orderable);
   TRY(check_maintenance(current, next));
   TRY(check_listed_admins(current, next));
-  TRY(check_fabric_peers(current, next, was_imported));
+  if (next.has_capability(kFabricPeersCapability))
+    TRY(check_no_new_defects(current, next, current.has_capability(kFabricPeersCapability)));
   TRY(check_consenter_changes(current, next, now_ms));
   return check_block_validation(current, next);
 }

@@ -14,9 +14,8 @@ namespace hanse::fabric {
 // - leaves a consenter with a certificate that the orderer organisations reject, or adds one that has expired;
 // - under BFT, leaves a BlockValidation policy other than a quorum of the consenters;
 // - under Fabric's rules, leaves a revoked certificate in `admincerts`, where it would remain an administrator;
-// - would stop Fabric's own peers, if the channel has their capability or was imported from Fabric's orderers.
-Result<void> check_update_admission(const ChannelConfig& current, const ChannelConfig& next, std::int64_t now_ms,
-                                    bool was_imported = false);
+// - has a defect of fabric_checks.hpp while the channel has kFabricPeersCapability.
+Result<void> check_update_admission(const ChannelConfig& current, const ChannelConfig& next, std::int64_t now_ms);
 
 // Checks that Hanse can order a new channel, and the certificates of its consenters, ignoring expiry. Errors:
 // bad_request, and ChannelConfig::orderable.

@@ -4,6 +4,7 @@
 
 #include <gtest/gtest.h>
 
+#include "fabric/config/config_update.hpp"
 #include "fabric/config/test_network.hpp"
 #include "fabric/consenter/votes.hpp"
 #include "storage/kv/format.hpp"
@@ -116,6 +117,31 @@ TEST(CutBlock, ShowsThatAChannelBeganUnderFabric) {
     const Block block{seal.header(), BlockData(), {{signature_by(network.signers.at('o'), seal).value()}}};
     EXPECT_EQ(began_under_fabric(block, *config), origin == Origin::fabric);
   }
+}
+
+// A Byzantine consenter can propose a configuration that no honest orderer would have admitted.
+TEST(CutBlock, LeavesOutAConfigurationThatFabricRejects) {
+  const TestNetwork network;
+  const ConfigPtr config = network.config();
+  const Signer& admin = network.signers.at('O');
+  SignatureCache cache;
+  const auto is_ordered = [&](const std::string& timeout, HeaderType type, bool for_fabric) {
+    ConfigGroup changed = config->tree.channel_group;
+    set_value(changed.groups.at(kOrderer), "BatchTimeout", encode(TextValue{timeout}));
+    const std::string delta = encode(compute_update("channel", config->tree.channel_group, changed).value());
+    const std::string header = encode(admin.new_header());
+    const Envelope update =
+        admin.envelope({.type = type, .channel_id = "channel"},
+                       encode(ConfigUpdateEnvelope{delta, {{header, admin.sign({header, delta})}}}));
+    const ConfigEnvelope data{apply_update(*config, update, cache).value()->tree, update};
+    const Envelope envelope = admin.envelope({.type = HeaderType::config, .channel_id = "channel"}, encode(data));
+    const EnvelopeList list{std::make_shared<const std::string>(encode(envelope))};
+    return cut_block(*config, {}, list, cache, for_fabric).next_config != nullptr;
+  };
+  EXPECT_TRUE(is_ordered("1s", HeaderType::config_update, true));
+  EXPECT_FALSE(is_ordered("1ss", HeaderType::config_update, true));
+  EXPECT_FALSE(is_ordered("1s", HeaderType::message, true));
+  EXPECT_TRUE(is_ordered("1ss", HeaderType::message, false)) << "older releases order it";
 }
 
 TEST(CutBlock, FillsAnEmptyBlockOnlyForFabric) {

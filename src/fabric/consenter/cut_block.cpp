@@ -6,6 +6,7 @@
 
 #include "base/hex.hpp"
 #include "fabric/config/config_update.hpp"
+#include "fabric/config/fabric_checks.hpp"
 #include "fabric/wire/envelopes.hpp"
 
 namespace hanse::fabric {
@@ -37,14 +38,16 @@ std::optional<EnvelopeView> view_envelope(std::string_view bytes) {
 }
 
 // Peers stall on an invalid configuration, so this applies all of their checks.
-ConfigPtr config_in(const std::string& envelope, const ChannelConfig& config, SignatureCache& cache) {
+ConfigPtr config_in(const std::string& envelope, const ChannelConfig& config, SignatureCache& cache, bool for_fabric) {
   const auto outer = decode<Envelope>(envelope);
   const auto payload = open_payload(outer->payload, config.rules);
   if (!payload || payload->channel.type != HeaderType::config || payload->channel.channel_id != config.id ||
       payload->channel.epoch != 0 || payload->signer.nonce.empty())
     return nullptr;
   const IdentityPtr signer = signer_of(config, cache, payload->signer.creator, {outer->payload}, outer->signature);
-  return signer && signer->is_valid() ? next_config(config, payload->data, cache).value_or(nullptr) : nullptr;
+  if (!signer || !signer->is_valid()) return nullptr;
+  const auto next = next_config(config, payload->data, cache);
+  return next && check_update_for_fabric(config, **next, payload->data, for_fabric) ? *next : nullptr;
 }
 
 // Protocol Buffers merges duplicate header fields, but view_envelope() sees only the last.
@@ -136,7 +139,7 @@ CutBlock cut_block(const ChannelConfig& config, const BlockSeal& parent, std::sp
       cut.deferred.push_back(i);
       continue;
     }
-    if (is_config) cut.next_config = config_in(*envelopes[i], config, cache);
+    if (is_config) cut.next_config = config_in(*envelopes[i], config, cache, for_fabric);
     is_included = is_config ? cut.next_config != nullptr : is_included && !config.is_in_maintenance;
     if (!is_included) {
       cut.left_out.push_back(i);

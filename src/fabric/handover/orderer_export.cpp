@@ -91,18 +91,11 @@ Result<ExistingBlocks> check_existing(const std::string& directory, const Ordere
   return ExistingBlocks{files->height(), files->end()};
 }
 
-bool has_smartbft_options(const ChannelConfig& config) {
-  const ConfigGroup& orderer = config.tree.channel_group.groups.at(kOrderer);
-  return !decode<ConsensusType>(orderer.values.at("ConsensusType").value)->metadata.empty();
-}
-
 std::vector<std::string> obstacles_to_export(const OrderedBlocks::Tip& tip, bool is_own_block) {
-  const ChannelConfig& config = *tip.config;
-  const bool is_bft = config.consensus != ConsensusKind::raft;
   std::vector<std::string> all;
-  if ((is_own_block && !tip.seal.for_fabric) || (is_bft && !has_smartbft_options(config)))
+  if (is_own_block && !tip.seal.for_fabric)
     all.emplace_back("the channel is not prepared for Fabric; run `hanse channel update --fabric-peers` first");
-  if (!config.is_in_maintenance) all.emplace_back("the channel is not in maintenance mode");
+  if (!tip.config->is_in_maintenance) all.emplace_back("the channel is not in maintenance mode");
   return all;
 }
 

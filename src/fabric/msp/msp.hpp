@@ -37,7 +37,7 @@ class Msp {
   std::string tls_authorities() const;  // Returns the TLS CA certificates as PEM.
   // Applies the checks with which Fabric sets up an MSP and that from() omits. The error, bad_config, has a message
   // that continues "the MSP".
-  Result<void> check_like_fabric() const;
+  Result<void> check_like_fabric(bool allows_ed25519) const;
 
  private:
   using Chain = std::vector<x509::X509Handle>;  // Runs from a certificate to its root.

@@ -61,7 +61,6 @@ class OrderedChannel final : public BlockSource, public std::enable_shared_from_
   const ConfigPtr& onboarding_config() const { return joined_config_; }
   const Consenter* consenter() const { return consenter_.get(); }       // Returns null unless it is running.
   const std::shared_ptr<kv::KvStore>& store() const { return store_; }  // Returns null unless it is open.
-  bool was_imported() const { return consenter_ && consenter_->blocks().base().number > 0; }
   std::size_t waiting_count() const { return consenter_ ? consenter_->status().pending : 0; }
 
   void submit(Consenter::Submission submission);

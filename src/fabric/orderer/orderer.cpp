@@ -5,6 +5,7 @@
 #include <fmt/ranges.h>
 
 #include "fabric/config/config_update.hpp"
+#include "fabric/config/fabric_checks.hpp"
 #include "fabric/config/update_admission.hpp"
 #include "fabric/orderer/voters.hpp"
 #include "fabric/transport/stores.hpp"
@@ -107,7 +108,8 @@ Result<std::string> Orderer::admit(const OrderedChannel& channel, const ChannelC
     return fail(Code::bad_request, "message is of type that cannot be processed directly");
   if (type == HeaderType::orderer_transaction)
     return fail(Code::bad_request, "message is of type that is no longer supported");
-  if (channel.consenter() && channel.consenter()->serves_fabric(config))
+  const bool serves_fabric = channel.consenter() && channel.consenter()->serves_fabric(config);
+  if (serves_fabric)
     if (const auto opened = open_payload(envelope.payload, ValidationRules::fabric); !opened)
       return fail(Code::bad_request, "could not determine channel ID: {}", opened.error().text);
   if (type != HeaderType::config_update) {
@@ -118,14 +120,15 @@ Result<std::string> Orderer::admit(const OrderedChannel& channel, const ChannelC
   }
   if (!may) return within("config update for existing channel did not pass initial checks", may.error());
   const auto next = apply_update(config, envelope, context_.service.signatures.cache());
-  const auto admissible = next ? check_update_admission(config, **next, wall_ms(), channel.was_imported()) : pass(next);
+  const auto admissible = next ? check_update_admission(config, **next, wall_ms()) : pass(next);
   if (!admissible)
     return fail(Code::bad_request, "error applying config update to existing channel '{}': {}", config.id,
                 admissible.error().text);
   TRY(check_node_versions(channel, config, **next));
+  const std::string config_envelope = encode(ConfigEnvelope{(*next)->tree, envelope});
+  TRY(check_update_for_fabric(config, **next, config_envelope, serves_fabric));
   const Signer& own = context_.keys.identity;
-  const Envelope made = own.envelope({HeaderType::config, 0, timestamp_at(wall_ms()), config.id},
-                                     encode(ConfigEnvelope{(*next)->tree, envelope}));
+  const Envelope made = own.envelope({HeaderType::config, 0, timestamp_at(wall_ms()), config.id}, config_envelope);
   if (made.signature.empty()) return fail(Code::unreachable, "this orderer's PKCS#11 token cannot sign");
   if (const auto fits = check_writer(config, made, config.msps->identify(own.identity().serialized).value_or(nullptr));
       !fits)

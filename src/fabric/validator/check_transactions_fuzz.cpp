@@ -5,6 +5,7 @@
 #include "base/fuzz_target.hpp"
 #include "crypto/x509/x509.hpp"
 #include "fabric/config/config_update.hpp"
+#include "fabric/config/fabric_checks.hpp"
 #include "fabric/config/genesis.hpp"
 #include "fabric/validator/check_transactions.hpp"
 #include "fabric/wire/envelopes.hpp"
@@ -88,6 +89,8 @@ FUZZ_TARGET(fabric_config, .per_byte = 4096, .fixed = 8u << 20) {
                              ChannelConfig::from("channel", decode<Config>(bytes).value_or(Config())),
                              ChannelConfig::from("channel", changed)}) {
     if (!config) continue;
+    if ((*config)->orderable)
+      for (const std::string& defect : defects_for_fabric(**config)) CHECK(!defect.empty());
     CHECK(!(*config)->describe_consensus().empty());
     for (const auto& [path, policy] : (*config)->policies) CHECK(!policy || !policy->text().empty());
   }
@@ -98,6 +101,8 @@ FUZZ_TARGET(fabric_config, .per_byte = 4096, .fixed = 8u << 20) {
     const Envelope envelope =
         channel.signer.envelope({.type = HeaderType::config_update, .channel_id = "channel"}, encode(signed_update));
     if (const auto next = apply_update(good, envelope, channel.cache)) CHECK((*next)->tree.sequence == 1);
+    if (check_update_for_fabric(good, good, encode(ConfigEnvelope{good.tree, envelope}), true))
+      CHECK(decode_under<ConfigUpdate>(ValidationRules::fabric, update).has_value());
   }
 }
 

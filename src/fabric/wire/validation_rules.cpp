@@ -20,6 +20,8 @@ struct Schema {
   unsigned strings = 0;  // One bit for each `string`.
   std::array<const Schema*, 6> messages{};
   unsigned oneof = 0;  // One bit for each member of the oneof. A member is a message or an integer.
+  // If not 0, the only fields allowed are the integer 1 and the length-delimited fields 2 to `last_field`.
+  unsigned last_field = 0;
 };
 
 constexpr unsigned field_bits(auto... numbers) { return ((1u << numbers) | ...); }
@@ -56,6 +58,26 @@ struct PolicySchemas {
 };
 constexpr PolicySchemas kPolicySchemas;
 
+constexpr Schema kTypedPolicy{.last_field = 2};
+constexpr Schema kConfigPolicy{
+    .strings = field_bits(3), .messages = {nullptr, nullptr, &kTypedPolicy}, .last_field = 3};
+constexpr Schema kConfigValue{.strings = field_bits(3), .last_field = 3};
+constexpr Schema kPolicyEntry{field_bits(1), {nullptr, nullptr, &kConfigPolicy}};
+constexpr Schema kValueEntry{field_bits(1), {nullptr, nullptr, &kConfigValue}};
+
+// A group contains a map of groups.
+struct GroupSchemas {
+  Schema group{
+      .strings = field_bits(5), .messages = {nullptr, nullptr, &entry, &kValueEntry, &kPolicyEntry}, .last_field = 5};
+  Schema entry{field_bits(1), {nullptr, nullptr, &group}};
+};
+constexpr GroupSchemas kGroupSchemas;
+constexpr Schema kConfig{0, {nullptr, nullptr, &kGroupSchemas.group}};
+constexpr Schema kConfigEnvelope{0, {nullptr, &kConfig, &kOpaque}};
+constexpr Schema kConfigUpdate{field_bits(1),
+                               {nullptr, nullptr, &kGroupSchemas.group, &kGroupSchemas.group, nullptr, &kNamed}};
+constexpr Schema kConfigUpdateEnvelope{0, {nullptr, nullptr, &kOpaque}};
+
 // The other messages have only bytes and integers.
 template <class T>
 constexpr const Schema* kSchemaOf = &kOpaque;
@@ -83,6 +105,12 @@ template <>
 constexpr const Schema* kSchemaOf<HashedSet> = &kHashedSet;
 template <>
 constexpr const Schema* kSchemaOf<SignaturePolicyEnvelope> = &kPolicySchemas.envelope;
+template <>
+constexpr const Schema* kSchemaOf<ConfigEnvelope> = &kConfigEnvelope;
+template <>
+constexpr const Schema* kSchemaOf<ConfigUpdate> = &kConfigUpdate;
+template <>
+constexpr const Schema* kSchemaOf<ConfigUpdateEnvelope> = &kConfigUpdateEnvelope;
 
 struct RawField {
   std::uint64_t number = 0;
@@ -137,7 +165,7 @@ class Normaliser {
     while (!rest.empty()) {
       const std::string_view start = rest;
       const auto field = read_field(rest, kFieldNumberMax);
-      if (!field || field->type == kEndGroup) return false;
+      if (!field || field->type == kEndGroup || !is_allowed(*field, schema)) return false;
       if (field->type == kStartGroup) {
         needs_rewrite_ = true;
         if (!skip_group(rest, field->number)) return false;
@@ -159,6 +187,11 @@ class Normaliser {
   bool needs_rewrite() const { return needs_rewrite_; }
 
  private:
+  static bool is_allowed(const RawField& field, const Schema& schema) {
+    return schema.last_field == 0 ||
+           (field.number <= schema.last_field && field.type == (field.number == 1 ? kVarint : kBytes));
+  }
+
   static bool is_in_oneof(const RawField& field, const Schema& schema) {
     return field.number < schema.messages.size() && (schema.oneof >> field.number & 1) != 0 &&
            field.type == (schema.messages[field.number] ? kBytes : kVarint);
@@ -214,5 +247,8 @@ template Result<ReadWriteSet> decode_under(ValidationRules, std::string_view);
 template Result<KeySet> decode_under(ValidationRules, std::string_view);
 template Result<HashedSet> decode_under(ValidationRules, std::string_view);
 template Result<SignaturePolicyEnvelope> decode_under(ValidationRules, std::string_view);
+template Result<ConfigEnvelope> decode_under(ValidationRules, std::string_view);
+template Result<ConfigUpdate> decode_under(ValidationRules, std::string_view);
+template Result<ConfigUpdateEnvelope> decode_under(ValidationRules, std::string_view);
 
 }  // namespace hanse::fabric

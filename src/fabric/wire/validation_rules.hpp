@@ -14,6 +14,7 @@ enum class ValidationRules : std::uint8_t {
 
 // Under the legacy rules this is decode(). Under Fabric's rules it follows Go's decoder: it skips unknown groups,
 // rejects a `string` that is not UTF-8, and keeps only the last member of a oneof. Errors: bad_encoding.
+// It also rejects unknown fields in a configuration tree, because Go keeps them and compares trees with them.
 //
 // It is defined only for the messages that validation_rules.cpp lists.
 template <class T>

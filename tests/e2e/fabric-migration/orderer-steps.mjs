@@ -6,11 +6,11 @@ import { load } from '../fabric/channel.mjs';
 import { kWithinMs } from './fabric-nodes.mjs';
 import { expectStatus } from './hanse-peer.mjs';
 
-const { issue } = await load('wire/certificates.mjs');
+const { issue, revocationList } = await load('wire/certificates.mjs');
 const { configEnvelopeOf, configUpdate, setValue, updateEnvelope } = await load('wire/configuration.mjs');
 const { common, decode, encode, make, msp, orderer } = await load('wire/messages.mjs');
 const { until } = await load('wire/network.mjs');
-const { header, openEnvelope, seal } = await load('wire/transactions.mjs');
+const { envelope, header, openEnvelope, seal } = await load('wire/transactions.mjs');
 
 export const all = (nodes, action) => Promise.all(nodes.map(action));
 
@@ -76,21 +76,37 @@ function changeMsp(change) {
   };
 }
 
+// Any writer can append a signature to an update that the administrators have approved.
+function updateWithMalformedSignature(network, config) {
+  const approved = signedUpdate(network, config, root => setValue(root.groups.Orderer, 'BatchTimeout', orderer.BatchTimeout, { timeout: '51ms' }));
+  const extra = encode(common.ConfigUpdateEnvelope, { signatures: [make(common.ConfigSignature, { signatureHeader: Buffer.of(0xff) })] });
+  return envelope({ type: common.HeaderType.CONFIG_UPDATE, channel: network.channel, signer: network.orgs[0].user }, Buffer.concat([openEnvelope(approved).data, extra]));
+}
+
 // Each of these would stop a Fabric peer. Fabric's orderers must reject them too, which shows that the cases are real.
 export async function expectRejections(node) {
   const { network } = node;
   const { config } = configEnvelopeOf(await fetchConfigBlock(node));
   const [org1, org2] = network.orgs;
   const notCa = issue(org2.ca, { name: 'leaf' }).certificate;
+  const intermediate = issue(org2.ca, { name: 'intermediate', isCa: true });
   const cases = {
+    'an intermediate CA among the roots': changeMsp(one => { one.rootCerts.push(intermediate.certificate); }),
+    'a root for TLS clients only': changeMsp(one => { one.rootCerts.push(issue(undefined, { mspId: 'Org2MSP', isForTlsClients: true }).certificate); }),
+    'a revoked intermediate CA': changeMsp(one => {
+      one.intermediateCerts.push(intermediate.certificate);
+      one.revocationList.push(revocationList(org2.ca, [intermediate]));
+    }),
+    'a signing identity': changeMsp(one => { one.signingIdentity = make(msp.SigningIdentityInfo, { publicSigner: notCa }); }),
     'no administrator': changeMsp(one => { one.fabricNodeOus.adminOuIdentifier = undefined; one.admins = []; }),
     'a TLS root that is no CA': changeMsp(one => { one.tlsRootCerts = [Buffer.from(notCa)]; }),
     'another hashing width': root => setValue(root, 'BlockDataHashingStructure', common.BlockDataHashingStructure, { width: 2 }),
   };
-  for (const [name, change] of Object.entries(cases)) {
-    const response = await node.client.broadcast(signedUpdate(network, config, change));
+  const updates = Object.entries(cases).map(([name, change]) => [name, signedUpdate(network, config, change)]);
+  for (const [name, update] of [...updates, ['a malformed extra signature', updateWithMalformedSignature(network, config)]]) {
+    const response = await node.client.broadcast(update);
     assert.equal(response.status, common.Status.BAD_REQUEST, `${node.name}, ${name}: ${response.info}`);
-    if (node.fabric) assert.match(response.info, /Fabric's peers would stop/, name);
+    if (node.fabric) assert.match(response.info, /Fabric's nodes would reject/, name);
   }
   const valid = header({ signer: org1.user, type: common.HeaderType.ENDORSER_TRANSACTION, channel: network.channel }).header;
   const txIdNotUtf8 = Buffer.from([0x2a, 1, 0xff]);
