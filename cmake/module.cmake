@@ -39,6 +39,9 @@ if(HANSE_COVERAGE)
   add_link_options(--coverage)
 endif()
 
+# These modules' tests compute little, so optimising them would take longer than running them.
+set(HANSE_UNOPTIMISED_TESTS "^(os$|keys$|access_|fabric_|management_)")
+
 set(HANSE_MODULES "")
 file(STRINGS ${CMAKE_SOURCE_DIR}/src/MODULES module_lines REGEX "^[a-z]")
 set_property(DIRECTORY APPEND PROPERTY CMAKE_CONFIGURE_DEPENDS ${CMAKE_SOURCE_DIR}/src/MODULES)
@@ -131,7 +134,9 @@ foreach(line IN LISTS module_lines)
     set(test_sources ${tests} ${fuzzers})
     compile_together(${name}_test test_sources)
     add_executable(${name}_test ${test_sources})
-    if(CMAKE_BUILD_TYPE STREQUAL "Release")
+    if(CMAKE_BUILD_TYPE STREQUAL "Release" AND name MATCHES ${HANSE_UNOPTIMISED_TESTS})
+      target_compile_options(${name}_test PRIVATE -O0)
+    elseif(CMAKE_BUILD_TYPE STREQUAL "Release")
       target_compile_options(${name}_test PRIVATE -O1 $<$<CXX_COMPILER_ID:GNU>:-Wno-stringop-overread>)   # they run once; it saves a third of their build
     endif()
     target_link_libraries(${name}_test PRIVATE module_${name} ${links} source_dir GTest::gtest_main)
