@@ -9,14 +9,13 @@
 //   --steps 12      procedures per network
 //   --only a,b      choose among these procedures only
 //   --keep          keep the directory of a network that fails, with the whole transcript
-import { writeFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { assert, now, option } from './harness/chain.mjs';
 import { requireStrace } from './harness/interrupt.mjs';
 import { buildNetwork, describeNetwork } from './operations/build.mjs';
 import { certificateProcedures } from './operations/certificates.mjs';
 import { GroupExporter } from './operations/exporter.mjs';
-import { checkInvariants, checkNothingIsLost, checkTokenBalances, watchLeaders } from './operations/invariants.mjs';
+import { checkInvariants, checkNothingIsLost, checkTokenBalances, runTogether, watchLeaders } from './operations/invariants.mjs';
 import { memberProcedures } from './operations/members.mjs';
 import { Network } from './operations/network.mjs';
 import { ordererProcedures } from './operations/orderers.mjs';
@@ -65,24 +64,9 @@ async function runProcedures(network, signal) {
 }
 
 async function testNetwork(seed) {
-  const network = new Network(new Random(seed)), finished = new AbortController();
-  const cleanUp = () => network.destroy(false);
-  process.on('exit', cleanUp);
-  const tasks = [watchLeaders(network, finished.signal), runProcedures(network, finished.signal)];
-  const results = await Promise.allSettled(tasks.map(task => task.finally(() => finished.abort())));
-  const error = results.find(result => result.reason)?.reason, keep = error && process.argv.includes('--keep');
-  if (error) {
-    totals.failures++;
-    console.log(`${network.transcript.slice(-6).join('\n')}\nseed ${seed}: FAILED: ${error.message}`);
-  }
-  if (keep) {
-    writeFileSync(join(network.dir, 'transcript'), `${network.transcript.join('\n')}\n${error.stack}\n`);
-    console.log(`its files are in ${network.dir}`);
-  }
-  await Promise.all(network.loads.map(load => load.pause()));
-  await network.exporter?.stop();
-  process.off('exit', cleanUp);
-  network.destroy(keep);
+  const network = new Network(new Random(seed));
+  const run = () => runTogether(signal => watchLeaders(network, signal), signal => runProcedures(network, signal));
+  if (!await network.runAndDestroy(run)) totals.failures++;
   totals.networks++;
   totals['killed commands'] += network.killedCommands;
   for (const load of network.loads) totals['acknowledged transactions'] += load.acknowledged.length;

@@ -12,7 +12,7 @@ import { root, until } from './chain.mjs';
 
 /** @typedef {import('./chain.mjs').Chain} Chain */
 /** @typedef {{ca?: string | Buffer, cert?: string | Buffer, key?: string | Buffer}} Tls */
-/** @typedef {{token?: string, headers?: Record<string, string>, tls?: Tls, agent?: import('node:http').Agent}} Options */
+/** @typedef {{token?: string, headers?: Record<string, string>, tls?: Tls, timeoutMs?: number, agent?: import('node:http').Agent}} Options */
 
 const WebSocket = createRequire(join(root, 'tests/demo/package.json'))('ws');
 
@@ -109,7 +109,7 @@ const headersOf = ({ token, headers }) => ({ ...(token ? { authorization: `Beare
  */
 export function postJson(url, body, options = {}) {
   return new Promise((resolve, reject) => {
-    const settings = { method: 'POST', headers: headersOf(options), agent: options.agent ?? false, signal: AbortSignal.timeout(30_000), ...options.tls };
+    const settings = { method: 'POST', headers: headersOf(options), agent: options.agent ?? false, signal: AbortSignal.timeout(options.timeoutMs ?? 30_000), ...options.tls };
     (url.startsWith('https') ? httpsRequest : httpRequest)(url, settings, response => {
       let text = '';
       response.setEncoding('utf8').on('data', part => { text += part; }).on('error', reject).on('end', () => {

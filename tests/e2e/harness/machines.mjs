@@ -10,6 +10,10 @@ import { skip } from './runner.mjs';
 
 const inside = 'HANSE_TEST_NETWORK', ip = line => execFileSync('ip', line.split(' '), { stdio: 'inherit' });
 
+// The test's own address on the machines' network.
+export const kBridgeHost = '10.77.0.254';
+export const hasOwnNetwork = () => Boolean(process.env[inside]);
+
 // Runs this very program in a namespace of its own and ends with it, or answers in the one that has none.
 export function enterNetwork() {
   if (process.env[inside]) return;
@@ -31,7 +35,7 @@ export class Machine {
     machine.host = process.env[inside] ? `10.77.0.${index + 1}` : `127.77.0.${index + 1}`;
     machine.enter = [];
     if (!process.env[inside]) return machine;
-    if (index === 0) ['link set lo up', 'link add bridge0 type bridge', 'address add 10.77.0.254/24 dev bridge0', 'link set bridge0 up'].forEach(ip);
+    if (index === 0) ['link set lo up', 'link add bridge0 type bridge', `address add ${kBridgeHost}/24 dev bridge0`, 'link set bridge0 up'].forEach(ip);
     machine.holder = spawn('unshare', ['--net', 'sleep', 'infinity'], { stdio: 'ignore' });
     const space = `/proc/${machine.holder.pid}/ns/net`;
     await until('the machine has a network of its own', 10_000, () => readlinkSync(space) !== readlinkSync('/proc/self/ns/net'));
@@ -51,5 +55,7 @@ export class Machine {
     const [program, ...args] = [...this.enter, ...command];
     execFileSync(program, args, { stdio: 'ignore' });
   }
+  /** @param {'up' | 'down'} state */
+  setLink(state) { this.runAndWait('ip', 'link', 'set', 'eth0', state); }
   end() { this.holder?.kill('SIGKILL'); }
 }

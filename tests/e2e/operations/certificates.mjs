@@ -25,7 +25,7 @@ async function issueClient(network, owner) {
   await network.run('client', 'request', dir, name);
   await network.run('client', 'issue', owner.caDir, join(dir, 'sdk.csr'), dir);
   for (const port of nodesOf(network, owner).flatMap(node => node.nativePorts))
-    await eventually('a valid client is rejected', async () => assert(await servesClient(port, dir), `port ${port}`));
+    await eventually('a valid client is rejected', async () => assert(await servesClient(port, dir, owner.host), `port ${port}`));
   return { name, dir, owner };
 }
 

@@ -8,7 +8,7 @@ import { assert } from '../harness/chain.mjs';
 import { eventually } from './invariants.mjs';
 
 export class GroupExporter {
-  #port;
+  #source;
   #process;
 
   constructor(directory, group) {
@@ -17,14 +17,14 @@ export class GroupExporter {
     this.group = group;
   }
 
-  // Checks that the exporter still runs and catches up. It is restarted only if its node or service has left the group.
+  // Checks that the exporter still runs and catches up. It is restarted only if its source has changed.
   async checkProgress() {
     assert(this.#process?.status === undefined, `the exporter stopped: ${this.#process?.stderr}`);
-    const ports = this.group.nodes.flatMap(node => node.nativePorts);
-    if (!ports.includes(this.#port)) {
+    const sources = this.group.nodes.flatMap(node => node.exportSources);
+    if (!sources.includes(this.#source)) {
       await this.stop();
-      this.#port = ports[0];
-      const source = [`url = http://127.0.0.1:${this.#port}`, `group = ${this.group.id}`];
+      [this.#source] = sources;
+      const source = [this.#source, `group = ${this.group.id}`];
       this.target.configure({ source, sink: ['type = csv', 'path = csv'], options: 'commit_interval_ms = 500' });
       this.#process = this.target.start();
     }

@@ -40,14 +40,19 @@ export async function checkNothingIsLost(loads, all = false) {
   }
 }
 
+async function fetchHoldings(node, group, cursor = '') {
+  const { ok, text } = await node.consolePage(`api/v1/holdings?group=${group.id}&address=${kTokenHolder}&count=1000${cursor}`);
+  assert(ok, text);
+  const page = JSON.parse(text);
+  if (page.older) page.items.push(...(await fetchHoldings(node, group, `&before=${page.older}`)).items);
+  return page;
+}
+
 // Each console's index has counted every acknowledged mint exactly once.
 export async function checkTokenBalances(group) {
   for (const node of group.nodes.filter(one => one.setting('index') === 'transactions'))
     await eventually(`${node.dir} has wrong token balances in ${group.id}`, async () => {
-      const primary = await node.standby?.leads() ? node.standby : node;
-      const { ok, text } = await primary.page(`api/v1/holdings?group=${group.id}&address=${kTokenHolder}&count=1000`);
-      assert(ok, text);
-      const { items, first_block: firstBlock } = JSON.parse(text);
+      const { items, first_block: firstBlock } = await fetchHoldings(node, group);
       for (const { token } of group.load.acknowledged.filter(one => one.token && one.blockNumber >= firstBlock))
         assert(items.find(one => one.token.endsWith(token.toLowerCase()))?.amount === '1', token);
     });
@@ -67,9 +72,9 @@ export async function checkRecovered(nodes) {
 }
 
 // Whether a native RPC port serves a client with the TLS files in `dir`.
-export function servesClient(port, dir) {
+export function servesClient(port, dir, host = '127.0.0.1') {
   const [cert, key] = ['sdk.crt', 'sdk.key'].map(name => readFileSync(join(dir, name)));
-  const options = { host: '127.0.0.1', port, method: 'POST', cert, key, rejectUnauthorized: false, agent: false, signal: AbortSignal.timeout(10_000) };
+  const options = { host, port, method: 'POST', cert, key, rejectUnauthorized: false, agent: false, signal: AbortSignal.timeout(10_000) };
   return new Promise(done => request(options, reply => done(reply.resume().statusCode === 200)).on('error', () => done(false))
     .end(JSON.stringify({ jsonrpc: '2.0', id: 1, method: 'getGroupList', params: [] })));
 }
@@ -78,7 +83,7 @@ async function checkRevokedPartiesAreOut(network) {
   for (const { dir, owner } of network.revokedClients)
     for (const node of network.nodes.filter(one => one.owner === owner))
       for (const port of node.nativePorts)
-        await eventually(`${node.dir} serves a revoked client`, async () => assert(!await servesClient(port, dir), dir));
+        await eventually(`${node.dir} serves a revoked client`, async () => assert(!await servesClient(port, dir, node.host), dir));
   await Promise.all(network.expelledNodes.map(checkIsolated));
 }
 
@@ -99,6 +104,14 @@ export async function checkInvariants(network) {
   for (const load of network.loads) load.resume();
   await checkRecovered(network.nodes);
   await checkRevokedPartiesAreOut(network);
+}
+
+// Runs tasks that take an AbortSignal, which aborts when the first task ends. Returns their results.
+export async function runTogether(...tasks) {
+  const finished = new AbortController();
+  const running = tasks.map(task => task(finished.signal).finally(() => finished.abort()));
+  await Promise.allSettled(running);
+  return Promise.all(running);
 }
 
 // Polls all pairs until `signal` aborts, and rejects if both processes of one lead.

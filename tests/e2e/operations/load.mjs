@@ -12,7 +12,7 @@ export const kTokenHolder = `0x${'cd'.repeat(20)}`;
 // Creation code that emits Transfer(0, kTokenHolder, 1).
 const kMint = `0x60015f5273${kTokenHolder.slice(2)}5f7f${ethers.id('Transfer(address,address,uint256)').slice(2)}60205fa3`;
 
-class Load {
+export class Load {
   acknowledged = [];
   lastError = 'none';
   #running;
@@ -43,6 +43,7 @@ class Load {
 
 export class GroupLoad extends Load {
   intervalMs = 300;
+  usesWasm = true;
   #key = new ethers.SigningKey(randomBytes(32));
   #counterAddresses = [];
 
@@ -59,7 +60,8 @@ export class GroupLoad extends Load {
     return { to, input: to ? calldata('add', 1) : counters[turn].deployment(0) };
   }
   async send(node) {
-    const turn = this.acknowledged.length % (counters.length + 2);
+    const count = this.acknowledged.length;
+    const turn = this.usesWasm ? count % (counters.length + 2) : counters.length + count % 2;
     const blockLimit = await node.call('getBlockNumber', this.group) + 500;
     const { hash, encoded } = signNative(this.#key, { blockLimit, group: this.group.id, nonce: randomUUID(), ...this.#payload(turn) });
     const { blockNumber, status, contractAddress, output } = await node.call('sendTransaction', this.group, encoded, false);
@@ -87,7 +89,10 @@ export class ChannelLoad extends Load {
     super();
     this.nodes = nodes;
   }
-  #chaincode(node, verb, ...args) { return promisify(execFile)(hanse, ['chaincode', verb, 'basic', ...args, '--dir', node.dir], { timeout: 10_000 }); }
+  #chaincode(node, verb, ...args) {
+    const [program, ...prefix] = node.owner.command ?? [hanse];
+    return promisify(execFile)(program, [...prefix, 'chaincode', verb, 'basic', ...args, '--dir', node.dir], { timeout: 10_000, maxBuffer: 1 << 26 });
+  }
   async send(node) {
     const asset = randomUUID();
     await this.#chaincode(node, 'invoke', 'CreateAsset', asset, 'red', '1', 'Riga', '1');

@@ -31,7 +31,7 @@ async function decide(network, group, ...changes) {
   return proposal.status === 'passed';
 }
 
-async function mustDecide(network, group, ...changes) {
+export async function mustDecide(network, group, ...changes) {
   assert(await decide(network, group, ...changes), `a safe proposal did not pass in ${group.id}`);
 }
 

@@ -2,7 +2,7 @@
 // Copyright the Hanse authors
 // The network under test, and the operator's shell. The test keeps its own record of the members of each group.
 import { execFile } from 'node:child_process';
-import { mkdtempSync, readdirSync, rmSync } from 'node:fs';
+import { mkdtempSync, readdirSync, rmSync, writeFileSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import { dirname, join } from 'node:path';
 import { assert, freePorts, hanse } from '../harness/chain.mjs';
@@ -53,10 +53,12 @@ export class Network {
     return this.lastSitePort;
   }
 
+  commandLine(args) { return [hanse, ...args.map(String)]; }
   // Runs a command that may fail. Returns { ok, output }.
   async attempt(...args) {
+    const [program, ...argv] = this.commandLine(args);
     const result = await new Promise(done => {
-      const child = execFile(hanse, args.map(String), { timeout: 180_000 }, (error, out, err) => done({ ok: !error, output: (out + err).trim() }));
+      const child = execFile(program, argv, { timeout: 180_000 }, (error, out, err) => done({ ok: !error, output: (out + err).trim() }));
       child.stdin.end();
     });
     this.log(`$ hanse ${args.join(' ')}${result.ok ? '' : '    # failed'}\n${result.output.replace(/^/gm, '    ')}`);
@@ -73,7 +75,8 @@ export class Network {
     const kills = this.random.percent(50), syscall = this.random.pick(['rename', 'rename', 'unlink', 'kill']);
     const count = 1 + this.random.below(this.random.pick([2, 6, 20]));
     if (kills) {
-      const { killed, status, output } = await runInterrupted(args.map(String), syscall, count);
+      const [program, ...argv] = this.commandLine(args);
+      const { killed, status, output } = await runInterrupted(argv, syscall, count, { program });
       this.log(`$ hanse ${args.join(' ')}${killed ? `    # killed before ${syscall} number ${count}` : ''}\n${output.trim().replace(/^/gm, '    ')}`);
       assert(killed || status === 0, `a documented step failed: hanse ${args.slice(0, 2).join(' ')}: ${output}`);
       if (!killed) return output;
@@ -93,6 +96,24 @@ export class Network {
   async crash(...processes) {
     this.log(`kill -9 ${processes.map(one => one.dir).join(' ')}`);
     await Promise.all(processes.map(one => one.stop('SIGKILL')));
+  }
+
+  // Runs `body`, and returns whether it succeeded. After a failure, it prints the last commands, and --keep keeps the files.
+  async runAndDestroy(body) {
+    const cleanUp = () => this.destroy(false);
+    process.on('exit', cleanUp);
+    const error = await body().then(() => undefined, reason => reason);
+    const keep = error && process.argv.includes('--keep');
+    if (error) console.log(`${this.transcript.slice(-6).join('\n')}\nseed ${this.random.seed}: FAILED: ${error.message}`);
+    if (keep) {
+      writeFileSync(join(this.dir, 'transcript'), `${this.transcript.join('\n')}\n${error.stack}\n`);
+      console.log(`its files are in ${this.dir}`);
+    }
+    await Promise.all(this.loads.map(load => load.pause()));
+    await this.exporter?.stop();
+    process.off('exit', cleanUp);
+    this.destroy(keep);
+    return !error;
   }
 
   // Kills every process that runs in the network's directory, including those that a failed command left behind.

@@ -6,7 +6,7 @@ import { join } from 'node:path';
 import { rpc, until } from '../harness/chain.mjs';
 
 export class Process {
-  constructor(dir) { this.dir = dir; }
+  constructor(dir, host = '127.0.0.1') { Object.assign(this, { dir, host }); }
   get configFile() { return join(this.dir, 'config.ini'); }
   get hasChannel() { return existsSync(join(this.dir, 'fabric.ini')); }
   setting(key) { return readFileSync(this.configFile, 'utf8').match(new RegExp(`^${key} = (.+)$`, 'm'))?.[1]; }
@@ -27,7 +27,7 @@ export class Process {
     await until(`${this.dir} exits`, 60_000, hasExited);
   }
   async page(path) {
-    const reply = await fetch(`http://127.0.0.1:${this.setting('console_port')}/${path}`, { signal: AbortSignal.timeout(5000) });
+    const reply = await fetch(`http://${this.host}:${this.setting('console_port')}/${path}`, { signal: AbortSignal.timeout(5000) });
     return { ok: reply.ok, text: await reply.text() };
   }
   // Whether the process runs its groups with the node key, as a primary or without a standby.
@@ -46,19 +46,24 @@ export class Process {
 }
 
 export class Node extends Process {
-  // `owner` is { name, dir, caDir }: the organisation or chain whose directory contains the node.
+  // `owner` is { name, dir, caDir }: the organisation or chain whose directory contains the node. An owner with its own
+  // machine also has a `host`, and the `command` that runs hanse there.
   constructor(owner, name) {
-    super(join(owner.dir, name));
+    super(join(owner.dir, name), owner.host);
     Object.assign(this, { owner, name });
   }
   services(role) {
-    return readdirSync(this.dir).filter(name => new RegExp(`^(${role})\\d+$`).test(name)).map(name => new Process(join(this.dir, name)));
+    return readdirSync(this.dir).filter(name => new RegExp(`^(${role})\\d+$`).test(name)).map(name => new Process(join(this.dir, name), this.host));
   }
   get standby() { return this.services('standby')[0]; }
   get processes() { return [this, ...this.services('standby|rpc|gateway|executor')]; }
   get isSite() { return this.services('rpc').length > 0; }
   get isEncrypted() { return existsSync(join(this.dir, 'encryption.ini')); }
   get nativePorts() { return (this.isSite ? this.services('rpc') : [this]).map(one => Number(one.setting('native_port'))); }
+  // The lines of [source] with which an exporter reaches each native port.
+  get exportSources() { return this.nativePorts.map(port => `url = http://127.0.0.1:${port}`); }
+  async primary() { return await this.standby?.leads() ? this.standby : this; }
+  async consolePage(path) { return (await this.primary()).page(path); }
   call(method, group, ...params) { return rpc(`http://127.0.0.1:${this.nativePorts[0]}`, method, group.id, '', ...params); }
   // A node that `hanse node add` created has a different key in each group.
   async idIn(group) { return JSON.parse(await this.call('getSyncStatus', group)).nodeID; }

@@ -35,9 +35,9 @@ export class Server {
 const unpackedEtcd = join(root, 'build/tools/usr/bin/etcd');
 export const etcdProgram = existsSync(unpackedEtcd) ? unpackedEtcd : 'etcd';
 
-export async function startEtcd(folder, flags = []) {
-  const port = await freePorts(22000, 2), [clients, peers] = [port, port + 1].map(one => `http://127.0.0.1:${one}`);
-  return new Server(folder, `127.0.0.1:${port}`, [etcdProgram, '--data-dir', folder,
+export async function startEtcd(folder, flags = [], host = '127.0.0.1') {
+  const port = await freePorts(22000, 2), [clients, peers] = [port, port + 1].map(one => `http://${host}:${one}`);
+  return new Server(folder, `${host}:${port}`, [etcdProgram, '--data-dir', folder,
     '--listen-client-urls', clients, '--advertise-client-urls', clients, '--listen-peer-urls', peers,
     '--initial-advertise-peer-urls', peers, '--initial-cluster', `default=${peers}`, '--heartbeat-interval', '10', '--election-timeout', '100', ...flags],
   async () => (await fetch(`${clients}/health`, { signal: AbortSignal.timeout(2000) })).ok).start();

@@ -1,0 +1,105 @@
+#!/usr/bin/env node
+// SPDX-License-Identifier: Apache-2.0
+// Copyright the Hanse authors
+// Four organisations on separate hosts upgrade, enable access control and add a standby, and then run under load and random
+// faults. Needs root for the network namespaces.
+//   --from 1303555   the commit or the binary that creates the network; `none` uses this build and skips the upgrade
+//   --minutes 60     the duration of the random faults
+//   --batch 20       the number of token transfers that are sent together
+//   --seed 1         fixes the choices, but not the timing
+//   --keep           keep the directory after a failure, with the whole transcript
+import assert from 'node:assert/strict';
+import { execFileSync } from 'node:child_process';
+import { existsSync } from 'node:fs';
+import { join, resolve } from 'node:path';
+import { hanse, now, option, root } from './harness/chain.mjs';
+import { requireStrace } from './harness/interrupt.mjs';
+import { enterNetwork, hasOwnNetwork } from './harness/machines.mjs';
+import { scenario, skip, skipScript } from './harness/runner.mjs';
+import { GroupExporter } from './operations/exporter.mjs';
+import { checkInvariants, checkNothingIsLost, checkTokenBalances, runTogether, watchLeaders } from './operations/invariants.mjs';
+import { ChannelLoad, GroupLoad } from './operations/load.mjs';
+import { Random } from './operations/random.mjs';
+import { siteProcedures } from './operations/sites.mjs';
+import { secureNode, watchAccess } from './soak/access.mjs';
+import { Consortium, startConsortium } from './soak/consortium.mjs';
+import { networkProcedures, nodeProcedures } from './soak/procedures.mjs';
+import { checkResources, sampleResources } from './soak/resources.mjs';
+import { TokenLoad } from './soak/token-load.mjs';
+import { upgrade } from './soak/upgrade.mjs';
+
+function findFirstProgram(from) {
+  if (from === 'none') return hanse;
+  if (existsSync(from)) return resolve(from);
+  return execFileSync(join(root, 'tests/released/build'), [from], { encoding: 'utf8', stdio: ['ignore', 'pipe', 'inherit'] }).trim().split(' ')[1];
+}
+
+async function step(network, name, action) {
+  network.log(`# ${name}`);
+  console.log(`${Math.round(now() / 1000)} s ${network.transcript.at(-1)}`);
+  await action();
+  await checkInvariants(network);
+  await network.exporter?.checkProgress();
+}
+
+async function startLoads(network) {
+  for (const group of network.groups) group.load = Object.assign(new GroupLoad(group), { usesWasm: false, intervalMs: 700 }).resume();
+  network.channelLoad = new ChannelLoad(network.nodes).resume();
+  network.tokenLoad = (await new TokenLoad().deploy(network.nodes)).resume();
+}
+
+async function setUp(network, firstProgram) {
+  await startConsortium(network, firstProgram);
+  await step(network, 'start the clients', () => startLoads(network));
+  if (firstProgram === hanse) skip('the upgrade', 'the network was created with this build');
+  else await step(network, 'upgrade', () => upgrade(network));
+  for (const group of network.groups) group.load.usesWasm = true;
+  network.exporter = new GroupExporter(join(network.dir, 'export'), network.groups[0]);
+  for (const node of network.nodes) await step(network, `secure ${node.owner.name}`, () => secureNode(network, node));
+  for (const name of ['split', 'addStandby']) await step(network, name, () => siteProcedures[name].run(network, network.nodes[1]));
+}
+
+// Runs each procedure once, in random order, on one of the targets that `isAllowed` accepts.
+async function runRound(network, procedures, isAllowed) {
+  for (const name of network.random.sample(Object.keys(procedures))) {
+    const target = network.random.pick(procedures[name].targets(network).filter(isAllowed));
+    if (target) await step(network, `${name} ${target.dir ?? target.id}`, () => procedures[name].run(network, target));
+  }
+}
+
+// After the first round, bank-a's node is never restarted, so that a leak can accumulate there.
+async function injectFaults(network, signal) {
+  await runRound(network, networkProcedures, () => !signal.aborted);
+  const [measured] = network.nodes;
+  const deadline = now() + option('minutes', 60) * 60_000;
+  const [samples] = await runTogether(sampling => sampleResources(measured.pid, sampling), async sampling => {
+    const isRunning = () => now() < deadline && !signal.aborted && !sampling.aborted;
+    while (isRunning()) await runRound(network, nodeProcedures, target => isRunning() && !target.dir.startsWith(measured.owner.dir));
+  });
+  return samples;
+}
+
+async function soak(network, firstProgram) {
+  await setUp(network, firstProgram);
+  const [samples, , ...probeCounts] = await runTogether(signal => injectFaults(network, signal), signal => watchLeaders(network, signal),
+    ...network.nodes.map(node => signal => watchAccess(network, node, signal)));
+  assert(probeCounts.every(count => count > 0), `a confined reader never saw its own data; complete probes per node: ${probeCounts}`);
+  await Promise.all(network.loads.map(load => load.pause()));
+  await network.tokenLoad.checkBalances();
+  await checkNothingIsLost(network.loads, true);
+  for (const group of network.groups) await checkTokenBalances(group);
+  await network.exporter.checkRows();
+  for (const load of network.loads) console.log(`${load.name}: ${load.acknowledged.flat().length} acknowledged transactions`);
+  console.log(`killed commands: ${network.killedCommands}; access probes per node: ${probeCounts.join(', ')}`);
+  checkResources(samples);
+}
+
+const firstProgram = findFirstProgram(option('from', '1303555')); // A build needs the machine's own network.
+enterNetwork();
+if (!hasOwnNetwork()) await skipScript('network namespaces are not available');
+await requireStrace();
+for (const signal of ['SIGINT', 'SIGTERM']) process.on(signal, () => process.exit(130));
+await scenario('soak', async () => {
+  const network = new Consortium(new Random(option('seed', 1)));
+  assert(await network.runAndDestroy(() => soak(network, firstProgram)), `seed ${network.random.seed} failed`);
+});
