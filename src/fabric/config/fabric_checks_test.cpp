@@ -115,25 +115,24 @@ TEST_F(FabricChecks, RejectNamesThatAreNotUtf8) {
 }
 
 TEST_F(FabricChecks, RejectUnknownFieldsInTheTreeOfAnUpdate) {
-  using namespace std::string_literals;
   const ConfigPtr config = network_.config();
-  EXPECT_TRUE(accepts(*config, *config, true, {"\x1a\x02\x08\x00"s})) << "a write set with an explicit version 0";
-  EXPECT_FALSE(accepts(*config, *config, true, {"\x1a\x02\x30\x01"s})) << "a write set with field 6";
-  EXPECT_FALSE(accepts(*config, *config, true, {"\x1a\x02\x28\x01"s})) << "a mod_policy that is an integer";
+  EXPECT_TRUE(accepts(*config, *config, true, {std::string("\x1a\x02\x08\x00", 4)}))
+      << "a write set with an explicit version 0";
+  EXPECT_FALSE(accepts(*config, *config, true, {"\x1a\x02\x30\x01"})) << "a write set with field 6";
+  EXPECT_FALSE(accepts(*config, *config, true, {"\x1a\x02\x28\x01"})) << "a mod_policy that is an integer";
 }
 
 TEST(OrderingOptions, FollowTheRulesOfSmartBft) {
-  using namespace std::string_literals;
   // A field that is appended replaces the default.
   const auto accepts = [](const std::string& field, const BatchSize& batch = ChannelPlan().batch) {
     return check_ordering_options({"BFT", default_smartbft_options() + field}, batch).has_value();
   };
-  EXPECT_TRUE(accepts("\x72\x02"s + "1s"));
-  EXPECT_FALSE(accepts("\x72\x01"s + "1")) << "a CollectTimeout without a unit";
-  EXPECT_FALSE(accepts("\x32\x02"s + "1m")) << "a RequestForwardTimeout above RequestComplainTimeout";
-  EXPECT_FALSE(accepts("\x52\x02"s + "1m")) << "a ViewChangeResendInterval above ViewChangeTimeout";
-  EXPECT_FALSE(accepts("\x28\x00"s)) << "a RequestPoolSize of 0";
-  EXPECT_FALSE(accepts("\x88\x01\x02"s)) << "LeaderRotation without DecisionsPerLeader";
+  EXPECT_TRUE(accepts(std::string("\x72\x02") + "1s"));
+  EXPECT_FALSE(accepts(std::string("\x72\x01") + "1")) << "a CollectTimeout without a unit";
+  EXPECT_FALSE(accepts(std::string("\x32\x02") + "1m")) << "a RequestForwardTimeout above RequestComplainTimeout";
+  EXPECT_FALSE(accepts(std::string("\x52\x02") + "1m")) << "a ViewChangeResendInterval above ViewChangeTimeout";
+  EXPECT_FALSE(accepts(std::string("\x28\x00", 2))) << "a RequestPoolSize of 0";
+  EXPECT_FALSE(accepts("\x88\x01\x02")) << "LeaderRotation without DecisionsPerLeader";
   EXPECT_FALSE(accepts("", {1, 1000, 1000}));
 }
 

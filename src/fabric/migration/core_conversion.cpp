@@ -4,6 +4,9 @@
 
 #include <fmt/ranges.h>
 
+#include <algorithm>
+#include <cctype>
+
 #include "base/lower_case.hpp"
 #include "fabric/migration/settings_writer.hpp"
 
@@ -72,8 +75,11 @@ class CoreConverter : SettingsWriter {
     add_flag("development", core_.text("chaincode.mode") == "dev");
     for (CoreValues::Item& builder : core_.items("chaincode.externalBuilders")) {
       if (builder["path"].ends_with("/ccaas_builder")) continue;  // Hanse has this builder built in.
-      const std::string name = builder["name"];
-      start_section("builder." + (name.empty() ? std::filesystem::path(builder["path"]).filename().string() : name));
+      std::string name = builder["name"];
+      if (name.empty()) name = std::filesystem::path(builder["path"]).filename();
+      const auto is_invalid = [](unsigned char c) { return std::isalnum(c) == 0 && c != '.' && c != '_'; };
+      std::ranges::replace_if(name, is_invalid, '-');
+      start_section("builder." + name);
       add("path", resolve(builder["path"]));
       add("propagate_environment", builder["propagateenvironment"]);
     }

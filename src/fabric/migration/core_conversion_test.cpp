@@ -50,11 +50,24 @@ TEST_F(CoreConversion, VariablesReplaceKeys) {
     EXPECT_TRUE(text.contains(line)) << line;
 }
 
+TEST_F(CoreConversion, IgnoresCommentsOutsideQuotes) {
+  ASSERT_TRUE(core_.add_environment(
+      "CORE_PEER_LOCALMSPID=Org#2 # ours\ndeclare -x CORE_PEER_MSPCONFIGPATH=\"/a #1\" # new\n", "env"));
+  EXPECT_EQ(core_.text("peer.localMspId"), "Org#2");
+  EXPECT_EQ(core_.text("peer.mspConfigPath"), "/a #1");
+}
+
+TEST_F(CoreConversion, ReplacesInvalidCharactersInABuilderName) {
+  ASSERT_TRUE(core_.add_assignment("chaincode.externalBuilders=[{name: my builder, path: /builder}]"));
+  EXPECT_TRUE(convert().value().text.contains("[builder.my-builder]\n"));
+}
+
 TEST_F(CoreConversion, NamesTheSettingThatItCannotConvert) {
   const CoreValues original = core_;
   for (const auto& [assignment, words] : {std::pair("peer.tls.enabled=false", "peer.tls.enabled is not true"),
                                           {"chaincode.executetimeout=30", "must be a duration"},
                                           {"peer.localMspId=", "peer.localMspId is not set"},
+                                          {"peer.localMspId=${MSP}", "refers to a variable"},
                                           {"peer.localMspId=a\n[orderer]", "has a line break"},
                                           {"chaincode.externalBuilders=[1]", "must be a list of mappings"}}) {
     core_ = original;

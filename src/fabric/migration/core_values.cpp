@@ -67,6 +67,17 @@ CoreValues::Item item_of(const YAML::Node& mapping) {
   return item;
 }
 
+// As in a shell, a comment starts at a # that follows whitespace and is outside quotes.
+std::string_view without_comment(std::string_view line) {
+  char quote = 0;
+  for (std::size_t i = 1; i < line.size(); ++i) {
+    if (quote != 0) quote = line[i] == quote ? '\0' : quote;
+    else if (line[i] == '"' || line[i] == '\'') quote = line[i];
+    else if (line[i] == '#' && (line[i - 1] == ' ' || line[i - 1] == '\t')) return line.substr(0, i);
+  }
+  return line;
+}
+
 std::string_view unquoted(std::string_view text) {
   const bool is_quoted = text.size() >= 2 && text.front() == text.back() && (text[0] == '"' || text[0] == '\'');
   return is_quoted ? text.substr(1, text.size() - 2) : text;
@@ -101,9 +112,9 @@ Result<void> CoreValues::add_yaml(const std::string& text, const std::string& na
 Result<void> CoreValues::add_environment(const std::string& text, const std::string& name) {
   std::size_t number = 0;
   for (const auto part : std::views::split(text, '\n')) {
-    std::string_view line = trimmed(std::string_view(part.begin(), part.end()));
+    std::string_view line = trimmed(without_comment({part.begin(), part.end()}));
     ++number;
-    for (const std::string_view prefix : {"export ", "- "})  // As in a shell script and a Compose file.
+    for (const std::string_view prefix : {"export ", "declare -x ", "- "})  // As in a shell script and a Compose file.
       if (line.starts_with(prefix)) line = unquoted(trimmed(line.substr(prefix.size())));
     if (line.empty() || line.starts_with('#')) continue;
     if (!line.contains('=')) return fail(Code::bad_config, "{}, line {}: expected NAME=VALUE", name, number);

@@ -38,6 +38,8 @@ class SettingsWriter {
   std::string required(const std::string& key) {
     std::string value = core_.text(key);
     if (value.empty()) core_.reject(key, "is not set; if the node gets it from its environment, pass that with --env");
+    if (value.contains("${"))
+      core_.reject(key, "refers to a variable, which Hanse does not expand; write out its value");
     return value;
   }
   net::HostPort required_address(const std::string& key) {

@@ -47,6 +47,16 @@ Result<void> check_node_versions(const OrderedChannel& channel, const ChannelCon
               restriction, fmt::join(outdated, ", "));
 }
 
+// An orderer that replaced one of Fabric's may have Fabric's peers, which an unprepared channel could stop.
+Result<void> check_channel_after_handover(const ChannelConfig& config) {
+  if (config.has_capability(kFabricRulesCapability) && config.has_capability(kFabricPeersCapability)) return {};
+  return fail(Code::bad_config,
+              "this orderer took over from Fabric, so a new channel needs the Application capabilities {} and {}; add "
+              "them to configtx.yaml, or pass --fabric-peers to `hanse channel new`. To join an existing channel, use "
+              "its latest configuration block",
+              kFabricRulesCapability, kFabricPeersCapability);
+}
+
 }  // namespace
 
 Orderer::~Orderer() {
@@ -75,6 +85,11 @@ Result<void> Orderer::join(const Block& config_block) {
   const std::string& id = config->id;
   if (channels_.contains(id)) return fail(Code::in_use, "channel already exists");
   if (config_block.metadata.slots.empty()) return fail(Code::bad_config, "invalid block: does not have metadata");
+  const auto was_imported = [](const auto& one) {
+    return one.second->consenter() && one.second->consenter()->blocks().base().number > 0;
+  };
+  if (config_block.header.number == 0 && std::ranges::any_of(channels_, was_imported))
+    TRY(check_channel_after_handover(*config));
   const auto channel = std::make_shared<OrderedChannel>(context_, id);
   if (auto opened = channel->open(&config_block); !opened) {
     channel->close();

@@ -85,7 +85,7 @@ void BlockPuller::tick(std::uint64_t recent_height) {
   const bool is_waiting = next_ < state_.view->head.height + kAhead;
   const auto is_ahead = [this](const RemotePeer& one) { return one.status.height > next_; };
   if (!is_waiting || (own_ && std::ranges::none_of(discovery_.alive(), is_ahead))) heard_ms_ = now_ms;
-  if (own_ && own_ != own) drop_source("it is no longer an orderer of the channel");
+  if (own_ && own_ != own) drop_source("it has lost its quorum or is no longer a consenter");
   else if (stream_ && own && own->height() >= next_ && now_ms - heard_ms_ < kWithheldAfterMs) {
     drop_source("");
     rotation_ = 0;

@@ -92,6 +92,10 @@ std::vector<Problem> problems_of(const OrderedChannel& channel, const Orderer& o
   if (const OrderingStatus status = channel.status(); !status.problem.empty()) return {problem_in(status)};
   std::vector<Problem> out;
   if (channel.is_ordering()) check_votes(channel, out);
+  if (channel.is_ordering() && channel.config()->is_in_maintenance)
+    out.push_back({ProblemKind::stalled, Severity::warning,
+                   "the channel is in maintenance mode and rejects transactions",
+                   "when the maintenance is complete, run `hanse migrate maintenance off`"});
   return out;
 }
 

@@ -82,7 +82,10 @@ Result<MaintenanceChange> change_channel(LocalNetwork& network, const LocalNode&
     sent = Clock::now();
     problem = "the orderer accepted the update, but has not ordered it";
   }
-  return fail(Code::timeout, "{}; check that a quorum of the orderers is running, and run the command again", problem);
+  return fail(Code::timeout,
+              "{}; check that a quorum of the orderers is running and that `hanse doctor {}` reports no unfinished "
+              "import, then run the command again",
+              problem, orderer.folder);
 }
 
 }  // namespace

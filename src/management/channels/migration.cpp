@@ -4,6 +4,7 @@
 
 #include <filesystem>
 
+#include "base/lower_case.hpp"
 #include "base/text_encoding.hpp"
 #include "fabric/migration/core_conversion.hpp"
 #include "fabric/msp/msp_folder.hpp"
@@ -145,12 +146,18 @@ Result<Comparison> compare_channel(const MigrationOptions& options, std::uint64_
   const Settings settings = TRY(settings_of_peer(options));
   const RoleSettings& role = *settings.peer;
   const TlsIdentity tls = TRY(read_tls(role));
-  const bool listens_everywhere = settings.listen_host == "0.0.0.0" || settings.listen_host == "::";
-  const std::string address = net::to_text({listens_everywhere ? "localhost" : settings.listen_host, role.port});
+  const std::string address = net::to_text({net::reachable_host(settings.listen_host), role.port});
+  const std::string other_address = in_lower_case(options.source_address);
+  if (other_address == address || other_address == in_lower_case(settings.peer_address))
+    return fail(
+        Code::bad_request,
+        "{} is this Hanse peer's own address; pass another peer with --peer, or correct [peer] address in fabric.ini",
+        printable(options.source_address));
   const std::string certified = net::to_text({certified_host(tls.certificate.text, "localhost"), role.port});
-  const auto own = TRY(connect_as_peer(role, {options.channel_id, address, certified}, SourceContent::blocks));
+  const auto own = connect_as_peer(role, {options.channel_id, address, certified}, SourceContent::blocks);
+  if (!own) return within("the Hanse peer must be running and have joined the channel", own.error());
   const auto other = TRY(open_source(options, settings, SourceContent::blocks));
-  return compare_ledgers(*own, *other, first_block, on_progress);
+  return compare_ledgers(**own, *other, first_block, on_progress);
 }
 
 }  // namespace hanse::fabric

@@ -14,5 +14,6 @@ export async function expectAgreement(node, address, results, firstBlock = 0) {
   const expected = { first_block: firstBlock, last_block: results.length - 1, commit_hash: results.at(-1).commitHash, difference: null };
   assert.deepEqual(await compare(), expected);
   assert.deepEqual(await compare('--from-block', String(results.length - 2)), { ...expected, first_block: results.length - 2 });
+  assert.match((await node.migrate('compare', ['--peer', node.address])).text, /this Hanse peer's own address/);
   await until(`${node.name} has compared ${results.length} blocks`, kWithinMs, async () => await comparedHeight(node, address) === results.length);
 }

@@ -13,8 +13,9 @@ import { expectStatus } from './hanse-peer.mjs';
 import { FabricNetwork, withNetwork } from './network.mjs';
 import { all, expectReady, expectRejections, fetchBlock, fetchConfigBlock, obstaclesIn, provokeFiller, rejoin, setMaintenance, signedUpdate } from './orderer-steps.mjs';
 
+const { genesisLike } = await load('facts/genesis.mjs');
 const { configEnvelopeOf, setValue } = await load('wire/configuration.mjs');
-const { common, decode, encode, orderer } = await load('wire/messages.mjs');
+const { common, decode, encode, make, orderer } = await load('wire/messages.mjs');
 const { until } = await load('wire/network.mjs');
 const { envelope } = await load('wire/transactions.mjs');
 
@@ -121,6 +122,14 @@ async function expectStaleImportIsRejected(node, early, late) {
   await node.stop();
 }
 
+async function expectNewChannelsToBePrepared(node) {
+  const { genesis } = node.network;
+  const asFromConfigtxgen = root => setValue(root.groups.Application, 'Capabilities', common.Capabilities, { capabilities: { V2_5: make(common.Capability) } });
+  const rejected = await node.client.join(genesisLike(genesis, { channel: 'second', change: asFromConfigtxgen }));
+  assert.match(String(rejected.body), /a new channel needs the Application capabilities/);
+  assert.equal((await node.client.join(genesisLike(genesis, { channel: 'second' }))).status, 201);
+}
+
 async function exportAndTakeOver(network, raftConsenters) {
   for (const node of network.fabricOrderers) await HanseOrderer.create(node);
   const nodes = network.hanseOrderers;
@@ -141,6 +150,7 @@ async function exportAndTakeOver(network, raftConsenters) {
   await expectStaleImportIsRejected(lagging, early, late);
   expectReady(await all([first, ...others], node => node.import(late)));
   await all(nodes, node => node.start());
+  await until('the orderer reports maintenance mode', kWithinMs, async () => /in maintenance mode/.test(await (await fetch(`${first.chain.console(0)}/problems`)).text()));
   await setMaintenance(first, nodes, 'off');
   await orderOne(network, nodes);
   assert.deepEqual((await fetchBlock(lagging, filler)).data, fillerBlock.data);
@@ -151,6 +161,7 @@ async function exportAndTakeOver(network, raftConsenters) {
   await all(nodes, node => node.stop());
   await all(nodes, node => node.start());
   await orderOne(network, nodes);
+  await expectNewChannelsToBePrepared(first);
 }
 
 export async function run() {

@@ -30,7 +30,7 @@ cli::Answer handover_answer(const std::vector<CopiedChannel>& channels, std::str
   }
   const bool is_ready = std::ranges::all_of(channels, [](const CopiedChannel& one) { return one.obstacles.empty(); });
   text += is_ready ? fmt::format("next: check that every orderer prints the same hashes, then {}", next)
-                   : "next: run this command again after you fix the problems above";
+                   : "next: follow docs/operate/hand-over-ordering.md, then run this command again";
   const Json json{{"ready", is_ready}, {"channels", list}};
   return {text, json.dump(-1, ' ', false, Json::error_handler_t::replace), is_ready ? cli::kDone : kNotReady};
 }

@@ -79,8 +79,9 @@ Result<cli::Answer> migrate_import(const MigrationOptions& options, cli::Format 
   const auto [ledger, package_count] = TRY(import_channel(options, bar.on_progress()));
   const std::string commit_hash = to_hex(as_bytes(ledger.commit_hash));
   std::string text = fmt::format(
-      "imported {} block(s), {} transaction(s), {} private value(s) and {} package(s)\nheight {}, commit hash {}\n",
-      ledger.block_count, ledger.tx_count, ledger.private_value_count, package_count, ledger.height, commit_hash);
+      "imported {} block(s), {} transaction(s) and {} package(s)\nread {} private value(s), and kept those that this "
+      "organisation may hold\nheight {}, commit hash {}\n",
+      ledger.block_count, ledger.tx_count, package_count, ledger.private_value_count, ledger.height, commit_hash);
   if (ledger.missing_value_count > 0)
     text += fmt::format("warning: the source lacks {} private value(s); import from another peer to add them\n",
                         ledger.missing_value_count);
@@ -101,7 +102,7 @@ Result<cli::Answer> migrate_compare(const MigrationOptions& options, std::uint64
   const bool is_match = result.difference.empty();
   std::string text =
       fmt::format("blocks {} to {} have the same validation codes", result.first_block, result.last_block);
-  text += result.other_has_commit_hash ? " and commit hashes; the last is " + commit_hash
+  text += result.other_has_commit_hash ? " and commit hashes; the last commit hash is " + commit_hash
                                        : "; the other peer has no commit hash, so the state was not compared";
   return migration_answer(is_match ? text : "the other peer has " + result.difference,
                           {{"first_block", result.first_block},

@@ -139,8 +139,7 @@ State selection_parts(const Selection& selection) {
 
 Result<StoredState> load_state(const State& state) {
   if (const auto version = state.find(kVersionKey); version != state.end() && version->second != kStateVersion)
-    return fail(Code::bad_config,
-                "the export tables use format {}, but this version supports format {}; upgrade hanse",
+    return fail(Code::bad_config, "the export tables use format {}, but this version supports format {}; upgrade hanse",
                 printable(version->second), kStateVersion);
   StoredState stored;
   for (const auto& [key, value] : state) {
