@@ -40,7 +40,7 @@ if(HANSE_COVERAGE)
 endif()
 
 # These modules' tests compute little, so optimising them would take longer than running them.
-set(HANSE_UNOPTIMISED_TESTS "^(os$|keys$|access_|fabric_|management_)")
+set(HANSE_UNOPTIMISED_TESTS "^(os$|keys$|access_(net|port|auth|gateway|amop|site|sdk)$|fabric_|management_)")
 
 set(HANSE_MODULES "")
 file(STRINGS ${CMAKE_SOURCE_DIR}/src/MODULES module_lines REGEX "^[a-z]")
