@@ -2,17 +2,31 @@
 // Copyright the Hanse authors
 // Samples the memory, threads and file descriptors of one process.
 import assert from 'node:assert/strict';
-import { readFileSync, readdirSync } from 'node:fs';
+import { readFileSync, readdirSync, readlinkSync } from 'node:fs';
 import { sleep } from '../harness/chain.mjs';
 import { kMemoryBudgetMb } from './consortium.mjs';
 
-// Connections and threads come and go with the other nodes' services, and the databases gain files.
-const kGrowthMax = { threads: 8, descriptors: 32 };
+// Connections and threads come and go with the other nodes' services. Table files are counted separately, because
+// they grow with the ledger until RocksDB's own limit on open files.
+const kGrowthMax = { threads: 8, otherDescriptors: 16 };
+
+function readOpenFiles(pid) {
+  return readdirSync(`/proc/${pid}/fd`).flatMap(descriptor => {
+    try {
+      return readlinkSync(`/proc/${pid}/fd/${descriptor}`);
+    } catch {
+      return []; // It has been closed since the listing.
+    }
+  });
+}
 
 function readSample(pid) {
   const status = readFileSync(`/proc/${pid}/status`, 'utf8');
   const field = name => Number(status.match(new RegExp(`^${name}:\\s*(\\d+)`, 'm'))[1]);
-  return { memoryMb: Math.round(field('RssAnon') / 1024), threads: field('Threads'), descriptors: readdirSync(`/proc/${pid}/fd`).length };
+  const files = readOpenFiles(pid);
+  // A table file that is deleted or open twice counts as another descriptor.
+  const tableFiles = new Set(files.filter(name => name.endsWith('.sst.enc'))).size;
+  return { memoryMb: Math.round(field('RssAnon') / 1024), threads: field('Threads'), tableFiles, otherDescriptors: files.length - tableFiles };
 }
 
 // Rejects if the process exits.
