@@ -7,6 +7,7 @@ add_test(NAME tools/modules COMMAND ${Python3_EXECUTABLE} ${CMAKE_SOURCE_DIR}/to
 add_test(NAME tools/tidy COMMAND ${Python3_EXECUTABLE} ${CMAKE_SOURCE_DIR}/tools/tidy)
 add_test(NAME tools/docs_check COMMAND ${Python3_EXECUTABLE} ${CMAKE_SOURCE_DIR}/tools/docs_check)
 add_test(NAME tools COMMAND ${Python3_EXECUTABLE} ${CMAKE_SOURCE_DIR}/tools/tools_test)
+add_test(NAME tools/sanitized COMMAND ${CMAKE_SOURCE_DIR}/tools/sanitized_test)
 add_test(NAME tools/test_runner COMMAND node ${CMAKE_SOURCE_DIR}/tests/e2e/harness/runner_test.mjs)
 
 # Sanitizers bring their own allocator.
