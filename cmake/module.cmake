@@ -85,7 +85,9 @@ foreach(line IN LISTS module_lines)
   if(NOT CMAKE_SYSTEM_PROCESSOR STREQUAL "x86_64")
     list(FILTER sources EXCLUDE REGEX "_(ifma|fma512|fma)\\.cpp$")
   endif()
-  foreach(instructions IN ITEMS "ifma -mavx512f -mavx512dq -mavx512ifma" "fma512 -mavx512f -mavx512dq" "fma -mavx2 -mfma -mtune=haswell")
+  # The FMA engines round towards zero. Without -frounding-math, a compiler may round a product of constants to nearest.
+  foreach(instructions IN ITEMS "ifma -mavx512f -mavx512dq -mavx512ifma" "fma512 -mavx512f -mavx512dq -frounding-math"
+                                "fma -mavx2 -mfma -mtune=haswell -frounding-math")
     string(REPLACE " " ";" flags "${instructions}")
     list(POP_FRONT flags suffix)
     list(APPEND flags ${HANSE_SIMD_FLAGS})
