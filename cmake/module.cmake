@@ -29,7 +29,7 @@ if(HANSE_FUZZ)
 endif()
 add_library(replay_corpus OBJECT EXCLUDE_FROM_ALL ${CMAKE_SOURCE_DIR}/fuzz/replay_corpus.cpp ${CMAKE_SOURCE_DIR}/fuzz/memory_meter.cpp)
 target_include_directories(replay_corpus PUBLIC ${CMAKE_SOURCE_DIR}/src ${CMAKE_SOURCE_DIR})
-target_link_libraries(replay_corpus PRIVATE GTest::gtest)
+target_link_libraries(replay_corpus PRIVATE GTest::gtest OpenSSL::Crypto)
 
 # Coverage of the decoders alone: everything else is compiled as in the release.
 if(HANSE_COVERAGE)

@@ -2,8 +2,6 @@
 // Copyright the Hanse authors
 // A room's targets under libFuzzer: one program a room, and the environment variable FUZZ names the target. (One program
 // a target would link the same libraries fifty times.)
-#include <openssl/evp.h>
-
 #include <cstdio>
 #include <cstdlib>
 #include <string_view>
@@ -41,8 +39,6 @@ extern "C" int LLVMFuzzerInitialize(int*, char***) {
     for (const Target& target : targets()) std::fprintf(stderr, "  %s\n", target.name);
     std::exit(2);
   }
-  EVP_MD_free(EVP_MD_fetch(nullptr, "SHA256", nullptr));  // OpenSSL allocates 100 KB when it is first used.
-
   chosen->run(hanse::as_bytes(""));   // what is made once and kept is not the input's doing
   return 0;
 }

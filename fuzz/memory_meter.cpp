@@ -2,6 +2,8 @@
 // Copyright the Hanse authors
 #include "fuzz/memory_meter.hpp"
 
+#include <openssl/evp.h>
+
 // Of the sanitizers' run time (sanitizer/allocator_interface.h); absent in other builds.
 extern "C" {
 __attribute__((weak)) int __sanitizer_install_malloc_and_free_hooks(void (*)(const volatile void*, std::size_t),
@@ -27,6 +29,7 @@ void on_free(const volatile void* memory) {
 }
 
 bool install() {
+  EVP_MD_free(EVP_MD_fetch(nullptr, "SHA256", nullptr));  // OpenSSL allocates 100 KB when it is first used.
   return __sanitizer_install_malloc_and_free_hooks != nullptr && __sanitizer_install_malloc_and_free_hooks(on_malloc, on_free) != 0;
 }
 
