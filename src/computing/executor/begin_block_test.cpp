@@ -97,7 +97,8 @@ TEST_F(BeginBlock, PartsOfABlockAndATraceFindTheSame) {
   const BlockContext where = context();
   Rerun rerun(where, state);
   EXPECT_EQ(rerun.run(transactions[0])->gas_used, serial->receipts[0].gas_used);
-  const BytesView found = *rerun.diff()->find(state::slot_key(kReader, Hash()))->value;
+  const auto diff = rerun.diff();
+  const BytesView found = *diff->find(state::slot_key(kReader, Hash()))->value;
   EXPECT_EQ(Bytes(found.begin(), found.end()), to_bytes(parent));
   append(transactions);
   EXPECT_EQ(stored(), to_bytes(parent));

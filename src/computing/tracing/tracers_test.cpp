@@ -234,7 +234,7 @@ TEST_F(TracersTest, FlatCallsStandSideBySide) {
   EXPECT_EQ(all[0]["blockNumber"], 7);
   EXPECT_EQ(all[0]["transactionPosition"], 2);
   EXPECT_EQ(all[0]["blockHash"], to_hex0x(Hash{}));
-  EXPECT_EQ(all[1]["traceAddress"], Json({0}));
+  EXPECT_EQ(all[1]["traceAddress"], Json::array({0}));
   EXPECT_EQ(all[1]["action"]["input"], "0x00000000");
   EXPECT_EQ(all[2]["traceAddress"], Json({0, 0}));
   EXPECT_EQ(all[2]["type"], "suicide");

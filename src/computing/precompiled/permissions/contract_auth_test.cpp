@@ -65,7 +65,8 @@ struct ContractAuth : ContractFixture {
   }
   // "rule: opened … / closed …"
   std::string rights(std::uint8_t first) {
-    abi::Reader results(output(kContractAuth, "getMethodAuth(address,bytes4)", {word(kContract), method(first)}));
+    const Bytes encoded = output(kContractAuth, "getMethodAuth(address,bytes4)", {word(kContract), method(first)});
+    abi::Reader results(encoded);
     std::string text = fmt::format("{}:", results.number()->limbs[0]);
     for (const auto* before : {"", " /"}) {
       text += before;
