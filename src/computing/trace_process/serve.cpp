@@ -99,6 +99,9 @@ constexpr std::uint32_t kAllowed[] = {
 #ifdef SYS_poll
     SYS_poll,
 #endif
+#ifdef __SANITIZE_ADDRESS__  // UBSan probes addresses through a pipe, and ASan queries the signal stack before an exit.
+    SYS_pipe2,          SYS_sigaltstack,
+#endif
 };
 
 // All other system calls fail with EPERM.
@@ -139,7 +142,9 @@ Result<void> confine() {
       {RLIMIT_AS, kMemoryMax},
 #endif
       {RLIMIT_CPU, kCpuSecondsMax}, {RLIMIT_FSIZE, 0}, {RLIMIT_CORE, 0}, {RLIMIT_NPROC, 0},
-      {RLIMIT_NOFILE, 1},  // poll() takes no more than that; number 0 is the socket
+#ifndef __SANITIZE_ADDRESS__  // UBSan needs descriptors for its pipe.
+      {RLIMIT_NOFILE, 1},     // poll() takes no more than that; number 0 is the socket
+#endif
   };
   for (const auto& [what, most] : limits) {
     const rlimit limit{most, most};
