@@ -52,11 +52,13 @@ def new_files(root: pathlib.Path) -> list[str]:
 
 def affected_sources(root: pathlib.Path, commit: str, sources: list[str], settings: list[str]) -> list[str]:
     """Returns the C++ sources that differ from `commit`, or that include a header that does. Returns all of them if one
-    of the files in `settings` differs in more than the release number, or if the history lacks the commit."""
+    of the files in `settings` differs in more than the release number and the sanitizers' presets, or if the history
+    lacks the commit."""
     difference = git(root, "diff", "--name-only", "--no-renames", commit, "--")
     changed = {*difference.stdout.splitlines(), *git(root, "ls-files", "-o", "--exclude-standard").stdout.splitlines()}
     version_line = r"^project\(hanse VERSION [0-9.]+ LANGUAGES CXX C\)$"
-    new_settings = git(root, "diff", "-I", version_line, commit, "--", *settings)
+    sanitizer_preset = r'^ *\{"name": "(dev|cores|tsan)", "inherits"'
+    new_settings = git(root, "diff", "-I", version_line, "-I", sanitizer_preset, commit, "--", *settings)
     if difference.returncode != 0 or new_settings.stdout:
         return sources
     paths = {root / name for name in changed}
