@@ -4,6 +4,9 @@
 find_package(PkgConfig REQUIRED)
 find_package(Threads REQUIRED)
 find_package(Python3 REQUIRED COMPONENTS Interpreter)   # python3
+# Configuring starts Python once per target, so bypass slow wrapper scripts such as pyenv's.
+execute_process(COMMAND ${Python3_EXECUTABLE} -c "import sys; print(sys.executable, end='')"
+                OUTPUT_VARIABLE Python3_EXECUTABLE COMMAND_ERROR_IS_FATAL ANY)
 find_package(fmt REQUIRED)                      # libfmt-dev
 find_package(spdlog REQUIRED)                   # libspdlog-dev
 find_package(OpenSSL REQUIRED)                  # libssl-dev
