@@ -9,6 +9,7 @@ add_test(NAME tools/docs_check COMMAND ${Python3_EXECUTABLE} ${CMAKE_SOURCE_DIR}
 add_test(NAME tools COMMAND ${Python3_EXECUTABLE} ${CMAKE_SOURCE_DIR}/tools/tools_test)
 add_test(NAME tools/sanitized COMMAND ${CMAKE_SOURCE_DIR}/tools/sanitized_test)
 add_test(NAME tools/test_runner COMMAND node ${CMAKE_SOURCE_DIR}/tests/e2e/harness/runner_test.mjs)
+add_test(NAME tools/test_isolation COMMAND node ${CMAKE_SOURCE_DIR}/tests/e2e/harness/isolation_test.mjs)
 
 # Sanitizers bring their own allocator.
 if(CMAKE_BUILD_TYPE STREQUAL "Release")
@@ -74,13 +75,15 @@ set_tests_properties(storage/ledger PROPERTIES COST 1000)   # the longest begins
 add_test(NAME system/statetests COMMAND ${CMAKE_SOURCE_DIR}/tests/e2e/statetests.mjs --sample)
 set_tests_properties(system/statetests PROPERTIES ENVIRONMENT HANSE_STATETEST=$<TARGET_FILE:hanse-statetest> TIMEOUT 1200 SKIP_RETURN_CODE 77)
 
-# Short whole-system runs: real processes, a real client. The long ones are `./dev accept NAME`. Their bounds on time are
-# for people with a quiet machine; here they only catch what hangs, so one runs beside unit tests.
+# Short end-to-end tests, with real processes and clients. `./dev accept NAME` runs the long versions. The tests lease their
+# ports (tests/e2e/harness/ports.mjs), so any of them can run in parallel. Their time limits only detect hangs.
 if(TARGET hanse)
+  function(hanse_system_test name script)
+    add_test(NAME system/${name} COMMAND ${Python3_EXECUTABLE} ${CMAKE_SOURCE_DIR}/tests/e2e/harness/supervise ${script} ${ARGN})
+    set_tests_properties(system/${name} PROPERTIES ENVIRONMENT HANSE=$<TARGET_FILE:hanse> TIMEOUT 1200 SKIP_RETURN_CODE 77 COST 1500)
+  endfunction()
   function(hanse_acceptance_test name)
-    add_test(NAME system/${name} COMMAND ${CMAKE_SOURCE_DIR}/tests/e2e/${name}.mjs ${ARGN})
-    set_tests_properties(system/${name} PROPERTIES ENVIRONMENT HANSE=$<TARGET_FILE:hanse> RESOURCE_LOCK chains TIMEOUT 600 SKIP_RETURN_CODE 77
-                         COST 1500)   # They run one at a time, so they start before the unit tests.
+    hanse_system_test(${name} ${CMAKE_SOURCE_DIR}/tests/e2e/${name}.mjs ${ARGN})
   endfunction()
   hanse_acceptance_test(crash --rounds 3 --start-up-ms 60000)
   hanse_acceptance_test(failover --rounds 1 --gap-ms 60000)
@@ -155,20 +158,10 @@ if(TARGET hanse)
   hanse_acceptance_test(console --first-block-ms 60000)
   hanse_acceptance_test(sign-in)
   add_test(NAME tools/reference COMMAND ${Python3_EXECUTABLE} ${CMAKE_SOURCE_DIR}/tools/reference --check $<TARGET_FILE:hanse>)
-  add_test(NAME system/templates COMMAND ${CMAKE_SOURCE_DIR}/tests/console/templates.mjs)
-  add_test(NAME system/projects COMMAND ${CMAKE_SOURCE_DIR}/tests/console/projects.mjs)
-  set_tests_properties(system/templates system/projects PROPERTIES ENVIRONMENT HANSE=$<TARGET_FILE:hanse> RESOURCE_LOCK chains TIMEOUT 600 COST 1500)
-  set_tests_properties(system/released PROPERTIES TIMEOUT 1200)   # It grows with each release.
-  # The longest ones run last, and are skipped if a CI run is about to exceed its time limit (.ci/run).
-  set(long_tests system/console system/export system/fabric system/max system/recovery)
-  set_tests_properties(${long_tests} PROPERTIES TIMEOUT 1200 COST 1100)
-  set_property(TEST ${long_tests} APPEND PROPERTY ENVIRONMENT HANSE_LONG_TEST=1)
-  # These do not take ports from the harness, so they can run alongside the others.
-  set_tests_properties(system/keys system/kit system/manual PROPERTIES RESOURCE_LOCK developer_tools TIMEOUT 1200)
-  add_test(NAME system/packaging COMMAND ${Python3_EXECUTABLE} ${CMAKE_SOURCE_DIR}/packaging/packaging_test)
-  set_tests_properties(system/packaging PROPERTIES ENVIRONMENT HANSE=$<TARGET_FILE:hanse> RESOURCE_LOCK chains TIMEOUT 600 COST 1500)
-  add_test(NAME system/demo COMMAND ${CMAKE_SOURCE_DIR}/tests/demo/run --txs 500)
-  set_tests_properties(system/demo PROPERTIES ENVIRONMENT HANSE=$<TARGET_FILE:hanse> RESOURCE_LOCK chains TIMEOUT 600 COST 1500)
+  hanse_system_test(templates ${CMAKE_SOURCE_DIR}/tests/console/templates.mjs)
+  hanse_system_test(projects ${CMAKE_SOURCE_DIR}/tests/console/projects.mjs)
+  hanse_system_test(packaging ${Python3_EXECUTABLE} ${CMAKE_SOURCE_DIR}/packaging/packaging_test)
+  hanse_system_test(demo ${CMAKE_SOURCE_DIR}/tests/demo/run --txs 500)
 endif()
 
 include(${CMAKE_CURRENT_LIST_DIR}/verifiers.cmake)

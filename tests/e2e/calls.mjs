@@ -254,7 +254,7 @@ async function pendingState({ chain, node }) {
 }
 
 async function lightClient(context) {
-  const port = await freePorts(19000, 1, 50);
+  const port = await freePorts(19000, 1);
   const genesis = join(context.chain.dir, 'node0/groups/group0/genesis');
   await withProcess(['light', 'run', '--genesis', genesis, '--from', context.chain.web3(0), '--port', port], port, async node => {
     await estimates({ ...context, node });
@@ -274,7 +274,7 @@ async function checkPendingBacklog(node) {
 }
 
 async function developmentNode() {
-  const port = await freePorts(19000, 4, 50);
+  const port = await freePorts(19000, 4);
   const ports = ['web3', 'rpc', 'p2p', 'console'].flatMap((name, i) => [`--${name}-port`, port + i]);
   await withProcess(['dev', '--no-open', ...ports], port, async node => {
     await node.send(admin, { to: address(0x1000), data: calldata('setValueByKey(string,string)', 'tx_gas_price', hex(kPrice)) });

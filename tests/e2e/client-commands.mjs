@@ -9,7 +9,7 @@ import { existsSync, readFileSync, statSync, writeFileSync } from 'node:fs';
 import { userInfo } from 'node:os';
 import { join } from 'node:path';
 import { allLogs, callWith, kAccessDenied } from './harness/access.mjs';
-import { accept, hanse, until } from './harness/chain.mjs';
+import { accept, freePorts, hanse, until } from './harness/chain.mjs';
 import { startEtcd } from './harness/site/servers.mjs';
 
 /** @typedef {import('./harness/chain.mjs').Chain} Chain */
@@ -154,7 +154,7 @@ function checkMistakes(chain) {
 async function checkStandby(chain, older) {
   const node = join(chain.dir, 'node0'), etcd = await startEtcd(join(chain.dir, '../etcd'));
   try {
-    chain.run('site', 'add', 'standby', node, '--etcd', etcd.address);
+    chain.run('site', 'add', 'standby', node, '--etcd', etcd.address, '--site-port', String(await freePorts(28500, 16)));
     const token = chain.json('client', 'rotate', node, 'portal', '--overlap', '0').key;
     await until('the standby takes over', 30_000, () => attempt('site', 'switch', node).status === 0);
     await expectStatus(chain, older, 401);

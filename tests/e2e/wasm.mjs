@@ -173,7 +173,7 @@ async function assertServesLiquidClients(chain, index) {
   assert.equal(JSON.parse(nodeList[0].iniConfig).isWasm, true);
 }
 
-const wasmPort = ['--wasm-port', String(await freePorts(18400, 5, 100))];
+const wasmPort = ['--wasm-port', String(await freePorts(18400, 5))];
 
 await accept('wasm, an existing group', { funded: false, room: 1, args: ['--execution', 'v1', ...wasmPort] }, async chain => {
   chain.start();

@@ -83,11 +83,8 @@ class Workplace {
 async function devPorts() {
   const ports = [];
   for (const [name, from] of Object.entries({ p2p: 25000, rpc: 20500, web3: 10100, console: 15000 })) ports.push(`--${name}-port`, String(await freePorts(from, 2)));
-  for (;;) {
-    const first = await freeFabricPort(2), wanted = [first + 4, first + 1004, first + 2004];
-    const found = await Promise.all(wanted.map(port => freePorts(port, 1, 1)));
-    if (found.every((port, i) => port === wanted[i])) return [...ports, '--fabric-port', String(first)];
-  }
+  const caOffsets = [4, 1004, 2004];
+  return [...ports, '--fabric-port', String(await freeFabricPort(2, caOffsets))];
 }
 
 export const inWorkplace = (name, body) => scenario(`fabric-ca, ${name}`, async () => {

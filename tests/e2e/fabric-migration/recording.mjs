@@ -7,9 +7,10 @@ import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { load } from '../fabric/channel.mjs';
 import { portOf } from '../fabric/following.mjs';
+import { reservePort } from '../harness/ports.mjs';
 import { filterTree, readTree, writeTree } from './directories.mjs';
 import { FabricNetwork, fabricVersion, withNetwork } from './network.mjs';
-import { markReserved, reservePorts } from './ports.mjs';
+import { reservePorts } from './ports.mjs';
 import { Source } from './source.mjs';
 
 const { readSession, writeSession } = await load('replay/session.mjs');
@@ -38,7 +39,7 @@ export function writeRecording({ network, files, view, packages }, gossip) {
 // addresses: those of `network.orderers` and `network.peers`, where a test may start mocks. Call it outside a scenario.
 export async function withRecordedSource(body) {
   const recorded = readSession(kRecording);
-  for (const { address } of recorded.packages) markReserved(portOf(address));
+  for (const { address } of recorded.packages) await reservePort(portOf(address));
   const dir = join(mkdtempSync(join(tmpdir(), 'hanse-')), 'chain');
   const port = await reservePorts();
   const descriptor = {

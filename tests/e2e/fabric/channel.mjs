@@ -3,21 +3,16 @@
 // A chain whose nodes are Fabric peers and orderers, as `hanse channel new` makes it.
 import { readFileSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
-import { accept, freePorts, root } from '../harness/chain.mjs';
+import { accept, root } from '../harness/chain.mjs';
 import { requirePackages } from '../harness/npm.mjs';
+import { freePortsAt } from '../harness/ports.mjs';
 
 export const fabricTests = join(root, 'tests/conformance/fabric');
 requirePackages(fabricTests);
 export const load = path => import(join(fabricTests, path));
 
-// Each node takes four ports, 2000 above those of the one before. Modulo 16 they are apart from those that the chain has chosen.
-export async function freeFabricPort(nodes) {
-  for (;;) {
-    const first = await freePorts(11_008, 4), others = [];
-    for (let i = 1; i < nodes; i++) others.push(await freePorts(first + 2000 * i, 4, 1) === first + 2000 * i);
-    if (others.every(Boolean)) return first;
-  }
-}
+// Each node takes four ports, 2000 above those of the one before. `more` lists the offsets of other ports to lease.
+export const freeFabricPort = (nodes, more = []) => freePortsAt(11_008, [...Array.from({ length: nodes }, (_, i) => 2000 * i), ...more]);
 
 export function editSettings(chain, i, change) {
   const file = join(chain.dir, `node${i}/fabric.ini`);

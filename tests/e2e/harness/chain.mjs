@@ -3,19 +3,16 @@
 // A chain of real processes for the acceptance runs and the demo: made and driven with the hanse command, talked to over JSON-RPC.
 import { execFile, execFileSync, spawn, spawnSync } from 'node:child_process';
 import { closeSync, mkdirSync, mkdtempSync, openSync, readFileSync, rmSync, writeFileSync } from 'node:fs';
-import { createServer } from 'node:net';
 import { createRequire } from 'node:module';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { fileURLToPath } from 'node:url';
 import { promisify } from 'node:util';
 import { requirePackages } from './npm.mjs';
-import { scenario, skipScript } from './runner.mjs';
+import { freePorts } from './ports.mjs';
+import { scenario } from './runner.mjs';
 
-if (process.env.HANSE_LONG_TEST && Date.now() / 1000 > Number(process.env.HANSE_LONG_TESTS_UNTIL ?? Infinity)) {
-  await skipScript('this CI run has too little time left for a long test');
-}
-
+export { freePorts };
 export const root = fileURLToPath(new URL('../../..', import.meta.url));
 export const hanse = process.env.HANSE ?? join(root, 'build/release/hanse');
 const demo = join(root, 'tests/demo');
@@ -45,19 +42,6 @@ export async function rpc(url, method, ...params) {
   const reply = JSON.parse((await post(url, JSON.stringify({ jsonrpc: '2.0', id: ++id, method, params }))).text);
   if (reply.error) throw Object.assign(new Error(`${method}: ${reply.error.message}`), reply.error);
   return reply.result;
-}
-
-// Neighbouring ports that nobody listens on, from `from` on; below 32768, where outgoing connections begin.
-// None of those that `fetch` refuses to call (10080 is one).
-export async function freePorts(from, count, choices = 200) {
-  const free = port => new Promise(done => {
-    const server = createServer().once('error', () => done(false)).once('listening', () => server.close(() => done(true)));
-    server.listen(port, '127.0.0.1');
-  });
-  for (let base = from + Math.floor(Math.random() * choices) * 16; ; base += 16) {
-    const all = await Promise.all(Array.from({ length: count }, (_, i) => free(base + i)));
-    if (all.every(Boolean)) return base;
-  }
 }
 
 // Started chains that nobody ended yet: a program that is interrupted ends them first.

@@ -70,8 +70,7 @@ function moveCaOffline(network, owner) {
 export async function buildNetwork(network) {
   const { random } = network, count = random.pick([1, 3, 4, 4, 4, 5]), consensus = random.pick(kConsensusKinds);
   const ports = from => freePorts(from, kNodeCountMax);
-  // freePorts() moves in steps of 16. The offsets keep these ranges, which are not bound yet, apart from those of Fabric, etcd and TiKV.
-  network.ports = { p2p: await ports(25_000), rpc: await ports(20_500), web3: await ports(10_100), console: await ports(15_002) };
+  network.ports = { p2p: await ports(25_000), rpc: await ports(20_500), web3: await ports(10_100), console: await ports(15_000) };
   network.passwordFile = network.newPath('password');
   writeFileSync(network.passwordFile, 'a password for tests\n');
   network.isConsortium = random.percent(50);

@@ -47,11 +47,7 @@ export class Network {
     this.servers ??= await startServers(this.dir);
     return this.servers[name].address;
   }
-  // Each call returns a new range, because a stopped site does not hold its ports.
-  async sitePort() {
-    this.lastSitePort = await freePorts((this.lastSitePort ?? 28_500) + kSitePorts, kSitePorts, this.lastSitePort ? 1 : 100);
-    return this.lastSitePort;
-  }
+  sitePort() { return freePorts(28_500, kSitePorts); }
 
   commandLine(args) { return [hanse, ...args.map(String)]; }
   // Runs a command that may fail. Returns { ok, output }.

@@ -5,7 +5,7 @@
 // only if every fact holds on Hanse and differences.mjs names each difference between the two.
 //   --only ethers,rpc     some of the tools          --against both|hanse|anvil
 import { spawn } from 'node:child_process';
-import { Chain, hanse, option, rpc, until } from '../../../e2e/harness/chain.mjs';
+import { Chain, freePorts, hanse, option, rpc, until } from '../../../e2e/harness/chain.mjs';
 import { Checks } from './checks.mjs';
 import { compiled } from './contracts.mjs';
 import { isMeant } from './differences.mjs';
@@ -18,7 +18,6 @@ const tools = option('only', 'ethers,rpc,wallet,openzeppelin,viem,web3py,hardhat
 const chains = { both: ['hanse', 'anvil'], hanse: ['hanse'], anvil: ['anvil'] }[option('against', 'both')];
 const kFromDemoAlone = ['ethers', 'rpc', 'wallet', 'openzeppelin']; // the packages of tests/demo are enough for these
 
-const freePort = () => 16_000 + Math.floor(Math.random() * 4000);
 function alone(program, port, args) {
   const child = spawn(program, args.split(' '), { stdio: 'ignore' });
   return { urls: [`http://127.0.0.1:${port}`], end: () => child.kill('SIGINT'), agree: () => {} };
@@ -31,13 +30,13 @@ const start = {
     chain.start();
     return { urls: [0, 1, 2, 3].map(i => chain.web3(i)), end: () => chain.end(), agree: () => chain.agree() };
   },
-  development() {
-    const port = freePort(),
+  async development() {
+    const port = await freePorts(16_000, 4),
       others = `--rpc-port ${port + 1} --p2p-port ${port + 2} --console-port ${port + 3}`;
     return alone(hanse, port, `dev --nodes 1 --no-open --web3-port ${port} ${others}`);
   },
-  anvil() {
-    const port = freePort(),
+  async anvil() {
+    const port = await freePorts(16_000, 1),
       chain = `--chain-id ${kChainId} --hardfork osaka --base-fee 0 --gas-limit 1000000000`;
     return alone(foundryPath('anvil'), port, `--host 127.0.0.1 --port ${port} ${chain} --steps-tracing`);
   },
