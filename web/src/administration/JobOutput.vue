@@ -36,7 +36,7 @@ const saveOutput = ({ task, arguments: words, output }: Job): void => download(`
   <div class="stack" :data-job="job?.state">
     <ErrorNote :error="poll.error" />
     <template v-if="job">
-      <p class="row" role="status"><strong>{{ titleOf(job.task) }}</strong> <JobState :state="job.state" /> <span class="faint">{{ visible(job.error) }}</span></p>
+      <p class="row" role="status"><strong>{{ titleOf(job.task) }}</strong> <JobState :state="job.state" />{{ ' ' }}<span class="faint">{{ visible(job.error) }}</span></p>
       <pre v-if="job.output" tabindex="0" data-shows="output">{{ visible(job.output, false) }}</pre>
       <p v-else-if="job.output === null" class="faint">{{ t('The output can contain an API key, so only the user who started the job can see it, and only once.', '输出可能包含 API 密钥，仅向发起人显示一次。') }}</p>
       <div v-if="job.state === 'running'" class="row">

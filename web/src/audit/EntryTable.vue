@@ -27,9 +27,9 @@ const tone = (entry: Entry): string => (entry.outcome === 'ok' ? 'good' : entry.
       </td>
       <td class="wraps">
         <span :title="visible(one.action)">{{ visible(actionText(one)) }}</span>
-        <p><strong :title="visible(one.target)">{{ visible(cut(one.target, TARGET_SIZE_MAX)) }}</strong> <span class="faint">{{ visible(one.group) }}</span></p>
+        <p><strong :title="visible(one.target)">{{ visible(cut(one.target, TARGET_SIZE_MAX)) }}</strong>{{ ' ' }}<span class="faint">{{ visible(one.group) }}</span></p>
       </td>
-      <td><span v-if="one.outcome" class="tag" :class="tone(one)">{{ visible(outcomeText(one)) }}</span> <template v-if="one.count > 1">× {{ count(one.count) }}</template></td>
+      <td><span v-if="one.outcome" class="tag" :class="tone(one)">{{ visible(outcomeText(one)) }}</span>{{ ' ' }}<template v-if="one.count > 1">× {{ count(one.count) }}</template></td>
       <td class="wraps details"><span lang="en">{{ visible(one.detail) }}</span> <p class="mono">{{ visible(one.transaction) }}</p></td>
     </tr>
   </DataTable>

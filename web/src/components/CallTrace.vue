@@ -42,8 +42,8 @@ const trace = useQuery(async () => {
   <ErrorNote :error="trace.error" />
   <DataTable :label="t('Calls', '调用')" :count="trace.value?.items.length" :heads="[t('Call', '调用'), t('Details', '详情'), t('Value', '金额'), 'Gas']">
     <tr v-for="call in trace.value?.items" :key="call.place">
-      <td :style="{ paddingLeft: `${Math.min(call.depth, 16) * 14}px` }"><span class="tag">{{ call.depth }} {{ call.type }}</span> <AddressLink v-if="call.to" :address="call.to" /> <WasmTag :kind="call.kind" /></td>
-      <td class="wraps mono">{{ cut(visible(call.text), 300) }} <span v-if="call.result" class="faint">→ {{ cut(visible(call.result), 300) }}</span> <span class="bad">{{ cut(visible(call.error), 300) }}</span></td>
+      <td :style="{ paddingLeft: `${Math.min(call.depth, 16) * 14}px` }"><span class="tag">{{ call.depth }} {{ call.type }}</span> <AddressLink v-if="call.to" :address="call.to" />{{ ' ' }}<WasmTag :kind="call.kind" /></td>
+      <td class="wraps mono">{{ cut(visible(call.text), 300) }} <span v-if="call.result" class="faint">→ {{ cut(visible(call.result), 300) }}</span>{{ ' ' }}<span class="bad">{{ cut(visible(call.error), 300) }}</span></td>
       <td>{{ coins(call.value) }}</td>
       <td>{{ count(call.gas_used) }}</td>
     </tr>

@@ -18,7 +18,7 @@ const wanted = (one: TransactionSummary): LogEntry[] => (one.events ?? []).filte
 <template>
   <template v-for="one in pages.query.value?.items" :key="one.hash">
     <EventItem v-for="event in wanted(one)" :key="event.place" :event="event">
-      <RouterLink class="mono" :to="link(`transaction/${one.hash}`)">{{ short(one.hash) }}</RouterLink> <span class="faint">{{ timeWithZone(one.time_ms) }}</span>
+      <RouterLink class="mono" :to="link(`transaction/${one.hash}`)">{{ short(one.hash) }}</RouterLink>{{ ' ' }}<span class="faint">{{ timeWithZone(one.time_ms) }}</span>
     </EventItem>
   </template>
   <p v-if="pages.query.value?.items.length === 0" class="faint">{{ t('No data.', '暂无数据。') }}</p>

@@ -19,7 +19,7 @@ watch(filter, () => { first.value = 0; });
 <template>
   <TextField v-if="all.length > 10" v-model="filter" :label="t('Filter methods', '筛选方法')" />
   <details v-for="[signature, entry] in found.slice(first, first + SIZE)" :key="signature" class="item" :data-method="entry.name" @toggle="opened.add(signature)">
-    <summary><code>{{ cut(visible(signature), 200) }}</code> <span class="tag" :class="{ warning: !onlyReads(entry) }">{{ onlyReads(entry) ? t('read', '只读') : t('write', '写入') }}</span></summary>
+    <summary><code>{{ cut(visible(signature), 200) }}</code>{{ ' ' }}<span class="tag" :class="{ warning: !onlyReads(entry) }">{{ onlyReads(entry) ? t('read', '只读') : t('write', '写入') }}</span></summary>
     <MethodForm v-if="opened.has(signature)" :address="address" :entry="entry" />
   </details>
   <PartTurner v-model="first" :total="found.length" :size="SIZE" />

@@ -85,11 +85,11 @@ function payment(): Order {
           <h2><span class="mono">{{ own }}</span><CopyButton :text="own" /> <bdi v-if="labels.has(own)" data-label>{{ visible(labels.get(own)!) }}</bdi></h2>
           <dl class="facts">
             <dt>{{ t('Type', '类型') }}</dt>
-            <dd>{{ account.value.code_size ? `${word('contract')}, ${bytes(account.value.code_size)}` : t('account', '账户') }} <WasmTag :kind="contract.value.kind" /><VerifiedTag v-if="contract.value.kind === 'evm'" :match="contract.value.verified" :is-only-proxy="isProxy && !contract.value.implementationVerified" /> <span v-if="state.value && state.value !== 'normal'" class="tag error">{{ word(state.value) }}</span></dd>
+            <dd>{{ account.value.code_size ? `${word('contract')}, ${bytes(account.value.code_size)}` : t('account', '账户') }} <WasmTag :kind="contract.value.kind" /><VerifiedTag v-if="contract.value.kind === 'evm'" :match="contract.value.verified" :is-only-proxy="isProxy && !contract.value.implementationVerified" />{{ ' ' }}<span v-if="state.value && state.value !== 'normal'" class="tag error">{{ word(state.value) }}</span></dd>
             <template v-if="contract.value.path"><dt>{{ t('Path', '路径') }}</dt><dd><PathLink :path="contract.value.path" /></dd></template>
             <dt>{{ t('Coin balance', '原生币余额') }}</dt><dd data-balance>{{ coins(account.value.balance) }}</dd>
             <dt>Nonce</dt><dd>{{ count(account.value.nonce) }}</dd>
-            <template v-if="contract.value.implementation"><dt>{{ t('Implementation', '实现合约') }}</dt><dd data-implementation><AddressLink :address="contract.value.implementation" is-whole /> <VerifiedTag :match="contract.value.implementationVerified" /></dd></template>
+            <template v-if="contract.value.implementation"><dt>{{ t('Implementation', '实现合约') }}</dt><dd data-implementation><AddressLink :address="contract.value.implementation" is-whole />{{ ' ' }}<VerifiedTag :match="contract.value.implementationVerified" /></dd></template>
             <template v-if="account.value.creator">
               <dt>{{ t('Creator', '创建者') }}</dt>
               <dd><AddressLink :address="account.value.creator" /> {{ t('in transaction', '创建交易') }} <RouterLink class="mono" :to="link(`transaction/${account.value.created_by}`)">{{ short(account.value.created_by!) }}</RouterLink></dd>

@@ -40,7 +40,7 @@ const daysLeft = (ms: number): number => Math.floor((ms - Date.now()) / 86_400_0
       </div>
       <DataTable :label="t('Members', '节点列表')" :count="members.length" :heads="[t('Node', '节点'), t('Role', '角色'), t('Weight', '权重'), t('Block height', '块高'), t('If this node fails', '该节点故障的影响'), t('Node ID', '节点 ID'), ...may('admin') ? [''] : []]">
         <tr v-for="one in members" :key="one.id" :data-member="one.name">
-          <td>{{ visible(one.name) }} <span v-if="one.is_self" class="tag">{{ word('own') }}</span> <span v-if="one.is_leader" class="tag good">{{ t('leader', '主节点') }}</span></td>
+          <td>{{ visible(one.name) }} <span v-if="one.is_self" class="tag">{{ word('own') }}</span>{{ ' ' }}<span v-if="one.is_leader" class="tag good">{{ t('leader', '主节点') }}</span></td>
           <td>{{ word(one.role) }}</td><td>{{ one.weight }}</td>
           <td v-if="one.number === null"><span class="tag error">{{ t('not connected', '未连接') }}</span></td>
           <td v-else>{{ count(one.number) }} <span v-if="status!.number - one.number > 1" class="tag warning">−{{ count(status!.number - one.number) }}</span></td>

@@ -81,7 +81,7 @@ const saveProof = (): Promise<void> => proving.run(async () => {
       </section>
       <TransactionTransfers :tx="tx" />
       <section v-if="tx.input !== '0x'" class="panel" data-input>
-        <h2>{{ t('Input data', '输入数据') }} <code v-if="input">{{ cut(visible(signatureOf(input.entry)), 200) }}</code> <span v-if="isScale" class="tag">SCALE</span></h2>
+        <h2>{{ t('Input data', '输入数据') }} <code v-if="input">{{ cut(visible(signatureOf(input.entry)), 200) }}</code>{{ ' ' }}<span v-if="isScale" class="tag">SCALE</span></h2>
         <ValueList v-if="input" :values="input.values" />
         <p v-else-if="tx.to" class="faint">{{ t('To decode this data, verify the source or save the ABI on the contract page.', '在合约页面验证源码或保存 ABI 后即可解码。') }}</p>
         <details :open="!input && Boolean(tx.to)"><summary class="faint">{{ bytes(tx.input.length / 2 - 1) }}</summary><pre tabindex="0">{{ cut(tx.input, 65_536) }}</pre></details>

@@ -18,7 +18,7 @@ defineEmits<{ verified: []; saved: [] }>();
 <template>
   <p v-if="contract.implementation" class="note" :class="{ warning: !contract.implementationVerified }">
     {{ t('This contract appears to be a proxy, so its calls run the code of:', '该合约可能是代理合约，调用实际执行的是以下合约的代码：') }}
-    <RouterLink :to="link(`address/${contract.implementation}?tab=abi`)">{{ nameOf(contract.implementation) }}</RouterLink> <VerifiedTag :match="contract.implementationVerified" />
+    <RouterLink :to="link(`address/${contract.implementation}?tab=abi`)">{{ nameOf(contract.implementation) }}</RouterLink>{{ ' ' }}<VerifiedTag :match="contract.implementationVerified" />
   </p>
   <VerifiedSource v-if="contract.verified" :key="contract.verified" :address="address" />
   <div v-if="contract.verified && may('admin')">

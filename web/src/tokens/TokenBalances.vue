@@ -16,7 +16,7 @@ const pages = usePages<Balance>('holdings', () => ({ address: props.owner, count
   <section v-if="!hidesIfEmpty || pages.query.value?.items.length || pages.trail.value.length" class="panel" data-balances>
     <h2>{{ t('Token holdings', '持有的代币') }}</h2>
     <p v-for="one in pages.query.value?.items" :key="`${one.token} ${one.standard} ${one.id}`" class="wraps">
-      <CheckedBalance :balance="one" :block="pages.query.value!.last_block!" /> <span v-if="one.id === null && one.standard !== 'ERC-20'" class="faint">{{ t('in total', '合计') }}</span>
+      <CheckedBalance :balance="one" :block="pages.query.value!.last_block!" />{{ ' ' }}<span v-if="one.id === null && one.standard !== 'ERC-20'" class="faint">{{ t('in total', '合计') }}</span>
     </p>
     <p v-if="pages.query.value?.items.length === 0 && !pages.query.value.older" class="faint">{{ t('No tokens found.', '暂无代币。') }}</p>
     <PageTurner :pages="pages" is-ranked>

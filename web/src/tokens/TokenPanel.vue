@@ -19,7 +19,7 @@ const token: Query<Token | null> = useQuery(async () => {
 
 <template>
   <section v-if="token.value" class="panel" data-token>
-    <h2><bdi>{{ cut(visible(token.value.name), 100) || t('Token', '代币') }}</bdi> <span class="tag">{{ token.value.standard }}</span></h2>
+    <h2><bdi>{{ cut(visible(token.value.name), 100) || t('Token', '代币') }}</bdi>{{ ' ' }}<span class="tag">{{ token.value.standard }}</span></h2>
     <dl class="facts">
       <dt>{{ t('Symbol', '符号') }}</dt><dd><bdi>{{ cut(visible(token.value.symbol), 100) || '–' }}</bdi></dd>
       <template v-if="token.value.decimals !== undefined"><dt>{{ t('Decimals', '小数位数') }}</dt><dd>{{ token.value.decimals }}</dd></template>
