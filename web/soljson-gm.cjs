@@ -8,17 +8,27 @@
 const assert = require('node:assert');
 const { createHash } = require('node:crypto');
 
-const FUNCTION_SECTION = 3, CODE_SECTION = 10;
-const NOP = 0x01, END = 0x0b, CALL = 0x10, CALL_INDIRECT = 0x11, LOCAL_GET = 0x20, I32_CONST = 0x41, I64_CONST = 0x42, I32_SUB = 0x6b, I64_ROTL = 0x89;
+const FUNCTION_SECTION = 3,
+  CODE_SECTION = 10;
+const NOP = 0x01,
+  END = 0x0b,
+  CALL = 0x10,
+  CALL_INDIRECT = 0x11,
+  LOCAL_GET = 0x20,
+  I32_CONST = 0x41,
+  I64_CONST = 0x42,
+  I32_SUB = 0x6b,
+  I64_ROTL = 0x89;
 const TABLE_SIZE = [0xfc, 0x10, 0];
 const { Module } = WebAssembly;
 
 /** @param {number} number @returns {number[]} Its unsigned LEB128 bytes. */
-const encoded = number => (number < 128 ? [number] : [number % 128 + 128, ...encoded(number >> 7)]);
+const encoded = number => (number < 128 ? [number] : [(number % 128) + 128, ...encoded(number >> 7)]);
 
 /** @param {Buffer} wasm @returns {{ types: number[], bodies: Buffer[] }} The bodies are views of `wasm`. */
 function readFunctions(wasm) {
-  const types = [], bodies = [];
+  const types = [],
+    bodies = [];
   let offset = 8;
   /** @returns {number} */
   function readNumber() {
@@ -26,7 +36,9 @@ function readFunctions(wasm) {
     return byte < 128 ? byte : byte - 128 + 128 * readNumber();
   }
   while (offset < wasm.length) {
-    const section = wasm[offset++], size = readNumber(), end = offset + size;
+    const section = wasm[offset++],
+      size = readNumber(),
+      end = offset + size;
     const count = readNumber();
     for (let i = 0; section === FUNCTION_SECTION && i < count; i++) types.push(readNumber());
     for (let i = 0; section === CODE_SECTION && i < count; i++) {
@@ -44,12 +56,28 @@ function redirectHash(wasm) {
   const { types, bodies } = readFunctions(wasm);
   // keccak256() is the only caller of the Keccak permutation, which its rotations identify.
   const importCount = Module.imports(new Module(wasm)).filter(one => one.kind === 'function').length;
-  const permutation = importCount + bodies.findIndex(body => [44, 61, 62].every(bits => body.includes(Buffer.from([I64_CONST, bits, I64_ROTL]))));
+  const permutation =
+    importCount +
+    bodies.findIndex(body => [44, 61, 62].every(bits => body.includes(Buffer.from([I64_CONST, bits, I64_ROTL]))));
   const call = Buffer.from([CALL, ...encoded(permutation)]);
   const [index, another] = bodies.flatMap((body, i) => (body.includes(call) ? [i] : []));
   assert(index !== undefined && another === undefined, 'cannot find keccak256() in this solc release');
-  const body = bodies[index].fill(NOP), noLocals = 0;
-  body.set([noLocals, LOCAL_GET, 0, LOCAL_GET, 1, ...TABLE_SIZE, I32_CONST, 1, I32_SUB, CALL_INDIRECT, ...encoded(types[index]), 0]);
+  const body = bodies[index].fill(NOP),
+    noLocals = 0;
+  body.set([
+    noLocals,
+    LOCAL_GET,
+    0,
+    LOCAL_GET,
+    1,
+    ...TABLE_SIZE,
+    I32_CONST,
+    1,
+    I32_SUB,
+    CALL_INDIRECT,
+    ...encoded(types[index]),
+    0,
+  ]);
   body[body.length - 1] = END;
 }
 
@@ -65,7 +93,12 @@ const solc = require('./soljson.js');
 /** @param {number} result The address of 32 bytes. @param {number} input The address of a pointer and a size. */
 function sm3(result, input) {
   const [start, size] = solc.HEAPU32.subarray(input >>> 2);
-  solc.HEAPU8.set(createHash('sm3').update(solc.HEAPU8.subarray(start, start + size)).digest(), result >>> 0);
+  solc.HEAPU8.set(
+    createHash('sm3')
+      .update(solc.HEAPU8.subarray(start, start + size))
+      .digest(),
+    result >>> 0,
+  );
 }
 solc.addFunction(sm3, 'vii');
 module.exports = solc;

@@ -8,12 +8,15 @@ import vue from '@vitejs/plugin-vue';
 function licences() {
   const generateBundle = function (_, bundle) {
     const ids = Object.values(bundle).flatMap(chunk => Object.keys(chunk.modules ?? {}));
-    ids.push(fileURLToPath(new URL('node_modules/lucide-static', import.meta.url)));  // Only icons.css refers to it.
+    ids.push(fileURLToPath(new URL('node_modules/lucide-static', import.meta.url))); // Only icons.css refers to it.
     const folders = new Set(ids.flatMap(id => id.match(/\/.*node_modules\/(?:@[^/]+\/)?[^/]+/) ?? []));
     const texts = [...folders].sort().map(folder => {
       const { name, version, license } = JSON.parse(readFileSync(`${folder}/package.json`, 'utf8'));
       const files = readdirSync(folder).filter(file => /^licen[cs]e/i.test(file));
-      return [`npm: ${name} ${version}, ${license}`, ...files.map(file => readFileSync(`${folder}/${file}`, 'utf8'))].join('\n\n');
+      return [
+        `npm: ${name} ${version}, ${license}`,
+        ...files.map(file => readFileSync(`${folder}/${file}`, 'utf8')),
+      ].join('\n\n');
     });
     this.emitFile({ type: 'asset', fileName: 'licences.txt', source: texts.join('\n\n') });
   };
@@ -30,6 +33,11 @@ export default {
   // The verifier is built from its sources, with this folder's copies of its packages.
   resolve: { alias: { '@hanse/verifier': `${verifier}/index.ts` }, dedupe: ['@noble/curves', '@noble/hashes'] },
   // The library of SM3 asks for Node's crypto only where a browser's is missing.
-  build: { target: 'es2022', reportCompressedSize: false, chunkSizeWarningLimit: 1800, rollupOptions: { input, external: ['crypto'] } },
+  build: {
+    target: 'es2022',
+    reportCompressedSize: false,
+    chunkSizeWarningLimit: 1800,
+    rollupOptions: { input, external: ['crypto'] },
+  },
   server: { proxy: { '/api': node, '/solc': node }, fs: { allow: ['.', verifier] } },
 };

@@ -8,9 +8,16 @@ import type { ContractKind, Match, TransactionSummary } from '../api/types';
 import { t } from '../text/language';
 import { decode, encodeCall, entriesOf, entryOf, reasonOf, withKind, type Entry } from './coding';
 
-export const SYSTEM_CONFIG = builtIn(0x1000), TABLES = builtIn(0x1002), PERMISSIONS = builtIn(0x1005), FILES = builtIn(0x100e);
-export const COMMITTEE_MANAGER = builtIn(0x10001), ACCOUNTS = builtIn(0x10003), COMMITTEE = builtIn(0x10011), PROPOSALS = builtIn(0x10012);
-export const CHANGE = '(uint8 kind, address account, address contract_, string name, string value, uint32 weight, uint8 rate, bool adds)';
+export const SYSTEM_CONFIG = builtIn(0x1000),
+  TABLES = builtIn(0x1002),
+  PERMISSIONS = builtIn(0x1005),
+  FILES = builtIn(0x100e);
+export const COMMITTEE_MANAGER = builtIn(0x10001),
+  ACCOUNTS = builtIn(0x10003),
+  COMMITTEE = builtIn(0x10011),
+  PROPOSALS = builtIn(0x10012);
+export const CHANGE =
+  '(uint8 kind, address account, address contract_, string name, string value, uint32 weight, uint8 rate, bool adds)';
 
 export const TRANSFER_EVENTS = [
   'event Transfer(address indexed from, address indexed to, uint256 amount)',
@@ -74,7 +81,14 @@ const KNOWN = entriesOf([
 export const known = (name: string): Entry => KNOWN.find(one => one.name === name)!;
 
 /** Of a proxy, `abi` has the entries of its implementation too. It is empty where what was saved or deployed is no ABI. */
-export interface Contract { abi: Entry[]; implementation: string | null; kind: ContractKind | null; path: string; verified?: Match | null; implementationVerified?: Match | null }
+export interface Contract {
+  abi: Entry[];
+  implementation: string | null;
+  kind: ContractKind | null;
+  path: string;
+  verified?: Match | null;
+  implementationVerified?: Match | null;
+}
 
 function entriesIn(json: string): Entry[] {
   try {
@@ -96,19 +110,26 @@ export async function readContract(address: string): Promise<Contract> {
   return { ...own, abi: [...abi, ...own.abi], implementationVerified: verified };
 }
 
-export const { get: contractAt, clear: forgetAbis } = groupCache<Contract>(address => readContract(address).catch(() => ({ abi: [], implementation: null, kind: null, path: '' })));
+export const { get: contractAt, clear: forgetAbis } = groupCache<Contract>(address =>
+  readContract(address).catch(() => ({ abi: [], implementation: null, kind: null, path: '' })),
+);
 
 export async function abiOf(address: string | null): Promise<Entry[]> {
   const contract = address ? await contractAt(address) : undefined;
-  return [...contract?.abi ?? [], ...KNOWN, ...contract?.kind === 'stylus' ? withKind(KNOWN, 'stylus') : []];
+  return [...(contract?.abi ?? []), ...KNOWN, ...(contract?.kind === 'stylus' ? withKind(KNOWN, 'stylus') : [])];
 }
 
 /** Like abiOf(), but prefers the implementation that an ERC-1967 proxy had before `block`, if the node still has that state. */
 export async function abiAtBlock(address: string | null, block: number | null): Promise<Entry[]> {
   const IMPLEMENTATION_SLOT = '0x360894a13ba1a3210667c828492db98dca3e2076cc3735a920a3ca505d382bbc';
   if (!address || !block || !(await contractAt(address)).implementation) return abiOf(address);
-  const slot = await web3<string>('eth_getStorageAt', address, IMPLEMENTATION_SLOT, `0x${(block - 1).toString(16)}`).catch(() => '0x0');
-  return [...BigInt(slot) ? (await contractAt(`0x${slot.slice(-40)}`)).abi : [], ...await abiOf(address)];
+  const slot = await web3<string>(
+    'eth_getStorageAt',
+    address,
+    IMPLEMENTATION_SLOT,
+    `0x${(block - 1).toString(16)}`,
+  ).catch(() => '0x0');
+  return [...(BigInt(slot) ? (await contractAt(`0x${slot.slice(-40)}`)).abi : []), ...(await abiOf(address))];
 }
 
 /** Returns the address whose ABI decodes a transaction. For a link, that is its current target, which may not be the contract that ran. */
@@ -131,13 +152,23 @@ export async function explained<Answer>(asked: Promise<Answer>, abi: Entry[]): P
 /** Asks a contract, by a line like `count(string) returns (uint32)`. */
 export async function read<Values extends unknown[]>(to: string, line: string, ...values: unknown[]): Promise<Values> {
   const entry = entryOf(`function ${line}`);
-  return decode(entry.outputs, await explained(web3<string>('eth_call', { to, data: encodeCall(entry, values) }, 'latest'), [])) as Values;
+  return decode(
+    entry.outputs,
+    await explained(web3<string>('eth_call', { to, data: encodeCall(entry, values) }, 'latest'), []),
+  ) as Values;
 }
 
 /** Throws if the path is invalid or already exists. */
 export async function requireUnusedPath(path: string): Promise<void> {
   const NOT_FOUND = -53001n;
   const [code] = await read<[bigint]>(FILES, 'list(string, uint256, uint256) returns (int256)', path, 0, 1);
-  if (code >= 0n) throw new Error(t(`${path} already exists. Choose another path.`, `${path} 已存在，请使用其他路径。`));
-  if (code !== NOT_FOUND) throw new Error(t('Invalid path. Use letters, digits and underscores, with at most 6 levels and 128 characters.', '路径无效：请使用字母、数字和下划线，最多 6 级、128 个字符。'));
+  if (code >= 0n)
+    throw new Error(t(`${path} already exists. Choose another path.`, `${path} 已存在，请使用其他路径。`));
+  if (code !== NOT_FOUND)
+    throw new Error(
+      t(
+        'Invalid path. Use letters, digits and underscores, with at most 6 levels and 128 characters.',
+        '路径无效：请使用字母、数字和下划线，最多 6 级、128 个字符。',
+      ),
+    );
 }

@@ -9,7 +9,8 @@ import { itemsOf, typeOf, type Parameter, type Value } from './values';
 const VALUES_MAX = 100_000;
 
 const malformed = (): Error => new Error(t('the SCALE data does not match the ABI', 'SCALE 数据与 ABI 不匹配'));
-const littleEndian = (value: bigint | number, size: number): string => hexlify(getBytes(toBeHex(value, size)).reverse());
+const littleEndian = (value: bigint | number, size: number): string =>
+  hexlify(getBytes(toBeHex(value, size)).reverse());
 
 /** Returns the encoded size of an integer, bool, address or fixed byte array. Throws for any other type. */
 export function scaleSizeOf(parameter: Parameter): number {
@@ -31,18 +32,25 @@ function encodeValue(parameter: Parameter, value: Value): string {
   if (Array.isArray(value)) {
     const list = itemsOf(parameter);
     if (!list) return encodeScale(parameter.components!, value);
-    return concat([list.length === undefined ? encodeLength(value.length) : '0x', ...value.map(item => encodeValue(list.item, item))]);
+    return concat([
+      list.length === undefined ? encodeLength(value.length) : '0x',
+      ...value.map(item => encodeValue(list.item, item)),
+    ]);
   }
   if (typeof value === 'string') {
     const bytes = parameter.type === 'string' ? hexlify(toUtf8Bytes(value)) : value;
-    return parameter.type === 'string' || parameter.type === 'bytes' ? concat([encodeLength(dataLength(bytes)), bytes]) : bytes;
+    return parameter.type === 'string' || parameter.type === 'bytes'
+      ? concat([encodeLength(dataLength(bytes)), bytes])
+      : bytes;
   }
-  const size = scaleSizeOf(parameter), bits = BigInt.asUintN(8 * size, BigInt(value));
+  const size = scaleSizeOf(parameter),
+    bits = BigInt.asUintN(8 * size, BigInt(value));
   return size === 32 ? toBeHex(bits, size) : littleEndian(bits, size);
 }
 
 /** The values must be valid for their types, as `valueOf` returns them. */
-export const encodeScale = (parameters: Parameter[], values: Value[]): string => concat(parameters.map((one, i) => encodeValue(one, values[i])));
+export const encodeScale = (parameters: Parameter[], values: Value[]): string =>
+  concat(parameters.map((one, i) => encodeValue(one, values[i])));
 
 class Reader {
   private valueCount = 0;
@@ -54,7 +62,8 @@ class Reader {
     const list = itemsOf(parameter);
     if (list) return this.readList(list.item, list.length ?? this.readLength());
     if (parameter.components) return parameter.components.map(one => this.readValue(one));
-    if (parameter.type === 'string') return new TextDecoder('utf-8', { ignoreBOM: true }).decode(this.readBytes(this.readLength()));
+    if (parameter.type === 'string')
+      return new TextDecoder('utf-8', { ignoreBOM: true }).decode(this.readBytes(this.readLength()));
     if (parameter.type === 'bytes') return hexlify(this.readBytes(this.readLength()));
     const bytes = this.readBytes(scaleSizeOf(parameter));
     if (parameter.type === 'bool') {

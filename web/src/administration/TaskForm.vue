@@ -22,32 +22,56 @@ import type { Parameter, Task } from './tasks';
 
 const props = defineProps<{ task: Task; initial?: Record<string, string>; button?: string }>();
 const emit = defineEmits<{ finished: [] }>();
-const defaultOf = (name: string): string => (name === 'group' && !TASKS_FOR_ALL_GROUPS.includes(props.task.name) ? group.value : '');
-const fields = reactive(Object.fromEntries(props.task.parameters.map(({ name }) => [name, props.initial?.[name] || defaultOf(name)])));
-const action = useAction(), isConfirming = ref(false), jobId = ref(0), confirmedCommand = ref('');
+const defaultOf = (name: string): string =>
+  name === 'group' && !TASKS_FOR_ALL_GROUPS.includes(props.task.name) ? group.value : '';
+const fields = reactive(
+  Object.fromEntries(props.task.parameters.map(({ name }) => [name, props.initial?.[name] || defaultOf(name)])),
+);
+const action = useAction(),
+  isConfirming = ref(false),
+  jobId = ref(0),
+  confirmedCommand = ref('');
 
 const labelOf = (name: string): string => presentationOf(props.task.name, name).label;
-const advanced = computed(() => props.task.parameters.filter(one => presentationOf(props.task.name, one.name).isAdvanced));
+const advanced = computed(() =>
+  props.task.parameters.filter(one => presentationOf(props.task.name, one.name).isAdvanced),
+);
 const basic = computed(() => props.task.parameters.filter(one => !advanced.value.includes(one)));
 const filled = computed(() => props.task.parameters.filter(one => fields[one.name].trim()));
 const uploads = computed(() => filled.value.filter(one => one.type === 'upload'));
 const member = computed(() => status.value?.members.find(one => one.id === fields.node));
 
-const valueOf = ({ name, is_list: isList }: Parameter): string | string[] => (isList ? fields[name].split(/[\s,，]+/).filter(Boolean) : fields[name].trim());
-const values = computed(() => Object.fromEntries(filled.value.filter(one => one.type !== 'upload' && one.type !== 'password').map(one => [one.name, valueOf(one)])));
+const valueOf = ({ name, is_list: isList }: Parameter): string | string[] =>
+  isList ? fields[name].split(/[\s,，]+/).filter(Boolean) : fields[name].trim();
+const values = computed(() =>
+  Object.fromEntries(
+    filled.value.filter(one => one.type !== 'upload' && one.type !== 'password').map(one => [one.name, valueOf(one)]),
+  ),
+);
 
 async function readCommand(): Promise<string> {
   const file = uploads.value.map(one => [one.name, '']);
-  const response = await call<{ arguments: string[] }>('task-command', { name: props.task.name, values: values.value, file });
+  const response = await call<{ arguments: string[] }>('task-command', {
+    name: props.task.name,
+    values: values.value,
+    file,
+  });
   return command(...response.arguments);
 }
 const preview = useQuery(readCommand, [values]);
 const error = computed(() => (preview.error || action.error).replace(/^\w+(?=: )/, labelOf));
 
 async function start(): Promise<void> {
-  const confirm = isConfirming.value, file = uploads.value.map(one => [one.name, fields[one.name]]);
+  const confirm = isConfirming.value,
+    file = uploads.value.map(one => [one.name, fields[one.name]]);
   isConfirming.value = false;
-  const job = await call<{ id: number }>('start-task', { name: props.task.name, values: values.value, file: file.length ? file : undefined, password: fields.password, confirm });
+  const job = await call<{ id: number }>('start-task', {
+    name: props.task.name,
+    values: values.value,
+    file: file.length ? file : undefined,
+    password: fields.password,
+    confirm,
+  });
   jobId.value = job.id;
   if (fields.password) fields.password = '';
 }
@@ -71,19 +95,31 @@ async function submit(): Promise<void> {
     <div v-if="basic.length" class="task-fields">
       <TaskField v-for="one in basic" :key="one.name" v-model="fields[one.name]" :task="task.name" :parameter="one" />
     </div>
-    <p v-if="member" class="faint">{{ t(`This is the ID of ${visible(member.name)}.`, `这是 ${visible(member.name)} 的节点 ID。`) }}</p>
+    <p v-if="member" class="faint">
+      {{ t(`This is the ID of ${visible(member.name)}.`, `这是 ${visible(member.name)} 的节点 ID。`) }}
+    </p>
     <details v-if="advanced.length">
       <summary>{{ t('More options', '更多选项') }}</summary>
       <div class="task-fields">
-        <TaskField v-for="one in advanced" :key="one.name" v-model="fields[one.name]" :task="task.name" :parameter="one" />
+        <TaskField
+          v-for="one in advanced"
+          :key="one.name"
+          v-model="fields[one.name]"
+          :task="task.name"
+          :parameter="one" />
       </div>
     </details>
     <ErrorNote :error="error" />
     <SameAs v-if="preview.value && !preview.error" :command="preview.value" is-open />
-    <div v-if="task.is_enabled"><NButton type="primary" attr-type="submit" :disabled="action.isBusy">{{ button ?? t('Run', '执行') }}</NButton></div>
+    <div v-if="task.is_enabled">
+      <NButton type="primary" attr-type="submit" :disabled="action.isBusy">{{ button ?? t('Run', '执行') }}</NButton>
+    </div>
   </form>
   <JobOutput v-if="jobId" :id="jobId" :key="jobId" class="item" @finished="emit('finished')" />
-  <ModalDialog :title="titleOf(task.name) + (member ? `: ${visible(member.name)}` : '')" :is-open="isConfirming" @close="isConfirming = false">
+  <ModalDialog
+    :title="titleOf(task.name) + (member ? `: ${visible(member.name)}` : '')"
+    :is-open="isConfirming"
+    @close="isConfirming = false">
     <p class="note warning">{{ descriptionOf(task.name) }}</p>
     <p v-if="fields.force" class="note error">{{ labelOf('force') }}</p>
     <SameAs :command="confirmedCommand" is-open />
@@ -95,5 +131,9 @@ async function submit(): Promise<void> {
 </template>
 
 <style scoped>
-.task-fields { display: grid; grid-template-columns: repeat(auto-fill, minmax(min(300px, 100%), 1fr)); gap: 10px 16px; }
+.task-fields {
+  display: grid;
+  grid-template-columns: repeat(auto-fill, minmax(min(300px, 100%), 1fr));
+  gap: 10px 16px;
+}
 </style>

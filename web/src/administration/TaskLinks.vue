@@ -16,5 +16,7 @@ defineProps<{ tasks: string[] }>();
 </template>
 
 <style scoped>
-p { column-gap: 20px; }
+p {
+  column-gap: 20px;
+}
 </style>

@@ -12,11 +12,29 @@ export interface Parameter {
   is_required: boolean;
   is_list: boolean;
 }
-export interface Task { name: string; is_enabled: boolean; is_dangerous: boolean; parameters: Parameter[] }
-export interface JobSummary { id: number; task: string; user: string; started_ms: number; state: 'running' | 'succeeded' | 'failed' }
-export interface Job extends JobSummary { arguments: string[]; error: string; output: string | null; files: Record<string, string> }
+export interface Task {
+  name: string;
+  is_enabled: boolean;
+  is_dangerous: boolean;
+  parameters: Parameter[];
+}
+export interface JobSummary {
+  id: number;
+  task: string;
+  user: string;
+  started_ms: number;
+  state: 'running' | 'succeeded' | 'failed';
+}
+export interface Job extends JobSummary {
+  arguments: string[];
+  error: string;
+  output: string | null;
+  files: Record<string, string>;
+}
 
-export const useTasks = (): Query<Task[] | undefined> => useQuery(async () => (may('admin') ? call<Task[]>('tasks') : undefined), [() => may('admin')]);
+export const useTasks = (): Query<Task[] | undefined> =>
+  useQuery(async () => (may('admin') ? call<Task[]>('tasks') : undefined), [() => may('admin')]);
 
 /** Links to a task's form. The page accepts initial values for `node` and `group`. */
-export const taskLink = (task: string, values: Record<string, string> = {}): string => link(`administration?${new URLSearchParams({ task, ...values })}`);
+export const taskLink = (task: string, values: Record<string, string> = {}): string =>
+  link(`administration?${new URLSearchParams({ task, ...values })}`);

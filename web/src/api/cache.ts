@@ -7,7 +7,10 @@ import { group } from './node';
 const LIFETIME_MS = 10_000;
 
 /** Shares the result of `read` among the components that ask for the same key of the current group at about the same time. */
-export function groupCache<Value>(read: (key: string) => Promise<Value>): { get: (key: string) => Promise<Value>; clear: () => void } {
+export function groupCache<Value>(read: (key: string) => Promise<Value>): {
+  get: (key: string) => Promise<Value>;
+  clear: () => void;
+} {
   const entries = new Map<string, { at: number; value: Promise<Value> }>();
   const clear = (): void => entries.clear();
   function get(key: string): Promise<Value> {

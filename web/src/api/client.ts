@@ -7,7 +7,13 @@ import { t } from '../text/language';
 export type Arguments = Record<string, unknown>;
 
 export class ApiError extends Error {
-  constructor(message: string, readonly status: number, readonly data = '0x') { super(message); }
+  constructor(
+    message: string,
+    readonly status: number,
+    readonly data = '0x',
+  ) {
+    super(message);
+  }
 }
 
 export const isOffline = ref(false);
@@ -27,14 +33,24 @@ function takeToken(): void {
   wantedLogin.value?.end(true);
   generation.value++;
 }
-addEventListener('storage', event => { if (event.key === 'token') takeToken(); });
+addEventListener('storage', event => {
+  if (event.key === 'token') takeToken();
+});
 
 /** False: the user declined. */
 export function askForLogin(): Promise<boolean> {
   if (!wantedLogin.value) {
     let resolve: (goesOn: boolean) => void;
-    const ended = new Promise<boolean>(given => { resolve = given; });
-    wantedLogin.value = { ended, end: goesOn => { wantedLogin.value = undefined; resolve(goesOn); } };
+    const ended = new Promise<boolean>(given => {
+      resolve = given;
+    });
+    wantedLogin.value = {
+      ended,
+      end: goesOn => {
+        wantedLogin.value = undefined;
+        resolve(goesOn);
+      },
+    };
   }
   return wantedLogin.value.ended;
 }
@@ -55,8 +71,9 @@ async function post(method: string, given: Arguments): Promise<Response> {
 
 export async function call<Answer>(method: string, given: Arguments = {}): Promise<Answer> {
   let response = await post(method, given);
-  while (response.status === 401 && await askForLogin()) response = await post(method, given);
-  if (!response.headers.get('Content-Type')?.includes('json')) throw new ApiError(await response.text(), response.status);
+  while (response.status === 401 && (await askForLogin())) response = await post(method, given);
+  if (!response.headers.get('Content-Type')?.includes('json'))
+    throw new ApiError(await response.text(), response.status);
   const answer = await response.json();
   if (!response.ok) throw new ApiError(answer.error.text, response.status);
   return answer;

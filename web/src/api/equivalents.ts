@@ -11,7 +11,8 @@ export function quoted(word: string): string {
   if (/^[\w@%+:,./-][\w@%+=:,./-]*$/.test(word)) return word;
   if (!UNSEEN.test(word)) return `'${word.replaceAll("'", "'\\''")}'`;
   const byte = (value: number): string => `\\x${value.toString(16).padStart(2, '0')}`;
-  const escaped = (letter: string): string => (UNSEEN.test(letter) || "'\\!".includes(letter) ? [...new TextEncoder().encode(letter)].map(byte).join('') : letter);
+  const escaped = (letter: string): string =>
+    UNSEEN.test(letter) || "'\\!".includes(letter) ? [...new TextEncoder().encode(letter)].map(byte).join('') : letter;
   return `$'${[...word].map(escaped).join('')}'`;
 }
 
@@ -25,14 +26,23 @@ export function groupOptions(needsNativePort = false): string[] {
   return ['--group', group.value, ...(native ? ['--rpc', `http://${native}`] : [])];
 }
 
-const givenOnly = (given: Arguments): [string, unknown][] => Object.entries(given).filter(([, value]) => value !== undefined);
+const givenOnly = (given: Arguments): [string, unknown][] =>
+  Object.entries(given).filter(([, value]) => value !== undefined);
 
 export function consoleCommand(method: string, given: Arguments): string {
-  const text = (value: unknown): string => (typeof value === 'string' ? value.replace(/^@/, '@@') : JSON.stringify(value));
-  return command('console', folder(), method, ...givenOnly(given).map(([name, value]) => `${name}=${SECRETS.includes(name) ? '-' : text(value)}`));
+  const text = (value: unknown): string =>
+    typeof value === 'string' ? value.replace(/^@/, '@@') : JSON.stringify(value);
+  return command(
+    'console',
+    folder(),
+    method,
+    ...givenOnly(given).map(([name, value]) => `${name}=${SECRETS.includes(name) ? '-' : text(value)}`),
+  );
 }
 
 export function request(method: string, given: Arguments): string {
-  const shown = Object.fromEntries(givenOnly(given).map(([name, value]) => [name, SECRETS.includes(name) ? '…' : value]));
+  const shown = Object.fromEntries(
+    givenOnly(given).map(([name, value]) => [name, SECRETS.includes(name) ? '…' : value]),
+  );
   return `curl ${quoted(`${location.origin}/api/v1/${method}`)}${token() ? ' -H "Authorization: Bearer $TOKEN"' : ''} -d ${quoted(JSON.stringify(shown))}`;
 }

@@ -17,7 +17,8 @@ export const head = computed(() => status.value?.hash);
 
 /** The last indexed block while the index is far behind the chain. A development chain is indexed only on demand. */
 export const indexProgress = computed(() => {
-  const LAG_MAX = 200, { number = 0, tokens_indexed: indexed = null } = status.value ?? {};
+  const LAG_MAX = 200,
+    { number = 0, tokens_indexed: indexed = null } = status.value ?? {};
   return indexed !== null && number - indexed > LAG_MAX && !session.value?.is_development ? indexed : undefined;
 });
 
@@ -29,17 +30,32 @@ export const setting = (key: string): string | undefined => status.value?.settin
 export const link = (path: string, of = group.value): string => `/${encodeURIComponent(of || '-')}/${path}`;
 export const nameOf = (address: string): string => visible(labels.value.get(address.toLowerCase()) ?? short(address));
 
-export const callGroup = <Answer>(method: string, given: Arguments = {}): Promise<Answer> => call(method, { group: group.value, ...given });
+export const callGroup = <Answer>(method: string, given: Arguments = {}): Promise<Answer> =>
+  call(method, { group: group.value, ...given });
 
 export async function web3<Answer>(method: string, ...params: unknown[]): Promise<Answer> {
-  const { result, error } = await callGroup<{ result: Answer; error?: { message: string; data?: string } }>(`web3/${method}`, { params });
+  const { result, error } = await callGroup<{ result: Answer; error?: { message: string; data?: string } }>(
+    `web3/${method}`,
+    { params },
+  );
   if (error) throw new ApiError(error.message, 200, error.data);
   return result;
 }
 
 export const builtIn = (number: number): string => `0x${number.toString(16).padStart(40, '0')}`;
-export const BUILT_IN_NAMES = new Map(Object.entries({ SystemConfig: 0x1000, TableManager: 0x1002, Consensus: 0x1003, ContractAuth: 0x1005, BFS: 0x100e,
-  WorkingSealerManager: 0x100b, DagTransfer: 0x100c, CommitteeManager: 0x10001, AccountManager: 0x10003 }).map(([name, number]) => [builtIn(number), name]));
+export const BUILT_IN_NAMES = new Map(
+  Object.entries({
+    SystemConfig: 0x1000,
+    TableManager: 0x1002,
+    Consensus: 0x1003,
+    ContractAuth: 0x1005,
+    BFS: 0x100e,
+    WorkingSealerManager: 0x100b,
+    DagTransfer: 0x100c,
+    CommitteeManager: 0x10001,
+    AccountManager: 0x10003,
+  }).map(([name, number]) => [builtIn(number), name]),
+);
 let labelsReadAt = 0;
 
 export async function readLabels(): Promise<void> {
@@ -62,7 +78,12 @@ export async function readSession(): Promise<void> {
     known = await fetchSession();
   }
   // Another chain answers at this address: nothing that the page holds is true of it.
-  if (known.groups?.some(one => session.value?.groups?.some(before => before.id === one.id && before.genesis !== one.genesis))) location.reload();
+  if (
+    known.groups?.some(one =>
+      session.value?.groups?.some(before => before.id === one.id && before.genesis !== one.genesis),
+    )
+  )
+    location.reload();
   session.value = known;
   if (!group.value || group.value === '-') group.value = known.groups?.[0]?.id ?? '';
 }
@@ -71,7 +92,8 @@ let readFor = '';
 
 export async function refresh(): Promise<void> {
   try {
-    const wanted = `${generation.value} ${group.value}`, isNew = wanted !== readFor;
+    const wanted = `${generation.value} ${group.value}`,
+      isNew = wanted !== readFor;
     if (isNew) await readSession();
     const now = await callGroup<Status>('status');
     if (status.value && status.value.started_ms !== now.started_ms) generation.value++;
@@ -86,8 +108,16 @@ export async function refresh(): Promise<void> {
 }
 
 export async function follow(): Promise<never> {
-  watch(group, () => { status.value = undefined; }, { flush: 'sync' });
-  watch([group, generation], () => { if (session.value) void refresh(); });
+  watch(
+    group,
+    () => {
+      status.value = undefined;
+    },
+    { flush: 'sync' },
+  );
+  watch([group, generation], () => {
+    if (session.value) void refresh();
+  });
   for (;;) {
     if (!document.hidden || !session.value) await refresh();
     await new Promise(done => setTimeout(done, 1_000));

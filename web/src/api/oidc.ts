@@ -7,7 +7,10 @@ import { messageOf } from '../text/format';
 import { t } from '../text/language';
 import { askForLogin, call, setToken } from './client';
 
-interface Pending { ticket: string; route: string }
+interface Pending {
+  ticket: string;
+  route: string;
+}
 
 export const oidcError = ref('');
 
@@ -27,7 +30,13 @@ const response = takeResponse();
 export async function startOidcLogin(): Promise<void> {
   const started = await call<{ url: string; ticket: string; redirect_url: string }>('login-oidc-start');
   const { origin } = new URL(started.redirect_url);
-  if (origin !== location.origin) throw new Error(t(`This login works only at ${origin}. Open the console there.`, `此登录方式仅适用于 ${origin}，请在该地址打开控制台。`));
+  if (origin !== location.origin)
+    throw new Error(
+      t(
+        `This login works only at ${origin}. Open the console there.`,
+        `此登录方式仅适用于 ${origin}，请在该地址打开控制台。`,
+      ),
+    );
   sessionStorage.setItem('oidc', JSON.stringify({ ticket: started.ticket, route: location.hash }));
   location.assign(started.url);
 }
@@ -37,8 +46,16 @@ export async function finishOidcLogin(): Promise<void> {
   if (!response) return;
   const { query, pending } = response;
   try {
-    if (!pending) throw new Error(t('This login was not started in this browser tab. Try again.', '本次登录不是从此标签页发起的，请重试。'));
-    const given = { ticket: pending.ticket, state: query.get('state'), code: query.get('code'), error: query.get('error') };
+    if (!pending)
+      throw new Error(
+        t('This login was not started in this browser tab. Try again.', '本次登录不是从此标签页发起的，请重试。'),
+      );
+    const given = {
+      ticket: pending.ticket,
+      state: query.get('state'),
+      code: query.get('code'),
+      error: query.get('error'),
+    };
     setToken((await call<{ token: string }>('login-oidc', given)).token);
   } catch (error) {
     oidcError.value = messageOf(error);

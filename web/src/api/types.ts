@@ -5,7 +5,10 @@
 export type Role = 'none' | 'viewer' | 'developer' | 'admin';
 
 /** The labels of the identity providers that are configured. */
-export interface Providers { oidc?: string; ldap?: string }
+export interface Providers {
+  oidc?: string;
+  ldap?: string;
+}
 
 /** Without a role it has only the first three members. */
 export interface Session {
@@ -33,10 +36,19 @@ export interface Member {
   weight: number;
   is_self: boolean;
   is_leader: boolean;
-  number: number | null;  // null: not connected
+  number: number | null; // null: not connected
 }
 
-export interface Alert { key: string; kind: string; level: 'warning' | 'error'; group: string; text: string; fix: string; runbook: string; since_ms: number }
+export interface Alert {
+  key: string;
+  kind: string;
+  level: 'warning' | 'error';
+  group: string;
+  text: string;
+  fix: string;
+  runbook: string;
+  since_ms: number;
+}
 
 export interface Status {
   group: string;
@@ -69,9 +81,21 @@ export type Match = 'exact' | 'partial';
 
 export type Cursor = number | string;
 /** Lists of token balances also state which blocks they cover. */
-export interface Page<Item> { items: Item[]; older: Cursor | null; first_block?: number; last_block?: number }
+export interface Page<Item> {
+  items: Item[];
+  older: Cursor | null;
+  first_block?: number;
+  last_block?: number;
+}
 
-export interface BlockSummary { number: number; hash: string; time_ms: number; transaction_count: number; gas_used: number; proposer: string }
+export interface BlockSummary {
+  number: number;
+  hash: string;
+  time_ms: number;
+  transaction_count: number;
+  gas_used: number;
+  proposer: string;
+}
 
 export interface Block extends BlockSummary {
   web3_hash: string;
@@ -84,14 +108,20 @@ export interface Block extends BlockSummary {
   sealers: { id: string; name: string; weight: number; has_signed: boolean }[];
 }
 
-export interface LogEntry { place: number; address: string; topics: string[]; data: string; data_size: number }
+export interface LogEntry {
+  place: number;
+  address: string;
+  topics: string[];
+  data: string;
+  data_size: number;
+}
 
 /** Of one that waits, `block` is null and the members after it are missing. */
 export interface TransactionSummary {
   hash: string;
   from: string;
   to: string | null;
-  path: string;  // If it is not empty, the sender named this path, and the input and output are SCALE-encoded.
+  path: string; // If it is not empty, the sender named this path, and the input and output are SCALE-encoded.
   value: string;
   input: string;
   block: number | null;
@@ -103,7 +133,14 @@ export interface TransactionSummary {
   events?: LogEntry[];
 }
 
-export interface Transaction extends TransactionSummary { is_native: boolean; nonce: string; gas_limit: number; gas_price: string; output: string; message: string }
+export interface Transaction extends TransactionSummary {
+  is_native: boolean;
+  nonce: string;
+  gas_limit: number;
+  gas_price: string;
+  output: string;
+  message: string;
+}
 
 export interface Network {
   neighbours: { address: string; certificate: string; nodes: { group: string; id: string; name: string }[] }[];

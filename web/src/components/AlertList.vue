@@ -11,9 +11,15 @@ defineProps<{ alerts: Alert[] }>();
 
 <template>
   <div v-for="alert in alerts" :key="alert.key" class="note" :class="alert.level" :data-alert="alert.kind">
-    <p class="row spread"><strong>{{ word(alert.kind) }}</strong>{{ ' ' }}<span class="faint">{{ alert.group }} {{ word(alert.level) }} · {{ time(alert.since_ms) }}</span></p>
+    <p class="row spread">
+      <strong>
+        {{ word(alert.kind) }} </strong>{{ ' '
+      }}<span class="faint">{{ alert.group }} {{ word(alert.level) }} · {{ time(alert.since_ms) }}</span>
+    </p>
     <p lang="en">{{ visible(alert.text) }}</p>
     <p v-if="alert.fix" lang="en" class="faint">{{ visible(alert.fix) }}</p>
-    <p class="faint">{{ t('Runbook:', '处理指南：') }} <code>{{ alert.runbook }}</code></p>
+    <p class="faint">
+      {{ t('Runbook:', '处理指南：') }} <code>{{ alert.runbook }}</code>
+    </p>
   </div>
 </template>

@@ -13,9 +13,17 @@ import ErrorNote from './ErrorNote.vue';
 import ModalDialog from './ModalDialog.vue';
 import SameAs from './SameAs.vue';
 
-const props = defineProps<{ method: string; given: Arguments; button: string; subject: string; command?: string; success?: string }>();
+const props = defineProps<{
+  method: string;
+  given: Arguments;
+  button: string;
+  subject: string;
+  command?: string;
+  success?: string;
+}>();
 const emit = defineEmits<{ open: []; done: [] }>();
-const isOpen = ref(false), action = useAction();
+const isOpen = ref(false),
+  action = useAction();
 
 function open(): void {
   Object.assign(action, { error: '', isDone: false });
@@ -23,10 +31,11 @@ function open(): void {
   emit('open');
 }
 
-const act = (): Promise<void> => action.run(async () => {
-  await call(props.method, props.given).finally(() => emit('done'));
-  isOpen.value = Boolean(props.success);
-});
+const act = (): Promise<void> =>
+  action.run(async () => {
+    await call(props.method, props.given).finally(() => emit('done'));
+    isOpen.value = Boolean(props.success);
+  });
 </script>
 
 <template>

@@ -23,18 +23,30 @@ export interface FormField {
   when?: (values: Record<string, string>) => boolean;
 }
 
-const props = defineProps<{ method: string; fields: FormField[]; button: string; fixed?: Arguments; command?: (given: Arguments) => string }>();
+const props = defineProps<{
+  method: string;
+  fields: FormField[];
+  button: string;
+  fixed?: Arguments;
+  command?: (given: Arguments) => string;
+}>();
 const emit = defineEmits<{ done: [answer: unknown] }>();
 
-const values = reactive(Object.fromEntries(props.fields.map(field => [field.name, field.first ?? [field.choices?.[0] ?? ''].flat()[0]])));
+const values = reactive(
+  Object.fromEntries(props.fields.map(field => [field.name, field.first ?? [field.choices?.[0] ?? ''].flat()[0]])),
+);
 const shown = computed(() => props.fields.filter(field => field.when?.(values) ?? true));
-const given = computed(() => ({ ...props.fixed, ...Object.fromEntries(shown.value.map(field => [field.name, values[field.name] || undefined])) }));
+const given = computed(() => ({
+  ...props.fixed,
+  ...Object.fromEntries(shown.value.map(field => [field.name, values[field.name] || undefined])),
+}));
 const action = useAction();
 
-const submit = (): Promise<void> => action.run(async () => {
-  emit('done', await call(props.method, given.value));
-  for (const field of props.fields) if (field.type === 'password') values[field.name] = '';
-});
+const submit = (): Promise<void> =>
+  action.run(async () => {
+    emit('done', await call(props.method, given.value));
+    for (const field of props.fields) if (field.type === 'password') values[field.name] = '';
+  });
 </script>
 
 <template>
@@ -42,7 +54,13 @@ const submit = (): Promise<void> => action.run(async () => {
     <div class="row fields">
       <template v-for="field in shown" :key="field.name">
         <ChoiceField v-if="field.choices" v-model="values[field.name]" :label="field.label" :choices="field.choices" />
-        <TextField v-else v-model="values[field.name]" :label="field.label" :hint="field.hint" :type="field.type" :autocomplete="field.type === 'password' ? 'new-password' : 'off'" />
+        <TextField
+          v-else
+          v-model="values[field.name]"
+          :label="field.label"
+          :hint="field.hint"
+          :type="field.type"
+          :autocomplete="field.type === 'password' ? 'new-password' : 'off'" />
       </template>
       <NButton type="primary" attr-type="submit" :disabled="action.isBusy">{{ button }}</NButton>
     </div>

@@ -13,9 +13,20 @@ defineProps<{ blocks?: BlockSummary[]; isBrief?: boolean }>();
 </script>
 
 <template>
-  <DataTable :label="t('Blocks', '区块')" :count="blocks?.length" :heads="[t('Block', '区块'), t('Time', '时间'), t('Transactions', '交易数'), t('Proposer', '出块节点'), ...isBrief ? [] : ['Gas', t('Hash', '哈希')]]">
+  <DataTable
+    :label="t('Blocks', '区块')"
+    :count="blocks?.length"
+    :heads="[
+      t('Block', '区块'),
+      t('Time', '时间'),
+      t('Transactions', '交易数'),
+      t('Proposer', '出块节点'),
+      ...(isBrief ? [] : ['Gas', t('Hash', '哈希')]),
+    ]">
     <tr v-for="block in blocks" :key="block.hash" :data-block="block.number">
-      <td><RouterLink :to="link(`block/${block.number}`)">#{{ count(block.number) }}</RouterLink></td>
+      <td>
+        <RouterLink :to="link(`block/${block.number}`)">#{{ count(block.number) }}</RouterLink>
+      </td>
       <td><TimeStamp :ms="block.time_ms" :is-brief="isBrief" /></td>
       <td>{{ count(block.transaction_count) }}</td>
       <td>{{ visible(block.proposer) || t('genesis', '创世块') }}</td>

@@ -12,7 +12,12 @@ const chosen = defineModel<string>({ required: true });
   <label class="field">
     <span>{{ label }}</span>
     <select v-model="chosen" :aria-label="label">
-      <option v-for="[value, shown] in choices.map(one => (typeof one === 'string' ? [one, word(one)] : one))" :key="value" :value="value">{{ shown }}</option>
+      <option
+        v-for="[value, shown] in choices.map(one => (typeof one === 'string' ? [one, word(one)] : one))"
+        :key="value"
+        :value="value">
+        {{ shown }}
+      </option>
     </select>
   </label>
 </template>

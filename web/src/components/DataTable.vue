@@ -9,13 +9,19 @@ defineProps<{ label: string; heads: string[]; count: number | undefined; empty?:
 
 <template>
   <div v-if="count" class="scrolls" role="group" :aria-label="label" tabindex="0">
-    <table :class="{ wide: heads.length > 3 }" :style="Object.fromEntries(heads.map((head, i) => [`--head-${i + 1}`, JSON.stringify(head)]))">
+    <table
+      :class="{ wide: heads.length > 3 }"
+      :style="Object.fromEntries(heads.map((head, i) => [`--head-${i + 1}`, JSON.stringify(head)]))">
       <thead>
         <tr>
-          <th v-for="(head, i) in heads" :key="i" scope="col"><span :class="{ unseen: !head }">{{ head || t('Actions', '操作') }}</span></th>
+          <th v-for="(head, i) in heads" :key="i" scope="col">
+            <span :class="{ unseen: !head }">{{ head || t('Actions', '操作') }}</span>
+          </th>
         </tr>
       </thead>
-      <tbody><slot /></tbody>
+      <tbody>
+        <slot />
+      </tbody>
     </table>
   </div>
   <p v-else-if="count === 0" class="empty">{{ empty ?? t('No data.', '暂无数据。') }}</p>

@@ -16,11 +16,17 @@ const decoded = useQuery(async () => decodeEvent(await abiOf(props.event.address
 
 <template>
   <div v-if="decoded.value !== undefined" class="stack item" data-event>
-    <p class="row wraps"><strong>{{ decoded.value ? visible(decoded.value.entry.name) : t('Not decoded', '未解码') }}</strong>{{ ' ' }}<AddressLink :address="event.address" /> <slot /></p>
+    <p class="row wraps">
+      <strong>
+        {{ decoded.value ? visible(decoded.value.entry.name) : t('Not decoded', '未解码') }} </strong>{{ ' '
+      }}<AddressLink :address="event.address" /> <slot />
+    </p>
     <ValueList v-if="decoded.value" :values="decoded.value.values" />
     <template v-else>
       <pre tabindex="0">{{ [...event.topics, event.data].join('\n') }}</pre>
-      <p v-if="isTruncated(event)" class="faint">{{ t('Truncated. Full size:', '内容已截断，完整大小：') }} {{ bytes(event.data_size) }}</p>
+      <p v-if="isTruncated(event)" class="faint">
+        {{ t('Truncated. Full size:', '内容已截断，完整大小：') }} {{ bytes(event.data_size) }}
+      </p>
     </template>
   </div>
 </template>

@@ -11,14 +11,20 @@ import EventItem from './EventItem.vue';
 import PageTurner from './PageTurner.vue';
 
 const props = defineProps<{ address: string }>();
-const pages = usePages<TransactionSummary>('transactions', () => ({ address: props.address, only: 'events', count: 10 }));
-const wanted = (one: TransactionSummary): LogEntry[] => (one.events ?? []).filter(event => event.address === props.address).reverse();
+const pages = usePages<TransactionSummary>('transactions', () => ({
+  address: props.address,
+  only: 'events',
+  count: 10,
+}));
+const wanted = (one: TransactionSummary): LogEntry[] =>
+  (one.events ?? []).filter(event => event.address === props.address).reverse();
 </script>
 
 <template>
   <template v-for="one in pages.query.value?.items" :key="one.hash">
     <EventItem v-for="event in wanted(one)" :key="event.place" :event="event">
-      <RouterLink class="mono" :to="link(`transaction/${one.hash}`)">{{ short(one.hash) }}</RouterLink>{{ ' ' }}<span class="faint">{{ timeWithZone(one.time_ms) }}</span>
+      <RouterLink class="mono" :to="link(`transaction/${one.hash}`)">{{ short(one.hash) }}</RouterLink>{{ ' '
+      }}<span class="faint">{{ timeWithZone(one.time_ms) }}</span>
     </EventItem>
   </template>
   <p v-if="pages.query.value?.items.length === 0" class="faint">{{ t('No data.', '暂无数据。') }}</p>

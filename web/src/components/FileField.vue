@@ -6,12 +6,18 @@ import { readText } from '../text/files';
 import ErrorNote from './ErrorNote.vue';
 
 /** `take` receives the file's text, and `open` the file itself. The field shows any error that they throw. */
-const props = defineProps<{ label: string; take?: (text: string, name: string) => unknown; open?: (file: File) => unknown }>();
+const props = defineProps<{
+  label: string;
+  take?: (text: string, name: string) => unknown;
+  open?: (file: File) => unknown;
+}>();
 const action = useAction();
 
 async function read(event: Event): Promise<void> {
-  const input = event.target as HTMLInputElement, [file] = input.files ?? [];
-  if (file) await action.run(async () => (props.open ? props.open(file) : props.take?.(await readText(file), file.name)));
+  const input = event.target as HTMLInputElement,
+    [file] = input.files ?? [];
+  if (file)
+    await action.run(async () => (props.open ? props.open(file) : props.take?.(await readText(file), file.name)));
   input.value = '';
 }
 </script>
@@ -19,13 +25,17 @@ async function read(event: Event): Promise<void> {
 <template>
   <div class="field">
     <span>{{ label }}</span>
-    <input type="file" :aria-label="label" @change="read">
+    <input type="file" :aria-label="label" @change="read" />
     <ErrorNote :error="action.error" />
   </div>
 </template>
 
 <style scoped>
 /* The input is cleared after each file, so the browser would always show "No file chosen". */
-input { color: transparent; }
-input::file-selector-button { color: var(--text); }
+input {
+  color: transparent;
+}
+input::file-selector-button {
+  color: var(--text);
+}
 </style>

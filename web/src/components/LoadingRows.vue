@@ -10,6 +10,14 @@ import { t } from '../text/language';
 
 <style scoped>
 /* The delay keeps quick responses from flashing. */
-.loading { height: 96px; background: repeating-linear-gradient(var(--inset) 0 20px, transparent 20px 32px); animation: appear .3s .15s both; }
-@keyframes appear { from { opacity: 0; } }
+.loading {
+  height: 96px;
+  background: repeating-linear-gradient(var(--inset) 0 20px, transparent 20px 32px);
+  animation: appear 0.3s 0.15s both;
+}
+@keyframes appear {
+  from {
+    opacity: 0;
+  }
+}
 </style>

@@ -25,24 +25,40 @@ import ValueField from './ValueField.vue';
 import ValueList from './ValueList.vue';
 
 const props = defineProps<{ address: string; entry: Entry }>();
-const typed = shallowRef<Typed[]>(props.entry.inputs.map(one => blank(one))), wei = ref('');
-const answer = shallowRef<Shown[]>(), last = shallowRef<Transaction>(), action = useAction();
+const typed = shallowRef<Typed[]>(props.entry.inputs.map(one => blank(one))),
+  wei = ref('');
+const answer = shallowRef<Shown[]>(),
+  last = shallowRef<Transaction>(),
+  action = useAction();
 
-const token = useQuery(async () => (takesAmount(props.entry) || returnsAmount(props.entry) ? tokenAt(props.address) : null));
+const token = useQuery(async () =>
+  takesAmount(props.entry) || returnsAmount(props.entry) ? tokenAt(props.address) : null,
+);
 const unit = computed(() => (token.value?.decimals === undefined ? undefined : token.value));
 const amountIndex = takesAmount(props.entry) ? props.entry.inputs.length - 1 : -1;
 
-const valueAt = (i: number): Value => valueOf(props.entry.inputs[i], unit.value && i === amountIndex ? inBaseUnits(String(typed.value[i]), unit.value) : typed.value[i]);
+const valueAt = (i: number): Value =>
+  valueOf(
+    props.entry.inputs[i],
+    unit.value && i === amountIndex ? inBaseUnits(String(typed.value[i]), unit.value) : typed.value[i],
+  );
 const values = (): Value[] => props.entry.inputs.map((_, i) => valueAt(i));
-const asked = (): unknown[] => [{ from: account.value?.address, to: props.address, data: encodeCall(props.entry, values()) }, 'latest'];
-const order = (): Order => orderOf(props.address, props.entry, values(), valueOf({ name: 'wei', type: 'uint256' }, wei.value || '0') as bigint);
-const show = (output: string): void => { answer.value = shown(props.entry.outputs, decode(props.entry.outputs, output)); };
+const asked = (): unknown[] => [
+  { from: account.value?.address, to: props.address, data: encodeCall(props.entry, values()) },
+  'latest',
+];
+const order = (): Order =>
+  orderOf(props.address, props.entry, values(), valueOf({ name: 'wei', type: 'uint256' }, wei.value || '0') as bigint);
+const show = (output: string): void => {
+  answer.value = shown(props.entry.outputs, decode(props.entry.outputs, output));
+};
 
-const ask = (): Promise<void> => action.run(async () => {
-  answer.value = undefined;
-  const abi = await abiOf(props.address);
-  show(await explained(web3<string>('eth_call', ...asked()), abi));
-});
+const ask = (): Promise<void> =>
+  action.run(async () => {
+    answer.value = undefined;
+    const abi = await abiOf(props.address);
+    show(await explained(web3<string>('eth_call', ...asked()), abi));
+  });
 
 function showDecided(transaction: Transaction): void {
   last.value = transaction;
@@ -60,35 +76,69 @@ const amount = computed(() => {
 const same = computed(() => {
   try {
     const words = callWords(props.entry, values(), `(${props.entry.outputs.map(typeOf).join(',')})`);
-    const given = { group: group.value, params: asked() }, from = account.value ? ['--from', account.value.address] : [];
+    const given = { group: group.value, params: asked() },
+      from = account.value ? ['--from', account.value.address] : [];
     // The port of FISCO BCOS takes no caller that has not signed.
-    const line = from.length && groupOptions().includes('--group') ? consoleCommand('web3/eth_call', given) : command('contract', 'call', props.address, ...words, ...from, ...groupOptions());
+    const line =
+      from.length && groupOptions().includes('--group')
+        ? consoleCommand('web3/eth_call', given)
+        : command('contract', 'call', props.address, ...words, ...from, ...groupOptions());
     return { command: line, request: request('web3/eth_call', given) };
   } catch {
     return undefined;
   }
 });
-if (onlyReads(props.entry)) watch(typed, () => { answer.value = undefined; });
+if (onlyReads(props.entry))
+  watch(typed, () => {
+    answer.value = undefined;
+  });
 if (onlyReads(props.entry) && !props.entry.inputs.length) void ask();
 </script>
 
 <template>
   <form class="stack" @submit.prevent>
-    <ValueField v-for="(one, i) in entry.inputs" :key="i" :parameter="one" :name="one.name || String(i)" :model-value="typed[i]" @update:model-value="typed = typed.with(i, $event)" />
+    <ValueField
+      v-for="(one, i) in entry.inputs"
+      :key="i"
+      :parameter="one"
+      :name="one.name || String(i)"
+      :model-value="typed[i]"
+      @update:model-value="typed = typed.with(i, $event)" />
     <p v-if="unit && amountIndex >= 0" class="wraps" data-preview>
-      <template v-if="amount !== undefined">= <TokenAmount :of="{ token: address, standard: 'ERC-20', amount }" /><br></template>
-      <span class="faint">{{ t(`Enter an amount such as “12 ${suffixOf(unit)}”. A plain number is in base units (1 token = 10^${unit.decimals} base units).`, `请输入金额，如“12 ${suffixOf(unit)}”。纯数字按最小单位计，1 个代币等于 10^${unit.decimals} 个最小单位。`) }}</span>
+      <template v-if="amount !== undefined"
+        >= <TokenAmount :of="{ token: address, standard: 'ERC-20', amount }" />
+        <br />
+      </template>
+      <span class="faint">{{
+        t(
+          `Enter an amount such as “12 ${suffixOf(unit)}”. A plain number is in base units (1 token = 10^${unit.decimals} base units).`,
+          `请输入金额，如“12 ${suffixOf(unit)}”。纯数字按最小单位计，1 个代币等于 10^${unit.decimals} 个最小单位。`,
+        )
+      }}</span>
     </p>
-    <TextField v-if="entry.stateMutability === 'payable'" v-model="wei" :label="t('Value (wei)', '金额（wei）')" hint="1.5 ether" />
+    <TextField
+      v-if="entry.stateMutability === 'payable'"
+      v-model="wei"
+      :label="t('Value (wei)', '金额（wei）')"
+      hint="1.5 ether" />
     <template v-if="onlyReads(entry)">
-      <div><NButton attr-type="submit" :disabled="action.isBusy" @click="ask">{{ t('Call', '调用') }}</NButton></div>
+      <div>
+        <NButton attr-type="submit" :disabled="action.isBusy" @click="ask">{{ t('Call', '调用') }}</NButton>
+      </div>
       <ErrorNote :error="action.error" />
       <SameAs v-if="same" v-bind="same" />
     </template>
-    <SendButton v-else :button="t('Send', '发送')" :order="order" :after="showDecided" @begin="answer = last = undefined" />
+    <SendButton
+      v-else
+      :button="t('Send', '发送')"
+      :order="order"
+      :after="showDecided"
+      @begin="answer = last = undefined" />
     <div aria-live="polite" data-answer>
       <ValueList v-if="answer" :values="answer" />
-      <p v-if="answer && unit && returnsAmount(entry)" class="wraps">= <TokenAmount :of="{ token: address, standard: 'ERC-20', amount: BigInt(answer[0].text) }" /></p>
+      <p v-if="answer && unit && returnsAmount(entry)" class="wraps">
+        = <TokenAmount :of="{ token: address, standard: 'ERC-20', amount: BigInt(answer[0].text) }" />
+      </p>
     </div>
     <EventItem v-for="event in last?.events?.slice(0, 10)" :key="`${last?.hash} ${event.place}`" :event="event" />
   </form>

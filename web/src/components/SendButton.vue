@@ -20,9 +20,15 @@ import ErrorNote from './ErrorNote.vue';
 import SameAs from './SameAs.vue';
 
 /** `order` throws while the form is not right. */
-const props = defineProps<{ button: string; order: () => Order; after?: (transaction: Transaction) => unknown; isPlain?: boolean }>();
+const props = defineProps<{
+  button: string;
+  order: () => Order;
+  after?: (transaction: Transaction) => unknown;
+  isPlain?: boolean;
+}>();
 const emit = defineEmits<{ begin: [] }>();
-const action = useAction(), isSimulating = shallowRef(false);
+const action = useAction(),
+  isSimulating = shallowRef(false);
 const sent = shallowRef<{ hash: string; transaction?: string; order: Order }>();
 
 const wanted = computed(() => {
@@ -33,43 +39,70 @@ const wanted = computed(() => {
   }
 });
 const sameRequest = computed(() => {
-  const isSent = sent.value?.order.data === wanted.value?.data && sent.value?.order.byPath?.to === wanted.value?.byPath?.to;
+  const isSent =
+    sent.value?.order.data === wanted.value?.data && sent.value?.order.byPath?.to === wanted.value?.byPath?.to;
   const transaction = (isSent && sent.value?.transaction) || 'SIGNED_TRANSACTION';
-  return request('send', { group: group.value, transaction, native: status.value?.is_sm || Boolean(wanted.value?.byPath) || undefined });
+  return request('send', {
+    group: group.value,
+    transaction,
+    native: status.value?.is_sm || Boolean(wanted.value?.byPath) || undefined,
+  });
 });
 
 async function check(order: Order, found: Transaction): Promise<void> {
-  if (found.status !== 0) throw new Error(reasonOf(order.abi ?? await abiOf(found.to), found.output) || found.message);
+  if (found.status !== 0)
+    throw new Error(reasonOf(order.abi ?? (await abiOf(found.to)), found.output) || found.message);
   const rejection = order.answersCode && describeReturnCode(found.output);
   if (rejection) throw new Error(rejection);
 }
 
-const send = (): Promise<void> => action.run(async () => {
-  sent.value = undefined;
-  emit('begin');
-  isSimulating.value = false;
-  const order = props.order();
-  isSimulating.value = true;
-  sent.value = { ...await submit(account.value!, order, () => { isSimulating.value = false; }), order };
-  const found = await decided(sent.value.hash);
-  await check(order, found);
-  await props.after?.(found);
-});
+const send = (): Promise<void> =>
+  action.run(async () => {
+    sent.value = undefined;
+    emit('begin');
+    isSimulating.value = false;
+    const order = props.order();
+    isSimulating.value = true;
+    sent.value = {
+      ...(await submit(account.value!, order, () => {
+        isSimulating.value = false;
+      })),
+      order,
+    };
+    const found = await decided(sent.value.hash);
+    await check(order, found);
+    await props.after?.(found);
+  });
 </script>
 
 <template>
   <div class="stack">
     <div class="row">
-      <NButton :type="isPlain ? 'default' : 'primary'" :attr-type="isPlain ? 'button' : 'submit'" :disabled="!account || !may('developer') || action.isBusy" @click="send">{{ button }}</NButton>
-      <span v-if="!may('developer')" class="faint">{{ t('Sending transactions requires the developer role.', '发送交易需要开发者角色。') }}</span>
+      <NButton
+        :type="isPlain ? 'default' : 'primary'"
+        :attr-type="isPlain ? 'button' : 'submit'"
+        :disabled="!account || !may('developer') || action.isBusy"
+        @click="send">
+        {{ button }}
+      </NButton>
+      <span v-if="!may('developer')" class="faint">{{
+        t('Sending transactions requires the developer role.', '发送交易需要开发者角色。')
+      }}</span>
       <RouterLink v-else-if="!account" :to="link('keys')">{{ t('Add a key first', '请先添加私钥') }}</RouterLink>
       <span v-if="sent" role="status">
-        <span :class="{ good: action.isDone }">{{ action.isDone ? t('Confirmed:', '已确认：') : t('Submitted:', '已提交：') }}</span>
-        {{ ' ' }}<RouterLink class="mono" :to="link(`transaction/${sent.hash}`)" :title="sent.hash">{{ short(sent.hash) }}</RouterLink>
+        <span :class="{ good: action.isDone }">{{
+          action.isDone ? t('Confirmed:', '已确认：') : t('Submitted:', '已提交：')
+        }}</span>
+        {{ ' '
+        }}<RouterLink class="mono" :to="link(`transaction/${sent.hash}`)" :title="sent.hash">{{
+          short(sent.hash)
+        }}</RouterLink>
       </span>
     </div>
     <ErrorNote :error="action.error" />
-    <p v-if="action.error && isSimulating" class="faint">{{ t('The simulation failed, so no transaction was sent.', '模拟执行失败，因此未发送交易。') }}</p>
+    <p v-if="action.error && isSimulating" class="faint">
+      {{ t('The simulation failed, so no transaction was sent.', '模拟执行失败，因此未发送交易。') }}
+    </p>
     <SameAs v-if="wanted" :command="wanted.command" :request="sameRequest" />
   </div>
 </template>

@@ -15,7 +15,12 @@ const typed = ref('0');
 const slots = useQuery(async () => {
   const first = valueOf({ name: t('slot', '槽位'), type: 'uint256' }, typed.value || '0') as bigint;
   const places = Array.from({ length: 8 }, (_, i) => `0x${BigInt.asUintN(256, first + BigInt(i)).toString(16)}`);
-  return Promise.all(places.map(async place => ({ place, value: await web3<string>('eth_getStorageAt', props.address, place, 'latest') })));
+  return Promise.all(
+    places.map(async place => ({
+      place,
+      value: await web3<string>('eth_getStorageAt', props.address, place, 'latest'),
+    })),
+  );
 }, [head]);
 watch(typed, slots.reload);
 </script>
@@ -24,6 +29,9 @@ watch(typed, slots.reload);
   <TextField v-model="typed" :label="t('Start slot', '起始槽位')" />
   <ErrorNote :error="slots.error" />
   <DataTable :label="t('Storage', '存储')" :count="slots.value?.length" :heads="[t('Slot', '槽位'), t('Value', '值')]">
-    <tr v-for="slot in slots.value" :key="slot.place" class="mono"><td>{{ slot.place }}</td><td>{{ slot.value }}</td></tr>
+    <tr v-for="slot in slots.value" :key="slot.place" class="mono">
+      <td>{{ slot.place }}</td>
+      <td>{{ slot.value }}</td>
+    </tr>
   </DataTable>
 </template>

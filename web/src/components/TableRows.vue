@@ -17,43 +17,85 @@ import SendButton from './SendButton.vue';
 import TextField from './TextField.vue';
 
 const props = defineProps<{ path: string; address: string }>();
-const SIZE = 50, AT_LEAST = 1n, LEAST_NUMBER = '-9223372036854775808';
-const fromKey = ref(''), key = ref(''), values = ref<string[]>([]);
+const SIZE = 50,
+  AT_LEAST = 1n,
+  LEAST_NUMBER = '-9223372036854775808';
+const fromKey = ref(''),
+  key = ref(''),
+  values = ref<string[]>([]);
 
 async function rowsFrom(first: string): Promise<{ rows: string[][]; isKeyValue: boolean }> {
   try {
-    const [rows] = await read<[[string, string[]][]]>(props.address, 'select((uint8, string)[], (uint32, uint32)) returns ((string, string[])[])', [[AT_LEAST, first]], [0, SIZE + 1]);
+    const [rows] = await read<[[string, string[]][]]>(
+      props.address,
+      'select((uint8, string)[], (uint32, uint32)) returns ((string, string[])[])',
+      [[AT_LEAST, first]],
+      [0, SIZE + 1],
+    );
     return { rows: rows.map(row => row.flat()), isKeyValue: false };
   } catch (error) {
     // A table of keys and values can only be asked for one key.
-    const [isThere, value] = await read<[boolean, string]>(props.address, 'get(string) returns (bool, string)', first).catch(() => { throw error; });
+    const [isThere, value] = await read<[boolean, string]>(
+      props.address,
+      'get(string) returns (bool, string)',
+      first,
+    ).catch(() => {
+      throw error;
+    });
     return { rows: isThere ? [[first, value]] : [], isKeyValue: true };
   }
 }
 
 const table = useQuery(async () => {
-  const [[isNumeric, keyName, columns]] = await read<[[bigint, string, string[]]]>(TABLES, 'descWithKeyOrder(string) returns ((uint8, string, string[]))', props.path);
+  const [[isNumeric, keyName, columns]] = await read<[[bigint, string, string[]]]>(
+    TABLES,
+    'descWithKeyOrder(string) returns ((uint8, string, string[]))',
+    props.path,
+  );
   const { rows, isKeyValue } = await rowsFrom(fromKey.value || (isNumeric ? LEAST_NUMBER : ''));
   return { keyName, columns, isKeyValue, rows: rows.slice(0, SIZE), next: rows[SIZE]?.[0] };
 }, [head, fromKey]);
-watch(() => table.value?.columns.length, length => { values.value = Array.from({ length: length ?? 0 }, (_, i) => values.value[i] ?? ''); });
+watch(
+  () => table.value?.columns.length,
+  length => {
+    values.value = Array.from({ length: length ?? 0 }, (_, i) => values.value[i] ?? '');
+  },
+);
 
 const insert = (): Order => builtInOrder(props.address, known('insert'), [[key.value, values.value]]);
-const update = (): Order => builtInOrder(props.address, known('update'), [key.value, table.value!.columns.map((column, i) => [column, values.value[i]])]);
+const update = (): Order =>
+  builtInOrder(props.address, known('update'), [
+    key.value,
+    table.value!.columns.map((column, i) => [column, values.value[i]]),
+  ]);
 const remove = (): Order => builtInOrder(props.address, known('remove'), [key.value]);
 </script>
 
 <template>
   <section class="panel">
-    <TextField v-model="fromKey" :label="table.value?.isKeyValue ? t('Key to look up', '要查询的键') : t('Start key', '起始主键')" />
+    <TextField
+      v-model="fromKey"
+      :label="table.value?.isKeyValue ? t('Key to look up', '要查询的键') : t('Start key', '起始主键')" />
     <ErrorNote :error="table.error" />
     <template v-if="table.value">
-      <DataTable :label="t('Rows', '表记录')" :count="table.value.rows.length" :heads="[table.value.keyName, ...table.value.columns]" :empty="t('No rows.', '没有记录。')">
-        <tr v-for="row in table.value.rows" :key="row[0]"><td v-for="(text, i) in row" :key="i" class="wraps">{{ visible(cut(text, 500)) }}</td></tr>
+      <DataTable
+        :label="t('Rows', '表记录')"
+        :count="table.value.rows.length"
+        :heads="[table.value.keyName, ...table.value.columns]"
+        :empty="t('No rows.', '没有记录。')">
+        <tr v-for="row in table.value.rows" :key="row[0]">
+          <td v-for="(text, i) in row" :key="i" class="wraps">{{ visible(cut(text, 500)) }}</td>
+        </tr>
       </DataTable>
       <div class="row">
-        <NButton v-if="table.value.next" size="small" @click="fromKey = table.value.next">{{ t('Next', '下一页') }}</NButton>
-        <NButton size="small" @click="download('rows.csv', csv([[table.value.keyName, ...table.value.columns], ...table.value.rows]))">{{ t('Export page as CSV', '导出本页 CSV') }}</NButton>
+        <NButton v-if="table.value.next" size="small" @click="fromKey = table.value.next">{{
+          t('Next', '下一页')
+        }}</NButton>
+        <NButton
+          size="small"
+          @click="download('rows.csv', csv([[table.value.keyName, ...table.value.columns], ...table.value.rows]))">
+          {{ t('Export page as CSV', '导出本页 CSV') }}
+        </NButton>
       </div>
     </template>
   </section>

@@ -11,7 +11,9 @@ defineProps<{ values: Shown[] }>();
 <template>
   <dl v-if="values.length" class="facts">
     <template v-for="(one, i) in values" :key="i">
-      <dt>{{ one.name === String(i) ? `[${i}]` : cut(visible(one.name), 60) }} <code>{{ cut(one.type, 60) }}</code></dt>
+      <dt>
+        {{ one.name === String(i) ? `[${i}]` : cut(visible(one.name), 60) }} <code>{{ cut(one.type, 60) }}</code>
+      </dt>
       <dd v-if="one.type === 'address'"><AddressLink :address="one.text" is-whole /></dd>
       <dd v-else class="mono value">{{ one.text }}</dd>
     </template>
@@ -19,5 +21,7 @@ defineProps<{ values: Shown[] }>();
 </template>
 
 <style scoped>
-.value { white-space: pre-wrap; }
+.value {
+  white-space: pre-wrap;
+}
 </style>

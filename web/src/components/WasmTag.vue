@@ -7,5 +7,7 @@ defineProps<{ kind?: ContractKind | null }>();
 </script>
 
 <template>
-  <span v-if="kind && kind !== 'evm'" class="tag" :data-kind="kind">WASM · {{ kind === 'stylus' ? 'Stylus' : 'Liquid' }}</span>
+  <span v-if="kind && kind !== 'evm'" class="tag" :data-kind="kind"
+    >WASM · {{ kind === 'stylus' ? 'Stylus' : 'Liquid' }}
+  </span>
 </template>

@@ -27,7 +27,10 @@ const pages = computed(() => [
   { hash: '#/drift', title: t('Drift', '配置漂移'), component: DriftPage },
   { hash: '#/logs', title: t('Logs', '日志'), component: LogSearchPage },
 ]);
-const hash = ref(''), isLoaded = ref(false), isMenuOpen = ref(false), main = ref<HTMLElement>();
+const hash = ref(''),
+  isLoaded = ref(false),
+  isMenuOpen = ref(false),
+  main = ref<HTMLElement>();
 const page = computed(() => pages.value.find(one => one.hash === hash.value) ?? pages.value[0]);
 
 async function load(): Promise<void> {
@@ -47,8 +50,12 @@ function navigate(): void {
 }
 
 addEventListener('hashchange', navigate);
-addEventListener('focus', () => { if (isSignedIn.value) void refreshView(); });
-watchEffect(() => { document.title = `${page.value.title} · Hanse`; });
+addEventListener('focus', () => {
+  if (isSignedIn.value) void refreshView();
+});
+watchEffect(() => {
+  document.title = `${page.value.title} · Hanse`;
+});
 void load();
 </script>
 
@@ -57,13 +64,17 @@ void load();
     <nav class="menu" :class="{ open: isMenuOpen }" :aria-label="t('Navigation', '导航')">
       <button class="skip" @click="main?.focus()">{{ t('Skip to content', '跳转到正文') }}</button>
       <div class="brand">
-        <img :src="mark" alt="" width="26" height="26"> <strong>Hanse</strong> <span>{{ t('deploy', '部署') }}</span>
-        <button class="menu-switch" :aria-expanded="isMenuOpen" @click="isMenuOpen = !isMenuOpen">{{ t('Menu', '菜单') }}</button>
+        <img :src="mark" alt="" width="26" height="26" /> <strong>Hanse</strong> <span>{{ t('deploy', '部署') }}</span>
+        <button class="menu-switch" :aria-expanded="isMenuOpen" @click="isMenuOpen = !isMenuOpen">
+          {{ t('Menu', '菜单') }}
+        </button>
       </div>
       <div v-if="isSignedIn" class="menu-section">
         <a v-for="one in pages" :key="one.hash" :href="one.hash" :class="{ here: one === page }">{{ one.title }}</a>
       </div>
-      <p class="menu-section version"><a href="/licences.txt">{{ t('Licences', '许可证') }}</a></p>
+      <p class="menu-section version">
+        <a href="/licences.txt">{{ t('Licences', '许可证') }}</a>
+      </p>
     </nav>
     <div>
       <header class="top">
@@ -73,17 +84,36 @@ void load();
         <NButton quaternary @click="switchTheme">{{ isDark ? t('Light', '浅色') : t('Dark', '深色') }}</NButton>
       </header>
       <main v-if="isLoaded" ref="main" tabindex="-1">
-        <ErrorNote v-if="isOffline" :error="t('hanse deploy console is not responding. What you see may be out of date.', 'hanse deploy console 无响应，显示的内容可能已过期。')" />
+        <ErrorNote
+          v-if="isOffline"
+          :error="
+            t(
+              'hanse deploy console is not responding. What you see may be out of date.',
+              'hanse deploy console 无响应，显示的内容可能已过期。',
+            )
+          " />
         <template v-if="isSignedIn">
           <h1>{{ page.title }}</h1>
           <p v-if="isDirty && page.hash !== '#/file'" class="note warning">
-            {{ t('This page uses the saved file, without your unsaved changes.', '此页面使用已保存的文件，不含您未保存的修改。') }}
+            {{
+              t(
+                'This page uses the saved file, without your unsaved changes.',
+                '此页面使用已保存的文件，不含您未保存的修改。',
+              )
+            }}
           </p>
           <KeepAlive :exclude="['TopologyPage', 'DriftPage']"><component :is="page.component" /></KeepAlive>
         </template>
         <template v-else>
           <h1>{{ t('Not signed in', '未登录') }}</h1>
-          <p>{{ t('Open the link that hanse deploy console printed. Each link works once.', '请打开 hanse deploy console 输出的链接。每个链接只能使用一次。') }}</p>
+          <p>
+            {{
+              t(
+                'Open the link that hanse deploy console printed. Each link works once.',
+                '请打开 hanse deploy console 输出的链接。每个链接只能使用一次。',
+              )
+            }}
+          </p>
           <ErrorNote :error="loginError" />
         </template>
       </main>
@@ -92,6 +122,10 @@ void load();
 </template>
 
 <style scoped>
-.file { flex: 1 1 200px; }
-.top a { text-decoration: none; }
+.file {
+  flex: 1 1 200px;
+}
+.top a {
+  text-decoration: none;
+}
 </style>

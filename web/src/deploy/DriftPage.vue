@@ -16,7 +16,11 @@ import type { Observed, Process } from './types';
 import { term } from './words';
 
 const query = useQuery(async () => ({ ...(await call<Observed>('status', { verify: true })).status, at: Date.now() }));
-const blocksOf = (process: Process): string => process.groups.filter(group => !group.error).map(group => `${group.id} ${count(group.block)}`).join(', ');
+const blocksOf = (process: Process): string =>
+  process.groups
+    .filter(group => !group.error)
+    .map(group => `${group.id} ${count(group.block)}`)
+    .join(', ');
 
 function refresh(): Promise<void> {
   Object.assign(query, { value: undefined, error: '' });
@@ -33,7 +37,9 @@ function refresh(): Promise<void> {
       </div>
       <ErrorNote :error="query.error" />
       <template v-if="query.value">
-        <p v-if="query.value.clean" class="note good">{{ t('The hosts match the file, and every process is ready.', '主机与部署文件一致，所有进程均已就绪。') }}</p>
+        <p v-if="query.value.clean" class="note good">
+          {{ t('The hosts match the file, and every process is ready.', '主机与部署文件一致，所有进程均已就绪。') }}
+        </p>
         <PlanFindings :plan="query.value.plan" />
       </template>
       <SameAs command="hanse deploy status" />
@@ -48,13 +54,28 @@ function refresh(): Promise<void> {
       </section>
       <section class="panel">
         <h2>{{ t('Processes', '进程') }}</h2>
-        <DataTable :label="t('Processes', '进程')" :count="query.value.processes.length" :heads="[t('Name', '名称'), t('Kind', '类型'), t('Host', '主机'), t('State', '状态'), t('Version', '版本'), t('Block', '块高'), t('Problems', '问题')]">
+        <DataTable
+          :label="t('Processes', '进程')"
+          :count="query.value.processes.length"
+          :heads="[
+            t('Name', '名称'),
+            t('Kind', '类型'),
+            t('Host', '主机'),
+            t('State', '状态'),
+            t('Version', '版本'),
+            t('Block', '块高'),
+            t('Problems', '问题'),
+          ]">
           <tr v-for="process in query.value.processes" :key="process.name">
-            <td>{{ process.name }}</td><td>{{ term(process.kind) }}</td><td>{{ process.host }}</td>
+            <td>{{ process.name }}</td>
+            <td>{{ term(process.kind) }}</td>
+            <td>{{ process.host }}</td>
             <td><StateTag :state="process.state" /></td>
             <td class="mono">{{ visible(process.version) }}</td>
             <td>{{ visible(blocksOf(process)) }}</td>
-            <td class="wraps" lang="en"><p v-for="(problem, i) in process.problems" :key="i">{{ visible(problem) }}</p></td>
+            <td class="wraps" lang="en">
+              <p v-for="(problem, i) in process.problems" :key="i">{{ visible(problem) }}</p>
+            </td>
           </tr>
         </DataTable>
       </section>

@@ -7,13 +7,25 @@ import ErrorNote from '../components/ErrorNote.vue';
 import { visible } from '../text/format';
 import { t } from '../text/language';
 import { NButton } from '../ui';
-import { discardDraft, draft, headersOf, isDirty, isStale, keepDraft, refreshView, saveDraft, view, viewError } from './draft';
+import {
+  discardDraft,
+  draft,
+  headersOf,
+  isDirty,
+  isStale,
+  keepDraft,
+  refreshView,
+  saveDraft,
+  view,
+  viewError,
+} from './draft';
 import FileText from './FileText.vue';
 import FormSection from './FormSection.vue';
 import { COMMON_SETTINGS, SECTION_KINDS } from './schema';
 import SectionAdder from './SectionAdder.vue';
 
-const isText = ref(false), saving = useAction();
+const isText = ref(false),
+  saving = useAction();
 const shownKinds = computed(() => SECTION_KINDS.filter(kind => !kind.isOptional || headersOf(kind.kind).length > 0));
 const otherKinds = computed(() => SECTION_KINDS.filter(kind => !shownKinds.value.includes(kind)));
 const problem = computed(() => view.value?.problem);
@@ -29,8 +41,12 @@ async function showProblem(): Promise<void> {
   requestAnimationFrame(() => document.querySelector('[data-problem]')?.scrollIntoView({ block: 'center' }));
 }
 
-watch(draft, () => { saving.error = ''; });
-watch(isDirty, () => { if (isDirty.value) saving.isDone = false; });
+watch(draft, () => {
+  saving.error = '';
+});
+watch(isDirty, () => {
+  if (isDirty.value) saving.isDone = false;
+});
 onActivated(refreshView);
 </script>
 
@@ -39,29 +55,60 @@ onActivated(refreshView);
     <section class="panel toolbar">
       <div class="row spread">
         <div class="row">
-          <NButton :type="isText ? 'default' : 'primary'" ghost :aria-pressed="!isText" @click="switchTo(false)">{{ t('Form', '表单') }}</NButton>
-          <NButton :type="isText ? 'primary' : 'default'" ghost :aria-pressed="isText" @click="switchTo(true)">{{ t('Text', '文本') }}</NButton>
+          <NButton :type="isText ? 'default' : 'primary'" ghost :aria-pressed="!isText" @click="switchTo(false)">{{
+            t('Form', '表单')
+          }}</NButton>
+          <NButton :type="isText ? 'primary' : 'default'" ghost :aria-pressed="isText" @click="switchTo(true)">{{
+            t('Text', '文本')
+          }}</NButton>
         </div>
         <div class="row">
           <span v-if="isDirty" class="tag warning" role="status">{{ t('Unsaved changes', '有未保存的修改') }}</span>
-          <span v-else-if="saving.isDone" role="status"><span class="tag good">{{ t('Saved', '已保存') }}</span>{{ ' ' }}<a href="#/plan">{{ t('Review the plan', '查看计划') }}</a></span>
+          <span v-else-if="saving.isDone" role="status">
+            <span class="tag good">
+              {{ t('Saved', '已保存') }} </span>{{ ' ' }}<a href="#/plan">{{ t('Review the plan', '查看计划') }}</a>
+          </span>
           <NButton :disabled="!isDirty" @click="discardDraft">{{ t('Discard', '放弃修改') }}</NButton>
-          <NButton type="primary" :disabled="!isDirty || isStale" :loading="saving.isBusy" @click="saving.run(saveDraft)">{{ t('Save', '保存') }}</NButton>
+          <NButton
+            type="primary"
+            :disabled="!isDirty || isStale"
+            :loading="saving.isBusy"
+            @click="saving.run(saveDraft)">
+            {{ t('Save', '保存') }}
+          </NButton>
         </div>
       </div>
       <ErrorNote :error="saving.error || viewError" />
       <p v-if="problem" class="note" :class="problem.is_error ? 'error' : 'warning'" role="alert">
-        <a v-if="problem.line" href="#/file" @click.prevent="showProblem">{{ t(`Line ${problem.line}`, `第 ${problem.line} 行`) }}</a>
+        <a v-if="problem.line" href="#/file" @click.prevent="showProblem">{{
+          t(`Line ${problem.line}`, `第 ${problem.line} 行`)
+        }}</a>
         {{ visible(problem.text) }}
       </p>
       <div v-if="isStale" class="note warning stack" role="alert">
-        <p v-if="draft.text === undefined">{{ t('The file has changed on disk. The form shows the new version with your edits on top.', '磁盘上的文件已被修改。表单显示的是新版本加上您的修改。') }}</p>
-        <p v-else>{{ t('The file has changed on disk. Saving your text would replace the new version.', '磁盘上的文件已被修改。保存您的文本将覆盖新版本。') }}</p>
+        <p v-if="draft.text === undefined">
+          {{
+            t(
+              'The file has changed on disk. The form shows the new version with your edits on top.',
+              '磁盘上的文件已被修改。表单显示的是新版本加上您的修改。',
+            )
+          }}
+        </p>
+        <p v-else>
+          {{
+            t(
+              'The file has changed on disk. Saving your text would replace the new version.',
+              '磁盘上的文件已被修改。保存您的文本将覆盖新版本。',
+            )
+          }}
+        </p>
         <details>
           <summary>{{ t('The version on disk', '磁盘上的版本') }}</summary>
           <pre tabindex="0">{{ visible(view?.saved_text ?? '', false) }}</pre>
         </details>
-        <div><NButton @click="keepDraft">{{ t('Keep my changes', '保留我的修改') }}</NButton></div>
+        <div>
+          <NButton @click="keepDraft">{{ t('Keep my changes', '保留我的修改') }}</NButton>
+        </div>
       </div>
     </section>
 
@@ -76,11 +123,21 @@ onActivated(refreshView);
             </div>
             <SectionAdder v-if="kind.isNamed" :kinds="[kind]" />
           </div>
-          <FormSection v-for="header in kind.isNamed ? headersOf(kind.kind) : [kind.kind]" :key="header" :header="header" :kind="kind" />
+          <FormSection
+            v-for="header in kind.isNamed ? headersOf(kind.kind) : [kind.kind]"
+            :key="header"
+            :header="header"
+            :kind="kind" />
         </section>
         <section v-if="otherKinds.length" class="panel">
           <div class="row spread">
-            <h2>{{ otherKinds.length > 1 ? t('Services, channels and other organisations', '服务、通道与其他机构') : t(...otherKinds[0].title) }}</h2>
+            <h2>
+              {{
+                otherKinds.length > 1
+                  ? t('Services, channels and other organisations', '服务、通道与其他机构')
+                  : t(...otherKinds[0].title)
+              }}
+            </h2>
             <SectionAdder :kinds="otherKinds" />
           </div>
         </section>
@@ -91,5 +148,14 @@ onActivated(refreshView);
 </template>
 
 <style scoped>
-.toolbar { position: sticky; top: 0; z-index: 2; gap: 8px; max-height: 70vh; padding: 10px 16px; overflow-y: auto; box-shadow: 0 2px 8px #0002; }
+.toolbar {
+  position: sticky;
+  top: 0;
+  z-index: 2;
+  gap: 8px;
+  max-height: 70vh;
+  padding: 10px 16px;
+  overflow-y: auto;
+  box-shadow: 0 2px 8px #0002;
+}
 </style>

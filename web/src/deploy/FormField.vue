@@ -18,7 +18,10 @@ const problem = computed(() => {
   return found?.section === props.header && found.key === props.field.key ? found : undefined;
 });
 const attributes = computed(() => ({
-  'aria-label': `${props.header} ${props.field.key}`, 'aria-invalid': problem.value?.is_error ?? false, autocomplete: 'off', spellcheck: false,
+  'aria-label': `${props.header} ${props.field.key}`,
+  'aria-invalid': problem.value?.is_error ?? false,
+  'autocomplete': 'off',
+  'spellcheck': false,
 }));
 
 const options = computed(() => {
@@ -38,29 +41,84 @@ function update(text: string): void {
 
 <template>
   <div class="field" :class="{ wide: field.key === 'release', changed: value !== (original ?? '') }">
-    <span v-if="isSetting"><code class="setting">{{ visible(field.key) }}</code></span>
-    <span v-else>{{ t(...field.label) }} <code v-if="t(...field.label).toLowerCase().replace(' ', '_') !== field.key">{{ field.key }}</code></span>
+    <span v-if="isSetting">
+      <code class="setting">{{ visible(field.key) }}</code>
+    </span>
+    <span v-else>
+      {{ t(...field.label) }}
+      <code
+        v-if="
+          t(...field.label)
+            .toLowerCase()
+            .replace(' ', '_') !== field.key
+        ">
+        {{ field.key }}
+      </code>
+    </span>
     <div class="control">
-      <select v-if="options" v-bind="attributes" :value="options.selected" @change="update(($event.target as HTMLSelectElement).value)">
+      <select
+        v-if="options"
+        v-bind="attributes"
+        :value="options.selected"
+        @change="update(($event.target as HTMLSelectElement).value)">
         <option v-for="one in options.values" :key="one" :value="one">{{ visible(one) }}</option>
       </select>
-      <NInput v-else :value="value" :placeholder="field.hint?.replace('e.g.', t('e.g.', '例如')) ?? ''" :status="problem && (problem.is_error ? 'error' : 'warning')" :input-props="attributes" @update:value="update" />
+      <NInput
+        v-else
+        :value="value"
+        :placeholder="field.hint?.replace('e.g.', t('e.g.', '例如')) ?? ''"
+        :status="problem && (problem.is_error ? 'error' : 'warning')"
+        :input-props="attributes"
+        @update:value="update" />
       <slot />
     </div>
-    <small v-if="problem" :class="problem.is_error ? 'bad' : 'caution'" data-problem>{{ visible(problem.text.replace(`[${header}] `, '')) }}</small>
-    <small v-else-if="original && value !== original" class="faint">{{ t('was', '原值') }} {{ visible(cut(original, 60)) }}</small>
+    <small v-if="problem" :class="problem.is_error ? 'bad' : 'caution'" data-problem>{{
+      visible(problem.text.replace(`[${header}] `, ''))
+    }}</small>
+    <small v-else-if="original && value !== original" class="faint">
+      {{ t('was', '原值') }} {{ visible(cut(original, 60)) }}
+    </small>
   </div>
 </template>
 
 <style scoped>
-.wide { grid-column: span 2; }
-.control { display: flex; gap: 4px; }
-select { flex: 1; min-width: 0; }
-select[aria-invalid='true'] { border-color: var(--bad); }
-code { font-size: 11.5px; }
-span > code:not(.setting) { margin-left: 2px; padding: 0 4px; border-radius: 4px; background: var(--inset); }
-.changed > span::after { content: ' ●'; color: var(--link); }
-small { font-size: 12.5px; overflow-wrap: anywhere; }
-.caution { color: var(--warning); }
-@media (max-width: 800px) { .wide { grid-column: auto; } }
+.wide {
+  grid-column: span 2;
+}
+.control {
+  display: flex;
+  gap: 4px;
+}
+select {
+  flex: 1;
+  min-width: 0;
+}
+select[aria-invalid='true'] {
+  border-color: var(--bad);
+}
+code {
+  font-size: 11.5px;
+}
+span > code:not(.setting) {
+  margin-left: 2px;
+  padding: 0 4px;
+  border-radius: 4px;
+  background: var(--inset);
+}
+.changed > span::after {
+  content: ' ●';
+  color: var(--link);
+}
+small {
+  font-size: 12.5px;
+  overflow-wrap: anywhere;
+}
+.caution {
+  color: var(--warning);
+}
+@media (max-width: 800px) {
+  .wide {
+    grid-column: auto;
+  }
+}
 </style>

@@ -12,8 +12,10 @@ import type { Field, SectionKind } from './schema';
 const props = defineProps<{ header: string; kind: SectionKind }>();
 
 const values = computed(() => sections.value.get(props.header) ?? new Map<string, string>());
-const known = computed(() => new Set([...props.kind.fields, ...props.kind.more ?? []].map(field => field.key)));
-const settings = computed(() => [...values.value.keys()].filter(key => !known.value.has(key)).map((key): Field => ({ key, label: [key, key] })));
+const known = computed(() => new Set([...props.kind.fields, ...(props.kind.more ?? [])].map(field => field.key)));
+const settings = computed(() =>
+  [...values.value.keys()].filter(key => !known.value.has(key)).map((key): Field => ({ key, label: [key, key] })),
+);
 const problem = computed(() => (view.value?.problem?.section === props.header ? view.value.problem : undefined));
 
 const canFold = computed(() => props.kind.fields.length > 0 && Boolean(props.kind.more || props.kind.hasSettings));
@@ -23,9 +25,11 @@ const seen = new Set<string>();
 const fields = computed(() => {
   for (const [key, value] of values.value) if (value) seen.add(key);
   const more = props.kind.more?.filter(({ key }) => isOpen.value || seen.has(key) || problem.value?.key === key);
-  return [...props.kind.fields, ...more ?? []];
+  return [...props.kind.fields, ...(more ?? [])];
 });
-const isProblemAtField = computed(() => [...fields.value, ...settings.value].some(field => field.key === problem.value?.key));
+const isProblemAtField = computed(() =>
+  [...fields.value, ...settings.value].some(field => field.key === problem.value?.key),
+);
 
 const newKey = ref('');
 function addSetting(): void {
@@ -42,31 +46,73 @@ function addSetting(): void {
       <div v-if="fields.length + settings.length" class="grid">
         <FormField v-for="field in fields" :key="field.key" :header="header" :field="field" />
         <FormField v-for="field in settings" :key="field.key" :header="header" :field="field" is-setting>
-          <NButton quaternary :aria-label="`${t('Remove', '删除')} ${field.key}`" @click="setValue(header, field.key, null)">✕</NButton>
+          <NButton
+            quaternary
+            :aria-label="`${t('Remove', '删除')} ${field.key}`"
+            @click="setValue(header, field.key, null)"
+            >✕</NButton
+          >
         </FormField>
       </div>
       <form v-if="kind.hasSettings && isOpen" class="row" @submit.prevent="addSetting">
-        <NInput v-model:value="newKey" class="new-key" placeholder="SECTION.KEY" :input-props="{ 'aria-label': t('New setting', '新配置项'), list: 'common-settings', spellcheck: false }" />
+        <NInput
+          v-model:value="newKey"
+          class="new-key"
+          placeholder="SECTION.KEY"
+          :input-props="{
+            'aria-label': t('New setting', '新配置项'),
+            'list': 'common-settings',
+            'spellcheck': false,
+          }" />
         <NButton attr-type="submit" :disabled="!newKey.trim()">{{ t('Add setting', '添加配置项') }}</NButton>
       </form>
       <p v-if="problem && !isProblemAtField" class="note error" data-problem>{{ visible(problem.text) }}</p>
     </div>
     <div class="actions">
-      <NButton v-if="canFold" quaternary :aria-expanded="isOpen" @click="isOpen = !isOpen">{{ isOpen ? t('Less', '收起') : t('More', '更多') }}</NButton>
+      <NButton v-if="canFold" quaternary :aria-expanded="isOpen" @click="isOpen = !isOpen">{{
+        isOpen ? t('Less', '收起') : t('More', '更多')
+      }}</NButton>
       <NButton v-if="kind.isNamed" quaternary @click="removeSection(header)">{{ t('Delete', '删除') }}</NButton>
     </div>
   </div>
 </template>
 
 <style scoped>
-.section { display: flex; align-items: start; gap: 12px; }
-h3 { flex: 0 0 96px; padding-top: 27px; }
-.body { flex: 1; }
-.grid { display: grid; grid-template-columns: repeat(auto-fill, minmax(min(220px, 100%), 1fr)); gap: 10px 12px; }
-.actions { display: flex; padding-top: 21px; }
-.new-key { width: 260px; max-width: 100%; }
+.section {
+  display: flex;
+  align-items: start;
+  gap: 12px;
+}
+h3 {
+  flex: 0 0 96px;
+  padding-top: 27px;
+}
+.body {
+  flex: 1;
+}
+.grid {
+  display: grid;
+  grid-template-columns: repeat(auto-fill, minmax(min(220px, 100%), 1fr));
+  gap: 10px 12px;
+}
+.actions {
+  display: flex;
+  padding-top: 21px;
+}
+.new-key {
+  width: 260px;
+  max-width: 100%;
+}
 @media (max-width: 800px) {
-  .section { flex-direction: column; align-items: stretch; gap: 6px; }
-  h3, .actions { flex: none; padding-top: 0; }
+  .section {
+    flex-direction: column;
+    align-items: stretch;
+    gap: 6px;
+  }
+  h3,
+  .actions {
+    flex: none;
+    padding-top: 0;
+  }
 }
 </style>

@@ -17,8 +17,11 @@ import { call } from './session';
 import type { Goal } from './types';
 import { term } from './words';
 
-const goal = ref<Goal>('apply'), force = ref(false), review = shallowRef<Review>();
-const planning = useAction(), starting = useAction();
+const goal = ref<Goal>('apply'),
+  force = ref(false),
+  review = shallowRef<Review>();
+const planning = useAction(),
+  starting = useAction();
 
 const goals = computed(() => [
   ['apply', t('Apply the file; running processes keep their release', '应用部署文件（运行中的进程保持当前版本）')],
@@ -28,7 +31,12 @@ const goals = computed(() => [
 const steps = computed(() => review.value?.plan.steps ?? []);
 const figures = computed(() => {
   const countOf = (action: string): number => steps.value.filter(step => step.action === action).length;
-  return [[t('Steps', '步骤'), steps.value.length], [t('Reloads', '热加载'), countOf('reload')], [t('Restarts', '重启'), countOf('restart')], [t('Votes', '投票'), countOf('vote')]];
+  return [
+    [t('Steps', '步骤'), steps.value.length],
+    [t('Reloads', '热加载'), countOf('reload')],
+    [t('Restarts', '重启'), countOf('restart')],
+    [t('Votes', '投票'), countOf('vote')],
+  ];
 });
 const hasRefusal = computed(() => steps.value.some(step => step.refused));
 
@@ -36,13 +44,20 @@ async function makePlan(): Promise<void> {
   const options = { goal: goal.value, force: force.value };
   review.value = undefined;
   starting.error = '';
-  review.value = { ...options, ...await call<Pick<Review, 'revision' | 'plan'>>('plan', options) };
+  review.value = { ...options, ...(await call<Pick<Review, 'revision' | 'plan'>>('plan', options)) };
 }
 
 // A plan is used once, and only with the options and the file that it was made for.
-const forget = (): void => { review.value = undefined; };
+const forget = (): void => {
+  review.value = undefined;
+};
 watch([goal, force, () => run.value?.id], forget);
-watch(() => view.value?.revision, revision => { if (revision !== review.value?.revision) forget(); });
+watch(
+  () => view.value?.revision,
+  revision => {
+    if (revision !== review.value?.revision) forget();
+  },
+);
 
 async function start(reviewed: Review): Promise<void> {
   await starting.run(() => startRun(reviewed));
@@ -56,28 +71,64 @@ async function start(reviewed: Review): Promise<void> {
     <section class="panel">
       <form class="row fields" :inert="planning.isBusy" @submit.prevent="planning.run(makePlan)">
         <ChoiceField v-model="goal" class="goal" :label="t('Goal', '目标')" :choices="goals" />
-        <NButton :type="review ? 'default' : 'primary'" attr-type="submit" :loading="planning.isBusy" :disabled="run?.running">{{ t('Show the plan', '生成计划') }}</NButton>
-        <label class="force"><input v-model="force" type="checkbox"> {{ t('Force: skip the checks of quorums, versions and the upgrade window', '强制执行：跳过法定人数、版本和升级时间窗检查') }}</label>
+        <NButton
+          :type="review ? 'default' : 'primary'"
+          attr-type="submit"
+          :loading="planning.isBusy"
+          :disabled="run?.running">
+          {{ t('Show the plan', '生成计划') }}
+        </NButton>
+        <label class="force">
+          <input v-model="force" type="checkbox" />
+          {{
+            t(
+              'Force: skip the checks of quorums, versions and the upgrade window',
+              '强制执行：跳过法定人数、版本和升级时间窗检查',
+            )
+          }}
+        </label>
       </form>
-      <p v-if="goal === 'upgrade'" class="faint">{{ t('Set the new tarball first:', '请先设置新的发布包：') }} <a href="#/file">{{ t('Configuration', '配置') }}</a></p>
+      <p v-if="goal === 'upgrade'" class="faint">
+        {{ t('Set the new tarball first:', '请先设置新的发布包：') }}
+        <a href="#/file">{{ t('Configuration', '配置') }}</a>
+      </p>
       <ErrorNote :error="planning.error || starting.error" />
     </section>
 
     <template v-if="review">
       <dl v-if="steps.length" class="figures">
-        <div v-for="[label, number] in figures" :key="label" class="panel"><dt>{{ label }}</dt><dd>{{ number }}</dd></div>
+        <div v-for="[label, number] in figures" :key="label" class="panel">
+          <dt>{{ label }}</dt>
+          <dd>{{ number }}</dd>
+        </div>
       </dl>
       <section class="panel" data-plan>
-        <h2>{{ t('Plan', '计划') }} <code v-if="steps.length" class="faint">{{ review.plan.digest }}</code></h2>
+        <h2>
+          {{ t('Plan', '计划') }} <code v-if="steps.length" class="faint">{{ review.plan.digest }}</code>
+        </h2>
         <PlanSteps :steps="steps" />
         <PlanFindings :plan="review.plan" />
         <template v-if="steps.length">
           <div class="row">
-            <NButton type="primary" :loading="starting.isBusy" :disabled="review.plan.errors.length > 0" @click="start(review)">{{ term(review.goal) }}</NButton>
-            <span v-if="hasRefusal" class="bad">{{ t('The run stops at the first refused step.', '执行将在第一个被拒绝的步骤处停止。') }}</span>
-            <span v-else class="faint">{{ t('Nothing runs if the file or the steps have changed in the meantime.', '若文件或步骤在此期间发生变化，则不会执行任何操作。') }}</span>
+            <NButton
+              type="primary"
+              :loading="starting.isBusy"
+              :disabled="review.plan.errors.length > 0"
+              @click="start(review)">
+              {{ term(review.goal) }}
+            </NButton>
+            <span v-if="hasRefusal" class="bad">{{
+              t('The run stops at the first refused step.', '执行将在第一个被拒绝的步骤处停止。')
+            }}</span>
+            <span v-else class="faint">{{
+              t(
+                'Nothing runs if the file or the steps have changed in the meantime.',
+                '若文件或步骤在此期间发生变化，则不会执行任何操作。',
+              )
+            }}</span>
           </div>
-          <SameAs :command="`hanse deploy ${review.goal} --plan ${review.plan.digest}${review.force ? ' --force' : ''}`" />
+          <SameAs
+            :command="`hanse deploy ${review.goal} --plan ${review.plan.digest}${review.force ? ' --force' : ''}`" />
         </template>
       </section>
     </template>
@@ -86,6 +137,10 @@ async function start(reviewed: Review): Promise<void> {
 </template>
 
 <style scoped>
-.goal { flex: 0 1 420px; }
-.force { flex-basis: 100%; }
+.goal {
+  flex: 0 1 420px;
+}
+.force {
+  flex-basis: 100%;
+}
 </style>

@@ -12,7 +12,11 @@ defineProps<{ steps: Step[] }>();
 </script>
 
 <template>
-  <DataTable :label="t('Steps', '步骤')" :count="steps.length" :heads="['#', t('Effect', '操作'), t('Host', '主机'), t('Process', '进程'), t('Step', '步骤')]" :empty="t('Nothing to do.', '无需任何操作。')">
+  <DataTable
+    :label="t('Steps', '步骤')"
+    :count="steps.length"
+    :heads="['#', t('Effect', '操作'), t('Host', '主机'), t('Process', '进程'), t('Step', '步骤')]"
+    :empty="t('Nothing to do.', '无需任何操作。')">
     <tr v-for="(step, i) in steps" :key="i" :data-action="step.action">
       <td class="faint">{{ i + 1 }}</td>
       <td><StateTag :state="step.action" /></td>
@@ -21,12 +25,16 @@ defineProps<{ steps: Step[] }>();
       <td class="wraps step" lang="en">
         {{ visible(step.summary) }}
         <p v-for="(detail, j) in step.details" :key="j" class="faint">{{ visible(detail) }}</p>
-        <p v-if="step.refused" class="bad"><strong>{{ t('Refused:', '已拒绝：') }}</strong> {{ visible(step.obstacle) }}</p>
+        <p v-if="step.refused" class="bad">
+          <strong>{{ t('Refused:', '已拒绝：') }}</strong> {{ visible(step.obstacle) }}
+        </p>
       </td>
     </tr>
   </DataTable>
 </template>
 
 <style scoped>
-.step { width: 65%; }
+.step {
+  width: 65%;
+}
 </style>

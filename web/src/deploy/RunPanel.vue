@@ -14,25 +14,35 @@ import { hostLabel, term } from './words';
 
 const props = defineProps<{ run: Run }>();
 
-const isSame = (a: StepName, b: StepName): boolean => a.host === b.host && a.process === b.process && a.summary === b.summary;
+const isSame = (a: StepName, b: StepName): boolean =>
+  a.host === b.host && a.process === b.process && a.summary === b.summary;
 const seconds = (ms: number): string => `${count(ms / 1000, 1)} s`;
 
 const steps = computed((): Progress[] => {
   const planned = props.run.running && appliedPlan.value?.digest === props.run.plan ? appliedPlan.value.steps : [];
   const queued = planned.filter(step => !props.run.steps.some(started => isSame(started, step)));
-  return [...props.run.steps, ...queued.map(step => ({ ...step, state: 'queued' as const, remark: '', duration_ms: 0 }))];
+  return [
+    ...props.run.steps,
+    ...queued.map(step => ({ ...step, state: 'queued' as const, remark: '', duration_ms: 0 })),
+  ];
 });
-const hosts = computed(() => [...new Set(steps.value.map(step => step.host))].sort((a, b) => a.localeCompare(b, 'en', { numeric: true })));
+const hosts = computed(() =>
+  [...new Set(steps.value.map(step => step.host))].sort((a, b) => a.localeCompare(b, 'en', { numeric: true })),
+);
 const doneCount = computed(() => steps.value.filter(step => step.state === 'done').length);
-const outcome = computed(() => (props.run.running ? 'started' : props.run.result?.outcome ?? 'failed'));
+const outcome = computed(() => (props.run.running ? 'started' : (props.run.result?.outcome ?? 'failed')));
 // After a failed step, the remaining plan describes the hosts before that step, and would mislead.
-const remaining = computed(() => (steps.value.some(step => step.state === 'failed') ? undefined : props.run.result?.remaining));
+const remaining = computed(() =>
+  steps.value.some(step => step.state === 'failed') ? undefined : props.run.result?.remaining,
+);
 </script>
 
 <template>
   <section class="panel" :data-run="run.id" :data-outcome="outcome">
     <div class="row spread">
-      <h2>{{ term(run.goal) }} <code class="faint">{{ run.plan }}</code></h2>
+      <h2>
+        {{ term(run.goal) }} <code class="faint">{{ run.plan }}</code>
+      </h2>
       <span class="faint">{{ time(run.started_ms) }} · {{ seconds(run.elapsed_ms) }}</span>
     </div>
     <template v-if="run.running">
@@ -41,10 +51,23 @@ const remaining = computed(() => (steps.value.some(step => step.state === 'faile
     </template>
     <p v-else-if="outcome === 'done'" class="note good" role="status">
       {{ t('Done. All processes are ready.', '已完成，所有进程均已就绪。') }}
-      <template v-if="run.goal === 'rollback'">{{ t('Now set the release in the file back to the old tarball.', '请将文件中的发布包改回旧版本。') }}</template>
+      <template v-if="run.goal === 'rollback'">{{
+        t('Now set the release in the file back to the old tarball.', '请将文件中的发布包改回旧版本。')
+      }}</template>
     </p>
-    <p v-else-if="outcome === 'waiting'" class="note" role="status">{{ t('Plan and apply again once the other organisations have acted.', '其他机构完成操作后，请重新生成计划并应用。') }}</p>
-    <p v-else class="note error" role="alert">{{ t('Failed. Fix the cause, then plan and apply again to resume.', '执行失败。排除原因后，重新生成计划并应用即可继续。') }}</p>
+    <p v-else-if="outcome === 'waiting'" class="note" role="status">
+      {{
+        t('Plan and apply again once the other organisations have acted.', '其他机构完成操作后，请重新生成计划并应用。')
+      }}
+    </p>
+    <p v-else class="note error" role="alert">
+      {{
+        t(
+          'Failed. Fix the cause, then plan and apply again to resume.',
+          '执行失败。排除原因后，重新生成计划并应用即可继续。',
+        )
+      }}
+    </p>
     <ErrorNote :error="run.error ?? ''" />
 
     <div v-if="hosts.length" class="hosts">
@@ -54,7 +77,9 @@ const remaining = computed(() => (steps.value.some(step => step.state === 'faile
           <span><StateTag :state="step.state" /></span>
           <div class="wraps" lang="en">
             {{ step.process && `${visible(step.process)}:` }} {{ visible(step.summary) }}
-            <p v-if="step.remark" class="remark" :class="step.state === 'failed' ? 'bad' : 'faint'">{{ visible(step.remark, false) }}</p>
+            <p v-if="step.remark" class="remark" :class="step.state === 'failed' ? 'bad' : 'faint'">
+              {{ visible(step.remark, false) }}
+            </p>
           </div>
           <span class="faint">{{ step.duration_ms ? seconds(step.duration_ms) : '' }}</span>
         </div>
@@ -68,8 +93,23 @@ const remaining = computed(() => (steps.value.some(step => step.state === 'faile
 </template>
 
 <style scoped>
-.hosts { display: grid; grid-template-columns: repeat(auto-fill, minmax(min(400px, 100%), 1fr)); gap: 12px; }
-.host { padding: 10px 12px; border: 1px solid var(--line); border-radius: 8px; }
-.step { display: grid; grid-template-columns: 68px minmax(0, 1fr) max-content; gap: 6px; margin-top: 6px; }
-.remark { white-space: pre-wrap; }
+.hosts {
+  display: grid;
+  grid-template-columns: repeat(auto-fill, minmax(min(400px, 100%), 1fr));
+  gap: 12px;
+}
+.host {
+  padding: 10px 12px;
+  border: 1px solid var(--line);
+  border-radius: 8px;
+}
+.step {
+  display: grid;
+  grid-template-columns: 68px minmax(0, 1fr) max-content;
+  gap: 6px;
+  margin-top: 6px;
+}
+.remark {
+  white-space: pre-wrap;
+}
 </style>

@@ -22,13 +22,18 @@ import TopologyPicture from './TopologyPicture.vue';
 // Each refresh logs in to every host.
 const REFRESH_MS = 10_000;
 
-const isLive = ref(true), isReading = ref(false);
+const isLive = ref(true),
+  isReading = ref(false);
 const query = useQuery(async () => {
   isReading.value = true;
-  const observed = await call<Observed>('status').finally(() => { isReading.value = false; });
+  const observed = await call<Observed>('status').finally(() => {
+    isReading.value = false;
+  });
   latest.value = { ...observed, at: Date.now() };
 });
-const timer = setInterval(() => { if (isLive.value && !isReading.value && !document.hidden) void query.reload(); }, REFRESH_MS);
+const timer = setInterval(() => {
+  if (isLive.value && !isReading.value && !document.hidden) void query.reload();
+}, REFRESH_MS);
 onScopeDispose(() => clearInterval(timer));
 
 const figures = computed(() => {
@@ -37,7 +42,10 @@ const figures = computed(() => {
   const processes = status.processes.filter(process => process.state !== 'removed');
   const links = topology.links.filter(link => link.state !== 'unknown');
   return [
-    [t('Processes ready', '就绪进程'), `${processes.filter(process => process.state === 'ready').length} / ${processes.length}`],
+    [
+      t('Processes ready', '就绪进程'),
+      `${processes.filter(process => process.state === 'ready').length} / ${processes.length}`,
+    ],
     [t('Links up', '正常连接'), `${links.filter(link => link.state === 'up').length} / ${links.length}`],
     ...status.groups.flatMap(group => [
       [t(`Sealers of ${group.id}`, `${group.id} 在线共识节点`), `${group.available_sealers} / ${group.sealers}`],
@@ -46,23 +54,31 @@ const figures = computed(() => {
   ];
 });
 const downLinks = computed(() => latest.value?.topology.links.filter(link => link.state === 'down') ?? []);
-const proposals = computed(() => latest.value?.status.groups.flatMap(group => group.open_proposals.map(one => ({ ...one, group: group.id }))) ?? []);
+const proposals = computed(
+  () =>
+    latest.value?.status.groups.flatMap(group => group.open_proposals.map(one => ({ ...one, group: group.id }))) ?? [],
+);
 </script>
 
 <template>
   <div class="stack">
     <ErrorNote :error="query.error" />
-    <p v-if="!latest && !query.error" class="faint" role="status">{{ t('Connecting to the hosts…', '正在连接主机…') }}</p>
+    <p v-if="!latest && !query.error" class="faint" role="status">
+      {{ t('Connecting to the hosts…', '正在连接主机…') }}
+    </p>
     <template v-if="latest">
       <dl class="figures">
-        <div v-for="[label, value] in figures" :key="label" class="panel"><dt>{{ label }}</dt><dd>{{ value }}</dd></div>
+        <div v-for="[label, value] in figures" :key="label" class="panel">
+          <dt>{{ label }}</dt>
+          <dd>{{ value }}</dd>
+        </div>
       </dl>
       <section class="panel">
         <div class="row spread">
           <h2>{{ visible(latest.status.organisation) }}</h2>
           <div class="row">
             <span class="faint">{{ time(latest.at) }}</span>
-            <label><input v-model="isLive" type="checkbox"> {{ t('Live', '自动刷新') }}</label>
+            <label><input v-model="isLive" type="checkbox" /> {{ t('Live', '自动刷新') }}</label>
             <NButton :loading="isReading" @click="query.reload">{{ t('Refresh', '刷新') }}</NButton>
           </div>
         </div>
@@ -74,7 +90,8 @@ const proposals = computed(() => latest.value?.status.groups.flatMap(group => gr
       </div>
       <PlanFindings :plan="latest.status.plan" problems-only />
       <p v-for="one in proposals" :key="`${one.group} ${one.id}`" class="note">
-        <strong>{{ t('Open proposal', '待表决提案') }}</strong> {{ visible(one.text) }} <code>hanse deploy vote {{ one.id }} --group {{ one.group }}</code>
+        <strong>{{ t('Open proposal', '待表决提案') }}</strong> {{ visible(one.text) }}
+        <code>hanse deploy vote {{ one.id }} --group {{ one.group }}</code>
       </p>
     </template>
   </div>

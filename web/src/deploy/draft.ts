@@ -9,7 +9,11 @@ import { call, filePath, stored } from './session';
 import type { Edit, FileView } from './types';
 
 /** `revision` is that of the file when the first change was made. The edits apply to `text` if it is set. */
-interface Draft { revision: string; text?: string; edits: Edit[] }
+interface Draft {
+  revision: string;
+  text?: string;
+  edits: Edit[];
+}
 type Sections = Map<string, Map<string, string>>;
 
 const PREVIEW_DELAY_MS = 250;
@@ -20,7 +24,9 @@ export const draft = shallowRef(emptyDraft());
 export const view = shallowRef<FileView>();
 export const viewError = ref('');
 export const isDirty = computed(() => draft.value.edits.length > 0 || draft.value.text !== undefined);
-export const isStale = computed(() => isDirty.value && view.value !== undefined && view.value.revision !== draft.value.revision);
+export const isStale = computed(
+  () => isDirty.value && view.value !== undefined && view.value.revision !== draft.value.revision,
+);
 
 /** The values before the form's edits, by header and key. */
 export const baseSections = computed(() => {
@@ -28,7 +34,7 @@ export const baseSections = computed(() => {
   let current = new Map<string, string>();
   for (const line of view.value?.lines ?? []) {
     if ('key' in line) current.set(line.key, line.value);
-    else sections.set(line.header, current = sections.get(line.header) ?? new Map());
+    else sections.set(line.header, (current = sections.get(line.header) ?? new Map()));
   }
   return sections;
 });
@@ -46,9 +52,11 @@ export const sections = computed(() => {
 
 export const kindOf = (header: string): string => header.split(/\s/)[0];
 export const nameOf = (header: string): string => header.slice(kindOf(header).length).trim();
-export const headersOf = (kind: string): string[] => [...sections.value.keys()].filter(header => kindOf(header) === kind);
+export const headersOf = (kind: string): string[] =>
+  [...sections.value.keys()].filter(header => kindOf(header) === kind);
 
-let previewCount = 0, previewTimer: ReturnType<typeof setTimeout> | undefined;
+let previewCount = 0,
+  previewTimer: ReturnType<typeof setTimeout> | undefined;
 
 /** Reads the file again and validates the draft. Only the latest response counts. */
 export async function refreshView(): Promise<void> {
@@ -66,7 +74,11 @@ export function restoreDraft(): Promise<void> {
 }
 
 function change(next: Partial<Draft>): void {
-  draft.value = { ...draft.value, revision: isDirty.value ? draft.value.revision : view.value?.revision ?? '', ...next };
+  draft.value = {
+    ...draft.value,
+    revision: isDirty.value ? draft.value.revision : (view.value?.revision ?? ''),
+    ...next,
+  };
   clearTimeout(previewTimer);
   previewTimer = setTimeout(refreshView, PREVIEW_DELAY_MS);
 }
@@ -114,6 +126,8 @@ export async function saveDraft(): Promise<void> {
   } catch (error) {
     await refreshView();
     // The form itself explains these two causes.
-    throw isStale.value || view.value?.problem?.is_error ? new Error(t('The file was not saved.', '文件未保存。')) : error;
+    throw isStale.value || view.value?.problem?.is_error
+      ? new Error(t('The file was not saved.', '文件未保存。'))
+      : error;
   }
 }

@@ -5,9 +5,15 @@ import { shallowRef } from 'vue';
 import { call, isSignedIn, stored } from './session';
 import type { Goal, Plan, Run } from './types';
 
-export interface Review { goal: Goal; force: boolean; revision: string; plan: Plan }
+export interface Review {
+  goal: Goal;
+  force: boolean;
+  revision: string;
+  plan: Plan;
+}
 
-const RUNNING_POLL_MS = 300, IDLE_POLL_MS = 3_000;
+const RUNNING_POLL_MS = 300,
+  IDLE_POLL_MS = 3_000;
 
 export const run = shallowRef<Run>();
 /** The plan that this browser applied last. It supplies the steps that have not started yet. */

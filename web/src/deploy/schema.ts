@@ -46,8 +46,12 @@ const service = { isNamed: true, isOptional: true, hasSettings: true, fields: [n
 
 export const SECTION_KINDS: SectionKind[] = [
   {
-    kind: 'deployment', title: ['Release', '发布版本'],
-    fields: [{ ...release, hint: 'e.g. ../hanse-0.2.0-linux-x86_64.tar.gz' }, { ...sudo, choices: ['yes', 'no'] }],
+    kind: 'deployment',
+    title: ['Release', '发布版本'],
+    fields: [
+      { ...release, hint: 'e.g. ../hanse-0.2.0-linux-x86_64.tar.gz' },
+      { ...sudo, choices: ['yes', 'no'] },
+    ],
     more: [
       ...installation,
       { key: 'ssh_config', label: ['ssh configuration file', 'ssh 配置文件'], hint: '~/.ssh/config' },
@@ -58,8 +62,12 @@ export const SECTION_KINDS: SectionKind[] = [
     ],
   },
   {
-    kind: 'chain', title: ['Chain', '链'],
-    note: ['All founders must use the same values. They are permanent once the chain exists.', '所有创始机构必须使用相同的值，建链后不可更改。'],
+    kind: 'chain',
+    title: ['Chain', '链'],
+    note: [
+      'All founders must use the same values. They are permanent once the chain exists.',
+      '所有创始机构必须使用相同的值，建链后不可更改。',
+    ],
     fields: [
       { key: 'id', label: ['Chain ID', '链 ID'], hint: 'chain0' },
       { key: 'groups', label: ['Groups', '群组'], hint: 'group0' },
@@ -75,7 +83,9 @@ export const SECTION_KINDS: SectionKind[] = [
     ],
   },
   {
-    kind: 'host', title: ['Hosts', '主机'], isNamed: true,
+    kind: 'host',
+    title: ['Hosts', '主机'],
+    isNamed: true,
     fields: [
       { key: 'ssh', label: ['Login', '登录地址'], hint: 'e.g. admin@10.0.0.1' },
       { key: 'address', label: ['Address for peers', '对等节点访问地址'] },
@@ -84,21 +94,45 @@ export const SECTION_KINDS: SectionKind[] = [
     more: [release, { ...sudo, choices: ['', 'yes', 'no'] }, ...installation],
   },
   {
-    kind: 'node', title: ['Nodes', '节点'], isNamed: true, hasSettings: true,
-    note: ['To retire a deployed node, set its role to removed and apply before you delete it.', '下线已部署的节点时，请先将角色设为 removed 并应用，然后再删除。'],
-    fields: [host, { key: 'role', label: ['Role', '角色'], choices: ['sealer', 'observer', 'removed'] }, { key: 'weight', label: ['Weight', '权重'], hint: '1' }],
-    more: [portOffset, web3Hosts, accessPolicy, { key: 'fabric', label: ['Fabric roles', 'Fabric 角色'], hint: 'e.g. peer, orderer' }],
+    kind: 'node',
+    title: ['Nodes', '节点'],
+    isNamed: true,
+    hasSettings: true,
+    note: [
+      'To retire a deployed node, set its role to removed and apply before you delete it.',
+      '下线已部署的节点时，请先将角色设为 removed 并应用，然后再删除。',
+    ],
+    fields: [
+      host,
+      { key: 'role', label: ['Role', '角色'], choices: ['sealer', 'observer', 'removed'] },
+      { key: 'weight', label: ['Weight', '权重'], hint: '1' },
+    ],
+    more: [
+      portOffset,
+      web3Hosts,
+      accessPolicy,
+      { key: 'fabric', label: ['Fabric roles', 'Fabric 角色'], hint: 'e.g. peer, orderer' },
+    ],
   },
   { ...service, kind: 'rpc', title: ['RPC services', 'RPC 服务'], more: [web3Hosts] },
   { ...service, kind: 'gateway', title: ['Gateways', '网关'] },
   { ...service, kind: 'executor', title: ['Executors', '执行器'] },
   {
-    ...service, kind: 'signer', title: ['Signing services', '签名服务'], fields: [host, portOffset],
-    more: [{ key: 'tls_hosts', label: ['TLS host names', 'TLS 域名'] }, { key: 'password_file', label: ['Password file on the host', '主机上的口令文件'], hint: 'password.txt' }],
+    ...service,
+    kind: 'signer',
+    title: ['Signing services', '签名服务'],
+    fields: [host, portOffset],
+    more: [
+      { key: 'tls_hosts', label: ['TLS host names', 'TLS 域名'] },
+      { key: 'password_file', label: ['Password file on the host', '主机上的口令文件'], hint: 'password.txt' },
+    ],
   },
   { ...service, kind: 'exporter', title: ['Exporters', '导出服务'] },
   {
-    kind: 'channel', title: ['Fabric channels', 'Fabric 通道'], isNamed: true, isOptional: true,
+    kind: 'channel',
+    title: ['Fabric channels', 'Fabric 通道'],
+    isNamed: true,
+    isOptional: true,
     fields: [
       { key: 'nodes', label: ['Nodes, if not all', '节点（默认全部）'], hint: 'e.g. node0, node1' },
       { key: 'consensus', label: ['Consensus', '共识算法'], choices: ['', 'pbft', 'raft'] },
@@ -107,20 +141,50 @@ export const SECTION_KINDS: SectionKind[] = [
     more: [{ key: 'block', label: ['Existing genesis block', '已有的创世块'] }],
   },
   {
-    kind: 'fabric', title: ['Fabric MSP IDs', 'Fabric MSP ID'], isOptional: true,
-    fields: [{ key: 'peer_msp_id', label: ['Peers', 'Peer 节点'] }, { key: 'orderer_msp_id', label: ['Orderers', '排序节点'] }],
+    kind: 'fabric',
+    title: ['Fabric MSP IDs', 'Fabric MSP ID'],
+    isOptional: true,
+    fields: [
+      { key: 'peer_msp_id', label: ['Peers', 'Peer 节点'] },
+      { key: 'orderer_msp_id', label: ['Orderers', '排序节点'] },
+    ],
   },
   {
-    kind: 'settings', title: ['Settings of all nodes', '所有节点的配置项'], hasSettings: true, fields: [],
-    note: ['Any key of config.ini, as SECTION.KEY. A node’s own setting takes precedence.', 'config.ini 中的任意配置项，写作 SECTION.KEY。节点自己的配置项优先。'],
+    kind: 'settings',
+    title: ['Settings of all nodes', '所有节点的配置项'],
+    hasSettings: true,
+    fields: [],
+    note: [
+      'Any key of config.ini, as SECTION.KEY. A node’s own setting takes precedence.',
+      'config.ini 中的任意配置项，写作 SECTION.KEY。节点自己的配置项优先。',
+    ],
   },
   {
-    kind: 'organisation', title: ['Other organisations', '其他机构'], isNamed: true, isOptional: true,
-    note: ['How you vote on each membership. The request must be in NAME.request, next to the file.', '本机构对其成员资格的投票。申请文件 NAME.request 须与部署文件位于同一目录。'],
+    kind: 'organisation',
+    title: ['Other organisations', '其他机构'],
+    isNamed: true,
+    isOptional: true,
+    note: [
+      'How you vote on each membership. The request must be in NAME.request, next to the file.',
+      '本机构对其成员资格的投票。申请文件 NAME.request 须与部署文件位于同一目录。',
+    ],
     fields: [{ key: 'role', label: ['Role', '角色'], choices: ['', 'observer', 'sealer', 'removed'] }],
   },
 ];
 
 /** Suggestions for the name of a new setting. */
-export const COMMON_SETTINGS = ['log.level', 'rpc.listen_host', 'rpc.allowed_origins', 'rpc.allowed_hosts', 'rpc.remote_clients', 'console.enabled',
-  'p2p.allow', 'p2p.deny', 'storage.join', 'storage.history_blocks', 'limits.memory_budget_mb', 'limits.pool_count_max', 'limits.view_timeout_ms'];
+export const COMMON_SETTINGS = [
+  'log.level',
+  'rpc.listen_host',
+  'rpc.allowed_origins',
+  'rpc.allowed_hosts',
+  'rpc.remote_clients',
+  'console.enabled',
+  'p2p.allow',
+  'p2p.deny',
+  'storage.join',
+  'storage.history_blocks',
+  'limits.memory_budget_mb',
+  'limits.pool_count_max',
+  'limits.view_timeout_ms',
+];

@@ -6,7 +6,9 @@ import { ApiError } from '../api/client';
 import { messageOf } from '../text/format';
 import { t } from '../text/language';
 
-export const isSignedIn = ref(false), isOffline = ref(false), loginError = ref('');
+export const isSignedIn = ref(false),
+  isOffline = ref(false),
+  loginError = ref('');
 export const filePath = ref(localStorage.getItem('deploy-file') ?? '');
 
 async function post<Answer>(method: string, token: string, given: object): Promise<Answer> {
@@ -20,7 +22,8 @@ async function post<Answer>(method: string, token: string, given: object): Promi
   return answer;
 }
 
-export const call = <Answer>(method: string, given: object = {}): Promise<Answer> => post(method, localStorage.getItem('deploy-session') ?? '', given);
+export const call = <Answer>(method: string, given: object = {}): Promise<Answer> =>
+  post(method, localStorage.getItem('deploy-session') ?? '', given);
 
 /** Exchanges the token in the address, if there is one. A used link still works in the browser that has its session. */
 export async function signIn(): Promise<void> {
@@ -36,7 +39,10 @@ export async function signIn(): Promise<void> {
       loginError.value = messageOf(error);
     }
   }
-  isSignedIn.value = await call('run').then(() => true, () => false);
+  isSignedIn.value = await call('run').then(
+    () => true,
+    () => false,
+  );
 }
 
 /** Returns a value that the page stored as JSON, or `fallback`. */

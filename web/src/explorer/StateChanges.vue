@@ -12,21 +12,30 @@ import { coins } from '../text/format';
 import { t } from '../text/language';
 import { changesIn, type StateDiff } from './state-changes';
 
-const SIZE = 50, OPTIONS = { tracer: 'prestateTracer', tracerConfig: { diffMode: true, disableCode: true } };
+const SIZE = 50,
+  OPTIONS = { tracer: 'prestateTracer', tracerConfig: { diffMode: true, disableCode: true } };
 
 const props = defineProps<{ hash: string }>();
-const first = ref(0), changes = useQuery(async () => changesIn(await web3<StateDiff>('debug_traceTransaction', props.hash, OPTIONS)));
+const first = ref(0),
+  changes = useQuery(async () => changesIn(await web3<StateDiff>('debug_traceTransaction', props.hash, OPTIONS)));
 
 const hex = (value: bigint): string => `0x${value.toString(16)}`;
-const nameOf = (field: string): string => ({ balance: t('Balance', '余额'), nonce: 'Nonce' })[field] ?? `${t('Slot', '存储槽')} ${hex(BigInt(field))}`;
-const textOf = (field: string, value: bigint): string => (field === 'balance' ? coins(String(value)) : field === 'nonce' ? String(value) : hex(value));
+const nameOf = (field: string): string =>
+  ({ balance: t('Balance', '余额'), nonce: 'Nonce' })[field] ?? `${t('Slot', '存储槽')} ${hex(BigInt(field))}`;
+const textOf = (field: string, value: bigint): string =>
+  field === 'balance' ? coins(String(value)) : field === 'nonce' ? String(value) : hex(value);
 </script>
 
 <template>
   <ErrorNote :error="changes.error" />
-  <p v-if="!changes.value && !changes.error" class="faint" role="status">{{ t('Replaying the transaction…', '正在重放交易…') }}</p>
-  <DataTable :label="t('State changes', '状态变更')" :count="changes.value?.length" :empty="t('No balance, nonce or storage slot changed.', '余额、Nonce 和存储槽均无变化。')"
-             :heads="[t('Address', '地址'), t('Field', '字段'), t('Before', '变更前'), t('After', '变更后')]">
+  <p v-if="!changes.value && !changes.error" class="faint" role="status">
+    {{ t('Replaying the transaction…', '正在重放交易…') }}
+  </p>
+  <DataTable
+    :label="t('State changes', '状态变更')"
+    :count="changes.value?.length"
+    :empty="t('No balance, nonce or storage slot changed.', '余额、Nonce 和存储槽均无变化。')"
+    :heads="[t('Address', '地址'), t('Field', '字段'), t('Before', '变更前'), t('After', '变更后')]">
     <tr v-for="{ address, field, before, after } in changes.value?.slice(first, first + SIZE)" :key="address + field">
       <td><AddressLink :address="address" /></td>
       <td class="mono wraps">{{ nameOf(field) }}</td>
@@ -35,5 +44,12 @@ const textOf = (field: string, value: bigint): string => (field === 'balance' ? 
     </tr>
   </DataTable>
   <PartTurner v-model="first" :total="changes.value?.length ?? 0" :size="SIZE" />
-  <p class="faint">{{ t('The list omits code, tables, and the data of built-in and Liquid contracts.', '此列表不含代码、表以及内置合约和 Liquid 合约的数据。') }}</p>
+  <p class="faint">
+    {{
+      t(
+        'The list omits code, tables, and the data of built-in and Liquid contracts.',
+        '此列表不含代码、表以及内置合约和 Liquid 合约的数据。',
+      )
+    }}
+  </p>
 </template>

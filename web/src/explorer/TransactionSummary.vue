@@ -18,18 +18,26 @@ const props = defineProps<{ tx: Transaction; method?: string }>();
 
 // A contract can emit any event, so a transfer describes the transaction only if the sender asked that token for one.
 const transfer = computed(() => {
-  const { from, to, value, event_count: eventCount, events = [] } = props.tx, [first, second] = events.flatMap(transfersIn);
+  const { from, to, value, event_count: eventCount, events = [] } = props.tx,
+    [first, second] = events.flatMap(transfersIn);
   const isOnlyEffect = !second && value === '0' && events.length === eventCount;
-  return isOnlyEffect && ['transfer', 'transferFrom', 'safeTransferFrom'].includes(props.method ?? '') && first?.token === to && first.from === from ? first : undefined;
+  return isOnlyEffect &&
+    ['transfer', 'transferFrom', 'safeTransferFrom'].includes(props.method ?? '') &&
+    first?.token === to &&
+    first.from === from
+    ? first
+    : undefined;
 });
 const hasFailed = computed(() => Boolean(props.tx.status || builtInRejection(props.tx)));
-const amount = computed(() => `${coins(props.tx.value)} ${t(coins(props.tx.value) === '1' ? 'coin' : 'coins', '个原生币')}`);
+const amount = computed(
+  () => `${coins(props.tx.value)} ${t(coins(props.tx.value) === '1' ? 'coin' : 'coins', '个原生币')}`,
+);
 
 // Built-in contracts have no code either, but they have low addresses or return a value.
 const hasNoContract = useQuery(async () => {
   const { to, input, output, path, status, event_count: eventCount } = props.tx;
   const hadNoEffect = status === 0 && input !== '0x' && output === '0x' && eventCount === 0 && !path;
-  return hadNoEffect && BigInt(to ?? 0) >= 2n ** 32n && await web3('eth_getCode', to, 'latest') === '0x';
+  return hadNoEffect && BigInt(to ?? 0) >= 2n ** 32n && (await web3('eth_getCode', to, 'latest')) === '0x';
 }, [() => props.tx.block]);
 
 function verb(base: string, past: string, chinese: string): string {
@@ -41,16 +49,29 @@ function verb(base: string, past: string, chinese: string): string {
 <template>
   <p class="note" :class="tx.block === null ? 'warning' : hasFailed ? 'error' : 'good'" data-summary>
     <AddressLink :address="tx.from" />{{ ' ' }}
-    <template v-if="transfer">{{ t('sent', '发送了') }} <TokenAmount :of="transfer" /> {{ t('to', '给') }} <AddressLink :address="transfer.to" /></template>
-    <template v-else-if="tx.created">{{ t('deployed the contract', '部署了合约') }} <AddressLink :address="tx.created" /></template>
+    <template v-if="transfer">
+      {{ t('sent', '发送了') }} <TokenAmount :of="transfer" /> {{ t('to', '给') }}
+      <AddressLink :address="transfer.to" />
+    </template>
+    <template v-else-if="tx.created">
+      {{ t('deployed the contract', '部署了合约') }} <AddressLink :address="tx.created" />
+    </template>
     <template v-else-if="!tx.to">{{ verb('deploy', 'deployed', '部署') }} {{ t('a contract', '合约') }}</template>
-    <template v-else-if="tx.input === '0x'">{{ verb('send', 'sent', '发送') }} <strong>{{ amount }}</strong> {{ t('to', '给') }} <AddressLink :address="tx.to" /></template>
+    <template v-else-if="tx.input === '0x'">
+      {{ verb('send', 'sent', '发送') }} <strong>{{ amount }}</strong> {{ t('to', '给') }}
+      <AddressLink :address="tx.to" />
+    </template>
     <template v-else-if="hasNoContract.value">
-      {{ t('sent data and', '发送了数据和') }} <strong>{{ amount }}</strong> {{ t('to', '给') }} <AddressLink :address="tx.to" />{{ t(', which is not a contract', '，该地址不是合约') }}
+      {{ t('sent data and', '发送了数据和') }} <strong>{{ amount }}</strong> {{ t('to', '给') }}
+      <AddressLink :address="tx.to" />{{ t(', which is not a contract', '，该地址不是合约') }}
     </template>
     <template v-else>
-      {{ verb('call', 'called', '调用') }} <strong>{{ cut(visible(method ?? tx.input.slice(0, 10)), 60) }}</strong>{{ t(' on ', '，目标为 ') }}<PathLink v-if="tx.path" :path="tx.path" /><AddressLink v-else :address="tx.to" />
-      <template v-if="tx.value !== '0'">{{ t(' with ', '，附带 ') }}<strong>{{ amount }}</strong></template>
-    </template>{{ t('.', '。') }}
+      {{ verb('call', 'called', '调用') }} <strong>{{ cut(visible(method ?? tx.input.slice(0, 10)), 60) }}</strong>{{
+        t(' on ', '，目标为 ')
+      }}<PathLink v-if="tx.path" :path="tx.path" /><AddressLink v-else :address="tx.to" />
+      <template v-if="tx.value !== '0'">
+        {{ t(' with ', '，附带 ') }}<strong>{{ amount }}</strong>
+      </template> </template
+    >{{ t('.', '。') }}
   </p>
 </template>

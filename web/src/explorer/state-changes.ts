@@ -2,18 +2,36 @@
 // Copyright the Hanse authors
 // Turns the output of prestateTracer in diff mode into rows.
 
-interface Account { balance?: string; nonce?: number; storage?: Record<string, string> }
-export interface StateDiff { pre: Record<string, Account | undefined>; post: Record<string, Account | undefined> }
+interface Account {
+  balance?: string;
+  nonce?: number;
+  storage?: Record<string, string>;
+}
+export interface StateDiff {
+  pre: Record<string, Account | undefined>;
+  post: Record<string, Account | undefined>;
+}
 /** `field` is "balance", "nonce" or a storage slot. */
-export interface Change { address: string; field: string; before: bigint; after: bigint }
+export interface Change {
+  address: string;
+  field: string;
+  before: bigint;
+  after: bigint;
+}
 
 const keysOf = (first = {}, second = {}): string[] => Object.keys({ ...first, ...second }).sort();
 
 // `post` omits an unchanged balance or nonce, a cleared slot and a deleted account.
 export function changesIn({ pre, post }: StateDiff): Change[] {
   return keysOf(pre, post).flatMap(address => {
-    const before = pre[address] ?? {}, after = post[address] ?? { balance: '0x0', nonce: 0 };
-    const change = (field: string, old: string | number = 0, now: string | number = 0): Change => ({ address, field, before: BigInt(old), after: BigInt(now) });
+    const before = pre[address] ?? {},
+      after = post[address] ?? { balance: '0x0', nonce: 0 };
+    const change = (field: string, old: string | number = 0, now: string | number = 0): Change => ({
+      address,
+      field,
+      before: BigInt(old),
+      after: BigInt(now),
+    });
     return [
       change('balance', before.balance, after.balance ?? before.balance),
       change('nonce', before.nonce, after.nonce ?? before.nonce),

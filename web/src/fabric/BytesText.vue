@@ -16,6 +16,12 @@ defineProps<{ of: ShownBytes }>();
 </template>
 
 <style scoped>
-.content { white-space: pre-wrap; unicode-bidi: isolate; }
-.remark { display: inline-block; margin-left: 6px; }
+.content {
+  white-space: pre-wrap;
+  unicode-bidi: isolate;
+}
+.remark {
+  display: inline-block;
+  margin-left: 6px;
+}
 </style>

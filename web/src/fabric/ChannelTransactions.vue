@@ -20,15 +20,29 @@ import { causeOf } from './words';
 
 const props = defineProps<{ channel: string; blocks: number; block?: number }>();
 const METHOD = 'channel-transactions';
-const typed = ref(''), id = ref(''), isInvalidOnly = ref(false);
-const given = (): Arguments => ({ channel: props.channel, block: props.block, id: id.value || undefined, invalid: isInvalidOnly.value || undefined });
+const typed = ref(''),
+  id = ref(''),
+  isInvalidOnly = ref(false);
+const given = (): Arguments => ({
+  channel: props.channel,
+  block: props.block,
+  id: id.value || undefined,
+  invalid: isInvalidOnly.value || undefined,
+});
 const pages = usePages<ChannelTransaction>(METHOD, given, call);
-watch(() => props.blocks, () => pages.trail.value.length || pages.query.reload());
-watch(typed, text => { if (!text) id.value = ''; });
+watch(
+  () => props.blocks,
+  () => pages.trail.value.length || pages.query.reload(),
+);
+watch(typed, text => {
+  if (!text) id.value = '';
+});
 
 function emptyText(): string {
   if (id.value) return t('Transaction not found on this peer.', '本节点未找到该交易。');
-  return pages.query.value?.older ? t('No transactions in this block range. Try older blocks.', '当前区块范围内没有交易，请查看更早的区块。') : t('No transactions found.', '暂无交易。');
+  return pages.query.value?.older
+    ? t('No transactions in this block range. Try older blocks.', '当前区块范围内没有交易，请查看更早的区块。')
+    : t('No transactions found.', '暂无交易。');
 }
 </script>
 
@@ -40,27 +54,53 @@ function emptyText(): string {
       <TextField v-model="typed" :label="t('Transaction ID', '交易 ID')" />
       <NButton attr-type="submit">{{ t('Find', '查找') }}</NButton>
     </form>
-    <label v-if="!id" class="row"><input v-model="isInvalidOnly" type="checkbox">{{ t('Invalid only', '只看无效交易') }}</label>
+    <label v-if="!id" class="row">
+      <input v-model="isInvalidOnly" type="checkbox" />{{ t('Invalid only', '只看无效交易') }}
+    </label>
     <ErrorNote :error="pages.query.error" />
-    <DataTable :label="t('Transactions', '交易')" :count="pages.query.value?.items.length" :empty="emptyText()"
-               :heads="['ID', t('Block', '区块'), t('Call', '调用'), t('Creator', '创建者'), t('Endorsers', '背书者'), t('Status', '状态')]">
+    <DataTable
+      :label="t('Transactions', '交易')"
+      :count="pages.query.value?.items.length"
+      :empty="emptyText()"
+      :heads="[
+        'ID',
+        t('Block', '区块'),
+        t('Call', '调用'),
+        t('Creator', '创建者'),
+        t('Endorsers', '背书者'),
+        t('Status', '状态'),
+      ]">
       <tr v-for="(one, i) in pages.query.value?.items" :key="i" :data-transaction="one.id">
         <td>
-          <RouterLink class="mono" :title="visible(one.id)" :to="transactionLink(channel, one)">{{ short(visible(one.id)) || t('no ID', '无 ID') }}</RouterLink>
+          <RouterLink class="mono" :title="visible(one.id)" :to="transactionLink(channel, one)">{{
+            short(visible(one.id)) || t('no ID', '无 ID')
+          }}</RouterLink>
           <p v-if="one.time_ms" class="faint">{{ time(one.time_ms) }}</p>
         </td>
-        <td><RouterLink :to="blockLink(channel, one.block)">#{{ count(one.block) }}</RouterLink></td>
+        <td>
+          <RouterLink :to="blockLink(channel, one.block)">#{{ count(one.block) }}</RouterLink>
+        </td>
         <td class="wraps">
           <template v-if="one.type === 'CONFIG'">{{ t('configuration', '通道配置') }}</template>
-          <template v-else>{{ cut(visible(one.chaincode), 60) }} <code>{{ cut(visible(one.function), 60) }}</code></template>
-          <p v-if="one.event && one.code === 'VALID'" class="faint">{{ t('event', '事件') }} {{ cut(visible(one.event), 60) }}</p>
+          <template v-else>
+            {{ cut(visible(one.chaincode), 60) }} <code>{{ cut(visible(one.function), 60) }}</code>
+          </template>
+          <p v-if="one.event && one.code === 'VALID'" class="faint">
+            {{ t('event', '事件') }} {{ cut(visible(one.event), 60) }}
+          </p>
         </td>
         <td class="wraps names">{{ visible(one.creator) }}</td>
-        <td class="wraps names"><p v-for="(endorser, k) in one.endorsers" :key="k">{{ visible(endorser) }}</p></td>
-        <td v-if="one.code === 'VALID'"><span class="tag good">{{ t('valid', '有效') }}</span></td>
+        <td class="wraps names">
+          <p v-for="(endorser, k) in one.endorsers" :key="k">{{ visible(endorser) }}</p>
+        </td>
+        <td v-if="one.code === 'VALID'">
+          <span class="tag good">{{ t('valid', '有效') }}</span>
+        </td>
         <td v-else class="wraps outcome">
           <span class="tag error">{{ t('invalid', '无效') }}</span> {{ causeOf(one.code) }}
-          <p class="faint"><code>{{ one.code }}</code> {{ visible(cut(one.reason, 2_000)) }}</p>
+          <p class="faint">
+            <code>{{ one.code }}</code> {{ visible(cut(one.reason, 2_000)) }}
+          </p>
         </td>
       </tr>
     </DataTable>
@@ -70,6 +110,11 @@ function emptyText(): string {
 </template>
 
 <style scoped>
-td.names { min-width: 200px; }
-td.outcome { width: 28%; min-width: 240px; }
+td.names {
+  min-width: 200px;
+}
+td.outcome {
+  width: 28%;
+  min-width: 240px;
+}
 </style>

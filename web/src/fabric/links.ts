@@ -4,5 +4,7 @@
 import { link } from '../api/node';
 
 export const channelLink = (channel: string): string => link(`channels?channel=${encodeURIComponent(channel)}`);
-export const blockLink = (channel: string, block: number): string => link(`channel/${encodeURIComponent(channel)}/block/${block}`);
-export const transactionLink = (channel: string, at: { block: number; index: number }): string => `${blockLink(channel, at.block)}/${at.index}`;
+export const blockLink = (channel: string, block: number): string =>
+  link(`channel/${encodeURIComponent(channel)}/block/${block}`);
+export const transactionLink = (channel: string, at: { block: number; index: number }): string =>
+  `${blockLink(channel, at.block)}/${at.index}`;

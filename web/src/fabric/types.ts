@@ -7,16 +7,20 @@ export interface Chaincode {
   version: string;
   sequence: number;
   policy: string;
-  package: string | null;  // null: this organisation approved none
+  package: string | null; // null: this organisation approved none
   runs: boolean;
   collections: string[];
 }
 
-export interface Ordering { kind: 'raft' | 'pbft'; consenters: number; may_fail: number }
+export interface Ordering {
+  kind: 'raft' | 'pbft';
+  consenters: number;
+  may_fail: number;
+}
 
 export interface Channel {
   channel: string;
-  ordering?: Ordering;  // absent while its configuration is not known
+  ordering?: Ordering; // absent while its configuration is not known
   problems: string[];
   orderer?: { relation: string; status: string; blocks: number };
   peer?: {
@@ -31,7 +35,7 @@ export interface ChannelTransaction {
   id: string;
   block: number;
   index: number;
-  time_ms: number;  // by its creator's clock
+  time_ms: number; // by its creator's clock
   type: string;
   chaincode: string;
   function: string;
@@ -42,7 +46,12 @@ export interface ChannelTransaction {
   event: string | null;
 }
 
-export interface ShownBytes { text: string; is_hex: boolean; bytes: number; is_cut: boolean }
+export interface ShownBytes {
+  text: string;
+  is_hex: boolean;
+  bytes: number;
+  is_cut: boolean;
+}
 
 export interface KeyAccess {
   kind: 'read' | 'range' | 'range_read' | 'write' | 'delete' | 'purge' | 'metadata';
@@ -55,10 +64,24 @@ export interface KeyAccess {
   metadata?: string[];
 }
 
-export interface ScopeAccesses { chaincode: string; collection: string; entries: KeyAccess[] }
-export interface TransactionDetails extends ChannelTransaction { event_payload?: ShownBytes; total: number; scopes: ScopeAccesses[] }
+export interface ScopeAccesses {
+  chaincode: string;
+  collection: string;
+  entries: KeyAccess[];
+}
+export interface TransactionDetails extends ChannelTransaction {
+  event_payload?: ShownBytes;
+  total: number;
+  scopes: ScopeAccesses[];
+}
 
-export interface BlockSummary { number: number; time_ms: number; transactions: number; invalid: number; is_config: boolean }
+export interface BlockSummary {
+  number: number;
+  time_ms: number;
+  transactions: number;
+  invalid: number;
+  is_config: boolean;
+}
 
 export interface ChannelBlock extends BlockSummary {
   hash: string;
@@ -81,4 +104,8 @@ export interface DefinitionStatus {
   organisations: { name: string; status: 'approved' | 'different' | 'none'; differences: string[] }[];
 }
 
-export interface Approvals { is_complete: boolean; commit_policy: string; definitions: DefinitionStatus[] }
+export interface Approvals {
+  is_complete: boolean;
+  commit_policy: string;
+  definitions: DefinitionStatus[];
+}

@@ -13,19 +13,51 @@ import { t } from '../text/language';
 import { hasExecutionV2 } from './changes';
 import { VOTING_BLOCKS } from './committee';
 
-const address = ref(''), isUndecided = ref(false);
-const noteOutcome = ({ output }: { output: string }): void => { isUndecided.value = BigInt(output) === 1n; };
-const order = (isFrozen: boolean): Order => builtInOrder(ACCOUNTS, known('setAccountStatus'), [parseAddress(address.value), BigInt(isFrozen)]);
+const address = ref(''),
+  isUndecided = ref(false);
+const noteOutcome = ({ output }: { output: string }): void => {
+  isUndecided.value = BigInt(output) === 1n;
+};
+const order = (isFrozen: boolean): Order =>
+  builtInOrder(ACCOUNTS, known('setAccountStatus'), [parseAddress(address.value), BigInt(isFrozen)]);
 </script>
 
 <template>
   <p class="faint">
-    {{ t(`One governor can freeze an account for up to ${count(VOTING_BLOCKS)} blocks, and unfreeze it. Freezing is also a vote to keep it frozen; once that vote passes, unfreezing needs a vote too.`,
-         `单个委员可以冻结账户（最长 ${count(VOTING_BLOCKS)} 个区块），也可以解冻。冻结同时视为赞成长期冻结；该提案通过后，解冻也须投票。`) }}
-    {{ hasExecutionV2() ? t('Unfreezing retracts your own votes to freeze or abolish the account.', '解冻会撤回您赞成冻结或废止该账户的投票。') : t('Unfreezing does not retract your vote to freeze.', '解冻不会撤回您赞成冻结的投票。') }}
+    {{
+      t(
+        `One governor can freeze an account for up to ${count(VOTING_BLOCKS)} blocks, and unfreeze it. Freezing is also a vote to keep it frozen; once that vote passes, unfreezing needs a vote too.`,
+        `单个委员可以冻结账户（最长 ${count(VOTING_BLOCKS)} 个区块），也可以解冻。冻结同时视为赞成长期冻结；该提案通过后，解冻也须投票。`,
+      )
+    }}
+    {{
+      hasExecutionV2()
+        ? t(
+            'Unfreezing retracts your own votes to freeze or abolish the account.',
+            '解冻会撤回您赞成冻结或废止该账户的投票。',
+          )
+        : t('Unfreezing does not retract your vote to freeze.', '解冻不会撤回您赞成冻结的投票。')
+    }}
   </p>
   <TextField v-model="address" :label="t('Address', '地址')" hint="0x…" />
-  <SendButton is-plain :button="t('Freeze', '冻结')" :order="() => order(true)" :after="noteOutcome" @begin="isUndecided = false" />
-  <SendButton is-plain :button="t('Unfreeze', '解冻')" :order="() => order(false)" :after="noteOutcome" @begin="isUndecided = false" />
-  <p v-if="isUndecided" class="note warning">{{ t('Your vote is recorded. The account status will not change until the proposal passes.', '投票已记录，提案通过后账户状态才会变更。') }}</p>
+  <SendButton
+    is-plain
+    :button="t('Freeze', '冻结')"
+    :order="() => order(true)"
+    :after="noteOutcome"
+    @begin="isUndecided = false" />
+  <SendButton
+    is-plain
+    :button="t('Unfreeze', '解冻')"
+    :order="() => order(false)"
+    :after="noteOutcome"
+    @begin="isUndecided = false" />
+  <p v-if="isUndecided" class="note warning">
+    {{
+      t(
+        'Your vote is recorded. The account status will not change until the proposal passes.',
+        '投票已记录，提案通过后账户状态才会变更。',
+      )
+    }}
+  </p>
 </template>

@@ -11,13 +11,23 @@ import TextField from '../components/TextField.vue';
 import { t } from '../text/language';
 import { kinds, proposalOrder } from './changes';
 
-const name = ref('setting'), typed = ref<string[]>([]);
+const name = ref('setting'),
+  typed = ref<string[]>([]);
 const kind = computed(() => kinds().find(one => one.name === name.value)!);
-watch(name, () => { typed.value = kind.value.fields.map(field => [field.choices?.[0] ?? ''].flat()[0]); }, { immediate: true, flush: 'sync' });
+watch(
+  name,
+  () => {
+    typed.value = kind.value.fields.map(field => [field.choices?.[0] ?? ''].flat()[0]);
+  },
+  { immediate: true, flush: 'sync' },
+);
 </script>
 
 <template>
-  <ChoiceField v-model="name" :label="t('Proposal type', '提案类型')" :choices="kinds().map(one => [one.name, one.title])" />
+  <ChoiceField
+    v-model="name"
+    :label="t('Proposal type', '提案类型')"
+    :choices="kinds().map(one => [one.name, one.title])" />
   <form class="stack" @submit.prevent>
     <div :key="name" class="row fields">
       <template v-for="(field, i) in kind.fields" :key="i">
@@ -28,5 +38,7 @@ watch(name, () => { typed.value = kind.value.fields.map(field => [field.choices?
     <p v-if="kind.note" class="faint">{{ kind.note }}</p>
     <SendButton :button="t('Propose and approve', '发起提案并同意')" :order="() => proposalOrder(kind, typed)" />
   </form>
-  <RouterLink v-if="may('admin')" :to="taskLink('proposal-new')">{{ t('Propose with the organisation’s keys on the node', '使用节点上的机构密钥发起提案') }}</RouterLink>
+  <RouterLink v-if="may('admin')" :to="taskLink('proposal-new')">{{
+    t('Propose with the organisation’s keys on the node', '使用节点上的机构密钥发起提案')
+  }}</RouterLink>
 </template>

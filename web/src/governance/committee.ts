@@ -12,38 +12,97 @@ import type { Order } from '../keys/send';
 export const STATES = ['none', 'open', 'passed', 'rejected', 'withdrawn', 'expired'];
 export const VOTING_BLOCKS = 604_800n;
 
-export interface Committee { voted: number; agreed: number; weights: Map<string, number> }
-export type Change = [kind: bigint, account: string, contract: string, name: string, value: string, weight: bigint, rate: bigint, adds: boolean];
-export interface Proposal { id: number; proposer: string; deadline: number; state: string; agree: string[]; against: string[]; changes: Change[]; replaced: string[] }
-
-export async function readCommittee(): Promise<Committee> {
-  const [voted, agreed, governors, weights] = await read<[bigint, bigint, string[], bigint[]]>(COMMITTEE, 'getCommitteeInfo() returns (uint8, uint8, address[], uint32[])');
-  return { voted: Number(voted), agreed: Number(agreed), weights: new Map(governors.map((one, i) => [one, Number(weights[i])])) };
+export interface Committee {
+  voted: number;
+  agreed: number;
+  weights: Map<string, number>;
+}
+export type Change = [
+  kind: bigint,
+  account: string,
+  contract: string,
+  name: string,
+  value: string,
+  weight: bigint,
+  rate: bigint,
+  adds: boolean,
+];
+export interface Proposal {
+  id: number;
+  proposer: string;
+  deadline: number;
+  state: string;
+  agree: string[];
+  against: string[];
+  changes: Change[];
+  replaced: string[];
 }
 
-export const proposalCount = async (): Promise<number> => Number((await read<[bigint]>(PROPOSALS, '_proposalCount() returns (uint256)'))[0]);
+export async function readCommittee(): Promise<Committee> {
+  const [voted, agreed, governors, weights] = await read<[bigint, bigint, string[], bigint[]]>(
+    COMMITTEE,
+    'getCommitteeInfo() returns (uint8, uint8, address[], uint32[])',
+  );
+  return {
+    voted: Number(voted),
+    agreed: Number(agreed),
+    weights: new Map(governors.map((one, i) => [one, Number(weights[i])])),
+  };
+}
+
+export const proposalCount = async (): Promise<number> =>
+  Number((await read<[bigint]>(PROPOSALS, '_proposalCount() returns (uint256)'))[0]);
 
 export async function readProposal(id: number): Promise<Proposal> {
-  const [, proposer, , deadline, state, agree, against] = await read<[string, string, bigint, bigint, bigint, string[], string[]]>(
-    PROPOSALS, 'getProposalInfo(uint256) returns (address, address, uint8, uint256, uint8, address[], address[])', id);
+  const [, proposer, , deadline, state, agree, against] = await read<
+    [string, string, bigint, bigint, bigint, string[], string[]]
+  >(PROPOSALS, 'getProposalInfo(uint256) returns (address, address, uint8, uint256, uint8, address[], address[])', id);
   // A committee with the first rules has one change in a proposal, and keeps no record.
-  const [changes, replaced] = await read<[Change[], string[]]>(PROPOSALS, `getProposalRecord(uint256) returns (${CHANGE}[], string[])`, id)
-    .catch(async (): Promise<[Change[], string[]]> => [[await read<Change>(PROPOSALS, `getProposalChange(uint256) returns ${CHANGE}`, id)], []]);
+  const [changes, replaced] = await read<[Change[], string[]]>(
+    PROPOSALS,
+    `getProposalRecord(uint256) returns (${CHANGE}[], string[])`,
+    id,
+  ).catch(async (): Promise<[Change[], string[]]> => [
+    [await read<Change>(PROPOSALS, `getProposalChange(uint256) returns ${CHANGE}`, id)],
+    [],
+  ]);
   return { id, proposer, deadline: Number(deadline), state: STATES[Number(state)], agree, against, changes, replaced };
 }
 
 /** `verb` and `words`: of `hanse proposal`, around the folder. */
-export function committeeOrder(method: string, values: Value[], verb: string, words: string[], options: string[] = []): Order {
+export function committeeOrder(
+  method: string,
+  values: Value[],
+  verb: string,
+  words: string[],
+  options: string[] = [],
+): Order {
   const rest = words.some(one => one.startsWith('-')) ? ['--', folder(), ...words] : [folder(), ...words];
-  return { to: COMMITTEE_MANAGER, data: encodeCall(known(method), values), command: command('proposal', verb, '--group', group.value, '--from', fromOption(), ...options, ...rest) };
+  return {
+    to: COMMITTEE_MANAGER,
+    data: encodeCall(known(method), values),
+    command: command('proposal', verb, '--group', group.value, '--from', fromOption(), ...options, ...rest),
+  };
 }
 
-export const voteOrder = (id: number, agrees: boolean): Order => committeeOrder('voteProposal', [BigInt(id), agrees], 'vote', [String(id)], agrees ? [] : ['--against']);
+export const voteOrder = (id: number, agrees: boolean): Order =>
+  committeeOrder('voteProposal', [BigInt(id), agrees], 'vote', [String(id)], agrees ? [] : ['--against']);
 
 /** The state of the proposal if this account agreed now, by running that vote without effect. Undefined: it would be refused. */
 export async function stateAfterAgreeing(id: number, from: string): Promise<string | undefined> {
   const asked = encodeCall(entryOf('function getProposalStatus(uint256)'), [id]);
-  const calls = [{ from, to: COMMITTEE_MANAGER, data: voteOrder(id, true).data }, { to: PROPOSALS, data: asked }];
-  const [{ calls: [vote, state] }] = await web3<{ calls: { status: string; returnData: string }[] }[]>('eth_simulateV1', { blockStateCalls: [{ calls }] }, 'latest');
+  const calls = [
+    { from, to: COMMITTEE_MANAGER, data: voteOrder(id, true).data },
+    { to: PROPOSALS, data: asked },
+  ];
+  const [
+    {
+      calls: [vote, state],
+    },
+  ] = await web3<{ calls: { status: string; returnData: string }[] }[]>(
+    'eth_simulateV1',
+    { blockStateCalls: [{ calls }] },
+    'latest',
+  );
   return vote.status === '0x1' ? STATES[Number(state.returnData)] : undefined;
 }

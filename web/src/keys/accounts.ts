@@ -5,9 +5,10 @@ import { computed, ref } from 'vue';
 import { session, status } from '../api/node';
 
 export type Account = { address: string; name: string } & (
-  | { kind: 'browser'; secret: string; from?: string }  // `from`: as the commands call it
+  | { kind: 'browser'; secret: string; from?: string } // `from`: as the commands call it
   | { kind: 'wallet' }
-  | { kind: 'signer'; url: string; token: string });
+  | { kind: 'signer'; url: string; token: string }
+);
 
 // Of the well-known test mnemonic. Everybody has these keys.
 const TEST_ACCOUNTS: Account[] = [
@@ -21,10 +22,14 @@ export const added = ref<Account[]>([]);
 export const chosenAddress = ref('');
 
 export const accounts = computed(() => {
-  const tests = session.value?.is_development ? TEST_ACCOUNTS.filter(test => !added.value.some(one => one.address === test.address)) : [];
+  const tests = session.value?.is_development
+    ? TEST_ACCOUNTS.filter(test => !added.value.some(one => one.address === test.address))
+    : [];
   return [...tests, ...added.value].filter(one => !status.value?.is_sm || one.kind === 'signer');
 });
-export const account = computed<Account | undefined>(() => accounts.value.find(one => one.address === chosenAddress.value) ?? accounts.value[0]);
+export const account = computed<Account | undefined>(
+  () => accounts.value.find(one => one.address === chosenAddress.value) ?? accounts.value[0],
+);
 
 export function removeAccount(address: string): void {
   added.value = added.value.filter(one => one.address !== address);
@@ -38,4 +43,5 @@ export function addAccount(one: Account): void {
 }
 
 /** The value of --from. */
-export const fromOption = (): string => (account.value?.kind === 'browser' && account.value.from) || account.value?.address || 'ACCOUNT';
+export const fromOption = (): string =>
+  (account.value?.kind === 'browser' && account.value.from) || account.value?.address || 'ACCOUNT';

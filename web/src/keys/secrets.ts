@@ -8,15 +8,27 @@ import { t } from '../text/language';
 
 export const addressOf = (secret: string): string => computeAddress(secret).toLowerCase();
 export const newSecret = (): string => hexlify(crypto.getRandomValues(new Uint8Array(32)));
-export const keystoreOf = (secret: string, password: string): Promise<string> => encryptKeystoreJson({ address: addressOf(secret), privateKey: secret }, password);
+export const keystoreOf = (secret: string, password: string): Promise<string> =>
+  encryptKeystoreJson({ address: addressOf(secret), privateKey: secret }, password);
 
 // PKCS#8 and SEC 1 both hold an ECPrivateKey (RFC 5915): the version 1, then the secret as 32 octets.
 function secretInPem(pem: string): string {
-  if (pem.includes('ENCRYPTED')) throw new Error(t('encrypted PEM files are not supported; convert it to a keystore with `hanse account import` and `hanse account export`', '该 PEM 已加密：请用 hanse account import 和 export 转为 keystore'));
+  if (pem.includes('ENCRYPTED'))
+    throw new Error(
+      t(
+        'encrypted PEM files are not supported; convert it to a keystore with `hanse account import` and `hanse account export`',
+        '该 PEM 已加密：请用 hanse account import 和 export 转为 keystore',
+      ),
+    );
   const der = hexlify(decodeBase64((/PRIVATE KEY-----([^-]*)-----END/.exec(pem)?.[1] ?? '').replace(/\s/g, '')));
   const secret = /0201010420([\da-f]{64})/.exec(der)?.[1];
   if (secret && der.includes('06052b8104000a')) return `0x${secret}`;
-  throw new Error(t('not a secp256k1 private key; use the signing service for SM2 keys', '不是 secp256k1 私钥；SM2 密钥请通过签名服务使用'));
+  throw new Error(
+    t(
+      'not a secp256k1 private key; use the signing service for SM2 keys',
+      '不是 secp256k1 私钥；SM2 密钥请通过签名服务使用',
+    ),
+  );
 }
 
 /** From PEM, a keystore, or 64 hex digits. */

@@ -17,16 +17,18 @@ import { chooseFees, type Call } from './fees';
 import { signNative, type NativeCall } from './native';
 
 export interface Order {
-  to?: string;            // none: it deploys
+  to?: string; // none: it deploys
   data: string;
   value?: bigint;
-  abi?: Entry[];          // for the errors of a contract that is not saved yet
-  command: string;        // that does the same
-  answersCode?: boolean;  // a built-in contract, which refuses with a negative number
-  byPath?: NativeCall;    // a deployment that is sent instead of `data`, which is then only simulated
+  abi?: Entry[]; // for the errors of a contract that is not saved yet
+  command: string; // that does the same
+  answersCode?: boolean; // a built-in contract, which refuses with a negative number
+  byPath?: NativeCall; // a deployment that is sent instead of `data`, which is then only simulated
 }
 
-interface Wallet { request: (asked: { method: string; params?: unknown[] }) => Promise<unknown> }
+interface Wallet {
+  request: (asked: { method: string; params?: unknown[] }) => Promise<unknown>;
+}
 
 export function wallet(): Wallet {
   const found = (window as { ethereum?: Wallet }).ethereum;
@@ -34,9 +36,19 @@ export function wallet(): Wallet {
   return found;
 }
 
-export async function askSigner<Answer>(signer: { url: string; token: string }, method: string, ...params: unknown[]): Promise<Answer> {
-  const asked = { method: 'POST', headers: { Authorization: `Bearer ${signer.token}` }, body: JSON.stringify({ jsonrpc: '2.0', id: 1, method, params }) };
-  const response = await fetch(signer.url, asked).catch(() => { throw new Error(t(`cannot connect to ${signer.url}`, `无法连接 ${signer.url}`)); });
+export async function askSigner<Answer>(
+  signer: { url: string; token: string },
+  method: string,
+  ...params: unknown[]
+): Promise<Answer> {
+  const asked = {
+    method: 'POST',
+    headers: { Authorization: `Bearer ${signer.token}` },
+    body: JSON.stringify({ jsonrpc: '2.0', id: 1, method, params }),
+  };
+  const response = await fetch(signer.url, asked).catch(() => {
+    throw new Error(t(`cannot connect to ${signer.url}`, `无法连接 ${signer.url}`));
+  });
   const { result, error } = await response.json();
   if (error) throw new Error(error.message);
   return result;
@@ -45,15 +57,28 @@ export async function askSigner<Answer>(signer: { url: string; token: string }, 
 /** The function and its values, where a command line can hold each as one plain word; else the encoded call. */
 export function callWords(entry: Entry, values: Value[], answers = ''): string[] {
   const isPlain = (value: Value): boolean => !Array.isArray(value) && !/^-|\0/.test(String(value));
-  const isSimple = values.every(isPlain) && /^\w+$/.test(entry.name) && !(signatureOf(entry) + answers).includes('function');
+  const isSimple =
+    values.every(isPlain) && /^\w+$/.test(entry.name) && !(signatureOf(entry) + answers).includes('function');
   const hasGroupSelector = entry.kind !== 'stylus' || !status.value?.is_sm;
-  return isSimple && hasGroupSelector ? [signatureOf(entry) + answers, ...values.map(String)] : ['--data', encodeCall(entry, values)];
+  return isSimple && hasGroupSelector
+    ? [signatureOf(entry) + answers, ...values.map(String)]
+    : ['--data', encodeCall(entry, values)];
 }
 
-export const sendOptions = (value?: bigint, needsNativePort = false): string[] => [...(value ? ['--value', String(value)] : []), '--from', fromOption(), ...groupOptions(needsNativePort)];
+export const sendOptions = (value?: bigint, needsNativePort = false): string[] => [
+  ...(value ? ['--value', String(value)] : []),
+  '--from',
+  fromOption(),
+  ...groupOptions(needsNativePort),
+];
 
 export function orderOf(to: string, entry: Entry, values: Value[], value?: bigint): Order {
-  return { to, value, data: encodeCall(entry, values), command: command('contract', 'send', to, ...callWords(entry, values), ...sendOptions(value)) };
+  return {
+    to,
+    value,
+    data: encodeCall(entry, values),
+    command: command('contract', 'send', to, ...callWords(entry, values), ...sendOptions(value)),
+  };
 }
 
 export function builtInOrder(to: string, entry: Entry, values: Value[]): Order {
@@ -61,11 +86,17 @@ export function builtInOrder(to: string, entry: Entry, values: Value[]): Order {
   return { ...order, command: `${order.command} --check-code`, answersCode: true };
 }
 
-interface Fields extends Call { gas: string; chainId: string; maxFeePerGas: string; maxPriorityFeePerGas: string }
+interface Fields extends Call {
+  gas: string;
+  chainId: string;
+  maxFeePerGas: string;
+  maxPriorityFeePerGas: string;
+}
 
 async function signed(from: Exclude<Account, { kind: 'wallet' }>, fields: Fields): Promise<string> {
   const { is_sm: isSm, chain, group, number } = status.value!;
-  if (isSm && from.kind === 'signer') return askSigner(from, 'hanse_signTransaction', fields, chain, group, number + 500);
+  if (isSm && from.kind === 'signer')
+    return askSigner(from, 'hanse_signTransaction', fields, chain, group, number + 500);
   const nonce = await web3<string>('eth_getTransactionCount', from.address, 'pending');
   if (from.kind === 'signer') return askSigner(from, 'eth_signTransaction', { ...fields, nonce });
   const envelope = Envelope.from({ ...fields, from: undefined, type: 2, nonce: Number(nonce), gasLimit: fields.gas });
@@ -76,13 +107,29 @@ async function signed(from: Exclude<Account, { kind: 'wallet' }>, fields: Fields
 // An estimate does not include the entries for a path and its directories.
 const PATH_GAS = 500_000n;
 
-async function deployAtPath(from: Account, call: NativeCall, gas: bigint): Promise<{ hash: string; transaction: string }> {
+async function deployAtPath(
+  from: Account,
+  call: NativeCall,
+  gas: bigint,
+): Promise<{ hash: string; transaction: string }> {
   if (from.kind !== 'browser')
-    throw new Error(t('Wallets and signing services cannot deploy at a path. Clear the path, or use the equivalent command.', '钱包和签名服务不支持按路径部署：请清空路径，或使用等效命令。'));
+    throw new Error(
+      t(
+        'Wallets and signing services cannot deploy at a path. Clear the path, or use the equivalent command.',
+        '钱包和签名服务不支持按路径部署：请清空路径，或使用等效命令。',
+      ),
+    );
   await requireUnusedPath(call.to);
   const { chain, group, number } = status.value!;
-  const transaction = signNative(from.secret, { ...call, gas, chain, group, blockLimit: number + 500, nonce: hexlify(randomBytes(16)).slice(2) });
-  return { transaction, ...await callGroup<{ hash: string }>('send', { transaction, native: true }) };
+  const transaction = signNative(from.secret, {
+    ...call,
+    gas,
+    chain,
+    group,
+    blockLimit: number + 500,
+    nonce: hexlify(randomBytes(16)).slice(2),
+  });
+  return { transaction, ...(await callGroup<{ hash: string }>('send', { transaction, native: true })) };
 }
 
 async function sendByWallet(fields: Fields): Promise<string> {
@@ -92,17 +139,27 @@ async function sendByWallet(fields: Fields): Promise<string> {
 }
 
 /** Answers its hash, and what was sent to the node unless a wallet did. A call that would revert is not sent. */
-export async function submit(from: Account, order: Order, onSimulated?: () => void): Promise<{ hash: string; transaction?: string }> {
+export async function submit(
+  from: Account,
+  order: Order,
+  onSimulated?: () => void,
+): Promise<{ hash: string; transaction?: string }> {
   const asked = { from: from.address, to: order.to, data: order.data, value: toQuantity(order.value ?? 0n) };
-  const abi = order.abi ?? await abiOf(order.to ?? null);
+  const abi = order.abi ?? (await abiOf(order.to ?? null));
   const needed = BigInt(await explained(web3<string>('eth_estimateGas', asked), abi));
   onSimulated?.();
   const { gas, price } = await chooseFees(asked, order.byPath ? needed + PATH_GAS : needed);
   if (order.byPath) return deployAtPath(from, order.byPath, gas);
-  const fields = { ...asked, gas: toQuantity(gas), chainId: toQuantity(status.value!.chain_id), maxFeePerGas: toQuantity(price), maxPriorityFeePerGas: toQuantity(price) };
+  const fields = {
+    ...asked,
+    gas: toQuantity(gas),
+    chainId: toQuantity(status.value!.chain_id),
+    maxFeePerGas: toQuantity(price),
+    maxPriorityFeePerGas: toQuantity(price),
+  };
   if (from.kind === 'wallet') return { hash: await sendByWallet(fields) };
   const transaction = await signed(from, fields);
-  return { transaction, ...await callGroup<{ hash: string }>('send', { transaction, native: status.value!.is_sm }) };
+  return { transaction, ...(await callGroup<{ hash: string }>('send', { transaction, native: status.value!.is_sm })) };
 }
 
 /** Waits through a restart of the node, for a minute. */
@@ -114,5 +171,10 @@ export async function decided(hash: string): Promise<Transaction> {
     });
     if (found && found.block !== null) return refresh().then(() => found);
   }
-  throw new Error(t('Not confirmed after one minute. The transaction may still be included, so check its status before resending.', '一分钟后仍未确认，之后仍可能上链：重发前请先查询。'));
+  throw new Error(
+    t(
+      'Not confirmed after one minute. The transaction may still be included, so check its status before resending.',
+      '一分钟后仍未确认，之后仍可能上链：重发前请先查询。',
+    ),
+  );
 }

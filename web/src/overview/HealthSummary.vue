@@ -12,7 +12,8 @@ import { t } from '../text/language';
 import { toleratedFailures } from './tolerance';
 
 const props = defineProps<{ status: Status }>();
-const EXPIRY_WARNING_DAYS = 30, PROPOSALS_READ_MAX = 100;
+const EXPIRY_WARNING_DAYS = 30,
+  PROPOSALS_READ_MAX = 100;
 const sealers = computed(() => props.status.members.filter(one => one.role === 'sealer'));
 const online = computed(() => sealers.value.filter(one => one.number !== null).length);
 const tolerated = computed(() => toleratedFailures(props.status.members, props.status.quorum));
@@ -20,25 +21,38 @@ const tolerated = computed(() => toleratedFailures(props.status.members, props.s
 const verdict = computed(() => {
   const { alerts } = props.status;
   if (isOffline.value || statusError.value) return { level: 'warning', text: t('Health is unknown', '运行状态未知') };
-  if (tolerated.value < 0) return { level: 'error', text: t('This node cannot reach a quorum', '本节点连接的共识节点不足') };
+  if (tolerated.value < 0)
+    return { level: 'error', text: t('This node cannot reach a quorum', '本节点连接的共识节点不足') };
   if (alerts.length || online.value < sealers.value.length)
-    return { level: alerts.some(one => one.level === 'error') ? 'error' : 'warning', text: t('The chain needs attention', '链需要关注') };
+    return {
+      level: alerts.some(one => one.level === 'error') ? 'error' : 'warning',
+      text: t('The chain needs attention', '链需要关注'),
+    };
   return { level: 'good', text: t('The chain is healthy', '链运行正常') };
 });
 
-const expiry = useQuery(async () => {
-  const first = (await callGroup<Network>('network')).certificates.toSorted((a, b) => a.until_ms - b.until_ms).at(0);
-  return first && { name: visible(first.name), days: Math.floor((first.until_ms - Date.now()) / 86_400_000) };
-}, [], 60_000);
+const expiry = useQuery(
+  async () => {
+    const first = (await callGroup<Network>('network')).certificates.toSorted((a, b) => a.until_ms - b.until_ms).at(0);
+    return first && { name: visible(first.name), days: Math.floor((first.until_ms - Date.now()) / 86_400_000) };
+  },
+  [],
+  60_000,
+);
 
 const closed = new Set<number>();
-const openProposals = useQuery(async () => {
-  if (!props.status.is_governed) return undefined;
-  const { proposalCount, readProposal } = await import('../governance/committee'), total = await proposalCount();
-  const ids = Array.from({ length: Math.min(total, PROPOSALS_READ_MAX) }, (_, i) => total - i);
-  for (const id of ids) if (!closed.has(id) && (await readProposal(id)).state !== 'open') closed.add(id);
-  return ids.filter(id => !closed.has(id)).length;
-}, [], 5_000);
+const openProposals = useQuery(
+  async () => {
+    if (!props.status.is_governed) return undefined;
+    const { proposalCount, readProposal } = await import('../governance/committee'),
+      total = await proposalCount();
+    const ids = Array.from({ length: Math.min(total, PROPOSALS_READ_MAX) }, (_, i) => total - i);
+    for (const id of ids) if (!closed.has(id) && (await readProposal(id)).state !== 'open') closed.add(id);
+    return ids.filter(id => !closed.has(id)).length;
+  },
+  [],
+  5_000,
+);
 </script>
 
 <template>
@@ -46,23 +60,59 @@ const openProposals = useQuery(async () => {
     <div>
       <h2>{{ verdict.text }}</h2>
       <p v-if="!isOffline && !statusError">
-        {{ t(`${online} of ${sealers.length} sealers are connected.`, `${sealers.length} 个共识节点中 ${online} 个在线。`) }}
-        <template v-if="tolerated > 0">{{ t(`The group can lose ${tolerated} of them.`, `可容忍其中 ${tolerated} 个故障。`) }}</template>
-        <template v-else-if="tolerated === 0">{{ t('One failure could stop the group.', '再有一个节点故障就可能停止出块。') }}</template>
+        {{
+          t(
+            `${online} of ${sealers.length} sealers are connected.`,
+            `${sealers.length} 个共识节点中 ${online} 个在线。`,
+          )
+        }}
+        <template v-if="tolerated > 0">{{
+          t(`The group can lose ${tolerated} of them.`, `可容忍其中 ${tolerated} 个故障。`)
+        }}</template>
+        <template v-else-if="tolerated === 0">{{
+          t('One failure could stop the group.', '再有一个节点故障就可能停止出块。')
+        }}</template>
       </p>
     </div>
     <div class="reminders">
-      <RouterLink v-if="openProposals.value !== undefined" :to="link('governance')" :class="{ urgent: openProposals.value }">{{ t('Open proposals:', '待表决提案：') }} {{ openProposals.value }}</RouterLink>
-      <RouterLink v-if="expiry.value" :to="link('nodes')" :class="{ 'urgent bad': expiry.value.days < EXPIRY_WARNING_DAYS }">
-        {{ expiry.value.days < 0 ? t('Expired certificate', '证书已过期') : t(`Days until a certificate expires: ${count(expiry.value.days)}`, `证书剩余天数：${count(expiry.value.days)}`) }} ({{ expiry.value.name }})
+      <RouterLink
+        v-if="openProposals.value !== undefined"
+        :to="link('governance')"
+        :class="{ urgent: openProposals.value }">
+        {{ t('Open proposals:', '待表决提案：') }} {{ openProposals.value }}
+      </RouterLink>
+      <RouterLink
+        v-if="expiry.value"
+        :to="link('nodes')"
+        :class="{ 'urgent bad': expiry.value.days < EXPIRY_WARNING_DAYS }">
+        {{
+          expiry.value.days < 0
+            ? t('Expired certificate', '证书已过期')
+            : t(
+                `Days until a certificate expires: ${count(expiry.value.days)}`,
+                `证书剩余天数：${count(expiry.value.days)}`,
+              )
+        }}
+        ({{ expiry.value.name }})
       </RouterLink>
     </div>
   </section>
 </template>
 
 <style scoped>
-section { padding: 12px 16px; border-radius: 10px; }
-h2 { font-size: 17px; }
-.reminders { display: grid; font-size: 13px; line-height: 24px; }
-.urgent { font-weight: 600; }
+section {
+  padding: 12px 16px;
+  border-radius: 10px;
+}
+h2 {
+  font-size: 17px;
+}
+.reminders {
+  display: grid;
+  font-size: 13px;
+  line-height: 24px;
+}
+.urgent {
+  font-weight: 600;
+}
 </style>

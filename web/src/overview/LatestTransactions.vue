@@ -17,11 +17,22 @@ const { query } = usePages<TransactionSummary>('transactions', () => ({ count: p
 </script>
 
 <template>
-  <DataTable :label="t('Transactions', '交易')" :count="query.value?.items.length" :heads="[t('Hash', '哈希'), t('From', '发送方'), t('To', '接收方')]" :empty="t('No recent transactions.', '近期没有交易。')">
+  <DataTable
+    :label="t('Transactions', '交易')"
+    :count="query.value?.items.length"
+    :heads="[t('Hash', '哈希'), t('From', '发送方'), t('To', '接收方')]"
+    :empty="t('No recent transactions.', '近期没有交易。')">
     <tr v-for="one in query.value?.items" :key="one.hash">
-      <td><RouterLink class="mono" :to="link(`transaction/${one.hash}`)">{{ short(one.hash) }}</RouterLink>{{ ' ' }}<span v-if="one.status" class="tag error">{{ t('failed', '失败') }}</span></td>
+      <td>
+        <RouterLink class="mono" :to="link(`transaction/${one.hash}`)">
+          {{ short(one.hash) }} </RouterLink>{{ ' '
+        }}<span v-if="one.status" class="tag error">{{ t('failed', '失败') }}</span>
+      </td>
       <td><AddressLink :address="one.from" /></td>
-      <td><PathLink v-if="one.path" :path="one.path" /><AddressLink v-else-if="one.to ?? one.created" :address="(one.to ?? one.created)!" /></td>
+      <td>
+        <PathLink v-if="one.path" :path="one.path" />
+        <AddressLink v-else-if="one.to ?? one.created" :address="(one.to ?? one.created)!" />
+      </td>
     </tr>
   </DataTable>
   <ErrorNote :error="query.error" />

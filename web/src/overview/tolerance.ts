@@ -3,8 +3,10 @@
 // How many failures a group can survive, judged by the members that are connected to this node.
 import type { Member } from '../api/types';
 
-const onlineWeights = (members: Member[]): number[] => members.filter(one => one.role === 'sealer' && one.number !== null).map(one => one.weight);
-export const onlineWeight = (members: Member[]): number => onlineWeights(members).reduce((sum, weight) => sum + weight, 0);
+const onlineWeights = (members: Member[]): number[] =>
+  members.filter(one => one.role === 'sealer' && one.number !== null).map(one => one.weight);
+export const onlineWeight = (members: Member[]): number =>
+  onlineWeights(members).reduce((sum, weight) => sum + weight, 0);
 
 /** Returns how many more sealers may fail, assuming that the heaviest fail first, or -1 if there is no quorum. */
 export function toleratedFailures(members: Member[], quorum: number): number {
@@ -19,7 +21,7 @@ export function byOrganisation(members: Member[]): Map<string, Member[]> {
   const groups = new Map<string, Member[]>();
   for (const member of members.toSorted((a, b) => a.name.localeCompare(b.name, 'en', { numeric: true }))) {
     const name = /^(.+)-node\d+$/.exec(member.name)?.[1] ?? '';
-    groups.set(name, [...groups.get(name) ?? [], member]);
+    groups.set(name, [...(groups.get(name) ?? []), member]);
   }
   return groups;
 }

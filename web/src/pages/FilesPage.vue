@@ -20,16 +20,34 @@ import { visible } from '../text/format';
 import { t } from '../text/language';
 import { word } from '../text/words';
 
-const SIZE = 50, route = useRoute(), first = ref(0);
-const parts = computed(() => String(route.query.path ?? '').split('/').filter(Boolean));
+const SIZE = 50,
+  route = useRoute(),
+  first = ref(0);
+const parts = computed(() =>
+  String(route.query.path ?? '')
+    .split('/')
+    .filter(Boolean),
+);
 const path = computed(() => `/${parts.value.join('/')}`);
-const placeOf = (names: string[]): RouteLocationRaw => ({ path: link('files'), query: { path: `/${names.join('/')}` } });
-watch(path, () => { first.value = 0; });
+const placeOf = (names: string[]): RouteLocationRaw => ({
+  path: link('files'),
+  query: { path: `/${names.join('/')}` },
+});
+watch(path, () => {
+  first.value = 0;
+});
 
 const found = useQuery(async () => {
-  const at = path.value, [address] = await read<[string]>(FILES, 'readlink(string) returns (address)', at);
+  const at = path.value,
+    [address] = await read<[string]>(FILES, 'readlink(string) returns (address)', at);
   if (BigInt(address)) return { at, address, files: [], total: 0 };
-  const [left, files] = await read<[bigint, [string, string, string[]][]]>(FILES, 'list(string, uint256, uint256) returns (int256, (string, string, string[])[])', at, first.value, SIZE);
+  const [left, files] = await read<[bigint, [string, string, string[]][]]>(
+    FILES,
+    'list(string, uint256, uint256) returns (int256, (string, string, string[])[])',
+    at,
+    first.value,
+    SIZE,
+  );
   if (left < 0n) throw new Error(t(`${at} does not exist`, `${at} 不存在`));
   // Listing a contract's own path returns one entry with its address.
   const contract = files[0]?.[2][0];
@@ -37,14 +55,24 @@ const found = useQuery(async () => {
   return { at, files, total: first.value + files.length + Number(left) };
 }, [path, first, head]);
 
-const kind = ref('table'), name = ref(''), target = ref(''), key = ref(''), columns = ref('');
+const kind = ref('table'),
+  name = ref(''),
+  target = ref(''),
+  key = ref(''),
+  columns = ref('');
 
 function order(): Order {
   const given = name.value.trim();
   if (!given) throw new Error(t('Enter a name.', '请填写名称。'));
-  if (kind.value === 'table') return builtInOrder(TABLES, known('createTable'), [given, [key.value.trim(), columns.value.split(/[,，]/).map(one => one.trim())]]);
+  if (kind.value === 'table')
+    return builtInOrder(TABLES, known('createTable'), [
+      given,
+      [key.value.trim(), columns.value.split(/[,，]/).map(one => one.trim())],
+    ]);
   const at = given.startsWith('/') ? given : `/apps/${given}`;
-  return kind.value === 'link' ? builtInOrder(FILES, known('link'), [at, parseAddress(target.value), '']) : builtInOrder(FILES, known('mkdir'), [at]);
+  return kind.value === 'link'
+    ? builtInOrder(FILES, known('link'), [at, parseAddress(target.value), ''])
+    : builtInOrder(FILES, known('mkdir'), [at]);
 }
 </script>
 
@@ -53,21 +81,47 @@ function order(): Order {
     <section class="panel">
       <h2 class="row">
         <RouterLink :to="placeOf([])">{{ t('Root', '根目录') }}</RouterLink>
-        <template v-for="(part, i) in parts" :key="i">/ <RouterLink :to="placeOf(parts.slice(0, i + 1))">{{ visible(part) }}</RouterLink></template>
+        <template v-for="(part, i) in parts" :key="i"
+          >/ <RouterLink :to="placeOf(parts.slice(0, i + 1))">{{ visible(part) }}</RouterLink>
+        </template>
       </h2>
       <ErrorNote :error="found.error" />
-      <p v-if="found.value?.address">{{ found.value.isContract ? t('Contract address:', '合约地址：') : t('Links to', '链接到') }} <AddressLink :address="found.value.address" is-whole /></p>
-      <DataTable v-else-if="!found.error" :label="t('Files', '文件')" :count="found.value?.files.length" :heads="[t('Name', '名称'), t('Type', '类型')]" :empty="t('This directory is empty.', '此目录为空。')">
-        <tr v-for="[file, type] in found.value?.files" :key="file"><td><RouterLink :to="placeOf([...parts, file])">{{ visible(file) }}</RouterLink></td><td>{{ word(type) }}</td></tr>
+      <p v-if="found.value?.address">
+        {{ found.value.isContract ? t('Contract address:', '合约地址：') : t('Links to', '链接到') }}
+        <AddressLink :address="found.value.address" is-whole />
+      </p>
+      <DataTable
+        v-else-if="!found.error"
+        :label="t('Files', '文件')"
+        :count="found.value?.files.length"
+        :heads="[t('Name', '名称'), t('Type', '类型')]"
+        :empty="t('This directory is empty.', '此目录为空。')">
+        <tr v-for="[file, type] in found.value?.files" :key="file">
+          <td>
+            <RouterLink :to="placeOf([...parts, file])">{{ visible(file) }}</RouterLink>
+          </td>
+          <td>{{ word(type) }}</td>
+        </tr>
       </DataTable>
       <PartTurner v-model="first" :total="found.value?.total ?? 0" :size="SIZE" />
     </section>
-    <TableRows v-if="found.value?.address && found.value.at.startsWith('/tables/')" :key="found.value.at" :path="found.value.at" :address="found.value.address" />
+    <TableRows
+      v-if="found.value?.address && found.value.at.startsWith('/tables/')"
+      :key="found.value.at"
+      :path="found.value.at"
+      :address="found.value.address" />
     <section v-else class="panel">
       <h2>{{ t('New entry', '新建') }}</h2>
       <form class="stack" @submit.prevent>
         <div class="row fields">
-          <ChoiceField v-model="kind" :label="t('Type', '类型')" :choices="[['table', t('Table', '表')], ['link', t('Contract link', '合约链接')], ['folder', t('Directory', '目录')]]" />
+          <ChoiceField
+            v-model="kind"
+            :label="t('Type', '类型')"
+            :choices="[
+              ['table', t('Table', '表')],
+              ['link', t('Contract link', '合约链接')],
+              ['folder', t('Directory', '目录')],
+            ]" />
           <TextField v-model="name" :label="t('Name', '名称')" :hint="kind === 'table' ? 'orders' : '/apps/trade'" />
           <template v-if="kind === 'table'">
             <TextField v-model="key" :label="t('Primary key', '主键字段')" hint="id" />

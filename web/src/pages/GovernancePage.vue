@@ -15,47 +15,79 @@ import ProposalCard from '../governance/ProposalCard.vue';
 import ProposalForm from '../governance/ProposalForm.vue';
 import { t } from '../text/language';
 
-const SIZE = 20, first = ref(0), closed = new Map<number, Proposal>();
+const SIZE = 20,
+  first = ref(0),
+  closed = new Map<number, Proposal>();
 
 async function proposalAt(id: number): Promise<Proposal> {
-  const proposal = closed.get(id) ?? await readProposal(id);
+  const proposal = closed.get(id) ?? (await readProposal(id));
   if (proposal.state !== 'open') closed.set(id, proposal);
   return proposal;
 }
 
 const found = useQuery(async () => {
   if (!status.value!.is_governed) return undefined;
-  const total = await proposalCount(), ids = Array.from({ length: Math.min(SIZE, total - first.value) }, (_, i) => total - first.value - i);
+  const total = await proposalCount(),
+    ids = Array.from({ length: Math.min(SIZE, total - first.value) }, (_, i) => total - first.value - i);
   return { total, committee: await readCommittee(), proposals: await Promise.all(ids.map(proposalAt)) };
 }, [head, first]);
-const inbox = computed(() => found.value?.proposals.toSorted((a, b) => Number(b.state === 'open') - Number(a.state === 'open')));
+const inbox = computed(() =>
+  found.value?.proposals.toSorted((a, b) => Number(b.state === 'open') - Number(a.state === 'open')),
+);
 </script>
 
 <template>
   <div class="stack">
     <section v-if="!status!.is_governed" class="panel">
-      <p>{{ t('This group has no governance committee, so any account that can send transactions can change its members and settings. Sealer operators can create a committee with:', '该群组没有治理委员会：任何能发送交易的账户都可以修改成员和配置。共识节点的所有者可以创建委员会：') }}</p>
+      <p>
+        {{
+          t(
+            'This group has no governance committee, so any account that can send transactions can change its members and settings. Sealer operators can create a committee with:',
+            '该群组没有治理委员会：任何能发送交易的账户都可以修改成员和配置。共识节点的所有者可以创建委员会：',
+          )
+        }}
+      </p>
       <pre tabindex="0">{{ command('committee', 'new', folder()) }}</pre>
     </section>
     <ErrorNote :error="found.error" />
     <div v-if="found.value" class="columns">
       <section class="panel">
         <h2>{{ t('Proposals', '提案') }}</h2>
-        <ProposalCard v-for="proposal in inbox" :key="proposal.id" :proposal="proposal" :committee="found.value.committee" />
+        <ProposalCard
+          v-for="proposal in inbox"
+          :key="proposal.id"
+          :proposal="proposal"
+          :committee="found.value.committee" />
         <p v-if="!found.value.total" class="faint">{{ t('No proposals yet.', '暂无提案。') }}</p>
         <PartTurner v-model="first" :total="found.value.total" :size="SIZE" />
       </section>
       <div class="stack">
-        <section class="panel"><h2>{{ t('New proposal', '发起提案') }}</h2><ProposalForm /></section>
-        <section class="panel"><h2>{{ t('Emergency account freeze', '紧急冻结账户') }}</h2><FreezeForm /></section>
+        <section class="panel">
+          <h2>{{ t('New proposal', '发起提案') }}</h2>
+          <ProposalForm />
+        </section>
+        <section class="panel">
+          <h2>{{ t('Emergency account freeze', '紧急冻结账户') }}</h2>
+          <FreezeForm />
+        </section>
         <section class="panel">
           <h2>{{ t('Committee', '治理委员会') }}</h2>
           <p class="faint">
-            {{ t(`A proposal needs ${found.value.committee.voted}% of the total weight to vote and ${found.value.committee.agreed}% to approve. Changing members or governors and minting coins need two thirds.`,
-                 `须有 ${found.value.committee.voted}% 的权重参与、${found.value.committee.agreed}% 同意；变更节点、委员或增发须三分之二同意。`) }}
+            {{
+              t(
+                `A proposal needs ${found.value.committee.voted}% of the total weight to vote and ${found.value.committee.agreed}% to approve. Changing members or governors and minting coins need two thirds.`,
+                `须有 ${found.value.committee.voted}% 的权重参与、${found.value.committee.agreed}% 同意；变更节点、委员或增发须三分之二同意。`,
+              )
+            }}
           </p>
-          <DataTable :label="t('Governors', '治理委员')" :count="found.value.committee.weights.size" :heads="[t('Governor', '治理委员'), t('Weight', '权重')]">
-            <tr v-for="[address, weight] in found.value.committee.weights" :key="address"><td><AddressLink :address="address" is-whole /></td><td>{{ weight }}</td></tr>
+          <DataTable
+            :label="t('Governors', '治理委员')"
+            :count="found.value.committee.weights.size"
+            :heads="[t('Governor', '治理委员'), t('Weight', '权重')]">
+            <tr v-for="[address, weight] in found.value.committee.weights" :key="address">
+              <td><AddressLink :address="address" is-whole /></td>
+              <td>{{ weight }}</td>
+            </tr>
           </DataTable>
         </section>
       </div>

@@ -15,28 +15,61 @@ import { visible } from '../text/format';
 import { t } from '../text/language';
 import { NButton } from '../ui';
 
-const process = ref(''), level = ref('trace'), text = ref(''), isLive = ref(true);
-const given = computed(() => ({ process: process.value || undefined, level: level.value, text: text.value.trim() || undefined, count: 300 }));
+const process = ref(''),
+  level = ref('trace'),
+  text = ref(''),
+  isLive = ref(true);
+const given = computed(() => ({
+  process: process.value || undefined,
+  level: level.value,
+  text: text.value.trim() || undefined,
+  count: 300,
+}));
 let shownFor = '';
 
 // A search may read many megabytes, so only the plain end of the log is followed.
-const log = useQuery(async (): Promise<{ lines: string[]; processes: string[] }> => {
-  const wanted = JSON.stringify(given.value), last = shownFor === wanted ? log.value : undefined;
-  if (last && !(isLive.value && !given.value.text)) return last;
-  const found = await call<{ lines: string[]; processes: string[] }>('logs', given.value);
-  shownFor = wanted;
-  return found;
-}, [given], 3_000);
+const log = useQuery(
+  async (): Promise<{ lines: string[]; processes: string[] }> => {
+    const wanted = JSON.stringify(given.value),
+      last = shownFor === wanted ? log.value : undefined;
+    if (last && !(isLive.value && !given.value.text)) return last;
+    const found = await call<{ lines: string[]; processes: string[] }>('logs', given.value);
+    shownFor = wanted;
+    return found;
+  },
+  [given],
+  3_000,
+);
 </script>
 
 <template>
   <section class="panel">
     <div class="row fields">
-      <ChoiceField v-if="(log.value?.processes.length ?? 0) > 1" v-model="process" :label="t('Process', '进程')" :choices="log.value!.processes.map(one => [one, one || session!.node!])" />
-      <ChoiceField v-model="level" :label="t('Minimum level', '最低级别')" :choices="['trace', 'debug', 'info', 'warn', 'error'].map(one => [one, one])" />
+      <ChoiceField
+        v-if="(log.value?.processes.length ?? 0) > 1"
+        v-model="process"
+        :label="t('Process', '进程')"
+        :choices="log.value!.processes.map(one => [one, one || session!.node!])" />
+      <ChoiceField
+        v-model="level"
+        :label="t('Minimum level', '最低级别')"
+        :choices="['trace', 'debug', 'info', 'warn', 'error'].map(one => [one, one])" />
       <TextField v-model="text" :label="t('Filter', '关键字')" />
-      <NButton :disabled="Boolean(given.text)" @click="isLive = !isLive">{{ isLive ? t('Pause', '暂停') : t('Resume', '继续') }}</NButton>
-      <NButton @click="download('hanse.log', log.value?.lines.toReversed().map(line => `${visible(line)}\n`).join('') ?? '')">{{ t('Download', '下载日志') }}</NButton>
+      <NButton :disabled="Boolean(given.text)" @click="isLive = !isLive">{{
+        isLive ? t('Pause', '暂停') : t('Resume', '继续')
+      }}</NButton>
+      <NButton
+        @click="
+          download(
+            'hanse.log',
+            log.value?.lines
+              .toReversed()
+              .map(line => `${visible(line)}\n`)
+              .join('') ?? '',
+          )
+        ">
+        {{ t('Download', '下载日志') }}
+      </NButton>
     </div>
     <SameAs :command="consoleCommand('logs', given)" :request="request('logs', given)" />
     <ErrorNote :error="log.error" />
@@ -48,7 +81,14 @@ const log = useQuery(async (): Promise<{ lines: string[]; processes: string[] }>
 </template>
 
 <style scoped>
-.lines p { padding: 1px 0; overflow-wrap: anywhere; }
-.warn { color: var(--warning); }
-.error { color: var(--bad); }
+.lines p {
+  padding: 1px 0;
+  overflow-wrap: anywhere;
+}
+.warn {
+  color: var(--warning);
+}
+.error {
+  color: var(--bad);
+}
 </style>

@@ -6,5 +6,7 @@ import { t } from '../text/language';
 </script>
 
 <template>
-  <MetricCharts><a href="/metrics">{{ t('All metrics (Prometheus format)', '全部指标（Prometheus 格式）') }}</a></MetricCharts>
+  <MetricCharts>
+    <a href="/metrics">{{ t('All metrics (Prometheus format)', '全部指标（Prometheus 格式）') }}</a>
+  </MetricCharts>
 </template>

@@ -13,11 +13,23 @@ import { bytes, count, short, visible } from '../text/format';
 import { t } from '../text/language';
 
 const network = useQuery(() => callGroup<Network>('network'), [], 3_000);
-const traffic = (direction: string): string => bytes(network.value?.counters[`hanse_gateway_bytes_total{direction="${direction}"}`] ?? 0);
-const troubles = computed(() => Object.entries(network.value?.counters ?? {}).flatMap(([series, times]) => {
-  const [, what, reason] = /^hanse_gateway_(refused|drops)_total\{reason="(.*)"\}$/.exec(series) ?? [];
-  return what ? [{ series, times, reason, what: what === 'refused' ? t('connections rejected', '拒绝的连接') : t('messages dropped', '丢弃的消息') }] : [];
-}));
+const traffic = (direction: string): string =>
+  bytes(network.value?.counters[`hanse_gateway_bytes_total{direction="${direction}"}`] ?? 0);
+const troubles = computed(() =>
+  Object.entries(network.value?.counters ?? {}).flatMap(([series, times]) => {
+    const [, what, reason] = /^hanse_gateway_(refused|drops)_total\{reason="(.*)"\}$/.exec(series) ?? [];
+    return what
+      ? [
+          {
+            series,
+            times,
+            reason,
+            what: what === 'refused' ? t('connections rejected', '拒绝的连接') : t('messages dropped', '丢弃的消息'),
+          },
+        ]
+      : [];
+  }),
+);
 </script>
 
 <template>
@@ -25,11 +37,25 @@ const troubles = computed(() => Object.entries(network.value?.counters ?? {}).fl
     <ErrorNote :error="network.error" />
     <template v-if="network.value">
       <section class="panel">
-        <div class="row spread"><h2>{{ t('Peer connections', '节点连接') }}</h2> <span class="faint">{{ t('received', '接收') }} {{ traffic('in') }} · {{ t('sent', '发送') }} {{ traffic('out') }}</span></div>
-        <DataTable :label="t('Peer connections', '节点连接')" :count="network.value.neighbours.length" :heads="[t('Nodes', '节点'), t('Address', '地址'), t('Certificate', '证书指纹')]" :empty="t('No peers connected.', '暂无节点连接。')">
+        <div class="row spread">
+          <h2>{{ t('Peer connections', '节点连接') }}</h2>
+          <span class="faint">
+            {{ t('received', '接收') }} {{ traffic('in') }} · {{ t('sent', '发送') }} {{ traffic('out') }}
+          </span>
+        </div>
+        <DataTable
+          :label="t('Peer connections', '节点连接')"
+          :count="network.value.neighbours.length"
+          :heads="[t('Nodes', '节点'), t('Address', '地址'), t('Certificate', '证书指纹')]"
+          :empty="t('No peers connected.', '暂无节点连接。')">
           <tr v-for="one in network.value.neighbours" :key="one.certificate + one.address">
-            <td class="row"><span v-for="node in one.nodes" :key="node.group" class="tag">{{ visible(node.name) }} · {{ node.group }}</span></td>
-            <td class="mono">{{ visible(one.address) }}</td><td class="mono">{{ short(one.certificate) }}</td>
+            <td class="row">
+              <span v-for="node in one.nodes" :key="node.group" class="tag">
+                {{ visible(node.name) }} · {{ node.group }}
+              </span>
+            </td>
+            <td class="mono">{{ visible(one.address) }}</td>
+            <td class="mono">{{ short(one.certificate) }}</td>
           </tr>
         </DataTable>
         <SameAs :command="consoleCommand('network', { group })" :request="request('network', { group })" />
@@ -38,15 +64,31 @@ const troubles = computed(() => Object.entries(network.value?.counters ?? {}).fl
         <section class="panel">
           <h2>{{ t('P2P configuration (config.ini)', 'P2P 配置（config.ini）') }}</h2>
           <dl class="facts">
-            <dt>{{ t('Peers', '对端地址') }}</dt><dd class="mono">{{ visible(network.value.peers.join(', ')) || '–' }}</dd>
-            <dt>{{ t('Allowlist', '白名单') }}</dt><dd>{{ network.value.allow.map(short).join(', ') || t('any node with a valid certificate for this chain', '持有本链有效证书的所有节点') }}</dd>
-            <dt>{{ t('Denylist', '黑名单') }}</dt><dd>{{ network.value.deny.map(short).join(', ') || '–' }}</dd>
+            <dt>{{ t('Peers', '对端地址') }}</dt>
+            <dd class="mono">{{ visible(network.value.peers.join(', ')) || '–' }}</dd>
+            <dt>{{ t('Allowlist', '白名单') }}</dt>
+            <dd>
+              {{
+                network.value.allow.map(short).join(', ') ||
+                t('any node with a valid certificate for this chain', '持有本链有效证书的所有节点')
+              }}
+            </dd>
+            <dt>{{ t('Denylist', '黑名单') }}</dt>
+            <dd>{{ network.value.deny.map(short).join(', ') || '–' }}</dd>
           </dl>
         </section>
         <section class="panel">
           <h2>{{ t('Rejections and drops since startup', '启动以来的拒绝与丢弃统计') }}</h2>
-          <DataTable :label="t('Rejections and drops', '拒绝与丢弃')" :count="troubles.length" :heads="[t('Event', '事件'), t('Reason', '原因'), t('Count', '次数')]" :empty="t('No rejected connections or dropped messages.', '没有被拒绝的连接或被丢弃的消息。')">
-            <tr v-for="one in troubles" :key="one.series"><td>{{ one.what }}</td><td class="mono">{{ one.reason }}</td><td>{{ count(one.times) }}</td></tr>
+          <DataTable
+            :label="t('Rejections and drops', '拒绝与丢弃')"
+            :count="troubles.length"
+            :heads="[t('Event', '事件'), t('Reason', '原因'), t('Count', '次数')]"
+            :empty="t('No rejected connections or dropped messages.', '没有被拒绝的连接或被丢弃的消息。')">
+            <tr v-for="one in troubles" :key="one.series">
+              <td>{{ one.what }}</td>
+              <td class="mono">{{ one.reason }}</td>
+              <td>{{ count(one.times) }}</td>
+            </tr>
           </DataTable>
         </section>
       </div>

@@ -35,27 +35,42 @@ const figures = computed(() => {
     <HealthSummary :status="status" />
     <AlertList :alerts="status.alerts.slice(0, 5)" />
     <dl class="figures">
-      <div v-for="[name, value] in figures" :key="name" class="panel"><dt>{{ name }}</dt><dd>{{ value }}</dd></div>
+      <div v-for="[name, value] in figures" :key="name" class="panel">
+        <dt>{{ name }}</dt>
+        <dd>{{ value }}</dd>
+      </div>
     </dl>
     <section class="panel">
       <div class="row spread">
         <h2>{{ t('Members', '成员') }}</h2>
-        <span class="faint">{{ status.chain }} · {{ t('chain ID', '链 ID') }} {{ status.chain_id }} · {{ status.consensus.toUpperCase() }}{{ status.is_sm ? ' · SM' : '' }}</span>
+        <span class="faint">
+          {{ status.chain }} · {{ t('chain ID', '链 ID') }} {{ status.chain_id }} · {{ status.consensus.toUpperCase()
+          }}{{ status.is_sm ? ' · SM' : '' }}
+        </span>
       </div>
       <MemberMap :status="status" />
     </section>
-    <MetricCharts :only="['rate', 'latency_ms', 'pending', 'disk_free_bytes']"><h2>{{ t('Activity', '运行趋势') }}</h2></MetricCharts>
+    <MetricCharts :only="['rate', 'latency_ms', 'pending', 'disk_free_bytes']">
+      <h2>{{ t('Activity', '运行趋势') }}</h2>
+    </MetricCharts>
     <div class="columns even">
       <section class="panel">
-        <div class="row spread"><h2>{{ t('Latest blocks', '最新区块') }}</h2> <RouterLink :to="link('blocks')">{{ t('View all', '查看全部') }}</RouterLink></div>
+        <div class="row spread">
+          <h2>{{ t('Latest blocks', '最新区块') }}</h2>
+          <RouterLink :to="link('blocks')">{{ t('View all', '查看全部') }}</RouterLink>
+        </div>
         <BlockList :blocks="blocks.value?.items" is-brief />
         <ErrorNote :error="blocks.error" />
         <p v-if="status.number === 0" class="faint">
-          {{ t('Blocks are produced when there are transactions.', '有交易时才会出块。') }} <RouterLink :to="link('workbench')">{{ t('Deploy your first contract', '部署第一个合约') }}</RouterLink>
+          {{ t('Blocks are produced when there are transactions.', '有交易时才会出块。') }}
+          <RouterLink :to="link('workbench')">{{ t('Deploy your first contract', '部署第一个合约') }}</RouterLink>
         </p>
       </section>
       <section class="panel">
-        <div class="row spread"><h2>{{ t('Latest transactions', '最新交易') }}</h2> <RouterLink :to="link('transactions')">{{ t('View all', '查看全部') }}</RouterLink></div>
+        <div class="row spread">
+          <h2>{{ t('Latest transactions', '最新交易') }}</h2>
+          <RouterLink :to="link('transactions')">{{ t('View all', '查看全部') }}</RouterLink>
+        </div>
         <LatestTransactions :count="LATEST_COUNT" />
       </section>
     </div>

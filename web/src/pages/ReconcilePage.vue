@@ -15,7 +15,10 @@ import { visible } from '../text/format';
 import { t } from '../text/language';
 import { NButton } from '../ui';
 
-const upload = shallowRef<Upload>(), table = shallowRef<LedgerTable>(), result = shallowRef<Reconciliation>(), action = useAction();
+const upload = shallowRef<Upload>(),
+  table = shallowRef<LedgerTable>(),
+  result = shallowRef<Reconciliation>(),
+  action = useAction();
 const emptyKey = (): Record<string, string> => ({ file: '', chain: '', normalize: '' });
 const keys = reactive([emptyKey()]);
 const amount = reactive({ file: '', chain: '', decimals: '', decimal_separator: '' });
@@ -25,15 +28,33 @@ const options = reactive({ from: '', to: '', differences_only: 'false' });
 const zone = ref(Intl.DateTimeFormat().resolvedOptions().timeZone);
 
 const choices = computed(() => {
-  const none = ['', t('None', '无')], automatic = ['', t('Automatic', '自动')];
+  const none = ['', t('None', '无')],
+    automatic = ['', t('Automatic', '自动')];
   return {
-    file: [none, ...upload.value?.preview.columns.map(one => [one.reference, visible(one.name || one.reference)]) ?? []],
-    chain: [none, ...table.value?.columns.map(name => [name, name]) ?? []],
-    normalize: [['', t('Exact', '精确')], ['case', t('Ignore case', '忽略大小写')], ['leading_zeros', t('Ignore leading zeros', '忽略前导零')],
-      ['hex', t('Hexadecimal', '十六进制')], ['bytes_as_text', t('Bytes as text', '字节按文本比较')]],
+    file: [
+      none,
+      ...(upload.value?.preview.columns.map(one => [one.reference, visible(one.name || one.reference)]) ?? []),
+    ],
+    chain: [none, ...(table.value?.columns.map(name => [name, name]) ?? [])],
+    normalize: [
+      ['', t('Exact', '精确')],
+      ['case', t('Ignore case', '忽略大小写')],
+      ['leading_zeros', t('Ignore leading zeros', '忽略前导零')],
+      ['hex', t('Hexadecimal', '十六进制')],
+      ['bytes_as_text', t('Bytes as text', '字节按文本比较')],
+    ],
     number: [automatic, ['point', '1,234.56'], ['comma', '1.234,56']],
-    date: [automatic, ['dmy', '31/01/2026'], ['mdy', '01/31/2026'], ['ymd', '2026/01/31'], ['excel', t('Excel day number', 'Excel 日期序号')]],
-    report: [['false', t('All rows', '全部行')], ['true', t('Differences only', '仅差异')]],
+    date: [
+      automatic,
+      ['dmy', '31/01/2026'],
+      ['mdy', '01/31/2026'],
+      ['ymd', '2026/01/31'],
+      ['excel', t('Excel day number', 'Excel 日期序号')],
+    ],
+    report: [
+      ['false', t('All rows', '全部行')],
+      ['true', t('Differences only', '仅差异')],
+    ],
   };
 });
 
@@ -49,48 +70,86 @@ function matchingRules(): Rule[] {
   ];
 }
 
-const run = (given: Upload, ledger: LedgerTable): Promise<void> => action.run(async () => {
-  result.value = undefined;
-  const rules = [...ledger.rules, ...given.rules, ...matchingRules()];
-  const answer = await callGroup<Reconciliation>('reconcile', { name: given.name, file: given.file, rules, ...options });
-  if (upload.value === given) result.value = answer;
-});
+const run = (given: Upload, ledger: LedgerTable): Promise<void> =>
+  action.run(async () => {
+    result.value = undefined;
+    const rules = [...ledger.rules, ...given.rules, ...matchingRules()];
+    const answer = await callGroup<Reconciliation>('reconcile', {
+      name: given.name,
+      file: given.file,
+      rules,
+      ...options,
+    });
+    if (upload.value === given) result.value = answer;
+  });
 
-watch(() => session.value?.name, () => { upload.value = undefined; });
-watch([upload, table], () => { result.value = undefined; });
+watch(
+  () => session.value?.name,
+  () => {
+    upload.value = undefined;
+  },
+);
+watch([upload, table], () => {
+  result.value = undefined;
+});
 </script>
 
 <template>
-  <p v-if="!may('developer')" class="note">{{ t('Log in as a developer or administrator to reconcile a file.', '请以开发者或管理员身份登录后对账。') }}</p>
+  <p v-if="!may('developer')" class="note">
+    {{ t('Log in as a developer or administrator to reconcile a file.', '请以开发者或管理员身份登录后对账。') }}
+  </p>
   <div v-else class="stack">
     <FileStep :key="session?.name" v-model="upload" />
     <LedgerStep @choose="table = $event" />
     <form v-if="upload && table" class="panel" @submit.prevent="run(upload, table)">
       <h2>{{ t('3. Columns and period', '3. 列映射与期间') }}</h2>
       <div v-for="(key, i) in keys" :key="i" class="row fields">
-        <ChoiceField v-model="key.file" :label="t(`Key ${i + 1} in the file`, `文件匹配键 ${i + 1}`)" :choices="choices.file" />
-        <ChoiceField v-model="key.chain" :label="t(`Key ${i + 1} on the chain`, `链上匹配键 ${i + 1}`)" :choices="choices.chain" />
-        <ChoiceField v-model="key.normalize" :label="t(`Key ${i + 1} comparison`, `匹配键 ${i + 1} 比较方式`)" :choices="choices.normalize" />
+        <ChoiceField
+          v-model="key.file"
+          :label="t(`Key ${i + 1} in the file`, `文件匹配键 ${i + 1}`)"
+          :choices="choices.file" />
+        <ChoiceField
+          v-model="key.chain"
+          :label="t(`Key ${i + 1} on the chain`, `链上匹配键 ${i + 1}`)"
+          :choices="choices.chain" />
+        <ChoiceField
+          v-model="key.normalize"
+          :label="t(`Key ${i + 1} comparison`, `匹配键 ${i + 1} 比较方式`)"
+          :choices="choices.normalize" />
         <NButton v-if="i === keys.length - 1" @click="keys.push(emptyKey())">{{ t('Add key', '添加匹配键') }}</NButton>
       </div>
       <div class="row fields">
         <ChoiceField v-model="amount.file" :label="t('Amount in the file', '文件金额列')" :choices="choices.file" />
         <ChoiceField v-model="amount.chain" :label="t('Amount on the chain', '链上金额列')" :choices="choices.chain" />
-        <ChoiceField v-model="amount.decimal_separator" :label="t('Number format', '数字格式')" :choices="choices.number" />
+        <ChoiceField
+          v-model="amount.decimal_separator"
+          :label="t('Number format', '数字格式')"
+          :choices="choices.number" />
         <TextField v-model="amount.decimals" :label="t('Token decimals', '代币精度')" hint="0" />
-        <TextField v-model="match.amount_tolerance" :label="t('Amount tolerance', '金额容差')" :hint="t('0.01 or 0.5%', '0.01 或 0.5%')" />
+        <TextField
+          v-model="match.amount_tolerance"
+          :label="t('Amount tolerance', '金额容差')"
+          :hint="t('0.01 or 0.5%', '0.01 或 0.5%')" />
       </div>
       <div class="row fields">
         <ChoiceField v-model="time.file" :label="t('Time in the file', '文件时间列')" :choices="choices.file" />
         <ChoiceField v-model="time.date_format" :label="t('Date format', '日期格式')" :choices="choices.date" />
         <TextField v-model="zone" :label="t('Time zone', '时区')" hint="UTC" />
-        <TextField v-model="match.time_tolerance" :label="t('Time tolerance', '时间容差')" :hint="t('5m or 3d', '5m 或 3d')" />
+        <TextField
+          v-model="match.time_tolerance"
+          :label="t('Time tolerance', '时间容差')"
+          :hint="t('5m or 3d', '5m 或 3d')" />
       </div>
       <div class="row fields">
         <TextField v-model="options.from" :label="t('First day', '开始日期')" hint="YYYY-MM-DD" />
         <TextField v-model="options.to" :label="t('Last day', '结束日期')" hint="YYYY-MM-DD" />
-        <ChoiceField v-model="options.differences_only" :label="t('Report content', '报告内容')" :choices="choices.report" />
-        <NButton type="primary" attr-type="submit" :disabled="action.isBusy">{{ action.isBusy ? t('Running…', '对账中…') : t('Reconcile', '开始对账') }}</NButton>
+        <ChoiceField
+          v-model="options.differences_only"
+          :label="t('Report content', '报告内容')"
+          :choices="choices.report" />
+        <NButton type="primary" attr-type="submit" :disabled="action.isBusy">{{
+          action.isBusy ? t('Running…', '对账中…') : t('Reconcile', '开始对账')
+        }}</NButton>
       </div>
       <ErrorNote :error="action.error" />
     </form>

@@ -32,25 +32,49 @@ import TransactionTransfers from '../tokens/TransactionTransfers.vue';
 import { NButton } from '../ui';
 
 const props = defineProps<{ hash: string }>();
-const firstEvent = ref(0), isTraced = ref(false), showsChanges = ref(false), isDecided = ref(false), proving = useAction();
+const firstEvent = ref(0),
+  isTraced = ref(false),
+  showsChanges = ref(false),
+  isDecided = ref(false),
+  proving = useAction();
 
-const found: Query<{ tx: Transaction; isLink: boolean; abi: Awaited<ReturnType<typeof abiAtBlock>>; block?: Block }> = useQuery(async () => {
-  const tx = await callGroup<Transaction>('transaction', { hash: props.hash, from: firstEvent.value });
-  const recipient = await recipientOf(tx);
-  isDecided.value = tx.block !== null;
-  return { tx, isLink: recipient !== tx.to, abi: await abiAtBlock(recipient, tx.block), block: isDecided.value ? await callGroup<Block>('block', { number: tx.block }) : undefined };
-}, [firstEvent, () => isDecided.value || head.value], session.value?.is_development ? 2_000 : 0);
+const found: Query<{ tx: Transaction; isLink: boolean; abi: Awaited<ReturnType<typeof abiAtBlock>>; block?: Block }> =
+  useQuery(
+    async () => {
+      const tx = await callGroup<Transaction>('transaction', { hash: props.hash, from: firstEvent.value });
+      const recipient = await recipientOf(tx);
+      isDecided.value = tx.block !== null;
+      return {
+        tx,
+        isLink: recipient !== tx.to,
+        abi: await abiAtBlock(recipient, tx.block),
+        block: isDecided.value ? await callGroup<Block>('block', { number: tx.block }) : undefined,
+      };
+    },
+    [firstEvent, () => isDecided.value || head.value],
+    session.value?.is_development ? 2_000 : 0,
+  );
 
 // A development chain can take a transaction back.
 const tx = computed(() => (found.error && !isOffline.value ? undefined : found.value?.tx));
 const isScale = computed(() => Boolean(tx.value?.path));
-const input = computed(() => (tx.value?.to ? decodeCall(found.value!.abi, tx.value.input, { isScale: isScale.value }) : undefined));
-const output = computed(() => (input.value && tx.value?.status === 0 ? decodeOutput(input.value.entry, tx.value.output, isScale.value) : []));
-const reason = computed(() => (tx.value?.status ? reasonOf(found.value!.abi, tx.value.output) || tx.value.message : ''));
+const input = computed(() =>
+  tx.value?.to ? decodeCall(found.value!.abi, tx.value.input, { isScale: isScale.value }) : undefined,
+);
+const output = computed(() =>
+  input.value && tx.value?.status === 0 ? decodeOutput(input.value.entry, tx.value.output, isScale.value) : [],
+);
+const reason = computed(() =>
+  tx.value?.status ? reasonOf(found.value!.abi, tx.value.output) || tx.value.message : '',
+);
 
-const saveProof = (): Promise<void> => proving.run(async () => {
-  download(`proof-${props.hash.slice(0, 10)}.json`, JSON.stringify(await web3('hanse_getProof', { kind: 'receipt', hash: tx.value!.hash })));
-});
+const saveProof = (): Promise<void> =>
+  proving.run(async () => {
+    download(
+      `proof-${props.hash.slice(0, 10)}.json`,
+      JSON.stringify(await web3('hanse_getProof', { kind: 'receipt', hash: tx.value!.hash })),
+    );
+  });
 </script>
 
 <template>
@@ -62,29 +86,78 @@ const saveProof = (): Promise<void> => proving.run(async () => {
         <h2 class="mono">{{ tx.hash }}<CopyButton :text="tx.hash" /></h2>
         <dl class="facts">
           <dt>{{ t('Status', '状态') }}</dt>
-          <dd v-if="tx.block === null"><span class="tag warning">{{ t('pending', '待处理') }}</span></dd>
-          <dd v-else-if="tx.status" data-reason><span class="tag error">{{ t('failed', '失败') }}</span> {{ cut(visible(reason), 2_000) }} <span class="faint">({{ t('status', '状态码') }} {{ tx.status }})</span></dd>
-          <dd v-else-if="builtInRejection(tx)" data-reason><span class="tag error">{{ t('rejected', '已拒绝') }}</span> {{ builtInRejection(tx) }}</dd>
-          <dd v-else><span class="tag good">{{ t('success', '成功') }}</span></dd>
+          <dd v-if="tx.block === null">
+            <span class="tag warning">{{ t('pending', '待处理') }}</span>
+          </dd>
+          <dd v-else-if="tx.status" data-reason>
+            <span class="tag error">{{ t('failed', '失败') }}</span> {{ cut(visible(reason), 2_000) }}
+            <span class="faint">({{ t('status', '状态码') }} {{ tx.status }})</span>
+          </dd>
+          <dd v-else-if="builtInRejection(tx)" data-reason>
+            <span class="tag error">{{ t('rejected', '已拒绝') }}</span> {{ builtInRejection(tx) }}
+          </dd>
+          <dd v-else>
+            <span class="tag good">{{ t('success', '成功') }}</span>
+          </dd>
           <template v-if="found.value?.block">
-            <dt>{{ t('Block', '区块') }}</dt><dd><RouterLink :to="link(`block/${tx.block}`)">#{{ count(tx.block) }}</RouterLink> · <TimeStamp :ms="tx.time_ms" /></dd>
-            <dt>{{ t('Block signed by', '区块签名节点') }}</dt><dd><BlockSigners :block="found.value.block" /></dd>
+            <dt>{{ t('Block', '区块') }}</dt>
+            <dd>
+              <RouterLink :to="link(`block/${tx.block}`)">#{{ count(tx.block) }}</RouterLink> ·
+              <TimeStamp :ms="tx.time_ms" />
+            </dd>
+            <dt>{{ t('Block signed by', '区块签名节点') }}</dt>
+            <dd><BlockSigners :block="found.value.block" /></dd>
           </template>
-          <dt>{{ t('From', '发送方') }}</dt><dd><AddressLink :address="tx.from" is-whole /></dd>
-          <template v-if="!found.value?.isLink && (tx.to ?? tx.created)"><dt>{{ tx.to ? t('To', '接收方') : t('Contract created', '创建的合约') }}</dt><dd><AddressLink :address="(tx.to ?? tx.created)!" is-whole /></dd></template>
-          <template v-if="tx.path"><dt>{{ t('Path', '路径') }}</dt><dd><PathLink :path="tx.path" /></dd></template>
-          <dt>{{ t('Value', '金额') }}</dt><dd>{{ coins(tx.value) }}</dd>
-          <dt>Gas</dt><dd>{{ count(tx.gas_used) }}<template v-if="tx.gas_limit"> / {{ count(tx.gas_limit) }}</template></dd>
-          <dt>Nonce</dt><dd>{{ cut(visible(tx.nonce), 200) }} <span class="faint">· {{ tx.is_native ? 'FISCO BCOS' : t('Ethereum', '以太坊') }}</span></dd>
+          <dt>{{ t('From', '发送方') }}</dt>
+          <dd><AddressLink :address="tx.from" is-whole /></dd>
+          <template v-if="!found.value?.isLink && (tx.to ?? tx.created)">
+            <dt>{{ tx.to ? t('To', '接收方') : t('Contract created', '创建的合约') }}</dt>
+            <dd>
+              <AddressLink :address="(tx.to ?? tx.created)!" is-whole />
+            </dd>
+          </template>
+          <template v-if="tx.path">
+            <dt>{{ t('Path', '路径') }}</dt>
+            <dd>
+              <PathLink :path="tx.path" />
+            </dd>
+          </template>
+          <dt>{{ t('Value', '金额') }}</dt>
+          <dd>{{ coins(tx.value) }}</dd>
+          <dt>Gas</dt>
+          <dd>
+            {{ count(tx.gas_used) }}<template v-if="tx.gas_limit"> / {{ count(tx.gas_limit) }}</template>
+          </dd>
+          <dt>Nonce</dt>
+          <dd>
+            {{ cut(visible(tx.nonce), 200) }}
+            <span class="faint">· {{ tx.is_native ? 'FISCO BCOS' : t('Ethereum', '以太坊') }}</span>
+          </dd>
         </dl>
-        <SameAs :command="command('receipt', tx.hash, ...groupOptions())" :request="request('transaction', { group, hash: tx.hash })" />
+        <SameAs
+          :command="command('receipt', tx.hash, ...groupOptions())"
+          :request="request('transaction', { group, hash: tx.hash })" />
       </section>
       <TransactionTransfers :tx="tx" />
       <section v-if="tx.input !== '0x'" class="panel" data-input>
-        <h2>{{ t('Input data', '输入数据') }} <code v-if="input">{{ cut(visible(signatureOf(input.entry)), 200) }}</code>{{ ' ' }}<span v-if="isScale" class="tag">SCALE</span></h2>
+        <h2>
+          {{ t('Input data', '输入数据') }}
+          <code v-if="input">{{ cut(visible(signatureOf(input.entry)), 200) }}</code>{{ ' '
+          }}<span v-if="isScale" class="tag">SCALE</span>
+        </h2>
         <ValueList v-if="input" :values="input.values" />
-        <p v-else-if="tx.to" class="faint">{{ t('To decode this data, verify the source or save the ABI on the contract page.', '在合约页面验证源码或保存 ABI 后即可解码。') }}</p>
-        <details :open="!input && Boolean(tx.to)"><summary class="faint">{{ bytes(tx.input.length / 2 - 1) }}</summary><pre tabindex="0">{{ cut(tx.input, 65_536) }}</pre></details>
+        <p v-else-if="tx.to" class="faint">
+          {{
+            t(
+              'To decode this data, verify the source or save the ABI on the contract page.',
+              '在合约页面验证源码或保存 ABI 后即可解码。',
+            )
+          }}
+        </p>
+        <details :open="!input && Boolean(tx.to)">
+          <summary class="faint">{{ bytes(tx.input.length / 2 - 1) }}</summary>
+          <pre tabindex="0">{{ cut(tx.input, 65_536) }}</pre>
+        </details>
       </section>
       <section v-if="output.length" class="panel" data-output>
         <h2>{{ t('Return values', '返回值') }}</h2>
@@ -98,17 +171,30 @@ const saveProof = (): Promise<void> => proving.run(async () => {
       <section v-if="tx.block !== null" class="panel">
         <h2>{{ t('Call trace', '调用追踪') }}</h2>
         <CallTrace v-if="isTraced" :hash="tx.hash" :is-scale="isScale" />
-        <div v-else><NButton @click="isTraced = true">{{ t('Trace transaction', '追踪交易') }}</NButton></div>
+        <div v-else>
+          <NButton @click="isTraced = true">{{ t('Trace transaction', '追踪交易') }}</NButton>
+        </div>
       </section>
       <section v-if="tx.block !== null" class="panel" data-changes>
         <h2>{{ t('State changes', '状态变更') }}</h2>
         <StateChanges v-if="showsChanges" :hash="tx.hash" />
-        <div v-else><NButton @click="showsChanges = true">{{ t('Show state changes', '显示状态变更') }}</NButton></div>
+        <div v-else>
+          <NButton @click="showsChanges = true">{{ t('Show state changes', '显示状态变更') }}</NButton>
+        </div>
       </section>
       <section v-if="tx.block !== null" class="panel" data-proof>
         <h2>{{ t('Proof', '证明') }}</h2>
-        <p class="faint">{{ t('Anyone who has the genesis file of this group can verify the receipt, on the Proofs page or offline with “hanse proof check”.', '持有本群组创世配置的任何人都可在“证明”页面或用“hanse proof check”离线验证该回执。') }}</p>
-        <div><NButton :disabled="proving.isBusy" @click="saveProof">{{ t('Download proof', '下载证明') }}</NButton></div>
+        <p class="faint">
+          {{
+            t(
+              'Anyone who has the genesis file of this group can verify the receipt, on the Proofs page or offline with “hanse proof check”.',
+              '持有本群组创世配置的任何人都可在“证明”页面或用“hanse proof check”离线验证该回执。',
+            )
+          }}
+        </p>
+        <div>
+          <NButton :disabled="proving.isBusy" @click="saveProof">{{ t('Download proof', '下载证明') }}</NButton>
+        </div>
         <ErrorNote :error="proving.error" />
         <SameAs :command="command('proof', 'make', 'proof.json', '--receipt', tx.hash, ...groupOptions())" />
       </section>

@@ -7,26 +7,37 @@ import { ed25519, RistrettoPoint } from '@noble/curves/ed25519';
 import { keccak256, randomBytes } from 'ethers/crypto';
 import { concat, getBytes, hexlify } from 'ethers/utils';
 
-const ORDER = ed25519.CURVE.n, G = hexlify(RistrettoPoint.BASE.toRawBytes());
+const ORDER = ed25519.CURVE.n,
+  G = hexlify(RistrettoPoint.BASE.toRawBytes());
 
 export const randomScalar = (): bigint => mod(bytesToNumberLE(randomBytes(64)), ORDER);
 const challengeOf = (...points: string[]): bigint => bytesToNumberLE(getBytes(keccak256(concat(points))));
 const scalarBytes = (scalar: bigint): Uint8Array => numberToBytesLE(mod(scalar, ORDER), 32);
 
 function sumOf(...terms: [scalar: bigint, point: string][]): string {
-  const products = terms.filter(([scalar]) => scalar !== 0n).map(([scalar, point]) => RistrettoPoint.fromHex(getBytes(point)).multiply(scalar));
+  const products = terms
+    .filter(([scalar]) => scalar !== 0n)
+    .map(([scalar, point]) => RistrettoPoint.fromHex(getBytes(point)).multiply(scalar));
   return hexlify(products.reduce((sum, one) => sum.add(one), RistrettoPoint.ZERO).toRawBytes());
 }
 
 /** The commitment, and the proof that its maker can open it. */
 export function seal(value: bigint, blinding: bigint, base: string): [commitment: string, proof: string] {
-  const commitment = sumOf([value, G], [blinding, base]), a = randomScalar(), b = randomScalar();
-  const first = sumOf([a, G], [b, base]), challenge = challengeOf(first, commitment, G, base);
+  const commitment = sumOf([value, G], [blinding, base]),
+    a = randomScalar(),
+    b = randomScalar();
+  const first = sumOf([a, G], [b, base]),
+    challenge = challengeOf(first, commitment, G, base);
   return [commitment, concat([first, scalarBytes(a - challenge * value), scalarBytes(b - challenge * blinding)])];
 }
 
 /** The part of a commitment that hides its value, and the proof that it is a multiple of the base. */
 export function unseal(blinding: bigint, base: string): [mask: string, proof: string] {
-  const mask = sumOf([blinding, base]), nonce = randomScalar(), first = sumOf([nonce, base]);
-  return [mask, concat([scalarBytes(nonce - challengeOf(first, first, mask, mask, base, base) * blinding), first, first])];
+  const mask = sumOf([blinding, base]),
+    nonce = randomScalar(),
+    first = sumOf([nonce, base]);
+  return [
+    mask,
+    concat([scalarBytes(nonce - challengeOf(first, first, mask, mask, base, base) * blinding), first, first]),
+  ];
 }

@@ -12,7 +12,11 @@ import { t } from '../text/language';
 import { compile } from '../workbench/compiler';
 import type { PaillierKey } from './paillier';
 
-export interface Opening { amount: bigint; blinding: bigint; base: string }
+export interface Opening {
+  amount: bigint;
+  blinding: bigint;
+  base: string;
+}
 /** `openings` are by commitment. */
 export const auctions = reactive(new Map<string, { address: string; openings: Map<string, Opening> }>());
 export const evaluations = reactive(new Map<string, { address: string; key: PaillierKey }>());
@@ -24,11 +28,15 @@ async function run(to: string | undefined, data: string): Promise<Transaction> {
 }
 
 /** By a line like `close()`. */
-export const send = (to: string, line: string, ...values: unknown[]): Promise<Transaction> => run(to, encodeCall(entryOf(`function ${line}`), values));
+export const send = (to: string, line: string, ...values: unknown[]): Promise<Transaction> =>
+  run(to, encodeCall(entryOf(`function ${line}`), values));
 
 /** Compiles and deploys the contract, and saves its ABI so that its transactions are decoded. Answers its address. */
 export async function deploy(name: string, source: string, ...values: unknown[]): Promise<string> {
-  const { contracts: [contract], problems } = await compile(`${name}.sol`, new Map([[`${name}.sol`, source]]), status.value!.is_sm);
+  const {
+    contracts: [contract],
+    problems,
+  } = await compile(`${name}.sol`, new Map([[`${name}.sol`, source]]), status.value!.is_sm);
   if (!contract) throw new Error(problems[0].text);
   const inputs = entriesOf(contract.abi).find(one => one.type === 'constructor')?.inputs ?? [];
   const address = (await run(undefined, contract.bytecode + encode(inputs, values).slice(2))).created!;
@@ -40,6 +48,7 @@ export async function deploy(name: string, source: string, ...values: unknown[])
 
 export function wholeNumber(typed: string, most: number): bigint {
   const digits = typed.normalize('NFKC').trim();
-  if (!/^\d+$/.test(digits) || BigInt(digits) > most) throw new Error(t(`Enter an integer from 0 to ${most}.`, `请输入 0 到 ${most} 的整数。`));
+  if (!/^\d+$/.test(digits) || BigInt(digits) > most)
+    throw new Error(t(`Enter an integer from 0 to ${most}.`, `请输入 0 到 ${most} 的整数。`));
   return BigInt(digits);
 }

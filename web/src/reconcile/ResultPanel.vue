@@ -15,46 +15,115 @@ import type { Reconciliation } from './types';
 
 const PAGE_SIZE = 25;
 const CLASSES: Record<string, string> = {
-  different: '不一致', only_in_file: '仅文件中有', only_on_chain: '仅链上有', duplicate: '重复', ambiguous: '无法唯一匹配', damaged: '编号损坏',
-  unreadable: '无法解析', wrong_total: '合计错误', within_tolerance: '容差内一致', matched: '一致', excluded: '已排除', not_data: '非数据行',
+  different: '不一致',
+  only_in_file: '仅文件中有',
+  only_on_chain: '仅链上有',
+  duplicate: '重复',
+  ambiguous: '无法唯一匹配',
+  damaged: '编号损坏',
+  unreadable: '无法解析',
+  wrong_total: '合计错误',
+  within_tolerance: '容差内一致',
+  matched: '一致',
+  excluded: '已排除',
+  not_data: '非数据行',
 };
 const props = defineProps<{ result: Reconciliation }>();
-const shownClass = ref(''), first = ref(0);
+const shownClass = ref(''),
+  first = ref(0);
 const className = (name: string): string => t(name.replaceAll('_', ' '), CLASSES[name] ?? name);
 const total = computed(() => props.result.summary.differences);
 const classes = computed(() => props.result.summary.classes.filter(one => one.file.rows || one.chain.rows));
-const choices = computed(() => [...new Set(props.result.differences.map(line => line.class))].map(name => [name, className(name)]));
-const lines = computed(() => props.result.differences.filter(line => !shownClass.value || line.class === shownClass.value));
-const totalHeads = computed(() => [t('Class', '类别'), t('File rows', '文件行数'), t('File sum', '文件合计'), t('Chain rows', '链上行数'), t('Chain sum', '链上合计')]);
-const lineHeads = computed(() => [t('Class', '类别'), t('File row', '文件行号'), t('Keys', '匹配键'), t('File amount', '文件金额'),
-  t('Chain amount', '链上金额'), t('Difference', '差额'), t('Transaction', '交易'), t('Details', '详情')]);
+const choices = computed(() =>
+  [...new Set(props.result.differences.map(line => line.class))].map(name => [name, className(name)]),
+);
+const lines = computed(() =>
+  props.result.differences.filter(line => !shownClass.value || line.class === shownClass.value),
+);
+const totalHeads = computed(() => [
+  t('Class', '类别'),
+  t('File rows', '文件行数'),
+  t('File sum', '文件合计'),
+  t('Chain rows', '链上行数'),
+  t('Chain sum', '链上合计'),
+]);
+const lineHeads = computed(() => [
+  t('Class', '类别'),
+  t('File row', '文件行号'),
+  t('Keys', '匹配键'),
+  t('File amount', '文件金额'),
+  t('Chain amount', '链上金额'),
+  t('Difference', '差额'),
+  t('Transaction', '交易'),
+  t('Details', '详情'),
+]);
 
-const keysOf = (line: Record<string, string>): string => [...new Set(Object.keys(line).filter(name => name.includes('.')).map(name => line[name]))].join(', ');
-const save = (format: string, base64: string): void => download(`reconciliation.${format}`, Uint8Array.from(atob(base64), byte => byte.charCodeAt(0)));
+const keysOf = (line: Record<string, string>): string =>
+  [
+    ...new Set(
+      Object.keys(line)
+        .filter(name => name.includes('.'))
+        .map(name => line[name]),
+    ),
+  ].join(', ');
+const save = (format: string, base64: string): void =>
+  download(
+    `reconciliation.${format}`,
+    Uint8Array.from(atob(base64), byte => byte.charCodeAt(0)),
+  );
 </script>
 
 <template>
   <section class="panel">
     <h2>{{ t('Result', '对账结果') }}</h2>
-    <p class="note" :class="total ? 'bad' : 'good'" role="status">{{ t('Differences:', '差异数：') }} {{ count(total) }}</p>
+    <p class="note" :class="total ? 'bad' : 'good'" role="status">
+      {{ t('Differences:', '差异数：') }} {{ count(total) }}
+    </p>
     <p v-for="note in result.summary.notes" :key="note" class="note" lang="en">{{ visible(note) }}</p>
     <DataTable :label="t('Totals', '合计')" :count="classes.length" :heads="totalHeads">
       <tr v-for="one in classes" :key="one.class">
-        <td>{{ className(one.class) }}</td><td>{{ count(one.file.rows) }}</td><td>{{ one.file.sum }}</td><td>{{ count(one.chain.rows) }}</td><td>{{ one.chain.sum }}</td>
+        <td>{{ className(one.class) }}</td>
+        <td>{{ count(one.file.rows) }}</td>
+        <td>{{ one.file.sum }}</td>
+        <td>{{ count(one.chain.rows) }}</td>
+        <td>{{ one.chain.sum }}</td>
       </tr>
     </DataTable>
     <div class="row">
-      <NButton v-for="(content, format) in result.reports" :key="format" @click="save(format, content)">{{ t('Download', '下载') }} {{ format.toUpperCase() }}</NButton>
+      <NButton v-for="(content, format) in result.reports" :key="format" @click="save(format, content)">
+        {{ t('Download', '下载') }} {{ format.toUpperCase() }}
+      </NButton>
       <NButton @click="download('rules.ini', result.rules)">{{ t('Download rules', '下载规则') }}</NButton>
     </div>
     <template v-if="total">
-      <div class="row"><ChoiceField v-model="shownClass" :label="t('Class', '类别')" :choices="[['', t('All', '全部')], ...choices]" @update:model-value="first = 0" /></div>
-      <p v-if="total > result.differences.length" class="note">{{ t('Only the first 5,000 differences are listed. The CSV report has all of them.', '仅列出前 5,000 条差异，完整内容见 CSV 报告。') }}</p>
+      <div class="row">
+        <ChoiceField
+          v-model="shownClass"
+          :label="t('Class', '类别')"
+          :choices="[['', t('All', '全部')], ...choices]"
+          @update:model-value="first = 0" />
+      </div>
+      <p v-if="total > result.differences.length" class="note">
+        {{
+          t(
+            'Only the first 5,000 differences are listed. The CSV report has all of them.',
+            '仅列出前 5,000 条差异，完整内容见 CSV 报告。',
+          )
+        }}
+      </p>
       <DataTable :label="t('Differences', '差异')" :count="lines.length" :heads="lineHeads">
         <tr v-for="(line, i) in lines.slice(first, first + PAGE_SIZE)" :key="i">
-          <td>{{ className(line.class) }}</td><td>{{ line.file_row }}</td><td class="wraps">{{ visible(keysOf(line)) }}</td>
-          <td>{{ line.file_amount }}</td><td>{{ line.chain_amount }}</td><td>{{ line.difference }}</td>
-          <td><RouterLink v-if="line.transaction_hash" :to="link(`transaction/${line.transaction_hash}`)" target="_blank">{{ short(line.transaction_hash) }}</RouterLink></td>
+          <td>{{ className(line.class) }}</td>
+          <td>{{ line.file_row }}</td>
+          <td class="wraps">{{ visible(keysOf(line)) }}</td>
+          <td>{{ line.file_amount }}</td>
+          <td>{{ line.chain_amount }}</td>
+          <td>{{ line.difference }}</td>
+          <td>
+            <RouterLink v-if="line.transaction_hash" :to="link(`transaction/${line.transaction_hash}`)" target="_blank">
+              {{ short(line.transaction_hash) }}
+            </RouterLink>
+          </td>
           <td class="wraps" lang="en">{{ visible(line.detail ?? '') }}</td>
         </tr>
       </DataTable>

@@ -9,12 +9,27 @@ export interface Preview {
   columns: { name: string; reference: string; damaged_ids: number; ambiguity: { text: string } | null }[];
   rows: string[][];
 }
-export interface Upload { name: string; file: string; preview: Preview; rules: Rule[] }
-export interface LedgerTable { columns: string[]; rules: Rule[] }
+export interface Upload {
+  name: string;
+  file: string;
+  preview: Preview;
+  rules: Rule[];
+}
+export interface LedgerTable {
+  columns: string[];
+  rules: Rule[];
+}
 
-interface Total { rows: number; sum: string }
+interface Total {
+  rows: number;
+  sum: string;
+}
 export interface Reconciliation {
-  summary: { differences: number; notes: string[]; classes: { class: string; lines: number; file: Total; chain: Total }[] };
+  summary: {
+    differences: number;
+    notes: string[];
+    classes: { class: string; lines: number; file: Total; chain: Total }[];
+  };
   differences: Record<string, string>[];
   rules: string;
   reports: Record<string, string>;
@@ -22,5 +37,7 @@ export interface Reconciliation {
 
 /** Returns the rules of one section, without those that are empty. */
 export function section(name: string, values: Record<string, string>): Rule[] {
-  return Object.entries(values).filter(([, value]) => value.trim()).map(([key, value]) => [name, key, value.trim()]);
+  return Object.entries(values)
+    .filter(([, value]) => value.trim())
+    .map(([key, value]) => [name, key, value.trim()]);
 }

@@ -4,17 +4,32 @@
 import type { Match } from '../api/types';
 import { sourcesOf, standardInput } from '../workbench/compiler';
 
-export interface Verdict { match: Match; is_saved: boolean }
+export interface Verdict {
+  match: Match;
+  is_saved: boolean;
+}
 
 /** An empty `runs` or `evmVersion` tries the defaults of solc, the Workbench and Hardhat. */
 function likelySettings(runs: string, evmVersion: string): object[] {
-  const optimizers = runs ? [{ enabled: true, runs: Number(runs) }] : [{ enabled: false }, { enabled: true, runs: 200 }];
-  return (evmVersion ? [evmVersion] : [undefined, 'cancun', 'paris']).flatMap(version => optimizers.map(optimizer => ({ optimizer, evmVersion: version })));
+  const optimizers = runs
+    ? [{ enabled: true, runs: Number(runs) }]
+    : [{ enabled: false }, { enabled: true, runs: 200 }];
+  return (evmVersion ? [evmVersion] : [undefined, 'cancun', 'paris']).flatMap(version =>
+    optimizers.map(optimizer => ({ optimizer, evmVersion: version })),
+  );
 }
 
 /** Stops at the first exact match. Throws the first error if nothing matches. */
-export async function verifyFile(name: string, text: string, runs: string, evmVersion: string, submit: (input: unknown) => Promise<Verdict>): Promise<Verdict> {
-  const sources = await sourcesOf(name, new Map([[name, text]])), verdicts: Verdict[] = [], errors: unknown[] = [];
+export async function verifyFile(
+  name: string,
+  text: string,
+  runs: string,
+  evmVersion: string,
+  submit: (input: unknown) => Promise<Verdict>,
+): Promise<Verdict> {
+  const sources = await sourcesOf(name, new Map([[name, text]])),
+    verdicts: Verdict[] = [],
+    errors: unknown[] = [];
   for (const settings of likelySettings(runs, evmVersion)) {
     try {
       // Line endings change only the metadata hash.

@@ -14,11 +14,21 @@ export async function readBytes(file: File): Promise<Uint8Array> {
 export async function readText(file: File): Promise<string> {
   const saved = await readBytes(file);
   const [first, second] = saved;
-  const encoding = first === 0xff || (first && second === 0) ? 'utf-16le' : first === 0xfe || (first === 0 && second) ? 'utf-16be' : 'utf-8';
+  const encoding =
+    first === 0xff || (first && second === 0)
+      ? 'utf-16le'
+      : first === 0xfe || (first === 0 && second)
+        ? 'utf-16be'
+        : 'utf-8';
   try {
     return new TextDecoder(encoding, { fatal: true }).decode(saved).replace(/\r\n?/g, '\n');
   } catch {
-    throw new Error(t(`${file.name} has an unsupported encoding; save it as UTF-8 or UTF-16`, `${file.name} 不是 UTF-8 或 UTF-16 编码，请另存后再试`));
+    throw new Error(
+      t(
+        `${file.name} has an unsupported encoding; save it as UTF-8 or UTF-16`,
+        `${file.name} 不是 UTF-8 或 UTF-16 编码，请另存后再试`,
+      ),
+    );
   }
 }
 
@@ -31,7 +41,8 @@ export function download(name: string, content: BlobPart): void {
 // A spreadsheet would run a formula, round a long number, and take hex or leading zeros for a number.
 function cell(value: unknown): string {
   const text = String(value ?? '');
-  const wouldChange = typeof value === 'string' && /^\s*[=+\-@＝＋－＠]|^[\t\r\n]|^\d{16,}$|^[\d.]{17,}$|^0\d+$/.test(text);
+  const wouldChange =
+    typeof value === 'string' && /^\s*[=+\-@＝＋－＠]|^[\t\r\n]|^\d{16,}$|^[\d.]{17,}$|^0\d+$/.test(text);
   return `"${wouldChange ? "'" : ''}${text.replaceAll('"', '""')}"`;
 }
 

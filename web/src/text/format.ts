@@ -6,20 +6,24 @@ const locale = (): string => (isChinese.value ? 'zh-CN' : 'en-GB');
 
 /** With what would hide, or turn the direction of writing, spelled out. Line ends stay if `isOneLine` is false. */
 export function visible(text: string, isOneLine = true): string {
-  return text.replace(/[\p{Cc}\u061c\u200b\u200e\u200f\u2028-\u202e\u2066-\u2069\ufeff]/gu,
-    letter => (!isOneLine && '\n\t'.includes(letter) ? letter : `\\u${letter.charCodeAt(0).toString(16).padStart(4, '0')}`));
+  return text.replace(/[\p{Cc}\u061c\u200b\u200e\u200f\u2028-\u202e\u2066-\u2069\ufeff]/gu, letter =>
+    !isOneLine && '\n\t'.includes(letter) ? letter : `\\u${letter.charCodeAt(0).toString(16).padStart(4, '0')}`,
+  );
 }
 
 export const cut = (text: string, most: number): string => (text.length > most ? `${text.slice(0, most)}…` : text);
 export const short = (hex: string): string => (hex.length > 16 ? `${hex.slice(0, 8)}…${hex.slice(-6)}` : hex);
 
 export function count(number: number | bigint | null | undefined, digits: 0 | 1 | 2 = 0): string {
-  return number === null || number === undefined ? '–' : number.toLocaleString(locale(), { maximumFractionDigits: digits });
+  return number === null || number === undefined
+    ? '–'
+    : number.toLocaleString(locale(), { maximumFractionDigits: digits });
 }
 
 /** Formats an amount of base units exactly. */
 export function decimal(amount: bigint, decimals: number): string {
-  const unit = 10n ** BigInt(decimals), fraction = (amount % unit).toString().padStart(decimals, '0').replace(/0+$/, '');
+  const unit = 10n ** BigInt(decimals),
+    fraction = (amount % unit).toString().padStart(decimals, '0').replace(/0+$/, '');
   return count(amount / unit) + (fraction && `.${fraction}`);
 }
 
@@ -32,16 +36,24 @@ export function bytes(size: number): string {
 
 /** In the browser's zone, as 2026-01-31 23:59:59. */
 export const time = (ms: number): string => new Date(ms).toLocaleString('sv-SE');
-export const timeWithZone = (ms: number): string => new Date(ms).toLocaleString('sv-SE', { timeZoneName: 'shortOffset' });
+export const timeWithZone = (ms: number): string =>
+  new Date(ms).toLocaleString('sv-SE', { timeZoneName: 'shortOffset' });
 /** The heading of a column of local times. */
 export const timeHeading = (): string => `${t('Time', '时间')} (${Intl.DateTimeFormat().resolvedOptions().timeZone})`;
 
-const TIME_UNITS = [['day', 86_400_000], ['hour', 3_600_000], ['minute', 60_000]] as const;
+const TIME_UNITS = [
+  ['day', 86_400_000],
+  ['hour', 3_600_000],
+  ['minute', 60_000],
+] as const;
 
 /** Formats a distance from now, such as "3 minutes ago". */
 export function relativeTime(offsetMs: number): string {
-  const [unit, size] = TIME_UNITS.find(([, ms]) => Math.abs(offsetMs) >= ms) ?? ['second', 1_000] as const;
-  return new Intl.RelativeTimeFormat(locale(), { numeric: unit === 'second' ? 'auto' : 'always' }).format(Math.trunc(offsetMs / size), unit);
+  const [unit, size] = TIME_UNITS.find(([, ms]) => Math.abs(offsetMs) >= ms) ?? (['second', 1_000] as const);
+  return new Intl.RelativeTimeFormat(locale(), { numeric: unit === 'second' ? 'auto' : 'always' }).format(
+    Math.trunc(offsetMs / size),
+    unit,
+  );
 }
 
 export const messageOf = (error: unknown): string => {

@@ -3,7 +3,9 @@
 import { ref, watchEffect } from 'vue';
 
 export const isChinese = ref((localStorage.getItem('language') ?? navigator.language).startsWith('zh'));
-watchEffect(() => { document.documentElement.lang = isChinese.value ? 'zh-CN' : 'en'; });
+watchEffect(() => {
+  document.documentElement.lang = isChinese.value ? 'zh-CN' : 'en';
+});
 
 export const t = (english: string, chinese: string): string => (isChinese.value ? chinese : english);
 

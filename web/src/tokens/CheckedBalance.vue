@@ -9,12 +9,15 @@ import TokenAmount from './TokenAmount.vue';
 
 const props = defineProps<{ balance: Balance; block: number; isBrief?: boolean }>();
 const reported = useQuery(async () => {
-  const holding = holdingOf(props.balance), amount = await reportedBalance(props.balance, props.block);
+  const holding = holdingOf(props.balance),
+    amount = await reportedBalance(props.balance, props.block);
   return amount === undefined || amount === holding.amount ? undefined : { ...holding, amount };
 }, [() => JSON.stringify(props.balance)]);
 </script>
 
 <template>
   <TokenAmount :of="holdingOf(balance)" :is-brief="isBrief" />
-  <span v-if="reported.value" class="bad"> · {{ t('the contract reports', '合约返回的余额为') }} <TokenAmount :of="reported.value" is-brief /></span>
+  <span v-if="reported.value" class="bad">
+    · {{ t('the contract reports', '合约返回的余额为') }} <TokenAmount :of="reported.value" is-brief
+  /></span>
 </template>

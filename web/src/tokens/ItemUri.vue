@@ -9,7 +9,13 @@ import type { Balance } from './balances';
 import { readOptional } from './metadata';
 
 const props = defineProps<{ item: Balance }>();
-const uri = useQuery(() => readOptional<string>(props.item.token, `${props.item.standard === 'ERC-721' ? 'tokenURI' : 'uri'}(uint256) returns (string)`, BigInt(props.item.id!)));
+const uri = useQuery(() =>
+  readOptional<string>(
+    props.item.token,
+    `${props.item.standard === 'ERC-721' ? 'tokenURI' : 'uri'}(uint256) returns (string)`,
+    BigInt(props.item.id!),
+  ),
+);
 </script>
 
 <template>

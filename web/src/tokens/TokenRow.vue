@@ -17,13 +17,25 @@ const name = useQuery(() => tokenNameOf(props.token.address));
 
 <template>
   <tr>
-    <td><RouterLink :to="link(`address/${token.address}?tab=holders`)"><bdi>{{ visible(cut(name.value ?? '…', 40)) || t('Unnamed', '未命名') }}</bdi></RouterLink></td>
-    <td><span class="tag">{{ token.standard }}</span></td>
+    <td>
+      <RouterLink :to="link(`address/${token.address}?tab=holders`)">
+        <bdi>{{ visible(cut(name.value ?? '…', 40)) || t('Unnamed', '未命名') }}</bdi>
+      </RouterLink>
+    </td>
+    <td>
+      <span class="tag">{{ token.standard }}</span>
+    </td>
     <td><AddressLink :address="token.address" /></td>
     <td>
-      <span v-if="token.unexplained || token.supply === null" class="tag warning">{{ t('events do not add up', '事件无法对平') }}</span>
-      <TokenAmount v-else :of="{ token: token.address, standard: token.standard, amount: BigInt(token.supply) }" is-brief />
+      <span v-if="token.unexplained || token.supply === null" class="tag warning">{{
+        t('events do not add up', '事件无法对平')
+      }}</span>
+      <TokenAmount
+        v-else
+        :of="{ token: token.address, standard: token.standard, amount: BigInt(token.supply) }"
+        is-brief />
     </td>
-    <td>{{ count(token.holders) }}</td><td>{{ count(token.transfers) }}</td>
+    <td>{{ count(token.holders) }}</td>
+    <td>{{ count(token.transfers) }}</td>
   </tr>
 </template>

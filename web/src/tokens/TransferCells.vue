@@ -10,7 +10,13 @@ defineProps<{ transfer: Transfer }>();
 </script>
 
 <template>
-  <td><AddressLink v-if="BigInt(transfer.from)" :address="transfer.from" /><span v-else class="tag good">{{ t('minted', '铸造') }}</span></td>
-  <td><AddressLink v-if="BigInt(transfer.to)" :address="transfer.to" /><span v-else class="tag warning">{{ t('burned', '销毁') }}</span></td>
+  <td>
+    <AddressLink v-if="BigInt(transfer.from)" :address="transfer.from" />
+    <span v-else class="tag good">{{ t('minted', '铸造') }}</span>
+  </td>
+  <td>
+    <AddressLink v-if="BigInt(transfer.to)" :address="transfer.to" />
+    <span v-else class="tag warning">{{ t('burned', '销毁') }}</span>
+  </td>
   <td><TokenAmount :of="transfer" /></td>
 </template>

@@ -7,13 +7,33 @@ import { decimal } from '../text/format';
 import { readOptionalAt, unitOf, type Standard } from './metadata';
 import type { Holding } from './transfers';
 
-export interface TokenTotals { address: string; standard: Standard; transfers: number; holders: number; unexplained: number; skipped_ids: number; supply: string | null }
-export interface Balance { holder: string; token: string; standard: Standard; id: string | null; amount: string }
+export interface TokenTotals {
+  address: string;
+  standard: Standard;
+  transfers: number;
+  holders: number;
+  unexplained: number;
+  skipped_ids: number;
+  supply: string | null;
+}
+export interface Balance {
+  holder: string;
+  token: string;
+  standard: Standard;
+  id: string | null;
+  amount: string;
+}
 
-export const holdingOf = ({ token, standard, id, amount }: Balance): Holding => ({ token, standard, amount: BigInt(amount), id: id === null ? undefined : BigInt(id) });
+export const holdingOf = ({ token, standard, id, amount }: Balance): Holding => ({
+  token,
+  standard,
+  amount: BigInt(amount),
+  id: id === null ? undefined : BigInt(id),
+});
 
 /** Returns undefined if the contract has emitted no transfer. */
-export const totalsOf = async (address: string): Promise<TokenTotals | undefined> => (await callGroup<Page<TokenTotals>>('tokens', { address })).items[0];
+export const totalsOf = async (address: string): Promise<TokenTotals | undefined> =>
+  (await callGroup<Page<TokenTotals>>('tokens', { address })).items[0];
 
 /** Returns the CSV columns id, amount and base_units. */
 export async function amountCells({ token, standard, id, amount }: Holding): Promise<unknown[]> {
@@ -22,14 +42,42 @@ export async function amountCells({ token, standard, id, amount }: Holding): Pro
 }
 
 /** Returns the contract's own `balanceOf` at a block, or undefined if it cannot be read. */
-export async function reportedBalance({ holder, token, standard, id }: Balance, block: number): Promise<bigint | undefined> {
+export async function reportedBalance(
+  { holder, token, standard, id }: Balance,
+  block: number,
+): Promise<bigint | undefined> {
   if ((id !== null) !== (standard === 'ERC-1155')) return undefined;
-  return readOptionalAt(`0x${block.toString(16)}`, token, `balanceOf(address${id === null ? '' : ', uint256'}) returns (uint256)`, id === null ? [holder] : [holder, BigInt(id)]);
+  return readOptionalAt(
+    `0x${block.toString(16)}`,
+    token,
+    `balanceOf(address${id === null ? '' : ', uint256'}) returns (uint256)`,
+    id === null ? [holder] : [holder, BigInt(id)],
+  );
 }
 
-export const BALANCE_HEADS = ['holder', 'standard', 'token', 'symbol', 'id', 'amount', 'base_units', 'block', 'base_units_reported_by_contract'];
-export const balanceRows = async (one: Balance, { last_block: block }: Page<Balance>): Promise<unknown[][]> =>
-  [[one.holder, one.standard, one.token, (await unitOf(one.token)).symbol, ...await amountCells(holdingOf(one)), block, (await reportedBalance(one, block!))?.toString()]];
+export const BALANCE_HEADS = [
+  'holder',
+  'standard',
+  'token',
+  'symbol',
+  'id',
+  'amount',
+  'base_units',
+  'block',
+  'base_units_reported_by_contract',
+];
+export const balanceRows = async (one: Balance, { last_block: block }: Page<Balance>): Promise<unknown[][]> => [
+  [
+    one.holder,
+    one.standard,
+    one.token,
+    (await unitOf(one.token)).symbol,
+    ...(await amountCells(holdingOf(one))),
+    block,
+    (await reportedBalance(one, block!))?.toString(),
+  ],
+];
 
 /** Omits the totals of tokens whose IDs are listed, so that the amounts add up. */
-export const holdingRows = async (one: Balance, page: Page<Balance>): Promise<unknown[][]> => (one.standard === 'ERC-20' || one.id !== null ? balanceRows(one, page) : []);
+export const holdingRows = async (one: Balance, page: Page<Balance>): Promise<unknown[][]> =>
+  one.standard === 'ERC-20' || one.id !== null ? balanceRows(one, page) : [];

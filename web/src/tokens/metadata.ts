@@ -9,38 +9,64 @@ import { web3 } from '../api/node';
 
 export type Standard = 'ERC-20' | 'ERC-721' | 'ERC-1155';
 /** The standards make both values optional. Without `decimals`, amounts are in base units. */
-export interface Unit { symbol: string; decimals?: number }
-export interface Token extends Unit { standard: Standard; name: string; supply?: bigint }
+export interface Unit {
+  symbol: string;
+  decimals?: number;
+}
+export interface Token extends Unit {
+  standard: Standard;
+  name: string;
+  supply?: bigint;
+}
 
-const CALL_GAS = '0xf4240';  // 1,000,000: opening a page must not let a contract keep the node busy.
-const DECIMALS_MAX = 77n;  // A uint256 has at most 78 digits.
+const CALL_GAS = '0xf4240'; // 1,000,000: opening a page must not let a contract keep the node busy.
+const DECIMALS_MAX = 77n; // A uint256 has at most 78 digits.
 
 /** Calls an optional function, such as `name() returns (string)`. Returns undefined if the contract does not support it. */
-export const readOptional = <Value>(to: string, line: string, ...values: unknown[]): Promise<Value | undefined> => readOptionalAt('latest', to, line, values);
+export const readOptional = <Value>(to: string, line: string, ...values: unknown[]): Promise<Value | undefined> =>
+  readOptionalAt('latest', to, line, values);
 
 /** Also returns undefined if the node no longer has the block's state. */
-export async function readOptionalAt<Value>(block: string, to: string, line: string, values: unknown[]): Promise<Value | undefined> {
+export async function readOptionalAt<Value>(
+  block: string,
+  to: string,
+  line: string,
+  values: unknown[],
+): Promise<Value | undefined> {
   const entry = { ...entryOf(`function ${line}`), kind: (await contractAt(to)).kind };
   return web3<string>('eth_call', { to, gas: CALL_GAS, data: encodeCall(entry, values) }, block)
-    .then(output => decode(entry.outputs, output)[0] as Value).catch(error => {
+    .then(output => decode(entry.outputs, output)[0] as Value)
+    .catch(error => {
       if (error instanceof ApiError && error.status !== 200) throw error;
       return undefined;
     });
 }
 
 export const { get: unitOf } = groupCache(async (address): Promise<Unit> => {
-  const [symbol = '', decimals] = await Promise.all([readOptional<string>(address, 'symbol() returns (string)'), readOptional<bigint>(address, 'decimals() returns (uint256)')]);
+  const [symbol = '', decimals] = await Promise.all([
+    readOptional<string>(address, 'symbol() returns (string)'),
+    readOptional<bigint>(address, 'decimals() returns (uint256)'),
+  ]);
   return { symbol, decimals: decimals !== undefined && decimals <= DECIMALS_MAX ? Number(decimals) : undefined };
 });
 
-export const { get: tokenNameOf } = groupCache(async address => await readOptional<string>(address, 'name() returns (string)') ?? '');
+export const { get: tokenNameOf } = groupCache(
+  async address => (await readOptional<string>(address, 'name() returns (string)')) ?? '',
+);
 
 /** Returns null if the contract is not a token. `emitted` is the standard of its events, if that is known. */
 export async function tokenAt(address: string, emitted?: Standard): Promise<Token | null> {
-  const supports = (id: string): Promise<boolean | undefined> => readOptional(address, 'supportsInterface(bytes4) returns (bool)', id);
-  const [unit, name, supply, is721, is1155] = await Promise.all([unitOf(address), tokenNameOf(address),
-    readOptional<bigint>(address, 'totalSupply() returns (uint256)'), supports('0x80ac58cd'), supports('0xd9b67a26')]);
-  if (Boolean(is721) !== Boolean(is1155)) return { standard: is721 ? 'ERC-721' : 'ERC-1155', name, supply, symbol: unit.symbol };
+  const supports = (id: string): Promise<boolean | undefined> =>
+    readOptional(address, 'supportsInterface(bytes4) returns (bool)', id);
+  const [unit, name, supply, is721, is1155] = await Promise.all([
+    unitOf(address),
+    tokenNameOf(address),
+    readOptional<bigint>(address, 'totalSupply() returns (uint256)'),
+    supports('0x80ac58cd'),
+    supports('0xd9b67a26'),
+  ]);
+  if (Boolean(is721) !== Boolean(is1155))
+    return { standard: is721 ? 'ERC-721' : 'ERC-1155', name, supply, symbol: unit.symbol };
   if (emitted && emitted !== 'ERC-20') return { standard: emitted, name, supply, symbol: unit.symbol };
   return emitted || (supply !== undefined && unit.symbol) ? { standard: 'ERC-20', name, supply, ...unit } : null;
 }

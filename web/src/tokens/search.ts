@@ -6,11 +6,16 @@ import { cut } from '../text/format';
 import type { TokenTotals } from './balances';
 import { tokenNameOf, unitOf } from './metadata';
 
-const SEARCHED_MAX = 100;  // Each token takes three contract calls.
+const SEARCHED_MAX = 100; // Each token takes three contract calls.
 
 /** Searches the names and symbols of the most used tokens. */
 export async function findTokens(text: string): Promise<{ id: string; name: string }[]> {
   const { items } = await callGroup<Page<TokenTotals>>('tokens', { count: SEARCHED_MAX });
-  const named = await Promise.all(items.map(async ({ address }) => ({ id: address, name: `${cut(await tokenNameOf(address), 60)} (${cut((await unitOf(address)).symbol, 16)})` })));
+  const named = await Promise.all(
+    items.map(async ({ address }) => ({
+      id: address,
+      name: `${cut(await tokenNameOf(address), 60)} (${cut((await unitOf(address)).symbol, 16)})`,
+    })),
+  );
   return named.filter(one => one.name.toLowerCase().includes(text.toLowerCase()));
 }

@@ -9,15 +9,22 @@ import type { WasmKind } from '../api/types';
 import type { NativeCall } from '../keys/native';
 
 /** `module` is hex. `abi` may be empty. */
-export interface WasmContract { kind: WasmKind; module: string; abi: unknown[] }
+export interface WasmContract {
+  kind: WasmKind;
+  module: string;
+  abi: unknown[];
+}
 
 const STYLUS_CONSTRUCTOR: Entry = { ...entryOf('function stylus_constructor()'), kind: 'stylus' };
 
-export const constructorOf = (contract: WasmContract): Entry | undefined => entriesOf(contract.abi).find(one => one.type === 'constructor');
+export const constructorOf = (contract: WasmContract): Entry | undefined =>
+  entriesOf(contract.abi).find(one => one.type === 'constructor');
 
 // Native transactions accept only ASCII.
 function abiText({ abi }: WasmContract): string {
-  return abi.length ? JSON.stringify(abi).replace(/[^ -~]/g, unit => `\\u${unit.charCodeAt(0).toString(16).padStart(4, '0')}`) : '';
+  return abi.length
+    ? JSON.stringify(abi).replace(/[^ -~]/g, unit => `\\u${unit.charCodeAt(0).toString(16).padStart(4, '0')}`)
+    : '';
 }
 
 /** Returns the data of an ordinary creation. A Stylus constructor runs only if the ABI declares it. */
@@ -33,7 +40,11 @@ export function initCode(contract: WasmContract, values: Value[]): string {
 /** Returns the fields of a native transaction that deploys a Liquid contract at a path. */
 export function pathDeployment(contract: WasmContract, values: Value[], path: string): NativeCall {
   const encoded = encodeScale(constructorOf(contract)?.inputs ?? [], values);
-  return { to: path.replace(/^(\/apps\/|\/)?/, '/apps/'), input: encodeScale([{ type: 'bytes' }, { type: 'bytes' }], [contract.module, encoded]), abi: abiText(contract) };
+  return {
+    to: path.replace(/^(\/apps\/|\/)?/, '/apps/'),
+    input: encodeScale([{ type: 'bytes' }, { type: 'bytes' }], [contract.module, encoded]),
+    abi: abiText(contract),
+  };
 }
 
 /** Formats a constructor argument for `hanse contract deploy`. */

@@ -26,50 +26,111 @@ const props = defineProps<{ contract: Compiled; compilation: Compilation }>();
 const emit = defineEmits<{ deployed: [address: string] }>();
 
 const abi = computed(() => entriesOf(props.contract.abi));
-const constructor = abi.value.find(one => one.type === 'constructor'), inputs = constructor?.inputs ?? [];
-const typed = shallowRef<Typed[]>(inputs.map(one => blank(one))), wei = ref(''), verification = ref(''), action = useAction();
+const constructor = abi.value.find(one => one.type === 'constructor'),
+  inputs = constructor?.inputs ?? [];
+const typed = shallowRef<Typed[]>(inputs.map(one => blank(one))),
+  wei = ref(''),
+  verification = ref(''),
+  action = useAction();
 const values = (): Value[] => inputs.map((one, i) => valueOf(one, typed.value[i]));
 
 function order(): Order {
-  if (props.contract.bytecode.includes('$')) throw new Error(t('This contract requires library linking. Export a Hardhat project to link and deploy it.', '该合约需要链接含 public 函数的库：请导出 Hardhat 项目处理。'));
-  const data = props.contract.bytecode + encode(inputs, values()).slice(2), file = `${props.contract.name}.hex`;
+  if (props.contract.bytecode.includes('$'))
+    throw new Error(
+      t(
+        'This contract requires library linking. Export a Hardhat project to link and deploy it.',
+        '该合约需要链接含 public 函数的库：请导出 Hardhat 项目处理。',
+      ),
+    );
+  const data = props.contract.bytecode + encode(inputs, values()).slice(2),
+    file = `${props.contract.name}.hex`;
   const value = valueOf({ name: 'wei', type: 'uint256' }, wei.value || '0') as bigint;
-  return { data, value, abi: abi.value, command: `echo ${data} > ${quoted(file)}\n${command('contract', 'deploy', file, ...sendOptions(value))}` };
+  return {
+    data,
+    value,
+    abi: abi.value,
+    command: `echo ${data} > ${quoted(file)}\n${command('contract', 'deploy', file, ...sendOptions(value))}`,
+  };
 }
 
 async function remember({ created: address }: Transaction): Promise<void> {
-  await callGroup('save-contract', { address, abi: props.contract.abi, label: props.contract.name, source: Object.values(props.compilation.sources).join('\n') });
+  await callGroup('save-contract', {
+    address,
+    abi: props.contract.abi,
+    label: props.contract.name,
+    source: Object.values(props.compilation.sources).join('\n'),
+  });
   forgetAbis();
   await readLabels();
   emit('deployed', address!);
   const { version: compiler, path, input } = props.compilation;
   verification.value = t('Verifying the source…', '正在验证源码…');
-  void callGroup('verify-contract', { address, compiler, input, name: `${path}:${props.contract.name}` }).then(forgetAbis).then(
-    () => { verification.value = t('The source is verified, and shown on the contract’s page.', '源码已验证，可在合约页面查看。'); },
-    error => { verification.value = `${t('The contract is deployed, but its source is not verified:', '合约已部署，但源码未验证：')} ${messageOf(error)}`; });
+  void callGroup('verify-contract', { address, compiler, input, name: `${path}:${props.contract.name}` })
+    .then(forgetAbis)
+    .then(
+      () => {
+        verification.value = t(
+          'The source is verified, and shown on the contract’s page.',
+          '源码已验证，可在合约页面查看。',
+        );
+      },
+      error => {
+        verification.value = `${t('The contract is deployed, but its source is not verified:', '合约已部署，但源码未验证：')} ${messageOf(error)}`;
+      },
+    );
 }
 
-const save = (kind: string, write: typeof hardhatProject): Promise<void> => action.run(async () => {
-  const { name, abi: json, bytecode } = props.contract, { web3, native, web3_group: first } = session.value!;
-  const files = write({ contract: name, abi: json, bytecode, sources: props.compilation.sources, compilerVersion: props.compilation.version,
-    constructorArguments: JSON.parse(JSON.stringify(values(), (_, value) => (typeof value === 'bigint' ? String(value) : value))), encodedArguments: encode(inputs, values()),
-    web3Url: `http://${web3}${first === group.value ? '' : `/groups/${group.value}`}`, nativeAddress: native ?? '', group: group.value, isSm: status.value!.is_sm });
-  downloadZip(`${name}-${kind}.zip`, files);
-});
+const save = (kind: string, write: typeof hardhatProject): Promise<void> =>
+  action.run(async () => {
+    const { name, abi: json, bytecode } = props.contract,
+      { web3, native, web3_group: first } = session.value!;
+    const files = write({
+      contract: name,
+      abi: json,
+      bytecode,
+      sources: props.compilation.sources,
+      compilerVersion: props.compilation.version,
+      constructorArguments: JSON.parse(
+        JSON.stringify(values(), (_, value) => (typeof value === 'bigint' ? String(value) : value)),
+      ),
+      encodedArguments: encode(inputs, values()),
+      web3Url: `http://${web3}${first === group.value ? '' : `/groups/${group.value}`}`,
+      nativeAddress: native ?? '',
+      group: group.value,
+      isSm: status.value!.is_sm,
+    });
+    downloadZip(`${name}-${kind}.zip`, files);
+  });
 </script>
 
 <template>
   <p class="faint">{{ bytes(contract.bytecode.length / 2 - 1) }} · solc {{ compilation.version.split('+')[0] }}</p>
   <form class="stack" @submit.prevent>
-    <ValueField v-for="(one, i) in inputs" :key="i" :parameter="one" :name="one.name || String(i)" :model-value="typed[i]" @update:model-value="typed = typed.with(i, $event)" />
-    <TextField v-if="constructor?.stateMutability === 'payable'" v-model="wei" :label="t('Value (wei)', '金额（wei）')" hint="1.5 ether" />
+    <ValueField
+      v-for="(one, i) in inputs"
+      :key="i"
+      :parameter="one"
+      :name="one.name || String(i)"
+      :model-value="typed[i]"
+      @update:model-value="typed = typed.with(i, $event)" />
+    <TextField
+      v-if="constructor?.stateMutability === 'payable'"
+      v-model="wei"
+      :label="t('Value (wei)', '金额（wei）')"
+      hint="1.5 ether" />
     <SendButton :button="t('Deploy', '部署')" :order="order" :after="remember" />
   </form>
   <p v-if="verification" class="faint wraps" data-verification>{{ verification }}</p>
   <div class="row">
-    <NButton v-if="!status!.is_sm" size="small" @click="save('hardhat', hardhatProject)">{{ t('Export Hardhat project', '导出 Hardhat 项目') }}</NButton>
-    <NButton size="small" @click="save('maven', mavenProject)">{{ t('Export Maven project', '导出 Maven 项目') }}</NButton>
-    <NButton size="small" @click="download(`${contract.name}.json`, JSON.stringify(contract, null, 2))">{{ t('Export ABI and bytecode', '导出 ABI 与字节码') }}</NButton>
+    <NButton v-if="!status!.is_sm" size="small" @click="save('hardhat', hardhatProject)">{{
+      t('Export Hardhat project', '导出 Hardhat 项目')
+    }}</NButton>
+    <NButton size="small" @click="save('maven', mavenProject)">{{
+      t('Export Maven project', '导出 Maven 项目')
+    }}</NButton>
+    <NButton size="small" @click="download(`${contract.name}.json`, JSON.stringify(contract, null, 2))">{{
+      t('Export ABI and bytecode', '导出 ABI 与字节码')
+    }}</NButton>
   </div>
   <ErrorNote :error="action.error" />
 </template>

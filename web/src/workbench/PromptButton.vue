@@ -11,17 +11,26 @@ import { visible } from '../text/format';
 import { t } from '../text/language';
 import { NButton } from '../ui';
 
-const props = defineProps<{ button: string; act: (name: string) => unknown; initial?: string; warning?: string; confirm?: string }>();
-const isOpen = ref(false), name = ref(''), action = useAction();
+const props = defineProps<{
+  button: string;
+  act: (name: string) => unknown;
+  initial?: string;
+  warning?: string;
+  confirm?: string;
+}>();
+const isOpen = ref(false),
+  name = ref(''),
+  action = useAction();
 
 function open(): void {
   [name.value, action.error, isOpen.value] = [props.initial ?? '', '', true];
 }
 
-const submit = (): Promise<void> => action.run(async () => {
-  if (isOpen.value) await props.act(name.value);  // The dialog still receives clicks while it fades out.
-  isOpen.value = false;
-});
+const submit = (): Promise<void> =>
+  action.run(async () => {
+    if (isOpen.value) await props.act(name.value); // The dialog still receives clicks while it fades out.
+    isOpen.value = false;
+  });
 </script>
 
 <template>
@@ -33,7 +42,9 @@ const submit = (): Promise<void> => action.run(async () => {
       <ErrorNote :error="action.error" />
       <div class="row">
         <NButton @click="isOpen = false">{{ t('Cancel', '取消') }}</NButton>
-        <NButton type="primary" attr-type="submit">{{ confirm ?? (warning ? t('Delete', '删除') : t('Save', '保存')) }}</NButton>
+        <NButton type="primary" attr-type="submit">{{
+          confirm ?? (warning ? t('Delete', '删除') : t('Save', '保存'))
+        }}</NButton>
       </div>
     </form>
   </ModalDialog>

@@ -6,17 +6,46 @@ import { t } from '../text/language';
 import CompilerWorker from './compiler.worker?worker';
 
 /** `from` and `to` count characters of `file`. All three are missing if the problem has no location. */
-export interface Problem { isError: boolean; text: string; brief: string; file?: string; from?: number; to?: number }
-export interface Compiled { name: string; abi: unknown[]; bytecode: string }
-export interface Compilation { version: string; path: string; input: object; sources: Record<string, string>; problems: Problem[]; contracts: Compiled[] }
+export interface Problem {
+  isError: boolean;
+  text: string;
+  brief: string;
+  file?: string;
+  from?: number;
+  to?: number;
+}
+export interface Compiled {
+  name: string;
+  abi: unknown[];
+  bytecode: string;
+}
+export interface Compilation {
+  version: string;
+  path: string;
+  input: object;
+  sources: Record<string, string>;
+  problems: Problem[];
+  contracts: Compiled[];
+}
 
 interface Output {
-  errors?: { severity: string; message: string; formattedMessage: string; sourceLocation?: { file: string; start: number; end: number } }[];
+  errors?: {
+    severity: string;
+    message: string;
+    formattedMessage: string;
+    sourceLocation?: { file: string; start: number; end: number };
+  }[];
   contracts?: Record<string, Record<string, { abi: unknown[]; evm: { bytecode: { object: string } } }>>;
 }
 
-const TEMPLATE_FILES = import.meta.glob<string>('../../templates/*.sol', { query: '?raw', import: 'default', eager: true });
-export const templates = new Map(Object.entries(TEMPLATE_FILES).map(([path, text]) => [path.slice(path.lastIndexOf('/') + 1), text]));
+const TEMPLATE_FILES = import.meta.glob<string>('../../templates/*.sol', {
+  query: '?raw',
+  import: 'default',
+  eager: true,
+});
+export const templates = new Map(
+  Object.entries(TEMPLATE_FILES).map(([path, text]) => [path.slice(path.lastIndexOf('/') + 1), text]),
+);
 
 let worker: Worker | undefined;
 
@@ -27,7 +56,13 @@ function run(input: unknown): Promise<{ version: string; output: Output }> {
     worker.onerror = error => {
       worker?.terminate();
       worker = undefined;
-      void fetch('/solc/LICENSE').then(async found => new Error(found.ok ? `${t('Compiler error', '编译器出错')}: ${error.message}` : await found.text()), failed => failed).then(reject);
+      void fetch('/solc/LICENSE')
+        .then(
+          async found =>
+            new Error(found.ok ? `${t('Compiler error', '编译器出错')}: ${error.message}` : await found.text()),
+          failed => failed,
+        )
+        .then(reject);
     };
     worker.postMessage(JSON.stringify(input));
   });
@@ -46,7 +81,12 @@ function sourceFinder(files: Map<string, string>): FindSource {
   };
 }
 
-async function withImports(name: string, text: string, find: FindSource, sources: Record<string, string>): Promise<void> {
+async function withImports(
+  name: string,
+  text: string,
+  find: FindSource,
+  sources: Record<string, string>,
+): Promise<void> {
   sources[name] = text;
   for (const [, path] of text.matchAll(/(?:^|[;}])[ \t]*import\b[^"';]*["']([^"'\n]+)["']/gm)) {
     const other = path.startsWith('.') ? decodeURI(new URL(path, `file:///${name}`).pathname.slice(1)) : path;
@@ -63,8 +103,11 @@ export async function sourcesOf(name: string, files: Map<string, string>): Promi
   return sources;
 }
 
-export const standardInput = (sources: Record<string, string>, settings: object): object =>
-  ({ language: 'Solidity', settings, sources: Object.fromEntries(Object.entries(sources).map(([file, content]) => [file, { content }])) });
+export const standardInput = (sources: Record<string, string>, settings: object): object => ({
+  language: 'Solidity',
+  settings,
+  sources: Object.fromEntries(Object.entries(sources).map(([file, content]) => [file, { content }])),
+});
 
 // The browser's compiler hashes with Keccak, so SM groups use the newest SM compiler on the node.
 async function runOnNode(input: object, path: string): Promise<{ version: string; output: Output }> {
@@ -75,13 +118,30 @@ async function runOnNode(input: object, path: string): Promise<{ version: string
 
 export async function compile(name: string, files: Map<string, string>, isSm: boolean): Promise<Compilation> {
   const sources = await sourcesOf(name, files);
-  const input = standardInput(sources, { optimizer: { enabled: true, runs: 200 }, evmVersion: 'cancun', outputSelection: { [name]: { '*': ['abi', 'evm.bytecode.object'] } } });
-  const { version, output: { errors = [], contracts = {} } } = await (isSm ? runOnNode(input, name) : run(input));
-  const placeOf = (file: string, offset: number): number => new TextDecoder().decode(new TextEncoder().encode(sources[file]).subarray(0, Math.max(0, offset))).length;
+  const input = standardInput(sources, {
+    optimizer: { enabled: true, runs: 200 },
+    evmVersion: 'cancun',
+    outputSelection: { [name]: { '*': ['abi', 'evm.bytecode.object'] } },
+  });
+  const {
+    version,
+    output: { errors = [], contracts = {} },
+  } = await (isSm ? runOnNode(input, name) : run(input));
+  const placeOf = (file: string, offset: number): number =>
+    new TextDecoder().decode(new TextEncoder().encode(sources[file]).subarray(0, Math.max(0, offset))).length;
   return {
-    version, path: name, input, sources,
+    version,
+    path: name,
+    input,
+    sources,
     problems: errors.map(({ severity, message, formattedMessage, sourceLocation: at }) => ({
-      isError: severity === 'error', text: formattedMessage.trim(), brief: message, ...at && { file: at.file, from: placeOf(at.file, at.start), to: placeOf(at.file, at.end) } })),
-    contracts: Object.entries(contracts[name] ?? {}).filter(([, one]) => one.evm.bytecode.object).map(([contract, one]) => ({ name: contract, abi: one.abi, bytecode: `0x${one.evm.bytecode.object}` })),
+      isError: severity === 'error',
+      text: formattedMessage.trim(),
+      brief: message,
+      ...(at && { file: at.file, from: placeOf(at.file, at.start), to: placeOf(at.file, at.end) }),
+    })),
+    contracts: Object.entries(contracts[name] ?? {})
+      .filter(([, one]) => one.evm.bytecode.object)
+      .map(([contract, one]) => ({ name: contract, abi: one.abi, bytecode: `0x${one.evm.bytecode.object}` })),
   };
 }

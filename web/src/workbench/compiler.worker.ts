@@ -6,7 +6,8 @@ declare const Module: { cwrap: (name: string, answer: string, given: string[]) =
 
 importScripts('/solc/soljson.js');
 const solidityCompile = Module.cwrap('solidity_compile', 'string', ['string', 'number', 'number']);
-const solidityReset = Module.cwrap('solidity_reset', 'null', []), version = Module.cwrap('solidity_version', 'string', [])();
+const solidityReset = Module.cwrap('solidity_reset', 'null', []),
+  version = Module.cwrap('solidity_version', 'string', [])();
 
 onmessage = (message: MessageEvent<string>): void => {
   postMessage({ version, output: solidityCompile(message.data, 0, 0) });

@@ -7,16 +7,25 @@ import { computed, shallowReactive } from 'vue';
 const PREFIX = 'workbench:';
 const keyOf = (project: string, file: string): string => `${PREFIX}${project}\n${file}`;
 
-const texts = shallowReactive(new Map<string, string>(Object.entries(localStorage).filter(([key]) => key.startsWith(PREFIX))));
+const texts = shallowReactive(
+  new Map<string, string>(Object.entries(localStorage).filter(([key]) => key.startsWith(PREFIX))),
+);
 const unsaved = shallowReactive(new Set<string>());
 
 /** True while the browser rejects a write, usually because its storage is full. The text stays in memory. */
 export const hasUnsavedFiles = computed(() => unsaved.size > 0);
-export const projects = computed(() => [...new Set([...texts.keys()].map(key => key.slice(PREFIX.length, key.indexOf('\n'))))].sort());
+export const projects = computed(() =>
+  [...new Set([...texts.keys()].map(key => key.slice(PREFIX.length, key.indexOf('\n'))))].sort(),
+);
 
 export function filesOf(project: string): Map<string, string> {
   const prefix = keyOf(project, '');
-  return new Map([...texts.keys()].filter(key => key.startsWith(prefix)).sort().map(key => [key.slice(prefix.length), texts.get(key)!]));
+  return new Map(
+    [...texts.keys()]
+      .filter(key => key.startsWith(prefix))
+      .sort()
+      .map(key => [key.slice(prefix.length), texts.get(key)!]),
+  );
 }
 
 function saveAll(): void {
@@ -24,7 +33,9 @@ function saveAll(): void {
     try {
       localStorage.setItem(key, texts.get(key)!);
       unsaved.delete(key);
-    } catch { /* The next change tries again. */ }
+    } catch {
+      /* The next change tries again. */
+    }
   }
 }
 
@@ -47,4 +58,6 @@ addEventListener('storage', ({ key, newValue }) => {
   if (newValue === null) texts.delete(key);
   else texts.set(key, newValue);
 });
-addEventListener('beforeunload', event => { if (hasUnsavedFiles.value) event.preventDefault(); });
+addEventListener('beforeunload', event => {
+  if (hasUnsavedFiles.value) event.preventDefault();
+});

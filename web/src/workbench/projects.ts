@@ -37,13 +37,20 @@ function tomlString(text: string): string {
 
 /** A name that both npm and Maven accept. */
 function packageName(contract: string): string {
-  const words = contract.replace(/([a-z0-9])([A-Z])/g, '$1-$2').toLowerCase().slice(0, 64).match(/[a-z0-9]+/g);
+  const words = contract
+    .replace(/([a-z0-9])([A-Z])/g, '$1-$2')
+    .toLowerCase()
+    .slice(0, 64)
+    .match(/[a-z0-9]+/g);
   return words?.join('-') ?? 'contract';
 }
 
 /** One folder or file name that Linux, macOS and Windows all take literally. */
 function cleanSegment(segment: string): string {
-  const cleaned = segment.slice(0, 60).replace(/[^\p{L}\p{M}\p{N} .@+_-]/gu, '_').replace(/[. ]$/, '_');
+  const cleaned = segment
+    .slice(0, 60)
+    .replace(/[^\p{L}\p{M}\p{N} .@+_-]/gu, '_')
+    .replace(/[. ]$/, '_');
   return /^(con|prn|aux|nul|com\d|lpt\d) *(\.|$)/i.test(cleaned) ? `_${cleaned}` : cleaned;
 }
 
@@ -68,14 +75,16 @@ function sourcePaths(project: Pick<Project, 'sources'>): Map<string, string> {
 /** Hardhat takes `import "A.sol"` for an npm package, so imports that name a source in full become relative. */
 export function sourceFiles(project: Pick<Project, 'sources'>): Record<string, string> {
   const paths = sourcePaths(project);
-  return Object.fromEntries([...paths].map(([name, path]) => {
-    const toContracts = '../'.repeat(path.split('/').length - 2) || './';
-    const text = (project.sources[name] ?? '').replace(IMPORT, (whole, start: string, imported: string) => {
-      const target = paths.get(imported);
-      return target ? `${start}"${target.replace('contracts/', toContracts)}"` : whole;
-    });
-    return [path, text];
-  }));
+  return Object.fromEntries(
+    [...paths].map(([name, path]) => {
+      const toContracts = '../'.repeat(path.split('/').length - 2) || './';
+      const text = (project.sources[name] ?? '').replace(IMPORT, (whole, start: string, imported: string) => {
+        const target = paths.get(imported);
+        return target ? `${start}"${target.replace('contracts/', toContracts)}"` : whole;
+      });
+      return [path, text];
+    }),
+  );
 }
 
 const HARDHAT_CONFIG = `require('@nomicfoundation/hardhat-ethers');
@@ -118,7 +127,9 @@ main().catch(error => {
 `;
 
 function hardhatReadme(project: Project): string {
-  const limit = project.isSm ? '\nSM groups have no Web3 port. Set another group\'s URL, or use the Maven project.\n' : '';
+  const limit = project.isSm
+    ? "\nSM groups have no Web3 port. Set another group's URL, or use the Maven project.\n"
+    : '';
   return `# ${packageName(project.contract)}
 A Hardhat project that compiles \`contracts/\` and deploys to a Hanse chain.
 
@@ -144,9 +155,9 @@ export function hardhatProject(project: Project): Record<string, string> {
       scripts: { compile: 'hardhat compile', deploy: 'hardhat run scripts/deploy.js --network hanse' },
       devDependencies: {
         '@nomicfoundation/hardhat-ethers': '3.1.0',
-        ethers: '6.17.0',
-        hardhat: '2.26.3',
-        solc: /\d+\.\d+\.\d+/.exec(project.compilerVersion)?.[0] ?? DEFAULT_SOLC_VERSION,
+        'ethers': '6.17.0',
+        'hardhat': '2.26.3',
+        'solc': /\d+\.\d+\.\d+/.exec(project.compilerVersion)?.[0] ?? DEFAULT_SOLC_VERSION,
       },
     }),
     'scripts/deploy.js': HARDHAT_DEPLOY,

@@ -6,21 +6,29 @@ import { t } from '../text/language';
 import { templates } from './compiler';
 import { filesOf, hasUnsavedFiles, projects, removeFile, writeFile } from './file-store';
 
-const FIRST_PROJECT = 'default', OPEN_KEY = 'workbench-open';
+const FIRST_PROJECT = 'default',
+  OPEN_KEY = 'workbench-open';
 const EMPTY_SOURCE = '// SPDX-License-Identifier: UNLICENSED\npragma solidity ^0.8.24;\n\n';
-const NAME = /^[\p{L}\p{N}_@][\p{L}\p{M}\p{N} ()_@.+-]*$/u, NAME_SIZE_MAX = 200;
+const NAME = /^[\p{L}\p{N}_@][\p{L}\p{M}\p{N} ()_@.+-]*$/u,
+  NAME_SIZE_MAX = 200;
 
 const [lastProject = '', lastFile = ''] = localStorage.getItem(OPEN_KEY)?.split('\n') ?? [];
-const chosenProject = ref(lastProject), chosenFile = ref(lastFile);
+const chosenProject = ref(lastProject),
+  chosenFile = ref(lastFile);
 
 export const project = computed({
-  get: () => (projects.value.includes(chosenProject.value) ? chosenProject.value : projects.value[0] ?? FIRST_PROJECT),
-  set: name => { chosenProject.value = name; },
+  get: () =>
+    projects.value.includes(chosenProject.value) ? chosenProject.value : (projects.value[0] ?? FIRST_PROJECT),
+  set: name => {
+    chosenProject.value = name;
+  },
 });
 export const files = computed(() => filesOf(project.value));
 export const file = computed({
-  get: () => (files.value.has(chosenFile.value) ? chosenFile.value : [...files.value.keys()][0] ?? 'Contract.sol'),
-  set: name => { chosenFile.value = name; },
+  get: () => (files.value.has(chosenFile.value) ? chosenFile.value : ([...files.value.keys()][0] ?? 'Contract.sol')),
+  set: name => {
+    chosenFile.value = name;
+  },
 });
 export const text = computed({
   get: () => files.value.get(file.value) ?? '',
@@ -28,8 +36,15 @@ export const text = computed({
 });
 
 function checkName(name: string): void {
-  if (!name.split('/').every(part => NAME.test(part))) throw new Error(t('Use letters, digits, spaces and _ - . / in the name, and start it with a letter or digit.', '名称只能包含字母、数字、空格和 _ - . /，且须以字母或数字开头。'));
-  if (new TextEncoder().encode(name).length > NAME_SIZE_MAX) throw new Error(t(`The name exceeds ${NAME_SIZE_MAX} bytes.`, `名称超过 ${NAME_SIZE_MAX} 字节。`));
+  if (!name.split('/').every(part => NAME.test(part)))
+    throw new Error(
+      t(
+        'Use letters, digits, spaces and _ - . / in the name, and start it with a letter or digit.',
+        '名称只能包含字母、数字、空格和 _ - . /，且须以字母或数字开头。',
+      ),
+    );
+  if (new TextEncoder().encode(name).length > NAME_SIZE_MAX)
+    throw new Error(t(`The name exceeds ${NAME_SIZE_MAX} bytes.`, `名称超过 ${NAME_SIZE_MAX} 字节。`));
 }
 
 function unusedFileName(typed: string): string {
@@ -42,7 +57,8 @@ function unusedFileName(typed: string): string {
 /** Adds a file and opens it. If another text has that name, the new file gets a number. Returns the name. */
 export function addFile(wanted: string, content: string): string {
   let name = wanted;
-  for (let copy = 2; (files.value.get(name) ?? content) !== content; copy++) name = `${wanted.replace(/\.sol$/i, '')}-${copy}.sol`;
+  for (let copy = 2; (files.value.get(name) ?? content) !== content; copy++)
+    name = `${wanted.replace(/\.sol$/i, '')}-${copy}.sol`;
   writeFile(project.value, name, content);
   return (file.value = name);
 }
@@ -93,7 +109,9 @@ function rememberSelection(): void {
   [chosenProject.value, chosenFile.value] = [project.value, file.value];
   try {
     localStorage.setItem(OPEN_KEY, `${project.value}\n${file.value}`);
-  } catch { /* With full storage, the next visit opens another file. */ }
+  } catch {
+    /* With full storage, the next visit opens another file. */
+  }
 }
 
 importDraft();
