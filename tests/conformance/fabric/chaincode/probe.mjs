@@ -142,6 +142,8 @@ class Operations {
   event(eventName, payload, fields) { this.ending.chaincodeEvent = make(peer.ChaincodeEvent, { eventName, payload: bytesOf(payload), ...fields }); }
   respond(status, message, payload) { this.ending.response = { status, message, payload: bytesOf(payload) }; }
   sleep(ms) { return sleep(ms); }
+  // Waits until the test resumes this run. See Probe.nextPause().
+  pause() { return new Promise(resume => this.#session.probe.onPause(resume)); }
 
   // The rest is what a well-behaved chaincode does not do.
   random() { return randomUUID(); }
@@ -203,6 +205,7 @@ class Session {
 
 export class Probe {
   sessions = [];
+  onPause = resume => resume();
   #seen = new Set();
   #server = new grpc.Server({ 'grpc.max_receive_message_length': -1 });
 
@@ -221,6 +224,9 @@ export class Probe {
     probe.package = ccaasPackage(label, probe.address, tls && { tls_required: true, root_cert: String(tls.ca), ...client });
     return probe;
   }
+
+  // Resolves, when a run reaches the operation `pause`, to the function that resumes that run.
+  nextPause() { return new Promise(done => { this.onPause = done; }); }
 
   isRepeated(txId) { return this.#seen.has(txId) || !this.#seen.add(txId); }
   stop() { this.#server.forceShutdown(); }

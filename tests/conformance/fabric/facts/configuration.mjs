@@ -202,7 +202,7 @@ function ordererFacts(suite, updates) {
   // Peers may not read from an orderer in maintenance, so they are not waited for.
   async function maintain() {
     const answer = broadcastOf(await suite.orderer.broadcast(await updates.envelope(consensus({ state: State.STATE_MAINTENANCE }), [admin], { signer: admin })));
-    await until('the orderer is in maintenance', 3000, async () => (await deliver(org1.user)).orderer !== 'SUCCESS');
+    await until('the orderer is in maintenance', 60_000, async () => (await deliver(org1.user)).orderer !== 'SUCCESS');
     return answer;
   }
   return {

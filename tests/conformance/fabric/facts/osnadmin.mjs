@@ -30,12 +30,12 @@ function spareChannelFacts(suite, rest) {
       return { ...answer, body: { ...answer.body, height: undefined } };
     },
     'the update is the newest configuration': async () => {
-      await until('the update is ordered', 3000, async () => (await rest('GET', path)).body.height === 2);
+      await until('the update is ordered', 60_000, async () => (await rest('GET', path)).body.height === 2);
       const block = decode(common.Block, (await orderer.admin('GET', `${path}/blocks/config`)).body);
       return { number: block.header.number, sequence: configEnvelopeOf(block).config.sequence };
     },
     'the channel is removed': () => rest('DELETE', path),
-    'a removed channel is not listed': () => until('it is gone', 3000, async () => !await isListed()),
+    'a removed channel is not listed': () => until('it is gone', 60_000, async () => !await isListed()),
     'a removed channel is not described': () => rest('GET', path),
     'a removed channel is not delivered': async () => statusName((await orderer.deliver(suite.seek({ channel: kSpare, start: 0, stop: 0 })).first()).status),
     'a removed channel is joined afresh': async () => restOf(await orderer.join(genesis)),

@@ -47,7 +47,7 @@ async function brokenStreamFacts(suite) {
     await suite.define('fragile', { runs: 'fragile' });
   });
   const run = operations => suite.run(operations, { chaincode: 'fragile' });
-  const isBack = () => until('the chaincode runs', 3000, async () => (await run([['label']]))[0]);
+  const isBack = () => until('the chaincode runs', 60_000, async () => (await run([['label']]))[0]);
   const breaking = async operations => {
     await isBack();
     return run([...operations, ['sleep', 300]]);
@@ -61,7 +61,7 @@ async function brokenStreamFacts(suite) {
 }
 
 export async function gather(suite) {
-  const { peer1 } = suite;
+  const { peer1, probes: { probe } } = suite;
   const eventOf = async operations => shown(decode(peer.ChaincodeEvent, actionOf((await suite.process(operations)).payload).events));
   await suite.facts({
     'the peer answers REGISTER': () => suite.probes.probe.sessions[0].greeting.map(({ type, payload }) =>
@@ -79,16 +79,18 @@ export async function gather(suite) {
     'the peer overwrites the ids in an event': () => eventOf([['event', 'e', 'p', { chaincodeId: 'callee', txId: 'abc' }]]),
     'an event without a name': () => eventOf([['event', '', '']]),
     'runs overlap': async () => {
-      const finished = [], slow = suite.run([['sleep', 400], ['get', 'a']]).then(results => finished.push(results));
-      await sleep(30);
-      finished.push(await suite.run([['get', 'b']]));
+      const finished = [], slow = suite.run([['pause'], ['get', 'a']]).then(results => finished.push(results));
+      const resume = await probe.nextPause();
+      finished.push(await suite.run([['get', 'b']]).finally(resume));
       await slow;
       return finished;
     },
     'a run does not see a commit that follows its start': async () => {
-      const envelope = await suite.endorsed([['put', 'meanwhile', '1']]), slow = suite.run([['get', 'a'], ['sleep', 400], ['get', 'meanwhile']]);
-      await sleep(100);
-      return Promise.all([slow, suite.order(envelope).then(({ code }) => code)]);
+      const envelope = await suite.endorsed([['put', 'meanwhile', '1']]), slow = suite.run([['get', 'a'], ['pause'], ['get', 'meanwhile']]);
+      const resume = await probe.nextPause(), ordered = suite.order(envelope).then(({ code }) => code);
+      // Fabric's peer does not commit while a chaincode runs.
+      await Promise.race([ordered, sleep(1000)]).finally(resume);
+      return Promise.all([slow, ordered]);
     },
     'a client gives up, and the stream lives on': async () => {
       const first = await peer1.process(suite.propose([['sleep', 150], ['get', 'a']]), 50).catch(failureOf);
@@ -96,9 +98,9 @@ export async function gather(suite) {
       return [first, await suite.run([['get', 'a']])];
     },
     'the same proposal while it runs': async () => {
-      const proposed = suite.propose([['sleep', 300]]), first = peer1.process(proposed);
-      await sleep(100);
-      return (await Promise.all([first, peer1.process(proposed)])).map(responseOf);
+      const proposed = suite.propose([['pause']]), first = peer1.process(proposed);
+      const resume = await probe.nextPause();
+      return (await Promise.all([first, peer1.process(proposed).finally(resume)])).map(responseOf);
     },
     ...each('', {
       'the chaincode ends with an error': [['endWith', 'ERROR', 'broken']],

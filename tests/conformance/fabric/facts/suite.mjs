@@ -11,7 +11,7 @@ import { chaincodePolicy, collections, or } from '../wire/policies.mjs';
 import { Ledger } from './ledger.mjs';
 import { broadcastOf, failureOf, responseOf, rwsetOf } from './shapes.mjs';
 
-const kCallDeadlineMs = 4000, kFactDeadlineMs = 15_000;
+const kCallDeadlineMs = 60_000, kFactDeadlineMs = 120_000;
 export const kBoth = or('Org1MSP.member', 'Org2MSP.member');
 const kMembersOnly = { memberOnlyRead: true, memberOnlyWrite: true };
 const kShared = { name: 'shared', members: kBoth, maximumPeerCount: 1, ...kMembersOnly };

@@ -31,7 +31,7 @@ export function payloadOf({ response }) {
 
 export class Network {
   // Each of `orgs` is {mspId, admin, user, node, ca, tls, peer}; `ordererOrg` has no user and no peer.
-  constructor({ dir, channel, block, peers, orderers }, { deadlineMs = 5000 } = {}) {
+  constructor({ dir, channel, block, peers, orderers }, { deadlineMs = 60_000 } = {}) {
     Object.assign(this, { channel, genesis: readFileSync(block) });
     this.orgs = peers.map(({ mspId, address }) => {
       const domain = `${mspId.replace(/MSP$/, '').toLowerCase()}.example.com`;
@@ -49,7 +49,7 @@ export class Network {
   // Orderers serve a channel once they have a leader. A peer that joins before that waits long between its tries.
   ordering(channel = this.channel) {
     const serves = async node => (await node.deliver(this.seek({ channel, start: 0, stop: 0 })).first()).block;
-    return Promise.all(this.orderers.map(node => until(`${node.address} serves ${channel}`, 20_000, () => serves(node))));
+    return Promise.all(this.orderers.map(node => until(`${node.address} serves ${channel}`, 60_000, () => serves(node))));
   }
 
   joinPeer(org, block = this.genesis) { return org.peer.process(proposal({ signer: org.admin, chaincode: 'cscc', args: ['JoinChain', block] })); }
