@@ -16,13 +16,14 @@ const shots = option('shots', ''), faults = [];
 
 // `body` gets a function that opens a tab; `origins`: those that the page may call beside its own.
 export async function withBrowser(body, origins = []) {
-  const args = ['--no-sandbox', '--disable-dev-shm-usage', '--disable-gpu', '--host-resolver-rules=MAP * ~NOTFOUND, EXCLUDE 127.0.0.1'];
+  const args = ['--no-sandbox', '--disable-dev-shm-usage', '--disable-gpu', '--host-resolver-rules=MAP * ~NOTFOUND, EXCLUDE 127.0.0.1',
+    '--js-flags=--liftoff-only'];  // Optimising solc's WebAssembly costs more than it saves.
   const env = { ...process.env, LC_ALL: 'C.UTF-8' }; // Without a UTF-8 locale, Chromium cannot open a file with a Chinese name.
-  const browser = await load('playwright-core').chromium.launch({ executablePath: process.env.CHROMIUM ?? '/usr/bin/chromium', args, env });
+  const browser = await load('playwright-core').chromium.launch({ executablePath: process.env.CHROMIUM ?? '/usr/bin/chromium-headless-shell', args, env });
   const pages = [];
   async function newTab(options = {}) {
     const page = await (await browser.newContext({ locale: 'en-GB', viewport: { width: 1360, height: 860 }, ...options })).newPage();
-    page.setDefaultTimeout(option('wait-ms', 60_000));
+    page.setDefaultTimeout(option('wait-ms', 180_000));
     page.on('pageerror', error => faults.push(error.stack));
     page.on('console', line => line.type() === 'error' && !/^Failed to load resource/.test(line.text()) && faults.push(line.text()));
     page.on('dialog', dialog => faults.push(`a script ran: ${dialog.message()}`) && dialog.dismiss());

@@ -10,6 +10,7 @@ import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { promisify } from 'node:util';
 import { accounts, Chain, ethers, freePorts, hanse, now, root } from '../e2e/harness/chain.mjs';
+import { runSolc } from '../e2e/harness/solc.mjs';
 
 // Where commands run, as `hanse`.
 export const scratch = mkdtempSync(join(tmpdir(), 'hanse-console-'));
@@ -73,7 +74,7 @@ export function webPackage(name) {
 
 export function compile(source) {
   const settings = { evmVersion: 'cancun', outputSelection: { '*': { '*': ['abi', 'evm.bytecode.object'] } } };
-  const { errors = [], contracts } = JSON.parse(webPackage('solc').compile(JSON.stringify({ language: 'Solidity', sources: { test: { content: source } }, settings })));
+  const { errors = [], contracts } = runSolc({ language: 'Solidity', sources: { test: { content: source } }, settings });
   assert.deepEqual(errors.filter(one => one.severity === 'error').map(one => one.formattedMessage), []);
   return contracts.test;
 }

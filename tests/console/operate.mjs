@@ -154,9 +154,13 @@ async function stopNodes(page, chain, told) {
 
 // Node 3 has a small disk. Once that is full it stays connected and falls behind.
 async function fillDisk(page, newTab, chain) {
-  const own = await newTab(), filler = join(chain.node(3), 'filler'), { bavail, bsize } = statfsSync(chain.node(3));
+  const own = await newTab(), filler = join(chain.node(3), 'filler');
   await own.goto(`${chain.console(3)}/#/group0/alerts`);
-  execFileSync('fallocate', ['-l', String(bavail * bsize), filler]);
+  await until('the disk is full', 60_000, () => {  // fallocate fails if the node writes at the same time.
+    rmSync(filler, { force: true });
+    const { bavail, bsize } = statfsSync(chain.node(3));
+    return execFileSync('fallocate', ['-l', String(bavail * bsize), filler]);
+  });
   const wallet = walletAt(chain.web3(0));
   await until('node3 is found behind', 120_000, async () => {
     await (await wallet.sendTransaction({ to: ethers.ZeroAddress, gasLimit: 21_000 })).wait();

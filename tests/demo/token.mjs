@@ -4,7 +4,7 @@
 import { readFileSync } from "node:fs";
 import { dirname, join } from "node:path";
 import { fileURLToPath } from "node:url";
-import solc from "solc";
+import { runSolc } from "../e2e/harness/solc.mjs";
 
 const here = dirname(fileURLToPath(import.meta.url));
 
@@ -25,7 +25,7 @@ export function compileToken() {
       outputSelection: { "*": { DemoToken: ["abi", "evm.bytecode.object"] } },
     },
   };
-  const output = JSON.parse(solc.compile(JSON.stringify(input), { import: readImport }));
+  const output = runSolc(input, readImport);
   const errors = (output.errors ?? []).filter((each) => each.severity === "error");
   if (errors.length > 0) throw new Error(errors.map((each) => each.formattedMessage).join("\n"));
   const contract = output.contracts["DemoToken.sol"].DemoToken;

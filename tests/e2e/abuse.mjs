@@ -25,7 +25,7 @@ async function refusedOrError(url, body, what) {
     const replies = status === 200 ? [JSON.parse(text)].flat() : [];
     assert(status >= 400 || (replies.length > 0 && replies.every(reply => reply.error)), `${what}: answered ${status} ${text.slice(0, 200)}`);
   } catch (error) {
-    if (!/fetch failed|socket|ECONN|EPIPE|terminated/.test(`${error} ${error.cause}`)) throw error;
+    if (!/ECONN|EPIPE/.test(error.code)) throw error;
   }
 }
 

@@ -9,7 +9,7 @@ import { readFileSync, readdirSync, statSync, writeFileSync } from 'node:fs';
 import { Agent, request } from 'node:http';
 import { connect } from 'node:net';
 import { join } from 'node:path';
-const { accept, accounts, assert, ethers, rpc, setKey, sleep, transfer, until } = await import('./harness/chain.mjs');
+const { accept, accounts, assert, ethers, rpc, setKey, sleep, transfer, until, within } = await import('./harness/chain.mjs');
 const { signNative } = await import('./history/native.mjs');
 
 const curveOrder = 0xfffffffffffffffffffffffffffffffebaaedce6af48a03bbfd25e8cd0364141n;
@@ -119,7 +119,8 @@ async function floods(chain) {
   const flood = (count, port, bytes) => { for (let i = 0; i < count; i++) sockets.push(open(port, '127.0.0.1', bytes)); };
   const others = async what => assert(JSON.parse(await askFrom('127.0.0.2', web3, body('eth_blockNumber'))).result, `${what}: another address is not served`);
   flood(1500, web3);
-  await until('what is beyond its share is closed', 10_000, () => sockets.filter(socket => socket.gone).length >= 1500 - 600);
+  // The node would close the connections anyway after its request timeout of 30 s.
+  await within('what is beyond its share is closed', 25_000, () => sockets.filter(socket => socket.gone).length >= 1500 - 600);
   await others('1,500 connections');
   sockets.splice(0).forEach(socket => socket.destroy());
   await sleep(300);
@@ -142,7 +143,7 @@ async function floods(chain) {
   await until('the killed node is gone', 5_000, () => !chain.status()[3].running);
   for (let i = 0; i < 4; i++) for (let k = 0; k < 200; k++) sockets.push(open(p2p + i, '127.0.0.2'));
   chain.start();
-  await until('a node returns while strangers flood the peer-to-peer port', 15_000, () => chain.status().every(node => node.peers === 3));
+  await within('a node returns while strangers flood the peer-to-peer port', 15_000, () => chain.status().every(node => node.peers === 3));
   sockets.splice(0).forEach(socket => socket.destroy());
   await chain.agree();
 }

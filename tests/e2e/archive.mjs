@@ -11,6 +11,7 @@ import { randomBytes } from 'node:crypto';
 import { once } from 'node:events';
 import { cpSync, readFileSync, readdirSync, renameSync, rmSync, statSync, truncateSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
+import { expectRefusal } from './harness/commands.mjs';
 const { accept, accounts, assert, freePorts, hanse, option, rpc, setKey, sleep, until } = await import('./harness/chain.mjs');
 const { expectProgress, kEraseLine, runOnTerminal } = await import('./harness/terminal.mjs');
 
@@ -27,10 +28,7 @@ async function send(url, account, fields = { to: receiver.address }) {
   return rpc(url, 'eth_sendRawTransactionSync', await account.signTransaction({ type: 0, chainId: 20200, nonce, gasLimit: 5_000_000, ...fields }));
 }
 
-function refuses(cause, ...args) {
-  const { status, stderr } = spawnSync(hanse, ['archive', ...args], { encoding: 'utf8' });
-  assert(status === 1 && stderr.includes(cause), `archive ${args.join(' ')}: ${status} ${stderr}`);
-}
+const refuses = (cause, ...args) => expectRefusal(cause, 'archive', ...args);
 
 async function api(chain, node, path) {
   const answer = await (await fetch(`${chain.console(node)}/api/v1/${path}`)).json();

@@ -5,10 +5,10 @@
 //   --write   compile BenchPopulation.sol into contract_code.hpp instead
 import assert from 'node:assert/strict';
 import { mkdirSync, mkdtempSync, readFileSync, readdirSync, rmSync, utimesSync, writeFileSync } from 'node:fs';
-import { createRequire } from 'node:module';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { accept, accounts, ethers, root, rpc } from './harness/chain.mjs';
+import { runSolc } from './harness/solc.mjs';
 import { scenario } from './harness/runner.mjs';
 
 const kHeader = join(root, 'src/management/bench/population/contract_code.hpp');
@@ -16,8 +16,7 @@ const kHeader = join(root, 'src/management/bench/population/contract_code.hpp');
 // Returns the text that the header must have.
 function compileHeader() {
   const source = name => [name, { content: readFileSync(join(root, 'examples/contracts', name), 'utf8') }];
-  const solc = createRequire(join(root, 'tests/demo/package.json'))('solc');
-  const { contracts, errors = [] } = JSON.parse(solc.compile(JSON.stringify({
+  const { contracts, errors = [] } = runSolc({
     language: 'Solidity',
     sources: Object.fromEntries(['BenchToken.sol', 'BenchPopulation.sol'].map(source)),
     settings: {
@@ -25,7 +24,7 @@ function compileHeader() {
       metadata: { appendCBOR: false },
       outputSelection: { '*': { BenchPopulation: ['evm.bytecode.object'] } },
     },
-  })));
+  });
   assert.deepEqual(errors, []);
   const lines = contracts['BenchPopulation.sol'].BenchPopulation.evm.bytecode.object.match(/.{1,112}/g);
   return readFileSync(kHeader, 'utf8').replace(/=[^;]*;/, `=${lines.map(line => `\n    "${line}"`).join('')};`);

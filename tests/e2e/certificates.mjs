@@ -9,14 +9,14 @@ import { existsSync, readFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { connectTls, served } from './harness/tls-client.mjs';
 import { skip } from './harness/runner.mjs';
-const { accept, accounts, assert, ethers, hanse, option, rpc, sleep, transfer, until } = await import('./harness/chain.mjs');
+const { accept, accounts, assert, ethers, get, hanse, option, rpc, sleep, transfer, until } = await import('./harness/chain.mjs');
 
 const run = (program, ...args) => {
   const { status, stdout, stderr, error } = spawnSync(program, args, { encoding: 'utf8', timeout: 60_000 });
   if (error) throw error;
   return { status, text: stdout + stderr };
 };
-const page = async (chain, i, name) => (await fetch(`${chain.console(i)}/${name}`, { signal: AbortSignal.timeout(5000) })).text();
+const page = async (chain, i, name) => (await get(`${chain.console(i)}/${name}`)).text;
 const refused = async (chain, i, reason) =>
   Number((await page(chain, i, 'metrics')).match(new RegExp(`hanse_gateway_refused_total\\{reason="${reason}"\\} (\\d+)`))?.[1] ?? 0);
 const peers = (chain, ...counts) => until(`the nodes have ${counts} peers`, 30_000, () =>

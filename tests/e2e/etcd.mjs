@@ -5,14 +5,15 @@
 import { readFileSync, renameSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { accept, assert, option, setKey, until } from './harness/chain.mjs';
+import { expectOutput } from './harness/commands.mjs';
 import { page, pidOf } from './harness/site/faults.mjs';
 import { editFile, metric } from './harness/site/heavy.mjs';
-import { Pair, expectOutput } from './harness/site/pair.mjs';
+import { Pair } from './harness/site/pair.mjs';
 import { SecureEtcd } from './harness/site/secure_etcd.mjs';
 import { servesClient } from './operations/invariants.mjs';
 
 const read = (folder, name) => readFileSync(join(folder, name), 'utf8');
-const reports = (one, pattern) => until(`${one.name} reports ${pattern}`, 60_000, async () => pattern.test(await (await page(one, 'problems')).text()));
+const reports = (one, pattern) => until(`${one.name} reports ${pattern}`, 60_000, async () => pattern.test((await page(one, 'problems')).text));
 
 // Returns the primary and the standby.
 async function members(site) {
@@ -86,7 +87,7 @@ async function noSpace(site, etcd) {
   for (const one of pair) await reports(one, /etcd rejects writes.*alarm disarm/);
   await site.commit();
   await etcd.call('maintenance/alarm', { action: 'DEACTIVATE', ...alarm });
-  for (const one of pair) await until('the problem clears', 60_000, async () => !/etcd/.test(await (await page(one, 'problems')).text()));
+  for (const one of pair) await until('the problem clears', 60_000, async () => !/etcd/.test((await page(one, 'problems')).text));
 }
 
 async function revocation(site) {

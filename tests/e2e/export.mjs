@@ -4,10 +4,11 @@
 // Tests `hanse export` against real servers. Each file export/NAME-stage.mjs is a stage: its default export receives a
 // Context and runs scenarios. A stage that exports `isLong = true` runs only if --stages names it.
 //   --stages basics,faults   default: all but the long ones
+//   --skip faults            leave these stages out
 //   --sinks sqlite,kafka     default: sqlite, postgres, mariadb, kafka, parquet, csv and webhook
 import { readdirSync } from 'node:fs';
 import { Context, kSinkNames } from './export/context.mjs';
-import { assert, option } from './harness/chain.mjs';
+import { assert, option, selectStages } from './harness/chain.mjs';
 
 function selection(name, known) {
   const selected = option(name, known.join(',')).split(',');
@@ -16,7 +17,7 @@ function selection(name, known) {
 }
 
 const files = readdirSync(new URL('export', import.meta.url));
-const stages = selection('stages', files.flatMap(file => file.match(/^.+(?=-stage\.mjs$)/) ?? []).sort());
+const stages = selectStages(selection('stages', files.flatMap(file => file.match(/^.+(?=-stage\.mjs$)/) ?? []).sort()));
 const context = new Context(selection('sinks', kSinkNames));
 try {
   for (const name of stages) {

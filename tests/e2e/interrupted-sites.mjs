@@ -6,8 +6,9 @@
 import { existsSync, readFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { accept, assert, option } from './harness/chain.mjs';
+import { attempt, expectOutput } from './harness/commands.mjs';
 import { requireStrace, runInterrupted } from './harness/interrupt.mjs';
-import { Pair, attempt, expectOutput } from './harness/site/pair.mjs';
+import { Pair } from './harness/site/pair.mjs';
 
 const stride = option('stride', 1);
 const syscalls = option('syscalls', 'rename,unlink,kill').split(',');

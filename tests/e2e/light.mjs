@@ -10,8 +10,8 @@ import { once } from 'node:events';
 import { createServer } from 'node:http';
 import { join } from 'node:path';
 import { accept, accounts, assert, ethers, hanse, post, rpc } from './harness/chain.mjs';
+import { compileToken } from '../demo/token.mjs';
 
-const { compileToken } = await import('../demo/token.mjs'); // after chain.mjs has checked that solc is installed
 const { abi, bytecode } = compileToken();
 const [alice, bob, carol] = accounts;
 const hex = ethers.toQuantity;

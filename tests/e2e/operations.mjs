@@ -11,14 +11,12 @@ import { join } from 'node:path';
 import { allLogs, callWith, kAccessDenied, writePolicy } from './harness/access.mjs';
 import { deployLibraryContract, useLibraryContract } from './operations/library-contract.mjs';
 import { calldata, counters } from './wasm/counters.mjs';
-const { accept, accounts, assert, ethers, freePorts, hanse, option, rpc, transfer, until } = await import('./harness/chain.mjs');
+const { accept, accounts, assert, ethers, freePorts, get, hanse, option, rpc, transfer, until } = await import('./harness/chain.mjs');
 
 const folder = (chain, i) => join(chain.dir, `node${i}`), group = (chain, i) => join(folder(chain, i), 'groups/group0');
 const log = (chain, i) => readFileSync(join(folder(chain, i), 'log/node.log'), 'utf8');
-const page = async (chain, i, name) => {
-  const reply = await fetch(`${chain.console(i)}/${name}`, { signal: AbortSignal.timeout(5000) });
-  return { status: reply.status, text: await reply.text() };
-};
+const page = (chain, i, name) => get(`${chain.console(i)}/${name}`);
+
 // A command that may fail: its exit code, and all that it says.
 const run = (...args) => {
   const { status, stdout, stderr } = spawnSync(hanse, args, { encoding: 'utf8', timeout: 120_000 });

@@ -10,7 +10,8 @@ import { createPrivateKey, X509Certificate } from 'node:crypto';
 import { cpSync, existsSync, mkdirSync, mkdtempSync, readdirSync, readFileSync, renameSync, rmSync, writeFileSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
-import { freePorts, hanse, option, setKey, until } from './harness/chain.mjs';
+import { freePorts, option, setKey, until } from './harness/chain.mjs';
+import { attempt as attemptArgs } from './harness/commands.mjs';
 import { atEveryKillPoint, requireStrace, runInterrupted } from './harness/interrupt.mjs';
 import { startEtcd } from './harness/site/servers.mjs';
 import { connectTls, served } from './harness/tls-client.mjs';
@@ -20,10 +21,7 @@ await requireStrace();
 const read = file => readFileSync(file, 'utf8');
 const started = [];
 
-function attempt(command) {
-  const { status, stdout, stderr } = spawnSync(hanse, command.trim().split(/\s+/), { encoding: 'utf8', timeout: 180_000 });
-  return { status, stdout, output: stdout + stderr };
-}
+const attempt = command => attemptArgs(...command.trim().split(/\s+/));
 function run(command) {
   const { status, stdout, output } = attempt(command);
   assert.equal(status, 0, `hanse ${command}: ${output}`);

@@ -4,14 +4,15 @@
 // Headers are Ethereum's, other people's tools accept the proofs, and an older group takes the tries by a vote.
 //   --go 10000    also with go-ethereum: so many blocks, and ten times as many random ones
 import { deepStrictEqual as same, rejects } from 'node:assert';
-import { execFileSync, spawnSync } from 'node:child_process';
+import { execFileSync } from 'node:child_process';
 import { once } from 'node:events';
 import { existsSync, readFileSync, writeFileSync } from 'node:fs';
 import { createServer } from 'node:http';
 import { createRequire } from 'node:module';
 import { join } from 'node:path';
 import { json } from 'node:stream/consumers';
-import { accept, accounts, assert, Client, ethers, hanse, option, root, rpc, until } from './harness/chain.mjs';
+import { accept, accounts, assert, Client, ethers, option, root, rpc, until } from './harness/chain.mjs';
+import { expectRefusal } from './harness/commands.mjs';
 import { requirePackages } from './harness/npm.mjs';
 
 const tools = join(root, 'tests/conformance/ethereum/web3');
@@ -72,11 +73,6 @@ async function checkClients(url, address, block) {
     same(proof.storageProof.map(slot => BigInt(slot.value)), [BigInt(block.parentHash), BigInt(block.number)]);
     for (const slot of proof.storageProof) checkPath(proof.storageHash, slot.proof, toBeArray(slot.value));
   }
-}
-
-function expectRefusal(cause, ...args) {
-  const { status, stderr } = spawnSync(hanse, args, { encoding: 'utf8' });
-  assert(status === 1 && stderr.includes(cause), `${args.join(' ')}: ${status} ${stderr}`);
 }
 
 // A node that answers each question with the same true proof.

@@ -2,13 +2,13 @@
 // SPDX-License-Identifier: Apache-2.0
 // Copyright the Hanse authors
 // Commands that change a group's members protect its quorum, and consider every group.
-import { spawnSync } from 'node:child_process';
 import { join } from 'node:path';
 import { loseDisk } from '../released/stored_chain.mjs';
-import { accept, assert, ethers, hanse, rpc, until } from './harness/chain.mjs';
+import { accept, assert, ethers, rpc, until } from './harness/chain.mjs';
+import { attempt } from './harness/commands.mjs';
 
 function expectRejection(...args) {
-  const { status, stderr } = spawnSync(hanse, args, { encoding: 'utf8' });
+  const { status, stderr } = attempt(...args);
   assert(status === 1 && /group0 would lose its quorum.*--force/.test(stderr), `hanse ${args.join(' ')}: ${status} ${stderr}`);
 }
 

@@ -6,13 +6,14 @@
 import assert from 'node:assert/strict';
 import { cpSync, existsSync, mkdirSync, readFileSync, renameSync, rmSync, symlinkSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
-import { accept, freePorts, option, setKey, until } from './harness/chain.mjs';
+import { accept, freePorts, selectStages, setKey, until } from './harness/chain.mjs';
+import { expectOutput } from './harness/commands.mjs';
 import { acceptChannel } from './fabric/channel.mjs';
 import { requireStrace } from './harness/interrupt.mjs';
 import { interruptRecovery, interruptStorageCommands } from './recovery/interruptions.mjs';
 import { Operator, kWithinMs } from './recovery/operator.mjs';
 import { runProcedures } from './recovery/procedures.mjs';
-import { Pair, expectOutput } from './harness/site/pair.mjs';
+import { Pair } from './harness/site/pair.mjs';
 
 // node0 is not in `trade`, `idle` has no block, and node1 is a site, so its RPC service answers the probes.
 async function severalGroups(operator) {
@@ -192,6 +193,6 @@ const stages = {
   },
 };
 
-const chosen = option('stages', Object.keys(stages).join()).split(',');
+const chosen = selectStages(Object.keys(stages));
 if (chosen.includes('kills')) await requireStrace();
 for (const name of chosen) await stages[name]();

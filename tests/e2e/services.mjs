@@ -8,6 +8,7 @@ import { spawn, spawnSync } from 'node:child_process';
 import { cpSync, readFileSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { accept, accounts, assert, ethers, freePorts, hanse, now, option, rpc, sleep, transfer, until } from './harness/chain.mjs';
+import { attempt } from './harness/commands.mjs';
 import { generator } from './history/faults.mjs';
 import { RoamingClient, Session, urlOf } from './harness/site/clients.mjs';
 import { allReady, faults, page, pidOf } from './harness/site/faults.mjs';
@@ -96,7 +97,7 @@ async function sessions(chain) {
     await until('the service says that its node is away', 10_000, () => rpc(url, 'eth_blockNumber').then(() => false, error => (refusal = error)));
     const took = Math.round(now() - began);
     assert(took <= waitMs && /no node is available for group group0/.test(refusal.message), `after ${took} ms: ${refusal.message}`);
-    assert((await page(rpc0, 'readyz')).status === 503 && (await page(rpc0, 'healthz')).ok, 'a service without a node is healthy and not ready');
+    assert((await page(rpc0, 'readyz')).status === 503 && (await page(rpc0, 'healthz')).status === 200, 'a service without a node is healthy and not ready');
     await away;
     for (const from of [chain.native(1), `http://127.0.0.1:${rpc1.rpc}`]) await reached(from);
     console.log(`the node is ${how}: its service says so after ${took} ms, and topics are reached once it is back`);
@@ -148,13 +149,13 @@ async function nodes(chain) {
 async function mistakes(chain) {
   await begin(chain);
   const { node, rpc1 } = siteOf(chain, 0), copy = join(chain.dir, '../copy');
-  const start = folder => { const { stdout, stderr } = spawnSync(hanse, ['chain', 'start', folder], { encoding: 'utf8' }); return stdout + stderr; };
+  const start = folder => attempt('chain', 'start', folder).output;
   // What the start and the process say with that change of its configuration.
   const saidWith = async (one, change, words) => {
     const file = join(one.folder, 'config.ini'), right = readFileSync(file, 'utf8');
     chain.run('chain', 'stop', one.folder);
     writeFileSync(file, change(right));
-    const said = start(one.folder) + await page(one, 'readyz').then(reply => reply.text(), () => '');
+    const said = start(one.folder) + await page(one, 'readyz').then(reply => reply.text, () => '');
     assert(words.test(said), `${words} is not in: ${said}`);
     chain.run('chain', 'stop', one.folder);
     writeFileSync(file, right);

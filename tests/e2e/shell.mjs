@@ -5,10 +5,10 @@
 import assert from 'node:assert/strict';
 import { spawn, spawnSync } from 'node:child_process';
 import { readFileSync, readdirSync, statSync, writeFileSync } from 'node:fs';
-import { createRequire } from 'node:module';
 import { join } from 'node:path';
 import { accept, accounts, hanse, root, rpc, until } from './harness/chain.mjs';
-import { expectOutput } from './harness/site/pair.mjs';
+import { runSolc } from './harness/solc.mjs';
+import { expectOutput } from './harness/commands.mjs';
 
 const kSource = `
 struct Entry { string key; string[] fields; }
@@ -31,9 +31,8 @@ contract Points {
 }`;
 
 function compilePoints() {
-  const solc = createRequire(join(root, 'tests/demo/package.json'))('solc');
   const settings = { outputSelection: { '*': { Points: ['abi', 'evm.bytecode.object'] } } };
-  const { contracts } = JSON.parse(solc.compile(JSON.stringify({ language: 'Solidity', sources: { source: { content: kSource } }, settings })));
+  const { contracts } = runSolc({ language: 'Solidity', sources: { source: { content: kSource } }, settings });
   writeFileSync('Points.json', JSON.stringify(contracts.source.Points));
 }
 

@@ -28,6 +28,23 @@ async function timeJoining(chain, i) {
   return (now() - began) / 1000;
 }
 
+// On a busy machine, node4 may finish before this program sees the directory. Then it starts again from nothing.
+async function killWhileItHas(chain, folder) {
+  for (let attempt = 0; attempt < 20; attempt++) {
+    const node = chain.startNode(4), ended = once(node, 'exit');
+    let isOver = false;
+    const joined = until('node4 has joined', kPatience, async () => isOver || await headOf(chain, 4) > 0).finally(() => { isOver = true; });
+    while (!isOver && !existsSync(data(chain, 4) + folder)) await sleep(2);
+    node.kill('SIGKILL');
+    isOver = true;
+    await Promise.all([ended, joined]);
+    if (existsSync(data(chain, 4) + folder)) return;
+    for (const end of ['.fetching', '.fetched']) rmSync(data(chain, 4) + end, { recursive: true, force: true });
+    forget(chain, 4);
+  }
+  throw new Error(`no ${folder}`);
+}
+
 async function checkJoined(chain, old) {
   const url = chain.web3(4);
   await chain.agree(60_000);
@@ -66,12 +83,7 @@ await accept('snapshot', { room: 1 }, async chain => {
 
   const clients = await Promise.all([0, 1, 2].map(i => Client.resume(chain.web3(i), accounts[i])));
   await stopNode(chain, 4), forget(chain, 4);
-  for (const folder of ['.fetching', '.fetching', '.fetched']) {
-    const node = chain.startNode(4), ended = once(node, 'exit');
-    for (const end = now() + kPatience; !existsSync(data(chain, 4) + folder); await sleep(2)) assert(now() < end, `no ${folder}`);
-    node.kill('SIGKILL');
-    await ended;
-  }
+  for (const folder of ['.fetching', '.fetching', '.fetched']) await killWhileItHas(chain, folder);
   console.log(`killed three times under load, it has caught up after ${(await timeJoining(chain, 4)).toFixed(1)} s`);
   await stopNode(chain, 4), forget(chain, 4);
   console.log(`under load it joins in ${(await timeJoining(chain, 4)).toFixed(1)} s`);

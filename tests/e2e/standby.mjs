@@ -5,8 +5,9 @@
 import { readFileSync, renameSync, rmSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { accept, assert, option, until } from './harness/chain.mjs';
+import { attempt, expectOutput } from './harness/commands.mjs';
 import { pidOf } from './harness/site/faults.mjs';
-import { Pair, attempt, expectOutput } from './harness/site/pair.mjs';
+import { Pair } from './harness/site/pair.mjs';
 
 // Runs `body` while the member's config.ini has no [failover].
 function withoutFailover(folder, body) {

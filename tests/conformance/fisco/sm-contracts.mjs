@@ -3,17 +3,16 @@
 // Contracts for a group of the SM suite, from a solc that knows only Keccak: in their Yul, the selectors and topics become those of SM3.
 import { createHash } from 'node:crypto';
 import { readFileSync } from 'node:fs';
-import { createRequire } from 'node:module';
 import { join } from 'node:path';
 import { ethers } from '../../e2e/harness/chain.mjs';
-import { demoPackages } from '../ethereum/web3/contracts.mjs';
+import { runSolc } from '../../e2e/harness/solc.mjs';
 
 export const sm3 = text => `0x${createHash('sm3').update(text).digest('hex')}`;
 
 // Without the optimizer: it would compute hashes of storage slots with Keccak, while the group's KECCAK256 computes SM3.
 function compile(language, content, wanted) {
   const input = { language, sources: { source: { content } }, settings: { outputSelection: { '*': { '*': wanted } } } };
-  const output = JSON.parse(createRequire(join(demoPackages, 'x'))('solc').compile(JSON.stringify(input)));
+  const output = runSolc(input);
   const errors = (output.errors ?? []).filter(each => each.severity === 'error');
   if (errors.length) throw new Error(errors.map(each => each.formattedMessage).join('\n'));
   return output.contracts.source;

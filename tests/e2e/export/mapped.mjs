@@ -5,6 +5,7 @@ import { readFileSync } from 'node:fs';
 import { createRequire } from 'node:module';
 import { join } from 'node:path';
 import { accounts, assert, post, root, rpc, until } from '../harness/chain.mjs';
+import { runSolc } from '../harness/solc.mjs';
 import { requirePackages } from '../harness/npm.mjs';
 
 const packages = join(root, 'tests/conformance/ethereum/web3');
@@ -13,14 +14,13 @@ export const viem = createRequire(join(packages, 'package.json'))('viem');
 export const sender = accounts[0].address.toLowerCase();
 
 function compile() {
-  const solc = createRequire(join(root, 'tests/demo/package.json'))('solc');
   const input = {
     language: 'Solidity',
     sources: { 'Mapped.sol': { content: readFileSync(new URL('Mapped.sol', import.meta.url), 'utf8') } },
     settings: { outputSelection: { 'Mapped.sol': { '*': ['abi', 'evm.bytecode.object'] } } },
   };
   const readImport = path => ({ contents: readFileSync(join(root, 'tests/demo/node_modules', path), 'utf8') });
-  const { contracts, errors = [] } = JSON.parse(solc.compile(JSON.stringify(input), { import: readImport }));
+  const { contracts, errors = [] } = runSolc(input, readImport);
   for (const error of errors) assert(error.severity !== 'error', error.formattedMessage);
   return contracts['Mapped.sol'];
 }

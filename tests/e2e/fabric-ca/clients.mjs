@@ -9,7 +9,7 @@ import { createRequire } from 'node:module';
 import { globalAgent } from 'node:https';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
-import { freeFabricPort } from '../fabric/channel.mjs';
+import { freeFabricPort, kCaPortOffsets } from '../fabric/channel.mjs';
 import { freePorts, hanse, root, until } from '../harness/chain.mjs';
 import { requirePackages } from '../harness/npm.mjs';
 import { scenario } from '../harness/runner.mjs';
@@ -83,8 +83,7 @@ class Workplace {
 async function devPorts() {
   const ports = [];
   for (const [name, from] of Object.entries({ p2p: 25000, rpc: 20500, web3: 10100, console: 15000 })) ports.push(`--${name}-port`, String(await freePorts(from, 2)));
-  const caOffsets = [4, 1004, 2004];
-  return [...ports, '--fabric-port', String(await freeFabricPort(2, caOffsets))];
+  return [...ports, '--fabric-port', String(await freeFabricPort(2, kCaPortOffsets))];
 }
 
 export const inWorkplace = (name, body) => scenario(`fabric-ca, ${name}`, async () => {

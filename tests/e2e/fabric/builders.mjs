@@ -6,7 +6,7 @@ import { spawn } from 'node:child_process';
 import { existsSync, mkdirSync, readFileSync, readdirSync, rmSync, symlinkSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { freePorts, until } from '../harness/chain.mjs';
-import { attempt } from '../harness/site/pair.mjs';
+import { attempt } from '../harness/commands.mjs';
 import { acceptChannel, editSettings, fabricTests, load } from './channel.mjs';
 
 const { issue } = await load('wire/certificates.mjs');

@@ -13,6 +13,7 @@ export const load = path => import(join(fabricTests, path));
 
 // Each node takes four ports, 2000 above those of the one before. `more` lists the offsets of other ports to lease.
 export const freeFabricPort = (nodes, more = []) => freePortsAt(11_008, [...Array.from({ length: nodes }, (_, i) => 2000 * i), ...more]);
+export const kCaPortOffsets = [4, 1004, 2004];  // of `hanse dev --fabric`
 
 export function editSettings(chain, i, change) {
   const file = join(chain.dir, `node${i}/fabric.ini`);

@@ -10,7 +10,8 @@ import { createRequire } from 'node:module';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { assert, freePorts, hanse, now, option, until } from '../harness/chain.mjs';
-import { fabricTests, freeFabricPort } from './channel.mjs';
+import { said } from '../harness/commands.mjs';
+import { fabricTests, freeFabricPort, kCaPortOffsets } from './channel.mjs';
 import { scenario } from '../harness/runner.mjs';
 
 const require = createRequire(join(fabricTests, 'package.json')), grpc = require('@grpc/grpc-js'), sdk = require('@hyperledger/fabric-gateway');
@@ -47,7 +48,7 @@ async function useSample(network) {
 }
 
 function deployVersions(folder) {
-  const run = (...args) => { const { stdout, stderr } = spawnSync(hanse, ['chaincode', ...args, '--dir', folder], { encoding: 'utf8' }); return stdout + stderr; };
+  const run = (...args) => said('chaincode', ...args, '--dir', folder);
   const answers = (words, ...args) => { const said = run(...args); assert(said.includes(words), `${args.join(' ')}: ${said}`); };
   const deploy = ['deploy', 'sample', '--name', 'guarded', '--init-required'];
   for (let again = 0; again < 2; again++) answers('at sequence 1', ...deploy, '--version', '1.0');
@@ -88,7 +89,7 @@ async function useShelf(network) {
 }
 
 async function develop() {
-  const home = mkdtempSync(join(tmpdir(), 'hanse-')), data = join(home, 'dev'), source = join(home, 'shelf'), port = await freeFabricPort(2), ports = [];
+  const home = mkdtempSync(join(tmpdir(), 'hanse-')), data = join(home, 'dev'), source = join(home, 'shelf'), port = await freeFabricPort(2, kCaPortOffsets), ports = [];
   for (const [name, from] of Object.entries({ p2p: 25000, rpc: 20500, web3: 10100, console: 15000 })) ports.push(`--${name}-port`, String(await freePorts(from, 2)));
   const began = now(), dev = new Program('dev', '--fabric', '--no-open', '--data', data, '--fabric-port', String(port), ...ports);
   let chaincode, client, network;

@@ -6,18 +6,14 @@ import { spawnSync } from 'node:child_process';
 import { chmodSync, cpSync, existsSync, readFileSync, renameSync, rmSync, writeFileSync } from 'node:fs';
 import { createServer } from 'node:net';
 import { join } from 'node:path';
-import { hanse, until } from '../harness/chain.mjs';
+import { until } from '../harness/chain.mjs';
+import { said } from '../harness/commands.mjs';
 import { acceptChannel, editSettings, load, without } from './channel.mjs';
 import { skip } from '../harness/runner.mjs';
 
 const { issue } = await load('wire/certificates.mjs');
 
 const kWithinMs = 60_000;
-
-function said(...args) {
-  const { stdout, stderr } = spawnSync(hanse, args, { encoding: 'utf8' });
-  return stdout + stderr;
-}
 
 const withOldAuthority = text => text.replace(/^\[orderer\]$/m, '[orderer]\nadmin_ca = ../old.crt');
 

@@ -6,7 +6,7 @@ import { execFileSync } from 'node:child_process';
 import { writeFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { accept } from '../harness/chain.mjs';
-import { expectOutput } from '../harness/site/pair.mjs';
+import { expectOutput } from '../harness/commands.mjs';
 import { waitUntilReady } from './administration.mjs';
 import { editSettings, freeFabricPort, load, without } from './channel.mjs';
 

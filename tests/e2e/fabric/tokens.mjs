@@ -8,7 +8,7 @@ import { createHash, createPublicKey } from 'node:crypto';
 import { chmodSync, copyFileSync, mkdirSync, readFileSync, rmSync, writeFileSync } from 'node:fs';
 import { dirname, join } from 'node:path';
 import { hanse, option, until } from '../harness/chain.mjs';
-import { expectOutput } from '../harness/site/pair.mjs';
+import { expectOutput } from '../harness/commands.mjs';
 import { ordererPath, waitUntilReady } from './administration.mjs';
 import { acceptChannel } from './channel.mjs';
 

@@ -5,7 +5,7 @@ import assert from 'node:assert/strict';
 import { readFileSync, rmSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { until } from '../harness/chain.mjs';
-import { expectOutput } from '../harness/site/pair.mjs';
+import { expectOutput } from '../harness/commands.mjs';
 import { broadcastUpdate, kRsa, onlyFile, ordererPath, replaceOrdererTlsKey, waitUntilReady } from './administration.mjs';
 import { acceptChannel, load } from './channel.mjs';
 

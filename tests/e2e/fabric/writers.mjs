@@ -3,7 +3,7 @@
 // Clients that keep writing public and private data during a fault, and the checks that follow. The chaincode needs a collection
 // `pair` of the first two organisations.
 import assert from 'node:assert/strict';
-import { sleep, until } from '../harness/chain.mjs';
+import { clientPauseMs, sleep, until } from '../harness/chain.mjs';
 import { load } from './channel.mjs';
 
 const { blockHash, codesOf, commitHashOf } = await load('wire/blocks.mjs');
@@ -25,6 +25,7 @@ export class Writer {
       try {
         const { code } = await this.network.send(this.node, this.network.propose([['put', key, key], ['put', key, key, 'pair'], ...contended]));
         if (code === 'VALID') this.acknowledged.push(key);
+        if (clientPauseMs) await sleep(clientPauseMs);
       } catch (error) {
         this.lastError = error; // expected while its node restarts
         await sleep(200);

@@ -8,6 +8,7 @@ import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { fileURLToPath } from 'node:url';
 import { promisify } from 'node:util';
+import { send } from './http.mjs';
 import { requirePackages } from './npm.mjs';
 import { freePorts } from './ports.mjs';
 import { scenario } from './runner.mjs';
@@ -22,20 +23,28 @@ export const { ethers } = createRequire(join(demo, 'package.json'))('ethers');
 export const sleep = ms => new Promise(done => setTimeout(done, ms));
 export const now = () => performance.now();
 
-export async function until(what, ms, condition) {
+// CTest raises all shorter timeouts to this value, because on a busy machine they can only detect hangs.
+const timeoutMinMs = Number(process.env.HANSE_TIMEOUT_MIN_MS ?? 0);
+export const timeoutOf = ms => Math.max(ms, timeoutMinMs);
+
+// Polls until `condition` is true, and throws after `ms`. An expensive check, such as a command, is repeated less often.
+export async function within(what, ms, condition) {
   const end = now() + ms;
   for (;;) {
+    const began = now();
     let last;
     try { if (await condition()) return; } catch (error) { last = error; }
     if (now() > end) throw new Error(`not within ${ms} ms: ${what}${last ? ` (${last.message})` : ''}`);
-    await sleep(20);
+    await sleep(Math.min(Math.max(20, 2 * (now() - began)), 250));
   }
 }
 
-export async function post(url, body, ms = 5000) {
-  const reply = await fetch(url, { method: 'POST', headers: { 'content-type': 'application/json' }, body, signal: AbortSignal.timeout(ms) });
-  return { status: reply.status, text: await reply.text() };
-}
+// As within(), for a timeout that is not part of what the test checks.
+export const until = (what, ms, condition) => within(what, timeoutOf(ms), condition);
+
+// Both resolve to { status, text }.
+export const post = (url, body, ms = timeoutOf(5000)) => send(url, body, ms);
+export const get = url => send(url, undefined, timeoutOf(5000));
 
 let id = 0;
 export async function rpc(url, method, ...params) {
@@ -193,9 +202,19 @@ export const accept = (name, options, body) => chainScenario(name, () => Chain.m
 export function assert(condition, text) { if (!condition) throw new Error(text); }
 export const option = (name, fallback) => { const at = process.argv.indexOf(`--${name}`); return at < 0 ? fallback : typeof fallback === 'string' ? process.argv[at + 1] : Number(process.argv[at + 1]); };
 
+// The stages that `--stages a,b` names, or else `defaults`, without those that `--skip c,d` names.
+export function selectStages(defaults) {
+  const chosen = option('stages', defaults.join()).split(','), skipped = option('skip', '').split(',').filter(Boolean);
+  for (const name of skipped) assert(defaults.includes(name), `--skip ${name}: expected one of ${defaults.join(', ')}`);
+  return chosen.filter(name => !skipped.includes(name));
+}
+
+// A pause between the transactions of a background client, for tests that share the machine.
+export const clientPauseMs = option('client-pause-ms', 0);
+
 // The funded accounts: the well-known test mnemonic.
-export const accounts = Array.from({ length: 10 }, (_, i) =>
-  ethers.HDNodeWallet.fromPhrase('test test test test test test test test test test test junk', '', `m/44'/60'/0'/0/${i}`));
+const wallet = ethers.HDNodeWallet.fromPhrase('test test test test test test test test test test test junk', '', "m/44'/60'/0'/0");
+export const accounts = Array.from({ length: 10 }, (_, i) => wallet.deriveChild(i));
 
 export function transfer(account, nonce, to, value = 1n) {
   return account.signTransaction({ type: 2, chainId: 20200, nonce, to, value, gasLimit: 21000, maxFeePerGas: 0, maxPriorityFeePerGas: 0 });
@@ -225,6 +244,7 @@ export class Client {
       });
       this.told.push(hash);
       this.longest = Math.max(this.longest, now() - began);
+      if (clientPauseMs) await sleep(clientPauseMs);
     }
   }
   async checkAt(url) {

@@ -49,7 +49,7 @@ test('concurrent processes get different ports', async context => {
 });
 
 test('the search skips a block in which another program listens', async context => {
-  const { child, result: first } = await startLeaseholder(context, 'ports.freePorts(30000, 1)');
+  const { child, result: first } = await startLeaseholder(context, 'ports.freePorts(6800, 1)');
   const server = createServer().listen(first + 15, '127.0.0.1').unref();
   await once(server, 'listening');
   child.kill();

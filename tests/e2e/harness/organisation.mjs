@@ -4,7 +4,7 @@
 import { mkdirSync, mkdtempSync, readdirSync, readFileSync, rmSync, writeFileSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import { basename, join } from 'node:path';
-import { assert, hanse, until } from './chain.mjs';
+import { assert, get, hanse, until } from './chain.mjs';
 import { Machine } from './machines.mjs';
 
 const root = mkdtempSync(join(tmpdir(), 'hanse-organisations-'));
@@ -35,8 +35,8 @@ export class Organisation {
   becomes(role, node = 0) { return until(`${this.name} is ${role}`, 60_000, async () => (await this.status(node)).role === role); }
   // A page of the node for its operator: status and text.
   async page(name) {
-    const reply = await fetch(`http://${this.machine.host}:8600/${name}`, { signal: AbortSignal.timeout(5000) });
-    return `${reply.status} ${await reply.text()}`;
+    const { status, text } = await get(`http://${this.machine.host}:8600/${name}`);
+    return `${status} ${text}`;
   }
   // What somebody sent, in a folder of one's own.
   take(file) {

@@ -11,9 +11,10 @@ import { createServer } from 'node:net';
 import { setTimeout } from 'node:timers/promises';
 
 const kBlockSize = 16;
-// `fetch` rejects several lower ports and port 10080. Linux uses the higher ports for outgoing connections.
-const kPortFirst = 6800, kPortEnd = 32_768, kFetchBlockedPort = 10_080;
-const kRandomBlocksMax = 200;
+// `fetch` rejects several lower ports, and Linux uses the higher ones for outgoing connections.
+const kPortFirst = 6800, kPortEnd = 32_768;
+// `hanse dev --free-ports` chooses from this range, and takes no lease.
+const kDevPortFirst = 10_000, kDevPortEnd = 21_104;
 // A test that creates chains for hours gives up its oldest leases.
 const kLeasesMax = 256;
 const kReserveTimeoutMs = 600_000;
@@ -23,6 +24,8 @@ const leases = new Map();
 
 const range = count => Array.from({ length: count }, (_, i) => i);
 const blockOf = port => port - port % kBlockSize;
+const isInPool = block => block < kDevPortFirst || (block >= kDevPortEnd && block < kPortEnd);
+const pool = range((kPortEnd - kPortFirst) / kBlockSize).map(i => kPortFirst + i * kBlockSize).filter(isInPool);
 
 function release(block) {
   leases.get(block)?.close();
@@ -53,7 +56,7 @@ function canListen(port) {
 
 // Leases all of the blocks or none.
 async function tryLeaseUnused(blocks) {
-  if (blocks.some(block => block >= kPortEnd || block === kFetchBlockedPort)) return false;
+  if (!blocks.every(isInPool)) return false;
   for (const [i, block] of blocks.entries()) {
     const isLeased = await tryLease(block);
     if (isLeased && (await Promise.all(range(kBlockSize).map(offset => canListen(block + offset)))).every(Boolean)) continue;
@@ -65,14 +68,13 @@ async function tryLeaseUnused(blocks) {
 
 /**
  * Leases the ports `first + offset` for each of `offsets`, and returns `first`, which is a multiple of 16.
- * @param {number} from The search starts a little above this port, and wraps around.
+ * @param {number} from The search starts at a random block above this port, and wraps around.
  * @param {number[]} offsets
  */
 export async function freePortsAt(from, offsets) {
-  const blocks = [...new Set(offsets.map(blockOf))], span = kPortEnd - kPortFirst;
-  const start = blockOf(from) + kBlockSize * Math.floor(Math.random() * kRandomBlocksMax);
-  for (let step = 0; step < span; step += kBlockSize) {
-    const first = kPortFirst + (start + step - kPortFirst + span) % span;
+  const blocks = [...new Set(offsets.map(blockOf))], lowest = pool.findIndex(block => block >= from);
+  const start = lowest + Math.floor(Math.random() * (pool.length - lowest));
+  for (const first of [...pool.slice(start), ...pool.slice(0, start)]) {
     if (await tryLeaseUnused(blocks.map(block => first + block))) return first;
   }
   throw new Error(`no free ports between ${kPortFirst} and ${kPortEnd}: run fewer tests in parallel`);
@@ -80,7 +82,7 @@ export async function freePortsAt(from, offsets) {
 
 /**
  * Leases `count` consecutive ports, rounded up to a multiple of 16, and returns the first.
- * @param {number} from The search starts a little above this port, and wraps around.
+ * @param {number} from The search starts at a random block above this port, and wraps around.
  * @param {number} count
  */
 export const freePorts = (from, count) => freePortsAt(from, range(count));

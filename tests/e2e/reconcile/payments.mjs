@@ -2,9 +2,8 @@
 // Copyright the Hanse authors
 // A contract that emits numbered payments, and the differences that files.py plants in their statement.
 import assert from 'node:assert/strict';
-import { createRequire } from 'node:module';
-import { join } from 'node:path';
-import { accounts, ethers, root, rpc, until } from '../harness/chain.mjs';
+import { accounts, ethers, rpc, until } from '../harness/chain.mjs';
+import { runSolc } from '../harness/solc.mjs';
 
 const kBatch = 1000;
 const kEvent = 'event Paid(uint256 id, address payer, bytes32 payee, uint256 amount)';
@@ -32,10 +31,9 @@ export class Payments {
   abi;
 
   static async deploy(url) {
-    const solc = createRequire(join(root, 'tests/demo/package.json'))('solc');
     const settings = { outputSelection: { '*': { '*': ['abi', 'evm.bytecode.object'] } } };
     const input = { language: 'Solidity', sources: { source: { content: kSource } }, settings };
-    const { contracts, errors } = JSON.parse(solc.compile(JSON.stringify(input)));
+    const { contracts, errors } = runSolc(input);
     assert(contracts, JSON.stringify(errors));
     const { abi, evm } = contracts.source.Payments;
     const payments = Object.assign(new Payments(), { url, abi: new ethers.Interface(abi) });

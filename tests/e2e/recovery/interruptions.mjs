@@ -4,8 +4,8 @@
 import assert from 'node:assert/strict';
 import { cpSync, existsSync, readFileSync, rmSync, writeFileSync } from 'node:fs';
 import { Client, accounts, option, setKey, until } from '../harness/chain.mjs';
+import { attempt, expectOutput } from '../harness/commands.mjs';
 import { atEveryKillPoint } from '../harness/interrupt.mjs';
-import { attempt, expectOutput } from '../harness/site/pair.mjs';
 
 // `output` is a directory that the command creates. Before its first rename each command has recorded itself.
 async function killAndRepeat(operator, args, { output, afterKill = () => {}, verify }) {

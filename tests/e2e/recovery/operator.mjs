@@ -4,7 +4,7 @@
 import assert from 'node:assert/strict';
 import { readdirSync, renameSync, rmSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
-import { rpc, until } from '../harness/chain.mjs';
+import { get, rpc, until } from '../harness/chain.mjs';
 
 export const kWithinMs = 60_000;
 
@@ -38,8 +38,8 @@ export class Operator {
   }
 
   async page(i, path) {
-    const response = await fetch(`${this.chain.console(i)}/${path}`);
-    return `${response.status} ${await response.text()}`;
+    const { status, text } = await get(`${this.chain.console(i)}/${path}`);
+    return `${status} ${text}`;
   }
 
   shows(i, path, pattern) {

@@ -4,8 +4,9 @@
 import { cpSync, readFileSync, rmSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { accounts, assert, rpc, setKey, sleep, until } from '../harness/chain.mjs';
+import { said } from '../harness/commands.mjs';
 import { editFile } from '../harness/site/heavy.mjs';
-import { payer, said } from '../harness/site/max.mjs';
+import { payer } from '../harness/site/max.mjs';
 import { clusterKey } from '../harness/site/tikv.mjs';
 import { answersOf, clusterOptions, databasesOf, expectAnswers, heightAt, journalOf, load, loseJournal, moveToTikv, nextNonce, nodeFolder, pay, prefixOf } from './ledger.mjs';
 

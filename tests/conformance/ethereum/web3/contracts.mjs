@@ -2,13 +2,13 @@
 // Copyright the Hanse authors
 // Contracts compiled by the solc of tests/demo.
 import { createHash } from 'node:crypto';
-import { createRequire } from 'node:module';
 import { existsSync, readFileSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
 import '../../../e2e/harness/chain.mjs'; // checks that the packages of tests/demo are installed
+import { runSolc } from '../../../e2e/harness/solc.mjs';
 import { folder, here } from './programs.mjs';
 
-export const demoPackages = join(here, '../../../demo/node_modules');
+const demoPackages = join(here, '../../../demo/node_modules');
 
 function readImport(path) {
   const file = join(demoPackages, path);
@@ -24,8 +24,7 @@ function compile(files, read) {
       outputSelection: { '*': { '*': ['abi', 'evm.bytecode.object'] } },
     },
   };
-  const solc = createRequire(join(demoPackages, 'x'))('solc');
-  const output = JSON.parse(solc.compile(JSON.stringify(input), { import: readImport }));
+  const output = runSolc(input, readImport);
   const errors = (output.errors ?? []).filter(each => each.severity === 'error');
   if (errors.length) throw new Error(errors.map(each => each.formattedMessage).join('\n'));
   const ours = files.flatMap(file => Object.entries(output.contracts[file]));

@@ -1,6 +1,7 @@
 // SPDX-License-Identifier: Apache-2.0
 // Copyright the Hanse authors
 // Four bare hosts reach their first receipt with `init`, one edit and `apply`, and the chain survives a power cut.
+//   --short   only the first scenario, on two hosts
 import assert from 'node:assert/strict';
 import { rpc, until } from '../../harness/chain.mjs';
 import { scenario } from '../../harness/runner.mjs';
@@ -21,7 +22,7 @@ async function deployAndCutPower(hosts, sudo) {
   // Nobody logs in before the receipts are checked, so the units must start by themselves.
   await hosts.each(host => host.reboot({ hard: true }));
   for (const url of urls) await until('the node restarts', 60_000, () => rpc(url, 'eth_blockNumber'));
-  await assertReceiptsAt(urls, [receipt, await commitTransfer(urls[3])]);
+  await assertReceiptsAt(urls, [receipt, await commitTransfer(urls.at(-1))]);
   await operator.assertIdempotent();
 }
 
@@ -37,7 +38,9 @@ async function explainMissingPrivileges(hosts) {
 }
 
 export default async function () {
-  await scenario('first receipt with sudo', () => withHosts({}, hosts => deployAndCutPower(hosts, true)));
+  const isShort = process.argv.includes('--short');
+  await scenario('first receipt with sudo', () => withHosts({ count: isShort ? 2 : 4 }, hosts => deployAndCutPower(hosts, true)));
+  if (isShort) return;
   await scenario('first receipt without sudo', () => withHosts({ linger: true }, hosts => deployAndCutPower(hosts, false)));
   await scenario('missing sudo and lingering are explained', () => withHosts({ count: 1 }, explainMissingPrivileges));
 }

@@ -3,7 +3,7 @@
 // Clients of a chain whose processes come and go.
 import { createRequire } from 'node:module';
 import { join } from 'node:path';
-import { assert, ethers, now, post, root, rpc, sleep, transfer, until } from '../chain.mjs';
+import { assert, clientPauseMs, ethers, now, post, root, rpc, sleep, transfer, until } from '../chain.mjs';
 
 const Socket = createRequire(join(root, 'tests/demo/package.json'))('ws');
 const kRequestMs = 300;   // then a client asks its next address
@@ -40,7 +40,7 @@ export class RoamingClient {
       await this.ask('eth_sendRawTransaction', raw);
       await until(`the receipt of acknowledged transfer ${this.count}`, 60_000, () => this.ask('eth_getTransactionReceipt', ethers.keccak256(raw)));
       this.longestReceipt = Math.max(this.longestReceipt, now() - began);
-      await sleep(10);
+      await sleep(10 + clientPauseMs);
     }
   }
   async end() {
@@ -67,7 +67,7 @@ export class Session {
     await until('the session is open', 20_000, () => session.socket.readyState === Socket.OPEN);
     session.ask('eth_subscribe', 'newHeads');
     await until('it has subscribed', 20_000, () => session.answers[0]);
-    if (asks) session.timer = setInterval(() => session.ask('eth_getBlockByNumber', 'latest', false), 5).unref();
+    if (asks) session.timer = setInterval(() => session.ask('eth_getBlockByNumber', 'latest', false), 5 + clientPauseMs).unref();
     return session;
   }
   ask(method, ...params) { this.socket.send(JSON.stringify({ jsonrpc: '2.0', id: this.answers.push(0) - 1, method, params }), () => {}); }

@@ -3,11 +3,11 @@
 // What happens to the processes of a site, without holding up the clients of this program.
 import { readFileSync } from 'node:fs';
 import { join } from 'node:path';
-import { sleep, until } from '../chain.mjs';
+import { get, sleep, until } from '../chain.mjs';
 
 export const pidOf = ({ folder }) => Number(readFileSync(join(folder, 'node.pid'), 'utf8'));
-export const page = (one, path) => fetch(`http://127.0.0.1:${one.console}/${path}`, { signal: AbortSignal.timeout(5000) });
-export const allReady = processes => until('all processes are ready', 60_000, async () => (await Promise.all(processes.map(one => page(one, 'readyz')))).every(reply => reply.ok));
+export const page = (one, path) => get(`http://127.0.0.1:${one.console}/${path}`);
+export const allReady = processes => until('all processes are ready', 60_000, async () => (await Promise.all(processes.map(one => page(one, 'readyz')))).every(reply => reply.status === 200));
 
 async function signalAndStart(chain, one, ms, signal) {
   const pid = pidOf(one);

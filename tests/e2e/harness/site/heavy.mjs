@@ -21,7 +21,7 @@ export async function deployHeavy(url) {
 
 // The sum of the series of a process that begin so.
 export async function metric(one, start) {
-  const lines = (await (await page(one, 'metrics')).text()).split('\n').filter(line => line.startsWith(start));
+  const lines = (await page(one, 'metrics')).text.split('\n').filter(line => line.startsWith(start));
   return lines.reduce((sum, line) => sum + Number(line.slice(line.lastIndexOf(' '))), 0);
 }
 

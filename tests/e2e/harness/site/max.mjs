@@ -1,15 +1,13 @@
 // SPDX-License-Identifier: Apache-2.0
 // Copyright the Hanse authors
 // Builds Max sites, and runs clients that check their receipts after failures.
-import { spawnSync } from 'node:child_process';
 import { join } from 'node:path';
-import { accounts, assert, ethers, freePorts, hanse, now, rpc, setKey, transfer, until } from '../chain.mjs';
+import { accounts, assert, clientPauseMs, ethers, freePorts, now, rpc, setKey, sleep, transfer, until } from '../chain.mjs';
 import { editFile, metric } from './heavy.mjs';
 
 export const folderOf = (chain, i) => join(chain.dir, `node${i}`);
 export const siteOf = (chain, i) => Object.fromEntries(chain.processes(folderOf(chain, i)).map(one => [one.role === 'node' ? 'node' : one.name, one]));
 export const morePorts = async () => ['--site-port', String(await freePorts(6800, 32))];
-export const said = (...args) => { const { stdout, stderr } = spawnSync(hanse, args, { encoding: 'utf8', timeout: 60_000 }); return stdout + stderr; };
 export const endings = [];   // of what a stage has started, also when it fails
 export const endStartedClients = () => endings.splice(0).forEach(end => end());
 
@@ -49,6 +47,7 @@ export class Patient {
       const began = now();
       await Promise.all((await next(count)).map(raw => this.commit(raw)));
       this.longest = Math.max(this.longest, now() - began);
+      if (clientPauseMs) await sleep(clientPauseMs);
     }
   }
   commit(raw) {

@@ -1,20 +1,9 @@
 // SPDX-License-Identifier: Apache-2.0
 // Copyright the Hanse authors
 // A node with one RPC service, one gateway and a standby, and the checks that tests of its commands share.
-import { spawnSync } from 'node:child_process';
 import { join } from 'node:path';
-import { accounts, assert, freePorts, hanse, rpc, transfer, until } from '../chain.mjs';
+import { accounts, assert, freePorts, rpc, transfer, until } from '../chain.mjs';
 import { startEtcd } from './servers.mjs';
-
-export function attempt(...args) {
-  const { status, stdout, stderr } = spawnSync(hanse, args, { encoding: 'utf8', timeout: 90_000 });
-  return { status, output: stdout + stderr };
-}
-
-export function expectOutput(status, pattern, ...args) {
-  const result = attempt(...args);
-  assert(result.status === status && pattern.test(result.output), `hanse ${args.join(' ')}: exit code ${result.status}: ${result.output}`);
-}
 
 export class Pair {
   /** @type {import('../chain.mjs').Chain} */ chain;
