@@ -2,7 +2,7 @@
 // Copyright the Hanse authors
 //! Validates, meters and runs WebAssembly modules.
 //!
-//! `load` checks a module (`sections`, `meter`), rewrites it to count its own ink and stack (`meter`, `rewrite`) and
+//! `load` checks a module (`reader`, `meter`), rewrites it to count its own ink and stack (`meter`, `rewrite`) and
 //! compiles the result with wasmi. No result depends on wasmi's fuel or stack limits, or on the cache. Limits, prices
 //! and error texts reach receipts, so they are part of the protocol; docs/internals/wasm.md specifies the rules.
 
@@ -13,6 +13,7 @@ mod instance;
 mod limits;
 mod meter;
 mod prices;
+mod reader;
 mod rewrite;
 mod sections;
 
@@ -48,7 +49,7 @@ pub struct Module {
 
 /// Validates, meters and compiles a module. The error names the instruction, import or limit that is the cause.
 pub fn load(module: &[u8]) -> Result<Arc<Module>, String> {
-    let sections = sections::read(module)?;
+    let sections = reader::read(module)?;
     let interface = sections.interface()?;
     let metered = rewrite::encode(&sections);
     Ok(Arc::new(Module {
@@ -65,7 +66,7 @@ pub fn load(module: &[u8]) -> Result<Arc<Module>, String> {
 
 /// Returns the rewritten module that `load` compiles, which any other engine can run with the same results.
 pub fn metered_module(module: &[u8]) -> Result<Vec<u8>, String> {
-    let sections = sections::read(module)?;
+    let sections = reader::read(module)?;
     sections.interface()?;
     Ok(rewrite::encode(&sections))
 }
