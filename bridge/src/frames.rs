@@ -4,6 +4,7 @@
 //! are those of `Handler::run_without_catch_error`, cut at the frame loop: compare them at each version of revm.
 use crate::abi::*;
 use crate::fast_path;
+use crate::journal::Ctx;
 use crate::machine::*;
 use crate::trace;
 use crate::wasm;

@@ -7,6 +7,7 @@
 use crate::abi::*;
 use core::mem::{take, MaybeUninit};
 use core::ptr::null;
+use revm::context::{BlockEnv, CfgEnv, Context, TxEnv};
 use revm::context_interface::{
     context::{SStoreResult, SelfDestructResult, StateLoad},
     journaled_state::{
@@ -20,6 +21,8 @@ use revm::primitives::{
     hardfork::SpecId, Address, AddressMap, AddressSet, HashSet, Log, StorageKey, StorageValue, B256, U256,
 };
 use revm::state::{Account, AccountInfo, AccountStatus, Bytecode, EvmStorageSlot, TransactionId};
+
+pub type Ctx = Context<BlockEnv, TxEnv, CfgEnv, BlockHashes, HostJournal>;
 
 /// The C++ side could not read its state; it knows why.
 #[derive(Debug)]

@@ -13,9 +13,11 @@ mod outcome;
 mod secp256k1;
 mod sm2;
 mod trace;
+mod trace_step;
 mod vm;
 mod vrf;
 mod wasm;
+mod wasm_frames;
 
 // Links the functions of `hanse_tables.h` into this library.
 use hanse_tables as _;

@@ -2,9 +2,9 @@
 // Copyright the Hanse authors
 //! The state of one virtual machine and its precompiled contracts. `frames` runs it, and `trace` reports what it does.
 use crate::abi::*;
-use crate::journal::{BlockHashes, HostFault, HostJournal};
+use crate::journal::{Ctx, HostFault};
 use core::ptr::null;
-use revm::context::{BlockEnv, CfgEnv, Context, ContextTr, Evm, LocalContextTr, TxEnv};
+use revm::context::{ContextTr, Evm, LocalContextTr};
 use revm::context_interface::journaled_state::JournalCheckpoint;
 use revm::context_interface::result::{EVMError, ExecutionResult, HaltReason, InvalidTransaction};
 use revm::handler::{instructions::EthInstructions, EthFrame, EthPrecompiles, FrameInitOrResult, PrecompileProvider};
@@ -13,7 +13,6 @@ use revm::interpreter::{
 };
 use revm::primitives::{hardfork::SpecId, Address, AddressSet, Bytes};
 
-pub type Ctx = Context<BlockEnv, TxEnv, CfgEnv, BlockHashes, HostJournal>;
 pub type Engine = Evm<Ctx, (), EthInstructions<EthInterpreter, Ctx>, Precompiles, EthFrame<EthInterpreter>>;
 pub type Fault = EVMError<HostFault, InvalidTransaction>;
 /// What a frame came to: another frame that it calls, or its end.

@@ -4,18 +4,14 @@
 //! A run that is not traced passes none of this but one test a frame.
 use crate::abi::*;
 use crate::machine::{call_of, Fault, Pause, Vm};
+use crate::trace_step::{tell_instruction, tell_ran};
 use core::ptr::null;
 use revm::context::{ContextTr, JournalTr};
-use revm::context_interface::result::{EVMError, HaltReason};
+use revm::context_interface::result::EVMError;
 use revm::context_interface::CreateScheme;
 use revm::handler::{EvmTr, FrameResult};
-use revm::interpreter::{
-    interpreter::EthInterpreter,
-    interpreter_action::FrameInit,
-    interpreter_types::{Jumps, LoopControl, ReturnData},
-    CallScheme, FrameInput, InstructionResult, Interpreter, InterpreterAction, SuccessOrHalt,
-};
-use revm::primitives::{Address, U256};
+use revm::interpreter::{interpreter_action::FrameInit, interpreter_types::Jumps, CallScheme, FrameInput};
+use revm::primitives::Address;
 
 /// Bits of `Config::trace`.
 pub const FRAMES: u8 = 1;
@@ -23,23 +19,6 @@ pub const INSTRUCTIONS: u8 = 2;
 
 pub fn stopped() -> Fault {
     EVMError::Custom("stopped by the tracer".into())
-}
-
-fn halt_code(result: InstructionResult) -> i32 {
-    match SuccessOrHalt::<HaltReason>::from(result) {
-        SuccessOrHalt::Halt(reason) => crate::outcome::halt_code(&reason),
-        _ => 0,
-    }
-}
-
-/// What the instruction took. A call's gas counts, as it does in what others trace; a creation's does not.
-fn cost_of(interpreter: &mut Interpreter<EthInterpreter>, gas_before: u64) -> u64 {
-    // What cannot be paid is subtracted all the same, below zero.
-    let cost = gas_before.wrapping_sub(interpreter.gas.remaining());
-    match interpreter.bytecode.action() {
-        Some(InterpreterAction::NewFrame(FrameInput::Create(create))) => cost - create.gas_limit(),
-        _ => cost,
-    }
 }
 
 /// The opcode of a frame that is about to run; before its address is chosen, which forgets the scheme.
@@ -154,29 +133,4 @@ impl Vm {
         let code = &self.engine.frame_stack.get().interpreter.bytecode;
         code.pc().checked_sub(1).and_then(|at| code.bytes_ref().get(at)).copied().unwrap_or(0)
     }
-}
-
-pub fn tell_ran(at: &HostRef, interpreter: &mut Interpreter, gas_before: u64, ran: Result<(), InstructionResult>) {
-    (at.table.instruction_ran)(at.host, cost_of(interpreter, gas_before), ran.err().map_or(0, halt_code));
-}
-
-pub fn tell_instruction(at: &HostRef, interpreter: &Interpreter<EthInterpreter>, depth: u32, opcode: u8) -> bool {
-    let memory = interpreter.memory.context_memory();
-    let returned = interpreter.return_data.buffer();
-    let stack: &[U256] = interpreter.stack.data();
-    let instruction = Instruction {
-        pc: interpreter.bytecode.pc() as u64,
-        gas: interpreter.gas.remaining(),
-        refund: interpreter.gas.refunded(),
-        stack: stack.as_ptr(),
-        stack_size: stack.len(),
-        memory: memory.as_ptr(),
-        memory_size: memory.len(),
-        returned: returned.as_ptr(),
-        returned_size: returned.len(),
-        contract: interpreter.input.target_address,
-        depth,
-        opcode,
-    };
-    (at.table.instruction)(at.host, &instruction) != 0
 }

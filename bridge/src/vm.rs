@@ -4,7 +4,7 @@
 //! which the vm can be used again.
 use crate::abi::*;
 use crate::frames::*;
-use crate::journal::BlockHashes;
+use crate::journal::{BlockHashes, Ctx};
 use crate::machine::*;
 use crate::outcome::{call_outcome, rejection_code, transaction_outcome};
 use core::ptr::null;

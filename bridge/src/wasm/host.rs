@@ -2,8 +2,8 @@
 // Copyright the Hanse authors
 //! What host functions are built from: the frame's gas, single EVM instructions, and requests to the C++ side.
 use crate::abi::{slice, Answer, HostRef, WasmRequest};
-use crate::machine::Ctx;
-use crate::trace;
+use crate::journal::Ctx;
+use crate::trace_step;
 use core::ptr::null;
 use revm::bytecode::opcode::POP;
 use revm::handler::instructions::EthInstructions;
@@ -159,7 +159,7 @@ impl Host<'_> {
             Err(_) => Err(InstructionResult::OutOfGas),
         };
         if self.is_traced {
-            trace::tell_ran(&self.at, self.evm, gas_before, ran);
+            trace_step::tell_ran(&self.at, self.evm, gas_before, ran);
         }
         ran.map_err(Exit::Evm)
     }
@@ -185,7 +185,7 @@ impl Host<'_> {
     }
 
     fn report(&self, opcode: u8) -> Flow<()> {
-        let continues = !self.is_traced || trace::tell_instruction(&self.at, self.evm, self.depth(), opcode);
+        let continues = !self.is_traced || trace_step::tell_instruction(&self.at, self.evm, self.depth(), opcode);
         continues.then_some(()).ok_or(Exit::StoppedByTracer)
     }
 }
