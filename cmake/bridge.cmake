@@ -23,6 +23,7 @@ add_custom_command(
   OUTPUT ${tongsuo_object}
   COMMAND ${CMAKE_COMMAND} -E env CARGO=${CARGO} ${tongsuo_folder}/build ${tongsuo_object} ${TOOL_PREFIX}
   DEPENDS ${tongsuo_folder}/build ${tongsuo_folder}/Cargo.lock ${tongsuo_folder}/hanse_sm.h ${tongsuo_folder}/session.c
+    ${tongsuo_folder}/cold.h ${tongsuo_folder}/cold.mk
   COMMENT "tongsuo (make)" VERBATIM)
 add_library(tongsuo STATIC ${tongsuo_object})
 set_target_properties(tongsuo PROPERTIES LINKER_LANGUAGE C)
