@@ -2,6 +2,7 @@
 // Copyright the Hanse authors
 #include "base/utc_time.hpp"
 
+#include <fmt/chrono.h>
 #include <fmt/format.h>
 
 #include <algorithm>
@@ -86,5 +87,7 @@ std::optional<std::int64_t> parse_rfc3339(std::string_view text) {
 std::optional<std::int64_t> parse_date_or_time(std::string_view text) {
   return has_shape(text, kDateShape) ? parse_rfc3339(std::string(text) + "T00:00:00Z") : parse_rfc3339(text);
 }
+
+std::string date_of(std::int64_t time_s) { return fmt::format("{:%F}", fmt::gmtime(static_cast<std::time_t>(time_s))); }
 
 }  // namespace hanse

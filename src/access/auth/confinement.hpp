@@ -5,7 +5,7 @@
 
 #include <vector>
 
-#include "protocol/ports/node_port.hpp"
+#include "protocol/ports/state_requests.hpp"
 
 namespace hanse::auth {
 

@@ -12,6 +12,7 @@
 #include <string>
 #include <vector>
 
+#include "access/gateway/gateway_config.hpp"
 #include "access/gateway/hello.hpp"
 #include "access/net/io.hpp"
 #include "base/bytes.hpp"
@@ -21,20 +22,6 @@
 #include "protocol/types.hpp"
 
 namespace hanse::gateway {
-
-struct GatewayConfig {
-  std::string listen_host = "127.0.0.1";
-  std::uint16_t listen_port = 0;
-  std::vector<std::string> peers;            // "host:port"
-  std::string ca_file, cert_file, key_file;  // PEM
-  std::vector<std::string> protocols;        // as in net::TlsFiles
-  std::string client_ca_file;                // of the port for clients, whose revocation lists may stand among ours
-  std::string chain_id;
-  std::vector<std::string> allow, deny;      // node ids (hex); an empty allow list admits every id that the CA admits
-  std::size_t frame_bytes_max = 32u << 20;
-  std::size_t queue_bytes_max = 64u << 20;   // per session, outgoing; a message beyond it is dropped and counted
-  std::uint64_t peer_bytes_per_second_max = 0;   // incoming, per session; 0: unlimited
-};
 
 // A group as the gateway knows it. `node_id` is that of its own node there. Messages of one peer arrive
 // after its on_peer(true); short ones overtake long ones, and what it says after it reconnected may overtake what it

@@ -6,7 +6,9 @@
 #include <array>
 #include <optional>
 
-#include "access/rpc/server.hpp"
+#include "access/rpc/rpc_config.hpp"
+#include "base/log.hpp"
+#include "crypto/suite.hpp"
 
 namespace hanse::site {
 

@@ -6,6 +6,7 @@
 #pragma once
 
 #include "access/auth/gate.hpp"
+#include "access/rpc/server.hpp"
 #include "access/site/config.hpp"
 #include "access/site/messages.hpp"
 

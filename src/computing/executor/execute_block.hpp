@@ -13,7 +13,6 @@
 
 #include "computing/executor/partition.hpp"
 #include "protocol/block.hpp"
-#include "protocol/ports/node_port.hpp"
 #include "storage/commitment/trie_diff.hpp"
 #include "storage/state/state.hpp"
 

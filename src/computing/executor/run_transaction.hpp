@@ -5,6 +5,7 @@
 
 #include "computing/executor/execute_block.hpp"
 #include "computing/vm/evm.hpp"
+#include "protocol/ports/state_requests.hpp"
 
 namespace hanse::executor {
 

@@ -13,6 +13,7 @@
 #include "crypto/x509/x509.hpp"
 #include "keys/key_file.hpp"
 #include "management/admin/chain/chain_files.hpp"
+#include "management/admin/chain/new_chain.hpp"
 #include "management/admin/client/account_store.hpp"
 #include "management/admin/client/contract_code.hpp"
 #include "management/admin/doctor/doctor.hpp"

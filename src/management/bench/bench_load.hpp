@@ -49,7 +49,5 @@ Result<LoadReport> run_load(const LoadPlan& plan);
 
 // User and system time of a process so far, in microseconds. Errors: not_found.
 Result<double> process_cpu_us(int pid);
-// These processes and the running services of those that are nodes of a site, each once.
-std::vector<int> with_services(const std::vector<int>& pids);
 
 }  // namespace hanse::bench

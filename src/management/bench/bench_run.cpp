@@ -5,14 +5,6 @@
 #include "base/lower_case.hpp"
 
 namespace hanse::bench {
-namespace {
-
-Result<LoadReport> run_with_services(LoadPlan plan) {
-  plan.pids = with_services(plan.pids);
-  return run_load(plan);
-}
-
-}  // namespace
 
 Way choose_transport(const std::vector<net::ServerUrl>& urls, Way of_sockets) {
   const auto is_socket = [](const net::ServerUrl& url) {
@@ -36,7 +28,7 @@ Result<LoadReport> bench_web3(Workload workload, const LoadRequest& options) {
   report_progress(options.on_progress, {"preparing transactions"});
   auto transactions = TRY(prepare_load(workload, options.receivers, token, options.urls, options.count,
                                        waits ? "eth_sendRawTransactionSync" : "eth_sendRawTransaction"));
-  return run_with_services({options.urls, std::move(transactions), options.rate, options.pids, is_flood, waits, way,
+  return run_load({options.urls, std::move(transactions), options.rate, options.pids, is_flood, waits, way,
                             options.batch, options.on_progress});
 }
 
@@ -44,7 +36,7 @@ Result<LoadReport> bench_native(const LoadRequest& options) {
   const Way way = choose_transport(options.urls, Way::wire_messages);
   report_progress(options.on_progress, {"preparing transactions"});
   auto transactions = TRY(prepare_native_load(options.group, options.urls, options.count));
-  return run_with_services({.urls = options.urls,
+  return run_load({.urls = options.urls,
                             .transactions = std::move(transactions),
                             .rate = options.rate,
                             .pids = options.pids,

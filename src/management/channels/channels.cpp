@@ -10,6 +10,7 @@
 #include "fabric/msp/msp_folder.hpp"
 #include "fabric/transport/stores.hpp"
 #include "fabric/wire/envelopes.hpp"
+#include "management/admin/chain/new_chain.hpp"
 #include "management/admin/process/node_process.hpp"
 #include "management/channels/remote_network.hpp"
 #include "os/files.hpp"

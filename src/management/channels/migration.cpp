@@ -10,6 +10,7 @@
 #include "fabric/msp/msp_folder.hpp"
 #include "fabric/service/credentials.hpp"
 #include "fabric/wire/envelopes.hpp"
+#include "management/admin/chain/new_chain.hpp"
 #include "management/admin/site/node_pair.hpp"
 #include "os/files.hpp"
 

@@ -5,6 +5,7 @@
 #include "access/sdk/client.hpp"
 #include "base/hex.hpp"
 #include "management/admin/client/abi_text.hpp"
+#include "management/admin/client/built_in_calls.hpp"
 #include "management/admin/governance/governance.hpp"
 #include "management/shell/contract_names.hpp"
 #include "protocol/system_contracts.hpp"

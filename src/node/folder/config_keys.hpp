@@ -17,6 +17,7 @@
 #include "access/site/config.hpp"
 #include "base/config_file.hpp"
 #include "base/hex.hpp"
+#include "protocol/types.hpp"
 
 namespace hanse::node::keys {
 

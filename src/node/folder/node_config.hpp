@@ -9,12 +9,12 @@
 #include <string>
 #include <vector>
 
-#include "access/gateway/gateway.hpp"
-#include "access/rpc/server.hpp"
+#include "access/gateway/gateway_config.hpp"
+#include "access/rpc/rpc_config.hpp"
 #include "access/site/config.hpp"
 #include "base/log.hpp"
 #include "node/folder/console_config.hpp"
-#include "scheduling/group/group_core.hpp"
+#include "scheduling/group/group_limits.hpp"
 
 namespace hanse::node {
 

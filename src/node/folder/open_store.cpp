@@ -13,6 +13,7 @@
 #include "node/folder/paths.hpp"
 #include "node/folder/store_directory.hpp"
 #include "os/files.hpp"
+#include "scheduling/ordering/kinds.hpp"
 #include "scheduling/ordering/sealer_set.hpp"
 #include "storage/kv/access_check.hpp"
 #include "storage/kv/tikv/open_tikv.hpp"

@@ -19,6 +19,7 @@
 #include "base/log.hpp"
 #include "node/folder/node_config.hpp"
 #include "protocol/genesis.hpp"
+#include "scheduling/ordering/restored_backup.hpp"
 #include "storage/kv/kv_store.hpp"
 #include "storage/kv/tikv/tikv_cluster.hpp"
 #include "storage/ledger/ledger.hpp"

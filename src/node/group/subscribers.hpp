@@ -15,7 +15,7 @@
 
 #include "access/port/caller.hpp"
 #include "node/group/execution.hpp"
-#include "protocol/ports/node_port.hpp"
+#include "protocol/ports/block_requests.hpp"
 
 namespace hanse::node {
 

@@ -4,6 +4,7 @@
 // access layer may keep its interfaces and callbacks. Without a host they reject requests or do nothing.
 #pragma once
 
+#include "access/rpc/server.hpp"
 #include "access/site/gateway_hub.hpp"
 #include "access/site/rpc_hub.hpp"
 #include "node/failover/pair.hpp"

@@ -6,6 +6,7 @@
 #pragma once
 
 #include "access/auth/gate.hpp"
+#include "access/rpc/server.hpp"
 #include "access/site/messages.hpp"
 #include "node/folder/node_config.hpp"
 

@@ -2,6 +2,7 @@
 // Copyright the Hanse authors
 #include "node/process/site_ports.hpp"
 
+#include "access/rpc/server.hpp"
 #include "access/site/service_listener.hpp"
 #include "base/cores.hpp"
 #include "crypto/x509/x509.hpp"

@@ -6,6 +6,7 @@
 #include <chrono>
 #include <mutex>
 
+#include "protocol/ports/node_port.hpp"
 #include "storage/ledger/make_proof.hpp"
 
 namespace hanse::node {

@@ -4,6 +4,7 @@
 // only consensus data, so all members compute the same totals.
 #pragma once
 
+#include "protocol/ports/node_port.hpp"
 #include "storage/ledger/ledger_view.hpp"
 
 namespace hanse::node {

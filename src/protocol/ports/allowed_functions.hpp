@@ -6,7 +6,7 @@
 #include <algorithm>
 #include <span>
 
-#include "protocol/ports/node_port.hpp"
+#include "protocol/ports/state_requests.hpp"
 
 namespace hanse::port {
 

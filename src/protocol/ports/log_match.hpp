@@ -3,7 +3,7 @@
 // Which logs a client asked for: the same answer for a query over blocks and for one who is told of new ones.
 #pragma once
 
-#include "protocol/ports/node_port.hpp"
+#include "protocol/ports/block_requests.hpp"
 
 namespace hanse::port {
 

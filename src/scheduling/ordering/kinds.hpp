@@ -10,6 +10,7 @@
 #include "scheduling/ordering/pbft/records.hpp"
 #include "scheduling/ordering/raft/messages.hpp"
 #include "scheduling/ordering/raft/records.hpp"
+#include "scheduling/ordering/restored_backup.hpp"
 
 namespace hanse {
 namespace pbft = ordering::pbft;
@@ -46,17 +47,6 @@ struct RecoveryPoint {
   static void fields(auto& self, auto&& field) {
     field(1, self.epoch), field(2, self.decided), field(3, self.claimed), field(4, self.view);
     field(5, self.successor);
-  }
-};
-// Marks a ledger that was restored from a backup while no quorum of intact sealers is left (restore_barrier.hpp).
-struct RestoredBackup {
-  BlockNumber number = 0;     // the last block in the backup
-  Epoch epoch_min = 0;        // an epoch that other members are known to have reached
-  bool skips_absent = false;  // the operator accepts the loss of blocks that only absent sealers have
-  static void fields(auto& self, auto&& field) {
-    field(1, self.number);
-    field(2, self.epoch_min);
-    field(3, self.skips_absent);
   }
 };
 // The host writes this record into a new log when the old log was lost. The record with which the replica resumes

@@ -11,16 +11,9 @@
 #include <vector>
 
 #include "protocol/scheduling.hpp"
+#include "scheduling/txpool/pool_limits.hpp"
 
 namespace hanse::txpool {
-
-struct PoolLimits {
-  std::size_t count_max = 15'000;              // that wait when a client's is taken; peers may bring twice as many
-  std::size_t bytes_max = 256u << 20;          // of encoded bodies. Behind a missing nonce: a quarter of each
-  std::size_t per_sender_max = 1'000;          // web3: nonces a sender may have waiting
-  TimeMs expiry_ms = 600'000;
-  std::uint64_t nonce_gap_max = 1'000;         // web3: how far above the account nonce
-};
 
 // A block must fit one message to a node that catches up (node/group/peers/envelope.hpp), with what stands beside each
 // transaction in it. Who proposes stays well below what others refuse: parts of a transaction that nobody signed may be

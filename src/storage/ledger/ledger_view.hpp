@@ -8,7 +8,7 @@
 #include <memory>
 
 #include "protocol/genesis.hpp"
-#include "protocol/ports/node_port.hpp"
+#include "protocol/ports/block_requests.hpp"
 #include "storage/commitment/node_cache.hpp"
 #include "storage/commitment/trie.hpp"
 #include "storage/kv/kv_store.hpp"

@@ -7,7 +7,7 @@
 
 #include <span>
 
-#include "protocol/ports/node_port.hpp"
+#include "protocol/ports/block_requests.hpp"
 
 namespace hanse::ledger {
 

@@ -4,6 +4,7 @@
 // ledger does not keep or never committed to the data), too_large or a read error.
 #pragma once
 
+#include "protocol/proof/proof.hpp"
 #include "storage/ledger/ledger_view.hpp"
 
 namespace hanse::ledger {

@@ -14,14 +14,13 @@
 #include "access/net/http/http_message.hpp"
 #include "access/net/http/http_parse.hpp"
 #include "access/net/http/origin_policy.hpp"
+#include "access/net/http/plain.hpp"
 #include "access/net/io.hpp"
 #include "access/net/tls/tls.hpp"
 #include "access/net/websocket/web_socket.hpp"
 #include "base/result.hpp"
 
 namespace hanse::net {
-
-enum class Plain : std::uint8_t { all, loopback, none };  // who may come without TLS
 
 // Accepts a WebSocket handshake with the handler for its session, or rejects it with a response. Any thread.
 using UpgradeReply = std::move_only_function<void(std::expected<WebSocketHandler, HttpResponse>)>;

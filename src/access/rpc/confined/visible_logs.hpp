@@ -6,6 +6,7 @@
 
 #include "access/auth/confinement.hpp"
 #include "access/port/caller.hpp"
+#include "protocol/ports/node_port.hpp"
 
 namespace hanse::rpc::confined {
 

@@ -4,6 +4,7 @@
 #pragma once
 
 #include "computing/executor/execute_block.hpp"
+#include "protocol/ports/state_requests.hpp"
 
 namespace hanse::executor {
 

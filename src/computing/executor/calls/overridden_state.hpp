@@ -6,7 +6,7 @@
 #include <map>
 #include <set>
 
-#include "protocol/ports/node_port.hpp"
+#include "protocol/ports/state_requests.hpp"
 #include "storage/state/state.hpp"
 
 namespace hanse::executor {

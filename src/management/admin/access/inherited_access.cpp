@@ -15,6 +15,7 @@
 #include "management/admin/access/policy_holders.hpp"
 #include "management/admin/access/starter_policy.hpp"
 #include "management/admin/pki/web3_certificates.hpp"
+#include "node/folder/config_edit.hpp"
 #include "node/folder/paths.hpp"
 #include "os/files.hpp"
 
@@ -117,11 +118,11 @@ Result<void> write_client_access(FolderWriter& writer, const node::NodeConfig& m
   return write_inherited_web3_tls(writer, model, authority, needs_tls, own);
 }
 
-Result<std::vector<ConfigEdit>> plan_site_access(const node::NodeConfig& home, const node::NodeConfig& added,
+Result<std::vector<node::ConfigEdit>> plan_site_access(const node::NodeConfig& home, const node::NodeConfig& added,
                                                  SiteChange& change) {
   TRY(check_same_web3_tls(home, added));
   const std::string &ours = home.rpc.access_policy_file, &theirs = added.rpc.access_policy_file;
-  if (ours.empty() && theirs.empty()) return std::vector<ConfigEdit>();
+  if (ours.empty() && theirs.empty()) return std::vector<node::ConfigEdit>();
   if (ours.empty())
     return fail(Code::refused,
                 "{0} has an access policy, which the site's RPC services would not enforce; copy it to {1}/{2}, then "
@@ -130,7 +131,7 @@ Result<std::vector<ConfigEdit>> plan_site_access(const node::NodeConfig& home, c
   if (!theirs.empty()) {
     const auto of_site = TRY(load_policy(ours));
     const auto of_node = TRY(load_policy(theirs));
-    if (auth::fingerprint(of_site.files) == auth::fingerprint(of_node.files)) return std::vector<ConfigEdit>();
+    if (auth::fingerprint(of_site.files) == auth::fingerprint(of_node.files)) return std::vector<node::ConfigEdit>();
     return fail(Code::refused, "{} and {} differ, but the nodes of a site must have the same access policy", ours,
                 theirs);
   }
@@ -142,7 +143,7 @@ Result<std::vector<ConfigEdit>> plan_site_access(const node::NodeConfig& home, c
     change.files.write(path, copy.text, copy.mode);
   }
   change.report.done.push_back(fmt::format("{} now has the site's access policy", added.folder));
-  return std::vector<ConfigEdit>{{"rpc", "access_policy", copies.empty() ? ours : copies.front().path}};
+  return std::vector<node::ConfigEdit>{{"rpc", "access_policy", copies.empty() ? ours : copies.front().path}};
 }
 
 }  // namespace hanse::admin

@@ -7,6 +7,7 @@
 #include "crypto/x509/x509.hpp"
 #include "management/admin/pki/folder_writer.hpp"
 #include "management/admin/site/site_change.hpp"
+#include "node/folder/config_edit.hpp"
 
 namespace hanse::admin {
 
@@ -19,7 +20,7 @@ Result<void> write_client_access(FolderWriter& writer, const node::NodeConfig& m
 
 // RPC services use the settings of whichever node is up, so all nodes of a site must agree. This plans a copy of the
 // site's policy if `added` has none, and returns the edits for its config.ini. Errors: refused, if they disagree.
-Result<std::vector<ConfigEdit>> plan_site_access(const node::NodeConfig& home, const node::NodeConfig& added,
+Result<std::vector<node::ConfigEdit>> plan_site_access(const node::NodeConfig& home, const node::NodeConfig& added,
                                                  SiteChange& change);
 
 }  // namespace hanse::admin

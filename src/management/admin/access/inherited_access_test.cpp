@@ -5,6 +5,7 @@
 
 #include "management/admin/access/test_access_chain.hpp"
 #include "management/admin/chain/new_node.hpp"
+#include "management/admin/pki/reload.hpp"
 #include "management/admin/process/process_control.hpp"
 #include "management/admin/site/site_standby.hpp"
 

@@ -16,10 +16,12 @@
 #include "management/admin/deployment_directory.hpp"
 #include "management/admin/pki/change_journal.hpp"
 #include "management/admin/pki/pki_change.hpp"
+#include "management/admin/pki/reload.hpp"
 #include "management/admin/process/process_control.hpp"
 #include "management/admin/site/node_pair.hpp"
 #include "management/admin/site/site_addresses.hpp"
 #include "management/admin/site/site_change.hpp"
+#include "node/folder/config_edit.hpp"
 #include "os/files.hpp"
 
 namespace hanse::admin {
@@ -137,9 +139,9 @@ void resume_policy_change(const fs::path& base, const JournalRecord& record, Cer
 }  // namespace
 
 Result<auth::Policy> PolicyPlan::edit(const PolicyHolder& holder, const LoadedPolicy& current,
-                                      const std::vector<ConfigEdit>& edits, std::string summary) {
+                                      const std::vector<node::ConfigEdit>& edits, std::string summary) {
   const std::string& path = holder.rpc.access_policy_file;
-  auto text = TRY(edit_config(current.saved, path, edits));
+  auto text = TRY(node::edit_config(current.saved, path, edits));
   auto next = TRY(load_policy(path, std::move(text)));
   std::error_code failed;
   const std::string target = fs::canonical(path, failed);  // Nodes may share a policy through symbolic links.

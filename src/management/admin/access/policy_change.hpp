@@ -9,8 +9,8 @@
 #include <map>
 
 #include "management/admin/access/policy_holders.hpp"
-#include "management/admin/chain/config_text.hpp"
 #include "management/admin/pki/certificate_files.hpp"
+#include "node/folder/config_edit.hpp"
 
 namespace hanse::admin {
 
@@ -30,7 +30,7 @@ struct PolicyPlan {
 
   // Plans the edits, and returns the policy that results. Errors: those of load_policy().
   Result<auth::Policy> edit(const PolicyHolder& holder, const LoadedPolicy& current,
-                            const std::vector<ConfigEdit>& edits, std::string summary);
+                            const std::vector<node::ConfigEdit>& edits, std::string summary);
 };
 
 struct PolicyReport {

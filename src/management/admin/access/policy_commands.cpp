@@ -15,6 +15,7 @@
 #include "keys/certificate_files.hpp"
 #include "management/admin/access/policy_queries.hpp"
 #include "management/admin/name_list.hpp"
+#include "node/folder/config_edit.hpp"
 #include "node/folder/paths.hpp"
 #include "os/files.hpp"
 
@@ -26,7 +27,7 @@ namespace fs = std::filesystem;
 constexpr TimeMs kSecondMs = 1'000, kKeyDayMs = 86'400'000;
 
 // Returns a sentence for the operator and the audit log, or an empty string if the command does not apply to a holder.
-using HolderEditor = std::function<Result<std::string>(const auth::Policy& policy, std::vector<ConfigEdit>& edits)>;
+using HolderEditor = std::function<Result<std::string>(const auth::Policy& policy, std::vector<node::ConfigEdit>& edits)>;
 
 // Plans `editor`'s edits for each holder that has a policy. Returns the number of holders to which it applied.
 Result<std::size_t> edit_policies(const std::string& folder, const PolicyHolders& holders, const HolderEditor& editor,
@@ -41,7 +42,7 @@ Result<std::size_t> edit_policies(const std::string& folder, const PolicyHolders
       continue;
     }
     const auto current = TRY(load_policy(holder.rpc.access_policy_file));
-    std::vector<ConfigEdit> edits;
+    std::vector<node::ConfigEdit> edits;
     const auto summary = TRY(editor(current.policy, edits));
     (summary.empty() ? skipped : names_by_summary[summary]).push_back(label);
     if (!edits.empty()) TRY(plan.edit(holder, current, edits, summary));
@@ -106,7 +107,7 @@ Result<void> plan_add_client(const ClientRequest& request, const std::string& cr
                              const PolicyHolders& holders, PolicyPlan& plan) {
   const std::string section = "client " + request.name, accounts = TRY(accounts_text(request.accounts));
   const bool has_certificate = !request.certificate_file.empty();
-  const auto editor = [&](const auth::Policy& policy, std::vector<ConfigEdit>& edits) -> Result<std::string> {
+  const auto editor = [&](const auth::Policy& policy, std::vector<node::ConfigEdit>& edits) -> Result<std::string> {
     const auto role = TRY(find_policy_role(policy, request.role));
     const auto present = policy.clients.find(request.name);
     const bool is_same = present != policy.clients.end() && !present->second.is_revoked && present->second.role == role;
@@ -128,11 +129,11 @@ Result<void> plan_add_client(const ClientRequest& request, const std::string& cr
 // Plans an edit of the client in each policy that has it.
 Result<void> edit_client(
     const ClientRequest& request, const PolicyHolders& holders,
-    const std::function<Result<std::string>(const auth::ClientEntry&, std::vector<ConfigEdit>&)>& edit,
+    const std::function<Result<std::string>(const auth::ClientEntry&, std::vector<node::ConfigEdit>&)>& edit,
     PolicyPlan& plan) {
   std::optional<Error> missing;
   bool is_known = false;
-  const auto editor = [&](const auth::Policy& policy, std::vector<ConfigEdit>& edits) -> Result<std::string> {
+  const auto editor = [&](const auth::Policy& policy, std::vector<node::ConfigEdit>& edits) -> Result<std::string> {
     const auto client = find_policy_client(policy, request.name);
     if (!client) missing = client.error();
     is_known |= client.has_value();
@@ -238,7 +239,7 @@ Result<TimeMs> parse_overlap_ms(std::string_view text) {
 }
 
 Result<PolicyReport> reload_policy(const std::string& folder) {
-  const auto editor = [](const auth::Policy& policy, std::vector<ConfigEdit>&) -> Result<std::string> {
+  const auto editor = [](const auth::Policy& policy, std::vector<node::ConfigEdit>&) -> Result<std::string> {
     return fmt::format("the policy is valid: {} role(s), {} client(s), {} mode", policy.roles.size(),
                        policy.clients.size(), policy.only_logs ? "log" : "enforce");
   };
@@ -272,7 +273,7 @@ Result<ClientReport> rotate_client_key(const ClientRequest& request, TimeMs now_
   // The file stores whole seconds.
   const TimeMs end_ms = overlap_ms == 0 ? now_ms : (now_ms + overlap_ms + kSecondMs - 1) / kSecondMs * kSecondMs;
   const auto planner = [&](const auth::KeyEntry& key, const PolicyHolders& holders, PolicyPlan& plan) {
-    const auto edit = [&](const auth::ClientEntry& client, std::vector<ConfigEdit>& edits) -> Result<std::string> {
+    const auto edit = [&](const auth::ClientEntry& client, std::vector<node::ConfigEdit>& edits) -> Result<std::string> {
       if (client.is_revoked)
         return fail(Code::refused, "the client {} is revoked; add a client with another name", request.name);
       std::string summary = fmt::format("gave {} {}", request.name, describe_key(key));
@@ -296,7 +297,7 @@ Result<ClientReport> rotate_client_key(const ClientRequest& request, TimeMs now_
 Result<ClientReport> revoke_policy_client(const ClientRequest& request, TimeMs now_ms) {
   TRY(check_client_name(request.name));
   const std::string section = "client " + request.name, id = in_lower_case(request.key_id);
-  const auto edit = [&](const auth::ClientEntry& client, std::vector<ConfigEdit>& edits) -> Result<std::string> {
+  const auto edit = [&](const auth::ClientEntry& client, std::vector<node::ConfigEdit>& edits) -> Result<std::string> {
     if (id.empty()) {
       edits.push_back({section, "revoked", "yes"});
       return "revoked the client " + request.name;

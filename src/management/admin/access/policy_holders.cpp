@@ -89,12 +89,6 @@ Result<std::vector<std::string>> policy_files_inside(const std::string& path, co
   return paths;
 }
 
-Result<std::uint64_t> query_policy_fingerprint(const rpc::RpcConfig& config) {
-  const auto page = TRY(ask_metrics(config));
-  const auto samples = samples_in(page, "hanse_access_policy_hash");
-  return samples.empty() ? 0 : static_cast<std::uint64_t>(samples.begin()->second);
-}
-
 Result<void> check_web3_tls(const LocalProcess& process) {
   const rpc::RpcConfig config = is_node(process.role) ? served_rpc(TRY(node::load_node_config(process.folder)))
                                                       : TRY(node::load_service_config(process.folder)).rpc;

@@ -41,10 +41,6 @@ Result<std::vector<std::string>> policy_files_inside(const std::string& path, co
 // Returns `path` relative to `folder`, or an empty string if it is empty or outside that directory.
 std::string path_inside(const std::string& path, const std::string& folder);
 
-// Returns auth::fingerprint() of the policy that a running process enforces, or 0 if it has none.
-// Errors: those of ask_metrics().
-Result<std::uint64_t> query_policy_fingerprint(const rpc::RpcConfig& config);
-
 // Loads the Web3 TLS files that the config.ini of a node or RPC service names, as the process does.
 Result<void> check_web3_tls(const LocalProcess& process);
 

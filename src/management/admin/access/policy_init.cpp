@@ -22,9 +22,9 @@ Result<void> plan_first_policy(PolicyHolder& holder, bool only_logs, PolicyPlan&
     path = fs::path(holder.process.folder) / kDeploymentPolicyFile;
   } else if (path.empty()) {
     path = fs::path(holder.process.folder) / kPolicyFile;
-    SiteChange config;
-    TRY(config.edit(holder.process, {{"rpc", "access_policy", kPolicyFile}}));
-    plan.files.push_back(config.files.files().front());
+    CertificateChange config;
+    TRY(config.edit_config(holder.process, {{"rpc", "access_policy", kPolicyFile}}));
+    plan.files.push_back(config.files().front());
     plan.summaries[holder.process.folder] = fmt::format("enabled the existing {}", kPolicyFile);
   }
   if (node::path_exists(path)) {

@@ -11,6 +11,7 @@
 #include "base/lower_case.hpp"
 #include "base/nearest_word.hpp"
 #include "base/text_encoding.hpp"
+#include "management/admin/client/node_problems.hpp"
 #include "management/admin/name_list.hpp"
 #include "management/admin/site/node_pair.hpp"
 

@@ -10,7 +10,9 @@
 #include "base/temporary_folder.hpp"
 #include "management/admin/access/policy_commands.hpp"
 #include "management/admin/chain/chain_files.hpp"
+#include "management/admin/chain/new_chain.hpp"
 #include "management/admin/pki/web3_certificates.hpp"
+#include "node/folder/config_edit.hpp"
 #include "os/files.hpp"
 
 namespace hanse::admin {
@@ -40,8 +42,8 @@ class TestAccessChain {
   void write(const std::string& name, const std::string& text, unsigned mode = kSecretMode) const {
     write_small_file(at(name), text, mode, false).value();
   }
-  void edit(const std::string& name, const std::vector<ConfigEdit>& edits) const {
-    write(name, edit_config(read(name), name, edits).value());
+  void edit(const std::string& name, const std::vector<node::ConfigEdit>& edits) const {
+    write(name, node::edit_config(read(name), name, edits).value());
   }
   unsigned mode_of(const std::string& name) const {
     return static_cast<unsigned>(std::filesystem::status(at(name)).permissions());

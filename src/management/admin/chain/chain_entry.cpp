@@ -13,11 +13,11 @@
 #include "keys/certificate_files.hpp"
 #include "keys/key_file.hpp"
 #include "keys/pem_file.hpp"
-#include "management/admin/chain/config_text.hpp"
 #include "management/admin/pki/certificate_trust.hpp"
 #include "management/admin/pki/pki_change.hpp"
 #include "management/admin/pki/trust_bundle.hpp"
 #include "management/admin/site/site_addresses.hpp"
+#include "node/folder/config_edit.hpp"
 #include "node/folder/group_status.hpp"
 #include "node/folder/paths.hpp"
 #include "os/files.hpp"
@@ -61,9 +61,9 @@ Result<void> set_peers(const node::NodeConfig& node, const std::vector<std::stri
   std::error_code ignored;
   const std::string file = std::filesystem::weakly_canonical(config_file(node), ignored);
   const auto saved = TRY(read_small_file(file));
-  std::vector<ConfigEdit> edits{{"p2p", "peers", fmt::format("{}", fmt::join(peers, ", "))}};
+  std::vector<node::ConfigEdit> edits{{"p2p", "peers", fmt::format("{}", fmt::join(peers, ", "))}};
   if (!protocols.empty()) edits.push_back({"p2p", "protocols", protocols});
-  auto text = TRY(edit_config(saved, file, edits));
+  auto text = TRY(node::edit_config(saved, file, edits));
   change.write(file, std::move(text), static_cast<unsigned>(std::filesystem::status(file, ignored).permissions()));
   return {};
 }

@@ -12,10 +12,11 @@
 #include "crypto/x509/x509_revocation.hpp"
 #include "keys/certificate_files.hpp"
 #include "keys/key_file.hpp"
-#include "management/admin/chain/config_text.hpp"
+#include "management/admin/chain/new_chain.hpp"
 #include "management/admin/chain/new_node.hpp"
 #include "management/admin/chain/test_organisations.hpp"
 #include "management/admin/pki/trust_bundle.hpp"
+#include "node/folder/config_edit.hpp"
 #include "os/files.hpp"
 
 namespace hanse::admin {
@@ -171,11 +172,11 @@ TEST(ChainEntry, AChainOfOneOwnerCanInvite) {
 TEST(ChainEntry, ChangesOneValueOfAConfiguration) {
   const std::string text =
       "# ours\n[node]\npeers = not these\n[ p2p ]\n# peers = old\npeers=a:1\n\n[log]\nlevel = info\n";
-  EXPECT_EQ(set_value(text, "p2p", "peers", "b:2"),
+  EXPECT_EQ(node::set_value(text, "p2p", "peers", "b:2"),
             "# ours\n[node]\npeers = not these\n[ p2p ]\n# peers = old\npeers = b:2\n\n[log]\nlevel = info\n");
-  EXPECT_EQ(set_value("[p2p]\nport = 1\n[log]\n", "p2p", "peers", "b:2"), "[p2p]\npeers = b:2\nport = 1\n[log]\n");
-  EXPECT_EQ(set_value("[p2p]", "p2p", "peers", "b:2"), "[p2p]\npeers = b:2\n");
-  EXPECT_EQ(set_value("[log]\n", "p2p", "peers", "b:2"), "[log]\n\n[p2p]\npeers = b:2\n");
+  EXPECT_EQ(node::set_value("[p2p]\nport = 1\n[log]\n", "p2p", "peers", "b:2"), "[p2p]\npeers = b:2\nport = 1\n[log]\n");
+  EXPECT_EQ(node::set_value("[p2p]", "p2p", "peers", "b:2"), "[p2p]\npeers = b:2\n");
+  EXPECT_EQ(node::set_value("[log]\n", "p2p", "peers", "b:2"), "[log]\n\n[p2p]\npeers = b:2\n");
 }
 
 }  // namespace

@@ -99,10 +99,6 @@ Result<GroupPlan> parse_group(std::string_view text, Suite otherwise);
 
 bool has_web3(const ChainPlan& plan);     // an sm group has no web3 port
 
-// Errors: bad_config (counts, ids, ports that overlap), io. The folder must be absent or empty; it appears whole or not
-// at all.
-Result<void> write_chain(const ChainPlan& plan, const std::string& folder);
-
 // The folders node0, node1, … of a chain, in order; one that was moved away leaves a gap. Errors: io (none).
 Result<std::vector<std::string>> chain_nodes(const std::string& chain_folder);
 // The same, or the one folder of a node.

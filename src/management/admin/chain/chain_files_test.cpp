@@ -13,6 +13,7 @@
 #include "crypto/x509/x509.hpp"
 #include "keys/certificate_files.hpp"
 #include "keys/key_file.hpp"
+#include "management/admin/chain/new_chain.hpp"
 #include "management/admin/chain/new_node.hpp"
 #include "os/files.hpp"
 #include "protocol/genesis.hpp"

@@ -12,19 +12,20 @@
 #include "access/net/client/credential_settings.hpp"
 #include "base/config_file.hpp"
 #include "keys/device/device_key.hpp"
-#include "management/admin/chain/config_text.hpp"
 #include "management/admin/chain/organisation.hpp"
 #include "management/admin/client/local_access.hpp"
 #include "management/admin/client/node_client.hpp"
 #include "management/admin/governance/governance.hpp"
 #include "management/admin/pki/certificate_files.hpp"
 #include "management/admin/pki/folder_writer.hpp"
+#include "management/admin/pki/reload.hpp"
 #include "management/admin/process/node_process.hpp"
 #include "management/admin/process/process_control.hpp"
 #include "management/admin/site/node_pair.hpp"
 #include "management/admin/site/site_addresses.hpp"
 #include "management/admin/site/site_journal.hpp"
 #include "management/admin/storage/encryption.hpp"
+#include "node/folder/config_edit.hpp"
 #include "node/folder/memory_budget.hpp"
 #include "node/folder/paths.hpp"
 #include "os/files.hpp"
@@ -35,7 +36,7 @@ namespace {
 namespace fs = std::filesystem;
 using node::GroupFolder;
 using node::GroupStatus;
-using ConfigEdits = std::vector<ConfigEdit>;
+using ConfigEdits = std::vector<node::ConfigEdit>;
 
 constexpr std::chrono::seconds kNodeFollowsWithin{120}, kServiceFollowsWithin{10};
 
@@ -56,7 +57,7 @@ Result<FileWrites> edited_config(const std::string& folder, const ConfigEdits& e
   std::error_code ignored;
   const std::string file = fs::weakly_canonical(folder + "/config.ini", ignored);
   const auto saved = TRY(read_small_file(file));
-  const auto text = TRY(edit_config(saved, file, edits));
+  const auto text = TRY(node::edit_config(saved, file, edits));
   return FileWrites{{file, text, static_cast<unsigned>(fs::status(file, ignored).permissions() & fs::perms::all)}};
 }
 
@@ -85,7 +86,7 @@ ConfigEdits web3_listing(const rpc::RpcConfig& rpc, const std::string& id) {
 }
 
 // Running groups keep their memory shares, so adding or removing a group changes the budget by its minimum share.
-ConfigEdit budget_for(const node::NodeConfig& config, std::size_t group_count) {
+node::ConfigEdit budget_for(const node::NodeConfig& config, std::size_t group_count) {
   const std::size_t needed = node::memory_budget_mb_min(kept_group_count(config));
   const std::size_t spare = config.memory_budget_mb.value_or(needed) - needed;
   return {"limits", "memory_budget_mb",

@@ -28,4 +28,8 @@ Result<std::vector<LocalNode>> load_nodes(const std::string& folder) {
   return nodes;
 }
 
+std::string governance_key_file(const node::GroupFolder& group) {
+  return (std::filesystem::path(group.genesis_file).parent_path() / "governor.pem").string();
+}
+
 }  // namespace hanse::admin

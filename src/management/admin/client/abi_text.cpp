@@ -8,6 +8,7 @@
 #include "base/hex.hpp"
 #include "base/parse_int.hpp"
 #include "base/text_encoding.hpp"
+#include "management/admin/client/built_in_calls.hpp"
 #include "protocol/checksum_address.hpp"
 
 namespace hanse::admin {

@@ -6,6 +6,7 @@
 
 #include "base/hex.hpp"
 #include "base/uint256.hpp"
+#include "management/admin/client/built_in_calls.hpp"
 
 namespace hanse::admin {
 namespace {

@@ -11,6 +11,7 @@
 #include "base/hex.hpp"
 #include "base/text_encoding.hpp"
 #include "management/admin/client/abi_text.hpp"
+#include "management/admin/client/built_in_calls.hpp"
 #include "management/admin/client/contract_code.hpp"
 #include "management/admin/client/wasm_contract.hpp"
 #include "management/admin/governance/governance.hpp"

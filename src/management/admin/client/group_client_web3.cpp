@@ -7,6 +7,7 @@
 #include "base/hex.hpp"
 #include "codec/json_writer.hpp"
 #include "keys/device/device_key.hpp"
+#include "management/admin/client/built_in_calls.hpp"
 #include "management/admin/client/group_client.hpp"
 #include "management/admin/governance/governance.hpp"
 

@@ -6,7 +6,7 @@
 #pragma once
 
 #include "access/net/client/server_url.hpp"
-#include "access/rpc/server.hpp"
+#include "access/rpc/rpc_config.hpp"
 
 namespace hanse::admin {
 

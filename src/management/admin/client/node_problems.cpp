@@ -114,4 +114,10 @@ std::string ProblemSummary::text() const {
   return text;
 }
 
+Result<std::uint64_t> query_policy_fingerprint(const rpc::RpcConfig& config) {
+  const auto page = TRY(ask_metrics(config));
+  const auto samples = samples_in(page, "hanse_access_policy_hash");
+  return samples.empty() ? 0 : static_cast<std::uint64_t>(samples.begin()->second);
+}
+
 }  // namespace hanse::admin

@@ -40,4 +40,8 @@ class ProblemSummary {
   std::vector<Entry> entries_;
 };
 
+// Returns auth::fingerprint() of the policy that a running process enforces, or 0 if it has none.
+// Errors: those of ask_metrics().
+Result<std::uint64_t> query_policy_fingerprint(const rpc::RpcConfig& config);
+
 }  // namespace hanse::admin

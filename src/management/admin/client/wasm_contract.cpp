@@ -5,6 +5,7 @@
 #include "base/text_encoding.hpp"
 #include "computing/liquid/transcode.hpp"
 #include "management/admin/client/abi_text.hpp"
+#include "management/admin/client/built_in_calls.hpp"
 #include "os/files.hpp"
 #include "protocol/contract_path.hpp"
 

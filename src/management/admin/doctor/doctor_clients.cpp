@@ -8,6 +8,7 @@
 #include "base/config_file.hpp"
 #include "base/utc_time.hpp"
 #include "management/admin/access/policy_queries.hpp"
+#include "management/admin/client/node_problems.hpp"
 #include "management/admin/doctor/doctor.hpp"
 #include "management/admin/name_list.hpp"
 #include "management/admin/site/node_pair.hpp"

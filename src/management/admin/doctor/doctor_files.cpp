@@ -6,6 +6,7 @@
 
 #include <filesystem>
 
+#include "access/gateway/gateway.hpp"
 #include "base/hex.hpp"
 #include "crypto/x509/x509.hpp"
 #include "keys/device/device_key.hpp"

@@ -15,6 +15,7 @@
 #include "crypto/x509/x509.hpp"
 #include "keys/key_file.hpp"
 #include "management/admin/chain/chain_files.hpp"
+#include "management/admin/chain/new_chain.hpp"
 #include "management/admin/client/node_problems.hpp"
 #include "os/files.hpp"
 #include "protocol/ports/health_port.hpp"

@@ -9,6 +9,7 @@
 #include <map>
 
 #include "base/hex.hpp"
+#include "base/utc_time.hpp"
 #include "crypto/x509/x509_keys.hpp"
 #include "crypto/x509/x509_server.hpp"
 #include "management/admin/access/starter_policy.hpp"

@@ -11,6 +11,7 @@
 #include "keys/certificate_files.hpp"
 #include "management/admin/access/policy_commands.hpp"
 #include "management/admin/chain/consortium.hpp"
+#include "management/admin/chain/new_chain.hpp"
 #include "management/admin/enrolment/enrolment_bundle.hpp"
 #include "management/admin/enrolment/node_configuration.hpp"
 #include "management/admin/pki/certificate_trust.hpp"

@@ -15,13 +15,13 @@
 #include "keys/pem_file.hpp"
 #include "management/admin/access/policy_holders.hpp"
 #include "management/admin/chain/chain_entry.hpp"
-#include "management/admin/chain/config_text.hpp"
 #include "management/admin/enrolment/approval_files.hpp"
 #include "management/admin/enrolment/approved_chain.hpp"
 #include "management/admin/pki/identity_files.hpp"
 #include "management/admin/pki/trust_bundle.hpp"
 #include "management/admin/pki/web3_certificates.hpp"
 #include "management/admin/process/node_process.hpp"
+#include "node/folder/config_edit.hpp"
 #include "node/folder/paths.hpp"
 #include "os/files.hpp"
 
@@ -98,7 +98,7 @@ Result<std::string> plan_config_text(const ConfigureRequest& request, Invitation
   auto current = TRY(ConfigFile::parse(current_text, file));
   auto settings = TRY(ConfigFile::load(request.settings_file));
 
-  std::vector<ConfigEdit> edits;
+  std::vector<node::ConfigEdit> edits;
   if (node::path_exists(request.folder + "/" + kClientAuthority) || !chain.groups.empty())
     edits.push_back({"rpc", "ca", kClientAuthority});
   for (const std::string& section : settings.sections())
@@ -114,7 +114,7 @@ Result<std::string> plan_config_text(const ConfigureRequest& request, Invitation
   if (chain.groups.empty()) add_listed_peers(current, chain);
   add_listed_peers(settings, chain);
   edits.push_back({"p2p", "peers", fmt::format("{}", fmt::join(chain.peers, ", "))});
-  const auto text = TRY(edit_config(original, file, edits));
+  const auto text = TRY(node::edit_config(original, file, edits));
   return std::string(kGeneratedMark) + text;
 }
 

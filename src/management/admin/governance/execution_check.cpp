@@ -7,6 +7,7 @@
 
 #include "access/sdk/client.hpp"
 #include "base/hex.hpp"
+#include "management/admin/client/built_in_calls.hpp"
 #include "management/admin/client/node_client.hpp"
 
 namespace hanse::admin {

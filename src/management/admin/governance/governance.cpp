@@ -8,6 +8,7 @@
 #include "base/hex.hpp"
 #include "computing/precompiled/governance/committee_record.hpp"
 #include "management/admin/client/account_store.hpp"
+#include "management/admin/client/built_in_calls.hpp"
 #include "node/folder/paths.hpp"
 
 namespace hanse::admin {
@@ -177,11 +178,6 @@ Result<void> read_details(GroupClient& group, Committee& committee) {
 
 }  // namespace
 
-Result<std::string> ask_setting(GroupClient& group, std::string_view key) {
-  const auto answer = TRY(ask(group, built_in(0x1000), "getValueByKey(string)", {key}));
-  return Fields(answer).text();
-}
-
 Result<bool> is_governed(GroupClient& group) {
   const auto value = TRY(ask_setting(group, "auth_check_status"));
   return !value.empty() && value != "0";
@@ -233,10 +229,6 @@ Result<NumberedProposal> ask_proposal(GroupClient& group, const Committee& commi
   if (committee.rules == 0) return found;
   TRY(read_record(group, found));
   return found;
-}
-
-std::string governance_key_file(const node::GroupFolder& group) {
-  return (std::filesystem::path(group.genesis_file).parent_path() / "governor.pem").string();
 }
 
 Result<std::vector<KeyPair>> keys_of(const Signers& signers, const std::string& group, Suite suite,
@@ -308,12 +300,6 @@ Result<bool> set_signers(GroupClient& group, std::span<const KeyPair> keys, cons
     if (Fields(output).number() != 0) return true;
   }
   return false;
-}
-
-Bytes encode_call(Suite suite, std::string_view signature, std::initializer_list<abi::Value> arguments) {
-  Bytes input = precompiled::selector(suite, signature);
-  append(input, abi::encode(arguments));
-  return input;
 }
 
 }  // namespace hanse::admin

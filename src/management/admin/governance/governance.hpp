@@ -23,7 +23,6 @@ struct NumberedProposal {
 };
 
 Result<bool> is_governed(GroupClient& group);
-Result<std::string> ask_setting(GroupClient& group, std::string_view key);  // empty: not set
 Result<Committee> ask_committee(GroupClient& group);  // without what only contracts need: since when, requests
 Result<std::uint64_t> ask_proposal_count(GroupClient& group);
 Result<std::uint64_t> ask_last_proposal(GroupClient& group, const ProposedChange& about);  // 0: there was none
@@ -37,7 +36,6 @@ struct Signers {
 // Errors: not_found, which names the governors.
 Result<std::vector<KeyPair>> keys_of(const Signers& signers, const std::string& group, Suite suite,
                                      const Committee& committee);
-std::string governance_key_file(const node::GroupFolder& group);
 
 struct WantedProposal {
   std::vector<ProposedChange> changes;
@@ -68,8 +66,5 @@ std::vector<std::string> missing_votes(const NumberedProposal& proposal,
                                        const Committee& committee);  // a governor each
 // "2 of 4 agree, 0 disagree; two thirds required. Not voted yet: 0x…, 0x…"
 std::string votes_text(const NumberedProposal& proposal, const Committee& committee);
-
-// Returns the call data for a function of a built-in contract.
-Bytes encode_call(Suite suite, std::string_view signature, std::initializer_list<abi::Value> arguments);
 
 }  // namespace hanse::admin

@@ -6,6 +6,7 @@
 
 #include "base/hex.hpp"
 #include "management/admin/client/account_store.hpp"
+#include "management/admin/client/built_in_calls.hpp"
 #include "management/admin/client/contract_calls.hpp"
 #include "management/admin/client/node_client.hpp"
 

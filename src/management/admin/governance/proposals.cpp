@@ -9,6 +9,7 @@
 #include "keys/key_file.hpp"
 #include "management/admin/chain/organisation.hpp"
 #include "management/admin/client/abi_text.hpp"
+#include "management/admin/client/built_in_calls.hpp"
 #include "management/admin/client/node_client.hpp"
 #include "management/admin/governance/execution_check.hpp"
 #include "management/admin/governance/local_group.hpp"

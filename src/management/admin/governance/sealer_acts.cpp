@@ -8,6 +8,7 @@
 #include "base/hex.hpp"
 #include "computing/precompiled/governance/members.hpp"
 #include "keys/device/device_key.hpp"
+#include "management/admin/client/built_in_calls.hpp"
 #include "management/admin/governance/local_group.hpp"
 #include "management/admin/governance/member_change.hpp"
 #include "management/admin/governance/quorum_check.hpp"

@@ -4,6 +4,7 @@
 
 #include "base/hex.hpp"
 #include "computing/precompiled/contract.hpp"
+#include "management/admin/client/built_in_calls.hpp"
 #include "management/admin/governance/governance.hpp"
 #include "os/files.hpp"
 

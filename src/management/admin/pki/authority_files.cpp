@@ -8,6 +8,7 @@
 #include <map>
 
 #include "base/config_file.hpp"
+#include "base/utc_time.hpp"
 #include "crypto/x509/x509_keys.hpp"
 #include "crypto/x509/x509_server.hpp"
 #include "keys/certificate_files.hpp"

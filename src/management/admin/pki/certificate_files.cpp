@@ -2,17 +2,17 @@
 // Copyright the Hanse authors
 #include "management/admin/pki/certificate_files.hpp"
 
-#include <fmt/chrono.h>
-
 #include <algorithm>
 #include <filesystem>
 
 #include "access/net/tls/tls.hpp"
 #include "keys/pem_file.hpp"
 #include "management/admin/chain/chain_files.hpp"
+#include "management/admin/pki/reload.hpp"
 #include "management/admin/site/node_pair.hpp"
 #include "management/admin/site/site_addresses.hpp"
 #include "management/admin/site/site_change.hpp"
+#include "node/folder/config_edit.hpp"
 #include "node/folder/paths.hpp"
 #include "os/files.hpp"
 
@@ -82,6 +82,17 @@ void CertificateChange::write_as_is(const std::string& path, std::string text, u
   files_.push_back({path, std::move(text), mode, true});
 }
 
+Result<void> CertificateChange::edit_config(const LocalProcess& process, const std::vector<node::ConfigEdit>& edits) {
+  std::error_code failed;
+  const std::string file = fs::weakly_canonical(process.folder + "/config.ini", failed).string();
+  const auto saved = TRY(read_small_file(file));
+  auto text = TRY(node::edit_config(saved, file, edits));
+  if (is_node(process.role)) TRY(node::parse_node_config(text, process.folder));
+  else TRY(node::parse_service_config(text, process.folder));
+  write(file, std::move(text), static_cast<unsigned>(fs::status(file, failed).permissions() & fs::perms::all));
+  return {};
+}
+
 Result<CertificateChange> CertificateChange::inverse() const {
   CertificateChange before;
   for (const FileWrite& file : files_) {
@@ -137,8 +148,6 @@ void CertificateReport::tell_of_own_certificates(const Nodes& nodes) {
                       "clients' private messages",
                       node.name));
 }
-
-std::string date_of(std::int64_t time_s) { return fmt::format("{:%F}", fmt::gmtime(static_cast<std::time_t>(time_s))); }
 
 std::string CertificateReport::text() const {
   std::string lines;

@@ -8,7 +8,10 @@
 #include <string>
 #include <vector>
 
+#include "access/net/tls/tls.hpp"
 #include "management/admin/pki/staged_files.hpp"
+#include "management/admin/site/site_folder.hpp"
+#include "node/folder/config_edit.hpp"
 #include "node/folder/node_config.hpp"
 
 namespace hanse::admin {
@@ -28,6 +31,8 @@ class CertificateChange {
   void write(const std::string& path, std::string text, unsigned mode);
   void write_as_is(const std::string& path, std::string text, unsigned mode);  // also where keys are encrypted
   void remove(const std::string& path) { write(path, "", 0); }
+  // Plans edits of a process's config.ini. Errors: io, and what the process would say of the result.
+  Result<void> edit_config(const LocalProcess& process, const std::vector<node::ConfigEdit>& edits);
   // Stages, validates and installs the files without a journal. An error leaves the old files, but a kill can leave a
   // mix, so this suits only changes that are safe to repeat. Otherwise pass files() to ChangeJournal::commit().
   // Errors: io, and those of validate_staged_tls().
@@ -56,8 +61,6 @@ struct CertificateReport {
   // Returns all three lists as lines for an operator.
   std::string text() const;
 };
-
-std::string date_of(std::int64_t time_s);  // 2036-12-19
 
 // Like read_pem_file(), but returns an empty string if the file does not exist.
 Result<std::string> pem_if_present(const std::string& file);

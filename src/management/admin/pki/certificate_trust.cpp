@@ -9,6 +9,7 @@
 
 #include "access/net/tls/tls.hpp"
 #include "base/hex.hpp"
+#include "base/utc_time.hpp"
 #include "keys/certificate_files.hpp"
 #include "keys/pem_file.hpp"
 #include "management/admin/deployment_directory.hpp"

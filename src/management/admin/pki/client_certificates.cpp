@@ -2,6 +2,7 @@
 // Copyright the Hanse authors
 #include "management/admin/pki/client_certificates.hpp"
 
+#include "base/utc_time.hpp"
 #include "keys/pem_file.hpp"
 #include "management/admin/pki/client_files.hpp"
 #include "management/admin/pki/pki_change.hpp"

@@ -5,6 +5,7 @@
 #include <algorithm>
 
 #include "access/net/tls/tls.hpp"
+#include "base/utc_time.hpp"
 #include "crypto/x509/x509_keys.hpp"
 #include "keys/certificate_files.hpp"
 #include "keys/pem_file.hpp"

@@ -7,6 +7,7 @@
 #include <algorithm>
 #include <filesystem>
 
+#include "base/utc_time.hpp"
 #include "crypto/x509/x509_server.hpp"
 #include "keys/certificate_files.hpp"
 #include "keys/pem_file.hpp"
@@ -72,10 +73,8 @@ Result<void> plan_web3_of_node(const Web3CertificateRequest& request, const node
   const auto hosts = TRY(choose_web3_hosts(request, node));
   const auto description = TRY(plan_web3_files(node.name, hosts, paths, authority, change));
   report.done.push_back(fmt::format("{}: {}", node.name, description));
-  SiteChange config;
-  TRY(config.edit(process_at(node.folder, Role::node),
+  TRY(change.edit_config(process_at(node.folder, Role::node),
                   {{"rpc", "web3_certificate", kWeb3CertificateFile}, {"rpc", "web3_key", kWeb3KeyFile}}));
-  for (const FileWrite& file : config.files.files()) change.write(file.path, file.text, file.mode);
   for (const site::ServiceConfig& service : services_of(node, Role::rpc))
     if (!service.rpc.web3_cert_file.empty())
       report.next.push_back(fmt::format("{} sets its own [rpc] web3_certificate, which is unchanged", service.folder));

@@ -6,6 +6,7 @@
 #include <future>
 
 #include "base/temporary_folder.hpp"
+#include "management/admin/chain/new_chain.hpp"
 #include "node/process/node_process.hpp"
 #include "protocol/genesis.hpp"
 

@@ -9,13 +9,15 @@
 #include "management/admin/pki/change_journal.hpp"
 #include "management/admin/process/node_process.hpp"
 #include "management/admin/process/sd_notify.hpp"
-#include "management/admin/site/pair_checks.hpp"
 #include "node/executors/executor_service.hpp"
 #include "node/folder/folder_access.hpp"
+#include "node/folder/service_config.hpp"
 #include "node/process/node_process.hpp"
 
 namespace hanse::admin {
 namespace {
+
+using site::Role;
 
 constexpr auto kServicePollInterval = std::chrono::milliseconds(500);
 
@@ -44,7 +46,6 @@ Result<bool> serve_until_stopped(const StopSignals& stop, NodeLock& lock, const 
 
 // Returns false if the node must restart to recover a database.
 Result<bool> run_once(node::NodeConfig& config, const StopSignals& stop, NodeLock& lock, const Notify& notify) {
-  TRY(lock.has_served() ? Result<void>() : check_member_may_start(config));
   const auto process = TRY(node::NodeProcess::start(config));
   process->answer_group_request();
   Result<void> followed;
@@ -80,13 +81,15 @@ Result<bool> run_once(const site::ServiceConfig& config, const StopSignals& stop
 }
 
 template <class Config>
-Result<void> run_folder(Result<Config> config, const std::string& folder, const Notify& notify) {
+Result<void> run_folder(Result<Config> config, const std::string& folder, const auto& check_may_start, const Notify& notify) {
   if (!config) return std::unexpected(node::explain(config.error(), folder));
   const StopSignals stop(true);  // before the lock, which invites SIGHUP
   auto lock = NodeLock::take(config->folder);
   if (!lock) return std::unexpected(node::explain(lock.error(), folder));
   allow_open_files();
   std::signal(SIGPIPE, SIG_IGN);  // a closed connection must not kill the process
+  if (const auto allowed = check_may_start(*config); !allowed)
+    return std::unexpected(node::explain(allowed.error(), folder));
   for (;;) {
     const auto ended = run_once(*config, stop, *lock, notify);
     if (!ended && !(lock->has_served() && should_retry(*config, ended.error())))
@@ -98,10 +101,10 @@ Result<void> run_folder(Result<Config> config, const std::string& folder, const 
 
 }  // namespace
 
-Result<void> run_node(const std::string& folder, const Notify& notify) {
+Result<void> run_node(const std::string& folder, const StartCheck& check_may_start, const Notify& notify) {
   // An interrupted command may have replaced a key and not yet its certificate.
   if (const auto recovered = recover_journaled_files(folder); !recovered) notify("warning: " + recovered.error().text);
-  return run_folder(node::load_node_config(folder), folder, notify);
+  return run_folder(node::load_node_config(folder), folder, check_may_start, notify);
 }
 
 Result<void> run_service(const std::string& folder, Role role, const Notify& notify) {
@@ -109,7 +112,7 @@ Result<void> run_service(const std::string& folder, Role role, const Notify& not
   if (config ? config->role != role : node::load_node_config(folder).has_value())
     return fail(Code::bad_config, "{0} is configured for the {1} role, not {2}; start it with `hanse {1} run`", folder,
                 site::name_of(config ? config->role : Role::node), site::name_of(role));
-  return run_folder(config, folder, notify);
+  return run_folder(config, folder, [](const site::ServiceConfig&) { return Result<void>(); }, notify);
 }
 
 }  // namespace hanse::admin

@@ -5,13 +5,16 @@
 #pragma once
 
 #include "management/admin/notify.hpp"
-#include "management/admin/site/site_folder.hpp"
+#include "node/folder/node_config.hpp"
 
 namespace hanse::admin {
 
+using StartCheck = std::function<Result<void>(const node::NodeConfig&)>;
+
 // Restarts the node within the process when one of its stores can recover in no other way.
-Result<void> run_node(const std::string& folder, const Notify& notify);
+// Once the directory is locked, and before the node first serves, an error from `check_may_start` ends the run.
+Result<void> run_node(const std::string& folder, const StartCheck& check_may_start, const Notify& notify);
 // Fails with bad_config if the directory belongs to another role.
-Result<void> run_service(const std::string& folder, Role role, const Notify& notify);
+Result<void> run_service(const std::string& folder, site::Role role, const Notify& notify);
 
 }  // namespace hanse::admin

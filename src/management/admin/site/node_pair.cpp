@@ -127,33 +127,4 @@ Result<std::vector<NodeLock>> lock_pair(const std::string& folder) {
   return locks;
 }
 
-void sync_standby(const std::string& node_folder, CertificateReport& report) {
-  const auto config = node::load_node_config(node_folder);
-  if (!config || !config->failover.port) return;
-  if (config->failover.sync_config && has_remote_member(*config)) {
-    report.next.push_back(fmt::format(
-        "the other process of {} is on another machine. Unless it runs an older release, it receives CAs, revocation "
-        "lists, settings and the access policy automatically. It STILL USES THE OLD FILES for certificates, keys and "
-        "groups: if these changed, copy them there and send it SIGHUP",
-        config->name));
-    return;
-  }
-  if (config->failover.begins_as_standby) {
-    report.next.push_back(
-        fmt::format("{} is a standby: make the same change in its node's directory, or `hanse site sync` will undo it",
-                    node_folder));
-    return;
-  }
-  if (has_remote_member(*config)) {
-    report.next.push_back(
-        fmt::format("the standby of {} is on another machine and STILL USES THE OLD FILES: copy the changed files "
-                    "there and send it SIGHUP, or copy its directory to this machine and run `hanse site sync {}`",
-                    config->name, node_folder));
-    return;
-  }
-  if (const auto copied = copy_files_to_standby(*config, report); !copied)
-    report.next.push_back(fmt::format("the standby of {} STILL USES THE OLD FILES ({}): hanse site sync {}",
-                                      config->name, copied.error().text, node_folder));
-}
-
 }  // namespace hanse::admin

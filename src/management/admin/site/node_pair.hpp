@@ -11,8 +11,6 @@
 
 namespace hanse::admin {
 
-struct CertificateReport;
-
 // Returns the members whose directories are on this machine, the node's own process first.
 Processes pair_members(const std::string& folder);
 // Returns the member that is not in `folder`, if it is on this machine and its config.ini can be read.
@@ -44,10 +42,5 @@ std::optional<LocalProcess> later_leader(const std::string& folder);
 
 // Keeps all local members from starting while the result lives. Errors: in_use (a member runs), io.
 Result<std::vector<NodeLock>> lock_pair(const std::string& folder);
-
-// Call this after changing a node's config.ini, certificates, lists or group files. It copies them to the standby and
-// sends the standby SIGHUP. If the other member is on another machine, or the copy fails, it adds the operator's next
-// step to `report.next`. Repeating it is harmless.
-void sync_standby(const std::string& node_folder, CertificateReport& report);
 
 }  // namespace hanse::admin

@@ -13,6 +13,7 @@
 #include "access/auth/audit/audit_log.hpp"
 #include "base/text_encoding.hpp"
 #include "management/admin/pki/change_journal.hpp"
+#include "management/admin/pki/reload.hpp"
 #include "management/admin/process/node_process.hpp"
 #include "management/admin/process/process_control.hpp"
 #include "management/admin/site/pair_checks.hpp"
@@ -205,26 +206,6 @@ Result<std::optional<CertificateReport>> resume_site_journal(const std::string& 
 }
 
 }  // namespace
-
-Result<void> SiteChange::edit(const LocalProcess& process, const std::vector<ConfigEdit>& edits) {
-  std::error_code failed;
-  const std::string file = fs::weakly_canonical(process.folder + "/config.ini", failed).string();
-  const auto saved = TRY(read_small_file(file));
-  auto text = TRY(edit_config(saved, file, edits));
-  if (is_node(process.role)) TRY(node::parse_node_config(text, process.folder));
-  else TRY(node::parse_service_config(text, process.folder));
-  files.write(file, std::move(text), static_cast<unsigned>(fs::status(file, failed).permissions() & fs::perms::all));
-  return {};
-}
-
-void reload_process(const LocalProcess& process, CertificateReport& report) {
-  const auto pid = running_process(process.folder);
-  if (pid == kForeignPid)
-    report.next.push_back(
-        fmt::format("{} runs in another container and has NOT been reloaded; send it SIGHUP", process.name));
-  else if (pid && ::kill(*pid, SIGHUP) == 0) report.told.push_back(process.name);
-  else if (pid) report.next.push_back(fmt::format("{} runs as another user: sudo kill -HUP {}", process.name, *pid));
-}
 
 Result<CertificateReport> apply_site_change(Result<SiteChange> change, const std::string& site,
                                             const std::string& command, const Notify& notify) {

@@ -6,10 +6,10 @@
 
 #include <set>
 
-#include "management/admin/chain/config_text.hpp"
 #include "management/admin/notify.hpp"
 #include "management/admin/pki/certificate_files.hpp"
 #include "management/admin/site/site_folder.hpp"
+#include "node/folder/config_edit.hpp"
 
 namespace hanse::admin {
 
@@ -25,13 +25,7 @@ struct SiteChange {
   CertificateReport report;
   // A node marks its databases when it joins or leaves a pair, so putting its files back does not undo either.
   bool adds_standby = false, removes_standby = false;
-
-  // Plans edits of a process's config.ini. Errors: io, and what the process would say of the result.
-  Result<void> edit(const LocalProcess& process, const std::vector<ConfigEdit>& edits);
 };
-
-// Sends SIGHUP to the process if it runs, or notes in `report` that the operator has to.
-void reload_process(const LocalProcess& process, CertificateReport& report);
 
 // Carries out the change as `command`, such as "site add rpc DIR", under the journal of the directory `site`. If a
 // process does not start, the files are put back and the processes that ran before run again.

@@ -146,4 +146,19 @@ Result<Processes> sites_in(const std::string& folder) {
   return all;
 }
 
+// A process keeps node.pid open, which tells its folder.
+std::vector<int> with_services(const std::vector<int>& pids) {
+  std::set<int> all(pids.begin(), pids.end());
+  std::error_code ignored;
+  for (const int pid : pids)
+    for (const auto& entry : fs::directory_iterator(fmt::format("/proc/{}/fd", pid), ignored)) {
+      const fs::path file = fs::read_symlink(entry.path(), ignored);
+      const std::string folder = file.parent_path().string();
+      if (file.filename() != "node.pid" || role_of_folder(folder) != Role::node) continue;
+      for (const LocalProcess& service : processes_of_site(site_of(folder)))
+        if (service.pid != 0 && service.role != Role::node) all.insert(service.pid);
+    }
+  return {all.begin(), all.end()};
+}
+
 }  // namespace hanse::admin

@@ -63,4 +63,7 @@ Result<Processes> processes_in(const std::string& folder);
 // Lists all processes of these nodes' sites. For a service's directory, it lists only that service. Errors: io.
 Result<Processes> sites_in(const std::string& folder);
 
+// Returns these processes and the running services of those that are nodes of a site, each once.
+std::vector<int> with_services(const std::vector<int>& pids);
+
 }  // namespace hanse::admin

@@ -13,6 +13,7 @@
 #include "management/admin/site/service_settings.hpp"
 #include "management/admin/site/site_authority.hpp"
 #include "management/admin/site/site_plans.hpp"
+#include "node/folder/config_edit.hpp"
 #include "os/files.hpp"
 
 namespace hanse::admin {
@@ -34,7 +35,7 @@ void take_site_ports(site::NodeSettings& settings, PortAllocator& ports) {
 
 // The node's config.ini is the last file of a change: should the machine stop before, the node is still an Air node.
 Result<void> put_behind_services(const LocalNode& air, const SiteAuthority& authority, SiteChange& change,
-                                 std::vector<ConfigEdit> edits = {}) {
+                                 std::vector<node::ConfigEdit> edits = {}) {
   TRY(authority.certify(air, change));
   change.stops.push_back(air);
   if (air.pid != 0) change.starts.insert(change.starts.begin(), air);
@@ -50,7 +51,7 @@ Result<void> put_behind_services(const LocalNode& air, const SiteAuthority& auth
                 {"site", "ca", "site/ca.crt"},
                 {"site", "certificate", "site/tls.crt"},
                 {"site", "key", "site/tls.key"}});
-  return change.edit(air, edits);
+  return change.files.edit_config(air, edits);
 }
 
 // The suite is read from the key, because a node that has only requested to join has no genesis yet.
@@ -136,7 +137,7 @@ Result<ServiceConfig> open_executor_ports(std::vector<LocalNode> nodes, PortAllo
     if (settings.executor_port) return Result<void>();
     change.restarts.push_back(one);
     const std::uint16_t port = settings.executor_port.emplace(ports.take(settings.listen_host));
-    return change.edit(one, {{"site", "executor_port", std::to_string(port)}});
+    return change.files.edit_config(one, {{"site", "executor_port", std::to_string(port)}});
   };
   for (LocalNode& one : nodes) TRY(open(one));
   auto service = service_like(nodes, Role::executor);
@@ -173,7 +174,7 @@ Result<void> introduce_node(const std::string& home, const node::NodeConfig& add
   for (const LocalProcess& process : services_in(home)) {
     auto service = TRY(node::load_service_config(process.folder));
     TRY(add_node_to(service, added));
-    std::vector<ConfigEdit> edits{{"site", "nodes", fmt::format("{}", fmt::join(service.nodes, ", "))}};
+    std::vector<node::ConfigEdit> edits{{"site", "nodes", fmt::format("{}", fmt::join(service.nodes, ", "))}};
     if (service.role == Role::gateway) {
       std::uint16_t& port = service.p2p_ports.back();
       if (!change.restarts.empty() || std::ranges::count(service.p2p_ports, port) > 1) {
@@ -185,7 +186,7 @@ Result<void> introduce_node(const std::string& home, const node::NodeConfig& add
     for (const auto& [id, suite] : service.groups)
       edits.push_back({"groups", id, suite == Suite::sm ? "sm" : "standard"});
     TRY(ports.check());
-    TRY(change.edit(process, edits));
+    TRY(change.files.edit_config(process, edits));
     change.restarts.push_back(process);
   }
   return ports.check();

@@ -7,12 +7,14 @@
 #include <future>
 #include <thread>
 
+#include "base/utc_time.hpp"
 #include "keys/certificate_files.hpp"
 #include "management/admin/name_list.hpp"
 #include "management/admin/pki/certificate_files.hpp"
 #include "management/admin/process/node_process.hpp"
 #include "management/admin/site/site_journal.hpp"
 #include "management/admin/site/site_standby.hpp"
+#include "management/admin/site/standby_files.hpp"
 #include "protocol/ports/released_messages.hpp"
 
 namespace hanse::admin {

@@ -10,6 +10,7 @@
 #include "management/admin/site/site_authority.hpp"
 #include "management/admin/site/site_journal.hpp"
 #include "management/admin/site/site_standby.hpp"
+#include "node/folder/config_edit.hpp"
 
 namespace hanse::admin {
 namespace {
@@ -88,10 +89,10 @@ Result<void> make_site(const std::string& node_folder, const SitePlan& plan, Por
   TRY(apply_site_change(plan_split(node_folder, plan, busy)));
   if (!plan.tikv.empty()) {
     SiteChange change;
-    std::vector<ConfigEdit> edits{{"storage", "engine", "tikv"},
+    std::vector<node::ConfigEdit> edits{{"storage", "engine", "tikv"},
                                   {"tikv", "endpoints", fmt::to_string(fmt::join(plan.tikv, ", "))}};
     if (!plan.tikv_keyspace.empty()) edits.push_back({"tikv", "keyspace", plan.tikv_keyspace});
-    TRY(change.edit(process_at(node_folder, Role::node), edits));
+    TRY(change.files.edit_config(process_at(node_folder, Role::node), edits));
     TRY(apply_site_change(std::move(change)));
   }
   for (std::size_t count = plan.count_of(Role::executor); count > 0; --count)

@@ -7,6 +7,7 @@
 #include "management/admin/name_list.hpp"
 #include "management/admin/site/site_authority.hpp"
 #include "management/admin/site/site_standby.hpp"
+#include "node/folder/config_edit.hpp"
 
 namespace hanse::admin {
 namespace {
@@ -21,7 +22,7 @@ Result<void> return_to_air(const LocalNode& pro, const std::string& rpc_file, Si
   if (pro.config.failover.port || !standbys_in(pro.folder).empty())
     return fail(Code::refused, "{0} has a standby; run `hanse site remove {0} {1}` first", pro.folder, kStandbyName);
   const std::vector<net::HostPort> listeners = p2p_listeners(pro.config);
-  std::vector<ConfigEdit> edits{{"p2p", "listen_host", listeners.front().host},
+  std::vector<node::ConfigEdit> edits{{"p2p", "listen_host", listeners.front().host},
                                 {"p2p", "listen_port", std::to_string(listeners.front().port)}};
   for (std::size_t i = 1; i < listeners.size(); ++i) note_lost_address(listeners[i], change);
   if (rpc_file.empty()) {
@@ -45,13 +46,13 @@ Result<void> return_to_air(const LocalNode& pro, const std::string& rpc_file, Si
   if (pro.pid != 0) change.starts.push_back(pro);
   change.retired_folders.push_back(pro.folder + "/site");
   change.report.done.push_back(pro.folder + " is now an Air node, with the same keys and data");
-  return change.edit(pro, edits);
+  return change.files.edit_config(pro, edits);
 }
 
-std::vector<ConfigEdit> edits_without(site::ServiceConfig service, std::size_t place, const LocalNode& leaving,
+std::vector<node::ConfigEdit> edits_without(site::ServiceConfig service, std::size_t place, const LocalNode& leaving,
                                       const std::vector<LocalNode>& nodes) {
   service.nodes.erase(service.nodes.begin() + static_cast<std::ptrdiff_t>(place));
-  std::vector<ConfigEdit> edits{{"site", "nodes", fmt::format("{}", fmt::join(service.nodes, ", "))}};
+  std::vector<node::ConfigEdit> edits{{"site", "nodes", fmt::format("{}", fmt::join(service.nodes, ", "))}};
   if (service.role == Role::gateway) {
     service.p2p_ports.erase(service.p2p_ports.begin() + static_cast<std::ptrdiff_t>(place));
     edits.push_back({"p2p", "listen_port", fmt::format("{}", fmt::join(service.p2p_ports, ", "))});
@@ -72,7 +73,7 @@ Result<void> remove_site_node(const std::vector<LocalNode>& nodes, const LocalNo
     const auto service = TRY(node::load_service_config(process.folder));
     const auto place = place_in_service(service, leaving.config);
     if (!place) continue;
-    TRY(change.edit(process, edits_without(service, *place, leaving, nodes)));
+    TRY(change.files.edit_config(process, edits_without(service, *place, leaving, nodes)));
     change.restarts.push_back(process);
   }
   change.files.remove(fmt::format("{}/site/nodes/{}", home, leaving.name));

@@ -4,22 +4,20 @@
 
 #include <filesystem>
 #include <random>
-#include <ranges>
 
-#include "access/net/tls/tls.hpp"
 #include "base/hex.hpp"
 #include "keys/encryption/encrypted_pem.hpp"
 #include "keys/encryption/node_keys.hpp"
 #include "keys/key_file.hpp"
 #include "keys/pem_file.hpp"
 #include "management/admin/access/policy_holders.hpp"
+#include "management/admin/pki/reload.hpp"
 #include "management/admin/site/pair_checks.hpp"
 #include "management/admin/site/site_authority.hpp"
 #include "management/admin/site/site_health.hpp"
-#include "management/admin/site/standby_channels.hpp"
-#include "node/folder/channel_stores.hpp"
+#include "management/admin/site/standby_files.hpp"
+#include "node/folder/config_edit.hpp"
 #include "node/folder/encrypted_node.hpp"
-#include "node/folder/group_status.hpp"
 #include "node/folder/promotion.hpp"
 #include "os/files.hpp"
 
@@ -28,87 +26,11 @@ namespace {
 
 namespace fs = std::filesystem;
 
-// Returns the standby's copies of the node's files. The standby keeps its own addresses, site files and log settings.
-Result<FileWrites> files_for(const node::NodeConfig& home, const node::NodeConfig& own) {
-  node::NodeConfig config = home;
-  config.folder = own.folder;
-  config.name = own.name;
-  config.site = own.site;
-  config.failover = own.failover;
-  config.failover.etcd_credentials = home.failover.etcd_credentials;
-  config.failover.sync_config = home.failover.sync_config;
-  config.log = own.log;
-  config.rpc.listen_host = own.rpc.listen_host;
-  config.rpc.native_port = own.rpc.native_port;
-  config.rpc.web3_port = own.rpc.web3_port;
-  config.rpc.wasm_port = own.rpc.wasm_port;
-  config.rpc.console_port = own.rpc.console_port;
-
-  std::vector<std::pair<std::string, std::string>> copies;  // from, to
-  // A file outside the node's folder is the operator's to provide on both machines.
-  const auto copy = [&](std::string& path) {
-    const fs::path inside = fs::path(path).lexically_relative(home.folder);
-    if (path.empty() || inside.empty() || *inside.begin() == "..") return;
-    const std::string from = std::exchange(path, (own.folder / inside).string());
-    copies.emplace_back(from, path);
-  };
-  for (const std::string& bundle : {home.gateway.ca_file, served_rpc(home).ca_file, home.rpc.web3_ca_file})
-    if (std::string list = net::revocation_file(bundle); !bundle.empty()) copy(list);
-  // An invalid policy is not copied, so that the standby can still take over with its last valid one.
-  const std::string& policy = home.rpc.access_policy_file;
-  for (const std::string& file : policy_files_inside(policy, home.folder).value_or(std::vector<std::string>()))
-    copies.emplace_back(fs::path(home.folder) / file, fs::path(own.folder) / file);
-  if (const std::string inside = path_inside(policy, home.folder); !inside.empty())
-    config.rpc.access_policy_file = fs::path(own.folder) / inside;
-  for (std::string* path :
-       {&config.gateway.ca_file, &config.gateway.cert_file, &config.gateway.key_file, &config.rpc.ca_file,
-        &config.rpc.cert_file, &config.rpc.key_file, &config.tikv.ca_file, &config.tikv.cert_file,
-        &config.tikv.key_file, &config.console.cert_file, &config.console.key_file, &config.rpc.web3_ca_file,
-        &config.rpc.web3_cert_file, &config.rpc.web3_key_file})
-    copy(*path);
-  node::EtcdCredentials& etcd = config.failover.etcd_credentials;
-  for (std::string* path : {&etcd.ca_file, &etcd.cert_file, &etcd.key_file, &etcd.password_file}) copy(*path);
-  if (node::is_encrypted(home)) copies.emplace_back(node::keys_file_in(home.folder), node::keys_file_in(own.folder));
-  for (node::GroupFolder& group : config.groups) {
-    const std::string from = folder_of(group), to = fmt::format("{}/groups/{}", own.folder, group.id);
-    for (const char* name : {"/genesis", "/node.key", "/status"}) copies.emplace_back(from + name, to + name);
-    group = node::group_in(group.id, to);
-  }
-  const auto channels = TRY(standby_channel_files(home.folder, own.folder));
-  copies.insert(copies.end(), channels.copies.begin(), channels.copies.end());
-
-  FileWrites files;
-  for (const auto& [from, to] : std::map(copies.begin(), copies.end())) {
-    std::error_code none;
-    const fs::file_status status = fs::status(from, none);
-    const auto text = TRY(fs::exists(status) ? read_small_file(from) : Result<std::string>(""));
-    files.push_back({to, text, static_cast<unsigned>(status.permissions() & fs::perms::all)});
-  }
-  files.push_back({node::ChannelFiles{own.folder}.settings_file(), channels.settings, kPublicMode});
-  files.push_back({own.folder + "/config.ini", to_text(std::move(config)), kPublicMode});
-  return files;
-}
-
-Result<void> check_policy_can_be_copied(const node::NodeConfig& home) {
-  if (home.rpc.access_policy_file.empty()) return {};
-  const auto loaded = load_policy(home.rpc.access_policy_file);
-  if (loaded) return {};
-  return fail(loaded.error(), "the standby cannot get the node's access policy: {}", loaded.error().text);
-}
-
 Result<void> write_files_for(const node::NodeConfig& home, const node::NodeConfig& own, SiteChange& change) {
   TRY(check_policy_can_be_copied(home));
   auto files = TRY(files_for(home, own));
   for (FileWrite& file : files) change.files.write_as_is(file.path, std::move(file.text), file.mode);
   return {};
-}
-
-// Reports overwritten lines, because the operator may have edited the standby's config.ini instead of the node's.
-void note_replaced_lines(const node::NodeConfig& own, const std::string& next, CertificateReport& report) {
-  const std::string present = to_text(own);
-  for (const auto line : std::views::split(present, '\n'))
-    if (const std::string_view text(line.begin(), line.end()); !next.contains(fmt::format("{}\n", text)))
-      report.done.push_back(fmt::format("overwrote `{}` in the standby's config.ini with the node's settings", text));
 }
 
 Result<node::NodeConfig> standby_beside(const node::NodeConfig& home, PortAllocator& ports) {
@@ -162,7 +84,7 @@ Result<FileWrites> import_etcd_files(const node::NodeConfig& home, node::EtcdCre
 }
 
 // Keys that are not needed are left out, because older releases reject them.
-void add_optional_failover_keys(const node::NodeConfig& home, std::vector<ConfigEdit>& edits) {
+void add_optional_failover_keys(const node::NodeConfig& home, std::vector<node::ConfigEdit>& edits) {
   const node::EtcdCredentials& etcd = home.failover.etcd_credentials;
   for (const auto& [key, value] : {std::pair{"etcd_ca", path_inside(etcd.ca_file, home.folder)},
                                    {"etcd_certificate", path_inside(etcd.cert_file, home.folder)},
@@ -173,25 +95,11 @@ void add_optional_failover_keys(const node::NodeConfig& home, std::vector<Config
   if (!home.failover.sync_config) edits.push_back({"failover", "sync_config", "no"});
 }
 
-// Fails if either member has left the pair: a standby that continues alone must keep its own files.
-Result<node::NodeConfig> load_paired_standby(const node::NodeConfig& home) {
-  auto own = node::load_node_config(home.folder + "/" + kStandbyName);
-  if (!own || (own->failover.port && home.failover.port)) return own;
-  return fail(Code::refused, "{}/config.ini has no [failover] section, so the two processes are no longer a pair",
-              home.failover.port ? own->folder : home.folder);
-}
-
-// Comments and the order of keys in config.ini do not count.
-bool is_stale_copy(const FileWrite& file, const node::NodeConfig& own) {
-  const bool is_config = file.path == own.folder + "/config.ini";
-  return file.text != (is_config ? to_text(own) : read_small_file(file.path).value_or(""));
-}
-
 // Sets or clears [site] standbys in each service. Services restart one at a time, after the node.
 Result<void> set_service_standbys(const std::string& home, const node::NodeConfig* standby, SiteChange& change) {
   for (const LocalProcess& service : services_in(home)) {
     const auto address = standby ? std::optional(site_address(*standby, service.role)) : std::nullopt;
-    TRY(change.edit(service, {{"site", "standbys", address}}));
+    TRY(change.files.edit_config(service, {{"site", "standbys", address}}));
     change.restarts.push_back(service);
   }
   note_remote_processes(home,
@@ -234,13 +142,13 @@ Result<SiteChange> plan_add_standby(const std::string& folder, const SitePlan& p
       change.files.write_as_is(folder / path_inside(file.path, home.config.folder), file.text, file.mode);
   TRY(authority.certify(standby, change));
   TRY(set_service_standbys(home.folder, &own, change));
-  std::vector<ConfigEdit> edits{
+  std::vector<node::ConfigEdit> edits{
       {"failover", "port", std::to_string(failover.port.value_or(0))},
       {"failover", "peer", dial_address({own.site.listen_host, own.failover.port.value_or(0)})},
       {"failover", "etcd", fmt::format("{}", fmt::join(failover.etcd, ", "))},
       {"failover", "key", failover.key}};
   add_optional_failover_keys(home.config, edits);
-  TRY(change.edit(home, edits));
+  TRY(change.files.edit_config(home, edits));
   if (home.pid != 0) change.starts.push_back(standby);
   change.report.done.push_back(fmt::format("{} is the standby of {}, with metrics port {}", standby.name, home.name,
                                            own.rpc.console_port.value_or(0)));
@@ -270,20 +178,6 @@ Result<SiteChange> plan_sync(const std::string& folder) {
   return change;
 }
 
-Result<void> copy_files_to_standby(const node::NodeConfig& home, CertificateReport& report) {
-  const auto own = TRY(load_paired_standby(home));
-  const auto files = TRY(files_for(home, own));
-  CertificateChange change;
-  for (const FileWrite& file : files)
-    if (is_stale_copy(file, own)) change.write_as_is(file.path, file.text, file.mode);
-  TRY(change.apply({}));
-  report.done.push_back(fmt::format("updated {} with the files of {}", own.folder, home.name));
-  note_replaced_lines(own, files.back().text, report);
-  if (const auto valid = check_policy_can_be_copied(home); !valid) report.next.push_back(valid.error().text);
-  reload_process({own.name, own.folder}, report);
-  return {};
-}
-
 // Only the primary's stores have all votes, so the process that stays must be the primary.
 Result<void> take_out_standby(const LocalNode& home, SiteChange& change) {
   const ProcessHealth health = health_of({home}).front();
@@ -302,22 +196,11 @@ Result<void> take_out_standby(const LocalNode& home, SiteChange& change) {
   change.restarts.push_back(home);
   change.retired_folders.push_back(home.folder + "/" + kStandbyName);
   TRY(set_service_standbys(home.folder, nullptr, change));
-  std::vector<ConfigEdit> edits;
+  std::vector<node::ConfigEdit> edits;
   for (const char* key : {"port", "peer", "etcd", "key", "begins_as", "etcd_ca", "etcd_certificate", "etcd_key",
                           "etcd_user", "etcd_password_file", "sync_config"})
     edits.push_back({"failover", key, std::nullopt});
-  return change.edit(home, edits);
-}
-
-std::vector<std::string> stale_files(const LocalProcess& standby) {
-  const std::string beside = site_of(standby.folder);
-  const auto home = node::load_node_config(beside), own = node::load_node_config(standby.folder);
-  if (!home || !own || role_of_folder(beside) != Role::node) return {};
-  std::vector<std::string> stale;
-  for (const FileWrite& file : files_for(*home, *own).value_or(FileWrites())) {
-    if (is_stale_copy(file, *own)) stale.push_back(fs::path(file.path).lexically_relative(own->folder).string());
-  }
-  return stale;
+  return change.files.edit_config(home, edits);
 }
 
 }  // namespace hanse::admin

@@ -14,10 +14,7 @@ namespace hanse::admin {
 Result<SiteChange> plan_add_standby(const std::string& folder, const SitePlan& plan,
                                     PortAllocator::Busy busy = PortAllocator::Busy::skip);
 Result<SiteChange> plan_sync(const std::string& folder);  // gives the standby the node's present files
-// Writes the files of the local standby that differ from the node's, and sends the standby SIGHUP.
-Result<void> copy_files_to_standby(const node::NodeConfig& home, CertificateReport& report);
 Result<void> take_out_standby(const LocalNode& home, SiteChange& change);
-std::vector<std::string> stale_files(const LocalProcess& standby);  // that differ from those of a node beside it
 
 // site_switch.cpp
 constexpr const char* kSwitchCommand = "site switch DIR";  // as the site's journal names it

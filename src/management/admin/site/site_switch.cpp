@@ -8,6 +8,7 @@
 #include "management/admin/site/site_health.hpp"
 #include "management/admin/site/site_journal.hpp"
 #include "management/admin/site/site_standby.hpp"
+#include "management/admin/site/standby_files.hpp"
 #include "node/folder/promotion.hpp"
 #include "node/process/channels.hpp"
 #include "protocol/ports/released_messages.hpp"

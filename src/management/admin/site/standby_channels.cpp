@@ -5,8 +5,8 @@
 #include <filesystem>
 
 #include "base/config_file.hpp"
-#include "management/admin/chain/config_text.hpp"
 #include "node/folder/channel_stores.hpp"
+#include "node/folder/config_edit.hpp"
 #include "os/files.hpp"
 
 namespace hanse::admin {
@@ -38,7 +38,7 @@ Result<StandbyChannelFiles> standby_channel_files(const std::string& node_folder
   if (!home.has_settings()) return files;
   const std::string saved = TRY(read_small_file(home.settings_file()));
   ConfigFile settings = TRY(ConfigFile::parse(saved, home.settings_file()));
-  std::vector<ConfigEdit> edits;
+  std::vector<node::ConfigEdit> edits;
   for (const std::string& section : settings.sections())
     for (const std::string& key : settings.keys(section)) {
       const std::string value = settings.text_or(section, key, "");
@@ -53,7 +53,7 @@ Result<StandbyChannelFiles> standby_channel_files(const std::string& node_folder
   if (auto own = ConfigFile::load(node::ChannelFiles{standby_folder}.settings_file()))
     if (auto host = own->find("fabric", "listen_host"); host && host != settings.find("fabric", "listen_host"))
       edits.push_back({"fabric", "listen_host", std::move(host)});
-  files.settings = TRY(edit_config(saved, home.settings_file(), edits));
+  files.settings = TRY(node::edit_config(saved, home.settings_file(), edits));
   return files;
 }
 

@@ -144,7 +144,7 @@ Result<PopulationReport> run_population_load(Traffic traffic, PopulationRequest 
       .way = way,
       .batch = load.batch,
       .on_progress = load.on_progress};
-  PopulationReport report = TRY(measure_load(plan, with_services(load.pids), population.notify));
+  PopulationReport report = TRY(measure_load(plan, load.pids, population.notify));
   report_progress(load.on_progress, {"verifying"});
   TRY(verify_load(plan, reserved_in + 1, balances));
   report.description = describe_traffic(traffic, population.accounts);

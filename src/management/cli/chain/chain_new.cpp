@@ -3,6 +3,7 @@
 #include <filesystem>
 
 #include "codec/json_writer.hpp"
+#include "management/admin/chain/new_chain.hpp"
 #include "management/admin/storage/encryption.hpp"
 #include "management/cli/chain/chain_options.hpp"
 #include "management/cli/command.hpp"

@@ -7,6 +7,7 @@
 #include <nlohmann/json.hpp>
 
 #include "crypto/speed.hpp"
+#include "management/admin/site/site_folder.hpp"
 #include "management/bench/bench_run.hpp"
 #include "management/bench/population/run.hpp"
 #include "management/cli/client/rpc_options.hpp"
@@ -115,6 +116,7 @@ struct LoadOptions : LoadRequest {
 
   LoadRequest request(ProgressBar& bar) const {
     LoadRequest load = *this;
+    load.pids = admin::with_services(pids);
     load.on_progress = bar.on_progress();
     for (const std::string& url : url_texts) load.urls.push_back(net::with_environment({url, credentials}));
     return load;

@@ -2,6 +2,7 @@
 // Copyright the Hanse authors
 #include <fmt/ranges.h>
 
+#include "base/utc_time.hpp"
 #include "codec/json_writer.hpp"
 #include "management/admin/governance/quorum_check.hpp"
 #include "management/admin/pki/certificate_trust.hpp"

@@ -6,6 +6,7 @@
 
 #include "base/hex.hpp"
 #include "base/text_encoding.hpp"
+#include "base/utc_time.hpp"
 #include "codec/json_writer.hpp"
 #include "management/admin/pki/certificate_files.hpp"
 #include "management/key_tools/certificate_reports.hpp"

@@ -13,6 +13,7 @@
 #include "crypto/x509/x509_revocation.hpp"
 #include "keys/certificate_files.hpp"
 #include "management/admin/chain/chain_files.hpp"
+#include "management/admin/chain/new_chain.hpp"
 #include "management/admin/chain/new_node.hpp"
 #include "management/admin/chain/test_organisations.hpp"
 #include "management/cli/command.hpp"

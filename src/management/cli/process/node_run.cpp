@@ -1,6 +1,7 @@
 // SPDX-License-Identifier: Apache-2.0
 // Copyright the Hanse authors
 #include "management/admin/process/foreground.hpp"
+#include "management/admin/site/pair_checks.hpp"
 #include "management/cli/command.hpp"
 
 namespace hanse::cli {
@@ -11,7 +12,7 @@ void add_node_run(Commands& commands, Command& node) {
                               "run a node in the foreground; SIGHUP reloads certificates, CAs, revocation lists and "
                               "the [p2p] allow and deny lists, and reopens the log",
                               "hanse node run --dir /tmp/chain/node0",
-                              [folder](Format) { return without_output(run_node(*folder, print_notice)); });
+                              [folder](Format) { return without_output(run_node(*folder, check_member_may_start, print_notice)); });
   app.add_option("--dir", *folder, "node directory containing config.ini")->required();
 }
 

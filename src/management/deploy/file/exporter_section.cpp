@@ -7,6 +7,7 @@
 #include "access/net/address.hpp"
 #include "access/net/client/server_url.hpp"
 #include "management/export/service/config.hpp"
+#include "node/folder/config_edit.hpp"
 
 namespace hanse::deploy {
 namespace {
@@ -83,10 +84,10 @@ void read_source(ProcessDraft& draft, const Deployment& deployment) {
 }
 
 // Returns the edits that point each contract at the operator's copies of its ABI files.
-std::vector<admin::ConfigEdit> local_abi_paths(ProcessDraft& draft) {
+std::vector<node::ConfigEdit> local_abi_paths(ProcessDraft& draft) {
   Section& section = draft.section;
   constexpr std::string_view kSuffix = ".abi";
-  std::vector<admin::ConfigEdit> edits;
+  std::vector<node::ConfigEdit> edits;
   for (const std::string& key : section.keys()) {
     if (!key.starts_with("contract.") || !key.ends_with(kSuffix)) continue;
     std::string paths;
@@ -105,11 +106,11 @@ std::vector<admin::ConfigEdit> local_abi_paths(ProcessDraft& draft) {
 }
 
 Result<exporter::ExportConfig> parse_export_config(const std::string& text,
-                                                   const std::vector<admin::ConfigEdit>& abi_paths) {
+                                                   const std::vector<node::ConfigEdit>& abi_paths) {
   auto file = TRY(ConfigFile::parse(text, exporter::kDefaultConfigPath));
   std::string local = text;
-  for (const admin::ConfigEdit& edit : abi_paths)
-    if (file.find(edit.section, edit.key)) local = admin::set_value(local, edit.section, edit.key, *edit.value);
+  for (const node::ConfigEdit& edit : abi_paths)
+    if (file.find(edit.section, edit.key)) local = node::set_value(local, edit.section, edit.key, *edit.value);
   file = TRY(ConfigFile::parse(local, exporter::kDefaultConfigPath));
   return exporter::read_export_config(file, "");
 }
@@ -121,7 +122,7 @@ Process read_exporter(const Section& section, const Deployment& deployment) {
   draft.set("export", "name", draft.process.name);
   draft.set("export", "monitoring", fmt::format("127.0.0.1:{}", kExporterMetricsPort + draft.port_offset));
   read_source(draft, deployment);
-  const std::vector<admin::ConfigEdit> abi_paths = local_abi_paths(draft);
+  const std::vector<node::ConfigEdit> abi_paths = local_abi_paths(draft);
   const std::string text = build_config(draft, {}, [&](const std::string& candidate) -> Result<void> {
     TRY(parse_export_config(candidate, abi_paths));
     return {};

@@ -10,6 +10,7 @@
 #include "crypto/x509/x509_server.hpp"
 #include "management/deploy/agent/messages.hpp"
 #include "management/deploy/file/fabric_layout.hpp"
+#include "node/folder/config_edit.hpp"
 
 namespace hanse::deploy {
 namespace {
@@ -21,7 +22,7 @@ constexpr std::size_t kChannelNameSizeMax = 200;  // File names add a suffix to 
 struct FabricSetting {
   Section section;
   std::string key;
-  admin::ConfigEdit edit;
+  node::ConfigEdit edit;
 };
 
 // Returns "BankA" for "bank-a".
@@ -56,7 +57,7 @@ std::set<std::string> read_roles(Section& section) {
 
 // `fabric.KEY` sets a key of [fabric], and `fabric.SECTION.KEY` one of another section. The keys of [addresses] contain
 // dots, so the first dot ends the section.
-admin::ConfigEdit edit_for(std::string_view key, std::string value) {
+node::ConfigEdit edit_for(std::string_view key, std::string value) {
   key.remove_prefix(kFabricPrefix.size());
   const std::size_t dot = key.find('.');
   if (dot == key.npos) return {"fabric", std::string(key), std::move(value)};
@@ -69,7 +70,7 @@ void read_fabric_settings(Section& section, bool is_shared, const std::set<std::
   constexpr std::array<std::string_view, 5> kManagedKeys{"msp_id", "msp", "tls_cert", "tls_key", "address"};
   for (const std::string& key : section.keys()) {
     if (!key.starts_with(kFabricPrefix)) continue;
-    admin::ConfigEdit edit = edit_for(key, section.text(key));
+    node::ConfigEdit edit = edit_for(key, section.text(key));
     const bool is_role = edit.section == kPeer || edit.section == kOrderer;
     const bool needs_peer = edit.section == "chaincode" || edit.section == "variables";
     const std::string role = is_role ? edit.section : needs_peer ? kPeer : "";
@@ -83,11 +84,11 @@ void read_fabric_settings(Section& section, bool is_shared, const std::set<std::
   }
 }
 
-std::string fabric_text(std::vector<admin::ConfigEdit> edits, const std::vector<FabricSetting>& settings,
+std::string fabric_text(std::vector<node::ConfigEdit> edits, const std::vector<FabricSetting>& settings,
                         const FabricSetting* omitted = nullptr) {
   for (const FabricSetting& setting : settings)
     if (&setting != omitted) edits.push_back(setting.edit);
-  return admin::edit_config("# Written by `hanse deploy`. Edit deploy.ini instead.\n", "", edits).value_or("");
+  return node::edit_config("# Written by `hanse deploy`. Edit deploy.ini instead.\n", "", edits).value_or("");
 }
 
 // Returns why the text is invalid, without the location in a file that does not exist yet, or an empty string.
@@ -98,7 +99,7 @@ std::string fabric_error(const std::string& text) {
   return summary.error().text.substr(at == std::string::npos ? 0 : at + 2);
 }
 
-void reject_invalid_setting(ProcessDraft& node, const std::vector<admin::ConfigEdit>& defaults,
+void reject_invalid_setting(ProcessDraft& node, const std::vector<node::ConfigEdit>& defaults,
                             std::vector<FabricSetting>& settings) {
   const std::string reason = fabric_error(fabric_text(defaults, settings));
   for (FabricSetting& setting : settings)
@@ -118,7 +119,7 @@ std::vector<std::string> tls_hosts(Section& section, const std::string& address)
 }
 
 void add_role(ProcessDraft& node, const std::string& role, const Deployment& deployment,
-              std::vector<admin::ConfigEdit>& defaults) {
+              std::vector<node::ConfigEdit>& defaults) {
   Process& process = node.process;
   CertificateSpec signing = signing_certificate(role), tls = tls_certificate(role);
   signing.name = tls.name = deployment.organisation + "-" + process.name;
@@ -201,7 +202,7 @@ void add_fabric_roles(ProcessDraft& node, Section settings, const Deployment& de
   read_fabric_settings(node.section, false, roles, given);
   const Host* host = deployment.find_host(node.process.host);
   if (roles.empty() || host == nullptr) return;
-  std::vector<admin::ConfigEdit> defaults{{"fabric", "listen_host", host->address.contains(':') ? "::" : "0.0.0.0"}};
+  std::vector<node::ConfigEdit> defaults{{"fabric", "listen_host", host->address.contains(':') ? "::" : "0.0.0.0"}};
   for (const std::string& role : roles) add_role(node, role, deployment, defaults);
   const auto summary = fabric::summarise_settings(fabric_text(defaults, given));
   if (!summary) {

@@ -8,6 +8,7 @@
 #include "access/rpc/access_config.hpp"
 #include "management/admin/pki/web3_certificates.hpp"
 #include "management/deploy/file/fabric_section.hpp"
+#include "node/folder/config_edit.hpp"
 
 namespace hanse::deploy {
 namespace {
@@ -18,7 +19,7 @@ constexpr std::size_t kSettingCountMax = 200;
 struct Setting {
   Section section;
   std::string key;
-  admin::ConfigEdit edit;
+  node::ConfigEdit edit;
 };
 
 void read_files(Section& section, Process& process) {
@@ -47,11 +48,11 @@ std::vector<Setting> read_settings(std::vector<Section> sections) {
   return settings;
 }
 
-std::string config_text(std::vector<admin::ConfigEdit> edits, const std::vector<Setting>& settings,
+std::string config_text(std::vector<node::ConfigEdit> edits, const std::vector<Setting>& settings,
                         const Setting* omitted = nullptr) {
   for (const Setting& setting : settings)
     if (&setting != omitted) edits.push_back(setting.edit);
-  return admin::edit_config("# Written by `hanse deploy`. Edit deploy.ini instead.\n", "", edits).value_or("");
+  return node::edit_config("# Written by `hanse deploy`. Edit deploy.ini instead.\n", "", edits).value_or("");
 }
 
 // Removes "DIR/config.ini:12: " from the start of an error, because that file does not exist yet.

@@ -6,9 +6,9 @@
 
 #include <functional>
 
-#include "management/admin/chain/config_text.hpp"
 #include "management/deploy/file/deployment.hpp"
 #include "management/deploy/file/section.hpp"
+#include "node/folder/config_edit.hpp"
 
 namespace hanse::rpc {
 struct RpcConfig;
@@ -21,7 +21,7 @@ struct ProcessDraft {
   Section section;
   Process process;
   std::uint16_t port_offset = 0;
-  std::vector<admin::ConfigEdit> defaults = {};  // The user's settings override them.
+  std::vector<node::ConfigEdit> defaults = {};  // The user's settings override them.
 
   void set(std::string config_section, std::string key, std::string value);
   // Sets a port, shifted by `port_offset`.

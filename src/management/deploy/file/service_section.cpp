@@ -8,6 +8,7 @@
 #include "access/net/client/server_url.hpp"
 #include "management/admin/site/service_settings.hpp"
 #include "management/admin/site/site_addresses.hpp"
+#include "node/folder/config_edit.hpp"
 
 namespace hanse::deploy {
 namespace {
@@ -139,10 +140,10 @@ void move_to_host(site::ServiceConfig& service, const std::string& address) {
 }
 
 // Only keys that differ from their defaults are written, so that the file also suits other releases.
-std::vector<admin::ConfigEdit> edits_for(const site::ServiceConfig& service) {
+std::vector<node::ConfigEdit> edits_for(const site::ServiceConfig& service) {
   auto wanted = ConfigFile::parse(node::to_text(service), kConfigFile);
   auto defaults = ConfigFile::parse(node::to_text(site::ServiceConfig{.role = service.role}), kConfigFile);
-  std::vector<admin::ConfigEdit> edits;
+  std::vector<node::ConfigEdit> edits;
   if (!wanted || !defaults) return edits;
   for (const std::string& section : wanted->sections())
     for (const std::string& key : wanted->keys(section))
@@ -160,7 +161,7 @@ void inherit_settings(ProcessDraft& draft, const Process& node, const node::Node
   if (draft.process.host != node.host) move_to_host(service, address_of_host(draft.process, deployment));
   if (service.role == site::Role::rpc)
     for (const admin::GroupPlan& group : deployment.chain.groups) service.groups.emplace_back(group.id, group.suite);
-  const std::vector<admin::ConfigEdit> inherited = edits_for(service);
+  const std::vector<node::ConfigEdit> inherited = edits_for(service);
   draft.defaults.insert(draft.defaults.begin(), inherited.begin(), inherited.end());
   if (service.role == site::Role::gateway) draft.set_port("p2p", "listen_port", config.gateway.listen_port);
   if (const auto port = service.rpc.native_port) draft.set_port("rpc", "native_port", *port);
@@ -194,10 +195,10 @@ void finish_service(ProcessDraft& draft, Process& node, const node::NodeConfig& 
 }
 
 void close_client_ports(Process& node, std::uint16_t agent_port) {
-  const std::vector<admin::ConfigEdit> edits{
+  const std::vector<node::ConfigEdit> edits{
       {"rpc", "native_port", std::to_string(agent_port)}, {"rpc", "web3_port", {}}, {"rpc", "wasm_port", {}}};
   std::string& text = node.files[kConfigFile];
-  text = admin::edit_config(text, kConfigFile, edits).value_or(text);
+  text = node::edit_config(text, kConfigFile, edits).value_or(text);
   std::erase_if(node.ports,
                 [](const Port& port) { return port.purpose == "rpc.web3_port" || port.purpose == "rpc.wasm_port"; });
   for (Port& port : node.ports)

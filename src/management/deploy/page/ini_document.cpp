@@ -7,7 +7,7 @@
 
 #include "base/config_file.hpp"
 #include "base/text_encoding.hpp"
-#include "management/admin/chain/config_text.hpp"
+#include "node/folder/config_edit.hpp"
 
 namespace hanse::deploy::page {
 namespace {
@@ -71,7 +71,7 @@ bool is_commented_out(const IniLine& line, std::string_view key) {
 Result<IniDocument> IniDocument::parse(std::string_view saved, const std::string& name) {
   std::string converted;
   if (saved.substr(0, 2).contains('\0') || saved.starts_with("\xff\xfe") || saved.starts_with("\xfe\xff")) {
-    converted = TRY(admin::edit_config(saved, name, {}));
+    converted = TRY(node::edit_config(saved, name, {}));
     saved = converted;
   }
   IniDocument document;

@@ -9,12 +9,13 @@
 
 #include "base/config_file.hpp"
 #include "base/text_encoding.hpp"
+#include "base/utc_time.hpp"
 #include "crypto/x509/x509_revocation.hpp"
 #include "crypto/x509/x509_server.hpp"
-#include "management/admin/chain/config_text.hpp"
 #include "management/admin/pki/certificate_files.hpp"
 #include "management/deploy/file/fabric_layout.hpp"
 #include "management/deploy/plan/site_steps.hpp"
+#include "node/folder/config_edit.hpp"
 
 namespace hanse::deploy {
 namespace {
@@ -59,14 +60,14 @@ void add_chain_files(const Context& context, const Process& node, const admin::I
   peers.merge(
       transitional_peers(context, node, peers_in(current.contains(kConfigFile) ? current.at(kConfigFile) : "")));
   for (const std::string& own : node.p2p_addresses) peers.erase(own);
-  files[kConfigFile] = admin::set_value(files[kConfigFile], "p2p", "peers", fmt::format("{}", fmt::join(peers, ", ")));
+  files[kConfigFile] = node::set_value(files[kConfigFile], "p2p", "peers", fmt::format("{}", fmt::join(peers, ", ")));
 }
 
 // Releases without an agent reject these keys, which every generated config.ini has.
 std::string without_newer_keys(const std::string& config) {
-  const std::vector<admin::ConfigEdit> edits{
+  const std::vector<node::ConfigEdit> edits{
       {"rpc", "remote_clients", {}}, {"rpc", "allowed_origins", {}}, {"rpc", "allowed_hosts", {}}};
-  return admin::edit_config(config, kConfigFile, edits).value_or(config);
+  return node::edit_config(config, kConfigFile, edits).value_or(config);
 }
 
 void compare_settings(const std::string& current, const std::string& wanted, FileChanges& changes) {
@@ -112,7 +113,7 @@ std::string reason_to_issue(const Context& context, const ProcessState& state, c
   const std::int64_t renew_at_s = certificate->valid_until_s - context.deployment.renew_days * kSecondsPerDay;
   if (context.options.now_ms / 1000 >= renew_at_s &&
       certificate->valid_until_s + kSecondsPerDay < authority->valid_until_s)
-    return "its expiry date is " + admin::date_of(certificate->valid_until_s);
+    return "its expiry date is " + date_of(certificate->valid_until_s);
   // Renewing would certify the revoked key again, so the operator has to delete the key first.
   const auto lists = x509::keep_lists_of(context.local.authorities.at(spec.authority), context.local.revocation_lists);
   return is_revoked(*certificate, lists.value_or("")) ? "it is revoked" : "";

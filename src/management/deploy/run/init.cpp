@@ -5,10 +5,10 @@
 #include <filesystem>
 
 #include "base/text_encoding.hpp"
-#include "management/admin/chain/config_text.hpp"
 #include "management/admin/chain/consortium.hpp"
 #include "management/deploy/file/deployment_file.hpp"
 #include "management/deploy/run/organisation_directory.hpp"
+#include "node/folder/config_edit.hpp"
 #include "node/folder/paths.hpp"
 #include "os/files.hpp"
 
@@ -74,7 +74,7 @@ Result<std::string> init_deployment(const InitRequest& request) {
 
 Result<void> set_release(const std::string& file, const std::string& release) {
   const auto saved = TRY(read_small_file(file));
-  const auto text = TRY(admin::edit_config(
+  const auto text = TRY(node::edit_config(
       saved, file,
       {{"deployment", "release", printable(absolute_path(release))}, {"deployment", "release_sha256", {}}}));
   const auto deployment = TRY(load_deployment_text(text, file));

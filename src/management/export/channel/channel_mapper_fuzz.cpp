@@ -2,6 +2,7 @@
 // Copyright the Hanse authors
 // Any transaction must give rows that the sinks accept.
 #include "base/check.hpp"
+#include "base/clean_text.hpp"
 #include "base/fuzz_target.hpp"
 #include "management/export/channel/portable_json.hpp"
 #include "management/export/channel/test_blocks.hpp"

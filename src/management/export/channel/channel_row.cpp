@@ -4,6 +4,7 @@
 
 #include <ranges>
 
+#include "base/clean_text.hpp"
 #include "base/hex.hpp"
 #include "codec/json_writer.hpp"
 #include "management/export/channel/portable_json.hpp"

@@ -5,6 +5,7 @@
 #include <nlohmann/json.hpp>
 #include <set>
 
+#include "base/clean_text.hpp"
 #include "management/export/model/values.hpp"
 
 namespace hanse::exporter {

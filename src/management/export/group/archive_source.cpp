@@ -5,6 +5,7 @@
 #include <filesystem>
 #include <fstream>
 
+#include "codec/tars.hpp"
 #include "keys/encryption/file_stream.hpp"
 #include "management/export/group/sources.hpp"
 #include "node/archive/files.hpp"

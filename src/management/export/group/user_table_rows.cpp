@@ -2,6 +2,7 @@
 // Copyright the Hanse authors
 #include "management/export/group/user_table_rows.hpp"
 
+#include "base/clean_text.hpp"
 #include "base/hex.hpp"
 #include "codec/json_writer.hpp"
 #include "management/export/model/values.hpp"

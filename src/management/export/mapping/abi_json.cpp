@@ -4,9 +4,9 @@
 
 #include <nlohmann/json.hpp>
 
+#include "base/clean_text.hpp"
 #include "base/text_encoding.hpp"
 #include "codec/json_writer.hpp"
-#include "management/export/model/values.hpp"
 
 namespace hanse::exporter::mapping {
 namespace {

@@ -2,6 +2,7 @@
 // Copyright the Hanse authors
 #include <nlohmann/json.hpp>
 
+#include "base/clean_text.hpp"
 #include "base/fuzz_target.hpp"
 #include "management/export/mapping/abi_json.hpp"
 #include "management/export/mapping/test_chain.hpp"

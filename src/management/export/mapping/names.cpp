@@ -4,6 +4,7 @@
 
 #include <bit>
 
+#include "base/clean_text.hpp"
 #include "base/hex.hpp"
 #include "crypto/suite.hpp"
 #include "management/export/model/table.hpp"

@@ -3,6 +3,7 @@
 #include "management/export/mapping/row_writer.hpp"
 
 #include "base/check.hpp"
+#include "base/clean_text.hpp"
 #include "codec/json_writer.hpp"
 #include "management/export/model/values.hpp"
 

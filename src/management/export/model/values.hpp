@@ -12,11 +12,6 @@ namespace hanse::exporter {
 
 constexpr std::int64_t kTimestampMsMax = 253'402'300'799'999;  // the end of the year 9999
 
-// Returns true if the bytes are valid UTF-8 without NUL.
-bool is_clean_text(std::string_view bytes);
-// Replaces NUL and each invalid UTF-8 sequence with U+FFFD. It delimits sequences as the WHATWG Encoding Standard does.
-std::string clean_text(std::string_view bytes);
-
 // Appends a time between 0 and kTimestampMsMax in the form 2026-01-31T23:59:59.999Z.
 void append_timestamp(std::string& out, std::int64_t time_ms);
 // Reverses append_timestamp().

@@ -4,6 +4,7 @@
 
 #include <nlohmann/json.hpp>
 
+#include "base/clean_text.hpp"
 #include "base/hex.hpp"
 #include "base/parse_int.hpp"
 #include "codec/json_writer.hpp"

@@ -4,6 +4,7 @@
 
 #include <simdjson.h>
 
+#include "base/clean_text.hpp"
 #include "base/hex.hpp"
 #include "base/lower_case.hpp"
 #include "base/text_encoding.hpp"
@@ -80,7 +81,7 @@ void decode_padded_text(std::string& value) {
   while (text.ends_with('\0')) text.remove_suffix(1);
   while (text.starts_with('\0')) text.remove_prefix(1);
   std::string buffer;
-  if (exporter::is_clean_text(text)) value = clean_cell(text, buffer);
+  if (is_clean_text(text)) value = clean_cell(text, buffer);
 }
 
 }  // namespace
