@@ -49,7 +49,7 @@ function filesThatDefineTheFormat(program) {
 function entryFor(chain, accounts) {
   const settings = readFileSync(join(groupDirectory(chain, 0), 'genesis'), 'utf8').replace(/^(node\.\d+|timestamp_ms) =.*/gm, '');
   const hash = createHash('sha256').update(settings);
-  const contract = join(root, 'src/management/bench/population/contract_code.hpp');
+  const contract = join(root, 'src/client/bench/population/contract_code.hpp');
   for (const file of [contract, ...filesThatDefineTheFormat(chain.program)]) hash.update(readFileSync(file));
   return join(cache, `state-${accounts}-${hash.digest('hex').slice(0, 16)}`);
 }

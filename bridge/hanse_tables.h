@@ -1,6 +1,6 @@
 /* SPDX-License-Identifier: Apache-2.0
  * Copyright the Hanse authors
- * File formats for src/management/tabular: text encodings, Excel workbooks, ZIP archives and Parquet.
+ * File formats for src/apps/tabular: text encodings, Excel workbooks, ZIP archives and Parquet.
  *
  * Functions that return int return a TABLES_* status, and catch panics. Use a handle from one thread at a time.
  * Returned data belongs to the handle and is valid until the next call with that handle. */

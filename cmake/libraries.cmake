@@ -71,7 +71,7 @@ find_path(LDAP_HEADERS ldap.h REQUIRED)                               # libldap-
 # Only the headers of the SQL clients: `hanse export` loads the libraries at run time. mysql.h defines many short macros.
 find_file(LIBPQ_HEADER postgresql/libpq-fe.h REQUIRED)                # libpq-dev
 find_file(MARIADB_HEADER mariadb/mysql.h REQUIRED)                    # libmariadb-dev
-set_source_files_properties(src/management/export/sql/mysql.cpp PROPERTIES SKIP_UNITY_BUILD_INCLUSION ON)
+set_source_files_properties(src/apps/export/sql/mysql.cpp PROPERTIES SKIP_UNITY_BUILD_INCLUSION ON)
 
 # For Fabric's protocols and files. Their archives: packages then need no further library.
 find_library(NGHTTP2_ARCHIVE libnghttp2.a REQUIRED)                   # libnghttp2-dev

@@ -13,10 +13,10 @@ add_test(NAME tools/test_isolation COMMAND node ${CMAKE_SOURCE_DIR}/tests/e2e/ha
 
 # Sanitizers bring their own allocator.
 if(CMAKE_BUILD_TYPE STREQUAL "Release")
-  add_executable(allocator_test src/node/process/allocator_test_main.cpp src/node/process/allocator.cpp)
+  add_executable(allocator_test src/server/process/allocator_test_main.cpp src/server/process/allocator.cpp)
   target_include_directories(allocator_test PRIVATE src)
   target_link_libraries(allocator_test PRIVATE PkgConfig::jemalloc fmt::fmt Threads::Threads)
-  add_test(NAME node/process/allocator COMMAND allocator_test)
+  add_test(NAME server/process/allocator COMMAND allocator_test)
 endif()
 
 # The contract library: unit, fuzz and invariant tests, then the linters.

@@ -1,7 +1,7 @@
 // SPDX-License-Identifier: Apache-2.0
 // Copyright the Hanse authors
 // The contracts of `hanse bench run`. They have no access control and are for benchmarks only. After a change, run
-// `./dev accept bench --write` to compile them into src/management/bench/population/contract_code.hpp.
+// `./dev accept bench --write` to compile them into src/client/bench/population/contract_code.hpp.
 pragma solidity ^0.8.24;
 
 import {BenchToken} from "./BenchToken.sol";

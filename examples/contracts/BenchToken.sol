@@ -1,7 +1,7 @@
 // SPDX-License-Identifier: Apache-2.0
 // Copyright the Hanse authors
 // The ERC-20 token that `hanse bench erc20` deploys: the standard's functions and events, checks as OpenZeppelin makes
-// them, and a constructor that gives every holder the same balance. Compiled into src/management/bench/bench_erc20.hpp.
+// them, and a constructor that gives every holder the same balance. Compiled into src/client/bench/bench_erc20.hpp.
 pragma solidity ^0.8.24;
 
 contract BenchToken {

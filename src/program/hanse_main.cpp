@@ -4,7 +4,7 @@
 
 #include "computing/trace_process/serve.hpp"
 #include "keys/device/pkcs11_pin.hpp"
-#include "management/cli/command.hpp"
+#include "cli/command.hpp"
 
 int main(int argc, char** argv) {
   using namespace hanse::cli;

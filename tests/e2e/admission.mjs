@@ -124,7 +124,7 @@ async function floods(chain) {
   await others('1,500 connections');
   sockets.splice(0).forEach(socket => socket.destroy());
   await sleep(300);
-  flood(400, web3, 'POST / HTTP/1.1\r\nA: ');      // slow writers; that they are closed in time is a test of access/net
+  flood(400, web3, 'POST / HTTP/1.1\r\nA: ');      // slow writers; that they are closed in time is a test of net
   await others('400 heads that never end');
   sockets.splice(0).forEach(socket => socket.destroy());
   await sleep(300);

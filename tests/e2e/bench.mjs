@@ -11,7 +11,7 @@ import { accept, accounts, ethers, root, rpc } from './harness/chain.mjs';
 import { runSolc } from './harness/solc.mjs';
 import { scenario } from './harness/runner.mjs';
 
-const kHeader = join(root, 'src/management/bench/population/contract_code.hpp');
+const kHeader = join(root, 'src/client/bench/population/contract_code.hpp');
 
 // Returns the text that the header must have.
 function compileHeader() {

@@ -12,7 +12,7 @@
 
 #include "access/amop/peer_message.hpp"
 #include "access/amop/router.hpp"
-#include "access/net/io.hpp"
+#include "net/io.hpp"
 #include "base/hex.hpp"
 #include "codec/tars.hpp"
 #include "crypto/suite.hpp"

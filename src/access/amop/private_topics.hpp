@@ -11,7 +11,7 @@
 #include "access/amop/access_list.hpp"
 #include "access/amop/message.hpp"
 #include "access/amop/subscriptions.hpp"
-#include "access/net/rate_limit.hpp"
+#include "net/rate_limit.hpp"
 
 namespace hanse::amop {
 

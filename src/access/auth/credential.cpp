@@ -5,9 +5,9 @@
 #include <algorithm>
 
 #include "access/auth/policy/policy.hpp"
-#include "access/net/http/origin_policy.hpp"
-#include "access/net/http/proxy_fields.hpp"
-#include "access/net/tls/tls.hpp"
+#include "net/http/origin_policy.hpp"
+#include "net/http/proxy_fields.hpp"
+#include "net/tls/tls.hpp"
 #include "base/base64.hpp"
 #include "base/text_encoding.hpp"
 

@@ -5,7 +5,7 @@
 
 #include <span>
 
-#include "access/net/http/http_message.hpp"
+#include "net/http/http_message.hpp"
 
 namespace hanse::auth {
 

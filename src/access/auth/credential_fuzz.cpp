@@ -1,7 +1,7 @@
 // SPDX-License-Identifier: Apache-2.0
 // Copyright the Hanse authors
 #include "access/auth/credential.hpp"
-#include "access/net/http/http_parse.hpp"
+#include "net/http/http_parse.hpp"
 #include "base/fuzz_target.hpp"
 
 namespace hanse::auth {

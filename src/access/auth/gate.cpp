@@ -8,7 +8,7 @@
 #include "access/auth/directory.hpp"
 #include "access/auth/policy/policy_file.hpp"
 #include "access/auth/tokens/issuers.hpp"
-#include "access/net/io.hpp"
+#include "net/io.hpp"
 #include "base/hex.hpp"
 #include "base/utc_time.hpp"
 

@@ -8,7 +8,7 @@
 
 #include "access/auth/audit/audit_search.hpp"
 #include "access/auth/policy/api_key.hpp"
-#include "access/net/tls/tls.hpp"
+#include "net/tls/tls.hpp"
 #include "base/base64.hpp"
 #include "base/temporary_folder.hpp"
 

@@ -14,7 +14,7 @@
 
 #include "access/gateway/gateway_config.hpp"
 #include "access/gateway/hello.hpp"
-#include "access/net/io.hpp"
+#include "net/io.hpp"
 #include "base/bytes.hpp"
 #include "base/log.hpp"
 #include "base/metrics.hpp"

@@ -11,7 +11,7 @@
 #include <string>
 #include <vector>
 
-#include "access/net/tls/tls.hpp"
+#include "net/tls/tls.hpp"
 #include "access/port/reply.hpp"
 #include "protocol/types.hpp"
 

@@ -4,7 +4,7 @@
 #include <gtest/gtest.h>
 
 #include "access/gateway/test_impostor.hpp"
-#include "access/net/raw_client.hpp"
+#include "net/raw_client.hpp"
 
 namespace hanse::gateway {
 namespace {

@@ -5,8 +5,8 @@
 #include <chrono>
 #include <future>
 
-#include "access/net/address.hpp"
-#include "access/net/link/link.hpp"
+#include "net/address.hpp"
+#include "net/link/link.hpp"
 
 namespace hanse::gateway {
 namespace {

@@ -9,7 +9,7 @@
 #include <string_view>
 #include <utility>
 
-#include "access/net/rate_limit.hpp"
+#include "net/rate_limit.hpp"
 
 namespace hanse::gateway {
 

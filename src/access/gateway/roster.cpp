@@ -4,7 +4,7 @@
 
 #include <random>
 
-#include "access/net/address.hpp"
+#include "net/address.hpp"
 #include "base/cores.hpp"
 #include "protocol/ports/released_messages.hpp"
 

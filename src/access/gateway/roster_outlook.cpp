@@ -2,7 +2,7 @@
 // Copyright the Hanse authors
 // A gateway's reports about its peers, for operators and clients.
 #include "access/gateway/roster.hpp"
-#include "access/net/address.hpp"
+#include "net/address.hpp"
 
 namespace hanse::gateway {
 namespace {

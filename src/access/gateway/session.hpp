@@ -16,8 +16,8 @@
 #include <set>
 
 #include "access/gateway/admission.hpp"
-#include "access/net/link/link.hpp"
-#include "access/net/rate_limit.hpp"
+#include "net/link/link.hpp"
+#include "net/rate_limit.hpp"
 
 namespace hanse::gateway {
 

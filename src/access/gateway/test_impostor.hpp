@@ -5,7 +5,7 @@
 
 #include "access/gateway/admission.hpp"
 #include "access/gateway/test_nodes.hpp"
-#include "access/net/link/link.hpp"
+#include "net/link/link.hpp"
 
 namespace hanse::gateway {
 

@@ -11,7 +11,7 @@
 #include <sstream>
 
 #include "access/gateway/gateway.hpp"
-#include "access/net/tls/test_certificates.hpp"
+#include "net/tls/test_certificates.hpp"
 
 namespace hanse::gateway {
 

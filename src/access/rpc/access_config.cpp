@@ -3,7 +3,7 @@
 #include "access/rpc/access_config.hpp"
 
 #include "access/auth/policy/policy_file.hpp"
-#include "access/net/client/server_url.hpp"
+#include "net/client/server_url.hpp"
 #include "access/rpc/facades.hpp"
 
 namespace hanse::rpc {

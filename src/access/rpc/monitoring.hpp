@@ -14,7 +14,7 @@
 #include <memory>
 #include <vector>
 
-#include "access/net/http/http_server.hpp"
+#include "net/http/http_server.hpp"
 #include "access/rpc/server.hpp"
 #include "base/metrics.hpp"
 

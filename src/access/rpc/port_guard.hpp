@@ -8,7 +8,7 @@
 #include <mutex>
 
 #include "access/auth/gate.hpp"
-#include "access/net/http/http_server.hpp"
+#include "net/http/http_server.hpp"
 
 namespace hanse::rpc {
 

@@ -9,9 +9,9 @@
 #include <string>
 #include <vector>
 
-#include "access/net/http/origin_policy.hpp"
-#include "access/net/http/plain.hpp"
-#include "access/net/tls/tls.hpp"
+#include "net/http/origin_policy.hpp"
+#include "net/http/plain.hpp"
+#include "net/tls/tls.hpp"
 #include "access/rpc/version.hpp"
 
 namespace hanse::rpc {

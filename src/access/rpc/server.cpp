@@ -5,7 +5,7 @@
 #include <algorithm>
 #include <future>
 
-#include "access/net/rate_limit.hpp"
+#include "net/rate_limit.hpp"
 #include "access/port/call_id.hpp"
 #include "access/rpc/facades.hpp"
 #include "access/rpc/fisco/long_request.hpp"

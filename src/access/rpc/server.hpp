@@ -18,7 +18,7 @@
 
 #include "access/amop/amop.hpp"
 #include "access/gateway/gateway.hpp"
-#include "access/net/http/http_server.hpp"
+#include "net/http/http_server.hpp"
 #include "access/port/caller.hpp"
 #include "access/rpc/client_traffic.hpp"
 #include "access/rpc/rpc_config.hpp"

@@ -4,8 +4,8 @@
 
 #include <gtest/gtest.h>
 
-#include "access/net/http/http_client.hpp"
-#include "access/net/raw_client.hpp"
+#include "net/http/http_client.hpp"
+#include "net/raw_client.hpp"
 #include "access/rpc/ask_test_node.hpp"
 #include "access/rpc/fisco/wire_message.hpp"
 

@@ -11,7 +11,7 @@
 
 #include "access/amop/access_list.hpp"
 #include "access/amop/message.hpp"
-#include "access/net/websocket/web_socket_client.hpp"
+#include "net/websocket/web_socket_client.hpp"
 #include "access/rpc/fisco/wire_message.hpp"
 
 namespace hanse::sdk {

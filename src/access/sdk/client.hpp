@@ -10,7 +10,7 @@
 #include <string>
 #include <string_view>
 
-#include "access/net/client/server_url.hpp"
+#include "net/client/server_url.hpp"
 #include "base/result.hpp"
 #include "protocol/block.hpp"
 

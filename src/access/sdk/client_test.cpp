@@ -4,7 +4,7 @@
 
 #include <gtest/gtest.h>
 
-#include "access/net/http/http_server.hpp"
+#include "net/http/http_server.hpp"
 #include "access/sdk/jsonrpc_text.hpp"
 #include "base/check.hpp"
 

@@ -4,7 +4,7 @@
 
 #include <algorithm>
 
-#include "access/net/client/credential_settings.hpp"
+#include "net/client/credential_settings.hpp"
 #include "access/sdk/jsonrpc_text.hpp"
 #include "base/parse_int.hpp"
 #include "base/text_encoding.hpp"

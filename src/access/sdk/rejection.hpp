@@ -6,8 +6,8 @@
 #include <chrono>
 #include <optional>
 
-#include "access/net/client/endpoint.hpp"
-#include "access/net/http/http_message.hpp"
+#include "net/client/endpoint.hpp"
+#include "net/http/http_message.hpp"
 
 namespace hanse::sdk {
 

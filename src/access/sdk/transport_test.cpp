@@ -6,7 +6,7 @@
 
 #include <fstream>
 
-#include "access/net/http/http_server.hpp"
+#include "net/http/http_server.hpp"
 #include "access/sdk/client.hpp"
 #include "base/temporary_folder.hpp"
 

@@ -7,7 +7,7 @@
 #include "access/amop/broker.hpp"
 #include "access/auth/policy/policy_files.hpp"
 #include "access/gateway/gateway.hpp"
-#include "access/net/http/http_server.hpp"
+#include "net/http/http_server.hpp"
 #include "access/port/balancer.hpp"
 
 namespace hanse::site {

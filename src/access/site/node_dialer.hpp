@@ -6,7 +6,7 @@
 
 #include <condition_variable>
 
-#include "access/net/address.hpp"
+#include "net/address.hpp"
 #include "access/site/site_link.hpp"
 
 namespace hanse::site {

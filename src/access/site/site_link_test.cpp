@@ -6,7 +6,7 @@
 
 #include <future>
 
-#include "access/net/tls/test_certificates.hpp"
+#include "net/tls/test_certificates.hpp"
 #include "access/site/node_dialer.hpp"
 #include "access/site/rpc_hub.hpp"
 #include "access/site/service_listener.hpp"

@@ -4,7 +4,7 @@
 
 #include <charconv>
 
-#include "access/net/http/http_message.hpp"
+#include "net/http/http_message.hpp"
 #include "base/base64.hpp"
 #include "base/percent_coding.hpp"
 #include "base/utc_time.hpp"

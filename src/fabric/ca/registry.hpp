@@ -5,7 +5,7 @@
 #pragma once
 
 #include "fabric/ca/records.hpp"
-#include "storage/sqlite/statements.hpp"
+#include "sqlite/statements.hpp"
 
 namespace hanse::fabric::ca {
 

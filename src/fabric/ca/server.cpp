@@ -4,7 +4,7 @@
 
 #include <thread>
 
-#include "access/net/address.hpp"
+#include "net/address.hpp"
 #include "base/utc_time.hpp"
 #include "fabric/ca/pseudonyms.hpp"
 #include "keys/pem_file.hpp"

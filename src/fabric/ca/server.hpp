@@ -7,7 +7,7 @@
 
 #include <atomic>
 
-#include "access/net/http/http_server.hpp"
+#include "net/http/http_server.hpp"
 #include "fabric/ca/authority.hpp"
 
 namespace hanse::fabric::ca {

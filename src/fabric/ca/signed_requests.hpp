@@ -3,7 +3,7 @@
 // Parses and verifies what clients sign: certificate requests (PKCS#10) and authorization tokens. Thread-safe.
 #pragma once
 
-#include "access/net/http/http_message.hpp"
+#include "net/http/http_message.hpp"
 #include "crypto/x509/x509_template.hpp"
 #include "fabric/ca/records.hpp"
 

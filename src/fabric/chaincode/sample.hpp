@@ -3,7 +3,7 @@
 // The built-in sample chaincode. It manages assets with the function names of Fabric's asset-transfer-basic, and uses
 // the shim protocol like any other chaincode.
 #pragma once
-#include "access/net/grpc/grpc.hpp"
+#include "net/grpc/grpc.hpp"
 
 namespace hanse::fabric {
 

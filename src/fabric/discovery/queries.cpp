@@ -6,7 +6,7 @@
 
 #include <algorithm>
 
-#include "access/net/address.hpp"
+#include "net/address.hpp"
 #include "base/text_encoding.hpp"
 #include "fabric/gossip/gossip_identity.hpp"
 #include "fabric/lifecycle/requirement.hpp"

@@ -4,7 +4,7 @@
 #pragma once
 #include <span>
 
-#include "access/net/grpc/grpc.hpp"
+#include "net/grpc/grpc.hpp"
 #include "fabric/wire/services.hpp"
 
 namespace hanse::fabric {

@@ -5,7 +5,7 @@
 #pragma once
 #include <filesystem>
 
-#include "access/net/address.hpp"
+#include "net/address.hpp"
 #include "base/text_encoding.hpp"
 #include "fabric/migration/core_conversion.hpp"
 

@@ -10,7 +10,7 @@
 #include <set>
 #include <variant>
 
-#include "access/net/grpc/grpc_code.hpp"
+#include "net/grpc/grpc_code.hpp"
 #include "fabric/policy/policy.hpp"
 #include "fabric/wire/services.hpp"
 

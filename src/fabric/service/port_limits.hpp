@@ -3,8 +3,8 @@
 // Applies the connection limits of fabric.ini to each of a node's Fabric ports.
 #pragma once
 
-#include "access/net/grpc/grpc.hpp"
-#include "access/net/http/http_server.hpp"
+#include "net/grpc/grpc.hpp"
+#include "net/http/http_server.hpp"
 #include "base/metrics.hpp"
 
 namespace hanse::fabric {

@@ -7,7 +7,7 @@
 #include <filesystem>
 #include <set>
 
-#include "access/net/http/http_server.hpp"
+#include "net/http/http_server.hpp"
 #include "base/text_encoding.hpp"
 #include "fabric/discovery/discovery_service.hpp"
 #include "fabric/gateway/gateway.hpp"

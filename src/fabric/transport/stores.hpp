@@ -4,7 +4,7 @@
 #pragma once
 #include <deque>
 
-#include "access/net/grpc/grpc.hpp"
+#include "net/grpc/grpc.hpp"
 #include "fabric/transport/channel_memory.hpp"
 
 namespace hanse::fabric {

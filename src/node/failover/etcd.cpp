@@ -7,8 +7,8 @@
 #include <deque>
 #include <future>
 
-#include "access/net/http/http_client.hpp"
-#include "access/net/tls/tls_client.hpp"
+#include "net/http/http_client.hpp"
+#include "net/tls/tls_client.hpp"
 #include "keys/encryption/encrypted_pem.hpp"
 #include "keys/pem_file.hpp"
 #include "node/failover/etcd_messages.hpp"

@@ -12,7 +12,7 @@
 
 #include <memory>
 
-#include "access/net/address.hpp"
+#include "net/address.hpp"
 #include "node/failover/election.hpp"
 
 namespace hanse::failover {

@@ -4,7 +4,7 @@
 
 #include <algorithm>
 
-#include "access/net/tls/tls.hpp"
+#include "net/tls/tls.hpp"
 #include "crypto/x509/x509_revocation.hpp"
 #include "keys/certificate_files.hpp"
 #include "node/folder/paths.hpp"

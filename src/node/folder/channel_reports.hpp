@@ -1,6 +1,6 @@
 // SPDX-License-Identifier: Apache-2.0
 // Copyright the Hanse authors
-// The results that fabric/service returns to commands about a node's channels, through node/process/channels.hpp.
+// The results that fabric/service returns to commands about a node's channels, through server/process/channels.hpp.
 #pragma once
 
 #include <string>

@@ -12,8 +12,8 @@
 #include <ranges>
 #include <set>
 
-#include "access/net/address.hpp"
-#include "access/net/tls/tls_protocol.hpp"
+#include "net/address.hpp"
+#include "net/tls/tls_protocol.hpp"
 #include "access/site/config.hpp"
 #include "base/config_file.hpp"
 #include "base/hex.hpp"

@@ -6,7 +6,7 @@
 #include <set>
 
 #include "access/auth/policy/policy_file.hpp"
-#include "access/net/tls/tls.hpp"
+#include "net/tls/tls.hpp"
 #include "access/rpc/access_config.hpp"
 #include "access/rpc/facades.hpp"
 #include "base/config_file.hpp"

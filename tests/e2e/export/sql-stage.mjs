@@ -1,7 +1,7 @@
 // SPDX-License-Identifier: Apache-2.0
 // Copyright the Hanse authors
-// Runs the unit tests of management/export/sql against PostgreSQL and MariaDB.
-//   --sql-test PATH   the test program; default: management_export_sql_test beside hanse
+// Runs the unit tests of apps/export/sql against PostgreSQL and MariaDB.
+//   --sql-test PATH   the test program; default: apps_export_sql_test beside hanse
 import { existsSync } from 'node:fs';
 import { dirname, join, resolve } from 'node:path';
 import { assert, hanse, option } from '../harness/chain.mjs';
@@ -20,7 +20,7 @@ async function runTests(context, program, name) {
 }
 
 export default async function (context) {
-  const program = resolve(option('sql-test', join(dirname(hanse), 'management_export_sql_test')));
+  const program = resolve(option('sql-test', join(dirname(hanse), 'apps_export_sql_test')));
   if (!existsSync(program)) {
     skip('the SQL sinks on real servers', `${program} is not built`);
     return;

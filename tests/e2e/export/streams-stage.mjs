@@ -1,7 +1,7 @@
 // SPDX-License-Identifier: Apache-2.0
 // Copyright the Hanse authors
 // Runs the unit tests of the Kafka sink against a broker, and checks how webhooks treat a receiver's responses.
-//   --streams-test PATH   the test program; default: management_export_streams_test beside hanse
+//   --streams-test PATH   the test program; default: apps_export_streams_test beside hanse
 import { execFile } from 'node:child_process';
 import { existsSync } from 'node:fs';
 import { dirname, join, resolve } from 'node:path';
@@ -11,7 +11,7 @@ import { scenario, skip } from '../harness/runner.mjs';
 
 async function testKafka(context) {
   const name = 'the Kafka sink passes its tests on a broker';
-  const program = resolve(option('streams-test', join(dirname(hanse), 'management_export_streams_test')));
+  const program = resolve(option('streams-test', join(dirname(hanse), 'apps_export_streams_test')));
   if (!existsSync(program)) {
     skip(name, `${program} is not built`);
     return;

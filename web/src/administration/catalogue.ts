@@ -1,6 +1,6 @@
 // SPDX-License-Identifier: Apache-2.0
 // Copyright the Hanse authors
-// The title and description of each task in src/management/console/tasks/task_table.cpp.
+// The title and description of each task in src/server/console/tasks/task_table.cpp.
 import { offers, session } from '../api/node';
 import { t } from '../text/language';
 

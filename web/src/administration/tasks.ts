@@ -1,6 +1,6 @@
 // SPDX-License-Identifier: Apache-2.0
 // Copyright the Hanse authors
-// The node's tasks and jobs, as src/management/console/tasks reports them.
+// The node's tasks and jobs, as src/server/console/tasks reports them.
 import { call } from '../api/client';
 import { link, may } from '../api/node';
 import { useQuery, type Query } from '../api/query';

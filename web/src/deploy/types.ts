@@ -1,6 +1,6 @@
 // SPDX-License-Identifier: Apache-2.0
 // Copyright the Hanse authors
-// The responses of src/management/deploy/page/page_api.cpp.
+// The responses of src/apps/deploy/page/page_api.cpp.
 export interface FileProblem {
   text: string;
   line: number;

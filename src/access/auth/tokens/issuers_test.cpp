@@ -10,7 +10,7 @@
 #include <thread>
 
 #include "access/auth/tokens/test_signer.hpp"
-#include "access/net/http/http_server.hpp"
+#include "net/http/http_server.hpp"
 
 namespace hanse::auth {
 namespace {

@@ -6,8 +6,8 @@
 
 #include <algorithm>
 
-#include "access/net/address.hpp"
-#include "access/net/client/server_url.hpp"
+#include "net/address.hpp"
+#include "net/client/server_url.hpp"
 #include "base/lower_case.hpp"
 #include "base/parse_int.hpp"
 

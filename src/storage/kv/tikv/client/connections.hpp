@@ -9,7 +9,7 @@
 #include <condition_variable>
 #include <mutex>
 
-#include "access/net/grpc/grpc.hpp"
+#include "net/grpc/grpc.hpp"
 #include "storage/kv/tikv/tikv_cluster.hpp"
 
 namespace hanse::kv::tikv {

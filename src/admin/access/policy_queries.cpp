@@ -1,0 +1,154 @@
+// SPDX-License-Identifier: Apache-2.0
+// Copyright the Hanse authors
+#include "admin/access/policy_queries.hpp"
+
+#include <algorithm>
+
+#include "access/auth/policy/api_key.hpp"
+#include "access/auth/policy/decision.hpp"
+#include "access/rpc/facades.hpp"
+#include "base/hex.hpp"
+#include "base/lower_case.hpp"
+#include "base/nearest_word.hpp"
+#include "base/text_encoding.hpp"
+#include "admin/process/node_problems.hpp"
+#include "base/name_list.hpp"
+#include "admin/process/node_pair.hpp"
+
+namespace hanse::admin {
+namespace {
+
+// An API key that was passed instead of a name is not repeated.
+Error unknown_policy_name(std::string_view kind, const std::string& name, const auto& known) {
+  std::vector<std::string> names;
+  names.reserve(known.size());
+  for (const auto& entry : known) names.push_back(entry.first);
+  return {Code::not_found, fmt::format("the policy has no {} \"{:.64}\"; available: {}{}", kind,
+                                       name.starts_with(auth::kApiKeyPrefix) ? "hk_…" : printable(name),
+                                       names.empty() ? "none" : some_of(names), did_you_mean(name, names))};
+}
+
+Result<auth::Access> access_of_method(const std::string& name) {
+  std::string hint = "see docs/reference/rpc.md";
+  for (const rpc::Described& method : rpc::all_methods()) {
+    if (method.name == name) return method.access;
+    if (in_lower_case(method.name) == in_lower_case(name)) hint = fmt::format("did you mean {}?", method.name);
+  }
+  return fail(Code::not_found, "there is no method \"{:.64}\"; {}", printable(name), hint);
+}
+
+std::string patterns_text(const std::vector<std::string>& patterns) {
+  return patterns.empty() ? "none" : printable(some_of(patterns));
+}
+
+std::vector<std::string> untested_conditions(const auth::Role& role, const auth::Action& action) {
+  const auth::MethodClass method_class = action.access.method_class;
+  std::vector<std::string> notes;
+  if (role.groups && !action.group)
+    notes.push_back(fmt::format("only in these groups: {}; test one with --group", patterns_text(*role.groups)));
+  if (role.topics && !action.topic && method_class == auth::MethodClass::messaging)
+    notes.push_back(fmt::format("only on these topics: {}; test one with --topic", patterns_text(*role.topics)));
+  if ((role.senders || role.is_confined) && !action.sender && method_class == auth::MethodClass::send)
+    notes.emplace_back("only from some accounts; test one with --sender");
+  if (role.is_confined)
+    notes.emplace_back("the role is confined: it sees only its own accounts' data, and calls only listed functions");
+  return notes;
+}
+
+void note_if_not_in_force(const PolicyHolder& holder, std::uint64_t fingerprint, std::vector<std::string>& stale) {
+  if (holder.process.pid == 0 || stands_by(holder.process)) return;
+  if (query_policy_fingerprint(holder.rpc).value_or(fingerprint) != fingerprint)
+    stale.push_back(label_of(holder.process));
+}
+
+}  // namespace
+
+ClientStatus client_status(const auth::ClientEntry& client, TimeMs now_ms) {
+  if (client.is_revoked) return ClientStatus::revoked;
+  const auto is_valid = [now_ms](const auth::KeyEntry& key) { return now_ms < key.expires_ms; };
+  if (!client.certificates.empty() || std::ranges::any_of(client.keys, is_valid)) return ClientStatus::active;
+  return client.keys.empty() ? ClientStatus::no_credential : ClientStatus::expired;
+}
+
+std::string_view client_status_name(ClientStatus status) {
+  constexpr std::array<std::string_view, 4> kNames{"active", "revoked", "expired", "no-credential"};
+  return kNames.at(static_cast<std::size_t>(status));
+}
+
+Result<auth::RolePtr> find_policy_role(const auth::Policy& policy, const std::string& name) {
+  if (const auto found = policy.roles.find(name); found != policy.roles.end()) return found->second;
+  return std::unexpected(unknown_policy_name("role", name, policy.roles));
+}
+
+Result<auth::ClientEntry> find_policy_client(const auth::Policy& policy, const std::string& name) {
+  if (const auto found = policy.clients.find(name); found != policy.clients.end()) return found->second;
+  return std::unexpected(unknown_policy_name("client", name, policy.clients));
+}
+
+Result<void> check_has_policy(const std::string& folder, const PolicyHolders& holders) {
+  if (std::ranges::any_of(holders, &PolicyHolder::has_policy)) return {};
+  return fail(Code::not_found,
+              "{0} has no access policy, so every client may call every method; create one with: hanse client init {0}",
+              folder);
+}
+
+Result<PolicyListing> list_policies(const std::string& folder) {
+  const auto holders = TRY(find_policy_holders(folder));
+  TRY(check_has_policy(folder, holders));
+  PolicyListing listing;
+  std::vector<std::string> open, stale;
+  for (const PolicyHolder& holder : holders) {
+    if (!holder.has_policy()) {
+      open.push_back(label_of(holder.process));
+      continue;
+    }
+    auto loaded = TRY(load_policy(holder.rpc.access_policy_file));
+    const std::uint64_t fingerprint = auth::fingerprint(loaded.files);
+    auto same = std::ranges::find(listing.policies, fingerprint, &SharedPolicy::fingerprint);
+    if (same == listing.policies.end())
+      same = listing.policies.insert(same, {{}, fingerprint, std::move(loaded.policy)});
+    same->holders.push_back(label_of(holder.process));
+    note_if_not_in_force(holder, fingerprint, stale);
+  }
+  if (listing.policies.size() > 1)
+    listing.warnings.push_back(fmt::format("the nodes differ: they have {} policies", listing.policies.size()));
+  if (!open.empty()) listing.warnings.push_back("the nodes differ: there is no access policy on " + some_of(open));
+  if (!stale.empty())
+    listing.warnings.push_back(fmt::format(
+        "the policy file differs from the policy in force on {}; run: hanse client reload {}", some_of(stale), folder));
+  return listing;
+}
+
+Result<AccessExplanation> explain_access(const auth::Policy& policy, const AccessQuery& query, TimeMs now_ms) {
+  if (query.client.empty() == query.role.empty()) return fail(Code::bad_request, "pass either --client or --role");
+  auth::Action action{query.method, TRY(access_of_method(query.method)), query.group, {}, query.topic};
+  if (query.sender) {
+    const auto sender = fixed_from_hex<Address::kSize>(*query.sender);
+    if (!sender) return fail(Code::bad_request, "--from must be an address of 40 hex digits");
+    action.sender = *sender;
+  }
+  auth::ClientEntry client;
+  if (query.client.empty()) client.role = TRY(find_policy_role(policy, query.role));
+  else client = TRY(find_policy_client(policy, query.client));
+  const auth::Caller caller{query.client, client.role, client.accounts};
+  const auth::Decision decision = auth::decide(caller, action);
+  AccessExplanation result{.is_allowed = auth::is_allowed(decision),
+                           .role = client.role->name,
+                           .reason = auth::explain(caller, action, decision),
+                           .limits = client.role->limits};
+  if (const ClientStatus status = client_status(client, now_ms);
+      !query.client.empty() && status != ClientStatus::active) {
+    result.is_allowed = false;
+    result.reason = fmt::format("the client {} {}", query.client,
+                                status == ClientStatus::revoked   ? "is revoked"
+                                : status == ClientStatus::expired ? "has only expired keys"
+                                                                  : "has no key or certificate");
+  }
+  result.is_served = result.is_allowed || policy.only_logs;
+  if (result.is_allowed) result.notes = untested_conditions(*client.role, action);
+  if (policy.only_logs)
+    result.notes.emplace_back("the policy has `mode = log`, so denied requests are logged and served");
+  return result;
+}
+
+}  // namespace hanse::admin

@@ -1,0 +1,14 @@
+// SPDX-License-Identifier: Apache-2.0
+// Copyright the Hanse authors
+// Creates the directory of a chain whose nodes all run on one machine.
+#pragma once
+
+#include "admin/layout/chain_files.hpp"
+
+namespace hanse::admin {
+
+// Errors: bad_config (counts, ids, ports that overlap), io. The folder must be absent or empty; it appears whole or not
+// at all.
+Result<void> write_chain(const ChainPlan& plan, const std::string& folder);
+
+}  // namespace hanse::admin

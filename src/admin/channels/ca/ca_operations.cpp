@@ -1,0 +1,59 @@
+// SPDX-License-Identifier: Apache-2.0
+// Copyright the Hanse authors
+#include "admin/channels/ca/ca_operations.hpp"
+
+#include <csignal>
+#include <nlohmann/json.hpp>
+
+#include "base/percent_coding.hpp"
+#include "base/text_encoding.hpp"
+#include "fabric/ca/pseudonyms.hpp"
+#include "fabric/ca/server.hpp"
+#include "keys/pem_file.hpp"
+#include "server/lock/node_lock.hpp"
+#include "os/sd_notify.hpp"
+
+namespace hanse::fabric::ca {
+
+Result<void> run_authority(const std::string& folder,
+                           const std::function<void(const std::string& name, const std::string& url)>& on_ready,
+                           const admin::Notify& notify) {
+  const Settings settings = TRY(load_settings(folder));
+  admin::allow_open_files();
+  std::signal(SIGPIPE, SIG_IGN);
+  const admin::StopSignals stop;
+  const Log log = TRY(Log::open({}));
+  const auto server = TRY(Server::start(settings, log.with("ca")));
+  const std::string& host = settings.listen_host;
+  if (!settings.has_tls && !host.starts_with("127.") && host != "::1" && host != "localhost")
+    notify(fmt::format("warning: the CA listens on {} without TLS, so passwords and tokens can be intercepted", host));
+  on_ready(settings.name, server->url());
+  if (const auto sent = admin::sd_notify("READY=1"); !sent) notify(sent.error().text);
+  stop.wait();
+  return {};
+}
+
+Result<void> reset_password(const std::string& folder, const std::string& id, const std::string& password) {
+  if (id.empty()) return fail(Code::bad_request, "the ID must not be empty");
+  if (password.empty() || !is_utf8(password))
+    return fail(Code::bad_request, "the password must be UTF-8 and not empty");
+  const Settings settings = TRY(load_settings(folder));
+  Authority authority = TRY(Authority::open(settings));
+  TRY(authority.call_as_operator("PUT", "/identities/" + percent_encode(id), {{"secret", password}}));
+  return {};
+}
+
+Result<std::string> trace_certificate(const std::string& certificate_file, const std::string& folder,
+                                      const std::string& auditor_key_file) {
+  if (folder.empty() == auditor_key_file.empty()) return fail(Code::bad_request, "give either --dir or --auditor-key");
+  const auto certificate = TRY(read_pem_file(certificate_file));
+  if (folder.empty()) {
+    const auto key = TRY(read_open_key_file(auditor_key_file));
+    return trace_as_auditor(certificate, key);
+  }
+  const Settings settings = TRY(load_settings(folder));
+  Authority authority = TRY(Authority::open(settings));
+  return trace_as_authority(certificate, authority);
+}
+
+}  // namespace hanse::fabric::ca

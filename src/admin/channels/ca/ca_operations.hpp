@@ -1,0 +1,25 @@
+// SPDX-License-Identifier: Apache-2.0
+// Copyright the Hanse authors
+// What `hanse ca` does with an existing CA's directory. All but run_authority() also work while the CA runs.
+#pragma once
+
+#include <functional>
+
+#include "base/result.hpp"
+#include "base/notify.hpp"
+
+namespace hanse::fabric::ca {
+
+// Serves until a stop signal arrives, and logs to standard error. The calling process must have no other thread.
+Result<void> run_authority(const std::string& folder,
+                           const std::function<void(const std::string& name, const std::string& url)>& on_ready,
+                           const admin::Notify& notify);
+
+// Replaces an identity's password, which also unlocks the identity.
+Result<void> reset_password(const std::string& folder, const std::string& id, const std::string& password);
+
+// Returns the owner of a certificate, from the CA in `folder` or else with the auditor's private key.
+Result<std::string> trace_certificate(const std::string& certificate_file, const std::string& folder,
+                                      const std::string& auditor_key_file);
+
+}  // namespace hanse::fabric::ca

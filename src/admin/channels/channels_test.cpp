@@ -1,0 +1,75 @@
+// SPDX-License-Identifier: Apache-2.0
+// Copyright the Hanse authors
+// These tests only write files: no node runs, and nothing connects.
+#include "admin/channels/channels.hpp"
+
+#include <gtest/gtest.h>
+
+#include <filesystem>
+
+#include "base/temporary_folder.hpp"
+
+namespace hanse::fabric {
+namespace {
+
+NewChannelOptions channel_in(const TemporaryFolder& folder, std::size_t node_count) {
+  NewChannelOptions options;
+  options.folder = folder.path() / "chain";
+  options.chain.node_count = node_count;
+  options.channel.id = "trade";
+  return options;
+}
+
+TEST(NewChannel, DefaultsToPbftFromFourNodes) {
+  for (const auto& [count, consensus] : {std::pair(3u, ConsensusKind::raft), {4u, ConsensusKind::pbft}}) {
+    const TemporaryFolder folder("channels");
+    const JoinedChannel channel = new_channel(channel_in(folder, count)).value();
+    EXPECT_EQ(channel.config->consensus, consensus);
+    EXPECT_EQ(channel.config->consenters.size(), count);
+    EXPECT_EQ(channel.config->peers.size(), count);
+  }
+}
+
+TEST(NewChannel, RejectsAnInvalidNameBeforeWritingFiles) {
+  const TemporaryFolder folder("channels");
+  NewChannelOptions options = channel_in(folder, 1);
+  for (const char* name : {"", "Trade", "1trade", "a/b"}) {
+    options.channel.id = name;
+    const auto channel = new_channel(options);
+    ASSERT_FALSE(channel) << name;
+    EXPECT_EQ(channel.error().code, Code::bad_request);
+  }
+  EXPECT_FALSE(std::filesystem::exists(options.folder));
+}
+
+TEST(NewChannel, RejectsAnExistingChannel) {
+  const TemporaryFolder folder("channels");
+  ASSERT_TRUE(new_channel(channel_in(folder, 1)));
+  const auto again = new_channel(channel_in(folder, 1));
+  ASSERT_FALSE(again);
+  EXPECT_EQ(again.error().code, Code::in_use);
+}
+
+TEST(NewChannel, RejectsPortsAbove65535) {
+  const TemporaryFolder folder("channels");
+  NewChannelOptions options = channel_in(folder, 2);
+  options.network.first_port = 64'000;
+  const auto channel = new_channel(options);
+  ASSERT_FALSE(channel);
+  EXPECT_EQ(channel.error().code, Code::bad_config);
+}
+
+TEST(JoinChannel, LeavesTheBlockForAStoppedNode) {
+  const TemporaryFolder folder("channels");
+  NewChannelOptions options = channel_in(folder, 1);
+  options.does_not_join = true;
+  const JoinedChannel created = new_channel(options).value();
+  EXPECT_TRUE(created.outcomes.empty());
+
+  const JoinedChannel joined = join_channel(created.block_file, options.folder).value();
+  EXPECT_EQ(joined.outcomes, std::vector<std::string>{"will join at its next start"});
+  EXPECT_FALSE(std::filesystem::is_empty(joined.nodes.front().settings.files.join_folder()));
+}
+
+}  // namespace
+}  // namespace hanse::fabric

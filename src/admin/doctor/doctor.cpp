@@ -1,0 +1,139 @@
+// SPDX-License-Identifier: Apache-2.0
+// Copyright the Hanse authors
+#include "admin/doctor/doctor.hpp"
+
+#include <future>
+
+#include "access/sdk/rejection.hpp"
+#include "base/utc_time.hpp"
+#include "admin/layout/chain_files.hpp"
+#include "admin/process/node_client.hpp"
+#include "admin/process/node_problems.hpp"
+#include "admin/governance/governance.hpp"
+#include "server/lock/node_lock.hpp"
+#include "admin/process/node_pair.hpp"
+#include "admin/layout/site_addresses.hpp"
+#include "server/console/alerts/alerts.hpp"
+#include "node/folder/folder_access.hpp"
+#include "node/folder/group_status.hpp"
+#include "server/process/channels.hpp"
+#include "protocol/genesis.hpp"
+
+namespace hanse::admin {
+namespace {
+
+// The members of one group that stand side by side must have begun alike; how each file is saved is its own affair.
+void compare_genesis(const std::vector<node::NodeConfig>& nodes, std::vector<Examined>& out) {
+  for (std::size_t i = 1; i < nodes.size(); ++i)
+    for (const node::GroupFolder& group : nodes[i].groups) {
+      const auto owner =
+          std::ranges::find_if(nodes, [&](const auto& one) { return find_group(one, group.id) != nullptr; });
+      const node::GroupFolder& first = *find_group(*owner, group.id);
+      const auto ours = Genesis::load(group.genesis_file), theirs = Genesis::load(first.genesis_file);
+      const std::string difference = ours && theirs ? genesis_difference(ours->to_text(), theirs->to_text()) : "";
+      if (!difference.empty())
+        out[i].findings.push_back(
+            {true, "genesis", fmt::format("{} differs from {}: {}", group.genesis_file, first.genesis_file, difference),
+             "copy the genesis file from the other members; if this node has already run with a different genesis, "
+             "follow the runbook first"});
+    }
+}
+
+// Sealers may have made a committee after the genesis, which only a running node can tell. Returns nothing if the node
+// denies access.
+std::optional<bool> has_committee(const node::NodeConfig& config, const std::string& group_id) {
+  const auto url = native_url(config);
+  const auto group = url && answers(*url, group_id) ? connect_native(*url, group_id) : fail(Code::unreachable, "");
+  const Result<bool> governed = group ? is_governed(**group) : pass(group);
+  if (!governed && sdk::is_access_error(governed.error())) return std::nullopt;
+  return governed.value_or(false);
+}
+
+std::vector<std::string> open_groups(const node::NodeConfig& config, bool runs) {
+  std::vector<std::string> notes;
+  for (const node::GroupFolder& group : config.groups) {
+    const auto genesis = Genesis::load(group.genesis_file);
+    if (!genesis || genesis->config.features.has(Feature::governance)) continue;
+    const std::optional<bool> governed = runs ? has_committee(config, group.id) : std::nullopt;
+    if (!governed) notes.push_back(fmt::format("group {} was created without a committee", group.id));
+    else if (!*governed)
+      notes.push_back(fmt::format("group {}: {}; create a committee with `hanse committee new`", group.id, kOpenGroup));
+  }
+  return notes;
+}
+
+Findings examine(const Patient& node) {
+  const auto now = std::chrono::system_clock::now();
+  Findings out;
+  look_at_clock(node, now, out);
+  look_at_disk(node, out);
+  look_at_limits(node, out);
+  look_at_certificates(node, now, out);
+  look_at_pending_trust(node.config, out);
+  look_at_keys(node, out);
+  look_at_data(node, out);
+  look_at_tikv(node, out);
+  look_at_channels(node, out);
+  look_at_ports(node, out);
+  look_at_origins(node.config.rpc, out);
+  look_at_peers(node, out);
+  look_at_version(node, out);
+  return out;
+}
+
+}  // namespace
+
+Result<std::vector<Examined>> examine_folder(const std::string& folder) {
+  const auto folders = node_folders(folder);
+  const Findings interrupted = find_interrupted_changes(folder);
+  if (!folders && !interrupted.empty())
+    return std::vector<Examined>{{.name = folder_name(folder), .findings = interrupted}};
+  if (!folders) return pass(folders);
+  std::vector<Examined> out;
+  std::vector<Patient> patients;
+  std::vector<std::string> stopped;
+  for (const std::string& one : *folders) {
+    const auto pid = running_process(one);
+    out.push_back({.name = folder_name(one), .findings = {}, .runs = pid.has_value()});
+    if (folders->size() == 1 && role_of_folder(one) != Role::node) break;
+    auto config = node::load_node_config(one);
+    if (const auto usable = node::check_folder_access(one); !pid && !usable)
+      out.back().findings.push_back({true, "access", usable.error().text,
+                                     "correct the ownership or permissions, then start the node as its own user"});
+    else if (!config) out.back().findings.push_back({true, "config", config.error().text, "correct the file"});
+    patients.push_back({config ? std::move(*config) : node::NodeConfig{}, pid, {}});
+    if (config && !pid)
+      for (const net::HostPort& listener : p2p_listeners(patients.back().config))
+        stopped.push_back(net::to_text(listener));
+  }
+  std::vector<node::NodeConfig> configs;
+  std::vector<std::future<void>> examinations;  // a node that hangs costs its own time only
+  for (std::size_t i = 0; i < patients.size(); ++i) {
+    configs.push_back(patients[i].config);
+    if (!out[i].findings.empty()) continue;  // the rest would only follow from that
+    patients[i].stopped_peers = stopped;
+    examinations.push_back(std::async(std::launch::async, [&patient = patients[i], &examined = out[i]] {
+      const auto now = std::chrono::floor<std::chrono::milliseconds>(std::chrono::system_clock::now());
+      patient.channels = node::diagnose_node_channels(patient.config.folder, now.time_since_epoch().count());
+      examined.findings = examine(patient);
+      examined.notes =
+          open_groups(patient.config, is_node_running({process_at(patient.config.folder, Role::node), patient.config}));
+    }));
+  }
+  for (auto& one : examinations) one.get();
+  compare_genesis(configs, out);
+  look_at_sites(*folders, out);
+  for (std::size_t i = 0; i < out.size(); ++i) look_at_clients((*folders)[i], wall_clock_ms(), out[i].findings);
+  out.front().findings.insert(out.front().findings.begin(), interrupted.begin(), interrupted.end());
+  return out;
+}
+
+std::string runbook_for(std::string_view subject) { return std::string(console::runbook_for(subject)); }
+
+std::string runbook_for(const NodeProblem& problem) {
+  using enum port::Severity;  // Only error and not_ready affect the choice.
+  const auto severity = problem.severity == "error" ? error : problem.severity == "not_ready" ? not_ready : warning;
+  return std::string(console::runbook_for(problem.name, severity, !problem.group.empty()));
+}
+
+}  // namespace hanse::admin

@@ -1,0 +1,70 @@
+// SPDX-License-Identifier: Apache-2.0
+// Copyright the Hanse authors
+// A client of a group's committee. Each node's governance key is stored at node<i>/groups/<id>/governor.pem.
+#pragma once
+
+#include <span>
+
+#include "computing/precompiled/governance/committee_proposal.hpp"
+#include "keys/key_file.hpp"
+#include "admin/layout/local_node.hpp"
+#include "client/requests/group_client.hpp"
+
+namespace hanse::admin {
+
+using precompiled::ProposalStatus;
+using precompiled::ProposalType;
+using precompiled::ProposedChange;
+
+struct NumberedProposal {
+  std::uint64_t id = 0;
+  precompiled::CommitteeProposal proposal;            // with the votes that count, or did when it was decided
+  std::vector<precompiled::CommitteeVote> all_votes;  // in their order; none where the committee has rules 0
+};
+
+Result<bool> is_governed(GroupClient& group);
+Result<Committee> ask_committee(GroupClient& group);  // without what only contracts need: since when, requests
+Result<std::uint64_t> ask_proposal_count(GroupClient& group);
+Result<std::uint64_t> ask_last_proposal(GroupClient& group, const ProposedChange& about);  // 0: there was none
+Result<NumberedProposal> ask_proposal(GroupClient& group, const Committee& committee, std::uint64_t id);  // not_found
+
+// Selects the signing keys: one named account, or by default the governor keys in the directories of `nodes`.
+struct Signers {
+  std::string from, accounts;  // as for `hanse contract send`
+  const std::vector<LocalNode>& nodes;
+};
+// Errors: not_found, which names the governors.
+Result<std::vector<KeyPair>> keys_of(const Signers& signers, const std::string& group, Suite suite,
+                                     const Committee& committee);
+
+struct WantedProposal {
+  std::vector<ProposedChange> changes;
+  BlockNumber voting_blocks = precompiled::kVotingBlocks;
+};
+// Looks among the latest proposals for an open one with exactly these changes.
+Result<std::optional<NumberedProposal>> find_open(GroupClient& group, const Committee& committee,
+                                                  const std::vector<ProposedChange>& changes);
+// The first key proposes, or votes for an open proposal of the same changes; the others vote until it is decided.
+Result<NumberedProposal> propose(GroupClient& group, const Committee& committee, std::span<const KeyPair> keys,
+                                 const WantedProposal& wanted);
+struct WantedVote {
+  std::uint64_t id = 0;
+  bool agrees = true;
+};
+// Votes on the proposal, skipping keys that have already voted.
+Result<NumberedProposal> vote(GroupClient& group, const Committee& committee, std::span<const KeyPair> keys,
+                              const WantedVote& wanted);
+Result<void> withdraw(GroupClient& group, const KeyPair& key, std::uint64_t id);
+// Requests new signers for the governor of these keys. Returns false if more of its signers must request the same.
+Result<bool> set_signers(GroupClient& group, std::span<const KeyPair> keys, const Governor& wanted);
+
+// "tx_count_limit = 2000", "make node 04ab12cd… an observer".
+std::string words_of(const ProposedChange& change);
+std::string words_of(const precompiled::CommitteeProposal& proposal);  // of all its changes
+std::string headline_of(const precompiled::CommitteeProposal& proposal);
+std::vector<std::string> missing_votes(const NumberedProposal& proposal,
+                                       const Committee& committee);  // a governor each
+// "2 of 4 agree, 0 disagree; two thirds required. Not voted yet: 0x…, 0x…"
+std::string votes_text(const NumberedProposal& proposal, const Committee& committee);
+
+}  // namespace hanse::admin

@@ -1,0 +1,76 @@
+// SPDX-License-Identifier: Apache-2.0
+// Copyright the Hanse authors
+#include "admin/pki/reload.hpp"
+
+#include <csignal>
+#include <ranges>
+
+#include "admin/process/node_pair.hpp"
+#include "admin/layout/standby_files.hpp"
+
+namespace hanse::admin {
+namespace {
+
+// Writes the files of the local standby that differ from the node's, and sends the standby SIGHUP.
+Result<void> copy_files_to_standby(const node::NodeConfig& home, CertificateReport& report) {
+  const auto own = TRY(load_paired_standby(home));
+  const auto files = TRY(files_for(home, own));
+  CertificateChange change;
+  for (const FileWrite& file : files)
+    if (is_stale_copy(file, own)) change.write_as_is(file.path, file.text, file.mode);
+  TRY(change.apply({}));
+  report.done.push_back(fmt::format("updated {} with the files of {}", own.folder, home.name));
+  note_replaced_lines(own, files.back().text, report);
+  if (const auto valid = check_policy_can_be_copied(home); !valid) report.next.push_back(valid.error().text);
+  reload_process({own.name, own.folder}, report);
+  return {};
+}
+
+}  // namespace
+
+void reload_process(const LocalProcess& process, CertificateReport& report) {
+  const auto pid = running_process(process.folder);
+  if (pid == kForeignPid)
+    report.next.push_back(
+        fmt::format("{} runs in another container and has NOT been reloaded; send it SIGHUP", process.name));
+  else if (pid && ::kill(*pid, SIGHUP) == 0) report.told.push_back(process.name);
+  else if (pid) report.next.push_back(fmt::format("{} runs as another user: sudo kill -HUP {}", process.name, *pid));
+}
+
+void note_replaced_lines(const node::NodeConfig& own, const std::string& next, CertificateReport& report) {
+  const std::string present = to_text(own);
+  for (const auto line : std::views::split(present, '\n'))
+    if (const std::string_view text(line.begin(), line.end()); !next.contains(fmt::format("{}\n", text)))
+      report.done.push_back(fmt::format("overwrote `{}` in the standby's config.ini with the node's settings", text));
+}
+
+void sync_standby(const std::string& node_folder, CertificateReport& report) {
+  const auto config = node::load_node_config(node_folder);
+  if (!config || !config->failover.port) return;
+  if (config->failover.sync_config && has_remote_member(*config)) {
+    report.next.push_back(fmt::format(
+        "the other process of {} is on another machine. Unless it runs an older release, it receives CAs, revocation "
+        "lists, settings and the access policy automatically. It STILL USES THE OLD FILES for certificates, keys and "
+        "groups: if these changed, copy them there and send it SIGHUP",
+        config->name));
+    return;
+  }
+  if (config->failover.begins_as_standby) {
+    report.next.push_back(
+        fmt::format("{} is a standby: make the same change in its node's directory, or `hanse site sync` will undo it",
+                    node_folder));
+    return;
+  }
+  if (has_remote_member(*config)) {
+    report.next.push_back(
+        fmt::format("the standby of {} is on another machine and STILL USES THE OLD FILES: copy the changed files "
+                    "there and send it SIGHUP, or copy its directory to this machine and run `hanse site sync {}`",
+                    config->name, node_folder));
+    return;
+  }
+  if (const auto copied = copy_files_to_standby(*config, report); !copied)
+    report.next.push_back(fmt::format("the standby of {} STILL USES THE OLD FILES ({}): hanse site sync {}",
+                                      config->name, copied.error().text, node_folder));
+}
+
+}  // namespace hanse::admin

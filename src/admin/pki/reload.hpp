@@ -1,0 +1,22 @@
+// SPDX-License-Identifier: Apache-2.0
+// Copyright the Hanse authors
+// Passes changed files on to running processes and to standbys.
+#pragma once
+
+#include "admin/pki/certificate_files.hpp"
+#include "admin/layout/site_folder.hpp"
+
+namespace hanse::admin {
+
+// Sends SIGHUP to the process if it runs, or notes in `report` that the operator has to.
+void reload_process(const LocalProcess& process, CertificateReport& report);
+
+// Call this after changing a node's config.ini, certificates, lists or group files. It copies them to the standby and
+// sends the standby SIGHUP. If the other member is on another machine, or the copy fails, it adds the operator's next
+// step to `report.next`. Repeating it is harmless.
+void sync_standby(const std::string& node_folder, CertificateReport& report);
+
+// Reports overwritten lines, because the operator may have edited the standby's config.ini instead of the node's.
+void note_replaced_lines(const node::NodeConfig& own, const std::string& next, CertificateReport& report);
+
+}  // namespace hanse::admin

@@ -1,0 +1,176 @@
+// SPDX-License-Identifier: Apache-2.0
+// Copyright the Hanse authors
+#include "admin/pki/trust_quorum.hpp"
+
+#include <algorithm>
+#include <ranges>
+
+#include "access/gateway/admission.hpp"
+#include "access/gateway/peer_probe.hpp"
+#include "base/hex.hpp"
+#include "crypto/x509/x509_revocation.hpp"
+#include "keys/certificate_files.hpp"
+#include "keys/key_file.hpp"
+#include "admin/process/node_problems.hpp"
+#include "admin/process/quorum_check.hpp"
+#include "admin/process/node_pair.hpp"
+#include "admin/layout/site_addresses.hpp"
+#include "node/folder/group_status.hpp"
+
+namespace hanse::admin {
+namespace {
+
+using IssuerAndSerial = std::pair<std::string, std::string>;
+
+// What a node accepts now and will reject after the change.
+struct TrustLoss {
+  std::set<std::string> authorities;
+  std::set<IssuerAndSerial> certificates;
+
+  bool empty() const { return authorities.empty() && certificates.empty(); }
+  bool covers(const MemberCertificate& member) const {
+    return authorities.contains(member.issuer) || certificates.contains({member.issuer, member.serial});
+  }
+};
+
+std::set<IssuerAndSerial> revoked_in(const net::TlsFiles& files) {
+  std::set<IssuerAndSerial> revoked;
+  if (const auto lists = x509::parse_revocation_lists(files.revocation_lists.text))
+    for (const x509::RevocationList& list : *lists)
+      for (const std::string& serial : list.serials) revoked.emplace(list.issuer, serial);
+  return revoked;
+}
+
+TrustLoss compare_trust(const net::TlsFiles& current, const net::TlsFiles& next) {
+  TrustLoss loss{.certificates = revoked_in(next)};
+  for (const IssuerAndSerial& known : revoked_in(current)) loss.certificates.erase(known);
+  const std::vector<x509::Certificate> none;
+  const auto kept = x509::parse_certificates(next.authorities.text).value_or(none);
+  for (const x509::Certificate& authority : x509::parse_certificates(current.authorities.text).value_or(none))
+    if (std::ranges::count(kept, authority.fingerprint, &x509::Certificate::fingerprint) == 0)
+      loss.authorities.insert(authority.name);
+  return loss;
+}
+
+std::string label_value(std::string_view line, std::string_view label) {
+  const std::string start = fmt::format("{}=\"", label);
+  const std::size_t at = line.find(start);
+  if (at == line.npos) return {};
+  line.remove_prefix(at + start.size());
+  return std::string(line.substr(0, line.find('"')));
+}
+
+// Gateways on other machines, and those of older releases, contribute nothing.
+std::vector<MemberCertificate> query_session_certificates(const LocalNode& node) {
+  std::string metrics = ask_metrics(active_member(node).config.rpc).value_or("");
+  for (const site::ServiceConfig& service : services_of(node.config, Role::gateway))
+    metrics += ask_metrics(service.rpc).value_or("");
+  return parse_member_certificates(metrics);
+}
+
+// Returns, for each node id that can be identified, whether `node` will still accept it. Later sources override
+// earlier ones: open sessions, the certificates that peers present now, and the files of the local nodes.
+Result<std::map<NodeId, bool>> predict_acceptance(const LocalNode& node, const std::vector<LocalNode>& local_nodes) {
+  std::map<NodeId, bool> accepted;
+  const auto current = gateway::read_tls(served_gateway(node.config));
+  const auto next = TRY(read_staged_p2p_tls(node.config));
+  if (!current) return accepted;  // the change repairs files that the node cannot load
+  const TrustLoss loss = compare_trust((*current)->files(), next->files());
+  if (loss.empty()) return accepted;
+  if (is_node_running(node)) {
+    for (const MemberCertificate& member : query_session_certificates(node))
+      accepted[member.node] = !loss.covers(member);
+    std::vector<std::string> addresses = node.config.gateway.peers;
+    for (const LocalNode& local : local_nodes)
+      for (const net::HostPort& listener : p2p_listeners(local.config)) std::erase(addresses, dial_address(listener));
+    for (const auto& [id, is_accepted] : gateway::probe_peers(addresses, *current, next)) accepted[id] = is_accepted;
+  }
+  for (const LocalNode& local : local_nodes) {
+    const auto certificate = TRY(x509::load_certificate(local.config.gateway.cert_file));
+    // validate_staged_tls() has made sure that the CAs of the local nodes stay.
+    const bool is_revoked = loss.certificates.contains({certificate.issuer, certificate.serial});
+    for (const node::GroupFolder& group : local.config.groups)
+      if (const auto key = load_key_file(group.key_file)) accepted[key->public_key] = !is_revoked;
+  }
+  return accepted;
+}
+
+// A node that is the only member of all its groups needs no connections.
+void drop_sole_members(const std::vector<LocalNode>& nodes, std::set<NodeId>& lost) {
+  if (lost.empty()) return;
+  const auto groups = query_running_groups(nodes);
+  if (!groups) return;
+  std::erase_if(lost, [&](const NodeId& id) {
+    return std::ranges::none_of(*groups, [&](const RunningGroup& group) {
+      return member_ids(group.members).contains(id) &&
+             group.members.sealers.size() + group.members.observers.size() > 1;
+    });
+  });
+}
+
+std::set<std::string> unchecked_groups(const std::vector<LocalNode>& nodes) {
+  std::set<std::string> ids;
+  for (const LocalNode& node : nodes)
+    for (const node::GroupFolder& group : node.config.groups)
+      if (group.status != node::GroupStatus::removed) ids.insert(group.id);
+  for (const LocalNode& node : nodes)
+    if (is_node_running(node)) std::erase_if(ids, [&](const std::string& id) { return runs_group(node.config, id); });
+  return ids;
+}
+
+}  // namespace
+
+std::vector<MemberCertificate> parse_member_certificates(std::string_view metrics) {
+  std::vector<MemberCertificate> members;
+  for (const auto part : std::views::split(metrics, '\n')) {
+    const std::string_view line(part.begin(), part.end());
+    if (!line.starts_with("hanse_gateway_peer_certificate{") || !line.ends_with(" 1")) continue;
+    if (const auto id = fixed_from_hex<NodeId::kSize>(label_value(line, "node_id")))
+      members.push_back({*id, label_value(line, "issuer"), label_value(line, "serial")});
+  }
+  return members;
+}
+
+Result<void> check_staged_trust_keeps_quorums(const Nodes& nodes, CertificateReport& report) {
+  std::vector<LocalNode> local_nodes;
+  for (const node::NodeConfig& config : nodes) local_nodes.push_back({process_at(config.folder, Role::node), config});
+  std::set<NodeId> lost;
+  bool narrows_trust = false;
+  for (const LocalNode& node : local_nodes) {
+    const auto accepted = TRY(predict_acceptance(node, local_nodes));
+    narrows_trust = narrows_trust || !accepted.empty();
+    for (const auto& [id, is_accepted] : accepted)
+      if (!is_accepted) lost.insert(id);
+  }
+  if (!narrows_trust) return {};
+  if (const auto ids = unchecked_groups(local_nodes); !ids.empty())
+    report.next.push_back(fmt::format(
+        "if this change rejects a sealer, check the quorum of these groups, which are not running locally: {}",
+        fmt::join(ids, ", ")));
+  drop_sole_members(local_nodes, lost);
+  return check_quorums_without(local_nodes, lost);
+}
+
+Result<std::vector<std::string>> groups_halted_by_access_lists(const node::NodeConfig& config) {
+  std::vector<std::string> halted;
+  if (config.gateway.allow.empty() && config.gateway.deny.empty()) return halted;
+  const auto lists = TRY(gateway::AccessLists::parse(config.gateway.allow, config.gateway.deny));
+  const LocalNode node{process_at(config.folder, Role::node), config};
+  auto groups = TRY(query_running_groups({&node, 1}));
+  if (groups.empty()) return halted;
+  // One rejected id ends a process's session, and with it the process's part in all groups.
+  const std::vector<MemberCertificate> sessions = query_session_certificates(node);
+  TrustLoss loss;
+  for (const MemberCertificate& member : sessions)
+    if (!lists.check(member.node)) loss.certificates.emplace(member.issuer, member.serial);
+  for (RunningGroup& group : groups) {
+    GroupMembers& members = group.members;
+    if (standstill(members.sealers, members.answering, members.voting)) continue;
+    for (const MemberCertificate& member : sessions)
+      if (loss.covers(member)) members.answering.erase(member.node);
+    if (standstill(members.sealers, members.answering, members.voting)) halted.push_back(group.id);
+  }
+  return halted;
+}
+
+}  // namespace hanse::admin

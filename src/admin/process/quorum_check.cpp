@@ -1,0 +1,95 @@
+// SPDX-License-Identifier: Apache-2.0
+// Copyright the Hanse authors
+#include "admin/process/quorum_check.hpp"
+
+#include <algorithm>
+#include <map>
+
+#include "admin/process/node_problems.hpp"
+#include "admin/process/node_pair.hpp"
+#include "node/folder/group_status.hpp"
+#include "node/folder/paths.hpp"
+
+namespace hanse::admin {
+namespace {
+
+// Each risk is a sentence without its full stop.
+Result<void> reject_risks(const std::vector<std::string>& risks) {
+  if (risks.empty()) return {};
+  return fail(Code::refused, "{}. Nothing was changed; use --force to proceed anyway", fmt::join(risks, ". "));
+}
+
+Result<RunningGroup> query_group(const LocalNode& node, const std::string& id) {
+  const auto url = native_url(node.config);
+  if (!url)
+    return fail(Code::unreachable, "{} has no native RPC port, and none of its RPC services is running on this machine",
+                node.name);
+  auto members = ask_members(*url, id);
+  if (!members) return fail(members.error(), "group {} at {}: {}", id, node.name, members.error().text);
+  return RunningGroup{id, *url, std::move(*members)};
+}
+
+}  // namespace
+
+std::set<NodeId> member_ids(const GroupMembers& members) {
+  std::set<NodeId> ids(members.observers.begin(), members.observers.end());
+  for (const Sealer& sealer : members.sealers) ids.insert(sealer.node);
+  return ids;
+}
+
+Result<std::vector<RunningGroup>> query_running_groups(std::span<const LocalNode> nodes) {
+  std::vector<RunningGroup> groups;
+  std::map<std::string, Error> errors;
+  for (const LocalNode& node : nodes) {
+    if (!is_node_running(node)) continue;
+    for (const node::GroupFolder& folder : node.config.groups) {
+      if (!runs_group(node.config, folder.id) || std::ranges::count(groups, folder.id, &RunningGroup::id) > 0) continue;
+      auto group = query_group(node, folder.id);
+      errors.erase(folder.id);
+      if (group) groups.push_back(std::move(*group));
+      else errors.emplace(folder.id, group.error());
+    }
+  }
+  if (!errors.empty()) return std::unexpected(errors.begin()->second);
+  return groups;
+}
+
+Result<void> check_quorum(const std::string& group, const Sealers& sealers, const GroupMembers& members) {
+  const auto reason = standstill(sealers, members.answering, members.voting);
+  if (!reason) return {};
+  return reject_risks({fmt::format("group {} would lose its quorum: {}", group, *reason)});
+}
+
+Result<void> check_quorums_without(std::span<const LocalNode> nodes, const std::set<NodeId>& lost) {
+  if (lost.empty()) return {};
+  auto groups = query_running_groups(nodes);
+  if (!groups) return reject_risks({"cannot check the quorum: " + groups.error().text});
+  std::vector<std::string> risks;
+  for (RunningGroup& group : *groups) {
+    GroupMembers& members = group.members;
+    if (standstill(members.sealers, members.answering, members.voting)) continue;
+    for (const NodeId& node : lost) members.answering.erase(node);
+    if (const auto reason = standstill(members.sealers, members.answering, members.voting))
+      risks.push_back(
+          fmt::format("group {0} would lose its quorum: {1}. First remove the affected sealers with "
+                      "`hanse node remove DIR NODE --group {0}`",
+                      group.id, *reason));
+  }
+  return reject_risks(risks);
+}
+
+Result<void> check_channel_quorums_after_stop(const LocalNode& stopping) {
+  if (stopping.pid == 0 || !node::path_exists(stopping.folder + "/fabric.ini")) return {};
+  const auto metrics = ask_metrics(stopping.config.rpc);
+  if (!metrics) return reject_risks({"cannot check the quorum of the node's channels: " + metrics.error().text});
+  std::vector<std::string> risks;
+  for (const auto& [channel, margin] : samples_in(*metrics, "hanse_channel_quorum_margin"))
+    if (margin == 0)
+      risks.push_back(
+          fmt::format("channel {0} would lose its quorum without {1}. First remove the consenter with "
+                      "`hanse channel update {0} --remove-consenter HOST:PORT`",
+                      channel, stopping.name));
+  return reject_risks(risks);
+}
+
+}  // namespace hanse::admin

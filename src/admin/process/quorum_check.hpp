@@ -1,0 +1,40 @@
+// SPDX-License-Identifier: Apache-2.0
+// Copyright the Hanse authors
+// The checks that a command runs before it takes votes away from a group or a channel. They query the nodes that run on
+// this machine and change nothing. Each fails with Code::refused and a message that names the groups and channels at
+// risk and the option --force, under which the caller skips the check.
+#pragma once
+
+#include <set>
+#include <span>
+
+#include "admin/layout/local_node.hpp"
+#include "admin/process/node_client.hpp"
+
+namespace hanse::admin {
+
+constexpr const char* kForceHelp = "proceed even if a group or channel would lose its quorum";
+
+// Returns the ids of all sealers and observers.
+std::set<NodeId> member_ids(const GroupMembers& members);
+
+// A group as the first running node that serves it reports it.
+struct RunningGroup {
+  std::string id;
+  net::ServerUrl url;
+  GroupMembers members;
+};
+// Returns each group that at least one of `nodes` serves. Fails if none of a group's running nodes responds.
+Result<std::vector<RunningGroup>> query_running_groups(std::span<const LocalNode> nodes);
+
+// Fails unless the members that vote at the moment are a quorum of `sealers`.
+Result<void> check_quorum(const std::string& group, const Sealers& sealers, const GroupMembers& members);
+
+// Fails if a group that one of `nodes` serves has a quorum, and would have none without the node ids in `lost`. Also
+// fails if a running node cannot be queried. Groups that no running node serves are not checked.
+Result<void> check_quorums_without(std::span<const LocalNode> nodes, const std::set<NodeId>& lost);
+
+// Fails if stopping the node would cost one of the channels that it orders its quorum.
+Result<void> check_channel_quorums_after_stop(const LocalNode& stopping);
+
+}  // namespace hanse::admin

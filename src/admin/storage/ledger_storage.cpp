@@ -1,0 +1,203 @@
+// SPDX-License-Identifier: Apache-2.0
+// Copyright the Hanse authors
+#include "admin/storage/ledger_storage.hpp"
+
+#include <filesystem>
+
+#include "server/lock/new_files_owner.hpp"
+#include "admin/process/node_pair.hpp"
+#include "node/folder/closed_group.hpp"
+#include "node/folder/group_status.hpp"
+#include "node/folder/ledger_copy.hpp"
+#include "node/folder/paths.hpp"
+#include "node/folder/pending_operation.hpp"
+#include "node/folder/store_directory.hpp"
+#include "os/files.hpp"
+#include "storage/kv/tikv/open_tikv.hpp"
+
+namespace hanse::admin {
+namespace {
+
+constexpr std::chrono::seconds kNodeCopiesWithin{60};
+
+Result<node::NodeConfig> load_stored_node(const std::string& folder) {
+  auto node = TRY(load_single_node(folder));
+  if (node.config.storage != node::StorageEngine::memory) return std::move(node.config);
+  return fail(Code::not_supported, "{} keeps its blocks in memory and has no database", folder);
+}
+
+Result<std::string> tikv_owner_of(const node::GroupFolder& group) {
+  const auto own = TRY(node::identity_of(group, group.genesis_file));
+  return node::owner_of({group.data_folder, own.genesis, own.key.public_key});
+}
+
+Result<ledger::VerifiedLedger> verify_group(const node::NodeConfig& config, const node::GroupFolder& group,
+                                            bool is_running, const OnProgress& on_progress) {
+  const auto genesis = TRY(Genesis::load(group.genesis_file));
+  const auto copy = [&](const node::GroupFolder& one) {
+    return is_running ? node::request_copy(one.data_folder, kNodeCopiesWithin) : node::copy_closed_store(one);
+  };
+  ledger::VerifiedLedger verified;
+  const auto verify = [&](std::unique_ptr<kv::KvStore> store) -> Result<void> {
+    const auto ledger = TRY(ledger::Ledger::open(std::move(store), genesis, config.history_blocks));
+    verified = TRY(ledger::verify_ledger(*ledger->view(), on_progress));
+    return {};
+  };
+  const auto done = node::with_ledger_copy(config, group, copy, verify);
+  if (done) return verified;
+  if (done.error().code != Code::corrupt) return pass(done);
+  return fail(done.error(), "group {} is damaged: {}; see docs/operate/runbooks/{}", group.id, done.error().text,
+              config.storage == node::StorageEngine::tikv ? "sites.md#tikv-lost-data" : "recovery.md#damaged-database");
+}
+
+// Returns the prefix that the group's journal refers to, or an empty one on RocksDB. A database in TiKV may be the
+// only copy of a ledger whose local database is missing, so that is an error.
+Result<std::string> prefix_in_use(const node::NodeConfig& config, const node::GroupFolder& group) {
+  if (node::is_given_up(group.data_folder))
+    return fail(Code::refused, "cannot prune: {} is missing or damaged; recover it first", group.data_folder);
+  if (config.storage != node::StorageEngine::tikv) return std::string();
+  const auto journal = TRY(kv::open_rocksdb(group.data_folder));
+  return kv::tikv_prefix(*journal);
+}
+
+// Names the database in TiKV from which the group's ledger was moved to RocksDB.
+std::string former_prefix_file(const node::GroupFolder& group) {
+  return node::folder_of(group) + "/former-tikv-prefix";
+}
+
+Result<void> record_former_prefixes(const node::NodeConfig& config) {
+  for (const node::GroupFolder& group : config.groups) {
+    if (node::is_given_up(group.data_folder)) continue;
+    const std::string prefix = TRY(prefix_in_use(config, group));
+    TRY(write_small_file(former_prefix_file(group), prefix, kPublicMode));
+  }
+  return {};
+}
+
+// A copy of a node's directory has the same keys, so the cluster's newest database may belong to the running original.
+Result<void> check_was_moved_from(const node::GroupFolder& group, const kv::TikvDatabase& database) {
+  if (read_small_file(former_prefix_file(group)) == database.prefix) return {};
+  return fail(Code::refused,
+              "cannot prune: the ledger of group {} under {} may be in use, because this directory has no record of "
+              "moving off it; check that you specified the node's current directory and not a copy",
+              group.id, database.prefix);
+}
+
+// A rebuild makes the other member's journal unusable.
+Result<void> check_other_member_has_no_journal(const node::NodeConfig& config) {
+  const auto other = other_member(config.folder);
+  if (!other) return {};
+  for (const node::GroupFolder& group : config.groups) {
+    const node::GroupFolder* same = node::find_group(other->config, group.id);
+    if (same != nullptr && node::lacks_journal(group) && !node::lacks_journal(*same))
+      return fail(Code::refused,
+                  "{} still has a journal with this node's votes; see docs/operate/runbooks/sites.md#no-primary. If "
+                  "that journal is outdated, move it away",
+                  same->data_folder);
+  }
+  return {};
+}
+
+}  // namespace
+
+Result<StorageStatus> storage_status(const std::string& node_folder) {
+  const auto config = TRY(load_stored_node(node_folder));
+  StorageStatus status;
+  if (config.storage == node::StorageEngine::tikv) {
+    status.tikv = config.tikv;
+    status.stores = TRY(kv::tikv_stores(node::cluster_of(config.tikv)));
+  }
+  for (const node::GroupFolder& group : config.groups) {
+    if (group.status == node::GroupStatus::removed) continue;
+    GroupStorage& one = status.groups.emplace_back(GroupStorage{group.id, group.data_folder});
+    one.was_started = node::path_exists(group.data_folder + ".initialised");
+    one.exists = node::path_exists(group.data_folder + "/CURRENT");
+    if (!status.tikv) continue;
+    const auto owner = TRY(tikv_owner_of(group));
+    one.databases = TRY(kv::tikv_databases(node::cluster_of(config.tikv), owner));
+  }
+  return status;
+}
+
+// It shares the backup's lock, because both use the same directory for their copy.
+Result<std::vector<VerifiedGroup>> verify_storage(const std::string& node_folder, const std::string& group,
+                                                  const Notify& notify, const OnProgress& on_progress) {
+  TRY(load_stored_node(node_folder));
+  const auto current = TRY(current_member(node_folder));
+  if (!current.warning.empty()) notify(fmt::format("warning: {}", current.warning));
+  const node::NodeConfig& config = current.node.config;
+  if (stands_by(current.node))
+    return fail(Code::refused, "{} is currently the standby; run this on the primary's machine", config.folder);
+  const bool is_running = running_process(config.folder).has_value();
+  std::optional<NodeLock> lock;
+  if (!is_running) lock.emplace(TRY(NodeLock::take(config.folder)));
+  const NewFilesOwner owner(config.folder);
+  auto operation = TRY(node::PendingOperation::begin(config.folder, "backup", "hanse storage verify " + config.folder));
+  std::vector<VerifiedGroup> verified;
+  for (const node::GroupFolder& one : config.groups) {
+    if (one.status == node::GroupStatus::removed || (!group.empty() && one.id != group)) continue;
+    if (group.empty() && node::is_vacant(one.data_folder) && one.status == node::GroupStatus::stopped) continue;
+    const bool runs = is_running && one.status == node::GroupStatus::running;
+    const auto ledger = TRY(verify_group(config, one, runs, with_subject(on_progress, one.id)));
+    verified.push_back({one.id, ledger});
+  }
+  TRY(operation.finish());
+  if (!verified.empty()) return verified;
+  return fail(Code::group_not_found, "{} has no group {}; see `hanse group list`", node_folder, group);
+}
+
+Result<node::MoveReport> move_storage(const std::string& node_folder, std::optional<node::TikvSettings> to,
+                                      const OnProgress& on_progress) {
+  const auto config = TRY(load_stored_node(node_folder));
+  const auto locks = TRY(lock_pair(node_folder));
+  if (to)
+    for (std::string* file : {&to->ca_file, &to->cert_file, &to->key_file})
+      if (std::error_code ignored; !file->empty()) *file = std::filesystem::absolute(*file, ignored).lexically_normal();
+  if (!to && config.storage == node::StorageEngine::tikv) TRY(record_former_prefixes(config));
+  return node::move_ledgers(config, to, on_progress);
+}
+
+Result<node::BackedUpGroups> rebuild_journals(const std::string& node_folder, const node::RestoreOptions& options,
+                                              bool is_other_stopped) {
+  const auto config = TRY(load_stored_node(node_folder));
+  if (config.storage != node::StorageEngine::tikv)
+    return fail(Code::not_supported, "{} does not use TiKV, so it has no journal; see `hanse restore`", node_folder);
+  if (has_remote_member(config) && !is_other_stopped)
+    return fail(Code::refused,
+                "this node has a standby. If the other process still has its journal, use that process instead. "
+                "Otherwise stop it, and add --other-is-stopped");
+  const auto locks = TRY(lock_pair(node_folder));
+  TRY(check_other_member_has_no_journal(config));
+  return node::rebuild_journals(config, options);
+}
+
+Result<std::vector<std::string>> prune_storage(const std::string& node_folder,
+                                               const std::optional<node::TikvSettings>& cluster) {
+  TRY(load_stored_node(node_folder));
+  const auto current = TRY(current_member(node_folder));
+  const auto locks = TRY(lock_pair(node_folder));
+  const node::NodeConfig& config = current.node.config;
+  const bool is_on_tikv = config.storage == node::StorageEngine::tikv;
+  if (is_on_tikv == cluster.has_value())
+    return fail(Code::bad_request, "{}",
+                is_on_tikv ? "this node's cluster is set in config.ini; remove the --tikv options"
+                           : "this node does not use TiKV; name its former cluster with --tikv");
+  const kv::TikvCluster target = node::cluster_of(cluster.value_or(config.tikv));
+  std::vector<std::string> deleted;
+  for (const node::GroupFolder& group : config.groups) {
+    if (group.status == node::GroupStatus::removed) continue;
+    const auto owner = TRY(tikv_owner_of(group));
+    const auto databases = TRY(kv::tikv_databases(target, owner));
+    const auto in_use = TRY(databases.empty() ? std::string() : prefix_in_use(config, group));
+    for (const kv::TikvDatabase& database : databases)
+      if (!is_on_tikv && database.is_current) TRY(check_was_moved_from(group, database));
+    for (const kv::TikvDatabase& database : databases) {
+      if (database.prefix == in_use || (is_on_tikv && database.is_current)) continue;
+      TRY(kv::delete_tikv_database(target, owner, database.prefix));
+      deleted.push_back(database.prefix);
+    }
+  }
+  return deleted;
+}
+
+}  // namespace hanse::admin

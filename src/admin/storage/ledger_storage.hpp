@@ -1,0 +1,50 @@
+// SPDX-License-Identifier: Apache-2.0
+// Copyright the Hanse authors
+// Inspects, verifies and moves the ledgers of a node, and manages its databases in TiKV.
+#pragma once
+
+#include "base/notify.hpp"
+#include "node/folder/recovery/move_ledger.hpp"
+#include "node/folder/recovery/restore_backup.hpp"
+#include "storage/kv/tikv/tikv_admin.hpp"
+
+namespace hanse::admin {
+
+struct GroupStorage {
+  std::string group, directory;             // The directory has the ledger, or its journal.
+  std::vector<kv::TikvDatabase> databases;  // Empty on RocksDB.
+  bool was_started = false;                 // True if the node has ever created the directory.
+  bool exists = false;
+};
+
+struct StorageStatus {
+  std::optional<node::TikvSettings> tikv;  // Unset on RocksDB.
+  std::vector<kv::TikvStoreInfo> stores;
+  std::vector<GroupStorage> groups;
+};
+
+struct VerifiedGroup {
+  std::string group;
+  ledger::VerifiedLedger verified;
+};
+
+// These two work on a running or stopped node. An empty `group` selects all groups.
+Result<StorageStatus> storage_status(const std::string& node_folder);
+Result<std::vector<VerifiedGroup>> verify_storage(const std::string& node_folder, const std::string& group,
+                                                  const Notify& notify, const OnProgress& on_progress);
+
+// Moves a stopped node to the cluster `to`, or without it to RocksDB.
+Result<node::MoveReport> move_storage(const std::string& node_folder, std::optional<node::TikvSettings> to,
+                                      const OnProgress& on_progress);
+
+// Rebuilds the missing journals of a stopped node. If the other member of its pair is on another machine, this
+// requires `is_other_stopped`, because a running primary would lose its unflushed writes.
+Result<node::BackedUpGroups> rebuild_journals(const std::string& node_folder, const node::RestoreOptions& options,
+                                              bool is_other_stopped);
+
+// Deletes the stopped node's databases in TiKV that it no longer uses, and returns their prefixes. A node that has
+// moved to RocksDB needs `cluster`, and all its databases there are deleted.
+Result<std::vector<std::string>> prune_storage(const std::string& node_folder,
+                                               const std::optional<node::TikvSettings>& cluster);
+
+}  // namespace hanse::admin

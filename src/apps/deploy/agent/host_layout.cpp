@@ -1,0 +1,101 @@
+// SPDX-License-Identifier: Apache-2.0
+// Copyright the Hanse authors
+#include "apps/deploy/agent/host_layout.hpp"
+
+#include <fcntl.h>
+#include <fmt/ranges.h>
+#include <grp.h>
+#include <sys/fsuid.h>
+#include <sys/stat.h>
+#include <unistd.h>
+
+#include <filesystem>
+
+#include "base/text_encoding.hpp"
+#include "apps/deploy/agent/line_stream.hpp"
+#include "apps/deploy/agent/messages.hpp"
+#include "os/files.hpp"
+#include "os/process.hpp"
+
+namespace hanse::deploy {
+namespace {
+
+// The child must keep neither the ssh connection nor the lock.
+[[noreturn]] void run_owner_child(const std::string& directory, int output,
+                                  const std::function<Result<std::string>()>& work) {
+  ::dup2(output, STDOUT_FILENO);
+  ::dup2(::open("/dev/null", O_RDWR), STDIN_FILENO);
+  ::dup2(STDIN_FILENO, STDERR_FILENO);
+  for (int descriptor = STDERR_FILENO + 1; descriptor < 256; ++descriptor) ::close(descriptor);
+  struct stat status{};
+  const bool must_drop = ::geteuid() == 0 && ::stat(directory.c_str(), &status) == 0 && status.st_uid != 0;
+  if (must_drop && (::setgroups(0, nullptr) != 0 || ::setgid(status.st_gid) != 0 || ::setuid(status.st_uid) != 0))
+    ::_exit(1);
+  const auto result = work();
+  const std::string line = response_line(result ? Result<std::string>(encode(Text{*result})) : pass(result));
+  ::_exit(LineStream(-1, STDOUT_FILENO).write(line + "\n", std::chrono::seconds(10)) ? 0 : 1);
+}
+
+}  // namespace
+
+Result<std::string> run_as_owner(const std::string& directory, unsigned timeout_s,
+                                 const std::function<Result<std::string>()>& work) {
+  int ends[2];
+  if (::pipe2(ends, O_CLOEXEC) != 0)
+    return fail(Code::io, "cannot create a pipe: {}", std::generic_category().message(errno));
+  const pid_t child = ::fork();
+  if (child == 0) run_owner_child(directory, ends[1], work);
+  ::close(ends[1]);
+  LineStream stream(ends[0], -1);
+  const auto line = stream.read_line(std::chrono::seconds(timeout_s));
+  ::close(ends[0]);
+  if (child > 0) kill_and_reap(child);
+  const auto response = line ? parse_response(*line) : std::nullopt;
+  if (!response)
+    return fail(Code::io, "the task in {} hung or crashed; check that its files are regular files", directory);
+  return TRY(decode<Text>(TRY(*response))).text;
+}
+
+Result<void> create_process_directory(const HostLayout& layout, const std::string& process) {
+  namespace fs = std::filesystem;
+  const std::string directory = layout.directory(process);
+  std::error_code failed;
+  fs::create_directories(directory, failed);
+  if (failed) return fail(Code::io, "cannot create {}: {}", directory, failed.message());
+  struct stat status{};
+  if (!layout.has_user_units && ::stat(directory.c_str(), &status) == 0 && status.st_uid == 0) {
+    if (!run_tool({"id", kServiceUser}))
+      TRY(run_tool({"useradd", "--system", "--user-group", "--no-create-home", "--home-dir", layout.data_directory,
+                    "--shell", "/sbin/nologin", kServiceUser}));
+    TRY(run_tool({"chown", "-R", "-h", fmt::format("{}:", kServiceUser), directory}));
+  }
+  fs::permissions(directory, fs::perms::owner_all, failed);
+  if (failed) return fail(Code::io, "cannot restrict the permissions of {}: {}", directory, failed.message());
+  return sync_path(layout.data_directory);
+}
+
+AsOwnerOf::AsOwnerOf(const std::string& directory) {
+  struct stat status{};
+  if (::geteuid() != 0 || ::stat(directory.c_str(), &status) != 0) return;
+  ::alarm(120);
+  ::setgroups(0, nullptr);
+  ::setfsgid(status.st_gid);
+  ::setfsuid(status.st_uid);
+  is_switched_ = true;
+}
+
+AsOwnerOf::~AsOwnerOf() {
+  if (!is_switched_) return;
+  ::alarm(0);
+  ::setfsuid(::geteuid());
+  ::setfsgid(::getegid());
+}
+
+Result<std::string> run_tool(const std::vector<std::string>& argv, int timeout_s) {
+  auto result = run_program({argv, std::chrono::seconds(timeout_s)}, {});
+  if (!result) return fail(result.error(), "cannot run {}: {}", argv.front(), result.error().text);
+  if (!result->succeeded) return fail(Code::io, "`{}` failed: {}", fmt::join(argv, " "), trimmed(result->errors));
+  return std::move(result->output);
+}
+
+}  // namespace hanse::deploy

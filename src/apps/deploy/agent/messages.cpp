@@ -1,0 +1,54 @@
+// SPDX-License-Identifier: Apache-2.0
+// Copyright the Hanse authors
+#define DEPLOY_JSON_CODEC
+#include "apps/deploy/agent/messages.hpp"
+
+#include "base/hex.hpp"
+#include "crypto/suite.hpp"
+#include "apps/deploy/agent/installation.hpp"
+#include "apps/deploy/agent/json_codec.hpp"
+
+namespace hanse::deploy {
+
+DEPLOY_MESSAGE(Done, note)
+DEPLOY_MESSAGE(Failure, code, text)
+DEPLOY_MESSAGE(Text, text)
+DEPLOY_MESSAGE(ReleaseInfo, version, protocol, store_formats, is_damaged)
+DEPLOY_MESSAGE(Record, organisation, kind, release, previous_release, digests, unit_digest, monitoring, ready_paths,
+               node, ports, p2p_addresses)
+DEPLOY_FIELDS(ProposalState, id, key, text, voters)
+DEPLOY_FIELDS(GroupState, node_id, error, block, leads, consensus, sealers, working, observers, answering, governors,
+              peer_blocks, open_proposals)
+DEPLOY_FIELDS(ChannelState, has_peer, has_orderer, has_first_config, genesis, not_ready)
+DEPLOY_MESSAGE(ProcessState, record, is_interrupted, awaits_restart, files, certified_keys, unit, is_running,
+               is_starting, crashes, is_enabled, running_release, not_ready, problems, groups, connected_peers,
+               site_links, channel_margins, unavailable_consenters, channels)
+DEPLOY_MESSAGE(HostState, install_directory, data_directory, releases, processes)
+DEPLOY_FIELDS(ProcessQuery, files, certificates, groups, monitoring)
+DEPLOY_MESSAGE(ObserveRequest, processes, verifies_releases)
+DEPLOY_MESSAGE(LockRequest, owner)
+DEPLOY_FIELDS(EnrolledGroup, id, governor, is_sm)
+DEPLOY_MESSAGE(EnrolRequest, process, chain_id, organisation, address, authority, time_ms, groups)
+DEPLOY_MESSAGE(CertifyRequest, process, key_file, name, is_sm)
+DEPLOY_MESSAGE(InstallRequest, process, record, files, unit, restarts, is_rollback, watch_seconds, ready_seconds,
+               displaced, companions)
+DEPLOY_MESSAGE(UninstallRequest, process)
+DEPLOY_MESSAGE(JoinRequest, process, genesis)
+DEPLOY_MESSAGE(CallRequest, process, method, params)
+DEPLOY_MESSAGE(PendingChange, target, files, absent_files, unit, was_running, restarts, invocation, ready_paths)
+
+std::string response_line(const Result<std::string>& json) {
+  return json ? "ok " + *json : "error " + encode(Failure{std::to_underlying(json.error().code), json.error().text});
+}
+
+std::optional<Result<std::string>> parse_response(std::string_view line) {
+  if (line.starts_with("ok ")) return Result<std::string>(std::string(line.substr(3)));
+  if (!line.starts_with("error ")) return std::nullopt;
+  const auto failure = decode<Failure>(line.substr(6));
+  if (!failure) return std::nullopt;
+  return Result<std::string>(fail(static_cast<Code>(failure->code), "{}", failure->text));
+}
+
+std::string content_digest(std::string_view content) { return to_hex(sha256(as_bytes(content))); }
+
+}  // namespace hanse::deploy

@@ -1,0 +1,183 @@
+// SPDX-License-Identifier: Apache-2.0
+// Copyright the Hanse authors
+#include "apps/deploy/agent/observation.hpp"
+
+#include <filesystem>
+#include <fstream>
+#include <ranges>
+
+#include "base/text_encoding.hpp"
+#include "crypto/x509/x509_keys.hpp"
+#include "keys/pem_file.hpp"
+#include "admin/process/node_problems.hpp"
+#include "apps/deploy/agent/channel_state.hpp"
+#include "apps/deploy/agent/installation.hpp"
+#include "apps/deploy/agent/node_queries.hpp"
+#include "apps/deploy/agent/systemd.hpp"
+#include "apps/deploy/file/section.hpp"
+#include "node/folder/paths.hpp"
+#include "os/files.hpp"
+#include "os/transfer.hpp"
+#include "storage/kv/format.hpp"
+#include "storage/kv/rocksdb/encrypted_folder.hpp"
+
+namespace hanse::deploy {
+namespace {
+
+constexpr unsigned kObserveSeconds = 60;
+
+Result<TransferResponse> get_page(const std::string& monitoring, const std::string& path) {
+  auto response = transfer({.url = "http://" + monitoring + path,
+                            .timeout = std::chrono::seconds(5),
+                            .response_bytes_max = 16u << 20,
+                            .is_get = true});
+  if (!response) return fail(response.error().error, "{}: {}", monitoring, response.error().error.text);
+  return std::move(*response);
+}
+
+std::vector<std::string> subdirectories_of(const std::string& directory) {
+  std::vector<std::string> names;
+  std::error_code absent;
+  for (std::filesystem::directory_iterator one(directory, absent), end; one != end; one.increment(absent))
+    if (const std::string name = one->path().filename(); is_plain_name(name) && one->is_directory(absent))
+      names.push_back(name);
+  return names;
+}
+
+// Returns the release whose code the process has mapped, or an empty string if that is not a current release file.
+std::string release_of_process(const HostLayout& layout, pid_t pid) {
+  std::error_code ignored;
+  const std::string prefix = std::filesystem::weakly_canonical(layout.install_directory, ignored) / "releases/";
+  std::ifstream maps(fmt::format("/proc/{}/maps", pid));
+  std::string release;
+  for (std::string line; std::getline(maps, line);) {
+    const std::size_t at = line.find(prefix);
+    if (at == line.npos) continue;
+    if (line.ends_with("(deleted)")) return "";
+    const std::size_t start = at + prefix.size();
+    release = line.substr(start, line.find('/', start) - start);
+  }
+  return release;
+}
+
+Result<void> observe_files(const std::filesystem::path& directory, const ProcessQuery& query, ProcessState& state) {
+  std::set<std::string> paths(query.files.begin(), query.files.end());
+  for (const auto& [path, digest] : state.record.digests) paths.insert(path);
+  for (const std::string& path : paths) {
+    if (!node::path_exists(directory / path)) continue;
+    auto content = TRY(read_small_file(directory / path));
+    state.files[path] = content.contains("PRIVATE KEY") ? "(withheld, because it contains a key)" : std::move(content);
+  }
+  for (const auto& [certificate, key_file] : query.certificates) {
+    if (!state.files.contains(certificate) || !node::path_exists(directory / key_file)) continue;
+    const auto key = TRY(read_pem_file(directory / key_file));
+    if (x509::certifies_key(state.files[certificate], key)) state.certified_keys.insert(certificate);
+  }
+  return {};
+}
+
+std::set<std::string> connected_peers_in(std::string_view metrics) {
+  constexpr std::string_view kLabel = "peer=\"";
+  std::set<std::string> peers;
+  for (const auto part : std::views::split(metrics, '\n')) {
+    std::string_view line(part.begin(), part.end());
+    if (!line.starts_with("hanse_gateway_peer_connected{") || !line.ends_with(" 1") || !line.contains(kLabel)) continue;
+    line.remove_prefix(line.find(kLabel) + kLabel.size());
+    peers.emplace(line.substr(0, line.find('"')));
+  }
+  return peers;
+}
+
+void observe_health(const std::string& monitoring, ProcessState& state) {
+  if (monitoring.empty()) return;
+  for (const std::string& path : state.is_installed() ? state.record.ready_paths : std::vector<std::string>{"/readyz"})
+    if (state.not_ready.empty() && !path.starts_with(kChannelReadyPath)) state.not_ready = probe(monitoring, path);
+  if (const auto metrics = get_page(monitoring, "/metrics")) {
+    state.connected_peers = connected_peers_in(metrics->body);
+    state.site_links = admin::samples_in(metrics->body, "hanse_link_up");
+    state.channel_margins = admin::samples_in(metrics->body, "hanse_channel_quorum_margin");
+    state.unavailable_consenters = admin::samples_in(metrics->body, "hanse_channel_unavailable_consenters");
+  }
+}
+
+Result<ProcessState> observe_directory(const std::string& directory, const ProcessQuery& query, ProcessState state) {
+  TRY(observe_files(directory, query, state));
+  const std::string monitoring = state.is_installed() ? state.record.monitoring : query.monitoring;
+  if (state.is_running) observe_health(monitoring, state);
+  TRY(observe_channels(directory, monitoring, state));
+  if (!query.groups.empty()) TRY(observe_node(directory, query.groups, state));
+  return state;
+}
+
+Result<ProcessState> observe_process(const HostLayout& layout, const std::string& name, const ProcessQuery& query) {
+  ProcessState state;
+  const Unit unit(layout, name);
+  const UnitStatus status = TRY(unit.status());
+  state.record = TRY(load_record(layout, name));
+  if (const auto pending = TRY(load_pending_change(layout, name))) {
+    const Record previous = std::exchange(state.record, pending->target);
+    state.record.digests.insert(previous.digests.begin(), previous.digests.end());
+    state.is_interrupted = true;
+    state.awaits_restart = pending->restarts && pending->invocation == status.invocation;
+    if (state.awaits_restart) {
+      state.record.ports = previous.ports;
+      state.record.p2p_addresses = previous.p2p_addresses;
+    }
+  }
+  state.unit = TRY(unit.text());
+  state.is_running = status.is_active;
+  state.is_starting = status.is_starting;
+  state.crashes = status.crashes;
+  state.is_enabled = status.is_enabled;
+  if (state.is_running) state.running_release = release_of_process(layout, status.pid);
+  const std::string directory = layout.directory(name);
+  const auto inspect = [&]() -> Result<std::string> { return encode(TRY(observe_directory(directory, query, state))); };
+  auto inspected = TRY(decode<ProcessState>(TRY(run_as_owner(directory, kObserveSeconds, inspect))));
+  // The record decides what root does next, so it is not taken from a process that the node's user may control.
+  inspected.record = std::move(state.record);
+  return inspected;
+}
+
+}  // namespace
+
+std::string probe(const std::string& monitoring, const std::string& path) {
+  if (monitoring.empty()) return "";
+  const auto response = get_page(monitoring, path);
+  if (!response) return response.error().text;
+  if (response->status == 200) return "";
+  const std::string_view reason = trimmed(std::string_view(response->body).substr(0, response->body.find('\n')));
+  return reason.empty() ? fmt::format("{} returned {}", path, response->status) : std::string(reason);
+}
+
+ReleaseInfo describe_release(const HostLayout& layout, const std::string& digest) {
+  const auto read = [&](const char* name) { return read_small_file(layout.release(digest) + name).value_or(""); };
+  ReleaseInfo info = decode<ReleaseInfo>(read("/capabilities")).value_or(ReleaseInfo());
+  const std::string version(trimmed(read("/version")));
+  info.version = version.substr(version.rfind(' ') + 1);
+  return info;
+}
+
+ReleaseInfo describe_this_release() {
+  return {.protocol = kProtocol,
+          .store_formats = {kv::kFormatVersion, kv::kEncryptedFormatVersion, kv::kPackedFormatVersion,
+                            kv::kPartialCheckpointFormatVersion, kv::kImportedBlocksFormatVersion}};
+}
+
+Result<HostState> observe_host(const HostLayout& layout, const ObserveRequest& request) {
+  HostState host{.install_directory = layout.install_directory, .data_directory = layout.data_directory};
+  for (const std::string& digest : subdirectories_of(layout.release(""))) {
+    ReleaseInfo& info = host.releases[digest] = describe_release(layout, digest);
+    info.is_damaged = request.verifies_releases &&
+                      !run_tool({"sh", "-c", R"(cd "$0" && sha256sum --quiet -c checksums)", layout.release(digest)});
+  }
+  std::map<std::string, ProcessQuery> queries = request.processes;
+  for (const std::string& name : subdirectories_of(layout.state(""))) queries.try_emplace(name);
+  for (const auto& [name, query] : queries) {
+    if (!is_plain_name(name)) return fail(Code::bad_request, "invalid process name");
+    auto state = TRY(observe_process(layout, name, query));
+    if (state.is_installed() || request.processes.contains(name)) host.processes[name] = std::move(state);
+  }
+  return host;
+}
+
+}  // namespace hanse::deploy

@@ -1,0 +1,248 @@
+// SPDX-License-Identifier: Apache-2.0
+// Copyright the Hanse authors
+#include "apps/deploy/file/deployment_file.hpp"
+
+#include <fmt/ranges.h>
+
+#include <algorithm>
+#include <filesystem>
+#include <set>
+
+#include "net/address.hpp"
+#include "base/hex.hpp"
+#include "base/lower_case.hpp"
+#include "base/text_encoding.hpp"
+#include "admin/layout/chain_config.hpp"
+#include "admin/chain/node_request.hpp"
+#include "apps/deploy/file/exporter_section.hpp"
+#include "apps/deploy/file/fabric_section.hpp"
+#include "apps/deploy/file/node_section.hpp"
+#include "apps/deploy/file/service_section.hpp"
+#include "apps/deploy/file/signer_section.hpp"
+
+namespace hanse::deploy {
+namespace {
+
+constexpr std::array<std::string_view, 4> kSingleSections{"deployment", "chain", "settings", "fabric"};
+constexpr std::array<std::string_view, 9> kNamedSections{"host",   "node",     "rpc",          "gateway", "executor",
+                                                         "signer", "exporter", "organisation", "channel"};
+constexpr std::size_t kCertificateNameSizeMax = 64;
+
+void check_headers(SectionList& sections) {
+  for (Section& section : sections.all()) {
+    const bool is_single = std::ranges::count(kSingleSections, section.kind()) > 0;
+    if (!is_single && std::ranges::count(kNamedSections, section.kind()) == 0)
+      section.reject("", fmt::format("is an unknown section; expected [{}] or [{} NAME]",
+                                     fmt::join(kSingleSections, "], ["), fmt::join(kNamedSections, " NAME], [")));
+    else if (is_single && !section.name().empty())
+      section.reject("", fmt::format("takes no name; write [{}]", section.kind()));
+    else if (!is_single && section.kind() != "organisation" && section.kind() != "channel" &&
+             !is_plain_name(section.name()))
+      section.reject("", "needs a name of 1 to 32 letters, digits, dashes and underscores");
+  }
+}
+
+std::optional<int> parse_minute_of_day(std::string_view text) {
+  const std::size_t colon = text.find(':');
+  if (colon == text.npos) return std::nullopt;
+  const auto hour = number_in(text.substr(0, colon), 0, 23), minute = number_in(text.substr(colon + 1), 0, 59);
+  return hour && minute ? std::optional(static_cast<int>(*hour * 60 + *minute)) : std::nullopt;
+}
+
+std::optional<TimeWindow> read_window(Section& section) {
+  const std::string text = section.text("upgrade_window");
+  if (text.empty()) return std::nullopt;
+  const std::size_t dash = text.find('-');
+  const auto from = parse_minute_of_day(trimmed(std::string_view(text).substr(0, dash)));
+  const auto until = parse_minute_of_day(trimmed(std::string_view(text).substr(dash + 1)));
+  if (dash != text.npos && from && until && from != until) return TimeWindow{*from, *until};
+  section.reject("upgrade_window", "must be a range of UTC times, such as 02:00-04:00");
+  return std::nullopt;
+}
+
+std::string read_directory(Section& section, std::string_view key, const std::string& fallback) {
+  std::string path = section.text(key, fallback);
+  if (path.ends_with('/')) path.pop_back();
+  if (!path.empty() && (!path.starts_with('/') || !is_plain_path(path)))
+    section.reject(key, "must be an absolute path of letters, digits, dots, dashes and underscores");
+  return path;
+}
+
+// Reads the keys that [deployment] sets for all hosts and that a host may override.
+Host read_host_defaults(Section& section, Host host, Deployment& deployment) {
+  host.release = section.path("release", host.release);
+  host.agent = section.path("agent", host.agent);
+  if (const std::string digest = in_lower_case(section.text("release_sha256")); !digest.empty()) {
+    if (digest.size() != 2 * Hash::kSize || !from_hex(digest))
+      section.reject("release_sha256", "must be the 64 hex digits that sha256sum prints");
+    deployment.expected_digests[host.release] = digest;
+  }
+  host.uses_sudo = section.flag("sudo", host.uses_sudo);
+  host.install_directory = read_directory(section, "install_directory", host.install_directory);
+  host.data_directory = read_directory(section, "data_directory", host.data_directory);
+  for (const auto& [key, directory] :
+       {std::pair("install_directory", host.install_directory), {"data_directory", host.data_directory}})
+    for (const char* hidden : {"/home/", "/root/", "/tmp/", "/var/tmp/"})
+      if (host.uses_sudo && (directory + "/").starts_with(hidden))
+        section.reject(
+            key, fmt::format("must not be in {}, which the unit's sandbox hides; choose another directory", hidden));
+  return host;
+}
+
+// Returns the host name in USER@HOST or ssh://USER@HOST:PORT.
+std::string host_in_destination(std::string_view destination) {
+  const bool is_uri = destination.starts_with("ssh://");
+  if (is_uri) destination.remove_prefix(6);
+  destination.remove_prefix(destination.rfind('@') + 1);
+  const auto with_port = net::parse_host_port(destination);
+  return is_uri && with_port ? with_port->host : std::string(destination);
+}
+
+Host read_host(Section& section, const Host& defaults, Deployment& deployment) {
+  Host host = read_host_defaults(section, defaults, deployment);
+  host.name = section.name();
+  host.ssh = section.text("ssh", host.name);
+  const auto is_allowed = [](char c) {
+    return std::isalnum(static_cast<unsigned char>(c)) != 0 || std::string_view("@.:/_-[]").contains(c);
+  };
+  if (host.ssh.starts_with('-') || host_in_destination(host.ssh).starts_with('-') ||
+      !std::ranges::all_of(host.ssh, is_allowed) || std::ranges::count(host_in_destination(host.ssh), ':') == 1)
+    section.reject("ssh", "must be HOST, USER@HOST or ssh://USER@HOST:PORT; put other ssh options in ssh_config");
+  host.address = section.text("address", host_in_destination(host.ssh));
+  if (std::ranges::count(host.address, ':') == 1 || net::reachable_host(host.address) != host.address ||
+      !admin::check_address(net::to_text({host.address, 1})))
+    section.reject("address", "must be the name or IP address at which other hosts reach this one, without a port");
+  host.zone = section.text("zone");
+  if (host.agent.empty()) host.agent = host.release;
+  if (std::ranges::count(deployment.hosts, host.name, &Host::name) > 0) section.reject("", "is defined twice");
+  return host;
+}
+
+void read_deployment_and_hosts(SectionList& sections, Deployment& deployment) {
+  Section section = sections.single("deployment");
+  const Host defaults = read_host_defaults(section, {}, deployment);
+  deployment.ssh_config = section.path("ssh_config");
+  deployment.certificate_days = static_cast<std::int64_t>(section.number("certificate_days", 820, 2, 36'500));
+  deployment.renew_days = static_cast<std::int64_t>(section.number("renew_days", 60, 1, 800));
+  if (deployment.renew_days >= deployment.certificate_days)
+    section.reject("renew_days", "must be less than certificate_days");
+  deployment.ready_seconds = static_cast<std::uint32_t>(section.number("ready_seconds", 120, 1, 86'400));
+  deployment.upgrade_window = read_window(section);
+  for (Section& host : sections.named("host")) {
+    deployment.hosts.push_back(read_host(host, defaults, deployment));
+    if (deployment.hosts.back().release.empty())
+      section.reject("release", "is missing; set it to the path of a Hanse tarball");
+  }
+}
+
+void read_groups(Section& section, admin::ChainPlan& chain) {
+  for (const std::string& text : section.list("groups", "group0")) {
+    const auto group = admin::parse_group(text, Suite::standard);
+    if (group && is_plain_name(group->id)) chain.groups.push_back(*group);
+    else section.reject("groups", fmt::format("has the invalid entry {}; expected ID or ID:sm", text));
+  }
+  std::ranges::sort(chain.groups, {}, &admin::GroupPlan::id);
+  if (const auto valid = admin::check_plan(chain); !valid)
+    section.reject("groups", "is invalid: " + valid.error().text);
+}
+
+void read_chain(Section section, Deployment& deployment) {
+  admin::ChainPlan& chain = deployment.chain;
+  chain.chain_id = section.text("id", chain.chain_id);
+  if (!is_plain_name(chain.chain_id)) section.reject("id", "must have 1 to 32 letters, digits, dashes and underscores");
+  read_groups(section, chain);
+  constexpr std::array kKinds{ConsensusKind::pbft, ConsensusKind::rpbft, ConsensusKind::raft};
+  chain.consensus.kind = kKinds.at(section.choice("consensus", {"pbft", "rpbft", "raft"}));
+  chain.has_execution_v2 = section.choice("execution", {"v2", "v1"}) == 0;
+  chain.native_rules = section.flag("native_rules", false);
+  chain.fund_test_accounts = section.flag("fund_test_accounts", false);
+  chain.web3_chain_id = section.number("web3_chain_id", chain.web3_chain_id, 1, 1ULL << 52);
+  chain.governed = true;
+  deployment.invitation = section.path("invitation");
+  for (const std::string& name : section.list("founders")) {
+    if (const auto valid = admin::check_organisation_name(name); !valid)
+      section.reject("founders", "must list organisation names: " + valid.error().text);
+    if (name != deployment.organisation && std::ranges::count(deployment.founders, name) == 0)
+      deployment.founders.push_back(name);
+  }
+  if (!deployment.invitation.empty() && !deployment.founders.empty())
+    section.reject("invitation", "cannot be combined with founders; an organisation either founds a chain or joins it");
+}
+
+void read_members(SectionList& sections, Deployment& deployment) {
+  for (Section& section : sections.named("organisation")) {
+    if (const auto valid = admin::check_organisation_name(section.name()); !valid)
+      section.reject("", "has an invalid name: " + valid.error().text);
+    if (section.name() == deployment.organisation)
+      section.reject("", "is your own organisation; set the role of each [node NAME] instead");
+    section.required("role", "observer, sealer or removed");
+    deployment.members.push_back(
+        {section.name(), static_cast<Role>(section.choice("role", {"sealer", "observer", "removed"}))});
+  }
+}
+
+void add_process(Section section, Process process, Deployment& deployment) {
+  if (deployment.find_process(process.name) != nullptr) section.reject("", "has the same name as another process");
+  for (const CertificateSpec& certificate : process.certificates)
+    if (certificate.name.size() > kCertificateNameSizeMax)
+      section.reject("",
+                     fmt::format("needs a shorter name, because {} is too long for a certificate", certificate.name));
+  std::map<std::uint16_t, std::string> users;
+  // A reinstalled host can give a removed node's ports to its replacement.
+  for (const Process& other : deployment.processes)
+    if (other.host == process.host && other.role != Role::removed && process.role != Role::removed)
+      for (const Port& port : other.ports) users[port.number] = other.name;
+  for (const Port& port : process.ports) {
+    if (port.number == 0) section.reject(port.purpose, "must be a fixed port, not 0");
+    if (const auto [user, is_free] = users.try_emplace(port.number, process.name); !is_free)
+      section.reject("", fmt::format("needs port {} on {}, which {} already uses; set port_offset or {}", port.number,
+                                     process.host, user->second, port.purpose));
+  }
+  deployment.processes.push_back(std::move(process));
+}
+
+void read_processes(SectionList& sections, Deployment& deployment) {
+  std::vector<ProcessDraft> nodes;
+  for (const Section& section : sections.named("node")) nodes.push_back(draft_node(section, deployment));
+  std::vector<ProcessDraft> services = draft_services(sections, nodes, deployment);
+  for (const ProcessDraft& node : nodes) {
+    Process process = finish_node(node, sections.single("settings"), deployment);
+    finish_site(node, process, services, deployment);
+    add_process(node.section, std::move(process), deployment);
+  }
+  for (ProcessDraft& service : services) add_process(service.section, std::move(service.process), deployment);
+  for (const Section& section : sections.named("signer"))
+    add_process(section, read_signer(section, deployment), deployment);
+  for (const Section& section : sections.named("exporter"))
+    add_process(section, read_exporter(section, deployment), deployment);
+}
+
+}  // namespace
+
+Result<Deployment> parse_deployment(std::string_view saved, const std::string& path, const std::string& organisation,
+                                    const ReadFile& read_file) {
+  auto file = TRY(ConfigFile::parse(saved, path));
+  if (file.sections().size() > kSectionCountMax)
+    return fail(Code::bad_config, "{} has more than {} sections", path, kSectionCountMax);
+  const auto text = TRY(decode_text(saved, path));
+  SectionList sections(std::move(file), text, path, read_file);
+  const std::filesystem::path parent = std::filesystem::path(path).parent_path();
+  Deployment deployment{
+      .file = path, .directory = parent.empty() ? "." : parent.string(), .organisation = organisation};
+  deployment.text = text;
+  check_headers(sections);
+  read_deployment_and_hosts(sections, deployment);
+  read_chain(sections.single("chain"), deployment);
+  read_members(sections, deployment);
+  read_fabric(sections.single("fabric"), deployment);
+  TRY(sections.check());
+  read_processes(sections, deployment);
+  read_channels(sections, deployment);
+  TRY(sections.check());
+  if (std::ranges::count(deployment.processes, Kind::node, &Process::kind) == 0)
+    return fail(Code::bad_config, "{} defines no node; add a [host NAME] section and a [node NAME] section", path);
+  TRY(sections.finish());
+  return deployment;
+}
+
+}  // namespace hanse::deploy

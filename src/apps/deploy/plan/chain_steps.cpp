@@ -1,0 +1,179 @@
+// SPDX-License-Identifier: Apache-2.0
+// Copyright the Hanse authors
+#include "apps/deploy/plan/chain_steps.hpp"
+
+#include <algorithm>
+
+#include "base/hex.hpp"
+#include "crypto/x509/x509_revocation.hpp"
+#include "admin/layout/trust_bundle.hpp"
+#include "apps/deploy/plan/genesis_steps.hpp"
+
+namespace hanse::deploy {
+namespace {
+
+using admin::Invitation;
+using admin::NodeRequest;
+
+// A host that was wiped, or whose disk is not mounted, must not silently become a new member.
+bool has_requested_keys(const Context& context, const Process& node, const NodeRequest& request) {
+  const auto& groups = context.state_of(node).groups;
+  return std::ranges::all_of(request.groups, [&](const admin::RequestedGroup& group) {
+    return !groups.contains(group.id) || groups.at(group.id).node_id == to_hex(group.node);
+  });
+}
+
+bool is_current(const NodeRequest& request, const Process& node, const NodeRequest& draft) {
+  const auto without_key = [](const admin::RequestedGroup& group) {
+    return std::tuple(group.id, group.suite, group.governor);
+  };
+  return request.address == node.p2p_addresses.front() && request.chain_id == draft.chain_id &&
+         request.authority == draft.authority &&
+         std::ranges::equal(request.groups, draft.groups, {}, without_key, without_key);
+}
+
+// Returns the node's request, or null if the node has to be enrolled first.
+const StoredRequest* plan_enrolment(const Context& context, const Process& node, Plan& plan) {
+  const auto stored = context.local.own_requests.find(node.name);
+  if (stored != context.local.own_requests.end()) {
+    if (!has_requested_keys(context, node, stored->second.request))
+      plan.errors.push_back(fmt::format(
+          "{0} on {1} does not have the consensus key that it was created with. Mount or restore its directory. To "
+          "replace the node, set its role to removed and add a node with another name",
+          node.name, node.host));
+    if (is_current(stored->second.request, node, context.local.draft)) return &stored->second;
+  }
+  if (context.is_known(node.host))
+    plan.steps.push_back(
+        {Action::create_keys, node.host, node.name,
+         stored == context.local.own_requests.end() ? "create the consensus keys" : "sign a new request"});
+  return nullptr;
+}
+
+// Returns the requests that other organisations need: those of the sealers, or else those of the observers.
+std::optional<std::vector<NodeRequest>> plan_own_requests(const Context& context, Plan& plan) {
+  const std::vector<const Process*> nodes = context.active_nodes();
+  const bool has_sealer = std::ranges::count(nodes, Role::sealer, &Process::role) > 0;
+  std::vector<NodeRequest> requests;
+  std::string text;
+  bool is_complete = true;
+  for (const Process* node : nodes) {
+    const StoredRequest* stored = plan_enrolment(context, *node, plan);
+    if (has_sealer && node->role != Role::sealer) continue;
+    is_complete = is_complete && stored != nullptr;
+    if (stored == nullptr) continue;
+    requests.push_back(stored->request);
+    text += (text.empty() ? "" : "\n") + stored->text;
+  }
+  if (!is_complete || requests.empty()) return std::nullopt;
+  if (!context.deployment.founders.empty() || !context.deployment.invitation.empty() ||
+      !context.deployment.members.empty())
+    share_file(context, request_file(context.deployment.organisation), text, plan);
+  return requests;
+}
+
+// A removed organisation stays trusted until its nodes have left every group. While no node reports on a group, the
+// trust stays as it is.
+bool has_left(const Context& context, const std::string& organisation) {
+  const auto& members = context.deployment.members;
+  const auto member = std::ranges::find(members, organisation, &Member::name);
+  if (member == members.end() || member->role != Role::removed) return false;
+  const std::vector<NodeRequest>& requests = context.local.requests.at(organisation);
+  const bool is_trusted = std::ranges::any_of(context.active_nodes(), [&](const Process* node) {
+    const Files& files = context.state_of(*node).files;
+    return files.contains(kTrustFile) && files.at(kTrustFile).contains(requests.front().authority);
+  });
+  for (const NodeRequest& request : requests)
+    for (const admin::RequestedGroup& group : request.groups)
+      if (const auto view = context.view_of(group.id); view ? view->has_member(to_hex(group.node)) : is_trusted)
+        return false;
+  return true;
+}
+
+Result<void> add_trust_and_peers(const Context& context, Invitation& chain) {
+  const LocalState& local = context.local;
+  std::string authorities = local.draft.authority + (local.invitation ? local.invitation->authorities : "");
+  std::set<std::string> peers;
+  if (local.invitation) peers.insert(local.invitation->peers.begin(), local.invitation->peers.end());
+  for (const Process* node : context.active_nodes())
+    peers.insert(node->p2p_addresses.begin(), node->p2p_addresses.end());
+  for (const auto& [organisation, requests] : local.requests)
+    for (const NodeRequest& request : requests) {
+      authorities += request.authority;
+      if (has_left(context, organisation)) peers.erase(request.address);
+      else peers.insert(request.address);
+    }
+  for (const std::string& authority : admin::split_certificates(authorities))
+    if (!has_left(context, admin::organisation_of(TRY(x509::parse_certificate(authority)).name)))
+      chain.authorities = TRY(admin::add_authority(chain.authorities, authority));
+  chain.peers.assign(peers.begin(), peers.end());
+  const std::string invited = local.invitation ? local.invitation->revocation_lists : "";
+  // Signatures are checked first, or a forged list could displace the real one.
+  const auto own_lists = TRY(x509::keep_lists_of(chain.authorities, local.revocation_lists));
+  const auto invited_lists = TRY(x509::keep_lists_of(chain.authorities, invited));
+  chain.revocation_lists = TRY(x509::merge_revocation_lists(own_lists, invited_lists));
+  return {};
+}
+
+// Deleting a line from the file must not disconnect an organisation that the chain still needs.
+Result<void> check_no_authority_dropped(const Context& context, const Invitation& chain) {
+  for (const Process* node : context.active_nodes()) {
+    const ProcessState& state = context.state_of(*node);
+    if (!state.files.contains(kTrustFile)) continue;
+    const auto applied = state.record.digests.find(kTrustFile);
+    if (applied != state.record.digests.end() && applied->second != content_digest(state.files.at(kTrustFile)))
+      continue;
+    for (const std::string& authority : admin::split_certificates(state.files.at(kTrustFile))) {
+      const std::string name = TRY(x509::parse_certificate(authority)).name;
+      if (TRY(admin::add_authority(chain.authorities, authority)) != chain.authorities &&
+          !has_left(context, admin::organisation_of(name)))
+        return fail(Code::refused,
+                    "{0} would stop trusting the CA {1}. To remove that member, set [organisation {2}] role = removed. "
+                    "Otherwise, restore its entry and its request file, or use --force",
+                    node->name, name, admin::organisation_of(name));
+    }
+  }
+  return {};
+}
+
+// Returns true if a file from another organisation is still missing.
+bool add_missing_files(const Context& context, Plan& plan) {
+  const Deployment& deployment = context.deployment;
+  const std::string own = request_file(deployment.organisation);
+  const std::size_t count = plan.waiting.size();
+  for (const std::string& founder : deployment.founders)
+    if (!context.local.requests.contains(founder))
+      plan.waiting.push_back(
+          fmt::format("send {} to {}, and put their {} next to deploy.ini", own, founder, request_file(founder)));
+  if (!deployment.invitation.empty() && !context.local.invitation)
+    plan.waiting.push_back(
+        fmt::format("send {} to the members, and save their reply as {}", own, deployment.invitation));
+  return plan.waiting.size() > count;
+}
+
+Result<std::optional<Invitation>> derive_chain(const Context& context, Plan& plan) {
+  const auto own = plan_own_requests(context, plan);
+  if (add_missing_files(context, plan)) return std::nullopt;
+  Invitation chain{.groups = TRY(plan_geneses(context, own, plan))};
+  if (chain.groups.empty()) return std::nullopt;
+  TRY(add_trust_and_peers(context, chain));
+  if (!context.options.force) TRY(check_no_authority_dropped(context, chain));
+  for (const Member& member : context.deployment.members)
+    if (member.role != Role::removed && std::ranges::count(context.deployment.founders, member.name) == 0)
+      share_file(context, invitation_file(member.name), admin::to_text(chain), plan);
+  return chain;
+}
+
+}  // namespace
+
+std::optional<admin::Invitation> plan_chain(const Context& context, Plan& plan) {
+  auto chain = derive_chain(context, plan);
+  if (chain) return std::move(*chain);
+  plan.errors.push_back(chain.error().text);
+  return std::nullopt;
+}
+
+std::string request_file(const std::string& organisation) { return organisation + ".request"; }
+std::string invitation_file(const std::string& organisation) { return organisation + ".invitation"; }
+
+}  // namespace hanse::deploy

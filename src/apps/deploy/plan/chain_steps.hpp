@@ -1,0 +1,17 @@
+// SPDX-License-Identifier: Apache-2.0
+// Copyright the Hanse authors
+// Plans the nodes' keys and the exchange of files with other organisations, and works out which chain the nodes run.
+#pragma once
+
+#include "apps/deploy/plan/context.hpp"
+
+namespace hanse::deploy {
+
+// Returns the geneses, trusted CAs and peers, or nothing while a request or the invitation is missing.
+std::optional<admin::Invitation> plan_chain(const Context& context, Plan& plan);
+
+// These return the names of the files that organisations exchange.
+std::string request_file(const std::string& organisation);
+std::string invitation_file(const std::string& organisation);
+
+}  // namespace hanse::deploy

@@ -1,0 +1,92 @@
+// SPDX-License-Identifier: Apache-2.0
+// Copyright the Hanse authors
+#include "apps/deploy/plan/context.hpp"
+
+#include <algorithm>
+
+#include "base/hex.hpp"
+
+namespace hanse::deploy {
+namespace {
+
+NodeId parse_node_id(const std::string& hex) { return fixed_from_hex<NodeId::kSize>(hex).value_or(NodeId{}); }
+
+}  // namespace
+
+const ProcessState& Context::state_of(const Process& process) const {
+  static const ProcessState kAbsent;
+  const auto& processes = hosts.at(process.host).state.processes;
+  const auto found = processes.find(process.name);
+  return found == processes.end() ? kAbsent : found->second;
+}
+
+std::optional<GroupView> Context::view_of(const std::string& group) const {
+  std::optional<GroupView> best;
+  const auto rank = [&](const GroupView& view) {
+    return std::tuple(state_of(*view.node).is_ready(), view.node->role != Role::removed, view.state->block);
+  };
+  for (const Process& process : deployment.processes) {
+    const auto& groups = state_of(process).groups;
+    const auto found = groups.find(group);
+    if (found == groups.end() || !found->second.error.empty()) continue;
+    if (const GroupView view{&process, &found->second}; !best || rank(view) > rank(*best)) best = view;
+  }
+  return best;
+}
+
+std::string Context::node_id(const Process& node, const std::string& group) const {
+  if (local.own_requests.contains(node.name))
+    for (const admin::RequestedGroup& requested : local.own_requests.at(node.name).request.groups)
+      if (requested.id == group) return to_hex(requested.node);
+  const auto& groups = state_of(node).groups;
+  return groups.contains(group) ? groups.at(group).node_id : "";
+}
+
+const Process* Context::witness_for(const GroupView& view) const {
+  const auto found = std::ranges::find_if(deployment.processes, [&](const Process& other) {
+    return other.kind == Kind::node && other.role != Role::removed && other.host != view.node->host &&
+           state_of(other).is_ready();
+  });
+  return found == deployment.processes.end() ? nullptr : &*found;
+}
+
+std::vector<const Process*> Context::active_nodes() const {
+  std::vector<const Process*> nodes;
+  for (const Process& process : deployment.processes)
+    if (process.kind == Kind::node && process.role != Role::removed) nodes.push_back(&process);
+  return nodes;
+}
+
+bool Context::is_removed(const Process& process) const {
+  const Process* node = deployment.find_process(process.node);
+  return node != nullptr && node->role == Role::removed;
+}
+
+std::string Context::release_id(const std::string& archive) const { return release_id_of(local.archives.at(archive)); }
+
+void share_file(const Context& context, const std::string& name, std::string text, Plan& plan) {
+  const Files& files = context.local.shared_files;
+  if (files.contains(name) && files.at(name) == text) return;
+  plan.steps.push_back(
+      {.action = Action::write_file, .summary = "write " + name, .path = name, .text = std::move(text)});
+}
+
+std::string genesis_file(const std::string& group) { return "groups/" + group + "/genesis"; }
+
+admin::Sealers sealers_of(const GroupState& group) {
+  admin::Sealers sealers;
+  for (const auto& [id, weight] : group.sealers) sealers.push_back({parse_node_id(id), weight});
+  return sealers;
+}
+
+admin::Voting voting_of(const GroupState& group) {
+  return {consensus_named(group.consensus).value_or(ConsensusKind::pbft), node_ids_of(group.working)};
+}
+
+std::set<NodeId> node_ids_of(const std::set<std::string>& ids) {
+  std::set<NodeId> parsed;
+  for (const std::string& id : ids) parsed.insert(parse_node_id(id));
+  return parsed;
+}
+
+}  // namespace hanse::deploy

@@ -1,0 +1,57 @@
+// SPDX-License-Identifier: Apache-2.0
+// Copyright the Hanse authors
+// The planner's inputs, and the queries that its parts share.
+#pragma once
+
+#include "admin/process/member_change.hpp"
+#include "apps/deploy/plan/plan.hpp"
+
+namespace hanse::deploy {
+
+constexpr const char* kCertificateFile = "conf/tls.crt";
+constexpr const char* kTrustFile = "conf/ca.crt";
+constexpr const char* kRevocationFile = "conf/crl.pem";
+
+// A group as one of the organisation's nodes reports it.
+struct GroupView {
+  const Process* node = nullptr;
+  const GroupState* state = nullptr;
+
+  bool has_member(const std::string& id) const { return state->sealers.contains(id) || state->observers.contains(id); }
+};
+
+struct Context {
+  const Deployment& deployment;
+  const LocalState& local;
+  const Observations& hosts;
+  const PlanOptions& options;
+
+  bool is_known(const std::string& host) const { return hosts.at(host).error.empty(); }
+  // Returns an empty state for a process that is absent or on an unknown host.
+  const ProcessState& state_of(const Process& process) const;
+  // Returns the view of a ready node if there is one, and otherwise that of the node with the most blocks.
+  std::optional<GroupView> view_of(const std::string& group) const;
+  // Returns a ready node on another host that can confirm what the view's node reports, or null.
+  const Process* witness_for(const GroupView& view) const;
+  // Returns the node's ID from its request, which a compromised host cannot change, or else from its host. It is empty
+  // if the node has no key yet.
+  std::string node_id(const Process& node, const std::string& group) const;
+  // Returns the nodes whose role is not `removed`.
+  std::vector<const Process*> active_nodes() const;
+  // Returns true for a removed node and for its services.
+  bool is_removed(const Process& process) const;
+  // Returns the name of the directory that the archive has on a host.
+  std::string release_id(const std::string& archive) const;
+};
+
+// Adds a step that writes a file in the organisation's directory, unless the file already has this text.
+void share_file(const Context& context, const std::string& name, std::string text, Plan& plan);
+
+std::string genesis_file(const std::string& group);
+
+// These convert a view for the functions of member_change.hpp.
+admin::Sealers sealers_of(const GroupState& group);
+admin::Voting voting_of(const GroupState& group);
+std::set<NodeId> node_ids_of(const std::set<std::string>& ids);
+
+}  // namespace hanse::deploy

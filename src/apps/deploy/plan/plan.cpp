@@ -1,0 +1,122 @@
+// SPDX-License-Identifier: Apache-2.0
+// Copyright the Hanse authors
+#include "apps/deploy/plan/plan.hpp"
+
+#include <fmt/ranges.h>
+
+#include <algorithm>
+
+#include "base/hex.hpp"
+#include "apps/deploy/plan/availability.hpp"
+#include "apps/deploy/plan/chain_steps.hpp"
+#include "apps/deploy/plan/fabric_steps.hpp"
+#include "apps/deploy/plan/member_steps.hpp"
+#include "apps/deploy/plan/process_steps.hpp"
+#include "apps/deploy/plan/releases.hpp"
+#include "apps/deploy/plan/site_steps.hpp"
+
+namespace hanse::deploy {
+namespace {
+
+void plan_authorities(const Context& context, Plan& plan) {
+  std::set<std::string> missing;
+  for (const Process& process : context.deployment.processes)
+    for (const CertificateSpec& certificate : process.certificates)
+      if (!context.local.authorities.contains(certificate.authority)) missing.insert(certificate.authority);
+  for (const std::string& directory : missing)
+    plan.steps.push_back(
+        {.action = Action::create_authority, .summary = "create the CA in " + directory, .path = directory});
+}
+
+// A host whose nodes are all being removed is not needed, as long as another node reports on their membership.
+void report_unknown_hosts(const Context& context, Plan& plan) {
+  const bool knows_members = std::ranges::all_of(context.deployment.chain.groups, [&](const admin::GroupPlan& group) {
+    return context.view_of(group.id).has_value();
+  });
+  for (const Host& host : context.deployment.hosts) {
+    if (context.is_known(host.name)) continue;
+    const std::string line =
+        fmt::format("the state of {} is unknown: {}", host.name, context.hosts.at(host.name).error);
+    const bool is_needed = std::ranges::any_of(context.deployment.processes, [&](const Process& process) {
+      return process.host == host.name && (!context.is_removed(process) || !knows_members);
+    });
+    (is_needed ? plan.unknown : plan.notes).push_back(line);
+  }
+}
+
+// Steps that depend on earlier ones have no contents yet, so the digest also covers the inputs. The order of restarts
+// follows the leader, which changes all the time, so the digest ignores the order.
+std::string digest_of(const Context& context, const std::vector<Step>& steps) {
+  std::set<std::string> lines{context.deployment.text, context.local.revocation_lists};
+  for (const Process& process : context.deployment.processes)
+    for (const auto& [path, content] : process.files)
+      lines.insert(fmt::format("{} {} {}", process.name, path, content));
+  for (const auto& [archive, sha256] : context.local.archives) lines.insert(archive + sha256);
+  for (const auto& [organisation, requests] : context.local.requests)
+    for (const admin::NodeRequest& request : requests)
+      for (const admin::RequestedGroup& group : request.groups)
+        lines.insert(request.authority + request.address + to_hex(group.node) + to_hex(group.governor));
+  if (context.local.invitation) lines.insert(admin::to_text(*context.local.invitation));
+  for (const Step& step : steps)
+    lines.insert(fmt::format("{} {} {} {} {}", step.action == Action::vote ? "" : step.host + step.process,
+                             step.summary, step.text, encode(step.install), fmt::join(step.proposal, " ")));
+  return content_digest(fmt::format("{}", fmt::join(lines, "\n"))).substr(0, 16);
+}
+
+}  // namespace
+
+Plan make_plan(const Deployment& deployment, const LocalState& local, const Observations& hosts,
+               const PlanOptions& options) {
+  const Context context{deployment, local, hosts, options};
+  Plan plan;
+  report_unknown_hosts(context, plan);
+  plan_uploads(context, plan);
+  plan_authorities(context, plan);
+  const auto chain = plan_chain(context, plan);
+  plan_processes(context, chain, plan);
+  coordinate_sites(context, plan);
+  if (chain && options.goal == Goal::apply) plan_membership(context, plan);
+  plan_fabric(context, plan);
+  report_readiness(context, plan);
+  if (chain)
+    for (const Genesis& genesis : chain->groups)
+      plan.notes.push_back(
+          fmt::format("the fingerprint of {} is {}", genesis.config.group_id, admin::spoken_digest(genesis)));
+  note_single_points_of_failure(context, plan);
+  std::ranges::stable_sort(plan.steps, {}, &Step::action);
+  plan.digest = digest_of(context, plan.steps);
+  return plan;
+}
+
+ObserveRequest observe_request(const Deployment& deployment, const Host& host) {
+  ObserveRequest request;
+  for (const Process& process : deployment.processes) {
+    if (process.host != host.name) continue;
+    ProcessQuery& query = request.processes[process.name];
+    query.monitoring = process.monitoring;
+    for (const auto& [path, content] : process.files) query.files.push_back(path);
+    for (const auto& [path, authority] : process.authority_files) query.files.push_back(path);
+    for (const CertificateSpec& certificate : process.certificates) {
+      query.files.push_back(certificate.file);
+      query.certificates[certificate.file] = certificate.key_file;
+    }
+    if (process.kind != Kind::node) continue;
+    query.files.insert(query.files.end(), {kTrustFile, kRevocationFile});
+    for (const admin::GroupPlan& group : deployment.chain.groups) {
+      query.groups.push_back(group.id);
+      query.files.push_back(genesis_file(group.id));
+    }
+  }
+  return request;
+}
+
+std::string_view name_of(Action action) {
+  constexpr std::array<std::string_view, 13> kNames{"upload",      "create_authority", "create_identity",
+                                                    "create_keys", "write_file",       "start",
+                                                    "reload",      "create_channel",   "join",
+                                                    "vote",        "restart",          "stop",
+                                                    "revoke"};
+  return kNames.at(std::to_underlying(action));
+}
+
+}  // namespace hanse::deploy

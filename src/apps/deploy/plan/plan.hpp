@@ -1,0 +1,116 @@
+// SPDX-License-Identifier: Apache-2.0
+// Copyright the Hanse authors
+// The planner: a pure function from the file, the organisation's directory and the state of the hosts to the steps that
+// remain. It keeps no history. Applying runs the first steps, observes the hosts again and plans again, so an
+// interrupted run resumes wherever it stopped.
+#pragma once
+
+#include "admin/chain/invitation.hpp"
+#include "admin/chain/node_request.hpp"
+#include "apps/deploy/agent/messages.hpp"
+#include "apps/deploy/file/deployment.hpp"
+
+namespace hanse::deploy {
+
+struct StoredRequest {
+  admin::NodeRequest request;
+  std::string text;
+};
+
+struct SiteAuthorityState {
+  std::string revocation_lists;
+  std::set<std::string> certified_names;  // of its certificates that are neither expired nor revoked
+};
+
+// The public contents of the organisation's directory.
+struct LocalState {
+  admin::NodeRequest draft;                           // from draft_request()
+  std::map<std::string, std::string> archives;        // the SHA-256 of each archive, by path
+  std::map<std::string, std::string> authorities;     // the certificates of each CA that exists, by directory
+  std::string revocation_lists;                       // Their signatures have not been checked.
+  std::map<std::string, SiteAuthorityState> sites;    // by directory
+  std::map<std::string, StoredRequest> own_requests;  // by node
+  std::map<std::string, std::vector<admin::NodeRequest>> requests;  // by other organisation, if its file is present
+  std::optional<admin::Invitation> invitation;
+  Files shared_files;         // those written for other organisations
+  ProcessState fabric_files;  // Only `files` and `certified_keys` are set, for the public files in fabric/.
+  Files genesis_blocks;       // by channel
+};
+
+struct HostObservation {
+  std::string error;  // If set, nothing is known about the host.
+  bool has_agent = false;
+  HostState state;
+};
+using Observations = std::map<std::string, HostObservation>;
+
+enum class Goal : std::uint8_t {
+  apply,     // Installed processes keep their release.
+  upgrade,   // Every process gets the file's release.
+  rollback,  // Upgraded processes get their previous release.
+};
+
+struct PlanOptions {
+  Goal goal = Goal::apply;
+  bool force = false;  // Skips the checks of quorums, versions and the upgrade window.
+  std::int64_t now_ms = 0;
+};
+
+// Steps run in this order.
+enum class Action : std::uint8_t {
+  upload,
+  create_authority,
+  create_identity,
+  create_keys,
+  write_file,
+  start,
+  reload,
+  create_channel,
+  join,
+  vote,
+  restart,
+  stop,
+  revoke
+};
+
+struct Step {
+  Action action = Action::upload;
+  std::string host, process;  // Both are empty for a step on the operator's machine.
+  std::string summary;
+  std::vector<std::string> details = {};
+  std::string obstacle = {};  // If set, the step cannot run yet.
+  bool is_refused = false;    // The obstacle is a danger to the chain, not an earlier step.
+
+  // What the runner needs, depending on the action.
+  std::string path = {};  // an archive, a CA's directory or a file for another organisation
+  std::string text = {};
+  Files files = {};  // If set, they are written instead of `path`.
+  fabric::GenesisRequest genesis = {};
+  InstallRequest install = {};
+  std::vector<CertificateSpec> certificates = {};  // They are issued when the step runs, and added to `install`.
+  std::string group = {};
+  std::string witness = {};                // a node on another host that must confirm what a vote is about
+  std::vector<std::string> proposal = {};  // the arguments of `hanse proposal new`
+  std::vector<std::string> revoked_names = {};
+};
+
+struct Plan {
+  std::vector<Step> steps;
+  std::vector<std::string> errors;     // While there is one, no step runs.
+  std::vector<std::string> unknown;    // hosts that could not be observed
+  std::vector<std::string> unhealthy;  // processes that should be ready and are not
+  std::vector<std::string> waiting;    // what other organisations have to do
+  std::vector<std::string> drift;      // how the hosts differ from what was applied, or from the file's release
+  std::vector<std::string> notes;
+  std::string digest;  // of the steps and their contents
+};
+
+Plan make_plan(const Deployment& deployment, const LocalState& local, const Observations& hosts,
+               const PlanOptions& options);
+
+// Returns what the agent on `host` must report for make_plan().
+ObserveRequest observe_request(const Deployment& deployment, const Host& host);
+
+std::string_view name_of(Action action);
+
+}  // namespace hanse::deploy

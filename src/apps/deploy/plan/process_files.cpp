@@ -1,0 +1,173 @@
+// SPDX-License-Identifier: Apache-2.0
+// Copyright the Hanse authors
+#include "apps/deploy/plan/process_files.hpp"
+
+#include <fmt/ranges.h>
+
+#include <algorithm>
+#include <ranges>
+
+#include "base/config_file.hpp"
+#include "base/text_encoding.hpp"
+#include "base/utc_time.hpp"
+#include "crypto/x509/x509_revocation.hpp"
+#include "crypto/x509/x509_server.hpp"
+#include "admin/pki/certificate_files.hpp"
+#include "apps/deploy/file/fabric_layout.hpp"
+#include "apps/deploy/plan/site_steps.hpp"
+#include "node/folder/config_edit.hpp"
+
+namespace hanse::deploy {
+namespace {
+
+constexpr std::int64_t kSecondsPerDay = 86'400;
+// New peers dial the existing nodes, so a changed peer list can wait for the next restart.
+constexpr std::array<std::string_view, 3> kKeysWithoutRestart{"p2p.peers", "p2p.allow", "p2p.deny"};
+
+using Settings = std::map<std::string, std::string>;  // by "section.key"
+
+Settings settings_in(const std::string& text) {
+  Settings settings;
+  auto file = ConfigFile::parse(text, kConfigFile);
+  if (!file) return settings;
+  for (const std::string& section : file->sections())
+    for (const std::string& key : file->keys(section))
+      settings[fmt::format("{}.{}", section, key)] = file->text_or(section, key, "");
+  return settings;
+}
+
+std::set<std::string> peers_in(const std::string& config) {
+  const std::string list = settings_in(config)["p2p.peers"];
+  std::set<std::string> peers;
+  for (const auto part : std::views::split(list, ','))
+    if (const std::string_view peer = trimmed({part.begin(), part.end()}); !peer.empty()) peers.emplace(peer);
+  return peers;
+}
+
+void add_chain_files(const Context& context, const Process& node, const admin::Invitation& chain, Files& files) {
+  for (const Genesis& genesis : chain.groups)
+    if (settings_in(files.at(kConfigFile)).contains("groups." + genesis.config.group_id))
+      files[genesis_file(genesis.config.group_id)] = genesis.to_text();
+  files[kTrustFile] = chain.authorities;
+  if (!chain.revocation_lists.empty()) files[kRevocationFile] = chain.revocation_lists;
+  const auto site = context.local.sites.find(kSiteAuthorities + node.name);
+  if (node.authority_files.contains(kSiteCaFile) && site != context.local.sites.end() &&
+      !site->second.revocation_lists.empty())
+    files["site/crl.pem"] = site->second.revocation_lists;
+  const Files& current = context.state_of(node).files;
+  std::set<std::string> peers = peers_in(files.at(kConfigFile));
+  peers.insert(chain.peers.begin(), chain.peers.end());
+  peers.merge(
+      transitional_peers(context, node, peers_in(current.contains(kConfigFile) ? current.at(kConfigFile) : "")));
+  for (const std::string& own : node.p2p_addresses) peers.erase(own);
+  files[kConfigFile] = node::set_value(files[kConfigFile], "p2p", "peers", fmt::format("{}", fmt::join(peers, ", ")));
+}
+
+// Releases without an agent reject these keys, which every generated config.ini has.
+std::string without_newer_keys(const std::string& config) {
+  const std::vector<node::ConfigEdit> edits{
+      {"rpc", "remote_clients", {}}, {"rpc", "allowed_origins", {}}, {"rpc", "allowed_hosts", {}}};
+  return node::edit_config(config, kConfigFile, edits).value_or(config);
+}
+
+void compare_settings(const std::string& current, const std::string& wanted, FileChanges& changes) {
+  const Settings before = settings_in(current), after = settings_in(wanted);
+  const auto note = [&](const std::string& key, std::string detail) {
+    changes.details.push_back(std::move(detail));
+    changes.needs_restart = changes.needs_restart || std::ranges::count(kKeysWithoutRestart, key) == 0;
+  };
+  for (const auto& [key, value] : after)
+    if (!before.contains(key) || before.at(key) != value) note(key, fmt::format("set {} = {}", key, value));
+  for (const auto& [key, value] : before)
+    if (!after.contains(key)) note(key, "unset " + key);
+}
+
+// The process may not have read a file that was edited by hand, even if the edit is what the file now asks for.
+bool was_edited_to_match(const ProcessState& state, const std::string& path, const std::string& content) {
+  const auto applied = state.record.digests.find(path);
+  if (state.is_interrupted || applied == state.record.digests.end()) return false;
+  const std::string& current = state.files.at(path);
+  const bool matches = path == kConfigFile ? settings_in(current) == settings_in(content) : current == content;
+  return matches && applied->second != content_digest(content) && applied->second != content_digest(current);
+}
+
+// SIGHUP reloads the certificates and policies in conf/ and site/, but not those that fabric.ini names.
+bool is_reloadable(const Process& process, const std::string& path) {
+  if (process.files.contains(kFabricFile) && process.files.at(kFabricFile).contains(path)) return false;
+  return process.kind != Kind::exporter && process.kind != Kind::signer &&
+         (path.starts_with("conf/") || path.starts_with("site/"));
+}
+
+}  // namespace
+
+std::string reason_to_issue(const Context& context, const ProcessState& state, const CertificateSpec& spec) {
+  if (!state.files.contains(spec.file)) return "it is missing";
+  if (!context.local.authorities.contains(spec.authority)) return "another CA issued it";
+  const std::string& text = state.files.at(spec.file);
+  const auto certificate = x509::parse_certificate(text);
+  const auto authority = x509::parse_certificate(context.local.authorities.at(spec.authority));
+  if (!certificate || !authority || !state.certified_keys.contains(spec.file)) return "it does not match the key";
+  if (certificate->issuer != authority->name) return "another CA issued it";
+  if (!spec.hosts.empty() && x509::hosts_of(text) != spec.hosts) return "its host names differ";
+  // A renewed certificate cannot outlive the CA.
+  const std::int64_t renew_at_s = certificate->valid_until_s - context.deployment.renew_days * kSecondsPerDay;
+  if (context.options.now_ms / 1000 >= renew_at_s &&
+      certificate->valid_until_s + kSecondsPerDay < authority->valid_until_s)
+    return "its expiry date is " + date_of(certificate->valid_until_s);
+  // Renewing would certify the revoked key again, so the operator has to delete the key first.
+  const auto lists = x509::keep_lists_of(context.local.authorities.at(spec.authority), context.local.revocation_lists);
+  return is_revoked(*certificate, lists.value_or("")) ? "it is revoked" : "";
+}
+
+WantedFiles wanted_files(const Context& context, const Process& process, const admin::Invitation& chain,
+                         const ReleaseInfo& release) {
+  const auto& authorities = context.local.authorities;
+  const ProcessState& state = context.state_of(process);
+  WantedFiles wanted{.files = process.files};
+  if (process.kind == Kind::node) add_chain_files(context, process, chain, wanted.files);
+  if (release.protocol == 0 && wanted.files.contains(kConfigFile))
+    wanted.files[kConfigFile] = without_newer_keys(wanted.files[kConfigFile]);
+  for (const auto& [path, authority] : process.authority_files)
+    wanted.files[path] = authorities.contains(authority) ? authorities.at(authority) : "";
+  for (const CertificateSpec& spec : process.certificates) {
+    const std::string reason = reason_to_issue(context, state, spec);
+    if (reason.empty()) {
+      wanted.files[spec.file] = state.files.at(spec.file);
+      continue;
+    }
+    wanted.certificates.push_back(spec);
+    wanted.details.push_back(fmt::format("issue {}, because {}", spec.file, reason));
+  }
+  return wanted;
+}
+
+bool is_revoked(const x509::Certificate& certificate, const std::string& lists_text) {
+  const auto lists = x509::parse_revocation_lists(lists_text);
+  return lists && std::ranges::any_of(*lists, [&](const auto& list) { return x509::revokes(list, certificate); });
+}
+
+FileChanges compare_files(const Process& process, const ProcessState& state, const WantedFiles& wanted) {
+  FileChanges changes{.details = wanted.details};
+  const auto note = [&](const std::string& verb, const std::string& path) {
+    changes.details.push_back(verb + " " + path);
+    changes.needs_restart = changes.needs_restart || !is_reloadable(process, path);
+  };
+  for (const CertificateSpec& spec : wanted.certificates)
+    changes.needs_restart = changes.needs_restart || !is_reloadable(process, spec.file);
+  for (const auto& [path, content] : wanted.files) {
+    const auto current = state.files.find(path);
+    if (current == state.files.end()) note("create", path);
+    else if (was_edited_to_match(state, path, content)) note("adopt the edited", path);
+    else if (current->second == content) continue;
+    else if (path != kConfigFile) note("replace", path);
+    else if (settings_in(current->second) == settings_in(content)) changes.details.push_back("rewrite " + path);
+    else compare_settings(current->second, content, changes);
+  }
+  for (const auto& [path, digest] : state.record.digests)
+    if (state.files.contains(path) && !wanted.files.contains(path) &&
+        std::ranges::count(wanted.certificates, path, &CertificateSpec::file) == 0)
+      note("remove", path);
+  return changes;
+}
+
+}  // namespace hanse::deploy

@@ -1,0 +1,161 @@
+// SPDX-License-Identifier: Apache-2.0
+// Copyright the Hanse authors
+// A model of an organisation and its hosts for the planner's tests. It carries out steps on the observed state alone,
+// with real keys and certificates, and every vote passes immediately.
+#pragma once
+
+#include <gtest/gtest.h>
+
+#include "base/hex.hpp"
+#include "base/temporary_folder.hpp"
+#include "base/utc_time.hpp"
+#include "admin/chain/node_enrolment.hpp"
+#include "admin/chain/organisation.hpp"
+#include "apps/deploy/file/deployment_file.hpp"
+#include "apps/deploy/file/test_files.hpp"
+#include "apps/deploy/plan/context.hpp"
+#include "apps/deploy/run/apply.hpp"
+
+namespace hanse::deploy {
+
+class TestHosts {
+ public:
+  explicit TestHosts(std::string organisation = "bank-a") : organisation_(std::move(organisation)) {
+    admin::write_organisation(directory_, organisation_, {Suite::standard}).value();
+    authority_ = admin::load_organisation(directory_).value().authority;
+    local.authorities[kOrganisationCa] = authority_.certificate;
+    local.archives = {{"old.tar.gz", std::string(64, 'a')}, {"new.tar.gz", std::string(64, 'b')}};
+    options.now_ms = wall_clock_ms();
+  }
+
+  virtual ~TestHosts() = default;
+
+  // Returns a file with nodes node0, node1, ... on hosts host0, host1, ... Lines that follow belong to the last node.
+  static std::string file_with(int node_count, const std::string& deployment_lines = "release = old.tar.gz") {
+    std::string text = "[deployment]\n" + deployment_lines + "\n";
+    for (int i = 0; i < node_count; ++i)
+      text += fmt::format("[host host{0}]\nssh = 10.0.0.{0}\n[node node{0}]\nhost = host{0}\n", i);
+    return text;
+  }
+
+  virtual void edit(const std::string& text) {
+    deployment = parse_deployment(text, "deploy.ini", organisation_, read_no_file).value();
+    local.draft = admin::draft_request(directory_, deployment.chain).value();
+    for (const Host& host : deployment.hosts) hosts[host.name];
+  }
+
+  virtual Plan plan() {
+    refresh_views();
+    return make_plan(deployment, local, hosts, options);
+  }
+
+  // Runs steps until none can run, and returns "PROCESS ACTION" for each.
+  virtual std::vector<std::string> apply() {
+    std::vector<std::string> taken;
+    for (Plan next = plan(); next.errors.empty() && !next_steps(next).empty() && taken.size() < 100; next = plan())
+      for (const Step* step : next_steps(next)) {
+        taken.push_back(step->action == Action::vote ? step->summary
+                                                     : fmt::format("{} {}", step->process, name_of(step->action)));
+        run(*step);
+      }
+    return taken;
+  }
+
+  ProcessState& state(const std::string& name) {
+    return hosts[deployment.find_process(name)->host].state.processes[name];
+  }
+  const x509::Identity& authority() const { return authority_; }
+  std::string id(const std::string& name) { return state(name).groups["group0"].node_id; }
+
+  Deployment deployment;
+  LocalState local;
+  Observations hosts;
+  PlanOptions options;
+  GroupState group;  // `answering` lists only other organisations' nodes.
+  std::string leader = "node0";
+
+ protected:
+  void run(const Step& step) {
+    if (step.action == Action::upload) {
+      const char* version = step.path == "old.tar.gz" ? "0.1.0" : "0.2.0";
+      hosts[step.host].has_agent = true;
+      hosts[step.host].state.releases[release_id_of(local.archives.at(step.path))] = {version, kProtocol};
+    } else if (step.action == Action::create_keys) {
+      enrol(step.process);
+    } else if (step.action == Action::write_file) {
+      local.shared_files[step.path] = step.text;
+    } else if (step.action == Action::vote) {
+      pass_proposal(step.proposal);
+    } else if (step.action == Action::stop) {
+      state(step.process).record = {};
+      state(step.process).is_running = false;
+    } else {
+      install(step);
+    }
+  }
+
+  void enrol(const std::string& name) {
+    admin::NodeRequest draft = local.draft;
+    draft.node = name;
+    draft.address = deployment.find_process(name)->p2p_addresses.front();
+    const auto enrolment = admin::enrol_node(root_.path() / name, draft).value();
+    const auto text = admin::approve_enrolment(directory_, enrolment, name).value();
+    local.own_requests[name] = {admin::read_request(text, name).value(), text};
+    state(name).groups["group0"].node_id = to_hex(local.own_requests[name].request.groups.front().node);
+  }
+
+  void pass_proposal(const std::vector<std::string>& words) {
+    if (words[0] == "governor") {
+      if (words[2] == "0") group.governors.erase(words[1].substr(2));
+      else group.governors.insert(words[1].substr(2));
+      return;
+    }
+    group.sealers.erase(words[1]);
+    group.observers.erase(words[1]);
+    if (words[0] == "node" && words[2] == "0") group.observers.insert(words[1]);
+    else if (words[0] == "node") group.sealers[words[1]] = std::stoull(words[2]);
+  }
+
+  void install(const Step& step) {
+    ProcessState& process = state(step.process);
+    const Record previous = std::exchange(process.record, step.install.record);
+    process.record.previous_release =
+        previous.release == process.record.release ? previous.previous_release : previous.release;
+    if (step.install.is_rollback) process.record.previous_release.clear();
+    process.files = step.install.files;
+    for (const CertificateSpec& spec : step.certificates) {
+      const auto validity = x509::Validity::days(deployment.certificate_days);
+      process.files[spec.file] = x509::issue(authority_, spec.name, x509::Usage::node, validity).value().certificate;
+      process.certified_keys.insert(spec.file);
+    }
+    for (const auto& [path, content] : process.files) process.record.digests[path] = content_digest(content);
+    process.unit = step.install.unit;
+    process.record.unit_digest = content_digest(process.unit);
+    process.running_release = process.record.release;
+    process.is_running = process.is_enabled = true;
+    process.is_interrupted = false;
+    if (!group.sealers.empty()) return;
+    const Genesis genesis = Genesis::parse(process.files.at(genesis_file("group0"))).value();
+    for (const Sealer& sealer : genesis.config.sealers) group.sealers[to_hex(sealer.node)] = sealer.weight;
+    for (const Governor& governor : genesis.committee.governors) group.governors.insert(to_hex(governor.account));
+  }
+
+  void refresh_views() {
+    GroupState view = group;
+    for (const Process& node : deployment.processes)
+      if (state(node.name).is_running) view.answering.insert(id(node.name));
+    for (const std::string& peer : view.answering) view.peer_blocks[peer] = view.block;
+    for (const Process& node : deployment.processes) {
+      view.node_id = id(node.name);
+      view.leads = node.name == leader;
+      state(node.name).groups["group0"] =
+          state(node.name).is_running ? view : GroupState{view.node_id, "it is not running"};
+    }
+  }
+
+  TemporaryFolder root_{"deploy"};
+  std::string organisation_, directory_ = root_.path() / "organisation";
+  x509::Identity authority_;
+};
+
+}  // namespace hanse::deploy

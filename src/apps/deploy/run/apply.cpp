@@ -1,0 +1,165 @@
+// SPDX-License-Identifier: Apache-2.0
+// Copyright the Hanse authors
+#include "apps/deploy/run/apply.hpp"
+
+#include <fmt/ranges.h>
+
+#include <algorithm>
+
+#include "base/utc_time.hpp"
+#include "apps/deploy/run/organisation_directory.hpp"
+#include "apps/deploy/run/step_runner.hpp"
+
+namespace hanse::deploy {
+namespace {
+
+using Clock = std::chrono::steady_clock;
+
+constexpr auto kObserveInterval = std::chrono::milliseconds(200);
+// How long a run that has changed nothing waits for processes, which an interrupted run may have just started.
+constexpr auto kInitialWait = std::chrono::seconds(10);
+// How long other organisations' nodes get to connect before the run reports that it waits for them.
+constexpr auto kOutsideWait = std::chrono::seconds(3);
+// A step that keeps coming back would otherwise restart a node for ever.
+constexpr int kRepeatsMax = 2;
+
+class Run {
+ public:
+  Run(const Deployment& deployment, const ApplyOptions& options, const ReportProgress& report)
+      : deployment_(deployment), options_(options), report_(report) {}
+
+  Result<ApplyResult> run() {
+    archives_ = TRY(hash_archives(deployment_));
+    TRY(replan());
+    if (!options_.expected_plan.empty() && plan().digest != options_.expected_plan)
+      return fail(Code::refused, "the file or the hosts have changed since plan {} was made; review the new plan",
+                  options_.expected_plan);
+    for (changed_at_ = Clock::now(); plan().errors.empty(); TRY(replan())) {
+      if (const std::vector<const Step*> steps = next_steps(plan()); !steps.empty()) {
+        const bool starts = steps.front()->action == Action::start;
+        if (run_steps(steps)) continue;
+        if (starts) TRY(reload_running_processes());
+        return finish(Outcome::failed);
+      } else if (const auto outcome = settled_outcome()) {
+        return finish(*outcome);
+      } else {
+        std::this_thread::sleep_for(kObserveInterval);
+      }
+    }
+    return finish(Outcome::failed);
+  }
+
+ private:
+  const Plan& plan() const { return result_.remaining; }
+
+  ApplyResult finish(Outcome outcome) {
+    result_.outcome = outcome;
+    return std::move(result_);
+  }
+
+  // The local files are read first, so that a mistake in them is reported before any host is contacted.
+  Result<void> replan() {
+    local_ = TRY(load_local_state(deployment_, archives_));
+    const Observations hosts = TRY(fleet_.observe());
+    result_.remaining = make_plan(deployment_, local_, hosts, {options_.goal, options_.force, wall_clock_ms()});
+    return {};
+  }
+
+  // Returns nothing while it is worth waiting for processes to become ready.
+  std::optional<Outcome> settled_outcome() const {
+    const bool has_changed_processes =
+        std::ranges::any_of(runs_, [](const auto& run) { return run.first.first >= Action::start; });
+    const auto waited = Clock::now() - changed_at_;
+    const auto limit = has_changed_processes ? std::chrono::seconds(deployment_.ready_seconds) : kInitialWait;
+    const bool is_stuck = !plan().unhealthy.empty() || std::ranges::any_of(plan().steps, &Step::is_refused);
+    if (is_stuck) return waited < limit ? std::nullopt : std::optional(Outcome::failed);
+    if (!plan().unknown.empty() && plan().steps.empty()) return Outcome::failed;
+    if (!plan().waiting.empty() && plan().unknown.empty())
+      return has_changed_processes && waited < kOutsideWait ? std::nullopt : std::optional(Outcome::waiting);
+    if (plan().steps.empty()) return Outcome::done;
+    return waited < limit && has_changed_processes ? std::nullopt : std::optional(Outcome::failed);
+  }
+
+  // A process that cannot start must not hold up a revocation or a renewal on the others.
+  Result<void> reload_running_processes() {
+    TRY(replan());
+    std::vector<const Step*> reloads;
+    for (const Step& step : plan().steps)
+      if (plan().errors.empty() && step.action == Action::reload && step.obstacle.empty()) reloads.push_back(&step);
+    run_steps(reloads);
+    return {};
+  }
+
+  // Returns false if a step failed.
+  bool run_steps(const std::vector<const Step*>& steps) {
+    run_in_parallel(steps.size(), [&](std::size_t index) { run_step(*steps[index]); });
+    changed_at_ = Clock::now();
+    return std::ranges::count(result_.steps, Progress::State::failed, &Progress::state) == 0;
+  }
+
+  void run_step(const Step& step) {
+    Progress progress{Progress::State::started, step.host, step.process, step.summary};
+    std::unique_lock lock(mutex_);
+    const std::string key =
+        fmt::format("{} {} {} {}", step.host, step.process, step.summary, fmt::join(step.details, " "));
+    const bool is_repeated = ++runs_[{step.action, key}] > kRepeatsMax;
+    report_(progress);
+    lock.unlock();
+
+    const auto started = Clock::now();
+    const auto remark =
+        is_repeated ? fail(Code::internal, "this step already ran but did not have the intended effect on the host")
+                    : runner_.run(step, local_);
+    progress.state = remark ? Progress::State::done : Progress::State::failed;
+    progress.remark = remark ? *remark : remark.error().text;
+    progress.duration_ms = std::chrono::duration_cast<std::chrono::milliseconds>(Clock::now() - started).count();
+
+    lock.lock();
+    report_(progress);
+    result_.steps.push_back(std::move(progress));
+  }
+
+  const Deployment& deployment_;
+  const ApplyOptions& options_;
+  const ReportProgress& report_;
+  Fleet fleet_{deployment_, Fleet::Access::write};
+  StepRunner runner_{deployment_, fleet_};
+  std::map<std::string, std::string> archives_;
+  LocalState local_;
+  Clock::time_point changed_at_;
+
+  std::mutex mutex_;  // It guards the members below, and calls of `report_`, while steps run.
+  std::map<std::pair<Action, std::string>, int> runs_;
+  ApplyResult result_;
+};
+
+}  // namespace
+
+std::vector<const Step*> next_steps(const Plan& plan) {
+  std::vector<const Step*> steps;
+  std::set<std::string> hosts;
+  for (const Step& step : plan.steps) {
+    if (!steps.empty() && step.action != steps.front()->action) break;
+    // Restarts keep their order, so that the leader stays last.
+    if (step.action == Action::restart && step.is_refused) break;
+    const bool is_sequential = step.action >= Action::vote;
+    if (!step.obstacle.empty() || !hosts.insert(step.host).second) continue;
+    steps.push_back(&step);
+    if (is_sequential) break;
+  }
+  return steps;
+}
+
+Result<Plan> plan_deployment(const Deployment& deployment, const ApplyOptions& options) {
+  auto archives = TRY(hash_archives(deployment));
+  const auto local = TRY(load_local_state(deployment, std::move(archives)));
+  const auto hosts = TRY(Fleet(deployment, Fleet::Access::read).observe());
+  return make_plan(deployment, local, hosts, {options.goal, options.force, wall_clock_ms()});
+}
+
+Result<ApplyResult> apply_deployment(const Deployment& deployment, const ApplyOptions& options,
+                                     const ReportProgress& report) {
+  return Run(deployment, options, report).run();
+}
+
+}  // namespace hanse::deploy

@@ -1,0 +1,50 @@
+// SPDX-License-Identifier: Apache-2.0
+// Copyright the Hanse authors
+// Plans and applies a deployment. The commands and the deployment page are thin callers of these functions.
+#pragma once
+
+#include <functional>
+
+#include "apps/deploy/plan/plan.hpp"
+
+namespace hanse::deploy {
+
+struct Progress {
+  enum class State : std::uint8_t { started, done, failed };
+  State state = State::started;
+  std::string host, process, summary;
+  std::string remark;  // the step's result or error
+  std::int64_t duration_ms = 0;
+};
+// It is called from several threads, but never concurrently.
+using ReportProgress = std::function<void(const Progress&)>;
+
+struct ApplyOptions {
+  Goal goal = Goal::apply;
+  bool force = false;
+  std::string expected_plan;  // If set, nothing is done unless the plan has this digest.
+};
+
+enum class Outcome : std::uint8_t {
+  done,     // The hosts match the file, and every process is ready.
+  waiting,  // The rest depends on other organisations.
+  failed,
+};
+
+struct ApplyResult {
+  Outcome outcome = Outcome::done;
+  std::vector<Progress> steps;  // those that ran
+  Plan remaining;               // After a failed step, this is the plan that the step belonged to.
+};
+
+// Observes the hosts without changing them. Errors: those of load_local_state() and Fleet::connect().
+Result<Plan> plan_deployment(const Deployment& deployment, const ApplyOptions& options);
+
+// Runs steps until none remains or one fails. Errors: those of plan_deployment(); in_use; refused (the plan is stale).
+Result<ApplyResult> apply_deployment(const Deployment& deployment, const ApplyOptions& options,
+                                     const ReportProgress& report);
+
+// Returns the steps that can run at the same time, from the start of the plan.
+std::vector<const Step*> next_steps(const Plan& plan);
+
+}  // namespace hanse::deploy

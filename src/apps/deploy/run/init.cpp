@@ -1,0 +1,89 @@
+// SPDX-License-Identifier: Apache-2.0
+// Copyright the Hanse authors
+#include "apps/deploy/run/init.hpp"
+
+#include <filesystem>
+
+#include "base/text_encoding.hpp"
+#include "admin/chain/consortium.hpp"
+#include "apps/deploy/file/deployment_file.hpp"
+#include "apps/deploy/run/organisation_directory.hpp"
+#include "node/folder/config_edit.hpp"
+#include "node/folder/paths.hpp"
+#include "os/files.hpp"
+
+namespace hanse::deploy {
+namespace {
+
+namespace fs = std::filesystem;
+
+constexpr std::size_t kPlaceholderHosts = 4;
+
+constexpr std::string_view kHeader =
+    R"(# This file contains no secrets. docs/reference/deployment-file.md lists all keys.
+
+[deployment]
+# The path of a Hanse tarball on this machine.
+release = {}
+# With "no", processes run as the login user and need no privileges.
+sudo = yes
+
+# These settings are permanent once the chain exists.
+[chain]
+id = chain0
+groups = {}
+# To found the chain with other organisations, list them here.
+# founders = bank-b, bank-c, bank-d
+
+# Keys of every node's config.ini, as SECTION.KEY.
+[settings]
+# log.level = info
+)";
+
+std::string absolute_path(const std::string& path) {
+  std::error_code ignored;
+  return path.empty() ? "" : fs::absolute(path, ignored).lexically_normal().string();
+}
+
+std::string starter_text(const InitRequest& request) {
+  std::string text = fmt::format(kHeader, absolute_path(request.release), request.sm ? "group0:sm" : "group0");
+  const std::size_t count = request.hosts.empty() ? kPlaceholderHosts : request.hosts.size();
+  for (std::size_t i = 0; i < count; ++i)
+    text += fmt::format(
+        "\n[host host{0}]\nssh = {1}\n"
+        "# address = the address that other hosts use to reach this host, if different\n\n"
+        "[node node{0}]\nhost = host{0}\n",
+        i, request.hosts.empty() ? fmt::format("USER@HOST{}.invalid", i) : printable(request.hosts[i]));
+  return text;
+}
+
+}  // namespace
+
+Result<std::string> init_deployment(const InitRequest& request) {
+  std::string file = (fs::path(request.directory) / kDeploymentFile).string();
+  if (node::path_exists(file))
+    return fail(Code::in_use, "{} already exists; edit it, or choose another directory", file);
+  if (!node::path_exists(fs::path(request.directory) / kOrganisationCa / "ca.crt")) {
+    const std::string name =
+        request.organisation.empty() ? admin::folder_name(request.directory) : request.organisation;
+    TRY(admin::create_organisation(request.directory, name, request.sm));
+  }
+  TRY(write_small_file(file, starter_text(request), kPublicMode));
+  return file;
+}
+
+Result<void> set_release(const std::string& file, const std::string& release) {
+  const auto saved = TRY(read_small_file(file));
+  const auto text = TRY(node::edit_config(
+      saved, file,
+      {{"deployment", "release", printable(absolute_path(release))}, {"deployment", "release_sha256", {}}}));
+  const auto deployment = TRY(load_deployment_text(text, file));
+  for (const Host& host : deployment.hosts)
+    if (host.release != absolute_path(release))
+      return fail(Code::bad_config, "[host {}] has its own release; edit the releases in {} and omit --release",
+                  host.name, file);
+  TRY(hash_archives(deployment));
+  return write_small_file(file, text, kPublicMode);
+}
+
+}  // namespace hanse::deploy

@@ -1,0 +1,89 @@
+// SPDX-License-Identifier: Apache-2.0
+// Copyright the Hanse authors
+#include "apps/deploy/run/status.hpp"
+
+#include <algorithm>
+
+#include "base/hex.hpp"
+#include "base/utc_time.hpp"
+#include "admin/process/member_change.hpp"
+#include "apps/deploy/plan/availability.hpp"
+#include "apps/deploy/plan/releases.hpp"
+#include "apps/deploy/run/fleet.hpp"
+#include "apps/deploy/run/organisation_directory.hpp"
+
+namespace hanse::deploy {
+namespace {
+
+const char* state_name(const Context& context, const Process& process) {
+  const ProcessState& state = context.state_of(process);
+  if (!context.is_known(process.host)) return "unknown";
+  if (state.is_running) return state.is_ready() ? "ready" : "not ready";
+  if (state.is_installed()) return "stopped";
+  return context.is_removed(process) ? "removed" : "absent";
+}
+
+ProcessStatus process_status(const Context& context, const Process& process) {
+  const ProcessState& state = context.state_of(process);
+  const std::string& release = state.is_running ? state.running_release : state.record.release;
+  return {.name = process.name,
+          .kind = std::string(name_of(process.kind)),
+          .host = process.host,
+          .node = process.node,
+          .state = state_name(context, process),
+          .version = release_on_host(context, process.host, release).version,
+          .p2p_addresses = process.p2p_addresses,
+          .problems = state.problems,
+          .groups = state.groups,
+          .connected_peers = state.connected_peers,
+          .site_links = state.site_links};
+}
+
+GroupStatus group_status(const Context& context, const std::string& id, const GroupState& view) {
+  const std::set<std::string> available = available_nodes(context, id, view);
+  const auto count =
+      std::ranges::count_if(view.sealers, [&](const auto& sealer) { return available.contains(sealer.first); });
+  return {.id = id,
+          .block = view.block,
+          .sealers = view.sealers.size(),
+          .available_sealers = static_cast<std::size_t>(count),
+          .may_fail = admin::may_fail(sealers_of(view), voting_of(view)),
+          .open_proposals = view.open_proposals};
+}
+
+std::map<std::string, std::string> node_names(const LocalState& local) {
+  std::map<std::string, std::string> names;
+  for (const auto& [node, stored] : local.own_requests)
+    for (const admin::RequestedGroup& group : stored.request.groups) names[to_hex(group.node)] = node;
+  for (const auto& [organisation, requests] : local.requests)
+    for (const admin::NodeRequest& request : requests)
+      for (const admin::RequestedGroup& group : request.groups)
+        names[to_hex(group.node)] = organisation + "/" + request.node;
+  return names;
+}
+
+}  // namespace
+
+bool Status::is_clean() const {
+  return plan.steps.empty() && plan.errors.empty() && plan.unknown.empty() && plan.unhealthy.empty() &&
+         plan.waiting.empty() && plan.drift.empty() &&
+         std::ranges::all_of(processes, [](const ProcessStatus& process) { return process.problems.empty(); });
+}
+
+Result<Status> deployment_status(const Deployment& deployment, bool verifies_releases) {
+  auto archives = TRY(hash_archives(deployment));
+  const auto local = TRY(load_local_state(deployment, std::move(archives)));
+  const auto hosts = TRY(Fleet(deployment, Fleet::Access::read).observe(verifies_releases));
+  const PlanOptions options{.now_ms = wall_clock_ms()};
+  const Context context{deployment, local, hosts, options};
+  Status status{.organisation = deployment.organisation,
+                .node_names = node_names(local),
+                .plan = make_plan(deployment, local, hosts, options)};
+  for (const Process& process : deployment.processes) status.processes.push_back(process_status(context, process));
+  for (const admin::GroupPlan& group : deployment.chain.groups)
+    if (const auto view = context.view_of(group.id))
+      status.groups.push_back(group_status(context, group.id, *view->state));
+  return status;
+}
+
+}  // namespace hanse::deploy

@@ -1,0 +1,65 @@
+// SPDX-License-Identifier: Apache-2.0
+// Copyright the Hanse authors
+// Reads blocks from a running node, and trusts it for senders and hashes.
+#include "apps/export/group/export_client.hpp"
+#include "apps/export/group/sources.hpp"
+
+namespace hanse::exporter {
+namespace {
+
+Result<SourceBlock> decode_exported_block(Suite suite, port::ExportedBlock exported) {
+  GroupBlock block{.header = std::move(exported.header)};
+  block.transactions.reserve(exported.transactions.size());
+  block.receipts.reserve(exported.transactions.size());
+  for (port::ExportedTransaction& entry : exported.transactions) {
+    auto parsed = parse_transaction(suite, {entry.kind, std::move(entry.encoded)});
+    if (!parsed)
+      return fail(Code::bad_encoding,
+                  "cannot decode transaction {} of block {}: {}; use the same version of hanse as "
+                  "the node",
+                  block.transactions.size(), block.header.number, parsed.error().text);
+    parsed->tx.hash = entry.hash;
+    parsed->tx.sender = entry.sender;
+    block.transactions.push_back(std::move(parsed->tx));
+    block.receipts.push_back(std::move(entry.receipt));
+  }
+  return make_source_block(std::move(block), exported.header_hash);
+}
+
+class NodeSource final : public Source {
+ public:
+  explicit NodeSource(std::unique_ptr<ExportClient> client) : client_(std::move(client)) {}
+
+  Result<LedgerInfo> info() override {
+    auto page = TRY(client_->fetch(port::ExportInfo{}));
+    return LedgerInfo{.suite = client_->suite(),
+                      .name = std::move(page.group),
+                      .genesis = page.genesis,
+                      .head = client_->head(),
+                      .oldest_block = page.oldest_block};
+  }
+
+  Result<BlockPage> read(const ReadOptions& options) override {
+    auto exported = TRY(client_->fetch(port::ExportBlocks{options.first, options.last}, {options.first, options.wait}));
+    BlockPage page{.head = client_->head()};
+    page.blocks.reserve(exported.blocks.size());
+    for (port::ExportedBlock& block : exported.blocks) {
+      const BlockNumber number = block.header.number;
+      if (number != options.first + std::ssize(page.blocks) || number > options.last)
+        return fail(Code::bad_encoding, "the node sent block {} out of order", number);
+      page.blocks.push_back(TRY(decode_exported_block(client_->suite(), std::move(block))));
+    }
+    return page;
+  }
+
+ private:
+  const std::unique_ptr<ExportClient> client_;
+};
+
+}  // namespace
+
+std::unique_ptr<Source> make_node_source(std::unique_ptr<ExportClient> client) {
+  return std::make_unique<NodeSource>(std::move(client));
+}
+
+}  // namespace hanse::exporter

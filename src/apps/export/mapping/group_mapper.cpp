@@ -1,0 +1,195 @@
+// SPDX-License-Identifier: Apache-2.0
+// Copyright the Hanse authors
+#include "apps/export/mapping/group_mapper.hpp"
+
+#include "base/check.hpp"
+#include "apps/export/mapping/plan.hpp"
+#include "apps/export/mapping/typed_table.hpp"
+
+namespace hanse::exporter {
+namespace mapping {
+namespace {
+
+// The indexes of typed tables, by the first four bytes of a topic or an input.
+using Routes = std::unordered_map<std::uint32_t, std::set<std::size_t>>;
+
+std::uint32_t route_key(BytesView bytes) { return read_be<std::uint32_t>(bytes.data()); }
+
+class GroupMapper final : public Mapper {
+ public:
+  GroupMapper(Plan plan, const StoredState& stored, Suite suite, BlockNumber next_block)
+      : fixed_(suite),
+        current_(plan.selection, suite, table_names(plan), stored.announcements),
+        cursor_key_(cursor_key(plan.selection)),
+        changes_(std::move(plan.catalogue_changes)),
+        next_block_(next_block) {
+    for (const CatalogueEntry& entry : plan.tables) add_table(entry, suite);
+    bool is_new = true;
+    for (const auto& [selection, end] : stored.cursors) {
+      if (selection == plan.selection) is_new = false;
+      else if (includes(plan.selection, selection)) erase_selection(selection, erasures_[end]);
+      if (end > next_block_) earlier_.emplace(end, Matcher(selection, suite, table_names(plan), stored.announcements));
+    }
+    if (is_new) store_selection(plan.selection, changes_);
+  }
+
+  std::vector<TablePtr> tables() const override {
+    std::vector<TablePtr> tables;
+    for (std::size_t i = 0; i < kFixedTableNames.size(); ++i)
+      if (current_.has_table(static_cast<FixedTable>(i))) tables.push_back(fixed_.table(i));
+    std::ranges::transform(typed_, std::back_inserter(tables), &TypedTable::table);
+    return tables;
+  }
+
+  BlockNumber next_block() const override { return next_block_; }
+
+  void add_block(const SourceBlock& block, Batch& batch) override {
+    const auto& content = std::get<GroupBlock>(block.content);
+    CHECK(block.number == next_block_ && content.receipts.size() == content.transactions.size());
+    FixedTableSet wanted = current_.fixed_tables_at(block.number);
+    for (const auto& [end, matcher] : earlier_) wanted &= ~matcher.fixed_tables_at(block.number);
+    const auto children = discover_children(block);
+    auto child = children.begin();
+    if (wanted[kBlocks]) fixed_.add_block(block, batch);
+    std::int64_t log_index = 0;
+    for (std::size_t i = 0; i < content.transactions.size(); ++i) {
+      const TransactionContext tx{block.number, block_time_of(block), static_cast<std::int64_t>(i),
+                                  content.transactions[i], content.receipts[i]};
+      fixed_.add_transaction(tx, wanted, batch);
+      route_call(tx, batch);
+      for (const LogEntry& entry : tx.receipt.logs) {
+        const LogContext log{tx, log_index++, entry};
+        fixed_.add_log(log, wanted, batch);
+        route_log(log, batch);
+        for (; child != children.end() && child->first == log.index; ++child)
+          fixed_.add_child(log, child->second, batch);
+      }
+    }
+    ++next_block_;
+    earlier_.erase(next_block_);
+  }
+
+  void finish_batch(Batch& batch) override {
+    while (!erasures_.empty() && erasures_.begin()->first <= next_block_)
+      changes_.merge(erasures_.extract(erasures_.begin()).mapped());
+    changes_[cursor_key_] = std::to_string(next_block_);
+    for (auto& [key, value] : changes_) batch.state_changes[key] = std::move(value);
+    changes_.clear();
+  }
+
+  void replay_from(BlockNumber block) override {
+    earlier_.clear();
+    next_block_ = block;
+  }
+
+ private:
+  static std::vector<std::string> table_names(const Plan& plan) {
+    std::vector<std::string> names;
+    std::ranges::transform(plan.tables, std::back_inserter(names), &CatalogueEntry::table);
+    return names;
+  }
+
+  void add_table(const CatalogueEntry& entry, Suite suite) {
+    const std::size_t index = typed_.size();
+    TypedTable& table = typed_.emplace_back(entry.table, entry.declaration, suite);
+    Routes& routes = entry.declaration.is_event ? events_ : methods_;
+    for (const Hash& hash : table.decoder().hashes()) routes[route_key(hash)].insert(index);
+    if (entry.declaration.is_anonymous) anonymous_events_.push_back(index);
+  }
+
+  // Records the block's new children, and returns the announcements that the table `contracts` lacks.
+  std::set<std::pair<std::int64_t, Address>> discover_children(const SourceBlock& block) {
+    Discovery discovery = current_.discover(block);
+    for (const Announcement& announcement : discovery.additions) store_announcement(announcement, changes_);
+    if (!current_.has_table(kContracts)) return {};
+    for (auto& [end, matcher] : earlier_) {
+      if (discovery.children.empty() || !matcher.has_table(kContracts)) continue;
+      for (const auto& child : matcher.discover(block).children) discovery.children.erase(child);
+    }
+    return std::move(discovery.children);
+  }
+
+  // Returns true if the outcome's row in the current block is selected and not yet stored.
+  bool is_missing(std::size_t table, const Address& address, Outcome outcome, FixedTable undecoded) const {
+    // At an unknown address, another topic count means another event, as with Transfer in ERC-20 and ERC-721.
+    const Match required = outcome == Outcome::wrong_topic_count ? Match::known_address : Match::any_address;
+    const auto selects = [&](const Matcher& matcher) {
+      if (outcome != Outcome::decoded && !matcher.has_table(undecoded)) return false;
+      return matcher.match(table, address, next_block_) >= required;
+    };
+    return selects(current_) &&
+           std::ranges::none_of(earlier_, [&](const auto& entry) { return selects(entry.second); });
+  }
+
+  void route_call(const TransactionContext& tx, Batch& batch) {
+    if (!tx.transaction.to || tx.transaction.input.size() < 4) return;
+    const auto route = methods_.find(route_key(tx.transaction.input));
+    if (route == methods_.end()) return;
+    for (const std::size_t index : route->second) {
+      if (current_.match(index, *tx.transaction.to, next_block_) == Match::none) continue;
+      TypedTable& table = typed_[index];
+      const Outcome outcome = table.decoder().decode_input(tx.transaction);
+      if (!is_missing(index, *tx.transaction.to, outcome, kUndecodedCalls)) continue;
+      if (outcome == Outcome::decoded) table.add_call(tx, batch);
+      else fixed_.add_undecoded(tx, *table.table(), outcome, batch);
+    }
+  }
+
+  void route_log(const LogContext& log, Batch& batch) {
+    for (const std::size_t index : anonymous_events_) add_event(index, log, batch);
+    const auto route = log.entry.topics.empty() ? events_.end() : events_.find(route_key(log.entry.topics[0]));
+    if (route == events_.end()) return;
+    for (const std::size_t index : route->second) add_event(index, log, batch);
+  }
+
+  void add_event(std::size_t index, const LogContext& log, Batch& batch) {
+    if (current_.match(index, log.entry.address, next_block_) == Match::none) return;
+    TypedTable& table = typed_[index];
+    const Outcome outcome = table.decoder().decode_log(log.entry);
+    if (outcome == Outcome::unrelated || !is_missing(index, log.entry.address, outcome, kUndecodedLogs)) return;
+    if (outcome == Outcome::decoded) table.add_event(log, batch);
+    else fixed_.add_undecoded(log, *table.table(), outcome, batch);
+  }
+
+  FixedTables fixed_;
+  std::vector<TypedTable> typed_;
+  Routes events_;
+  Routes methods_;
+  std::vector<std::size_t> anonymous_events_;
+
+  Matcher current_;
+  std::multimap<BlockNumber, Matcher> earlier_;  // the selections that are ahead of this one, by their cursors
+  std::map<BlockNumber, State> erasures_;        // of the selections that this one replaces when it reaches the block
+  std::string cursor_key_;
+  State changes_;
+  BlockNumber next_block_;
+};
+
+Result<BlockNumber> find_next_block(const Selection& selection, std::span<const Cursor> cursors,
+                                    const LedgerInfo& ledger) {
+  BlockNumber furthest = selection.from_block;
+  for (const Cursor& cursor : cursors) furthest = std::max(furthest, cursor.next_block);
+  const std::optional<Gap> gap = find_first_gap(selection, cursors);
+  if (!gap) return furthest;
+  const bool is_changed =
+      !cursors.empty() && std::ranges::find(cursors, selection, &Cursor::selection) == cursors.end();
+  if (is_changed && gap->block < std::min(furthest, ledger.oldest_block))
+    return fail(Code::bad_config,
+                "cannot backfill {} from block {}, because the source starts at block {}; read the earlier blocks from "
+                "an archive or another node, or raise the contract's from_block",
+                gap->subject, gap->block, ledger.oldest_block);
+  return gap->block;
+}
+
+}  // namespace
+}  // namespace mapping
+
+Result<std::unique_ptr<Mapper>> make_group_mapper(const MappingOptions& options, const LedgerInfo& ledger,
+                                                  BlockNumber from_block, const State& state) {
+  const mapping::StoredState stored = TRY(mapping::load_state(state));
+  mapping::Plan plan = TRY(mapping::make_plan(options, ledger.suite, from_block, stored.catalogue));
+  const BlockNumber next_block = TRY(mapping::find_next_block(plan.selection, stored.cursors, ledger));
+  return std::make_unique<mapping::GroupMapper>(std::move(plan), stored, ledger.suite, next_block);
+}
+
+}  // namespace hanse::exporter

@@ -1,0 +1,114 @@
+// SPDX-License-Identifier: Apache-2.0
+// Copyright the Hanse authors
+#include "apps/export/mapping/options.hpp"
+
+#include <filesystem>
+#include <fstream>
+
+#include "base/text_encoding.hpp"
+#include "codec/abi_json.hpp"
+#include "apps/export/mapping/plan.hpp"
+
+namespace hanse::exporter {
+namespace {
+
+constexpr std::string_view kContractPrefix = "contract.";
+
+// Splits at the separators outside parentheses and double quotes, and drops the quotes and empty items.
+std::vector<std::string> split_list(std::string_view text, std::string_view separators = ",") {
+  std::vector<std::string> items(1);
+  int depth = 0;
+  bool is_quoted = false;
+  for (const char c : text) {
+    if (c == '(' && !is_quoted) ++depth;
+    if (c == ')' && !is_quoted) --depth;
+    if (c == '"') is_quoted = !is_quoted;
+    else if (depth <= 0 && !is_quoted && separators.contains(c)) items.emplace_back();
+    else items.back() += c;
+  }
+  for (std::string& item : items) item = std::string(trimmed(item));
+  std::erase(items, "");
+  return items;
+}
+
+std::optional<std::vector<std::string>> read_filter(ConfigFile& file, const std::string& section,
+                                                    std::string_view key) {
+  const std::string text = file.text_or(section, key, "all");
+  if (text == "all") return std::nullopt;
+  return text == "none" ? std::vector<std::string>() : split_list(text);
+}
+
+Result<std::vector<std::string>> read_abis(ConfigFile& file, const std::string& section,
+                                           const std::filesystem::path& directory) {
+  const std::string paths = file.text_or(section, "abi", "");
+  std::error_code ignored;
+  const bool is_one_file = std::filesystem::is_regular_file(directory / paths, ignored);  // It may contain a comma.
+  std::vector<std::string> abis;
+  for (const std::string& path : is_one_file ? std::vector{paths} : split_list(paths)) {
+    Result<std::string> text = read_abi_file(directory / path);
+    if (!text) return std::unexpected(file.error_at(section, "abi", text.error()));
+    abis.push_back(std::move(*text));
+  }
+  if (const auto signatures = file.find(section, "signatures")) {
+    if (const auto parsed = mapping::parse_abi(*signatures); !parsed)
+      return std::unexpected(file.error_at(section, "signatures", parsed.error()));
+    abis.push_back(*signatures);
+  }
+  return abis;
+}
+
+Result<ContractOptions> read_contract(ConfigFile& file, const std::string& section, const std::string& directory) {
+  constexpr std::array<std::string_view, 7> kKeys{"abi",        "signatures", "address", "factory",
+                                                  "from_block", "events",     "methods"};
+  for (const std::string& key : file.keys(section)) {
+    if (std::ranges::find(kKeys, key) == kKeys.end())
+      return std::unexpected(
+          file.error_at(section, key, fmt::format("unknown key; expected {}", fmt::join(kKeys, ", "))));
+  }
+  ContractOptions contract{.name = section.substr(kContractPrefix.size())};
+  contract.abis = TRY(read_abis(file, section, directory));
+  contract.addresses = split_list(file.text_or(section, "address", ""), ", \t");
+  for (const std::string& factory : split_list(file.text_or(section, "factory", ""))) {
+    const std::vector<std::string> parts = split_list(factory, ".");
+    if (parts.size() < 3)
+      return std::unexpected(
+          file.error_at(section, "factory", "expected CONTRACT.EVENT.PARAMETER, such as bank.Opened.vault"));
+    contract.factories.push_back({parts[0], parts[1], fmt::to_string(fmt::join(parts.begin() + 2, parts.end(), "."))});
+  }
+  if (file.find(section, "from_block"))
+    contract.from_block = static_cast<BlockNumber>(TRY(file.number_or(section, "from_block", 0, 0, 1ULL << 62)));
+  contract.events = read_filter(file, section, "events");
+  contract.methods = read_filter(file, section, "methods");
+  return contract;
+}
+
+}  // namespace
+
+Result<MappingOptions> read_mapping_options(ConfigFile& file, const std::string& directory) {
+  MappingOptions options;
+  for (const std::string_view table : kFixedTableNames) {
+    const bool is_enabled = TRY(file.flag_or("tables", table, true));
+    if (!is_enabled) options.fixed_tables.erase(std::string(table));
+  }
+  for (const std::string& section : std::set(file.sections().begin(), file.sections().end()))
+    if (section.starts_with(kContractPrefix)) options.contracts.push_back(TRY(read_contract(file, section, directory)));
+  // Report mistakes before the caller connects to anything. None of them depends on the suite.
+  TRY(mapping::make_plan(options, Suite::standard, 0, {}));
+  return options;
+}
+
+Result<std::string> read_abi_file(const std::string& path) {
+  std::error_code error;
+  const std::uintmax_t size = std::filesystem::file_size(path, error);
+  if (error) return fail(Code::io, "cannot read {}: {}", printable(path), error.message());
+  if (size > mapping::kAbiFileSizeMax)
+    return fail(Code::too_large, "{} exceeds {} MiB; extract its ABI", printable(path), mapping::kAbiFileSizeMax >> 20);
+  std::string text(size, '\0');
+  if (!std::ifstream(path, std::ios::binary).read(text.data(), std::ssize(text)))
+    return fail(Code::io, "cannot read {}; check its permissions", printable(path));
+  if (const auto parsed = mapping::parse_abi(text); !parsed)
+    return fail(parsed.error(), "{}: {}", printable(path), parsed.error().text);
+  return decode_text(text, path);
+}
+
+}  // namespace hanse::exporter

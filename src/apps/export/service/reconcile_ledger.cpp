@@ -1,0 +1,271 @@
+// SPDX-License-Identifier: Apache-2.0
+// Copyright the Hanse authors
+#include "apps/export/service/reconcile_ledger.hpp"
+
+#include <chrono>
+#include <filesystem>
+#include <thread>
+
+#include "base/hex.hpp"
+#include "apps/export/service/config.hpp"
+#include "apps/export/service/cursor.hpp"
+
+namespace hanse::exporter {
+namespace {
+
+constexpr int kMirrorPollCount = 8;
+constexpr std::chrono::milliseconds kMirrorPollInterval{250};
+
+std::optional<TimeMs> time_of_row(const Rows& rows, std::size_t row) {
+  const std::vector<Column>& columns = rows.table().columns;
+  for (std::size_t column = 0; column < columns.size(); ++column)
+    if (columns[column].type == ColumnType::timestamp && !rows.is_null(row, column)) return rows.integer(row, column);
+  return std::nullopt;
+}
+
+// Returns a visitor that forwards only the rows of the period.
+RowVisitor only_within(const reconcile::Period& period, const RowVisitor& visit) {
+  if (!period.from_ms && !period.to_ms) return visit;
+  return [period, visit](const Rows& rows) {
+    Rows selected(rows.table_ptr());
+    for (std::size_t row = 0; row < rows.size(); ++row) {
+      const TimeMs time_ms = time_of_row(rows, row).value_or(0);
+      if (time_ms >= period.from_ms.value_or(INT64_MIN) && time_ms < period.to_ms.value_or(INT64_MAX))
+        selected.add_row(rows, row);
+    }
+    return selected.size() > 0 ? visit(selected) : Result<void>();
+  };
+}
+
+class ExportLedger final : public reconcile::Ledger {
+ public:
+  explicit ExportLedger(ExportConfig config) : config_(std::move(config)) {}
+
+  Result<void> open() {
+    if (config_.sink.open) return open_export();
+    TRY(open_source({}));
+    tables_ = TRY(config_.source.make_mapper(ledger_, config_.from_block, {}))->tables();
+    last_block_ = ledger_.head;
+    return {};
+  }
+
+  reconcile::LedgerDescription description() const override {
+    reconcile::LedgerDescription description;
+    description.name = sink_ ? config_.sink.description : config_.source.description;
+    description.genesis = to_hex0x(ledger_.genesis);
+    if (const auto& group = config_.source.group; group && group->archive.empty()) {
+      description.url = group->server();
+      description.group = group->group;
+    }
+    return description;
+  }
+
+  std::vector<TablePtr> tables() const override { return tables_; }
+
+  Result<reconcile::BlockRange> find_blocks(const TablePtr& table, const reconcile::Period& period) override {
+    if (table->kind == TableKind::mirror && sink_) TRY(wait_for_mirror());
+    if (ledger_.kind == LedgerKind::channel) return find_channel_blocks(*table, period);
+    reconcile::BlockRange range{first_block_of(*table), last_block_};
+    // The block before the table's first block shows whether the period starts too early.
+    BlockNumber earliest = std::max({range.first - 1, ledger_.oldest_block, BlockNumber{0}});
+    if (blocks_table_) earliest = std::min(earliest, config_.from_block);
+    if (period.to_ms) {
+      const BlockNumber end = TRY(first_block_at(*period.to_ms, earliest));
+      if (end > last_block_) TRY(check_no_later_blocks(*period.to_ms));
+      range.last = end - 1;
+    }
+    if (period.from_ms) {
+      const BlockNumber start = TRY(first_block_at(*period.from_ms, earliest));
+      if (start < range.first && range.first > 1) return starts_too_early(range.first);
+      range.first = std::max(range.first, start);
+    }
+    range.last = std::max(range.last, range.first - 1);
+    return range;
+  }
+
+  Result<void> scan(const TablePtr& table, reconcile::BlockRange blocks, const RowVisitor& visit) override {
+    if (table->kind == TableKind::history) {
+      const RowVisitor filter = only_within(channel_period_, visit);
+      return sink_ ? sink_->scan(table, blocks.first, blocks.last, filter) : scan_source(*table, blocks, filter);
+    }
+    if (!sink_ || config_.sink.family != SinkFamily::sql)
+      return fail(Code::not_supported,
+                  "the table {} mirrors current state; export it to an SQL database and set [chain] export",
+                  table->name);
+    return sink_->scan(table, 0, kBlockNumberMax, visit);
+  }
+
+ private:
+  Result<void> open_source(const Cursor& cursor) {
+    source_ = TRY(config_.source.open());
+    ledger_ = TRY(source_->info());
+    return check_same_chain(cursor, ledger_, *source_);
+  }
+
+  Result<void> open_export() {
+    sink_ = TRY(config_.sink.open(SinkAccess::read));
+    const State state = TRY(sink_->load()).state;
+    const Cursor cursor = TRY(read_cursor(state, config_.from_block));
+    if (!cursor.last.exists())
+      return fail(Code::not_found, "{} has no exported blocks; run `hanse export run` first", config_.sink.description);
+    if (const auto opened = open_source(cursor); !opened) {
+      if (!is_temporary(opened.error())) return pass(opened);
+      source_error_ = opened.error();
+      ledger_ = *cursor.ledger;
+      ledger_.oldest_block = kBlockNumberMax;
+    }
+    const auto mapper = TRY(config_.source.make_mapper(ledger_, config_.from_block, state));
+    last_block_ = cursor.highest.number;
+    if (mapper->next_block() <= last_block_)
+      return fail(Code::not_found,
+                  "the export has backfilled new tables only up to block {} of {}; let `hanse export run` finish",
+                  mapper->next_block(), last_block_);
+    tables_ = mapper->tables();
+    if (const auto mirror = TRY(config_.source.open_mirror(state))) tables_.push_back(mirror->table());
+    if (const auto found = std::ranges::find(tables_, "blocks", &Table::name); found != tables_.end())
+      blocks_table_ = *found;
+    return {};
+  }
+
+  // A contract's from_block can precede the export's. A later one is taken to be the block that created the contract.
+  BlockNumber first_block_of(const Table& table) const {
+    for (const ContractOptions& contract : config_.source.mapping.contracts)
+      if (table.name.starts_with(contract.name + "_evt_") || table.name.starts_with(contract.name + "_call_"))
+        return std::min(config_.from_block, contract.from_block.value_or(config_.from_block));
+    return config_.from_block;
+  }
+
+  static std::unexpected<Error> starts_too_early(BlockNumber first) {
+    return fail(Code::not_found,
+                "the period starts before the first available block ({}); choose a later period, or use an "
+                "export that has the earlier blocks",
+                first);
+  }
+
+  std::unexpected<Error> export_is_behind() const {
+    return fail(Code::not_found,
+                "the export has not reached the end of the period: it is at block {} of {}; let `hanse export run` "
+                "catch up",
+                last_block_, ledger_.head);
+  }
+
+  // On a busy chain even a running export is slightly behind, so it gets time to reach the head that open() saw.
+  Result<void> wait_for_mirror() {
+    if (source_error_)
+      return fail(*source_error_, "cannot check that [chain] export is current: {}", source_error_->text);
+    if (ledger_.head < last_block_ || (!ledger_.is_finite && TRY(config_.source.is_syncing())))
+      return fail(Code::not_found, "cannot check that [chain] export is current: {} is not in sync",
+                  config_.source.description);
+    for (int poll = 0; poll < kMirrorPollCount && last_block_ < ledger_.head; ++poll) {
+      std::this_thread::sleep_for(kMirrorPollInterval);
+      sink_ = TRY(config_.sink.open(SinkAccess::read));
+      const State state = TRY(sink_->load()).state;
+      last_block_ = TRY(read_cursor(state, config_.from_block)).highest.number;
+    }
+    if (last_block_ >= ledger_.head) return {};
+    return fail(Code::not_found, "[chain] export is only at block {} of {}; let `hanse export run` catch up",
+                last_block_, ledger_.head);
+  }
+
+  Result<TimeMs> block_time(BlockNumber number) {
+    if (number >= ledger_.oldest_block && number <= ledger_.head) return TRY(read_mark(*source_, number)).time_ms;
+    std::optional<TimeMs> time_ms;
+    const auto read_time = [&](const Rows& rows) -> Result<void> {
+      if (rows.size() > 0) time_ms = time_of_row(rows, 0);
+      return {};
+    };
+    if (blocks_table_) TRY(sink_->scan(blocks_table_, number, number, read_time));
+    if (time_ms) return *time_ms;
+    return fail(Code::not_found, "cannot find the period: block {} is in neither the source nor the blocks table",
+                number);
+  }
+
+  // The times in a channel are not in order, so any block may have rows of the period.
+  Result<reconcile::BlockRange> find_channel_blocks(const Table& table, const reconcile::Period& period) {
+    channel_period_ = period;
+    if (period.from_ms && config_.from_block > 1 && TRY(block_time(config_.from_block - 1)) >= *period.from_ms)
+      return starts_too_early(config_.from_block);
+    if (period.to_ms && ledger_.head > last_block_) {
+      const RowVisitor reject = [this](const Rows&) -> Result<void> { return export_is_behind(); };
+      TRY(scan_source(table, {last_block_ + 1, ledger_.head}, only_within(period, reject)));
+    } else if (period.to_ms) {
+      TRY(check_no_later_blocks(*period.to_ms));
+    }
+    return reconcile::BlockRange{config_.from_block, std::max(last_block_, config_.from_block - 1)};
+  }
+
+  // Returns the first block at or after the time, or last_block_ + 1. The times before block `earliest` are unknown.
+  Result<BlockNumber> first_block_at(TimeMs time_ms, BlockNumber earliest) {
+    if (source_error_ && !blocks_table_) return std::unexpected(*source_error_);
+    BlockNumber low = earliest;
+    for (BlockNumber high = last_block_ + 1; low < high;) {
+      const BlockNumber middle = low + ((high - low) / 2);
+      if (TRY(block_time(middle)) < time_ms) low = middle + 1;
+      else high = middle;
+    }
+    // The genesis block has no transactions, so nothing is lost without it.
+    if (low == earliest && earliest > 1) return starts_too_early(std::max(earliest, config_.from_block));
+    return low;
+  }
+
+  // An idle chain creates no blocks, so the last block's time says nothing about how current the rows are.
+  Result<void> check_no_later_blocks(TimeMs end_ms) {
+    if (source_error_)
+      return fail(*source_error_, "cannot check that the export has reached the end of the period: {}",
+                  source_error_->text);
+    if (ledger_.head > last_block_) {
+      if (last_block_ + 1 >= ledger_.oldest_block && TRY(block_time(last_block_ + 1)) >= end_ms) return {};
+      return export_is_behind();
+    }
+    if (ledger_.is_finite || ledger_.head < last_block_ || TRY(config_.source.is_syncing()))
+      return fail(Code::not_found,
+                  "{} has not reached the end of the period: it ends at block {}; use a node that is in sync",
+                  config_.source.description, ledger_.head);
+    return {};
+  }
+
+  Result<void> scan_source(const Table& table, reconcile::BlockRange blocks, const RowVisitor& visit) {
+    SourceConfig& source = config_.source;
+    const auto mapper = TRY(source.make_mapper(ledger_, config_.from_block, {}));
+    // The children of factories are known only from the earlier blocks.
+    const auto has_factories = [](const ContractOptions& contract) { return !contract.factories.empty(); };
+    if (std::ranges::none_of(source.mapping.contracts, has_factories)) mapper->replay_from(blocks.first);
+    return for_each_block(*source_, mapper->next_block(), blocks.last, [&](const SourceBlock& block) -> Result<void> {
+      Batch batch;
+      mapper->add_block(block, batch);
+      for (const Rows& rows : batch.tables)
+        if (block.number >= blocks.first && rows.table().name == table.name) TRY(visit(rows));
+      return {};
+    });
+  }
+
+  ExportConfig config_;
+  std::unique_ptr<Source> source_;
+  std::optional<Error> source_error_;  // set if the node is down
+  std::unique_ptr<Sink> sink_;         // null if rows come directly from the source
+  LedgerInfo ledger_;
+  std::vector<TablePtr> tables_;
+  TablePtr blocks_table_;  // null unless the sink has it
+  BlockNumber last_block_ = -1;
+  reconcile::Period channel_period_;  // of the last call to find_blocks(); unbounded for a group
+};
+
+}  // namespace
+
+Result<std::unique_ptr<reconcile::Ledger>> open_ledger(ExportConfig config) {
+  auto ledger = std::make_unique<ExportLedger>(std::move(config));
+  TRY(ledger->open());
+  return ledger;
+}
+
+Result<std::unique_ptr<reconcile::Ledger>> open_ledger(ConfigFile& rules, const std::string& directory,
+                                                       const SourceOverride& node) {
+  ExportConfig config;
+  if (const auto path = rules.find("chain", "export"))
+    config = TRY(load_export_config(std::filesystem::path(directory) / *path, node));
+  else config.source = TRY(read_source_config(rules, directory, node));
+  TRY(rules.check_all_read());
+  return open_ledger(std::move(config));
+}
+
+}  // namespace hanse::exporter

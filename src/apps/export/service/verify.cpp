@@ -1,0 +1,214 @@
+// SPDX-License-Identifier: Apache-2.0
+// Copyright the Hanse authors
+#include "apps/export/service/verify.hpp"
+
+#include <random>
+
+#include "base/prng.hpp"
+#include "apps/export/service/cursor.hpp"
+
+namespace hanse::exporter {
+namespace {
+
+constexpr std::size_t kMirrorRowCountMax = 1'000'000;
+
+// Maps the first block of each range to its last block.
+using BlockRanges = std::map<BlockNumber, BlockNumber>;
+
+BlockRanges choose_blocks(BlockNumber first, BlockNumber last, std::optional<std::uint32_t> sample_size) {
+  const auto count = static_cast<std::uint64_t>(last - first) + 1;
+  if (!sample_size || *sample_size >= count) return {{first, last}};
+  Prng random(std::random_device{}());
+  BlockRanges sample{{last, last}};
+  while (sample.size() < *sample_size) {
+    const BlockNumber block = first + static_cast<BlockNumber>(random.below(count));
+    sample[block] = block;
+  }
+  return sample;
+}
+
+bool contains_block(const BlockRanges& ranges, BlockNumber block) {
+  const auto after = ranges.upper_bound(block);
+  return after != ranges.begin() && block <= std::prev(after)->second;
+}
+
+class Verifier {
+ public:
+  Verifier(const ExportConfig& config, const VerifyOptions& options) : config_(config), options_(options) {}
+
+  Result<VerifyReport> run() {
+    const BlockRanges ranges = TRY(open());
+    for (const TablePtr& table : mapper_->tables()) add_table(table, is_complete_);
+    for (const auto& range : ranges) {
+      mapper_->replay_from(range.first);
+      TRY(for_each_block(*source_, range.first, range.second, std::bind_front(&Verifier::add_block, this)));
+    }
+    TRY(compare_window());
+    if (wants_all() && config_.sink.family == SinkFamily::sql) TRY(find_rows_after_head());
+    TRY(read_user_tables());
+    for (auto& [name, comparison] : tables_)
+      if (is_checked(name) && comparison.table()->kind == TableKind::mirror) TRY(compare_mirror(comparison));
+    if (!tables_.empty() && report_.unchecked_tables.size() == tables_.size())
+      return fail(Code::not_supported, "no table can be verified: {}", report_.unchecked_tables.begin()->second);
+    return std::move(report_);
+  }
+
+ private:
+  // Connects to both sides, and returns the blocks to compare.
+  Result<BlockRanges> open() {
+    sink_ = TRY(config_.sink.open(SinkAccess::read));
+    checkpoint_ = TRY(sink_->load());
+    const Cursor cursor = TRY(read_cursor(checkpoint_.state, config_.from_block));
+    source_ = TRY(config_.source.open());
+    const LedgerInfo ledger = TRY(source_->info());
+    TRY(check_same_chain(cursor, ledger, *source_));
+    if (!ledger.is_finite && !options_.last_block) TRY(check_node_is_current(cursor, ledger.head));
+    mapper_ = TRY(config_.source.make_mapper(ledger, config_.from_block, checkpoint_.state));
+    const BlockNumber start = TRY(config_.source.make_mapper(ledger, config_.from_block, {}))->next_block();
+    const BlockNumber end = std::min(mapper_->next_block() - 1, cursor.highest.number);
+    if (end < start)
+      return fail(Code::not_found, "{} does not have all configured tables yet; run `hanse export run` first",
+                  config_.sink.description);
+    const BlockNumber first = options_.first_block.value_or(std::max(start, ledger.oldest_block));
+    const BlockNumber last = options_.last_block.value_or(std::min(end, ledger.head));
+    if (first < start || last > std::min(end, ledger.head) || first > last)
+      return fail(Code::bad_request,
+                  "cannot verify blocks {} to {}: the export has blocks {} to {}, and the source has blocks {} to {}",
+                  first, last, start, end, ledger.oldest_block, ledger.head);
+    exported_head_ = cursor.highest.number;
+    report_.first_block = first;
+    report_.last_block = last;
+    BlockRanges ranges = choose_blocks(first, last, options_.sample_size);
+    is_complete_ = ranges == BlockRanges{{start, cursor.highest.number}};
+    return ranges;
+  }
+
+  bool wants_all() const { return !options_.sample_size && !options_.first_block && !options_.last_block; }
+  bool is_checked(const std::string& table) const { return !report_.unchecked_tables.contains(table); }
+
+  void add_table(const TablePtr& table, bool can_rebuild_mirror, bool ignores_block = false) {
+    tables_.try_emplace(table->name, table, ignores_block);
+    if (table->kind != TableKind::mirror) return;
+    if (table->name == "private_state")
+      report_.unchecked_tables[table->name] = "the peer may have purged private values since they were exported";
+    else if (config_.sink.family != SinkFamily::sql)
+      report_.unchecked_tables[table->name] = "this sink stores a mirror's changes, not its current rows";
+    else if (!can_rebuild_mirror)
+      report_.unchecked_tables[table->name] = "a mirror is checked only when all blocks are checked (--all)";
+  }
+
+  void add_expected(const Batch& batch) {
+    for (const Rows& rows : batch.tables) {
+      const Table& table = rows.table();
+      if (!is_checked(table.name)) continue;
+      TableComparison& comparison = tables_.at(table.name);
+      const std::size_t bytes_before = comparison.memory_bytes();
+      comparison.add_expected(rows);
+      if (table.kind == TableKind::history) window_bytes_ += comparison.memory_bytes() - bytes_before;
+      else if (comparison.size() > kMirrorRowCountMax)
+        report_.unchecked_tables[table.name] = fmt::format("the mirror has more than {} rows", kMirrorRowCountMax);
+    }
+  }
+
+  Result<void> add_block(const SourceBlock& block) {
+    Batch batch;
+    mapper_->add_block(block, batch);
+    add_expected(batch);
+    ++report_.block_count;
+    if (contains_block(window_, block.number - 1)) window_.rbegin()->second = block.number;
+    else window_[block.number] = block.number;
+    return window_bytes_ >= options_.window_bytes ? compare_window() : Result<void>();
+  }
+
+  Result<void> compare_window() {
+    if (window_.empty()) return {};
+    for (auto& [name, comparison] : tables_)
+      if (is_checked(name) && comparison.table()->kind == TableKind::history) TRY(compare(comparison, window_));
+    window_.clear();
+    window_bytes_ = 0;
+    return {};
+  }
+
+  Result<void> compare(TableComparison& comparison, const BlockRanges& ranges) {
+    const TablePtr& table = comparison.table();
+    const std::size_t expected_count = comparison.size();
+    const auto visit = [&](const Rows& rows) -> Result<void> {
+      for (std::size_t row = 0; row < rows.size(); ++row)
+        if (contains_block(ranges, rows.integer(row, table->block_column)))
+          comparison.add_stored(rows, row, report_.differences);
+      return {};
+    };
+    // Each scan of Kafka reads the whole topic.
+    const BlockRanges single_scan{{ranges.begin()->first, ranges.rbegin()->second}};
+    for (const auto& [first, last] : config_.sink.family == SinkFamily::kafka ? single_scan : ranges) {
+      const Result<void> scanned = sink_->scan(table, first, last, visit);
+      if (scanned) continue;
+      if (scanned.error().code != Code::not_supported) return pass(scanned);
+      report_.unchecked_tables[table->name] = scanned.error().text;
+      return {};
+    }
+    comparison.finish(report_.differences);
+    report_.row_count += expected_count;
+    return {};
+  }
+
+  // Such rows are legitimate if an exporter has committed since the checkpoint was loaded.
+  Result<void> find_rows_after_head() {
+    VerifyReport before = report_;
+    window_ = {{exported_head_ + 1, INT64_MAX}};
+    TRY(compare_window());
+    if (TRY(config_.sink.read_checkpoint()).revision != checkpoint_.revision) report_ = std::move(before);
+    return {};
+  }
+
+  // The result counts only if no exporter has committed since the checkpoint was loaded.
+  Result<void> compare_mirror(TableComparison& comparison) {
+    VerifyReport before = report_;
+    TRY(compare(comparison, {{-kBlockNumberMax, kBlockNumberMax}}));
+    if (TRY(config_.sink.read_checkpoint()).revision == checkpoint_.revision) return {};
+    report_ = std::move(before);
+    report_.unchecked_tables[comparison.table()->name] =
+        "the exporter committed during the check; stop the exporter "
+        "and verify again";
+    return {};
+  }
+
+  // Takes a second snapshot of the user tables, as their expected rows.
+  Result<void> read_user_tables() {
+    const auto stored = TRY(config_.source.open_mirror(checkpoint_.state));
+    if (!stored) return {};
+    const auto fresh = TRY(config_.source.open_mirror({}));
+    const std::string& name = fresh->table()->name;
+    add_table(fresh->table(), is_complete_ || wants_all(), true);
+    for (bool is_done = false; !is_done && is_checked(name);) {
+      Batch batch;
+      is_done = TRY(fresh->advance(batch, stored->block()));
+      if (fresh->block() != stored->block()) report_.unchecked_tables[name] = "the mirror is not at the chain's head";
+      add_expected(batch);
+    }
+    return {};
+  }
+
+  const ExportConfig& config_;
+  const VerifyOptions& options_;
+  std::unique_ptr<Source> source_;
+  std::unique_ptr<Sink> sink_;
+  std::unique_ptr<Mapper> mapper_;
+  Checkpoint checkpoint_;
+  BlockNumber exported_head_ = 0;
+  bool is_complete_ = false;  // True if every exported block is compared.
+  std::map<std::string, TableComparison> tables_;
+  BlockRanges window_;
+  std::size_t window_bytes_ = 0;
+  VerifyReport report_;
+};
+
+}  // namespace
+
+Result<VerifyReport> verify_export(const ExportConfig& config, const VerifyOptions& options) {
+  if (config.sink.family == SinkFamily::webhook)
+    return fail(Code::not_supported, "an export to a webhook cannot be verified, because its rows cannot be read back");
+  return Verifier(config, options).run();
+}
+
+}  // namespace hanse::exporter

@@ -1,0 +1,51 @@
+// SPDX-License-Identifier: Apache-2.0
+// Copyright the Hanse authors
+// The ledger side of a reconciliation: the tables of an export, or the same tables read directly from a node. Calls
+// block, and come from one thread.
+#pragma once
+
+#include <optional>
+
+#include "net/client/server_url.hpp"
+#include "apps/export/model/sink.hpp"
+
+namespace hanse::reconcile {
+
+struct LedgerDescription {
+  std::string name;     // for the report, without secrets
+  std::string genesis;  // in hex; identifies the ledger in the state file
+  // The node that serves proofs. `url` is empty for archives and channels, and `group` is empty for a Web3 port.
+  net::ServerUrl url;
+  std::string group;
+};
+
+// Block times in milliseconds since 1970. An absent bound is the start or the current end of the ledger.
+struct Period {
+  std::optional<std::int64_t> from_ms;  // inclusive
+  std::optional<std::int64_t> to_ms;    // exclusive
+};
+
+// Both ends are included. An empty range has last == first - 1.
+struct BlockRange {
+  std::int64_t first = 0;
+  std::int64_t last = -1;
+};
+
+class Ledger {
+ public:
+  virtual ~Ledger() = default;
+
+  virtual LedgerDescription description() const = 0;
+  virtual std::vector<exporter::TablePtr> tables() const = 0;
+  // Returns exactly the blocks of the period; without bounds, all blocks for which the table is complete. A period may
+  // end after the chain's newest block. Fails if the chain has, or may have, blocks in the period that the table lacks.
+  virtual Result<BlockRange> find_blocks(const exporter::TablePtr& table, const Period& period) = 0;
+  // A table with a transaction_time is not ordered by time. For such a table, find_blocks() returns all blocks, and
+  // scan() yields only the rows in the period of the latest find_blocks() call.
+  //
+  // Passes each row of these blocks to `visit` once, in bounded chunks and in any order. The range is not empty and
+  // lies within one that find_blocks() returned. A mirror yields its current rows, or fails with not_supported.
+  virtual Result<void> scan(const exporter::TablePtr& table, BlockRange blocks, const exporter::RowVisitor& visit) = 0;
+};
+
+}  // namespace hanse::reconcile

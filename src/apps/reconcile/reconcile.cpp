@@ -1,0 +1,263 @@
+// SPDX-License-Identifier: Apache-2.0
+// Copyright the Hanse authors
+#include "apps/reconcile/reconcile.hpp"
+
+#include <filesystem>
+
+#include "base/hex.hpp"
+#include "base/text_encoding.hpp"
+#include "apps/reconcile/carry_over.hpp"
+#include "apps/reconcile/matching/matcher.hpp"
+#include "apps/reconcile/report/line_format.hpp"
+#include "apps/reconcile/report/report_file.hpp"
+#include "apps/reconcile/sides/chain_records.hpp"
+#include "apps/reconcile/sides/file_records.hpp"
+#include "apps/reconcile/values/digest.hpp"
+
+namespace hanse::reconcile {
+namespace {
+
+constexpr std::size_t kFirstDifferenceCount = 20;
+constexpr std::size_t kProofCountMax = 100'000;
+
+Result<std::optional<std::int64_t>> parse_bound(const std::string& text, const TimeZone& zone, bool is_end) {
+  if (text.empty()) return {};
+  const auto time = parse_unambiguous_time(text);
+  if (!time) return fail(Code::bad_request, "invalid date \"{}\"; write it as 2026-01-31", printable(text));
+  const TimeSpan span = time->in_zone(zone);
+  return is_end && time->precision_ms == kDayMs ? span.last_ms + 1 : span.first_ms;
+}
+
+Result<exporter::TablePtr> find_table(const Ledger& ledger, const std::string& name) {
+  TextRow names;
+  for (const exporter::TablePtr& table : ledger.tables()) {
+    if (table->name == name) return table;
+    names.push_back(table->name);
+  }
+  return fail(Code::bad_config, "the ledger has no table \"{}\"; set [chain] table to one of: {}", printable(name),
+              fmt::join(names, ", "));
+}
+
+class Reconciliation {
+ public:
+  Reconciliation(const Rules& rules, Ledger& ledger, const Request& request)
+      : rules_(rules),
+        ledger_(ledger),
+        request_(request),
+        results_(rules.sorter_bytes(),
+                 request.reports_only_differences || (request.reports.empty() && request.proof_directory.empty())),
+        records_(rules.spool_bytes()) {}
+
+  Result<Summary> run() {
+    TRY(describe_run());
+    TRY(create_reports());
+    const exporter::TablePtr table = TRY(find_table(ledger_, rules_.table));
+    if (!rules_.state_path.empty()) TRY(open_state());
+    summary_.blocks = TRY(state_ ? state_->find_blocks(ledger_, table) : find_blocks(table));
+    TRY(read_sides(table));
+    if (outside_period_count_ > 0 && outside_period_count_ == dated_row_count_)
+      return fail(Code::bad_request,
+                  "nothing to compare: the file's rows are all dated outside the period; check --from and --to");
+    if (state_) summary_.carried = TRY(state_->merge([&](Record record) { admit(record); }, results_));
+    TRY(match_records(rules_, std::exchange(records_, Spool(0)), results_));
+    TRY(complete_summary());
+    if (!request_.proof_directory.empty()) TRY(write_proofs());
+    if (!reports_.empty()) TRY(write_reports());
+    if (state_ && !request_.is_dry_run) TRY(state_->commit(results_, summary_.file_name));
+    return summary_;
+  }
+
+ private:
+  Result<void> describe_run() {
+    if (rules_.matches.empty())
+      return fail(Code::bad_config, "the rules have no match rule; add a section [match.NAME] with keys = …");
+    period_.from_ms = TRY(parse_bound(request_.from, rules_.zone, false));
+    period_.to_ms = TRY(parse_bound(request_.to, rules_.zone, true));
+    const auto& [from_ms, to_ms] = period_;
+    if (from_ms && to_ms && *from_ms >= *to_ms) return fail(Code::bad_request, "--from must be before --to");
+    if (from_ms) summary_.from = rules_.zone.format({*from_ms, *from_ms});
+    if (to_ms) summary_.to = rules_.zone.format({*to_ms, *to_ms});
+    if (to_ms > request_.now_ms) summary_.notes.emplace_back("The period has not ended, so more blocks may follow.");
+    summary_.time_zone = rules_.zone.name();
+    summary_.file_name = request_.file_name;
+    if (summary_.file_name.empty()) summary_.file_name = std::filesystem::path(request_.file).filename();
+    summary_.rules_sha256 = request_.rules_sha256;
+    summary_.ledger = ledger_.description();
+    summary_.table = rules_.table;
+    return {};
+  }
+
+  Result<void> create_reports() {
+    for (const std::string& path : request_.reports) {
+      for (const std::string& input : {request_.file, rules_.state_path})
+        if (std::error_code ignored; std::filesystem::equivalent(path, input, ignored))
+          return fail(Code::bad_request, "the report would overwrite {}; choose another name", printable(input));
+      reports_.push_back(TRY(ReportFile::create(path)));
+    }
+    return {};
+  }
+
+  Result<void> open_state() {
+    state_.emplace(
+        TRY(CarryOver::open(rules_, {period_, summary_.ledger.genesis, request_.may_rewind, request_.is_dry_run})));
+    std::ranges::copy(state_->notes(), std::back_inserter(summary_.notes));
+    if (request_.is_dry_run) summary_.notes.emplace_back("This is a dry run, so the state file is unchanged.");
+    return {};
+  }
+
+  Result<BlockRange> find_blocks(const exporter::TablePtr& table) {
+    if (table->kind == exporter::TableKind::mirror &&
+        (period_.from_ms || period_.to_ms || request_.from_block || request_.to_block))
+      return fail(Code::bad_request, "the table {} holds only current state; omit the period", table->name);
+    const BlockRange all = TRY(ledger_.find_blocks(table, period_));
+    if (!request_.from_block && !request_.to_block) return all;
+    const BlockRange blocks{request_.from_block.value_or(all.first), request_.to_block.value_or(all.last)};
+    if (blocks.first < all.first || blocks.last > all.last || blocks.first > blocks.last)
+      return fail(Code::not_found, "cannot read blocks {} to {}: the ledger has blocks {} to {}", blocks.first,
+                  blocks.last, all.first, all.last);
+    return blocks;
+  }
+
+  // The file is surveyed first, so that its errors appear before the slow scan of the ledger.
+  Result<void> read_sides(const exporter::TablePtr& table) {
+    const std::int64_t end_ms = period_.to_ms.value_or(0);
+    auto chain = TRY(ChainRecordReader::create(*table, rules_, end_ms));
+    tabular::ReadOptions read_options = rules_.file.read;
+    read_options.display_name = request_.file_name;
+    auto reader = TRY(tabular::open_reader(request_.file, read_options));
+    const SurveyedFile file = TRY(survey_file(*reader, rules_));
+    reader.reset();
+    summary_.file_format = tabular::describe(file.info);
+    summary_.file_sha256 = TRY(sha256_of_file(request_.file));
+    std::ranges::copy(file.notes, std::back_inserter(summary_.notes));
+
+    const RecordVisitor visit = [&](Record record, std::string_view exclusion) { add_record(record, exclusion); };
+    const auto visit_rows = [&](const exporter::Rows& rows) {
+      chain.read(rows, visit);
+      return Result<void>();
+    };
+    if (const BlockRange blocks = summary_.blocks; blocks.first <= blocks.last)
+      TRY(state_ ? state_->scan(ledger_, table, blocks, visit_rows) : ledger_.scan(table, blocks, visit_rows));
+    const auto visit_other = [&](RowClass row_class, Record record, std::string_view detail) {
+      ++summary_.read[kFile].rows;
+      results_.add(row_class, record, detail);
+    };
+    const FieldSet truncated_ids = chain.has_intact_long_ids() & ~file.has_intact_long_ids;
+    return read_file_records(file, rules_, {truncated_ids, end_ms, visit, visit_other});
+  }
+
+  bool is_outside_period(Record record) const {
+    if (record.side() == kChain || !record.has(kHasTime) || rules_.time.includes_outside_period) return false;
+    // A row dated after the period must carry over, because the next file may not repeat it.
+    if (state_) return record.time().last_ms < state_->start_ms();
+    const std::int64_t start_ms = period_.from_ms.value_or(INT64_MIN);
+    return record.time().last_ms < start_ms || record.time().first_ms >= period_.to_ms.value_or(INT64_MAX);
+  }
+
+  void add_record(Record record, std::string_view exclusion) {
+    summary_.read[record.side()] += {1, record.amount()};
+    if (record.side() == kFile && exclusion.empty() && record.has(kHasTime)) ++dated_row_count_;
+    if (!exclusion.empty()) {
+      results_.add(RowClass::excluded, record, fmt::format("by the filter on {}", exclusion));
+    } else if (is_outside_period(record)) {
+      ++outside_period_count_;
+      results_.add(RowClass::excluded, record, "outside the period");
+    } else if (state_ && record.side() == kFile) {
+      state_->add_file_record(record);
+    } else {
+      admit(record);
+    }
+  }
+
+  void admit(Record record) {
+    const auto accepted = rules_.accepted.empty() ? rules_.accepted.end() : rules_.accepted.find(record.id());
+    if (accepted != rules_.accepted.end()) results_.add(RowClass::accepted, record, accepted->second);
+    else if (record.has(kUnreadable)) results_.add(RowClass::unreadable, record, record.note());
+    else records_.add(record.bytes());
+  }
+
+  LineFormat line_format() const {
+    const std::int64_t as_of_ms = period_.to_ms ? *period_.to_ms - 1 : request_.now_ms;
+    return {rules_, summary_.file_name, as_of_ms, !request_.proof_directory.empty()};
+  }
+
+  Result<void> complete_summary() {
+    summary_.classes = results_.totals();
+    Tallies expected = summary_.read;
+    for (const Side side : {kFile, kChain}) expected[side] += summary_.carried[side];
+    CHECK(summary_.total() == expected);
+    if (outside_period_count_ > 0)
+      summary_.notes.push_back(
+          fmt::format("File rows excluded because they are dated outside the period: {}.", outside_period_count_));
+    const LineFormat format = line_format();
+    summary_.columns = format.columns();
+    return results_.for_each([&](const Line& line) {
+      if (is_difference(line.row_class) && summary_.first_differences.size() < kFirstDifferenceCount)
+        format.format(line, summary_.first_differences.emplace_back(summary_.columns.size()));
+      return Result<void>();
+    });
+  }
+
+  Result<void> write_proofs() {
+    std::set<Hash> transactions;
+    TRY(results_.for_each([&](const Line& line) -> Result<void> {
+      if (!line.records[kChain]) return {};
+      const auto hash = fixed_from_hex<Hash::kSize>(line.records[kChain].origin());
+      if (!hash) return fail(Code::not_supported, "table {} has no transaction hashes; omit --proofs", rules_.table);
+      transactions.insert(*hash);
+      if (transactions.size() <= kProofCountMax) return {};
+      return fail(Code::too_large,
+                  "--proofs is limited to {} transactions; add --differences-only or shorten the period",
+                  kProofCountMax);
+    }));
+    const std::filesystem::path directory(request_.proof_directory);
+    std::error_code error;
+    std::filesystem::create_directories(directory, error);
+    for (auto hash = transactions.begin(); hash != transactions.end() && !error; ++hash) {
+      const std::string transaction = to_hex0x(*hash);
+      const std::string path = directory / proof_file_name(transaction);
+      const std::string partial = path + ".partial";
+      std::filesystem::remove(partial, error);
+      if (const auto written = request_.write_proof(transaction, partial); !written)
+        return fail(written.error(), "cannot prove transaction {}: {}", transaction, written.error().text);
+      std::filesystem::rename(partial, path, error);
+    }
+    if (error) return fail(Code::io, "cannot write proofs to {}: {}", printable(directory.string()), error.message());
+    summary_.notes.push_back(
+        fmt::format("Proofs written: {}. Verify each with `hanse proof check`.", transactions.size()));
+    return {};
+  }
+
+  Result<void> write_reports() {
+    const LineFormat format = line_format();
+    TextRow cells(summary_.columns.size());
+    for (const auto& report : reports_) TRY(report->writer().begin(summary_));
+    TRY(results_.for_each([&](const Line& line) -> Result<void> {
+      format.format(line, cells);
+      for (const auto& report : reports_) TRY(report->writer().add(summary_, line.row_class, cells));
+      return {};
+    }));
+    for (const auto& report : reports_) TRY(report->publish(summary_));
+    return {};
+  }
+
+  const Rules& rules_;
+  Ledger& ledger_;
+  const Request& request_;
+  Period period_;
+  Summary summary_;
+  Results results_;
+  Spool records_;  // those that take part in matching
+  std::optional<CarryOver> state_;
+  std::vector<std::unique_ptr<ReportFile>> reports_;
+  std::uint64_t dated_row_count_ = 0;  // file rows that have a date and pass the filters
+  std::uint64_t outside_period_count_ = 0;
+};
+
+}  // namespace
+
+Result<Summary> run_reconciliation(const Rules& rules, Ledger& ledger, const Request& request) {
+  return Reconciliation(rules, ledger, request).run();
+}
+
+}  // namespace hanse::reconcile

@@ -1,0 +1,44 @@
+// SPDX-License-Identifier: Apache-2.0
+// Copyright the Hanse authors
+#include "base/fuzz_target.hpp"
+#include "base/text_encoding.hpp"
+#include "apps/reconcile/rules.hpp"
+#include "apps/reconcile/values/format_survey.hpp"
+
+namespace hanse::reconcile {
+
+FUZZ_TARGET(reconcile_cell) {
+  std::string buffer;
+  const std::string_view text = clean_cell(as_text(input), buffer);
+  std::string key(text);
+  normalize(key, {true, true, true, true, true});
+  CHECK(is_utf8(key) || !is_utf8(as_text(input)));
+  for (const auto& amount : {parse_local_number(text, DecimalSeparator::point),
+                             parse_local_number(text, DecimalSeparator::comma), parse_workbook_number(text)})
+    CHECK(!amount || Amount::parse(amount->to_text()) == amount);
+  for (std::size_t format = 0; format < kDateFormatNames.size(); ++format) {
+    const auto time = parse_time(text, static_cast<DateFormat>(format));
+    if (!time) continue;
+    const TimeSpan span = time->in_zone({});
+    // An offset can move a time out of the accepted years.
+    const auto again = parse_unambiguous_time(TimeZone().format(span));
+    CHECK(!again || (again->in_zone({}).first_ms <= span.first_ms && span.first_ms <= again->in_zone({}).last_ms));
+  }
+  FormatSurvey survey;
+  const bool is_date = survey.add_date(text, 1);
+  CHECK(!is_date || parse_time(text, static_cast<DateFormat>(survey.decide().format)));
+}
+
+FUZZ_TARGET(reconcile_rules, .per_byte = 512, .fixed = 256u << 20) {
+  auto config = ConfigFile::parse(as_text(input), "rules.ini");
+  if (!config) return;
+  const auto rules = read_rules(*config, "");
+  if (!rules) return;
+  CHECK(rules->fields.size() <= kFieldCountMax);
+  for (const MatchRule& rule : rules->matches) {
+    CHECK(!rule.keys.empty() || rule.has_amount_key || rule.has_date_key);
+    for (const std::size_t field : rule.keys) CHECK(!rules->fields.at(field).chain_column.empty());
+  }
+}
+
+}  // namespace hanse::reconcile

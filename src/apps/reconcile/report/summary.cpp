@@ -1,0 +1,180 @@
+// SPDX-License-Identifier: Apache-2.0
+// Copyright the Hanse authors
+#include "apps/reconcile/report/summary.hpp"
+
+#include "base/text_encoding.hpp"
+#include "codec/json_writer.hpp"
+#include "apps/reconcile/values/text.hpp"
+
+namespace hanse::reconcile {
+namespace {
+
+// Counts the characters from U+3000 on, which are mostly East Asian, as two columns.
+std::size_t display_width(std::string_view text) {
+  std::size_t width = 0;
+  for (const char c : text)
+    if ((c & 0xC0) != 0x80) width += static_cast<unsigned char>(c) >= 0xE3 ? 2 : 1;
+  return width;
+}
+
+TextRow tally_row(std::string_view label, const Tallies& sides) {
+  return {std::string(label), std::to_string(sides[kFile].rows), sides[kFile].sum.to_text(),
+          std::to_string(sides[kChain].rows), sides[kChain].sum.to_text()};
+}
+
+// Pads the numbers below the header to the same number of decimals: none, or at least two.
+void align_decimals(std::vector<TextRow>& rows, std::size_t column) {
+  const auto decimals = [](const std::string& text) { return text.size() - std::min(text.find('.'), text.size()); };
+  std::size_t most = 0;
+  for (const TextRow& row : rows) most = std::max(most, decimals(row[column]));
+  if (most == decimals(".0")) ++most;
+  for (std::size_t i = 1; i < rows.size() && most > 0; ++i) {
+    std::string& text = rows[i][column];
+    if (!text.contains('.')) text += '.';
+    text.append(most - decimals(text), '0');
+  }
+}
+
+JsonWriter& write_tallies(JsonWriter& json, const Tallies& sides) {
+  for (const Side side : {kFile, kChain}) {
+    json.key(side == kFile ? "file" : "chain").begin_object();
+    json.key("rows").number(sides[side].rows).key("sum").text(sides[side].sum.to_text()).end_object();
+  }
+  return json;
+}
+
+std::string describe_line(const TextRow& columns, const TextRow& cells) {
+  const auto cell = [&](std::string_view name) -> const std::string& {
+    return cells[static_cast<std::size_t>(std::ranges::find(columns, name) - columns.begin())];
+  };
+  const bool has_file_row = !cell("file_row").empty();
+  std::string text = cell("class");
+  if (!cell("carried").empty()) text += fmt::format(" (carried over, age in days: {})", cell("age_days"));
+  if (!cell("detail").empty()) text += ": " + printable(cell("detail"));
+  for (const std::string side : {"file", "chain"}) {
+    if (side == "file" ? !has_file_row : cell("block_number").empty()) continue;
+    TextRow parts{side == "file" ? cell("file_name") + " row " + cell("file_row") : "block " + cell("block_number")};
+    for (std::size_t i = 0; i < columns.size(); ++i)
+      if (columns[i].starts_with(side + ".")) parts.push_back(excerpt(cells[i], 66));
+    parts.push_back(cell(side + "_amount"));
+    if (side == "chain") parts.push_back(cell("transaction_hash"));
+    std::erase(parts, "");
+    text += "\n  " + printable(fmt::format("{}", fmt::join(parts, "  ")));
+  }
+  return text + "\n";
+}
+
+}  // namespace
+
+Tallies Summary::total() const {
+  Tallies sum;
+  for (const ClassTotal& one : classes)
+    for (const Side side : {kFile, kChain}) sum[side] += one.sides[side];
+  return sum;
+}
+
+std::uint64_t Summary::difference_count() const {
+  std::uint64_t count = 0;
+  for (const ClassTotal& one : classes)
+    if (is_difference(one.row_class)) count += one.lines;
+  return count;
+}
+
+std::string describe_outcome(const Summary& summary) {
+  const std::uint64_t count = summary.difference_count();
+  return count == 0 ? "No differences." : fmt::format("{} difference{}.", count, count == 1 ? "" : "s");
+}
+
+std::vector<TextRow> fact_rows(const Summary& summary) {
+  const auto [first, last] = summary.blocks;
+  std::vector<TextRow> rows{
+      {"File", fmt::format("{} ({})", summary.file_name, summary.file_format)},
+      {"File SHA-256", summary.file_sha256},
+      {"Rules SHA-256", summary.rules_sha256},
+      {"Ledger", summary.ledger.name},
+      {"Genesis", summary.ledger.genesis},
+      {"Table", summary.table},
+      {"Blocks", first > last ? "none" : fmt::format("{} to {}", first, last)},
+      {"Period", fmt::format("{} to {} ({})", summary.from.empty() ? "the start" : summary.from,
+                             summary.to.empty() ? "the latest block" : summary.to, summary.time_zone)}};
+  for (const std::string& note : summary.notes) rows.push_back({"Note", note});
+  return rows;
+}
+
+std::vector<TextRow> total_rows(const Summary& summary) {
+  std::vector<TextRow> rows{{"Class", "File rows", "File sum", "Chain rows", "Chain sum"}};
+  for (const ClassTotal& one : summary.classes)
+    if (one.sides != Tallies()) rows.push_back(tally_row(name_of(one.row_class), one.sides));
+  rows.push_back(tally_row("Total", summary.total()));
+  if (summary.carried != Tallies()) rows.push_back(tally_row("of which carried over", summary.carried));
+  align_decimals(rows, 2);
+  align_decimals(rows, 4);
+  return rows;
+}
+
+std::string format_table(const std::vector<TextRow>& rows, std::size_t first_right_aligned) {
+  std::vector<std::size_t> widths;
+  for (const TextRow& row : rows) {
+    widths.resize(std::max(widths.size(), row.size()));
+    for (std::size_t i = 0; i < row.size(); ++i) widths[i] = std::max(widths[i], display_width(printable(row[i])));
+  }
+  std::string text;
+  for (const TextRow& row : rows) {
+    for (std::size_t i = 0; i < row.size(); ++i) {
+      const std::string cell = printable(row[i]);
+      const std::string padding(widths[i] - display_width(cell), ' ');
+      text += i >= first_right_aligned ? padding + cell : cell + padding;
+      text += "  ";
+    }
+    text.resize(text.find_last_not_of(' ') + 1);
+    text += '\n';
+  }
+  return text;
+}
+
+std::string line_json(const TextRow& columns, const TextRow& cells) {
+  JsonWriter json(1024);
+  json.begin_object();
+  for (std::size_t i = 0; i < cells.size(); ++i)
+    if (!cells[i].empty()) json.key(columns[i]).text(cells[i]);
+  return json.end_object().take();
+}
+
+std::string to_text(const Summary& summary) {
+  std::string text = format_table(fact_rows(summary)) + "\n";
+  for (const TextRow& cells : summary.first_differences) text += describe_line(summary.columns, cells);
+  if (const std::uint64_t more = summary.difference_count() - summary.first_differences.size(); more > 0)
+    text += fmt::format("… and {} more; --report lists them all.\n", more);
+  if (!summary.first_differences.empty()) text += '\n';
+  return text + format_table(total_rows(summary), 1) + "\n" + describe_outcome(summary);
+}
+
+std::string to_json(const Summary& summary) {
+  JsonWriter json;
+  json.begin_object().key("version").raw("1").key("differences").number(summary.difference_count());
+  json.key("file").begin_object().key("name").text(summary.file_name).key("sha256").text(summary.file_sha256);
+  json.key("format").text(summary.file_format).end_object().key("rules_sha256").text(summary.rules_sha256);
+  json.key("ledger").begin_object().key("name").text(summary.ledger.name).key("genesis").text(summary.ledger.genesis);
+  json.key("table").text(summary.table).key("first_block").number(summary.blocks.first);
+  json.key("last_block").number(summary.blocks.last).end_object();
+  json.key("period").begin_object().key("from").text(summary.from).key("to").text(summary.to);
+  json.key("time_zone").text(summary.time_zone).end_object().key("classes").begin_array();
+  for (const ClassTotal& one : summary.classes) {
+    json.begin_object().key("class").text(name_of(one.row_class));
+    json.key("is_difference").boolean(is_difference(one.row_class)).key("lines").number(one.lines);
+    write_tallies(json, one.sides).end_object();
+  }
+  json.end_array();
+  write_tallies(json.key("read").begin_object(), summary.read).end_object();
+  write_tallies(json.key("carried").begin_object(), summary.carried).end_object();
+  write_tallies(json.key("total").begin_object(), summary.total()).end_object();
+  json.key("notes").begin_array();
+  for (const std::string& note : summary.notes) json.text(note);
+  json.end_array().key("columns").begin_array();
+  for (const std::string& column : summary.columns) json.text(column);
+  json.end_array().key("first_differences").begin_array();
+  for (const TextRow& cells : summary.first_differences) json.raw(line_json(summary.columns, cells));
+  return json.end_array().end_object().take();
+}
+
+}  // namespace hanse::reconcile

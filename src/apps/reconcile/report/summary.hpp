@@ -1,0 +1,50 @@
+// SPDX-License-Identifier: Apache-2.0
+// Copyright the Hanse authors
+// What a run compared and what it found, without the individual rows.
+#pragma once
+
+#include "apps/reconcile/ledger.hpp"
+#include "apps/reconcile/matching/results.hpp"
+
+namespace hanse::reconcile {
+
+using TextRow = std::vector<std::string>;
+
+struct Summary {
+  std::string file_name;
+  std::string file_sha256;
+  std::string file_format;
+  std::string rules_sha256;
+  LedgerDescription ledger;
+  std::string table;
+  BlockRange blocks;
+  std::string from;  // These two are empty if the period is open.
+  std::string to;
+  std::string time_zone;
+  // On each side, the classes add up to the rows that were read plus those that were carried in.
+  ClassTotals classes;
+  Tallies read;
+  Tallies carried;
+  std::vector<std::string> notes;
+  TextRow columns;
+  std::vector<TextRow> first_differences;
+
+  Tallies total() const;
+  std::uint64_t difference_count() const;
+};
+
+// Returns a sentence such as "3 differences."
+std::string describe_outcome(const Summary& summary);
+// Returns pairs of a label and a value.
+std::vector<TextRow> fact_rows(const Summary& summary);
+// Returns a header, a row for each class that occurs, and the totals.
+std::vector<TextRow> total_rows(const Summary& summary);
+// Aligns the rows for a terminal and escapes their text. Columns from `first_right_aligned` on are right-aligned.
+std::string format_table(const std::vector<TextRow>& rows, std::size_t first_right_aligned = SIZE_MAX);
+// Returns an object with the line's non-empty cells.
+std::string line_json(const TextRow& columns, const TextRow& cells);
+
+std::string to_text(const Summary& summary);
+std::string to_json(const Summary& summary);
+
+}  // namespace hanse::reconcile

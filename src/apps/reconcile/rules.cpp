@@ -1,0 +1,294 @@
+// SPDX-License-Identifier: Apache-2.0
+// Copyright the Hanse authors
+#include "apps/reconcile/rules.hpp"
+
+#include <re2/re2.h>
+
+#include <filesystem>
+#include <span>
+
+#include "base/lower_case.hpp"
+#include "base/parse_int.hpp"
+#include "base/text_encoding.hpp"
+
+namespace hanse::reconcile {
+namespace {
+
+constexpr std::size_t kConditionCountMax = 16;
+
+std::vector<std::string> split_list(std::string_view text, char separator) {
+  std::vector<std::string> items;
+  for (std::size_t start = 0; start <= text.size();) {
+    const std::size_t end = std::min(text.find(separator, start), text.size());
+    items.emplace_back(trimmed(text.substr(start, end - start)));
+    start = end + 1;
+  }
+  return items;
+}
+
+struct RulesSection {
+  ConfigFile& config;
+  std::string name;
+
+  bool is_empty() const { return config.keys(name).empty(); }
+  std::string text(std::string_view key) const { return config.text_or(name, key, ""); }
+  std::vector<std::string> list(std::string_view key) const {
+    auto items = split_list(text(key), ',');
+    std::erase(items, "");
+    return items;
+  }
+  std::unexpected<Error> reject(std::string_view key, std::string_view reason) const {
+    return std::unexpected(config.error_at(name, key, printable(reason)));
+  }
+  // Sets `target` to the position of the key's value in `names`, if the key is present.
+  template <class Choice>
+  Result<void> choose(std::string_view key, std::span<const std::string_view> names, auto& target) const {
+    const std::string value = in_lower_case(text(key));
+    if (value.empty()) return {};
+    const auto found = std::ranges::find(names, value);
+    if (found == names.end()) return reject(key, fmt::format("expected one of: {}", fmt::join(names, ", ")));
+    target = static_cast<Choice>(found - names.begin());
+    return {};
+  }
+};
+
+// Returns the NAME of each [PREFIX.NAME], in order.
+Result<std::vector<std::string>> section_names(const ConfigFile& config, std::string_view prefix) {
+  const auto is_allowed = [](char c) { return is_letter(c) || is_digit(c) || c == '_' || c == '-'; };
+  std::vector<std::string> names;
+  for (std::string_view name : config.sections()) {
+    if (!consume(name, prefix) || std::ranges::count(names, name) > 0) continue;
+    if (name.empty() || name.size() > 64 || !std::ranges::all_of(name, is_allowed))
+      return fail(Code::bad_config, "invalid section [{}{}]: use up to 64 letters, digits, _ and - in its name", prefix,
+                  printable(excerpt(name)));
+    if (names.size() == kFieldCountMax)
+      return fail(Code::bad_config, "the rules exceed the limit of {} [{}NAME] sections", kFieldCountMax, prefix);
+    names.emplace_back(name);
+  }
+  return names;
+}
+
+Result<FileOptions> read_file_options(const RulesSection& section) {
+  FileOptions options;
+  for (const std::string_view key : kFileOptionKeys) {
+    const std::string value = section.text(key);
+    if (value.empty()) continue;
+    if (const auto set = set_file_option(options, key, value); !set) return section.reject(key, set.error().text);
+  }
+  options.footer_rows = TRY(section.config.number_or(section.name, "footer_rows", 0, 0, 1000));
+  for (const std::string& label : section.list("total_labels")) options.total_labels.push_back(fold_text(label));
+  return options;
+}
+
+Result<NumberOptions> read_number_options(const RulesSection& section) {
+  NumberOptions options;
+  options.decimals =
+      static_cast<int>(TRY(section.config.number_or(section.name, "decimals", 0, 0, Amount::kFractionDigitsMax)));
+  TRY(section.choose<DecimalSeparator>("decimal_separator", kDecimalSeparatorNames, options.separator));
+  return options;
+}
+
+Result<Normalization> read_normalization(const RulesSection& section) {
+  Normalization normalization;
+  for (const std::string& name : section.list("normalize")) {
+    if (name == "case") normalization.ignores_case = true;
+    else if (name == "whitespace") normalization.ignores_whitespace = true;
+    else if (name == "punctuation") normalization.ignores_punctuation = true;
+    else if (name == "leading_zeros") normalization.ignores_leading_zeros = true;
+    else if (name == "hex") normalization.is_hex = true;
+    else if (name == "bytes_as_text") normalization.is_bytes_as_text = true;
+    else if (name == "number") normalization.is_number = true;
+    else
+      return section.reject(
+          "normalize", "expected any of: case, whitespace, punctuation, leading_zeros, hex, bytes_as_text, number");
+  }
+  return normalization;
+}
+
+Result<Field> read_field(ConfigFile& config, const std::string& name) {
+  const RulesSection section{config, "field." + name};
+  if (name == "amount" || name == "date")
+    return section.reject("file", "this field name is reserved; use [amount], [time] or another name");
+  Field field{name, section.text("file"), section.text("chain")};
+  if (field.file_column.empty() && field.chain_column.empty())
+    return section.reject("file", "a field needs a file column, a chain column or both");
+  field.normalization = TRY(read_normalization(section));
+  if (field.normalization.is_number) field.number = TRY(read_number_options(section));
+  field.checks_damage = TRY(config.flag_or(section.name, "check_damage", true));
+  if (const std::string pattern = section.text("file_pattern"); !pattern.empty()) {
+    field.file_pattern = std::make_shared<const RE2>(pattern, RE2::Quiet);
+    if (!field.file_pattern->ok()) return section.reject("file_pattern", field.file_pattern->error());
+  }
+  return field;
+}
+
+Result<AmountRule> read_amount_rule(const RulesSection& section) {
+  static constexpr std::string_view kSigns[] = {"keep", "reverse", "ignore"};
+  static constexpr std::string_view kDebitSigns[] = {"positive", "negative"};
+  if (section.is_empty()) return {};
+  AmountRule rule{section.text("file"), section.text("debit"), section.text("chain")};
+  const std::string credit = section.text("credit");
+  if (credit.empty() != rule.debit_column.empty() || credit.empty() == rule.file_column.empty())
+    return section.reject("file", "set either file, or both credit and debit");
+  if (!credit.empty()) rule.file_column = credit;
+  if (rule.chain_column.empty()) return section.reject("chain", "set it to the chain column with the amount");
+  rule.number = TRY(read_number_options(section));
+  TRY(section.choose<AmountRule::Sign>("sign", kSigns, rule.sign));
+  TRY(section.choose<bool>("debit_sign", kDebitSigns, rule.are_debits_negative));
+  if (rule.are_debits_negative.has_value() && credit.empty())
+    return section.reject("debit_sign", "requires credit and debit");
+  return rule;
+}
+
+Result<TimeRule> read_time_rule(const RulesSection& section) {
+  static constexpr std::string_view kOutside[] = {"exclude", "include"};
+  if (section.is_empty()) return {};
+  TimeRule rule{section.text("file"), section.text("file_time"), section.text("chain")};
+  if (rule.file_column.empty()) return section.reject("file", "set it to the file column with the date");
+  TRY(section.choose<DateFormat>("date_format", kDateFormatNames, rule.format));
+  TRY(section.choose<bool>("outside_period", kOutside, rule.includes_outside_period));
+  return rule;
+}
+
+Condition make_condition(Condition::Effect effect, std::string_view columns, std::string_view values) {
+  Condition condition{effect, split_list(columns, '|')};
+  for (const std::string& value : split_list(values, ',')) condition.values.insert(fold_text(value));
+  return condition;
+}
+
+Result<std::vector<Condition>> read_conditions(ConfigFile& config, const std::string& side) {
+  std::vector<Condition> conditions;
+  for (const auto effect : {Condition::Effect::require, Condition::Effect::exclude}) {
+    const RulesSection section{config, side + (effect == Condition::Effect::require ? ".only" : ".except")};
+    const auto keys = config.keys(section.name);
+    if (keys.size() > kConditionCountMax)
+      return section.reject(keys.back(), fmt::format("exceeds the limit of {} conditions", kConditionCountMax));
+    for (const std::string& key : keys) conditions.push_back(make_condition(effect, key, section.text(key)));
+  }
+  const RulesSection amount{config, "amount"};
+  const std::string key = side + "_negative_if";
+  if (const std::string text = amount.text(key); !text.empty()) {
+    const auto parts = split_list(text, '=');
+    if (parts.size() != 2) return amount.reject(key, "expected COLUMN = VALUE");
+    conditions.push_back(make_condition(Condition::Effect::make_negative, parts[0], parts[1]));
+  }
+  for (const Condition& condition : conditions)
+    if (condition.columns.size() > kConditionCountMax || std::ranges::count(condition.columns, "") > 0)
+      return fail(Code::bad_config, "a condition on the {} needs 1 to {} column names, separated by |", side,
+                  kConditionCountMax);
+  return conditions;
+}
+
+Result<void> read_tolerances(const RulesSection& section, MatchRule& rule) {
+  const std::string amount = section.text("amount_tolerance");
+  if (std::string_view text = amount; !text.empty()) {
+    const bool is_percentage = consume_suffix(text, "%");
+    const auto value = Amount::parse(trimmed(text), is_percentage ? -7 : 0);
+    const auto billionths = number_in(value ? value->to_text() : "", 0, MatchRule::kWholeInBillionths);
+    if (!value || value->is_negative() || (is_percentage && !billionths))
+      return section.reject("amount_tolerance", "expected an amount such as 0.01, or a percentage such as 0.5%");
+    if (rule.has_amount_key) return section.reject("amount_tolerance", "has no effect while amount is one of the keys");
+    if (is_percentage) rule.amount_tolerance_billionths = static_cast<std::uint32_t>(billionths.value_or(0));
+    else rule.amount_tolerance = *value;
+  }
+  const std::string time = section.text("time_tolerance");
+  if (std::string_view text = time; !text.empty()) {
+    const std::map<std::string_view, std::int64_t> units{
+        {"s", kSecondMs}, {"m", kMinuteMs}, {"h", kHourMs}, {"d", kDayMs}};
+    const auto count = parse_int<std::uint32_t>(consume_digits(text));
+    const auto unit = units.find(trimmed(text));
+    if (!count || unit == units.end())
+      return section.reject("time_tolerance", "expected a duration such as 0s, 5m, 2h or 3d");
+    rule.time_tolerance_ms = *count * unit->second;
+  }
+  return {};
+}
+
+Result<std::vector<std::size_t>> find_fields(const RulesSection& section, std::string_view key,
+                                             const std::vector<std::string>& names, const Rules& rules) {
+  std::set<std::size_t> indexes;
+  for (const std::string& name : names) {
+    const auto field = std::ranges::find(rules.fields, name, &Field::name);
+    if (field == rules.fields.end() || field->file_column.empty() || field->chain_column.empty())
+      return section.reject(key, fmt::format("needs a section [field.{}] with both file and chain", excerpt(name)));
+    indexes.insert(static_cast<std::size_t>(field - rules.fields.begin()));
+  }
+  return std::vector(indexes.begin(), indexes.end());
+}
+
+Result<MatchRule> read_match_rule(ConfigFile& config, const std::string& name, const Rules& rules) {
+  static constexpr std::string_view kGroupings[] = {"none", "file", "chain", "both"};
+  static constexpr std::string_view kAmbiguous[] = {"report", "pair"};
+  const RulesSection section{config, "match." + name};
+  MatchRule rule{name};
+  auto keys = section.list("keys");
+  if (keys.empty()) return section.reject("keys", "list at least one key: a field name, `amount` or `date`");
+  rule.has_amount_key = std::erase(keys, "amount") > 0;
+  rule.has_date_key = std::erase(keys, "date") > 0;
+  rule.keys = TRY(find_fields(section, "keys", keys, rules));
+  auto compared = section.list("compare");
+  const bool compares_amount = std::erase(compared, "amount") > 0;
+  if (std::ranges::count(compared, "date") > 0) return section.reject("compare", "set time_tolerance to compare dates");
+  rule.compared = TRY(find_fields(section, "compare", compared, rules));
+  TRY(section.choose<MatchRule::Grouping>("group", kGroupings, rule.grouping));
+  TRY(section.choose<bool>("ambiguous", kAmbiguous, rule.pairs_ambiguous_rows));
+  TRY(read_tolerances(section, rule));
+  const bool uses_amount = rule.has_amount_key || compares_amount || !section.text("amount_tolerance").empty();
+  if (uses_amount && rules.amount.file_column.empty())
+    return section.reject("keys", "this rule uses amounts, so it needs an [amount] section");
+  if ((rule.has_date_key || rule.time_tolerance_ms) && rules.time.file_column.empty())
+    return section.reject("keys", "this rule uses times, so it needs a [time] section");
+  return rule;
+}
+
+Result<void> read_fields_and_matches(ConfigFile& config, Rules& rules) {
+  const auto field_names = TRY(section_names(config, "field."));
+  for (const std::string& name : field_names) rules.fields.push_back(TRY(read_field(config, name)));
+  const auto match_names = TRY(section_names(config, "match."));
+  for (const std::string& name : match_names) rules.matches.push_back(TRY(read_match_rule(config, name, rules)));
+  for (std::size_t i = 0; i < rules.fields.size(); ++i) {
+    rules.fields[i].checks_damage &= std::ranges::any_of(rules.matches, [&](const MatchRule& rule) {
+      return std::ranges::count(rule.keys, i) + std::ranges::count(rule.compared, i) > 0;
+    });
+  }
+  return {};
+}
+
+}  // namespace
+
+Result<void> set_file_option(FileOptions& options, std::string_view key, const std::string& value) {
+  if (key == "format") options.read.format = TRY(tabular::parse_format(value));
+  if (key == "encoding") options.read.encoding = TRY(tabular::parse_encoding(value));
+  if (key == "separator") options.read.separator = TRY(tabular::parse_separator(value));
+  if (key == "sheet") options.read.sheet = value;
+  if (key == "header_row") {
+    options.has_header = value != "none";
+    options.header_row = number_in(value, 0, 10'000);
+    if (options.has_header && !options.header_row)
+      return fail(Code::bad_config, "expected a row number up to 10000, or none");
+  }
+  return {};
+}
+
+Result<Rules> read_rules(ConfigFile& config, const std::string& directory) {
+  Rules rules;
+  const RulesSection general{config, "reconcile"};
+  auto zone = TimeZone::load(config.text_or("reconcile", "time_zone", "UTC"));
+  if (!zone) return general.reject("time_zone", zone.error().text);
+  rules.zone = *std::move(zone);
+  if (const std::string state = general.text("state"); !state.empty())
+    rules.state_path = std::filesystem::path(directory.empty() ? "." : directory) / state;
+  rules.memory_bytes = TRY(config.number_or("reconcile", "memory_mib", 256, 1, 4096)) << 20;
+  rules.file = TRY(read_file_options({config, "file"}));
+  rules.table = config.text_or("chain", "table", "token_transfers");
+  rules.amount = TRY(read_amount_rule({config, "amount"}));
+  rules.time = TRY(read_time_rule({config, "time"}));
+  rules.file_conditions = TRY(read_conditions(config, "file"));
+  rules.chain_conditions = TRY(read_conditions(config, "chain"));
+  TRY(read_fields_and_matches(config, rules));
+  for (const std::string& id : config.keys("accepted"))
+    rules.accepted[in_lower_case(id)] = excerpt(config.text_or("accepted", id, ""), 500);
+  return rules;
+}
+
+}  // namespace hanse::reconcile

@@ -1,0 +1,22 @@
+// SPDX-License-Identifier: Apache-2.0
+// Copyright the Hanse authors
+// The second pass over a business file: turns its saved rows into records, and checks its totals.
+#pragma once
+
+#include "apps/reconcile/matching/results.hpp"
+#include "apps/reconcile/sides/file_survey.hpp"
+
+namespace hanse::reconcile {
+
+struct FileRecordOptions {
+  FieldSet truncated_ids;  // the fields in which every long id is damaged
+  std::int64_t period_end_ms = 0;
+  RecordVisitor visit_data;
+  // Receives titles, totals and footers, whose records have no amount.
+  std::function<void(RowClass, Record, std::string_view detail)> visit_other;
+};
+
+// Passes every row to one of the two visitors. Errors: io.
+Result<void> read_file_records(const SurveyedFile& file, const Rules& rules, const FileRecordOptions& options);
+
+}  // namespace hanse::reconcile

@@ -1,0 +1,281 @@
+// SPDX-License-Identifier: Apache-2.0
+// Copyright the Hanse authors
+#include "apps/reconcile/sides/file_survey.hpp"
+
+#include <re2/re2.h>
+
+#include <deque>
+
+#include "base/text_encoding.hpp"
+#include "apps/reconcile/sides/header.hpp"
+#include "apps/reconcile/values/format_survey.hpp"
+
+namespace hanse::reconcile {
+namespace {
+
+using tabular::CellType;
+
+bool has_text(const tabular::Cell& cell) { return !trimmed(cell.text).empty(); }
+
+std::string row_excerpt(const tabular::Row& row) {
+  std::string text;
+  for (const tabular::Cell& cell : row.cells) {
+    if (!has_text(cell)) continue;
+    if (!text.empty()) text += " | ";
+    text += trimmed(cell.text);
+  }
+  return excerpt(text, 200);
+}
+
+std::string_view extract(const RE2& pattern, std::string_view text) {
+  re2::StringPiece groups[2];
+  const int count = pattern.NumberOfCapturingGroups() > 0 ? 2 : 1;
+  if (!pattern.Match({text.data(), text.size()}, 0, text.size(), RE2::UNANCHORED, groups, count)) return {};
+  return {groups[count - 1].data(), groups[count - 1].size()};
+}
+
+class FileSurveyor {
+ public:
+  explicit FileSurveyor(const Rules& rules) : rules_(rules), file_{Spool(rules.spool_bytes())} {
+    references_ = {rules.amount.file_column, rules.amount.debit_column, rules.time.file_column};
+    for (const Field& field : rules.fields) references_.push_back(field.file_column);
+    saved_.cells.resize(references_.size());
+    surveys_.resize(references_.size());
+    references_.push_back(rules.time.clock_column);
+    std::ranges::copy(filter_columns(rules.file_conditions), std::back_inserter(references_));
+    buffers_.resize(references_.size());
+  }
+
+  Result<SurveyedFile> run(tabular::Reader& reader) {
+    file_.info = reader.info();
+    header_ = TRY(find_header(reader, rules_.file, references_));
+    for (const std::string& reference : references_)
+      columns_.push_back(reference.empty() ? SIZE_MAX : TRY(header_.find(reference)));
+    std::deque<std::string> footer;
+    for (;;) {
+      const tabular::Row* row = TRY(reader.next());
+      if (row == nullptr) break;
+      if (row->number == header_.row || row->number == 0 || std::ranges::none_of(row->cells, has_text)) continue;
+      save_row(*row);
+      if (rules_.file.footer_rows > 0) survey_before_footer(footer);
+      else survey_row();
+    }
+    if (!footer.empty()) {
+      saved_.load(footer.front());
+      file_.footer_start = saved_.number;
+    }
+    note_unread_data();
+    TRY(decide_formats());
+    TRY(decide_debit_sign());
+    return std::move(file_);
+  }
+
+ private:
+  void select_cells(const tabular::Row& row) {
+    auto& cells = saved_.cells;
+    for (std::size_t i = 0; i < cells.size(); ++i) {
+      cells[i] = row.at(columns_[i]);
+      cells[i].text = clean_cell(cells[i].text, buffers_[i]);
+      if (i <= SavedRow::kDebit && cells[i].is_merged) cells[i] = {CellType::number, "0"};
+      if (i < SavedRow::kFirstField) continue;
+      const auto& pattern = rules_.fields[i - SavedRow::kFirstField].file_pattern;
+      if (pattern && !is_damaged_id(cells[i].text, false)) cells[i].text = extract(*pattern, cells[i].text);
+    }
+    const std::string_view clock = clean_cell(row.at(columns_[cells.size()]).text, buffers_[cells.size()]);
+    if (clock.empty()) return;
+    date_and_clock_.assign(cells[SavedRow::kTime].text).append(" ").append(clock);
+    cells[SavedRow::kTime].text = date_and_clock_;
+  }
+
+  // A payment to a company called Total has a date, or the other values that a total row lacks.
+  bool is_total(const tabular::Row& row) const {
+    const TotalLabel label = find_total_label(row, rules_.file);
+    if (label == TotalLabel::none) return false;
+    if (!rules_.time.file_column.empty()) return !FormatSurvey().add_date(saved_.cells[SavedRow::kTime].text, 0);
+    const auto fields = std::span(saved_.cells).subspan(SavedRow::kFirstField);
+    const auto value_count = std::ranges::count_if(row.cells, has_text);
+    if (label == TotalLabel::exact && value_count <= 2) return true;
+    const std::string label_text = fold_text(std::ranges::find_if(row.cells, has_text)->text);
+    const auto is_label_or_empty = [&](const auto& cell) {
+      return cell.text.empty() || fold_text(cell.text) == label_text;
+    };
+    const bool has_gaps = value_count < std::ssize(header_.names);
+    return std::ranges::all_of(fields, is_label_or_empty) && (label == TotalLabel::exact || has_gaps);
+  }
+
+  SavedRow::Kind classify(const tabular::Row& row) const {
+    using enum SavedRow::Kind;
+    if (row.number < header_.row || header_.is_repeated_by(row)) return title;
+    if (file_.info.format == tabular::Format::json_lines && row.at(0).type == CellType::error) return malformed;
+    if (is_total(row)) return total;
+    // An unquoted separator in a value shifts the cells after it.
+    if (file_.info.format == tabular::Format::csv && header_.row && row.cells.size() > header_.names.size() &&
+        std::ranges::any_of(std::span(row.cells).subspan(header_.names.size()), has_text))
+      return malformed;
+    const std::span cells(saved_.cells);
+    if (header_.names.size() == 1) return data;
+    if (std::ranges::any_of(cells.first(SavedRow::kTime), has_text))
+      return cells.size() > SavedRow::kFirstField && std::ranges::none_of(cells.subspan(SavedRow::kTime), has_text)
+                 ? amount_only
+                 : data;
+    const std::string_view first = trimmed(row.at(0).text);
+    const bool is_prose =
+        !first.empty() && !is_digit(first[0]) && (first.find_first_of(" :#*") != first.npos || (first[0] & 0x80) != 0);
+    const bool lacks_amount = !rules_.amount.file_column.empty();
+    return lacks_amount && is_prose && std::ranges::count_if(row.cells, has_text) == 1 ? remark : data;
+  }
+
+  bool looks_like_data() const {
+    const std::span cells(saved_.cells);
+    const auto is_number = [](const tabular::Cell& cell) { return FormatSurvey().add_number(cell.text, 0); };
+    return std::ranges::any_of(cells.first(SavedRow::kTime), is_number) &&
+           std::ranges::any_of(cells.subspan(SavedRow::kTime), has_text);
+  }
+
+  void note_unread_data() {
+    if (data_above_header_row_ > 0)
+      file_.notes.push_back(
+          fmt::format("Row {} has an amount, but rows above the header are not reconciled.", data_above_header_row_));
+    if (file_.info.sheets.size() > 1)
+      file_.notes.push_back(
+          fmt::format("The workbook has {} sheets, and only \"{}\" was read. [file] sheet selects another.",
+                      file_.info.sheets.size(), printable(file_.info.sheet)));
+  }
+
+  void save_row(const tabular::Row& row) {
+    select_cells(row);
+    saved_.number = row.number;
+    saved_.kind = classify(row);
+    if (row.number < header_.row && looks_like_data()) data_above_header_row_ = row.number;
+    saved_.filter = apply_filters(rules_.file_conditions,
+                                  [&](std::size_t i) { return row.at(columns_[saved_.cells.size() + 1 + i]).text; });
+    excerpt_ = saved_.kind == SavedRow::Kind::data ? "" : row_excerpt(row);
+    saved_.text = excerpt_;
+    saved_.save(item_);
+    file_.rows.add(item_);
+  }
+
+  // Delays each row until it is clear that the row is not one of the footer_rows.
+  void survey_before_footer(std::deque<std::string>& footer) {
+    footer.push_back(item_);
+    if (footer.size() <= rules_.file.footer_rows) return;
+    saved_.load(footer.front());
+    survey_row();
+    footer.pop_front();
+  }
+
+  void survey_number(const tabular::Cell& cell, FormatSurvey& survey) const {
+    if (cell.type == CellType::text) survey.add_number(cell.text, saved_.number);
+  }
+
+  void survey_row() {
+    if (saved_.kind != SavedRow::Kind::data && saved_.kind != SavedRow::Kind::amount_only) return;
+    const auto& cells = saved_.cells;
+    file_.last_data_row = saved_.number;
+    survey_number(cells[SavedRow::kAmount], surveys_[SavedRow::kAmount]);
+    survey_number(cells[SavedRow::kDebit], surveys_[SavedRow::kAmount]);
+    for (const auto separator : {DecimalSeparator::point, DecimalSeparator::comma}) {
+      const auto debit = parse_local_number(cells[SavedRow::kDebit].text, separator);
+      if (debit && *debit > Amount()) positive_debit_row_ = saved_.number;
+      if (debit && *debit < Amount()) negative_debit_row_ = saved_.number;
+    }
+    if (const std::string_view time = cells[SavedRow::kTime].text; !time.empty() && !rules_.time.format) {
+      has_readable_dates_ |= surveys_[SavedRow::kTime].add_date(time, saved_.number);
+      if (first_date_.empty()) first_date_ = excerpt(time);
+    }
+    for (std::size_t field = 0; field < rules_.fields.size(); ++field) {
+      const tabular::Cell& cell = cells[SavedRow::kFirstField + field];
+      if (rules_.fields[field].normalization.is_number) survey_number(cell, surveys_[SavedRow::kFirstField + field]);
+      if (is_intact_long_id(cell.text)) file_.has_intact_long_ids.set(field);
+    }
+  }
+
+  template <class Format>
+  Result<Format> decide(std::size_t cell, std::optional<Format> configured, std::string_view option) {
+    if (configured) return *configured;
+    const FormatDecision decision = surveys_[cell].decide();
+    if (!decision.problem.empty())
+      return fail(Code::bad_config, "the column \"{}\" {}; set {} = {} in the rules", printable(references_[cell]),
+                  decision.problem, option, fmt::join(decision.choices, " or "));
+    if (decision.matters) file_.notes.push_back(fmt::format("Detected {} = {}.", option, decision.choices[0]));
+    return static_cast<Format>(decision.format);
+  }
+
+  Result<void> decide_debit_sign() {
+    const std::optional<bool> configured = rules_.amount.are_debits_negative;
+    file_.are_debits_negative = configured.value_or(negative_debit_row_ > 0);
+    if (configured.has_value() || negative_debit_row_ == 0) return {};
+    if (positive_debit_row_ > 0)
+      return fail(Code::bad_config,
+                  "the column \"{}\" is positive in row {} and negative in row {}; set [amount] debit_sign = "
+                  "positive or negative, to match the sign of an ordinary debit",
+                  printable(rules_.amount.debit_column), positive_debit_row_, negative_debit_row_);
+    file_.notes.emplace_back("Detected [amount] debit_sign = negative.");
+    return {};
+  }
+
+  Result<void> decide_formats() {
+    const auto separator = TRY(decide(SavedRow::kAmount, rules_.amount.number.separator, "[amount] decimal_separator"));
+    file_.separators.assign(SavedRow::kFirstField, separator);
+    for (const Field& field : rules_.fields) {
+      const std::string option = fmt::format("[field.{}] decimal_separator", field.name);
+      file_.separators.push_back(TRY(decide(file_.separators.size(), field.number.separator, option)));
+    }
+    if (!has_readable_dates_ && !first_date_.empty())
+      return fail(Code::bad_config,
+                  "the column \"{}\" has no readable date; its first value is \"{}\". For a spreadsheet's day numbers, "
+                  "set [time] date_format = excel or excel1904",
+                  printable(rules_.time.file_column), printable(first_date_));
+    file_.date_format = TRY(decide(SavedRow::kTime, rules_.time.format, "[time] date_format"));
+    return {};
+  }
+
+  const Rules& rules_;
+  SurveyedFile file_;
+  Header header_;
+  // These three list the saved cells, then the time of day, then the filters' columns.
+  std::vector<std::string> references_;
+  std::vector<std::size_t> columns_;
+  std::vector<std::string> buffers_;
+  std::vector<FormatSurvey> surveys_;  // by saved cell
+  std::uint64_t data_above_header_row_ = 0;
+  std::uint64_t positive_debit_row_ = 0;
+  std::uint64_t negative_debit_row_ = 0;
+  bool has_readable_dates_ = false;
+  std::string first_date_;
+  SavedRow saved_;
+  std::string date_and_clock_;
+  std::string excerpt_;
+  std::string item_;
+};
+
+}  // namespace
+
+void SavedRow::save(std::string& item) const {
+  item.clear();
+  pack(item, number);
+  item += static_cast<char>(kind);
+  item += static_cast<char>(filter.is_negative);
+  pack_text(item, filter.exclusion);
+  pack_text(item, text);
+  for (const tabular::Cell& cell : cells) {
+    item += static_cast<char>(cell.type);
+    pack_text(item, cell.text);
+  }
+}
+
+void SavedRow::load(std::string_view item) {
+  number = unpack<std::uint64_t>(item);
+  kind = static_cast<Kind>(unpack<std::uint8_t>(item));
+  filter.is_negative = unpack<std::uint8_t>(item) != 0;
+  filter.exclusion = unpack_text(item);
+  text = unpack_text(item);
+  cells.clear();
+  while (!item.empty()) cells.push_back({static_cast<CellType>(unpack<std::uint8_t>(item)), unpack_text(item)});
+}
+
+Result<SurveyedFile> survey_file(tabular::Reader& reader, const Rules& rules) {
+  return FileSurveyor(rules).run(reader);
+}
+
+}  // namespace hanse::reconcile

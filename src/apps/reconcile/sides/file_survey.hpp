@@ -1,0 +1,57 @@
+// SPDX-License-Identifier: Apache-2.0
+// Copyright the Hanse authors
+// The first pass over a business file. It decides each column's format, and saves the cells that the rules use, so
+// that the file is decoded only once.
+#pragma once
+
+#include <bitset>
+
+#include "apps/reconcile/sides/row_filter.hpp"
+#include "apps/reconcile/storage/spool.hpp"
+
+namespace hanse::reconcile {
+
+using FieldSet = std::bitset<kFieldCountMax>;
+
+// A row reduced to its cleaned cells.
+struct SavedRow {
+  enum class Kind : std::uint8_t {
+    data,
+    title,
+    total,
+    amount_only,  // a total without a label, if it equals the sum
+    remark,       // a single cell of text, which is a footer if no data follows
+    malformed,
+  };
+  // Indexes into `cells`. The fields follow.
+  static constexpr std::size_t kAmount = 0;
+  static constexpr std::size_t kDebit = 1;
+  static constexpr std::size_t kTime = 2;
+  static constexpr std::size_t kFirstField = 3;
+
+  std::uint64_t number = 0;
+  Kind kind = Kind::data;
+  FilterResult filter;
+  std::string_view text;  // the start of the whole row, unless it is data
+  std::vector<tabular::Cell> cells;
+
+  void save(std::string& item) const;
+  void load(std::string_view item);
+};
+
+struct SurveyedFile {
+  Spool rows;
+  tabular::FileInfo info;
+  std::uint64_t footer_start = UINT64_MAX;  // the number of the first of the footer_rows
+  std::uint64_t last_data_row = 0;
+  std::vector<DecimalSeparator> separators;  // by cell
+  DateFormat date_format = DateFormat::dmy;
+  bool are_debits_negative = false;
+  FieldSet has_intact_long_ids;
+  std::vector<std::string> notes;  // the formats that were detected
+};
+
+// Errors: those of tabular::Reader, and bad_config for a missing or ambiguous column.
+Result<SurveyedFile> survey_file(tabular::Reader& reader, const Rules& rules);
+
+}  // namespace hanse::reconcile

@@ -1,0 +1,113 @@
+// SPDX-License-Identifier: Apache-2.0
+// Copyright the Hanse authors
+// A ledger in memory and a fixture that reconciles text with it.
+#pragma once
+
+#include <gtest/gtest.h>
+
+#include <fstream>
+
+#include "base/temporary_folder.hpp"
+#include "apps/reconcile/reconcile.hpp"
+
+namespace hanse::reconcile {
+
+struct TestPayment {
+  std::string reference;
+  std::string cents;
+  std::string time = "2026-01-01T12:00:00Z";
+  std::string details = "{}";
+
+  std::int64_t time_ms() const { return parse_unambiguous_time(time)->in_zone({}).first_ms; }
+};
+
+// Each payment has its own block.
+class TestLedger final : public Ledger {
+ public:
+  std::vector<TestPayment> payments;
+  std::string genesis = "0x01";
+  bool is_channel = false;
+
+  LedgerDescription description() const override { return {"test", genesis}; }
+
+  std::vector<exporter::TablePtr> tables() const override {
+    using enum exporter::ColumnType;
+    exporter::Table table{"token_transfers"};
+    table.columns = {{"block_number", integer}, {is_channel ? "transaction_time" : "block_time", timestamp},
+                     {"transaction_hash", hex}, {"reference", text},
+                     {"cents", big_integer},    {"details", json}};
+    return {std::make_shared<exporter::Table>(table)};
+  }
+
+  Result<BlockRange> find_blocks(const exporter::TablePtr&, const Period& period) override {
+    from_ms_ = period.from_ms.value_or(0);
+    to_ms_ = period.to_ms.value_or(INT64_MAX);
+    if (is_channel) return BlockRange{0, std::ssize(payments) - 1};
+    const auto block_at = [&](std::int64_t time_ms) {
+      return std::ranges::lower_bound(payments, time_ms, {}, &TestPayment::time_ms) - payments.begin();
+    };
+    return BlockRange{block_at(from_ms_), block_at(to_ms_) - 1};
+  }
+
+  Result<void> scan(const exporter::TablePtr& table, BlockRange blocks, const exporter::RowVisitor& visit) override {
+    exporter::Rows rows(table);
+    for (std::int64_t block = blocks.last; block >= blocks.first; --block) {
+      const TestPayment& payment = payments[static_cast<std::size_t>(block)];
+      if (is_channel && (payment.time_ms() < from_ms_ || payment.time_ms() >= to_ms_)) continue;
+      rows.add_integer(block);
+      rows.add_integer(payment.time_ms());
+      rows.add_text(fmt::format("0x{:064x}", block));
+      for (const std::string& text : {payment.reference, payment.cents, payment.details}) rows.add_text(text);
+      rows.end_row();
+    }
+    return visit(rows);
+  }
+
+ private:
+  std::int64_t from_ms_ = 0;
+  std::int64_t to_ms_ = 0;
+};
+
+class ReconcileFixture : public ::testing::Test {
+ protected:
+  std::string path(const std::string& name) const { return directory.path() / name; }
+  std::string read(const std::string& name) const {
+    return (std::ostringstream() << std::ifstream(path(name)).rdbuf()).str();
+  }
+
+  // Returns the error's text, or each class with its rows in the file and on the chain, such as "matched 1:2".
+  std::string run(const std::string& csv, const std::string& more_rules = "") {
+    request.file = path("file.csv");
+    std::ofstream(request.file) << csv;
+    auto config = ConfigFile::parse(columns + match + more_rules, "rules.ini").value();
+    auto rules = read_rules(config, directory.path());
+    if (!rules) return rules.error().text;
+    if (const auto all_read = config.check_all_read(); !all_read) return all_read.error().text;
+    rules->memory_bytes = memory_bytes;
+    const auto result = run_reconciliation(*rules, ledger, request);
+    if (!result) return result.error().text;
+    summary = *result;
+    TextRow parts;
+    for (const auto& [row_class, lines, sides] : summary.classes)
+      if (sides != Tallies())
+        parts.push_back(fmt::format("{} {}:{}", name_of(row_class), sides[kFile].rows, sides[kChain].rows));
+    return fmt::format("{}", fmt::join(parts, ", "));
+  }
+
+  std::string first_difference(std::string_view column) const {
+    const auto index = std::ranges::find(summary.columns, column) - summary.columns.begin();
+    return summary.first_differences.at(0).at(static_cast<std::size_t>(index));
+  }
+
+  static void expect_text(const std::string& text, std::string_view part) { EXPECT_TRUE(text.contains(part)) << text; }
+
+  TemporaryFolder directory{"reconcile"};
+  TestLedger ledger;
+  std::string columns = "[field.ref]\nfile=Ref\nchain=reference\n[amount]\nfile=Amount\nchain=cents\ndecimals=2\n";
+  std::string match = "[match.first]\nkeys=ref\n";
+  std::size_t memory_bytes = std::size_t{1} << 20;
+  Request request;
+  Summary summary;
+};
+
+}  // namespace hanse::reconcile

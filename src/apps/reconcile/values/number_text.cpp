@@ -1,0 +1,106 @@
+// SPDX-License-Identifier: Apache-2.0
+// Copyright the Hanse authors
+#include "apps/reconcile/values/number_text.hpp"
+
+#include <fmt/format.h>
+
+#include <charconv>
+
+#include "base/text_encoding.hpp"
+#include "apps/reconcile/values/text.hpp"
+
+namespace hanse::reconcile {
+namespace {
+
+constexpr std::size_t kNumberSizeMax = 200;
+// ISO 4217, and BTC, CNH, ETH and RMB.
+constexpr std::string_view kCurrencyCodes =
+    "AED AFN ALL AMD ANG AOA ARS AUD AWG AZN BAM BBD BDT BGN BHD BIF BMD BND BOB BOV BRL BSD BTC BTN BWP BYN BZD "
+    "CAD CDF CHE CHF CHW CLF CLP CNH CNY COP COU CRC CUC CUP CVE CZK DJF DKK DOP DZD EGP ERN ETB ETH EUR FJD FKP "
+    "GBP GEL GHS GIP GMD GNF GTQ GYD HKD HNL HRK HTG HUF IDR ILS INR IQD IRR ISK JMD JOD JPY KES KGS KHR KMF KPW "
+    "KRW KWD KYD KZT LAK LBP LKR LRD LSL LYD MAD MDL MGA MKD MMK MNT MOP MRU MUR MVR MWK MXN MXV MYR MZN NAD NGN "
+    "NIO NOK NPR NZD OMR PAB PEN PGK PHP PKR PLN PYG QAR RMB RON RSD RUB RWF SAR SBD SCR SDG SEK SGD SHP SLE SLL "
+    "SOS SRD SSP STN SVC SYP SZL THB TJS TMT TND TOP TRY TTD TWD TZS UAH UGX USD USN UYI UYU UYW UZS VED VES VND "
+    "VUV WST XAF XAG XAU XBA XBB XBC XBD XCD XCG XDR XOF XPD XPF XPT XSU XUA YER ZAR ZMW ZWG ZWL ";
+
+bool is_currency_code(std::string_view text) {
+  return text.size() == 3 && std::ranges::all_of(text, [](char c) { return c >= 'A' && c <= 'Z'; }) &&
+         kCurrencyCodes.contains(text);
+}
+
+bool consume_either_end(std::string_view& text, std::string_view affix) {
+  return consume(text, affix) || consume_suffix(text, affix);
+}
+
+bool consume_currency(std::string_view& text) {
+  for (const std::string_view symbol : {"US$", "HK$", "R$", "$", "€", "£", "¥", "￥", "₹", "₩", "₽", "元", "円"})
+    if (consume_either_end(text, symbol)) return true;
+  if (text.size() <= 3) return false;
+  if (is_currency_code(text.substr(0, 3))) return consume(text, text.substr(0, 3));
+  const std::string_view end = text.substr(text.size() - 3);
+  return is_currency_code(end) && consume_suffix(text, end);
+}
+
+// In German and Swiss usage, a dash after the decimal separator replaces the cents: "300,-" is 300.
+void consume_dash_for_cents(std::string_view& text) {
+  const std::size_t last = text.find_last_not_of('-');
+  if (last != text.npos && last > 0 && (text[last] == '.' || text[last] == ',') && is_digit(text[last - 1]))
+    text = text.substr(0, last + 1);
+}
+
+// Returns -1 or 1, or 0 if the text has no sign.
+int consume_sign(std::string_view& text) {
+  if (text.starts_with('(') && text.ends_with(')')) {
+    text = text.substr(1, text.size() - 2);
+    return -1;
+  }
+  if (consume_either_end(text, "-") || consume_suffix(text, "DR") || consume_suffix(text, "Dr")) return -1;
+  return consume_either_end(text, "+") || consume_suffix(text, "CR") || consume_suffix(text, "Cr") ? 1 : 0;
+}
+
+// Moves the integer digits to `plain`. Inner groups may have two digits, as in India.
+bool consume_grouped_digits(std::string_view& text, char group_mark, std::string& plain) {
+  std::string_view group = consume_digits(text);
+  plain += group;
+  if (text.empty() || (text[0] != group_mark && text[0] != ' ' && text[0] != '\'')) return true;
+  if (group.empty() || group.size() > 3 || group[0] == '0') return false;
+  const std::string_view mark = text.substr(0, 1);
+  while (consume(text, mark)) {
+    group = consume_digits(text);
+    if (group.size() != 2 && group.size() != 3) return false;
+    plain += group;
+  }
+  return group.size() == 3;
+}
+
+}  // namespace
+
+std::optional<Amount> parse_local_number(std::string_view text, DecimalSeparator separator) {
+  if (text.empty() || text.size() > kNumberSizeMax) return std::nullopt;
+  std::string plain;
+  if (!is_digit(text.front()) || !is_digit(text.back())) {
+    const bool has_outer_currency = consume_currency(text);
+    text = trimmed(text);
+    if (text == "-") return Amount();
+    consume_dash_for_cents(text);
+    if (consume_sign(text) < 0) plain = "-";
+    text = trimmed(text);
+    if (!has_outer_currency) consume_currency(text);
+    text = trimmed(text);
+  }
+  const bool is_point = separator == DecimalSeparator::point;
+  if (!consume_grouped_digits(text, is_point ? ',' : '.', plain)) return std::nullopt;
+  consume(text, is_point ? "." : ",");
+  plain += '.';
+  plain += text;
+  return Amount::parse(plain);
+}
+
+std::optional<Amount> parse_workbook_number(std::string_view text) {
+  if (text.size() <= kSpreadsheetDigits || !text.contains('.')) return Amount::parse(text);
+  double value = 0;
+  if (std::from_chars(text.data(), text.data() + text.size(), value).ec != std::errc()) return std::nullopt;
+  return Amount::parse(fmt::format("{:.14e}", value));
+}
+
+}  // namespace hanse::reconcile

@@ -1,0 +1,18 @@
+// SPDX-License-Identifier: Apache-2.0
+// Copyright the Hanse authors
+// Reads numbers as people and accounting systems write them.
+#pragma once
+
+#include "apps/reconcile/values/amount.hpp"
+
+namespace hanse::reconcile {
+
+enum class DecimalSeparator : std::uint8_t { point, comma };
+constexpr std::array<std::string_view, 2> kDecimalSeparatorNames{"point", "comma"};
+
+// Parses cleaned text with optional digit grouping, currency and accounting sign. A lone dash is zero.
+std::optional<Amount> parse_local_number(std::string_view text, DecimalSeparator separator);
+// Parses a workbook's number, without the binary noise in a value such as 0.30000000000000004.
+std::optional<Amount> parse_workbook_number(std::string_view text);
+
+}  // namespace hanse::reconcile

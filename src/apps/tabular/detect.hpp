@@ -1,0 +1,17 @@
+// SPDX-License-Identifier: Apache-2.0
+// Copyright the Hanse authors
+// Infers how a text file was saved. These are heuristics, so callers report the result and let the user override it.
+#pragma once
+
+#include "apps/tabular/text_input.hpp"
+
+namespace hanse::tabular {
+
+// Recognises a byte-order mark, or UTF-16 without one, in the first chunk of a file.
+std::optional<Encoding> detect_unicode(std::string_view head);
+// Chooses UTF-8, GB18030 or Windows-1252. Reads as far as necessary to find enough non-ASCII words. Errors: io.
+Result<Encoding> detect_encoding(InputFile& file);
+// `is_whole_file` tells whether the sample's last line is complete.
+char detect_separator(std::string_view sample, bool is_whole_file);
+
+}  // namespace hanse::tabular

@@ -1,0 +1,16 @@
+// SPDX-License-Identifier: Apache-2.0
+// Copyright the Hanse authors
+// The reader of each format. open_reader() chooses among them.
+#pragma once
+
+#include "apps/tabular/text_input.hpp"
+
+namespace hanse::tabular {
+
+// The input must be at the start of the file, with the first chunk in its window.
+Result<std::unique_ptr<Reader>> open_csv(TextInput input, Encoding encoding, std::optional<char> separator);
+// Reads the whole file once, to collect the keys.
+Result<std::unique_ptr<Reader>> open_json_lines(TextInput input, Encoding encoding);
+Result<std::unique_ptr<Reader>> open_xlsx(const std::string& path, const std::string& name, const ReadOptions& options);
+
+}  // namespace hanse::tabular

@@ -1,0 +1,102 @@
+// SPDX-License-Identifier: Apache-2.0
+// Copyright the Hanse authors
+#include "base/hex.hpp"
+#include "codec/json_writer.hpp"
+#include "admin/governance/membership.hpp"
+#include "admin/process/quorum_check.hpp"
+#include "cli/chain/chain_options.hpp"
+
+namespace hanse::cli {
+namespace {
+
+std::string_view describe_step(Step step) {
+  return step == Step::seal ? "seals" : step == Step::observe ? "observes" : "is removed";
+}
+
+std::string membership_text(const MembershipResult& result, const std::string& folder) {
+  std::string text;
+  for (const auto& [before, sealers, proposal] : result.groups) {
+    if (proposal) text += fmt::format("proposal {} is still open: ", proposal->id);
+    text += fmt::format("{} {} in group {}: {}\n", result.node, describe_step(result.step), before.group,
+                        change_text(before.members.sealers, sealers, before.members.voting));
+    if (proposal) text += fmt::format("  {}\n", proposal->votes);
+  }
+  if (!result.is_decided()) text += fmt::format("Governors vote with `hanse proposal vote {} ID`.\n", folder);
+  if (result.has_remote_standby)
+    text += "The node's standby is on another machine. Stop it there with `hanse chain stop`.\n";
+  if (!result.unstarted_folder.empty())
+    text += fmt::format("The node's files are in {}. Once it is admitted as an observer, run `hanse chain start {}`.\n",
+                        result.unstarted_folder, folder);
+  return text;
+}
+
+std::string membership_json(const MembershipResult& result) {
+  JsonWriter json;
+  json.begin_object().key("node").text(result.node).key("became").text(describe_step(result.step));
+  json.key("groups").begin_array();
+  for (const auto& [before, sealers, proposal] : result.groups) {
+    const GroupMembers& members = before.members;
+    json.begin_object().key("id").text(before.group).key("node_id").text(to_hex(before.id));
+    json.key("sealers_before").number(std::uint64_t{members.sealers.size()});
+    json.key("may_fail_before").number(std::uint64_t{may_fail(members.sealers, members.voting)});
+    json.key("sealers").number(std::uint64_t{sealers.size()});
+    json.key("may_fail").number(std::uint64_t{may_fail(sealers, members.voting)});
+    if (proposal) json.key("proposal").number(proposal->id);
+    json.end_object();
+  }
+  return json.end_array().end_object().take();
+}
+
+}  // namespace
+
+void add_node_members(Commands& commands, Command& node) {
+  const auto add = [&](const std::string& verb, const std::string& description, const std::string& example,
+                       Result<MembershipResult> (*run)(
+                           const MembershipRequest&)) -> std::pair<Command&, std::shared_ptr<MembershipRequest>> {
+    auto options = std::make_shared<MembershipRequest>();
+    Command& app = commands.add(node, verb, description, example, [options, run](Format) -> Result<Answer> {
+      const auto result = TRY(run(*options));
+      return Answer{membership_text(result, options->folder), membership_json(result)};
+    });
+    app.add_option("DIR", options->folder, "chain directory")->required();
+    app.add_option("--group", options->group, "change only this group (default: all groups)");
+    app.add_option("--from", options->from,
+                   "signing account, as in `hanse contract send` (default: the governance keys in DIR, or a new "
+                   "account if the group has no committee)");
+    app.add_option("--accounts", options->accounts, "directory containing account keys")->capture_default_str();
+    return {app, std::move(options)};
+  };
+  const auto add_named = [&](const std::string& verb, const std::string& description,
+                             Result<MembershipResult> (*run)(const MembershipRequest&)) {
+    auto [app, options] = add(verb, description, fmt::format("hanse node {} /tmp/chain node4", verb), run);
+    app.add_option("NODE", options->node, "name of a local node, such as node4, or the ID of a remote node")
+        ->required();
+    app.add_flag("--force", options->force, kForceHelp);
+    return std::pair<Command&, std::shared_ptr<MembershipRequest>>(app, options);
+  };
+  {
+    auto [app, options] = add("add", "create a node, add it as an observer, start it and wait until it is in sync",
+                              "hanse node add /tmp/chain --seal",
+                              [](const MembershipRequest& each) { return add_chain_node(each, print_notice); });
+    app.add_flag("--seal", options->seals, "promote the node to sealer once it is in sync");
+    app.add_flag("--snapshot", options->by_snapshot,
+                 "sync from a recent state snapshot instead of executing every block");
+    add_form_options(app, options->site, "same as the first node");
+    add_remote_clients_option(
+        app, [request = options](bool is_secured) { request->secures_remote_clients = is_secured; },
+        "secured, unless the first node sets `remote_clients = open`");
+  }
+  {
+    auto [app, options] = add_named("promote", "promote an observer to sealer",
+                                    [](const MembershipRequest& each) { return change_membership(each, Step::seal); });
+    app.add_option("--weight", options->weight, "voting weight")
+        ->check(Range(Weight{1}, kSealerWeightMax))
+        ->capture_default_str();
+  }
+  add_named("demote", "demote a sealer to observer",
+            [](const MembershipRequest& each) { return change_membership(each, Step::observe); });
+  add_named("remove", "remove a node from the chain and stop it; its directory is kept",
+            [](const MembershipRequest& each) { return change_membership(each, Step::leave); });
+}
+
+}  // namespace hanse::cli

@@ -1,0 +1,179 @@
+// SPDX-License-Identifier: Apache-2.0
+// Copyright the Hanse authors
+#include "cli/command.hpp"
+
+#include <CLI/CLI.hpp>
+#include <algorithm>
+#include <cerrno>
+#include <cstdio>
+#include <cstring>
+#include <utility>
+
+#include "access/rpc/version.hpp"
+#include "base/text_encoding.hpp"
+#include "codec/json_writer.hpp"
+#include "cli/parser/command_errors.hpp"
+#include "cli/shell/profile_options.hpp"
+
+namespace hanse::cli {
+namespace {
+
+void print(std::FILE* to, std::string_view text) {
+  if (text.empty()) return;
+  std::fwrite(text.data(), 1, text.size(), to);
+  if (text.back() != '\n') std::fputc('\n', to);
+  std::fflush(to);
+}
+
+// A program reads the error where it reads the answer; a person sees it in both forms, after `speaker`.
+void report(std::string_view speaker, const Error& error, Format format) {
+  print(stderr, fmt::format("{}: {}", speaker, error.text));
+  if (format != Format::json) return;
+  JsonWriter json;
+  json.begin_object().key("error").begin_object();
+  json.key("code").number(std::int64_t{static_cast<std::int32_t>(error.code)}).key("text").text(error.text);
+  print(stdout, json.end_object().end_object().take());
+}
+
+using Words = std::vector<std::string>;
+
+// -o where it stands at `at`, in any of the forms that the parser takes.
+struct OutputOption {
+  std::size_t word_count = 0;  // 0: another word stands there
+  std::string value;
+};
+OutputOption output_at(const Words& words, std::size_t at) {
+  const std::string& word = words[at];
+  if (word == "-o" || word == "--output")
+    return at + 1 < words.size() ? OutputOption{2, words[at + 1]} : OutputOption{1, ""};
+  if (word.starts_with("--output=")) return {1, word.substr(word.find('=') + 1)};
+  if (word.starts_with("-o")) return {1, word.substr(2)};
+  return {};
+}
+
+// Of a line that may be wrong everywhere else.
+Format format_of(const Words& words) {
+  Format format = Format::text;
+  for (std::size_t i = 0; i < words.size() && words[i] != "--"; ++i)
+    if (const auto option = output_at(words, i); option.word_count > 0)
+      format = CLI::detail::to_lower(option.value) == "json" ? Format::json : Format::text;
+  return format;
+}
+
+// As the parser wants them: a noun with one verb needs none (`hanse block latest`), and -o may stand before the
+// command.
+Words in_order(const CLI::App& root, const Words& words) {
+  Words command, output;
+  const CLI::App* app = &root;
+  std::size_t at = 0;
+  while (at < words.size()) {
+    const std::size_t count = output_at(words, at).word_count;
+    const auto first = words.begin() + static_cast<std::ptrdiff_t>(at);
+    const auto next = app->get_subcommands([&](const CLI::App* one) { return one->get_name() == *first; });
+    if (count == 0 && next.empty()) break;
+    if (count > 0) output.insert(output.end(), first, first + static_cast<std::ptrdiff_t>(count));
+    else command.push_back(*first), app = next.front();
+    at += std::max<std::size_t>(count, 1);
+  }
+  const auto verbs = app->get_subcommands({});
+  const bool asks_for_help = at < words.size() && (words[at] == "--help" || words[at] == "-h");
+  const bool omits_verb = at == words.size() || words[at].starts_with('-');
+  // `hanse bench` is short for `hanse bench run`.
+  if (command == Words{"bench"} && omits_verb && !asks_for_help) {
+    command.emplace_back("run");
+    command.insert(command.end(), output.begin(), output.end());
+  } else if (app != &root && verbs.size() < 2 && !asks_for_help) {
+    if (!verbs.empty()) command.push_back(verbs.front()->get_name());
+    command.insert(command.end(), output.begin(), output.end());
+  }
+  command.insert(command.end(), words.begin() + static_cast<std::ptrdiff_t>(at), words.end());
+  return command;
+}
+
+// CLI11 takes ++ for the end of a command and drops it, unless it is an option's value or follows --.
+void check_no_terminator(const Words& words) {
+  const auto is_option = [](const std::string& word) { return word.starts_with("--") && !word.contains('='); };
+  for (std::size_t i = 1; i < words.size() && words[i] != "--"; ++i)
+    if (words[i] == "++" && !is_option(words[i - 1]))
+      throw CLI::ParseError("to pass ++ as an argument, put it after --, with all options before the --",
+                            CLI::ExitCodes::ExtrasError);
+}
+
+// `hanse dev` runs only a command that follows --. Any other stray word is a mistake.
+void check_dev_command(const CLI::App& root, const Words& words) {
+  for (const CLI::App* verb : root.get_subcommands()) {
+    const CLI::Option* const command = verb->get_name() == "dev" ? verb->get_option_no_throw(kVerbatim) : nullptr;
+    const auto after_dashes = std::max<std::ptrdiff_t>(0, words.end() - std::ranges::find(words, "--") - 1);
+    if (command != nullptr && std::cmp_greater(command->count(), after_dashes))
+      throw CLI::ParseError(fmt::format("unexpected argument \"{}\"; to run a command, put it after --",
+                                        printable(command->results().front())),
+                            CLI::ExitCodes::ExtrasError);
+  }
+}
+
+}  // namespace
+
+Result<Answer> without_output(const Result<void>& result) { return result ? Result<Answer>() : pass(result); }
+
+void print_output(const std::string& line) { print(stdout, line); }
+
+void print_notice(const std::string& line) { print(stderr, line); }
+
+Commands::Commands() : app_(std::make_unique<CLI::App>("Hanse, a consortium ledger", "hanse")), root_(*app_) {
+  app_->require_subcommand(1);
+  app_->set_version_flag("--version", std::string("hanse ") + kVersion);
+}
+Commands::~Commands() = default;
+
+Command& Commands::root() { return root_; }
+
+Command& Commands::noun(const std::string& name, const std::string& description) {
+  return root_.add_noun(name, description);
+}
+
+Command& Commands::add(Command& parent, const std::string& verb, const std::string& description,
+                       const std::string& example, Action action) {
+  Command& command = parent.add_subcommand(verb, description);
+  CLI::App* app = &command.parser();
+  app->footer("Example:\n  " + example);
+  app->add_option("-o,--output", format_, "output format")
+      ->transform(CLI::IsMember({"text", "json"}, CLI::ignore_case))
+      ->capture_default_str();
+  app->callback([this, action = std::move(action)] { chosen_ = action; });
+  return command;
+}
+
+int Commands::run(int argc, const char* const* argv) {
+  const Words typed(argv + 1, argv + argc);
+  check_values(*app_);
+  auto completed = apply_named_profile(*app_, in_order(*app_, typed));
+  if (!completed) {
+    report("error", completed.error(), format_of(typed));
+    return kUsage;
+  }
+  Words words = std::move(*completed);
+  std::ranges::reverse(words);  // as CLI11 takes them
+  try {
+    check_no_terminator(typed);
+    app_->parse(std::move(words));
+    check_dev_command(*app_, typed);
+  } catch (const CLI::ParseError& problem) {
+    if (problem.get_exit_code() == 0) return app_->exit(problem);  // prints help or version
+    const UsageError error = usage_error(*app_, problem);
+    report(error.command, {Code::bad_request, error.text}, format_of(typed));
+    return kUsage;
+  }
+  const Format format = format_ == "json" ? Format::json : Format::text;
+  const auto answer = chosen_(format);
+  if (!answer) {
+    report("error", answer.error(), format);
+    return kFailed;
+  }
+  print(stdout, format == Format::json ? answer->json : answer->text);
+  if (std::ferror(stdout) == 0 || errno == EPIPE) return answer->exit_code;
+  print(stderr,
+        fmt::format("error: the command completed, but its output could not be written: {}", std::strerror(errno)));
+  return kFailed;
+}
+
+}  // namespace hanse::cli

@@ -1,0 +1,76 @@
+// SPDX-License-Identifier: Apache-2.0
+// Copyright the Hanse authors
+#include "cli/process/doctor.hpp"
+
+#include <algorithm>
+
+#include "codec/json_writer.hpp"
+#include "base/name_list.hpp"
+
+namespace hanse::cli {
+namespace {
+
+bool has_error(const Examined& node) { return std::ranges::any_of(node.findings, &Finding::stops); }
+
+void write_node(JsonWriter& json, const Examined& node) {
+  json.begin_object().key("name").text(node.name).key("runs").boolean(node.runs).key("findings").begin_array();
+  for (const Finding& one : node.findings) {
+    json.begin_object().key("severity").text(one.stops ? "error" : "warning").key("subject").text(one.subject);
+    json.key("text").text(one.text).key("fix").text(one.fix).key("runbook").text(one.runbook).end_object();
+  }
+  json.end_array().key("notes").begin_array();
+  for (const std::string& note : node.notes) json.text(note);
+  json.end_array().end_object();
+}
+
+// Names the nodes whose `list` contains `what`. Returns "" unless `node` is the first, so that it is printed once.
+template <class What>
+std::string nodes_sharing(const What& what, std::vector<What> Examined::* list, const std::vector<Examined>& nodes,
+                          const Examined& node) {
+  std::vector<std::string> names;
+  for (const Examined& one : nodes)
+    if (std::ranges::count(one.*list, what) > 0) names.push_back(one.name);
+  return names.front() == node.name ? some_of(names) : "";
+}
+
+std::string state_of(const Examined& node) {
+  if (node.runs) return "no problems found";
+  return has_error(node) ? "not running" : "not running; nothing prevents it from starting";
+}
+
+}  // namespace
+
+Answer render_diagnosis(const std::vector<Examined>& nodes) {
+  Answer answer;
+  JsonWriter json;
+  json.begin_object().key("nodes").begin_array();
+  for (const Examined& node : nodes) {
+    write_node(json, node);
+    for (const Finding& one : node.findings) {
+      if (!one.is_advisory) answer.exit_code = kFailed;
+      const std::string names = nodes_sharing(one, &Examined::findings, nodes, node);
+      if (names.empty()) continue;
+      add_advice(
+          answer.text,
+          fmt::format("{}  {:<7}  {}: {}\n", names, one.stops ? "error" : "warning", one.subject, one.text),
+          fmt::format("{0:>{1}}fix: {2}\n{0:>{1}}runbook: {3}\n", "", node.name.size() + 11, one.fix, one.runbook));
+    }
+    if (node.findings.empty() || !node.runs) answer.text += fmt::format("{}  {}\n", node.name, state_of(node));
+    for (const std::string& note : node.notes) {
+      const std::string names = nodes_sharing(note, &Examined::notes, nodes, node);
+      if (!names.empty()) answer.text += fmt::format("{}  note     {}\n", names, note);
+    }
+  }
+  answer.json = json.end_array().end_object().take();
+  return answer;
+}
+
+void add_doctor(Commands& commands) {
+  auto folder = std::make_shared<std::string>();
+  Command& app = commands.add(
+      commands.root(), "doctor", "diagnose problems and suggest fixes; exit with status 0 if no problems are found",
+      "hanse doctor /tmp/chain", [folder](Format) { return render_with(render_diagnosis, examine_folder(*folder)); });
+  app.add_option("DIR", *folder, "chain, node or service directory")->required();
+}
+
+}  // namespace hanse::cli

@@ -1,0 +1,69 @@
+// SPDX-License-Identifier: Apache-2.0
+// Copyright the Hanse authors
+#include "codec/json_writer.hpp"
+#include "services/signer/signer_service.hpp"
+#include "cli/command.hpp"
+
+namespace hanse::cli {
+namespace {
+
+Result<Answer> signer_add_key(const SignerOptions& options) {
+  const auto [address, file] = TRY(add_signer_key(options));
+  return Answer{fmt::format("{}\nnext: hanse signer allow {} NAME --as {}", address, options.folder, address),
+                JsonWriter().begin_object().key("address").text(address).key("file").text(file).end_object().take()};
+}
+
+Result<Answer> signer_allow(const SignerOptions& options) {
+  const std::string token = TRY(allow_caller(options));
+  return Answer{fmt::format("token for {} (shown only once): {}\nsend SIGHUP to a running signer to activate it",
+                            options.caller, token),
+                JsonWriter().begin_object().key("token").text(token).end_object().take()};
+}
+
+Result<Answer> signer_run(const SignerOptions& options, Format format) {
+  const auto announce = [format](const RunningSigner& running) {
+    const auto& [url, key_count, caller_count] = running;
+    print_output(format == Format::json
+                     ? JsonWriter().begin_object().key("url").text(url).end_object().take()
+                     : fmt::format("serving {} key(s) to {} caller(s) at {}", key_count, caller_count, url));
+  };
+  return without_output(run_signer(options, announce, print_notice));
+}
+
+}  // namespace
+
+void add_signer(Commands& commands) {
+  Command& noun = commands.noun("signer", "run a signing service that keeps keys separate from nodes and applications");
+  const auto options = std::make_shared<SignerOptions>();
+  Command& adding = commands.add(noun, "add-key", "add a key, encrypted with the signer's password",
+                                 "hanse signer add-key /tmp/signer --from governor.pem",
+                                 [options](Format) { return signer_add_key(*options); });
+  Command& allowing = commands.add(noun, "allow", "issue an access token and set its permissions",
+                                   "hanse signer allow /tmp/signer payments --from 0xf39f… --to 0x5fbd…",
+                                   [options](Format) { return signer_allow(*options); });
+  Command& running =
+      commands.add(noun, "run", "run the service in the foreground; SIGHUP reloads access tokens",
+                   "hanse signer run /tmp/signer", [options](Format format) { return signer_run(*options, format); });
+  for (Command* app : {&adding, &allowing, &running})
+    app->add_option("DIR", options->folder, "signer directory")->required();
+  for (Command* app : {&adding, &running})
+    app->add_option("--password-file", options->password_file,
+                    "read the password from the first line of this file instead of prompting");
+  adding.add_option("--from", options->from,
+                    "address shown by `hanse account list`, or a key file (default: generate a key)");
+  adding.add_option("--accounts", options->accounts, "directory containing account keys")->capture_default_str();
+  adding.add_flag("--sm", options->sm, "use an SM2 key, for SM groups");
+  allowing.add_option("NAME", options->caller, "caller name, used in the log")->required();
+  allowing.add_option("--from,--as", options->signs_as, "accounts the caller may sign with")->required();
+  allowing.add_option("--to", options->receivers,
+                      "allowed recipient addresses (by default, all addresses and contract deployments are allowed)");
+  allowing.add_option("--value-max", options->value_max, "maximum value plus fee per transaction, in wei")
+      ->capture_default_str();
+  allowing
+      .add_flag("--unlimited", options->is_unlimited,
+                "allow any transaction, including FISCO BCOS transactions; required for SM groups")
+      ->excludes("--to")
+      ->excludes("--value-max");
+}
+
+}  // namespace hanse::cli

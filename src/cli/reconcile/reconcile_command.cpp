@@ -1,0 +1,137 @@
+// SPDX-License-Identifier: Apache-2.0
+// Copyright the Hanse authors
+// hanse reconcile.
+#include "cli/reconcile/reconcile_command.hpp"
+
+#include <chrono>
+#include <filesystem>
+
+#include "codec/json_writer.hpp"
+#include "client/requests/proof_client.hpp"
+#include "cli/client/rpc_options.hpp"
+#include "cli/usage_error.hpp"
+#include "apps/export/service/reconcile_ledger.hpp"
+#include "apps/reconcile/preview.hpp"
+#include "apps/reconcile/reconcile.hpp"
+#include "apps/reconcile/report/report_file.hpp"
+#include "apps/reconcile/values/digest.hpp"
+#include "os/files.hpp"
+
+namespace hanse::cli {
+namespace {
+
+constexpr ExitCode kHasDifferences{3};
+
+struct ReconcileOptions {
+  std::string rules_file;
+  std::string preview_file;
+  bool lists_tables = false;
+  std::map<std::string, std::string> file_options;  // by key of [file]
+  reconcile::Request request;
+  exporter::SourceOverride node;
+};
+
+Result<void> override_file_options(const ReconcileOptions& options, reconcile::FileOptions& file) {
+  for (const auto& [key, value] : options.file_options)
+    if (!value.empty()) TRY(reconcile::set_file_option(file, key, value));
+  return {};
+}
+
+Result<Answer> preview_business_file(const ReconcileOptions& options) {
+  reconcile::FileOptions file;
+  TRY(override_file_options(options, file));
+  file.read.display_name = options.request.file_name;
+  const auto preview = TRY(reconcile::preview_file(options.preview_file, file));
+  return Answer{to_text(preview), to_json(preview)};
+}
+
+Result<reconcile::ProofWriter> make_proof_writer(const reconcile::LedgerDescription& ledger) {
+  if (ledger.url.text.empty() && ledger.group.empty())
+    return fail(Code::not_supported, "--proofs needs a running group as the source, not an archive or a channel");
+  return [ledger](const std::string& transaction, const std::string& path) -> Result<void> {
+    TRY(make_proof_file(
+        {.file = path, .endpoint = {ledger.url.text, ledger.group, ledger.url.credentials}, .receipt = transaction}));
+    return {};
+  };
+}
+
+Result<Answer> run_reconcile(const ReconcileOptions& options) {
+  if (!options.preview_file.empty()) return preview_business_file(options);
+  // The parser cannot require the two arguments, because --preview and --tables work without them.
+  if (!options.lists_tables && options.request.file.empty())
+    return usage_error("hanse reconcile", "RULES and FILE are required, except with --preview or --tables");
+  const std::string text = options.rules_file.empty() ? "" : TRY(read_small_file(options.rules_file));
+  auto config = TRY(ConfigFile::parse(text, options.rules_file));
+  const std::string directory = std::filesystem::path(options.rules_file).parent_path();
+  auto rules = TRY(reconcile::read_rules(config, directory));
+  TRY(override_file_options(options, rules.file));
+  const auto ledger = TRY(exporter::open_ledger(config, directory, options.node));
+  if (options.lists_tables) return Answer{reconcile::to_text(ledger->tables()), reconcile::to_json(ledger->tables())};
+
+  reconcile::Request request = options.request;
+  request.rules_sha256 = reconcile::sha256_of_text(text);
+  request.now_ms = std::chrono::system_clock::now().time_since_epoch() / std::chrono::milliseconds(1);
+  if (!request.proof_directory.empty()) request.write_proof = TRY(make_proof_writer(ledger->description()));
+  const auto summary = TRY(reconcile::run_reconciliation(rules, *ledger, request));
+  return Answer{to_text(summary), to_json(summary), summary.difference_count() > 0 ? kHasDifferences : kDone};
+}
+
+void add_period_options(Command& command, reconcile::Request& request) {
+  const auto check_date = [](const std::string& text) -> std::string {
+    return reconcile::parse_unambiguous_time(text) ? "" : "expected a date such as 2026-01-31 or 2026-01-31T18:00";
+  };
+  Option* from = command.add_option("--from", request.from, "first day or start time, in the rules' time zone");
+  Option* to = command.add_option("--to", request.to, "last day (inclusive) or end time (exclusive)");
+  from->check(check_date)->type_name("DATE");
+  to->check(check_date)->type_name("DATE");
+  command.add_option("--from-block", request.from_block, "first block to compare")->excludes(from);
+  command.add_option("--to-block", request.to_block, "last block to compare")->excludes(to);
+}
+
+void add_business_file_options(Command& command, ReconcileOptions& options) {
+  for (const std::string_view key : reconcile::kFileOptionKeys) {
+    std::string name = fmt::format("--{}", key);
+    std::ranges::replace(name, '_', '-');
+    command.add_option(name, options.file_options[std::string(key)], fmt::format("override [file] {}", key))
+        ->check([key](const std::string& value) {
+          reconcile::FileOptions unused;
+          const auto set = reconcile::set_file_option(unused, key, value);
+          return set ? "" : set.error().text;
+        });
+  }
+  command.add_option("--name", options.request.file_name, "file name to show in reports and messages");
+}
+
+}  // namespace
+
+void add_reconcile(Commands& commands) {
+  const auto options = std::make_shared<ReconcileOptions>();
+  reconcile::Request& request = options->request;
+  Command& command =
+      commands.add(commands.root(), "reconcile",
+                   "compare a file of business records with the ledger; exit with status 3 if they differ",
+                   "hanse reconcile rules.ini january.csv --from 2026-01-01 --to 2026-01-31 --report january.html\n"
+                   "  hanse reconcile --preview january.csv",
+                   [=](Format) { return run_reconcile(*options); });
+  Option* rules = command.add_option("RULES", options->rules_file, "rules file");
+  Option* file = command.add_option("FILE", request.file, "CSV, TSV, xlsx or JSON Lines file");
+  add_period_options(command, request);
+  command.add_option("--report", request.reports, "write a .csv, .xlsx, .html, .json or .jsonl report; repeatable")
+      ->check(reconcile::check_report_extension)
+      ->allow_extra_args(false);
+  command.add_flag("--differences-only", request.reports_only_differences, "limit reports and proofs to differences");
+  command.add_option("--proofs", request.proof_directory,
+                     "write a proof of each reported transaction to this directory");
+  command.add_flag("--dry-run", request.is_dry_run, "do not update the state file");
+  command.add_flag("--rewind", request.may_rewind, "repeat an earlier period and discard the state of later runs");
+  Option* preview =
+      command.add_option("--preview", options->preview_file, "show this file's format, columns and first rows");
+  preview->excludes(rules);
+  command.add_flag("--tables", options->lists_tables, "list the ledger's tables and columns")
+      ->excludes(file)
+      ->excludes(preview);
+  add_business_file_options(command, *options);
+  add_credential_options(command, options->node.credentials);
+}
+
+}  // namespace hanse::cli

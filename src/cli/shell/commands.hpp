@@ -1,0 +1,19 @@
+// SPDX-License-Identifier: Apache-2.0
+// Copyright the Hanse authors
+#pragma once
+
+#include "cli/command.hpp"
+#include "client/shell/profile.hpp"
+
+namespace hanse::cli {
+
+// Adds --from and --accounts, and returns --from.
+Option* add_account_options(Command& command, std::string& from, std::string& accounts);
+
+void add_shell(Commands& commands);
+void add_profile(Commands& commands);
+void add_payments(Commands& commands);  // balance, transfer
+void add_sql(Commands& commands);
+void add_contract_names(Commands& commands, Command& contract);  // add, list, remove
+
+}  // namespace hanse::cli

@@ -1,0 +1,90 @@
+// SPDX-License-Identifier: Apache-2.0
+// Copyright the Hanse authors
+#include "base/hex.hpp"
+#include "codec/json_writer.hpp"
+#include "admin/storage/node_backup.hpp"
+#include "cli/command.hpp"
+#include "cli/progress/progress_bar.hpp"
+
+namespace hanse::cli {
+namespace {
+
+std::string line_of(const std::string& name, std::string_view verb, std::uint64_t number, const Hash& block,
+                    bool silent, bool waits_for_members) {
+  std::string line = fmt::format("{}  {} through block {} ({:.18}…)", name, verb, number, to_hex0x(block));
+  if (silent) line += "; voting resumes after about 16 more blocks, or under Raft after an election";
+  if (waits_for_members) line += "; voting resumes once the other members are running and this node is in sync";
+  return line + "\n";
+}
+
+Answer render_backup(const node::BackedUp& all, std::string_view folder, std::string_view verb) {
+  Answer answer;
+  JsonWriter json;
+  json.begin_object().key("folder").text(folder).key("groups").begin_array();
+  for (const std::string& id : all.kept) answer.text += id + "  already has a database, which was left unchanged\n";
+  for (const node::BackedUpGroup& group : all.groups) {
+    answer.text += line_of(group.id, verb, static_cast<std::uint64_t>(group.number), group.block, group.silent,
+                           group.waits_for_members);
+    json.begin_object().key("group").text(group.id).key("block_number").number(group.number);
+    json.key("block_hash").hex(group.block);
+    json.key("silent").boolean(group.silent).end_object();
+  }
+  json.end_array().key("channels").begin_array();
+  for (const auto& [store, number, block, silent, waits_for_members] : all.channels) {
+    answer.text +=
+        line_of(fmt::format("channel {} ({})", store.id, store.role), verb, number, block, silent, waits_for_members);
+    json.begin_object().key("channel").text(store.id).key("role").text(store.role).key("block_number").number(number);
+    json.key("block_hash").hex(block).key("silent").boolean(silent).end_object();
+  }
+  answer.json = json.end_array().end_object().take();
+  return answer;
+}
+
+Result<Answer> run_backup(const std::string& node_folder, const std::string& to, Format format) {
+  ProgressBar bar(format);
+  const node::BackedUp written = TRY(back_up(node_folder, to, bar.notify(), bar.on_progress()));
+  return render_backup(written, to, "backed up");
+}
+
+Result<Answer> run_restore(const std::string& from, const std::string& node_folder, node::RestoreOptions options,
+                           Format format) {
+  ProgressBar bar(format);
+  options.on_progress = bar.on_progress();
+  const RestoreReport restored = TRY(restore_backup(from, node_folder, options, bar.notify()));
+  Answer answer = render_backup(restored.contents, node_folder, "restored");
+  answer.text += restored.next_step;
+  return answer;
+}
+
+}  // namespace
+
+void add_backup(Commands& commands) {
+  struct Options {
+    std::string node, backup;
+    node::RestoreOptions restore;
+  };
+  auto options = std::make_shared<Options>();
+  Command& backup =
+      commands.add(commands.root(), "backup", "back up a running or stopped node's databases, and verify the backup",
+                   "hanse backup /tmp/chain/node0 /mnt/backups/node0-monday",
+                   [options](Format format) { return run_backup(options->node, options->backup, format); });
+  backup.add_option("DIR", options->node, "node directory")->required();
+  backup.add_option("TO", options->backup, "new or empty directory on another disk")->required();
+  Command& restored = commands.add(
+      commands.root(), "restore", "restore a node's missing databases from a backup",
+      "hanse restore /mnt/backups/node0-monday /tmp/chain/node0",
+      [options](Format format) { return run_restore(options->backup, options->node, options->restore, format); });
+  restored.add_option("FROM", options->backup, "backup directory written by `hanse backup`")->required();
+  restored.add_option("DIR", options->node, "directory of a stopped node; it must contain the node's keys")->required();
+  restored.add_option("--group", options->restore.group, "restore only this group, instead of all missing databases");
+  restored.add_flag(
+      "--votes", options->restore.votes,
+      "resume voting from the newest backup; use only when restoring every member of the group or channel");
+  restored.add_flag("--replace-tikv", options->restore.replaces_tikv,
+                    "restore even if TiKV still has the node's ledger; the node ignores the newer blocks in TiKV");
+  restored.add_flag(
+      "--skip-absent", options->restore.skips_absent,
+      "do not wait for members that are permanently offline; any blocks stored only on those members are lost");
+}
+
+}  // namespace hanse::cli

@@ -1,0 +1,81 @@
+// SPDX-License-Identifier: Apache-2.0
+// Copyright the Hanse authors
+#include "client/key_tools/key_files.hpp"
+
+#include <filesystem>
+
+#include "base/hex.hpp"
+#include "base/lower_case.hpp"
+#include "base/text_encoding.hpp"
+#include "keys/password.hpp"
+#include "client/key_tools/secret_input.hpp"
+
+namespace hanse::key_tools {
+namespace {
+
+// Another tool may have encrypted the key with the password file's exact bytes, or without its outer whitespace.
+Result<KeyPair> decrypt_key(const std::string& text, Suite suite, const std::string& password_file) {
+  if (!admin::needs_password(text)) return admin::parse_key(text, suite);
+  const auto password = TRY(admin::read_password(password_file, false));
+  auto key = admin::parse_key(text, suite, password.text);
+  for (const std::string_view variant : {std::string_view(password.saved), trimmed(password.text)})
+    if (!key && variant != password.text)
+      if (auto opened = admin::parse_key(text, suite, variant)) return opened;
+  if (!key && !is_utf8(password.text))
+    return fail(key.error(), "{}; {} is not UTF-8: if the password contains non-ASCII characters, save it as UTF-8",
+                key.error().text, password_file);
+  return key;
+}
+
+bool requires_password(std::string_view extension) {
+  return extension == ".p12" || extension == ".pfx" || extension == ".json";
+}
+
+Result<std::string> encode_key(const std::string& file, const KeyPair& key, const std::string& password_file) {
+  if (key.device) return fail(Code::bad_key, "cannot export a key that is stored in a hardware device");
+  std::filesystem::path name = file;
+  const std::string extension = in_lower_case(name.extension().string());
+  if (extension == ".hex") {
+    if (!password_file.empty()) return fail(Code::bad_key, "{}: a hex file cannot be protected by a password", file);
+    return to_hex0x(key.secret) + "\n";
+  }
+  if (!requires_password(extension) && extension != ".pem")
+    return fail(Code::bad_key, "{}: the extension must be .pem, .p12 (PKCS#12), .json (Ethereum keystore) or .hex",
+                file);
+  std::string password;
+  if (!is_written_unencrypted(file, password_file)) password = TRY(admin::read_password(password_file, true)).text;
+  return admin::format_key(name.replace_extension(extension), key, password);
+}
+
+}  // namespace
+
+Result<KeyPair> read_key(const std::string& file, Suite suite, const std::string& password_file) {
+  const SecretInput input = TRY(read_secret(file, "Private key in hex"));
+  auto key = decrypt_key(input.content, suite, password_file);
+  if (!key) return fail(key.error(), "{}: {}", input.origin, key.error().text);
+  return key;
+}
+
+bool is_written_unencrypted(const std::string& file, const std::string& password_file) {
+  return password_file.empty() && !requires_password(in_lower_case(std::filesystem::path(file).extension().string()));
+}
+
+Result<admin::StoredAccount> write_key(const std::string& file, const KeyPair& key, const std::string& password_file) {
+  std::error_code ignored;
+  if (std::filesystem::exists(file, ignored))
+    return fail(Code::in_use, "{} already exists", file);  // before any prompt
+  TRY(write_new_secret(file, TRY(encode_key(file, key, password_file))));
+  return admin::StoredAccount{address_of(key.suite, key.public_key), key.suite, file};
+}
+
+Result<admin::StoredAccount> ensure_stored(const std::string& directory, const KeyPair& key) {
+  auto stored = admin::store_account(directory, key);
+  if (stored || stored.error().code != Code::in_use) return stored;
+  const Address address = address_of(key.suite, key.public_key);
+  const std::string file = std::filesystem::path(directory) / (to_hex0x(address) + ".pem");
+  const auto existing = load_key_file(file);
+  if (existing && existing->public_key == key.public_key) return admin::StoredAccount{address, key.suite, file};
+  return fail(Code::in_use, "{} exists but does not contain this key; move it away and try again", file);
+}
+
+}  // namespace hanse::key_tools

@@ -1,0 +1,46 @@
+// SPDX-License-Identifier: Apache-2.0
+// Copyright the Hanse authors
+// Deploys and calls contracts with arguments given as text.
+#pragma once
+
+#include <optional>
+#include <string>
+
+#include "base/bytes.hpp"
+#include "client/requests/account_store.hpp"
+#include "client/requests/group_client.hpp"
+#include "base/notify.hpp"
+
+namespace hanse::admin {
+
+struct ContractRequest {
+  Endpoint endpoint;
+  std::string accounts = default_account_folder();
+  std::string from, value = "0";
+  std::string file, contract, constructor;  // deploy
+  std::string artifact;                     // deploy: if set, it is used instead of the file's content
+  std::string abi_file, path;               // deploy, WebAssembly only
+  std::string address, function, data;      // call, send
+  std::string abi;                          // call, send: if set, custom errors are decoded with this JSON ABI
+  std::vector<std::string> arguments;
+  bool checks_code = false;  // send
+};
+
+struct CallOutput {
+  Bytes bytes;
+  std::vector<std::string> values;  // one for each output type in the signature
+};
+
+// Deploys the contract in `file` and waits for its block. Errors: execution_failed if it reverts.
+Result<Outcome> contract_deploy(const ContractRequest& options, const Notify& notify);
+// Sends a transaction and waits for its block. Errors: execution_failed, and refused with `checks_code`.
+Result<Outcome> contract_send(const ContractRequest& options);
+// Calls a function without a transaction and decodes its output.
+Result<CallOutput> contract_call(const ContractRequest& options);
+
+// FISCO BCOS's built-in contracts report an error as a negative result, while the transaction succeeds.
+//
+// Returns a text such as "key already exists (-51506)", or nothing unless the output is one negative number.
+std::optional<std::string> refusal_in(BytesView output);
+
+}  // namespace hanse::admin

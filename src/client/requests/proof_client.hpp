@@ -1,0 +1,30 @@
+// SPDX-License-Identifier: Apache-2.0
+// Copyright the Hanse authors
+// Requests proofs from a node and verifies proof files.
+#pragma once
+
+#include "client/requests/group_client.hpp"
+#include "protocol/proof/verifier.hpp"
+
+namespace hanse::admin {
+
+struct ProofRequest {
+  std::string file, genesis_file, fingerprint;
+  Endpoint endpoint;
+  std::string block = "latest", account, table, key, transaction, receipt;
+  std::vector<std::string> slots;
+  std::optional<std::uint32_t> event;
+  bool is_numeric = false;
+};
+
+struct VerifiedProof {
+  proof::Proven proven;
+  std::string fingerprint;  // of the genesis
+};
+
+// Requests a proof, verifies that it proves what was requested, and writes it to the new file `file`.
+Result<VerifiedProof> make_proof_file(ProofRequest request);
+// Verifies `file` against `genesis_file` or `fingerprint`. One of the two is required.
+Result<VerifiedProof> check_proof_file(const ProofRequest& request);
+
+}  // namespace hanse::admin

@@ -1,0 +1,105 @@
+// SPDX-License-Identifier: Apache-2.0
+// Copyright the Hanse authors
+#include "client/shell/payments.hpp"
+
+#include "access/sdk/client.hpp"
+#include "base/hex.hpp"
+#include "client/requests/abi_text.hpp"
+#include "client/requests/built_in_calls.hpp"
+#include "admin/governance/governance.hpp"
+#include "client/shell/contract_names.hpp"
+#include "protocol/system_contracts.hpp"
+
+namespace hanse::shell {
+namespace {
+
+using admin::GroupClient;
+
+Result<Address> resolve_account(const Profile& profile, Suite suite, const std::string& text) {
+  if (auto address = admin::parse_address(text)) return address;
+  if (contract_files(profile.endpoint).find(text)) {
+    const NamedContract contract = TRY(find_contract(profile.endpoint, text));
+    return admin::parse_address(contract.address);
+  }
+  const KeyPair key = TRY(admin::find_account(profile.accounts, text, suite));
+  if (key.suite != suite) return fail(Code::bad_key, "account {} and the group use different crypto suites", text);
+  return address_of(suite, key.public_key);
+}
+
+Result<std::string> call_for_value(const Profile& profile, const std::string& contract, const char* function,
+                                   std::vector<std::string> arguments = {}) {
+  const auto output = TRY(admin::contract_call(
+      {.endpoint = profile.endpoint, .address = contract, .function = function, .arguments = std::move(arguments)}));
+  return output.values.front();
+}
+
+struct TokenContract {
+  std::string address;
+  Currency currency{"ether", kEtherDecimals};
+};
+
+// Guessing the decimals could send the wrong amount, so they are required although ERC-20 makes them optional.
+Result<TokenContract> find_token(const Profile& profile, const std::string& token) {
+  if (token.empty()) return TokenContract();
+  const std::string address = is_valid_name(token) ? TRY(find_contract(profile.endpoint, token)).address : token;
+  const auto decimals = call_for_value(profile, address, "decimals()(uint8)");
+  const auto count = number_in(decimals.value_or(""), 0, 255);
+  if (!count)
+    return fail(Code::bad_request, "{} is not an ERC-20 token with decimals(): {}", token,
+                decimals ? *decimals : decimals.error().text);
+  return TokenContract{
+      address, {call_for_value(profile, address, "symbol()(string)").value_or(""), static_cast<unsigned>(*count)}};
+}
+
+Result<U256> query_coins(const Profile& profile, GroupClient& group, const Address& account) {
+  if (profile.endpoint.group.empty()) return sdk::Web3Client(admin::server_of(profile.endpoint)).balance(account);
+  const std::string is_enabled = TRY(admin::ask_setting(group, "feature_balance_precompiled"));
+  if (is_enabled != "1")
+    return fail(Code::not_supported,
+                "the FISCO BCOS API returns balances only if the group enables "
+                "feature_balance_precompiled; enable it, or use the Web3 port without --group");
+  const std::string text =
+      TRY(call_for_value(profile, to_hex0x(built_in(0x1011)), "getBalance(address)(uint256)", {to_hex0x(account)}));
+  return U256::from_decimal(text);
+}
+
+}  // namespace
+
+Result<Balance> query_balance(const Profile& profile, const std::string& account, const std::string& token) {
+  const auto group = TRY(admin::connect(profile.endpoint));
+  const Address address = TRY(resolve_account(profile, group->suite(), account));
+  const auto [contract, currency] = TRY(find_token(profile, token));
+  if (token.empty()) {
+    const U256 coins = TRY(query_coins(profile, *group, address));
+    return Balance{address, coins, currency};
+  }
+  const std::string text = TRY(call_for_value(profile, contract, "balanceOf(address)(uint256)", {to_hex0x(address)}));
+  const U256 tokens = TRY(U256::from_decimal(text));
+  return Balance{address, tokens, currency};
+}
+
+Result<Payment> send_payment(const Profile& profile, const std::string& to, const std::string& amount,
+                             const std::string& token) {
+  const auto group = TRY(admin::connect(profile.endpoint));
+  const Address recipient = TRY(resolve_account(profile, group->suite(), to));
+  const auto [contract, currency] = TRY(find_token(profile, token));
+  const U256 value = TRY(token.empty() ? parse_coins(amount) : parse_tokens(amount, currency));
+  admin::ContractRequest request{profile.endpoint, profile.accounts, profile.from};
+  if (token.empty()) {
+    request.address = to_hex0x(recipient);
+    request.value = value.to_decimal();
+    request.data = "0x";
+  } else {
+    request.address = contract;
+    request.function = "transfer(address,uint256)";
+    request.arguments = {to_hex0x(recipient), value.to_decimal()};
+    request.checks_code = true;  // This also fetches the return value.
+  }
+  admin::Outcome outcome = TRY(admin::contract_send(request));
+  if (!token.empty() && outcome.output == Bytes(abi::kWordSize))
+    return fail(Code::execution_failed, "the token rejected the transfer: transaction {} returned false",
+                outcome.transaction_hash);
+  return Payment{{recipient, value, currency}, std::move(outcome)};
+}
+
+}  // namespace hanse::shell

@@ -1,0 +1,30 @@
+// SPDX-License-Identifier: Apache-2.0
+// Copyright the Hanse authors
+// Balances and transfers of a group's native coin and of ERC-20 tokens. An account is an address, a contract's name, or
+// anything that find_account() accepts. `token` is a contract's address or name, or empty for the native coin.
+#pragma once
+
+#include "client/shell/amount.hpp"
+#include "client/shell/profile.hpp"
+
+namespace hanse::shell {
+
+struct Balance {
+  Address account;
+  U256 amount;
+  Currency currency;  // The symbol is a contract's text, so it must be escaped for display.
+};
+
+Result<Balance> query_balance(const Profile& profile, const std::string& account, const std::string& token);
+
+struct Payment {
+  Balance sent;  // The recipient and the amount.
+  admin::Outcome outcome;
+};
+
+// Sends from the profile's account and waits for the block. Errors: bad_request, execution_failed (also if the token
+// returns false), and those of contract_send().
+Result<Payment> send_payment(const Profile& profile, const std::string& to, const std::string& amount,
+                             const std::string& token);
+
+}  // namespace hanse::shell

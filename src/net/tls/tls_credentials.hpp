@@ -1,0 +1,32 @@
+// SPDX-License-Identifier: Apache-2.0
+// Copyright the Hanse authors
+// This process's certificates and keys, grouped by purpose. Only this module's sources include it.
+#pragma once
+
+#include "net/tls/tls.hpp"
+#include "crypto/x509/x509_text.hpp"
+
+namespace hanse::net {
+
+struct TlsCredentials {
+  struct Pair {
+    x509::X509Handle certificate;  // null: there is none of this kind
+    x509::Pkey key;
+  };
+  Pair standard, signing, encryption;
+  std::vector<x509::X509Handle> standard_chain, sm_chain;  // The intermediate certificates.
+
+  // Loads the credentials. The first non-SM2 certificate is the standard one, and SM2 certificates are distinguished by
+  // key usage. Keys may be in any order. Fails as TlsContext::from_files does.
+  static Result<TlsCredentials> from(const PemFile& certificates, const PemFile& keys);
+
+  X509* shown_in(TlsProtocol protocol) const {
+    return (protocol == TlsProtocol::tls ? standard : signing).certificate.get();
+  }
+};
+
+// These classify SM2 end-entity certificates (GB/T 20518).
+bool is_for_signing(X509* certificate);
+bool is_for_encryption(X509* certificate);
+
+}  // namespace hanse::net

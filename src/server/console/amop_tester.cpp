@@ -1,0 +1,108 @@
+// SPDX-License-Identifier: Apache-2.0
+// Copyright the Hanse authors
+#include "server/console/amop_tester.hpp"
+
+#include <future>
+
+#include "server/console/node_context.hpp"
+
+namespace hanse::console {
+namespace {
+
+constexpr std::chrono::seconds kListensFor{10};
+constexpr std::size_t kTestedTopicsMax = 16, kMessagesKept = 50, kMessageShownMax = 4'096;
+
+std::string_view shown_part(BytesView data) { return as_text(data).substr(0, kMessageShownMax); }
+
+}  // namespace
+
+void AmopTester::Inbox::add(const amop::Message& message) {
+  const std::lock_guard lock(mutex);
+  const auto topic = topics.find(message.topic);
+  if (topic == topics.end()) return;
+  std::deque<Json>& messages = topic->second.messages;
+  messages.push_front({{"at_ms", wall_ms()}, {"text", shown_part(message.data)}, {"size", message.data.size()}});
+  messages.resize(std::min(messages.size(), kMessagesKept));
+}
+
+// Requires mutex_.
+bool AmopTester::subscribe() {
+  std::vector<std::string> names;
+  std::unique_lock lock(inbox_->mutex);
+  for (const auto& [name, topic] : inbox_->topics) names.push_back(name);
+  lock.unlock();
+  if (names.empty()) {
+    client_.reset();
+    return true;
+  }
+  if (!client_) {
+    const auto answer = [inbox = inbox_, &broker = broker_](std::uint64_t number, const amop::Message& message,
+                                                            amop::Read read) {
+      inbox->add(message);
+      read();
+      std::unique_lock lock(inbox->mutex);
+      const auto client = inbox->client.lock();
+      lock.unlock();
+      if (client) broker.answer(*client, number, {.data = to_bytes("received by the console")});
+    };
+    client_ = broker_.join({answer, [inbox = inbox_](const amop::Message& message, amop::Read read) {
+                              inbox->add(message);
+                              read();
+                            }});
+    lock.lock();
+    inbox_->client = client_;
+    lock.unlock();
+  }
+  return broker_.subscribe(*client_, std::move(names));
+}
+
+Result<Json> AmopTester::listen(const std::string& topic) {
+  const std::lock_guard changing(mutex_);
+  std::unique_lock lock(inbox_->mutex);
+  const bool is_new = !inbox_->topics.contains(topic);
+  if (is_new && inbox_->topics.size() == kTestedTopicsMax)
+    return fail(Code::rate_limited, "the console can subscribe to at most {} topics", kTestedTopicsMax);
+  Topic& listened = inbox_->topics[topic];
+  listened.asked_at = std::chrono::steady_clock::now();
+  Json messages = listened.messages;
+  lock.unlock();
+  if (!is_new || subscribe()) return messages;
+  lock.lock();
+  inbox_->topics.erase(topic);
+  return fail(Code::rate_limited, "the node's message queue is full; try again");
+}
+
+void AmopTester::forget_old_topics() {
+  const std::lock_guard changing(mutex_);
+  std::unique_lock lock(inbox_->mutex);
+  const auto too_old = std::chrono::steady_clock::now() - kListensFor;
+  const std::size_t gone =
+      std::erase_if(inbox_->topics, [&](const auto& one) { return one.second.asked_at < too_old; });
+  lock.unlock();
+  if (gone > 0 && !subscribe()) {
+    client_.reset();
+    lock.lock();
+    inbox_->topics.clear();
+  }
+}
+
+Result<Json> AmopTester::publish(amop::Message message, bool to_all) {
+  const auto client = broker_.join({[](std::uint64_t, const amop::Message&, amop::Read read) { read(); },
+                                    [](const amop::Message&, amop::Read read) { read(); }});
+  if (to_all) {
+    broker_.broadcast(*client, std::move(message));
+    return Json::object();
+  }
+  // Second owner: the callback. Dropping the callback therefore cannot cause a broken_promise exception.
+  const auto promise = std::make_shared<std::promise<amop::Answer>>();
+  auto future = promise->get_future();
+  broker_.request(*client, std::move(message),
+                  [promise](amop::Answer answer) { promise->set_value(std::move(answer)); });
+  if (future.wait_for(kListensFor) != std::future_status::ready)
+    return fail(Code::timeout, "no reply within {} s", kListensFor.count());
+  const amop::Answer answer = future.get();
+  if (answer.status != 0) return fail(Code::unreachable, "{} (status {})", shown_part(answer.data), answer.status);
+  return Json{{"answer", shown_part(answer.data)}};
+}
+
+}  // namespace hanse::console

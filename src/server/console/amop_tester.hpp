@@ -1,0 +1,45 @@
+// SPDX-License-Identifier: Apache-2.0
+// Copyright the Hanse authors
+// The console's AMOP client, shared by all users. It stays subscribed to a topic while a user polls it. Thread-safe.
+#pragma once
+
+#include <deque>
+#include <mutex>
+
+#include "access/amop/broker.hpp"
+#include "server/console/json.hpp"
+
+namespace hanse::console {
+
+class AmopTester {
+ public:
+  explicit AmopTester(amop::Broker& broker) : broker_(broker) {}
+
+  // Subscribes if necessary, and returns the topic's latest messages. Errors: rate_limited (too many topics).
+  Result<Json> listen(const std::string& topic);
+  // Publishes the message and, unless it is a broadcast, waits for the reply. Errors: unreachable, with AMOP's text.
+  Result<Json> publish(amop::Message message, bool to_all);
+  void forget_old_topics();  // Call it periodically.
+
+ private:
+  struct Topic {
+    std::chrono::steady_clock::time_point asked_at;
+    std::deque<Json> messages;
+  };
+  // Shared with the broker's listener, which may be called for a moment after the tester is gone.
+  struct Inbox {
+    std::mutex mutex;
+    std::map<std::string, Topic> topics;
+    std::weak_ptr<amop::Broker::Client> client;
+
+    void add(const amop::Message& message);
+  };
+  bool subscribe();
+
+  amop::Broker& broker_;
+  const std::shared_ptr<Inbox> inbox_ = std::make_shared<Inbox>();
+  std::mutex mutex_;  // Guards client_, and serialises changes to the set of topics.
+  std::shared_ptr<amop::Broker::Client> client_;
+};
+
+}  // namespace hanse::console

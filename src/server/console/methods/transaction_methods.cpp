@@ -1,0 +1,265 @@
+// SPDX-License-Identifier: Apache-2.0
+// Copyright the Hanse authors
+#include "server/console/methods.hpp"
+#include "protocol/contract_path.hpp"
+
+namespace hanse::console {
+namespace {
+
+using node::index::Position;
+
+constexpr BlockNumber kBlocksScannedMax = 2'000;  // for one page: most blocks of a quiet chain may be empty
+constexpr std::size_t kFilteredPerPage = 300;
+constexpr std::size_t kEventsOfPage = 100, kEventsInList = 20;
+constexpr std::size_t kDataShownMax = 64u << 10, kDataInListMax = 2'048;
+
+std::string hex_of_first(BytesView bytes, std::size_t count) {
+  return to_hex0x(bytes.first(std::min(bytes.size(), count)));
+}
+
+Json event_json(const LogEntry& log, std::size_t place, std::size_t data_max) {
+  Json topics = Json::array();
+  for (const Hash& topic : log.topics) topics.push_back(to_hex0x(topic));
+  return {{"place", place},
+          {"address", to_hex0x(log.address)},
+          {"topics", std::move(topics)},
+          {"data", hex_of_first(log.data, data_max)},
+          {"data_size", log.data.size()}};
+}
+
+Json transaction_summary(const port::TransactionView& view) {
+  const Transaction& tx = view.transaction;
+  Json summary{{"hash", to_hex0x(tx.hash)},      {"from", to_hex0x(tx.sender)},        {"to", hex_or_null(tx.to)},
+               {"value", tx.value.to_decimal()}, {"input", hex_of_first(tx.input, 4)}, {"block", nullptr}};
+  summary["path"] = canonical_contract_path(tx.path).value_or("");
+  if (const auto& receipt = view.receipt)
+    summary.update({{"block", receipt->block_number},
+                    {"place", receipt->transaction_index},
+                    {"time_ms", view.block_time_ms},
+                    {"status", receipt->status},
+                    {"gas_used", receipt->gas_used},
+                    {"created", receipt->status == 0 ? hex_or_null(receipt->contract_address) : Json()},
+                    {"event_count", receipt->logs.size()}});
+  return summary;
+}
+
+// Returns the events that the address emitted or that have it as a topic.
+Json events_about(const Receipt& receipt, const Address& address) {
+  const auto names_it = [&](const Hash& topic) { return equal(BytesView(topic).last(Address::kSize), address); };
+  Json events = Json::array();
+  for (std::size_t i = 0; i < receipt.logs.size() && events.size() < kEventsInList; ++i)
+    if (const LogEntry& log = receipt.logs[i]; log.address == address || std::ranges::any_of(log.topics, names_it))
+      events.push_back(event_json(log, i, kDataInListMax));
+  return events;
+}
+
+Result<node::index::Found> newest_in_chain(const Call& call, BlockNumber first, Position before, std::size_t count) {
+  using namespace node::index;
+  const auto head = TRY(call.ask(port::GetHead{}));
+  const BlockNumber lowest = std::max(first, call.arguments.number_or("block", 1)),
+                    highest = std::min({head.number, block_of(before), call.arguments.number_or("block", head.number)});
+  Found found;
+  for (BlockNumber number = highest; number >= lowest; --number) {
+    if (highest - number == kBlocksScannedMax) {
+      found.older = position_of(number + 1);
+      return found;
+    }
+    const auto block = call.ask(port::GetBlock{number});
+    if (!block && block.error().code == Code::not_supported && number < highest) {
+      found.older = position_of(number + 1) - 1;
+      return found;
+    }
+    if (!block) return pass(block);
+    for (auto place = static_cast<std::uint32_t>(block->transaction_hashes.size()); place-- > 0;) {
+      const Position position = position_of(number, place);
+      if (position >= before) continue;
+      if (found.positions.size() == count) {
+        found.older = position + 1;
+        return found;
+      }
+      found.positions.push_back(position);
+    }
+  }
+  return found;
+}
+
+Result<node::index::Found> newest_of_address(const Call& call, BlockNumber lowest, Position before, std::size_t count) {
+  using namespace node::index;
+  const std::string only = call.arguments.text("only");
+  const unsigned parts = only == "transfers" ? kInTransfer : only == "events" ? kEmitted : kAnyPart;
+  Result<Found> found;
+  TRY(call.ledger.index->read([&](const kv::Snapshot& rows) {
+    found =
+        newest_before(rows, Address::of(call.arguments.bytes("address")), parts, before, count, position_of(lowest));
+  }));
+  if (!found || found->older) return found;
+  // The index starts at the first unpruned block. Its last page links to one that reports the pruning.
+  const auto first = call.ask(port::GetBlockReceipts{std::max<BlockNumber>(lowest, 1)});
+  if (first || first.error().code != Code::not_supported) return found;
+  if (found->positions.empty())
+    return fail(Code::not_supported, "earlier blocks are not indexed: {}", first.error().text);
+  found->older = found->positions.back();
+  return found;
+}
+
+Position position_before(const Call& call) {
+  return static_cast<Position>(call.arguments.number_or("before", node::index::kPositionEnd));
+}
+
+// Returns the first block at or after a time, or the next block's number if there is none. If that block may have been
+// pruned, the result is a pruned block, so that a list reports the gap.
+Result<BlockNumber> first_block_since(const Call& call, TimeMs time_ms) {
+  BlockNumber earlier = 0, later = TRY(call.ask(port::GetHead{})).number + 1;
+  bool is_earlier_pruned = false;
+  while (later - earlier > 1) {
+    const BlockNumber middle = earlier + (later - earlier) / 2;
+    const auto block = call.ask(port::GetBlock{middle});
+    if (!block && block.error().code != Code::not_supported) return pass(block);
+    if (block && block->header.timestamp_ms >= time_ms) {
+      later = middle;
+    } else {
+      earlier = middle;
+      is_earlier_pruned = !block;
+    }
+  }
+  return is_earlier_pruned ? earlier : later;
+}
+
+Result<node::index::Found> find_candidates(const Call& call, std::size_t count) {
+  const Arguments& arguments = call.arguments;
+  BlockNumber first = 0;
+  Position before = position_before(call);
+  if (arguments.has("since_ms")) first = TRY(first_block_since(call, arguments.number_or("since_ms", 0)));
+  if (arguments.has("until_ms")) {
+    const BlockNumber end = TRY(first_block_since(call, arguments.number_or("until_ms", 0)));
+    before = std::min(before, node::index::position_of(end));
+  }
+  if (arguments.has("direction") || arguments.has("status")) count = std::max(count, kFilteredPerPage);
+  return arguments.has("address") ? newest_of_address(call, first, before, count)
+                                  : newest_in_chain(call, first, before, count);
+}
+
+// In a list of transfers, the direction is that of the tokens. Otherwise, "out" means that the address is the sender.
+bool passes_filters(const Call& call, const port::TransactionView& view) {
+  const Arguments& arguments = call.arguments;
+  if (arguments.has("status") && (view.receipt->status == 0) != (arguments["status"] == "success")) return false;
+  if (!arguments.has("direction")) return true;
+  const Address address = Address::of(arguments.bytes("address"));
+  const bool is_out = arguments["direction"] == "out";
+  if (arguments["only"] != "transfers") return is_out == (view.transaction.sender == address);
+  const node::index::TransferDecoder decoder(call.ledger.endpoint.suite);
+  return std::ranges::any_of(view.receipt->logs, [&](const LogEntry& log) {
+    const auto parties = decoder.parties_of(log);
+    return parties && (is_out ? parties->from : parties->to) == address;
+  });
+}
+
+Result<std::shared_ptr<const std::vector<rpc::TracedCall>>> traced_calls(const Call& call) {
+  const Hash hash = Hash::of(call.arguments.bytes("hash"));
+  const auto view = TRY(call.ask(port::GetTransaction{hash}));
+  const std::string name = to_hex(hash) + to_hex(view.block_hash);
+  std::unique_lock lock(call.kept.mutex);
+  if (call.kept.traced == name) {
+    call.kept.traced_at = std::chrono::steady_clock::now();
+    return call.kept.calls;
+  }
+  lock.unlock();
+  const auto text =
+      TRY(call.ask(port::TraceTransaction{hash, {.tracer = port::TracerKind::calls, .timeout_ms = 30'000}}));
+  auto calls = TRY(rpc::list_calls(text));
+  lock.lock();
+  call.kept.traced = name;
+  call.kept.traced_at = std::chrono::steady_clock::now();
+  return call.kept.calls = std::make_shared<const std::vector<rpc::TracedCall>>(std::move(calls));
+}
+
+}  // namespace
+
+Result<Json> transactions(const Call& call) {
+  const Arguments& arguments = call.arguments;
+  if (arguments.has("address") ? arguments.has("block") : arguments.has("only"))
+    return fail(Code::bad_request, "`only` requires `address`, and `block` cannot be combined with `address`");
+  if (arguments.has("direction") && !arguments.has("address"))
+    return fail(Code::bad_request, "`direction` requires `address`");
+  const auto count = static_cast<std::size_t>(page_count(call));
+  auto found = TRY(find_candidates(call, count));
+  Json items = Json::array();
+  std::size_t visited = 0;
+  const auto add = [&](const port::TransactionView& view) -> Result<void> {
+    if (items.size() == count) return {};
+    ++visited;
+    if (!passes_filters(call, view)) return {};
+    Json& item = items.emplace_back(transaction_summary(view));
+    if (arguments.has("only")) item["events"] = events_about(*view.receipt, Address::of(arguments.bytes("address")));
+    return {};
+  };
+  const std::size_t step = std::max<std::size_t>(count, kPageCountDefault);  // Each step reads its blocks again.
+  while (items.size() < count && visited < found.positions.size()) {
+    const auto next = std::span(found.positions).subspan(visited, std::min(step, found.positions.size() - visited));
+    const auto read = node::visit_transactions(call.ledger.endpoint.node, next, add);
+    if (!read && read.error().code == Code::not_supported && visited > 0) break;  // The next page reports the pruning.
+    if (!read) return pass(read);
+  }
+  if (visited < found.positions.size()) found.older = found.positions[visited - 1];
+  return Json{{"items", std::move(items)}, {"older", found.older ? Json(*found.older) : Json()}};
+}
+
+Result<Json> transaction(const Call& call) {
+  const auto view = TRY(call.ask(port::GetTransaction{Hash::of(call.arguments.bytes("hash"))}));
+  const Transaction& tx = view.transaction;
+  const bool is_native = tx.kind == TransactionKind::native;
+  Json answer = transaction_summary(view);
+  answer.update({{"input", to_hex0x(tx.input)},
+                 {"is_native", is_native},
+                 {"nonce", is_native ? tx.nonce_text : std::to_string(tx.nonce)},
+                 {"gas_limit", tx.gas_limit}});
+  if (!view.receipt) return answer;
+  const Receipt& receipt = *view.receipt;
+  Json events = Json::array();
+  for (auto i = static_cast<std::size_t>(call.arguments.number_or("from", 0));
+       i < receipt.logs.size() && events.size() < kEventsOfPage; ++i)
+    events.push_back(event_json(receipt.logs[i], i, kDataShownMax));
+  answer.update({{"output", hex_of_first(receipt.output, kDataShownMax)},
+                 {"message", receipt.message},
+                 {"gas_price", receipt.effective_gas_price.to_decimal()},
+                 {"events", std::move(events)}});
+  return answer;
+}
+
+Result<Json> trace(const Call& call) {
+  const auto traced = TRY(traced_calls(call));
+  const std::vector<rpc::TracedCall>& calls = *traced;
+  Json items = Json::array();
+  for (auto i = static_cast<std::size_t>(call.arguments.number_or("from", 0));
+       i < calls.size() && std::ssize(items) < page_count(call); ++i) {
+    const rpc::TracedCall& one = calls[i];
+    items.push_back({{"place", i},
+                     {"depth", one.depth},
+                     {"type", one.type},
+                     {"from", to_hex0x(one.from)},
+                     {"to", hex_or_null(one.to)},
+                     {"value", one.value.to_decimal()},
+                     {"gas_used", one.gas_used},
+                     {"input", hex_of_first(one.input, kDataInListMax)},
+                     {"input_size", one.input.size()},
+                     {"output", hex_of_first(one.output, kDataInListMax)},
+                     {"error", one.error}});
+  }
+  return Json{{"items", std::move(items)}, {"count", calls.size()}};
+}
+
+Result<Json> contracts(const Call& call) {
+  Result<std::vector<node::index::Creation>> found;
+  const auto count = static_cast<std::size_t>(page_count(call));
+  const auto read = call.ledger.index->read(
+      [&](const kv::Snapshot& rows) { found = node::index::creations_before(rows, position_before(call), count); });
+  if (!read || !found) return read ? pass(found) : pass(read);
+  Json items = Json::array();
+  for (const node::index::Creation& one : *found)
+    items.push_back({{"address", to_hex0x(one.contract)},
+                     {"creator", to_hex0x(one.creator)},
+                     {"block", node::index::block_of(one.position)}});
+  return Json{{"items", std::move(items)}, {"older", found->size() >= count ? Json(found->back().position) : Json()}};
+}
+
+}  // namespace hanse::console

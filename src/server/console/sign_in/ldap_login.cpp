@@ -1,0 +1,71 @@
+// SPDX-License-Identifier: Apache-2.0
+// Copyright the Hanse authors
+#include "server/console/sign_in/ldap_login.hpp"
+
+#include <algorithm>
+
+#include "server/console/sign_in/ldap_connection.hpp"
+#include "server/console/sign_in/ldap_text.hpp"
+
+namespace hanse::console {
+namespace {
+
+constexpr char kMemberOf[] = "memberOf";
+constexpr int kLdapGroupsMax = 5'000;
+
+Result<void> bind_service_account(LdapConnection& connection, const LdapSettings& settings) {
+  auto bound = connection.bind(settings.bind_dn, settings.bind_password);
+  if (bound || bound.error().code != Code::refused) return bound;
+  return fail(Code::bad_config, "{}; check [ldap] bind_dn and bind_password_file", bound.error().text);
+}
+
+Result<LdapConnection> connect_to_any_server(const LdapSettings& settings, const std::stop_token& stop) {
+  std::vector<std::string> errors;
+  for (const LdapServer& server : settings.servers) {
+    if (stop.stop_requested()) break;
+    auto connection = LdapConnection::open(server, settings, stop);
+    const Result<void> bound = connection ? bind_service_account(*connection, settings) : pass(connection);
+    if (bound) return connection;
+    errors.push_back(bound.error().text);
+  }
+  return fail(Code::unreachable, "{}", fmt::join(errors, "; "));
+}
+
+Result<std::vector<std::string>> search_groups(LdapConnection& connection, const LdapSettings& settings,
+                                               const ExternalUser& user) {
+  TRY(bind_service_account(connection, settings));
+  const std::string filter = fill_ldap_filter(settings.group_filter, user.display_name, user.origin);
+  auto entries = TRY(connection.search(settings.group_base, filter, {}, kLdapGroupsMax));
+  std::vector<std::string> dns;
+  dns.reserve(entries.size());
+  for (LdapEntry& entry : entries) dns.push_back(std::move(entry.dn));
+  return dns;
+}
+
+}  // namespace
+
+Result<ExternalUser> authenticate_with_ldap(const LdapSettings& settings, const std::string& name,
+                                            const std::string& password,
+                                            const std::function<Result<void>(const std::string& dn)>& before_bind,
+                                            const std::stop_token& stop) {
+  if (name.empty() || password.empty()) return fail(Code::refused, "the username or the password is empty");
+  auto connection = TRY(connect_to_any_server(settings, stop));
+  auto entries = TRY(connection.search(settings.user_base, fill_ldap_filter(settings.user_filter, name, ""),
+                                       {settings.name_attribute, kMemberOf}, 2));
+  if (entries.empty()) return fail(Code::refused, "no directory entry matches this username");
+  if (entries.size() > 1) return fail(Code::refused, "several directory entries match this username");
+  LdapEntry& entry = entries.front();
+  TRY(before_bind(entry.dn));
+  TRY(connection.bind(entry.dn, password));
+
+  // The directory's spelling identifies the user, because many typed names match the same entry.
+  const std::vector<std::string>& names = entry.values[settings.name_attribute];
+  ExternalUser user{.display_name = names.empty() ? entry.dn : std::ranges::min(names), .origin = entry.dn};
+  user.name = "ldap:" + user.display_name;
+  if (settings.group_base.empty()) user.groups = std::move(entry.values[kMemberOf]);
+  else user.groups = TRY(search_groups(connection, settings, user));
+  for (std::string& group : user.groups) group = normalise_dn(group);
+  return user;
+}
+
+}  // namespace hanse::console

@@ -1,0 +1,89 @@
+// SPDX-License-Identifier: Apache-2.0
+// Copyright the Hanse authors
+#include "server/process/channels.hpp"
+
+#include <set>
+
+#include "fabric/service/backup.hpp"
+#include "fabric/service/diagnose.hpp"
+#include "fabric/service/service.hpp"
+#include "fabric/wire/envelopes.hpp"
+#include "node/folder/open_store.hpp"
+#include "node/folder/promotion.hpp"
+#include "node/folder/recovery/backup.hpp"
+
+namespace hanse::node {
+namespace {
+
+constexpr auto kCopiedWithin = std::chrono::seconds(60);
+
+// In a pair, only the marks in the groups' databases show whether the channels' databases are complete and current.
+Result<void> check_channels_can_be_kept(const NodeConfig& config) {
+  const ChannelFiles files{config.folder};
+  const auto is_kept = [&](const ChannelStore& store) {
+    return fabric::is_channel_id(store.id) && !is_given_up(files.folder_of(store));
+  };
+  if (!config.failover.port || has_pair_marks(config) || std::ranges::none_of(files.stores(), is_kept)) return {};
+  return fail(Code::refused,
+              "the channel databases in {} may be outdated or partly copied; move that directory elsewhere first. If "
+              "this process was the last primary, keep them instead and restore each group with --group",
+              files.data_folder());
+}
+
+}  // namespace
+
+Result<void> promote_node(const NodeConfig& config, bool has_votes) {
+  return promote(config, has_votes, [&] { return has_votes ? Result<void>() : fabric::forget_votes({config.folder}); });
+}
+
+void answer_channels_copy_request(const ChannelFiles& files, const fabric::Service* running, const Log& log) {
+  const auto copy = [&](const std::string& to) {
+    return running ? running->copy_stores(to) : fabric::copy_stores(files, {}, to);
+  };
+  if (const auto answered = answer_copy_request(files.copy_name(), copy); !answered)
+    log.error("cannot copy the channels for a backup: {}", answered.error().text);
+}
+
+std::size_t count_channels(const ChannelFiles& files) {
+  std::set<std::string> ids;
+  for (const ChannelStore& store : files.stores())
+    if (fabric::is_channel_id(store.id)) ids.insert(store.id);
+  return ids.size();
+}
+
+ChannelDiagnosis diagnose_node_channels(const std::string& node_folder, TimeMs now_ms) {
+  return fabric::diagnose_files({node_folder}, now_ms);
+}
+
+Result<BackedUp> back_up_node(const NodeConfig& config, const std::string& to, bool is_running,
+                              const OnProgress& on_progress) {
+  const ChannelFiles files{config.folder};
+  const auto copy_group = [&](const GroupFolder& group) {
+    return is_running ? request_copy(group.data_folder, kCopiedWithin) : copy_closed_store(group);
+  };
+  const auto copy_channels = [&] {
+    return is_running ? request_copy(files.copy_name(), kCopiedWithin)
+                      : fabric::copy_stores(files, {}, copy_folder(files.copy_name()));
+  };
+  Result<BackedUpChannels> channels;
+  const auto back_up_channels = [&](std::string& facts) -> Result<void> {
+    channels = fabric::back_up_channels(config, {to}, copy_channels, facts, on_progress);
+    return channels ? Result<void>() : pass(channels);
+  };
+  const auto groups = TRY(write_backup(config, to, copy_group, back_up_channels, on_progress));
+  return BackedUp{groups, *channels};
+}
+
+Result<BackedUp> restore_node(const std::string& from, const NodeConfig& config, const RestoreOptions& options) {
+  if (options.group.empty()) TRY(check_channels_can_be_kept(config));
+  Result<BackedUpChannels> channels;
+  const RestoreMore restore_channels = [&](ConfigFile& facts) -> Result<void> {
+    channels = fabric::restore_channels({from}, facts, config, options);
+    return channels ? Result<void>() : pass(channels);
+  };
+  const bool has_channels = options.group.empty() && fabric::lacks_any_of({from}, {config.folder});
+  const auto groups = TRY(restore_backup(from, config, options, has_channels ? restore_channels : nullptr));
+  return BackedUp{groups.restored, *channels, groups.kept, groups.missing};
+}
+
+}  // namespace hanse::node

@@ -1,0 +1,227 @@
+// SPDX-License-Identifier: Apache-2.0
+// Copyright the Hanse authors
+#include "server/process/failover.hpp"
+
+#include <random>
+#include <thread>
+
+#include "access/rpc/monitoring.hpp"
+#include "access/site/node_dialer.hpp"
+#include "access/site/service_listener.hpp"
+#include "base/hex.hpp"
+#include "fabric/service/credentials.hpp"
+#include "node/failover/settings_link.hpp"
+#include "node/folder/open_store.hpp"
+#include "node/folder/promotion.hpp"
+#include "node/folder/settings_sync.hpp"
+#include "server/process/channel_replicas.hpp"
+#include "server/process/group_slot.hpp"
+
+namespace hanse::node {
+namespace {
+
+using failover::Pair;
+
+void wait_for(TimeMs limit_ms, const std::function<bool()>& holds) {
+  const auto until = std::chrono::steady_clock::now() + std::chrono::milliseconds(limit_ms);
+  while (!holds() && std::chrono::steady_clock::now() < until)
+    std::this_thread::sleep_for(std::chrono::milliseconds(1));
+}
+
+}  // namespace
+
+struct Failover::Impl {
+  Result<void> open_stores(const MemoryShare& memory);
+  Result<void> add_channels(const kv::StoreMemory& memory);
+  Result<void> open_links();
+  void report_package_error(const Error& error);
+  bool sync_settings(bool is_forced);
+
+  const NodeConfig& config;
+  Runtime& runtime;
+  Registry& metrics;
+  const Log log;
+  failover::Stores stores = {};
+  std::map<std::string, std::string> folders = {};  // of the stores
+  std::string identity = {};
+  std::optional<failover::Attachments> attachments = {};
+  bool is_peer = false;
+  std::optional<PackageReplica> packages = {};
+  std::string package_error = {};
+  bool is_leading = false;  // start_leading() has been called.
+  SettingsSync settings{config, log};
+  failover::SettingsLink settings_link = {};
+  TimeMs settings_synced_ms = 0;
+  std::unique_ptr<failover::EtcdClient> etcd = {};
+  std::unique_ptr<Pair> pair = {};
+  std::unique_ptr<site::ServiceListener> listener = {};
+  std::unique_ptr<site::NodeDialer> dialer = {};
+  rpc::MonitoringPort console = {};
+};
+
+Result<void> Failover::Impl::open_stores(const MemoryShare& memory) {
+  std::set<std::string> groups;
+  for (const GroupFolder& group : config.groups) {
+    if (group.status != GroupStatus::running) continue;
+    const auto host = TRY(read_host_config(config, group, memory));
+    const StorePlace place = place_of(config, group, host.genesis, host.key.public_key, memory.store);
+    auto store = open_store(place, log);
+    if (!store && store.error().code != Code::in_use &&
+        (is_given_up(place.folder) || store.error().code == Code::corrupt))
+      return fail(store.error(),
+                  "{0}. If the other process is the primary, move {1} and {1}.* away instead; this process then copies "
+                  "the primary's database",
+                  store.error().text, place.folder);
+    if (!store) return pass(store);
+    stores[group.id] = std::move(*store);
+    folders[group.id] = place.folder;
+    groups.insert(fmt::format("{} {} {}", group.id, to_hex(place.self), to_hex(config_hash(host.genesis.config))));
+  }
+  if (stores.empty()) return fail(Code::bad_config, "[failover] requires at least one running group");
+  identity = fmt::format("{} {} {}", kv::kFormatVersion, std::to_underlying(config.storage), fmt::join(groups, " "));
+  return {};
+}
+
+// Checks the Fabric keys now, so that a takeover does not fail on them.
+Result<void> Failover::Impl::add_channels(const kv::StoreMemory& memory) {
+  if (fabric::has_settings(config.folder)) {
+    const auto settings = TRY(fabric::load_settings(config.folder));
+    if (settings.peer) TRY(fabric::read_credentials(*settings.peer));
+    if (settings.orderer) TRY(fabric::read_orderer_credentials(settings));
+    is_peer = settings.peer.has_value();
+    identity += fmt::format(" peer={} orderer={}", is_peer, settings.orderer.has_value());
+  }
+  // Even without fabric.ini, existing databases must follow the primary's, or a later takeover could use old votes.
+  attachments = channel_attachments({config.folder}, is_peer, memory, log);
+  return {};
+}
+
+void Failover::Impl::report_package_error(const Error& error) {
+  if (std::exchange(package_error, error.text) != error.text)
+    log.error("cannot replicate chaincode packages; install them again after a failover: {}", error.text);
+}
+
+// A process that is about to take over still loses conflicts, so that it starts with its former primary's settings.
+bool Failover::Impl::sync_settings(bool is_forced) {
+  const TimeMs now_ms = runtime.steady_ms();
+  auto received = settings_link.take_received();
+  if (!received && !is_forced && now_ms - settings_synced_ms < SettingsSync::kSettleMs) return false;
+  settings_synced_ms = now_ms;
+  if (received) settings.receive(std::move(*received));
+  const bool has_changed = settings.update(now_ms, is_leading && pair->role() == Pair::Role::primary, is_forced);
+  settings_link.publish(settings.offer());
+  return has_changed;
+}
+
+Result<void> Failover::Impl::open_links() {
+  const auto link = TRY(site::link_config(config.site.link, site::Role::node, site::Role::node));
+  const auto peer = TRY(net::parse_host_port(config.failover.peer));
+  const auto side = [&](bool is_dialed) {
+    const auto join = [this, is_dialed](const site::Peer& other) {
+      if (is_dialed) dialer->set_ready();
+      return settings_link.join(other.channel, is_dialed, pair->join(other.channel, is_dialed));
+    };
+    return site::LinkSide{{.build = kVersion, .chain_id = config.chain_id}, site::Role::node, link, metrics, log, join};
+  };
+  listener = TRY(site::ServiceListener::start(config.site.listen_host, *config.failover.port, 1, side(false)));
+  dialer = std::make_unique<site::NodeDialer>(peer, 1, side(true));
+  dialer->start();
+  return {};
+}
+
+Failover::Failover(std::unique_ptr<Impl> impl) : impl_(std::move(impl)) {}
+
+Result<std::unique_ptr<Failover>> Failover::start(const NodeConfig& config, const MemoryShare& memory,
+                                                  const kv::StoreMemory& channel_memory, Runtime& runtime,
+                                                  Registry& metrics, const Log& log) {
+  std::unique_ptr<Impl> impl(new Impl{config, runtime, metrics, log.with("failover")});
+  const auto promotion = TRY(read_promotion(config.folder));
+  TRY(impl->open_stores(memory));
+  TRY(impl->add_channels(channel_memory));
+  // A start that fails at this port must not have named itself in etcd.
+  TRY(net::check_port_is_free(config.site.listen_host, *config.failover.port));
+  const std::uint32_t silence_ms = config.site.link.silence_ms;
+  impl->etcd = TRY(open_etcd(config.failover, silence_ms));
+  failover::EtcdClient& etcd = *impl->etcd;
+  impl->sync_settings(true);  // The first offer must be ready before a standby can connect.
+  std::random_device entropy;
+  impl->pair = TRY(Pair::open({.name = config.name,
+                               .identity = impl->identity,
+                               .founds = !config.failover.begins_as_standby,
+                               .promoted_over = promotion,
+                               .silence_ms = silence_ms,
+                               .seed = std::uint64_t{entropy()} << 32 | entropy(),
+                               .attachments = impl->attachments},
+                              impl->stores, std::bind_front(&failover::EtcdClient::exchange, &etcd), runtime, metrics,
+                              impl->log));
+  TRY(impl->open_links());
+  wait_for(TimeMs{2} * silence_ms, [&] { return impl->pair->role() != Pair::Role::starting; });
+  return std::unique_ptr<Failover>(new Failover(std::move(impl)));
+}
+
+Failover::~Failover() {
+  impl_->sync_settings(true);
+  wait_for(impl_->config.site.link.silence_ms, [this] { return !pair().has_unsent_rows(); });
+  impl_->console.close();
+  pair().stop();
+  impl_->listener.reset();
+  impl_->dialer->stop();
+  for (const auto& [group, store] : impl_->stores) store->settle();
+  for (const auto& [name, store] : pair().attached()) store->settle();
+}
+
+Pair& Failover::pair() { return *impl_->pair; }
+
+Result<void> Failover::serve_console(std::function<std::vector<port::Problem>()> other_problems) {
+  return impl_->console.open(impl_->config.rpc, impl_->metrics, [this, other_problems = std::move(other_problems)] {
+    auto found = problems();
+    std::ranges::move(other_problems(), std::back_inserter(found));
+    return found;
+  });
+}
+
+std::vector<port::Problem> Failover::problems() const {
+  auto found = impl_->pair->problems();
+  std::ranges::move(impl_->settings.problems(), std::back_inserter(found));
+  return found;
+}
+
+bool Failover::sync_settings(bool is_forced) { return impl_->sync_settings(is_forced); }
+
+Result<void> Failover::start_leading() {
+  impl_->is_leading = true;
+  impl_->console.close();
+  if (impl_->is_peer) {
+    auto packages = PackageReplica::open({impl_->config.folder}, pair());
+    if (packages) impl_->packages = std::move(*packages);
+    else impl_->report_package_error(packages.error());
+  }
+  return remove_promotion(impl_->config.folder);
+}
+
+void Failover::replicate_packages() {
+  if (!impl_->packages) return;
+  if (const auto updated = impl_->packages->update(); !updated) impl_->report_package_error(updated.error());
+}
+
+// A primary's groups look after their stores themselves. A channel cannot reopen a database that the pair owns.
+bool Failover::must_restart() {
+  for (const auto& [name, store] : pair().attached())
+    if (const auto broken = store->broken(); broken && broken->code == Code::io)
+      if (takes_writes(ChannelFiles{impl_->config.folder}.copy_name())) return true;
+  if (pair().role() >= Pair::Role::primary) return pair().role() == Pair::Role::resigned;
+  return std::ranges::any_of(impl_->stores, [this](const auto& one) {
+    const auto broken = one.second->broken();
+    const std::string& folder = impl_->folders[one.first];
+    return broken && takes_writes(folder) && (broken->code != Code::corrupt || give_up_store(folder, broken->text));
+  });
+}
+
+Result<void> Failover::reload_certificates() {
+  const auto link = TRY(site::link_config(impl_->config.site.link, site::Role::node, site::Role::node));
+  impl_->listener->set_tls(link.tls);
+  impl_->dialer->set_tls(link.tls);
+  return impl_->etcd->reload_certificates();
+}
+
+}  // namespace hanse::node

@@ -1,0 +1,118 @@
+// SPDX-License-Identifier: Apache-2.0
+// Copyright the Hanse authors
+#include "server/process/main_loop.hpp"
+
+#include <chrono>
+#include <csignal>
+
+#include "access/site/service.hpp"
+#include "node/journal/change_journal.hpp"
+#include "server/lock/node_lock.hpp"
+#include "os/sd_notify.hpp"
+#include "node/executors/executor_service.hpp"
+#include "node/folder/folder_access.hpp"
+#include "node/folder/service_config.hpp"
+#include "server/process/node_process.hpp"
+
+namespace hanse::admin {
+namespace {
+
+using site::Role;
+
+constexpr auto kServicePollInterval = std::chrono::milliseconds(500);
+
+// A failed notification is reported and does not stop the node.
+void notify_systemd(std::string_view state, const Notify& notify) {
+  if (const auto told = sd_notify(state); !told) notify(told.error().text);
+}
+
+// Returns true after a stop signal, or false once `poll` returns nothing. Otherwise `poll` returns the next delay.
+Result<bool> serve_until_stopped(const StopSignals& stop, NodeLock& lock, const Notify& notify,
+                                 const std::function<void()>& reload,
+                                 const std::function<std::optional<std::chrono::milliseconds>()>& poll) {
+  TRY(lock.tell_serving());
+  notify_systemd("READY=1", notify);
+  while (const auto pause = poll()) {
+    const auto signal = stop.wait_for(*pause);
+    if (signal == SIGHUP) {
+      reload();
+    } else if (signal) {
+      notify_systemd("STOPPING=1", notify);
+      return true;
+    }
+  }
+  return false;
+}
+
+// Returns false if the node must restart to recover a database.
+Result<bool> run_once(node::NodeConfig& config, const StopSignals& stop, NodeLock& lock, const Notify& notify) {
+  const auto process = TRY(node::NodeProcess::start(config));
+  process->answer_group_request();
+  Result<void> followed;
+  const auto poll = [&] {
+    followed = process->follow_role();
+    if (!followed) return std::optional<std::chrono::milliseconds>();
+    process->answer_group_request();
+    process->answer_copy_requests();
+    return process->must_restart() ? std::nullopt : std::optional(process->poll_interval());
+  };
+  auto ended = serve_until_stopped(stop, lock, notify, [&] { process->reload(); }, poll);
+  config = process->config();
+  return followed ? ended : pass(followed);
+}
+
+// A member of a pair that has already served retries transient errors such as a TiKV outage, because the other member
+// could not take over either.
+bool should_retry(const node::NodeConfig& config, const Error& error) {
+  return config.failover.port && error.code == Code::io;
+}
+bool should_retry(const site::ServiceConfig&, const Error&) { return false; }
+
+Result<bool> run_once(const site::ServiceConfig& config, const StopSignals& stop, NodeLock& lock,
+                      const Notify& notify) {
+  const auto service =
+      TRY(config.role == Role::executor ? node::start_executor_service(config) : site::Service::start(config));
+  const auto reload = [&] {
+    service->reload();
+    if (const auto read = node::load_service_config(config.folder)) service->add_groups(*read);
+    else notify("cannot reload the groups, keeping the current ones: " + read.error().text);
+  };
+  return serve_until_stopped(stop, lock, notify, reload, [] { return std::optional(kServicePollInterval); });
+}
+
+template <class Config>
+Result<void> run_folder(Result<Config> config, const std::string& folder, const auto& check_may_start, const Notify& notify) {
+  if (!config) return std::unexpected(node::explain(config.error(), folder));
+  const StopSignals stop(true);  // before the lock, which invites SIGHUP
+  auto lock = NodeLock::take(config->folder);
+  if (!lock) return std::unexpected(node::explain(lock.error(), folder));
+  allow_open_files();
+  std::signal(SIGPIPE, SIG_IGN);  // a closed connection must not kill the process
+  if (const auto allowed = check_may_start(*config); !allowed)
+    return std::unexpected(node::explain(allowed.error(), folder));
+  for (;;) {
+    const auto ended = run_once(*config, stop, *lock, notify);
+    if (!ended && !(lock->has_served() && should_retry(*config, ended.error())))
+      return std::unexpected(node::explain(ended.error(), folder));
+    if (ended ? *ended : stop.wait_for(kServicePollInterval).value_or(SIGHUP) != SIGHUP) break;
+  }
+  return {};
+}
+
+}  // namespace
+
+Result<void> run_node(const std::string& folder, const StartCheck& check_may_start, const Notify& notify) {
+  // An interrupted command may have replaced a key and not yet its certificate.
+  if (const auto recovered = recover_journaled_files(folder); !recovered) notify("warning: " + recovered.error().text);
+  return run_folder(node::load_node_config(folder), folder, check_may_start, notify);
+}
+
+Result<void> run_service(const std::string& folder, Role role, const Notify& notify) {
+  const auto config = node::load_service_config(folder);
+  if (config ? config->role != role : node::load_node_config(folder).has_value())
+    return fail(Code::bad_config, "{0} is configured for the {1} role, not {2}; start it with `hanse {1} run`", folder,
+                site::name_of(config ? config->role : Role::node), site::name_of(role));
+  return run_folder(config, folder, [](const site::ServiceConfig&) { return Result<void>(); }, notify);
+}
+
+}  // namespace hanse::admin

@@ -1,0 +1,457 @@
+// SPDX-License-Identifier: Apache-2.0
+// Copyright the Hanse authors
+#include "server/process/node_process.hpp"
+
+#include "computing/executor/code_caches.hpp"
+#include "computing/vm/wasm.hpp"
+#include "node/folder/encrypted_node.hpp"
+#include "node/folder/folder_access.hpp"
+#include "node/folder/promotion.hpp"
+#include "server/process/allocator.hpp"
+#include "server/process/ca_pages.hpp"
+#include "server/process/channel_replicas.hpp"
+#include "server/process/channels.hpp"
+#include "server/process/fabric_pages.hpp"
+#include "server/process/node_process_private.hpp"
+
+namespace hanse::node {
+
+Result<void> NodeProcess::Impl::divide_memory(const NodeConfig& config) {
+  const std::size_t count = kept_group_count(config),
+                    total_mb = config.memory_budget_mb.value_or(memory_budget_mb_default(count));
+  if (total_mb < memory_budget_mb_min(count))
+    return fail(Code::bad_config, "memory_budget_mb = {} is too small: {} group(s) need at least {}", total_mb, count,
+                memory_budget_mb_min(count));
+  const std::size_t spare_mb = total_mb - memory_budget_mb_min(count);
+  if (!channels_mb) {
+    const ChannelFiles files{config.folder};
+    channels_mb = files.has_settings() ? std::min(total_mb / 3, spare_mb) : 0;
+    channel_memory = fabric::ChannelMemory::divide(*channels_mb << 20, count_channels(files));
+  }
+  memory = MemoryBudget::divide(total_mb - std::min(*channels_mb, spare_mb), count);
+  log.info("memory budget: {} MiB", total_mb);
+  if (total_mb << 20 > memory_limit_bytes())
+    log.warn("the memory budget exceeds the {} MiB available to this process; lower [limits] memory_budget_mb",
+             memory_limit_bytes() >> 20);
+  constexpr std::size_t kHugePagesMbMin = 1'024;
+  if (total_mb >= kHugePagesMbMin) use_huge_pages();
+  // The arena's, and for each group its execution strand and those for its clients.
+  const std::size_t executing = threads.worker_limits().threads + count * (1 + Threads::client_threads());
+  executor::bound_code_caches(memory.code / 2 / executing);
+  vm::set_wasm_cache_limit(memory.code / 2);
+  metrics.gauge("hanse_memory_budget_bytes", "Memory budget of the whole process.")
+      .set(static_cast<double>(total_mb << 20));
+  return {};
+}
+
+Result<void> NodeProcess::Impl::open_development(const GroupFolder& group) {
+  const auto of_host = TRY(read_host_config(settings, group, memory.of_group));
+  const Log of_group = log.with("group", group.id);
+  auto chain = TRY(DevelopmentChain::open(of_host, settings.name, *development, threads, metrics, of_group));
+  development_groups.emplace_back(
+      port::GroupName{group.id, of_host.key.suite},
+      std::make_unique<Development>(std::move(chain), threads, of_group, development->block_interval_ms));
+  development_index.open({settings.console.index, of_host.key.suite, "", true},
+                         port::local<port::NodePort>(*development_groups.back().second), of_group.with("index"));
+  return {};
+}
+
+Result<GroupSlot*> NodeProcess::Impl::slot_for(const GroupFolder& group) {
+  for (GroupSlot& slot : groups)
+    if (slot.name().id == group.id) return &slot;
+  if (groups.size() == gateway::kClaimCountMax)
+    return fail(Code::bad_config, "more than {} groups; delete removed groups from [groups] and restart the node",
+                gateway::kClaimCountMax);
+  TRY(check_has_folder(group));
+  const auto genesis = TRY(Genesis::load(group.genesis_file));
+  std::unique_lock lock(groups_mutex);
+  GroupSlot& slot = groups.emplace_back(port::GroupName{group.id, genesis.config.suite}, threads, metrics, log);
+  lock.unlock();
+  site_ports->add_group(slot.for_gateway(), slot.for_rpc_services());
+  return &slot;
+}
+
+// Also at the start of the process, before there is a gateway or an RPC server.
+Result<void> NodeProcess::Impl::start_group(const GroupFolder& group) {
+  const auto found = TRY(slot_for(group));
+  GroupSlot& slot = *found;
+  if (slot.runs()) return {};
+  TRY(check_encryption_reaches(settings, group));
+  std::vector<MemoryShare> taken;
+  for (const GroupSlot& other : groups)
+    if (other.runs()) taken.push_back(other.memory());
+  const auto share = memory.share_beside(taken);
+  if (!share)
+    return fail(Code::bad_config,
+                "other groups have used up the memory budget; raise [limits] memory_budget_mb or restart the node to "
+                "redistribute it");
+  auto started = slot.start(settings, group, *share, network_of(group.id), executors ? &*executors : nullptr,
+                            failover ? &failover->pair() : nullptr);
+  if (started && own_gateway) started = own_gateway->add_group(slot.for_gateway());
+  if (!started) {
+    slot.stop();
+    return started;
+  }
+  site_ports->with_gateway_hub([&](site::GatewayHub& hub) { hub.start_group(group.id, slot.for_gateway().node_id); });
+  if (!rpc) return {};
+  rpc->add_group(slot.for_rpc());
+  log.info("group {} has started", group.id);
+  return {};
+}
+
+// The host ends before the gateway hears of it, so that the next hello has no claim for the group.
+void NodeProcess::Impl::stop_group(GroupSlot& group) {
+  const std::string& id = group.name().id;
+  rpc->remove_group(id);
+  group.stop();
+  if (own_gateway) own_gateway->remove_group(id);
+  site_ports->with_gateway_hub([&](site::GatewayHub& hub) { hub.stop_group(id); });
+  metrics.erase("group", id);
+  log.info("group {} has stopped", id);
+}
+
+Result<void> NodeProcess::Impl::follow_folder(GroupsReport& report) {
+  auto read = TRY(load_node_config(settings.folder));
+  if (failover) {
+    const auto runs_alike = [&](const GroupFolder& group) {
+      return runs_group(read, group.id) == runs_group(settings, group.id);
+    };
+    if (std::ranges::all_of(read.groups, runs_alike) && std::ranges::all_of(settings.groups, runs_alike)) return {};
+    return fail(Code::not_supported, "stop both the primary and the standby before changing their groups");
+  }
+  TRY(divide_memory(read));
+  settings.groups = std::move(read.groups);
+  settings.memory_budget_mb = read.memory_budget_mb;
+  settings.rpc.web3_groups = std::move(read.rpc.web3_groups);
+  for (GroupSlot& group : groups)
+    if (group.runs() && !runs_group(settings, group.name().id)) stop_group(group);
+  for (GroupFolder& group : settings.groups) {
+    const auto started = group.status == GroupStatus::running ? start_group(group) : Result<void>();
+    if (started) continue;
+    group.status = GroupStatus::stopped;
+    metrics.erase("group", group.id);
+    report.groups[group.id] = started.error().text;
+    log.error("group {} cannot start: {}", group.id, started.error().text);
+  }
+  add_web3_paths();
+  return {};
+}
+
+gateway::NodeKeys NodeProcess::Impl::node_keys() {
+  gateway::NodeKeys keys;
+  const std::lock_guard lock(groups_mutex);
+  for (GroupSlot& group : groups)
+    if (const auto key = group.key()) keys.emplace(group.name().id, *key);
+  return keys;
+}
+
+void NodeProcess::Impl::add_web3_paths() {
+  for (const GroupSlot& group : groups)
+    if (std::ranges::count(settings.rpc.web3_groups, group.name().id) != 0) rpc->add_web3_path(group.for_rpc());
+}
+
+Network NodeProcess::Impl::network_of(std::string id) {
+  return {[this, id](std::span<const NodeId> to, SharedBytes message) {
+            to_gateway.use([&](gateway::PeerNetwork& open) { open.multicast(id, to, std::move(message)); });
+          },
+          [this, id](SharedBytes message) {
+            to_gateway.use([&](gateway::PeerNetwork& open) { open.broadcast(id, std::move(message)); });
+          },
+          [this, id] {
+            gateway::Outlook outlook;
+            to_gateway.use([&](gateway::PeerNetwork& open) { outlook = open.outlook(id); });
+            auto [read, refused] = certificates.now();
+            return NetworkFacts{std::move(outlook.names), std::move(outlook.two_processes), std::move(read),
+                                std::move(refused),       site_ports->missing_services(),   {},
+                                site_problems()};
+          }};
+}
+
+std::vector<port::Problem> NodeProcess::Impl::site_problems() {
+  std::vector<port::Problem> found;
+  if (executors) found = executors->problems();
+  if (key_service) std::ranges::move(key_service->problems(), std::back_inserter(found));
+  std::ranges::move(access->gate().problems(), std::back_inserter(found));
+  if (failover) std::ranges::move(failover->problems(), std::back_inserter(found));
+  return found;
+}
+
+// Other nodes close a session on which a longer frame comes than they take: a client's message must not be one.
+void NodeProcess::Impl::start_amop(const NodeConfig& config, const Hash& process) {
+  constexpr std::size_t kDataBytesMax = 16u << 20, kBesideData = 64u << 10;
+  amop::Identity self{.chain_id = config.chain_id, .process = process};
+  if (config.site.rpc_port) self.instance = read_be<std::uint64_t>(self.process.bytes.data()) | 1;
+  hello.amop = self;
+  const bool on_disk = config.storage != StorageEngine::memory;
+  amop.emplace(
+      metrics, std::min(kDataBytesMax, config.gateway.frame_bytes_max - kBesideData),
+      [this](const Hash& process, SharedBytes message) {
+        to_gateway.use([&](gateway::PeerNetwork& open) { open.send_to_process(process, std::move(message)); });
+      },
+      std::move(self), on_disk ? config.folder + "/amop" : "");
+}
+
+Result<void> NodeProcess::Impl::start_gateway(const NodeConfig& config, std::shared_ptr<const net::TlsContext> tls) {
+  std::vector<site::RelayedGroup> memberships;
+  for (GroupSlot& group : groups)
+    if (group.runs() || config.site.gateway_port) memberships.push_back(group.for_gateway());
+  const gateway::GatewayConfig p2p = served_gateway(config);
+  const gateway::NodeIdentity self = gateway::identity_of(config.chain_id, [this] { return node_keys(); }, proofs);
+  const gateway::ProcessMessages processes{
+      [this](const Hash& from, Bytes message) { amop->on_message(from, std::move(message)); },
+      [this](const Hash& process, bool connected) { amop->on_peer(process, connected); }};
+  if (config.site.gateway_port) {
+    auto hub = std::make_unique<site::GatewayHub>(p2p, std::move(tls), self, std::move(memberships), processes);
+    site::GatewayHub& for_services = *hub;
+    to_gateway.open(*(gateway = std::move(hub)));
+    return site_ports->listen_for_gateways(hello, for_services);
+  }
+  auto started = TRY(gateway::Gateway::start(p2p, self, {memberships.begin(), memberships.end()}, metrics,
+                                             log.with("gateway"), processes));
+  own_gateway = started.get();
+  to_gateway.open(*(gateway = std::move(started)));
+  return {};
+}
+
+std::vector<gateway::Neighbour> NodeProcess::Impl::neighbours() {
+  std::vector<gateway::Neighbour> all;
+  to_gateway.use([&](gateway::PeerNetwork& open) { all = open.neighbours(); });
+  return all;
+}
+
+Result<void> NodeProcess::Impl::serve_rpc_services(const NodeConfig& config) {
+  site::RpcOffer offer{
+      .amop = &*amop, .neighbours = [this] { return neighbours(); }, .runs_scripts = config.rpc.javascript_tracers};
+  for (GroupSlot& group : groups) offer.groups.push_back(group.for_rpc_services());
+  return site_ports->listen_for_rpc(hello, std::move(offer), access->for_services());
+}
+
+// Those that run. Any thread.
+std::vector<console::Ledger> NodeProcess::Impl::ledgers() {
+  std::vector<console::Ledger> all;
+  all.reserve(development_groups.size());
+  for (const auto& [name, group] : development_groups)
+    all.push_back({{.group_id = name.id,
+                    .suite = name.suite,
+                    .node = port::local<port::NodePort>(*group),
+                    .health = port::local<port::HealthPort>(*group),
+                    .index = port::local<port::IndexPort>(development_index)},
+                   &development_index,
+                   Network().facts});
+  const std::lock_guard lock(groups_mutex);
+  for (GroupSlot& group : groups)
+    if (group.runs()) all.push_back({group.for_rpc(), &group.index(), network_of(group.name().id).facts});
+  return all;
+}
+
+Result<void> NodeProcess::Impl::start_console(const NodeConfig& config) {
+  if (fabric) fabric_methods = fabric::console_methods(*fabric);
+  std::ranges::move(fabric::ca_methods(config.folder), std::back_inserter(fabric_methods));
+  const auto audit_log = [&gate = access->gate()] { return gate.has_policy() ? &gate.audit_log() : nullptr; };
+  console = TRY(
+      console::Console::start({config, [this] { return ledgers(); }, [this] { return neighbours(); }, *amop, metrics,
+                               log.with("console"), fabric_methods, fabric ? fabric->health() : nullptr, audit_log}));
+  return {};
+}
+
+Result<void> NodeProcess::Impl::start_rpc(const NodeConfig& config) {
+  std::vector<rpc::GroupEndpoint> endpoints;
+  port::Caller<port::DevelopmentPort> development;
+  if (!development_groups.empty()) {
+    development = port::local<port::DevelopmentPort>(*development_groups.front().second);
+    endpoints.push_back(ledgers().front().endpoint);
+  }
+  // With those that do not run: the web3 port must not pass to another ledger while its own is stopped.
+  for (const GroupSlot& group : groups) endpoints.push_back(group.for_rpc());
+  rpc = TRY(rpc::Server::start(
+      served_rpc(config), std::move(endpoints), *amop, metrics, log.with("rpc"), std::move(development),
+      [this] { return neighbours(); }, console ? console->pages() : rpc::Pages(), &access->gate()));
+  const auto why_not_ready = [this](const std::string& id) { return fabric->why_not_ready(id); };
+  if (fabric) rpc->add_group({.health = fabric->health(), .why_not_ready = why_not_ready});
+  for (const GroupSlot& group : groups)
+    if (!group.runs()) rpc->remove_group(group.name().id);
+  add_web3_paths();
+  return {};
+}
+
+NodeProcess::NodeProcess(std::unique_ptr<Impl> impl) : impl_(std::move(impl)) {}
+NodeProcess::~NodeProcess() = default;
+
+Result<void> NodeProcess::Impl::open_all(const NodeConfig& config) {
+  if (config.groups.empty()) return fail(Code::bad_config, "a node needs at least one group");
+  TRY(divide_memory(config));
+  TRY(check_encryption(config, log));
+  if (is_encrypted(config)) key_service.emplace(keys_file_in(config.folder));
+  TRY(access.emplace(settings, metrics, log).load());
+  site_ports.emplace(settings, metrics, log);
+  if (!development) certificates.refresh(settings, metrics);
+  if (config.site.executor_port && !development) executors.emplace(config.executors, metrics, log.with("executors"));
+  if (development) return serve(config);
+  if (!config.failover.port) {
+    TRY(leave_pair_if_promoted(config, log));
+    return serve(config);
+  }
+  failover = TRY(Failover::start(settings, memory.of_group, channel_memory.database, threads, metrics, log));
+  if (failover->pair().role() == failover::Pair::Role::primary) return lead();
+  log.info("{} is on standby, running {}", config.name, config.rpc.client_version);
+  return failover->serve_console([this] {
+    auto found = access->gate().problems();
+    if (key_service) std::ranges::move(key_service->problems(), std::back_inserter(found));
+    return found;
+  });
+}
+
+// Lists and certificates may have changed since the settings were read, and a standby does not look at them.
+Result<void> NodeProcess::Impl::lead() {
+  if (failover->sync_settings(true))
+    if (const auto taken = failover->reload_certificates(); !taken)
+      log.error("cannot reload the failover certificates: {}", taken.error().text);
+  if (const auto read = load_node_config(settings.folder)) {
+    settings.gateway = read->gateway;
+    settings.rpc.ca_file = read->rpc.ca_file;
+    settings.rpc.plain = read->rpc.plain;
+    settings.rpc.allowed = read->rpc.allowed;
+  }
+  certificates.refresh(settings, metrics);
+  access->reload();
+  TRY(failover->start_leading());
+  return serve(settings);
+}
+
+Result<void> NodeProcess::Impl::start_channels() {
+  std::optional<fabric::Replication> replication;
+  if (failover) replication = channel_replication(failover->pair());
+  fabric =
+      TRY(fabric::Service::start(settings.folder, channel_memory, replication, threads, metrics, log.with("fabric")));
+  return {};
+}
+
+Result<void> NodeProcess::Impl::serve(const NodeConfig& config) {
+  for (const GroupFolder& group : config.groups) {
+    if (group.status == GroupStatus::running) {
+      TRY(development ? open_development(group) : start_group(group));
+    } else {
+      const auto slot = slot_for(group);
+      log.info("group {} is {}{}", group.id, name_of(group.status), slot ? "" : "; " + slot.error().text);
+    }
+  }
+  // The groups come first: they reject an interrupted restore, and a pair member that has lost its [failover] section.
+  TRY(start_channels());
+  hello.chain_id = config.chain_id;
+  if (development) {  // it is alone
+    start_amop(config, {});
+  } else {
+    const auto tls = TRY(gateway::read_tls(served_gateway(config)));
+    start_amop(config, tls->certificate_hash());
+    TRY(start_gateway(config, tls));
+  }
+  if (config.site.rpc_port && !development) TRY(serve_rpc_services(config));
+  if (executors) TRY(site_ports->listen_for_executors(hello, *executors));
+  if (config.console.enabled) TRY(start_console(config));
+  TRY(start_rpc(config));
+  log.info("{} is serving {} group(s) with {}: web3 {}, native {}, console {}", config.name,
+           std::ranges::count(config.groups, GroupStatus::running, &GroupFolder::status), config.rpc.client_version,
+           rpc->web3_port(), rpc->native_port(), rpc->console_port());
+  if (rpc->wasm_port() != 0) log.info("serving clients of Liquid contracts on port {}", rpc->wasm_port());
+  return {};
+}
+
+Result<std::unique_ptr<NodeProcess>> NodeProcess::start(NodeConfig config, std::optional<DevelopmentPlan> development) {
+  auto impl = std::make_unique<Impl>();
+  impl->development = std::move(development);
+  auto log = TRY(Log::open(config.log));
+  impl->log = log.with("node");
+  impl->settings = std::move(config);
+  if (const auto opened = impl->open_all(impl->settings); !opened) {
+    const Error why = explain(opened.error(), impl->settings.folder);
+    impl->log.error("cannot start: {}", why.text);
+    return std::unexpected(why);
+  }
+  return std::unique_ptr<NodeProcess>(new NodeProcess(std::move(impl)));
+}
+
+void NodeProcess::Impl::reload_lists() {
+  const auto read = load_node_config(settings.folder);
+  const auto taken = read ? gateway->set_lists(read->gateway.allow, read->gateway.deny) : pass(read);
+  if (!taken) return log.error("cannot reload the allow and deny lists: {}", taken.error().text);
+  log.info("reloaded peer lists: {} allowed (0: all), {} denied", read->gateway.allow.size(),
+           read->gateway.deny.size());
+}
+
+void NodeProcess::Impl::reload_certificates() {
+  auto taken = gateway->reload_certificates();
+  if (taken) taken = rpc->reload_certificates();
+  if (taken) taken = site_ports->reload_certificates();
+  if (taken && console) {
+    const auto tls = console->read_tls();
+    if (!tls) taken = pass(tls);
+    else if (*tls) rpc->set_console_tls(*tls);
+  }
+  certificates.set_refusal(taken ? "" : taken.error().text);
+  if (!taken) return log.error("cannot reload certificates: {}", taken.error().text);
+  certificates.refresh(settings, metrics);
+  log.info("reloaded certificates, CAs and revocation lists");
+}
+
+void NodeProcess::reload() {
+  impl_->log.flush();
+  if (impl_->key_service) impl_->key_service->request_check();
+  if (impl_->failover) {
+    impl_->failover->sync_settings(true);
+    if (const auto taken = impl_->failover->reload_certificates(); !taken)
+      impl_->log.error("cannot reload the failover certificates: {}", taken.error().text);
+  }
+  impl_->access->reload();
+  if (impl_->stands_by()) return;
+  impl_->access->apply_tls(*impl_->rpc);
+  impl_->site_ports->set_client_access(impl_->access->for_services());
+  impl_->reload_lists();
+  impl_->reload_certificates();
+  if (impl_->console) impl_->console->reload();
+}
+
+Result<void> NodeProcess::follow_role() {
+  if (impl_->failover) impl_->failover->replicate_packages();
+  if (impl_->failover && impl_->failover->sync_settings(false)) reload();
+  if (!impl_->stands_by() || impl_->failover->pair().role() != failover::Pair::Role::primary) return {};
+  auto served = impl_->lead();
+  if (!served) impl_->log.error("cannot take over: {}", served.error().text);
+  return served;
+}
+
+std::chrono::milliseconds NodeProcess::poll_interval() const {
+  return std::chrono::milliseconds(impl_->stands_by() ? 5 : impl_->failover ? 50 : 500);
+}
+
+bool NodeProcess::must_restart() {
+  bool must = impl_->failover && impl_->failover->must_restart();
+  for (GroupSlot& group : impl_->groups) must |= group.must_restart();
+  return must;
+}
+
+void NodeProcess::answer_copy_requests() {
+  for (GroupSlot& group : impl_->groups) group.answer_copy_request();
+  answer_channels_copy_request({config().folder}, impl_->fabric.get(), impl_->log);
+}
+
+void NodeProcess::answer_group_request() {
+  if (impl_->stands_by()) return;
+  GroupsReport report{.token = requested_token(config().folder)};
+  if (std::exchange(impl_->answered_token, report.token) == report.token) return;
+  if (const auto followed = impl_->follow_folder(report); !followed) report.error = followed.error().text;
+  for (const GroupSlot& group : impl_->groups)
+    if (group.runs()) report.groups.try_emplace(group.name().id);
+  if (const auto written = write_groups_report(config().folder, report); !written)
+    impl_->log.warn("cannot respond to `hanse group`: {}", written.error().text);
+}
+
+const NodeConfig& NodeProcess::config() const { return impl_->settings; }
+
+Result<std::string> NodeProcess::dump_state() { return impl_->development_groups.front().second->dump(); }
+
+std::uint16_t NodeProcess::wasm_port() const { return impl_->rpc->wasm_port(); }
+std::uint16_t NodeProcess::native_port() const { return impl_->rpc->native_port(); }
+std::uint16_t NodeProcess::web3_port() const { return impl_->rpc->web3_port(); }
+std::uint16_t NodeProcess::console_port() const { return impl_->rpc->console_port(); }
+
+}  // namespace hanse::node

@@ -1,0 +1,337 @@
+// SPDX-License-Identifier: Apache-2.0
+// Copyright the Hanse authors
+#include "services/light/proven_chain.hpp"
+
+#include "base/hex.hpp"
+#include "codec/json_writer.hpp"
+#include "codec/tars.hpp"
+#include "services/light/upstream_answer.hpp"
+#include "node/proof/describe_proof.hpp"
+#include "node/proof/proof_file.hpp"
+#include "protocol/ethereum_header.hpp"
+#include "storage/ledger/genesis_block.hpp"
+
+namespace hanse::light {
+namespace {
+
+constexpr std::size_t kHeadersKept = 512, kBodiesKept = 4;
+constexpr std::string_view kBlockSubject = R"({"kind":"block"})", kLatest = R"("latest")";
+
+std::string number_param(BlockNumber number) {
+  return JsonWriter().quantity(static_cast<std::uint64_t>(number)).take();
+}
+std::string hex_param(BytesView bytes) { return JsonWriter().hex(bytes).take(); }
+std::string receipt_subject(const Hash& hash) {
+  return fmt::format(R"({{"kind":"receipt","hash":{}}})", hex_param(hash));
+}
+
+std::unexpected<Error> wrong_subject(std::string_view what) {
+  return fail(Code::bad_encoding, "the proof is for the wrong {}", what);
+}
+
+template <class Fact>
+Result<Fact> fact_of(const Block& block, const proof::Claim& claim) {
+  auto fact = TRY(proof::check_claim(block.config.suite, block, claim));
+  if (!std::holds_alternative<Fact>(fact)) return wrong_subject("kind of claim");
+  return std::get<Fact>(std::move(fact));
+}
+
+Result<proof::ProvenTransaction> receipt_fact_of(const Block& block, const proof::Claim& claim, const Hash& hash) {
+  auto fact = fact_of<proof::ProvenTransaction>(block, claim);
+  if (fact && (fact->transaction.hash != hash || !fact->receipt)) return wrong_subject("transaction");
+  return fact;
+}
+
+// Checked before querying, so that the failure does not demote an upstream.
+Result<void> check_has_tries(const Block& block) {
+  if (block.extra.state_root_scheme == kTrieScheme) return {};
+  return fail(Code::not_supported,
+              "cannot verify the contents of block {}: feature_state_trie was not enabled at that block",
+              block.header.number);
+}
+
+}  // namespace
+
+ProvenChain::ProvenChain(const Genesis& genesis, Upstreams upstreams, bool is_native, Log log)
+    : genesis_text_(genesis.to_text()),
+      is_native_(is_native),
+      log_(std::move(log)),
+      upstreams_(std::move(upstreams)),
+      epochs_(genesis.config) {
+  ledger::GenesisBlock first = ledger::make_genesis_block(genesis);
+  head_ = genesis_block_ =
+      std::make_shared<const Block>(Block{{std::move(first.header), {}, first.hash, {}}, genesis.config});
+  genesis_state_ = std::move(first.diff);
+}
+
+Result<void> ProvenChain::open_epoch_file(const std::string& folder) {
+  file_ =
+      TRY(EpochFile::open(fmt::format("{}/epochs-{}", folder, proof::fingerprint_of(genesis_text_)), epochs_, log_));
+  if (epochs_.last_end()) keep(epochs_.last_end());
+  log_.info("loaded the cache in {} up to epoch {}", folder, epochs_.present());
+  return {};
+}
+
+BlockPtr ProvenChain::head() {
+  const std::lock_guard lock(mutex_);
+  return head_;
+}
+
+Epoch ProvenChain::present_epoch() {
+  const std::lock_guard lock(mutex_);
+  return epochs_.present();
+}
+
+void ProvenChain::keep(const BlockPtr& block) {
+  if (block->header.number > head_->header.number) head_ = block;
+  headers_.emplace(block->header.number, block);
+  if (headers_.size() > kHeadersKept) headers_.erase(headers_.begin());
+}
+
+Request ProvenChain::proof_request(std::string_view subject, std::string_view block, Epoch first_epoch) const {
+  JsonWriter params;
+  params.begin_array();
+  if (is_native_) params.text(first_config().group_id);
+  return {is_native_ ? "getProof" : "hanse_getProof",
+          params.raw(subject).raw(block).quantity(first_epoch).end_array().take()};
+}
+
+Result<proof::Proof> ProvenChain::parse(std::string_view text) const {
+  auto proof = proof::parse_proof(text);
+  if (!proof || proof->genesis == genesis_text_) return proof;
+  return fail(Code::wrong_genesis, "genesis mismatch: {:.400}", genesis_difference(genesis_text_, proof->genesis));
+}
+
+// Each page must certify another epoch, so an upstream cannot make this loop forever.
+Result<proof::Proof> ProvenChain::fetch_proof(Upstream& upstream, std::string_view subject, std::string_view block) {
+  for (;;) {
+    const Epoch known = present_epoch();
+    const auto text = upstream.ask(proof_request(subject, block, known));
+    if (text) return parse(*text);
+    if (text.error().cause != Cause::too_many_epochs) return pass(text);
+    const BlockNumber page_end = text.error().block_number;
+    const auto page = TRY(upstream.ask(proof_request(kBlockSubject, number_param(page_end), known)));
+    const auto page_proof = TRY(parse(page));
+    TRY(certify(page_proof));
+    if (present_epoch() == known) return fail(Code::bad_encoding, "the response contains no new epochs");
+  }
+}
+
+Result<BlockPtr> ProvenChain::certify(const proof::Proof& proof) {
+  const std::lock_guard lock(mutex_);
+  for (const proof::EpochEnd& end : proof.epochs) {
+    if (!TRY(epochs_.follow(end))) continue;
+    keep(epochs_.last_end());
+    if (const auto saved = file_ ? file_->append(end) : Result<void>(); !saved) {
+      log_.error("epoch caching disabled after a write error: {}", saved.error().text);
+      file_.reset();
+    }
+  }
+  const auto known = headers_.find(claimed_number(proof.block));
+  if (known != headers_.end() && known->second->hash == hash_of(first_config().suite, proof.block.header))
+    return known->second;
+  auto block = epochs_.check(proof.block);
+  if (block) keep(*block);
+  return block;
+}
+
+Result<BlockPtr> ProvenChain::fetch_block(Upstream& upstream, std::string_view block) {
+  return certify(TRY(fetch_proof(upstream, kBlockSubject, block)));
+}
+
+Result<BlockPtr> ProvenChain::latest() {
+  const BlockNumber known = head()->header.number;
+  const auto head_of = [&](Upstream& upstream, const rpc::Outcome& outcome) -> Result<BlockPtr> {
+    if (outcome) return certify(TRY(parse(*outcome)));
+    const Error error = error_of(outcome.error());
+    if (error.cause == Cause::chain_at_genesis) return genesis_block_;
+    if (error.cause == Cause::too_many_epochs) return fetch_block(upstream, kLatest);
+    return std::unexpected(error);
+  };
+  TRY(upstreams_.query_all(
+      proof_request(kBlockSubject, kLatest, present_epoch()),
+      [&](Upstream& upstream, const rpc::Outcome& outcome) -> Result<void> {
+        const auto shown = head_of(upstream, outcome);
+        if (!shown)
+          return fail(shown.error().code == Code::not_found ? Code::refused : shown.error().code, "{}",
+                      shown.error().text);
+        if (const BlockNumber number = (*shown)->header.number; number < known)
+          upstream.report({Code::older_data,
+                           fmt::format("its latest block is {}, but block {} is already verified", number, known)});
+        return {};
+      }));
+  return head();
+}
+
+Result<BlockPtr> ProvenChain::block(const port::BlockRef& wanted) {
+  if (const auto* number = std::get_if<BlockNumber>(&wanted)) return block_by_number(*number);
+  if (const auto* hash = std::get_if<Hash>(&wanted)) return block_by_hash(*hash);
+  return latest();
+}
+
+Result<BlockPtr> ProvenChain::block_by_number(BlockNumber number) {
+  if (number == 0) return genesis_block_;
+  if (number > head()->header.number) {
+    auto newest = TRY(latest());
+    if (number > newest->header.number)
+      return fail(Code::not_found, "no upstream has block {}; the latest is {}", number, newest->header.number);
+  }
+  {
+    const std::lock_guard lock(mutex_);
+    if (const auto known = headers_.find(number); known != headers_.end()) return known->second;
+  }
+  return upstreams_.first<BlockPtr>([&](Upstream& upstream) -> Result<BlockPtr> {
+    auto shown = fetch_block(upstream, number_param(number));
+    if (shown && (*shown)->header.number != number) return wrong_subject("block");
+    return shown;
+  });
+}
+
+Result<BlockPtr> ProvenChain::block_by_hash(const Hash& hash) {
+  const auto has_it = [&](const Block& block) {
+    return block.hash == hash || web3_hash_of(block.header, block.hash) == hash;
+  };
+  if (has_it(*genesis_block_)) return genesis_block_;
+  return upstreams_.first<BlockPtr>([&](Upstream& upstream) -> Result<BlockPtr> {
+    auto shown = fetch_block(upstream, hex_param(hash));
+    if (shown && !has_it(**shown)) return wrong_subject("block");
+    return shown;
+  });
+}
+
+// Proofs include a new epoch's configuration only with a later block, which an idle group does not produce. It is
+// therefore read from this block's state (docs/internals/storage.md §1).
+Result<GroupConfig> ProvenChain::config_after(const Block& block) {
+  if (block.header.number == 0 || config_hash(block.config) == block.extra.next_config) return block.config;
+  Bytes key;
+  append_be(key, block.config.epoch + 1);
+  const auto planned = TRY(row(block, "config", key));
+  auto next = tars::decode<GroupConfig>(planned.value_or(Bytes()));
+  if (!next || config_hash(*next) != block.extra.next_config)
+    return fail(Code::not_supported,
+                "cannot verify the configuration after block {}; it may require a newer version of the light client",
+                block.header.number);
+  return next;
+}
+
+Result<AccountProof> ProvenChain::account(const Block& block, const Address& address, std::span<const Hash> slots) {
+  TRY(check_has_tries(block));
+  JsonWriter json;
+  json.begin_object().key("kind").text("account").key("address").hex(address).key("slots").begin_array();
+  for (const Hash& slot : slots) json.hex(slot);
+  const std::string subject = json.end_array().end_object().take();
+  return upstreams_.first<AccountProof>([&](Upstream& upstream) -> Result<AccountProof> {
+    auto proof = TRY(fetch_proof(upstream, subject, number_param(block.header.number)));
+    auto fact = TRY(fact_of<proof::ProvenAccount>(block, proof.claim));
+    if (fact.address != address) return wrong_subject("account");
+    if (!std::ranges::equal(fact.slots, slots, {}, &std::pair<Hash, Hash>::first)) return wrong_subject("slot");
+    return AccountProof{std::get<proof::AccountClaim>(std::move(proof.claim)), std::move(fact)};
+  });
+}
+
+Result<std::optional<Bytes>> ProvenChain::row(const Block& block, std::string_view table, BytesView key) {
+  TRY(check_has_tries(block));
+  JsonWriter json;
+  json.begin_object().key("kind").text("row").key("table").text(table).key("row").hex(key);
+  const std::string subject = json.end_object().take();
+  return upstreams_.first<std::optional<Bytes>>([&](Upstream& upstream) -> Result<std::optional<Bytes>> {
+    const auto proof = TRY(fetch_proof(upstream, subject, number_param(block.header.number)));
+    auto fact = TRY(fact_of<proof::ProvenRow>(block, proof.claim));
+    if (fact.table != table || !equal(fact.row, key)) return wrong_subject("row");
+    return std::move(fact.value);
+  });
+}
+
+Result<Bytes> ProvenChain::code(const Block& block, const Address& address, const Hash& code_hash) {
+  const GroupConfig& config = block.config;
+  JsonWriter params;
+  if (is_native_) params.begin_array().text(config.group_id).text("").hex(address);
+  else params.begin_array().hex(address).raw(number_param(block.header.number));
+  const Request request{is_native_ ? "getCode" : "eth_getCode", params.end_array().take()};
+  return upstreams_.first<Bytes>([&](Upstream& upstream) -> Result<Bytes> {
+    const auto text = upstream.ask(request);
+    auto bytes = text ? read_hex(*text) : pass(text);
+    if (!bytes || hash_of(config.suite, *bytes) == code_hash) return bytes;
+    return fail(Code::bad_encoding, "the code of {} does not match its hash at block {}", to_hex0x(address),
+                block.header.number);
+  });
+}
+
+Result<Body> ProvenChain::fetch_web3_body(Upstream& upstream, const Block& block) {
+  const auto listed =
+      TRY(upstream.ask({"eth_getBlockReceipts", fmt::format("[{}]", number_param(block.header.number))}));
+  auto claimed = TRY(read_receipts(listed));
+  Body body{{}, std::move(claimed.receipts)};
+  const auto asked = upstream.query_many(
+      body.receipts.size(),
+      [&](std::size_t i) {
+        return Request{"eth_getRawTransactionByHash", fmt::format("[{}]", hex_param(claimed.transactions[i]))};
+      },
+      [&](const std::string& text) -> Result<void> {
+        const auto bytes = TRY(read_hex(text));
+        body.transactions.push_back(TRY(decode_either_kind(block.config.suite, bytes)));
+        return {};
+      });
+  if (!asked) return pass(asked);
+  return body;
+}
+
+// The native port has no call for a block's receipts or for a transaction as it was signed, but their proofs hold both.
+Result<Body> ProvenChain::fetch_native_body(Upstream& upstream, const Block& block) {
+  JsonWriter params;
+  params.begin_array().text(block.config.group_id).text("").number(block.header.number).boolean(false).boolean(true);
+  const auto listed = TRY(upstream.ask({"getBlockByNumber", params.end_array().take()}));
+  const auto hashes = TRY(read_transaction_hashes(listed));
+  Body body;
+  const auto asked = upstream.query_many(
+      hashes.size(),
+      [&](std::size_t i) { return proof_request(receipt_subject(hashes[i]), kLatest, block.config.epoch); },
+      [&](const std::string& text) -> Result<void> {
+        const auto proof = TRY(parse(text));
+        auto fact = TRY(receipt_fact_of(block, proof.claim, hashes[body.receipts.size()]));
+        body.transactions.push_back(std::move(fact.transaction));
+        body.receipts.push_back(receipt_of(std::move(*fact.receipt)));
+        return {};
+      });
+  if (!asked) return pass(asked);
+  return body;
+}
+
+Result<std::shared_ptr<const Body>> ProvenChain::body(const Block& block) {
+  if (block.header.number == 0) return std::make_shared<const Body>();
+  TRY(check_has_tries(block));
+  {
+    const std::lock_guard lock(mutex_);
+    for (const auto& [hash, known] : bodies_)
+      if (hash == block.hash) return known;
+  }
+  auto checked = upstreams_.first<Body>([&](Upstream& upstream) -> Result<Body> {
+    auto claimed = is_native_ ? fetch_native_body(upstream, block) : fetch_web3_body(upstream, block);
+    return claimed ? check_body(block, std::move(*claimed)) : pass(claimed);
+  });
+  if (!checked) return fail(Code::unreachable, "{}", checked.error().text);  // never not_found: the block is there
+  const std::lock_guard lock(mutex_);
+  if (bodies_.size() == kBodiesKept) bodies_.pop_front();
+  return bodies_.emplace_back(block.hash, std::make_shared<const Body>(std::move(*checked))).second;
+}
+
+Result<Included> ProvenChain::transaction(const Hash& hash) {
+  using Shown = std::pair<BlockPtr, proof::ProvenTransaction>;
+  auto shown = TRY(upstreams_.first<Shown>([&](Upstream& upstream) -> Result<Shown> {
+    const auto proof = TRY(fetch_proof(upstream, receipt_subject(hash), kLatest));
+    const auto block = TRY(certify(proof));
+    auto fact = TRY(receipt_fact_of(*block, proof.claim, hash));
+    return Shown(block, std::move(fact));
+  }));
+  auto& [block, fact] = shown;
+  if (fact.index == 0) {
+    Body first{{std::move(fact.transaction)}, {receipt_of(std::move(*fact.receipt))}};
+    complete_receipts(*block, first);
+    return Included{block, std::move(first.transactions[0]), std::move(first.receipts[0])};
+  }
+  // Its gas usage and log indexes are derived from the preceding receipts.
+  const auto whole = TRY(body(*block));
+  return Included{block, whole->transactions.at(fact.index), whole->receipts.at(fact.index)};
+}
+
+}  // namespace hanse::light

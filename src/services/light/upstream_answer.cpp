@@ -1,0 +1,114 @@
+// SPDX-License-Identifier: Apache-2.0
+// Copyright the Hanse authors
+#include "services/light/upstream_answer.hpp"
+
+#include <simdjson.h>
+
+#include "base/hex.hpp"
+#include "protocol/ports/released_messages.hpp"
+#include "protocol/status.hpp"
+
+namespace hanse::light {
+namespace {
+
+using Found = simdjson::simdjson_result<simdjson::dom::element>;
+
+// After the first error, every read returns an empty value and finish() fails.
+class AnswerReader {
+ public:
+  explicit AnswerReader(std::string_view json) : root(parser_.parse(json.data(), json.size())) {}
+
+  std::string_view text(const Found& value) {
+    std::string_view out;
+    return require(value.get(out) == simdjson::SUCCESS) ? out : "";
+  }
+  Bytes bytes(const Found& value) {
+    auto out = from_hex(text(value));
+    return require(out.has_value()) ? std::move(*out) : Bytes();
+  }
+  template <class Fixed>
+  Fixed fixed(const Found& value) {
+    const Bytes out = bytes(value);
+    return require(out.size() == Fixed::kSize) ? Fixed::of(out) : Fixed();
+  }
+  std::uint64_t quantity(const Found& value) {
+    const auto out = U256::from_quantity(text(value));
+    return require(out && out->fits_u64()) ? out->limbs[0] : 0;
+  }
+  void each(const Found& value, std::size_t count_max, auto&& take) {
+    simdjson::dom::array list;
+    if (!require(value.get(list) == simdjson::SUCCESS && list.size() <= count_max)) return;
+    for (simdjson::dom::element item : list)
+      if (is_good_) take(Found(simdjson::dom::element(item)));
+  }
+  bool require(bool good) { return is_good_ = is_good_ && good; }
+
+  template <class T>
+  Result<T> finish(T value, std::string_view what) const {
+    if (!is_good_) return fail(Code::bad_encoding, "invalid response: expected {}", what);
+    return value;
+  }
+
+ private:
+  simdjson::dom::parser parser_;
+  bool is_good_ = true;
+
+ public:
+  const Found root;
+};
+
+LogEntry read_log(AnswerReader& reader, const Found& value) {
+  constexpr std::size_t kTopicsMax = 4;
+  LogEntry log{reader.fixed<Address>(value["address"]), {}, reader.bytes(value["data"])};
+  reader.each(value["topics"], kTopicsMax, [&](const Found& one) { log.topics.push_back(reader.fixed<Hash>(one)); });
+  return log;
+}
+
+}  // namespace
+
+Result<rpc::Outcome> read_outcome(std::string_view body) {
+  constexpr std::size_t kMessageBytesMax = 400;
+  AnswerReader reader(body);
+  if (simdjson::dom::element result; reader.root["result"].get(result) == simdjson::SUCCESS)
+    return Result<rpc::Outcome>(std::in_place, simdjson::minify(result));
+  std::int64_t code = 0;
+  reader.require(reader.root["error"]["code"].get(code) == simdjson::SUCCESS && std::in_range<int>(code));
+  const std::string message(reader.text(reader.root["error"]["message"]).substr(0, kMessageBytesMax));
+  return reader.finish(rpc::Outcome(rpc::refuse(static_cast<int>(code), message)), "JSON-RPC");
+}
+
+Error error_of(const rpc::RpcError& refusal) {
+  Error error = released::error_from_rpc(refusal.code, refusal.message);
+  if (released::is_unknown_hash(refusal.message)) error.code = Code::not_found;
+  return error;
+}
+
+Result<Bytes> read_hex(std::string_view result) {
+  AnswerReader reader(result);
+  Bytes bytes = reader.bytes(reader.root);
+  return reader.finish(std::move(bytes), "a hex string");
+}
+
+Result<std::vector<Hash>> read_transaction_hashes(std::string_view block) {
+  AnswerReader reader(block);
+  std::vector<Hash> hashes;
+  reader.each(reader.root["transactions"], kTxCountLimitMax,
+              [&](const Found& one) { hashes.push_back(reader.fixed<Hash>(one)); });
+  return reader.finish(std::move(hashes), "a block with transaction hashes");
+}
+
+Result<ClaimedReceipts> read_receipts(std::string_view result) {
+  AnswerReader reader(result);
+  ClaimedReceipts out;
+  reader.each(reader.root, kTxCountLimitMax, [&](const Found& one) {
+    out.transactions.push_back(reader.fixed<Hash>(one["transactionHash"]));
+    Receipt& receipt = out.receipts.emplace_back();
+    receipt.status =
+        number_of(reader.quantity(one["status"]) == 1 ? TransactionStatus::none : TransactionStatus::unknown);
+    receipt.cumulative_gas_used = reader.quantity(one["cumulativeGasUsed"]);
+    reader.each(one["logs"], result.size(), [&](const Found& log) { receipt.logs.push_back(read_log(reader, log)); });
+  });
+  return reader.finish(std::move(out), "a list of receipts");
+}
+
+}  // namespace hanse::light

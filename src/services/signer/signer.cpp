@@ -1,0 +1,254 @@
+// SPDX-License-Identifier: Apache-2.0
+// Copyright the Hanse authors
+#include "services/signer/signer.hpp"
+
+#include <fcntl.h>
+#include <fmt/chrono.h>
+#include <unistd.h>
+
+#include <atomic>
+#include <mutex>
+#include <set>
+
+#include "net/http/http_server.hpp"
+#include "net/tls/tls.hpp"
+#include "access/rpc/jsonrpc.hpp"
+#include "access/sdk/account.hpp"
+#include "codec/json_writer.hpp"
+#include "keys/device/device_key.hpp"
+#include "os/files.hpp"
+
+namespace hanse::signer {
+namespace {
+
+constexpr int kNotSigned = -32000;
+constexpr std::size_t kDeviceThreads = 16, kAtDevicesMax = 256;  // Further requests get status 503.
+constexpr std::chrono::milliseconds kDeviceCheckInterval{500};
+
+// Any origin is allowed, because the token authenticates the caller.
+const std::vector<net::HttpField> kCrossOrigin{{"Access-Control-Allow-Origin", "*"},
+                                               {"Access-Control-Allow-Headers", "Authorization, Content-Type"}};
+
+// Fees that the caller leaves out are zero. A gasPrice selects a transaction type that has one.
+Transaction read_fields(rpc::Params& params) {
+  rpc::TransactionParam param = params.transaction(0);
+  port::CallContract& call = param.call;
+  if (!call.authorizations.empty())
+    params.refuse("invalid params: authorizationList: the signer does not support EIP-7702 transactions");
+  Transaction tx{.type = 2, .sender = call.from, .to = call.to, .value = call.value, .gas_limit = call.gas_limit};
+  if (param.gas_price) tx.type = call.access_list.empty() ? 0 : 1;
+  tx.max_priority_fee = param.max_tip.value_or(U256());
+  tx.gas_price = std::max(call.gas_price, tx.max_priority_fee);
+  tx.input = std::move(call.input);
+  tx.access_list = std::move(call.access_list);
+  return tx;
+}
+
+Transaction read_web3(rpc::Params& params) {
+  Transaction tx = read_fields(params);
+  const rpc::TransactionParam param = params.transaction(0);
+  tx.chain_id = param.call.chain_id;
+  tx.nonce = param.nonce.value_or(0);
+  if (!param.nonce || !tx.chain_id || tx.gas_limit == 0)
+    params.refuse("nonce, gas and chainId are required because the signer does not query a node");
+  return tx;
+}
+
+Transaction read_native(rpc::Params& params) {
+  Transaction tx = read_fields(params);
+  tx.kind = TransactionKind::native;
+  tx.chain_text = params.text(1, "chain");
+  tx.group_text = params.text(2, "group");
+  tx.block_limit = params.integer(3, "block limit");
+  if (params.has(4)) tx.abi = params.text(4, "abi");
+  return tx;
+}
+
+std::string log_line(const Caller& caller, const std::string& peer, const Transaction& tx,
+                     const Result<Bytes>& signed_bytes, Suite suite) {
+  JsonWriter json;
+  json.begin_object().key("time").text(fmt::format("{:%FT%TZ}", fmt::gmtime(std::time(nullptr))));
+  json.key("caller").text(caller.name).key("peer").text(peer).key("from").hex(tx.sender).key("to");
+  tx.to ? json.hex(*tx.to) : json.null();
+  json.key("value")
+      .text(tx.value.to_decimal())
+      .key("selector")
+      .hex(BytesView(tx.input).first(std::min<std::size_t>(4, tx.input.size())));
+  if (!signed_bytes) json.key("refused").text(signed_bytes.error().text);
+  else if (const auto read = decode_transaction(suite, tx.kind, *signed_bytes)) json.key("hash").hex(read->hash);
+  return json.end_object().take() + "\n";
+}
+
+}  // namespace
+
+Key key_of(const KeyPair& key) {
+  const auto sign =
+      [account = sdk::Account{key, address_of(key.suite, key.public_key)}](const Transaction& tx) -> Result<Bytes> {
+    if (tx.kind == TransactionKind::web3 && account.key.suite == Suite::sm)
+      return fail(Code::not_supported, "SM2 keys require hanse_signTransaction");
+    return signed_with(account.key, [&] {
+      if (tx.kind == TransactionKind::web3) return sign_web3_transaction(account.key, tx);
+      return sdk::sign_native(
+          account, {tx.chain_text, tx.group_text, tx.block_limit, tx.to, tx.value, tx.input, tx.gas_limit, tx.abi});
+    });
+  };
+  return {key.suite, sign, key.device};
+}
+
+struct Signer::Impl {
+  ~Impl() {
+    is_stopping = true;
+    for (std::size_t count = at_devices; count != 0; count = at_devices) at_devices.wait(count);
+    server.reset();
+    io.stop();
+    if (log >= 0) ::close(log);
+  }
+  void handle(net::HttpRequest request, net::HttpReply reply);
+  void serve(const Caller& caller, const net::HttpRequest& request, net::HttpReply reply) const;
+  void serve_on_device_thread(Caller caller, net::HttpRequest request, net::HttpReply reply);
+  void check_devices();
+  std::optional<Caller> caller_of(const net::HttpRequest& request);
+  rpc::Outcome answer(const Caller& caller, const std::string& peer, std::string_view method,
+                      rpc::Params& params) const;
+
+  std::map<Address, Key> keys;
+  std::mutex callers_mutex;
+  std::vector<Caller> callers;
+  int log = -1;
+  std::set<Address> failing_keys;  // Used only on the `io` thread.
+  std::atomic<std::size_t> at_devices = 0;
+  std::atomic<bool> is_stopping = false;
+  net::IoPool io{1};                          // May block on the disk, but never on a device.
+  std::optional<net::IoPool> device_threads;  // for callers who have a key in a device
+  std::unique_ptr<net::HttpServer> server;
+};
+
+std::optional<Caller> Signer::Impl::caller_of(const net::HttpRequest& request) {
+  const std::string_view token = request.bearer_token();
+  if (token.empty()) return std::nullopt;
+  const std::lock_guard lock(callers_mutex);
+  const auto found = std::ranges::find(callers, sha256(as_bytes(token)), &Caller::token_hash);
+  return found == callers.end() ? std::nullopt : std::optional(*found);
+}
+
+rpc::Outcome Signer::Impl::answer(const Caller& caller, const std::string& peer, std::string_view method,
+                                  rpc::Params& params) const {
+  if (method == "eth_accounts") {
+    JsonWriter json;
+    json.begin_array();
+    for (const Address& account : caller.accounts) json.hex(account);
+    return json.end_array().take();
+  }
+  if (method != "eth_signTransaction" && method != "hanse_signTransaction")
+    return rpc::refuse(rpc::kMethodNotFound,
+                       "unknown method; use eth_accounts, eth_signTransaction or hanse_signTransaction");
+  const Transaction tx = method.starts_with("eth") ? read_web3(params) : read_native(params);
+  if (!params.ok()) return params.refusal();
+  const auto allowed = check_rights(caller, tx);
+  const Result<Bytes> signed_bytes = allowed ? keys.at(tx.sender).sign(tx) : pass(allowed);
+  const std::string line =
+      log_line(caller, peer, tx, signed_bytes, allowed ? keys.at(tx.sender).suite : Suite::standard);
+  if (::write(log, line.data(), line.size()) != std::ssize(line) || ::fdatasync(log) != 0)
+    return rpc::refuse(kNotSigned, "signing is unavailable because signed.log cannot be written");
+  if (!signed_bytes) return rpc::refuse(kNotSigned, signed_bytes.error().text);
+  return JsonWriter().hex(*signed_bytes).take();
+}
+
+void Signer::Impl::check_devices() {
+  for (const auto& [address, key] : keys) {
+    const auto trouble = key.device ? key.device->status().trouble : std::nullopt;
+    if (trouble && failing_keys.insert(address).second)
+      fmt::print(stderr, "{}: {}\n", to_hex0x(address), trouble->text);
+    if (!trouble && failing_keys.erase(address) > 0)
+      fmt::print(stderr, "{}: key device recovered\n", to_hex0x(address));
+  }
+  io.at(0).after(kDeviceCheckInterval, [this] { check_devices(); });
+}
+
+void Signer::Impl::handle(net::HttpRequest request, net::HttpReply reply) {
+  if (request.method == "GET" && request.target == "/healthz")
+    return reply({.status = failing_keys.empty() ? 200 : 503,
+                  .body = fmt::format(R"({{"keys":{},"keys_in_trouble":{}}})", keys.size(), failing_keys.size())});
+  if (request.method == "OPTIONS") return reply({.status = 204, .content_type = "", .fields = kCrossOrigin});
+  auto caller = caller_of(request);
+  if (!caller)
+    return reply(
+        {.status = 401,
+         .fields = kCrossOrigin,
+         .body = R"({"jsonrpc":"2.0","id":null,"error":{"code":-32000,"message":"invalid or missing token"}})"});
+  if (std::ranges::none_of(caller->accounts, [this](const Address& one) { return keys.at(one).device != nullptr; }))
+    return serve(*caller, request, std::move(reply));
+  serve_on_device_thread(std::move(*caller), std::move(request), std::move(reply));
+}
+
+void Signer::Impl::serve_on_device_thread(Caller caller, net::HttpRequest request, net::HttpReply reply) {
+  const auto busy = [](net::HttpReply& to) {
+    to({.status = 503,
+        .fields = kCrossOrigin,
+        .body = R"({"jsonrpc":"2.0","id":null,"error":{"code":-32000,"message":"the signer is busy: try again"}})"});
+  };
+  const auto leave = [this] {
+    if (--at_devices == 0) at_devices.notify_all();
+  };
+  if (++at_devices > kAtDevicesMax || is_stopping) {
+    busy(reply);
+    return leave();
+  }
+  device_threads->next().post([this, busy, leave, caller = std::move(caller), request = std::move(request),
+                               reply = std::move(reply)]() mutable {
+    is_stopping ? busy(reply) : serve(caller, request, std::move(reply));
+    reply = nullptr;
+    leave();
+  });
+}
+
+void Signer::Impl::serve(const Caller& caller, const net::HttpRequest& request, net::HttpReply reply) const {
+  const rpc::JsonRpc rpc({}, [&](std::string_view method, rpc::Params& params, rpc::Reply done) {
+    done(answer(caller, request.peer, method, params));
+  });
+  rpc.handle(request.body, [reply = std::move(reply)](std::string body) mutable {
+    reply({.fields = kCrossOrigin, .body = std::move(body)});
+  });
+}
+
+Signer::Signer(std::unique_ptr<Impl> impl) : impl_(std::move(impl)) {}
+Signer::~Signer() = default;
+
+Result<std::unique_ptr<Signer>> Signer::start(SignerConfig config, std::map<Address, Key> keys) {
+  std::unique_ptr<Signer> signer(new Signer(std::make_unique<Impl>()));
+  Impl& impl = *signer->impl_;
+  impl.keys = std::move(keys);
+  TRY(signer->set_callers(std::move(config.callers)));
+  const std::string log_file = config.folder + "/signed.log";
+  impl.log = ::open(log_file.c_str(), O_WRONLY | O_APPEND | O_CREAT | O_CLOEXEC, kSecretMode);
+  if (impl.log < 0) return fail(Code::io, "{}: {}", log_file, std::strerror(errno));
+  net::HttpServerConfig http{
+      .host = config.listen_host, .port = config.port, .refusal_fields = kCrossOrigin, .plain = net::Plain::loopback};
+  http.limits.body_bytes_max = 3 * kTransactionBytesMax;
+  if (!config.cert_file.empty()) http.tls = TRY(net::TlsContext::for_browsers(config.cert_file, config.key_file));
+  for (const auto& [address, key] : impl.keys) {
+    if (!key.device) continue;
+    key.device->watch();
+    if (impl.device_threads) continue;
+    impl.device_threads.emplace(kDeviceThreads);
+    impl.io.at(0).post([&impl] { impl.check_devices(); });
+  }
+  impl.server = TRY(net::HttpServer::start(impl.io, std::move(http), std::bind_front(&Impl::handle, &impl)));
+  return signer;
+}
+
+Result<void> Signer::set_callers(std::vector<Caller> callers) {
+  for (const Caller& caller : callers)
+    for (const Address& account : caller.accounts)
+      if (!impl_->keys.contains(account))
+        return fail(Code::bad_config,
+                    "caller {} uses account {}, whose key is not loaded; add the key to keys/ and restart the signer",
+                    caller.name, to_hex0x(account));
+  const std::lock_guard lock(impl_->callers_mutex);
+  impl_->callers = std::move(callers);
+  return {};
+}
+
+std::uint16_t Signer::port() const { return impl_->server->port(); }
+
+}  // namespace hanse::signer

@@ -1,0 +1,42 @@
+// SPDX-License-Identifier: Apache-2.0
+// Copyright the Hanse authors
+// The signing service: JSON-RPC over HTTP, for callers with a token.
+//   eth_accounts              the caller's accounts
+//   eth_signTransaction       [transaction], with nonce, gas and chainId: the signed bytes
+//   hanse_signTransaction     [transaction, chain, group, block limit, abi]: those of a FISCO BCOS transaction
+// GET /healthz needs no token, and returns 503 while a key's device is failing. Each signature, and each transaction
+// rejected for lack of permission, is durably logged as a JSON line in signed.log before the response is sent.
+#pragma once
+
+#include <functional>
+#include <map>
+#include <memory>
+
+#include "services/signer/signer_config.hpp"
+
+namespace hanse::signer {
+
+// Signs transactions of either kind for one account. It hides whether the private key is in memory or in a device.
+struct Key {
+  Suite suite = Suite::standard;
+  std::function<Result<Bytes>(const Transaction& tx)> sign;
+  std::shared_ptr<DeviceKey> device;  // If set, `sign` shares ownership and blocks on the device.
+};
+Key key_of(const KeyPair& key);
+
+class Signer {
+ public:
+  // Errors: io (the port, the log), bad_config (an account of a caller has no key), those of its certificate.
+  static Result<std::unique_ptr<Signer>> start(SignerConfig config, std::map<Address, Key> keys);
+  ~Signer();
+
+  Result<void> set_callers(std::vector<Caller> callers);  // Thread-safe.
+  std::uint16_t port() const;
+
+ private:
+  struct Impl;
+  explicit Signer(std::unique_ptr<Impl> impl);
+  std::unique_ptr<Impl> impl_;
+};
+
+}  // namespace hanse::signer

@@ -1,0 +1,135 @@
+// SPDX-License-Identifier: Apache-2.0
+// Copyright the Hanse authors
+#include "services/signer/signer_service.hpp"
+
+#include <csignal>
+#include <filesystem>
+
+#include "net/address.hpp"
+#include "base/hex.hpp"
+#include "crypto/tokens.hpp"
+#include "keys/device/device_key.hpp"
+#include "keys/device/pkcs11_pin.hpp"
+#include "client/requests/abi_text.hpp"
+#include "keys/password.hpp"
+#include "server/lock/node_lock.hpp"
+#include "os/sd_notify.hpp"
+#include "services/signer/signer.hpp"
+#include "node/folder/paths.hpp"
+#include "os/files.hpp"
+
+namespace hanse::admin {
+namespace {
+
+using SignerKeys = std::map<Address, signer::Key>;
+
+bool names_device(const std::string& path) { return is_device_reference(read_text_file(path).value_or("")); }
+
+// Returns true if the directory has a password-protected key.
+bool has_secrets(const std::string& folder) {
+  std::error_code failed;
+  for (std::filesystem::directory_iterator one(folder + "/keys", failed), end; one != end; one.increment(failed))
+    if (!names_device(one->path())) return true;
+  return false;
+}
+
+Result<KeyPair> open_signer_key(const std::string& path, const std::string& password) {
+  if (names_device(path)) return load_key_file(path);
+  const auto text = TRY(read_small_file(path));
+  if (!needs_password(text))
+    return fail(Code::bad_key, "{} is not password-protected; import it with `hanse signer add-key --from`", path);
+  auto key = parse_key(text, Suite::standard, password);
+  if (!key) return fail(Code::bad_key, "{}: {}", path, key.error().text);
+  return key;
+}
+
+Result<SignerKeys> open_signer_keys(const std::string& folder, const std::string& password) {
+  add_pin_record_directory(folder);
+  SignerKeys keys;
+  std::error_code failed;
+  for (std::filesystem::directory_iterator one(folder + "/keys", failed), end; one != end; one.increment(failed)) {
+    const auto key = TRY(open_signer_key(one->path(), password));
+    const auto [entry, is_new] = keys.emplace(address_of(key.suite, key.public_key), signer::key_of(key));
+    if (!is_new && (key.device || entry->second.device))
+      return fail(Code::bad_key, "{}/keys has two files for {}; remove the one that should not be used", folder,
+                  to_hex0x(entry->first));
+  }
+  return keys;
+}
+
+Result<std::string> encrypt_signer_key(const SignerOptions& options, const std::string& file, const KeyPair& key) {
+  const auto password = TRY(read_password(options.password_file, !has_secrets(options.folder)));
+  if (password.text.empty()) return fail(Code::bad_key, "the password is empty");
+  if (const auto others = open_signer_keys(options.folder, password.text); !others)
+    return fail(Code::bad_key, "all keys of a signer must use the same password; {}", others.error().text);
+  return format_key(file, key, password.text);
+}
+
+Result<std::vector<Address>> signer_addresses(const std::vector<std::string>& texts) {
+  std::vector<Address> all;
+  all.reserve(texts.size());
+  for (const std::string& text : texts) all.push_back(TRY(parse_address(text)));
+  return all;
+}
+
+}  // namespace
+
+// SM2 keys are kept as PEM, which names their curve; a wallet's keystore does not.
+Result<SignerKeyFile> add_signer_key(const SignerOptions& options) {
+  const Suite suite = options.sm ? Suite::sm : Suite::standard;
+  const auto key =
+      TRY(options.from.empty() ? KeyPair::generate(suite) : find_account(options.accounts, options.from, suite));
+  TRY(key.device ? key.device->probe() : Result<void>());
+  std::error_code failed;
+  std::filesystem::create_directories(options.folder + "/keys", failed);
+  if (failed) return fail(Code::io, "{}: {}", options.folder, failed.message());
+  const std::string address = to_hex0x(address_of(key.suite, key.public_key));
+  const char* const ending = key.device ? "device" : key.suite == Suite::sm ? "pem" : "json";
+  const std::string file = fmt::format("{}/keys/{}.{}", options.folder, address, ending);
+  const auto text = TRY(key.device ? to_pem(key) : encrypt_signer_key(options, file, key));
+  TRY(write_small_file(file, text, kSecretMode));
+  return SignerKeyFile{address, file};
+}
+
+Result<std::string> allow_caller(const SignerOptions& options) {
+  const auto is_plain = [](unsigned char c) { return std::isalnum(c) != 0 || c == '-' || c == '_'; };
+  if (options.caller.empty() || !std::ranges::all_of(options.caller, is_plain))
+    return fail(Code::bad_request, "a caller name must consist of letters, digits, - and _");
+  auto accounts = TRY(signer_addresses(options.signs_as));
+  auto receivers = TRY(signer_addresses(options.receivers));
+  const auto value_max = U256::from_decimal(options.value_max);
+  if (!value_max) return fail(Code::bad_request, "--value-max must be a decimal amount in wei");
+  std::string token = random_token();
+  const std::string file = signer::config_file_of(options.folder);
+  auto text = TRY(node::path_exists(file) ? read_text_file(file) : "[signer]\nlisten_host = 127.0.0.1\nport = 8700\n");
+  if (text.contains("[caller." + options.caller + "]"))
+    return fail(Code::in_use, "{} already has a caller {}; delete its section to replace it", file, options.caller);
+  text += signer::section_of({options.caller, sha256(as_bytes(token)), std::move(accounts), std::move(receivers),
+                              *value_max, options.is_unlimited});
+  TRY(signer::parse_signer_config(text, options.folder));
+  TRY(write_small_file(file, text, kSecretMode));
+  return token;
+}
+
+Result<void> run_signer(const SignerOptions& options, const std::function<void(const RunningSigner&)>& on_ready,
+                        const Notify& notify) {
+  const auto config = TRY(signer::load_signer_config(options.folder));
+  const auto password = TRY(has_secrets(options.folder) ? read_password(options.password_file, false) : Password());
+  auto keys = TRY(open_signer_keys(options.folder, password.text));
+  const std::size_t count = keys.size();
+  std::signal(SIGPIPE, SIG_IGN);
+  const StopSignals stop(true);
+  const auto service = TRY(signer::Signer::start(config, std::move(keys)));
+  const std::string url =
+      (config.cert_file.empty() ? "http://" : "https://") + net::to_text({config.listen_host, service->port()});
+  on_ready({url, count, config.callers.size()});
+  if (const auto sent = sd_notify("READY=1"); !sent) notify(sent.error().text);
+  while (stop.wait() == SIGHUP) {
+    auto read = signer::load_signer_config(options.folder);
+    if (const auto set = read ? service->set_callers(std::move(read->callers)) : pass(read); !set)
+      notify("cannot reload the callers, keeping the current ones: " + set.error().text);
+  }
+  return {};
+}
+
+}  // namespace hanse::admin

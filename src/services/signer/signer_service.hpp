@@ -1,0 +1,44 @@
+// SPDX-License-Identifier: Apache-2.0
+// Copyright the Hanse authors
+// Sets up and runs the signing service of services/signer.
+#pragma once
+
+#include <functional>
+#include <vector>
+
+#include "client/requests/account_store.hpp"
+#include "base/notify.hpp"
+
+namespace hanse::admin {
+
+struct SignerOptions {
+  std::string folder;
+  std::string password_file;  // if empty, the password is read from the terminal
+
+  // These describe a key to add. If `from` is empty, a key is generated.
+  std::string from, accounts = default_account_folder();
+  bool sm = false;
+
+  // These describe a caller and its rights.
+  std::string caller, value_max = "0";
+  std::vector<std::string> signs_as, receivers;
+  bool is_unlimited = false;
+};
+
+struct SignerKeyFile {
+  std::string address, file;
+};
+// Stores a key under the password that all keys of the signer share. A key in a device is stored as a reference.
+Result<SignerKeyFile> add_signer_key(const SignerOptions& options);
+// Adds a caller and returns its token, of which only the hash is stored. Fails with in_use if the name is taken.
+Result<std::string> allow_caller(const SignerOptions& options);
+
+struct RunningSigner {
+  std::string url;
+  std::size_t key_count = 0, caller_count = 0;
+};
+// Serves until SIGINT or SIGTERM. SIGHUP reloads the callers.
+Result<void> run_signer(const SignerOptions& options, const std::function<void(const RunningSigner&)>& on_ready,
+                        const Notify& notify);
+
+}  // namespace hanse::admin
