@@ -9,7 +9,7 @@
 #include <span>
 #include <string>
 
-namespace hanse::admin {
+namespace hanse {
 
 inline constexpr std::size_t kNamedMax = 8;
 
@@ -25,4 +25,4 @@ inline void add_advice(std::string& text, std::string_view line, std::string_vie
   text.append(line).append(advice);
 }
 
-}  // namespace hanse::admin
+}  // namespace hanse

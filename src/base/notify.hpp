@@ -5,9 +5,9 @@
 #include <functional>
 #include <string>
 
-namespace hanse::admin {
+namespace hanse {
 
 // Receives a warning or a progress line that cannot wait for the result. It is called on the caller's thread.
 using Notify = std::function<void(const std::string& line)>;
 
-}  // namespace hanse::admin
+}  // namespace hanse

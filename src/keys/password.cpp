@@ -10,7 +10,7 @@
 #include "base/text_encoding.hpp"
 #include "os/files.hpp"
 
-namespace hanse::admin {
+namespace hanse {
 namespace {
 
 std::string first_line(const std::string& text) { return text.substr(0, text.find_first_of("\r\n")); }
@@ -32,4 +32,4 @@ Result<Password> read_password(const std::string& file, bool is_new) {
   return password;
 }
 
-}  // namespace hanse::admin
+}  // namespace hanse

@@ -6,7 +6,7 @@
 
 #include "base/result.hpp"
 
-namespace hanse::admin {
+namespace hanse {
 
 struct Password {
   std::string text;
@@ -17,4 +17,4 @@ struct Password {
 // Errors: io, bad_encoding, bad_config (no terminal, two that differ).
 Result<Password> read_password(const std::string& file, bool is_new);
 
-}  // namespace hanse::admin
+}  // namespace hanse

@@ -11,7 +11,7 @@
 #include <cstdlib>
 #include <cstring>
 
-namespace hanse::admin {
+namespace hanse {
 
 Result<void> sd_notify(std::string_view state) {
   const char* name = std::getenv("NOTIFY_SOCKET");
@@ -35,4 +35,4 @@ Result<void> sd_notify(std::string_view state) {
   return {};
 }
 
-}  // namespace hanse::admin
+}  // namespace hanse

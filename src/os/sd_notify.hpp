@@ -7,9 +7,9 @@
 
 #include "base/result.hpp"
 
-namespace hanse::admin {
+namespace hanse {
 
 // Sends a state such as "READY=1" or "STOPPING=1". Blocks for at most 1 s. Errors: io, which is harmless to the node.
 Result<void> sd_notify(std::string_view state);
 
-}  // namespace hanse::admin
+}  // namespace hanse

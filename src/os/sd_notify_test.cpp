@@ -11,7 +11,7 @@
 
 #include "base/temporary_folder.hpp"
 
-namespace hanse::admin {
+namespace hanse {
 namespace {
 
 // What systemd is to a service: a socket with a name, '@' for the zero byte of an abstract one.
@@ -66,4 +66,4 @@ TEST(SdNotify, SaysWhyItIsNotHeard) {
 }
 
 }  // namespace
-}  // namespace hanse::admin
+}  // namespace hanse

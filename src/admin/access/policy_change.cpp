@@ -38,7 +38,7 @@ Result<void> check_staged_policies(const PolicyPlan& plan) {
       return fail(Code::in_use, "{} was edited while the command ran; run the command again", path);
     struct stat before{};
     if (::stat(path.c_str(), &before) != 0) continue;
-    const bool is_kept = ::lchown(staged_path(path).c_str(), before.st_uid, before.st_gid) == 0;
+    const bool is_kept = ::lchown(node::staged_path(path).c_str(), before.st_uid, before.st_gid) == 0;
     if (!is_kept && before.st_uid != ::geteuid())
       return fail(Code::io, "cannot preserve the owner of {}: {}; run the command as that user or as root", path,
                   std::strerror(errno));
@@ -124,7 +124,7 @@ void wait_for_policies(const PolicyEnforcers& enforcers, const std::string& fold
 }
 
 // The journal has put the files in place. Its state lists the directories of the changed holders.
-void resume_policy_change(const fs::path& base, const JournalRecord& record, CertificateReport& report) {
+void resume_policy_change(const fs::path& base, const node::JournalRecord& record, CertificateReport& report) {
   report.done.push_back("finished the interrupted command: " + record.operation);
   CertificateReport unused;
   for (const std::string& relative : record.state) {
@@ -159,7 +159,7 @@ Result<PolicyReport> run_policy_change(const PolicyCommand& command, const Polic
   const fs::path base = journal_directory(site_of(command.folder));
   const std::string action = "client " + command.verb;
   const std::string operation = command.client.empty() ? action : action + " " + command.client;
-  auto journal = TRY(ChangeJournal::open(base, "clients"));
+  auto journal = TRY(node::ChangeJournal::open(base, "clients"));
   PolicyPlan plan;
   if (const auto& interrupted = journal.pending()) {
     plan.is_resumed = interrupted->operation == operation;

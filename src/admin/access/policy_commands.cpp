@@ -174,18 +174,18 @@ Result<ClientReport> run_with_new_key(const std::string& verb, const ClientReque
   const auth::KeyEntry& entry = report.entry.emplace(
       auth::hash_of_key(report.key),
       request.never_expires ? auth::kNeverMs : now_ms - now_ms % kSecondMs + request.days * kKeyDayMs);
-  StagePlan staged;
+  node::StagePlan staged;
   auto changed = run_policy_change({request.folder, verb, request.name},
                                    [&](PolicyHolders& holders, PolicyPlan& plan) -> Result<void> {
                                      TRY(planner(entry, holders, plan));
                                      if (request.key_file.empty()) return {};
                                      TRY(check_key_file(request.key_file, verb == "rotate" || plan.is_resumed));
-                                     const FileWrites file{{request.key_file, report.key + '\n', kSecretMode}};
-                                     staged = TRY(plan_staging(file, "/"));
-                                     return stage_files(file);
+                                     const node::FileWrites file{{request.key_file, report.key + '\n', kSecretMode}};
+                                     staged = TRY(node::plan_staging(file, "/"));
+                                     return node::stage_files(file);
                                    });
-  const auto installed = changed ? install_staged(staged, "/") : Result<void>(pass(changed));
-  if (!installed) discard_staged(staged, "/");
+  const auto installed = changed ? node::install_staged(staged, "/") : Result<void>(pass(changed));
+  if (!installed) node::discard_staged(staged, "/");
   report.policy = TRY(std::move(changed));
   if (request.key_file.empty()) return report;
   if (!installed)

@@ -139,7 +139,7 @@ TEST(ClientAdd, ReplacesTheKeyOfAnInterruptedRun) {
   const TestAccessChain chain;
   chain.init();
   chain.add("payments");
-  ChangeJournal::open(chain.at(), "clients").value().commit("client add payments", {"node0", "node1"}).value();
+  node::ChangeJournal::open(chain.at(), "clients").value().commit("client add payments", {"node0", "node1"}).value();
   const ClientReport repeated = chain.add("payments");
   EXPECT_EQ(chain.policy("node1").clients.at("payments").keys, std::vector{*repeated.entry});
   EXPECT_FALSE(chain.has("clients.journal"));

@@ -19,7 +19,7 @@ namespace {
 // A site must not start from half of a change. A failure here holds up no other site.
 void resume_site_commands(const std::string& folder, const Notify& notify) {
   for (const std::string& node : node_folders(folder).value_or(std::vector<std::string>())) {
-    if (const auto recovered = recover_journaled_files(node); !recovered) notify("warning: " + recovered.error().text);
+    if (const auto recovered = node::recover_journaled_files(node); !recovered) notify("warning: " + recovered.error().text);
     const std::string site = site_of(node);
     if (!find_unfinished_command(site)) continue;
     const auto resumed = lock_sites({site}, "chain start DIR", notify);
@@ -28,14 +28,14 @@ void resume_site_commands(const std::string& folder, const Notify& notify) {
 }
 
 NodeReport query_node(const std::string& folder, const std::string& group_id) {
-  NodeReport row{.folder = folder, .config = {}, .pid = running_process(folder)};
+  NodeReport row{.folder = folder, .config = {}, .pid = node::running_process(folder)};
   auto config = node::load_node_config(folder);
   if (!config) {
     row.problem = config.error().text;
     return row;
   }
   row.config = std::move(*config);
-  if (row.pid == kForeignPid) {  // Its ports may belong to a different node in this container.
+  if (row.pid == node::kForeignPid) {  // Its ports may belong to a different node in this container.
     row.problem = "runs in another container; run this command there";
     return row;
   }

@@ -16,7 +16,7 @@ encryption::Cipher cipher_of_chain(const ChainPlan& plan) {
   return plan.encryption->cipher.value_or(has_sm ? encryption::Cipher::sm4 : encryption::Cipher::aes);
 }
 
-Result<void> write_new_keys_file(FolderWriter& writer, const std::string& folder, const encryption::KeyService& service,
+Result<void> write_new_keys_file(node::FolderWriter& writer, const std::string& folder, const encryption::KeyService& service,
                                  encryption::Cipher cipher) {
   const auto keys = TRY(wrap_keys(service, {encryption::Key::generate(cipher)}));
   writer.file(node::keys_file_in(folder), to_text(keys), kSecretMode);
@@ -25,13 +25,13 @@ Result<void> write_new_keys_file(FolderWriter& writer, const std::string& folder
 
 }  // namespace
 
-Result<void> write_keys_files(FolderWriter& writer, const ChainPlan& plan) {
+Result<void> write_keys_files(node::FolderWriter& writer, const ChainPlan& plan) {
   for (std::size_t i = 0; plan.encryption && i < plan.node_count; ++i)
     TRY(write_new_keys_file(writer, node_name(i), plan.encryption->service, cipher_of_chain(plan)));
   return {};
 }
 
-Result<void> write_keys_file_like(FolderWriter& writer, const std::string& node_folder) {
+Result<void> write_keys_file_like(node::FolderWriter& writer, const std::string& node_folder) {
   if (!node::is_encrypted({.folder = node_folder})) return {};
   const auto like = TRY(encryption::load_wrapped_keys(node::keys_file_in(node_folder)));
   return write_new_keys_file(writer, "", like.service, like.cipher);

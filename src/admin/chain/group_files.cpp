@@ -9,13 +9,13 @@
 #include <ranges>
 
 #include "access/gateway/admission.hpp"
+#include "keys/key_file.hpp"
 #include "net/client/credential_settings.hpp"
 #include "base/config_file.hpp"
 #include "keys/device/device_key.hpp"
 #include "admin/chain/organisation.hpp"
 #include "admin/layout/local_access.hpp"
 #include "admin/process/node_client.hpp"
-#include "admin/governance/governance.hpp"
 #include "admin/pki/certificate_files.hpp"
 #include "node/journal/folder_writer.hpp"
 #include "admin/pki/reload.hpp"
@@ -52,13 +52,13 @@ Result<KeyPair> key_of_suite(Suite suite, const fs::path& own_file, const std::v
   return key;
 }
 
-Result<FileWrites> edited_config(const std::string& folder, const ConfigEdits& edits) {
-  if (edits.empty()) return FileWrites();
+Result<node::FileWrites> edited_config(const std::string& folder, const ConfigEdits& edits) {
+  if (edits.empty()) return node::FileWrites();
   std::error_code ignored;
   const std::string file = fs::weakly_canonical(folder + "/config.ini", ignored);
   const auto saved = TRY(read_small_file(file));
   const auto text = TRY(node::edit_config(saved, file, edits));
-  return FileWrites{{file, text, static_cast<unsigned>(fs::status(file, ignored).permissions() & fs::perms::all)}};
+  return node::FileWrites{{file, text, static_cast<unsigned>(fs::status(file, ignored).permissions() & fs::perms::all)}};
 }
 
 Result<void> edit_config_of(const std::string& folder, const ConfigEdits& edits) {
@@ -109,7 +109,7 @@ Result<void> check_accepts_members(const LocalNode& node, const GroupConfig& gro
 
 Result<void> write_group_folder(const LocalNode& node, const std::string& folder, const Genesis& genesis) {
   const auto keys = TRY(founding_keys(node, genesis.config.suite));
-  return write_folder(folder, true, [&](FolderWriter& writer) -> Result<void> {
+  return node::write_folder(folder, true, [&](node::FolderWriter& writer) -> Result<void> {
     writer.file("genesis", genesis.to_text(), kPublicMode);
     writer.file("node.key", to_pem(keys.node), kSecretMode);
     if (!keys.governor_link.empty()) writer.link("governor.pem", keys.governor_link);
@@ -131,7 +131,7 @@ Result<void> await_node(LocalNode& node, const std::string& id, const std::strin
   node::GroupsReport report;
   const bool is_over = poll_until(kNodeFollowsWithin, [&] {
     report = node::read_groups_report(node.folder).value_or(report);
-    return report.token == token || !running_process(node.folder);
+    return report.token == token || !node::running_process(node.folder);
   });
   if (report.token != token)
     return fail(Code::timeout, "{} {}; its files were updated and the change takes effect at its next start", node.name,
@@ -144,7 +144,7 @@ Result<void> await_node(LocalNode& node, const std::string& id, const std::strin
 
 void await_services(const LocalNode& node, const std::string& id, const Notify& notify) {
   for (const site::ServiceConfig& service : services_of(node.config, Role::rpc)) {
-    const auto pid = running_process(service.folder);
+    const auto pid = node::running_process(service.folder);
     if (!pid || std::ranges::count(std::views::keys(service.groups), id) == 0) continue;
     if (::kill(*pid, SIGHUP) != 0) {
       notify(fmt::format("cannot signal {}; send it SIGHUP so that it serves group {}", service.folder, id));
@@ -250,7 +250,7 @@ Result<void> set_group_status(LocalNode& node, const GroupFolder& group, GroupSt
   // The budget covers the group at every moment, and changes only once if the command is repeated.
   if (status != group.status)
     files.insert(is_kept ? files.end() : files.begin(),
-                 FileWrite{status_file(group), fmt::format("{}\n", name_of(status)), kPublicMode});
+                 node::FileWrite{status_file(group), fmt::format("{}\n", name_of(status)), kPublicMode});
   const std::string site = site_of(node.folder);
   const auto journal = TRY(read_site_journal(site));
   TRY(write_site_journal(site, journal, files));
@@ -266,8 +266,8 @@ Result<void> check_follows_folder(const LocalNode& node) {
         "{} belongs to another user, who would be unable to read the new files; run the command with sudo -u '#{}'",
         node.folder, folder.st_uid);
   if (node.config.failover.port) return {};  // check_pairs_stopped() covers it
-  poll_until(kServiceFollowsWithin, [&] { return !running_process(node.folder) || is_serving(node.folder); });
-  if (!running_process(node.folder) || node::read_groups_report(node.folder)) return {};
+  poll_until(kServiceFollowsWithin, [&] { return !node::running_process(node.folder) || node::is_serving(node.folder); });
+  if (!node::running_process(node.folder) || node::read_groups_report(node.folder)) return {};
   return fail(
       Code::not_supported,
       "{} is still starting, or runs a version that cannot change groups while running; upgrade it or stop it first",

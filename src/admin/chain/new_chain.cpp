@@ -39,7 +39,7 @@ Result<GroupFiles> make_group(const ChainPlan& plan, std::size_t index, TimeMs n
   return files;
 }
 
-Result<void> write_identities(FolderWriter& writer, const ChainPlan& plan) {
+Result<void> write_identities(node::FolderWriter& writer, const ChainPlan& plan) {
   const auto validity = x509::Validity::days(plan.certificate_days);
   const auto authority = TRY(write_authority(writer, plan.chain_id + "-ca", validity, plan.certificates));
   for (std::size_t i = 0; i < plan.node_count; ++i) {
@@ -72,7 +72,7 @@ Result<void> split_nodes(const std::string& chain_folder, SitePlan plan) {
   return {};
 }
 
-Result<void> write_all(FolderWriter& writer, const ChainPlan& plan) {
+Result<void> write_all(node::FolderWriter& writer, const ChainPlan& plan) {
   TRY(write_keys_files(writer, plan));
   TRY(write_identities(writer, plan));
   const auto now = std::chrono::system_clock::now().time_since_epoch();
@@ -96,8 +96,8 @@ Result<void> write_all(FolderWriter& writer, const ChainPlan& plan) {
 
 Result<void> write_chain(const ChainPlan& plan, const std::string& folder) {
   TRY(check_plan(plan));
-  return write_folder(folder, plan.storage != node::StorageEngine::memory,
-                      [&](FolderWriter& writer) { return write_all(writer, plan); });
+  return node::write_folder(folder, plan.storage != node::StorageEngine::memory,
+                      [&](node::FolderWriter& writer) { return write_all(writer, plan); });
 }
 
 }  // namespace hanse::admin

@@ -101,7 +101,7 @@ Result<node::NodeConfig> config_for(const Configs& nodes, const node::NodeConfig
   return own;
 }
 
-Result<void> write_group(FolderWriter& writer, const node::GroupFolder& of_node0) {
+Result<void> write_group(node::FolderWriter& writer, const node::GroupFolder& of_node0) {
   const auto genesis = TRY(Genesis::load(of_node0.genesis_file));
   const std::string at = "groups/" + of_node0.id;
   writer.file(at + "/genesis", genesis.to_text(), kPublicMode);
@@ -112,7 +112,7 @@ Result<void> write_group(FolderWriter& writer, const node::GroupFolder& of_node0
   return {};
 }
 
-Result<void> write_all(FolderWriter& writer, const std::string& chain_folder, const Configs& nodes,
+Result<void> write_all(node::FolderWriter& writer, const std::string& chain_folder, const Configs& nodes,
                        const node::NodeConfig& node0, node::NodeConfig own) {
   TRY(write_keys_file_like(writer, node0.folder));
   const auto authority = TRY(load_authority(chain_folder));
@@ -152,7 +152,7 @@ Result<std::string> write_new_node(const std::string& chain_folder, SitePlan pla
   auto own = TRY(config_for(nodes, model, folder));
   own.joining = joining;
   own.rpc.secures_remote_clients = secures_remote_clients.value_or(model.rpc.secures_remote_clients.value_or(true));
-  TRY(write_folder(folder, true, [&](FolderWriter& writer) {
+  TRY(node::write_folder(folder, true, [&](node::FolderWriter& writer) {
     auto air = write_all(writer, chain_folder, nodes, model, own);
     if (!air || writer.error() || !plan.has_services()) return air;
     return make_site(writer.root().string(), plan, PortAllocator::Busy::skip);

@@ -57,7 +57,7 @@ node::NodeConfig config_of(const Organisation& organisation, const ChainPlan& pl
   return config;
 }
 
-Result<void> write_node(FolderWriter& writer, const Organisation& organisation, const node::NodeConfig& config,
+Result<void> write_node(node::FolderWriter& writer, const Organisation& organisation, const node::NodeConfig& config,
                         const NodeRequest& request, const std::vector<GroupKeys>& keys) {
   const std::string& trusted = organisation.authority.certificate;
   TRY(write_node_identity(writer, "", organisation.authority, config.name, trusted,
@@ -79,8 +79,8 @@ RequestedNode paths_of_node(const Organisation& organisation, const std::string&
 
 // The journal's state is the node's name and its signed request. The request file is written last, so that it never
 // names keys that do not exist. Returns nothing if the node's directory was not created.
-Result<std::optional<RequestedNode>> finish_node_request(const Organisation& organisation, ChangeJournal& journal) {
-  const std::vector<std::string> state = journal.pending().value_or(JournalRecord()).state;
+Result<std::optional<RequestedNode>> finish_node_request(const Organisation& organisation, node::ChangeJournal& journal) {
+  const std::vector<std::string> state = journal.pending().value_or(node::JournalRecord()).state;
   if (state.size() != 2) return std::nullopt;
   RequestedNode paths = paths_of_node(organisation, state[0]);
   if (std::error_code ignored; !fs::exists(paths.folder, ignored)) return std::nullopt;
@@ -112,7 +112,7 @@ Result<std::string> own_certificates(std::string_view chain) {
 
 Result<void> write_organisation(const std::string& folder, const std::string& name, const std::vector<Suite>& suites) {
   TRY(check_organisation_name(name));
-  return write_folder(folder, true, [&](FolderWriter& writer) -> Result<void> {
+  return node::write_folder(folder, true, [&](node::FolderWriter& writer) -> Result<void> {
     TRY(write_authority(writer, name + "-ca", x509::Validity::days(kCertificateDays), std::ranges::max(suites)));
     for (const Suite suite : suites) writer.file(governor_file(suite), to_pem(KeyPair::generate(suite)), kSecretMode);
     return {};
@@ -136,9 +136,9 @@ Result<RequestedNode> request_node(const Organisation& organisation, ChainPlan p
     return fail(Code::bad_config, "host \"{}\" must not include a port; use --p2p-port", host);
   if (net::reachable_host(host) != host)
     return fail(Code::bad_config, "other nodes cannot connect to {}; specify the machine's own address", host);
-  auto journal = TRY(ChangeJournal::open(organisation.folder, "node-request"));
+  auto journal = TRY(node::ChangeJournal::open(organisation.folder, "node-request"));
   const std::string operation = "node request --host " + host;
-  const bool is_repeated = journal.pending().value_or(JournalRecord()).operation == operation;
+  const bool is_repeated = journal.pending().value_or(node::JournalRecord()).operation == operation;
   const auto resumed = TRY(finish_node_request(organisation, journal));
   if (const auto& node = resumed; node && is_repeated) return *node;
   const auto index = TRY(next_index(organisation.folder, first_index));
@@ -171,8 +171,8 @@ Result<RequestedNode> request_node(const Organisation& organisation, ChainPlan p
   RequestedNode paths = paths_of_node(organisation, request.node);
   const std::string& folder = paths.folder;
   const node::NodeConfig config = config_of(organisation, plan, folder, index, host);
-  TRY(write_folder(folder, true,
-                   [&](FolderWriter& writer) { return write_node(writer, organisation, config, request, keys); }));
+  TRY(node::write_folder(folder, true,
+                   [&](node::FolderWriter& writer) { return write_node(writer, organisation, config, request, keys); }));
   TRY(finish_node_request(organisation, journal));
   return paths;
 }

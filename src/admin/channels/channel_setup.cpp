@@ -219,7 +219,7 @@ Result<std::vector<std::string>> join_nodes(const LocalNetwork& network, const s
 
 Result<CreatedChannel> create_channel(const LocalNetwork& network, const std::string& folder, const ChannelPlan& plan,
                                       bool joins) {
-  const admin::NewFilesOwner owner(folder);
+  const node::NewFilesOwner owner(folder);
   const std::string staged = fmt::format("{}/{}{}", folder, plan.id, kUnfinishedBlock);
   std::error_code error;
   if (!fs::exists(staged, error)) TRY(stage_genesis(network, plan, joins, staged));

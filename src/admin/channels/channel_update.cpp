@@ -341,7 +341,7 @@ Result<void> wait_for_config(LocalNetwork& network, const LocalNode& peer, const
 }
 
 Result<UpdateOutcome> sign_and_send(LocalNetwork& network, const ChannelPeers& peers, const UpdateOptions& options,
-                                    const admin::Notify& warn) {
+                                    const Notify& warn) {
   const ChannelConfig& config = *peers.config;
   auto update = TRY(update_of(config, options));
   const auto changes = TRY(list_changes(config, update, options));
@@ -399,7 +399,7 @@ std::size_t add_signatures(ConfigUpdateEnvelope& update, const std::vector<Signe
   return have_signed.size();
 }
 
-Result<UpdateOutcome> update_channel(const UpdateOptions& options, const admin::Notify& warn) {
+Result<UpdateOutcome> update_channel(const UpdateOptions& options, const Notify& warn) {
   const auto network = TRY(LocalNetwork::open(options.folder));
   const auto peers = TRY(network->channel_peers(options.channel_id));
   auto outcome = sign_and_send(*network, peers, options, warn);

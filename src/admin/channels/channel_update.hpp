@@ -35,6 +35,6 @@ std::size_t add_signatures(ConfigUpdateEnvelope& update, const std::vector<Signe
 
 // Signs the update as each available administrator. Writes it to `out_file` if that is set. Otherwise sends it and
 // waits until a local peer has committed it. Repeating the channel's latest update succeeds without sending anything.
-Result<UpdateOutcome> update_channel(const UpdateOptions& options, const admin::Notify& warn);
+Result<UpdateOutcome> update_channel(const UpdateOptions& options, const Notify& warn);
 
 }  // namespace hanse::fabric

@@ -28,7 +28,7 @@ Result<void> make_nodes(const NewChannelOptions& options) {
   if (!admin::chain_nodes(options.folder))
     return fail(Code::bad_config, "{} is a single node; specify the chain directory, or create the node's fabric.ini",
                 options.folder);
-  if (std::ranges::any_of(nodes, admin::is_serving))
+  if (std::ranges::any_of(nodes, node::is_serving))
     return fail(Code::in_use, "nodes read fabric.ini only at startup; run `hanse chain stop {}` first", options.folder);
   return write_organisations(options.folder, nodes, options.network);
 }

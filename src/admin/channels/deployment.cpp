@@ -24,7 +24,7 @@ Result<DefinitionArgs> deploy(LocalNetwork& network, ChaincodePlan plan, std::st
 }
 
 // The definition names no package, so the next run changes nothing on the channel.
-Result<void> build_and_define(const ChaincodeProgram& program, const Deployment& options, const admin::Notify& report) {
+Result<void> build_and_define(const ChaincodeProgram& program, const Deployment& options, const Notify& report) {
   const auto network = TRY(LocalNetwork::open(options.folder));
   for (const LocalNode* peer : network->peers())
     if (!peer->settings.is_development)
@@ -62,14 +62,14 @@ Result<DefinitionArgs> deploy_chaincode(const Deployment& options) {
   return deploy(*network, options.plan, std::move(package));
 }
 
-Result<void> run_chaincode(Deployment options, const admin::Notify& report) {
+Result<void> run_chaincode(Deployment options, const Notify& report) {
   const auto type = TRY(type_of_source(options.source));
   const TemporaryFolder output("chaincode");
   const ChaincodeProgram program{type, fs::absolute(options.source), "", output.path(), true};
   options.plan.package_id = options.plan.name + ":development";
   TRY(build_and_define(program, options, report));
   // This must precede all threads. An earlier thread could receive the signal and exit without stopping the chaincode.
-  const admin::StopSignals stop(true);
+  const node::StopSignals stop(true);
   const auto network = TRY(LocalNetwork::open(options.folder));
   const auto peers = TRY(network->channel_peers(options.plan.channel_id));
   std::vector<ChaincodeProcess> processes;

@@ -19,7 +19,7 @@ Result<DefinitionArgs> deploy_chaincode(const Deployment& options);
 // Builds and defines the chaincode in the directory `source`, and runs one process per peer until a stop signal
 // arrives. Fails if a process exits. The calling process must have no other thread, because that could receive the
 // signal.
-Result<void> run_chaincode(Deployment options, const admin::Notify& report);
+Result<void> run_chaincode(Deployment options, const Notify& report);
 
 // Creates the organisations and the default channel of a development chain unless they exist. Call it before the start.
 Result<void> prepare_development(const std::string& home, const NetworkPlan& plan);

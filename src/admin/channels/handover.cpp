@@ -24,7 +24,7 @@ constexpr std::size_t kMemoryBytes = 256U << 20;
 struct StoppedOrderer {
   Settings settings;
   node::ChannelFiles files;
-  std::vector<admin::NodeLock> locks;
+  std::vector<node::NodeLock> locks;
 
   Result<std::shared_ptr<kv::KvStore>> open(const std::string& channel_id) const {
     return open_channel_store(files.folder_of({node::kOrdererRole, channel_id}),

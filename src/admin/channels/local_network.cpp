@@ -92,7 +92,7 @@ Result<Settings> load_active_settings(const std::string& node_folder) {
 
 }  // namespace
 
-bool LocalNode::is_serving() const { return admin::is_serving(settings.files.folder); }
+bool LocalNode::is_serving() const { return node::is_serving(settings.files.folder); }
 
 Result<node::ChannelFiles> LocalNode::primary_files() const {
   if (const auto config = node::load_node_config(folder); !config || !config->failover.port) return settings.files;
@@ -264,7 +264,7 @@ Result<std::string> LocalNetwork::call(const LocalNode& from, const Target& to, 
     fmt::print(stderr, "{}\n", if_slow);
   auto answer = future.get();
   if (answer || answer.error().code != Code::unreachable || !to.address.empty() || is_remote() ||
-      expects_fabric_nodes_ || admin::running_process(settings.files.folder))
+      expects_fabric_nodes_ || node::running_process(settings.files.folder))
     return answer;
   return fail(Code::unreachable, "{}; {} is not running: start it with `hanse chain start {}`", answer.error().text,
               admin::folder_name(from.folder), folder_);

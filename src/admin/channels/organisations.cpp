@@ -20,7 +20,7 @@ namespace {
 
 namespace fs = std::filesystem;
 
-using admin::FolderWriter;
+using node::FolderWriter;
 using Certified = x509::Identity;
 using Pairs = std::vector<std::pair<int, std::string>>;
 
@@ -168,7 +168,7 @@ Result<void> create_organisations(const std::string& chain_folder, std::span<con
                 "ports for {} nodes, spaced {} apart from {}, would exceed 65535; lower --fabric-port",
                 node_folders.size(), kPortsApart, plan.first_port);
   const Suite suite = plan.uses_sm2 ? Suite::sm : Suite::standard;
-  return admin::write_folder(chain_folder + "/organizations", !plan.is_development, [&](FolderWriter& files) {
+  return node::write_folder(chain_folder + "/organizations", !plan.is_development, [&](FolderWriter& files) {
     OrganisationWriter orderers(files, "ordererOrganizations", "example.com", suite);
     orderers.add("users", "Admin@example.com", "admin");
     for (unsigned i = 0; i < node_folders.size(); ++i) {

@@ -111,7 +111,7 @@ Result<const LocalNode*> choose_orderer(const LocalNetwork& network, const PeerC
 
 Result<node::ChannelFiles> stopped_files(const LocalNetwork& network, const LocalNode& node) {
   if (network.is_remote()) return fail(Code::not_supported, "run this command on the node's host");
-  if (admin::running_process(node.settings.files.folder))
+  if (node::running_process(node.settings.files.folder))
     return fail(Code::in_use, "the node is running; stop it first with: hanse chain stop {}", node.folder);
   return node.primary_files();
 }

@@ -48,10 +48,10 @@ Result<std::vector<std::unique_ptr<node::NodeProcess>>> start_nodes(
   return nodes;
 }
 
-Result<std::vector<NodeLock>> lock_nodes(const std::vector<node::NodeConfig>& configs) {
-  std::vector<NodeLock> locks;
+Result<std::vector<node::NodeLock>> lock_nodes(const std::vector<node::NodeConfig>& configs) {
+  std::vector<node::NodeLock> locks;
   locks.reserve(configs.size());
-  for (const node::NodeConfig& config : configs) locks.push_back(TRY(NodeLock::take(config.folder)));
+  for (const node::NodeConfig& config : configs) locks.push_back(TRY(node::NodeLock::take(config.folder)));
   return locks;
 }
 
@@ -65,8 +65,8 @@ bool contains_sm_chain(const std::string& directory) {
   return genesis && genesis->config.suite == Suite::sm;
 }
 
-Result<void> run_dev_chain(const DevOptions& options, const DevHooks& hooks, const StopSignals& stop) {
-  allow_open_files();
+Result<void> run_dev_chain(const DevOptions& options, const DevHooks& hooks, const node::StopSignals& stop) {
+  node::allow_open_files();
   std::signal(SIGPIPE, SIG_IGN);  // a closed connection must not kill the process
   const auto accounts = TRY(accounts_of(options));
   const auto plan = TRY(chain_of(options, accounts));
@@ -88,7 +88,7 @@ Result<void> run_dev_chain(const DevOptions& options, const DevHooks& hooks, con
   }
   auto nodes = TRY(start_nodes(configs, development));
   if (hooks.after_start) TRY(hooks.after_start(home));
-  for (NodeLock& one : locks) TRY(one.tell_serving());
+  for (node::NodeLock& one : locks) TRY(one.tell_serving());
   if (hooks.on_ready) TRY(hooks.on_ready({accounts, configs, home, genesis.config.web3_chain_id}));
   while (!stop.wait_for(nodes.front()->poll_interval())) {
     if (hooks.should_stop && hooks.should_stop()) break;

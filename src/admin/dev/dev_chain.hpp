@@ -31,6 +31,6 @@ struct DevHooks {
 };
 
 // Creates the chain unless its directory has one, serves until `stop` receives a signal, and dumps the state if asked.
-Result<void> run_dev_chain(const DevOptions& options, const DevHooks& hooks, const StopSignals& stop);
+Result<void> run_dev_chain(const DevOptions& options, const DevHooks& hooks, const node::StopSignals& stop);
 
 }  // namespace hanse::admin

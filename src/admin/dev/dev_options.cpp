@@ -66,11 +66,11 @@ Result<std::uint16_t> find_free_ports(const std::vector<unsigned>& offsets) {
   return fail(Code::io, "cannot find {} free ports on 127.0.0.1", offsets.size());
 }
 
-std::string DevOptions::words() const { return mnemonic.value_or(std::string(kTestMnemonic)); }
-std::uint64_t DevOptions::coins() const { return balance.value_or(kTestAccountEther); }
+std::string DevOptions::words() const { return mnemonic.value_or(std::string(client::kTestMnemonic)); }
+std::uint64_t DevOptions::coins() const { return balance.value_or(client::kTestAccountEther); }
 
 Result<std::vector<KeyPair>> accounts_of(const DevOptions& options) {
-  const std::size_t count = options.account_count.value_or(std::size(kTestAccountSecrets));
+  const std::size_t count = options.account_count.value_or(std::size(client::kTestAccountSecrets));
   if (options.mnemonic || !options.is_sm) return keys_of_mnemonic(options.words(), count, options.suite());
   // The accounts test0 to test9 have the same private keys in both suites.
   auto keys = TRY(keys_of_mnemonic(options.words(), count));

@@ -43,7 +43,7 @@ void compare_genesis(const std::vector<node::NodeConfig>& nodes, std::vector<Exa
 // denies access.
 std::optional<bool> has_committee(const node::NodeConfig& config, const std::string& group_id) {
   const auto url = native_url(config);
-  const auto group = url && answers(*url, group_id) ? connect_native(*url, group_id) : fail(Code::unreachable, "");
+  const auto group = url && answers(*url, group_id) ? client::connect_native(*url, group_id) : fail(Code::unreachable, "");
   const Result<bool> governed = group ? is_governed(**group) : pass(group);
   if (!governed && sdk::is_access_error(governed.error())) return std::nullopt;
   return governed.value_or(false);
@@ -93,7 +93,7 @@ Result<std::vector<Examined>> examine_folder(const std::string& folder) {
   std::vector<Patient> patients;
   std::vector<std::string> stopped;
   for (const std::string& one : *folders) {
-    const auto pid = running_process(one);
+    const auto pid = node::running_process(one);
     out.push_back({.name = folder_name(one), .findings = {}, .runs = pid.has_value()});
     if (folders->size() == 1 && role_of_folder(one) != Role::node) break;
     auto config = node::load_node_config(one);

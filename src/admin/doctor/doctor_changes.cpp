@@ -57,9 +57,9 @@ Findings find_interrupted_changes(const std::string& folder) {
   fs::path path = fs::weakly_canonical(fs::absolute(folder, ignored), ignored);
   if (!path.has_filename()) path = path.parent_path();
   for (const fs::path& directory : journal_directories(path)) {
-    const auto records = interrupted_changes(directory);
+    const auto records = node::interrupted_changes(directory);
     if (!records) out.push_back({false, "change", records.error().text, "then run the interrupted command again"});
-    for (const JournalRecord& record : records.value_or(std::vector<JournalRecord>()))
+    for (const node::JournalRecord& record : records.value_or(std::vector<node::JournalRecord>()))
       out.push_back({false, "change",
                      fmt::format("`{}` was interrupted in {} and is incomplete", record.operation, directory.string()),
                      "run it again: " + record.command_line});

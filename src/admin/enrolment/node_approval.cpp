@@ -246,7 +246,7 @@ Result<Approval> approve_nodes(const ApprovalRequest& request) {
   if (!node::path_exists(request.folder + "/ca/ca.crt"))
     return fail(Code::io, "{} is not an organisation directory (see `hanse org new`)", request.folder);
   const auto authority = TRY(Authority::open(request.authority, request.folder));
-  auto journal = TRY(ChangeJournal::open(request.folder, "approval"));
+  auto journal = TRY(node::ChangeJournal::open(request.folder, "approval"));
   ApprovalPlan plan(request, authority);
   auto approval = TRY(plan.plan());
   TRY(journal.commit("node approve", {}, plan.change.files()));

@@ -133,7 +133,7 @@ Result<void> plan_policy_copy(const ConfigureRequest& request, CertificateChange
   const auto names = TRY(policy_files_inside(files.policy(), files.folder));
   for (const std::string& name : names) {
     const std::string target = fmt::format("{}/conf/{}", request.folder, name);
-    if (name.ends_with(".key") || name == "crl.pem" || std::ranges::count(change.files(), target, &FileWrite::path) > 0)
+    if (name.ends_with(".key") || name == "crl.pem" || std::ranges::count(change.files(), target, &node::FileWrite::path) > 0)
       return fail(Code::bad_config, "{} refers to {}, a name reserved for the node's own files; rename that file",
                   files.policy(), name);
     auto text = TRY(read_small_file(fmt::format("{}/{}", files.folder, name)));
@@ -154,7 +154,7 @@ Result<void> plan_approved_files(const ConfigureRequest& request, const NodeAppr
 
 Result<void> check_client_files(const node::NodeConfig& config, const CertificateChange& change) {
   for (const std::string& file : {config.rpc.access_policy_file, config.rpc.web3_cert_file})
-    if (!file.empty() && !node::path_exists(file) && std::ranges::count(change.files(), file, &FileWrite::path) == 0)
+    if (!file.empty() && !node::path_exists(file) && std::ranges::count(change.files(), file, &node::FileWrite::path) == 0)
       return fail(Code::bad_config,
                   "the settings secure the client ports with {}, which does not exist; approve the node, or leave the "
                   "ports unsecured",
@@ -184,7 +184,7 @@ Result<Configured> configure_node(const ConfigureRequest& given) {
   request.approval_folder = absolute_folder(given.approval_folder);
   if (!node::path_exists(request.folder))
     return fail(Code::io, "{} does not exist; create the node's keys with `hanse node enrol`", request.folder);
-  if (running_process(request.folder)) return fail(Code::in_use, "{} is running; stop it first", request.folder);
+  if (node::running_process(request.folder)) return fail(Code::in_use, "{} is running; stop it first", request.folder);
   const auto approval = TRY(load_node_approval(request));
   if (!approval && !can_start_from_own_files(request.folder)) return Configured::not_yet;
 
@@ -203,7 +203,7 @@ Result<Configured> configure_node(const ConfigureRequest& given) {
 }
 
 Result<Configured> configure_node_when_approved(const ConfigureRequest& request) {
-  const StopSignals signals;  // A container's first process ignores signals that it does not wait for.
+  const node::StopSignals signals;  // A container's first process ignores signals that it does not wait for.
   for (;;) {
     auto configured = configure_node(request);
     if (!configured || *configured != Configured::not_yet) return configured;

@@ -77,10 +77,10 @@ Result<void> check_members_upgraded(const net::ServerUrl& url, const std::string
   return {};
 }
 
-Result<std::string> check_execution_rules(GroupClient& group, std::span<const ProposedChange> changes) {
+Result<std::string> check_execution_rules(client::GroupClient& group, std::span<const ProposedChange> changes) {
   const bool mints = std::ranges::count(changes, ProposalType::mint, &ProposedChange::type) > 0;
   if (!mints && std::ranges::none_of(changes, sets_gas_price)) return "";
-  const auto enabled = TRY(ask_setting(group, kExecutionKey));
+  const auto enabled = TRY(client::ask_setting(group, kExecutionKey));
   if (enabled == "1") return "";
   if (mints) return fail(Code::not_supported, "this group cannot mint coins yet. {}", kUpgradeAdvice);
   return fmt::format(

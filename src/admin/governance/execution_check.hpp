@@ -9,7 +9,7 @@ namespace hanse::admin {
 
 // Returns a warning to append to the output if the changes would make governors pay for their votes, or an empty
 // string. Fails if they mint coins in a group that cannot.
-Result<std::string> check_execution_rules(GroupClient& group, std::span<const ProposedChange> changes);
+Result<std::string> check_execution_rules(client::GroupClient& group, std::span<const ProposedChange> changes);
 
 // Nodes report which features they support since execution_v2, so only that feature and later ones can be checked.
 constexpr auto kReportedFeatures = std::span(kFeatures).subspan<std::to_underlying(Feature::execution_v2)>();

@@ -21,9 +21,9 @@ using enum ProposalType;
 // The number of recent proposals that find_open() searches.
 constexpr std::uint64_t kSearchedProposals = 100;
 
-Result<Bytes> ask(GroupClient& group, const Address& contract, std::string_view signature,
+Result<Bytes> ask(client::GroupClient& group, const Address& contract, std::string_view signature,
                   std::initializer_list<abi::Value> arguments) {
-  return group.call({.to = contract, .input = encode_call(group.suite(), signature, arguments)});
+  return group.call({.to = contract, .input = client::encode_call(group.suite(), signature, arguments)});
 }
 
 U256 word(const Address& address) { return U256::from_be(address); }
@@ -34,7 +34,7 @@ Bytes input_of_several(Suite suite, const WantedProposal& wanted) {
   changes.reserve(wanted.changes.size());
   for (const ProposedChange& change : wanted.changes)
     changes.emplace_back(abi::Tail{abi::encode(precompiled::members_of(change))});
-  return encode_call(suite, "createProposal((uint8,address,address,string,string,uint32,uint8,bool)[],uint256)",
+  return client::encode_call(suite, "createProposal((uint8,address,address,string,string,uint32,uint8,bool)[],uint256)",
                      {abi::list(changes), U256(static_cast<std::uint64_t>(wanted.voting_blocks))});
 }
 
@@ -44,27 +44,27 @@ Bytes proposal_input(Suite suite, const WantedProposal& wanted) {
   const U256 blocks(static_cast<std::uint64_t>(wanted.voting_blocks)), weight(change.weight), adds(change.adds);
   switch (change.type) {
     case governor:
-      return encode_call(suite, "createUpdateGovernorProposal(address,uint32,uint256)",
+      return client::encode_call(suite, "createUpdateGovernorProposal(address,uint32,uint256)",
                          {word(change.account), weight, blocks});
     case rates:
-      return encode_call(suite, "createSetRateProposal(uint8,uint8,uint256)", {weight, U256(change.rate), blocks});
+      return client::encode_call(suite, "createSetRateProposal(uint8,uint8,uint256)", {weight, U256(change.rate), blocks});
     case vote_computer:
-      return encode_call(suite, "createUpgradeVoteComputerProposal(address,uint256)", {word(change.account), blocks});
+      return client::encode_call(suite, "createUpgradeVoteComputerProposal(address,uint256)", {word(change.account), blocks});
     case deploy_type:
-      return encode_call(suite, "createSetDeployAuthTypeProposal(uint8,uint256)", {weight, blocks});
+      return client::encode_call(suite, "createSetDeployAuthTypeProposal(uint8,uint256)", {weight, blocks});
     case deploy_right:
-      return encode_call(suite, "createModifyDeployAuthProposal(address,bool,uint256)",
+      return client::encode_call(suite, "createModifyDeployAuthProposal(address,bool,uint256)",
                          {word(change.account), adds, blocks});
     case administrator:
-      return encode_call(suite, "createResetAdminProposal(address,address,uint256)",
+      return client::encode_call(suite, "createResetAdminProposal(address,address,uint256)",
                          {word(change.account), word(change.contract), blocks});
     case node_weight:
-      return encode_call(suite, "createSetConsensusWeightProposal(string,uint32,bool,uint256)",
+      return client::encode_call(suite, "createSetConsensusWeightProposal(string,uint32,bool,uint256)",
                          {std::string_view(change.name), weight, adds, blocks});
     case node_removal:
-      return encode_call(suite, "createRmNodeProposal(string,uint256)", {std::string_view(change.name), blocks});
+      return client::encode_call(suite, "createRmNodeProposal(string,uint256)", {std::string_view(change.name), blocks});
     case setting:
-      return encode_call(suite, "createSetSysConfigProposal(string,string,uint256)",
+      return client::encode_call(suite, "createSetSysConfigProposal(string,string,uint256)",
                          {std::string_view(change.name), std::string_view(change.value), blocks});
     default:
       return input_of_several(suite, wanted);
@@ -78,7 +78,7 @@ bool has_voted(const CommitteeProposal& proposal, const Address& account) {
 }
 
 // The output of a transaction that succeeded.
-Result<Bytes> send(GroupClient& group, const KeyPair& key, Bytes input) {
+Result<Bytes> send(client::GroupClient& group, const KeyPair& key, Bytes input) {
   const auto sent = TRY(group.send(key, {.to = kCommitteeManager, .input = std::move(input)}));
   if (!sent.succeeded) return fail(Code::refused, "{}", sent.message);
   return sent.output;
@@ -130,7 +130,7 @@ class Fields {
 };
 
 // Adds the proposal's further changes, votes and result to `found`.
-Result<void> read_record(GroupClient& group, NumberedProposal& found) {
+Result<void> read_record(client::GroupClient& group, NumberedProposal& found) {
   const auto answer = TRY(ask(group, kProposalManager, "getProposalRecord(uint256)", {U256(found.id)}));
   Fields fields(answer);
   CommitteeProposal& proposal = found.proposal;
@@ -156,7 +156,7 @@ Result<void> read_record(GroupClient& group, NumberedProposal& found) {
   return {};
 }
 
-Result<void> read_details(GroupClient& group, Committee& committee) {
+Result<void> read_details(client::GroupClient& group, Committee& committee) {
   const auto thresholds = TRY(ask(group, kCommittee, "getThresholds()", {}));
   const auto signers = TRY(ask(group, kCommittee, "getSigners()", {}));
   Fields limits(thresholds), behind(signers);
@@ -178,12 +178,12 @@ Result<void> read_details(GroupClient& group, Committee& committee) {
 
 }  // namespace
 
-Result<bool> is_governed(GroupClient& group) {
-  const auto value = TRY(ask_setting(group, "auth_check_status"));
+Result<bool> is_governed(client::GroupClient& group) {
+  const auto value = TRY(client::ask_setting(group, "auth_check_status"));
   return !value.empty() && value != "0";
 }
 
-Result<Committee> ask_committee(GroupClient& group) {
+Result<Committee> ask_committee(client::GroupClient& group) {
   const auto answer = TRY(ask(group, kCommittee, "getCommitteeInfo()", {}));
   Fields fields(answer);
   Committee committee;
@@ -200,18 +200,18 @@ Result<Committee> ask_committee(GroupClient& group) {
   return committee;
 }
 
-Result<std::uint64_t> ask_proposal_count(GroupClient& group) {
+Result<std::uint64_t> ask_proposal_count(client::GroupClient& group) {
   const auto answer = TRY(ask(group, kProposalManager, "_proposalCount()", {}));
   return Fields(answer).number();
 }
 
-Result<std::uint64_t> ask_last_proposal(GroupClient& group, const ProposedChange& about) {
+Result<std::uint64_t> ask_last_proposal(client::GroupClient& group, const ProposedChange& about) {
   const auto answer = TRY(ask(group, kProposalManager, "getIdByTypeAndResourceId(uint8,address)",
                               {U256(static_cast<std::uint64_t>(about.type)), word(resource_of(about))}));
   return Fields(answer).number();
 }
 
-Result<NumberedProposal> ask_proposal(GroupClient& group, const Committee& committee, std::uint64_t id) {
+Result<NumberedProposal> ask_proposal(client::GroupClient& group, const Committee& committee, std::uint64_t id) {
   const auto info = TRY(ask(group, kProposalManager, "getProposalInfo(uint256)", {U256(id)}));
   const auto change = TRY(ask(group, kProposalManager, "getProposalChange(uint256)", {U256(id)}));
   NumberedProposal found{.id = id};
@@ -235,7 +235,7 @@ Result<std::vector<KeyPair>> keys_of(const Signers& signers, const std::string& 
                                      const Committee& committee) {
   std::vector<KeyPair> keys;
   if (!signers.from.empty()) {
-    keys.push_back(TRY(find_account(signers.accounts, signers.from, suite)));
+    keys.push_back(TRY(client::find_account(signers.accounts, signers.from, suite)));
     return keys;
   }
   for (const LocalNode& node : signers.nodes)
@@ -253,20 +253,20 @@ Result<std::vector<KeyPair>> keys_of(const Signers& signers, const std::string& 
               group, governors);
 }
 
-Result<NumberedProposal> vote(GroupClient& group, const Committee& committee, std::span<const KeyPair> keys,
+Result<NumberedProposal> vote(client::GroupClient& group, const Committee& committee, std::span<const KeyPair> keys,
                               const WantedVote& wanted) {
   auto now = ask_proposal(group, committee, wanted.id);
   for (const KeyPair& key : keys) {
     if (!now || now->proposal.status != ProposalStatus::open) return now;
     if (has_voted(now->proposal, account_of(key))) continue;
     TRY(send(group, key,
-             encode_call(group.suite(), "voteProposal(uint256,bool)", {U256(wanted.id), U256(wanted.agrees)})));
+             client::encode_call(group.suite(), "voteProposal(uint256,bool)", {U256(wanted.id), U256(wanted.agrees)})));
     now = ask_proposal(group, committee, wanted.id);
   }
   return now;
 }
 
-Result<std::optional<NumberedProposal>> find_open(GroupClient& group, const Committee& committee,
+Result<std::optional<NumberedProposal>> find_open(client::GroupClient& group, const Committee& committee,
                                                   const std::vector<ProposedChange>& changes) {
   const auto count = TRY(ask_proposal_count(group));
   for (std::uint64_t id = count; id > 0 && id + kSearchedProposals > count; --id) {
@@ -276,7 +276,7 @@ Result<std::optional<NumberedProposal>> find_open(GroupClient& group, const Comm
   return std::nullopt;
 }
 
-Result<NumberedProposal> propose(GroupClient& group, const Committee& committee, std::span<const KeyPair> keys,
+Result<NumberedProposal> propose(client::GroupClient& group, const Committee& committee, std::span<const KeyPair> keys,
                                  const WantedProposal& wanted) {
   const auto open = TRY(find_open(group, committee, wanted.changes));
   if (open) return vote(group, committee, keys, {open->id});
@@ -284,18 +284,18 @@ Result<NumberedProposal> propose(GroupClient& group, const Committee& committee,
   return vote(group, committee, keys.subspan(1), {Fields(output).number()});
 }
 
-Result<void> withdraw(GroupClient& group, const KeyPair& key, std::uint64_t id) {
-  TRY(send(group, key, encode_call(group.suite(), "revokeProposal(uint256)", {U256(id)})));
+Result<void> withdraw(client::GroupClient& group, const KeyPair& key, std::uint64_t id) {
+  TRY(send(group, key, client::encode_call(group.suite(), "revokeProposal(uint256)", {U256(id)})));
   return {};
 }
 
-Result<bool> set_signers(GroupClient& group, std::span<const KeyPair> keys, const Governor& wanted) {
+Result<bool> set_signers(client::GroupClient& group, std::span<const KeyPair> keys, const Governor& wanted) {
   std::vector<abi::Value> accounts;
   accounts.reserve(wanted.signers.size());
   for (const Signer& signer : wanted.signers) accounts.emplace_back(word(signer.account));
   for (const KeyPair& key : keys) {
     const auto output = TRY(send(group, key,
-                                 encode_call(group.suite(), "setSigners(address[],uint32)",
+                                 client::encode_call(group.suite(), "setSigners(address[],uint32)",
                                              {abi::list(accounts), U256(wanted.signers_needed)})));
     if (Fields(output).number() != 0) return true;
   }

@@ -22,11 +22,11 @@ struct NumberedProposal {
   std::vector<precompiled::CommitteeVote> all_votes;  // in their order; none where the committee has rules 0
 };
 
-Result<bool> is_governed(GroupClient& group);
-Result<Committee> ask_committee(GroupClient& group);  // without what only contracts need: since when, requests
-Result<std::uint64_t> ask_proposal_count(GroupClient& group);
-Result<std::uint64_t> ask_last_proposal(GroupClient& group, const ProposedChange& about);  // 0: there was none
-Result<NumberedProposal> ask_proposal(GroupClient& group, const Committee& committee, std::uint64_t id);  // not_found
+Result<bool> is_governed(client::GroupClient& group);
+Result<Committee> ask_committee(client::GroupClient& group);  // without what only contracts need: since when, requests
+Result<std::uint64_t> ask_proposal_count(client::GroupClient& group);
+Result<std::uint64_t> ask_last_proposal(client::GroupClient& group, const ProposedChange& about);  // 0: there was none
+Result<NumberedProposal> ask_proposal(client::GroupClient& group, const Committee& committee, std::uint64_t id);  // not_found
 
 // Selects the signing keys: one named account, or by default the governor keys in the directories of `nodes`.
 struct Signers {
@@ -42,21 +42,21 @@ struct WantedProposal {
   BlockNumber voting_blocks = precompiled::kVotingBlocks;
 };
 // Looks among the latest proposals for an open one with exactly these changes.
-Result<std::optional<NumberedProposal>> find_open(GroupClient& group, const Committee& committee,
+Result<std::optional<NumberedProposal>> find_open(client::GroupClient& group, const Committee& committee,
                                                   const std::vector<ProposedChange>& changes);
 // The first key proposes, or votes for an open proposal of the same changes; the others vote until it is decided.
-Result<NumberedProposal> propose(GroupClient& group, const Committee& committee, std::span<const KeyPair> keys,
+Result<NumberedProposal> propose(client::GroupClient& group, const Committee& committee, std::span<const KeyPair> keys,
                                  const WantedProposal& wanted);
 struct WantedVote {
   std::uint64_t id = 0;
   bool agrees = true;
 };
 // Votes on the proposal, skipping keys that have already voted.
-Result<NumberedProposal> vote(GroupClient& group, const Committee& committee, std::span<const KeyPair> keys,
+Result<NumberedProposal> vote(client::GroupClient& group, const Committee& committee, std::span<const KeyPair> keys,
                               const WantedVote& wanted);
-Result<void> withdraw(GroupClient& group, const KeyPair& key, std::uint64_t id);
+Result<void> withdraw(client::GroupClient& group, const KeyPair& key, std::uint64_t id);
 // Requests new signers for the governor of these keys. Returns false if more of its signers must request the same.
-Result<bool> set_signers(GroupClient& group, std::span<const KeyPair> keys, const Governor& wanted);
+Result<bool> set_signers(client::GroupClient& group, std::span<const KeyPair> keys, const Governor& wanted);
 
 // "tx_count_limit = 2000", "make node 04ab12cd… an observer".
 std::string words_of(const ProposedChange& change);

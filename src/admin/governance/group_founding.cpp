@@ -168,7 +168,7 @@ Result<std::unique_ptr<FoundingCommittee>> founding_committee(const FoundingRequ
 // Proposes the genesis or votes for it. Returns nothing if there is no proposal and `proposes` is false.
 Result<std::optional<NumberedProposal>> agree_on(const FoundingRequest& request, const FoundingCommittee& asked,
                                                  const Genesis& genesis, bool proposes) {
-  GroupClient& client = *asked.group.client;
+  client::GroupClient& client = *asked.group.client;
   auto found = find_founding(client, asked.committee, genesis);
   if (!found) return found;
   const NumberedProposal last = found->value_or(NumberedProposal{.proposal = {.status = ProposalStatus::unknown}});
@@ -312,7 +312,7 @@ Result<FoundedGroup> join_once_decided(FoundingRequest request, FoundedGroup fir
   const auto nodes = TRY(load_nodes(request.folder));
   const auto asked = TRY(founding_committee(request, nodes.front()));
   if (!asked) return first;
-  GroupClient& client = *asked->group.client;
+  client::GroupClient& client = *asked->group.client;
   auto proposal = TRY(find_founding(client, asked->committee, genesis));
   if (!proposal) return first;
   if (proposal->proposal.status == ProposalStatus::open) on_wait();

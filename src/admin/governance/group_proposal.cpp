@@ -50,7 +50,7 @@ std::optional<std::string> founding_words(const ProposedChange& change) {
   return std::nullopt;
 }
 
-Result<std::optional<NumberedProposal>> find_founding(GroupClient& group, const Committee& committee,
+Result<std::optional<NumberedProposal>> find_founding(client::GroupClient& group, const Committee& committee,
                                                       const Genesis& genesis) {
   const std::vector<ProposedChange> changes = founding_changes(genesis);
   const auto id = TRY(ask_last_proposal(group, changes.front()));

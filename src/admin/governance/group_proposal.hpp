@@ -16,7 +16,7 @@ std::optional<std::string> founding_words(const ProposedChange& change);  // non
 
 // Returns the latest proposal for this genesis, whatever its status, or nothing if the id is free. Errors: refused (a
 // proposal for another genesis has the id).
-Result<std::optional<NumberedProposal>> find_founding(GroupClient& group, const Committee& committee,
+Result<std::optional<NumberedProposal>> find_founding(client::GroupClient& group, const Committee& committee,
                                                       const Genesis& genesis);
 
 }  // namespace hanse::admin

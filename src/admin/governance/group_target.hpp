@@ -14,7 +14,7 @@ namespace hanse::admin {
 struct GroupTarget {
   std::string folder, id;
   std::vector<std::string> nodes;  // empty: all of the folder
-  std::string from, accounts = default_account_folder();
+  std::string from, accounts = client::default_account_folder();
   bool force = false;
   std::string verb;
 

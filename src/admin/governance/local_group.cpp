@@ -26,7 +26,7 @@ Result<LocalGroup> find_local_group(const std::string& folder, const std::string
     return fail(Code::unreachable, "no running node in {} has a native RPC port or an RPC service{}", folder,
                 id.empty() ? "" : " for group " + id);
   LocalGroup group{.id = id.empty() ? running->config.groups.front().id : id, .chain_id = running->config.chain_id};
-  group.client = TRY(connect_native(*url, group.id));
+  group.client = TRY(client::connect_native(*url, group.id));
   group.members = TRY(ask_members(*url, group.id));
   group.head = TRY(ask_status(*url, group.id)).block_number;
   group.nodes = std::move(nodes);
@@ -40,7 +40,7 @@ Result<std::vector<KeyPair>> keys_of_sealers(const LocalGroup& group) {
     const node::GroupFolder* part = group.part_of(node);
     const auto url = native_url(node.config);
     if (part == nullptr || !is_node_running(node) || !url) continue;
-    const auto client = TRY(connect_native(*url, group.id));
+    const auto client = TRY(client::connect_native(*url, group.id));
     if (const auto count = ask_act_count(*client); !count)
       return fail(count.error(), "{}: {}; upgrade all nodes of the group first", node.folder, count.error().text);
     const auto key = TRY(load_key_file(part->key_file));

@@ -13,7 +13,7 @@ namespace hanse::admin {
 struct LocalGroup {
   std::vector<LocalNode> nodes;
   std::string id, chain_id;
-  std::unique_ptr<GroupClient> client;  // of a node that runs
+  std::unique_ptr<client::GroupClient> client;  // of a node that runs
   GroupMembers members;
   BlockNumber head = 0;
   net::ServerUrl url;  // that `client` is connected to

@@ -15,20 +15,20 @@ namespace {
 
 Bytes input_for(Suite suite, const MemberOrder& order) {
   const std::string id = to_hex(order.node);
-  if (order.step == Step::seal) return encode_call(suite, "addSealer(string,uint256)", {id, U256(order.weight)});
-  return encode_call(suite, order.step == Step::observe ? "addObserver(string)" : "remove(string)", {id});
+  if (order.step == Step::seal) return client::encode_call(suite, "addSealer(string,uint256)", {id, U256(order.weight)});
+  return client::encode_call(suite, order.step == Step::observe ? "addObserver(string)" : "remove(string)", {id});
 }
 
-Result<void> change_openly(GroupClient& group, const MemberOrder& order, const Signers& signers) {
+Result<void> change_openly(client::GroupClient& group, const MemberOrder& order, const Signers& signers) {
   const auto key = TRY(signers.from.empty() ? KeyPair::generate(group.suite())
-                                            : find_account(signers.accounts, signers.from, group.suite()));
+                                            : client::find_account(signers.accounts, signers.from, group.suite()));
   const auto sent = group.send(key, {.to = built_in(0x1003), .input = input_for(group.suite(), order)});
   if (!sent && sent.error().code == Code::insufficient_funds && signers.from.empty())
     return fail(Code::insufficient_funds, "group {} charges for gas; specify a funded account with --from",
                 order.group);
   if (!sent) return pass(sent);
   if (!sent->succeeded) return fail(Code::refused, "group {}: {}", order.group, sent->message);
-  if (const auto why = refusal_in(sent->output)) return fail(Code::refused, "group {}: {}", order.group, *why);
+  if (const auto why = client::refusal_in(sent->output)) return fail(Code::refused, "group {}: {}", order.group, *why);
   return {};
 }
 
@@ -50,7 +50,7 @@ Result<bool> is_in_effect(const MemberOrder& order) {
 }  // namespace
 
 Result<std::optional<OpenProposal>> change_member(const MemberOrder& order, const Signers& signers) {
-  const auto group = TRY(connect_native(order.url, order.group));
+  const auto group = TRY(client::connect_native(order.url, order.group));
   if (!TRY(is_governed(*group))) {
     TRY(change_openly(*group, order, signers));
     return std::nullopt;

@@ -144,14 +144,14 @@ Result<MembershipResult> apply_step(const MembershipRequest& options, const std:
 }
 
 // Returns the directory of the node that an interrupted `node add` created, or nothing.
-std::optional<std::string> half_added_node(const MembershipRequest& options, const ChangeJournal& journal) {
-  const std::vector<std::string> state = journal.pending().value_or(JournalRecord()).state;
+std::optional<std::string> half_added_node(const MembershipRequest& options, const node::ChangeJournal& journal) {
+  const std::vector<std::string> state = journal.pending().value_or(node::JournalRecord()).state;
   for (const std::string& folder : chain_nodes(options.folder).value_or(std::vector<std::string>()))
     if (state == std::vector{folder_name(folder)}) return folder;
   return std::nullopt;
 }
 
-Result<std::string> create_node(const MembershipRequest& options, ChangeJournal& journal) {
+Result<std::string> create_node(const MembershipRequest& options, node::ChangeJournal& journal) {
   const auto next = TRY(next_node_folder(options.folder));
   TRY(journal.commit("node add", {folder_name(next)}));
   const auto joining = options.by_snapshot ? node::Joining::snapshot : node::Joining::replay;
@@ -177,7 +177,7 @@ Result<MembershipResult> admit_node(const MembershipRequest& options, const std:
 
 // A node that a group has admitted keeps its keys, and the command can be resumed.
 void discard_unless_admitted(const MembershipRequest& options, const std::vector<LocalNode>& nodes,
-                             const LocalNode& added, ChangeJournal& journal) {
+                             const LocalNode& added, node::ChangeJournal& journal) {
   for (const GroupSeat& seat : seats_of(options, nodes, {added.name, added, {}}).value_or(std::vector<GroupSeat>()))
     if (std::ranges::count(seat.members.observers, seat.id) > 0) return;
   std::error_code ignored;
@@ -197,7 +197,7 @@ void note_secured_ports(const rpc::RpcConfig& model, const LocalNode& added, con
 }
 
 // The node is added to its groups before it starts, so that its peers accept it immediately.
-Result<MembershipResult> add_or_resume_node(const MembershipRequest& options, ChangeJournal& journal,
+Result<MembershipResult> add_or_resume_node(const MembershipRequest& options, node::ChangeJournal& journal,
                                             const Notify& notify) {
   auto nodes = TRY(load_nodes(options.folder));
   const auto resumed = half_added_node(options, journal);
@@ -265,7 +265,7 @@ Result<MembershipResult> change_membership(const MembershipRequest& options, Ste
 }
 
 Result<MembershipResult> add_chain_node(const MembershipRequest& options, const Notify& notify) {
-  auto journal = TRY(ChangeJournal::open(options.folder, "node-add"));
+  auto journal = TRY(node::ChangeJournal::open(options.folder, "node-add"));
   auto result = add_or_resume_node(options, journal, notify);
   if (result) journal.finish();
   return result;

@@ -17,7 +17,7 @@ struct MembershipRequest {
   std::string node;   // the name or index of a local node, or the id of a remote one
   std::string group;  // if empty, all groups that concern the node
   std::string from;   // the signer; if empty, the governor keys in the directory
-  std::string accounts = default_account_folder();
+  std::string accounts = client::default_account_folder();
   Weight weight = 1;
   bool force = false;  // skips the quorum checks, and promotes a node that has not caught up
 

@@ -30,7 +30,7 @@ Result<void> read_number(const std::string& text, Number& number) {
 }
 
 Result<void> read_account(const std::string& text, Address& account) {
-  account = TRY(parse_address(text));
+  account = TRY(client::parse_address(text));
   return {};
 }
 

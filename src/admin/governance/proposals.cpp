@@ -32,7 +32,7 @@ struct MemberForecast {
 
 Result<MemberForecast> forecast_members(const GovernedGroup& group, const std::vector<ProposedChange>& changes) {
   const auto members = TRY(ask_members(group.url, group.id));
-  const auto setting = TRY(ask_setting(*group.client, kSeatsKey));
+  const auto setting = TRY(client::ask_setting(*group.client, kSeatsKey));
   std::size_t seats = Rotation().seats;
   std::from_chars(setting.data(), setting.data() + setting.size(), seats);
   return MemberForecast{members, members_after(members, seats, changes)};
@@ -56,13 +56,13 @@ Result<std::string> effect_of(const GovernedGroup& group, const std::vector<Prop
   std::string text;
   for (const ProposedChange& change : changes) {
     if (change.type != ProposalType::setting) continue;
-    const auto before = TRY(ask_setting(*group.client, change.name));
+    const auto before = TRY(client::ask_setting(*group.client, change.name));
     text += fmt::format("  {}: {} → {}\n", change.name, before.empty() ? "not set" : before, change.value);
   }
   return text + TRY(effect_on_members(group, changes));
 }
 
-std::int64_t query_block_time_ms(GroupClient& group, BlockNumber number) {
+std::int64_t query_block_time_ms(client::GroupClient& group, BlockNumber number) {
   const auto block = group.block(std::to_string(number));
   const auto json = block ? nlohmann::json::parse(*block, nullptr, false) : nlohmann::json();
   return json.is_object() ? json.value("timestamp", std::int64_t{0}) : 0;
@@ -127,7 +127,7 @@ Result<GovernedGroup> connect_to_group(const ProposalRequest& request) {
   }
   GovernedGroup group{.url = net::with_environment(request.rpc),
                       .id = request.group.empty() ? "group0" : request.group};
-  group.client = TRY(connect_native(group.url, group.id));
+  group.client = TRY(client::connect_native(group.url, group.id));
   return group;
 }
 
@@ -216,7 +216,7 @@ Result<ProposalList> proposal_list(const ProposalRequest& request) {
 Result<bool> proposal_signers(const ProposalRequest& request) {
   const GovernedGroup group = TRY(find_governed_group(request));
   Governor wanted{.signers_needed = request.needed};
-  for (const std::string& text : request.values) wanted.signers.push_back({TRY(parse_address(text))});
+  for (const std::string& text : request.values) wanted.signers.push_back({TRY(client::parse_address(text))});
   auto keys = TRY(signing_keys(group, request));
   const auto governor_of_key = [&](const KeyPair& key) {
     return governor_for(group.committee, address_of(key.suite, key.public_key));

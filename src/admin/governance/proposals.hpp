@@ -14,7 +14,7 @@ namespace hanse::admin {
 struct GovernedGroup {
   net::ServerUrl url;  // of a node's native port
   std::string id;
-  std::unique_ptr<GroupClient> client;
+  std::unique_ptr<client::GroupClient> client;
   Committee committee;
   std::vector<LocalNode> nodes;
 };
@@ -32,7 +32,7 @@ struct ProposalReport {
 
 struct ProposalRequest {
   std::string folder, group, from;
-  std::string accounts = default_account_folder();
+  std::string accounts = client::default_account_folder();
   std::string what;
   std::vector<std::string> values;
   std::uint64_t id = 0;

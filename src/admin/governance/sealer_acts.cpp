@@ -109,8 +109,8 @@ std::string weights_text(const Standing& standing) {
 // Any account can send an act. Where gas has a price, the account of a sealer's node key does so for free.
 Result<KeyPair> act_sender(const ActRequest& request, const LocalGroup& group) {
   const Suite suite = group.client->suite();
-  if (!request.from.empty()) return find_account(request.accounts, request.from, suite);
-  const auto price = TRY(ask_setting(*group.client, "tx_gas_price"));
+  if (!request.from.empty()) return client::find_account(request.accounts, request.from, suite);
+  const auto price = TRY(client::ask_setting(*group.client, "tx_gas_price"));
   if (U256::from_quantity(price).value_or(U256()).is_zero()) return KeyPair::generate(suite);
   const auto keys = TRY(keys_of_sealers(group));
   if (keys.empty()) return fail(Code::bad_request, "the group charges for gas; specify a funded account with --from");
@@ -226,7 +226,7 @@ Result<CommitteeState> query_committee_state(const ActRequest& request) {
   if (state.is_governed) state.committee = TRY(ask_committee(*group.client));
   for (const NodeId& node : group.members.observers) {
     const std::string key = std::string(precompiled::kSuspended) + to_hex(node);
-    const std::string value = TRY(ask_setting(*group.client, key));
+    const std::string value = TRY(client::ask_setting(*group.client, key));
     if (const auto suspension = precompiled::read_suspension({key, value}))
       state.suspended_until.emplace_back(node, suspension->last_block);
   }

@@ -14,7 +14,7 @@ namespace hanse::admin {
 
 struct ActRequest {
   std::string folder, group, node, file, from;
-  std::string accounts = default_account_folder();
+  std::string accounts = client::default_account_folder();
   std::vector<std::string> governors, files;
   BlockNumber blocks = 10'000;  // of a suspension
   BlockNumber wait = 10'000;    // for signatures

@@ -19,7 +19,7 @@ Bytes input_of(Suite suite, std::string_view signature, const SignedAct& act) {
   signatures.reserve(act.signatures.size());
   for (const auto& [node, bytes] : act.signatures) signatures.emplace_back(as_text(bytes));
   const std::string text = act.act.to_text();
-  return encode_call(suite, signature, {std::string_view(text), abi::list(signatures)});
+  return client::encode_call(suite, signature, {std::string_view(text), abi::list(signatures)});
 }
 
 }  // namespace
@@ -62,15 +62,15 @@ Result<SignedAct> load_signed_acts(const std::vector<std::string>& paths) {
   return all;
 }
 
-Result<std::uint64_t> ask_act_count(GroupClient& group) {
+Result<std::uint64_t> ask_act_count(client::GroupClient& group) {
   const auto answer = group.call({.to = kContractAuth, .input = precompiled::selector(group.suite(), "actCount()")});
   if (answer) return U256::from_be(*answer).limbs[0];
   if (answer.error().code != Code::execution_reverted) return pass(answer);
   return fail(Code::not_supported, "the node's version does not support sealer-signed decisions");
 }
 
-Result<PastAct> ask_act(GroupClient& group, std::uint64_t number) {
-  Bytes input = encode_call(group.suite(), "getAct(uint256)", {U256(number)});
+Result<PastAct> ask_act(client::GroupClient& group, std::uint64_t number) {
+  Bytes input = client::encode_call(group.suite(), "getAct(uint256)", {U256(number)});
   const auto answer = TRY(group.call({.to = kContractAuth, .input = std::move(input)}));
   abi::Reader reader(answer);
   const auto text = TRY(reader.text());
@@ -79,7 +79,7 @@ Result<PastAct> ask_act(GroupClient& group, std::uint64_t number) {
   return PastAct{std::move(act), static_cast<BlockNumber>(block.limbs[0])};
 }
 
-Result<Standing> check_act(GroupClient& group, const SignedAct& act) {
+Result<Standing> check_act(client::GroupClient& group, const SignedAct& act) {
   const auto answer =
       TRY(group.call({.to = kContractAuth, .input = input_of(group.suite(), "checkAct(string,bytes[])", act)}));
   abi::Reader reader(answer);
@@ -88,7 +88,7 @@ Result<Standing> check_act(GroupClient& group, const SignedAct& act) {
   return Standing{weight.limbs[0], quorum.limbs[0]};
 }
 
-Result<Outcome> carry_out(GroupClient& group, const KeyPair& account, const SignedAct& act) {
+Result<client::Outcome> carry_out(client::GroupClient& group, const KeyPair& account, const SignedAct& act) {
   auto sent =
       group.send(account, {.to = kContractAuth, .input = input_of(group.suite(), "carryOutAct(string,bytes[])", act)});
   if (sent && !sent->succeeded) return fail(Code::refused, "{}", sent->message);

@@ -27,13 +27,13 @@ Result<SignedAct> load_signed_act(const std::string& path);
 Result<SignedAct> load_signed_acts(const std::vector<std::string>& paths);
 
 // Returns the number of acts that the group has executed. Errors: not_supported (the node's version has no acts).
-Result<std::uint64_t> ask_act_count(GroupClient& group);
+Result<std::uint64_t> ask_act_count(client::GroupClient& group);
 
 struct PastAct {
   SealersAct act;
   BlockNumber block = 0;  // that carried it out
 };
-Result<PastAct> ask_act(GroupClient& group, std::uint64_t number);
+Result<PastAct> ask_act(client::GroupClient& group, std::uint64_t number);
 
 struct Standing {
   std::uint64_t weight = 0, quorum = 0;
@@ -41,9 +41,9 @@ struct Standing {
 };
 // Checks that the group would execute the act given enough signatures, and returns the weight of those that it has.
 // Errors: refused, with the group's reason.
-Result<Standing> check_act(GroupClient& group, const SignedAct& act);
+Result<Standing> check_act(client::GroupClient& group, const SignedAct& act);
 // Submits the act and waits until it is executed. Any account may send it.
-Result<Outcome> carry_out(GroupClient& group, const KeyPair& account, const SignedAct& act);
+Result<client::Outcome> carry_out(client::GroupClient& group, const KeyPair& account, const SignedAct& act);
 
 // "give sole control of the group to this committee: 0x… with weight 1, …".
 std::string words_of(const SealersAct& act);

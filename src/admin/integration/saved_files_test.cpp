@@ -65,14 +65,14 @@ std::string secret_in(const Result<KeyPair>& key) {
 // As `hanse account import` reads it.
 std::string imported(const std::string& path) {
   const auto text = read_text_file(path);
-  return text ? secret_in(parse_key(*text, Suite::standard, needs_password(*text) ? "correct horse" : ""))
+  return text ? secret_in(client::parse_key(*text, Suite::standard, client::needs_password(*text) ? "correct horse" : ""))
               : text.error().text;
 }
 
 std::string code_in(const std::string& path) {
   const auto text = read_text_file(path);
-  return text ? text_of<ContractCode>(parse_contract_code(*text),
-                                      [](const ContractCode& code) { return to_hex(code.init_code) + code.abi; })
+  return text ? text_of<client::ContractCode>(client::parse_contract_code(*text),
+                                      [](const client::ContractCode& code) { return to_hex(code.init_code) + code.abi; })
               : text.error().text;
 }
 

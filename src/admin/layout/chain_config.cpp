@@ -33,9 +33,9 @@ Result<void> check_ports(const ChainPlan& plan) {
 }
 
 void fund_test_accounts(Suite suite, std::map<Address, U256>& balances) {
-  U256 balance = kTestAccountEther;
+  U256 balance = client::kTestAccountEther;
   CHECK(multiply_by(balance, 1'000'000'000'000'000'000));
-  for (std::string_view secret : kTestAccountSecrets) {
+  for (std::string_view secret : client::kTestAccountSecrets) {
     const auto key = KeyPair::from_secret(suite, *fixed_from_hex<SecretKey::kSize>(secret));
     CHECK(key.has_value());
     balances[address_of(suite, key->public_key)] = balance;

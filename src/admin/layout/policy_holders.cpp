@@ -10,7 +10,6 @@
 #include "access/rpc/facades.hpp"
 #include "base/text_encoding.hpp"
 #include "admin/layout/chain_files.hpp"
-#include "admin/process/node_problems.hpp"
 #include "admin/layout/deployment_directory.hpp"
 #include "admin/layout/approval_files.hpp"
 #include "admin/layout/site_addresses.hpp"

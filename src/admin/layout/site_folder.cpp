@@ -41,7 +41,7 @@ std::string resolved(const fs::path& folder) {
 }  // namespace
 
 LocalProcess process_at(const std::string& folder, Role role) {
-  const auto pid = running_process(folder);
+  const auto pid = node::running_process(folder);
   return {folder_name(folder), folder, role, pid.value_or(0), pid.has_value()};
 }
 

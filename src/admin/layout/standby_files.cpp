@@ -17,7 +17,7 @@ namespace hanse::admin {
 
 namespace fs = std::filesystem;
 
-Result<FileWrites> files_for(const node::NodeConfig& home, const node::NodeConfig& own) {
+Result<node::FileWrites> files_for(const node::NodeConfig& home, const node::NodeConfig& own) {
   node::NodeConfig config = home;
   config.folder = own.folder;
   config.name = own.name;
@@ -65,7 +65,7 @@ Result<FileWrites> files_for(const node::NodeConfig& home, const node::NodeConfi
   const auto channels = TRY(standby_channel_files(home.folder, own.folder));
   copies.insert(copies.end(), channels.copies.begin(), channels.copies.end());
 
-  FileWrites files;
+  node::FileWrites files;
   for (const auto& [from, to] : std::map(copies.begin(), copies.end())) {
     std::error_code none;
     const fs::file_status status = fs::status(from, none);
@@ -91,7 +91,7 @@ Result<node::NodeConfig> load_paired_standby(const node::NodeConfig& home) {
               home.failover.port ? own->folder : home.folder);
 }
 
-bool is_stale_copy(const FileWrite& file, const node::NodeConfig& own) {
+bool is_stale_copy(const node::FileWrite& file, const node::NodeConfig& own) {
   const bool is_config = file.path == own.folder + "/config.ini";
   return file.text != (is_config ? to_text(own) : read_small_file(file.path).value_or(""));
 }
@@ -101,7 +101,7 @@ std::vector<std::string> stale_files(const LocalProcess& standby) {
   const auto home = node::load_node_config(beside), own = node::load_node_config(standby.folder);
   if (!home || !own || role_of_folder(beside) != Role::node) return {};
   std::vector<std::string> stale;
-  for (const FileWrite& file : files_for(*home, *own).value_or(FileWrites())) {
+  for (const node::FileWrite& file : files_for(*home, *own).value_or(node::FileWrites())) {
     if (is_stale_copy(file, *own)) stale.push_back(fs::path(file.path).lexically_relative(own->folder).string());
   }
   return stale;

@@ -10,14 +10,14 @@ namespace hanse::admin {
 
 // Returns the standby's copies of the node's files, config.ini last. The standby keeps its own addresses, site files
 // and log settings.
-Result<FileWrites> files_for(const node::NodeConfig& home, const node::NodeConfig& own);
+Result<node::FileWrites> files_for(const node::NodeConfig& home, const node::NodeConfig& own);
 // Fails if the node has an access policy that is not valid.
 Result<void> check_policy_can_be_copied(const node::NodeConfig& home);
 // Fails if either member has left the pair: a standby that continues alone must keep its own files.
 Result<node::NodeConfig> load_paired_standby(const node::NodeConfig& home);
 
 // Returns true if the standby's file differs. Comments and the order of keys in config.ini do not count.
-bool is_stale_copy(const FileWrite& file, const node::NodeConfig& own);
+bool is_stale_copy(const node::FileWrite& file, const node::NodeConfig& own);
 // Returns the standby's files that differ from those of its node, if that is on this machine.
 std::vector<std::string> stale_files(const LocalProcess& standby);
 

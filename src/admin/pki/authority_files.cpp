@@ -48,7 +48,7 @@ std::string authority_folder(const std::string& folder) {
 Result<Authority> Authority::open(const AuthorityOptions& options, const std::string& folder_of_nodes) {
   Authority out;
   out.folder_ = options.folder.empty() ? authority_folder(folder_of_nodes) : options.folder;
-  for (const std::string& folder : {folder_of_nodes, out.folder_}) TRY(recover_journaled_files(folder));
+  for (const std::string& folder : {folder_of_nodes, out.folder_}) TRY(node::recover_journaled_files(folder));
   out.password_file_ = options.password_file;
   out.days_ = options.days;
   out.identity_ = TRY(out.read("ca"));

@@ -11,7 +11,6 @@
 #include "admin/pki/reload.hpp"
 #include "admin/process/node_pair.hpp"
 #include "admin/layout/site_addresses.hpp"
-#include "admin/site/site_change.hpp"
 #include "node/folder/config_edit.hpp"
 #include "node/folder/paths.hpp"
 #include "os/files.hpp"
@@ -24,7 +23,7 @@ namespace fs = std::filesystem;
 // Returns the staged version of the file if there is one. The result has no path if the file will not exist.
 Result<net::PemFile> read_next_version(const std::string& path, Result<std::string> (*read)(const std::string&)) {
   std::error_code ignored;
-  const std::string staged = staged_path(path);
+  const std::string staged = node::staged_path(path);
   if (fs::is_empty(staged, ignored)) return net::PemFile();
   auto text = TRY(read(fs::exists(staged, ignored) ? staged : path));
   return net::PemFile{path, std::move(text)};
@@ -36,7 +35,7 @@ Result<std::shared_ptr<const net::TlsContext>> read_staged_tls(const auto& port,
   net::TlsFiles files{.authorities = {port.ca_file}, .certificate = {port.cert_file}, .key = {port.key_file}};
   if (!port.protocols.empty()) files.protocols = port.protocols;
   if (const std::string lists = net::revocation_file(port.ca_file);
-      node::path_exists(lists) || node::path_exists(staged_path(lists))) {
+      node::path_exists(lists) || node::path_exists(node::staged_path(lists))) {
     files.revocation_lists.path = lists;
     files.other_authorities.path = other_bundle;
   }
@@ -95,7 +94,7 @@ Result<void> CertificateChange::edit_config(const LocalProcess& process, const s
 
 Result<CertificateChange> CertificateChange::inverse() const {
   CertificateChange before;
-  for (const FileWrite& file : files_) {
+  for (const node::FileWrite& file : files_) {
     std::error_code ignored;
     const auto text = TRY(fs::exists(file.path, ignored) ? read_small_file(file.path) : Result<std::string>(""));
     before.write_as_is(file.path, text,
@@ -105,11 +104,11 @@ Result<CertificateChange> CertificateChange::inverse() const {
 }
 
 Result<void> CertificateChange::apply(const Nodes& nodes) const {
-  const auto plan = TRY(plan_staging(files_, "/"));
-  auto done = stage_files(files_);
+  const auto plan = TRY(node::plan_staging(files_, "/"));
+  auto done = node::stage_files(files_);
   if (done) done = validate_staged_tls(nodes);
-  if (done) done = install_staged(plan, "/");
-  if (!done) discard_staged(plan, "/");
+  if (done) done = node::install_staged(plan, "/");
+  if (!done) node::discard_staged(plan, "/");
   return done;
 }
 

@@ -38,10 +38,10 @@ class CertificateChange {
   // Errors: io, and those of validate_staged_tls().
   Result<void> apply(const Nodes& nodes) const;
   Result<CertificateChange> inverse() const;  // puts these files back as they are at present. Errors: io
-  const FileWrites& files() const { return files_; }
+  const node::FileWrites& files() const { return files_; }
 
  private:
-  FileWrites files_;
+  node::FileWrites files_;
 };
 
 // Loads the TLS context of the node's P2P port as it will be once the staged files are installed.

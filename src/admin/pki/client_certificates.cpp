@@ -126,7 +126,7 @@ Result<CertificateReport> renew_client_certificate(const ClientCertificateReques
 }
 
 Result<CertificateReport> request_client_certificate(const ClientCertificateRequest& options) {
-  TRY(create_parent_directories(options.to + "/sdk.csr"));
+  TRY(node::create_parent_directories(options.to + "/sdk.csr"));
   const PkiChange command{
       .folder = options.to, .operation = "client request", .scope = PkiScope::files, .needs_nodes = false};
   return run_pki_change(command, std::bind_front(plan_client_request, options));

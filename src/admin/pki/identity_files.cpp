@@ -11,7 +11,7 @@
 
 namespace hanse::admin {
 
-Result<x509::Identity> write_authority(FolderWriter& writer, std::string_view name, x509::Validity validity,
+Result<x509::Identity> write_authority(node::FolderWriter& writer, std::string_view name, x509::Validity validity,
                                        Suite suite) {
   auto authority = TRY(x509::create_authority(name, validity, suite));
   writer.file("ca/ca.crt", authority.certificate, kPublicMode);
@@ -24,7 +24,7 @@ Result<x509::Identity> write_authority(FolderWriter& writer, std::string_view na
 }
 
 Result<x509::Identity> load_authority(const std::string& folder) {
-  TRY(recover_journaled_files(folder));
+  TRY(node::recover_journaled_files(folder));
   auto certificate = read_pem_file(folder + "/ca/ca.crt"), key = read_pem_file(folder + "/ca/ca.key");
   if (!certificate || !key)
     return fail(Code::io, "{}; the chain's CA is needed to issue a certificate for a new node",
@@ -38,7 +38,7 @@ Result<x509::Identity> load_authority(const std::string& folder) {
   return x509::Identity{std::move(*certificate), std::move(*key)};
 }
 
-Result<void> write_node_identity(FolderWriter& writer, const std::string& node, const x509::Identity& authority,
+Result<void> write_node_identity(node::FolderWriter& writer, const std::string& node, const x509::Identity& authority,
                                  std::string_view name, std::string_view trusted, x509::Validity validity) {
   const auto own = TRY(x509::issue(authority, name, x509::Usage::node, validity));
   const std::string at = node.empty() ? "conf/" : node + "/conf/";

@@ -16,13 +16,13 @@ constexpr std::int64_t kCertificateDays = 3650;
 constexpr const char* kClientAuthority = "conf/clients-ca.crt";  // Used if clients have different CAs than nodes.
 
 // Creates a CA and writes ca/ and sdk/.
-Result<x509::Identity> write_authority(FolderWriter& writer, std::string_view name, x509::Validity validity,
+Result<x509::Identity> write_authority(node::FolderWriter& writer, std::string_view name, x509::Validity validity,
                                        Suite suite);
 // Errors: io, which says who can issue certificates instead.
 Result<x509::Identity> load_authority(const std::string& folder);
 
 // Writes conf/ below the directory `node`, which may be an empty string. `trusted` lists the CAs that the node accepts.
-Result<void> write_node_identity(FolderWriter& writer, const std::string& node, const x509::Identity& authority,
+Result<void> write_node_identity(node::FolderWriter& writer, const std::string& node, const x509::Identity& authority,
                                  std::string_view name, std::string_view trusted, x509::Validity validity);
 
 // Returns the path below ca/ at which the CA keeps its copy of the certificate, if the certificate has a usable name.

@@ -31,7 +31,7 @@ bool includes_node(const Nodes& nodes, const std::string& folder) {
 Result<Nodes> load_affected_nodes(const PkiChange& command) {
   const auto folders = node_folders(command.folder);
   if (!folders) return command.needs_nodes ? Result<Nodes>(pass(folders)) : Nodes();
-  for (const std::string& folder : *folders) TRY(recover_journaled_files(folder));
+  for (const std::string& folder : *folders) TRY(node::recover_journaled_files(folder));
   auto nodes = nodes_in(command.folder);
   if (!nodes || command.scope != PkiScope::trust) return nodes;
   for (const std::string& folder : *folders)
@@ -64,7 +64,7 @@ std::vector<std::string> encode_resume_state(const fs::path& base, const Nodes& 
 }
 
 // The journal has put the files in place. This has the nodes reload, and returns the report that was never printed.
-CertificateReport resume_pki_change(const fs::path& base, const JournalRecord& record) {
+CertificateReport resume_pki_change(const fs::path& base, const node::JournalRecord& record) {
   CertificateReport report{.done = {"finished the interrupted command: " + record.operation}};
   Nodes nodes;
   for (const std::string& line : record.state) {
@@ -96,7 +96,7 @@ Result<CertificateReport> run_pki_change(const PkiChange& command, const PkiPlan
   const fs::path base = journal_directory(folder);
   const std::string operation =
       base == folder ? command.operation : fmt::format("{} in {}", command.operation, folder.filename().string());
-  auto journal = TRY(ChangeJournal::open(base, "certificates"));
+  auto journal = TRY(node::ChangeJournal::open(base, "certificates"));
   CertificateReport report;
   if (const auto interrupted = journal.pending()) {
     CertificateReport resumed = resume_pki_change(base, *interrupted);

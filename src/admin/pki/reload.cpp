@@ -16,7 +16,7 @@ Result<void> copy_files_to_standby(const node::NodeConfig& home, CertificateRepo
   const auto own = TRY(load_paired_standby(home));
   const auto files = TRY(files_for(home, own));
   CertificateChange change;
-  for (const FileWrite& file : files)
+  for (const node::FileWrite& file : files)
     if (is_stale_copy(file, own)) change.write_as_is(file.path, file.text, file.mode);
   TRY(change.apply({}));
   report.done.push_back(fmt::format("updated {} with the files of {}", own.folder, home.name));
@@ -29,8 +29,8 @@ Result<void> copy_files_to_standby(const node::NodeConfig& home, CertificateRepo
 }  // namespace
 
 void reload_process(const LocalProcess& process, CertificateReport& report) {
-  const auto pid = running_process(process.folder);
-  if (pid == kForeignPid)
+  const auto pid = node::running_process(process.folder);
+  if (pid == node::kForeignPid)
     report.next.push_back(
         fmt::format("{} runs in another container and has NOT been reloaded; send it SIGHUP", process.name));
   else if (pid && ::kill(*pid, SIGHUP) == 0) report.told.push_back(process.name);

@@ -13,7 +13,6 @@
 #include "keys/pem_file.hpp"
 #include "admin/pki/pki_change.hpp"
 #include "admin/layout/site_addresses.hpp"
-#include "admin/site/site_change.hpp"
 #include "node/folder/paths.hpp"
 #include "os/files.hpp"
 

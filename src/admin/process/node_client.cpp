@@ -138,7 +138,7 @@ std::optional<net::ServerUrl> native_url(const node::NodeConfig& config) {
   }
   std::optional<net::ServerUrl> last;
   for (const site::ServiceConfig& service : services_of(config, Role::rpc)) {
-    if (!service.rpc.native_port || !running_process(service.folder)) continue;
+    if (!service.rpc.native_port || !node::running_process(service.folder)) continue;
     if (last && answers(*last, first_running_group(config).id)) break;
     last = local_native_url(service.rpc, node::served_rpc(config), offered);
   }

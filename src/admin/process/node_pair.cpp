@@ -7,7 +7,6 @@
 
 #include "admin/process/node_client.hpp"
 #include "admin/process/node_problems.hpp"
-#include "admin/site/site_standby.hpp"
 #include "node/folder/group_status.hpp"
 #include "node/folder/open_store.hpp"
 #include "node/folder/promotion.hpp"
@@ -121,9 +120,9 @@ Result<CurrentMember> current_member(const std::string& folder) {
   return current;
 }
 
-Result<std::vector<NodeLock>> lock_pair(const std::string& folder) {
-  std::vector<NodeLock> locks;
-  for (const LocalProcess& member : pair_members(folder)) locks.push_back(TRY(NodeLock::take(member.folder)));
+Result<std::vector<node::NodeLock>> lock_pair(const std::string& folder) {
+  std::vector<node::NodeLock> locks;
+  for (const LocalProcess& member : pair_members(folder)) locks.push_back(TRY(node::NodeLock::take(member.folder)));
   return locks;
 }
 

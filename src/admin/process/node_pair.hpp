@@ -41,6 +41,6 @@ Result<CurrentMember> current_member(const std::string& folder);
 std::optional<LocalProcess> later_leader(const std::string& folder);
 
 // Keeps all local members from starting while the result lives. Errors: in_use (a member runs), io.
-Result<std::vector<NodeLock>> lock_pair(const std::string& folder);
+Result<std::vector<node::NodeLock>> lock_pair(const std::string& folder);
 
 }  // namespace hanse::admin

@@ -21,7 +21,6 @@
 #include "server/lock/node_lock.hpp"
 #include "admin/process/node_pair.hpp"
 #include "admin/process/site_health.hpp"
-#include "admin/site/site_standby.hpp"
 #include "node/folder/group_status.hpp"
 #include "os/files.hpp"
 #include "os/own_program.hpp"
@@ -89,19 +88,19 @@ void end_child(pid_t pid) {
 
 // A process that was already running is queried: it may hang, or its release may not report that it is serving.
 bool serves(const LocalProcess& process) {
-  if (!process.was_running) return is_serving(process.folder);
+  if (!process.was_running) return node::is_serving(process.folder);
   if (const auto air = node::load_node_config(process.folder); air && !air->site.has_services()) {
     const auto url = native_url(*air);
     return !url || answers(*url, first_running_group(*air).id);
   }
   const auto config = load_process_config(process);
-  return config && is_serving(process.folder) && (!has_console(config->rpc) || ask_metrics(config->rpc));
+  return config && node::is_serving(process.folder) && (!has_console(config->rpc) || ask_metrics(config->rpc));
 }
 
 // Returns an empty string if the process is serving, an error text if it failed, or nothing while it starts. A process
 // that was already running is launched again if it has since exited.
 std::optional<std::string> advance_start(LocalProcess& process, const std::string& program) {
-  if (process.was_running ? !running_process(process.folder) : process.pid == 0) {
+  if (process.was_running ? !node::running_process(process.folder) : process.pid == 0) {
     const auto pid = launch(process, program);
     process.was_running = false;
     process.pid = pid.value_or(0);
@@ -109,7 +108,7 @@ std::optional<std::string> advance_start(LocalProcess& process, const std::strin
   }
   if (!process.was_running && ::waitpid(process.pid, nullptr, WNOHANG) == process.pid) {
     // A process that an interrupted command had launched may have taken the directory's lock first.
-    process.pid = running_process(process.folder).value_or(0);
+    process.pid = node::running_process(process.folder).value_or(0);
     process.was_running = process.pid != 0;
     if (process.was_running) return std::nullopt;
     return fmt::format("exited during startup{}{}", end_of_log(process), last_lines(output_file(process.folder)));
@@ -135,7 +134,7 @@ void start_together(std::span<LocalProcess> all, bool nodes, const StartOptions&
     return waiting.empty();
   });
   for (const std::size_t i : waiting)
-    problems[i] = fmt::format("is running (process {}) but not responding{}", pid_text(all[i].pid), end_of_log(all[i]));
+    problems[i] = fmt::format("is running (process {}) but not responding{}", node::pid_text(all[i].pid), end_of_log(all[i]));
 }
 
 // A missing link is reported for the service, or for the node if only the node is being started.
@@ -225,7 +224,7 @@ Result<std::vector<std::string_view>> stop_all(std::span<const LocalProcess> pro
   std::vector<Role> stages;
   for (const LocalProcess& process : processes) {
     const LocalProcess current = process_at(process.folder, process.role);
-    if (current.pid == kForeignPid) return in_another_container(process);
+    if (current.pid == node::kForeignPid) return in_another_container(process);
     Role stage = process.role;
     if (stage == Role::standby && leads(current)) stage = Role::node;
     else if (stage == Role::node && stands_by(current)) stage = Role::standby;
@@ -234,7 +233,7 @@ Result<std::vector<std::string_view>> stop_all(std::span<const LocalProcess> pro
   for (const Role role : order) {
     std::vector<std::size_t> told;
     for (std::size_t i = 0; i < processes.size(); ++i) {
-      const auto pid = stages[i] == role ? running_process(processes[i].folder) : std::nullopt;
+      const auto pid = stages[i] == role ? node::running_process(processes[i].folder) : std::nullopt;
       if (!pid) continue;
       if (::kill(*pid, SIGTERM) != 0 && errno == EPERM)
         return fail(Code::refused, "{} runs as another user: sudo kill {}", label_of(processes[i]), *pid);
@@ -242,10 +241,10 @@ Result<std::vector<std::string_view>> stop_all(std::span<const LocalProcess> pro
     }
     for (const std::size_t i : told) {
       const LocalProcess& process = processes[i];
-      const auto is_gone = [&] { return !running_process(process.folder); };
+      const auto is_gone = [&] { return !node::running_process(process.folder); };
       outcomes[i] = "stopped";
       if (poll_until(kStopWithin, is_gone)) continue;
-      if (const auto pid = running_process(process.folder)) ::kill(*pid, SIGKILL);
+      if (const auto pid = node::running_process(process.folder)) ::kill(*pid, SIGKILL);
       if (!poll_until(kKilledWithin, is_gone))
         return fail(Code::timeout, "{} (process {}) did not stop", label_of(process), process.pid);
       outcomes[i] = "killed";
@@ -265,7 +264,7 @@ Result<void> restart_process(LocalProcess& process, const StartOptions& options)
 
 Result<void> check_restartable(const LocalProcess& process) {
   if (process.pid == 0) return {};
-  if (process.pid == kForeignPid) return in_another_container(process);
+  if (process.pid == node::kForeignPid) return in_another_container(process);
   const std::string groups = read_small_file(fmt::format("/proc/{}/cgroup", process.pid)).value_or("");
   for (const char* unit : {"/hanse@", "/hanse-rpc@", "/hanse-gateway@", "/hanse-executor@"})
     if (const std::size_t at = groups.find(unit); at != groups.npos)

@@ -7,13 +7,12 @@
 #include <future>
 #include <thread>
 
+#include "admin/process/node_pair.hpp"
 #include "base/utc_time.hpp"
 #include "keys/certificate_files.hpp"
 #include "base/name_list.hpp"
-#include "admin/pki/certificate_files.hpp"
 #include "server/lock/node_lock.hpp"
 #include "admin/process/site_journal.hpp"
-#include "admin/site/site_standby.hpp"
 #include "admin/layout/standby_files.hpp"
 #include "protocol/ports/released_messages.hpp"
 
@@ -162,7 +161,7 @@ std::vector<ProcessHealth> health_of(const Processes& processes) {
 }
 
 Result<void> check_ready(const LocalProcess& process) {
-  if (!is_serving(process.folder)) return fail(Code::unreachable, "the process is not running");
+  if (!node::is_serving(process.folder)) return fail(Code::unreachable, "the process is not running");
   const auto config = TRY(load_process_config(process));
   if (!has_console(config.rpc)) return {};
   const auto problems = TRY(ask_problems(config.rpc));
@@ -189,7 +188,7 @@ Result<void> check_linked(const LocalProcess& service) {
   const auto problems = TRY(ask_problems(config->rpc));
   for (const LocalProcess& process : nodes_of_site(site_of(service.folder))) {
     const auto of_node = node::load_node_config(process.folder);
-    const auto place = of_node && is_serving(process.folder) ? place_in_service(*config, *of_node) : std::nullopt;
+    const auto place = of_node && node::is_serving(process.folder) ? place_in_service(*config, *of_node) : std::nullopt;
     if (!place) continue;
     const std::string& address = config->nodes[*place];
     for (const NodeProblem& one : problems)

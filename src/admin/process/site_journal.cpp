@@ -30,13 +30,13 @@ std::vector<std::string*> paths_in_journal(SiteJournal& journal) {
 }
 
 // Returns an empty record if there is none. Takes no lock, because the journal is only appended to.
-Result<JournalRecord> read_site_record(const std::string& site) {
+Result<node::JournalRecord> read_site_record(const std::string& site) {
   const std::string path = fmt::format("{}/{}.journal", site, kSiteTopic);
   const auto text = read_small_file(path);
-  if (std::error_code ignored; !text && !fs::exists(path, ignored)) return JournalRecord();
-  const auto contents = text ? parse_journal(*text) : pass(text);
+  if (std::error_code ignored; !text && !fs::exists(path, ignored)) return node::JournalRecord();
+  const auto contents = text ? node::parse_journal(*text) : pass(text);
   if (!contents) return fail(contents.error(), "cannot read {}: {}", path, contents.error().text);
-  return contents->committed.value_or(JournalRecord());
+  return contents->committed.value_or(node::JournalRecord());
 }
 
 }  // namespace
@@ -61,13 +61,13 @@ Result<SiteJournal> read_site_journal(const std::string& site) {
   return record.state.empty() ? SiteJournal() : decode_site_journal(site, record.state.front());
 }
 
-Result<void> write_site_journal(const std::string& site, const SiteJournal& journal, const FileWrites& files) {
-  auto opened = TRY(ChangeJournal::open(site, kSiteTopic));
+Result<void> write_site_journal(const std::string& site, const SiteJournal& journal, const node::FileWrites& files) {
+  auto opened = TRY(node::ChangeJournal::open(site, kSiteTopic));
   return opened.commit(journal.command, {encode_site_journal(site, journal)}, files);
 }
 
 Result<void> remove_site_journal(const std::string& site) {
-  auto opened = TRY(ChangeJournal::open(site, kSiteTopic));
+  auto opened = TRY(node::ChangeJournal::open(site, kSiteTopic));
   opened.finish();
   return {};
 }

@@ -47,7 +47,7 @@ Result<SiteJournal> decode_site_journal(const std::string& site, std::string_vie
 // Returns a journal with an empty `command` if the site has none. Errors: io, corrupt.
 Result<SiteJournal> read_site_journal(const std::string& site);
 // Durably writes the record and all of `files`, or none of them. Errors: those of ChangeJournal.
-Result<void> write_site_journal(const std::string& site, const SiteJournal& journal, const FileWrites& files = {});
+Result<void> write_site_journal(const std::string& site, const SiteJournal& journal, const node::FileWrites& files = {});
 Result<void> remove_site_journal(const std::string& site);
 
 // Describes the site's unfinished command, if there is one.

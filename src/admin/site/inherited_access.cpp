@@ -54,9 +54,9 @@ Result<std::vector<std::string>> hosts_for_new_node(const rpc::RpcConfig& model)
 }
 
 // Returns copies of the files of the node's policy, with paths relative to its directory.
-Result<FileWrites> copies_of_policy(const node::NodeConfig& node) {
+Result<node::FileWrites> copies_of_policy(const node::NodeConfig& node) {
   const auto paths = TRY(policy_files_inside(node.rpc.access_policy_file, node.folder));
-  FileWrites copies;
+  node::FileWrites copies;
   for (const std::string& path : paths) {
     auto text = TRY(read_small_file(fs::path(node.folder) / path));
     copies.push_back({path, std::move(text), kSecretMode});
@@ -64,17 +64,17 @@ Result<FileWrites> copies_of_policy(const node::NodeConfig& node) {
   return copies;
 }
 
-Result<void> write_inherited_policy(FolderWriter& writer, const node::NodeConfig& model, bool is_required,
+Result<void> write_inherited_policy(node::FolderWriter& writer, const node::NodeConfig& model, bool is_required,
                                     node::NodeConfig& own) {
-  FileWrites files;
+  node::FileWrites files;
   if (!model.rpc.access_policy_file.empty()) files = TRY(copies_of_policy(model));
   else if (is_required) files.push_back({kPolicyFile, starter_policy(false), kSecretMode});
-  for (const FileWrite& file : files) writer.file(file.path, file.text, file.mode);
+  for (const node::FileWrite& file : files) writer.file(file.path, file.text, file.mode);
   if (!files.empty()) own.rpc.access_policy_file = fs::path(own.folder) / files.front().path;
   return {};
 }
 
-Result<void> write_inherited_web3_tls(FolderWriter& writer, const node::NodeConfig& model,
+Result<void> write_inherited_web3_tls(node::FolderWriter& writer, const node::NodeConfig& model,
                                       const x509::Identity& authority, bool is_required, node::NodeConfig& own) {
   const fs::path folder = own.folder;
   if (const std::string bundle = path_inside(model.rpc.web3_ca_file, model.folder); !bundle.empty()) {
@@ -110,7 +110,7 @@ Result<void> check_same_web3_tls(const node::NodeConfig& home, const node::NodeC
 
 }  // namespace
 
-Result<void> write_client_access(FolderWriter& writer, const node::NodeConfig& model, const x509::Identity& authority,
+Result<void> write_client_access(node::FolderWriter& writer, const node::NodeConfig& model, const x509::Identity& authority,
                                  node::NodeConfig& own) {
   const bool is_required = rpc::must_secure_clients(own.rpc);
   TRY(write_inherited_policy(writer, model, is_required, own));
@@ -136,7 +136,7 @@ Result<std::vector<node::ConfigEdit>> plan_site_access(const node::NodeConfig& h
                 theirs);
   }
   const auto copies = TRY(copies_of_policy(home));
-  for (const FileWrite& copy : copies) {
+  for (const node::FileWrite& copy : copies) {
     const std::string path = fs::path(added.folder) / copy.path;
     if (node::entry_exists(path) && read_small_file(path) != copy.text)
       return fail(Code::refused, "copying the site's access policy would overwrite {}; move that file first", path);

@@ -15,7 +15,7 @@ namespace hanse::admin {
 // their paths. The node gets a copy of the model's policy, and its own certificate for the model's hosts. Files outside
 // the model's directory stay shared. If the node would otherwise refuse to start because it secures remote clients, it
 // gets the starter policy and a certificate for this machine.
-Result<void> write_client_access(FolderWriter& writer, const node::NodeConfig& model, const x509::Identity& authority,
+Result<void> write_client_access(node::FolderWriter& writer, const node::NodeConfig& model, const x509::Identity& authority,
                                  node::NodeConfig& own);
 
 // RPC services use the settings of whichever node is up, so all nodes of a site must agree. This plans a copy of the

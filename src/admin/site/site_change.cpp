@@ -68,7 +68,7 @@ void retire_folder(const fs::path& folder, CertificateReport& report) {
 Result<void> start_processes(const SiteJournal& steps) {
   const StartOptions options{.program = steps.program};
   for (LocalProcess process : steps.restarts) {
-    const pid_t pid = running_process(process.folder).value_or(0);
+    const pid_t pid = node::running_process(process.folder).value_or(0);
     const bool is_untouched = pid == process.pid;
     if (is_untouched && (pid == 0 || !steps.is_committed)) continue;
     TRY(restart_process(process, options));
@@ -82,8 +82,8 @@ CertificateReport reload_and_retire(const SiteJournal& steps) {
   CertificateReport report{.done = steps.done, .next = steps.next};
   for (const Processes* list : {&steps.restarts, &steps.starts})
     for (const LocalProcess& process : *list)
-      if (const auto pid = running_process(process.folder))
-        report.done.push_back(fmt::format("{} is running as process {}", process.name, pid_text(*pid)));
+      if (const auto pid = node::running_process(process.folder))
+        report.done.push_back(fmt::format("{} is running as process {}", process.name, node::pid_text(*pid)));
   for (const LocalProcess& process : steps.reloads) reload_process(process, report);
   for (const std::string& folder : steps.retired_folders) retire_folder(folder, report);
   return report;
@@ -147,7 +147,7 @@ Result<void> stop_for_resuming(SiteJournal& steps) {
   for (const Processes* list : {&steps.stops, &steps.restarts})
     for (const LocalProcess& process : *list) TRY(check_restartable(process_at(process.folder, process.role)));
   for (const LocalProcess& process : steps.stops)
-    if (running_process(process.folder) && std::ranges::count(steps.retired_folders, process.folder) == 0 &&
+    if (node::running_process(process.folder) && std::ranges::count(steps.retired_folders, process.folder) == 0 &&
         std::ranges::count(steps.starts, process.folder, &LocalProcess::folder) == 0 &&
         std::ranges::count(steps.restarts, process.folder, &LocalProcess::folder) == 0)
       steps.starts.push_back(process);
@@ -158,7 +158,7 @@ Result<void> stop_for_resuming(SiteJournal& steps) {
 // Restarting a node for a second time would make its standby take over. Such a node is only waited for.
 void skip_restarted_nodes(SiteJournal& steps) {
   for (LocalProcess& process : std::exchange(steps.restarts, {})) {
-    const auto pid = running_process(process.folder);
+    const auto pid = node::running_process(process.folder);
     const bool has_restarted = is_node(process.role) && pid && *pid != process.pid;
     (has_restarted ? steps.starts : steps.restarts).push_back(std::move(process));
   }
@@ -187,7 +187,7 @@ Result<void> restore_processes(const std::string& site, SiteJournal steps, const
 // Returns a report if the journal's steps have completed `command`.
 Result<std::optional<CertificateReport>> resume_site_journal(const std::string& site, const std::string& command,
                                                              const Notify& notify) {
-  TRY(recover_journaled_files(site));
+  TRY(node::recover_journaled_files(site));
   auto steps = TRY(read_site_journal(site));
   if (steps.command.empty()) return std::nullopt;
   if (const auto stopped = stop_for_resuming(steps); !stopped)

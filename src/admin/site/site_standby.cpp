@@ -29,7 +29,7 @@ namespace fs = std::filesystem;
 Result<void> write_files_for(const node::NodeConfig& home, const node::NodeConfig& own, SiteChange& change) {
   TRY(check_policy_can_be_copied(home));
   auto files = TRY(files_for(home, own));
-  for (FileWrite& file : files) change.files.write_as_is(file.path, std::move(file.text), file.mode);
+  for (node::FileWrite& file : files) change.files.write_as_is(file.path, std::move(file.text), file.mode);
   return {};
 }
 
@@ -54,8 +54,8 @@ Result<node::NodeConfig> standby_beside(const node::NodeConfig& home, PortAlloca
 }
 
 // Returns the files that the --etcd-* options name, as the node will store them, and points `etcd` at those copies.
-Result<FileWrites> import_etcd_files(const node::NodeConfig& home, node::EtcdCredentials& etcd) {
-  FileWrites files;
+Result<node::FileWrites> import_etcd_files(const node::NodeConfig& home, node::EtcdCredentials& etcd) {
+  node::FileWrites files;
   const auto add = [&](std::string& path, const char* name, const std::string& text, unsigned mode) -> Result<void> {
     path = fs::path(home.folder) / "conf" / name;
     files.push_back({path, text, mode});
@@ -137,7 +137,7 @@ Result<SiteChange> plan_add_standby(const std::string& folder, const SitePlan& p
   SiteChange change{.adds_standby = true};
   change.restarts.push_back(home);
   TRY(write_files_for(home.config, own, change));  // first, so that its own key is encrypted like them
-  for (const FileWrite& file : etcd_files)
+  for (const node::FileWrite& file : etcd_files)
     for (const fs::path folder : {home.config.folder, own.folder})
       change.files.write_as_is(folder / path_inside(file.path, home.config.folder), file.text, file.mode);
   TRY(authority.certify(standby, change));

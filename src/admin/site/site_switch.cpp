@@ -41,7 +41,7 @@ Result<CertificateReport> finish_switch(const std::string& home, const LocalProc
   if (!handed_over) return pass(handed_over);
   CertificateReport report;
   report.done.push_back(
-      fmt::format("{} has handed over and is now the standby (process {})", old.name, pid_text(old.pid)));
+      fmt::format("{} has handed over and is now the standby (process {})", old.name, node::pid_text(old.pid)));
   return report;
 }
 

@@ -49,7 +49,7 @@ Result<node::archive::Outcome> archive_restore(const ArchiveRequest& request, co
   });
 }
 
-Result<VerifiedProof> archive_prove(const ArchiveRequest& request) {
+Result<client::VerifiedProof> archive_prove(const ArchiveRequest& request) {
   const std::string typed = request.transaction + request.receipt;
   if (typed.empty()) return fail(Code::bad_request, "specify what to prove with --tx HASH or --receipt HASH");
   const auto hash = fixed_from_hex<Hash::kSize>(typed);
@@ -61,7 +61,7 @@ Result<VerifiedProof> archive_prove(const ArchiveRequest& request) {
   const auto genesis = TRY(Genesis::parse(made.genesis, "the archive's genesis"));
   const auto proven = TRY(proof::verify(genesis, made));
   TRY(write_small_file(request.proof_file, proof::to_json(made) + "\n", kPublicMode));
-  return VerifiedProof{proven, proof::fingerprint_of(made.genesis)};
+  return client::VerifiedProof{proven, proof::fingerprint_of(made.genesis)};
 }
 
 }  // namespace hanse::admin

@@ -22,6 +22,6 @@ Result<node::archive::Outcome> archive_make(const ArchiveRequest& request, const
 Result<node::archive::Outcome> archive_restore(const ArchiveRequest& request, const Notify& notify,
                                                const OnProgress& on_progress = {});
 // Proves a transaction or receipt from the archive alone, and writes the new file `proof_file`.
-Result<VerifiedProof> archive_prove(const ArchiveRequest& request);
+Result<client::VerifiedProof> archive_prove(const ArchiveRequest& request);
 
 }  // namespace hanse::admin

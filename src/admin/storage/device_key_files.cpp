@@ -37,11 +37,11 @@ Result<KeyFileInfo> link_key(DeviceReference reference, const std::string& file)
 
 // The journal records that the token had no such key, so a repeated command may adopt the key that it finds.
 Result<void> create_token_key(const DeviceUri& uri, const KeyPair* imported, const std::string& operation,
-                              ChangeJournal& journal) {
+                              node::ChangeJournal& journal) {
   const auto present = pkcs11_public_key(uri);
   if (!present && present.error().code != Code::not_found && present.error().code != Code::bad_key)
     return pass(present);
-  if (present && journal.pending().value_or(JournalRecord()).operation == operation) return {};
+  if (present && journal.pending().value_or(node::JournalRecord()).operation == operation) return {};
   if (!present) TRY(journal.commit(operation));
   auto made = pkcs11_make_signing_key(uri, imported);
   if (!made) journal.finish();
@@ -49,7 +49,7 @@ Result<void> create_token_key(const DeviceUri& uri, const KeyPair* imported, con
 }
 
 Result<KeyFileInfo> create_and_link_key(const DeviceKeyRequest& request, const std::string& operation,
-                                        ChangeJournal& journal) {
+                                        node::ChangeJournal& journal) {
   auto reference = TRY(reference_for(request));
   if (reference.suite == Suite::sm)
     return fail(
@@ -100,11 +100,11 @@ Result<KeyFileInfo> key_new(const DeviceKeyRequest& request) {
   TRY(parse_key_uri(request.uri));
   std::error_code ignored;
   const std::filesystem::path file = std::filesystem::absolute(request.file, ignored);
-  auto journal = ChangeJournal::open(file.parent_path(), file.filename());
+  auto journal = node::ChangeJournal::open(file.parent_path(), file.filename());
   if (!journal)
     return fail(journal.error(), "cannot write to {}: {}", file.parent_path().string(), journal.error().text);
   const std::string operation = fmt::format("key new {} {}", request.uri, request.from);
-  if (journal->pending().value_or(JournalRecord()).operation != operation || !std::filesystem::exists(file, ignored))
+  if (journal->pending().value_or(node::JournalRecord()).operation != operation || !std::filesystem::exists(file, ignored))
     return create_and_link_key(request, operation, *journal);
   journal->finish();
   return key_show(request);

@@ -23,7 +23,7 @@ struct StoppedNode {
   node::NodeConfig config;  // of the member of a pair that led last
   bool is_stale = false;    // these two as in CurrentMember
   std::string warning;
-  std::vector<NodeLock> locks;
+  std::vector<node::NodeLock> locks;
 };
 
 Result<StoppedNode> lock_stopped_node(const std::string& folder, const Notify& notify) {

@@ -128,10 +128,10 @@ Result<std::vector<VerifiedGroup>> verify_storage(const std::string& node_folder
   const node::NodeConfig& config = current.node.config;
   if (stands_by(current.node))
     return fail(Code::refused, "{} is currently the standby; run this on the primary's machine", config.folder);
-  const bool is_running = running_process(config.folder).has_value();
-  std::optional<NodeLock> lock;
-  if (!is_running) lock.emplace(TRY(NodeLock::take(config.folder)));
-  const NewFilesOwner owner(config.folder);
+  const bool is_running = node::running_process(config.folder).has_value();
+  std::optional<node::NodeLock> lock;
+  if (!is_running) lock.emplace(TRY(node::NodeLock::take(config.folder)));
+  const node::NewFilesOwner owner(config.folder);
   auto operation = TRY(node::PendingOperation::begin(config.folder, "backup", "hanse storage verify " + config.folder));
   std::vector<VerifiedGroup> verified;
   for (const node::GroupFolder& one : config.groups) {

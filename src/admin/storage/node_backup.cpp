@@ -22,9 +22,9 @@ Result<node::BackedUp> back_up_process(const std::string& node_folder, const std
   const auto config = TRY(node::load_node_config(node_folder));
   if (config.storage == node::StorageEngine::memory)
     return fail(Code::not_supported, "{} stores its blocks in memory, so there is nothing to back up", node_folder);
-  std::optional<NodeLock> lock;  // keeps a stopped node from starting during the backup
-  const bool is_running = running_process(node_folder).has_value();
-  if (!is_running) lock.emplace(TRY(NodeLock::take(node_folder)));
+  std::optional<node::NodeLock> lock;  // keeps a stopped node from starting during the backup
+  const bool is_running = node::running_process(node_folder).has_value();
+  if (!is_running) lock.emplace(TRY(node::NodeLock::take(node_folder)));
   auto written = TRY(node::back_up_node(config, to, is_running, on_progress));
   for (const node::GroupFolder& group : config.groups)
     if (group.status == node::GroupStatus::running &&

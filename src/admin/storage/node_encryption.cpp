@@ -112,11 +112,11 @@ Result<void> encrypt_all(const std::vector<LocalNode>& both, const OnProgress& o
   return encrypt_files_of(both.back(), on_progress);
 }
 
-Result<std::vector<NodeLock>> lock_stopped(const std::vector<LocalNode>& both) {
-  std::vector<NodeLock> locks;
+Result<std::vector<node::NodeLock>> lock_stopped(const std::vector<LocalNode>& both) {
+  std::vector<node::NodeLock> locks;
   for (const LocalNode& one : both) {
     if (one.pid != 0) continue;
-    locks.push_back(TRY(NodeLock::take(one.folder)));
+    locks.push_back(TRY(node::NodeLock::take(one.folder)));
   }
   return locks;
 }
@@ -185,7 +185,7 @@ Result<void> wait_for_rotation(const LocalNode& one, const OnProgress& on_progre
     }
     file_count = std::max(file_count, files_left);
     report_progress(on_progress, {"re-encrypting", ProgressUnit::files, file_count - files_left, file_count});
-    if (left.empty() || !running_process(one.folder)) return {};
+    if (left.empty() || !node::running_process(one.folder)) return {};
     const auto now = std::chrono::steady_clock::now();
     if (std::exchange(last, left) != left) changed = now;
     if (now - changed > kNoProgressFor)

@@ -49,7 +49,7 @@ std::optional<std::string> find_console_url(const LocalProcess& process) {
 }
 
 std::string started_line(const LocalProcess& process) {
-  std::string line = fmt::format("process {}", admin::pid_text(process.pid));
+  std::string line = fmt::format("process {}", node::pid_text(process.pid));
   if (const auto config = load_process_config(process); config && (config->rpc.web3_port || config->rpc.native_port))
     line += "  " + client_urls(with_inherited_web3_tls(config->rpc, process.folder));
   if (const auto url = find_console_url(process)) line += "  console " + *url;

@@ -41,7 +41,7 @@ void write_row(JsonWriter& json, const NodeReport& row) {
 }
 
 std::string as_line(const NodeReport& row) {
-  const std::string start = fmt::format("{:<7} {:>8}  ", folder_name(row.folder), admin::pid_text(row.pid.value_or(0)));
+  const std::string start = fmt::format("{:<7} {:>8}  ", folder_name(row.folder), node::pid_text(row.pid.value_or(0)));
   if (!row.status) return start + row.problem + "\n";
   const NodeStatus& status = *row.status;
   const std::string kind =

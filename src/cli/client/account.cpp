@@ -15,7 +15,7 @@ namespace hanse::cli {
 namespace {
 
 struct AccountOptions {
-  std::string folder = default_account_folder();
+  std::string folder = client::default_account_folder();
   std::string name;  // of an account
   std::string input_file, output_file;
   std::string password_file, new_password_file;
@@ -29,19 +29,19 @@ struct AccountOptions {
   Suite suite() const { return sm ? Suite::sm : Suite::standard; }
 };
 
-const char* account_suite(const StoredAccount& account) { return account.suite == Suite::sm ? "sm" : "standard"; }
+const char* account_suite(const client::StoredAccount& account) { return account.suite == Suite::sm ? "sm" : "standard"; }
 
 // Leaves the object open.
-JsonWriter& begin_account(JsonWriter& json, const StoredAccount& account) {
+JsonWriter& begin_account(JsonWriter& json, const client::StoredAccount& account) {
   json.begin_object().key("address").hex(account.address).key("suite").text(account_suite(account));
   return json.key("file").text(account.file);
 }
 
-std::string as_line(const StoredAccount& account) {
+std::string as_line(const client::StoredAccount& account) {
   return fmt::format("{}  {:<8}  {}\n", to_hex0x(account.address), account_suite(account), account.file);
 }
 
-Answer render_account(const StoredAccount& account) {
+Answer render_account(const client::StoredAccount& account) {
   JsonWriter json;
   return {as_line(account), begin_account(json, account).end_object().take()};
 }
@@ -52,15 +52,15 @@ Answer render_written_file(std::string_view content, const std::string& file) {
 }
 
 Result<Answer> account_new(const AccountOptions& options) {
-  return render_with(render_account, store_account(options.folder, KeyPair::generate(options.suite())));
+  return render_with(render_account, client::store_account(options.folder, KeyPair::generate(options.suite())));
 }
 
 Result<Answer> account_list(const AccountOptions& options) {
-  const auto accounts = TRY(list_accounts(options.folder));
+  const auto accounts = TRY(client::list_accounts(options.folder));
   Answer answer;
   JsonWriter json;
   json.begin_object().key("accounts").begin_array();
-  for (const StoredAccount& account : accounts) {
+  for (const client::StoredAccount& account : accounts) {
     answer.text += as_line(account);
     begin_account(json, account).end_object();
   }
@@ -72,11 +72,11 @@ Result<Answer> account_list(const AccountOptions& options) {
 
 Result<Answer> account_import(const AccountOptions& options) {
   const KeyPair key = TRY(key_tools::read_key(options.input_file, options.suite(), options.password_file));
-  return render_with(render_account, store_account(options.folder, key));
+  return render_with(render_account, client::store_account(options.folder, key));
 }
 
 Result<Answer> account_export(const AccountOptions& options) {
-  const KeyPair key = TRY(find_account(options.folder, options.name, options.suite()));
+  const KeyPair key = TRY(client::find_account(options.folder, options.name, options.suite()));
   return render_with(render_account, key_tools::write_key(options.output_file, key, options.password_file));
 }
 
@@ -105,7 +105,7 @@ Result<Answer> account_derive(const AccountOptions& options) {
   JsonWriter json;
   json.begin_object().key("accounts").begin_array();
   for (const auto& [path, key] : keys) {
-    StoredAccount account{address_of(key.suite, key.public_key), key.suite, ""};
+    client::StoredAccount account{address_of(key.suite, key.public_key), key.suite, ""};
     if (!options.is_dry_run) account = TRY(key_tools::ensure_stored(options.folder, key));
     answer.text += fmt::format("{}  {:<8}  {}\n", to_hex0x(account.address), account_suite(account), path);
     begin_account(json, account).key("path").text(path).end_object();
@@ -116,7 +116,7 @@ Result<Answer> account_derive(const AccountOptions& options) {
 }
 
 Result<Answer> account_split(const AccountOptions& options) {
-  const KeyPair key = TRY(find_account(options.folder, options.name, options.suite()));
+  const KeyPair key = TRY(client::find_account(options.folder, options.name, options.suite()));
   const auto files = TRY(key_tools::split_key(key, options.split));
   const Address address = address_of(key.suite, key.public_key);
   JsonWriter json;

@@ -20,9 +20,9 @@ void write_data(JsonWriter& json, const Bytes& data) {
   else json.key("data").hex(data);
 }
 
-Result<Answer> publish(const TopicRequest& options) {
-  auto client = TRY(connect_amop(options));
-  const auto topic = TRY(enter_topic(client, options, true, print_notice));
+Result<Answer> publish(const client::TopicRequest& options) {
+  auto client = TRY(client::connect_amop(options));
+  const auto topic = TRY(client::enter_topic(client, options, true, print_notice));
   const amop::Message message{topic, to_bytes(options.text)};
   JsonWriter json;
   json.begin_object().key("topic").text(topic);
@@ -51,9 +51,9 @@ void print(const sdk::IncomingAmopMessage& incoming, Format format) {
   std::fflush(stdout);
 }
 
-Result<Answer> subscribe(const TopicRequest& options, Format format) {
-  auto client = TRY(connect_amop(options));
-  const auto topic = TRY(enter_topic(client, options, false, print_notice));
+Result<Answer> subscribe(const client::TopicRequest& options, Format format) {
+  auto client = TRY(client::connect_amop(options));
+  const auto topic = TRY(client::enter_topic(client, options, false, print_notice));
   TRY(client.subscribe({topic}));
   fmt::print(stderr, "subscribed to {}; press Ctrl-C to stop\n", topic);
   for (std::uint64_t heard = 0; options.count == 0 || heard < options.count;) {
@@ -67,7 +67,7 @@ Result<Answer> subscribe(const TopicRequest& options, Format format) {
   return Answer{};
 }
 
-void add_shared(Command& app, TopicRequest& options) {
+void add_shared(Command& app, client::TopicRequest& options) {
   app.add_option("--rpc", options.url.text, "URL of a node's FISCO BCOS endpoint")->capture_default_str();
   add_credential_options(app, options.url.credentials);
   app.add_option("--from,--key", options.key,
@@ -83,7 +83,7 @@ void add_shared(Command& app, TopicRequest& options) {
 
 void add_amop(Commands& commands) {
   Command& noun = commands.noun("amop", "send messages between clients by topic (AMOP)");
-  const auto sent = std::make_shared<TopicRequest>(), heard = std::make_shared<TopicRequest>();
+  const auto sent = std::make_shared<client::TopicRequest>(), heard = std::make_shared<client::TopicRequest>();
   Command& publishing = commands.add(noun, "publish", "send a message to one subscriber and print its reply",
                                      "hanse amop publish orders \"100 t of rye\"\n"
                                      "  hanse amop publish orders \"100 t of rye\" --from test0 --allow test1",

@@ -15,7 +15,7 @@
 namespace hanse::cli {
 namespace {
 
-Answer render_call(const CallOutput& output) {
+Answer render_call(const client::CallOutput& output) {
   std::string text = output.values.empty() ? to_hex0x(output.bytes) : "";
   JsonWriter json;
   json.begin_object().key("output").hex(output.bytes).key("values").begin_array();
@@ -26,7 +26,7 @@ Answer render_call(const CallOutput& output) {
   return {text, json.end_array().end_object().take()};
 }
 
-Answer render_outcome(const Outcome& outcome) {
+Answer render_outcome(const client::Outcome& outcome) {
   Answer answer;
   if (!outcome.contract_address.empty()) answer.text += fmt::format("contract     {}\n", outcome.contract_address);
   answer.text += fmt::format("transaction  {}\nblock        {}\n", outcome.transaction_hash, outcome.block_number);
@@ -38,7 +38,7 @@ Answer render_outcome(const Outcome& outcome) {
   return answer;
 }
 
-Answer render_check(const WasmContract& contract) {
+Answer render_check(const client::WasmContract& contract) {
   const vm::WasmSummary& summary = contract.summary;
   const std::string_view interface = summary.interface == WasmInterface::stylus ? "stylus" : "liquid";
   std::string text = fmt::format("the module is valid\ninterface     {}\n", interface);
@@ -56,41 +56,41 @@ Answer render_check(const WasmContract& contract) {
   return {text, json.end_object().take()};
 }
 
-Result<ContractRequest> with_value_in_wei(ContractRequest request) {
+Result<client::ContractRequest> with_value_in_wei(client::ContractRequest request) {
   const auto value = shell::parse_coins(request.value);
   if (!value) return fail(value.error(), "--value: {}", value.error().text);
   request.value = value->to_decimal();
   return request;
 }
 
-Result<Answer> run_deploy(const ContractRequest& options, const projects::DeploymentOptions& deployment) {
-  const ContractRequest request = TRY(with_value_in_wei(options));
+Result<Answer> run_deploy(const client::ContractRequest& options, const projects::DeploymentOptions& deployment) {
+  const client::ContractRequest request = TRY(with_value_in_wei(options));
   const auto deployed = TRY(projects::deploy_contract(request, deployment, print_notice));
   Answer answer = render_outcome(deployed.outcome);
   if (!deployed.name.empty()) answer.text += fmt::format("name         {}\n", deployed.name);
   return answer;
 }
 
-Result<Answer> run_call(ContractRequest request) {
+Result<Answer> run_call(client::ContractRequest request) {
   const bool is_read_only = TRY(shell::resolve_names(request));
   if (!is_read_only)
     print_notice("note: `call` only simulates this function; use `send` to change the contract's state");
-  return render_with(render_call, contract_call(request));
+  return render_with(render_call, client::contract_call(request));
 }
 
-Result<Answer> run_send(const ContractRequest& options) {
-  ContractRequest request = TRY(with_value_in_wei(options));
+Result<Answer> run_send(const client::ContractRequest& options) {
+  client::ContractRequest request = TRY(with_value_in_wei(options));
   TRY(shell::resolve_names(request));
-  return render_with(render_outcome, contract_send(request));
+  return render_with(render_outcome, client::contract_send(request));
 }
 
-void add_signer(Command& app, ContractRequest& options) {
+void add_signer(Command& app, client::ContractRequest& options) {
   add_account_options(app, options.from, options.accounts)->required();
   app.add_option("--value", options.value, "amount to send, in wei or with a unit, such as 1.5ether")
       ->capture_default_str();
 }
 
-void add_target(Command& app, ContractRequest& options) {
+void add_target(Command& app, client::ContractRequest& options) {
   app.add_option("ADDRESS", options.address, "contract address or name")->required();
   app.add_option(
       "FUNCTION", options.function,
@@ -102,7 +102,7 @@ void add_target(Command& app, ContractRequest& options) {
 }  // namespace
 
 void add_contract(Commands& commands) {
-  auto options = std::make_shared<ContractRequest>();
+  auto options = std::make_shared<client::ContractRequest>();
   const auto deployment = std::make_shared<projects::DeploymentOptions>();
   Command& noun = commands.noun("contract", "compile, deploy and call contracts");
   add_contract_compile(commands, noun);
@@ -133,7 +133,7 @@ void add_contract(Commands& commands) {
 
   Command& checking = commands.add(
       noun, "check", "check offline whether a WebAssembly module can be deployed", "hanse contract check token.wasm",
-      [options](Format) { return render_with(render_check, read_wasm_contract(options->file)); });
+      [options](Format) { return render_with(render_check, client::read_wasm_contract(options->file)); });
   checking.add_option("FILE", options->file, "WebAssembly module")->required();
 
   Command& calling = commands.add(noun, "call", "call a contract without changing state",

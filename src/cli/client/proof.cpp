@@ -9,7 +9,7 @@
 namespace hanse::cli {
 namespace {
 
-void add_subject_options(Command& app, ProofRequest& options) {
+void add_subject_options(Command& app, client::ProofRequest& options) {
   Option* account =
       app.add_option("--account", options.account, "prove this account's balance, nonce and code, or its absence");
   app.add_option("--slot", options.slots, "also prove this storage slot of the account; repeatable")
@@ -37,7 +37,7 @@ void add_subject_options(Command& app, ProofRequest& options) {
 
 }  // namespace
 
-Result<Answer> render_proof(const Result<VerifiedProof>& verified, const std::string& written_file) {
+Result<Answer> render_proof(const Result<client::VerifiedProof>& verified, const std::string& written_file) {
   if (!verified) return pass(verified);
   const auto& [proven, fingerprint] = *verified;
   std::string text = fmt::format("{}\nGenesis fingerprint: {}.", proof::describe_proven(proven), fingerprint);
@@ -51,11 +51,11 @@ Result<Answer> render_proof(const Result<VerifiedProof>& verified, const std::st
 
 void add_proof(Commands& commands) {
   Command& noun = commands.noun("proof", "create and verify proofs that can be checked without a node");
-  const auto options = std::make_shared<ProofRequest>();
+  const auto options = std::make_shared<client::ProofRequest>();
   Command& make = commands.add(
       noun, "make", "fetch a proof of a block (the default), account, table row, transaction or receipt",
       "hanse proof make paid.json --receipt 0x88df…\n  hanse proof make balance.json --account 0xf39F… --block 120",
-      [=](Format) { return render_proof(make_proof_file(*options), options->file); });
+      [=](Format) { return render_proof(client::make_proof_file(*options), options->file); });
   make.add_option("FILE", options->file, "proof file to create")->required();
   add_subject_options(make, *options);
   make.add_option("--genesis", options->genesis_file, "trusted genesis file (default: trust the node's copy)");
@@ -63,7 +63,7 @@ void add_proof(Commands& commands) {
 
   Command& check = commands.add(noun, "check", "verify a proof offline and print what it proves",
                                 "hanse proof check paid.json --genesis node0/groups/group0/genesis",
-                                [=](Format) { return render_proof(check_proof_file(*options), ""); });
+                                [=](Format) { return render_proof(client::check_proof_file(*options), ""); });
   check.add_option("FILE", options->file, "proof file")->required();
   Option* genesis = check.add_option("--genesis", options->genesis_file, "a trusted copy of the group's genesis file");
   check.add_option("--fingerprint", options->fingerprint, "40-digit genesis fingerprint to use instead of --genesis")

@@ -9,6 +9,6 @@
 namespace hanse::cli {
 
 // Renders what was proved. `written_file` is the new proof file, or empty if none was written.
-Result<Answer> render_proof(const Result<VerifiedProof>& verified, const std::string& written_file);
+Result<Answer> render_proof(const Result<client::VerifiedProof>& verified, const std::string& written_file);
 
 }  // namespace hanse::cli

@@ -14,10 +14,10 @@ namespace hanse::cli {
 namespace {
 
 using Read = Result<std::string> (*)(const std::string& typed);
-using Ask = Result<std::string> (GroupClient::*)(const std::string&);
+using Ask = Result<std::string> (client::GroupClient::*)(const std::string&);
 
 struct Options {
-  Endpoint endpoint;
+  client::Endpoint endpoint;
   std::string name;
 };
 
@@ -31,7 +31,7 @@ Result<std::string> read_block(const std::string& typed) {
   if (::strcasecmp(typed.c_str(), "latest") == 0) return "latest";
   if (::strcasecmp(typed.c_str(), "earliest") == 0) return "0";
   if (const auto hash = fixed_from_hex<Hash::kSize>(typed)) return to_hex0x(*hash);
-  const auto number = parse_number(typed);
+  const auto number = client::parse_number(typed);
   if (!number)
     return fail(Code::bad_request, "invalid block \"{}\": expected a number, a hash, latest or earliest", typed);
   return number->to_decimal();
@@ -46,7 +46,7 @@ Answer answer_of(std::string json) {
 
 Result<Answer> show(const Options& options, Read read, Ask ask) {
   const auto name = TRY(read(options.name));
-  const auto group = TRY(connect(options.endpoint));
+  const auto group = TRY(client::connect(options.endpoint));
   return answer_of(TRY(((*group).*ask)(name)));
 }
 
@@ -65,11 +65,11 @@ void add_show(Commands& commands, const char* noun, const char* description, con
 
 void add_query(Commands& commands) {
   add_show(commands, "block", "show a block", "BLOCK", "block number, hash, latest or earliest",
-           "hanse block show latest -o json", "latest", read_block, &GroupClient::block);
+           "hanse block show latest -o json", "latest", read_block, &client::GroupClient::block);
   add_show(commands, "tx", "show a transaction", "HASH", "transaction hash", "hanse tx show 0x88df…", "", read_hash,
-           &GroupClient::transaction);
+           &client::GroupClient::transaction);
   add_show(commands, "receipt", "show a transaction's receipt", "HASH", "transaction hash",
-           "hanse receipt show 0x88df…", "", read_hash, &GroupClient::receipt);
+           "hanse receipt show 0x88df…", "", read_hash, &client::GroupClient::receipt);
 }
 
 }  // namespace hanse::cli

@@ -14,13 +14,13 @@ void add_credential_options(Command& command, net::ClientCredentials& credential
   }
 }
 
-void add_node_options(Command& command, Endpoint& endpoint) {
+void add_node_options(Command& command, client::Endpoint& endpoint) {
   command.add_option("--rpc", endpoint.url, "node URL (default: http://127.0.0.1:8545, or port 20200 with --group)");
   command.add_option("--group", endpoint.group, "access this group through the FISCO BCOS API; required for SM groups");
   add_credential_options(command, endpoint.credentials);
 }
 
-void add_endpoint_options(Command& command, Endpoint& endpoint) {
+void add_endpoint_options(Command& command, client::Endpoint& endpoint) {
   // apply_named_profile() has already turned the value into other options when the parser sees it.
   command.add_option_function(
              "--profile", [](const std::string&) {}, "saved connection to use (or $HANSE_PROFILE)")

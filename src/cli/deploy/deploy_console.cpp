@@ -21,7 +21,7 @@ struct DeployConsoleOptions {
 
 // No browser is started, because its command line would show the token to other users.
 Result<Answer> serve_deployment_page(const DeployConsoleOptions& options, Format format) {
-  const StopSignals stop;
+  const node::StopSignals stop;
   const auto report = [](const deploy::Progress& progress) { print_notice(progress_line(progress)); };
   const auto server =
       TRY(deploy::page::PageServer::start(deploy::deployment_file_at(options.path), options.port, report));

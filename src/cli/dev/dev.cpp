@@ -73,7 +73,7 @@ std::string with_commas(std::uint64_t number) {
 
 // "test3" where the other commands know the account by that name.
 std::string name_of(const std::vector<KeyPair>& accounts, std::size_t i) {
-  const bool is_known = i < std::size(kTestAccountSecrets) && to_hex(accounts[i].secret) == kTestAccountSecrets[i];
+  const bool is_known = i < std::size(client::kTestAccountSecrets) && to_hex(accounts[i].secret) == client::kTestAccountSecrets[i];
   return is_known ? fmt::format("test{}", i) : fmt::format("({})", i);
 }
 
@@ -113,7 +113,7 @@ std::map<std::string, std::string> as_environment(const Shown& shown) {
 
 Result<Answer> dev(DevOptions options, const std::vector<std::string>& argv, const DevExtension& extension,
                    Format format) {
-  const StopSignals stop;  // before the thread of LiveOutput, which must inherit the blocked signals
+  const node::StopSignals stop;  // before the thread of LiveOutput, which must inherit the blocked signals
   LiveOutput output(STDOUT_FILENO);
   options.is_sm = options.is_sm || contains_sm_chain(options.folder);
   Answer more;

@@ -34,7 +34,7 @@ struct CaOptions {
 
 Result<std::string> ask_password(const std::string& file, const std::string& owner, bool is_new) {
   if (file.empty()) cli::print_notice(fmt::format("{} password of {}", is_new ? "choose the" : "enter the", owner));
-  if (file != "-") return TRY(admin::read_password(file, is_new)).text;
+  if (file != "-") return TRY(read_password(file, is_new)).text;
   std::string saved(kStandardInputBytesMax, '\0');
   saved.resize(std::fread(saved.data(), 1, saved.size(), stdin));
   const auto text = TRY(decode_text(saved, "standard input"));

@@ -74,7 +74,7 @@ Result<Answer> ciphertext_answer(const Result<Bytes>& ciphertext) {
 }  // namespace
 
 Result<Answer> paillier_new(const PrivacyOptions& options) {
-  TRY(write_folder(options.folder, true, [&](FolderWriter& writer) -> Result<void> {
+  TRY(node::write_folder(options.folder, true, [&](node::FolderWriter& writer) -> Result<void> {
     const RsaKey key(EVP_RSA_gen(options.modulus_bits));
     if (!key) return fail(Code::internal, "key generation failed: {}", take_openssl_reason());
     writer.file("secret.pem", pem_of_rsa(key, true), kSecretMode);

@@ -53,7 +53,7 @@ Result<std::vector<privacy::BigNumber>> read_ring_keys(const std::string& path) 
 }  // namespace
 
 Result<Answer> group_signature_new(const PrivacyOptions& options) {
-  TRY(write_folder(options.folder, true, [&](FolderWriter& writer) -> Result<void> {
+  TRY(node::write_folder(options.folder, true, [&](node::FolderWriter& writer) -> Result<void> {
     const std::string parameters = privacy::pairing::generate_curve(options.field_bits, system_random);
     const bbs::Curve curve = privacy::pairing::decode_curve(parameters).value();
     const bbs::Group made = bbs::create(curve, system_random);

@@ -9,10 +9,10 @@
 namespace hanse::cli {
 namespace {
 
-Result<Answer> light_run(const LightRequest& options, Format format) {
+Result<Answer> light_run(const light::LightRequest& options, Format format) {
   if (options.urls.empty() && options.upstreams_file.empty())
     return usage_error("hanse light run", "--rpc or --upstreams is required");
-  return without_output(run_light(options, [format](const RunningLightClient& running) {
+  return without_output(light::run_light(options, [format](const light::RunningLightClient& running) {
     const auto& [group, url, fingerprint] = running;
     print_output(
         format == Format::json
@@ -25,7 +25,7 @@ Result<Answer> light_run(const LightRequest& options, Format format) {
 
 void add_light(Commands& commands) {
   Command& noun = commands.noun("light", "run a light client, which verifies node responses without storing the chain");
-  const auto options = std::make_shared<LightRequest>();
+  const auto options = std::make_shared<light::LightRequest>();
   Command& run =
       commands.add(noun, "run", "serve verified JSON-RPC responses until SIGINT or SIGTERM",
                    "hanse light run --genesis ./genesis --rpc http://10.0.0.1:8545 --rpc http://10.0.0.2:8545",

@@ -12,7 +12,7 @@ void add_node_run(Commands& commands, Command& node) {
                               "run a node in the foreground; SIGHUP reloads certificates, CAs, revocation lists and "
                               "the [p2p] allow and deny lists, and reopens the log",
                               "hanse node run --dir /tmp/chain/node0",
-                              [folder](Format) { return without_output(run_node(*folder, check_member_may_start, print_notice)); });
+                              [folder](Format) { return without_output(node::run_node(*folder, check_member_may_start, print_notice)); });
   app.add_option("--dir", *folder, "node directory containing config.ini")->required();
 }
 
@@ -27,7 +27,7 @@ void add_service_run(Commands& commands) {
     Command& app = commands.add(
         noun, "run", "run the service in the foreground; SIGHUP reloads certificates and groups, and reopens the log",
         fmt::format("hanse {0} run --dir /tmp/chain/node0/{0}0", name),
-        [folder, role](Format) { return without_output(run_service(*folder, role, print_notice)); });
+        [folder, role](Format) { return without_output(node::run_service(*folder, role, print_notice)); });
     app.add_option("--dir", *folder, "service directory containing config.ini")->required();
   }
 }

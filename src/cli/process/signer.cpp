@@ -7,34 +7,34 @@
 namespace hanse::cli {
 namespace {
 
-Result<Answer> signer_add_key(const SignerOptions& options) {
-  const auto [address, file] = TRY(add_signer_key(options));
+Result<Answer> signer_add_key(const signer::SignerOptions& options) {
+  const auto [address, file] = TRY(signer::add_signer_key(options));
   return Answer{fmt::format("{}\nnext: hanse signer allow {} NAME --as {}", address, options.folder, address),
                 JsonWriter().begin_object().key("address").text(address).key("file").text(file).end_object().take()};
 }
 
-Result<Answer> signer_allow(const SignerOptions& options) {
-  const std::string token = TRY(allow_caller(options));
+Result<Answer> signer_allow(const signer::SignerOptions& options) {
+  const std::string token = TRY(signer::allow_caller(options));
   return Answer{fmt::format("token for {} (shown only once): {}\nsend SIGHUP to a running signer to activate it",
                             options.caller, token),
                 JsonWriter().begin_object().key("token").text(token).end_object().take()};
 }
 
-Result<Answer> signer_run(const SignerOptions& options, Format format) {
-  const auto announce = [format](const RunningSigner& running) {
+Result<Answer> signer_run(const signer::SignerOptions& options, Format format) {
+  const auto announce = [format](const signer::RunningSigner& running) {
     const auto& [url, key_count, caller_count] = running;
     print_output(format == Format::json
                      ? JsonWriter().begin_object().key("url").text(url).end_object().take()
                      : fmt::format("serving {} key(s) to {} caller(s) at {}", key_count, caller_count, url));
   };
-  return without_output(run_signer(options, announce, print_notice));
+  return without_output(signer::run_signer(options, announce, print_notice));
 }
 
 }  // namespace
 
 void add_signer(Commands& commands) {
   Command& noun = commands.noun("signer", "run a signing service that keeps keys separate from nodes and applications");
-  const auto options = std::make_shared<SignerOptions>();
+  const auto options = std::make_shared<signer::SignerOptions>();
   Command& adding = commands.add(noun, "add-key", "add a key, encrypted with the signer's password",
                                  "hanse signer add-key /tmp/signer --from governor.pem",
                                  [options](Format) { return signer_add_key(*options); });

@@ -49,7 +49,7 @@ Result<reconcile::ProofWriter> make_proof_writer(const reconcile::LedgerDescript
   if (ledger.url.text.empty() && ledger.group.empty())
     return fail(Code::not_supported, "--proofs needs a running group as the source, not an archive or a channel");
   return [ledger](const std::string& transaction, const std::string& path) -> Result<void> {
-    TRY(make_proof_file(
+    TRY(client::make_proof_file(
         {.file = path, .endpoint = {ledger.url.text, ledger.group, ledger.url.credentials}, .receipt = transaction}));
     return {};
   };

@@ -11,7 +11,7 @@ namespace hanse::cli {
 namespace {
 
 struct NameOptions {
-  Endpoint endpoint;
+  client::Endpoint endpoint;
   std::string name, address, abi_file;
 };
 

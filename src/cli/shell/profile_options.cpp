@@ -36,7 +36,7 @@ std::optional<std::string> option_value(const Argv& argv, std::string_view name)
 
 Argv apply_profile(const CommandEntry& command, Argv argv, const shell::Profile& profile) {
   if (!takes_option(command, "--profile") || option_value(argv, "--rpc")) return argv;
-  std::vector<std::pair<std::string_view, std::string>> defaults{{"--rpc", admin::url_of(profile.endpoint)},
+  std::vector<std::pair<std::string_view, std::string>> defaults{{"--rpc", client::url_of(profile.endpoint)},
                                                                  {"--group", profile.endpoint.group}};
   for (const net::CredentialSetting& setting : net::kCredentialSettings)
     if (!setting.option.empty()) defaults.emplace_back(setting.option, profile.endpoint.credentials.*setting.member);

@@ -97,14 +97,14 @@ Result<void> ShellSession::use(const Argv& argv) {
   if (argv.size() != 3 || argv[1] != "account")
     return fail(Code::bad_request, "expected `use account ACCOUNT` or `use profile NAME`{}",
                 argv.size() < 2 ? "" : did_you_mean(argv[1], complete("use", "")));
-  TRY(find_account(profile_.accounts, argv[2], Suite::standard));
+  TRY(client::find_account(profile_.accounts, argv[2], Suite::standard));
   profile_.from = argv[2];
   return {};
 }
 
 std::string ShellSession::prompt() const {
   const auto& [endpoint, from, accounts] = profile_;
-  std::string text = net::redact_url(url_of(endpoint));
+  std::string text = net::redact_url(client::url_of(endpoint));
   if (const std::size_t scheme_end = text.find("://"); scheme_end != text.npos) text.erase(0, scheme_end + 3);
   if (!from.empty()) text = fmt::format("{:.12}@{}", std::filesystem::path(from).filename().string(), text);
   if (!endpoint.group.empty()) text += " " + endpoint.group;
@@ -113,7 +113,7 @@ std::string ShellSession::prompt() const {
 
 std::vector<std::string> ShellSession::account_names() const {
   std::vector<std::string> names;
-  for (const StoredAccount& account : list_accounts(profile_.accounts).value_or(std::vector<StoredAccount>()))
+  for (const client::StoredAccount& account : client::list_accounts(profile_.accounts).value_or(std::vector<client::StoredAccount>()))
     names.push_back(to_hex0x(account.address));
   for (int i = 0; i < 10; ++i) names.push_back(fmt::format("test{}", i));
   return names;

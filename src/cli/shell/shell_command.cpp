@@ -51,7 +51,7 @@ Result<Answer> run_interactively(ShellSession& session, Format format) {
 void add_shell(Commands& commands) {
   const auto profile = std::make_shared<shell::Profile>();
   const auto run = [profile, &root = commands.root()](Format format) -> Result<Answer> {
-    if (!profile->from.empty()) TRY(find_account(profile->accounts, profile->from, Suite::standard));
+    if (!profile->from.empty()) TRY(client::find_account(profile->accounts, profile->from, Suite::standard));
     ShellSession session(command_table(root.parser()), *profile);
     return ::isatty(STDIN_FILENO) != 0 ? run_interactively(session, format) : run_script(session, format);
   };

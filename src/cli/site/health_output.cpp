@@ -17,7 +17,7 @@ void write_optional(JsonWriter& json, std::string_view key, std::optional<std::i
 }  // namespace
 
 void write_pid(JsonWriter& json, pid_t pid) {
-  if (pid == 0 || pid == admin::kForeignPid) json.key("pid").null();
+  if (pid == 0 || pid == node::kForeignPid) json.key("pid").null();
   else json.key("pid").number(std::int64_t{pid});
 }
 
@@ -45,7 +45,7 @@ void write_health(JsonWriter& json, const ProcessHealth& health) {
 std::string health_line(const ProcessHealth& health) {
   const LocalProcess& process = health.process;
   std::string line =
-      fmt::format("{:<16} {:<8} {:>8}  ", label_of(process), site::name_of(process.role), admin::pid_text(process.pid));
+      fmt::format("{:<16} {:<8} {:>8}  ", label_of(process), site::name_of(process.role), node::pid_text(process.pid));
   if (health.build.empty()) return line + (process.pid == 0 ? "not running\n" : "not responding\n");
   line += fmt::format("{}  {:<9}", health.build, health.is_ready ? "ready" : "not ready");
   const auto up = std::ranges::count_if(health.links, [](const auto& link) { return link.second; });

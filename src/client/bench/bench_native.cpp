@@ -58,7 +58,7 @@ Result<std::vector<sdk::Account>> native_senders(sdk::JsonRpcClient& client, con
     senders.push_back(
         TRY(is_free ? sdk::Account::generate(terms.suite)
                     : sdk::Account::from_hex(terms.suite,
-                                             admin::kTestAccountSecrets[i % std::size(admin::kTestAccountSecrets)])));
+                                             client::kTestAccountSecrets[i % std::size(client::kTestAccountSecrets)])));
   }
   return senders;
 }

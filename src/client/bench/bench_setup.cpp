@@ -51,11 +51,11 @@ std::vector<Sender> make_senders(std::size_t node_count) {
   std::vector<Sender> senders;
   const std::size_t count = (kSendersMin + node_count - 1) / node_count * node_count;
   for (std::size_t i = 0; i < count; ++i) {
-    if (i >= std::size(admin::kTestAccountSecrets)) {
+    if (i >= std::size(client::kTestAccountSecrets)) {
       senders.push_back({sdk::Account::generate(Suite::standard)});
       continue;
     }
-    const auto account = sdk::Account::from_hex(Suite::standard, admin::kTestAccountSecrets[i]);
+    const auto account = sdk::Account::from_hex(Suite::standard, client::kTestAccountSecrets[i]);
     CHECK(account);
     senders.push_back({*account});
   }
@@ -74,7 +74,7 @@ Result<BlockNumber> fund_fresh(sdk::Web3Client& client, const std::vector<Sender
   if (!multiply_by(each, gas * count) || !add_to(each, U256(count)))
     return fail(Code::bad_config, "the gas price is too high");
   BlockNumber block = 0;
-  for (const Sender& sender : senders | std::views::drop(std::size(admin::kTestAccountSecrets))) {
+  for (const Sender& sender : senders | std::views::drop(std::size(client::kTestAccountSecrets))) {
     const auto receipt = TRY(send_and_wait(client, rich,
                                            {.chain_id = terms.chain_id,
                                             .nonce = nonce++,

@@ -15,12 +15,12 @@ namespace {
 
 // Another tool may have encrypted the key with the password file's exact bytes, or without its outer whitespace.
 Result<KeyPair> decrypt_key(const std::string& text, Suite suite, const std::string& password_file) {
-  if (!admin::needs_password(text)) return admin::parse_key(text, suite);
-  const auto password = TRY(admin::read_password(password_file, false));
-  auto key = admin::parse_key(text, suite, password.text);
+  if (!client::needs_password(text)) return client::parse_key(text, suite);
+  const auto password = TRY(read_password(password_file, false));
+  auto key = client::parse_key(text, suite, password.text);
   for (const std::string_view variant : {std::string_view(password.saved), trimmed(password.text)})
     if (!key && variant != password.text)
-      if (auto opened = admin::parse_key(text, suite, variant)) return opened;
+      if (auto opened = client::parse_key(text, suite, variant)) return opened;
   if (!key && !is_utf8(password.text))
     return fail(key.error(), "{}; {} is not UTF-8: if the password contains non-ASCII characters, save it as UTF-8",
                 key.error().text, password_file);
@@ -43,8 +43,8 @@ Result<std::string> encode_key(const std::string& file, const KeyPair& key, cons
     return fail(Code::bad_key, "{}: the extension must be .pem, .p12 (PKCS#12), .json (Ethereum keystore) or .hex",
                 file);
   std::string password;
-  if (!is_written_unencrypted(file, password_file)) password = TRY(admin::read_password(password_file, true)).text;
-  return admin::format_key(name.replace_extension(extension), key, password);
+  if (!is_written_unencrypted(file, password_file)) password = TRY(read_password(password_file, true)).text;
+  return client::format_key(name.replace_extension(extension), key, password);
 }
 
 }  // namespace
@@ -60,21 +60,21 @@ bool is_written_unencrypted(const std::string& file, const std::string& password
   return password_file.empty() && !requires_password(in_lower_case(std::filesystem::path(file).extension().string()));
 }
 
-Result<admin::StoredAccount> write_key(const std::string& file, const KeyPair& key, const std::string& password_file) {
+Result<client::StoredAccount> write_key(const std::string& file, const KeyPair& key, const std::string& password_file) {
   std::error_code ignored;
   if (std::filesystem::exists(file, ignored))
     return fail(Code::in_use, "{} already exists", file);  // before any prompt
   TRY(write_new_secret(file, TRY(encode_key(file, key, password_file))));
-  return admin::StoredAccount{address_of(key.suite, key.public_key), key.suite, file};
+  return client::StoredAccount{address_of(key.suite, key.public_key), key.suite, file};
 }
 
-Result<admin::StoredAccount> ensure_stored(const std::string& directory, const KeyPair& key) {
-  auto stored = admin::store_account(directory, key);
+Result<client::StoredAccount> ensure_stored(const std::string& directory, const KeyPair& key) {
+  auto stored = client::store_account(directory, key);
   if (stored || stored.error().code != Code::in_use) return stored;
   const Address address = address_of(key.suite, key.public_key);
   const std::string file = std::filesystem::path(directory) / (to_hex0x(address) + ".pem");
   const auto existing = load_key_file(file);
-  if (existing && existing->public_key == key.public_key) return admin::StoredAccount{address, key.suite, file};
+  if (existing && existing->public_key == key.public_key) return client::StoredAccount{address, key.suite, file};
   return fail(Code::in_use, "{} exists but does not contain this key; move it away and try again", file);
 }
 

@@ -15,9 +15,9 @@ Result<KeyPair> read_key(const std::string& file, Suite suite, const std::string
 bool is_written_unencrypted(const std::string& file, const std::string& password_file);
 
 // Creates a file in the format that its extension names: .hex, or one of format_key()'s. Errors: in_use, bad_key, io.
-Result<admin::StoredAccount> write_key(const std::string& file, const KeyPair& key, const std::string& password_file);
+Result<client::StoredAccount> write_key(const std::string& file, const KeyPair& key, const std::string& password_file);
 
 // Stores a key like store_account(), but succeeds if the directory already contains it.
-Result<admin::StoredAccount> ensure_stored(const std::string& directory, const KeyPair& key);
+Result<client::StoredAccount> ensure_stored(const std::string& directory, const KeyPair& key);
 
 }  // namespace hanse::key_tools

@@ -52,7 +52,7 @@ Result<std::vector<std::string>> split_key(const KeyPair& key, const SplitReques
   const auto shares =
       TRY(slip39::split_secret(key.secret, passphrase, request.threshold, request.count, secret_random_bytes));
   std::vector<std::string> files;
-  TRY(admin::write_folder(request.directory, true, [&](admin::FolderWriter& writer) -> Result<void> {
+  TRY(node::write_folder(request.directory, true, [&](node::FolderWriter& writer) -> Result<void> {
     for (const slip39::Share& share : shares) {
       const std::string name = fmt::format("share-{}.txt", share.member_index + 1);
       writer.file(

@@ -65,7 +65,7 @@ Result<SecretInput> read_secret(const std::string& file, const std::string& prom
 Result<std::string> read_passphrase(const PassphraseSource& source, bool is_new) {
   if (source.should_prompt) return prompt_for("Passphrase", is_new);
   if (source.file.empty()) return std::string();
-  return TRY(admin::read_password(source.file, is_new)).text;
+  return TRY(read_password(source.file, is_new)).text;
 }
 
 Result<void> write_new_secret(const std::string& file, std::string_view content) {

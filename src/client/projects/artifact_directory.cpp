@@ -75,7 +75,7 @@ Result<void> replace_build(const fs::path& directory, const BuildRecord& old, Bu
     if (!files.contains(name) && !name.contains('/') && has_hash(directory / name, hash))
       fs::remove(directory / name, ignored);
   // The record comes first, so that the next build recognises the files of an interrupted one.
-  admin::FolderWriter writer(directory, false);
+  node::FolderWriter writer(directory, false);
   writer.file(kBuildRecord, pretty(record), kPublicMode);
   for (const auto& [name, text] : files) writer.file(name, text, kPublicMode);
   if (const auto& error = writer.error()) return std::unexpected(*error);

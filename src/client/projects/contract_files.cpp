@@ -24,9 +24,9 @@ bool has_extension(const fs::path& file, std::string_view extension) {
 // Without usable bytecode, the artifact describes an interface.
 Result<Json> read_artifact(const fs::path& file) {
   const std::string text = TRY(read_text_file(file));
-  const auto abi = admin::parse_contract_abi(text);
+  const auto abi = client::parse_contract_abi(text);
   if (!abi) return fail(abi.error(), "{}: {}", printable(file.string()), abi.error().text);
-  const auto code = admin::parse_contract_code(text).value_or(admin::ContractCode());
+  const auto code = client::parse_contract_code(text).value_or(client::ContractCode());
   return Json{{"_format", kArtifactFormat},
               {"contractName", file.stem().string()},
               {"sourceName", printable(file.string())},

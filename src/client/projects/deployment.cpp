@@ -14,7 +14,7 @@ namespace hanse::projects {
 namespace {
 
 // Without --contract, chooses the contract that is named like the file, or else the only deployable one.
-Result<Json> choose_artifact(const Artifacts& artifacts, const admin::ContractRequest& request) {
+Result<Json> choose_artifact(const Artifacts& artifacts, const client::ContractRequest& request) {
   std::vector<std::string> deployable;
   for (const auto& [name, artifact] : artifacts)
     if (artifact.at("bytecode") != "0x") deployable.push_back(name);
@@ -32,9 +32,9 @@ Result<Json> choose_artifact(const Artifacts& artifacts, const admin::ContractRe
               printable(links.begin().key()), links.front().begin().key());
 }
 
-Result<Json> compile_for_group(const admin::ContractRequest& request, const CompilerOptions& options,
-                               const admin::Notify& notify) {
-  const Suite suite = TRY(admin::connect(request.endpoint))->suite();
+Result<Json> compile_for_group(const client::ContractRequest& request, const CompilerOptions& options,
+                               const Notify& notify) {
+  const Suite suite = TRY(client::connect(request.endpoint))->suite();
   const CompilationPlan plan = TRY(plan_compilation({request.file}, suite, options));
   const Compilation compilation = TRY(run_compilation(plan));
   if (!compilation.warnings.empty()) notify(compilation.warnings);
@@ -42,10 +42,10 @@ Result<Json> compile_for_group(const admin::ContractRequest& request, const Comp
 }
 
 // Returns "" for plain bytecode, and for a WebAssembly module without --abi.
-std::string abi_of_deployment(const admin::ContractRequest& request) {
+std::string abi_of_deployment(const client::ContractRequest& request) {
   if (!request.abi_file.empty()) return read_text_file(request.abi_file).value_or("");
   const std::string text = request.artifact.empty() ? read_text_file(request.file).value_or("") : request.artifact;
-  const auto code = admin::parse_contract_code(text, request.contract);
+  const auto code = client::parse_contract_code(text, request.contract);
   return code ? code->abi : "";
 }
 
@@ -71,10 +71,10 @@ Result<void> post_to_console(const DeploymentOptions& options, std::string_view 
   return fail(Code::refused, "{}", printable(body[text].get<std::string>()));
 }
 
-Result<void> register_abi(const DeploymentOptions& options, const std::string& group, const admin::Outcome& outcome,
+Result<void> register_abi(const DeploymentOptions& options, const std::string& group, const client::Outcome& outcome,
                           const std::string& abi) {
   if (abi.empty()) return fail(Code::not_found, "the file has no ABI");
-  const auto parsed = TRY(admin::parse_contract_abi(abi));
+  const auto parsed = TRY(client::parse_contract_abi(abi));
   Json lookup{{"hash", outcome.transaction_hash}};
   Json contract{{"address", outcome.contract_address}, {"abi", Json::parse(parsed.json)}};
   if (!group.empty()) lookup["group"] = contract["group"] = group;
@@ -83,13 +83,13 @@ Result<void> register_abi(const DeploymentOptions& options, const std::string& g
   return post_to_console(options, "save-contract", contract);
 }
 
-std::string default_console_url(const admin::Endpoint& endpoint) {
+std::string default_console_url(const client::Endpoint& endpoint) {
   if (const char* const variable = std::getenv("HANSE_CONSOLE_URL")) return variable;
-  return admin::url_of(endpoint) == admin::url_of({}) ? "http://127.0.0.1:8600" : "";
+  return client::url_of(endpoint) == client::url_of({}) ? "http://127.0.0.1:8600" : "";
 }
 
-bool save_name(const admin::Endpoint& endpoint, const std::string& name, const std::string& address,
-               const std::string& abi, const admin::Notify& notify) {
+bool save_name(const client::Endpoint& endpoint, const std::string& name, const std::string& address,
+               const std::string& abi, const Notify& notify) {
   const auto previous = shell::load_contract(endpoint, name);
   const auto added = shell::add_contract(endpoint, name, address, abi);
   if (!added)
@@ -101,9 +101,9 @@ bool save_name(const admin::Endpoint& endpoint, const std::string& name, const s
 
 }  // namespace
 
-Result<Deployment> deploy_contract(admin::ContractRequest request, DeploymentOptions options,
-                                   const admin::Notify& notify) {
-  const admin::Endpoint& endpoint = request.endpoint;
+Result<Deployment> deploy_contract(client::ContractRequest request, DeploymentOptions options,
+                                   const Notify& notify) {
+  const client::Endpoint& endpoint = request.endpoint;
   if (!options.name.empty()) TRY(shell::contract_files(endpoint).path_of(options.name));
   const bool is_source = is_solidity_file(request.file);
   if (is_source) {
@@ -112,7 +112,7 @@ Result<Deployment> deploy_contract(admin::ContractRequest request, DeploymentOpt
     if (options.name.empty()) options.name = artifact.at("contractName");
   }
   Deployment deployment;
-  deployment.outcome = TRY(admin::contract_deploy(request, notify));
+  deployment.outcome = TRY(client::contract_deploy(request, notify));
   const std::string abi = abi_of_deployment(request);
   if (!options.name.empty() && save_name(endpoint, options.name, deployment.outcome.contract_address, abi, notify))
     deployment.name = options.name;

@@ -15,13 +15,13 @@ struct DeploymentOptions {
 };
 
 struct Deployment {
-  admin::Outcome outcome;
+  client::Outcome outcome;
   std::string name;  // empty if none was saved
 };
 
 // Compiles a Solidity file for the group's suite first. Once the contract is deployed, a failure to record it is only
 // reported through `notify`. Errors: those of compilation.hpp and contract_deploy().
-Result<Deployment> deploy_contract(admin::ContractRequest request, DeploymentOptions options,
-                                   const admin::Notify& notify);
+Result<Deployment> deploy_contract(client::ContractRequest request, DeploymentOptions options,
+                                   const Notify& notify);
 
 }  // namespace hanse::projects

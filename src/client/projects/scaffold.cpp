@@ -45,7 +45,7 @@ Result<void> write_tree(const std::string& directory, const FileTree& files) {
   if (error && error != std::errc::no_such_file_or_directory)
     return fail(Code::io, "cannot use {}: {}", directory, error.message());
   constexpr unsigned kExecutableMode = 0755;
-  admin::FolderWriter writer(directory, false);
+  node::FolderWriter writer(directory, false);
   for (const auto& [name, text] : files)
     writer.file(name, text, text.starts_with("#!/") ? kExecutableMode : kPublicMode);
   if (const auto& failure = writer.error()) return std::unexpected(*failure);

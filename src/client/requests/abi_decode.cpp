@@ -8,7 +8,7 @@
 #include "codec/json_writer.hpp"
 #include "client/requests/abi_text.hpp"
 
-namespace hanse::admin {
+namespace hanse::client {
 namespace {
 
 using Kind = AbiType::Kind;
@@ -123,4 +123,4 @@ Result<std::vector<std::string>> decode_values(const std::vector<AbiType>& types
   return Decoder(data).sequence(pointers, data);
 }
 
-}  // namespace hanse::admin
+}  // namespace hanse::client

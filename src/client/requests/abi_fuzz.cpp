@@ -4,7 +4,7 @@
 #include "base/fuzz_target.hpp"
 #include "client/requests/abi_text.hpp"
 
-namespace hanse::admin {
+namespace hanse::client {
 namespace {
 
 constexpr std::string_view kSignatures[] = {
@@ -52,4 +52,4 @@ FUZZ_TARGET(abi_text, .per_byte = 1024, .fixed = 1u << 20) {
 }
 
 }  // namespace
-}  // namespace hanse::admin
+}  // namespace hanse::client

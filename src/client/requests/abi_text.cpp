@@ -11,7 +11,7 @@
 #include "client/requests/built_in_calls.hpp"
 #include "protocol/checksum_address.hpp"
 
-namespace hanse::admin {
+namespace hanse::client {
 namespace {
 
 using Json = nlohmann::json;
@@ -336,4 +336,4 @@ Result<Bytes> encode_call(Suite suite, const AbiFunction& function, const std::v
   return call;
 }
 
-}  // namespace hanse::admin
+}  // namespace hanse::client

@@ -14,7 +14,7 @@
 #include "base/uint256.hpp"
 #include "crypto/suite.hpp"
 
-namespace hanse::admin {
+namespace hanse::client {
 
 struct AbiType {
   enum class Kind : std::uint8_t { uint, int_, address, boolean, fixed_bytes, bytes, string, array, tuple };
@@ -47,4 +47,4 @@ Result<Bytes> encode_call(Suite suite, const AbiFunction& function, const std::v
 // Errors: bad_encoding.
 Result<std::vector<std::string>> decode_values(const std::vector<AbiType>& types, BytesView data);
 
-}  // namespace hanse::admin
+}  // namespace hanse::client

@@ -8,7 +8,7 @@
 #include "base/uint256.hpp"
 #include "client/requests/built_in_calls.hpp"
 
-namespace hanse::admin {
+namespace hanse::client {
 namespace {
 
 using Values = std::vector<std::string>;
@@ -149,4 +149,4 @@ TEST(AbiText, RefusesDataThatClaimsMoreThanItHas) {
 }
 
 }  // namespace
-}  // namespace hanse::admin
+}  // namespace hanse::client

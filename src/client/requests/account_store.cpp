@@ -14,7 +14,7 @@
 #include "keys/pkcs12_file.hpp"
 #include "client/requests/test_accounts.hpp"
 
-namespace hanse::admin {
+namespace hanse::client {
 namespace {
 
 namespace fs = std::filesystem;
@@ -105,4 +105,4 @@ Result<KeyPair> find_account(const std::string& folder, const std::string& name,
               name);
 }
 
-}  // namespace hanse::admin
+}  // namespace hanse::client

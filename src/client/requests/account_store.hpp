@@ -8,7 +8,7 @@
 
 #include "keys/key_file.hpp"
 
-namespace hanse::admin {
+namespace hanse::client {
 
 struct StoredAccount {
   Address address;
@@ -36,4 +36,4 @@ bool needs_password(std::string_view text);
 // the form wants one).
 Result<std::string> format_key(const std::string& file, const KeyPair& key, std::string_view password);
 
-}  // namespace hanse::admin
+}  // namespace hanse::client

@@ -7,7 +7,7 @@
 #include "base/hex.hpp"
 #include "base/temporary_folder.hpp"
 
-namespace hanse::admin {
+namespace hanse::client {
 namespace {
 
 struct Folder {
@@ -68,4 +68,4 @@ TEST(AccountStore, NamesWhatIsMissing) {
 }
 
 }  // namespace
-}  // namespace hanse::admin
+}  // namespace hanse::client

@@ -7,7 +7,7 @@
 #include "net/client/credential_settings.hpp"
 #include "base/hex.hpp"
 
-namespace hanse::admin {
+namespace hanse::client {
 namespace {
 
 Result<Address> address_named(const TopicRequest& request, const std::string& name) {
@@ -73,4 +73,4 @@ Result<std::string> enter_topic(sdk::AmopClient& client, const TopicRequest& req
   return topic;
 }
 
-}  // namespace hanse::admin
+}  // namespace hanse::client

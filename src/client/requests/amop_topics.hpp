@@ -7,7 +7,7 @@
 #include "client/requests/account_store.hpp"
 #include "base/notify.hpp"
 
-namespace hanse::admin {
+namespace hanse::client {
 
 struct TopicRequest {
   net::ServerUrl url = "http://127.0.0.1:20200";
@@ -27,4 +27,4 @@ Result<sdk::AmopClient> connect_amop(const TopicRequest& request);
 Result<std::string> enter_topic(sdk::AmopClient& client, const TopicRequest& request, bool publishes,
                                 const Notify& notify);
 
-}  // namespace hanse::admin
+}  // namespace hanse::client

@@ -5,7 +5,7 @@
 #include "computing/precompiled/contract.hpp"
 #include "protocol/system_contracts.hpp"
 
-namespace hanse::admin {
+namespace hanse::client {
 
 Bytes encode_call(Suite suite, std::string_view signature, std::initializer_list<abi::Value> arguments) {
   Bytes input = precompiled::selector(suite, signature);
@@ -19,4 +19,4 @@ Result<std::string> ask_setting(GroupClient& group, std::string_view key) {
   return std::string(abi::Reader(answer).text().value_or(""));
 }
 
-}  // namespace hanse::admin
+}  // namespace hanse::client

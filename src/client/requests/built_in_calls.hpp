@@ -6,7 +6,7 @@
 #include "codec/abi.hpp"
 #include "client/requests/group_client.hpp"
 
-namespace hanse::admin {
+namespace hanse::client {
 
 // Returns the call data for a function of a built-in contract.
 Bytes encode_call(Suite suite, std::string_view signature, std::initializer_list<abi::Value> arguments);
@@ -14,4 +14,4 @@ Bytes encode_call(Suite suite, std::string_view signature, std::initializer_list
 // Returns a value of the group's system configuration, or an empty string if it is not set.
 Result<std::string> ask_setting(GroupClient& group, std::string_view key);
 
-}  // namespace hanse::admin
+}  // namespace hanse::client

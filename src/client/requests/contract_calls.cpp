@@ -14,11 +14,10 @@
 #include "client/requests/built_in_calls.hpp"
 #include "client/requests/contract_code.hpp"
 #include "client/requests/wasm_contract.hpp"
-#include "admin/governance/governance.hpp"
 #include "os/files.hpp"
 #include "protocol/contract_path.hpp"
 
-namespace hanse::admin {
+namespace hanse::client {
 namespace {
 
 // An Error has no field for a revert's output, so the call is repeated. Returns no bytes if the node rejects that.
@@ -252,4 +251,4 @@ std::optional<std::string> refusal_in(BytesView output) {
   return fmt::format("{} ({})", known == std::end(kReturnCodes) ? "unknown contract error" : known->second, code);
 }
 
-}  // namespace hanse::admin
+}  // namespace hanse::client

@@ -11,7 +11,7 @@
 #include "client/requests/group_client.hpp"
 #include "base/notify.hpp"
 
-namespace hanse::admin {
+namespace hanse::client {
 
 struct ContractRequest {
   Endpoint endpoint;
@@ -43,4 +43,4 @@ Result<CallOutput> contract_call(const ContractRequest& options);
 // Returns a text such as "key already exists (-51506)", or nothing unless the output is one negative number.
 std::optional<std::string> refusal_in(BytesView output);
 
-}  // namespace hanse::admin
+}  // namespace hanse::client

@@ -9,7 +9,7 @@
 #include "base/text_encoding.hpp"
 #include "client/requests/abi_text.hpp"
 
-namespace hanse::admin {
+namespace hanse::client {
 namespace {
 
 using Json = nlohmann::json;
@@ -196,4 +196,4 @@ std::optional<std::string> describe_custom_error(std::string_view abi, BytesView
   return std::nullopt;
 }
 
-}  // namespace hanse::admin
+}  // namespace hanse::client

@@ -12,7 +12,7 @@
 #include "base/result.hpp"
 #include "crypto/suite.hpp"
 
-namespace hanse::admin {
+namespace hanse::client {
 
 struct ContractCode {
   Bytes init_code;
@@ -36,4 +36,4 @@ Result<ContractAbi> parse_contract_abi(std::string_view text);
 // Returns a text such as "WrongStatus(2)" if the JSON ABI declares the custom error in a revert's output.
 std::optional<std::string> describe_custom_error(std::string_view abi, BytesView output);
 
-}  // namespace hanse::admin
+}  // namespace hanse::client

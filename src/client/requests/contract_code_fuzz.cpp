@@ -5,7 +5,7 @@
 #include "client/requests/account_store.hpp"
 #include "client/requests/contract_code.hpp"
 
-namespace hanse::admin {
+namespace hanse::client {
 namespace {
 
 // A compiler's output, hex or JSON.
@@ -29,4 +29,4 @@ FUZZ_TARGET(account_key, .fixed = 256u << 10) {
 }
 
 }  // namespace
-}  // namespace hanse::admin
+}  // namespace hanse::client

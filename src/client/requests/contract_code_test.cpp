@@ -4,7 +4,7 @@
 
 #include <gtest/gtest.h>
 
-namespace hanse::admin {
+namespace hanse::client {
 namespace {
 
 TEST(ContractCode, ReadsWhatCompilersWrite) {
@@ -69,4 +69,4 @@ TEST(ContractCode, NamesWhatIsWrong) {
 }
 
 }  // namespace
-}  // namespace hanse::admin
+}  // namespace hanse::client

@@ -12,7 +12,7 @@
 #include "base/uint256.hpp"
 #include "protocol/types.hpp"
 
-namespace hanse::admin {
+namespace hanse::client {
 
 struct Endpoint {
   std::string url;            // empty: the first node of a chain with the usual ports
@@ -73,4 +73,4 @@ inline Result<std::unique_ptr<GroupClient>> connect(const Endpoint& endpoint) {
 
 constexpr std::uint32_t kDecidedWithinMs = 60'000;
 
-}  // namespace hanse::admin
+}  // namespace hanse::client

@@ -11,7 +11,7 @@
 #include "client/requests/rpc_transport.hpp"
 #include "protocol/wasm_code.hpp"
 
-namespace hanse::admin {
+namespace hanse::client {
 namespace {
 
 using Json = nlohmann::json;
@@ -172,4 +172,4 @@ Result<std::unique_ptr<GroupClient>> connect_native_over(RpcTransport transport,
   return client;
 }
 
-}  // namespace hanse::admin
+}  // namespace hanse::client

@@ -9,9 +9,8 @@
 #include "keys/device/device_key.hpp"
 #include "client/requests/built_in_calls.hpp"
 #include "client/requests/group_client.hpp"
-#include "admin/governance/governance.hpp"
 
-namespace hanse::admin {
+namespace hanse::client {
 namespace {
 
 class Web3GroupClient : public GroupClient {
@@ -118,4 +117,4 @@ Result<std::unique_ptr<GroupClient>> connect_web3(const net::ServerUrl& url) {
   return std::make_unique<Web3GroupClient>(std::move(client), *chain_id);
 }
 
-}  // namespace hanse::admin
+}  // namespace hanse::client

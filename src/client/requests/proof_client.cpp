@@ -17,7 +17,7 @@
 #include "os/files.hpp"
 #include "protocol/checksum_address.hpp"
 
-namespace hanse::admin {
+namespace hanse::client {
 namespace {
 
 Result<nlohmann::json> account_subject(const ProofRequest& request) {
@@ -154,4 +154,4 @@ Result<VerifiedProof> check_proof_file(const ProofRequest& request) {
   return verify_trusted(request, proof);
 }
 
-}  // namespace hanse::admin
+}  // namespace hanse::client

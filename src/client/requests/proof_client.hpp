@@ -6,7 +6,7 @@
 #include "client/requests/group_client.hpp"
 #include "protocol/proof/verifier.hpp"
 
-namespace hanse::admin {
+namespace hanse::client {
 
 struct ProofRequest {
   std::string file, genesis_file, fingerprint;
@@ -27,4 +27,4 @@ Result<VerifiedProof> make_proof_file(ProofRequest request);
 // Verifies `file` against `genesis_file` or `fingerprint`. One of the two is required.
 Result<VerifiedProof> check_proof_file(const ProofRequest& request);
 
-}  // namespace hanse::admin
+}  // namespace hanse::client

@@ -9,7 +9,7 @@
 
 #include "client/requests/group_client.hpp"
 
-namespace hanse::admin {
+namespace hanse::client {
 
 struct RpcTransport {
   std::string name;  // appears in error messages
@@ -19,4 +19,4 @@ struct RpcTransport {
 
 Result<std::unique_ptr<GroupClient>> connect_native_over(RpcTransport transport, const std::string& group);
 
-}  // namespace hanse::admin
+}  // namespace hanse::client

@@ -8,7 +8,7 @@
 #include <cstdint>
 #include <string_view>
 
-namespace hanse::admin {
+namespace hanse::client {
 
 constexpr std::string_view kTestMnemonic = "test test test test test test test test test test test junk";
 constexpr std::uint64_t kTestAccountEther = 10'000;
@@ -26,4 +26,4 @@ constexpr std::string_view kTestAccountSecrets[10] = {
     "2a871d0798f97d79848a013d4936a73bf4cc922c825d33c1cf7073dff6d409c6",
 };
 
-}  // namespace hanse::admin
+}  // namespace hanse::client

@@ -9,7 +9,7 @@
 #include "os/files.hpp"
 #include "protocol/contract_path.hpp"
 
-namespace hanse::admin {
+namespace hanse::client {
 namespace {
 
 bool is_wasm_text(std::string_view contents) {
@@ -80,4 +80,4 @@ Result<Order> make_wasm_deployment(const WasmContract& contract, const std::stri
   return Order{.input = encode_liquid_deployment({contract.module, input}), .abi = abi, .path = *canonical};
 }
 
-}  // namespace hanse::admin
+}  // namespace hanse::client

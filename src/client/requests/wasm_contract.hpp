@@ -6,7 +6,7 @@
 #include "computing/vm/wasm.hpp"
 #include "client/requests/group_client.hpp"
 
-namespace hanse::admin {
+namespace hanse::client {
 
 struct WasmContract {
   Bytes module;
@@ -31,4 +31,4 @@ struct ConstructorCall {
 Result<Order> make_wasm_deployment(const WasmContract& contract, const std::string& abi,
                                    const std::optional<ConstructorCall>& constructor, const std::string& path);
 
-}  // namespace hanse::admin
+}  // namespace hanse::client

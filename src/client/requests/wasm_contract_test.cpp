@@ -7,7 +7,7 @@
 #include "base/hex.hpp"
 #include "client/requests/contract_code.hpp"
 
-namespace hanse::admin {
+namespace hanse::client {
 namespace {
 
 // Returns the transaction's input in hex, for the module AA, the ABI "[]" and the argument uint16(0).
@@ -47,4 +47,4 @@ TEST(ContractAbi, RejectsOtherDocuments) {
 }
 
 }  // namespace
-}  // namespace hanse::admin
+}  // namespace hanse::client

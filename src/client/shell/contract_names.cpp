@@ -23,9 +23,9 @@ using Json = nlohmann::json;
 std::string json_text(const Json& value) { return value.dump(-1, ' ', false, Json::error_handler_t::replace); }
 
 // Returns "" if the address has no code.
-Result<std::string> query_code_hash(const admin::Endpoint& endpoint, const std::string& address) {
-  TRY(admin::connect(endpoint));  // It explains a wrong URL or port.
-  sdk::JsonRpcClient node(admin::server_of(endpoint));
+Result<std::string> query_code_hash(const client::Endpoint& endpoint, const std::string& address) {
+  TRY(client::connect(endpoint));  // It explains a wrong URL or port.
+  sdk::JsonRpcClient node(client::server_of(endpoint));
   const std::string response =
       TRY(endpoint.group.empty() ? node.call("eth_getCode", json_text(Json::array({address, "latest"})))
                                  : node.call("getCode", json_text(Json::array({endpoint.group, "", address}))));
@@ -36,31 +36,31 @@ Result<std::string> query_code_hash(const admin::Endpoint& endpoint, const std::
 
 Result<std::vector<abi::Declaration>> functions_in(const std::string& abi) {
   if (abi.empty() || abi == "[]") return std::vector<abi::Declaration>();
-  auto declarations = TRY(exporter::mapping::parse_abi(abi));
+  auto declarations = TRY(abi::parse_abi(abi));
   std::erase_if(declarations, [](const abi::Declaration& one) { return one.is_event; });
   return declarations;
 }
 
 }  // namespace
 
-NamedFiles contract_files(const admin::Endpoint& endpoint) {
-  const std::string url = admin::url_of(endpoint);
+NamedFiles contract_files(const client::Endpoint& endpoint) {
+  const std::string url = client::url_of(endpoint);
   const std::string scope = url.substr(0, url.find_last_not_of('/') + 1) + " " + endpoint.group;
   return {fmt::format("{}/contracts/{:.16}", user_directory(), to_hex(sha256(as_bytes(scope)))), ".json", "contract"};
 }
 
-Result<void> add_contract(const admin::Endpoint& endpoint, const std::string& name, const std::string& address,
+Result<void> add_contract(const client::Endpoint& endpoint, const std::string& name, const std::string& address,
                           const std::string& abi) {
-  const Address parsed = TRY(admin::parse_address(address));
+  const Address parsed = TRY(client::parse_address(address));
   TRY(functions_in(abi));
   const std::string code_hash = TRY(query_code_hash(endpoint, to_hex0x(parsed)));
   if (code_hash.empty()) return fail(Code::not_found, "there is no contract at {}", to_hex0x(parsed));
-  const auto compact = admin::parse_contract_abi(abi);  // An artifact is much larger than its ABI.
+  const auto compact = client::parse_contract_abi(abi);  // An artifact is much larger than its ABI.
   const Json entry{{"address", to_hex0x(parsed)}, {"code_hash", code_hash}, {"abi", compact ? compact->json : abi}};
   return contract_files(endpoint).write(name, json_text(entry));
 }
 
-Result<NamedContract> load_contract(const admin::Endpoint& endpoint, const std::string& name) {
+Result<NamedContract> load_contract(const client::Endpoint& endpoint, const std::string& name) {
   const std::string path = TRY(contract_files(endpoint).find(name));
   const std::string text = TRY(read_text_file(path));
   const Json entry = Json::parse(text, nullptr, false);
@@ -72,7 +72,7 @@ Result<NamedContract> load_contract(const admin::Endpoint& endpoint, const std::
                        entry["abi"].get<std::string>()};
 }
 
-Result<NamedContract> find_contract(const admin::Endpoint& endpoint, const std::string& name) {
+Result<NamedContract> find_contract(const client::Endpoint& endpoint, const std::string& name) {
   NamedContract contract = TRY(load_contract(endpoint, name));
   const std::string code_hash = TRY(query_code_hash(endpoint, contract.address));
   if (code_hash == contract.code_hash) return contract;
@@ -101,7 +101,7 @@ Result<abi::Declaration> find_function(const NamedContract& contract, const std:
   return fail(Code::bad_request, "{} is overloaded; use one of these signatures: {}", text, fmt::join(overloads, ", "));
 }
 
-Result<bool> resolve_names(admin::ContractRequest& request) {
+Result<bool> resolve_names(client::ContractRequest& request) {
   if (!is_valid_name(request.address)) return true;
   const NamedContract contract = TRY(find_contract(request.endpoint, request.address));
   request.address = contract.address;

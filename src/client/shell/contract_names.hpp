@@ -16,16 +16,16 @@ struct NamedContract {
   std::string abi_text;
 };
 
-NamedFiles contract_files(const admin::Endpoint& endpoint);
+NamedFiles contract_files(const client::Endpoint& endpoint);
 
 // Creates or replaces a name. `abi` is any text that parse_abi() accepts, or empty. Errors: not_found (the address has
 // no code), bad_encoding, and those of NamedFiles and of the node.
-Result<void> add_contract(const admin::Endpoint& endpoint, const std::string& name, const std::string& address,
+Result<void> add_contract(const client::Endpoint& endpoint, const std::string& name, const std::string& address,
                           const std::string& abi);
 
-Result<NamedContract> load_contract(const admin::Endpoint& endpoint, const std::string& name);  // Works offline.
+Result<NamedContract> load_contract(const client::Endpoint& endpoint, const std::string& name);  // Works offline.
 // Like load_contract(), but fails with not_found if the chain has other code at that address.
-Result<NamedContract> find_contract(const admin::Endpoint& endpoint, const std::string& name);
+Result<NamedContract> find_contract(const client::Endpoint& endpoint, const std::string& name);
 
 // Finds a function by its name and number of arguments, or by its signature. Errors: not_found, bad_request (several).
 Result<abi::Declaration> find_function(const NamedContract& contract, const std::string& text,
@@ -33,6 +33,6 @@ Result<abi::Declaration> find_function(const NamedContract& contract, const std:
 
 // If the request names its contract, replaces the name with the address and the function with its full signature.
 // Returns false if the ABI says that the function changes state.
-Result<bool> resolve_names(admin::ContractRequest& request);
+Result<bool> resolve_names(client::ContractRequest& request);
 
 }  // namespace hanse::shell

@@ -14,7 +14,7 @@ namespace hanse::shell {
 
 namespace fs = std::filesystem;
 
-std::string user_directory() { return fs::path(admin::default_account_folder()).parent_path(); }
+std::string user_directory() { return fs::path(client::default_account_folder()).parent_path(); }
 
 bool is_valid_name(std::string_view name) {
   constexpr std::size_t kNameSizeMax = 32;

@@ -6,29 +6,28 @@
 #include "base/hex.hpp"
 #include "client/requests/abi_text.hpp"
 #include "client/requests/built_in_calls.hpp"
-#include "admin/governance/governance.hpp"
 #include "client/shell/contract_names.hpp"
 #include "protocol/system_contracts.hpp"
 
 namespace hanse::shell {
 namespace {
 
-using admin::GroupClient;
+using client::GroupClient;
 
 Result<Address> resolve_account(const Profile& profile, Suite suite, const std::string& text) {
-  if (auto address = admin::parse_address(text)) return address;
+  if (auto address = client::parse_address(text)) return address;
   if (contract_files(profile.endpoint).find(text)) {
     const NamedContract contract = TRY(find_contract(profile.endpoint, text));
-    return admin::parse_address(contract.address);
+    return client::parse_address(contract.address);
   }
-  const KeyPair key = TRY(admin::find_account(profile.accounts, text, suite));
+  const KeyPair key = TRY(client::find_account(profile.accounts, text, suite));
   if (key.suite != suite) return fail(Code::bad_key, "account {} and the group use different crypto suites", text);
   return address_of(suite, key.public_key);
 }
 
 Result<std::string> call_for_value(const Profile& profile, const std::string& contract, const char* function,
                                    std::vector<std::string> arguments = {}) {
-  const auto output = TRY(admin::contract_call(
+  const auto output = TRY(client::contract_call(
       {.endpoint = profile.endpoint, .address = contract, .function = function, .arguments = std::move(arguments)}));
   return output.values.front();
 }
@@ -52,8 +51,8 @@ Result<TokenContract> find_token(const Profile& profile, const std::string& toke
 }
 
 Result<U256> query_coins(const Profile& profile, GroupClient& group, const Address& account) {
-  if (profile.endpoint.group.empty()) return sdk::Web3Client(admin::server_of(profile.endpoint)).balance(account);
-  const std::string is_enabled = TRY(admin::ask_setting(group, "feature_balance_precompiled"));
+  if (profile.endpoint.group.empty()) return sdk::Web3Client(client::server_of(profile.endpoint)).balance(account);
+  const std::string is_enabled = TRY(client::ask_setting(group, "feature_balance_precompiled"));
   if (is_enabled != "1")
     return fail(Code::not_supported,
                 "the FISCO BCOS API returns balances only if the group enables "
@@ -66,7 +65,7 @@ Result<U256> query_coins(const Profile& profile, GroupClient& group, const Addre
 }  // namespace
 
 Result<Balance> query_balance(const Profile& profile, const std::string& account, const std::string& token) {
-  const auto group = TRY(admin::connect(profile.endpoint));
+  const auto group = TRY(client::connect(profile.endpoint));
   const Address address = TRY(resolve_account(profile, group->suite(), account));
   const auto [contract, currency] = TRY(find_token(profile, token));
   if (token.empty()) {
@@ -80,11 +79,11 @@ Result<Balance> query_balance(const Profile& profile, const std::string& account
 
 Result<Payment> send_payment(const Profile& profile, const std::string& to, const std::string& amount,
                              const std::string& token) {
-  const auto group = TRY(admin::connect(profile.endpoint));
+  const auto group = TRY(client::connect(profile.endpoint));
   const Address recipient = TRY(resolve_account(profile, group->suite(), to));
   const auto [contract, currency] = TRY(find_token(profile, token));
   const U256 value = TRY(token.empty() ? parse_coins(amount) : parse_tokens(amount, currency));
-  admin::ContractRequest request{profile.endpoint, profile.accounts, profile.from};
+  client::ContractRequest request{profile.endpoint, profile.accounts, profile.from};
   if (token.empty()) {
     request.address = to_hex0x(recipient);
     request.value = value.to_decimal();
@@ -95,7 +94,7 @@ Result<Payment> send_payment(const Profile& profile, const std::string& to, cons
     request.arguments = {to_hex0x(recipient), value.to_decimal()};
     request.checks_code = true;  // This also fetches the return value.
   }
-  admin::Outcome outcome = TRY(admin::contract_send(request));
+  client::Outcome outcome = TRY(client::contract_send(request));
   if (!token.empty() && outcome.output == Bytes(abi::kWordSize))
     return fail(Code::execution_failed, "the token rejected the transfer: transaction {} returned false",
                 outcome.transaction_hash);

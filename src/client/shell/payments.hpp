@@ -19,7 +19,7 @@ Result<Balance> query_balance(const Profile& profile, const std::string& account
 
 struct Payment {
   Balance sent;  // The recipient and the amount.
-  admin::Outcome outcome;
+  client::Outcome outcome;
 };
 
 // Sends from the profile's account and waits for the block. Errors: bad_request, execution_failed (also if the token

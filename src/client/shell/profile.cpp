@@ -13,11 +13,11 @@ Result<void> save_profile(const std::string& name, const Profile& profile) {
     std::error_code ignored;
     return path.empty() ? path : std::filesystem::absolute(path, ignored).lexically_normal().string();
   };
-  const std::string url = admin::url_of(profile.endpoint);
+  const std::string url = client::url_of(profile.endpoint);
   const net::SplitUrl parts = TRY(net::split_url(url));
   if (parts.has_secret()) return fail(Code::bad_request, "the URL contains a secret; use --rpc-token-file instead");
   TRY(net::check_server_url({url, profile.endpoint.credentials}));
-  if (!profile.from.empty()) TRY(admin::find_account(profile.accounts, profile.from, Suite::standard));
+  if (!profile.from.empty()) TRY(client::find_account(profile.accounts, profile.from, Suite::standard));
   std::error_code absent;
   const bool is_key_file = std::filesystem::is_regular_file(profile.from, absent);
   std::vector<std::pair<std::string_view, std::string>> values{
@@ -43,7 +43,7 @@ Result<Profile> load_profile(const std::string& name) {
   Profile profile{{file.text_or("profile", "url", ""), file.text_or("profile", "group", ""),
                    net::read_credentials(file, "profile", profile_files().directory)},
                   file.text_or("profile", "from", ""),
-                  file.text_or("profile", "accounts", admin::default_account_folder())};
+                  file.text_or("profile", "accounts", client::default_account_folder())};
   TRY(file.check_all_read());
   if (profile.endpoint.url.empty()) return std::unexpected(file.error_at("profile", "url", "is required"));
   return profile;

@@ -10,9 +10,9 @@
 namespace hanse::shell {
 
 struct Profile {
-  admin::Endpoint endpoint;
+  client::Endpoint endpoint;
   std::string from;  // As find_account() accepts it. Empty if the profile has no account.
-  std::string accounts = admin::default_account_folder();
+  std::string accounts = client::default_account_folder();
 };
 
 inline NamedFiles profile_files() { return {user_directory() + "/profiles", ".ini", "profile"}; }

@@ -46,7 +46,7 @@ Result<SqlRow> read_row(abi::Reader& reader) {
 
 class StatementRunner {
  public:
-  StatementRunner(const Profile& profile, admin::GroupClient& group, const SqlStatement& statement)
+  StatementRunner(const Profile& profile, client::GroupClient& group, const SqlStatement& statement)
       : profile_(profile), group_(group), statement_(statement) {}
 
   Result<SqlResult> run() {
@@ -226,18 +226,18 @@ class StatementRunner {
   Result<SqlResult> send(const Address& contract, std::string_view signature, Arguments arguments) const {
     if (profile_.from.empty())
       return fail(Code::bad_request, "this statement sends a transaction; choose an account with --from");
-    admin::ContractRequest request{profile_.endpoint, profile_.accounts, profile_.from};
+    client::ContractRequest request{profile_.endpoint, profile_.accounts, profile_.from};
     request.address = to_hex0x(contract);
     request.data = to_hex0x(calldata(signature, arguments));
     request.checks_code = true;
     SqlResult result;
-    result.transaction = TRY(admin::contract_send(request));
+    result.transaction = TRY(client::contract_send(request));
     if (contract == address_) result.changed_count = U256::from_be(result.transaction->output).limbs[0];
     return result;
   }
 
   const Profile& profile_;
-  admin::GroupClient& group_;
+  client::GroupClient& group_;
   const SqlStatement& statement_;
   Address address_;
   SqlRow columns_;  // The key comes first.
@@ -247,7 +247,7 @@ class StatementRunner {
 }  // namespace
 
 Result<SqlResult> run_sql(const Profile& profile, const SqlStatement& statement) {
-  const auto group = TRY(admin::connect(profile.endpoint));
+  const auto group = TRY(client::connect(profile.endpoint));
   return StatementRunner(profile, *group, statement).run();
 }
 

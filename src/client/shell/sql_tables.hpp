@@ -13,7 +13,7 @@ using SqlRow = std::vector<std::string>;
 struct SqlResult {
   SqlRow columns;  // Empty for a statement that sends a transaction.
   std::vector<SqlRow> rows;
-  std::optional<admin::Outcome> transaction;
+  std::optional<client::Outcome> transaction;
   std::optional<std::uint64_t> changed_count;  // Of INSERT, UPDATE and DELETE.
 };
 

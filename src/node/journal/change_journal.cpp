@@ -21,7 +21,7 @@
 #include "os/files.hpp"
 #include "os/own_program.hpp"
 
-namespace hanse::admin {
+namespace hanse::node {
 namespace {
 
 namespace fs = std::filesystem;
@@ -211,4 +211,4 @@ Result<std::vector<JournalRecord>> interrupted_changes(const std::string& direct
   return records;
 }
 
-}  // namespace hanse::admin
+}  // namespace hanse::node

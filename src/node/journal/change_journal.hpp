@@ -15,7 +15,7 @@
 
 #include "node/journal/staged_files.hpp"
 
-namespace hanse::admin {
+namespace hanse::node {
 
 struct JournalRecord {
   std::string operation;           // what the change does, such as "client new payments"; identifies a repeated command
@@ -74,4 +74,4 @@ struct JournalContents {
 // Ignores a torn tail. Errors: corrupt (a committed record cannot be decoded).
 Result<JournalContents> parse_journal(std::string_view text);
 
-}  // namespace hanse::admin
+}  // namespace hanse::node

@@ -10,7 +10,7 @@
 #include "base/temporary_folder.hpp"
 #include "os/files.hpp"
 
-namespace hanse::admin {
+namespace hanse::node {
 namespace {
 
 namespace fs = std::filesystem;
@@ -71,4 +71,4 @@ TEST_F(JournalRecovery, KeepsAnEditMadeAfterTheInterruption) {
 }
 
 }  // namespace
-}  // namespace hanse::admin
+}  // namespace hanse::node

@@ -5,7 +5,7 @@
 #include "keys/encryption/encrypted_pem.hpp"
 #include "os/files.hpp"
 
-namespace hanse::admin {
+namespace hanse::node {
 
 namespace fs = std::filesystem;
 
@@ -56,4 +56,4 @@ Result<void> write_folder(const std::string& folder, bool durable,
   return written;
 }
 
-}  // namespace hanse::admin
+}  // namespace hanse::node

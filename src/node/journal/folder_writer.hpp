@@ -11,7 +11,7 @@
 
 #include "base/result.hpp"
 
-namespace hanse::admin {
+namespace hanse::node {
 
 // A list of files to write, so that the straight line of a caller does not branch on each: after an error it writes no
 // more.
@@ -35,4 +35,4 @@ class FolderWriter {
 Result<void> write_folder(const std::string& folder, bool durable,
                           const std::function<Result<void>(FolderWriter& writer)>& write);
 
-}  // namespace hanse::admin
+}  // namespace hanse::node

@@ -19,7 +19,7 @@
 #include "node/folder/paths.hpp"
 #include "os/files.hpp"
 
-namespace hanse::admin {
+namespace hanse::node {
 namespace {
 
 namespace fs = std::filesystem;
@@ -38,17 +38,17 @@ fs::path relative_if_below(const fs::path& path, const fs::path& base) {
 }
 
 bool removes_nothing(const FileWrite& file) {
-  return file.text.empty() && !node::entry_exists(file.path) && !node::entry_exists(staged_path(file.path));
+  return file.text.empty() && !entry_exists(file.path) && !entry_exists(staged_path(file.path));
 }
 
 Result<Hash> digest_of_file(const fs::path& path) {
-  const auto text = TRY(node::path_exists(path) ? read_small_file(path) : Result<std::string>(""));
+  const auto text = TRY(path_exists(path) ? read_small_file(path) : Result<std::string>(""));
   return sha256(as_bytes(text));
 }
 
 std::vector<fs::path> missing_directories(const fs::path& file) {
   std::vector<fs::path> missing;
-  for (fs::path path = file.parent_path(); path.has_relative_path() && !node::entry_exists(path);
+  for (fs::path path = file.parent_path(); path.has_relative_path() && !entry_exists(path);
        path = path.parent_path())
     missing.insert(missing.begin(), path);
   return missing;
@@ -67,7 +67,7 @@ Result<std::string> stored_text(const FileWrite& file) {
 Result<void> stage_file(const FileWrite& file) {
   const auto text = TRY(stored_text(file));
   const std::string path = staged_path(resolve_target(file.path));
-  if (node::entry_exists(path)) ::unlink(path.c_str());
+  if (entry_exists(path)) ::unlink(path.c_str());
   const int descriptor = ::open(path.c_str(), O_WRONLY | O_CREAT | O_EXCL | O_CLOEXEC, file.mode);
   if (descriptor < 0) return fail(Code::io, "cannot write {}: {}", file.path, std::strerror(errno));
   auto written = write_and_sync(descriptor, text, file.path);
@@ -78,7 +78,7 @@ Result<void> stage_file(const FileWrite& file) {
 Result<void> install_file(const fs::path& target, const Hash& old_digest) {
   const std::string staged = staged_path(target);
   const auto digest = TRY(digest_of_file(target));
-  if (node::entry_exists(target) && digest != old_digest)
+  if (entry_exists(target) && digest != old_digest)
     return fail(Code::refused,
                 "{0} was edited during an unfinished change. Merge the staged version, {1}, into it, delete {1} and "
                 "run the command again",
@@ -136,8 +136,8 @@ Result<void> install_staged(const StagePlan& plan, const std::string& base) {
   std::set<fs::path> changed;
   for (const auto& [path, old_digest] : plan.targets) {
     const fs::path target = fs::path(base) / path;
-    if (node::entry_exists(target.parent_path())) changed.insert(target.parent_path());
-    if (!node::entry_exists(staged_path(target))) continue;
+    if (entry_exists(target.parent_path())) changed.insert(target.parent_path());
+    if (!entry_exists(staged_path(target))) continue;
     TRY(install_file(target, old_digest));
   }
   return sync_directories(changed);
@@ -168,4 +168,4 @@ Result<void> inherit_owner(const std::string& path) {
   return {};
 }
 
-}  // namespace hanse::admin
+}  // namespace hanse::node

@@ -11,7 +11,7 @@
 #include "base/bytes.hpp"
 #include "base/result.hpp"
 
-namespace hanse::admin {
+namespace hanse::node {
 
 struct FileWrite {
   std::string path, text;  // an empty text removes the file
@@ -49,4 +49,4 @@ Result<void> create_parent_directories(const std::string& file);
 // Under root, gives the file to the owner of its directory, who is the user that the node runs as. Errors: io.
 Result<void> inherit_owner(const std::string& path);
 
-}  // namespace hanse::admin
+}  // namespace hanse::node

@@ -8,7 +8,7 @@
 
 #include <tuple>
 
-namespace hanse::admin {
+namespace hanse::node {
 namespace {
 
 std::set<std::filesystem::path> root_owned_files(const std::filesystem::path& directory) {
@@ -49,4 +49,4 @@ NewFilesOwner::~NewFilesOwner() {
     if (!earlier_.contains(file)) give_to_owner(file, owner);
 }
 
-}  // namespace hanse::admin
+}  // namespace hanse::node

@@ -5,7 +5,7 @@
 #include <filesystem>
 #include <set>
 
-namespace hanse::admin {
+namespace hanse::node {
 
 // On destruction, gives the directory's owner all files that root has created below the directory in the meantime. It
 // does nothing unless this process is root and the directory belongs to another user. It does not follow symbolic
@@ -22,4 +22,4 @@ class NewFilesOwner {
   const std::set<std::filesystem::path> earlier_;
 };
 
-}  // namespace hanse::admin
+}  // namespace hanse::node

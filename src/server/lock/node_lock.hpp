@@ -16,7 +16,7 @@
 #include "base/result.hpp"
 #include "server/lock/new_files_owner.hpp"
 
-namespace hanse::admin {
+namespace hanse::node {
 
 // If root holds the lock, the files that it creates meanwhile are given to the directory's owner on release.
 class NodeLock {
@@ -64,4 +64,4 @@ class StopSignals {
   sigset_t set_;
 };
 
-}  // namespace hanse::admin
+}  // namespace hanse::node

@@ -13,7 +13,7 @@
 
 #include "base/temporary_folder.hpp"
 
-namespace hanse::admin {
+namespace hanse::node {
 namespace {
 
 struct Folder {
@@ -119,4 +119,4 @@ TEST(NodeLock, AProcessThatEndsWhileItStartsNeverServes) {
 }
 
 }  // namespace
-}  // namespace hanse::admin
+}  // namespace hanse::node

@@ -14,7 +14,7 @@
 #include "node/folder/service_config.hpp"
 #include "server/process/node_process.hpp"
 
-namespace hanse::admin {
+namespace hanse::node {
 namespace {
 
 using site::Role;
@@ -45,8 +45,8 @@ Result<bool> serve_until_stopped(const StopSignals& stop, NodeLock& lock, const 
 }
 
 // Returns false if the node must restart to recover a database.
-Result<bool> run_once(node::NodeConfig& config, const StopSignals& stop, NodeLock& lock, const Notify& notify) {
-  const auto process = TRY(node::NodeProcess::start(config));
+Result<bool> run_once(NodeConfig& config, const StopSignals& stop, NodeLock& lock, const Notify& notify) {
+  const auto process = TRY(NodeProcess::start(config));
   process->answer_group_request();
   Result<void> followed;
   const auto poll = [&] {
@@ -63,7 +63,7 @@ Result<bool> run_once(node::NodeConfig& config, const StopSignals& stop, NodeLoc
 
 // A member of a pair that has already served retries transient errors such as a TiKV outage, because the other member
 // could not take over either.
-bool should_retry(const node::NodeConfig& config, const Error& error) {
+bool should_retry(const NodeConfig& config, const Error& error) {
   return config.failover.port && error.code == Code::io;
 }
 bool should_retry(const site::ServiceConfig&, const Error&) { return false; }
@@ -71,10 +71,10 @@ bool should_retry(const site::ServiceConfig&, const Error&) { return false; }
 Result<bool> run_once(const site::ServiceConfig& config, const StopSignals& stop, NodeLock& lock,
                       const Notify& notify) {
   const auto service =
-      TRY(config.role == Role::executor ? node::start_executor_service(config) : site::Service::start(config));
+      TRY(config.role == Role::executor ? start_executor_service(config) : site::Service::start(config));
   const auto reload = [&] {
     service->reload();
-    if (const auto read = node::load_service_config(config.folder)) service->add_groups(*read);
+    if (const auto read = load_service_config(config.folder)) service->add_groups(*read);
     else notify("cannot reload the groups, keeping the current ones: " + read.error().text);
   };
   return serve_until_stopped(stop, lock, notify, reload, [] { return std::optional(kServicePollInterval); });
@@ -82,18 +82,18 @@ Result<bool> run_once(const site::ServiceConfig& config, const StopSignals& stop
 
 template <class Config>
 Result<void> run_folder(Result<Config> config, const std::string& folder, const auto& check_may_start, const Notify& notify) {
-  if (!config) return std::unexpected(node::explain(config.error(), folder));
+  if (!config) return std::unexpected(explain(config.error(), folder));
   const StopSignals stop(true);  // before the lock, which invites SIGHUP
   auto lock = NodeLock::take(config->folder);
-  if (!lock) return std::unexpected(node::explain(lock.error(), folder));
+  if (!lock) return std::unexpected(explain(lock.error(), folder));
   allow_open_files();
   std::signal(SIGPIPE, SIG_IGN);  // a closed connection must not kill the process
   if (const auto allowed = check_may_start(*config); !allowed)
-    return std::unexpected(node::explain(allowed.error(), folder));
+    return std::unexpected(explain(allowed.error(), folder));
   for (;;) {
     const auto ended = run_once(*config, stop, *lock, notify);
     if (!ended && !(lock->has_served() && should_retry(*config, ended.error())))
-      return std::unexpected(node::explain(ended.error(), folder));
+      return std::unexpected(explain(ended.error(), folder));
     if (ended ? *ended : stop.wait_for(kServicePollInterval).value_or(SIGHUP) != SIGHUP) break;
   }
   return {};
@@ -104,15 +104,15 @@ Result<void> run_folder(Result<Config> config, const std::string& folder, const 
 Result<void> run_node(const std::string& folder, const StartCheck& check_may_start, const Notify& notify) {
   // An interrupted command may have replaced a key and not yet its certificate.
   if (const auto recovered = recover_journaled_files(folder); !recovered) notify("warning: " + recovered.error().text);
-  return run_folder(node::load_node_config(folder), folder, check_may_start, notify);
+  return run_folder(load_node_config(folder), folder, check_may_start, notify);
 }
 
 Result<void> run_service(const std::string& folder, Role role, const Notify& notify) {
-  const auto config = node::load_service_config(folder);
-  if (config ? config->role != role : node::load_node_config(folder).has_value())
+  const auto config = load_service_config(folder);
+  if (config ? config->role != role : load_node_config(folder).has_value())
     return fail(Code::bad_config, "{0} is configured for the {1} role, not {2}; start it with `hanse {1} run`", folder,
                 site::name_of(config ? config->role : Role::node), site::name_of(role));
   return run_folder(config, folder, [](const site::ServiceConfig&) { return Result<void>(); }, notify);
 }
 
-}  // namespace hanse::admin
+}  // namespace hanse::node

@@ -7,9 +7,9 @@
 #include "base/notify.hpp"
 #include "node/folder/node_config.hpp"
 
-namespace hanse::admin {
+namespace hanse::node {
 
-using StartCheck = std::function<Result<void>(const node::NodeConfig&)>;
+using StartCheck = std::function<Result<void>(const NodeConfig&)>;
 
 // Restarts the node within the process when one of its stores can recover in no other way.
 // Once the directory is locked, and before the node first serves, an error from `check_may_start` ends the run.
@@ -17,4 +17,4 @@ Result<void> run_node(const std::string& folder, const StartCheck& check_may_sta
 // Fails with bad_config if the directory belongs to another role.
 Result<void> run_service(const std::string& folder, site::Role role, const Notify& notify);
 
-}  // namespace hanse::admin
+}  // namespace hanse::node

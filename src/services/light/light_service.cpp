@@ -11,7 +11,7 @@
 #include "services/light/upstream_list.hpp"
 #include "node/proof/describe_proof.hpp"
 
-namespace hanse::admin {
+namespace hanse::light {
 namespace {
 
 // A light client has no configuration file to show that it predates the origin checks, so the genesis decides: releases
@@ -36,17 +36,17 @@ Result<net::OriginPolicy> origin_policy_of(const LightRequest& options) {
 
 Result<std::vector<net::ServerUrl>> upstreams_of(const LightRequest& options) {
   if (options.upstreams_file.empty())
-    return light::upstreams_from_options(options.urls, options.credentials, net::credentials_in_environment());
+    return upstreams_from_options(options.urls, options.credentials, net::credentials_in_environment());
   if (options.credentials != net::ClientCredentials())
     return fail(Code::bad_request, "the --rpc-* options apply only to --from; set credentials in {} instead",
                 printable(options.upstreams_file));
-  return light::load_upstreams(options.upstreams_file);
+  return load_upstreams(options.upstreams_file);
 }
 
 }  // namespace
 
 Result<void> run_light(LightRequest options, const std::function<void(const RunningLightClient&)>& on_ready) {
-  light::LightConfig& config = options.config;
+  LightConfig& config = options.config;
   config.genesis = TRY(Genesis::load(options.genesis_file));
   config.upstreams = TRY(upstreams_of(options));
   config.is_native = !options.group.empty();
@@ -60,9 +60,9 @@ Result<void> run_light(LightRequest options, const std::function<void(const Runn
                 group);
   config.allowed = TRY(origin_policy_of(options));
   std::signal(SIGPIPE, SIG_IGN);
-  const StopSignals stop;
+  const node::StopSignals stop;
   const auto log = TRY(Log::open({}));
-  const auto client = TRY(light::LightClient::start(config, log.with("light", group)));
+  const auto client = TRY(LightClient::start(config, log.with("light", group)));
   if (!config.allowed.origins)
     log.with("light", group)
         .warn("any web page can read the chain through this port; use --allowed-hosts localhost to prevent that");
@@ -73,4 +73,4 @@ Result<void> run_light(LightRequest options, const std::function<void(const Runn
   return {};
 }
 
-}  // namespace hanse::admin
+}  // namespace hanse::light

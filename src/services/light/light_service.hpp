@@ -7,7 +7,7 @@
 
 #include "services/light/light_client.hpp"
 
-namespace hanse::admin {
+namespace hanse::light {
 
 struct LightRequest {
   std::string genesis_file, group;
@@ -15,7 +15,7 @@ struct LightRequest {
   std::vector<std::string> urls;  // Upstreams that use `credentials` and the environment.
   net::ClientCredentials credentials;
   std::string upstreams_file;  // Upstreams with their own credentials.
-  light::LightConfig config{.port = 8645};
+  LightConfig config{.port = 8645};
 };
 
 struct RunningLightClient {
@@ -25,4 +25,4 @@ struct RunningLightClient {
 // Serves until SIGINT or SIGTERM. With a `group`, the upstreams are FISCO BCOS ports; otherwise they are Web3 ports.
 Result<void> run_light(LightRequest options, const std::function<void(const RunningLightClient&)>& on_ready);
 
-}  // namespace hanse::admin
+}  // namespace hanse::light

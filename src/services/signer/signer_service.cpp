@@ -18,10 +18,10 @@
 #include "node/folder/paths.hpp"
 #include "os/files.hpp"
 
-namespace hanse::admin {
+namespace hanse::signer {
 namespace {
 
-using SignerKeys = std::map<Address, signer::Key>;
+using SignerKeys = std::map<Address, Key>;
 
 bool names_device(const std::string& path) { return is_device_reference(read_text_file(path).value_or("")); }
 
@@ -36,9 +36,9 @@ bool has_secrets(const std::string& folder) {
 Result<KeyPair> open_signer_key(const std::string& path, const std::string& password) {
   if (names_device(path)) return load_key_file(path);
   const auto text = TRY(read_small_file(path));
-  if (!needs_password(text))
+  if (!client::needs_password(text))
     return fail(Code::bad_key, "{} is not password-protected; import it with `hanse signer add-key --from`", path);
-  auto key = parse_key(text, Suite::standard, password);
+  auto key = client::parse_key(text, Suite::standard, password);
   if (!key) return fail(Code::bad_key, "{}: {}", path, key.error().text);
   return key;
 }
@@ -49,7 +49,7 @@ Result<SignerKeys> open_signer_keys(const std::string& folder, const std::string
   std::error_code failed;
   for (std::filesystem::directory_iterator one(folder + "/keys", failed), end; one != end; one.increment(failed)) {
     const auto key = TRY(open_signer_key(one->path(), password));
-    const auto [entry, is_new] = keys.emplace(address_of(key.suite, key.public_key), signer::key_of(key));
+    const auto [entry, is_new] = keys.emplace(address_of(key.suite, key.public_key), key_of(key));
     if (!is_new && (key.device || entry->second.device))
       return fail(Code::bad_key, "{}/keys has two files for {}; remove the one that should not be used", folder,
                   to_hex0x(entry->first));
@@ -62,13 +62,13 @@ Result<std::string> encrypt_signer_key(const SignerOptions& options, const std::
   if (password.text.empty()) return fail(Code::bad_key, "the password is empty");
   if (const auto others = open_signer_keys(options.folder, password.text); !others)
     return fail(Code::bad_key, "all keys of a signer must use the same password; {}", others.error().text);
-  return format_key(file, key, password.text);
+  return client::format_key(file, key, password.text);
 }
 
 Result<std::vector<Address>> signer_addresses(const std::vector<std::string>& texts) {
   std::vector<Address> all;
   all.reserve(texts.size());
-  for (const std::string& text : texts) all.push_back(TRY(parse_address(text)));
+  for (const std::string& text : texts) all.push_back(TRY(client::parse_address(text)));
   return all;
 }
 
@@ -78,7 +78,7 @@ Result<std::vector<Address>> signer_addresses(const std::vector<std::string>& te
 Result<SignerKeyFile> add_signer_key(const SignerOptions& options) {
   const Suite suite = options.sm ? Suite::sm : Suite::standard;
   const auto key =
-      TRY(options.from.empty() ? KeyPair::generate(suite) : find_account(options.accounts, options.from, suite));
+      TRY(options.from.empty() ? KeyPair::generate(suite) : client::find_account(options.accounts, options.from, suite));
   TRY(key.device ? key.device->probe() : Result<void>());
   std::error_code failed;
   std::filesystem::create_directories(options.folder + "/keys", failed);
@@ -100,36 +100,36 @@ Result<std::string> allow_caller(const SignerOptions& options) {
   const auto value_max = U256::from_decimal(options.value_max);
   if (!value_max) return fail(Code::bad_request, "--value-max must be a decimal amount in wei");
   std::string token = random_token();
-  const std::string file = signer::config_file_of(options.folder);
+  const std::string file = config_file_of(options.folder);
   auto text = TRY(node::path_exists(file) ? read_text_file(file) : "[signer]\nlisten_host = 127.0.0.1\nport = 8700\n");
   if (text.contains("[caller." + options.caller + "]"))
     return fail(Code::in_use, "{} already has a caller {}; delete its section to replace it", file, options.caller);
-  text += signer::section_of({options.caller, sha256(as_bytes(token)), std::move(accounts), std::move(receivers),
+  text += section_of({options.caller, sha256(as_bytes(token)), std::move(accounts), std::move(receivers),
                               *value_max, options.is_unlimited});
-  TRY(signer::parse_signer_config(text, options.folder));
+  TRY(parse_signer_config(text, options.folder));
   TRY(write_small_file(file, text, kSecretMode));
   return token;
 }
 
 Result<void> run_signer(const SignerOptions& options, const std::function<void(const RunningSigner&)>& on_ready,
                         const Notify& notify) {
-  const auto config = TRY(signer::load_signer_config(options.folder));
+  const auto config = TRY(load_signer_config(options.folder));
   const auto password = TRY(has_secrets(options.folder) ? read_password(options.password_file, false) : Password());
   auto keys = TRY(open_signer_keys(options.folder, password.text));
   const std::size_t count = keys.size();
   std::signal(SIGPIPE, SIG_IGN);
-  const StopSignals stop(true);
-  const auto service = TRY(signer::Signer::start(config, std::move(keys)));
+  const node::StopSignals stop(true);
+  const auto service = TRY(Signer::start(config, std::move(keys)));
   const std::string url =
       (config.cert_file.empty() ? "http://" : "https://") + net::to_text({config.listen_host, service->port()});
   on_ready({url, count, config.callers.size()});
   if (const auto sent = sd_notify("READY=1"); !sent) notify(sent.error().text);
   while (stop.wait() == SIGHUP) {
-    auto read = signer::load_signer_config(options.folder);
+    auto read = load_signer_config(options.folder);
     if (const auto set = read ? service->set_callers(std::move(read->callers)) : pass(read); !set)
       notify("cannot reload the callers, keeping the current ones: " + set.error().text);
   }
   return {};
 }
 
-}  // namespace hanse::admin
+}  // namespace hanse::signer

@@ -9,14 +9,14 @@
 #include "client/requests/account_store.hpp"
 #include "base/notify.hpp"
 
-namespace hanse::admin {
+namespace hanse::signer {
 
 struct SignerOptions {
   std::string folder;
   std::string password_file;  // if empty, the password is read from the terminal
 
   // These describe a key to add. If `from` is empty, a key is generated.
-  std::string from, accounts = default_account_folder();
+  std::string from, accounts = client::default_account_folder();
   bool sm = false;
 
   // These describe a caller and its rights.
@@ -41,4 +41,4 @@ struct RunningSigner {
 Result<void> run_signer(const SignerOptions& options, const std::function<void(const RunningSigner&)>& on_ready,
                         const Notify& notify);
 
-}  // namespace hanse::admin
+}  // namespace hanse::signer

@@ -22,7 +22,7 @@ namespace {
 
 namespace fs = std::filesystem;
 
-using admin::FolderWriter;
+using node::FolderWriter;
 
 constexpr std::size_t kCommonNameBytesMax = 64;
 
@@ -203,7 +203,7 @@ Result<void> import_files(FolderWriter& files, const ImportOptions& options, con
 
 Result<void> create_authority(const NewAuthority& plan) {
   TRY(check_plan(plan));
-  return admin::write_folder(plan.settings.folder, plan.is_durable, [&](FolderWriter& files) -> Result<void> {
+  return node::write_folder(plan.settings.folder, plan.is_durable, [&](FolderWriter& files) -> Result<void> {
     TRY(write_settings(files, plan.settings));
     TRY(create_registry(files.root(), plan));
     TRY(write_identity(files, plan));
@@ -228,7 +228,7 @@ Result<ImportedAuthority> import_authority(const ImportOptions& options) {
   if (options.port) settings.port = *options.port;
   if (!options.listen_host.empty()) settings.listen_host = options.listen_host;
   if (!options.hosts.empty()) settings.hosts = options.hosts;
-  TRY(admin::write_folder(options.folder, true, [&](FolderWriter& files) -> Result<void> {
+  TRY(node::write_folder(options.folder, true, [&](FolderWriter& files) -> Result<void> {
     TRY(import_files(files, options, config, settings));
     TRY(write_settings(files, settings));
     TRY(check_issuer(files, settings));

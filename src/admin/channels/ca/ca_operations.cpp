@@ -17,18 +17,18 @@ namespace hanse::fabric::ca {
 
 Result<void> run_authority(const std::string& folder,
                            const std::function<void(const std::string& name, const std::string& url)>& on_ready,
-                           const admin::Notify& notify) {
+                           const Notify& notify) {
   const Settings settings = TRY(load_settings(folder));
-  admin::allow_open_files();
+  node::allow_open_files();
   std::signal(SIGPIPE, SIG_IGN);
-  const admin::StopSignals stop;
+  const node::StopSignals stop;
   const Log log = TRY(Log::open({}));
   const auto server = TRY(Server::start(settings, log.with("ca")));
   const std::string& host = settings.listen_host;
   if (!settings.has_tls && !host.starts_with("127.") && host != "::1" && host != "localhost")
     notify(fmt::format("warning: the CA listens on {} without TLS, so passwords and tokens can be intercepted", host));
   on_ready(settings.name, server->url());
-  if (const auto sent = admin::sd_notify("READY=1"); !sent) notify(sent.error().text);
+  if (const auto sent = sd_notify("READY=1"); !sent) notify(sent.error().text);
   stop.wait();
   return {};
 }

@@ -13,7 +13,7 @@ namespace hanse::fabric::ca {
 // Serves until a stop signal arrives, and logs to standard error. The calling process must have no other thread.
 Result<void> run_authority(const std::string& folder,
                            const std::function<void(const std::string& name, const std::string& url)>& on_ready,
-                           const admin::Notify& notify);
+                           const Notify& notify);
 
 // Replaces an identity's password, which also unlocks the identity.
 Result<void> reset_password(const std::string& folder, const std::string& id, const std::string& password);

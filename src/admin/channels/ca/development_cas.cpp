@@ -124,7 +124,7 @@ Result<std::string> write_profiles(const DevelopmentOrganisation& organisation, 
 }
 
 // The format is that of the file system wallets of fabric-network and fabric-gateway-java.
-void add_to_wallet(admin::FolderWriter& files, const std::string& label, const std::string& msp_id,
+void add_to_wallet(node::FolderWriter& files, const std::string& label, const std::string& msp_id,
                    const x509::Identity& identity) {
   const OrderedJson entry{{"credentials", {{"certificate", identity.certificate}, {"privateKey", identity.key}}},
                           {"mspId", msp_id},
@@ -147,7 +147,7 @@ Result<void> write_client_home(const fs::path& root, const ca::Settings& setting
 
 Result<void> write_wallet(const DevelopmentOrganisation& organisation, const ca::Settings& settings,
                           const std::string& folder) {
-  return admin::write_folder(folder, false, [&](admin::FolderWriter& files) -> Result<void> {
+  return node::write_folder(folder, false, [&](node::FolderWriter& files) -> Result<void> {
     const std::string& msp_id = organisation.role().msp_id;
     for (const char* user : {"Admin", "User1"}) {
       const std::string label = fmt::format("{}@{}", user, organisation.domain());
@@ -189,7 +189,7 @@ Result<DevelopmentCa> start_development_ca(const fs::path& home, const Developme
 }  // namespace
 
 std::vector<DevelopmentCa> start_development_cas(const std::string& home, const LocalNetwork& network,
-                                                 const admin::Notify& notify) {
+                                                 const Notify& notify) {
   std::vector<DevelopmentCa> all;
   for (const DevelopmentOrganisation& organisation : organisations_of(network)) {
     if (!is_present(organisation.root() / "ca/priv_sk")) continue;  // The organisation has its own CA.

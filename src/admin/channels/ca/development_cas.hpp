@@ -25,6 +25,6 @@ struct DevelopmentCa {
 // Creates what does not exist, and starts the CAs. A CA that cannot start, for example because its port is taken, is
 // reported and left out: the channel works without it.
 std::vector<DevelopmentCa> start_development_cas(const std::string& home, const LocalNetwork& network,
-                                                 const admin::Notify& notify);
+                                                 const Notify& notify);
 
 }  // namespace hanse::fabric

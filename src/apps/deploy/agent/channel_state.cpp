@@ -45,7 +45,7 @@ Result<Done> join_channel(const std::string& directory, const JoinRequest& reque
   if (!node::path_exists(directory + "/fabric.ini")) return fail(Code::bad_request, "the node has no fabric.ini");
   TRY(fabric::join_running_node(directory, block));
   const std::string copy = genesis_copy(directory, summary.channel);
-  TRY(admin::create_parent_directories(copy));
+  TRY(node::create_parent_directories(copy));
   TRY(write_small_file(copy, block, kPublicMode));
   return Done();
 }

@@ -33,7 +33,7 @@ std::string pending_file(const HostLayout& layout, const std::string& process) {
 
 Result<void> save_file(const std::string& path, std::string_view text, unsigned mode) {
   if (read_small_file(path) == text) return {};
-  TRY(admin::create_parent_directories(path));
+  TRY(node::create_parent_directories(path));
   return write_small_file(path, text, mode);
 }
 

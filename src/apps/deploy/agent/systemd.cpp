@@ -47,7 +47,7 @@ Result<void> Unit::install(const std::string& text) const {
     TRY(systemctl({"daemon-reload"}));
     return {};
   }
-  TRY(admin::create_parent_directories(file_));
+  TRY(node::create_parent_directories(file_));
   TRY(write_small_file(file_, text, kPublicMode));
   TRY(systemctl({"enable", name_}));  // This also reloads the unit file.
   // The link that enables the unit must survive a power failure, like the record that says it is installed.

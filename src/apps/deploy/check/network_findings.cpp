@@ -73,7 +73,7 @@ void check_needed_port(const NeededPort& needed, const Surveys& surveys, CheckFi
   for (const auto& [reason, hosts] : sources)
     findings.push_back(
         {true, needed.host, "network",
-         fmt::format("{} cannot be reached from {}: {}", name, admin::some_of(hosts), reason),
+         fmt::format("{} cannot be reached from {}: {}", name, some_of(hosts), reason),
          fmt::format("allow TCP port {} in the firewalls between these hosts, and check the address in [host {}]",
                      needed.port.number, needed.host)});
 }
@@ -119,7 +119,7 @@ CheckFindings network_findings(const NetworkNeeds& needs, const Surveys& surveys
       if (needs.member_addresses.contains(address)) addresses[reason].push_back(address);
     for (const auto& [reason, list] : addresses)
       findings.push_back({false, host, "network",
-                          fmt::format("cannot reach other members at {}: {}", admin::some_of(list), reason),
+                          fmt::format("cannot reach other members at {}: {}", some_of(list), reason),
                           "if their nodes are running, allow the connection in your firewall and in theirs"});
   }
   return findings;

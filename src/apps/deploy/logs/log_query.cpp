@@ -62,7 +62,7 @@ Result<std::map<std::string, LogRequest>> log_requests(const Deployment& deploym
   for (const std::string& name : query.processes)
     if (deployment.find_process(name) == nullptr)
       return fail(Code::bad_request, "{} has no process \"{}\"; available: {}", deployment.file, printable(name),
-                  admin::some_of(names));
+                  some_of(names));
   return requests;
 }
 

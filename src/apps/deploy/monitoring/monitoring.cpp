@@ -89,12 +89,12 @@ void warn_of_loopback(MonitoringFiles& files) {
         "run "
         "`hanse deploy apply`. That also exposes the client ports, so set access_policy and web3_hosts too, or block "
         "those ports in a firewall and set rpc.remote_clients = open",
-        admin::some_of(servers)));
+        some_of(servers)));
   if (!exporters.empty())
     files.warnings.push_back(
         fmt::format("Prometheus cannot reach {}, because metrics are served only on loopback. Set "
                     "export.monitoring to 0.0.0.0:PORT and run `hanse deploy apply`",
-                    admin::some_of(exporters)));
+                    some_of(exporters)));
 }
 
 void write_text_list(JsonWriter& json, std::string_view key, const std::vector<std::string>& texts) {
@@ -143,7 +143,7 @@ Result<MonitoringFiles> write_monitoring_files(const Deployment& deployment, con
     const bool is_kept = editable.contains(name) && node::path_exists(path);
     (is_kept ? result.kept : result.written).push_back(path);
     if (is_kept) continue;
-    TRY(admin::create_parent_directories(path));
+    TRY(node::create_parent_directories(path));
     TRY(write_small_file(path, text, kPublicMode));
   }
   const std::string config = std::filesystem::path(directory) / kPrometheusFile;

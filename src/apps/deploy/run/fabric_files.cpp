@@ -64,7 +64,7 @@ Result<std::string> create_channel(const Deployment& deployment, const Step& ste
 Result<void> save_public_files(const Deployment& deployment, const Files& files) {
   for (const auto& [name, content] : files) {
     const std::string path = deployment.directory + "/" + name;
-    TRY(admin::create_parent_directories(path));
+    TRY(node::create_parent_directories(path));
     TRY(write_small_file(path, content, kPublicMode));
   }
   return {};

@@ -38,7 +38,7 @@ Result<std::string> confirmed_read(const Fleet& fleet, const Process& node, cons
 
 }  // namespace
 
-Result<std::unique_ptr<admin::GroupClient>> connect_through_agents(const Fleet& fleet, const Deployment& deployment,
+Result<std::unique_ptr<client::GroupClient>> connect_through_agents(const Fleet& fleet, const Deployment& deployment,
                                                                    const std::string& group, const Process& node,
                                                                    const Process* witness) {
   const auto call = [&, witness](std::string_view method, const std::string& params) -> Result<std::string> {
@@ -48,7 +48,7 @@ Result<std::unique_ptr<admin::GroupClient>> connect_through_agents(const Fleet& 
       return fail(Code::wrong_chain_id, "{} does not run the chain {}", node.name, deployment.chain.chain_id);
     return result;
   };
-  return admin::connect_native_over({node.name, call}, group);
+  return client::connect_native_over({node.name, call}, group);
 }
 
 }  // namespace hanse::deploy

@@ -10,7 +10,7 @@ namespace hanse::deploy {
 
 // Returns a client that uses `node`. A vote names its proposal only by number, so one dishonest host could obtain a
 // vote for anything. Unless `witness` is null, contract reads therefore fail if that node returns a different result.
-Result<std::unique_ptr<admin::GroupClient>> connect_through_agents(const Fleet& fleet, const Deployment& deployment,
+Result<std::unique_ptr<client::GroupClient>> connect_through_agents(const Fleet& fleet, const Deployment& deployment,
                                                                    const std::string& group, const Process& node,
                                                                    const Process* witness);
 

@@ -24,7 +24,7 @@ namespace hanse::deploy {
 namespace {
 
 Result<void> save_public_file(const std::string& path, const std::string& text) {
-  TRY(admin::create_parent_directories(path));
+  TRY(node::create_parent_directories(path));
   return write_small_file(path, text, kPublicMode);
 }
 
@@ -80,8 +80,8 @@ Result<std::string> StepRunner::create_authority(const Step& step, const LocalSt
   const Suite suite = is_site ? x509::suite_of(local.draft.authority) : Suite::standard;
   const auto authority = TRY(x509::create_authority(name, validity, suite));
   const std::string directory = deployment_.directory + "/" + step.path;
-  TRY(admin::create_parent_directories(directory));
-  TRY(admin::write_folder(directory, true, [&](admin::FolderWriter& writer) -> Result<void> {
+  TRY(node::create_parent_directories(directory));
+  TRY(node::write_folder(directory, true, [&](node::FolderWriter& writer) -> Result<void> {
     writer.file("ca.crt", authority.certificate, kPublicMode);
     writer.file("ca.key", authority.key, kSecretMode);
     return {};

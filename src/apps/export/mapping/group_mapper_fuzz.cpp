@@ -44,7 +44,7 @@ SourceBlock block_with_data(const abi::Declaration& declaration, BytesView data)
 // The input is a line with an ABI, followed by data. The rows are valid, and the state restores the same tables.
 FUZZ_TARGET(export_mapping, .per_byte = 4096, .fixed = 128U << 20) {
   const std::string line(as_text(input).substr(0, as_text(input).find('\n')));
-  const auto declarations = parse_abi(line);
+  const auto declarations = abi::parse_abi(line);
   const auto mapper = make_group_mapper(test_options(line), {}, 0, {});
   if (!mapper || declarations.value().empty()) return;
   Batch batch;

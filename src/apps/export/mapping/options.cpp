@@ -50,7 +50,7 @@ Result<std::vector<std::string>> read_abis(ConfigFile& file, const std::string& 
     abis.push_back(std::move(*text));
   }
   if (const auto signatures = file.find(section, "signatures")) {
-    if (const auto parsed = mapping::parse_abi(*signatures); !parsed)
+    if (const auto parsed = abi::parse_abi(*signatures); !parsed)
       return std::unexpected(file.error_at(section, "signatures", parsed.error()));
     abis.push_back(*signatures);
   }
@@ -101,12 +101,12 @@ Result<std::string> read_abi_file(const std::string& path) {
   std::error_code error;
   const std::uintmax_t size = std::filesystem::file_size(path, error);
   if (error) return fail(Code::io, "cannot read {}: {}", printable(path), error.message());
-  if (size > mapping::kAbiFileSizeMax)
-    return fail(Code::too_large, "{} exceeds {} MiB; extract its ABI", printable(path), mapping::kAbiFileSizeMax >> 20);
+  if (size > abi::kAbiFileSizeMax)
+    return fail(Code::too_large, "{} exceeds {} MiB; extract its ABI", printable(path), abi::kAbiFileSizeMax >> 20);
   std::string text(size, '\0');
   if (!std::ifstream(path, std::ios::binary).read(text.data(), std::ssize(text)))
     return fail(Code::io, "cannot read {}; check its permissions", printable(path));
-  if (const auto parsed = mapping::parse_abi(text); !parsed)
+  if (const auto parsed = abi::parse_abi(text); !parsed)
     return fail(parsed.error(), "{}: {}", printable(path), parsed.error().text);
   return decode_text(text, path);
 }

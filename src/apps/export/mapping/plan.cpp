@@ -30,9 +30,9 @@ Result<void> add_abis(const ContractOptions& contract, DeclarationsByContract& a
   if (contract.abis.empty()) return fail(Code::bad_config, "has no ABI; set abi or signatures");
   Declarations& declarations = abis[name];
   for (const std::string& text : contract.abis)
-    std::ranges::move(TRY(parse_abi(text)), std::back_inserter(declarations));
+    std::ranges::move(TRY(abi::parse_abi(text)), std::back_inserter(declarations));
   for (const abi::Declaration& declaration : declarations) {
-    if (to_abi_json(declaration).size() > kDeclarationSizeMax)
+    if (abi::to_abi_json(declaration).size() > kDeclarationSizeMax)
       return fail(Code::bad_config, "abi: {:.60} exceeds {} KiB", declaration.name, kDeclarationSizeMax >> 10);
   }
   return {};

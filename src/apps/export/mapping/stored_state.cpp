@@ -97,7 +97,7 @@ bool load_table(std::string_view name, std::string_view value, StoredState& stor
   if (name.empty() || name.size() > kNameSizeMax) return false;
   if (name.find_first_not_of("abcdefghijklmnopqrstuvwxyz0123456789_") != std::string_view::npos) return false;
   const std::string_view contract = next_field(value, ' ');
-  auto declarations = parse_abi(value);
+  auto declarations = abi::parse_abi(value);
   if (!declarations || declarations->size() != 1) return false;
   stored.catalogue.push_back({std::string(name), std::string(contract), std::move(declarations->front())});
   return true;
@@ -153,7 +153,7 @@ Result<StoredState> load_state(const State& state) {
 }
 
 void store_table(const CatalogueEntry& entry, State& changes) {
-  changes["mapping/table/" + entry.table] = entry.contract + " " + to_abi_json(entry.declaration);
+  changes["mapping/table/" + entry.table] = entry.contract + " " + abi::to_abi_json(entry.declaration);
 }
 
 void store_selection(const Selection& selection, State& changes) {

@@ -44,7 +44,7 @@ void override_node(GroupSourceOptions& options, bool has_configured_url, const S
   if (!node.url.empty()) options.archive.clear();
   net::ClientCredentials configured = options.credentials;
   const std::string configured_url = options.url;
-  if (!node.url.empty() || !has_configured_url) options.url = admin::url_of({node.url, options.group});
+  if (!node.url.empty() || !has_configured_url) options.url = client::url_of({node.url, options.group});
   if (!node.url.empty() && node.url != configured_url) {
     configured.token_file.clear();
     configured.server_name.clear();

@@ -43,21 +43,21 @@ ExportStatus status_after_signal(const Monitor& monitor, const RunOptions& optio
 Result<ExportStatus> run_daemon(const ExportConfig& config, const RunOptions& options,
                                 const DaemonCallbacks& callbacks) {
   std::signal(SIGPIPE, SIG_IGN);
-  admin::allow_open_files();
-  const admin::StopSignals signals;
+  node::allow_open_files();
+  const node::StopSignals signals;
   Monitor monitor(config);
   net::IoPool io(1);
   std::unique_ptr<net::HttpServer> server;
   if (config.monitoring) server = TRY(serve_monitoring(io, *config.monitoring, monitor));
   // The exporter waits for its servers, so their absence must not fail the unit's start.
-  std::ignore = admin::sd_notify("READY=1");
+  std::ignore = sd_notify("READY=1");
 
   const std::stop_source stop;
   auto task = std::async(std::launch::async, [&] { return run_export(config, options, monitor, stop.get_token()); });
   while (task.wait_for(kProgressInterval) != std::future_status::ready) {
     callbacks.on_progress(monitor.status());
     if (!signals.wait_for(std::chrono::milliseconds(0))) continue;
-    std::ignore = admin::sd_notify("STOPPING=1");
+    std::ignore = sd_notify("STOPPING=1");
     stop.request_stop();
     if (task.wait_for(kStopTimeout) != std::future_status::ready)
       callbacks.on_stop_timeout(status_after_signal(monitor, options));

@@ -86,7 +86,7 @@ class ConfigWriter {
     const auto* const sink =
         std::ranges::find(kSinkTemplates, options_.sink, [](const auto& one) { return one.first; });
     if (sink == std::end(kSinkTemplates)) return fail(Code::bad_request, "unknown sink {}", printable(options_.sink));
-    const std::string url = admin::url_of({options_.node.url, options_.node.group});
+    const std::string url = client::url_of({options_.node.url, options_.node.group});
     const bool has_secret = TRY(net::split_url(url)).has_secret();
     std::string source = TRY(ini_line("url", url));
     source += TRY(ini_line("group", options_.node.group));

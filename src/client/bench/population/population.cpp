@@ -22,7 +22,7 @@ constexpr std::uint64_t kAddressesPerTxMin = 50;
 constexpr std::uint64_t kProgressEvery = 100'000;
 constexpr std::uint32_t kSetupTimeoutMs = 300'000;  // Compactions can stall the writes of a large state.
 
-Result<sdk::Account> payer() { return sdk::Account::from_hex(Suite::standard, admin::kTestAccountSecrets[0]); }
+Result<sdk::Account> payer() { return sdk::Account::from_hex(Suite::standard, client::kTestAccountSecrets[0]); }
 
 Result<U256> total_coins(U256 each, std::uint64_t count, std::uint64_t extra = 0) {
   if (!multiply_by(each, count) || !add_to(each, extra)) return fail(Code::bad_config, "the gas price is too high");

@@ -83,13 +83,13 @@ Result<std::vector<Balance>> predict_balances(sdk::Web3Client& client, const Sch
   return balances;
 }
 
-Result<ProcessUsage> read_usage_when_idle(const std::vector<int>& pids, const admin::Notify& notify) {
+Result<ProcessUsage> read_usage_when_idle(const std::vector<int>& pids, const Notify& notify) {
   if (!TRY(wait_until_idle(pids)))
     notify("warning: the nodes did not become idle, so their resource usage may include other work");
   return read_usage(pids);
 }
 
-Result<PopulationReport> measure_load(const LoadPlan& plan, const std::vector<int>& pids, const admin::Notify& notify) {
+Result<PopulationReport> measure_load(const LoadPlan& plan, const std::vector<int>& pids, const Notify& notify) {
   PopulationReport report;
   ProcessUsage before;
   if (!pids.empty()) before = TRY(read_usage_when_idle(pids, notify));
