@@ -1,42 +1,34 @@
 # SPDX-License-Identifier: Apache-2.0
 # Copyright the Hanse authors
-# Precompiled headers, one for each set of flags: hosts, cores (no exceptions), tests, and modules that are optimised
-# for size. Sources still include what they use; the preset fuzz compiles without these.
-set(core_headers <algorithm> <array> <cstdint> <cstring> <deque> <expected> <functional> <map> <memory> <optional>
-    <ranges> <set> <span> <string> <string_view> <unordered_map> <utility> <variant> <vector> <fmt/format.h>)
-set(host_headers ${core_headers} <atomic> <chrono> <condition_variable> <filesystem> <fstream> <future> <mutex> <thread>)
+# Optimisation levels and precompiled headers. Optimising takes most of a compilation's time, so only the sources that
+# src/MODULES calls hot are optimised.
+set(HANSE_HOT_FLAGS "-O2;-g1" CACHE STRING "compiler flags for hot sources")
+set(HANSE_COLD_FLAGS "-O0" CACHE STRING "compiler flags for all other sources")
 
-# The first target of the list precompiles the headers, and the others reuse them.
-function(share_headers targets)
-  list(POP_FRONT targets owner)
-  target_precompile_headers(${owner} PRIVATE ${ARGN})
-  foreach(target IN LISTS targets)
-    if(TARGET ${target})
-      target_precompile_headers(${target} REUSE_FROM ${owner})
-    endif()
-  endforeach()
+# Compiles `target` at the level "hot" or "cold", with cmake/headers/HEADER.hpp precompiled, and with GoogleTest too if
+# TESTS follows. Each combination is precompiled once. Sources still include what they use: builds without unity units
+# precompile none of the project's headers, and so check that.
+function(compile_as target level header)
+  string(TOUPPER ${level} upper)
+  set(flags ${HANSE_${upper}_FLAGS})
+  if(header STREQUAL "core")
+    list(APPEND flags -fno-exceptions)
+  elseif(NOT HANSE_TOGETHER)
+    set(header host)
+  endif()
+  set(owner headers_${header}_${level})
+  set(headers ${CMAKE_SOURCE_DIR}/cmake/headers/${header}.hpp)
+  if("TESTS" IN_LIST ARGN)
+    string(APPEND owner _tests)
+    list(APPEND headers <gtest/gtest.h>)
+  endif()
+  if(NOT TARGET ${owner})
+    add_library(${owner} OBJECT EXCLUDE_FROM_ALL ${CMAKE_BINARY_DIR}/empty.cpp)
+    target_compile_options(${owner} PRIVATE ${flags})
+    target_precompile_headers(${owner} PRIVATE ${headers})
+  endif()
+  target_compile_options(${target} PRIVATE ${flags})
+  target_precompile_headers(${target} REUSE_FROM ${owner})
 endfunction()
 
-foreach(module IN LISTS HANSE_MODULES)
-  get_property(kind GLOBAL PROPERTY kind_${module})
-  get_target_property(type module_${module} TYPE)
-  if(type STREQUAL "INTERFACE_LIBRARY")
-  elseif(kind STREQUAL "core")
-    list(APPEND core_targets module_${module})
-  elseif(module IN_LIST HANSE_SMALL_MODULES)
-    list(APPEND small_targets module_${module})
-  else()
-    list(APPEND host_targets module_${module})
-  endif()
-  list(APPEND host_targets bench_${module})
-  if(module MATCHES ${HANSE_UNOPTIMISED_TESTS})
-    list(APPEND unoptimised_test_targets ${module}_test)
-  else()
-    list(APPEND test_targets ${module}_test)
-  endif()
-endforeach()
-share_headers("${host_targets};planted_host;planted_committee;planted_consenter;channel_world" ${host_headers})
-share_headers("${core_targets};planted_cores" ${core_headers})
-share_headers("${small_targets}" ${host_headers} <nlohmann/json.hpp>)
-share_headers("${test_targets}" ${host_headers} <gtest/gtest.h>)
-share_headers("${unoptimised_test_targets}" ${host_headers} <gtest/gtest.h>)
+file(CONFIGURE OUTPUT ${CMAKE_BINARY_DIR}/empty.cpp CONTENT "")

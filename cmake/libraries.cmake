@@ -4,7 +4,7 @@
 find_package(PkgConfig REQUIRED)
 find_package(Threads REQUIRED)
 find_package(Python3 REQUIRED COMPONENTS Interpreter)   # python3
-# Configuring starts Python once per target, so bypass slow wrapper scripts such as pyenv's.
+# Bypass slow wrapper scripts such as pyenv's.
 execute_process(COMMAND ${Python3_EXECUTABLE} -c "import sys; print(sys.executable, end='')"
                 OUTPUT_VARIABLE Python3_EXECUTABLE COMMAND_ERROR_IS_FATAL ANY)
 find_package(fmt REQUIRED)                      # libfmt-dev
@@ -56,8 +56,6 @@ endif()
 
 # Only the header of PKCS#11: a token's module is loaded at run time.
 find_path(P11_KIT_HEADERS p11-kit/pkcs11.h PATH_SUFFIXES p11-kit-1 REQUIRED)   # libp11-kit-dev
-set_source_files_properties(src/keys/device/pkcs11_session.cpp src/keys/device/pkcs11_token.cpp
-                            PROPERTIES INCLUDE_DIRECTORIES ${P11_KIT_HEADERS})
 
 # Only the header: the Kafka sink loads the library at run time.
 find_path(RDKAFKA_HEADERS librdkafka/rdkafka.h REQUIRED)              # librdkafka-dev
@@ -68,10 +66,9 @@ find_path(LIBEDIT_HEADERS histedit.h REQUIRED)                        # libedit-
 # Only the header: the console loads libldap at run time.
 find_path(LDAP_HEADERS ldap.h REQUIRED)                               # libldap-dev
 
-# Only the headers of the SQL clients: `hanse export` loads the libraries at run time. mysql.h defines many short macros.
+# Only the headers of the SQL clients: `hanse export` loads the libraries at run time.
 find_file(LIBPQ_HEADER postgresql/libpq-fe.h REQUIRED)                # libpq-dev
 find_file(MARIADB_HEADER mariadb/mysql.h REQUIRED)                    # libmariadb-dev
-set_source_files_properties(src/apps/export/sql/mysql.cpp PROPERTIES SKIP_UNITY_BUILD_INCLUSION ON)
 
 # For Fabric's protocols and files. Their archives: packages then need no further library.
 find_library(NGHTTP2_ARCHIVE libnghttp2.a REQUIRED)                   # libnghttp2-dev
@@ -106,3 +103,10 @@ add_custom_command(OUTPUT icu_data.cpp DEPENDS tools/icu_data ${ICU_DATA_ARCHIVE
 add_library(icu_root_collation STATIC ${CMAKE_BINARY_DIR}/icu_data.cpp)
 add_library(text_collation INTERFACE)
 target_link_libraries(text_collation INTERFACE ${ICU_I18N_ARCHIVE} ${ICU_COMMON_ARCHIVE} icu_root_collation ${CMAKE_DL_LIBS})
+
+# All sources are compiled with the same paths and definitions, so that they can share precompiled headers.
+include_directories(${CMAKE_SOURCE_DIR}/src ${CMAKE_SOURCE_DIR} ${CMAKE_SOURCE_DIR}/bridge)
+include_directories(SYSTEM ${P11_KIT_HEADERS})
+foreach(library spdlog::spdlog simdjson::simdjson)
+  add_compile_definitions($<TARGET_PROPERTY:${library},INTERFACE_COMPILE_DEFINITIONS>)
+endforeach()

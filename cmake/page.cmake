@@ -6,12 +6,13 @@ file(GLOB_RECURSE page_sources CONFIGURE_DEPENDS ${CMAKE_SOURCE_DIR}/web/src/* $
 file(GLOB page_settings LIST_DIRECTORIES false ${CMAKE_SOURCE_DIR}/web/*)
 add_custom_command(
   OUTPUT ${CMAKE_BINARY_DIR}/page.s
-  COMMAND ${Python3_EXECUTABLE} ${CMAKE_SOURCE_DIR}/web/build ${CMAKE_BINARY_DIR}
+  COMMAND ${CMAKE_COMMAND} -E env HANSE_STEP=page.s
+          ${timed} ${Python3_EXECUTABLE} ${CMAKE_SOURCE_DIR}/web/build ${CMAKE_BINARY_DIR}
   DEPENDS ${page_sources} ${page_settings}
   COMMENT "page (vite)" VERBATIM)
 enable_language(ASM)
 add_library(page STATIC EXCLUDE_FROM_ALL ${CMAKE_BINARY_DIR}/page.s)
-target_link_libraries(module_management_console PUBLIC ZLIB::ZLIB INTERFACE page)   # programs wait for it, and no library does
+target_link_libraries(module_server_console INTERFACE ZLIB::ZLIB page)
 
 # The project templates and the contract library, also next to the program.
 add_custom_target(kit COMMAND ${Python3_EXECUTABLE} ${CMAKE_SOURCE_DIR}/packaging/kit.py ${CMAKE_BINARY_DIR}/kit

@@ -14,7 +14,6 @@ add_test(NAME tools/test_isolation COMMAND node ${CMAKE_SOURCE_DIR}/tests/e2e/ha
 # Sanitizers bring their own allocator.
 if(CMAKE_BUILD_TYPE STREQUAL "Release")
   add_executable(allocator_test src/server/process/allocator_test_main.cpp src/server/process/allocator.cpp)
-  target_include_directories(allocator_test PRIVATE src)
   target_link_libraries(allocator_test PRIVATE PkgConfig::jemalloc fmt::fmt Threads::Threads)
   add_test(NAME server/process/allocator COMMAND allocator_test)
 endif()

@@ -7,4 +7,3 @@ add_custom_target(write_version BYPRODUCTS ${CMAKE_BINARY_DIR}/version.cpp
   COMMENT "commit" VERBATIM)
 add_library(version STATIC ${CMAKE_BINARY_DIR}/version.cpp)
 add_dependencies(version write_version)
-target_include_directories(version PRIVATE ${CMAKE_SOURCE_DIR}/src)

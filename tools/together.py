@@ -1,21 +1,18 @@
-#!/usr/bin/env python3
 # SPDX-License-Identifier: Apache-2.0
 # Copyright the Hanse authors
 """Groups C++ sources into unity translation units.
 
 Most of a source's compile time goes into headers and the templates that they instantiate, and a unit pays that once.
 Unlike CMake's UNITY_BUILD, this keeps sources apart if a file-local name of one could change the meaning of the other.
-
-    together.py DIRECTORY SOURCE…    writes DIRECTORY/N.cpp, and their paths as a CMake list to DIRECTORY/units"""
+"""
 import dataclasses
 import functools
 import pathlib
 import re
-import sys
 
 ROOT = pathlib.Path(__file__).resolve().parent.parent
 # Larger units shorten a full build and lengthen the rebuild after an edit.
-UNIT_BYTES_MAX = 110_000
+UNIT_BYTES_MAX = 130_000
 # Declarations at namespace scope start in the first column.
 DEFINED = re.compile(r"^(?:template\s*<.*>\s*)?(?:struct|class|enum class|enum|union|concept|using)"
                      r"\s+(?!namespace)(\w+)\b(?!::)"
@@ -27,6 +24,8 @@ CONSTANTS = re.compile(r"^(?:static |inline |const).*;", re.MULTILINE)
 CONSTANT = re.compile(r"\b(k[A-Z]\w*)\s*[={[(]")
 NO_CODE = re.compile(r'''R"\w*\(.*?\)\w*"|'\\?"'|"(?:\\.|[^"\\\n])*"|//[^\n]*''', re.DOTALL)
 ANONYMOUS = re.compile(r"^namespace \{.*?^\} +// namespace$", re.MULTILINE | re.DOTALL)
+NAMESPACE = re.compile(r"^namespace ([\w:]+) \{", re.MULTILINE)
+ALIAS = re.compile(r"^using (\w+) = (.*);", re.MULTILINE)
 INCLUDE = re.compile(r'^#include "(.*)"', re.MULTILINE)
 # A macro that is defined above an include configures that library.
 SETTING = re.compile(r"^#define (.*)(?=(?s:.*)\n#include)", re.MULTILINE)
@@ -37,7 +36,7 @@ USED = re.compile(r"(?<![.>:\w])(?:\w+(?=[(<])|k?[A-Z]\w+)")
 
 def defined_in(text: str) -> set[str]:
     names = {name for match in DEFINED.finditer(text) for name in match.groups() if name}
-    return names | {name for line in CONSTANTS.findall(text) for name in CONSTANT.findall(line)}
+    return names - {"void", "enum"} | {name for line in CONSTANTS.findall(text) for name in CONSTANT.findall(line)}
 
 
 @functools.cache
@@ -53,6 +52,11 @@ def declared_by(header: pathlib.Path) -> set[str]:
     return defined_in(header.read_text())
 
 
+@functools.cache
+def namespaces_of(file: pathlib.Path) -> frozenset[str]:
+    return frozenset(f"{name}::" for name in NAMESPACE.findall(file.read_text()))
+
+
 @dataclasses.dataclass
 class Unit:
     sources: list[str]
@@ -61,10 +65,15 @@ class Unit:
     used: set[str]
     headers: frozenset[pathlib.Path]
     settings: list[str]     # macros and directives that stay in effect for the following sources
+    namespaces: frozenset[str]
+    aliases: set[tuple[str, str]]   # A type alias may be repeated.
 
     def affects(self, other: "Unit") -> bool:
-        return bool(self.local & other.used) or any(
-            self.local & declared_by(header) for header in other.headers - self.headers)
+        local = self.local - {name for name, _ in self.aliases & other.aliases}
+        scopes = tuple(self.namespaces) or ("",)
+        return bool(local & other.used) or any(
+            local & declared_by(header) and any(inner.startswith(scopes) for inner in namespaces_of(header))
+            for header in other.headers - self.headers)
 
     def accepts(self, other: "Unit") -> bool:
         fits = self.size + other.size <= UNIT_BYTES_MAX and self.settings == other.settings
@@ -76,6 +85,8 @@ class Unit:
         self.local |= other.local
         self.used |= other.used
         self.headers |= other.headers
+        self.namespaces |= other.namespaces
+        self.aliases |= other.aliases
 
 
 def read_source(source: str) -> Unit:
@@ -85,7 +96,8 @@ def read_source(source: str) -> Unit:
     local = defined.difference(*map(declared_by, headers)) | defined_in("\n".join(ANONYMOUS.findall(text)))
     used = defined | set(USED.findall(NO_CODE.sub("", text)))
     settings = SETTING.findall(text) + DIRECTIVE.findall(text)
-    return Unit([source], len(text), local - set(settings), used, headers, settings)
+    return Unit([source], len(text), local - set(settings), used, headers, settings, namespaces_of(ROOT / source),
+                set(ALIAS.findall(text)))
 
 
 def together(sources: list[str]) -> list[list[str]]:
@@ -97,21 +109,3 @@ def together(sources: list[str]) -> list[list[str]]:
         else:
             units.append(source)
     return [unit.sources for unit in units]
-
-
-def main() -> None:
-    directory = pathlib.Path(sys.argv[1])
-    directory.mkdir(parents=True, exist_ok=True)
-    sources = [str(pathlib.Path(name).resolve().relative_to(ROOT)) for name in sys.argv[2:]]
-    written = []
-    for number, unit in enumerate(together(sources)):
-        file = directory / f"{number}.cpp"
-        text = "".join(f'#include "{source}"\n' for source in unit)
-        if not file.exists() or file.read_text() != text:
-            file.write_text(text)
-        written.append(str(file))
-    (directory / "units").write_text(";".join(written))
-
-
-if __name__ == "__main__":
-    main()
