@@ -33,7 +33,7 @@ Bytes id_bytes(std::uint64_t id) {
   return bytes;
 }
 
-std::uint64_t number_of(const ledger::LedgerView& view, std::string_view table) {
+std::uint64_t stored_number(const ledger::LedgerView& view, std::string_view table) {
   const auto row = view.get(state::table_key(table, {}));
   return row && *row ? read_be<std::uint64_t>((*row)->data()) : 0;
 }
@@ -44,7 +44,7 @@ std::optional<precompiled::CommitteeProposal> proposal_of(const ledger::LedgerVi
 
 std::vector<std::uint64_t> open_proposals(const ledger::LedgerView& view, std::uint64_t recent) {
   std::vector<std::uint64_t> ids;
-  const std::uint64_t count = number_of(view, "proposals");
+  const std::uint64_t count = stored_number(view, "proposals");
   for (std::uint64_t id = count - std::min(count, recent) + 1; id <= count; ++id)
     if (const auto proposal = proposal_of(view, id); proposal && proposal->status == ProposalStatus::open)
       ids.push_back(id);
@@ -94,7 +94,7 @@ std::string Governors::some_node() {
 }
 
 std::uint64_t Governors::some_id(const ledger::LedgerView& view) {
-  const std::uint64_t count = number_of(view, "proposals");
+  const std::uint64_t count = stored_number(view, "proposals");
   const auto open = open_proposals(view, kRecent);
   if (!open.empty() && world_.prng().chance(5, 6)) return open[world_.prng().below(open.size())];
   return count + 1 - std::min(count, world_.prng().below(kRecent));
@@ -162,7 +162,7 @@ Governors::Request Governors::suspend(std::size_t person, const ledger::LedgerVi
   return request(person,
                  {view.config().chain_id,
                   view.config().group_id,
-                  number_of(view, "acts of sealers") + 1,
+                  stored_number(view, "acts of sealers") + 1,
                   view.head().number + between(prng, 0, 20),
                   {},
                   world_.keys()[suspended].public_key,
@@ -173,7 +173,7 @@ Governors::Request Governors::suspend(std::size_t person, const ledger::LedgerVi
 Governors::Request Governors::new_committee(std::size_t person, const ledger::LedgerView& view) {
   precompiled::SealersAct act{view.config().chain_id,
                               view.config().group_id,
-                              number_of(view, "acts of sealers") + 1,
+                              stored_number(view, "acts of sealers") + 1,
                               view.head().number + 20,
                               {},
                               {},

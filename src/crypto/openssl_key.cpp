@@ -13,7 +13,7 @@
 namespace hanse {
 namespace {
 
-using Number = OpensslHandle<BIGNUM, BN_clear_free>;
+using SecretNumber = OpensslHandle<BIGNUM, BN_clear_free>;
 constexpr int kSaltBytes = 16;
 
 // The file says the public key too (and where it does not, OpenSSL computes it): one changed bit makes them differ.
@@ -79,7 +79,7 @@ Bio reader(std::string_view pem) { return Bio(BIO_new_mem_buf(pem.data(), static
 
 OpensslKey to_openssl(const KeyPair& key) {
   CHECK(!key.device);
-  const Number secret(BN_bin2bn(key.secret.bytes.data(), SecretKey::kSize, nullptr));
+  const SecretNumber secret(BN_bin2bn(key.secret.bytes.data(), SecretKey::kSize, nullptr));
   std::uint8_t point[65] = {0x04};
   std::memcpy(point + 1, key.public_key.bytes.data(), PublicKey::kSize);
 
@@ -112,7 +112,7 @@ Result<KeyPair> from_openssl(const EVP_PKEY* pkey) {
   BIGNUM* read = nullptr;
   SecretKey secret;
   const bool got = EVP_PKEY_get_bn_param(pkey, OSSL_PKEY_PARAM_PRIV_KEY, &read) == 1;
-  const Number number(read);
+  const SecretNumber number(read);
   if (!got || BN_bn2binpad(number.get(), secret.bytes.data(), SecretKey::kSize) < 0)
     return fail(Code::bad_key, "cannot read the private key: {}", take_openssl_reason());
   auto key = KeyPair::from_secret(name == "SM2" ? Suite::sm : Suite::standard, secret);

@@ -23,7 +23,7 @@ using Wide = unsigned __int128;
 
 constexpr lanes::Words256 kOrder = lanes::P256::kOrder;
 
-U256 order() { return lanes::number_of(kOrder); }
+U256 curve_order() { return lanes::number_of(kOrder); }
 
 // a b / 2^256 modulo n (Montgomery's product), where b is below n. Of public numbers only.
 U256 product(const U256& a, const U256& b) {
@@ -40,7 +40,7 @@ U256 product(const U256& a, const U256& b) {
   for (std::size_t i = 0; i < 4; ++i) add(i, a.limbs[i], b.limbs), add(i, sum[i] * kMinusInverse, kOrder.word);
   U256 out;
   std::ranges::copy(std::span(sum).subspan(4, 4), out.limbs);
-  if (sum[8] != 0 || out >= order()) std::ignore = subtract_from(out, order());
+  if (sum[8] != 0 || out >= curve_order()) std::ignore = subtract_from(out, curve_order());
   return out;
 }
 
@@ -57,13 +57,13 @@ std::vector<Equation> equations_of(std::span<const Signature> signatures) {
     const BytesView wire = signatures[i].r_and_s;
     if (wire.size() != 64) continue;
     const U256 r = U256::from_be(wire.first(32)), s = U256::from_be(wire.last(32));
-    if (r.is_zero() || s.is_zero() || r >= order() || s >= order()) continue;
+    if (r.is_zero() || s.is_zero() || r >= curve_order() || s >= curve_order()) continue;
     out.push_back({i, r, s, {}, std::exchange(all, product(all, s))});
   }
   if (out.empty()) return out;
   U256 radix;  // 2^256 modulo n, by which each inverse is too large, so that a product with it is plain
-  std::ignore = subtract_from(radix, order());
-  all = lanes::quotient(radix, all, order());
+  std::ignore = subtract_from(radix, curve_order());
+  all = lanes::quotient(radix, all, curve_order());
   for (auto one = out.rbegin(); one != out.rend(); ++one) {
     const U256 inverse = product(all, one->of_key);
     all = product(all, one->s);

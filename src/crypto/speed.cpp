@@ -19,7 +19,7 @@ namespace hanse {
 namespace {
 
 constexpr std::size_t kBatch = 64;
-constexpr int kRounds = 9;
+constexpr int kTimedRounds = 9;
 
 double thread_ns() {
   timespec now{};
@@ -37,16 +37,16 @@ Speed measure(std::string_view operation, double seconds, const std::function<vo
     batch(kPaths[path]);                              // tables are made the first time
     const double begin = thread_ns();
     batch(kPaths[path]);
-    times[path] = 1 + static_cast<int>(seconds * 1e9 / 2 / kRounds / (thread_ns() - begin));
+    times[path] = 1 + static_cast<int>(seconds * 1e9 / 2 / kTimedRounds / (thread_ns() - begin));
   }
-  for (int round = 0; round < kRounds; ++round)
+  for (int round = 0; round < kTimedRounds; ++round)
     for (int path = 0; path < 2; ++path) {
       const double begin = thread_ns();
       for (int i = 0; i < times[path]; ++i) batch(kPaths[path]);
       of[path].push_back((thread_ns() - begin) / times[path] / static_cast<double>(batch_size));
     }
-  for (auto& figures : of) std::ranges::nth_element(figures, figures.begin() + kRounds / 2);
-  return {operation, of[0][kRounds / 2], of[1][kRounds / 2]};
+  for (auto& figures : of) std::ranges::nth_element(figures, figures.begin() + kTimedRounds / 2);
+  return {operation, of[0][kTimedRounds / 2], of[1][kTimedRounds / 2]};
 }
 
 struct Signed {

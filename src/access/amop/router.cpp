@@ -37,7 +37,7 @@ Count count_of(std::int16_t status) {
 }
 Answer error(std::int16_t status) { return {status, to_bytes(text_of(status))}; }
 
-constexpr std::size_t kMessageCost = 1024;  // beside its bytes, while it is on its way to a client
+constexpr std::size_t kQueuedMessageCost = 1024;  // beside its bytes, while it is on its way to a client
 
 }  // namespace
 
@@ -253,7 +253,7 @@ const Router::Load& Router::load_of(const Party& party) const {
 
 // Where all together have too much to read, only those who have more than their share of it are sent nothing.
 bool Router::can_read(ClientId client, std::size_t data_bytes) const {
-  const std::size_t added = data_bytes + kMessageCost, bytes = load_of(client).unread_bytes + added;
+  const std::size_t added = data_bytes + kQueuedMessageCost, bytes = load_of(client).unread_bytes + added;
   if (bytes > limits_.unread_bytes_max) return false;
   if (unread_bytes_ + added <= limits_.unread_bytes_all_max) return true;
   const auto others = std::ranges::count_if(
@@ -263,15 +263,15 @@ bool Router::can_read(ClientId client, std::size_t data_bytes) const {
 
 void Router::is_sent(ClientId client, std::size_t data_bytes) {
   count(Count::to_clients);
-  loads_[client].unread_bytes += data_bytes + kMessageCost;
-  unread_bytes_ += data_bytes + kMessageCost;
+  loads_[client].unread_bytes += data_bytes + kQueuedMessageCost;
+  unread_bytes_ += data_bytes + kQueuedMessageCost;
 }
 
 void Router::has_read(ClientId client, std::size_t data_bytes) {
   const auto at = loads_.find(client);
   if (at == loads_.end()) return;  // it has left
-  at->second.unread_bytes -= data_bytes + kMessageCost;
-  unread_bytes_ -= data_bytes + kMessageCost;
+  at->second.unread_bytes -= data_bytes + kQueuedMessageCost;
+  unread_bytes_ -= data_bytes + kQueuedMessageCost;
 }
 
 }  // namespace hanse::amop

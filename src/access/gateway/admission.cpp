@@ -19,7 +19,7 @@ Result<std::set<NodeId>> parse_list(const char* name, const std::vector<std::str
 }
 
 template <class... Args>
-std::unexpected<Refused> refuse(Refusal reason, fmt::format_string<Args...> text, Args&&... args) {
+std::unexpected<Refused> refuse_peer(Refusal reason, fmt::format_string<Args...> text, Args&&... args) {
   return std::unexpected(Refused{reason, fmt::format(text, std::forward<Args>(args)...)});
 }
 
@@ -52,20 +52,20 @@ Result<AccessLists> AccessLists::parse(const std::vector<std::string>& allow, co
 }
 
 std::expected<void, Refused> AccessLists::check(const NodeId& node_id) const {
-  if (deny.contains(node_id)) return refuse(Refusal::denied, "node {} is on the deny list", to_hex(node_id));
+  if (deny.contains(node_id)) return refuse_peer(Refusal::denied, "node {} is on the deny list", to_hex(node_id));
   if (!allow.empty() && !allow.contains(node_id))
-    return refuse(Refusal::not_allowed, "node {} is not on the allow list", to_hex(node_id));
+    return refuse_peer(Refusal::not_allowed, "node {} is not on the allow list", to_hex(node_id));
   return {};
 }
 
 std::expected<void, Refused> Admission::check(const SessionView& seen_by_peer, const Hello& hello,
                                               const GroupClaim& claim, const NodeId& own_id) const {
   if (claim.node_id == own_id)
-    return refuse(Refusal::own_node_key, "the peer uses this node's ID in group {}: {}", claim.group_id,
+    return refuse_peer(Refusal::own_node_key, "the peer uses this node's ID in group {}: {}", claim.group_id,
                   released::kOneKeyInTwoPlaces);
   const auto proved = verify(claim.suite, claim.node_id, claim_digest(seen_by_peer, hello, claim), claim.proof);
   if (!proved)
-    return refuse(Refusal::proof, "node {} failed to prove ownership of its key in group {}: {}", to_hex(claim.node_id),
+    return refuse_peer(Refusal::proof, "node {} failed to prove ownership of its key in group {}: {}", to_hex(claim.node_id),
                   claim.group_id, proved.error().text);
   return {};
 }
@@ -74,9 +74,9 @@ std::expected<std::vector<ProvedGroup>, Refused> Admission::admit(const SessionV
                                                                   const AccessLists& lists,
                                                                   std::span<const ProvedGroup> known) const {
   if (hello.version != kSessionVersion)
-    return refuse(Refusal::version, "unsupported session version {}; expected {}", hello.version, kSessionVersion);
+    return refuse_peer(Refusal::version, "unsupported session version {}; expected {}", hello.version, kSessionVersion);
   if (hello.chain_id != chain_id_)
-    return refuse(Refusal::chain, "the peer belongs to chain \"{}\"; expected \"{}\"", hello.chain_id, chain_id_);
+    return refuse_peer(Refusal::chain, "the peer belongs to chain \"{}\"; expected \"{}\"", hello.chain_id, chain_id_);
   const SessionView seen_by_peer = session.seen_by_peer();
   std::vector<ProvedGroup> proved;
   bool is_member = false;

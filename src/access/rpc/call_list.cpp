@@ -24,7 +24,7 @@ std::string_view text_at(const element& call, std::string_view key) {
   return call[key].get(text) == simdjson::SUCCESS ? text : std::string_view();
 }
 
-TracedCall call_of(const OpenCall& open, std::uint32_t transaction) {
+TracedCall traced_call_of(const OpenCall& open, std::uint32_t transaction) {
   const element& json = open.json;
   TracedCall call{.transaction = transaction,
                   .depth = open.depth,
@@ -44,7 +44,7 @@ void add_tree(const element& top, std::uint32_t transaction, std::vector<TracedC
   for (std::vector<OpenCall> stack{{top}}; !stack.empty();) {
     const OpenCall open = stack.back();
     stack.pop_back();
-    const bool is_undone = calls.emplace_back(call_of(open, transaction)).is_undone;
+    const bool is_undone = calls.emplace_back(traced_call_of(open, transaction)).is_undone;
     simdjson::dom::array inner;
     if (open.json["calls"].get(inner) != simdjson::SUCCESS) continue;
     const auto before = std::ssize(stack);

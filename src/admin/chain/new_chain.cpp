@@ -72,7 +72,7 @@ Result<void> split_nodes(const std::string& chain_folder, SitePlan plan) {
   return {};
 }
 
-Result<void> write_all(node::FolderWriter& writer, const ChainPlan& plan) {
+Result<void> write_chain_files(node::FolderWriter& writer, const ChainPlan& plan) {
   TRY(write_keys_files(writer, plan));
   TRY(write_identities(writer, plan));
   const auto now = std::chrono::system_clock::now().time_since_epoch();
@@ -97,7 +97,7 @@ Result<void> write_all(node::FolderWriter& writer, const ChainPlan& plan) {
 Result<void> write_chain(const ChainPlan& plan, const std::string& folder) {
   TRY(check_plan(plan));
   return node::write_folder(folder, plan.storage != node::StorageEngine::memory,
-                      [&](node::FolderWriter& writer) { return write_all(writer, plan); });
+                      [&](node::FolderWriter& writer) { return write_chain_files(writer, plan); });
 }
 
 }  // namespace hanse::admin

@@ -31,13 +31,13 @@ bool is_name(std::string_view text, std::size_t size_max) {
          std::ranges::all_of(text, [](char c) { return is_alphanumeric(c) || c == '.' || c == '_' || c == '-'; });
 }
 
-std::string_view name_of(Suite suite) { return suite == Suite::sm ? "sm" : "standard"; }
+std::string_view suite_text(Suite suite) { return suite == Suite::sm ? "sm" : "standard"; }
 
 std::string signed_text(const NodeRequest& request, const Hash& authority) {
   std::string text = fmt::format(
       "[request]\nchain = {}\norganisation = {}\nnode = {}\naddress = {}\ntime_ms = {}\nauthority = {}\n\n[groups]\n",
       request.chain_id, request.organisation, request.node, request.address, request.time_ms, to_hex(authority));
-  for (const RequestedGroup& group : request.groups) text += fmt::format("{} = {}\n", group.id, name_of(group.suite));
+  for (const RequestedGroup& group : request.groups) text += fmt::format("{} = {}\n", group.id, suite_text(group.suite));
   text += "\n[nodes]\n";
   for (const RequestedGroup& group : request.groups) text += fmt::format("{} = {}\n", group.id, to_hex(group.node));
   text += "\n[governors]\n";

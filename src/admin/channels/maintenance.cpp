@@ -18,7 +18,7 @@ namespace {
 using Clock = std::chrono::steady_clock;
 
 constexpr auto kTimeout = std::chrono::seconds(60), kResendInterval = std::chrono::seconds(10);
-constexpr auto kPollInterval = std::chrono::milliseconds(50), kQuietTime = std::chrono::milliseconds(300);
+constexpr auto kMaintenancePollInterval = std::chrono::milliseconds(50), kQuietTime = std::chrono::milliseconds(300);
 
 struct CurrentConfig {
   std::uint64_t height = 0;
@@ -58,7 +58,7 @@ Result<MaintenanceChange> change_channel(LocalNetwork& network, const LocalNode&
   std::string problem;
   std::uint64_t height = 0;
   for (const auto deadline = Clock::now() + kTimeout; Clock::now() < deadline;
-       std::this_thread::sleep_for(kPollInterval)) {
+       std::this_thread::sleep_for(kMaintenancePollInterval)) {
     const auto current = fetch_config(network, orderer, id);
     if (!current && current.error().code != Code::timeout) return pass(current);
     if (!current) {

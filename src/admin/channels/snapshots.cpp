@@ -68,7 +68,7 @@ Result<void> take_snapshot_now(LocalNetwork& network, const LocalNode& peer, con
   return fail(Code::io, "the peer could not write the snapshot; for the cause, run: hanse doctor {}", peer.folder);
 }
 
-Result<std::vector<std::string>> joined_channels(LocalNetwork& network, const LocalNode& peer) {
+Result<std::vector<std::string>> channels_of_peer(LocalNetwork& network, const LocalNode& peer) {
   const std::string response = TRY(network.query_peer(peer, {"", "cscc", {"GetChannels"}}));
   const ChannelList list = TRY(decode<ChannelList>(response));
   std::vector<std::string> names;
@@ -141,7 +141,7 @@ Result<std::string> join_by_snapshot(const PeerChoice& choice, const std::string
                                      const OnProgress& on_progress) {
   const auto network = TRY(LocalNetwork::open(choice.folder));
   const LocalNode* peer = TRY(choose_peer(*network, choice));
-  const auto before = TRY(joined_channels(*network, *peer));
+  const auto before = TRY(channels_of_peer(*network, *peer));
   TRY(network->query_peer(*peer, {"", "cscc", {"JoinChainBySnapshot", fs::absolute(directory).string()}}));
   while (true) {
     if (on_progress)
@@ -150,7 +150,7 @@ Result<std::string> join_by_snapshot(const PeerChoice& choice, const std::string
     if (!TRY(decode<JoinBySnapshotStatus>(response)).in_progress) break;
     std::this_thread::sleep_for(kSnapshotPollInterval);
   }
-  const auto after = TRY(joined_channels(*network, *peer));
+  const auto after = TRY(channels_of_peer(*network, *peer));
   for (const std::string& id : after)
     if (std::ranges::count(before, id) == 0) return id;
   return fail(Code::refused, "the peer could not import the snapshot; for the cause, run: {}",

@@ -28,31 +28,31 @@ using Clock = std::chrono::steady_clock;
 constexpr auto kSyncPollInterval = std::chrono::milliseconds(100);
 constexpr auto kNoProgressFor = std::chrono::seconds(60);
 
-struct Subject {
+struct AffectedNode {
   std::string name;                // for messages
   std::optional<LocalNode> local;  // empty for a remote node
   NodeId id;                       // set for a remote node
 };
 
-Result<Subject> find_subject(const std::vector<LocalNode>& nodes, const std::string& name) {
+Result<AffectedNode> find_subject(const std::vector<LocalNode>& nodes, const std::string& name) {
   for (const LocalNode& node : nodes)
-    if (name == node.name || name == std::to_string(index_of(node.folder))) return Subject{node.name, node, {}};
+    if (name == node.name || name == std::to_string(index_of(node.folder))) return AffectedNode{node.name, node, {}};
   const auto id = fixed_from_hex<NodeId::kSize>(name);
   if (!id)
     return fail(Code::not_found,
                 "unknown node \"{}\": expected the name of a local node, such as node4, or a node id of {} hex digits",
                 name, 2 * NodeId::kSize);
-  return Subject{name.substr(0, 16), std::nullopt, *id};
+  return AffectedNode{name.substr(0, 16), std::nullopt, *id};
 }
 
-Result<NodeId> id_in(const Subject& subject, const std::string& group) {
+Result<NodeId> id_in(const AffectedNode& subject, const std::string& group) {
   if (!subject.local) return subject.id;
   if (const node::GroupFolder* folder = find_group(subject.local->config, group))
     return TRY(load_key_file(folder->key_file)).public_key;
   return fail(Code::not_found, "{} is not configured for group {}", subject.name, group);
 }
 
-Result<net::ServerUrl> url_of_another(const std::vector<LocalNode>& nodes, const Subject& subject,
+Result<net::ServerUrl> url_of_another(const std::vector<LocalNode>& nodes, const AffectedNode& subject,
                                       const std::string& group) {
   std::optional<net::ServerUrl> found;
   for (const LocalNode& node : nodes) {
@@ -69,7 +69,7 @@ Result<net::ServerUrl> url_of_another(const std::vector<LocalNode>& nodes, const
 // Returns the group that --group names. Without the option it returns the groups that a local node runs, or all groups
 // for a node that runs elsewhere. A node that leaves also leaves the groups that it has stopped.
 std::vector<std::string> groups_concerned(const MembershipRequest& options, const std::vector<LocalNode>& nodes,
-                                          const Subject& subject, Step step) {
+                                          const AffectedNode& subject, Step step) {
   const auto is_concerned = [&](const std::string& id) {
     if (!options.group.empty()) return id == options.group;
     if (!subject.local) return true;
@@ -87,7 +87,7 @@ std::vector<std::string> groups_concerned(const MembershipRequest& options, cons
 bool is_member_at(const GroupSeat& seat) { return member_ids(seat.members).contains(seat.id); }
 
 Result<std::vector<GroupSeat>> seats_of(const MembershipRequest& options, const std::vector<LocalNode>& nodes,
-                                        const Subject& subject, Step step = Step::observe) {
+                                        const AffectedNode& subject, Step step = Step::observe) {
   std::vector<GroupSeat> seats;
   for (const std::string& group : groups_concerned(options, nodes, subject, step)) {
     const auto url = TRY(url_of_another(nodes, subject, group));
@@ -124,7 +124,7 @@ Result<void> wait_until_synced(const node::NodeConfig& config, const GroupSeat& 
 }
 
 Result<MembershipResult> apply_step(const MembershipRequest& options, const std::vector<LocalNode>& nodes,
-                                    const Subject& subject, Step step) {
+                                    const AffectedNode& subject, Step step) {
   const auto seats = TRY(seats_of(options, nodes, subject, step));
   for (const GroupSeat& seat : seats)  // check all groups before changing any
     TRY(check_keeps_quorum(options, seat, sealers_after(seat, step, options.weight)));
@@ -163,7 +163,7 @@ Result<std::string> create_node(const MembershipRequest& options, node::ChangeJo
 
 // A resumed command must not demote a node that seals already.
 Result<MembershipResult> admit_node(const MembershipRequest& options, const std::vector<LocalNode>& nodes,
-                                    const Subject& subject) {
+                                    const AffectedNode& subject) {
   const auto seats = TRY(seats_of(options, nodes, subject));
   const auto seals = [](const GroupSeat& seat) {
     return std::ranges::count(seat.members.sealers, seat.id, &Sealer::node) > 0;
@@ -206,7 +206,7 @@ Result<MembershipResult> add_or_resume_node(const MembershipRequest& options, no
   auto node = TRY(load_node(folder));
   std::erase_if(nodes, [&](const LocalNode& one) { return one.name == node.name; });
   if (!nodes.empty()) note_secured_ports(nodes.front().config.rpc, node, notify);
-  Subject subject{node.name, node, {}};
+  AffectedNode subject{node.name, node, {}};
   auto changed = admit_node(options, nodes, subject);
   if (!changed) {
     if (!resumed && changed.error().code != Code::timeout) discard_unless_admitted(options, nodes, node, journal);

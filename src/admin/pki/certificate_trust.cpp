@@ -55,7 +55,7 @@ Result<bool> trusts(const Bundles& bundles, const std::string& file, const x509:
 }
 
 // Adds the CA to the bundle unless it is present. Errors: bad_certificate (not a CA certificate).
-Result<void> add_authority(const std::string& file, const std::string& pem, Bundles& bundles) {
+Result<void> add_trusted_authority(const std::string& file, const std::string& pem, Bundles& bundles) {
   const auto parsed = TRY(x509::parse_certificate(pem));
   if (!parsed.authority) return fail(Code::bad_certificate, "{} is not a CA certificate", parsed.name);
   if (!belongs_in(file, parsed.suite)) return {};
@@ -132,12 +132,12 @@ Result<void> plan_trust(const TrustRequest& options, const Nodes& nodes, Certifi
   for (const node::NodeConfig& node : nodes) files.push_back(node.gateway.ca_file);
   Bundles bundles;
   for (const std::string& one : *authorities) {
-    for (const std::string& file : files) TRY(add_authority(file, one, bundles));
+    for (const std::string& file : files) TRY(add_trusted_authority(file, one, bundles));
     const x509::Certificate parsed = *x509::parse_certificate(one);
     report.done.push_back(fmt::format("trusted: {} ({:.16}…), until {}", parsed.name, to_hex(parsed.fingerprint),
                                       date_of(parsed.valid_until_s)));
     for (const std::string& file : client_bundles_for_successor(nodes, parsed)) {
-      TRY(add_authority(file, one, bundles));
+      TRY(add_trusted_authority(file, one, bundles));
       report.done.push_back(
           fmt::format("{} has the same name as your organisation, so {} accepts its clients", parsed.name, file));
     }
@@ -195,7 +195,7 @@ Result<void> plan_new_authority(const TrustRequest& options, const Nodes& nodes,
   for (const std::string& file : all_bundles(nodes, options.folder)) {
     const auto part = std::ranges::find_if(before, [&](const auto& one) { return belongs_in(file, one.suite); });
     const auto trusted = TRY(part == before.end() ? Result<bool>(false) : trusts(bundles, file, *part));
-    for (const std::string& one : parts) TRY(trusted ? add_authority(file, one, bundles) : Result<void>());
+    for (const std::string& one : parts) TRY(trusted ? add_trusted_authority(file, one, bundles) : Result<void>());
   }
   bundles.write(change);
   report.done.push_back(fmt::format("{} now issues certificates instead of {}{}",

@@ -14,7 +14,7 @@ namespace {
 
 using Json = nlohmann::json;
 
-constexpr std::uint32_t kAnswerWithinMs = 1'500;
+constexpr std::uint32_t kPageWithinMs = 1'500;
 
 std::string text_in(const Json& object, const char* key) {
   const auto found = object.is_object() ? object.find(key) : object.end();
@@ -33,7 +33,7 @@ Result<net::HttpResponse> console_page(const rpc::RpcConfig& config, const std::
   net::HttpClient console(io, {.host = net::reachable_host(config.listen_host),
                                .port = config.console_port.value_or(0),
                                .connection_count = 1,
-                               .timeout_ms = kAnswerWithinMs});
+                               .timeout_ms = kPageWithinMs});
   return console.get_and_wait(path);
 }
 

@@ -12,7 +12,7 @@
 namespace hanse::cli {
 namespace {
 
-struct Options {
+struct NewChainOptions {
   std::string folder;
   GroupOptions groups;
   bool open = false;
@@ -22,7 +22,7 @@ struct Options {
 
 std::string_view rules_of(const ChainPlan& plan) { return plan.native_rules ? "native" : "ethereum"; }
 
-std::string as_json(const Options& options, const ChainPlan& plan) {
+std::string as_json(const NewChainOptions& options, const ChainPlan& plan) {
   JsonWriter json;
   json.begin_object().key("folder").text(options.folder).key("chain").text(plan.chain_id);
   json.key("form").text(kFormNames.at(std::to_underlying(plan.site.form.value_or(Form::air))));
@@ -44,7 +44,7 @@ std::string as_json(const Options& options, const ChainPlan& plan) {
   return json.end_array().end_object().take();
 }
 
-std::string as_text(const Options& options, const ChainPlan& plan) {
+std::string as_text(const NewChainOptions& options, const ChainPlan& plan) {
   std::string text = fmt::format("{}: chain {} with {} node{}\n", options.folder, plan.chain_id, plan.node_count,
                                  plan.node_count == 1 ? "" : "s");
   for (const GroupPlan& group : plan.groups)
@@ -80,7 +80,7 @@ std::string as_text(const Options& options, const ChainPlan& plan) {
   return text + fmt::format("next: hanse chain start {}", options.folder);
 }
 
-Result<Answer> chain_new(const Options& options) {
+Result<Answer> chain_new(const NewChainOptions& options) {
   ChainPlan plan = options.plan;
   plan.governed = !options.open && !plan.fund_test_accounts;
   plan.groups = TRY(options.groups.parse());
@@ -98,7 +98,7 @@ Result<Answer> chain_new(const Options& options) {
 }  // namespace
 
 void add_chain_new(Commands& commands, Command& chain) {
-  auto options = std::make_shared<Options>();
+  auto options = std::make_shared<NewChainOptions>();
   Command& app = commands.add(chain, "new", "create a chain's CA, certificates, keys, genesis files and configuration",
                               "hanse chain new /tmp/chain --nodes 4 --fund-test-accounts\n"
                               "  hanse chain new /tmp/sites --form pro --rpcs 2 --gateways 2\n"

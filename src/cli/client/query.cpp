@@ -16,7 +16,7 @@ namespace {
 using Read = Result<std::string> (*)(const std::string& typed);
 using Ask = Result<std::string> (client::GroupClient::*)(const std::string&);
 
-struct Options {
+struct QueryOptions {
   client::Endpoint endpoint;
   std::string name;
 };
@@ -44,7 +44,7 @@ Answer answer_of(std::string json) {
   return {std::move(text), std::move(json)};
 }
 
-Result<Answer> show(const Options& options, Read read, Ask ask) {
+Result<Answer> show(const QueryOptions& options, Read read, Ask ask) {
   const auto name = TRY(read(options.name));
   const auto group = TRY(client::connect(options.endpoint));
   return answer_of(TRY(((*group).*ask)(name)));
@@ -52,7 +52,7 @@ Result<Answer> show(const Options& options, Read read, Ask ask) {
 
 void add_show(Commands& commands, const char* noun, const char* description, const char* argument,
               const char* argument_help, const char* example, std::string otherwise, Read read, Ask ask) {
-  auto options = std::make_shared<Options>();
+  auto options = std::make_shared<QueryOptions>();
   options->name = std::move(otherwise);
   Command& app = commands.add(commands.noun(noun, description), "show", description, example,
                               [=](Format) { return show(*options, read, ask); });

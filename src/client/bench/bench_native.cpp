@@ -22,7 +22,7 @@ constexpr std::size_t kUsers = 64;
 constexpr BlockNumber kBlocksToLive = 900;
 constexpr std::uint64_t kGasLimit = 300'000'000;
 
-struct Terms {
+struct NativeTerms {
   std::string group, chain_id;
   Suite suite = Suite::standard;
   BlockNumber last_block = 0;                        // that may hold a transaction
@@ -30,7 +30,7 @@ struct Terms {
 
 std::string user(std::size_t place) { return fmt::format("user {}", place % kUsers); }
 
-std::string signed_call(const Terms& terms, const sdk::Account& from, std::string_view signature, std::initializer_list<abi::Value> arguments) {
+std::string signed_call(const NativeTerms& terms, const sdk::Account& from, std::string_view signature, std::initializer_list<abi::Value> arguments) {
   Bytes input = to_bytes(BytesView(hash_of(terms.suite, as_bytes(signature))).first(4));
   append(input, abi::encode(arguments));
   const Bytes bytes = sdk::sign_native(from, {.chain_id = terms.chain_id, .group_id = terms.group, .block_limit = terms.last_block,
@@ -38,18 +38,18 @@ std::string signed_call(const Terms& terms, const sdk::Account& from, std::strin
   return Json::array({terms.group, "", to_hex0x(bytes), false}).dump();
 }
 
-Result<Terms> learn(sdk::JsonRpcClient& client, const std::string& group) {
+Result<NativeTerms> learn(sdk::JsonRpcClient& client, const std::string& group) {
   const auto info = TRY(client.call("getGroupInfo", Json::array({group}).dump()));
   const auto head = TRY(client.call("getBlockNumber", Json::array({group, ""}).dump()));
   const Json parsed = Json::parse(info, nullptr, false), number = Json::parse(head, nullptr, false);
   if (!parsed.is_object() || !parsed.contains("chainID") || !parsed["chainID"].is_string() || !number.is_number_integer())
     return fail(Code::bad_encoding, "{} is not a FISCO BCOS port", client.url());
   const Json suite = parsed.value("/nodeList/0/type"_json_pointer, Json(0));
-  return Terms{group, parsed["chainID"], suite == 1 ? Suite::sm : Suite::standard, number.get<BlockNumber>() + kBlocksToLive};
+  return NativeTerms{group, parsed["chainID"], suite == 1 ? Suite::sm : Suite::standard, number.get<BlockNumber>() + kBlocksToLive};
 }
 
 // Each user has a key of its own. Where gas has a price, the users share the test accounts, which have coins.
-Result<std::vector<sdk::Account>> native_senders(sdk::JsonRpcClient& client, const Terms& terms) {
+Result<std::vector<sdk::Account>> native_senders(sdk::JsonRpcClient& client, const NativeTerms& terms) {
   const auto setting = TRY(client.call("getSystemConfigByKey", Json::array({terms.group, "", "tx_gas_price"}).dump()));
   const Json parsed = Json::parse(setting, nullptr, false);
   const bool is_free = !parsed.contains("value") || parsed["value"] == "0x0";

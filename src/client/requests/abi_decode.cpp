@@ -13,7 +13,7 @@ namespace {
 
 using Kind = AbiType::Kind;
 
-constexpr std::size_t kWord = 32;
+constexpr std::size_t kWordSize = 32;
 // A word is at most 79 characters, and counts once for each list that it is in. More comes of offsets that meet.
 constexpr std::size_t kTextPerByteMax = 16, kTextSizeFree = 4096;
 
@@ -40,8 +40,8 @@ class Decoder {
   static std::unexpected<Error> short_data() { return fail(Code::bad_encoding, "ABI data is truncated"); }
 
   static Result<std::size_t> number(BytesView data, std::size_t at) {
-    if (at > data.size() || data.size() - at < kWord) return short_data();
-    const U256 value = U256::from_be(data.subspan(at, kWord));
+    if (at > data.size() || data.size() - at < kWordSize) return short_data();
+    const U256 value = U256::from_be(data.subspan(at, kWordSize));
     if (!value.fits_u64() || value.limbs[0] > data.size()) return short_data();
     return value.limbs[0];
   }
@@ -55,8 +55,8 @@ class Decoder {
   Result<std::string> value(const AbiType& type, BytesView data, std::size_t at) {
     if (type.kind == Kind::array) return array(type, data, at);
     if (type.kind == Kind::tuple) return tuple(type, data, at);
-    if (at > data.size() || data.size() - at < kWord) return short_data();
-    const BytesView word = data.subspan(at, kWord);
+    if (at > data.size() || data.size() - at < kWordSize) return short_data();
+    const BytesView word = data.subspan(at, kWordSize);
     switch (type.kind) {
       case Kind::uint: return U256::from_be(word).to_decimal();
       case Kind::int_: return signed_text(U256::from_be(word));
@@ -66,7 +66,7 @@ class Decoder {
       default: break;
     }
     const auto length = TRY(number(data, at));
-    const BytesView rest = data.subspan(at + kWord);
+    const BytesView rest = data.subspan(at + kWordSize);
     if (length > rest.size()) return short_data();
     const BytesView bytes = rest.first(length);
     return type.kind == Kind::string ? std::string(as_text(bytes)) : to_hex0x(bytes);
@@ -85,10 +85,10 @@ class Decoder {
     std::size_t count = type.size;
     if (type.open) {
       count = TRY(number(data, at));
-      at += kWord;
+      at += kWordSize;
     }
     const BytesView rest = data.subspan(at);
-    if (count > rest.size() / kWord) return short_data();      // each element has a head of a word or more
+    if (count > rest.size() / kWordSize) return short_data();      // each element has a head of a word or more
     const std::vector elements(count, &type.element.front());
     auto values = TRY(sequence(elements, rest));
     return fmt::format("[{}]", joined(elements, std::move(values)));

@@ -16,7 +16,7 @@ constexpr std::size_t kHeldMax = 16'384;         // contracts, functions and fie
 constexpr std::size_t kAbiBytesMax = 256u << 10;
 constexpr std::size_t kFieldsMax = 64;             // of a function
 constexpr std::size_t kFunctionsMax = 64;          // of a contract; others are as if not declared
-constexpr std::size_t kSelector = 4, kWord = 32;
+constexpr std::size_t kSelectorSize = 4, kWordSize = 32;
 constexpr std::uint64_t kCaller = 0, kOrigin = 1;  // of env; the others are the same for all of a block
 constexpr std::size_t kLiquidFieldsMax = 16;
 constexpr std::size_t kLiquidTypesSizeMax = 256;
@@ -38,7 +38,7 @@ std::vector<std::uint64_t> numbers_in(simdjson::simdjson_result<element> item) {
   simdjson::dom::array array;
   if (std::move(item).get(array) != simdjson::SUCCESS) return numbers;
   for (const element number : array)
-    if (numbers.size() < kWord) numbers.push_back(number_in(simdjson::simdjson_result<element>(element(number))));
+    if (numbers.size() < kWordSize) numbers.push_back(number_in(simdjson::simdjson_result<element>(element(number))));
   return numbers;
 }
 
@@ -53,7 +53,7 @@ Result<Bytes> liquid_argument(std::string_view types, std::span<const std::uint6
     gas_used += gas;
     return gas_used > kLiquidArgumentGasMax ? fail(Code::too_large, "the arguments are too long") : Result<void>();
   }};
-  BytesView arguments = BytesView(call.input).subspan(kSelector);
+  BytesView arguments = BytesView(call.input).subspan(kSelectorSize);
   Bytes converted;
   if (call.path.empty()) {
     converted = TRY(liquid::to_scale(types, arguments, hooks));
@@ -132,8 +132,8 @@ std::optional<ConflictKey> ConflictFields::key_of(const Field& field, const Tran
   if (field.kind == Kind::env && (first == kCaller || first == kOrigin)) mix(place, U256::from_be(call.sender).to_be());
   if (!field.liquid_parameters.empty())
     mix(place, liquid_argument(field.liquid_parameters, field.value, call).value_or(Bytes()));
-  else if (field.kind == Kind::params && first < (call.input.size() - kSelector) / kWord)
-    mix(place, BytesView(call.input).subspan(kSelector + first * kWord, kWord));
+  else if (field.kind == Kind::params && first < (call.input.size() - kSelectorSize) / kWordSize)
+    mix(place, BytesView(call.input).subspan(kSelectorSize + first * kWordSize, kWordSize));
   if (field.kind == Kind::constant)
     for (std::size_t i = 0; i < field.value.size(); ++i) place.bytes[i % place.bytes.size()] ^= static_cast<std::uint8_t>(field.value[i]);
   return place;
@@ -141,7 +141,7 @@ std::optional<ConflictKey> ConflictFields::key_of(const Field& field, const Tran
 
 std::optional<std::vector<ConflictKey>> ConflictFields::of(Suite suite, const Transaction& call,
                                                            const state::StateReader& state) {
-  if (!call.to || call.input.size() < kSelector) return std::nullopt;
+  if (!call.to || call.input.size() < kSelectorSize) return std::nullopt;
   auto known = contracts_.find(*call.to);
   if (known == contracts_.end()) {
     const auto abi = state.get(state::table_key("abi", *call.to));

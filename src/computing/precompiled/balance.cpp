@@ -120,7 +120,7 @@ Result<void> with_callers(Call& call) {
   return run(call, callers);
 }
 
-constexpr Function kFunctions[] = {
+constexpr Function kBalanceFunctions[] = {
     {"getBalance(address)", 0, if_on<get_balance>},
     {"addBalance(address,uint256)", 0, if_on<with_callers<move_coins<false, true>, not_a_caller>>, true},
     {"subBalance(address,uint256)", 0, if_on<with_callers<move_coins<true, false>, not_a_caller>>, true},
@@ -132,6 +132,6 @@ constexpr Function kFunctions[] = {
 
 }  // namespace
 
-Contract balance() { return {built_in(0x1011), kFunctions, Feature::system_contracts}; }
+Contract balance() { return {built_in(0x1011), kBalanceFunctions, Feature::system_contracts}; }
 
 }  // namespace hanse::precompiled

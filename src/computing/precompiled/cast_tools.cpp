@@ -30,7 +30,7 @@ Result<U256> small_signed_of(std::string_view text) {
   if (!number) return fail(Code::bad_encoding, "the string is not a valid 64-bit integer");
   return abi::signed_number(*number);
 }
-Result<U256> address_of(std::string_view text) { return U256::from_be(TRY(fixed_from_hex<Address::kSize>(text))); }
+Result<U256> parse_address_word(std::string_view text) { return U256::from_be(TRY(fixed_from_hex<Address::kSize>(text))); }
 Result<U256> word_of(std::string_view text) {
   Bytes word = to_bytes(text.substr(0, 32));
   word.resize(32);
@@ -56,9 +56,9 @@ Result<void> to_text(Call& call) {
   return set_results(call, {std::string_view(write(number))});
 }
 
-constexpr Function kFunctions[] = {
+constexpr Function kCastFunctions[] = {
     {"stringToS256(string)", 0, from_text<signed_of>},       {"stringToS64(string)", 0, from_text<small_signed_of>},
-    {"stringToU256(string)", 0, from_text<U256::from_text>}, {"stringToAddr(string)", 0, from_text<address_of>},
+    {"stringToU256(string)", 0, from_text<U256::from_text>}, {"stringToAddr(string)", 0, from_text<parse_address_word>},
     {"stringToBytes32(string)", 0, from_text<word_of>},      {"s256ToString(int256)", 0, to_text<signed_text>},
     {"s64ToString(int64)", 0, to_text<signed_text>},         {"u256ToString(uint256)", 0, to_text<unsigned_text>},
     {"addrToString(address)", 0, to_text<address_text>},     {"bytes32ToString(bytes32)", 0, to_text<word_text>},
@@ -66,6 +66,6 @@ constexpr Function kFunctions[] = {
 
 }  // namespace
 
-Contract cast_tools() { return {built_in(0x100f), kFunctions, Feature::system_contracts}; }
+Contract cast_tools() { return {built_in(0x100f), kCastFunctions, Feature::system_contracts}; }
 
 }  // namespace hanse::precompiled

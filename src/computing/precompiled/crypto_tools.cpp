@@ -44,7 +44,7 @@ Result<void> verify_vrf(Call& call) {
   return set_results(call, {U256(value.has_value()), value ? U256::from_be(*value) : U256()});
 }
 
-constexpr Function kFunctions[] = {
+constexpr Function kCryptoFunctions[] = {
     {"sm3(bytes)", 0, hash_of_bytes<sm3>},
     {"keccak256Hash(bytes)", 0, hash_of_bytes<keccak256>},
     {"sm2Verify(bytes32,bytes,bytes32,bytes32)", 0, sm2_verify},
@@ -53,6 +53,6 @@ constexpr Function kFunctions[] = {
 
 }  // namespace
 
-Contract crypto_tools() { return {built_in(0x100a), kFunctions, Feature::system_contracts}; }
+Contract crypto_tools() { return {built_in(0x100a), kCryptoFunctions, Feature::system_contracts}; }
 
 }  // namespace hanse::precompiled

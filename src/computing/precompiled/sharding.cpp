@@ -75,7 +75,7 @@ Result<void> get_contract_shard(Call& call) {
   return set_results(call, {U256(), std::string_view(shard)});
 }
 
-constexpr Function kFunctions[] = {
+constexpr Function kShardingFunctions[] = {
     {"makeShard(string)", 0, make_shard},
     {"linkShard(string,string)", 0, link_shard},
     {"getContractShard(string)", 0, get_contract_shard},
@@ -83,6 +83,6 @@ constexpr Function kFunctions[] = {
 
 }  // namespace
 
-Contract sharding() { return {built_in(0x1010), kFunctions, Feature::system_contracts, built_in(0x100e)}; }
+Contract sharding() { return {built_in(0x1010), kShardingFunctions, Feature::system_contracts, built_in(0x100e)}; }
 
 }  // namespace hanse::precompiled

@@ -30,7 +30,7 @@ Answer text(ScriptView& view, std::string value) {
 Answer text_unless_empty(const std::string& value) {
   return value.empty() ? Value{} : Value::of(std::string_view(value));
 }
-Answer word(ScriptView& view, const U256& value) { return text(view, value.to_quantity()); }
+Answer answer_word(ScriptView& view, const U256& value) { return text(view, value.to_quantity()); }
 Answer bytes(ScriptView& view, Bytes value) {
   view.bytes = std::move(value);
   return Value::of(BytesView(view.bytes));
@@ -54,21 +54,21 @@ Bytes lenient_hex(std::string_view text) {
   return from_hex(digits).value_or(Bytes{});
 }
 
-const vm::Instruction& shown(const ScriptView& view) {
+const vm::Instruction& shown_instruction(const ScriptView& view) {
   static const vm::Instruction nothing;  // as geth's log before the first step
   return view.next != nullptr ? *view.next : nothing;
 }
 
 Answer stack_word(ScriptView& view, Arguments arguments) {
-  const auto stack = shown(view).stack;
+  const auto stack = shown_instruction(view).stack;
   const double place = number_in(arguments, 0);
   if (place < 0 || place >= static_cast<double>(stack.size()))
     return fail(Code::bad_request, "tracer accessed out of bound stack: size {}, index {}", stack.size(), place);
-  return word(view, stack[stack.size() - 1 - static_cast<std::size_t>(place)]);
+  return answer_word(view, stack[stack.size() - 1 - static_cast<std::size_t>(place)]);
 }
 
 Answer memory_part(ScriptView& view, Arguments arguments) {
-  const BytesView memory = shown(view).memory;
+  const BytesView memory = shown_instruction(view).memory;
   const double begin = number_in(arguments, 0), end = number_in(arguments, 1);
   if (begin == end) return bytes(view, {});
   if (begin < 0 || end < begin)
@@ -84,12 +84,12 @@ Answer memory_part(ScriptView& view, Arguments arguments) {
 }
 
 Answer memory_word(ScriptView& view, Arguments arguments) {
-  const BytesView memory = shown(view).memory;
+  const BytesView memory = shown_instruction(view).memory;
   const double at = number_in(arguments, 0);
   if (at < 0 || at + 32 > static_cast<double>(memory.size()))
     return fail(Code::bad_request, "tracer accessed out of bound memory: available {}, offset {}, size 32",
                 memory.size(), at);
-  return word(view, U256::from_be(memory.subspan(static_cast<std::size_t>(at), 32)));
+  return answer_word(view, U256::from_be(memory.subspan(static_cast<std::size_t>(at), 32)));
 }
 
 Answer part_of(ScriptView& view, Arguments arguments) {
@@ -110,7 +110,7 @@ const ScriptView::Contract& contract(const ScriptView& view) {
   return view.contracts.empty() ? none : view.contracts.back();
 }
 
-Answer context(ScriptView& view, Arguments) {
+Answer answer_context(ScriptView& view, Arguments) {
   const ScriptView::Run& run = view.run;
   JsonWriter json;
   json.begin_object().key("type").text(run.creates ? "CREATE" : "CALL").key("from").hex(run.from).key("to").hex(run.to);
@@ -127,7 +127,7 @@ Answer context(ScriptView& view, Arguments) {
 constexpr Function kFunctions[] = {
     {"script", [](ScriptView& view, Arguments) -> Answer { return Value::of(std::string_view(view.options.script)); }},
     {"config", [](ScriptView& view, Arguments) -> Answer { return Value::of(std::string_view(view.options.script_config)); }},
-    {"context", context},
+    {"context", answer_context},
 
     {"toHex", [](ScriptView& view, Arguments all) { return text(view, to_hex0x(all.empty() ? BytesView() : all[0].bytes)); }},
     {"fromHex", [](ScriptView& view, Arguments all) { return bytes(view, lenient_hex(all.empty() ? "" : as_text(all[0].bytes))); }},
@@ -142,28 +142,28 @@ constexpr Function kFunctions[] = {
      }},
     {"isPrecompiled", [](ScriptView& view, Arguments all) { const Account* at = account_in(view, all); return number(at != nullptr && at->is_precompile); }},
 
-    {"balance", [](ScriptView& view, Arguments all) { const Account* at = account_in(view, all); return word(view, at ? at->balance : U256()); }},
+    {"balance", [](ScriptView& view, Arguments all) { const Account* at = account_in(view, all); return answer_word(view, at ? at->balance : U256()); }},
     {"nonce", [](ScriptView& view, Arguments all) { const Account* at = account_in(view, all); return number(at ? at->nonce : 0); }},
     {"code", [](ScriptView& view, Arguments all) { const Account* at = account_in(view, all); return bytes(view, at && at->code ? at->code->bytes : Bytes{}); }},
     {"slot", [](ScriptView& view, Arguments all) { return bytes(view, to_bytes(view.journal->peek_slot(fixed_in<Address>(all, 0), U256::from_be(fixed_in<Hash>(all, 1))).to_be())); }},
     {"exists", [](ScriptView& view, Arguments all) { const Account* at = account_in(view, all); return number(at != nullptr && !at->is_empty()); }},
 
-    {"opcode", [](ScriptView& view, Arguments) { return number(shown(view).opcode); }},
+    {"opcode", [](ScriptView& view, Arguments) { return number(shown_instruction(view).opcode); }},
     {"opcodeName", [](ScriptView& view, Arguments all) { return text(view, opcode_name(static_cast<std::uint8_t>(number_in(all, 0)))); }},
-    {"pc", [](ScriptView& view, Arguments) { return number(shown(view).pc); }},
-    {"gas", [](ScriptView& view, Arguments) { return number(shown(view).gas); }},
+    {"pc", [](ScriptView& view, Arguments) { return number(shown_instruction(view).pc); }},
+    {"gas", [](ScriptView& view, Arguments) { return number(shown_instruction(view).gas); }},
     {"cost", [](ScriptView& view, Arguments) { return number(view.cost); }},
-    {"depth", [](ScriptView& view, Arguments) { return number(shown(view).depth + 1); }},
+    {"depth", [](ScriptView& view, Arguments) { return number(shown_instruction(view).depth + 1); }},
     {"refund", [](ScriptView& view, Arguments) { return number(static_cast<std::uint64_t>(std::max<std::int64_t>(view.refund, 0))); }},
     {"error", [](ScriptView& view, Arguments) { return text_unless_empty(view.error); }},
-    {"stackLength", [](ScriptView& view, Arguments) { return number(shown(view).stack.size()); }},
+    {"stackLength", [](ScriptView& view, Arguments) { return number(shown_instruction(view).stack.size()); }},
     {"stackWord", stack_word},
-    {"memoryLength", [](ScriptView& view, Arguments) { return number(shown(view).memory.size()); }},
+    {"memoryLength", [](ScriptView& view, Arguments) { return number(shown_instruction(view).memory.size()); }},
     {"memorySlice", memory_part},
     {"memoryWord", memory_word},
     {"caller", [](ScriptView& view, Arguments) -> Answer { return Value::of(BytesView(contract(view).caller)); }},
     {"address", [](ScriptView& view, Arguments) -> Answer { return Value::of(BytesView(contract(view).address)); }},
-    {"value", [](ScriptView& view, Arguments) { return word(view, contract(view).value); }},
+    {"value", [](ScriptView& view, Arguments) { return answer_word(view, contract(view).value); }},
     {"input", [](ScriptView& view, Arguments) -> Answer { return Value::of(BytesView(contract(view).input)); }},
 
     {"frameType", [](ScriptView& view, Arguments) { return text(view, opcode_name(view.frame.opcode)); }},
@@ -171,14 +171,14 @@ constexpr Function kFunctions[] = {
     {"frameTo", [](ScriptView& view, Arguments) -> Answer { return Value::of(BytesView(view.frame.to)); }},
     {"frameInput", [](ScriptView& view, Arguments) -> Answer { return Value::of(BytesView(view.frame.input)); }},
     {"frameGas", [](ScriptView& view, Arguments) { return number(view.frame.gas); }},
-    {"frameValue", [](ScriptView& view, Arguments) { return view.frame.opcode == vm::STATICCALL ? Answer() : word(view, view.frame.value); }},
+    {"frameValue", [](ScriptView& view, Arguments) { return view.frame.opcode == vm::STATICCALL ? Answer() : answer_word(view, view.frame.value); }},
     {"endGasUsed", [](ScriptView& view, Arguments) { return number(view.result.gas_used); }},
     {"endOutput", [](ScriptView& view, Arguments) -> Answer { return Value::of(BytesView(view.result.output)); }},
     {"endError", [](ScriptView& view, Arguments) { return text_unless_empty(view.result.error); }},
 };
 // clang-format on
 
-constexpr auto kNames = [] {
+constexpr auto kHostNames = [] {
   std::array<std::string_view, std::size(kFunctions)> names;
   std::ranges::transform(kFunctions, names.begin(), &Function::name);
   return names;
@@ -186,7 +186,7 @@ constexpr auto kNames = [] {
 
 }  // namespace
 
-std::span<const std::string_view> script_functions() { return kNames; }
+std::span<const std::string_view> script_functions() { return kHostNames; }
 
 Result<Value> answer_script(ScriptView& view, std::size_t function, Arguments arguments) {
   return kFunctions[function].run(view, arguments);

@@ -19,11 +19,11 @@ namespace {
 constexpr std::size_t kSignersMax = 128;              // 57 KiB each
 constexpr std::uint64_t kStaleAfter = 10'000;         // signatures of others: making a table takes as long as 20 checks without
 
-struct Signer {
+struct KnownSigner {
   KnownPoint point;
   Hash identity;                                      // SM2: SM3(prefix || key)
 };
-using SignerPtr = std::shared_ptr<const Signer>;
+using KnownSignerPtr = std::shared_ptr<const KnownSigner>;
 
 void put_words(std::span<const std::uint64_t, 4> from, std::span<std::uint64_t, 4> to) { std::ranges::copy(from, to.begin()); }
 
@@ -36,11 +36,11 @@ KnownPoint known_point(Group group, const U256& x, const U256& y, const Engine& 
 }
 
 // None: not a point of the curve.
-SignerPtr make_signer(Suite suite, const PublicKey& key, const Engine& engine) {
+KnownSignerPtr make_signer(Suite suite, const PublicKey& key, const Engine& engine) {
   const bool standard = suite == Suite::standard;
   if (standard ? !secp256k1::is_public_key(key) : !sm2::is_public_key(key)) return nullptr;
   const BytesView bytes = key;
-  auto out = std::make_shared<Signer>();
+  auto out = std::make_shared<KnownSigner>();
   out->point = known_point(standard ? Group::secp256k1 : Group::sm2, U256::from_be(bytes.first(32)), U256::from_be(bytes.last(32)), engine);
   if (standard) return out;
   Bytes identity = sm2::identity_prefix();
@@ -52,7 +52,7 @@ SignerPtr make_signer(Suite suite, const PublicKey& key, const Engine& engine) {
 // The tables of one suite's signers. One that signs still is not forgotten for a new one.
 class Signers {
  public:
-  SignerPtr find(const PublicKey& key) {
+  KnownSignerPtr find(const PublicKey& key) {
     const std::lock_guard lock(mutex_);
     ++asked_;
     const auto at = kept_.find(key);
@@ -61,9 +61,9 @@ class Signers {
     return at->second.signer;
   }
 
-  SignerPtr add(const PublicKey& key, const auto& make) {
+  KnownSignerPtr add(const PublicKey& key, const auto& make) {
     if (const std::lock_guard lock(mutex_); !make_room()) return nullptr;
-    SignerPtr made = make();
+    KnownSignerPtr made = make();
     const std::lock_guard lock(mutex_);
     if (made && make_room()) kept_[key] = {made, asked_};
     return made;
@@ -71,7 +71,7 @@ class Signers {
 
  private:
   struct Kept {
-    SignerPtr signer;
+    KnownSignerPtr signer;
     std::uint64_t last_asked = 0;
   };
   bool make_room() {
@@ -117,7 +117,7 @@ KnownSum::Part part_of(const KnownPoint& point, const U256& number) {
 }
 
 // (digest / s) G + (r / s) key is the point with x = r whose y has the parity that the signature names.
-bool holds_standard(const SignedBy& one, const Signer& signer, const Engine& engine) {
+bool holds_standard(const SignedBy& one, const KnownSigner& signer, const Engine& engine) {
   if (!secp256k1::check_form(one.signature, true)) return false;
   const U256 r = U256::from_be(one.signature.first(32)), s = U256::from_be(one.signature.subspan(32, 32));
   if (r.is_zero() || s.is_zero() || !is_below_order(r) || !is_below_order(s)) return false;
@@ -133,7 +133,7 @@ bool holds_standard(const SignedBy& one, const Signer& signer, const Engine& eng
   return (quotient(y, zzz, prime).limbs[0] & 1) == one.signature[64];
 }
 
-bool holds_sm(const SignedBy& one, const Signer& signer, const Engine& engine) {
+bool holds_sm(const SignedBy& one, const KnownSigner& signer, const Engine& engine) {
   if (one.signature.size() != 128 || !std::ranges::equal(one.signature.subspan(64), BytesView(one.signer))) return false;
   const auto equation = Sm2Equation::of(one.signature.first(64));
   if (!equation) return false;
@@ -154,7 +154,7 @@ Signers& p256_signers() {
 
 bool has_x_by_table(const PublicKey& key, const U256& of_generator, const U256& of_key, const U256& x,
                     const Engine& engine) {
-  const SignerPtr signer = p256_signers().find(key);
+  const KnownSignerPtr signer = p256_signers().find(key);
   if (!signer) return false;
   KnownSum sum{
       {part_of(generator<P256>(Group::p256, engine), of_generator), part_of(signer->point, of_key)}, {}, {}, {}, false};
@@ -175,8 +175,8 @@ void count_p256_signature(const PublicKey& key, const Engine& engine) {
   }
   const BytesView bytes = key;
   p256_signers().add(key, [&] {
-    return std::make_shared<const Signer>(
-        Signer{known_point(Group::p256, U256::from_be(bytes.first(32)), U256::from_be(bytes.last(32)), engine)});
+    return std::make_shared<const KnownSigner>(
+        KnownSigner{known_point(Group::p256, U256::from_be(bytes.first(32)), U256::from_be(bytes.last(32)), engine)});
   });
 }
 
@@ -186,7 +186,7 @@ std::vector<bool> verify_known(Suite suite, std::span<const SignedBy> signatures
   for (std::size_t i = 0; i < signatures.size(); ++i) {
     const SignedBy& one = signatures[i];
     Signers& signers = of_suite[static_cast<std::size_t>(suite)];
-    SignerPtr signer = signers.find(one.signer);
+    KnownSignerPtr signer = signers.find(one.signer);
     if (!signer) signer = signers.add(one.signer, [&] { return make_signer(suite, one.signer, engine); });
     if (signer) good[i] = suite == Suite::standard ? holds_standard(one, *signer, engine) : holds_sm(one, *signer, engine);
   }

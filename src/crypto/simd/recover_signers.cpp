@@ -12,13 +12,13 @@ namespace hanse::lanes {
 namespace {
 
 // Equation of a signature that has the right form: key = (s / r) R - (digest / r) G.
-struct Equation {
+struct RecoveryEquation {
   std::size_t index;                                  // of the signature
   U256 r, s;
   bool y_is_odd;                                      // of R, whose x is r
   RepeatSigners<Address>::SignerPtr known;            // who is named, if that is somebody who signs again and again
 };
-U256 digest_in(const Equation& equation, std::span<const SignedDigest> signatures) {
+U256 digest_in(const RecoveryEquation& equation, std::span<const SignedDigest> signatures) {
   return reduced(U256::from_be(signatures[equation.index].digest));
 }
 
@@ -32,7 +32,7 @@ void put_factor(Factors& factors, std::size_t lane, int first, const U256& numbe
   }
 }
 
-void put_equation(RecoverEight& eight, std::size_t lane, const Equation& equation, const U256& inverse_of_r, const U256& digest) {
+void put_equation(RecoverEight& eight, std::size_t lane, const RecoveryEquation& equation, const U256& inverse_of_r, const U256& digest) {
   put(eight.x, lane, equation.r);
   put_factor(eight.factors, lane, Factors::kOfP, product(equation.s, inverse_of_r));
   put_factor(eight.factors, lane, Factors::kOfG, negated(product(digest, inverse_of_r)));
@@ -49,7 +49,7 @@ PublicKey key_of(const std::uint64_t (&words)[8]) {
   return key;
 }
 
-void recover_chunk(std::span<const Equation> equations, std::span<const SignedDigest> signatures, const Engine& engine, RecoveredSigners& out) {
+void recover_chunk(std::span<const RecoveryEquation> equations, std::span<const SignedDigest> signatures, const Engine& engine, RecoveredSigners& out) {
   U256 inverses[kChunk];
   for (std::size_t i = 0; i < equations.size(); ++i) inverses[i] = equations[i].r;
   invert_all({inverses, equations.size()});
@@ -67,13 +67,13 @@ void recover_chunk(std::span<const Equation> equations, std::span<const SignedDi
 }
 
 // The same with a key that may be right: R = (digest / s) G + (r / s) key.
-void try_known_signers(std::span<const Equation> equations, std::span<const SignedDigest> signatures, const Engine& engine, RecoveredSigners& out) {
+void try_known_signers(std::span<const RecoveryEquation> equations, std::span<const SignedDigest> signatures, const Engine& engine, RecoveredSigners& out) {
   U256 inverses[kChunk];
   for (std::size_t i = 0; i < equations.size(); ++i) inverses[i] = equations[i].s;
   invert_all({inverses, equations.size()});
   VerifyEight eights[kEightsMax] = {};
   for (std::size_t i = 0; i < equations.size(); ++i) {
-    const Equation& one = equations[i];
+    const RecoveryEquation& one = equations[i];
     VerifyEight& eight = eights[i / kLanes];
     const std::size_t lane = i % kLanes;
     put(eight.x, lane, one.r);
@@ -95,14 +95,14 @@ void try_known_signers(std::span<const Equation> equations, std::span<const Sign
 
 // The same equation with the key and R from hints. Only the point that recovery would use may be R: its x is r, and its
 // y has the parity of the recovery ID.
-void try_hinted_keys(std::span<const Equation> equations, std::span<const SignedDigest> signatures, HintedBatch& batch,
+void try_hinted_keys(std::span<const RecoveryEquation> equations, std::span<const SignedDigest> signatures, HintedBatch& batch,
                      RecoveredSigners& out) {
   std::vector<U256> inverses;
-  for (const Equation& one : equations)
+  for (const RecoveryEquation& one : equations)
     if (batch.offered(one.index)) inverses.push_back(one.s);
   if (inverses.size() < batch.size_min()) return;
   invert_all(inverses);
-  for (std::size_t next = 0; const Equation& one : equations) {
+  for (std::size_t next = 0; const RecoveryEquation& one : equations) {
     const SignatureHint* hint = batch.offered(one.index);
     if (!hint) continue;
     const U256& inverse = inverses[next++];
@@ -127,7 +127,7 @@ RecoveredSigners recover_signers(std::span<const SignedDigest> signatures, const
   out.keys.resize(signatures.size(), fail(Code::bad_signature, "unchecked"));
   out.point_y.resize(signatures.size());
   HintedBatch batch(Group::secp256k1, signatures, hints, engine);
-  std::vector<Equation> equations;
+  std::vector<RecoveryEquation> equations;
   equations.reserve(signatures.size());
   std::vector<std::optional<Address>> names(signatures.size());
   for (std::size_t i = 0; i < signatures.size(); ++i)
@@ -136,29 +136,29 @@ RecoveredSigners recover_signers(std::span<const SignedDigest> signatures, const
   for (std::size_t i = 0; i < signatures.size(); ++i) {
     const SignedDigest& one = signatures[i];
     if (!secp256k1::check_form(one.signature, one.low_s_only)) continue;
-    Equation equation{i, U256::from_be(one.signature.first(32)), U256::from_be(one.signature.subspan(32, 32)), one.signature[64] == 1, nullptr};
+    RecoveryEquation equation{i, U256::from_be(one.signature.first(32)), U256::from_be(one.signature.subspan(32, 32)), one.signature[64] == 1, nullptr};
     if (equation.r.is_zero() || equation.s.is_zero() || !is_below_order(equation.r) || !is_below_order(equation.s)) continue;
     equation.known = std::move(known[i]);
     equations.push_back(std::move(equation));
   }
-  const auto others = std::ranges::partition(equations, [](const Equation& one) { return one.known != nullptr; });
+  const auto others = std::ranges::partition(equations, [](const RecoveryEquation& one) { return one.known != nullptr; });
   const std::size_t known_min = others.empty() ? 1 : engine.recovered_min;  // a few rather fill the lanes of others
-  in_chunks(std::span<const Equation>(equations.begin(), others.begin()), known_min,
-            [&](std::span<const Equation> chunk) { try_known_signers(chunk, signatures, engine, out); });
-  std::erase_if(equations, [&](const Equation& one) { return out.keys[one.index].has_value(); });   // another may have signed
+  in_chunks(std::span<const RecoveryEquation>(equations.begin(), others.begin()), known_min,
+            [&](std::span<const RecoveryEquation> chunk) { try_known_signers(chunk, signatures, engine, out); });
+  std::erase_if(equations, [&](const RecoveryEquation& one) { return out.keys[one.index].has_value(); });   // another may have signed
   try_hinted_keys(equations, signatures, batch, out);
   const auto unchecked =
-      std::ranges::partition(equations, [&](const Equation& one) { return out.keys[one.index].has_value(); });
-  in_chunks(std::span<const Equation>(unchecked), engine.recovered_min,
-            [&](std::span<const Equation> chunk) { recover_chunk(chunk, signatures, engine, out); });
+      std::ranges::partition(equations, [&](const RecoveryEquation& one) { return out.keys[one.index].has_value(); });
+  in_chunks(std::span<const RecoveryEquation>(unchecked), engine.recovered_min,
+            [&](std::span<const RecoveryEquation> chunk) { recover_chunk(chunk, signatures, engine, out); });
   std::vector<RepeatSigners<Address>::Named> counted;
-  for (const Equation& one : equations)
+  for (const RecoveryEquation& one : equations)
     if (const auto& name = names[one.index]; name && out.keys[one.index])
       counted.push_back({*name, *out.keys[one.index]});
   repeat.count(counted, engine);
   for (std::size_t i = 0; i < signatures.size(); ++i)
     if (!out.keys[i]) out.keys[i] = secp256k1::recover(signatures[i].digest, signatures[i].signature, signatures[i].low_s_only);
-  for (const Equation& one : unchecked)
+  for (const RecoveryEquation& one : unchecked)
     if (batch.needs_y(one.index) && out.keys[one.index] && !out.point_y[one.index])
       out.point_y[one.index] = SerialCurve::of(Group::secp256k1).find_y(one.r, one.y_is_odd);
   batch.finish(out);

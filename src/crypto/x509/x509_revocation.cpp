@@ -25,7 +25,7 @@ Result<std::vector<CrlHandle>> lists_in(std::string_view pem) {
   return lists;
 }
 
-std::string to_pem(X509_CRL* list) {
+std::string revocation_list_pem(X509_CRL* list) {
   const Bio pem(BIO_new(BIO_s_mem()));
   CHECK(PEM_write_bio_X509_CRL(pem.get(), list) == 1);
   return text_of(pem);
@@ -76,7 +76,7 @@ void name_in(X509_CRL* list, const ASN1_INTEGER* serial, const ASN1_TIME* since)
   CHECK(X509_CRL_add0_revoked(list, entry.release()) == 1);
 }
 
-bool names(X509_CRL* list, const ASN1_INTEGER* serial) {
+bool lists_serial(X509_CRL* list, const ASN1_INTEGER* serial) {
   X509_REVOKED* found = nullptr;
   return X509_CRL_get0_by_serial(list, &found, const_cast<ASN1_INTEGER*>(serial)) == 1;
 }
@@ -155,7 +155,7 @@ Result<std::string> revoke(const Identity& authority, std::string_view lists, st
     for (X509Handle& one : left) {
       if (X509_verify(one.get(), X509_get0_pubkey(issuer.certificate.get())) != 1) continue;
       const ASN1_INTEGER* const serial = X509_get0_serialNumber(one.get());
-      if (!names(next.get(), serial)) name_in(next.get(), serial, seconds_from_now(0).get());
+      if (!lists_serial(next.get(), serial)) name_in(next.get(), serial, seconds_from_now(0).get());
       one.reset();
     }
     std::erase(left, nullptr);
@@ -181,7 +181,7 @@ Result<std::string> merge_revocation_lists(std::string_view lists, std::string_v
     for (std::size_t other = 0; other < all->size(); ++other)
       stays = stays && !replaces((*all)[other].get(), (*all)[i].get()) &&
               (other <= i || X509_CRL_match((*all)[other].get(), (*all)[i].get()) != 0);
-    if (stays) out += to_pem((*all)[i].get());
+    if (stays) out += revocation_list_pem((*all)[i].get());
   }
   return out;
 }
@@ -192,7 +192,7 @@ Result<std::string> keep_lists_of(std::string_view authorities, std::string_view
   const auto all = TRY(lists_in(lists));
   std::string out;
   for (const CrlHandle& one : all)
-    if (signer_of(one.get(), *signers)) out += to_pem(one.get());
+    if (signer_of(one.get(), *signers)) out += revocation_list_pem(one.get());
   return out;
 }
 

@@ -21,9 +21,9 @@ using port::Severity;
 constexpr std::int64_t kExpiryWarningS = 30L * 86'400;
 constexpr const char* kFixFile = "fix the file, or correct its path in fabric.ini";
 
-std::string at(std::int64_t time_s) { return fmt::format("{:%FT%TZ}", fmt::gmtime(static_cast<std::time_t>(time_s))); }
+std::string time_text(std::int64_t time_s) { return fmt::format("{:%FT%TZ}", fmt::gmtime(static_cast<std::time_t>(time_s))); }
 
-void add(const port::Problem& problem, const char* subject, ChannelDiagnosis& out) {
+void add_problem(const port::Problem& problem, const char* subject, ChannelDiagnosis& out) {
   out.findings.push_back({problem.severity >= Severity::error, subject, problem.text, problem.fix});
 }
 
@@ -89,7 +89,7 @@ void check_settings(const Settings& settings, TimeMs now_ms, ChannelDiagnosis& o
     lacks(node::kPeerRole);
   }
   for (const CertificateValidity& one : certificate_validities(settings))
-    if (const auto problem = expiry_problem(one, now_ms)) add(*problem, "certificate", out);
+    if (const auto problem = expiry_problem(one, now_ms)) add_problem(*problem, "certificate", out);
 }
 
 void find_unfinished_setup(const fs::path& folder, ChannelDiagnosis& out) {
@@ -113,12 +113,12 @@ std::optional<port::Problem> expiry_problem(const CertificateValidity& certifica
   const std::int64_t now_s = now_ms / 1000;
   if (now_s < from_s)
     return {{ProblemKind::certificate, Severity::error,
-             fmt::format("the Fabric certificate {} is not valid before {}", file, at(from_s)),
+             fmt::format("the Fabric certificate {} is not valid before {}", file, time_text(from_s)),
              "check the system clock; if it is correct, request a new certificate from the CA"}};
   if (until_s - now_s >= kExpiryWarningS) return std::nullopt;
   const bool is_over = now_s > until_s;
   return {{ProblemKind::certificate, is_over ? Severity::error : Severity::warning,
-           fmt::format("the Fabric certificate {} {} on {}", file, is_over ? "expired" : "expires", at(until_s)),
+           fmt::format("the Fabric certificate {} {} on {}", file, is_over ? "expired" : "expires", time_text(until_s)),
            "renew the certificate with the same key and restart the node; for a CA certificate, also update each "
            "channel's configuration"}};
 }
@@ -141,7 +141,7 @@ ChannelDiagnosis diagnose_files(const node::ChannelFiles& files, TimeMs now_ms) 
     for (const std::string_view role : node::kChannelRoles) check_unserved(files, role, files.settings_file(), out);
   else if (const auto settings = load_settings(files.folder)) check_settings(*settings, now_ms, out);
   else out.findings.push_back({true, "config", settings.error().text, "fix the file"});
-  for (const node::ChannelStore& store : files.lost()) add(lost_store_problem(files, store), "data", out);
+  for (const node::ChannelStore& store : files.lost()) add_problem(lost_store_problem(files, store), "data", out);
   find_unfinished_setup(files.folder, out);
   find_unfinished_setup(fs::path(files.folder) / "..", out);
   return out;

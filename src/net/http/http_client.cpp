@@ -14,8 +14,8 @@ namespace hanse::net {
 namespace {
 
 using Clock = std::chrono::steady_clock;
-constexpr std::chrono::milliseconds kSweepInterval{20};
-constexpr std::size_t kReadBytes = 64u << 10;
+constexpr std::chrono::milliseconds kClientSweepInterval{20};
+constexpr std::size_t kClientReadBytes = 64u << 10;
 
 struct Call {
   std::string request;
@@ -53,7 +53,7 @@ struct HttpClient::Shared {
 class HttpClient::Connection : public std::enable_shared_from_this<Connection> {
  public:
   Connection(std::shared_ptr<Shared> shared, IoLoop& loop)
-      : loop_(loop), shared_(std::move(shared)), parser_(shared_->config.limits), buffer_(kReadBytes, '\0') {}
+      : loop_(loop), shared_(std::move(shared)), parser_(shared_->config.limits), buffer_(kClientReadBytes, '\0') {}
 
   IoLoop& loop() { return loop_; }
   std::size_t pending_count() const { return pending_count_; }
@@ -242,7 +242,7 @@ void HttpClient::Connection::sweep() {
     sweeping_ = false;
     return;
   }
-  loop_.after(kSweepInterval, [weak = weak_from_this()] {
+  loop_.after(kClientSweepInterval, [weak = weak_from_this()] {
     if (const auto self = weak.lock()) self->sweep();
   });
 }

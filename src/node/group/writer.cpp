@@ -10,8 +10,8 @@ namespace hanse::node {
 namespace {
 
 // The core has a window of undecided numbers and a few votes for each; only re-sent ones and views come on top.
-constexpr std::size_t kJobsMax = 100'000;
-constexpr auto kTryAgain = std::chrono::milliseconds(100);
+constexpr std::size_t kWriteJobsMax = 100'000;
+constexpr auto kWriteRetryDelay = std::chrono::milliseconds(100);
 constexpr auto kSyncWithin = std::chrono::milliseconds(20);   // of a block that nobody waits for: mostly a vote needs one before
 constexpr std::size_t kUnsyncedMax = 4;                       // blocks
 constexpr std::size_t kLargeBytes = 4u << 10;                 // of rows: some ten transfers
@@ -33,8 +33,8 @@ Writer::Writer(ledger::Ledger& ledger, Runtime& runtime, WriterCallbacks callbac
       callbacks_(std::move(callbacks)),
       log_(std::move(log)),
       syncs_(runtime.strand(StrandKind::sync,
-                            [this] { return sync(std::unique_lock(syncing_)) ? kUntilWoken : kTryAgain; })),
-      jobs_(kJobsMax) {
+                            [this] { return sync(std::unique_lock(syncing_)) ? kUntilWoken : kWriteRetryDelay; })),
+      jobs_(kWriteJobsMax) {
   guard_->open(callbacks_);
   jobs_.start(runtime, StrandKind::writer, [this] { return turn(); });
 }
@@ -57,7 +57,7 @@ std::chrono::milliseconds Writer::turn() {
   }
   const bool shows = !batch_->blocks.empty();
   if (PLANTED(shown_before_written) && shows) ledger_.publish();
-  if (!write_rows(batch_->rows, false)) return kTryAgain;
+  if (!write_rows(batch_->rows, false)) return kWriteRetryDelay;
   if (shows) {
     ledger_.publish();
     callbacks_.published(batch_->blocks);

@@ -15,7 +15,7 @@ constexpr int kTimeoutsMax = 3;
 constexpr std::size_t kQuestionsOfPeer = 2, kPeersMax = 64;
 constexpr std::uint64_t kRefusedMax = 10'000'000;  // the only limit on a peer's unverified list
 
-std::unexpected<Error> wrong(std::string_view what) { return fail(Code::bad_encoding, "{}", what); }
+std::unexpected<Error> malformed_reply(std::string_view what) { return fail(Code::bad_encoding, "{}", what); }
 
 template <class Item>
 std::vector<Item> take_last(std::vector<Item>& items, std::size_t count) {
@@ -131,7 +131,7 @@ void Fetch::on_answer(const NodeId& from, const Answer& answer) {
   const auto taken =
       answer.refusal.empty()
           ? std::visit([&](auto& question) { return handle_answer(question, asked, answer); }, asked.question.what)
-          : wrong("request rejected: " + answer.refusal);
+          : malformed_reply("request rejected: " + answer.refusal);
   if (!taken) drop(from, taken.error().text);
   const bool is_over = std::holds_alternative<AskOffer>(asked.question.what) ||
                        (std::holds_alternative<AskRefused>(asked.question.what) && answer.refused.empty());
@@ -139,7 +139,7 @@ void Fetch::on_answer(const NodeId& from, const Answer& answer) {
 }
 
 Result<void> Fetch::handle_answer(const AskOffer&, Asked&, const Answer& answer) {
-  if (!answer.offer) return wrong("it offered no snapshot");
+  if (!answer.offer) return malformed_reply("it offered no snapshot");
   Chosen chosen{*answer.offer};
   proof::Members members(genesis_.config);
   for (const proof::EpochEnd& end : chosen.offer.epochs) chosen.ends.push_back(TRY(members.follow(end)));
@@ -149,7 +149,7 @@ Result<void> Fetch::handle_answer(const AskOffer&, Asked&, const Answer& answer)
   if (!next || block.extra.state_root_scheme != kTrieScheme ||
       bound_hash(group.suite, "hanse.config.v1", group.chain_id, group.group_id, chosen.offer.next_config) !=
           block.extra.next_config)
-    return wrong("it offered a block with no state trie or the wrong configuration");
+    return malformed_reply("it offered a block with no state trie or the wrong configuration");
   TRY(check_config(*next));
   if (!chosen_) first_offer_ms_ = now_ms_;
   chosen.block = std::move(block);
@@ -160,7 +160,7 @@ Result<void> Fetch::handle_answer(const AskOffer&, Asked&, const Answer& answer)
 
 Result<void> Fetch::handle_answer(const AskParts&, Asked& asked, const Answer& answer) {
   if (answer.parts.empty() || answer.parts.size() > asked.parts.size())
-    return wrong("it sent the wrong number of state chunks");
+    return malformed_reply("it sent the wrong number of state chunks");
   std::ranges::reverse(asked.parts);
   for (const commitment::Part& part : answer.parts) {
     auto checked = TRY(commitment::check_part(genesis_.config.suite, asked.parts.back(), part));
@@ -176,10 +176,10 @@ Result<void> Fetch::handle_answer(const AskParts&, Asked& asked, const Answer& a
 
 Result<void> Fetch::handle_answer(AskCodes& question, Asked&, const Answer& answer) {
   if (answer.codes.empty() || answer.codes.size() > question.hashes.size())
-    return wrong("it sent the wrong number of contracts");
+    return malformed_reply("it sent the wrong number of contracts");
   for (const Bytes& code : answer.codes) {
     if (hash_of(genesis_.config.suite, code) != question.hashes.front())
-      return wrong("it sent code with the wrong hash");
+      return malformed_reply("it sent code with the wrong hash");
     store({{to_bytes(state::code_key(question.hashes.front())), code}});
     question.hashes.erase(question.hashes.begin());
   }
@@ -188,7 +188,7 @@ Result<void> Fetch::handle_answer(AskCodes& question, Asked&, const Answer& answ
 
 Result<void> Fetch::handle_answer(AskBlocks& question, Asked&, const Answer& answer) {
   if (answer.blocks.empty() || answer.blocks.size() > question.count)
-    return wrong("it sent the wrong number of blocks");
+    return malformed_reply("it sent the wrong number of blocks");
   for (const RecentBlock& block : answer.blocks) {
     const auto nonce_keys = TRY(check_recent_block(genesis_.config, number(), next_block_hash_, block));
     writer_->add_recent(block.header, block.proposal, nonce_keys);
@@ -204,9 +204,9 @@ Result<void> Fetch::handle_answer(AskRefused& question, Asked&, const Answer& an
   if (answer.refused.empty()) return {};
   const std::size_t count = answer.refused.size() / ledger::kRefusedBytes;
   if (answer.refused.size() % ledger::kRefusedBytes != 0 || refused_count_ + count > kRefusedMax)
-    return wrong("its list of rejected transactions is too long or truncated");
+    return malformed_reply("its list of rejected transactions is too long or truncated");
   Bytes last = to_bytes(BytesView(answer.refused).last(ledger::kRefusedBytes));
-  if (as_text(last) <= as_text(question.after)) return wrong("its rejected transactions are out of order");
+  if (as_text(last) <= as_text(question.after)) return malformed_reply("its rejected transactions are out of order");
   refused_count_ += count;
   question.after = std::move(last);
   writer_->add_refused(answer.refused);

@@ -9,7 +9,7 @@ namespace {
 
 constexpr std::size_t kBranchItems = 17;
 
-std::unexpected<Error> wrong(std::string_view what) { return fail(Code::bad_encoding, "{}", what); }
+std::unexpected<Error> malformed_node(std::string_view what) { return fail(Code::bad_encoding, "{}", what); }
 
 // An item of a trie node: a byte string, or the encoding of an embedded node.
 struct Item {
@@ -31,12 +31,12 @@ Result<std::vector<Item>> items_of(BytesView node) {
     reader.read_bytes();
     reader.leave_list();  // only a leaf is that short
     items.push_back({{begin, reader.position()}, true});
-    if (items.back().bytes.size() >= Hash::kSize) return wrong("embedded trie node is too long");
+    if (items.back().bytes.size() >= Hash::kSize) return malformed_node("embedded trie node is too long");
   }
   reader.leave_list();
   reader.finish();
   if (reader.failed() || (items.size() != 2 && items.size() != kBranchItems))
-    return wrong("trie node is not a branch, extension or leaf");
+    return malformed_node("trie node is not a branch, extension or leaf");
   return items;
 }
 
@@ -58,18 +58,18 @@ struct Step {
 Result<Step> step(BytesView node, BytesView& path) {
   const auto items = TRY(items_of(node));
   if (items.size() == kBranchItems) {
-    if (path.empty() || !items.back().bytes.empty()) return wrong("trie key ends at a branch node");
+    if (path.empty() || !items.back().bytes.empty()) return malformed_node("trie key ends at a branch node");
     const Item& child = items[path.front()];
     path = path.subspan(1);
     return Step{child, {}};
   }
   const Bytes own = nibbles_of(items.front().bytes);
   if (items.front().is_node || own.empty() || own[0] > 3 || (own[0] % 2 == 0 && own[1] != 0))
-    return wrong("trie node has a malformed path");
+    return malformed_node("trie node has a malformed path");
   const BytesView part = BytesView(own).subspan(2 - own[0] % 2);
   const Item& second = items.back();
   const bool is_leaf = own[0] >= 2;
-  if (second.bytes.empty() || (is_leaf ? second.is_node : part.empty())) return wrong("trie node is empty");
+  if (second.bytes.empty() || (is_leaf ? second.is_node : part.empty())) return malformed_node("trie node is empty");
   if (is_leaf) return Step{{}, equal(part, path) ? std::optional(second.bytes) : std::nullopt};
   if (part.size() > path.size() || !equal(part, path.first(part.size()))) return Step{};
   path = path.subspan(part.size());
@@ -91,14 +91,14 @@ Result<std::optional<Bytes>> value_in(Suite suite, const Hash& root, BytesView k
   while (!at.child.bytes.empty()) {
     BytesView node = at.child.bytes;
     if (!at.child.is_node) {
-      if (used == nodes.size()) return wrong("the proof is missing a trie node");
+      if (used == nodes.size()) return malformed_node("the proof is missing a trie node");
       node = nodes[used++];
       if (!equal(hash_of(suite, node), at.child.bytes))
         return fail(Code::bad_encoding, "trie node {} does not match its expected hash", used - 1);
     }
     at = TRY(step(node, path));
   }
-  if (used != nodes.size()) return wrong("the proof has unused trie nodes");
+  if (used != nodes.size()) return malformed_node("the proof has unused trie nodes");
   return at.value ? std::optional(to_bytes(*at.value)) : std::nullopt;
 }
 
@@ -110,7 +110,7 @@ Result<Account> account_in(Suite suite, const Hash& state_root, const Address& a
   const Account account{reader.read_u64(), reader.read_u256(), reader.read_fixed<32>(), reader.read_fixed<32>(), true};
   reader.leave_list();
   reader.finish();
-  if (reader.failed()) return wrong("malformed account leaf");
+  if (reader.failed()) return malformed_node("malformed account leaf");
   return account;
 }
 
@@ -120,7 +120,7 @@ Result<Hash> slot_in(Suite suite, const Hash& storage_root, const Hash& slot, co
   rlp::Reader reader(*value);
   const U256 number = reader.read_u256();
   reader.finish();
-  if (reader.failed()) return wrong("malformed storage slot leaf");
+  if (reader.failed()) return malformed_node("malformed storage slot leaf");
   return number.to_be();
 }
 

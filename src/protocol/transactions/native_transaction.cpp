@@ -50,7 +50,7 @@ bool has_abi_arguments(std::string_view contract, BytesView input) {
 }
 
 // The address of a path depends on the suite, so parse_transaction fills it in.
-Result<void> read_recipient(const native::TransactionData& data, Transaction& tx) {
+Result<void> read_native_recipient(const native::TransactionData& data, Transaction& tx) {
   const auto recipient = recipient_of(data.to);
   if (!recipient && !canonical_contract_path(data.to)) return pass(recipient);
   if (recipient) tx.to = *recipient;
@@ -58,7 +58,7 @@ Result<void> read_recipient(const native::TransactionData& data, Transaction& tx
   return {};
 }
 
-Result<void> check_form(const native::Transaction& wire) {
+Result<void> check_native_form(const native::Transaction& wire) {
   if (wire.type != 0)
     return fail(Code::malformed, "transaction type {} is not a native type; send it RLP-encoded", wire.type);
   if (wire.data.version < 0 || wire.data.version > 2)
@@ -147,7 +147,7 @@ Result<void> read_payment(const native::TransactionData& data, Transaction& tx) 
   return {};
 }
 
-Bytes signed_bytes(const native::TransactionData& data) {
+Bytes native_signed_bytes(const native::TransactionData& data) {
   Bytes bytes;
   bytes.reserve(256 + data.input.size() + data.abi.size() + data.extension.size());
   append_be(bytes, data.version);
@@ -171,18 +171,18 @@ Bytes signed_bytes(const native::TransactionData& data) {
 
 }  // namespace
 
-Hash native_transaction_hash(Suite suite, const native::TransactionData& data) { return hash_of(suite, signed_bytes(data)); }
+Hash native_transaction_hash(Suite suite, const native::TransactionData& data) { return hash_of(suite, native_signed_bytes(data)); }
 
 Result<UnverifiedTransaction> parse_native_transaction(BytesView encoded) {
   const auto wire = tars::decode<native::Transaction>(encoded);
   if (!wire) return fail(wire.error().code == Code::too_large ? Code::too_large : Code::malformed, "{}", wire.error().text);
-  TRY(check_form(*wire));
+  TRY(check_native_form(*wire));
   TRY(check_cuts(wire->data));
   const native::TransactionData& data = wire->data;
   Transaction tx;
   tx.kind = TransactionKind::native;
   tx.type = static_cast<std::uint8_t>(data.version);
-  TRY(read_recipient(data, tx));
+  TRY(read_native_recipient(data, tx));
   if (data.version >= 1) TRY(read_payment(data, tx));
 
   tx.chain_text = data.chain_id;
@@ -192,7 +192,7 @@ Result<UnverifiedTransaction> parse_native_transaction(BytesView encoded) {
   tx.input = to_bytes(data.input);
   tx.abi = data.abi;
   if (!tx.to && !tx.path.empty()) TRY(check_path_boundaries(tx));
-  return UnverifiedTransaction{std::move(tx), signed_bytes(data), to_bytes(wire->signature), to_bytes(wire->data_hash)};
+  return UnverifiedTransaction{std::move(tx), native_signed_bytes(data), to_bytes(wire->signature), to_bytes(wire->data_hash)};
 }
 
 Bytes sign_native_transaction(const KeyPair& key, const Transaction& tx, std::string_view chain_id,

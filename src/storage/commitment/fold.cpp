@@ -13,7 +13,7 @@ namespace {
 
 constexpr std::size_t kPrefetchedMax = 128;  // The nodes of this many changes fit easily into the L2 cache.
 
-std::uint8_t nibble_of(const LeafChange& change, std::size_t at) { return nibble_at(change.path.bytes.data(), at); }
+std::uint8_t change_nibble(const LeafChange& change, std::size_t at) { return nibble_at(change.path.bytes.data(), at); }
 
 std::uint8_t* put_u16(std::uint8_t* out, std::size_t value) {
   *out++ = static_cast<std::uint8_t>(value >> 8);
@@ -130,7 +130,7 @@ void TrieUpdate::prefetch(std::size_t depth, Changes changes) {
   for (; depth < kPathNibbles; ++depth) {
     key_hashes_.clear();
     for (const LeafChange& change : changes) {
-      for (std::size_t at = 0; at < depth; ++at) nibbles[at] = nibble_of(change, at);
+      for (std::size_t at = 0; at < depth; ++at) nibbles[at] = change_nibble(change, at);
       const std::uint64_t hash = HashedKey(NodeKey(owner_, {nibbles.data(), depth})).hash;
       if (key_hashes_.empty() || key_hashes_.back() != hash) key_hashes_.push_back(hash);
     }
@@ -150,12 +150,12 @@ void TrieUpdate::fold(Child& at, std::size_t depth, Changes changes) {
     return fold_leaf(at, first);
   const auto own_nibble = [&](std::size_t place) {
     if (at.kind == Child::branch) return at.key[place - depth];
-    return at.kind == Child::leaf ? nibble_at(path_of_leaf(at), place) : nibble_of(first, place);
+    return at.kind == Child::leaf ? nibble_at(path_of_leaf(at), place) : change_nibble(first, place);
   };
   const std::size_t end = std::min(at.kind == Child::branch ? depth + at.key.size() : kPathNibbles, kPathNibbles - 1);
   std::size_t fork = depth;
-  for (; fork < end && own_nibble(fork) == nibble_of(first, fork) && own_nibble(fork) == nibble_of(last, fork); ++fork)
-    nibbles_[fork] = nibble_of(first, fork);
+  for (; fork < end && own_nibble(fork) == change_nibble(first, fork) && own_nibble(fork) == change_nibble(last, fork); ++fork)
+    nibbles_[fork] = change_nibble(first, fork);
   Draft draft;
   std::optional<Draft::Placed> pushed_down;
   if (at.kind == Child::branch && fork == end) {
@@ -185,9 +185,9 @@ void TrieUpdate::fold_leaf(Child& at, const LeafChange& change) {
 void TrieUpdate::fold_children(std::size_t fork, Draft& draft, const Draft::Placed* pushed_down, Changes changes) {
   const bool are_many = changes.size() > kPrefetchedMax && draft.was;
   while (!changes.empty()) {
-    const std::uint8_t x = nibbles_[fork] = nibble_of(changes.front(), fork);
+    const std::uint8_t x = nibbles_[fork] = change_nibble(changes.front(), fork);
     std::size_t count = 1;
-    while (count < changes.size() && nibble_of(changes[count], fork) == x) ++count;
+    while (count < changes.size() && change_nibble(changes[count], fork) == x) ++count;
     if (are_many && count <= kPrefetchedMax) prefetch(fork + 1, changes.first(count));
     if (pushed_down != nullptr && pushed_down->x <= x) draft.placed.push_back(*std::exchange(pushed_down, nullptr));
     if (draft.placed.empty() || draft.placed.back().x != x) draft.placed.emplace_back(x, draft.layout);

@@ -11,7 +11,7 @@
 namespace hanse::commitment {
 namespace {
 
-constexpr std::size_t kAddressEnd = 1 + Address::kSize;  // in the key of an account, a slot or a mark
+constexpr std::size_t kKeyAddressEnd = 1 + Address::kSize;  // in the key of an account, a slot or a mark
 
 Result<state::Account> account_of(const std::optional<BytesView>& row) {
   auto account = row ? tars::decode<state::Account>(*row) : state::Account();
@@ -44,7 +44,7 @@ class Commit {
     if (key[0] == 's') {
       const Address owner = Address::of(key.subspan(1));
       if (is_rows_trie(owner)) return;  // only a developer can set those
-      slots_[owner].push_back({{}, key.subspan(kAddressEnd), without_zeros(value.value_or(BytesView()))});
+      slots_[owner].push_back({{}, key.subspan(kKeyAddressEnd), without_zeros(value.value_or(BytesView()))});
     } else if (key[0] == 't' || key[0] == kMarkTag) {
       const BytesView hash = value ? fold_.plan().keep(hash_of(parent_.suite, *value)) : BytesView();
       slots_[proof::kRowsAccount].push_back({{}, key, without_zeros(hash)});
@@ -155,7 +155,7 @@ Result<TrieDiffPtr> commit_keys(const Trie& base, std::vector<Bytes> keys, const
 Result<void> split_keys(BytesView joined, std::vector<Bytes>& keys) {
   for (Cursor cursor{joined}; !cursor.rest.empty();) {
     const BytesView key = cursor.sized();
-    if (key.empty() || (key[0] == 's' && key.size() != kAddressEnd + Hash::kSize))
+    if (key.empty() || (key[0] == 's' && key.size() != kKeyAddressEnd + Hash::kSize))
       return fail(Code::corrupt, "a list of changed keys is malformed");
     keys.push_back(to_bytes(key));
   }

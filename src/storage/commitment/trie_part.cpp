@@ -92,7 +92,7 @@ Result<void> check_hash(Suite suite, const WantedPart& wanted, std::vector<LeafC
   return {};
 }
 
-void add_account(const Address& address, const AccountLeaf& leaf, CheckedPart& checked) {
+void add_checked_account(const Address& address, const AccountLeaf& leaf, CheckedPart& checked) {
   if (leaf.storage_root) checked.below.push_back(whole_trie(address, *leaf.storage_root));
   if (leaf.code_hash) checked.codes.push_back(*leaf.code_hash);
   if (const state::Account account{leaf.balance, leaf.nonce, leaf.code_hash}; account != state::Account())
@@ -111,7 +111,7 @@ Result<CheckedPart> check_leaves(Suite suite, const WantedPart& wanted, BytesVie
   std::ranges::sort(leaves, {}, [](const LeafChange& leaf) { return as_text(leaf.key); });
   CheckedPart checked;
   for (const auto& [path, key, value] : leaves) {
-    if (!owner) add_account(Address::of(key), AccountLeaf::of(value), checked);
+    if (!owner) add_checked_account(Address::of(key), AccountLeaf::of(value), checked);
     else if (!is_rows_trie(owner))
       checked.rows.put(state::slot_key(*owner, Hash::of(key)), U256::from_be(value).to_be());
     else if (key[0] == kMarkTag) checked.marked.push_back(Address::of(key.subspan(1)));

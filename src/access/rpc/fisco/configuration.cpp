@@ -12,7 +12,7 @@ namespace {
 
 using Info = port::GetGroupInfo::Reply;
 
-void write_node(JsonWriter& json, const NodeId& node, Weight weight, Weight term_weight) {
+void write_member(JsonWriter& json, const NodeId& node, Weight weight, Weight term_weight) {
   json.begin_object().key("nodeID").bare_hex(node).key("weight").number(std::uint64_t{weight});
   json.key("termWeight").number(std::uint64_t{term_weight}).end_object();
 }
@@ -20,7 +20,7 @@ void write_node(JsonWriter& json, const NodeId& node, Weight weight, Weight term
 std::string list_of(const std::vector<Sealer>& sealers) {
   JsonWriter json;
   json.begin_array();
-  for (const Sealer& sealer : sealers) write_node(json, sealer.node, sealer.weight, sealer.term_weight);
+  for (const Sealer& sealer : sealers) write_member(json, sealer.node, sealer.weight, sealer.term_weight);
   return json.end_array().take();
 }
 
@@ -30,7 +30,7 @@ std::string candidates_of(const Info& info) { return list_of(info.config.candida
 std::string observers_of(const Info& info) {
   JsonWriter json;
   json.begin_array();
-  for (const NodeId& node : info.config.observers) write_node(json, node, 0, 0);
+  for (const NodeId& node : info.config.observers) write_member(json, node, 0, 0);
   return json.end_array().take();
 }
 

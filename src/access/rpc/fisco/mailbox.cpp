@@ -15,9 +15,9 @@ namespace {
 // The SDKs give a sequence as many digits.
 std::string sequence_of(std::uint64_t number) { return fmt::format("{:032x}", number); }
 
-std::optional<std::uint64_t> number_of(std::string_view sequence) { return parse_int<std::uint64_t>(sequence, 16); }
+std::optional<std::uint64_t> sequence_number(std::string_view sequence) { return parse_int<std::uint64_t>(sequence, 16); }
 
-void tell(const std::weak_ptr<const Listener>& owner, WireType type, std::string sequence, const amop::Message& message,
+void tell_owner(const std::weak_ptr<const Listener>& owner, WireType type, std::string sequence, const amop::Message& message,
           amop::Read read) {
   const auto listener = owner.lock();
   if (!listener) return;
@@ -27,10 +27,10 @@ void tell(const std::weak_ptr<const Listener>& owner, WireType type, std::string
 
 amop::Listener listener_of(const std::weak_ptr<const Listener>& owner) {
   return {[owner](std::uint64_t number, const amop::Message& message, amop::Read read) {
-            tell(owner, WireType::amop_request, sequence_of(number), message, std::move(read));
+            tell_owner(owner, WireType::amop_request, sequence_of(number), message, std::move(read));
           },
           [owner](const amop::Message& message, amop::Read read) {
-            tell(owner, WireType::amop_broadcast, {}, message, std::move(read));
+            tell_owner(owner, WireType::amop_broadcast, {}, message, std::move(read));
           },
           [owner] {
             if (const auto listener = owner.lock()) listener->close();
@@ -108,7 +108,7 @@ void Mailbox::request(const WireMessage& message, MessageReply reply) {
 
 // SDKs answer broadcasts too, which have no sequence.
 void Mailbox::answer(const WireMessage& message) {
-  if (const auto number = number_of(message.sequence))
+  if (const auto number = sequence_number(message.sequence))
     amop_.answer(*client_, *number, {message.status, to_bytes(message.payload)});
 }
 

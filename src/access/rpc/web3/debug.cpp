@@ -40,7 +40,7 @@ std::string joined(std::string& by_transaction) {
 
 // Null for what is not there.
 template <class Request>
-void list_calls(const Group& group, const Params& params, Request request, Reply reply,
+void answer_with_calls(const Group& group, const Params& params, Request request, Reply reply,
                 std::string (*write)(std::string&)) {
   if (!params.ok()) return reply(params.refusal());
   group.node->send(std::move(request), [write, reply = std::move(reply)](Result<std::string> list) mutable {
@@ -67,14 +67,14 @@ void trace_block(const Group& group, Params& params, Reply reply) {
 }
 
 void list_calls_of_transaction(const Group& group, Params& params, Reply reply) {
-  list_calls(group, params, port::TraceTransaction{params.hash(0, "transaction hash"), kParityCalls}, std::move(reply),
+  answer_with_calls(group, params, port::TraceTransaction{params.hash(0, "transaction hash"), kParityCalls}, std::move(reply),
              as_is);
 }
 
 void list_calls_of_block(const Group& group, Params& params, Reply reply) {
   const port::BlockRef block = params.block_ref(0, "block");
   if (params.is_pending(0)) return reply(refuse_pending());
-  list_calls(group, params, port::TraceBlock{block, kParityCalls}, std::move(reply), joined);
+  answer_with_calls(group, params, port::TraceBlock{block, kParityCalls}, std::move(reply), joined);
 }
 
 void trace_call(const Group& group, Params& params, Reply reply) {

@@ -48,7 +48,7 @@ constexpr Row kRows[] = {
     {Code::not_supported, kServerError, ""},
 };
 
-std::string joined(std::string_view head, const std::string& text) {
+std::string with_heading(std::string_view head, const std::string& text) {
   if (head.empty()) return text;
   if (text.empty() || text == head) return std::string(head);
   return fmt::format("{}: {}", head, text);
@@ -58,7 +58,7 @@ std::string joined(std::string_view head, const std::string& text) {
 
 RpcError node_error(const Error& error) {
   for (const Row& row : kRows)
-    if (row.code == error.code) return {row.rpc_code, joined(row.text, error.text), {}};
+    if (row.code == error.code) return {row.rpc_code, with_heading(row.text, error.text), {}};
   const auto number = static_cast<std::int32_t>(error.code);
   return {number >= 10'000 ? int{kServerError} : int{kInternalError}, error.text, {}};
 }

@@ -63,7 +63,7 @@ std::string confined_head_json(const WholeBlock& whole, const auth::Confinement&
   return head_json(shown);
 }
 
-std::size_t bytes_of(const Subscription& subscription) {
+std::size_t subscription_bytes(const Subscription& subscription) {
   std::size_t bytes = sizeof(Subscription) + subscription.logs.addresses.size() * sizeof(Address);
   for (const auto& any_of : subscription.logs.topics) bytes += sizeof(any_of) + any_of.size() * sizeof(Hash);
   return bytes;
@@ -139,7 +139,7 @@ void News::subscribe(Subscription subscription, Reply reply) {
 void News::begin(Followed& followed, Subscription subscription, std::uint64_t place, Reply reply) {
   const auto subscriber = subscription.subscriber.lock();  // goes after the lock is given back
   if (!subscriber) return reply(refuse(kInternalError, "the client disconnected"));
-  const std::size_t bytes = bytes_of(subscription);
+  const std::size_t bytes = subscription_bytes(subscription);
   subscription.id = random_id();
   std::string answer = JsonWriter().text(subscription.id).take();
   {
@@ -162,7 +162,7 @@ bool News::unsubscribe(const std::shared_ptr<Subscriber>& subscriber, std::strin
   for (Followed* followed : {&blocks_, &pool_}) {
     const auto found = std::ranges::find_if(followed->subscriptions, is_it);
     if (found == followed->subscriptions.end()) continue;
-    subscriber->bytes -= bytes_of(**found);
+    subscriber->bytes -= subscription_bytes(**found);
     followed->subscriptions.erase(found);
     return true;
   }

@@ -13,7 +13,7 @@
 namespace hanse::rpc::web3 {
 namespace {
 
-using Write = void (*)(JsonWriter&, const Transaction&);
+using WriteTransaction = void (*)(JsonWriter&, const Transaction&);
 using ByNonce = std::map<std::uint64_t, const Transaction*>;
 
 std::string checksummed(const Address& address) { return checksum_address(Suite::standard, address); }
@@ -32,20 +32,20 @@ std::map<Address, ByNonce> by_sender(const std::vector<Transaction>& transaction
   return senders;
 }
 
-void write_nonces(JsonWriter& json, const ByNonce& nonces, Write write) {
+void write_nonces(JsonWriter& json, const ByNonce& nonces, WriteTransaction write) {
   json.begin_object();
   for (const auto& [nonce, tx] : nonces) write(json.key(std::to_string(nonce)), *tx);
   json.end_object();
 }
 
-void write_senders(JsonWriter& json, const std::vector<Transaction>& transactions, Write write) {
+void write_senders(JsonWriter& json, const std::vector<Transaction>& transactions, WriteTransaction write) {
   json.begin_object();
   for (const auto& [sender, nonces] : by_sender(transactions))
     write_nonces(json.key(checksummed(sender)), nonces, write);
   json.end_object();
 }
 
-void answer_everybody(const Group& group, Reply reply, Write write) {
+void answer_everybody(const Group& group, Reply reply, WriteTransaction write) {
   group.node->send(port::GetPool{.with_transactions = true},
                    answer_with(std::move(reply), node_error, [write](const port::GetPool::Reply& pool) {
                      JsonWriter json;

@@ -9,9 +9,9 @@ namespace hanse::rpc::web3 {
 namespace {
 
 using Node = port::Caller<port::NodePort>;
-using Write = std::move_only_function<std::string(const WholeBlock&)>;
+using WriteBlock = std::move_only_function<std::string(const WholeBlock&)>;
 
-void finish(const Node& node, WholeBlock whole, Reply reply, Write write) {
+void finish(const Node& node, WholeBlock whole, Reply reply, WriteBlock write) {
   node->send(port::GetGroupInfo{}, answer_with(std::move(reply), node_error,
                                                [whole = std::move(whole), write = std::move(write)](const auto& info) mutable {
                                                  whole.gas_limit = info.config.block_gas_limit;
@@ -19,7 +19,7 @@ void finish(const Node& node, WholeBlock whole, Reply reply, Write write) {
                                                }));
 }
 
-void add_receipts(const Node& node, WholeBlock whole, Reply reply, Write write) {
+void add_receipts(const Node& node, WholeBlock whole, Reply reply, WriteBlock write) {
   const Hash hash = whole.block.hash;
   if (whole.block.transaction_hashes.empty()) return finish(node, std::move(whole), std::move(reply), std::move(write));
   node->send(port::GetBlockReceipts{hash},
@@ -32,7 +32,7 @@ void add_receipts(const Node& node, WholeBlock whole, Reply reply, Write write) 
 
 }  // namespace
 
-void with_whole_block(const Node& node, port::BlockRef block, bool with_transactions, Reply reply, Write write) {
+void with_whole_block(const Node& node, port::BlockRef block, bool with_transactions, Reply reply, WriteBlock write) {
   node->send(port::GetBlock{block, with_transactions},
              [node, reply = std::move(reply), write = std::move(write)](Result<port::BlockView> view) mutable {
                if (!view) return reply(null_or_error(view.error()));
@@ -40,7 +40,7 @@ void with_whole_block(const Node& node, port::BlockRef block, bool with_transact
              });
 }
 
-void with_pending_block(const Node& node, Reply reply, Write write) {
+void with_pending_block(const Node& node, Reply reply, WriteBlock write) {
   node->send(
       port::GetPendingBlock{},
       then(std::move(reply), node_error, [node, write = std::move(write)](port::BlockView& block, Reply reply) mutable {

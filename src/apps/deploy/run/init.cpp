@@ -19,7 +19,7 @@ namespace fs = std::filesystem;
 
 constexpr std::size_t kPlaceholderHosts = 4;
 
-constexpr std::string_view kHeader =
+constexpr std::string_view kFileHeader =
     R"(# This file contains no secrets. docs/reference/deployment-file.md lists all keys.
 
 [deployment]
@@ -46,7 +46,7 @@ std::string absolute_path(const std::string& path) {
 }
 
 std::string starter_text(const InitRequest& request) {
-  std::string text = fmt::format(kHeader, absolute_path(request.release), request.sm ? "group0:sm" : "group0");
+  std::string text = fmt::format(kFileHeader, absolute_path(request.release), request.sm ? "group0:sm" : "group0");
   const std::size_t count = request.hosts.empty() ? kPlaceholderHosts : request.hosts.size();
   for (std::size_t i = 0; i < count; ++i)
     text += fmt::format(

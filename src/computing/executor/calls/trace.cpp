@@ -45,7 +45,7 @@ Result<std::string> run_transaction(const TraceJob& job, const state::StateReade
   return json.take();
 }
 
-Result<std::string> run_block(const TraceJob& job, const state::StateReader& state, tracing::TraceBudget& budget) {
+Result<std::string> run_traced_block(const TraceJob& job, const state::StateReader& state, tracing::TraceBudget& budget) {
   JsonWriter json;
   tracing::RunPlace place{.block = job.block, .number = job.context.head.number};
   const auto tracer = tracing::make_tracer(job.options, {json, budget, place});
@@ -63,7 +63,7 @@ Result<std::string> run_block(const TraceJob& job, const state::StateReader& sta
   return json.end_array().take();
 }
 
-Result<std::string> run_call(const TraceJob& job, const state::StateReader& state, tracing::TraceBudget& budget) {
+Result<std::string> run_traced_call(const TraceJob& job, const state::StateReader& state, tracing::TraceBudget& budget) {
   JsonWriter json;
   const tracing::RunPlace nowhere;
   const auto tracer = tracing::make_tracer(job.options, {json, budget, nowhere});
@@ -76,9 +76,9 @@ Result<std::string> run_call(const TraceJob& job, const state::StateReader& stat
 
 // A run that was stopped says so in its own words.
 Result<std::string> run(const TraceJob& job, const state::StateReader& state, tracing::TraceBudget& budget) {
-  auto json = job.call != nullptr ? run_call(job, state, budget)
+  auto json = job.call != nullptr ? run_traced_call(job, state, budget)
               : job.index         ? run_transaction(job, state, budget)
-                                  : run_block(job, state, budget);
+                                  : run_traced_block(job, state, budget);
   if (const auto& spent = budget.spent()) return std::unexpected(*spent);
   return json;
 }

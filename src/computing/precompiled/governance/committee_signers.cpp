@@ -33,7 +33,7 @@ Result<SignerSet> read_signer_set(Call& call) {
 }
 
 // An account signs for one governor: its vote is never counted twice.
-Result<void> check_accounts(const Committee& committee, const Governor& own, const std::vector<Address>& accounts) {
+Result<void> check_signer_accounts(const Committee& committee, const Governor& own, const std::vector<Address>& accounts) {
   std::set<Address> named;
   for (const Address& account : accounts) {
     if (account == Address{} || !named.insert(account).second)
@@ -90,7 +90,7 @@ Result<void> set_signers(Call& call) {
   const Governor* found = governor_for(committee, caller);
   if (found == nullptr)
     return fail(Code::refused, "{} is not a signer for any governor of this group", to_hex0x(caller));
-  TRY(check_accounts(committee, *found, wanted.accounts));
+  TRY(check_signer_accounts(committee, *found, wanted.accounts));
   Governor& governor = committee.governors[static_cast<std::size_t>(found - committee.governors.data())];
   const auto requests = add_request(governor, {caller, hash_signer_set(call.config.suite, wanted)});
   const bool is_changed = requests >= std::max<std::ptrdiff_t>(governor.signers_needed, 1);

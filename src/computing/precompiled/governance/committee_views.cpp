@@ -10,26 +10,26 @@
 namespace hanse::precompiled {
 namespace {
 
-U256 word(const Address& address) { return U256::from_be(address); }
-U256 word(std::uint64_t number) { return U256(number); }
+U256 address_word(const Address& address) { return U256::from_be(address); }
+U256 address_word(std::uint64_t number) { return U256(number); }
 
 template <class Items, class Member>
 abi::Tail words(const Items& items, Member member) {
-  return list_of(items, [&](const auto& item) { return word(item.*member); });
+  return list_of(items, [&](const auto& item) { return address_word(item.*member); });
 }
 
 // Returns to the caller the number that `read` derives from the committee.
 template <class Read>
 Result<void> of_committee(Call& call, const Read& read) {
   const auto committee = committee_of(call);
-  return committee ? set_results(call, {word(read(*committee))}) : pass(committee);
+  return committee ? set_results(call, {address_word(read(*committee))}) : pass(committee);
 }
 
 Result<void> get_info(Call& call) {
   const auto committee = TRY(committee_of(call));
   const auto& [voted, agreed] = committee.rates;
   return set_results(
-      call, {word(std::uint64_t{voted}), word(std::uint64_t{agreed}), words(committee.governors, &Governor::account),
+      call, {address_word(std::uint64_t{voted}), address_word(std::uint64_t{agreed}), words(committee.governors, &Governor::account),
              words(committee.governors, &Governor::weight)});
 }
 
@@ -87,7 +87,7 @@ Result<void> get_agreed_rate(Call& call) {
   return of_committee(call, [](const Committee& committee) { return std::uint64_t{committee.rates.agreed}; });
 }
 
-Result<void> get_owner(Call& call) { return set_results(call, {word(kCommitteeManager)}); }
+Result<void> get_owner(Call& call) { return set_results(call, {address_word(kCommitteeManager)}); }
 Result<void> is_owner(Call& call) {
   const auto account = TRY(call.arguments.number());
   const Address address = address_in(account);
@@ -130,8 +130,8 @@ Result<ProposalView> view_requested_proposal(Call& call) {
 std::vector<abi::Value> first_fields(const ProposalView& view) {
   const CommitteeProposal& proposal = view.proposal;
   const auto [type, resource] = shown_change(proposal);
-  return {word(resource), word(proposal.proposer), word(static_cast<std::uint64_t>(type)),
-          word(static_cast<std::uint64_t>(proposal.deadline)), word(static_cast<std::uint64_t>(view.status))};
+  return {address_word(resource), address_word(proposal.proposer), address_word(static_cast<std::uint64_t>(type)),
+          address_word(static_cast<std::uint64_t>(proposal.deadline)), address_word(static_cast<std::uint64_t>(view.status))};
 }
 
 std::vector<abi::Value> all_fields(const ProposalView& view) {
@@ -176,19 +176,19 @@ Result<void> refresh_status(Call& call) {
 
 Result<void> get_count(Call& call) {
   const auto count = proposal_count(call);
-  return count ? set_results(call, {word(*count)}) : pass(count);
+  return count ? set_results(call, {address_word(*count)}) : pass(count);
 }
 
 Result<void> get_last_id(Call& call) {
   const auto type = call.arguments.number(), resource = call.arguments.number();
   if (!type || !resource) return pass(type ? resource : type);
   const auto id = last_proposal_for(call, static_cast<ProposalType>(type->limbs[0]), address_in(*resource));
-  return id ? set_results(call, {word(*id)}) : pass(id);
+  return id ? set_results(call, {address_word(*id)}) : pass(id);
 }
 
 Result<void> get_vote_computer(Call& call) {
   const auto committee = TRY(committee_of(call));
-  return set_results(call, {word(committee.vote_computer == Address{} ? kCommittee : committee.vote_computer)});
+  return set_results(call, {address_word(committee.vote_computer == Address{} ? kCommittee : committee.vote_computer)});
 }
 
 // Returns a proposal's first change. FISCO BCOS has no such function.
@@ -198,7 +198,7 @@ Result<void> get_change(Call& call) {
   return {};
 }
 
-constexpr Function kCommitteeFunctions[] = {
+constexpr Function kCommitteeViewFunctions[] = {
     {"getCommitteeInfo()", 0, get_info},
     {"getWeight(address)", 0, get_weight},
     {"getWeights()", 0, get_all_weight},
@@ -238,7 +238,7 @@ constexpr Function kProposalFunctions[] = {
 
 }  // namespace
 
-Contract committee_info() { return {kCommittee, kCommitteeFunctions, Feature::governance, kConfigMeeting}; }
+Contract committee_info() { return {kCommittee, kCommitteeViewFunctions, Feature::governance, kConfigMeeting}; }
 Contract proposal_manager() { return {kProposalManager, kProposalFunctions, Feature::governance, kConfigMeeting}; }
 
 }  // namespace hanse::precompiled

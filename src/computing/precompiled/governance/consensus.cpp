@@ -68,7 +68,7 @@ Result<void> set_term_weight(Call& call) {
   return set_weight<&Sealer::term_weight>(call);
 }
 
-constexpr Function kFunctions[] = {
+constexpr Function kConsensusFunctions[] = {
     {"addSealer(string,uint256)", 0, unless_governed<seal<false>>},
     {"addSealer(string,uint256,uint256)", 0, unless_governed<seal<true>>},
     {"addObserver(string)", 0, unless_governed<of_node<add_observer>>},
@@ -79,6 +79,6 @@ constexpr Function kFunctions[] = {
 
 }  // namespace
 
-Contract consensus() { return {built_in(0x1003), kFunctions, Feature::membership, kConfigMeeting}; }
+Contract consensus() { return {built_in(0x1003), kConsensusFunctions, Feature::membership, kConfigMeeting}; }
 
 }  // namespace hanse::precompiled

@@ -9,7 +9,7 @@
 namespace hanse::precompiled {
 namespace {
 
-Result<void> zero(Call& call) { return answer(call, 0); }  // Also encodes the zero address.
+Result<void> answer_zero(Call& call) { return answer(call, 0); }  // Also encodes the zero address.
 Result<void> yes(Call& call) { return answer(call, 1); }
 Result<void> not_authorised(Call& call) { return answer(call, kNotAuthorised); }
 
@@ -162,7 +162,7 @@ Result<void> not_governed(Call& call) {
 
 // The committee does not act through this contract, so the functions reserved for it reject every caller.
 constexpr Function kContractAuthFunctions[] = {
-    {"getAdmin(address)", 0, either<get_admin, zero>},
+    {"getAdmin(address)", 0, either<get_admin, answer_zero>},
     {"resetAdmin(address,address)", 0, not_authorised},
     {"setMethodAuthType(address,bytes4,uint8)", 0, either<set_method_rule, not_authorised>, true},
     {"openMethodAuth(address,bytes4,address)", 0, either<set_method_right<true>, not_authorised>, true},
@@ -172,7 +172,7 @@ constexpr Function kContractAuthFunctions[] = {
     {"setContractStatus(address,bool)", 0, either<set_contract_status<true>, not_authorised>, true},
     {"setContractStatus(address,uint8)", 0, either<set_contract_status<false>, not_authorised>, true},
     {"contractAvailable(address)", 0, either<contract_available, contract_exists>},
-    {"deployType()", 0, either<deploy_type, zero>},
+    {"deployType()", 0, either<deploy_type, answer_zero>},
     {"setDeployAuthType(uint8)", 0, not_authorised},
     {"openDeployAuth(address)", 0, not_authorised},
     {"closeDeployAuth(address)", 0, not_authorised},

@@ -8,9 +8,9 @@ namespace hanse::precompiled {
 namespace {
 
 constexpr std::uint64_t kListedMax = 500;
-constexpr std::string_view kApps = "/apps/", kShards = "/shards/";
+constexpr std::string_view kApps = "/apps/", kShardsPrefix = "/shards/";
 
-enum Refusal : std::int64_t {
+enum FileRefusal : std::int64_t {
   none = 0,
   not_authorised = -50000,
   bad_address_or_version = -51202,
@@ -74,7 +74,7 @@ Result<void> list_page(Call& call) {
   return list(call, path, bounded(*offset), bounded(*count), true);
 }
 
-Result<Refusal> make(Call& call, std::string_view text, const File& file) {
+Result<FileRefusal> make(Call& call, std::string_view text, const File& file) {
   const auto path = canonical_path(text);
   if (!path || !may_be_made(*path)) return bad_path;
   const auto there = TRY(file_at(call, *path));
@@ -93,7 +93,7 @@ Result<void> touch(Call& call) {
 
 Result<void> make_folder(Call& call) {
   const auto text = TRY(call.arguments.text());
-  if (text.starts_with(kShards)) return answer(call, not_made);
+  if (text.starts_with(kShardsPrefix)) return answer(call, not_made);
   if (const auto path = canonical_path(text)) {
     const auto there = TRY(file_at(call, *path));
     if (there) return answer(call, exists);
@@ -102,7 +102,7 @@ Result<void> make_folder(Call& call) {
 }
 
 // A link that is there points elsewhere from now on.
-Result<Refusal> link(Call& call, std::string_view text, std::string_view target, std::string_view abi) {
+Result<FileRefusal> link(Call& call, std::string_view text, std::string_view target, std::string_view abi) {
   const auto path = canonical_path(text);
   if (!path) return bad_path;
   const auto address = fixed_from_hex<Address::kSize>(target);
@@ -110,7 +110,7 @@ Result<Refusal> link(Call& call, std::string_view text, std::string_view target,
   const File file{FileType::link, *address, std::string(abi)};
   const auto there = TRY(file_at(call, *path));
   if (!there) {
-    const Refusal refusal = TRY(make(call, *path, file));
+    const FileRefusal refusal = TRY(make(call, *path, file));
     if (refusal == none) TRY(add_call_target(call, *path, file));
     return refusal;
   }
@@ -124,7 +124,7 @@ Result<Refusal> link(Call& call, std::string_view text, std::string_view target,
 Result<void> link_path(Call& call) {
   const auto path = call.arguments.text(), target = call.arguments.text(), abi = call.arguments.text();
   if (!path || !target || !abi) return pass(!path ? path : !target ? target : abi);
-  if (path->starts_with(kShards)) return answer(call, bad_path);
+  if (path->starts_with(kShardsPrefix)) return answer(call, bad_path);
   // The original puts what it is given under /apps, so that its clients leave that out.
   const std::string full = path->starts_with(kApps) ? std::string(*path) : fmt::format("{}{}", kApps, *path);
   const std::string address = TRY(resolve_target(call, *target));
@@ -167,7 +167,7 @@ Result<void> read_link(Call& call) {
 Result<void> nothing_to_mend(Call& call) { return answer(call, none); }
 Result<void> not_for_clients(Call& call) { return answer(call, not_authorised); }
 
-constexpr Function kFunctions[] = {
+constexpr Function kFileSystemFunctions[] = {
     {"list(string)", 0, list_first},
     {"list(string,uint256,uint256)", 0, list_page},
     {"mkdir(string)", 0, make_folder},
@@ -182,6 +182,6 @@ constexpr Function kFunctions[] = {
 
 }  // namespace
 
-Contract file_system() { return {built_in(0x100e), kFunctions, Feature::system_contracts, built_in(0x100e)}; }
+Contract file_system() { return {built_in(0x100e), kFileSystemFunctions, Feature::system_contracts, built_in(0x100e)}; }
 
 }  // namespace hanse::precompiled

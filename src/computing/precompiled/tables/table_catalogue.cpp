@@ -9,7 +9,7 @@
 namespace hanse::precompiled {
 namespace {
 
-constexpr std::size_t kPathSizeMax = 50, kFieldsSizeMax = 1024;  // the latter: names of all values, with commas
+constexpr std::size_t kTablePathSizeMax = 50, kFieldsSizeMax = 1024;  // the latter: names of all values, with commas
 
 enum Refusal : int {
   none = 0,
@@ -57,8 +57,8 @@ Result<void> create(Call& call, std::string_view name, const TableInfo& info) {
         name);
   TRY(check_fields(info));
   const std::string path = table_path(name);
-  if (path.size() > kPathSizeMax)
-    return fail(Code::too_large, "errorCode: {} tableName length overflow {}", +path_too_long, kPathSizeMax);
+  if (path.size() > kTablePathSizeMax)
+    return fail(Code::too_large, "errorCode: {} tableName length overflow {}", +path_too_long, kTablePathSizeMax);
   const auto unmade = [] { return fail(Code::refused, "Create table error."); };
   if (canonical_path(path) != path) return unmade();
   const auto there = TRY(file_at(call, path));
@@ -149,7 +149,7 @@ Result<void> describe(Call& call) {
   return {};
 }
 
-constexpr Function kFunctions[] = {
+constexpr Function kCatalogueFunctions[] = {
     {"createTable(string,(string,string[]))", 0, create_table<false>},
     {"createTable(string,(uint8,string,string[]))", 0, create_table<true>},
     {"createKVTable(string,string,string)", 0, create_key_value_table},
@@ -162,6 +162,6 @@ constexpr Function kFunctions[] = {
 }  // namespace
 
 // Tables are files, so that its calls meet those of the file system.
-Contract table_manager() { return {built_in(0x1002), kFunctions, Feature::system_contracts, built_in(0x100e)}; }
+Contract table_manager() { return {built_in(0x1002), kCatalogueFunctions, Feature::system_contracts, built_in(0x100e)}; }
 
 }  // namespace hanse::precompiled

@@ -72,7 +72,7 @@ Result<Sums> sums_in(const fs::path& folder, const OnProgress& on_progress) {
   return sums;
 }
 
-std::string to_text(const Sums& sums) {
+std::string sums_text(const Sums& sums) {
   std::string text;
   for (const auto& [name, sum] : sums) text += fmt::format("{}  {}\n", sum, name);
   return text;
@@ -82,7 +82,7 @@ Result<void> check_sums(const fs::path& folder, const OnProgress& on_progress) {
   const auto listed = read_small_file((folder / kSums).string());
   if (!listed) return fail(Code::corrupt, "{} is not a complete backup: {}", folder.string(), listed.error().text);
   const auto found = TRY(sums_in(folder, on_progress));
-  if (to_text(found) == *listed) return {};
+  if (sums_text(found) == *listed) return {};
   for (const auto& [name, sum] : found)
     if (listed->find(fmt::format("{}  {}\n", sum, name)) == listed->npos)
       return fail(Code::corrupt, "{} is damaged: {} does not match {}", folder.string(), name, kSums);
@@ -191,7 +191,7 @@ Result<BackedUpGroups> write_backup(const NodeConfig& config, const std::string&
     TRY(more ? more(facts) : Result<void>());
     TRY(write_small_file(to + "/" + kFacts, facts, kPublicMode));
     const auto sums = TRY(sums_in(to, on_progress));
-    TRY(write_small_file(to + "/" + kSums, to_text(sums), kPublicMode));
+    TRY(write_small_file(to + "/" + kSums, sums_text(sums), kPublicMode));
     TRY(operation.finish());
     report_progress(on_progress, {"syncing to disk"});
     TRY(finish_filling(to));

@@ -46,9 +46,9 @@ std::optional<Handle> take_handle(std::string_view from) {
 }
 
 // Answers nothing where the file is too short or cannot be read; failed() tells the two apart.
-class Table {
+class TableFile {
  public:
-  Table(rocksdb::Env& env, const std::string& path) {
+  TableFile(rocksdb::Env& env, const std::string& path) {
     note(env.NewRandomAccessFile(path, &file_, rocksdb::EnvOptions()));
     if (file_) note(env.GetFileSize(path, &size_));
   }
@@ -97,7 +97,7 @@ std::optional<Handle> find_handle(std::string_view block, std::string_view wante
 }
 
 // What does not hold, if all of it can be read.
-std::optional<std::string> damage_of(Table& table) {
+std::optional<std::string> damage_of(TableFile& table) {
   if (table.size() < kFooterSize) return "the file is truncated";
   const auto footer = table.read(table.size() - kFooterSize, kFooterSize);
   if (!footer) return "cannot read the footer";
@@ -115,7 +115,7 @@ std::optional<std::string> damage_of(Table& table) {
 }  // namespace
 
 Result<void> check_table(rocksdb::Env& env, const std::string& path) {
-  Table table(env, path);
+  TableFile table(env, path);
   if (table.failed().ok()) {
     const auto damage = damage_of(table);
     if (table.failed().ok()) return damage ? fail(Code::corrupt, "{} is damaged: {}", path, *damage) : Result<void>();
