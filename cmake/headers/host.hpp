@@ -3,17 +3,16 @@
 // Precompiled for the modules that do not depend on protocol. It includes no header of src/.
 #pragma once
 
+#include <atomic>
 #include <boost/unordered/unordered_flat_map.hpp>
 #include <boost/unordered/unordered_flat_set.hpp>
-#include <nlohmann/json.hpp>
-
-#include <atomic>
 #include <chrono>
 #include <condition_variable>
 #include <filesystem>
 #include <fstream>
 #include <future>
 #include <mutex>
+#include <nlohmann/json.hpp>
 #include <random>
 #include <shared_mutex>
 #include <thread>

@@ -376,7 +376,8 @@ std::string CommitteeModel::difference(const GroupConfig& config) const {
   std::map<std::string, Weight> nodes;
   for (const Sealer& sealer : sealers_and_candidates(config)) nodes[to_hex(sealer.node)] = sealer.weight;
   for (const NodeId& node : config.observers) nodes[to_hex(node)] = 0;
-  if (nodes != group_.nodes) return fmt::format("members{} instead of{}", weights_text(nodes), weights_text(group_.nodes));
+  if (nodes != group_.nodes)
+    return fmt::format("members{} instead of{}", weights_text(nodes), weights_text(group_.nodes));
   const std::map<std::string, std::string> settings{{"tx_count_limit", std::to_string(config.tx_count_limit)},
                                                     {"consensus_leader_period", std::to_string(config.leader_period)}};
   for (const auto& [key, value] : settings)

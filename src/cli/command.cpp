@@ -11,9 +11,9 @@
 
 #include "access/rpc/version.hpp"
 #include "base/text_encoding.hpp"
-#include "codec/json_writer.hpp"
 #include "cli/parser/command_errors.hpp"
 #include "cli/shell/profile_options.hpp"
+#include "codec/json_writer.hpp"
 
 namespace hanse::cli {
 namespace {

@@ -9,8 +9,8 @@
 #include <memory>
 #include <string>
 
-#include "base/result.hpp"
 #include "base/notify.hpp"
+#include "base/result.hpp"
 #include "cli/parser/options.hpp"
 
 namespace hanse::cli {

@@ -2,8 +2,8 @@
 // Copyright the Hanse authors
 #pragma once
 
-#include "codec/json_writer.hpp"
 #include "cli/command.hpp"
+#include "codec/json_writer.hpp"
 
 namespace hanse::cli {
 

@@ -34,8 +34,8 @@ Result<Type> read_parameters(const Json& parameters, std::size_t depth) {
     if (parameter.is_null()) continue;  // Liquid's placeholder for an absent parameter
     const std::string text = text_of(parameter, "type");
     const std::string stem = text.substr(0, text.find('['));
-    Type type = TRY(stem == "tuple" ? read_parameters(member_of(parameter, "components"), depth + 1)
-                                         : elementary_type(stem));
+    Type type =
+        TRY(stem == "tuple" ? read_parameters(member_of(parameter, "components"), depth + 1) : elementary_type(stem));
     type = TRY(with_dimensions(std::move(type), text.substr(stem.size())));
     type.name = text_of(parameter, "name");
     type.is_indexed = member_of(parameter, "indexed") == true;

@@ -1,7 +1,7 @@
 // SPDX-License-Identifier: Apache-2.0
 // Copyright the Hanse authors
-#include "net/address.hpp"
 #include "base/fuzz_target.hpp"
+#include "net/address.hpp"
 
 // An address that is accepted, written again, is the same.
 FUZZ_TARGET(address) {

@@ -6,11 +6,10 @@
 #include <boost/asio/executor_work_guard.hpp>
 #include <boost/asio/io_context.hpp>
 #include <boost/asio/ip/tcp.hpp>
-
 #include <thread>
 
-#include "net/io.hpp"
 #include "base/result.hpp"
+#include "net/io.hpp"
 
 namespace hanse::net {
 

@@ -2,9 +2,9 @@
 // Copyright the Hanse authors
 #include <sysexits.h>
 
+#include "cli/command.hpp"
 #include "computing/trace_process/serve.hpp"
 #include "keys/device/pkcs11_pin.hpp"
-#include "cli/command.hpp"
 
 int main(int argc, char** argv) {
   using namespace hanse::cli;

@@ -96,9 +96,10 @@ Bytes sign_challenge(const KeyPair& key, std::string_view chain_id, std::string_
 }
 
 Result<Address> recover_list_signer(std::string_view chain_id, std::string_view topic, const Hash& challenge,
-                          BytesView signature) {
+                                    BytesView signature) {
   const auto suite = TRY(suite_of(signature));
-  return recover_list_signer(suite, digest_of(suite, kChallengeTag, chain_id, SignedChallenge{topic, challenge}), signature);
+  return recover_list_signer(suite, digest_of(suite, kChallengeTag, chain_id, SignedChallenge{topic, challenge}),
+                             signature);
 }
 
 }  // namespace hanse::amop

@@ -12,10 +12,10 @@
 
 #include "access/amop/peer_message.hpp"
 #include "access/amop/router.hpp"
-#include "net/io.hpp"
 #include "base/hex.hpp"
 #include "codec/tars.hpp"
 #include "crypto/suite.hpp"
+#include "net/io.hpp"
 #include "os/files.hpp"
 
 namespace hanse::amop {

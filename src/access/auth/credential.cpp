@@ -5,11 +5,11 @@
 #include <algorithm>
 
 #include "access/auth/policy/policy.hpp"
+#include "base/base64.hpp"
+#include "base/text_encoding.hpp"
 #include "net/http/origin_policy.hpp"
 #include "net/http/proxy_fields.hpp"
 #include "net/tls/tls.hpp"
-#include "base/base64.hpp"
-#include "base/text_encoding.hpp"
 
 namespace hanse::auth {
 namespace {

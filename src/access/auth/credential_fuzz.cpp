@@ -1,8 +1,8 @@
 // SPDX-License-Identifier: Apache-2.0
 // Copyright the Hanse authors
 #include "access/auth/credential.hpp"
-#include "net/http/http_parse.hpp"
 #include "base/fuzz_target.hpp"
+#include "net/http/http_parse.hpp"
 
 namespace hanse::auth {
 

@@ -8,9 +8,9 @@
 #include "access/auth/directory.hpp"
 #include "access/auth/policy/policy_file.hpp"
 #include "access/auth/tokens/issuers.hpp"
-#include "net/io.hpp"
 #include "base/hex.hpp"
 #include "base/utc_time.hpp"
+#include "net/io.hpp"
 
 namespace hanse::auth {
 namespace {

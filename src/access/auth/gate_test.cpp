@@ -8,9 +8,9 @@
 
 #include "access/auth/audit/audit_search.hpp"
 #include "access/auth/policy/api_key.hpp"
-#include "net/tls/tls.hpp"
 #include "base/base64.hpp"
 #include "base/temporary_folder.hpp"
+#include "net/tls/tls.hpp"
 
 namespace hanse::auth {
 namespace {

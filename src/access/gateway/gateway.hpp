@@ -14,11 +14,11 @@
 
 #include "access/gateway/gateway_config.hpp"
 #include "access/gateway/hello.hpp"
-#include "net/io.hpp"
 #include "base/bytes.hpp"
 #include "base/log.hpp"
 #include "base/metrics.hpp"
 #include "base/result.hpp"
+#include "net/io.hpp"
 #include "protocol/types.hpp"
 
 namespace hanse::gateway {

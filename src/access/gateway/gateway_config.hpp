@@ -17,10 +17,10 @@ struct GatewayConfig {
   std::vector<std::string> protocols;        // as in net::TlsFiles
   std::string client_ca_file;                // of the port for clients, whose revocation lists may stand among ours
   std::string chain_id;
-  std::vector<std::string> allow, deny;      // node ids (hex); an empty allow list admits every id that the CA admits
+  std::vector<std::string> allow, deny;  // node ids (hex); an empty allow list admits every id that the CA admits
   std::size_t frame_bytes_max = 32u << 20;
-  std::size_t queue_bytes_max = 64u << 20;   // per session, outgoing; a message beyond it is dropped and counted
-  std::uint64_t peer_bytes_per_second_max = 0;   // incoming, per session; 0: unlimited
+  std::size_t queue_bytes_max = 64u << 20;      // per session, outgoing; a message beyond it is dropped and counted
+  std::uint64_t peer_bytes_per_second_max = 0;  // incoming, per session; 0: unlimited
 };
 
 }  // namespace hanse::gateway

@@ -11,8 +11,8 @@
 #include <string>
 #include <vector>
 
-#include "net/tls/tls.hpp"
 #include "access/port/reply.hpp"
+#include "net/tls/tls.hpp"
 #include "protocol/types.hpp"
 
 namespace hanse::gateway {

@@ -4,8 +4,8 @@
 
 #include <random>
 
-#include "net/address.hpp"
 #include "base/cores.hpp"
+#include "net/address.hpp"
 #include "protocol/ports/released_messages.hpp"
 
 namespace hanse::gateway {

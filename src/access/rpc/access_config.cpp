@@ -3,8 +3,8 @@
 #include "access/rpc/access_config.hpp"
 
 #include "access/auth/policy/policy_file.hpp"
-#include "net/client/server_url.hpp"
 #include "access/rpc/facades.hpp"
+#include "net/client/server_url.hpp"
 
 namespace hanse::rpc {
 

@@ -14,9 +14,9 @@
 #include <memory>
 #include <vector>
 
-#include "net/http/http_server.hpp"
 #include "access/rpc/server.hpp"
 #include "base/metrics.hpp"
+#include "net/http/http_server.hpp"
 
 namespace hanse::rpc {
 

@@ -9,10 +9,10 @@
 #include <string>
 #include <vector>
 
+#include "access/rpc/version.hpp"
 #include "net/http/origin_policy.hpp"
 #include "net/http/plain.hpp"
 #include "net/tls/tls.hpp"
-#include "access/rpc/version.hpp"
 
 namespace hanse::rpc {
 
@@ -28,13 +28,13 @@ struct RpcConfig {
   net::Plain plain = net::Plain::loopback;  // who may come to the native port without TLS
   std::string client_version = std::string("hanse/") + kVersion;
   std::size_t body_bytes_max = 10'240'000;
-  std::size_t batch_count_max = 1'000;           // web3: requests in one batch
+  std::size_t batch_count_max = 1'000;  // web3: requests in one batch
   std::size_t batch_reply_bytes_max = 25'000'000;
-  bool javascript_tracers = false;               // web3: whether debug_trace… runs programs of its clients
-  std::uint32_t receipt_timeout_ms = 60'000;     // native sendTransaction: how long it waits for the decided receipt
-  net::OriginPolicy allowed = {};                // web3 and native: browser origins and host names
-  std::optional<std::uint16_t> wasm_port = {};   // shares all other settings with the native port
-  std::string access_policy_file = {};           // Empty: every client may call every method.
+  bool javascript_tracers = false;              // web3: whether debug_trace… runs programs of its clients
+  std::uint32_t receipt_timeout_ms = 60'000;    // native sendTransaction: how long it waits for the decided receipt
+  net::OriginPolicy allowed = {};               // web3 and native: browser origins and host names
+  std::optional<std::uint16_t> wasm_port = {};  // shares all other settings with the native port
+  std::string access_policy_file = {};          // Empty: every client may call every method.
   // PEM files of the Web3 port. Without a certificate it has no TLS. With a CA it requires client certificates.
   std::string web3_ca_file = {}, web3_cert_file = {}, web3_key_file = {};
   std::optional<net::Plain> web3_plain = {};        // Unset: `loopback` if the port has a certificate, otherwise `all`.

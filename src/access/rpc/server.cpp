@@ -5,7 +5,6 @@
 #include <algorithm>
 #include <future>
 
-#include "net/rate_limit.hpp"
 #include "access/port/call_id.hpp"
 #include "access/rpc/facades.hpp"
 #include "access/rpc/fisco/long_request.hpp"
@@ -13,6 +12,7 @@
 #include "access/rpc/port_guard.hpp"
 #include "access/rpc/web3/wallet_routes.hpp"
 #include "base/cores.hpp"
+#include "net/rate_limit.hpp"
 
 namespace hanse::rpc {
 namespace {

@@ -4,10 +4,10 @@
 
 #include <gtest/gtest.h>
 
-#include "net/http/http_client.hpp"
-#include "net/raw_client.hpp"
 #include "access/rpc/ask_test_node.hpp"
 #include "access/rpc/fisco/wire_message.hpp"
+#include "net/http/http_client.hpp"
+#include "net/raw_client.hpp"
 
 namespace hanse::rpc {
 namespace {

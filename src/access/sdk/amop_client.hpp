@@ -11,8 +11,8 @@
 
 #include "access/amop/access_list.hpp"
 #include "access/amop/message.hpp"
-#include "net/websocket/web_socket_client.hpp"
 #include "access/rpc/fisco/wire_message.hpp"
+#include "net/websocket/web_socket_client.hpp"
 
 namespace hanse::sdk {
 

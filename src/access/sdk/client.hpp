@@ -10,8 +10,8 @@
 #include <string>
 #include <string_view>
 
-#include "net/client/server_url.hpp"
 #include "base/result.hpp"
+#include "net/client/server_url.hpp"
 #include "protocol/block.hpp"
 
 namespace hanse::sdk {

@@ -4,9 +4,9 @@
 
 #include <gtest/gtest.h>
 
-#include "net/http/http_server.hpp"
 #include "access/sdk/jsonrpc_text.hpp"
 #include "base/check.hpp"
+#include "net/http/http_server.hpp"
 
 namespace hanse::sdk {
 namespace {

@@ -4,10 +4,10 @@
 
 #include <algorithm>
 
-#include "net/client/credential_settings.hpp"
 #include "access/sdk/jsonrpc_text.hpp"
 #include "base/parse_int.hpp"
 #include "base/text_encoding.hpp"
+#include "net/client/credential_settings.hpp"
 
 namespace hanse::sdk {
 namespace {

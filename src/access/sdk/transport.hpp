@@ -4,9 +4,9 @@
 // status 429 and its Retry-After, and after status 401 if the token file has changed. Not thread-safe.
 #pragma once
 
+#include "access/sdk/rejection.hpp"
 #include "net/http/http_client.hpp"
 #include "net/websocket/web_socket_client.hpp"
-#include "access/sdk/rejection.hpp"
 
 namespace hanse::sdk {
 

@@ -6,9 +6,9 @@
 
 #include <fstream>
 
-#include "net/http/http_server.hpp"
 #include "access/sdk/client.hpp"
 #include "base/temporary_folder.hpp"
+#include "net/http/http_server.hpp"
 
 namespace hanse::sdk {
 namespace {

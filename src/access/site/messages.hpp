@@ -7,8 +7,8 @@
 #include "access/amop/broker.hpp"
 #include "access/auth/policy/policy_files.hpp"
 #include "access/gateway/gateway.hpp"
-#include "net/http/http_server.hpp"
 #include "access/port/balancer.hpp"
+#include "net/http/http_server.hpp"
 
 namespace hanse::site {
 

@@ -6,8 +6,8 @@
 
 #include <condition_variable>
 
-#include "net/address.hpp"
 #include "access/site/site_link.hpp"
+#include "net/address.hpp"
 
 namespace hanse::site {
 

@@ -4,10 +4,10 @@
 // then a channel. It lives on the loop of its net::Link, which owns it until it closes.
 #pragma once
 
-#include "net/link/link.hpp"
 #include "access/site/config.hpp"
 #include "access/site/endpoint.hpp"
 #include "access/site/messages.hpp"
+#include "net/link/link.hpp"
 
 namespace hanse::site {
 

@@ -6,10 +6,10 @@
 
 #include <future>
 
-#include "net/tls/test_certificates.hpp"
 #include "access/site/node_dialer.hpp"
 #include "access/site/rpc_hub.hpp"
 #include "access/site/service_listener.hpp"
+#include "net/tls/test_certificates.hpp"
 
 namespace hanse::site {
 namespace {

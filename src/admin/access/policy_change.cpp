@@ -10,18 +10,18 @@
 #include <filesystem>
 #include <set>
 
-#include "admin/pki/command_audit.hpp"
 #include "admin/layout/chain_files.hpp"
-#include "admin/process/node_problems.hpp"
 #include "admin/layout/deployment_directory.hpp"
-#include "node/journal/change_journal.hpp"
+#include "admin/layout/site_addresses.hpp"
+#include "admin/pki/command_audit.hpp"
 #include "admin/pki/pki_change.hpp"
 #include "admin/pki/reload.hpp"
-#include "admin/process/process_control.hpp"
 #include "admin/process/node_pair.hpp"
-#include "admin/layout/site_addresses.hpp"
+#include "admin/process/node_problems.hpp"
+#include "admin/process/process_control.hpp"
 #include "admin/site/site_change.hpp"
 #include "node/folder/config_edit.hpp"
+#include "node/journal/change_journal.hpp"
 #include "os/files.hpp"
 
 namespace hanse::admin {

@@ -7,14 +7,14 @@
 
 #include "access/auth/policy/api_key.hpp"
 #include "access/auth/policy/section_reader.hpp"
+#include "admin/access/policy_queries.hpp"
 #include "base/config_file.hpp"
 #include "base/hex.hpp"
 #include "base/lower_case.hpp"
+#include "base/name_list.hpp"
 #include "base/text_encoding.hpp"
 #include "base/utc_time.hpp"
 #include "keys/certificate_files.hpp"
-#include "admin/access/policy_queries.hpp"
-#include "base/name_list.hpp"
 #include "node/folder/config_edit.hpp"
 #include "node/folder/paths.hpp"
 #include "os/files.hpp"
@@ -27,7 +27,8 @@ namespace fs = std::filesystem;
 constexpr TimeMs kSecondMs = 1'000, kKeyDayMs = 86'400'000;
 
 // Returns a sentence for the operator and the audit log, or an empty string if the command does not apply to a holder.
-using HolderEditor = std::function<Result<std::string>(const auth::Policy& policy, std::vector<node::ConfigEdit>& edits)>;
+using HolderEditor =
+    std::function<Result<std::string>(const auth::Policy& policy, std::vector<node::ConfigEdit>& edits)>;
 
 // Plans `editor`'s edits for each holder that has a policy. Returns the number of holders to which it applied.
 Result<std::size_t> edit_policies(const std::string& folder, const PolicyHolders& holders, const HolderEditor& editor,
@@ -273,7 +274,8 @@ Result<ClientReport> rotate_client_key(const ClientRequest& request, TimeMs now_
   // The file stores whole seconds.
   const TimeMs end_ms = overlap_ms == 0 ? now_ms : (now_ms + overlap_ms + kSecondMs - 1) / kSecondMs * kSecondMs;
   const auto planner = [&](const auth::KeyEntry& key, const PolicyHolders& holders, PolicyPlan& plan) {
-    const auto edit = [&](const auth::ClientEntry& client, std::vector<node::ConfigEdit>& edits) -> Result<std::string> {
+    const auto edit = [&](const auth::ClientEntry& client,
+                          std::vector<node::ConfigEdit>& edits) -> Result<std::string> {
       if (client.is_revoked)
         return fail(Code::refused, "the client {} is revoked; add a client with another name", request.name);
       std::string summary = fmt::format("gave {} {}", request.name, describe_key(key));

@@ -8,11 +8,11 @@
 #include <ranges>
 
 #include "access/auth/policy/api_key.hpp"
+#include "admin/access/policy_queries.hpp"
+#include "admin/access/test_access_chain.hpp"
+#include "admin/layout/starter_policy.hpp"
 #include "base/test_savings.hpp"
 #include "base/text_encoding.hpp"
-#include "admin/access/policy_queries.hpp"
-#include "admin/layout/starter_policy.hpp"
-#include "admin/access/test_access_chain.hpp"
 #include "node/journal/change_journal.hpp"
 
 namespace hanse::admin {

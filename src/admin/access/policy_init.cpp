@@ -4,10 +4,10 @@
 #include <filesystem>
 
 #include "admin/access/policy_commands.hpp"
-#include "admin/layout/starter_policy.hpp"
 #include "admin/layout/deployment_directory.hpp"
-#include "base/name_list.hpp"
+#include "admin/layout/starter_policy.hpp"
 #include "admin/site/site_change.hpp"
+#include "base/name_list.hpp"
 #include "node/folder/paths.hpp"
 #include "os/files.hpp"
 

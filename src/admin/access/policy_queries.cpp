@@ -7,13 +7,13 @@
 #include "access/auth/policy/api_key.hpp"
 #include "access/auth/policy/decision.hpp"
 #include "access/rpc/facades.hpp"
+#include "admin/process/node_pair.hpp"
+#include "admin/process/node_problems.hpp"
 #include "base/hex.hpp"
 #include "base/lower_case.hpp"
+#include "base/name_list.hpp"
 #include "base/nearest_word.hpp"
 #include "base/text_encoding.hpp"
-#include "admin/process/node_problems.hpp"
-#include "base/name_list.hpp"
-#include "admin/process/node_pair.hpp"
 
 namespace hanse::admin {
 namespace {

@@ -7,11 +7,11 @@
 
 #include <filesystem>
 
-#include "base/temporary_folder.hpp"
 #include "admin/access/policy_commands.hpp"
-#include "admin/layout/chain_files.hpp"
 #include "admin/chain/new_chain.hpp"
+#include "admin/layout/chain_files.hpp"
 #include "admin/pki/web3_certificates.hpp"
+#include "base/temporary_folder.hpp"
 #include "node/folder/config_edit.hpp"
 #include "os/files.hpp"
 

@@ -4,9 +4,9 @@
 // the same requests give the same genesis in any order and on any machine.
 #pragma once
 
-#include "admin/layout/chain_config.hpp"
 #include "admin/chain/invitation.hpp"
 #include "admin/chain/node_request.hpp"
+#include "admin/layout/chain_config.hpp"
 
 namespace hanse::admin {
 

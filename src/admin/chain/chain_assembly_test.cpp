@@ -7,9 +7,9 @@
 #include <algorithm>
 #include <filesystem>
 
-#include "keys/key_file.hpp"
 #include "admin/chain/test_organisations.hpp"
 #include "admin/layout/trust_bundle.hpp"
+#include "keys/key_file.hpp"
 
 namespace hanse::admin {
 namespace {

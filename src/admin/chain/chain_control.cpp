@@ -5,13 +5,13 @@
 #include <future>
 
 #include "admin/layout/chain_files.hpp"
+#include "admin/process/node_pair.hpp"
 #include "admin/process/node_problems.hpp"
+#include "admin/process/site_journal.hpp"
+#include "admin/site/site_change.hpp"
+#include "node/folder/group_status.hpp"
 #include "node/journal/change_journal.hpp"
 #include "server/lock/node_lock.hpp"
-#include "admin/process/node_pair.hpp"
-#include "admin/site/site_change.hpp"
-#include "admin/process/site_journal.hpp"
-#include "node/folder/group_status.hpp"
 
 namespace hanse::admin {
 namespace {
@@ -19,7 +19,8 @@ namespace {
 // A site must not start from half of a change. A failure here holds up no other site.
 void resume_site_commands(const std::string& folder, const Notify& notify) {
   for (const std::string& node : node_folders(folder).value_or(std::vector<std::string>())) {
-    if (const auto recovered = node::recover_journaled_files(node); !recovered) notify("warning: " + recovered.error().text);
+    if (const auto recovered = node::recover_journaled_files(node); !recovered)
+      notify("warning: " + recovered.error().text);
     const std::string site = site_of(node);
     if (!find_unfinished_command(site)) continue;
     const auto resumed = lock_sites({site}, "chain start DIR", notify);

@@ -4,9 +4,9 @@
 #pragma once
 
 #include "admin/process/node_client.hpp"
-#include "base/notify.hpp"
 #include "admin/process/process_control.hpp"
 #include "admin/process/site_health.hpp"
+#include "base/notify.hpp"
 
 namespace hanse::admin {
 

@@ -7,16 +7,16 @@
 #include <limits>
 #include <map>
 
-#include "net/address.hpp"
+#include "admin/layout/site_addresses.hpp"
+#include "admin/layout/trust_bundle.hpp"
+#include "admin/pki/certificate_trust.hpp"
+#include "admin/pki/pki_change.hpp"
 #include "base/hex.hpp"
 #include "crypto/x509/x509.hpp"
 #include "keys/certificate_files.hpp"
 #include "keys/key_file.hpp"
 #include "keys/pem_file.hpp"
-#include "admin/pki/certificate_trust.hpp"
-#include "admin/pki/pki_change.hpp"
-#include "admin/layout/trust_bundle.hpp"
-#include "admin/layout/site_addresses.hpp"
+#include "net/address.hpp"
 #include "node/folder/config_edit.hpp"
 #include "node/folder/group_status.hpp"
 #include "node/folder/paths.hpp"

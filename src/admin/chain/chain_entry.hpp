@@ -5,8 +5,8 @@
 #pragma once
 
 #include "admin/chain/invitation.hpp"
-#include "admin/layout/local_node.hpp"
 #include "admin/chain/node_request.hpp"
+#include "admin/layout/local_node.hpp"
 #include "admin/pki/certificate_files.hpp"
 
 namespace hanse::admin {

@@ -7,15 +7,15 @@
 
 #include <fstream>
 
-#include "net/tls/tls.hpp"
-#include "crypto/x509/x509.hpp"
-#include "crypto/x509/x509_revocation.hpp"
-#include "keys/certificate_files.hpp"
-#include "keys/key_file.hpp"
 #include "admin/chain/new_chain.hpp"
 #include "admin/chain/new_node.hpp"
 #include "admin/chain/test_organisations.hpp"
 #include "admin/layout/trust_bundle.hpp"
+#include "crypto/x509/x509.hpp"
+#include "crypto/x509/x509_revocation.hpp"
+#include "keys/certificate_files.hpp"
+#include "keys/key_file.hpp"
+#include "net/tls/tls.hpp"
 #include "node/folder/config_edit.hpp"
 #include "os/files.hpp"
 
@@ -174,7 +174,8 @@ TEST(ChainEntry, ChangesOneValueOfAConfiguration) {
       "# ours\n[node]\npeers = not these\n[ p2p ]\n# peers = old\npeers=a:1\n\n[log]\nlevel = info\n";
   EXPECT_EQ(node::set_value(text, "p2p", "peers", "b:2"),
             "# ours\n[node]\npeers = not these\n[ p2p ]\n# peers = old\npeers = b:2\n\n[log]\nlevel = info\n");
-  EXPECT_EQ(node::set_value("[p2p]\nport = 1\n[log]\n", "p2p", "peers", "b:2"), "[p2p]\npeers = b:2\nport = 1\n[log]\n");
+  EXPECT_EQ(node::set_value("[p2p]\nport = 1\n[log]\n", "p2p", "peers", "b:2"),
+            "[p2p]\npeers = b:2\nport = 1\n[log]\n");
   EXPECT_EQ(node::set_value("[p2p]", "p2p", "peers", "b:2"), "[p2p]\npeers = b:2\n");
   EXPECT_EQ(node::set_value("[log]\n", "p2p", "peers", "b:2"), "[log]\n\n[p2p]\npeers = b:2\n");
 }

@@ -2,9 +2,9 @@
 // Copyright the Hanse authors
 #include "admin/chain/encryption.hpp"
 
-#include "keys/encryption/encrypted_pem.hpp"
 #include "admin/layout/chain_config.hpp"
 #include "admin/layout/chain_files.hpp"
+#include "keys/encryption/encrypted_pem.hpp"
 #include "node/folder/encrypted_node.hpp"
 #include "os/files.hpp"
 
@@ -16,8 +16,8 @@ encryption::Cipher cipher_of_chain(const ChainPlan& plan) {
   return plan.encryption->cipher.value_or(has_sm ? encryption::Cipher::sm4 : encryption::Cipher::aes);
 }
 
-Result<void> write_new_keys_file(node::FolderWriter& writer, const std::string& folder, const encryption::KeyService& service,
-                                 encryption::Cipher cipher) {
+Result<void> write_new_keys_file(node::FolderWriter& writer, const std::string& folder,
+                                 const encryption::KeyService& service, encryption::Cipher cipher) {
   const auto keys = TRY(wrap_keys(service, {encryption::Key::generate(cipher)}));
   writer.file(node::keys_file_in(folder), to_text(keys), kSecretMode);
   return {};

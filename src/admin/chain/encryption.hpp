@@ -12,7 +12,8 @@ struct ChainPlan;
 
 // Call both functions before writing the first private key. They do nothing unless encryption is requested.
 Result<void> write_keys_files(node::FolderWriter& writer, const ChainPlan& plan);
-Result<void> write_keys_file_like(node::FolderWriter& writer, const std::string& node_folder);  // a new key, the same service
+Result<void> write_keys_file_like(node::FolderWriter& writer,
+                                  const std::string& node_folder);  // a new key, the same service
 
 std::string describe_encryption(const ChainPlan& plan);  // lines for `chain new`
 

@@ -9,26 +9,26 @@
 #include <ranges>
 
 #include "access/gateway/admission.hpp"
-#include "keys/key_file.hpp"
-#include "net/client/credential_settings.hpp"
-#include "base/config_file.hpp"
-#include "keys/device/device_key.hpp"
+#include "admin/chain/encryption.hpp"
 #include "admin/chain/organisation.hpp"
 #include "admin/layout/local_access.hpp"
-#include "admin/process/node_client.hpp"
-#include "admin/pki/certificate_files.hpp"
-#include "node/journal/folder_writer.hpp"
-#include "admin/pki/reload.hpp"
-#include "server/lock/node_lock.hpp"
-#include "admin/process/process_control.hpp"
-#include "admin/process/node_pair.hpp"
 #include "admin/layout/site_addresses.hpp"
+#include "admin/pki/certificate_files.hpp"
+#include "admin/pki/reload.hpp"
+#include "admin/process/node_client.hpp"
+#include "admin/process/node_pair.hpp"
+#include "admin/process/process_control.hpp"
 #include "admin/process/site_journal.hpp"
-#include "admin/chain/encryption.hpp"
+#include "base/config_file.hpp"
+#include "keys/device/device_key.hpp"
+#include "keys/key_file.hpp"
+#include "net/client/credential_settings.hpp"
 #include "node/folder/config_edit.hpp"
 #include "node/folder/memory_budget.hpp"
 #include "node/folder/paths.hpp"
+#include "node/journal/folder_writer.hpp"
 #include "os/files.hpp"
+#include "server/lock/node_lock.hpp"
 
 namespace hanse::admin {
 namespace {
@@ -58,7 +58,8 @@ Result<node::FileWrites> edited_config(const std::string& folder, const ConfigEd
   const std::string file = fs::weakly_canonical(folder + "/config.ini", ignored);
   const auto saved = TRY(read_small_file(file));
   const auto text = TRY(node::edit_config(saved, file, edits));
-  return node::FileWrites{{file, text, static_cast<unsigned>(fs::status(file, ignored).permissions() & fs::perms::all)}};
+  return node::FileWrites{
+      {file, text, static_cast<unsigned>(fs::status(file, ignored).permissions() & fs::perms::all)}};
 }
 
 Result<void> edit_config_of(const std::string& folder, const ConfigEdits& edits) {
@@ -266,7 +267,8 @@ Result<void> check_follows_folder(const LocalNode& node) {
         "{} belongs to another user, who would be unable to read the new files; run the command with sudo -u '#{}'",
         node.folder, folder.st_uid);
   if (node.config.failover.port) return {};  // check_pairs_stopped() covers it
-  poll_until(kServiceFollowsWithin, [&] { return !node::running_process(node.folder) || node::is_serving(node.folder); });
+  poll_until(kServiceFollowsWithin,
+             [&] { return !node::running_process(node.folder) || node::is_serving(node.folder); });
   if (!node::running_process(node.folder) || node::read_groups_report(node.folder)) return {};
   return fail(
       Code::not_supported,

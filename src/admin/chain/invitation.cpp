@@ -5,12 +5,12 @@
 #include <map>
 #include <ranges>
 
+#include "admin/chain/node_request.hpp"
+#include "admin/layout/trust_bundle.hpp"
 #include "base/config_file.hpp"
 #include "base/hex.hpp"
 #include "base/text_encoding.hpp"
 #include "crypto/x509/x509_revocation.hpp"
-#include "admin/chain/node_request.hpp"
-#include "admin/layout/trust_bundle.hpp"
 
 namespace hanse::admin {
 namespace {

@@ -6,11 +6,11 @@
 
 #include <chrono>
 
-#include "keys/key_file.hpp"
+#include "admin/chain/encryption.hpp"
 #include "admin/layout/chain_config.hpp"
 #include "admin/pki/identity_files.hpp"
 #include "admin/site/site_standby.hpp"
-#include "admin/chain/encryption.hpp"
+#include "keys/key_file.hpp"
 #include "os/files.hpp"
 
 namespace hanse::admin {
@@ -97,7 +97,7 @@ Result<void> write_chain_files(node::FolderWriter& writer, const ChainPlan& plan
 Result<void> write_chain(const ChainPlan& plan, const std::string& folder) {
   TRY(check_plan(plan));
   return node::write_folder(folder, plan.storage != node::StorageEngine::memory,
-                      [&](node::FolderWriter& writer) { return write_chain_files(writer, plan); });
+                            [&](node::FolderWriter& writer) { return write_chain_files(writer, plan); });
 }
 
 }  // namespace hanse::admin

@@ -1,6 +1,6 @@
 // SPDX-License-Identifier: Apache-2.0
 // Copyright the Hanse authors
-#include "admin/layout/chain_files.hpp"
+#include "admin/chain/new_chain.hpp"
 
 #include <gtest/gtest.h>
 #include <sys/stat.h>
@@ -8,13 +8,13 @@
 #include <filesystem>
 #include <fstream>
 
+#include "admin/chain/new_node.hpp"
+#include "admin/layout/chain_files.hpp"
 #include "base/hex.hpp"
 #include "base/temporary_folder.hpp"
 #include "crypto/x509/x509.hpp"
 #include "keys/certificate_files.hpp"
 #include "keys/key_file.hpp"
-#include "admin/chain/new_chain.hpp"
-#include "admin/chain/new_node.hpp"
 #include "os/files.hpp"
 #include "protocol/genesis.hpp"
 

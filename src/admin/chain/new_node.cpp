@@ -6,16 +6,16 @@
 #include <filesystem>
 #include <set>
 
-#include "net/address.hpp"
-#include "net/tls/tls.hpp"
-#include "keys/key_file.hpp"
-#include "keys/pem_file.hpp"
-#include "admin/site/inherited_access.hpp"
+#include "admin/chain/encryption.hpp"
 #include "admin/layout/chain_config.hpp"
 #include "admin/pki/certificate_trust.hpp"
 #include "admin/pki/identity_files.hpp"
+#include "admin/site/inherited_access.hpp"
 #include "admin/site/site_plans.hpp"
-#include "admin/chain/encryption.hpp"
+#include "keys/key_file.hpp"
+#include "keys/pem_file.hpp"
+#include "net/address.hpp"
+#include "net/tls/tls.hpp"
 #include "os/files.hpp"
 
 namespace hanse::admin {

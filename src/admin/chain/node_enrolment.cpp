@@ -4,12 +4,12 @@
 
 #include <algorithm>
 
+#include "admin/chain/organisation.hpp"
+#include "admin/layout/trust_bundle.hpp"
+#include "admin/pki/certificate_files.hpp"
 #include "crypto/x509/x509.hpp"
 #include "keys/key_file.hpp"
 #include "keys/pem_file.hpp"
-#include "admin/chain/organisation.hpp"
-#include "admin/pki/certificate_files.hpp"
-#include "admin/layout/trust_bundle.hpp"
 #include "node/folder/paths.hpp"
 #include "os/files.hpp"
 

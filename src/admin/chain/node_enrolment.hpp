@@ -13,8 +13,8 @@
 #include <string>
 #include <string_view>
 
-#include "admin/layout/chain_files.hpp"
 #include "admin/chain/node_request.hpp"
+#include "admin/layout/chain_files.hpp"
 
 namespace hanse::admin {
 

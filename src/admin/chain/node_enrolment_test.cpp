@@ -6,9 +6,9 @@
 
 #include <filesystem>
 
+#include "admin/chain/organisation.hpp"
 #include "base/temporary_folder.hpp"
 #include "crypto/x509/x509_keys.hpp"
-#include "admin/chain/organisation.hpp"
 #include "os/files.hpp"
 
 namespace hanse::admin {

@@ -5,14 +5,14 @@
 #include <algorithm>
 #include <limits>
 
-#include "net/address.hpp"
+#include "admin/layout/trust_bundle.hpp"
 #include "base/check.hpp"
 #include "base/config_file.hpp"
 #include "base/hex.hpp"
 #include "base/text_encoding.hpp"
 #include "crypto/x509/x509.hpp"
 #include "keys/device/device_key.hpp"
-#include "admin/layout/trust_bundle.hpp"
+#include "net/address.hpp"
 #include "protocol/bound_hash.hpp"
 
 namespace hanse::admin {
@@ -37,7 +37,8 @@ std::string signed_text(const NodeRequest& request, const Hash& authority) {
   std::string text = fmt::format(
       "[request]\nchain = {}\norganisation = {}\nnode = {}\naddress = {}\ntime_ms = {}\nauthority = {}\n\n[groups]\n",
       request.chain_id, request.organisation, request.node, request.address, request.time_ms, to_hex(authority));
-  for (const RequestedGroup& group : request.groups) text += fmt::format("{} = {}\n", group.id, suite_text(group.suite));
+  for (const RequestedGroup& group : request.groups)
+    text += fmt::format("{} = {}\n", group.id, suite_text(group.suite));
   text += "\n[nodes]\n";
   for (const RequestedGroup& group : request.groups) text += fmt::format("{} = {}\n", group.id, to_hex(group.node));
   text += "\n[governors]\n";

@@ -1,8 +1,8 @@
 // SPDX-License-Identifier: Apache-2.0
 // Copyright the Hanse authors
-#include "base/fuzz_target.hpp"
 #include "admin/chain/invitation.hpp"
 #include "admin/chain/node_request.hpp"
+#include "base/fuzz_target.hpp"
 
 namespace hanse::admin {
 namespace {

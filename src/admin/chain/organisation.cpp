@@ -5,15 +5,15 @@
 #include <algorithm>
 #include <filesystem>
 
-#include "net/address.hpp"
-#include "keys/key_file.hpp"
-#include "admin/layout/chain_config.hpp"
 #include "admin/chain/node_request.hpp"
-#include "admin/pki/certificate_files.hpp"
-#include "node/journal/change_journal.hpp"
-#include "admin/pki/identity_files.hpp"
+#include "admin/layout/chain_config.hpp"
 #include "admin/layout/trust_bundle.hpp"
+#include "admin/pki/certificate_files.hpp"
+#include "admin/pki/identity_files.hpp"
+#include "keys/key_file.hpp"
+#include "net/address.hpp"
 #include "node/folder/paths.hpp"
+#include "node/journal/change_journal.hpp"
 #include "os/files.hpp"
 
 namespace hanse::admin {
@@ -79,7 +79,8 @@ RequestedNode paths_of_node(const Organisation& organisation, const std::string&
 
 // The journal's state is the node's name and its signed request. The request file is written last, so that it never
 // names keys that do not exist. Returns nothing if the node's directory was not created.
-Result<std::optional<RequestedNode>> finish_node_request(const Organisation& organisation, node::ChangeJournal& journal) {
+Result<std::optional<RequestedNode>> finish_node_request(const Organisation& organisation,
+                                                         node::ChangeJournal& journal) {
   const std::vector<std::string> state = journal.pending().value_or(node::JournalRecord()).state;
   if (state.size() != 2) return std::nullopt;
   RequestedNode paths = paths_of_node(organisation, state[0]);
@@ -171,8 +172,9 @@ Result<RequestedNode> request_node(const Organisation& organisation, ChainPlan p
   RequestedNode paths = paths_of_node(organisation, request.node);
   const std::string& folder = paths.folder;
   const node::NodeConfig config = config_of(organisation, plan, folder, index, host);
-  TRY(node::write_folder(folder, true,
-                   [&](node::FolderWriter& writer) { return write_node(writer, organisation, config, request, keys); }));
+  TRY(node::write_folder(folder, true, [&](node::FolderWriter& writer) {
+    return write_node(writer, organisation, config, request, keys);
+  }));
   TRY(finish_node_request(organisation, journal));
   return paths;
 }

@@ -11,8 +11,8 @@
 //                                   above, so that a node that is moved to its machine does not take it along
 #pragma once
 
-#include "crypto/x509/x509.hpp"
 #include "admin/layout/chain_files.hpp"
+#include "crypto/x509/x509.hpp"
 
 namespace hanse::admin {
 

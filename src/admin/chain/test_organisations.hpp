@@ -5,9 +5,9 @@
 
 #include <gtest/gtest.h>
 
-#include "base/temporary_folder.hpp"
 #include "admin/chain/chain_assembly.hpp"
 #include "admin/chain/organisation.hpp"
+#include "base/temporary_folder.hpp"
 
 namespace hanse::admin {
 

@@ -15,9 +15,9 @@
 #include "fabric/service/credentials.hpp"
 #include "fabric/service/settings.hpp"
 #include "fabric/wire/envelopes.hpp"
+#include "os/files.hpp"
 #include "server/lock/new_files_owner.hpp"
 #include "server/lock/node_lock.hpp"
-#include "os/files.hpp"
 
 namespace hanse::fabric {
 namespace {

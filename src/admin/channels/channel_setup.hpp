@@ -2,8 +2,8 @@
 // Copyright the Hanse authors
 // The steps that create a channel from the nodes in a directory and define a chaincode on it.
 #pragma once
-#include "fabric/config/genesis.hpp"
 #include "admin/channels/local_network.hpp"
+#include "fabric/config/genesis.hpp"
 
 namespace hanse::fabric {
 

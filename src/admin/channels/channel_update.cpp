@@ -7,16 +7,16 @@
 #include <set>
 #include <thread>
 
+#include "admin/channels/channel_setup.hpp"
+#include "admin/channels/local_network.hpp"
 #include "crypto/x509/x509_text.hpp"
 #include "fabric/config/config_update.hpp"
 #include "fabric/config/update_admission.hpp"
 #include "fabric/msp/msp_folder.hpp"
 #include "fabric/wire/envelopes.hpp"
 #include "keys/pem_file.hpp"
-#include "server/lock/node_lock.hpp"
-#include "admin/channels/channel_setup.hpp"
-#include "admin/channels/local_network.hpp"
 #include "os/files.hpp"
+#include "server/lock/node_lock.hpp"
 
 namespace hanse::fabric {
 namespace {

@@ -2,9 +2,9 @@
 // Copyright the Hanse authors
 // Updates the configuration of a channel: fetches it, edits it, computes the update, signs it and sends it.
 #pragma once
-#include "fabric/config/channel_config.hpp"
-#include "base/notify.hpp"
 #include "admin/channels/local_network.hpp"
+#include "base/notify.hpp"
+#include "fabric/config/channel_config.hpp"
 
 namespace hanse::fabric {
 

@@ -4,16 +4,16 @@
 
 #include <filesystem>
 
+#include "admin/chain/new_chain.hpp"
+#include "admin/channels/remote_network.hpp"
 #include "base/lower_case.hpp"
 #include "fabric/endorser/statement.hpp"
 #include "fabric/lifecycle/definitions.hpp"
 #include "fabric/msp/msp_folder.hpp"
 #include "fabric/transport/stores.hpp"
 #include "fabric/wire/envelopes.hpp"
-#include "admin/chain/new_chain.hpp"
-#include "server/lock/node_lock.hpp"
-#include "admin/channels/remote_network.hpp"
 #include "os/files.hpp"
+#include "server/lock/node_lock.hpp"
 
 namespace hanse::fabric {
 namespace {

@@ -3,10 +3,10 @@
 // Creates, joins and lists the channels of the nodes in a chain's or a node's directory.
 #pragma once
 
-#include "admin/layout/chain_files.hpp"
 #include "admin/channels/channel_setup.hpp"
 #include "admin/channels/local_network.hpp"
 #include "admin/channels/organisations.hpp"
+#include "admin/layout/chain_files.hpp"
 
 namespace hanse::fabric {
 

@@ -4,11 +4,11 @@
 
 #include <filesystem>
 
+#include "admin/layout/chain_files.hpp"
 #include "base/temporary_folder.hpp"
 #include "fabric/chaincode/program.hpp"
 #include "fabric/chaincode/sample.hpp"
 #include "fabric/lifecycle/package.hpp"
-#include "admin/layout/chain_files.hpp"
 #include "server/lock/node_lock.hpp"
 
 namespace hanse::fabric {

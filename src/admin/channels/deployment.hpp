@@ -2,9 +2,9 @@
 // Copyright the Hanse authors
 // Deploys and runs chaincode on the peers in a directory, and sets up the channel of `hanse dev --fabric`.
 #pragma once
-#include "base/notify.hpp"
 #include "admin/channels/channel_setup.hpp"
 #include "admin/channels/organisations.hpp"
+#include "base/notify.hpp"
 
 namespace hanse::fabric {
 

@@ -5,13 +5,13 @@
 #include <algorithm>
 #include <filesystem>
 
+#include "admin/process/node_pair.hpp"
 #include "fabric/handover/orderer_export.hpp"
 #include "fabric/migration/block_files.hpp"
 #include "fabric/migration/store_lock.hpp"
 #include "fabric/service/credentials.hpp"
 #include "fabric/transport/stores.hpp"
 #include "fabric/wire/envelopes.hpp"
-#include "admin/process/node_pair.hpp"
 #include "os/files.hpp"
 
 namespace hanse::fabric {

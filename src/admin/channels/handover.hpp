@@ -3,8 +3,8 @@
 // Moves all channels of an orderer from Fabric to Hanse and back (docs/operate/hand-over-ordering.md). The Hanse node
 // must be stopped.
 #pragma once
-#include "fabric/handover/orderer_import.hpp"
 #include "admin/channels/snapshots.hpp"
+#include "fabric/handover/orderer_import.hpp"
 
 namespace hanse::fabric {
 

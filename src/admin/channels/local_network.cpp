@@ -9,6 +9,9 @@
 #include <future>
 #include <ranges>
 
+#include "admin/channels/remote_network.hpp"
+#include "admin/layout/chain_files.hpp"
+#include "admin/process/node_pair.hpp"
 #include "base/text_encoding.hpp"
 #include "crypto/x509/x509_text.hpp"
 #include "fabric/msp/msp_folder.hpp"
@@ -16,11 +19,8 @@
 #include "fabric/transport/stores.hpp"
 #include "fabric/wire/envelopes.hpp"
 #include "fabric/wire/snapshot.hpp"
-#include "admin/layout/chain_files.hpp"
-#include "server/lock/node_lock.hpp"
-#include "admin/process/node_pair.hpp"
-#include "admin/channels/remote_network.hpp"
 #include "os/files.hpp"
+#include "server/lock/node_lock.hpp"
 
 namespace hanse::fabric {
 namespace {

@@ -4,13 +4,13 @@
 
 #include <thread>
 
+#include "admin/channels/handover.hpp"
 #include "base/text_encoding.hpp"
 #include "fabric/config/config_update.hpp"
 #include "fabric/msp/msp_folder.hpp"
 #include "fabric/transport/deliver.hpp"
 #include "fabric/transport/stores.hpp"
 #include "fabric/wire/envelopes.hpp"
-#include "admin/channels/handover.hpp"
 
 namespace hanse::fabric {
 namespace {

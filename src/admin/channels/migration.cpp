@@ -4,14 +4,14 @@
 
 #include <filesystem>
 
+#include "admin/chain/new_chain.hpp"
+#include "admin/process/node_pair.hpp"
 #include "base/lower_case.hpp"
 #include "base/text_encoding.hpp"
 #include "fabric/migration/core_conversion.hpp"
 #include "fabric/msp/msp_folder.hpp"
 #include "fabric/service/credentials.hpp"
 #include "fabric/wire/envelopes.hpp"
-#include "admin/chain/new_chain.hpp"
-#include "admin/process/node_pair.hpp"
 #include "os/files.hpp"
 
 namespace hanse::fabric {

@@ -2,11 +2,11 @@
 // Copyright the Hanse authors
 // Moves a Fabric peer to Hanse (docs/operate/migrate-from-fabric.md). No function writes to the Fabric peer.
 #pragma once
+#include "admin/channels/snapshots.hpp"
+#include "admin/layout/chain_files.hpp"
 #include "fabric/migration/comparison.hpp"
 #include "fabric/migration/history_check.hpp"
 #include "fabric/migration/importer.hpp"
-#include "admin/layout/chain_files.hpp"
-#include "admin/channels/snapshots.hpp"
 
 namespace hanse::fabric {
 

@@ -5,14 +5,14 @@
 #include <openssl/pem.h>
 #include <openssl/x509v3.h>
 
+#include "admin/channels/provisioning.hpp"
+#include "admin/layout/local_node.hpp"
+#include "admin/site/site_standby.hpp"
 #include "base/check.hpp"
 #include "crypto/openssl_key.hpp"
 #include "crypto/x509/x509_text.hpp"
 #include "fabric/service/settings.hpp"
-#include "admin/layout/local_node.hpp"
 #include "node/journal/folder_writer.hpp"
-#include "admin/site/site_standby.hpp"
-#include "admin/channels/provisioning.hpp"
 #include "os/files.hpp"
 
 namespace hanse::fabric {

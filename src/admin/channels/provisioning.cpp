@@ -2,12 +2,12 @@
 // Copyright the Hanse authors
 #include "admin/channels/provisioning.hpp"
 
+#include "admin/channels/channel_setup.hpp"
 #include "base/hex.hpp"
 #include "fabric/config/update_admission.hpp"
 #include "fabric/msp/msp_folder.hpp"
 #include "fabric/service/marks.hpp"
 #include "fabric/wire/envelopes.hpp"
-#include "admin/channels/channel_setup.hpp"
 
 namespace hanse::fabric {
 

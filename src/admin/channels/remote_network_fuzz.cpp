@@ -1,8 +1,8 @@
 // SPDX-License-Identifier: Apache-2.0
 // Copyright the Hanse authors
 // Every node of an accepted file can be dialled.
-#include "base/fuzz_target.hpp"
 #include "admin/channels/remote_network.hpp"
+#include "base/fuzz_target.hpp"
 
 FUZZ_TARGET(remote_network, .per_byte = 512) {
   const auto network = hanse::fabric::parse_remote_network(hanse::as_text(input), "network.ini");

@@ -7,15 +7,15 @@
 #include <filesystem>
 #include <thread>
 
+#include "admin/layout/chain_files.hpp"
+#include "admin/process/node_pair.hpp"
 #include "base/hex.hpp"
 #include "fabric/snapshot/import.hpp"
 #include "fabric/snapshot/join_progress.hpp"
 #include "fabric/wire/snapshot.hpp"
-#include "admin/layout/chain_files.hpp"
-#include "server/lock/node_lock.hpp"
-#include "admin/process/node_pair.hpp"
 #include "os/disk_usage.hpp"
 #include "os/files.hpp"
+#include "server/lock/node_lock.hpp"
 
 namespace hanse::fabric {
 namespace {

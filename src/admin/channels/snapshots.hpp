@@ -3,8 +3,8 @@
 // Takes ledger snapshots at a peer, joins it to a channel with one, and makes it leave a channel. Each function acts on
 // one peer: that of the directory `folder`, or the one called `node_name` if the directory has several.
 #pragma once
-#include "fabric/snapshot/block_archive.hpp"
 #include "admin/channels/local_network.hpp"
+#include "fabric/snapshot/block_archive.hpp"
 
 namespace hanse::fabric {
 

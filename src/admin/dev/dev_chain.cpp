@@ -5,10 +5,10 @@
 #include <csignal>
 #include <future>
 
-#include "base/temporary_folder.hpp"
 #include "admin/chain/new_chain.hpp"
-#include "server/process/node_process.hpp"
+#include "base/temporary_folder.hpp"
 #include "protocol/genesis.hpp"
+#include "server/process/node_process.hpp"
 
 namespace hanse::admin {
 namespace {

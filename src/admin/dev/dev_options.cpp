@@ -9,9 +9,9 @@
 #include <numeric>
 #include <random>
 
-#include "net/io.hpp"
-#include "crypto/mnemonic.hpp"
 #include "client/requests/test_accounts.hpp"
+#include "crypto/mnemonic.hpp"
+#include "net/io.hpp"
 #include "os/files.hpp"
 #include "protocol/genesis.hpp"
 #include "storage/ledger/state_history.hpp"

@@ -5,19 +5,19 @@
 #include <future>
 
 #include "access/sdk/rejection.hpp"
-#include "base/utc_time.hpp"
-#include "admin/layout/chain_files.hpp"
-#include "admin/process/node_client.hpp"
-#include "admin/process/node_problems.hpp"
 #include "admin/governance/governance.hpp"
-#include "server/lock/node_lock.hpp"
-#include "admin/process/node_pair.hpp"
+#include "admin/layout/chain_files.hpp"
 #include "admin/layout/site_addresses.hpp"
-#include "server/console/alerts/alerts.hpp"
+#include "admin/process/node_client.hpp"
+#include "admin/process/node_pair.hpp"
+#include "admin/process/node_problems.hpp"
+#include "base/utc_time.hpp"
 #include "node/folder/folder_access.hpp"
 #include "node/folder/group_status.hpp"
-#include "server/process/channels.hpp"
 #include "protocol/genesis.hpp"
+#include "server/console/alerts/alerts.hpp"
+#include "server/lock/node_lock.hpp"
+#include "server/process/channels.hpp"
 
 namespace hanse::admin {
 namespace {
@@ -43,7 +43,8 @@ void compare_genesis(const std::vector<node::NodeConfig>& nodes, std::vector<Exa
 // denies access.
 std::optional<bool> has_committee(const node::NodeConfig& config, const std::string& group_id) {
   const auto url = native_url(config);
-  const auto group = url && answers(*url, group_id) ? client::connect_native(*url, group_id) : fail(Code::unreachable, "");
+  const auto group =
+      url && answers(*url, group_id) ? client::connect_native(*url, group_id) : fail(Code::unreachable, "");
   const Result<bool> governed = group ? is_governed(**group) : pass(group);
   if (!governed && sdk::is_access_error(governed.error())) return std::nullopt;
   return governed.value_or(false);

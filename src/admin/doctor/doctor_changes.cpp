@@ -4,16 +4,16 @@
 #include <filesystem>
 #include <set>
 
+#include "admin/doctor/doctor.hpp"
+#include "admin/layout/chain_files.hpp"
+#include "admin/layout/site_folder.hpp"
+#include "admin/pki/authority_files.hpp"
+#include "admin/pki/trust_quorum.hpp"
 #include "crypto/x509/x509_keys.hpp"
 #include "keys/certificate_files.hpp"
 #include "keys/pem_file.hpp"
-#include "admin/layout/chain_files.hpp"
-#include "admin/doctor/doctor.hpp"
-#include "admin/pki/authority_files.hpp"
-#include "node/journal/change_journal.hpp"
-#include "admin/pki/trust_quorum.hpp"
-#include "admin/layout/site_folder.hpp"
 #include "node/folder/paths.hpp"
+#include "node/journal/change_journal.hpp"
 
 namespace hanse::admin {
 namespace {

@@ -5,14 +5,14 @@
 #include <algorithm>
 #include <filesystem>
 
-#include "base/config_file.hpp"
-#include "base/utc_time.hpp"
 #include "admin/access/policy_queries.hpp"
-#include "admin/process/node_problems.hpp"
 #include "admin/doctor/doctor.hpp"
-#include "base/name_list.hpp"
-#include "admin/process/node_pair.hpp"
 #include "admin/layout/site_addresses.hpp"
+#include "admin/process/node_pair.hpp"
+#include "admin/process/node_problems.hpp"
+#include "base/config_file.hpp"
+#include "base/name_list.hpp"
+#include "base/utc_time.hpp"
 #include "node/folder/certificates.hpp"
 #include "node/group/health/expiry.hpp"
 

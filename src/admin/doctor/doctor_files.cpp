@@ -7,14 +7,14 @@
 #include <filesystem>
 
 #include "access/gateway/gateway.hpp"
+#include "admin/doctor/doctor.hpp"
+#include "admin/governance/governance.hpp"
+#include "admin/process/node_pair.hpp"
 #include "base/hex.hpp"
 #include "crypto/x509/x509.hpp"
 #include "keys/device/device_key.hpp"
 #include "keys/encryption/encrypted_pem.hpp"
 #include "keys/key_file.hpp"
-#include "admin/doctor/doctor.hpp"
-#include "admin/governance/governance.hpp"
-#include "admin/process/node_pair.hpp"
 #include "node/folder/certificates.hpp"
 #include "node/folder/closed_group.hpp"
 #include "node/folder/encrypted_node.hpp"

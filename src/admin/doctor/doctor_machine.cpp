@@ -7,9 +7,9 @@
 #include <filesystem>
 #include <fstream>
 
-#include "net/http/http_server.hpp"
 #include "admin/doctor/doctor.hpp"
 #include "admin/doctor/thresholds.hpp"
+#include "net/http/http_server.hpp"
 #include "node/folder/paths.hpp"
 
 namespace hanse::admin {

@@ -12,16 +12,16 @@
 #include <map>
 #include <nlohmann/json.hpp>
 
-#include "net/address.hpp"
 #include "access/rpc/server.hpp"
 #include "access/sdk/client.hpp"
+#include "admin/doctor/doctor.hpp"
 #include "admin/layout/local_access.hpp"
+#include "admin/layout/site_addresses.hpp"
 #include "admin/process/node_client.hpp"
 #include "admin/process/node_problems.hpp"
-#include "admin/doctor/doctor.hpp"
-#include "base/name_list.hpp"
-#include "admin/layout/site_addresses.hpp"
 #include "admin/site/site_standby.hpp"
+#include "base/name_list.hpp"
+#include "net/address.hpp"
 #include "node/folder/group_status.hpp"
 
 namespace hanse::admin {

@@ -2,10 +2,10 @@
 // Copyright the Hanse authors
 #include <algorithm>
 
-#include "net/io.hpp"
 #include "access/site/site_link.hpp"
 #include "admin/doctor/doctor.hpp"
 #include "admin/process/site_health.hpp"
+#include "net/io.hpp"
 
 namespace hanse::admin {
 namespace {

@@ -10,13 +10,13 @@
 #include <filesystem>
 #include <fstream>
 
+#include "admin/chain/new_chain.hpp"
+#include "admin/layout/chain_files.hpp"
+#include "admin/process/node_problems.hpp"
 #include "base/hex.hpp"
 #include "base/temporary_folder.hpp"
 #include "crypto/x509/x509.hpp"
 #include "keys/key_file.hpp"
-#include "admin/layout/chain_files.hpp"
-#include "admin/chain/new_chain.hpp"
-#include "admin/process/node_problems.hpp"
 #include "os/files.hpp"
 #include "protocol/ports/health_port.hpp"
 #include "storage/kv/format.hpp"

@@ -5,11 +5,11 @@
 #include <algorithm>
 #include <filesystem>
 
-#include "net/address.hpp"
-#include "net/client/server_url.hpp"
+#include "admin/layout/trust_bundle.hpp"
 #include "crypto/x509/x509_revocation.hpp"
 #include "keys/pem_file.hpp"
-#include "admin/layout/trust_bundle.hpp"
+#include "net/address.hpp"
+#include "net/client/server_url.hpp"
 #include "os/files.hpp"
 
 namespace hanse::admin {

@@ -6,16 +6,16 @@
 #include <nlohmann/json.hpp>
 #include <ranges>
 
+#include "admin/chain/node_enrolment.hpp"
+#include "admin/chain/organisation.hpp"
+#include "admin/layout/chain_config.hpp"
+#include "admin/layout/trust_bundle.hpp"
+#include "admin/pki/web3_certificates.hpp"
 #include "base/hex.hpp"
 #include "base/text_encoding.hpp"
 #include "codec/json_writer.hpp"
 #include "crypto/x509/x509.hpp"
 #include "keys/pem_file.hpp"
-#include "admin/layout/chain_config.hpp"
-#include "admin/chain/node_enrolment.hpp"
-#include "admin/chain/organisation.hpp"
-#include "admin/layout/trust_bundle.hpp"
-#include "admin/pki/web3_certificates.hpp"
 
 namespace hanse::admin {
 namespace {

@@ -8,19 +8,19 @@
 #include <filesystem>
 #include <map>
 
+#include "admin/chain/node_enrolment.hpp"
+#include "admin/chain/organisation.hpp"
+#include "admin/enrolment/enrolment_bundle.hpp"
+#include "admin/layout/approval_files.hpp"
+#include "admin/layout/starter_policy.hpp"
+#include "admin/layout/trust_bundle.hpp"
+#include "admin/pki/web3_certificates.hpp"
 #include "base/hex.hpp"
 #include "base/utc_time.hpp"
 #include "crypto/x509/x509_keys.hpp"
 #include "crypto/x509/x509_server.hpp"
-#include "admin/layout/starter_policy.hpp"
-#include "admin/chain/node_enrolment.hpp"
-#include "admin/chain/organisation.hpp"
-#include "admin/layout/approval_files.hpp"
-#include "admin/enrolment/enrolment_bundle.hpp"
-#include "node/journal/change_journal.hpp"
-#include "admin/layout/trust_bundle.hpp"
-#include "admin/pki/web3_certificates.hpp"
 #include "node/folder/paths.hpp"
+#include "node/journal/change_journal.hpp"
 #include "os/files.hpp"
 
 namespace hanse::admin {

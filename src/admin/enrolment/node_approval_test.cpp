@@ -6,15 +6,15 @@
 
 #include <filesystem>
 
-#include "base/hex.hpp"
-#include "base/temporary_folder.hpp"
-#include "keys/certificate_files.hpp"
 #include "admin/access/policy_commands.hpp"
 #include "admin/chain/consortium.hpp"
 #include "admin/chain/new_chain.hpp"
 #include "admin/enrolment/enrolment_bundle.hpp"
 #include "admin/enrolment/node_configuration.hpp"
 #include "admin/pki/certificate_trust.hpp"
+#include "base/hex.hpp"
+#include "base/temporary_folder.hpp"
+#include "keys/certificate_files.hpp"
 #include "node/folder/paths.hpp"
 #include "os/files.hpp"
 

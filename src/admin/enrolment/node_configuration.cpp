@@ -9,21 +9,21 @@
 #include <ranges>
 
 #include "access/rpc/access_config.hpp"
+#include "admin/chain/chain_entry.hpp"
+#include "admin/enrolment/approved_chain.hpp"
+#include "admin/layout/approval_files.hpp"
+#include "admin/layout/policy_holders.hpp"
+#include "admin/layout/trust_bundle.hpp"
+#include "admin/pki/identity_files.hpp"
+#include "admin/pki/web3_certificates.hpp"
 #include "base/config_file.hpp"
 #include "base/text_encoding.hpp"
 #include "crypto/x509/x509_keys.hpp"
 #include "keys/pem_file.hpp"
-#include "admin/layout/policy_holders.hpp"
-#include "admin/chain/chain_entry.hpp"
-#include "admin/layout/approval_files.hpp"
-#include "admin/enrolment/approved_chain.hpp"
-#include "admin/pki/identity_files.hpp"
-#include "admin/layout/trust_bundle.hpp"
-#include "admin/pki/web3_certificates.hpp"
-#include "server/lock/node_lock.hpp"
 #include "node/folder/config_edit.hpp"
 #include "node/folder/paths.hpp"
 #include "os/files.hpp"
+#include "server/lock/node_lock.hpp"
 
 namespace hanse::admin {
 namespace {
@@ -133,7 +133,8 @@ Result<void> plan_policy_copy(const ConfigureRequest& request, CertificateChange
   const auto names = TRY(policy_files_inside(files.policy(), files.folder));
   for (const std::string& name : names) {
     const std::string target = fmt::format("{}/conf/{}", request.folder, name);
-    if (name.ends_with(".key") || name == "crl.pem" || std::ranges::count(change.files(), target, &node::FileWrite::path) > 0)
+    if (name.ends_with(".key") || name == "crl.pem" ||
+        std::ranges::count(change.files(), target, &node::FileWrite::path) > 0)
       return fail(Code::bad_config, "{} refers to {}, a name reserved for the node's own files; rename that file",
                   files.policy(), name);
     auto text = TRY(read_small_file(fmt::format("{}/{}", files.folder, name)));
@@ -154,7 +155,8 @@ Result<void> plan_approved_files(const ConfigureRequest& request, const NodeAppr
 
 Result<void> check_client_files(const node::NodeConfig& config, const CertificateChange& change) {
   for (const std::string& file : {config.rpc.access_policy_file, config.rpc.web3_cert_file})
-    if (!file.empty() && !node::path_exists(file) && std::ranges::count(change.files(), file, &node::FileWrite::path) == 0)
+    if (!file.empty() && !node::path_exists(file) &&
+        std::ranges::count(change.files(), file, &node::FileWrite::path) == 0)
       return fail(Code::bad_config,
                   "the settings secure the client ports with {}, which does not exist; approve the node, or leave the "
                   "ports unsecured",

@@ -6,9 +6,9 @@
 #include <nlohmann/json.hpp>
 
 #include "access/sdk/client.hpp"
+#include "admin/process/node_client.hpp"
 #include "base/hex.hpp"
 #include "client/requests/built_in_calls.hpp"
-#include "admin/process/node_client.hpp"
 
 namespace hanse::admin {
 namespace {

@@ -6,9 +6,9 @@
 #include <filesystem>
 
 #include "base/hex.hpp"
-#include "computing/precompiled/governance/committee_record.hpp"
 #include "client/requests/account_store.hpp"
 #include "client/requests/built_in_calls.hpp"
+#include "computing/precompiled/governance/committee_record.hpp"
 #include "node/folder/paths.hpp"
 
 namespace hanse::admin {
@@ -35,7 +35,7 @@ Bytes input_of_several(Suite suite, const WantedProposal& wanted) {
   for (const ProposedChange& change : wanted.changes)
     changes.emplace_back(abi::Tail{abi::encode(precompiled::members_of(change))});
   return client::encode_call(suite, "createProposal((uint8,address,address,string,string,uint32,uint8,bool)[],uint256)",
-                     {abi::list(changes), U256(static_cast<std::uint64_t>(wanted.voting_blocks))});
+                             {abi::list(changes), U256(static_cast<std::uint64_t>(wanted.voting_blocks))});
 }
 
 Bytes proposal_input(Suite suite, const WantedProposal& wanted) {
@@ -45,27 +45,30 @@ Bytes proposal_input(Suite suite, const WantedProposal& wanted) {
   switch (change.type) {
     case governor:
       return client::encode_call(suite, "createUpdateGovernorProposal(address,uint32,uint256)",
-                         {word(change.account), weight, blocks});
+                                 {word(change.account), weight, blocks});
     case rates:
-      return client::encode_call(suite, "createSetRateProposal(uint8,uint8,uint256)", {weight, U256(change.rate), blocks});
+      return client::encode_call(suite, "createSetRateProposal(uint8,uint8,uint256)",
+                                 {weight, U256(change.rate), blocks});
     case vote_computer:
-      return client::encode_call(suite, "createUpgradeVoteComputerProposal(address,uint256)", {word(change.account), blocks});
+      return client::encode_call(suite, "createUpgradeVoteComputerProposal(address,uint256)",
+                                 {word(change.account), blocks});
     case deploy_type:
       return client::encode_call(suite, "createSetDeployAuthTypeProposal(uint8,uint256)", {weight, blocks});
     case deploy_right:
       return client::encode_call(suite, "createModifyDeployAuthProposal(address,bool,uint256)",
-                         {word(change.account), adds, blocks});
+                                 {word(change.account), adds, blocks});
     case administrator:
       return client::encode_call(suite, "createResetAdminProposal(address,address,uint256)",
-                         {word(change.account), word(change.contract), blocks});
+                                 {word(change.account), word(change.contract), blocks});
     case node_weight:
       return client::encode_call(suite, "createSetConsensusWeightProposal(string,uint32,bool,uint256)",
-                         {std::string_view(change.name), weight, adds, blocks});
+                                 {std::string_view(change.name), weight, adds, blocks});
     case node_removal:
-      return client::encode_call(suite, "createRmNodeProposal(string,uint256)", {std::string_view(change.name), blocks});
+      return client::encode_call(suite, "createRmNodeProposal(string,uint256)",
+                                 {std::string_view(change.name), blocks});
     case setting:
       return client::encode_call(suite, "createSetSysConfigProposal(string,string,uint256)",
-                         {std::string_view(change.name), std::string_view(change.value), blocks});
+                                 {std::string_view(change.name), std::string_view(change.value), blocks});
     default:
       return input_of_several(suite, wanted);
   }
@@ -296,7 +299,7 @@ Result<bool> set_signers(client::GroupClient& group, std::span<const KeyPair> ke
   for (const KeyPair& key : keys) {
     const auto output = TRY(send(group, key,
                                  client::encode_call(group.suite(), "setSigners(address[],uint32)",
-                                             {abi::list(accounts), U256(wanted.signers_needed)})));
+                                                     {abi::list(accounts), U256(wanted.signers_needed)})));
     if (Fields(output).number() != 0) return true;
   }
   return false;

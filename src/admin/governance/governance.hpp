@@ -5,10 +5,10 @@
 
 #include <span>
 
-#include "computing/precompiled/governance/committee_proposal.hpp"
-#include "keys/key_file.hpp"
 #include "admin/layout/local_node.hpp"
 #include "client/requests/group_client.hpp"
+#include "computing/precompiled/governance/committee_proposal.hpp"
+#include "keys/key_file.hpp"
 
 namespace hanse::admin {
 
@@ -26,7 +26,8 @@ Result<bool> is_governed(client::GroupClient& group);
 Result<Committee> ask_committee(client::GroupClient& group);  // without what only contracts need: since when, requests
 Result<std::uint64_t> ask_proposal_count(client::GroupClient& group);
 Result<std::uint64_t> ask_last_proposal(client::GroupClient& group, const ProposedChange& about);  // 0: there was none
-Result<NumberedProposal> ask_proposal(client::GroupClient& group, const Committee& committee, std::uint64_t id);  // not_found
+Result<NumberedProposal> ask_proposal(client::GroupClient& group, const Committee& committee,
+                                      std::uint64_t id);  // not_found
 
 // Selects the signing keys: one named account, or by default the governor keys in the directories of `nodes`.
 struct Signers {

@@ -3,9 +3,9 @@
 // Proposals and votes in words.
 #include <algorithm>
 
-#include "base/hex.hpp"
 #include "admin/governance/governance.hpp"
 #include "admin/governance/group_proposal.hpp"
+#include "base/hex.hpp"
 #include "base/name_list.hpp"
 
 namespace hanse::admin {

@@ -6,14 +6,14 @@
 #include <filesystem>
 #include <thread>
 
-#include "base/hex.hpp"
 #include "admin/chain/invitation.hpp"
 #include "admin/governance/execution_check.hpp"
 #include "admin/governance/group_proposal.hpp"
 #include "admin/governance/local_group.hpp"
-#include "admin/process/quorum_check.hpp"
 #include "admin/process/node_pair.hpp"
 #include "admin/process/pair_checks.hpp"
+#include "admin/process/quorum_check.hpp"
+#include "base/hex.hpp"
 #include "os/files.hpp"
 #include "protocol/settings.hpp"
 

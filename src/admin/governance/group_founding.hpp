@@ -3,9 +3,9 @@
 // Creates a group: writes its genesis, has another group's committee approve it, and joins local nodes to it.
 #pragma once
 
+#include "admin/governance/group_target.hpp"
 #include "admin/layout/chain_config.hpp"
 #include "admin/layout/chain_files.hpp"
-#include "admin/governance/group_target.hpp"
 
 namespace hanse::admin {
 

@@ -2,9 +2,9 @@
 // Copyright the Hanse authors
 #include "admin/governance/group_lifecycle.hpp"
 
-#include "admin/process/node_problems.hpp"
 #include "admin/governance/local_group.hpp"
 #include "admin/process/node_pair.hpp"
+#include "admin/process/node_problems.hpp"
 #include "admin/process/pair_checks.hpp"
 #include "admin/process/site_journal.hpp"
 

@@ -3,9 +3,9 @@
 // Starts, stops, leaves, removes and recovers a group on local nodes without costing the group its quorum.
 #pragma once
 
-#include "admin/process/node_client.hpp"
 #include "admin/governance/group_target.hpp"
 #include "admin/governance/member_order.hpp"
+#include "admin/process/node_client.hpp"
 
 namespace hanse::admin {
 

@@ -4,11 +4,11 @@
 
 #include <filesystem>
 
-#include "base/config_file.hpp"
-#include "admin/layout/chain_files.hpp"
 #include "admin/governance/group_proposal.hpp"
 #include "admin/governance/local_group.hpp"
+#include "admin/layout/chain_files.hpp"
 #include "admin/process/node_pair.hpp"
+#include "base/config_file.hpp"
 #include "node/folder/memory_budget.hpp"
 
 namespace hanse::admin {

@@ -6,8 +6,8 @@
 #include <map>
 
 #include "admin/chain/group_files.hpp"
-#include "client/requests/account_store.hpp"
 #include "admin/site/site_change.hpp"
+#include "client/requests/account_store.hpp"
 
 namespace hanse::admin {
 

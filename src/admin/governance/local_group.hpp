@@ -5,8 +5,8 @@
 
 #include <memory>
 
-#include "admin/process/node_client.hpp"
 #include "admin/governance/governance.hpp"
+#include "admin/process/node_client.hpp"
 
 namespace hanse::admin {
 

@@ -4,18 +4,19 @@
 
 #include <algorithm>
 
+#include "admin/process/node_client.hpp"
 #include "base/hex.hpp"
 #include "client/requests/account_store.hpp"
 #include "client/requests/built_in_calls.hpp"
 #include "client/requests/contract_calls.hpp"
-#include "admin/process/node_client.hpp"
 
 namespace hanse::admin {
 namespace {
 
 Bytes input_for(Suite suite, const MemberOrder& order) {
   const std::string id = to_hex(order.node);
-  if (order.step == Step::seal) return client::encode_call(suite, "addSealer(string,uint256)", {id, U256(order.weight)});
+  if (order.step == Step::seal)
+    return client::encode_call(suite, "addSealer(string,uint256)", {id, U256(order.weight)});
   return client::encode_call(suite, order.step == Step::observe ? "addObserver(string)" : "remove(string)", {id});
 }
 

@@ -8,16 +8,16 @@
 #include <thread>
 
 #include "access/sdk/rejection.hpp"
+#include "admin/chain/new_node.hpp"
+#include "admin/layout/local_node.hpp"
+#include "admin/process/node_pair.hpp"
+#include "admin/process/process_control.hpp"
+#include "admin/process/quorum_check.hpp"
 #include "base/hex.hpp"
 #include "keys/key_file.hpp"
-#include "admin/layout/local_node.hpp"
-#include "admin/chain/new_node.hpp"
-#include "admin/process/quorum_check.hpp"
-#include "node/journal/change_journal.hpp"
-#include "admin/process/process_control.hpp"
-#include "admin/process/node_pair.hpp"
 #include "node/folder/group_status.hpp"
 #include "node/folder/open_store.hpp"
+#include "node/journal/change_journal.hpp"
 #include "os/files.hpp"
 
 namespace hanse::admin {

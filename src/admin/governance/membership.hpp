@@ -4,11 +4,11 @@
 // and is sent through a node that stays.
 #pragma once
 
-#include "admin/layout/chain_files.hpp"
-#include "client/requests/account_store.hpp"
-#include "admin/process/node_client.hpp"
 #include "admin/governance/member_order.hpp"
+#include "admin/layout/chain_files.hpp"
+#include "admin/process/node_client.hpp"
 #include "base/notify.hpp"
+#include "client/requests/account_store.hpp"
 
 namespace hanse::admin {
 

@@ -5,8 +5,8 @@
 
 #include <span>
 
-#include "computing/precompiled/governance/committee_proposal.hpp"
 #include "admin/process/node_client.hpp"
+#include "computing/precompiled/governance/committee_proposal.hpp"
 
 namespace hanse::admin {
 

@@ -5,18 +5,18 @@
 #include <charconv>
 #include <nlohmann/json.hpp>
 
-#include "base/hex.hpp"
-#include "keys/key_file.hpp"
 #include "admin/chain/organisation.hpp"
-#include "client/requests/abi_text.hpp"
-#include "client/requests/built_in_calls.hpp"
-#include "admin/process/node_client.hpp"
 #include "admin/governance/execution_check.hpp"
 #include "admin/governance/local_group.hpp"
-#include "admin/process/member_change.hpp"
 #include "admin/governance/proposal_changes.hpp"
 #include "admin/governance/proposal_effect.hpp"
+#include "admin/process/member_change.hpp"
+#include "admin/process/node_client.hpp"
 #include "admin/process/quorum_check.hpp"
+#include "base/hex.hpp"
+#include "client/requests/abi_text.hpp"
+#include "client/requests/built_in_calls.hpp"
+#include "keys/key_file.hpp"
 #include "node/folder/paths.hpp"
 #include "protocol/rotation.hpp"
 

@@ -6,8 +6,8 @@
 
 #include <map>
 
-#include "client/requests/account_store.hpp"
 #include "admin/governance/governance.hpp"
+#include "client/requests/account_store.hpp"
 
 namespace hanse::admin {
 

@@ -4,15 +4,15 @@
 
 #include <filesystem>
 
-#include "base/config_file.hpp"
-#include "base/hex.hpp"
-#include "computing/precompiled/governance/members.hpp"
-#include "keys/device/device_key.hpp"
-#include "client/requests/built_in_calls.hpp"
+#include "admin/chain/encryption.hpp"
 #include "admin/governance/local_group.hpp"
 #include "admin/process/member_change.hpp"
 #include "admin/process/quorum_check.hpp"
-#include "admin/chain/encryption.hpp"
+#include "base/config_file.hpp"
+#include "base/hex.hpp"
+#include "client/requests/built_in_calls.hpp"
+#include "computing/precompiled/governance/members.hpp"
+#include "keys/device/device_key.hpp"
 #include "node/folder/paths.hpp"
 #include "os/files.hpp"
 

@@ -6,8 +6,8 @@
 
 #include <functional>
 
-#include "client/requests/account_store.hpp"
 #include "admin/governance/signed_act.hpp"
+#include "client/requests/account_store.hpp"
 #include "protocol/committee.hpp"
 
 namespace hanse::admin {

@@ -2,10 +2,10 @@
 // Copyright the Hanse authors
 #include "admin/governance/signed_act.hpp"
 
-#include "base/hex.hpp"
-#include "computing/precompiled/contract.hpp"
-#include "client/requests/built_in_calls.hpp"
 #include "admin/governance/governance.hpp"
+#include "base/hex.hpp"
+#include "client/requests/built_in_calls.hpp"
+#include "computing/precompiled/contract.hpp"
 #include "os/files.hpp"
 
 namespace hanse::admin {

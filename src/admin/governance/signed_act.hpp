@@ -6,8 +6,8 @@
 
 #include <map>
 
-#include "computing/precompiled/governance/sealers_act.hpp"
 #include "client/requests/group_client.hpp"
+#include "computing/precompiled/governance/sealers_act.hpp"
 
 namespace hanse::admin {
 

@@ -5,19 +5,19 @@
 
 #include <functional>
 
-#include "net/tls/tls.hpp"
+#include "admin/chain/new_chain.hpp"
+#include "admin/doctor/doctor.hpp"
+#include "admin/layout/chain_files.hpp"
 #include "base/hex.hpp"
 #include "base/temporary_folder.hpp"
 #include "base/test_savings.hpp"
 #include "base/text_encoding.hpp"
-#include "crypto/x509/x509.hpp"
-#include "keys/key_file.hpp"
-#include "admin/layout/chain_files.hpp"
-#include "admin/chain/new_chain.hpp"
 #include "client/requests/account_store.hpp"
 #include "client/requests/contract_code.hpp"
-#include "admin/doctor/doctor.hpp"
+#include "crypto/x509/x509.hpp"
+#include "keys/key_file.hpp"
 #include "keys/password.hpp"
+#include "net/tls/tls.hpp"
 #include "os/files.hpp"
 #include "protocol/genesis.hpp"
 
@@ -65,14 +65,16 @@ std::string secret_in(const Result<KeyPair>& key) {
 // As `hanse account import` reads it.
 std::string imported(const std::string& path) {
   const auto text = read_text_file(path);
-  return text ? secret_in(client::parse_key(*text, Suite::standard, client::needs_password(*text) ? "correct horse" : ""))
+  return text ? secret_in(
+                    client::parse_key(*text, Suite::standard, client::needs_password(*text) ? "correct horse" : ""))
               : text.error().text;
 }
 
 std::string code_in(const std::string& path) {
   const auto text = read_text_file(path);
-  return text ? text_of<client::ContractCode>(client::parse_contract_code(*text),
-                                      [](const client::ContractCode& code) { return to_hex(code.init_code) + code.abi; })
+  return text ? text_of<client::ContractCode>(
+                    client::parse_contract_code(*text),
+                    [](const client::ContractCode& code) { return to_hex(code.init_code) + code.abi; })
               : text.error().text;
 }
 

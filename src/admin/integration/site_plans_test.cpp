@@ -7,14 +7,14 @@
 #include <filesystem>
 
 #include "access/site/site_link.hpp"
+#include "admin/chain/new_chain.hpp"
+#include "admin/chain/new_node.hpp"
+#include "admin/layout/site_log.hpp"
+#include "admin/process/site_health.hpp"
 #include "base/temporary_folder.hpp"
 #include "base/test_savings.hpp"
 #include "crypto/x509/x509_revocation.hpp"
 #include "keys/certificate_files.hpp"
-#include "admin/chain/new_chain.hpp"
-#include "admin/chain/new_node.hpp"
-#include "admin/process/site_health.hpp"
-#include "admin/layout/site_log.hpp"
 #include "node/folder/config_edit.hpp"
 #include "os/files.hpp"
 
@@ -87,7 +87,7 @@ TEST(Sites, SplitAndMergeKeepConfigIniHoweverItWasSaved) {
 
 TEST(Sites, EditsKeepLineEndsAndSeeThroughInvisibleBlanks) {
   EXPECT_EQ(node::edit_config("\xef\xbb\xbf[x]\u00A0\r\n\u00A0k = 1\r\n# why\r\nm = 2\r\n", "",
-                        {{"x", "k", std::nullopt}, {"x", "m", "3"}, {"x", "n", "4"}})
+                              {{"x", "k", std::nullopt}, {"x", "m", "3"}, {"x", "n", "4"}})
                 .value(),
             "\xef\xbb\xbf[x]\u00A0\r\n# why\r\nm = 3\r\nn = 4\r\n");
 }
@@ -151,7 +151,8 @@ TEST(Sites, ANewNodeHasTheFormOfTheFirstUnlessOneIsChosen) {
 
 TEST(Sites, StatusNamesAPortGivenTwiceAndHowToRenew) {
   const TwoSites chain(Form::pro);
-  chain.write("node1/rpc1/config.ini", node::set_value(chain.read("node1/rpc1/config.ini"), "rpc", "web3_port", "8545"));
+  chain.write("node1/rpc1/config.ini",
+              node::set_value(chain.read("node1/rpc1/config.ini"), "rpc", "web3_port", "8545"));
   EXPECT_TRUE(chain.status().contains("port 8545 ([rpc] web3_port) conflicts with [rpc] web3_port of node0/rpc0"));
   ASSERT_EQ(refusal_of(plan_renew(chain.at("node0"), 29)), "");
   EXPECT_TRUE(chain.status().contains("hanse site renew"));

@@ -2,11 +2,11 @@
 // Copyright the Hanse authors
 #include "admin/pki/web3_certificates.hpp"
 
-#include "crypto/x509/x509_server.hpp"
-#include "keys/certificate_files.hpp"
 #include "admin/access/test_access_chain.hpp"
 #include "admin/pki/certificate_trust.hpp"
 #include "admin/pki/node_certificates.hpp"
+#include "crypto/x509/x509_server.hpp"
+#include "keys/certificate_files.hpp"
 
 namespace hanse::admin {
 namespace {

@@ -4,10 +4,10 @@
 
 #include <set>
 
-#include "net/address.hpp"
 #include "base/check.hpp"
 #include "base/hex.hpp"
 #include "client/requests/test_accounts.hpp"
+#include "net/address.hpp"
 #include "node/folder/memory_budget.hpp"
 #include "protocol/rotation.hpp"
 

@@ -7,11 +7,11 @@
 #include "access/auth/policy/api_key.hpp"
 #include "access/auth/policy/policy_file.hpp"
 #include "access/auth/tokens/jwt.hpp"
+#include "admin/layout/site_folder.hpp"
 #include "base/text_encoding.hpp"
 #include "base/utc_time.hpp"
 #include "crypto/x509/x509.hpp"
 #include "keys/pem_file.hpp"
-#include "admin/layout/site_folder.hpp"
 #include "node/folder/node_config.hpp"
 #include "os/files.hpp"
 

@@ -5,8 +5,8 @@
 // organisations, so a token is sent only to a node whose policy accepts it.
 #pragma once
 
-#include "net/client/server_url.hpp"
 #include "access/rpc/rpc_config.hpp"
+#include "net/client/server_url.hpp"
 
 namespace hanse::admin {
 

@@ -8,11 +8,11 @@
 
 #include "access/rpc/access_config.hpp"
 #include "access/rpc/facades.hpp"
-#include "base/text_encoding.hpp"
+#include "admin/layout/approval_files.hpp"
 #include "admin/layout/chain_files.hpp"
 #include "admin/layout/deployment_directory.hpp"
-#include "admin/layout/approval_files.hpp"
 #include "admin/layout/site_addresses.hpp"
+#include "base/text_encoding.hpp"
 #include "os/files.hpp"
 
 namespace hanse::admin {

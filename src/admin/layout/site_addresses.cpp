@@ -5,8 +5,8 @@
 #include <algorithm>
 #include <filesystem>
 
-#include "net/io.hpp"
 #include "base/config_file.hpp"
+#include "net/io.hpp"
 
 namespace hanse::admin {
 namespace {

@@ -5,8 +5,8 @@
 
 #include <set>
 
-#include "net/address.hpp"
 #include "admin/layout/site_folder.hpp"
+#include "net/address.hpp"
 
 namespace hanse::admin {
 

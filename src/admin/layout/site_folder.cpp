@@ -6,12 +6,12 @@
 #include <filesystem>
 #include <set>
 
+#include "admin/layout/chain_files.hpp"
 #include "base/config_file.hpp"
 #include "base/text_encoding.hpp"
-#include "admin/layout/chain_files.hpp"
-#include "server/lock/node_lock.hpp"
 #include "node/folder/paths.hpp"
 #include "os/files.hpp"
+#include "server/lock/node_lock.hpp"
 
 namespace hanse::admin {
 namespace {

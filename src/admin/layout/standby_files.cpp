@@ -5,9 +5,9 @@
 #include <filesystem>
 #include <map>
 
-#include "net/tls/tls.hpp"
 #include "admin/layout/policy_holders.hpp"
 #include "admin/layout/standby_channels.hpp"
+#include "net/tls/tls.hpp"
 #include "node/folder/channel_stores.hpp"
 #include "node/folder/encrypted_node.hpp"
 #include "node/folder/group_status.hpp"

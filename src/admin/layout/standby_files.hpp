@@ -3,8 +3,8 @@
 // Derives the files of a standby's directory from those of its node, and finds the copies that are out of date.
 #pragma once
 
-#include "node/journal/staged_files.hpp"
 #include "admin/layout/site_folder.hpp"
+#include "node/journal/staged_files.hpp"
 
 namespace hanse::admin {
 

@@ -7,16 +7,16 @@
 #include <filesystem>
 #include <map>
 
+#include "admin/pki/identity_files.hpp"
 #include "base/config_file.hpp"
 #include "base/utc_time.hpp"
 #include "crypto/x509/x509_keys.hpp"
 #include "crypto/x509/x509_server.hpp"
 #include "keys/certificate_files.hpp"
-#include "keys/pem_file.hpp"
-#include "node/journal/change_journal.hpp"
-#include "admin/pki/identity_files.hpp"
 #include "keys/password.hpp"
+#include "keys/pem_file.hpp"
 #include "node/folder/paths.hpp"
+#include "node/journal/change_journal.hpp"
 #include "os/files.hpp"
 
 namespace hanse::admin {

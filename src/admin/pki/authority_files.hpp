@@ -11,9 +11,9 @@
 #include <string>
 #include <vector>
 
+#include "admin/pki/certificate_files.hpp"
 #include "crypto/x509/x509_member.hpp"
 #include "crypto/x509/x509_revocation.hpp"
-#include "admin/pki/certificate_files.hpp"
 
 namespace hanse::admin {
 

@@ -5,12 +5,12 @@
 #include <algorithm>
 #include <filesystem>
 
-#include "net/tls/tls.hpp"
-#include "keys/pem_file.hpp"
 #include "admin/layout/chain_files.hpp"
+#include "admin/layout/site_addresses.hpp"
 #include "admin/pki/reload.hpp"
 #include "admin/process/node_pair.hpp"
-#include "admin/layout/site_addresses.hpp"
+#include "keys/pem_file.hpp"
+#include "net/tls/tls.hpp"
 #include "node/folder/config_edit.hpp"
 #include "node/folder/paths.hpp"
 #include "os/files.hpp"

@@ -8,11 +8,11 @@
 #include <string>
 #include <vector>
 
-#include "net/tls/tls.hpp"
-#include "node/journal/staged_files.hpp"
 #include "admin/layout/site_folder.hpp"
+#include "net/tls/tls.hpp"
 #include "node/folder/config_edit.hpp"
 #include "node/folder/node_config.hpp"
+#include "node/journal/staged_files.hpp"
 
 namespace hanse::admin {
 

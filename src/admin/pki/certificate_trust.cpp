@@ -7,16 +7,16 @@
 #include <map>
 #include <set>
 
-#include "net/tls/tls.hpp"
+#include "admin/layout/client_files.hpp"
+#include "admin/layout/deployment_directory.hpp"
+#include "admin/layout/trust_bundle.hpp"
+#include "admin/pki/pki_change.hpp"
+#include "admin/process/quorum_check.hpp"
 #include "base/hex.hpp"
 #include "base/utc_time.hpp"
 #include "keys/certificate_files.hpp"
 #include "keys/pem_file.hpp"
-#include "admin/layout/deployment_directory.hpp"
-#include "admin/process/quorum_check.hpp"
-#include "admin/layout/client_files.hpp"
-#include "admin/pki/pki_change.hpp"
-#include "admin/layout/trust_bundle.hpp"
+#include "net/tls/tls.hpp"
 #include "os/files.hpp"
 
 namespace hanse::admin {

@@ -6,8 +6,8 @@
 #include <functional>
 #include <string>
 
-#include "crypto/x509/x509.hpp"
 #include "admin/pki/authority_files.hpp"
+#include "crypto/x509/x509.hpp"
 
 namespace hanse::admin {
 

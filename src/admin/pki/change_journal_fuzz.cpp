@@ -1,8 +1,8 @@
 // SPDX-License-Identifier: Apache-2.0
 // Copyright the Hanse authors
+#include "admin/pki/trust_quorum.hpp"
 #include "base/fuzz_target.hpp"
 #include "node/journal/change_journal.hpp"
-#include "admin/pki/trust_quorum.hpp"
 
 namespace hanse::admin {
 namespace {

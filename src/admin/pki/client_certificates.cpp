@@ -2,11 +2,11 @@
 // Copyright the Hanse authors
 #include "admin/pki/client_certificates.hpp"
 
+#include "admin/layout/client_files.hpp"
+#include "admin/layout/trust_bundle.hpp"
+#include "admin/pki/pki_change.hpp"
 #include "base/utc_time.hpp"
 #include "keys/pem_file.hpp"
-#include "admin/layout/client_files.hpp"
-#include "admin/pki/pki_change.hpp"
-#include "admin/layout/trust_bundle.hpp"
 #include "node/folder/paths.hpp"
 #include "os/files.hpp"
 

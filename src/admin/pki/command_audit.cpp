@@ -6,8 +6,8 @@
 #include <unistd.h>
 
 #include "access/auth/audit/audit_log.hpp"
-#include "base/text_encoding.hpp"
 #include "admin/pki/certificate_files.hpp"
+#include "base/text_encoding.hpp"
 
 namespace hanse::admin {
 namespace {

@@ -2,11 +2,11 @@
 // Copyright the Hanse authors
 #include "admin/pki/identity_files.hpp"
 
-#include "keys/pem_file.hpp"
-#include "admin/pki/certificate_files.hpp"
-#include "node/journal/change_journal.hpp"
 #include "admin/layout/client_files.hpp"
+#include "admin/pki/certificate_files.hpp"
 #include "keys/password.hpp"
+#include "keys/pem_file.hpp"
+#include "node/journal/change_journal.hpp"
 #include "os/files.hpp"
 
 namespace hanse::admin {

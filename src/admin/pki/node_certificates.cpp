@@ -4,14 +4,14 @@
 
 #include <algorithm>
 
-#include "net/tls/tls.hpp"
+#include "admin/pki/certificate_trust.hpp"
+#include "admin/pki/pki_change.hpp"
+#include "admin/pki/web3_certificates.hpp"
 #include "base/utc_time.hpp"
 #include "crypto/x509/x509_keys.hpp"
 #include "keys/certificate_files.hpp"
 #include "keys/pem_file.hpp"
-#include "admin/pki/certificate_trust.hpp"
-#include "admin/pki/pki_change.hpp"
-#include "admin/pki/web3_certificates.hpp"
+#include "net/tls/tls.hpp"
 #include "node/folder/paths.hpp"
 #include "os/files.hpp"
 

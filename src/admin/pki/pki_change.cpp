@@ -7,12 +7,12 @@
 #include <algorithm>
 #include <filesystem>
 
-#include "admin/pki/command_audit.hpp"
 #include "admin/layout/chain_files.hpp"
-#include "node/journal/change_journal.hpp"
-#include "admin/pki/trust_quorum.hpp"
 #include "admin/layout/site_folder.hpp"
+#include "admin/pki/command_audit.hpp"
+#include "admin/pki/trust_quorum.hpp"
 #include "node/folder/paths.hpp"
+#include "node/journal/change_journal.hpp"
 
 namespace hanse::admin {
 namespace {

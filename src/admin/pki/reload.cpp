@@ -5,8 +5,8 @@
 #include <csignal>
 #include <ranges>
 
-#include "admin/process/node_pair.hpp"
 #include "admin/layout/standby_files.hpp"
+#include "admin/process/node_pair.hpp"
 
 namespace hanse::admin {
 namespace {

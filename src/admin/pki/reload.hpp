@@ -3,8 +3,8 @@
 // Passes changed files on to running processes and to standbys.
 #pragma once
 
-#include "admin/pki/certificate_files.hpp"
 #include "admin/layout/site_folder.hpp"
+#include "admin/pki/certificate_files.hpp"
 
 namespace hanse::admin {
 

@@ -7,14 +7,14 @@
 
 #include "access/gateway/admission.hpp"
 #include "access/gateway/peer_probe.hpp"
+#include "admin/layout/site_addresses.hpp"
+#include "admin/process/node_pair.hpp"
+#include "admin/process/node_problems.hpp"
+#include "admin/process/quorum_check.hpp"
 #include "base/hex.hpp"
 #include "crypto/x509/x509_revocation.hpp"
 #include "keys/certificate_files.hpp"
 #include "keys/key_file.hpp"
-#include "admin/process/node_problems.hpp"
-#include "admin/process/quorum_check.hpp"
-#include "admin/process/node_pair.hpp"
-#include "admin/layout/site_addresses.hpp"
 #include "node/folder/group_status.hpp"
 
 namespace hanse::admin {

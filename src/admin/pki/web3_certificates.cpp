@@ -7,12 +7,12 @@
 #include <algorithm>
 #include <filesystem>
 
+#include "admin/layout/site_addresses.hpp"
+#include "admin/pki/pki_change.hpp"
 #include "base/utc_time.hpp"
 #include "crypto/x509/x509_server.hpp"
 #include "keys/certificate_files.hpp"
 #include "keys/pem_file.hpp"
-#include "admin/pki/pki_change.hpp"
-#include "admin/layout/site_addresses.hpp"
 #include "node/folder/paths.hpp"
 #include "os/files.hpp"
 
@@ -73,7 +73,7 @@ Result<void> plan_web3_of_node(const Web3CertificateRequest& request, const node
   const auto description = TRY(plan_web3_files(node.name, hosts, paths, authority, change));
   report.done.push_back(fmt::format("{}: {}", node.name, description));
   TRY(change.edit_config(process_at(node.folder, Role::node),
-                  {{"rpc", "web3_certificate", kWeb3CertificateFile}, {"rpc", "web3_key", kWeb3KeyFile}}));
+                         {{"rpc", "web3_certificate", kWeb3CertificateFile}, {"rpc", "web3_key", kWeb3KeyFile}}));
   for (const site::ServiceConfig& service : services_of(node, Role::rpc))
     if (!service.rpc.web3_cert_file.empty())
       report.next.push_back(fmt::format("{} sets its own [rpc] web3_certificate, which is unchanged", service.folder));

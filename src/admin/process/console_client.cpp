@@ -4,11 +4,11 @@
 
 #include <nlohmann/json.hpp>
 
-#include "net/address.hpp"
-#include "net/http/http_client.hpp"
+#include "admin/process/node_pair.hpp"
 #include "base/text_encoding.hpp"
 #include "keys/password.hpp"
-#include "admin/process/node_pair.hpp"
+#include "net/address.hpp"
+#include "net/http/http_client.hpp"
 #include "node/folder/node_config.hpp"
 #include "os/files.hpp"
 

@@ -6,8 +6,8 @@
 #include <string>
 #include <vector>
 
-#include "base/result.hpp"
 #include "base/notify.hpp"
+#include "base/result.hpp"
 
 namespace hanse::admin {
 

@@ -7,8 +7,8 @@
 #include <fstream>
 
 #include "access/auth/policy/api_key.hpp"
-#include "base/temporary_folder.hpp"
 #include "admin/process/node_client.hpp"
+#include "base/temporary_folder.hpp"
 
 namespace hanse::admin {
 namespace {

@@ -5,18 +5,18 @@
 #include <algorithm>
 #include <nlohmann/json.hpp>
 
-#include "net/client/credential_settings.hpp"
 #include "access/sdk/client.hpp"
 #include "access/sdk/rejection.hpp"
+#include "admin/layout/local_access.hpp"
+#include "admin/layout/site_addresses.hpp"
+#include "admin/process/node_pair.hpp"
+#include "admin/process/node_problems.hpp"
 #include "base/hex.hpp"
 #include "computing/precompiled/governance/members.hpp"
 #include "keys/key_file.hpp"
-#include "admin/layout/local_access.hpp"
-#include "admin/process/node_problems.hpp"
-#include "server/lock/node_lock.hpp"
-#include "admin/process/node_pair.hpp"
-#include "admin/layout/site_addresses.hpp"
+#include "net/client/credential_settings.hpp"
 #include "node/folder/group_status.hpp"
+#include "server/lock/node_lock.hpp"
 
 namespace hanse::admin {
 namespace {

@@ -7,9 +7,9 @@
 #include <set>
 #include <string>
 
-#include "net/client/server_url.hpp"
-#include "base/result.hpp"
 #include "admin/process/member_change.hpp"
+#include "base/result.hpp"
+#include "net/client/server_url.hpp"
 #include "node/folder/node_config.hpp"
 #include "protocol/group_config.hpp"
 

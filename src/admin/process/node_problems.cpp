@@ -6,8 +6,8 @@
 #include <nlohmann/json.hpp>
 #include <ranges>
 
-#include "net/http/http_client.hpp"
 #include "base/name_list.hpp"
+#include "net/http/http_client.hpp"
 
 namespace hanse::admin {
 namespace {

@@ -13,18 +13,18 @@
 #include <filesystem>
 #include <thread>
 
-#include "base/temporary_folder.hpp"
-#include "keys/key_file.hpp"
 #include "admin/process/node_client.hpp"
+#include "admin/process/node_pair.hpp"
 #include "admin/process/node_problems.hpp"
 #include "admin/process/quorum_check.hpp"
-#include "server/lock/node_lock.hpp"
-#include "admin/process/node_pair.hpp"
 #include "admin/process/site_health.hpp"
+#include "base/temporary_folder.hpp"
+#include "keys/key_file.hpp"
 #include "node/folder/group_status.hpp"
 #include "os/files.hpp"
 #include "os/own_program.hpp"
 #include "os/process.hpp"
+#include "server/lock/node_lock.hpp"
 
 namespace hanse::admin {
 namespace {
@@ -134,7 +134,8 @@ void start_together(std::span<LocalProcess> all, bool nodes, const StartOptions&
     return waiting.empty();
   });
   for (const std::size_t i : waiting)
-    problems[i] = fmt::format("is running (process {}) but not responding{}", node::pid_text(all[i].pid), end_of_log(all[i]));
+    problems[i] =
+        fmt::format("is running (process {}) but not responding{}", node::pid_text(all[i].pid), end_of_log(all[i]));
 }
 
 // A missing link is reported for the service, or for the node if only the node is being started.

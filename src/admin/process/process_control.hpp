@@ -7,8 +7,8 @@
 #include <functional>
 #include <span>
 
-#include "base/notify.hpp"
 #include "admin/layout/site_folder.hpp"
+#include "base/notify.hpp"
 
 namespace hanse::admin {
 

@@ -5,8 +5,8 @@
 #include <algorithm>
 #include <map>
 
-#include "admin/process/node_problems.hpp"
 #include "admin/process/node_pair.hpp"
+#include "admin/process/node_problems.hpp"
 #include "node/folder/group_status.hpp"
 #include "node/folder/paths.hpp"
 

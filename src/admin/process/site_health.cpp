@@ -7,14 +7,14 @@
 #include <future>
 #include <thread>
 
+#include "admin/layout/standby_files.hpp"
 #include "admin/process/node_pair.hpp"
+#include "admin/process/site_journal.hpp"
+#include "base/name_list.hpp"
 #include "base/utc_time.hpp"
 #include "keys/certificate_files.hpp"
-#include "base/name_list.hpp"
-#include "server/lock/node_lock.hpp"
-#include "admin/process/site_journal.hpp"
-#include "admin/layout/standby_files.hpp"
 #include "protocol/ports/released_messages.hpp"
+#include "server/lock/node_lock.hpp"
 
 namespace hanse::admin {
 namespace {

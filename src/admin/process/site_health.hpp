@@ -6,8 +6,8 @@
 
 #include <map>
 
-#include "admin/process/node_problems.hpp"
 #include "admin/layout/site_addresses.hpp"
+#include "admin/process/node_problems.hpp"
 
 namespace hanse::admin {
 

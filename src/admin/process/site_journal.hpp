@@ -8,9 +8,9 @@
 // can be repeated. Only the holder of the site's lock (site_change.hpp) writes the journal.
 #pragma once
 
+#include "admin/layout/site_folder.hpp"
 #include "admin/process/node_problems.hpp"
 #include "node/journal/staged_files.hpp"
-#include "admin/layout/site_folder.hpp"
 
 namespace hanse::admin {
 
@@ -47,7 +47,8 @@ Result<SiteJournal> decode_site_journal(const std::string& site, std::string_vie
 // Returns a journal with an empty `command` if the site has none. Errors: io, corrupt.
 Result<SiteJournal> read_site_journal(const std::string& site);
 // Durably writes the record and all of `files`, or none of them. Errors: those of ChangeJournal.
-Result<void> write_site_journal(const std::string& site, const SiteJournal& journal, const node::FileWrites& files = {});
+Result<void> write_site_journal(const std::string& site, const SiteJournal& journal,
+                                const node::FileWrites& files = {});
 Result<void> remove_site_journal(const std::string& site);
 
 // Describes the site's unfinished command, if there is one.

@@ -1,7 +1,7 @@
 // SPDX-License-Identifier: Apache-2.0
 // Copyright the Hanse authors
-#include "base/fuzz_target.hpp"
 #include "admin/process/site_journal.hpp"
+#include "base/fuzz_target.hpp"
 
 namespace hanse::admin {
 namespace {

@@ -6,12 +6,12 @@
 #include <filesystem>
 #include <nlohmann/json.hpp>
 
-#include "net/client/credential_settings.hpp"
 #include "access/sdk/client.hpp"
-#include "codec/json_writer.hpp"
 #include "admin/layout/local_node.hpp"
 #include "admin/process/node_client.hpp"
 #include "admin/process/node_pair.hpp"
+#include "codec/json_writer.hpp"
+#include "net/client/credential_settings.hpp"
 #include "node/folder/group_status.hpp"
 
 namespace hanse::admin {

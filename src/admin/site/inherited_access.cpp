@@ -8,13 +8,13 @@
 
 #include <filesystem>
 
-#include "net/address.hpp"
-#include "net/tls/tls.hpp"
 #include "access/rpc/access_config.hpp"
-#include "crypto/x509/x509_server.hpp"
 #include "admin/layout/policy_holders.hpp"
 #include "admin/layout/starter_policy.hpp"
 #include "admin/pki/web3_certificates.hpp"
+#include "crypto/x509/x509_server.hpp"
+#include "net/address.hpp"
+#include "net/tls/tls.hpp"
 #include "node/folder/config_edit.hpp"
 #include "node/folder/paths.hpp"
 #include "os/files.hpp"
@@ -110,8 +110,8 @@ Result<void> check_same_web3_tls(const node::NodeConfig& home, const node::NodeC
 
 }  // namespace
 
-Result<void> write_client_access(node::FolderWriter& writer, const node::NodeConfig& model, const x509::Identity& authority,
-                                 node::NodeConfig& own) {
+Result<void> write_client_access(node::FolderWriter& writer, const node::NodeConfig& model,
+                                 const x509::Identity& authority, node::NodeConfig& own) {
   const bool is_required = rpc::must_secure_clients(own.rpc);
   TRY(write_inherited_policy(writer, model, is_required, own));
   const bool needs_tls = is_required && own.rpc.web3_port && own.rpc.web3_plain != net::Plain::all;
@@ -119,7 +119,7 @@ Result<void> write_client_access(node::FolderWriter& writer, const node::NodeCon
 }
 
 Result<std::vector<node::ConfigEdit>> plan_site_access(const node::NodeConfig& home, const node::NodeConfig& added,
-                                                 SiteChange& change) {
+                                                       SiteChange& change) {
   TRY(check_same_web3_tls(home, added));
   const std::string &ours = home.rpc.access_policy_file, &theirs = added.rpc.access_policy_file;
   if (ours.empty() && theirs.empty()) return std::vector<node::ConfigEdit>();

@@ -2,13 +2,13 @@
 // Copyright the Hanse authors
 #include "admin/site/site_authority.hpp"
 
-#include "net/tls/tls.hpp"
+#include "admin/layout/chain_config.hpp"
+#include "admin/layout/site_addresses.hpp"
+#include "admin/pki/identity_files.hpp"
 #include "crypto/x509/x509_revocation.hpp"
 #include "keys/certificate_files.hpp"
 #include "keys/pem_file.hpp"
-#include "admin/layout/chain_config.hpp"
-#include "admin/pki/identity_files.hpp"
-#include "admin/layout/site_addresses.hpp"
+#include "net/tls/tls.hpp"
 #include "os/files.hpp"
 
 namespace hanse::admin {

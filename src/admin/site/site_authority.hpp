@@ -4,8 +4,8 @@
 // (site_folder.hpp) and writes nothing itself.
 #pragma once
 
-#include "crypto/x509/x509.hpp"
 #include "admin/site/site_change.hpp"
+#include "crypto/x509/x509.hpp"
 
 namespace hanse::admin {
 

@@ -11,17 +11,17 @@
 #include <filesystem>
 
 #include "access/auth/audit/audit_log.hpp"
-#include "base/text_encoding.hpp"
-#include "node/journal/change_journal.hpp"
 #include "admin/pki/reload.hpp"
-#include "server/lock/node_lock.hpp"
-#include "admin/process/process_control.hpp"
 #include "admin/process/pair_checks.hpp"
+#include "admin/process/process_control.hpp"
 #include "admin/process/site_health.hpp"
 #include "admin/process/site_journal.hpp"
+#include "base/text_encoding.hpp"
 #include "node/folder/paths.hpp"
 #include "node/folder/promotion.hpp"
+#include "node/journal/change_journal.hpp"
 #include "os/files.hpp"
+#include "server/lock/node_lock.hpp"
 
 namespace hanse::admin {
 namespace {

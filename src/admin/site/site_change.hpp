@@ -6,9 +6,9 @@
 
 #include <set>
 
-#include "base/notify.hpp"
-#include "admin/pki/certificate_files.hpp"
 #include "admin/layout/site_folder.hpp"
+#include "admin/pki/certificate_files.hpp"
+#include "base/notify.hpp"
 #include "node/folder/config_edit.hpp"
 
 namespace hanse::admin {

@@ -5,14 +5,14 @@
 #include <algorithm>
 #include <filesystem>
 
-#include "keys/key_file.hpp"
-#include "admin/site/inherited_access.hpp"
 #include "admin/layout/chain_config.hpp"
-#include "admin/process/process_control.hpp"
-#include "admin/process/node_pair.hpp"
 #include "admin/layout/service_settings.hpp"
+#include "admin/process/node_pair.hpp"
+#include "admin/process/process_control.hpp"
+#include "admin/site/inherited_access.hpp"
 #include "admin/site/site_authority.hpp"
 #include "admin/site/site_plans.hpp"
+#include "keys/key_file.hpp"
 #include "node/folder/config_edit.hpp"
 #include "os/files.hpp"
 

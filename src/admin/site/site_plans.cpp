@@ -4,12 +4,12 @@
 
 #include <filesystem>
 
-#include "base/config_file.hpp"
 #include "admin/layout/chain_config.hpp"
-#include "base/name_list.hpp"
-#include "admin/site/site_authority.hpp"
 #include "admin/process/site_journal.hpp"
+#include "admin/site/site_authority.hpp"
 #include "admin/site/site_standby.hpp"
+#include "base/config_file.hpp"
+#include "base/name_list.hpp"
 #include "node/folder/config_edit.hpp"
 
 namespace hanse::admin {
@@ -90,7 +90,7 @@ Result<void> make_site(const std::string& node_folder, const SitePlan& plan, Por
   if (!plan.tikv.empty()) {
     SiteChange change;
     std::vector<node::ConfigEdit> edits{{"storage", "engine", "tikv"},
-                                  {"tikv", "endpoints", fmt::to_string(fmt::join(plan.tikv, ", "))}};
+                                        {"tikv", "endpoints", fmt::to_string(fmt::join(plan.tikv, ", "))}};
     if (!plan.tikv_keyspace.empty()) edits.push_back({"tikv", "keyspace", plan.tikv_keyspace});
     TRY(change.files.edit_config(process_at(node_folder, Role::node), edits));
     TRY(apply_site_change(std::move(change)));

@@ -6,8 +6,8 @@
 
 #include "admin/layout/chain_files.hpp"
 #include "admin/layout/local_node.hpp"
-#include "admin/pki/identity_files.hpp"
 #include "admin/layout/site_addresses.hpp"
+#include "admin/pki/identity_files.hpp"
 #include "admin/site/site_change.hpp"
 
 namespace hanse::admin {

@@ -3,10 +3,10 @@
 #include <algorithm>
 #include <filesystem>
 
-#include "base/config_file.hpp"
-#include "base/name_list.hpp"
 #include "admin/site/site_authority.hpp"
 #include "admin/site/site_standby.hpp"
+#include "base/config_file.hpp"
+#include "base/name_list.hpp"
 #include "node/folder/config_edit.hpp"
 
 namespace hanse::admin {
@@ -23,7 +23,7 @@ Result<void> return_to_air(const LocalNode& pro, const std::string& rpc_file, Si
     return fail(Code::refused, "{0} has a standby; run `hanse site remove {0} {1}` first", pro.folder, kStandbyName);
   const std::vector<net::HostPort> listeners = p2p_listeners(pro.config);
   std::vector<node::ConfigEdit> edits{{"p2p", "listen_host", listeners.front().host},
-                                {"p2p", "listen_port", std::to_string(listeners.front().port)}};
+                                      {"p2p", "listen_port", std::to_string(listeners.front().port)}};
   for (std::size_t i = 1; i < listeners.size(); ++i) note_lost_address(listeners[i], change);
   if (rpc_file.empty()) {
     change.report.next.emplace_back(
@@ -50,7 +50,7 @@ Result<void> return_to_air(const LocalNode& pro, const std::string& rpc_file, Si
 }
 
 std::vector<node::ConfigEdit> edits_without(site::ServiceConfig service, std::size_t place, const LocalNode& leaving,
-                                      const std::vector<LocalNode>& nodes) {
+                                            const std::vector<LocalNode>& nodes) {
   service.nodes.erase(service.nodes.begin() + static_cast<std::ptrdiff_t>(place));
   std::vector<node::ConfigEdit> edits{{"site", "nodes", fmt::format("{}", fmt::join(service.nodes, ", "))}};
   if (service.role == Role::gateway) {

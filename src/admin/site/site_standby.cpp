@@ -5,17 +5,17 @@
 #include <filesystem>
 #include <random>
 
+#include "admin/layout/policy_holders.hpp"
+#include "admin/layout/standby_files.hpp"
+#include "admin/pki/reload.hpp"
+#include "admin/process/pair_checks.hpp"
+#include "admin/process/site_health.hpp"
+#include "admin/site/site_authority.hpp"
 #include "base/hex.hpp"
 #include "keys/encryption/encrypted_pem.hpp"
 #include "keys/encryption/node_keys.hpp"
 #include "keys/key_file.hpp"
 #include "keys/pem_file.hpp"
-#include "admin/layout/policy_holders.hpp"
-#include "admin/pki/reload.hpp"
-#include "admin/process/pair_checks.hpp"
-#include "admin/site/site_authority.hpp"
-#include "admin/process/site_health.hpp"
-#include "admin/layout/standby_files.hpp"
 #include "node/folder/config_edit.hpp"
 #include "node/folder/encrypted_node.hpp"
 #include "node/folder/promotion.hpp"

@@ -4,8 +4,8 @@
 // (docs/operate/high-availability.md).
 #pragma once
 
-#include "admin/process/process_control.hpp"
 #include "admin/process/node_pair.hpp"
+#include "admin/process/process_control.hpp"
 #include "admin/site/site_plans.hpp"
 
 namespace hanse::admin {

@@ -3,15 +3,15 @@
 // Changing which process of a pair leads: in order, or by force.
 #include <filesystem>
 
-#include "base/name_list.hpp"
-#include "server/lock/node_lock.hpp"
+#include "admin/layout/standby_files.hpp"
 #include "admin/process/site_health.hpp"
 #include "admin/process/site_journal.hpp"
 #include "admin/site/site_standby.hpp"
-#include "admin/layout/standby_files.hpp"
+#include "base/name_list.hpp"
 #include "node/folder/promotion.hpp"
-#include "server/process/channels.hpp"
 #include "protocol/ports/released_messages.hpp"
+#include "server/lock/node_lock.hpp"
+#include "server/process/channels.hpp"
 
 namespace hanse::admin {
 namespace {

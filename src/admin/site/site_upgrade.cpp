@@ -4,10 +4,10 @@
 
 #include <filesystem>
 
-#include "base/text_encoding.hpp"
-#include "base/name_list.hpp"
 #include "admin/process/site_journal.hpp"
 #include "admin/site/site_standby.hpp"
+#include "base/name_list.hpp"
+#include "base/text_encoding.hpp"
 
 namespace hanse::admin {
 namespace {

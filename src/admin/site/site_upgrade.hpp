@@ -3,9 +3,9 @@
 // A rolling restart: nodes, then gateways, then RPC services, and of a chain one site after the other.
 #pragma once
 
-#include "base/notify.hpp"
 #include "admin/process/process_control.hpp"
 #include "admin/process/site_health.hpp"
+#include "base/notify.hpp"
 
 namespace hanse::admin {
 

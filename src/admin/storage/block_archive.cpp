@@ -4,8 +4,8 @@
 
 #include <filesystem>
 
-#include "base/hex.hpp"
 #include "admin/process/node_pair.hpp"
+#include "base/hex.hpp"
 #include "node/archive/prove.hpp"
 #include "node/folder/pending_operation.hpp"
 #include "node/proof/describe_proof.hpp"

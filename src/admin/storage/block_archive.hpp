@@ -3,8 +3,8 @@
 // Moves old blocks between a stopped node and archive files.
 #pragma once
 
-#include "client/requests/proof_client.hpp"
 #include "base/notify.hpp"
+#include "client/requests/proof_client.hpp"
 #include "node/archive/stopped_node.hpp"
 
 namespace hanse::admin {

@@ -104,7 +104,8 @@ Result<KeyFileInfo> key_new(const DeviceKeyRequest& request) {
   if (!journal)
     return fail(journal.error(), "cannot write to {}: {}", file.parent_path().string(), journal.error().text);
   const std::string operation = fmt::format("key new {} {}", request.uri, request.from);
-  if (journal->pending().value_or(node::JournalRecord()).operation != operation || !std::filesystem::exists(file, ignored))
+  if (journal->pending().value_or(node::JournalRecord()).operation != operation ||
+      !std::filesystem::exists(file, ignored))
     return create_and_link_key(request, operation, *journal);
   journal->finish();
   return key_show(request);

@@ -8,9 +8,9 @@
 #include <fstream>
 #include <set>
 
-#include "codec/tars.hpp"
 #include "admin/layout/chain_files.hpp"
 #include "admin/process/node_pair.hpp"
+#include "codec/tars.hpp"
 #include "node/folder/group_status.hpp"
 #include "node/folder/open_store.hpp"
 #include "node/folder/pending_operation.hpp"

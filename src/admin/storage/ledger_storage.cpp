@@ -4,7 +4,6 @@
 
 #include <filesystem>
 
-#include "server/lock/new_files_owner.hpp"
 #include "admin/process/node_pair.hpp"
 #include "node/folder/closed_group.hpp"
 #include "node/folder/group_status.hpp"
@@ -13,6 +12,7 @@
 #include "node/folder/pending_operation.hpp"
 #include "node/folder/store_directory.hpp"
 #include "os/files.hpp"
+#include "server/lock/new_files_owner.hpp"
 #include "storage/kv/tikv/open_tikv.hpp"
 
 namespace hanse::admin {

@@ -10,18 +10,18 @@
 #include <fstream>
 #include <thread>
 
-#include "keys/encryption/encrypted_pem.hpp"
-#include "keys/encryption/file_stream.hpp"
 #include "admin/layout/local_node.hpp"
 #include "admin/process/node_pair.hpp"
 #include "admin/site/site_change.hpp"
 #include "admin/site/site_standby.hpp"
-#include "server/console/database.hpp"
+#include "keys/encryption/encrypted_pem.hpp"
+#include "keys/encryption/file_stream.hpp"
 #include "node/folder/closed_group.hpp"
 #include "node/folder/paths.hpp"
 #include "node/folder/pending_operation.hpp"
 #include "os/files.hpp"
 #include "protocol/genesis.hpp"
+#include "server/console/database.hpp"
 
 namespace hanse::admin {
 namespace {

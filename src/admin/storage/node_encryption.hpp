@@ -4,8 +4,8 @@
 // repeating it.
 #pragma once
 
-#include "keys/encryption/key_service.hpp"
 #include "base/notify.hpp"
+#include "keys/encryption/key_service.hpp"
 #include "node/folder/encrypted_node.hpp"
 
 namespace hanse::admin {

@@ -1,9 +1,9 @@
 // SPDX-License-Identifier: Apache-2.0
 // Copyright the Hanse authors
-#include "base/fuzz_target.hpp"
 #include "apps/deploy/agent/messages.hpp"
 #include "apps/deploy/file/deployment_file.hpp"
 #include "apps/deploy/run/organisation_directory.hpp"
+#include "base/fuzz_target.hpp"
 
 namespace hanse::deploy {
 namespace {

@@ -1,8 +1,8 @@
 // SPDX-License-Identifier: Apache-2.0
 // Copyright the Hanse authors
-#include "base/prng.hpp"
 #include "apps/reconcile/storage/state_file.hpp"
 #include "apps/reconcile/test_ledger.hpp"
+#include "base/prng.hpp"
 
 namespace hanse::reconcile {
 namespace {

@@ -6,8 +6,8 @@
 
 #include <optional>
 
-#include "net/client/server_url.hpp"
 #include "apps/export/model/sink.hpp"
+#include "net/client/server_url.hpp"
 
 namespace hanse::reconcile {
 

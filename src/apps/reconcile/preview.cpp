@@ -2,8 +2,8 @@
 // Copyright the Hanse authors
 #include "apps/reconcile/preview.hpp"
 
-#include "codec/json_writer.hpp"
 #include "apps/reconcile/sides/header.hpp"
+#include "codec/json_writer.hpp"
 
 namespace hanse::reconcile {
 namespace {

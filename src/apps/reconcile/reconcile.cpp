@@ -4,8 +4,6 @@
 
 #include <filesystem>
 
-#include "base/hex.hpp"
-#include "base/text_encoding.hpp"
 #include "apps/reconcile/carry_over.hpp"
 #include "apps/reconcile/matching/matcher.hpp"
 #include "apps/reconcile/report/line_format.hpp"
@@ -13,6 +11,8 @@
 #include "apps/reconcile/sides/chain_records.hpp"
 #include "apps/reconcile/sides/file_records.hpp"
 #include "apps/reconcile/values/digest.hpp"
+#include "base/hex.hpp"
+#include "base/text_encoding.hpp"
 
 namespace hanse::reconcile {
 namespace {

@@ -1,9 +1,9 @@
 // SPDX-License-Identifier: Apache-2.0
 // Copyright the Hanse authors
-#include "base/fuzz_target.hpp"
-#include "base/text_encoding.hpp"
 #include "apps/reconcile/rules.hpp"
 #include "apps/reconcile/values/format_survey.hpp"
+#include "base/fuzz_target.hpp"
+#include "base/text_encoding.hpp"
 
 namespace hanse::reconcile {
 

@@ -5,11 +5,11 @@
 
 #include <set>
 
-#include "base/config_file.hpp"
 #include "apps/reconcile/values/date_text.hpp"
 #include "apps/reconcile/values/number_text.hpp"
 #include "apps/reconcile/values/text.hpp"
 #include "apps/tabular/reader.hpp"
+#include "base/config_file.hpp"
 
 namespace re2 {
 class RE2;

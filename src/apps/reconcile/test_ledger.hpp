@@ -7,8 +7,8 @@
 
 #include <fstream>
 
-#include "base/temporary_folder.hpp"
 #include "apps/reconcile/reconcile.hpp"
+#include "base/temporary_folder.hpp"
 
 namespace hanse::reconcile {
 

@@ -2,10 +2,10 @@
 // Copyright the Hanse authors
 #include <algorithm>
 
-#include "base/lower_case.hpp"
 #include "apps/tabular/csv_parser.hpp"
 #include "apps/tabular/detect.hpp"
 #include "apps/tabular/format_readers.hpp"
+#include "base/lower_case.hpp"
 
 namespace hanse::tabular {
 namespace {

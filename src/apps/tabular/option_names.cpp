@@ -2,9 +2,9 @@
 // Copyright the Hanse authors
 #include <array>
 
+#include "apps/tabular/reader.hpp"
 #include "base/lower_case.hpp"
 #include "base/text_encoding.hpp"
-#include "apps/tabular/reader.hpp"
 
 namespace hanse::tabular {
 namespace {

@@ -2,8 +2,8 @@
 // Copyright the Hanse authors
 #include "apps/tabular/parquet.hpp"
 
-#include "base/check.hpp"
 #include "apps/tabular/bridge_status.hpp"
+#include "base/check.hpp"
 
 namespace hanse::tabular {
 

@@ -4,9 +4,9 @@
 
 #include <algorithm>
 
-#include "base/lower_case.hpp"
 #include "apps/tabular/detect.hpp"
 #include "apps/tabular/format_readers.hpp"
+#include "base/lower_case.hpp"
 
 namespace hanse::tabular {
 namespace {

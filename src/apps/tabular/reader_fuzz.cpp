@@ -2,11 +2,11 @@
 // Copyright the Hanse authors
 #include <fstream>
 
-#include "base/fuzz_target.hpp"
-#include "base/temporary_folder.hpp"
 #include "apps/tabular/csv_parser.hpp"
 #include "apps/tabular/csv_writer.hpp"
 #include "apps/tabular/test_workbook.hpp"
+#include "base/fuzz_target.hpp"
+#include "base/temporary_folder.hpp"
 
 namespace hanse::tabular {
 namespace {

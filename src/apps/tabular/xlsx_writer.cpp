@@ -2,10 +2,10 @@
 // Copyright the Hanse authors
 #include "apps/tabular/xlsx_writer.hpp"
 
-#include "base/check.hpp"
 #include "apps/tabular/bridge_status.hpp"
 #include "apps/tabular/reader.hpp"
 #include "apps/tabular/xlsx_xml.hpp"
+#include "base/check.hpp"
 
 namespace hanse::tabular {
 

@@ -4,9 +4,9 @@
 
 #include <bit>
 
+#include "apps/tabular/plain_decimal.hpp"
 #include "base/lower_case.hpp"
 #include "base/text_encoding.hpp"
-#include "apps/tabular/plain_decimal.hpp"
 
 namespace hanse::tabular {
 namespace {

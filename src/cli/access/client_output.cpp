@@ -3,10 +3,10 @@
 #include "cli/access/client_output.hpp"
 
 #include "access/auth/policy/api_key.hpp"
+#include "base/name_list.hpp"
 #include "base/text_encoding.hpp"
 #include "base/utc_time.hpp"
 #include "codec/json_writer.hpp"
-#include "base/name_list.hpp"
 
 namespace hanse::cli {
 namespace {

@@ -1,10 +1,10 @@
 // SPDX-License-Identifier: Apache-2.0
 // Copyright the Hanse authors
-#include "codec/json_writer.hpp"
 #include "admin/chain/consortium.hpp"
 #include "admin/process/quorum_check.hpp"
 #include "cli/chain/chain_options.hpp"
 #include "cli/pki/report_output.hpp"
+#include "codec/json_writer.hpp"
 
 namespace hanse::cli {
 namespace {

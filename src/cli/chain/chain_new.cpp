@@ -2,12 +2,12 @@
 // Copyright the Hanse authors
 #include <filesystem>
 
-#include "codec/json_writer.hpp"
-#include "admin/chain/new_chain.hpp"
 #include "admin/chain/encryption.hpp"
+#include "admin/chain/new_chain.hpp"
 #include "cli/chain/chain_options.hpp"
 #include "cli/command.hpp"
 #include "cli/storage/encryption_command.hpp"
+#include "codec/json_writer.hpp"
 
 namespace hanse::cli {
 namespace {

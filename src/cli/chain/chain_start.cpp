@@ -1,15 +1,15 @@
 // SPDX-License-Identifier: Apache-2.0
 // Copyright the Hanse authors
-#include "codec/json_writer.hpp"
+#include "admin/chain/chain_control.hpp"
 #include "admin/layout/chain_files.hpp"
 #include "admin/layout/local_access.hpp"
-#include "admin/process/node_client.hpp"
-#include "admin/chain/chain_control.hpp"
-#include "server/lock/node_lock.hpp"
-#include "admin/process/node_pair.hpp"
 #include "admin/layout/site_addresses.hpp"
+#include "admin/process/node_client.hpp"
+#include "admin/process/node_pair.hpp"
 #include "cli/command.hpp"
 #include "cli/site/health_output.hpp"
+#include "codec/json_writer.hpp"
+#include "server/lock/node_lock.hpp"
 
 namespace hanse::cli {
 namespace {

@@ -3,13 +3,13 @@
 // `hanse node enrol`, `approve` and `configure`, for nodes whose keys are generated away from the CA.
 #include "cli/chain/node_enrolment.hpp"
 
-#include "base/utc_time.hpp"
-#include "codec/json_writer.hpp"
 #include "admin/enrolment/enrolment_bundle.hpp"
 #include "admin/enrolment/node_approval.hpp"
 #include "admin/enrolment/node_configuration.hpp"
+#include "base/utc_time.hpp"
 #include "cli/chain/chain_options.hpp"
 #include "cli/pki/report_output.hpp"
+#include "codec/json_writer.hpp"
 
 namespace hanse::cli {
 namespace {

@@ -1,10 +1,10 @@
 // SPDX-License-Identifier: Apache-2.0
 // Copyright the Hanse authors
-#include "base/hex.hpp"
-#include "codec/json_writer.hpp"
 #include "admin/governance/membership.hpp"
 #include "admin/process/quorum_check.hpp"
+#include "base/hex.hpp"
 #include "cli/chain/chain_options.hpp"
+#include "codec/json_writer.hpp"
 
 namespace hanse::cli {
 namespace {

@@ -2,12 +2,12 @@
 // Copyright the Hanse authors
 #include <algorithm>
 
-#include "base/hex.hpp"
-#include "codec/json_writer.hpp"
 #include "admin/chain/consortium.hpp"
 #include "admin/process/quorum_check.hpp"
+#include "base/hex.hpp"
 #include "cli/chain/chain_options.hpp"
 #include "cli/pki/report_output.hpp"
+#include "codec/json_writer.hpp"
 
 namespace hanse::cli {
 namespace {

@@ -3,13 +3,13 @@
 #include <fmt/ranges.h>
 
 #include "base/hex.hpp"
-#include "codec/json_writer.hpp"
-#include "crypto/bip32.hpp"
-#include "crypto/bip39.hpp"
 #include "cli/command.hpp"
 #include "client/key_tools/derivation.hpp"
 #include "client/key_tools/key_files.hpp"
 #include "client/key_tools/key_shares.hpp"
+#include "codec/json_writer.hpp"
+#include "crypto/bip32.hpp"
+#include "crypto/bip39.hpp"
 
 namespace hanse::cli {
 namespace {
@@ -29,7 +29,9 @@ struct AccountOptions {
   Suite suite() const { return sm ? Suite::sm : Suite::standard; }
 };
 
-const char* account_suite(const client::StoredAccount& account) { return account.suite == Suite::sm ? "sm" : "standard"; }
+const char* account_suite(const client::StoredAccount& account) {
+  return account.suite == Suite::sm ? "sm" : "standard";
+}
 
 // Leaves the object open.
 JsonWriter& begin_account(JsonWriter& json, const client::StoredAccount& account) {

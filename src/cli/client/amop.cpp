@@ -5,10 +5,10 @@
 #include <cstdio>
 
 #include "base/text_encoding.hpp"
-#include "codec/json_writer.hpp"
-#include "client/requests/amop_topics.hpp"
 #include "cli/client/rpc_options.hpp"
 #include "cli/command.hpp"
+#include "client/requests/amop_topics.hpp"
+#include "codec/json_writer.hpp"
 
 namespace hanse::cli {
 namespace {

@@ -6,13 +6,13 @@
 #include <iostream>
 #include <nlohmann/json.hpp>
 
-#include "crypto/speed.hpp"
 #include "admin/layout/site_folder.hpp"
-#include "client/bench/bench_run.hpp"
-#include "client/bench/population/run.hpp"
 #include "cli/client/rpc_options.hpp"
 #include "cli/command.hpp"
 #include "cli/progress/progress_bar.hpp"
+#include "client/bench/bench_run.hpp"
+#include "client/bench/population/run.hpp"
+#include "crypto/speed.hpp"
 
 namespace hanse::cli {
 namespace {

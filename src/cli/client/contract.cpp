@@ -1,16 +1,16 @@
 // SPDX-License-Identifier: Apache-2.0
 // Copyright the Hanse authors
 #include "base/hex.hpp"
-#include "codec/json_writer.hpp"
-#include "client/requests/contract_calls.hpp"
-#include "client/requests/wasm_contract.hpp"
 #include "cli/client/rpc_options.hpp"
 #include "cli/command.hpp"
 #include "cli/projects/project_commands.hpp"
 #include "cli/shell/commands.hpp"
 #include "client/projects/deployment.hpp"
+#include "client/requests/contract_calls.hpp"
+#include "client/requests/wasm_contract.hpp"
 #include "client/shell/amount.hpp"
 #include "client/shell/contract_names.hpp"
+#include "codec/json_writer.hpp"
 
 namespace hanse::cli {
 namespace {

@@ -3,8 +3,8 @@
 // The output that `hanse proof` and `hanse archive prove` share.
 #pragma once
 
-#include "client/requests/proof_client.hpp"
 #include "cli/command.hpp"
+#include "client/requests/proof_client.hpp"
 
 namespace hanse::cli {
 

@@ -5,10 +5,10 @@
 #include <nlohmann/json.hpp>
 
 #include "base/hex.hpp"
-#include "client/requests/abi_text.hpp"
-#include "client/requests/group_client.hpp"
 #include "cli/client/rpc_options.hpp"
 #include "cli/command.hpp"
+#include "client/requests/abi_text.hpp"
+#include "client/requests/group_client.hpp"
 
 namespace hanse::cli {
 namespace {

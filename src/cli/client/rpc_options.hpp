@@ -3,8 +3,8 @@
 // The options by which every client command selects a node and its credentials.
 #pragma once
 
-#include "client/requests/group_client.hpp"
 #include "cli/command.hpp"
+#include "client/requests/group_client.hpp"
 
 namespace hanse::cli {
 

@@ -2,16 +2,16 @@
 // Copyright the Hanse authors
 #include "cli/deploy/deploy_command.hpp"
 
-#include "codec/json_writer.hpp"
-#include "cli/deploy/deploy_console.hpp"
-#include "cli/deploy/deploy_output.hpp"
-#include "cli/deploy/diagnosis_commands.hpp"
 #include "apps/deploy/agent/agent.hpp"
 #include "apps/deploy/agent/observation.hpp"
 #include "apps/deploy/file/deployment_file.hpp"
 #include "apps/deploy/run/init.hpp"
 #include "apps/deploy/run/organisation_directory.hpp"
 #include "apps/deploy/run/vote.hpp"
+#include "cli/deploy/deploy_console.hpp"
+#include "cli/deploy/deploy_output.hpp"
+#include "cli/deploy/diagnosis_commands.hpp"
+#include "codec/json_writer.hpp"
 
 namespace hanse::cli {
 namespace {

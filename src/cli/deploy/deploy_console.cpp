@@ -4,12 +4,12 @@
 
 #include <cstdlib>
 
-#include "codec/json_writer.hpp"
-#include "server/lock/node_lock.hpp"
-#include "cli/deploy/deploy_command.hpp"
-#include "cli/deploy/deploy_output.hpp"
 #include "apps/deploy/page/page_server.hpp"
 #include "apps/deploy/run/organisation_directory.hpp"
+#include "cli/deploy/deploy_command.hpp"
+#include "cli/deploy/deploy_output.hpp"
+#include "codec/json_writer.hpp"
+#include "server/lock/node_lock.hpp"
 
 namespace hanse::cli {
 namespace {

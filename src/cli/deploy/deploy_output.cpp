@@ -7,8 +7,8 @@
 #include <algorithm>
 #include <ranges>
 
-#include "base/text_encoding.hpp"
 #include "apps/deploy/run/report_json.hpp"
+#include "base/text_encoding.hpp"
 
 namespace hanse::cli {
 namespace {

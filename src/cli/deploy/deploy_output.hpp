@@ -3,9 +3,9 @@
 // Renders the results of `hanse deploy`. Much of their text comes from hosts, so every line is escaped.
 #pragma once
 
-#include "cli/command.hpp"
 #include "apps/deploy/run/apply.hpp"
 #include "apps/deploy/run/status.hpp"
+#include "cli/command.hpp"
 
 namespace hanse::cli {
 

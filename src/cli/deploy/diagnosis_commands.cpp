@@ -4,12 +4,12 @@
 
 #include <algorithm>
 
-#include "base/text_encoding.hpp"
-#include "cli/deploy/deploy_command.hpp"
 #include "apps/deploy/check/check.hpp"
 #include "apps/deploy/logs/logs.hpp"
 #include "apps/deploy/monitoring/monitoring.hpp"
 #include "apps/deploy/run/organisation_directory.hpp"
+#include "base/text_encoding.hpp"
+#include "cli/deploy/deploy_command.hpp"
 
 namespace hanse::cli {
 namespace {

@@ -4,17 +4,17 @@
 
 #include <unistd.h>
 
-#include "net/address.hpp"
+#include "admin/dev/dev_chain.hpp"
+#include "admin/layout/policy_holders.hpp"
+#include "admin/process/node_client.hpp"
 #include "base/hex.hpp"
 #include "base/text_encoding.hpp"
-#include "codec/json_writer.hpp"
-#include "admin/layout/policy_holders.hpp"
-#include "client/requests/test_accounts.hpp"
-#include "admin/process/node_client.hpp"
-#include "admin/dev/dev_chain.hpp"
 #include "cli/chain/chain_options.hpp"
 #include "cli/dev/live_output.hpp"
 #include "cli/dev/run_text.hpp"
+#include "client/requests/test_accounts.hpp"
+#include "codec/json_writer.hpp"
+#include "net/address.hpp"
 #include "os/foreground_program.hpp"
 #include "os/process.hpp"
 #include "protocol/checksum_address.hpp"
@@ -73,7 +73,8 @@ std::string with_commas(std::uint64_t number) {
 
 // "test3" where the other commands know the account by that name.
 std::string name_of(const std::vector<KeyPair>& accounts, std::size_t i) {
-  const bool is_known = i < std::size(client::kTestAccountSecrets) && to_hex(accounts[i].secret) == client::kTestAccountSecrets[i];
+  const bool is_known =
+      i < std::size(client::kTestAccountSecrets) && to_hex(accounts[i].secret) == client::kTestAccountSecrets[i];
   return is_known ? fmt::format("test{}", i) : fmt::format("({})", i);
 }
 

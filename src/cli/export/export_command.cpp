@@ -4,9 +4,9 @@
 
 #include <csignal>
 
+#include "apps/export/service/daemon.hpp"
 #include "cli/client/rpc_options.hpp"
 #include "cli/export/export_output.hpp"
-#include "apps/export/service/daemon.hpp"
 
 namespace hanse::cli {
 namespace {

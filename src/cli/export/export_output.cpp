@@ -6,10 +6,10 @@
 #include <sys/ioctl.h>
 #include <unistd.h>
 
-#include "base/text_encoding.hpp"
-#include "codec/json_writer.hpp"
-#include "cli/progress/progress_bar.hpp"
 #include "apps/export/model/values.hpp"
+#include "base/text_encoding.hpp"
+#include "cli/progress/progress_bar.hpp"
+#include "codec/json_writer.hpp"
 
 namespace hanse::cli {
 namespace {

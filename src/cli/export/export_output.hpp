@@ -3,11 +3,11 @@
 // The text and JSON output of `hanse export`.
 #pragma once
 
-#include "base/log.hpp"
-#include "cli/command.hpp"
 #include "apps/export/service/init.hpp"
 #include "apps/export/service/status.hpp"
 #include "apps/export/service/verify.hpp"
+#include "base/log.hpp"
+#include "cli/command.hpp"
 
 namespace hanse::cli {
 

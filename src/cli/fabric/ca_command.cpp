@@ -5,11 +5,11 @@
 
 #include <cstdio>
 
+#include "admin/channels/ca/ca_folder.hpp"
+#include "admin/channels/ca/ca_operations.hpp"
 #include "base/text_encoding.hpp"
 #include "codec/json_writer.hpp"
 #include "keys/password.hpp"
-#include "admin/channels/ca/ca_folder.hpp"
-#include "admin/channels/ca/ca_operations.hpp"
 
 namespace hanse::fabric {
 namespace {

@@ -3,13 +3,13 @@
 // hanse chaincode run, deploy, invoke, query; hanse dev --fabric
 #include <unistd.h>
 
-#include "base/hex.hpp"
-#include "base/text_encoding.hpp"
-#include "fabric/query/collation.hpp"
-#include "admin/dev/dev_options.hpp"
 #include "admin/channels/ca/development_cas.hpp"
 #include "admin/channels/deployment.hpp"
+#include "admin/dev/dev_options.hpp"
+#include "base/hex.hpp"
+#include "base/text_encoding.hpp"
 #include "cli/fabric/commands.hpp"
+#include "fabric/query/collation.hpp"
 
 namespace hanse::fabric {
 namespace {

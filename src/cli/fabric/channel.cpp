@@ -1,13 +1,13 @@
 // SPDX-License-Identifier: Apache-2.0
 // Copyright the Hanse authors
 // hanse channel new, join, update, list, prove
-#include "base/hex.hpp"
-#include "fabric/query/collation.hpp"
-#include "server/lock/node_lock.hpp"
 #include "admin/channels/channel_update.hpp"
 #include "admin/channels/channels.hpp"
+#include "base/hex.hpp"
 #include "cli/chain/chain_options.hpp"
 #include "cli/fabric/commands.hpp"
+#include "fabric/query/collation.hpp"
+#include "server/lock/node_lock.hpp"
 
 namespace hanse::fabric {
 namespace {

@@ -3,11 +3,11 @@
 // hanse migrate import-orderer, export-orderer, maintenance
 #include "admin/channels/handover.hpp"
 
-#include "base/hex.hpp"
-#include "fabric/query/collation.hpp"
 #include "admin/channels/maintenance.hpp"
+#include "base/hex.hpp"
 #include "cli/fabric/commands.hpp"
 #include "cli/progress/progress_bar.hpp"
+#include "fabric/query/collation.hpp"
 
 namespace hanse::fabric {
 namespace {

@@ -3,12 +3,12 @@
 // hanse migrate init, check, import, compare
 #include <fmt/ranges.h>
 
-#include "base/hex.hpp"
-#include "fabric/query/collation.hpp"
 #include "admin/channels/migration.hpp"
+#include "base/hex.hpp"
 #include "cli/chain/chain_options.hpp"
 #include "cli/fabric/commands.hpp"
 #include "cli/progress/progress_bar.hpp"
+#include "fabric/query/collation.hpp"
 
 namespace hanse::fabric {
 namespace {

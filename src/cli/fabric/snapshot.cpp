@@ -1,10 +1,10 @@
 // SPDX-License-Identifier: Apache-2.0
 // Copyright the Hanse authors
 // hanse channel snapshot, join-snapshot, leave, archive, unarchive
-#include "fabric/query/collation.hpp"
 #include "admin/channels/snapshots.hpp"
 #include "cli/fabric/commands.hpp"
 #include "cli/progress/progress_bar.hpp"
+#include "fabric/query/collation.hpp"
 
 namespace hanse::fabric {
 namespace {

@@ -6,11 +6,11 @@
 #include <cstdio>
 #include <iostream>
 
-#include "base/hex.hpp"
-#include "codec/json_writer.hpp"
-#include "admin/process/quorum_check.hpp"
 #include "admin/governance/sealer_acts.hpp"
+#include "admin/process/quorum_check.hpp"
+#include "base/hex.hpp"
 #include "cli/command.hpp"
+#include "codec/json_writer.hpp"
 
 namespace hanse::cli {
 namespace {

@@ -3,13 +3,13 @@
 // The command line of `hanse group`.
 #include <fmt/ranges.h>
 
-#include "base/hex.hpp"
-#include "codec/json_writer.hpp"
 #include "admin/chain/invitation.hpp"
 #include "admin/governance/group_founding.hpp"
 #include "admin/governance/group_lifecycle.hpp"
+#include "base/hex.hpp"
 #include "cli/chain/chain_options.hpp"
 #include "cli/command.hpp"
+#include "codec/json_writer.hpp"
 
 namespace hanse::cli {
 namespace {

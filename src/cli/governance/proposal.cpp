@@ -3,14 +3,14 @@
 // The command line of `hanse proposal`.
 #include <fmt/chrono.h>
 
-#include "base/hex.hpp"
-#include "codec/json_writer.hpp"
 #include "admin/governance/proposal_changes.hpp"
 #include "admin/governance/proposals.hpp"
 #include "admin/process/quorum_check.hpp"
+#include "base/hex.hpp"
 #include "base/name_list.hpp"
 #include "cli/client/rpc_options.hpp"
 #include "cli/command.hpp"
+#include "codec/json_writer.hpp"
 
 namespace hanse::cli {
 namespace {

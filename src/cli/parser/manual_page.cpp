@@ -3,9 +3,9 @@
 #include <fmt/format.h>
 
 #include "access/rpc/version.hpp"
-#include "codec/json_writer.hpp"
 #include "cli/command.hpp"
 #include "cli/parser/command_table.hpp"
+#include "codec/json_writer.hpp"
 
 namespace hanse::cli {
 namespace {

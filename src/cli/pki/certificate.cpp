@@ -2,15 +2,15 @@
 // Copyright the Hanse authors
 #include <fmt/ranges.h>
 
-#include "base/utc_time.hpp"
-#include "codec/json_writer.hpp"
-#include "admin/process/quorum_check.hpp"
 #include "admin/pki/certificate_trust.hpp"
 #include "admin/pki/client_certificates.hpp"
 #include "admin/pki/node_certificates.hpp"
 #include "admin/pki/web3_certificates.hpp"
+#include "admin/process/quorum_check.hpp"
+#include "base/utc_time.hpp"
 #include "cli/pki/certificate_inspection.hpp"
 #include "cli/pki/report_output.hpp"
+#include "codec/json_writer.hpp"
 
 namespace hanse::cli {
 namespace {

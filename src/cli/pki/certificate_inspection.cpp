@@ -4,12 +4,12 @@
 
 #include <ctime>
 
+#include "admin/pki/certificate_files.hpp"
 #include "base/hex.hpp"
 #include "base/text_encoding.hpp"
 #include "base/utc_time.hpp"
-#include "codec/json_writer.hpp"
-#include "admin/pki/certificate_files.hpp"
 #include "client/key_tools/certificate_reports.hpp"
+#include "codec/json_writer.hpp"
 
 namespace hanse::cli {
 namespace {

@@ -8,15 +8,15 @@
 #include <algorithm>
 #include <filesystem>
 
-#include "net/tls/tls.hpp"
-#include "base/temporary_folder.hpp"
-#include "crypto/x509/x509_revocation.hpp"
-#include "keys/certificate_files.hpp"
-#include "admin/layout/chain_files.hpp"
 #include "admin/chain/new_chain.hpp"
 #include "admin/chain/new_node.hpp"
 #include "admin/chain/test_organisations.hpp"
+#include "admin/layout/chain_files.hpp"
+#include "base/temporary_folder.hpp"
 #include "cli/command.hpp"
+#include "crypto/x509/x509_revocation.hpp"
+#include "keys/certificate_files.hpp"
+#include "net/tls/tls.hpp"
 #include "node/folder/certificates.hpp"
 #include "node/group/health/expiry.hpp"
 #include "os/files.hpp"

@@ -1,11 +1,11 @@
 // SPDX-License-Identifier: Apache-2.0
 // Copyright the Hanse authors
 // hanse key new, link, show, check.
+#include "admin/storage/device_key_files.hpp"
 #include "base/hex.hpp"
+#include "cli/command.hpp"
 #include "codec/json_writer.hpp"
 #include "keys/device/device_key.hpp"
-#include "admin/storage/device_key_files.hpp"
-#include "cli/command.hpp"
 
 namespace hanse::cli {
 namespace {

@@ -6,8 +6,8 @@
 
 #include <vector>
 
-#include "computing/privacy/random_source.hpp"
 #include "cli/command.hpp"
+#include "computing/privacy/random_source.hpp"
 
 namespace hanse::cli {
 

@@ -9,8 +9,8 @@
 
 #include "base/check.hpp"
 #include "base/text_encoding.hpp"
-#include "codec/json_writer.hpp"
 #include "cli/privacy/privacy_command.hpp"
+#include "codec/json_writer.hpp"
 #include "os/files.hpp"
 
 namespace hanse::cli {

@@ -6,11 +6,11 @@
 #include <openssl/rsa.h>
 
 #include "base/hex.hpp"
+#include "cli/privacy/privacy_command.hpp"
 #include "computing/privacy/paillier.hpp"
 #include "crypto/openssl_handle.hpp"
 #include "keys/pem_file.hpp"
 #include "node/journal/folder_writer.hpp"
-#include "cli/privacy/privacy_command.hpp"
 #include "os/files.hpp"
 
 namespace hanse::cli {

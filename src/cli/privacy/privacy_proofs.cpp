@@ -4,12 +4,12 @@
 // blinding and, where they are known, its two bases.
 #include "base/hex.hpp"
 #include "base/text_encoding.hpp"
+#include "cli/privacy/privacy_command.hpp"
 #include "codec/json_writer.hpp"
 #include "computing/privacy/big_number.hpp"
 #include "computing/privacy/discrete_log_proofs.hpp"
 #include "computing/privacy/vrf_prover.hpp"
 #include "crypto/vrf.hpp"
-#include "cli/privacy/privacy_command.hpp"
 
 namespace hanse::cli {
 namespace {

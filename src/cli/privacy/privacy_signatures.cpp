@@ -1,10 +1,10 @@
 // SPDX-License-Identifier: Apache-2.0
 // Copyright the Hanse authors
 // hanse crypto group, ring.
+#include "cli/privacy/privacy_command.hpp"
 #include "computing/privacy/group_signature.hpp"
 #include "computing/privacy/ring_signature.hpp"
 #include "node/journal/folder_writer.hpp"
-#include "cli/privacy/privacy_command.hpp"
 #include "os/files.hpp"
 
 namespace hanse::cli {

@@ -4,8 +4,8 @@
 
 #include <algorithm>
 
-#include "codec/json_writer.hpp"
 #include "base/name_list.hpp"
+#include "codec/json_writer.hpp"
 
 namespace hanse::cli {
 namespace {

@@ -1,10 +1,10 @@
 // SPDX-License-Identifier: Apache-2.0
 // Copyright the Hanse authors
-#include "codec/json_writer.hpp"
-#include "services/light/light_service.hpp"
 #include "cli/client/rpc_options.hpp"
 #include "cli/command.hpp"
 #include "cli/usage_error.hpp"
+#include "codec/json_writer.hpp"
+#include "services/light/light_service.hpp"
 
 namespace hanse::cli {
 namespace {

@@ -1,8 +1,8 @@
 // SPDX-License-Identifier: Apache-2.0
 // Copyright the Hanse authors
-#include "server/process/main_loop.hpp"
 #include "admin/process/pair_checks.hpp"
 #include "cli/command.hpp"
+#include "server/process/main_loop.hpp"
 
 namespace hanse::cli {
 
@@ -11,8 +11,9 @@ void add_node_run(Commands& commands, Command& node) {
   Command& app = commands.add(node, "run",
                               "run a node in the foreground; SIGHUP reloads certificates, CAs, revocation lists and "
                               "the [p2p] allow and deny lists, and reopens the log",
-                              "hanse node run --dir /tmp/chain/node0",
-                              [folder](Format) { return without_output(node::run_node(*folder, check_member_may_start, print_notice)); });
+                              "hanse node run --dir /tmp/chain/node0", [folder](Format) {
+                                return without_output(node::run_node(*folder, check_member_may_start, print_notice));
+                              });
   app.add_option("--dir", *folder, "node directory containing config.ini")->required();
 }
 

@@ -1,8 +1,8 @@
 // SPDX-License-Identifier: Apache-2.0
 // Copyright the Hanse authors
+#include "cli/command.hpp"
 #include "codec/json_writer.hpp"
 #include "services/signer/signer_service.hpp"
-#include "cli/command.hpp"
 
 namespace hanse::cli {
 namespace {

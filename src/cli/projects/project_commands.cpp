@@ -4,9 +4,9 @@
 
 #include <fmt/ranges.h>
 
-#include "codec/json_writer.hpp"
 #include "client/projects/artifact_directory.hpp"
 #include "client/projects/scaffold.hpp"
+#include "codec/json_writer.hpp"
 
 namespace hanse::cli {
 namespace {

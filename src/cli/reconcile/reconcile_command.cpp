@@ -6,15 +6,15 @@
 #include <chrono>
 #include <filesystem>
 
-#include "codec/json_writer.hpp"
-#include "client/requests/proof_client.hpp"
-#include "cli/client/rpc_options.hpp"
-#include "cli/usage_error.hpp"
 #include "apps/export/service/reconcile_ledger.hpp"
 #include "apps/reconcile/preview.hpp"
 #include "apps/reconcile/reconcile.hpp"
 #include "apps/reconcile/report/report_file.hpp"
 #include "apps/reconcile/values/digest.hpp"
+#include "cli/client/rpc_options.hpp"
+#include "cli/usage_error.hpp"
+#include "client/requests/proof_client.hpp"
+#include "codec/json_writer.hpp"
 #include "os/files.hpp"
 
 namespace hanse::cli {

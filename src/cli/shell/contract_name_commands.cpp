@@ -1,10 +1,10 @@
 // SPDX-License-Identifier: Apache-2.0
 // Copyright the Hanse authors
 #include "base/text_encoding.hpp"
-#include "codec/json_writer.hpp"
 #include "cli/client/rpc_options.hpp"
 #include "cli/shell/commands.hpp"
 #include "client/shell/contract_names.hpp"
+#include "codec/json_writer.hpp"
 #include "os/files.hpp"
 
 namespace hanse::cli {

@@ -2,10 +2,10 @@
 // Copyright the Hanse authors
 #include "base/hex.hpp"
 #include "base/text_encoding.hpp"
-#include "codec/json_writer.hpp"
 #include "cli/client/rpc_options.hpp"
 #include "cli/shell/commands.hpp"
 #include "client/shell/payments.hpp"
+#include "codec/json_writer.hpp"
 
 namespace hanse::cli {
 namespace {

@@ -1,9 +1,9 @@
 // SPDX-License-Identifier: Apache-2.0
 // Copyright the Hanse authors
 #include "base/text_encoding.hpp"
-#include "codec/json_writer.hpp"
 #include "cli/client/rpc_options.hpp"
 #include "cli/shell/commands.hpp"
+#include "codec/json_writer.hpp"
 
 namespace hanse::cli {
 namespace {

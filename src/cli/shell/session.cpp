@@ -113,7 +113,8 @@ std::string ShellSession::prompt() const {
 
 std::vector<std::string> ShellSession::account_names() const {
   std::vector<std::string> names;
-  for (const client::StoredAccount& account : client::list_accounts(profile_.accounts).value_or(std::vector<client::StoredAccount>()))
+  for (const client::StoredAccount& account :
+       client::list_accounts(profile_.accounts).value_or(std::vector<client::StoredAccount>()))
     names.push_back(to_hex0x(account.address));
   for (int i = 0; i < 10; ++i) names.push_back(fmt::format("test{}", i));
   return names;

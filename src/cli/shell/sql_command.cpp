@@ -1,10 +1,10 @@
 // SPDX-License-Identifier: Apache-2.0
 // Copyright the Hanse authors
 #include "base/text_encoding.hpp"
-#include "codec/json_writer.hpp"
 #include "cli/client/rpc_options.hpp"
 #include "cli/shell/commands.hpp"
 #include "client/shell/sql_tables.hpp"
+#include "codec/json_writer.hpp"
 
 namespace hanse::cli {
 namespace {

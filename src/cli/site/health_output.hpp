@@ -3,9 +3,9 @@
 // Renders the health of a process for `site status`, `site upgrade` and `chain status`.
 #pragma once
 
-#include "codec/json_writer.hpp"
 #include "admin/process/site_health.hpp"
 #include "cli/command.hpp"
+#include "codec/json_writer.hpp"
 
 namespace hanse::cli {
 

@@ -1,11 +1,11 @@
 // SPDX-License-Identifier: Apache-2.0
 // Copyright the Hanse authors
 // The command line of `hanse site`.
-#include "base/text_encoding.hpp"
 #include "admin/layout/site_log.hpp"
 #include "admin/site/site_plans.hpp"
 #include "admin/site/site_standby.hpp"
 #include "admin/site/site_upgrade.hpp"
+#include "base/text_encoding.hpp"
 #include "cli/chain/chain_options.hpp"
 #include "cli/pki/report_output.hpp"
 #include "cli/site/health_output.hpp"

@@ -1,12 +1,12 @@
 // SPDX-License-Identifier: Apache-2.0
 // Copyright the Hanse authors
+#include "admin/storage/block_archive.hpp"
 #include "base/hex.hpp"
 #include "base/text_encoding.hpp"
-#include "codec/json_writer.hpp"
-#include "admin/storage/block_archive.hpp"
 #include "cli/client/proof.hpp"
 #include "cli/command.hpp"
 #include "cli/progress/progress_bar.hpp"
+#include "codec/json_writer.hpp"
 #include "node/archive/files.hpp"
 
 namespace hanse::cli {

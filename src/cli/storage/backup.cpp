@@ -1,10 +1,10 @@
 // SPDX-License-Identifier: Apache-2.0
 // Copyright the Hanse authors
-#include "base/hex.hpp"
-#include "codec/json_writer.hpp"
 #include "admin/storage/node_backup.hpp"
+#include "base/hex.hpp"
 #include "cli/command.hpp"
 #include "cli/progress/progress_bar.hpp"
+#include "codec/json_writer.hpp"
 
 namespace hanse::cli {
 namespace {

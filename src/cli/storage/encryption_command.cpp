@@ -4,10 +4,10 @@
 
 #include <filesystem>
 
-#include "base/hex.hpp"
-#include "codec/json_writer.hpp"
 #include "admin/storage/node_encryption.hpp"
+#include "base/hex.hpp"
 #include "cli/progress/progress_bar.hpp"
+#include "codec/json_writer.hpp"
 
 namespace hanse::cli {
 namespace {

@@ -5,8 +5,8 @@
 
 #include <optional>
 
-#include "keys/encryption/key_service.hpp"
 #include "cli/command.hpp"
+#include "keys/encryption/key_service.hpp"
 
 namespace hanse::cli {
 

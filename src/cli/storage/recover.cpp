@@ -3,9 +3,9 @@
 // The command line of `hanse recover`.
 #include <fmt/ranges.h>
 
-#include "codec/json_writer.hpp"
 #include "admin/storage/disk_recovery.hpp"
 #include "cli/command.hpp"
+#include "codec/json_writer.hpp"
 
 namespace hanse::cli {
 namespace {

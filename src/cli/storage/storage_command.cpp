@@ -4,10 +4,10 @@
 
 #include <fmt/ranges.h>
 
-#include "base/hex.hpp"
-#include "codec/json_writer.hpp"
 #include "admin/storage/ledger_storage.hpp"
+#include "base/hex.hpp"
 #include "cli/progress/progress_bar.hpp"
+#include "codec/json_writer.hpp"
 
 namespace hanse::cli {
 namespace {

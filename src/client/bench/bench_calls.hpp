@@ -7,8 +7,8 @@
 
 #include "access/sdk/account.hpp"
 #include "access/sdk/client.hpp"
-#include "codec/abi.hpp"
 #include "client/bench/bench_load.hpp"
+#include "codec/abi.hpp"
 
 namespace hanse::bench {
 

@@ -10,9 +10,9 @@
 #include <thread>
 #include <vector>
 
-#include "net/websocket/web_socket_client.hpp"
 #include "access/rpc/fisco/wire_message.hpp"
 #include "access/sdk/transport.hpp"
+#include "net/websocket/web_socket_client.hpp"
 
 namespace hanse::bench {
 namespace {

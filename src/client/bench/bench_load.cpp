@@ -13,12 +13,12 @@
 #include <thread>
 #include <unordered_map>
 
-#include "net/http/http_client.hpp"
 #include "access/sdk/client.hpp"
 #include "access/sdk/jsonrpc_text.hpp"
 #include "access/sdk/rejection.hpp"
 #include "base/cores.hpp"
 #include "base/hex.hpp"
+#include "net/http/http_client.hpp"
 
 namespace hanse::bench {
 namespace {

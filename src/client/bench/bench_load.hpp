@@ -10,11 +10,11 @@
 #include <string>
 #include <vector>
 
-#include "net/client/server_url.hpp"
 #include "base/progress.hpp"
 #include "base/result.hpp"
-#include "crypto/suite.hpp"
 #include "client/bench/bench_line.hpp"
+#include "crypto/suite.hpp"
+#include "net/client/server_url.hpp"
 
 namespace hanse::bench {
 

@@ -8,9 +8,9 @@
 #include "access/sdk/jsonrpc_text.hpp"
 #include "base/cores.hpp"
 #include "base/hex.hpp"
-#include "codec/abi.hpp"
-#include "client/requests/test_accounts.hpp"
 #include "client/bench/bench_setup.hpp"
+#include "client/requests/test_accounts.hpp"
+#include "codec/abi.hpp"
 
 namespace hanse::bench {
 namespace {
@@ -30,7 +30,8 @@ struct NativeTerms {
 
 std::string user(std::size_t place) { return fmt::format("user {}", place % kUsers); }
 
-std::string signed_call(const NativeTerms& terms, const sdk::Account& from, std::string_view signature, std::initializer_list<abi::Value> arguments) {
+std::string signed_call(const NativeTerms& terms, const sdk::Account& from, std::string_view signature,
+                        std::initializer_list<abi::Value> arguments) {
   Bytes input = to_bytes(BytesView(hash_of(terms.suite, as_bytes(signature))).first(4));
   append(input, abi::encode(arguments));
   const Bytes bytes = sdk::sign_native(from, {.chain_id = terms.chain_id, .group_id = terms.group, .block_limit = terms.last_block,
@@ -45,7 +46,8 @@ Result<NativeTerms> learn(sdk::JsonRpcClient& client, const std::string& group) 
   if (!parsed.is_object() || !parsed.contains("chainID") || !parsed["chainID"].is_string() || !number.is_number_integer())
     return fail(Code::bad_encoding, "{} is not a FISCO BCOS port", client.url());
   const Json suite = parsed.value("/nodeList/0/type"_json_pointer, Json(0));
-  return NativeTerms{group, parsed["chainID"], suite == 1 ? Suite::sm : Suite::standard, number.get<BlockNumber>() + kBlocksToLive};
+  return NativeTerms{group, parsed["chainID"], suite == 1 ? Suite::sm : Suite::standard,
+                     number.get<BlockNumber>() + kBlocksToLive};
 }
 
 // Each user has a key of its own. Where gas has a price, the users share the test accounts, which have coins.

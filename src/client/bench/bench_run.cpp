@@ -29,7 +29,7 @@ Result<LoadReport> bench_web3(Workload workload, const LoadRequest& options) {
   auto transactions = TRY(prepare_load(workload, options.receivers, token, options.urls, options.count,
                                        waits ? "eth_sendRawTransactionSync" : "eth_sendRawTransaction"));
   return run_load({options.urls, std::move(transactions), options.rate, options.pids, is_flood, waits, way,
-                            options.batch, options.on_progress});
+                   options.batch, options.on_progress});
 }
 
 Result<LoadReport> bench_native(const LoadRequest& options) {
@@ -37,12 +37,12 @@ Result<LoadReport> bench_native(const LoadRequest& options) {
   report_progress(options.on_progress, {"preparing transactions"});
   auto transactions = TRY(prepare_native_load(options.group, options.urls, options.count));
   return run_load({.urls = options.urls,
-                            .transactions = std::move(transactions),
-                            .rate = options.rate,
-                            .pids = options.pids,
-                            .answers_are_receipts = true,
-                            .way = way,
-                            .on_progress = options.on_progress});
+                   .transactions = std::move(transactions),
+                   .rate = options.rate,
+                   .pids = options.pids,
+                   .answers_are_receipts = true,
+                   .way = way,
+                   .on_progress = options.on_progress});
 }
 
 }  // namespace hanse::bench

@@ -8,10 +8,10 @@
 #include "access/sdk/client.hpp"
 #include "base/check.hpp"
 #include "base/hex.hpp"
-#include "codec/abi.hpp"
-#include "client/requests/test_accounts.hpp"
 #include "client/bench/bench_calls.hpp"
 #include "client/bench/bench_erc20.hpp"
+#include "client/requests/test_accounts.hpp"
+#include "codec/abi.hpp"
 
 namespace hanse::bench {
 namespace {

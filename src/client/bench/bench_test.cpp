@@ -6,13 +6,13 @@
 
 #include <nlohmann/json.hpp>
 
-#include "net/http/http_server.hpp"
 #include "access/rpc/fisco/wire_message.hpp"
 #include "base/check.hpp"
 #include "base/hex.hpp"
 #include "base/uint256.hpp"
 #include "client/bench/bench_erc20.hpp"
 #include "client/bench/bench_load.hpp"
+#include "net/http/http_server.hpp"
 
 namespace hanse::bench {
 namespace {

@@ -3,8 +3,8 @@
 // Creates mnemonics, and derives accounts from them.
 #pragma once
 
-#include "crypto/suite.hpp"
 #include "client/key_tools/secret_input.hpp"
+#include "crypto/suite.hpp"
 
 namespace hanse::key_tools {
 

@@ -7,8 +7,8 @@
 #include "base/hex.hpp"
 #include "base/lower_case.hpp"
 #include "base/text_encoding.hpp"
-#include "keys/password.hpp"
 #include "client/key_tools/secret_input.hpp"
+#include "keys/password.hpp"
 
 namespace hanse::key_tools {
 namespace {

@@ -6,9 +6,9 @@
 
 #include "base/hex.hpp"
 #include "base/text_encoding.hpp"
+#include "client/key_tools/derivation.hpp"
 #include "crypto/bip39.hpp"
 #include "node/journal/folder_writer.hpp"
-#include "client/key_tools/derivation.hpp"
 #include "os/files.hpp"
 
 namespace hanse::key_tools {

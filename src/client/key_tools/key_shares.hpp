@@ -5,9 +5,9 @@
 // that would reveal a wrong passphrase.
 #pragma once
 
-#include "crypto/suite.hpp"
 #include "client/key_tools/secret_input.hpp"
 #include "client/key_tools/slip39.hpp"
+#include "crypto/suite.hpp"
 
 namespace hanse::key_tools {
 

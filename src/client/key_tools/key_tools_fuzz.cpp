@@ -1,10 +1,10 @@
 // SPDX-License-Identifier: Apache-2.0
 // Copyright the Hanse authors
 #include "base/fuzz_target.hpp"
-#include "crypto/bip32.hpp"
-#include "crypto/bip39.hpp"
 #include "client/key_tools/certificate_details.hpp"
 #include "client/key_tools/key_shares.hpp"
+#include "crypto/bip32.hpp"
+#include "crypto/bip39.hpp"
 
 namespace hanse::key_tools {
 namespace {

@@ -11,8 +11,8 @@
 #include <iostream>
 
 #include "base/text_encoding.hpp"
-#include "keys/pem_file.hpp"
 #include "keys/password.hpp"
+#include "keys/pem_file.hpp"
 #include "os/files.hpp"
 
 namespace hanse::key_tools {

@@ -8,8 +8,8 @@
 
 #include "base/nearest_word.hpp"
 #include "base/text_encoding.hpp"
-#include "crypto/bip39.hpp"
 #include "client/key_tools/slip39_words.hpp"
+#include "crypto/bip39.hpp"
 
 namespace hanse::slip39 {
 namespace {

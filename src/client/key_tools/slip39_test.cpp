@@ -7,8 +7,8 @@
 #include <bit>
 #include <random>
 
-#include "crypto/bip39.hpp"
 #include "client/key_tools/key_shares.hpp"
+#include "crypto/bip39.hpp"
 
 namespace hanse::slip39 {
 namespace {

@@ -8,8 +8,8 @@
 #include <ranges>
 
 #include "base/text_encoding.hpp"
-#include "solidity/sources.hpp"
 #include "os/own_program.hpp"
+#include "solidity/sources.hpp"
 
 namespace hanse::projects {
 namespace {

@@ -101,8 +101,7 @@ bool save_name(const client::Endpoint& endpoint, const std::string& name, const 
 
 }  // namespace
 
-Result<Deployment> deploy_contract(client::ContractRequest request, DeploymentOptions options,
-                                   const Notify& notify) {
+Result<Deployment> deploy_contract(client::ContractRequest request, DeploymentOptions options, const Notify& notify) {
   const client::Endpoint& endpoint = request.endpoint;
   if (!options.name.empty()) TRY(shell::contract_files(endpoint).path_of(options.name));
   const bool is_source = is_solidity_file(request.file);

@@ -3,8 +3,8 @@
 // Deploys a contract file of any kind, and records its name and ABI.
 #pragma once
 
-#include "client/requests/contract_calls.hpp"
 #include "client/projects/compilation.hpp"
+#include "client/requests/contract_calls.hpp"
 
 namespace hanse::projects {
 
@@ -21,7 +21,6 @@ struct Deployment {
 
 // Compiles a Solidity file for the group's suite first. Once the contract is deployed, a failure to record it is only
 // reported through `notify`. Errors: those of compilation.hpp and contract_deploy().
-Result<Deployment> deploy_contract(client::ContractRequest request, DeploymentOptions options,
-                                   const Notify& notify);
+Result<Deployment> deploy_contract(client::ContractRequest request, DeploymentOptions options, const Notify& notify);
 
 }  // namespace hanse::projects

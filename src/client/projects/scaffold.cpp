@@ -8,11 +8,11 @@
 
 #include "base/lower_case.hpp"
 #include "base/text_encoding.hpp"
-#include "node/journal/folder_writer.hpp"
 #include "client/projects/contract_files.hpp"
-#include "solidity/sources.hpp"
+#include "node/journal/folder_writer.hpp"
 #include "os/files.hpp"
 #include "os/own_program.hpp"
+#include "solidity/sources.hpp"
 
 namespace hanse::projects {
 namespace {

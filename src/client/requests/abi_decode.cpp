@@ -5,8 +5,8 @@
 #include "base/hex.hpp"
 #include "base/text_encoding.hpp"
 #include "base/uint256.hpp"
-#include "codec/json_writer.hpp"
 #include "client/requests/abi_text.hpp"
+#include "codec/json_writer.hpp"
 
 namespace hanse::client {
 namespace {
@@ -88,7 +88,7 @@ class Decoder {
       at += kWordSize;
     }
     const BytesView rest = data.subspan(at);
-    if (count > rest.size() / kWordSize) return short_data();      // each element has a head of a word or more
+    if (count > rest.size() / kWordSize) return short_data();  // each element has a head of a word or more
     const std::vector elements(count, &type.element.front());
     auto values = TRY(sequence(elements, rest));
     return fmt::format("[{}]", joined(elements, std::move(values)));

@@ -9,10 +9,10 @@
 #include "access/sdk/keystore_file.hpp"
 #include "base/hex.hpp"
 #include "base/text_encoding.hpp"
+#include "client/requests/test_accounts.hpp"
 #include "keys/device/device_reference.hpp"
 #include "keys/pem_file.hpp"
 #include "keys/pkcs12_file.hpp"
-#include "client/requests/test_accounts.hpp"
 
 namespace hanse::client {
 namespace {

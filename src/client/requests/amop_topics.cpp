@@ -4,8 +4,8 @@
 
 #include <chrono>
 
-#include "net/client/credential_settings.hpp"
 #include "base/hex.hpp"
+#include "net/client/credential_settings.hpp"
 
 namespace hanse::client {
 namespace {

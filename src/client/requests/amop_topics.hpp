@@ -4,8 +4,8 @@
 #pragma once
 
 #include "access/sdk/amop_client.hpp"
-#include "client/requests/account_store.hpp"
 #include "base/notify.hpp"
+#include "client/requests/account_store.hpp"
 
 namespace hanse::client {
 

@@ -3,8 +3,8 @@
 // Calls to built-in contracts.
 #pragma once
 
-#include "codec/abi.hpp"
 #include "client/requests/group_client.hpp"
+#include "codec/abi.hpp"
 
 namespace hanse::client {
 

@@ -7,9 +7,9 @@
 #include <string>
 
 #include "base/bytes.hpp"
+#include "base/notify.hpp"
 #include "client/requests/account_store.hpp"
 #include "client/requests/group_client.hpp"
-#include "base/notify.hpp"
 
 namespace hanse::client {
 

@@ -8,8 +8,8 @@
 #include <optional>
 #include <string>
 
-#include "net/client/credential_settings.hpp"
 #include "base/uint256.hpp"
+#include "net/client/credential_settings.hpp"
 #include "protocol/types.hpp"
 
 namespace hanse::client {

@@ -5,10 +5,10 @@
 #include "access/sdk/account.hpp"
 #include "access/sdk/client.hpp"
 #include "base/hex.hpp"
-#include "codec/abi.hpp"
-#include "keys/device/device_key.hpp"
 #include "client/requests/group_client.hpp"
 #include "client/requests/rpc_transport.hpp"
+#include "codec/abi.hpp"
+#include "keys/device/device_key.hpp"
 #include "protocol/wasm_code.hpp"
 
 namespace hanse::client {

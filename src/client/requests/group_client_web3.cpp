@@ -5,10 +5,10 @@
 #include "access/sdk/account.hpp"
 #include "access/sdk/client.hpp"
 #include "base/hex.hpp"
-#include "codec/json_writer.hpp"
-#include "keys/device/device_key.hpp"
 #include "client/requests/built_in_calls.hpp"
 #include "client/requests/group_client.hpp"
+#include "codec/json_writer.hpp"
+#include "keys/device/device_key.hpp"
 
 namespace hanse::client {
 namespace {

@@ -3,9 +3,9 @@
 #include "client/requests/wasm_contract.hpp"
 
 #include "base/text_encoding.hpp"
-#include "computing/liquid/transcode.hpp"
 #include "client/requests/abi_text.hpp"
 #include "client/requests/built_in_calls.hpp"
+#include "computing/liquid/transcode.hpp"
 #include "os/files.hpp"
 #include "protocol/contract_path.hpp"
 

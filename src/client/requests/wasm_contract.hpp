@@ -3,8 +3,8 @@
 // Checks a WebAssembly contract offline and builds the transaction that deploys it.
 #pragma once
 
-#include "computing/vm/wasm.hpp"
 #include "client/requests/group_client.hpp"
+#include "computing/vm/wasm.hpp"
 
 namespace hanse::client {
 

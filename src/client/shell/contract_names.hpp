@@ -4,9 +4,9 @@
 // hash of the contract's code, because the same URL may later serve another chain, as it does with `hanse dev`.
 #pragma once
 
-#include "codec/abi_type.hpp"
 #include "client/requests/contract_calls.hpp"
 #include "client/shell/named_files.hpp"
+#include "codec/abi_type.hpp"
 
 namespace hanse::shell {
 

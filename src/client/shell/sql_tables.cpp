@@ -10,8 +10,8 @@
 #include "base/hex.hpp"
 #include "base/nearest_word.hpp"
 #include "base/text_encoding.hpp"
-#include "codec/abi.hpp"
 #include "client/requests/contract_calls.hpp"
+#include "codec/abi.hpp"
 #include "protocol/system_contracts.hpp"
 
 namespace hanse::shell {

@@ -30,7 +30,9 @@ Result<U256> small_signed_of(std::string_view text) {
   if (!number) return fail(Code::bad_encoding, "the string is not a valid 64-bit integer");
   return abi::signed_number(*number);
 }
-Result<U256> parse_address_word(std::string_view text) { return U256::from_be(TRY(fixed_from_hex<Address::kSize>(text))); }
+Result<U256> parse_address_word(std::string_view text) {
+  return U256::from_be(TRY(fixed_from_hex<Address::kSize>(text)));
+}
 Result<U256> word_of(std::string_view text) {
   Bytes word = to_bytes(text.substr(0, 32));
   word.resize(32);

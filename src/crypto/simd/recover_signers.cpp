@@ -32,7 +32,8 @@ void put_factor(Factors& factors, std::size_t lane, int first, const U256& numbe
   }
 }
 
-void put_equation(RecoverEight& eight, std::size_t lane, const RecoveryEquation& equation, const U256& inverse_of_r, const U256& digest) {
+void put_equation(RecoverEight& eight, std::size_t lane, const RecoveryEquation& equation, const U256& inverse_of_r,
+                  const U256& digest) {
   put(eight.x, lane, equation.r);
   put_factor(eight.factors, lane, Factors::kOfP, product(equation.s, inverse_of_r));
   put_factor(eight.factors, lane, Factors::kOfG, negated(product(digest, inverse_of_r)));
@@ -49,7 +50,8 @@ PublicKey key_of(const std::uint64_t (&words)[8]) {
   return key;
 }
 
-void recover_chunk(std::span<const RecoveryEquation> equations, std::span<const SignedDigest> signatures, const Engine& engine, RecoveredSigners& out) {
+void recover_chunk(std::span<const RecoveryEquation> equations, std::span<const SignedDigest> signatures,
+                   const Engine& engine, RecoveredSigners& out) {
   U256 inverses[kChunk];
   for (std::size_t i = 0; i < equations.size(); ++i) inverses[i] = equations[i].r;
   invert_all({inverses, equations.size()});
@@ -67,7 +69,8 @@ void recover_chunk(std::span<const RecoveryEquation> equations, std::span<const 
 }
 
 // The same with a key that may be right: R = (digest / s) G + (r / s) key.
-void try_known_signers(std::span<const RecoveryEquation> equations, std::span<const SignedDigest> signatures, const Engine& engine, RecoveredSigners& out) {
+void try_known_signers(std::span<const RecoveryEquation> equations, std::span<const SignedDigest> signatures,
+                       const Engine& engine, RecoveredSigners& out) {
   U256 inverses[kChunk];
   for (std::size_t i = 0; i < equations.size(); ++i) inverses[i] = equations[i].s;
   invert_all({inverses, equations.size()});
@@ -95,8 +98,8 @@ void try_known_signers(std::span<const RecoveryEquation> equations, std::span<co
 
 // The same equation with the key and R from hints. Only the point that recovery would use may be R: its x is r, and its
 // y has the parity of the recovery ID.
-void try_hinted_keys(std::span<const RecoveryEquation> equations, std::span<const SignedDigest> signatures, HintedBatch& batch,
-                     RecoveredSigners& out) {
+void try_hinted_keys(std::span<const RecoveryEquation> equations, std::span<const SignedDigest> signatures,
+                     HintedBatch& batch, RecoveredSigners& out) {
   std::vector<U256> inverses;
   for (const RecoveryEquation& one : equations)
     if (batch.offered(one.index)) inverses.push_back(one.s);
@@ -136,16 +139,20 @@ RecoveredSigners recover_signers(std::span<const SignedDigest> signatures, const
   for (std::size_t i = 0; i < signatures.size(); ++i) {
     const SignedDigest& one = signatures[i];
     if (!secp256k1::check_form(one.signature, one.low_s_only)) continue;
-    RecoveryEquation equation{i, U256::from_be(one.signature.first(32)), U256::from_be(one.signature.subspan(32, 32)), one.signature[64] == 1, nullptr};
+    RecoveryEquation equation{i, U256::from_be(one.signature.first(32)), U256::from_be(one.signature.subspan(32, 32)),
+                              one.signature[64] == 1, nullptr};
     if (equation.r.is_zero() || equation.s.is_zero() || !is_below_order(equation.r) || !is_below_order(equation.s)) continue;
     equation.known = std::move(known[i]);
     equations.push_back(std::move(equation));
   }
-  const auto others = std::ranges::partition(equations, [](const RecoveryEquation& one) { return one.known != nullptr; });
+  const auto others =
+      std::ranges::partition(equations, [](const RecoveryEquation& one) { return one.known != nullptr; });
   const std::size_t known_min = others.empty() ? 1 : engine.recovered_min;  // a few rather fill the lanes of others
   in_chunks(std::span<const RecoveryEquation>(equations.begin(), others.begin()), known_min,
             [&](std::span<const RecoveryEquation> chunk) { try_known_signers(chunk, signatures, engine, out); });
-  std::erase_if(equations, [&](const RecoveryEquation& one) { return out.keys[one.index].has_value(); });   // another may have signed
+  std::erase_if(equations, [&](const RecoveryEquation& one) {
+    return out.keys[one.index].has_value();
+  });  // another may have signed
   try_hinted_keys(equations, signatures, batch, out);
   const auto unchecked =
       std::ranges::partition(equations, [&](const RecoveryEquation& one) { return out.keys[one.index].has_value(); });

@@ -4,10 +4,10 @@
 
 #include <charconv>
 
-#include "net/http/http_message.hpp"
 #include "base/base64.hpp"
 #include "base/percent_coding.hpp"
 #include "base/utc_time.hpp"
+#include "net/http/http_message.hpp"
 
 namespace hanse::fabric::ca {
 namespace {

@@ -4,10 +4,10 @@
 
 #include <thread>
 
-#include "net/address.hpp"
 #include "base/utc_time.hpp"
 #include "fabric/ca/pseudonyms.hpp"
 #include "keys/pem_file.hpp"
+#include "net/address.hpp"
 
 namespace hanse::fabric::ca {
 namespace {

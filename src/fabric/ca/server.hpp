@@ -7,8 +7,8 @@
 
 #include <atomic>
 
-#include "net/http/http_server.hpp"
 #include "fabric/ca/authority.hpp"
+#include "net/http/http_server.hpp"
 
 namespace hanse::fabric::ca {
 

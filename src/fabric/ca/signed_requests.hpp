@@ -3,9 +3,9 @@
 // Parses and verifies what clients sign: certificate requests (PKCS#10) and authorization tokens. Thread-safe.
 #pragma once
 
-#include "net/http/http_message.hpp"
 #include "crypto/x509/x509_template.hpp"
 #include "fabric/ca/records.hpp"
+#include "net/http/http_message.hpp"
 
 namespace hanse::fabric::ca {
 

@@ -6,12 +6,12 @@
 
 #include <algorithm>
 
-#include "net/address.hpp"
 #include "base/text_encoding.hpp"
 #include "fabric/gossip/gossip_identity.hpp"
 #include "fabric/lifecycle/requirement.hpp"
 #include "fabric/planner/layouts.hpp"
 #include "fabric/wire/envelopes.hpp"
+#include "net/address.hpp"
 
 namespace hanse::fabric {
 namespace {

@@ -4,8 +4,8 @@
 #pragma once
 #include <span>
 
-#include "net/grpc/grpc.hpp"
 #include "fabric/wire/services.hpp"
+#include "net/grpc/grpc.hpp"
 
 namespace hanse::fabric {
 

@@ -5,9 +5,9 @@
 #pragma once
 #include <filesystem>
 
-#include "net/address.hpp"
 #include "base/text_encoding.hpp"
 #include "fabric/migration/core_conversion.hpp"
+#include "net/address.hpp"
 
 namespace hanse::fabric {
 

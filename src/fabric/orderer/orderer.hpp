@@ -2,9 +2,9 @@
 // Copyright the Hanse authors
 // The ordering service of a node: its channels, and the admission of envelopes. Use it only on the loop.
 #pragma once
-#include "net/http/http_message.hpp"
 #include "fabric/orderer/ordered_channel.hpp"
 #include "fabric/wire/envelopes.hpp"
+#include "net/http/http_message.hpp"
 
 namespace hanse::fabric {
 

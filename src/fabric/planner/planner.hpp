@@ -10,9 +10,9 @@
 #include <set>
 #include <variant>
 
-#include "net/grpc/grpc_code.hpp"
 #include "fabric/policy/policy.hpp"
 #include "fabric/wire/services.hpp"
+#include "net/grpc/grpc_code.hpp"
 
 namespace hanse::fabric {
 

@@ -21,7 +21,9 @@ using port::Severity;
 constexpr std::int64_t kExpiryWarningS = 30L * 86'400;
 constexpr const char* kFixFile = "fix the file, or correct its path in fabric.ini";
 
-std::string time_text(std::int64_t time_s) { return fmt::format("{:%FT%TZ}", fmt::gmtime(static_cast<std::time_t>(time_s))); }
+std::string time_text(std::int64_t time_s) {
+  return fmt::format("{:%FT%TZ}", fmt::gmtime(static_cast<std::time_t>(time_s)));
+}
 
 void add_problem(const port::Problem& problem, const char* subject, ChannelDiagnosis& out) {
   out.findings.push_back({problem.severity >= Severity::error, subject, problem.text, problem.fix});

@@ -3,9 +3,9 @@
 // Applies the connection limits of fabric.ini to each of a node's Fabric ports.
 #pragma once
 
+#include "base/metrics.hpp"
 #include "net/grpc/grpc.hpp"
 #include "net/http/http_server.hpp"
-#include "base/metrics.hpp"
 
 namespace hanse::fabric {
 

@@ -7,7 +7,6 @@
 #include <filesystem>
 #include <set>
 
-#include "net/http/http_server.hpp"
 #include "base/text_encoding.hpp"
 #include "fabric/discovery/discovery_service.hpp"
 #include "fabric/gateway/gateway.hpp"
@@ -20,6 +19,7 @@
 #include "fabric/service/port_limits.hpp"
 #include "fabric/service/problems.hpp"
 #include "fabric/service/waiting_packages.hpp"
+#include "net/http/http_server.hpp"
 #include "node/folder/store_directory.hpp"
 #include "os/files.hpp"
 

@@ -4,8 +4,8 @@
 #pragma once
 #include <deque>
 
-#include "net/grpc/grpc.hpp"
 #include "fabric/transport/channel_memory.hpp"
+#include "net/grpc/grpc.hpp"
 
 namespace hanse::fabric {
 

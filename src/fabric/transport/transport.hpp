@@ -3,12 +3,12 @@
 // The infrastructure that a peer and an orderer share. Both run on one event loop, so their state needs no locks. Slow
 // work runs on strands and jobs, which post their results back to the loop.
 #pragma once
-#include "net/grpc/grpc.hpp"
 #include "base/log.hpp"
 #include "base/metrics.hpp"
 #include "fabric/config/channel_config.hpp"
 #include "fabric/transport/stores.hpp"
 #include "fabric/wire/services.hpp"
+#include "net/grpc/grpc.hpp"
 
 namespace hanse::fabric {
 

@@ -6,8 +6,8 @@
 
 #include <array>
 
-#include "net/client/server_url.hpp"
 #include "base/config_file.hpp"
+#include "net/client/server_url.hpp"
 
 namespace hanse::net {
 

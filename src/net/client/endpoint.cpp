@@ -5,11 +5,11 @@
 #include <algorithm>
 #include <filesystem>
 
-#include "net/client/credential_settings.hpp"
-#include "net/tls/tls_client.hpp"
 #include "base/base64.hpp"
 #include "base/text_encoding.hpp"
 #include "keys/pem_file.hpp"
+#include "net/client/credential_settings.hpp"
+#include "net/tls/tls_client.hpp"
 #include "os/files.hpp"
 
 namespace hanse::net {

@@ -6,12 +6,12 @@
 
 #include <algorithm>
 
-#include "net/client/credential_settings.hpp"
-#include "net/tls/tls_protocol.hpp"
 #include "base/lower_case.hpp"
 #include "base/nearest_word.hpp"
 #include "base/percent_coding.hpp"
 #include "base/text_encoding.hpp"
+#include "net/client/credential_settings.hpp"
+#include "net/tls/tls_protocol.hpp"
 
 namespace hanse::net {
 namespace {

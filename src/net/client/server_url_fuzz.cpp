@@ -1,7 +1,7 @@
 // SPDX-License-Identifier: Apache-2.0
 // Copyright the Hanse authors
-#include "net/client/server_url.hpp"
 #include "base/fuzz_target.hpp"
+#include "net/client/server_url.hpp"
 
 // Nothing that is accepted can break an HTTP request line, and redaction is independent of the secrets.
 FUZZ_TARGET(server_url) {

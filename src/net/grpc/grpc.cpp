@@ -5,10 +5,10 @@
 #include <openssl/ssl.h>
 #include <openssl/x509_vfy.h>
 
+#include "base/check.hpp"
 #include "net/connect.hpp"
 #include "net/grpc/grpc_connection.hpp"
 #include "net/origin_count.hpp"
-#include "base/check.hpp"
 
 namespace hanse::net {
 namespace {

@@ -2,8 +2,8 @@
 // Copyright the Hanse authors
 #include <sys/socket.h>
 
-#include "net/grpc/grpc_connection.hpp"
 #include "base/fuzz_target.hpp"
+#include "net/grpc/grpc_connection.hpp"
 
 namespace hanse::net {
 

@@ -4,10 +4,10 @@
 #include <algorithm>
 #include <charconv>
 
-#include "net/grpc/grpc_connection.hpp"
 #include "base/base64.hpp"
 #include "base/check.hpp"
 #include "base/percent_coding.hpp"
+#include "net/grpc/grpc_connection.hpp"
 
 namespace hanse::net {
 namespace {

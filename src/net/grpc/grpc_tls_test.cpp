@@ -3,10 +3,10 @@
 #include <gtest/gtest.h>
 #include <openssl/pem.h>
 
-#include "net/grpc/grpc.hpp"
-#include "net/tls/test_engines.hpp"
 #include "crypto/x509/x509.hpp"
 #include "crypto/x509/x509_text.hpp"
+#include "net/grpc/grpc.hpp"
+#include "net/tls/test_engines.hpp"
 
 namespace hanse::net {
 namespace {

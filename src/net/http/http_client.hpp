@@ -11,11 +11,11 @@
 #include <string>
 #include <vector>
 
+#include "base/result.hpp"
 #include "net/address.hpp"
 #include "net/http/http_message.hpp"
 #include "net/http/http_parse.hpp"
 #include "net/io.hpp"
-#include "base/result.hpp"
 
 namespace hanse::net {
 

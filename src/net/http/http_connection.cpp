@@ -4,9 +4,9 @@
 
 #include <boost/asio/write.hpp>
 
+#include "base/check.hpp"
 #include "net/address.hpp"
 #include "net/websocket/web_socket_session.hpp"
-#include "base/check.hpp"
 
 namespace hanse::net {
 namespace {

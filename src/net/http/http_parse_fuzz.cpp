@@ -1,8 +1,8 @@
 // SPDX-License-Identifier: Apache-2.0
 // Copyright the Hanse authors
 // The first byte cuts the rest in two: what a parser makes of bytes must not depend on how they arrive.
-#include "net/http/http_parse.hpp"
 #include "base/fuzz_target.hpp"
+#include "net/http/http_parse.hpp"
 
 namespace hanse::net {
 namespace {

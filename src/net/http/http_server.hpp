@@ -11,6 +11,7 @@
 #include <memory>
 #include <string>
 
+#include "base/result.hpp"
 #include "net/http/http_message.hpp"
 #include "net/http/http_parse.hpp"
 #include "net/http/origin_policy.hpp"
@@ -18,7 +19,6 @@
 #include "net/io.hpp"
 #include "net/tls/tls.hpp"
 #include "net/websocket/web_socket.hpp"
-#include "base/result.hpp"
 
 namespace hanse::net {
 

@@ -9,8 +9,8 @@
 #include <string>
 #include <vector>
 
-#include "net/http/http_message.hpp"
 #include "base/result.hpp"
+#include "net/http/http_message.hpp"
 
 namespace hanse::net {
 

@@ -1,7 +1,7 @@
 // SPDX-License-Identifier: Apache-2.0
 // Copyright the Hanse authors
-#include "net/link/frame.hpp"
 #include "base/fuzz_target.hpp"
+#include "net/link/frame.hpp"
 
 namespace hanse::net {
 namespace {

@@ -7,9 +7,9 @@
 #include <algorithm>
 #include <filesystem>
 
-#include "net/tls/tls_session.hpp"
 #include "base/check.hpp"
 #include "keys/pem_file.hpp"
+#include "net/tls/tls_session.hpp"
 
 namespace hanse::net {
 namespace {

@@ -16,9 +16,9 @@
 #include <span>
 #include <string>
 
-#include "net/tls/tls_protocol.hpp"
 #include "base/bytes.hpp"
 #include "base/result.hpp"
+#include "net/tls/tls_protocol.hpp"
 
 struct ssl_ctx_st;
 

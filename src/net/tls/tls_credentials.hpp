@@ -3,8 +3,8 @@
 // This process's certificates and keys, grouped by purpose. Only this module's sources include it.
 #pragma once
 
-#include "net/tls/tls.hpp"
 #include "crypto/x509/x509_text.hpp"
+#include "net/tls/tls.hpp"
 
 namespace hanse::net {
 

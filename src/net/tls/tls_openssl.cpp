@@ -3,8 +3,8 @@
 // TLS 1.2 and 1.3 by the system's OpenSSL.
 #include <openssl/ssl.h>
 
-#include "net/tls/tls_session.hpp"
 #include "base/check.hpp"
+#include "net/tls/tls_session.hpp"
 
 namespace hanse::net {
 namespace {

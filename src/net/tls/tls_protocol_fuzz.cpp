@@ -1,8 +1,8 @@
 // SPDX-License-Identifier: Apache-2.0
 // Copyright the Hanse authors
+#include "base/fuzz_target.hpp"
 #include "net/tls/test_certificates.hpp"
 #include "net/tls/tls.hpp"
-#include "base/fuzz_target.hpp"
 
 namespace hanse::net {
 namespace {

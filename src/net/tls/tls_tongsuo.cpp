@@ -4,9 +4,9 @@
 // TlsTrust verifies them.
 #include <algorithm>
 
-#include "net/tls/tls_session.hpp"
 #include "base/check.hpp"
 #include "bridge/tongsuo/hanse_sm.h"
+#include "net/tls/tls_session.hpp"
 
 namespace hanse::net {
 namespace {

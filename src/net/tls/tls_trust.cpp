@@ -9,9 +9,9 @@
 
 #include <cstdlib>
 
-#include "net/tls/tls_credentials.hpp"
 #include "base/check.hpp"
 #include "base/text_encoding.hpp"
+#include "net/tls/tls_credentials.hpp"
 #include "os/transfer.hpp"
 
 namespace hanse::net {

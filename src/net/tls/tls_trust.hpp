@@ -9,8 +9,8 @@
 #include <string>
 #include <vector>
 
-#include "net/tls/tls_client.hpp"
 #include "crypto/x509/x509_text.hpp"
+#include "net/tls/tls_client.hpp"
 
 namespace hanse::net {
 

@@ -5,9 +5,9 @@
 #include <boost/asio/post.hpp>
 #include <boost/asio/write.hpp>
 
+#include "base/check.hpp"
 #include "net/websocket/web_socket_session.hpp"
 #include "net/websocket/web_socket_teardown.hpp"
-#include "base/check.hpp"
 
 // As in http_parse.cpp: what a peer decides is no reason for an assert. Asio's headers stand above, with theirs.
 #define BOOST_DISABLE_ASSERTS

@@ -10,9 +10,9 @@
 #include <string>
 #include <string_view>
 
+#include "base/result.hpp"
 #include "net/client/endpoint.hpp"
 #include "net/http/http_message.hpp"
-#include "base/result.hpp"
 
 namespace hanse::net {
 

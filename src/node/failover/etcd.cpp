@@ -7,10 +7,10 @@
 #include <deque>
 #include <future>
 
-#include "net/http/http_client.hpp"
-#include "net/tls/tls_client.hpp"
 #include "keys/encryption/encrypted_pem.hpp"
 #include "keys/pem_file.hpp"
+#include "net/http/http_client.hpp"
+#include "net/tls/tls_client.hpp"
 #include "node/failover/etcd_messages.hpp"
 #include "os/files.hpp"
 

@@ -6,9 +6,9 @@
 
 #include <mutex>
 
-#include "net/http/http_server.hpp"
 #include "base/temporary_folder.hpp"
 #include "crypto/x509/x509_server.hpp"
+#include "net/http/http_server.hpp"
 #include "node/failover/etcd_messages.hpp"
 #include "os/files.hpp"
 

@@ -4,9 +4,9 @@
 
 #include <algorithm>
 
-#include "net/tls/tls.hpp"
 #include "crypto/x509/x509_revocation.hpp"
 #include "keys/certificate_files.hpp"
+#include "net/tls/tls.hpp"
 #include "node/folder/paths.hpp"
 
 namespace hanse::node {

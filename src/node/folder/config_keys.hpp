@@ -12,11 +12,11 @@
 #include <ranges>
 #include <set>
 
-#include "net/address.hpp"
-#include "net/tls/tls_protocol.hpp"
 #include "access/site/config.hpp"
 #include "base/config_file.hpp"
 #include "base/hex.hpp"
+#include "net/address.hpp"
+#include "net/tls/tls_protocol.hpp"
 #include "protocol/types.hpp"
 
 namespace hanse::node::keys {

@@ -6,7 +6,6 @@
 #include <set>
 
 #include "access/auth/policy/policy_file.hpp"
-#include "net/tls/tls.hpp"
 #include "access/rpc/access_config.hpp"
 #include "access/rpc/facades.hpp"
 #include "base/config_file.hpp"
@@ -14,6 +13,7 @@
 #include "keys/certificate_files.hpp"
 #include "keys/encryption/encrypted_pem.hpp"
 #include "keys/pem_file.hpp"
+#include "net/tls/tls.hpp"
 #include "node/folder/config_edit.hpp"
 #include "node/folder/paths.hpp"
 #include "os/files.hpp"

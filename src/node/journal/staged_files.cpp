@@ -48,8 +48,7 @@ Result<Hash> digest_of_file(const fs::path& path) {
 
 std::vector<fs::path> missing_directories(const fs::path& file) {
   std::vector<fs::path> missing;
-  for (fs::path path = file.parent_path(); path.has_relative_path() && !entry_exists(path);
-       path = path.parent_path())
+  for (fs::path path = file.parent_path(); path.has_relative_path() && !entry_exists(path); path = path.parent_path())
     missing.insert(missing.begin(), path);
   return missing;
 }

@@ -12,24 +12,24 @@ namespace hanse::port {
 // A point of the chain: a number, a header hash, or the latest decided block (none).
 using BlockRef = std::variant<std::monostate, BlockNumber, Hash>;
 
-struct BlockView {                      // a decided block with what a client may ask of it
+struct BlockView {  // a decided block with what a client may ask of it
   BlockHeader header;
   Hash hash;
   Certificate certificate;
-  std::vector<IndexedSignature> header_signatures;       // FISCO signatureList, over the header hash
-  std::vector<Hash> transaction_hashes;                  // those run, in order
-  std::vector<Transaction> transactions;                 // filled when asked for
-  std::size_t size = 0;                                  // bytes as stored
-  std::optional<Hash> prevrandao;                        // that a developer chose; none: it follows from the parent
+  std::vector<IndexedSignature> header_signatures;  // FISCO signatureList, over the header hash
+  std::vector<Hash> transaction_hashes;             // those run, in order
+  std::vector<Transaction> transactions;            // filled when asked for
+  std::size_t size = 0;                             // bytes as stored
+  std::optional<Hash> prevrandao;                   // that a developer chose; none: it follows from the parent
   static void fields(auto& self, auto&& field) {
     field(1, self.header), field(2, self.hash), field(3, self.certificate), field(4, self.header_signatures);
     field(5, self.transaction_hashes), field(6, self.transactions), field(7, self.size), field(8, self.prevrandao);
   }
 };
 
-struct TransactionView {                // a transaction, and where it was run if it was
+struct TransactionView {  // a transaction, and where it was run if it was
   Transaction transaction;
-  std::optional<Receipt> receipt;       // none: pending
+  std::optional<Receipt> receipt;  // none: pending
   Hash block_hash;
   TimeMs block_time_ms = 0;
   std::optional<Hash> ethereum_block_hash;  // with Feature::ethereum_header
@@ -39,13 +39,13 @@ struct TransactionView {                // a transaction, and where it was run i
   }
 };
 
-struct SubmitTransaction {              // answers once it is in the pool; errors are admission codes
+struct SubmitTransaction {  // answers once it is in the pool; errors are admission codes
   using Reply = Hash;
   EncodedTransaction transaction;
   static void fields(auto& self, auto&& field) { field(1, self.transaction); }
 };
 
-struct WaitReceipt {                    // answers when the transaction is decided; timeout otherwise
+struct WaitReceipt {  // answers when the transaction is decided; timeout otherwise
   using Reply = TransactionView;
   Hash hash;
   std::uint32_t timeout_ms = 0;
@@ -85,7 +85,11 @@ struct GetHead {
 };
 
 struct GetLogs {  // names blocks as the Web3 port does
-  struct Entry { LogEntry log; BlockNumber block_number = 0; Hash block_hash; Hash transaction_hash;
+  struct Entry {
+    LogEntry log;
+    BlockNumber block_number = 0;
+    Hash block_hash;
+    Hash transaction_hash;
     std::uint32_t transaction_index = 0;
     std::uint32_t log_index = 0;
     TimeMs block_time_ms = 0;
@@ -98,8 +102,8 @@ struct GetLogs {  // names blocks as the Web3 port does
   };
   using Reply = std::vector<Entry>;  // too_large beyond `limit` entries, unless one block has them all
   BlockNumber first = 0, last = 0;
-  std::vector<Address> addresses;                         // any of; empty: all
-  std::vector<std::vector<Hash>> topics;                  // by position: any of; empty: any
+  std::vector<Address> addresses;         // any of; empty: all
+  std::vector<std::vector<Hash>> topics;  // by position: any of; empty: any
   std::uint32_t limit = 10'000;
   static void fields(auto& self, auto&& field) {
     field(1, self.first), field(2, self.last), field(3, self.addresses), field(4, self.topics);

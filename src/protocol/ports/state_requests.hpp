@@ -205,9 +205,9 @@ struct Simulate {
     }
   };
   struct Simulated {
-    BlockView block;                // with transactions, which nobody signed
-    BlockOverride instead;          // of what the header says
-    std::vector<Receipt> receipts;  // of each call
+    BlockView block;                      // with transactions, which nobody signed
+    BlockOverride instead;                // of what the header says
+    std::vector<Receipt> receipts;        // of each call
     std::vector<std::uint64_t> peak_gas;  // of each call, before refunds
     static void fields(auto& self, auto&& field) {
       field(1, self.block), field(2, self.instead), field(3, self.receipts), field(4, self.peak_gas);

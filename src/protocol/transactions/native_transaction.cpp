@@ -171,7 +171,9 @@ Bytes native_signed_bytes(const native::TransactionData& data) {
 
 }  // namespace
 
-Hash native_transaction_hash(Suite suite, const native::TransactionData& data) { return hash_of(suite, native_signed_bytes(data)); }
+Hash native_transaction_hash(Suite suite, const native::TransactionData& data) {
+  return hash_of(suite, native_signed_bytes(data));
+}
 
 Result<UnverifiedTransaction> parse_native_transaction(BytesView encoded) {
   const auto wire = tars::decode<native::Transaction>(encoded);
@@ -192,7 +194,8 @@ Result<UnverifiedTransaction> parse_native_transaction(BytesView encoded) {
   tx.input = to_bytes(data.input);
   tx.abi = data.abi;
   if (!tx.to && !tx.path.empty()) TRY(check_path_boundaries(tx));
-  return UnverifiedTransaction{std::move(tx), native_signed_bytes(data), to_bytes(wire->signature), to_bytes(wire->data_hash)};
+  return UnverifiedTransaction{std::move(tx), native_signed_bytes(data), to_bytes(wire->signature),
+                               to_bytes(wire->data_hash)};
 }
 
 Bytes sign_native_transaction(const KeyPair& key, const Transaction& tx, std::string_view chain_id,

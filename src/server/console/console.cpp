@@ -6,12 +6,12 @@
 
 #include <filesystem>
 
-#include "net/tls/tls.hpp"
 #include "crypto/tokens.hpp"
+#include "net/tls/tls.hpp"
+#include "os/files.hpp"
 #include "server/console/api.hpp"
 #include "server/console/page_files.hpp"
 #include "server/console/verification/etherscan.hpp"
-#include "os/files.hpp"
 
 namespace hanse::console {
 namespace {

@@ -6,13 +6,13 @@
 
 #include "base/temporary_folder.hpp"
 #include "keys/encryption/node_keys.hpp"
+#include "os/files.hpp"
 #include "server/console/alerts/alert_sender.hpp"
 #include "server/console/alerts/notify.hpp"
 #include "server/console/arguments.hpp"
 #include "server/console/log_tail.hpp"
 #include "server/console/page_files.hpp"
 #include "server/console/users.hpp"
-#include "os/files.hpp"
 
 namespace hanse::console {
 namespace {

@@ -5,11 +5,11 @@
 #include <arpa/inet.h>
 #include <openssl/evp.h>
 
-#include "net/address.hpp"
-#include "net/http/proxy_fields.hpp"
 #include "base/check.hpp"
 #include "base/lower_case.hpp"
 #include "crypto/tokens.hpp"
+#include "net/address.hpp"
+#include "net/http/proxy_fields.hpp"
 
 namespace hanse::console {
 namespace {

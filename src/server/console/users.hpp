@@ -5,9 +5,9 @@
 #pragma once
 
 #include "net/http/http_message.hpp"
+#include "node/folder/console_config.hpp"
 #include "server/console/database.hpp"
 #include "server/console/login_throttle.hpp"
-#include "node/folder/console_config.hpp"
 
 namespace hanse::console {
 

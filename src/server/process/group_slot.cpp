@@ -6,13 +6,13 @@
 #include "node/folder/closed_group.hpp"
 #include "node/folder/group_status.hpp"
 #include "node/folder/recovery/backup.hpp"
-#include "server/process/allocator.hpp"
-#include "server/process/genesis_check.hpp"
-#include "server/process/tikv_monitor.hpp"
 #include "node/queries/node_service.hpp"
 #include "node/runtime/client_jobs.hpp"
 #include "node/runtime/threads.hpp"
 #include "node/snapshot/snapshots.hpp"
+#include "server/process/allocator.hpp"
+#include "server/process/genesis_check.hpp"
+#include "server/process/tikv_monitor.hpp"
 
 namespace hanse::node {
 namespace {

@@ -6,12 +6,12 @@
 #include <csignal>
 
 #include "access/site/service.hpp"
-#include "node/journal/change_journal.hpp"
-#include "server/lock/node_lock.hpp"
-#include "os/sd_notify.hpp"
 #include "node/executors/executor_service.hpp"
 #include "node/folder/folder_access.hpp"
 #include "node/folder/service_config.hpp"
+#include "node/journal/change_journal.hpp"
+#include "os/sd_notify.hpp"
+#include "server/lock/node_lock.hpp"
 #include "server/process/node_process.hpp"
 
 namespace hanse::node {
@@ -81,15 +81,15 @@ Result<bool> run_once(const site::ServiceConfig& config, const StopSignals& stop
 }
 
 template <class Config>
-Result<void> run_folder(Result<Config> config, const std::string& folder, const auto& check_may_start, const Notify& notify) {
+Result<void> run_folder(Result<Config> config, const std::string& folder, const auto& check_may_start,
+                        const Notify& notify) {
   if (!config) return std::unexpected(explain(config.error(), folder));
   const StopSignals stop(true);  // before the lock, which invites SIGHUP
   auto lock = NodeLock::take(config->folder);
   if (!lock) return std::unexpected(explain(lock.error(), folder));
   allow_open_files();
   std::signal(SIGPIPE, SIG_IGN);  // a closed connection must not kill the process
-  if (const auto allowed = check_may_start(*config); !allowed)
-    return std::unexpected(explain(allowed.error(), folder));
+  if (const auto allowed = check_may_start(*config); !allowed) return std::unexpected(explain(allowed.error(), folder));
   for (;;) {
     const auto ended = run_once(*config, stop, *lock, notify);
     if (!ended && !(lock->has_served() && should_retry(*config, ended.error())))

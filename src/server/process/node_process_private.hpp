@@ -5,13 +5,14 @@
 
 #include "access/amop/amop.hpp"
 #include "access/gateway/device_identity.hpp"
-#include "net/tls/tls.hpp"
 #include "fabric/service/service.hpp"
-#include "server/console/console.hpp"
-#include "server/console/methods.hpp"
+#include "net/tls/tls.hpp"
 #include "node/development/development.hpp"
 #include "node/executors/executors.hpp"
 #include "node/folder/group_status.hpp"
+#include "node/runtime/threads.hpp"
+#include "server/console/console.hpp"
+#include "server/console/methods.hpp"
 #include "server/process/certificates_in_use.hpp"
 #include "server/process/failover.hpp"
 #include "server/process/group_slot.hpp"
@@ -19,7 +20,6 @@
 #include "server/process/node_access.hpp"
 #include "server/process/node_process.hpp"
 #include "server/process/site_ports.hpp"
-#include "node/runtime/threads.hpp"
 
 namespace hanse::node {
 

@@ -6,8 +6,8 @@
 
 #include "base/temporary_folder.hpp"
 #include "codec/tars.hpp"
-#include "services/light/epoch_file.hpp"
 #include "scheduling/ordering/commit.hpp"
+#include "services/light/epoch_file.hpp"
 
 namespace hanse::light {
 namespace {

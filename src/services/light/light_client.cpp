@@ -2,11 +2,11 @@
 // Copyright the Hanse authors
 #include "services/light/light_client.hpp"
 
-#include "net/http/http_server.hpp"
 #include "access/rpc/fisco/errors.hpp"
 #include "access/rpc/jsonrpc.hpp"
-#include "services/light/methods.hpp"
+#include "net/http/http_server.hpp"
 #include "node/runtime/client_jobs.hpp"
+#include "services/light/methods.hpp"
 
 namespace hanse::light {
 namespace {

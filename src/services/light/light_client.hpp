@@ -6,9 +6,9 @@
 
 #include <memory>
 
+#include "base/log.hpp"
 #include "net/client/server_url.hpp"
 #include "net/http/origin_policy.hpp"
-#include "base/log.hpp"
 #include "protocol/genesis.hpp"
 
 namespace hanse::light {

@@ -4,12 +4,12 @@
 
 #include <csignal>
 
+#include "base/text_encoding.hpp"
 #include "net/address.hpp"
 #include "net/client/credential_settings.hpp"
-#include "base/text_encoding.hpp"
+#include "node/proof/describe_proof.hpp"
 #include "server/lock/node_lock.hpp"
 #include "services/light/upstream_list.hpp"
-#include "node/proof/describe_proof.hpp"
 
 namespace hanse::light {
 namespace {

@@ -5,10 +5,10 @@
 #include "base/hex.hpp"
 #include "codec/json_writer.hpp"
 #include "codec/tars.hpp"
-#include "services/light/upstream_answer.hpp"
 #include "node/proof/describe_proof.hpp"
 #include "node/proof/proof_file.hpp"
 #include "protocol/ethereum_header.hpp"
+#include "services/light/upstream_answer.hpp"
 #include "storage/ledger/genesis_block.hpp"
 
 namespace hanse::light {

@@ -8,10 +8,10 @@
 #include <deque>
 #include <map>
 
+#include "protocol/ports/node_port.hpp"
 #include "services/light/block_body.hpp"
 #include "services/light/epoch_file.hpp"
 #include "services/light/upstreams.hpp"
-#include "protocol/ports/node_port.hpp"
 #include "storage/state/state.hpp"
 
 namespace hanse::light {

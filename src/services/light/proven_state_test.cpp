@@ -4,8 +4,8 @@
 
 #include <gtest/gtest.h>
 
-#include "net/http/http_server.hpp"
 #include "access/rpc/jsonrpc.hpp"
+#include "net/http/http_server.hpp"
 #include "node/queries/proofs.hpp"
 #include "node/queries/test_chain.hpp"
 

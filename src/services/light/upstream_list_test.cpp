@@ -6,8 +6,8 @@
 
 #include <fstream>
 
-#include "net/http/http_server.hpp"
 #include "base/temporary_folder.hpp"
+#include "net/http/http_server.hpp"
 #include "services/light/upstreams.hpp"
 
 namespace hanse::light {

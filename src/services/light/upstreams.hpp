@@ -8,10 +8,10 @@
 #include <mutex>
 #include <span>
 
-#include "net/client/endpoint.hpp"
-#include "net/http/http_client.hpp"
 #include "access/rpc/answer.hpp"
 #include "base/log.hpp"
+#include "net/client/endpoint.hpp"
+#include "net/http/http_client.hpp"
 
 namespace hanse::light {
 

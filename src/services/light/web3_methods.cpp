@@ -5,11 +5,11 @@
 #include "access/rpc/web3/errors.hpp"
 #include "access/rpc/web3/handlers.hpp"
 #include "access/rpc/web3/shapes.hpp"
+#include "protocol/ethereum_header.hpp"
 #include "services/light/methods.hpp"
 #include "services/light/proven_state.hpp"
 #include "services/light/run_call.hpp"
 #include "services/light/upstream_answer.hpp"
-#include "protocol/ethereum_header.hpp"
 
 namespace hanse::light {
 namespace {

@@ -10,12 +10,12 @@
 #include <mutex>
 #include <set>
 
-#include "net/http/http_server.hpp"
-#include "net/tls/tls.hpp"
 #include "access/rpc/jsonrpc.hpp"
 #include "access/sdk/account.hpp"
 #include "codec/json_writer.hpp"
 #include "keys/device/device_key.hpp"
+#include "net/http/http_server.hpp"
+#include "net/tls/tls.hpp"
 #include "os/files.hpp"
 
 namespace hanse::signer {

@@ -5,18 +5,18 @@
 #include <csignal>
 #include <filesystem>
 
-#include "net/address.hpp"
 #include "base/hex.hpp"
+#include "client/requests/abi_text.hpp"
 #include "crypto/tokens.hpp"
 #include "keys/device/device_key.hpp"
 #include "keys/device/pkcs11_pin.hpp"
-#include "client/requests/abi_text.hpp"
 #include "keys/password.hpp"
-#include "server/lock/node_lock.hpp"
-#include "os/sd_notify.hpp"
-#include "services/signer/signer.hpp"
+#include "net/address.hpp"
 #include "node/folder/paths.hpp"
 #include "os/files.hpp"
+#include "os/sd_notify.hpp"
+#include "server/lock/node_lock.hpp"
+#include "services/signer/signer.hpp"
 
 namespace hanse::signer {
 namespace {
@@ -77,8 +77,8 @@ Result<std::vector<Address>> signer_addresses(const std::vector<std::string>& te
 // SM2 keys are kept as PEM, which names their curve; a wallet's keystore does not.
 Result<SignerKeyFile> add_signer_key(const SignerOptions& options) {
   const Suite suite = options.sm ? Suite::sm : Suite::standard;
-  const auto key =
-      TRY(options.from.empty() ? KeyPair::generate(suite) : client::find_account(options.accounts, options.from, suite));
+  const auto key = TRY(options.from.empty() ? KeyPair::generate(suite)
+                                            : client::find_account(options.accounts, options.from, suite));
   TRY(key.device ? key.device->probe() : Result<void>());
   std::error_code failed;
   std::filesystem::create_directories(options.folder + "/keys", failed);
@@ -104,8 +104,8 @@ Result<std::string> allow_caller(const SignerOptions& options) {
   auto text = TRY(node::path_exists(file) ? read_text_file(file) : "[signer]\nlisten_host = 127.0.0.1\nport = 8700\n");
   if (text.contains("[caller." + options.caller + "]"))
     return fail(Code::in_use, "{} already has a caller {}; delete its section to replace it", file, options.caller);
-  text += section_of({options.caller, sha256(as_bytes(token)), std::move(accounts), std::move(receivers),
-                              *value_max, options.is_unlimited});
+  text += section_of({options.caller, sha256(as_bytes(token)), std::move(accounts), std::move(receivers), *value_max,
+                      options.is_unlimited});
   TRY(parse_signer_config(text, options.folder));
   TRY(write_small_file(file, text, kSecretMode));
   return token;

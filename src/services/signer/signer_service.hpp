@@ -6,8 +6,8 @@
 #include <functional>
 #include <vector>
 
-#include "client/requests/account_store.hpp"
 #include "base/notify.hpp"
+#include "client/requests/account_store.hpp"
 
 namespace hanse::signer {
 

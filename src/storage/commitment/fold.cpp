@@ -154,7 +154,8 @@ void TrieUpdate::fold(Child& at, std::size_t depth, Changes changes) {
   };
   const std::size_t end = std::min(at.kind == Child::branch ? depth + at.key.size() : kPathNibbles, kPathNibbles - 1);
   std::size_t fork = depth;
-  for (; fork < end && own_nibble(fork) == change_nibble(first, fork) && own_nibble(fork) == change_nibble(last, fork); ++fork)
+  for (; fork < end && own_nibble(fork) == change_nibble(first, fork) && own_nibble(fork) == change_nibble(last, fork);
+       ++fork)
     nibbles_[fork] = change_nibble(first, fork);
   Draft draft;
   std::optional<Draft::Placed> pushed_down;

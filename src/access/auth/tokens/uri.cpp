@@ -6,10 +6,10 @@
 
 #include <algorithm>
 
-#include "net/address.hpp"
-#include "net/client/server_url.hpp"
 #include "base/lower_case.hpp"
 #include "base/parse_int.hpp"
+#include "net/address.hpp"
+#include "net/client/server_url.hpp"
 
 namespace hanse::auth {
 namespace {

@@ -15,10 +15,12 @@ namespace {
 // The SDKs give a sequence as many digits.
 std::string sequence_of(std::uint64_t number) { return fmt::format("{:032x}", number); }
 
-std::optional<std::uint64_t> sequence_number(std::string_view sequence) { return parse_int<std::uint64_t>(sequence, 16); }
+std::optional<std::uint64_t> sequence_number(std::string_view sequence) {
+  return parse_int<std::uint64_t>(sequence, 16);
+}
 
-void tell_owner(const std::weak_ptr<const Listener>& owner, WireType type, std::string sequence, const amop::Message& message,
-          amop::Read read) {
+void tell_owner(const std::weak_ptr<const Listener>& owner, WireType type, std::string sequence,
+                const amop::Message& message, amop::Read read) {
   const auto listener = owner.lock();
   if (!listener) return;
   const std::string payload = encode_amop(message);

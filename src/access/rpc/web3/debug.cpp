@@ -41,7 +41,7 @@ std::string joined(std::string& by_transaction) {
 // Null for what is not there.
 template <class Request>
 void answer_with_calls(const Group& group, const Params& params, Request request, Reply reply,
-                std::string (*write)(std::string&)) {
+                       std::string (*write)(std::string&)) {
   if (!params.ok()) return reply(params.refusal());
   group.node->send(std::move(request), [write, reply = std::move(reply)](Result<std::string> list) mutable {
     if (list) reply(write(*list));
@@ -67,8 +67,8 @@ void trace_block(const Group& group, Params& params, Reply reply) {
 }
 
 void list_calls_of_transaction(const Group& group, Params& params, Reply reply) {
-  answer_with_calls(group, params, port::TraceTransaction{params.hash(0, "transaction hash"), kParityCalls}, std::move(reply),
-             as_is);
+  answer_with_calls(group, params, port::TraceTransaction{params.hash(0, "transaction hash"), kParityCalls},
+                    std::move(reply), as_is);
 }
 
 void list_calls_of_block(const Group& group, Params& params, Reply reply) {

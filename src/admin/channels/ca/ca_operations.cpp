@@ -10,8 +10,8 @@
 #include "fabric/ca/pseudonyms.hpp"
 #include "fabric/ca/server.hpp"
 #include "keys/pem_file.hpp"
-#include "server/lock/node_lock.hpp"
 #include "os/sd_notify.hpp"
+#include "server/lock/node_lock.hpp"
 
 namespace hanse::fabric::ca {
 

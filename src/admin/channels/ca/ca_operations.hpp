@@ -5,8 +5,8 @@
 
 #include <functional>
 
-#include "base/result.hpp"
 #include "base/notify.hpp"
+#include "base/result.hpp"
 
 namespace hanse::fabric::ca {
 

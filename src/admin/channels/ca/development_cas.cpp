@@ -6,11 +6,11 @@
 
 #include <nlohmann/json.hpp>
 
+#include "admin/channels/ca/ca_folder.hpp"
+#include "admin/channels/provisioning.hpp"
 #include "fabric/ca/server.hpp"
 #include "keys/pem_file.hpp"
 #include "node/journal/folder_writer.hpp"
-#include "admin/channels/ca/ca_folder.hpp"
-#include "admin/channels/provisioning.hpp"
 #include "os/files.hpp"
 
 namespace hanse::fabric {

@@ -4,8 +4,8 @@
 // Each CA signs with its organisation's key, so the channel accepts what it issues.
 #pragma once
 
-#include "base/notify.hpp"
 #include "admin/channels/local_network.hpp"
+#include "base/notify.hpp"
 
 namespace hanse::fabric {
 

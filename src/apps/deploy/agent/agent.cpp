@@ -11,8 +11,6 @@
 #include <filesystem>
 #include <thread>
 
-#include "base/hex.hpp"
-#include "base/utc_time.hpp"
 #include "admin/chain/node_enrolment.hpp"
 #include "apps/deploy/agent/channel_state.hpp"
 #include "apps/deploy/agent/installation.hpp"
@@ -23,6 +21,8 @@
 #include "apps/deploy/check/port_probes.hpp"
 #include "apps/deploy/file/section.hpp"
 #include "apps/deploy/logs/host_logs.hpp"
+#include "base/hex.hpp"
+#include "base/utc_time.hpp"
 #include "os/files.hpp"
 
 namespace hanse::deploy {

@@ -2,12 +2,12 @@
 // Copyright the Hanse authors
 #include "apps/deploy/agent/channel_state.hpp"
 
-#include "base/base64.hpp"
-#include "node/journal/staged_files.hpp"
 #include "admin/channels/provisioning.hpp"
 #include "apps/deploy/agent/host_layout.hpp"
 #include "apps/deploy/agent/observation.hpp"
+#include "base/base64.hpp"
 #include "node/folder/paths.hpp"
+#include "node/journal/staged_files.hpp"
 #include "os/files.hpp"
 
 namespace hanse::deploy {

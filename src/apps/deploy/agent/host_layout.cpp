@@ -11,9 +11,9 @@
 
 #include <filesystem>
 
-#include "base/text_encoding.hpp"
 #include "apps/deploy/agent/line_stream.hpp"
 #include "apps/deploy/agent/messages.hpp"
+#include "base/text_encoding.hpp"
 #include "os/files.hpp"
 #include "os/process.hpp"
 

@@ -5,14 +5,14 @@
 #include <filesystem>
 #include <thread>
 
-#include "base/base64.hpp"
-#include "base/utc_time.hpp"
-#include "node/journal/staged_files.hpp"
 #include "apps/deploy/agent/observation.hpp"
 #include "apps/deploy/agent/systemd.hpp"
 #include "apps/deploy/file/deployment.hpp"
 #include "apps/deploy/file/section.hpp"
+#include "base/base64.hpp"
+#include "base/utc_time.hpp"
 #include "node/folder/paths.hpp"
+#include "node/journal/staged_files.hpp"
 #include "os/files.hpp"
 
 namespace hanse::deploy {

@@ -7,8 +7,8 @@
 
 #include <filesystem>
 
-#include "base/temporary_folder.hpp"
 #include "apps/deploy/agent/observation.hpp"
+#include "base/temporary_folder.hpp"
 #include "os/files.hpp"
 
 namespace hanse::deploy {

@@ -3,10 +3,10 @@
 #define DEPLOY_JSON_CODEC
 #include "apps/deploy/agent/messages.hpp"
 
-#include "base/hex.hpp"
-#include "crypto/suite.hpp"
 #include "apps/deploy/agent/installation.hpp"
 #include "apps/deploy/agent/json_codec.hpp"
+#include "base/hex.hpp"
+#include "crypto/suite.hpp"
 
 namespace hanse::deploy {
 

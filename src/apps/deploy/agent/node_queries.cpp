@@ -5,12 +5,12 @@
 #include <nlohmann/json.hpp>
 
 #include "access/sdk/client.hpp"
+#include "admin/governance/governance.hpp"
+#include "admin/process/node_client.hpp"
+#include "admin/process/node_problems.hpp"
 #include "base/hex.hpp"
 #include "codec/tars.hpp"
 #include "keys/key_file.hpp"
-#include "admin/process/node_client.hpp"
-#include "admin/process/node_problems.hpp"
-#include "admin/governance/governance.hpp"
 #include "node/folder/paths.hpp"
 
 namespace hanse::deploy {

@@ -3,8 +3,8 @@
 // The agent's requests to a node on its host. They load the node's files, so call them through run_as_owner().
 #pragma once
 
-#include "computing/precompiled/governance/committee_proposal.hpp"
 #include "apps/deploy/agent/messages.hpp"
+#include "computing/precompiled/governance/committee_proposal.hpp"
 
 namespace hanse::deploy {
 

@@ -6,15 +6,15 @@
 #include <fstream>
 #include <ranges>
 
-#include "base/text_encoding.hpp"
-#include "crypto/x509/x509_keys.hpp"
-#include "keys/pem_file.hpp"
 #include "admin/process/node_problems.hpp"
 #include "apps/deploy/agent/channel_state.hpp"
 #include "apps/deploy/agent/installation.hpp"
 #include "apps/deploy/agent/node_queries.hpp"
 #include "apps/deploy/agent/systemd.hpp"
 #include "apps/deploy/file/section.hpp"
+#include "base/text_encoding.hpp"
+#include "crypto/x509/x509_keys.hpp"
+#include "keys/pem_file.hpp"
 #include "node/folder/paths.hpp"
 #include "os/files.hpp"
 #include "os/transfer.hpp"

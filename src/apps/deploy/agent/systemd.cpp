@@ -8,8 +8,8 @@
 
 #include "base/config_file.hpp"
 #include "base/text_encoding.hpp"
-#include "node/journal/staged_files.hpp"
 #include "node/folder/paths.hpp"
+#include "node/journal/staged_files.hpp"
 #include "os/files.hpp"
 
 namespace hanse::deploy {

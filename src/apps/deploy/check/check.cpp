@@ -6,12 +6,12 @@
 #include <random>
 #include <sstream>
 
-#include "base/utc_time.hpp"
-#include "codec/json_writer.hpp"
 #include "apps/deploy/agent/host_layout.hpp"
 #include "apps/deploy/check/survey.hpp"
 #include "apps/deploy/run/fleet.hpp"
 #include "apps/deploy/run/organisation_directory.hpp"
+#include "base/utc_time.hpp"
+#include "codec/json_writer.hpp"
 
 namespace hanse::deploy {
 namespace {

@@ -1,10 +1,10 @@
 // SPDX-License-Identifier: Apache-2.0
 // Copyright the Hanse authors
-#include "base/fuzz_target.hpp"
-#include "base/text_encoding.hpp"
 #include "apps/deploy/check/survey.hpp"
 #include "apps/deploy/file/deployment_file.hpp"
 #include "apps/deploy/file/test_files.hpp"
+#include "base/fuzz_target.hpp"
+#include "base/text_encoding.hpp"
 
 namespace hanse::deploy {
 namespace {

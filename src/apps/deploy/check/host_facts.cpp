@@ -12,10 +12,10 @@
 #include <fstream>
 #include <thread>
 
-#include "base/parse_int.hpp"
-#include "base/text_encoding.hpp"
 #include "apps/deploy/agent/systemd.hpp"
 #include "apps/deploy/file/section.hpp"
+#include "base/parse_int.hpp"
+#include "base/text_encoding.hpp"
 #include "node/folder/paths.hpp"
 #include "os/files.hpp"
 #include "os/memory.hpp"

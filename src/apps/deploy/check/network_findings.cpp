@@ -2,9 +2,9 @@
 // Copyright the Hanse authors
 #include <algorithm>
 
-#include "net/address.hpp"
-#include "base/name_list.hpp"
 #include "apps/deploy/check/survey.hpp"
+#include "base/name_list.hpp"
+#include "net/address.hpp"
 #include "node/folder/node_config.hpp"
 
 namespace hanse::deploy {
@@ -72,8 +72,7 @@ void check_needed_port(const NeededPort& needed, const Surveys& surveys, CheckFi
       sources[failures.at(needed.address)].push_back(source);
   for (const auto& [reason, hosts] : sources)
     findings.push_back(
-        {true, needed.host, "network",
-         fmt::format("{} cannot be reached from {}: {}", name, some_of(hosts), reason),
+        {true, needed.host, "network", fmt::format("{} cannot be reached from {}: {}", name, some_of(hosts), reason),
          fmt::format("allow TCP port {} in the firewalls between these hosts, and check the address in [host {}]",
                      needed.port.number, needed.host)});
 }

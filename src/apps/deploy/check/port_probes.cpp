@@ -14,10 +14,10 @@
 #include <future>
 #include <sstream>
 
-#include "net/address.hpp"
-#include "base/parse_int.hpp"
 #include "apps/deploy/agent/systemd.hpp"
 #include "apps/deploy/file/section.hpp"
+#include "base/parse_int.hpp"
+#include "net/address.hpp"
 
 namespace hanse::deploy {
 namespace {

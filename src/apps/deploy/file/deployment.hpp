@@ -10,8 +10,8 @@
 #include <string>
 #include <vector>
 
-#include "admin/layout/chain_files.hpp"
 #include "admin/channels/provisioning.hpp"
+#include "admin/layout/chain_files.hpp"
 
 namespace hanse::deploy {
 

@@ -8,17 +8,17 @@
 #include <filesystem>
 #include <set>
 
-#include "net/address.hpp"
-#include "base/hex.hpp"
-#include "base/lower_case.hpp"
-#include "base/text_encoding.hpp"
-#include "admin/layout/chain_config.hpp"
 #include "admin/chain/node_request.hpp"
+#include "admin/layout/chain_config.hpp"
 #include "apps/deploy/file/exporter_section.hpp"
 #include "apps/deploy/file/fabric_section.hpp"
 #include "apps/deploy/file/node_section.hpp"
 #include "apps/deploy/file/service_section.hpp"
 #include "apps/deploy/file/signer_section.hpp"
+#include "base/hex.hpp"
+#include "base/lower_case.hpp"
+#include "base/text_encoding.hpp"
+#include "net/address.hpp"
 
 namespace hanse::deploy {
 namespace {

@@ -4,9 +4,9 @@
 
 #include <algorithm>
 
+#include "apps/export/service/config.hpp"
 #include "net/address.hpp"
 #include "net/client/server_url.hpp"
-#include "apps/export/service/config.hpp"
 #include "node/folder/config_edit.hpp"
 
 namespace hanse::deploy {

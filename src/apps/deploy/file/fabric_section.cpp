@@ -5,11 +5,11 @@
 #include <algorithm>
 #include <set>
 
-#include "net/address.hpp"
-#include "base/lower_case.hpp"
-#include "crypto/x509/x509_server.hpp"
 #include "apps/deploy/agent/messages.hpp"
 #include "apps/deploy/file/fabric_layout.hpp"
+#include "base/lower_case.hpp"
+#include "crypto/x509/x509_server.hpp"
+#include "net/address.hpp"
 #include "node/folder/config_edit.hpp"
 
 namespace hanse::deploy {

@@ -5,11 +5,11 @@
 #include <algorithm>
 
 #include "access/auth/policy/policy_file.hpp"
-#include "net/address.hpp"
 #include "access/rpc/facades.hpp"
 #include "admin/layout/deployment_directory.hpp"
 #include "admin/pki/identity_files.hpp"
 #include "apps/deploy/file/fabric_section.hpp"
+#include "net/address.hpp"
 #include "node/folder/node_config.hpp"
 
 namespace hanse::deploy {

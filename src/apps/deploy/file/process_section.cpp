@@ -4,10 +4,10 @@
 
 #include <algorithm>
 
-#include "net/address.hpp"
 #include "access/rpc/access_config.hpp"
 #include "admin/pki/web3_certificates.hpp"
 #include "apps/deploy/file/fabric_section.hpp"
+#include "net/address.hpp"
 #include "node/folder/config_edit.hpp"
 
 namespace hanse::deploy {

@@ -4,10 +4,10 @@
 
 #include <algorithm>
 
-#include "net/address.hpp"
-#include "net/client/server_url.hpp"
 #include "admin/layout/service_settings.hpp"
 #include "admin/layout/site_addresses.hpp"
+#include "net/address.hpp"
+#include "net/client/server_url.hpp"
 #include "node/folder/config_edit.hpp"
 
 namespace hanse::deploy {

@@ -6,9 +6,9 @@
 #include <gtest/gtest.h>
 
 #include "apps/deploy/file/deployment_file.hpp"
-#include "services/signer/signer_config.hpp"
 #include "node/folder/service_config.hpp"
 #include "os/files.hpp"
+#include "services/signer/signer_config.hpp"
 
 namespace hanse::deploy {
 namespace {

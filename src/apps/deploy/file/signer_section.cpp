@@ -2,9 +2,9 @@
 // Copyright the Hanse authors
 #include "apps/deploy/file/signer_section.hpp"
 
+#include "admin/pki/web3_certificates.hpp"
 #include "net/address.hpp"
 #include "net/client/server_url.hpp"
-#include "admin/pki/web3_certificates.hpp"
 #include "services/signer/signer_config.hpp"
 
 namespace hanse::deploy {

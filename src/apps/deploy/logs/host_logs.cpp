@@ -9,15 +9,15 @@
 #include <algorithm>
 #include <filesystem>
 
-#include "base/config_file.hpp"
-#include "base/lower_case.hpp"
-#include "base/text_encoding.hpp"
-#include "base/utc_time.hpp"
 #include "apps/deploy/agent/line_stream.hpp"
 #include "apps/deploy/agent/systemd.hpp"
 #include "apps/deploy/file/deployment.hpp"
 #include "apps/deploy/file/section.hpp"
 #include "apps/deploy/logs/logs.hpp"
+#include "base/config_file.hpp"
+#include "base/lower_case.hpp"
+#include "base/text_encoding.hpp"
+#include "base/utc_time.hpp"
 #include "os/log_files.hpp"
 #include "os/process.hpp"
 

@@ -5,9 +5,9 @@
 // only on the number of lines requested. The rules of agent/messages.hpp apply to the request.
 #pragma once
 
-#include "base/log.hpp"
 #include "apps/deploy/agent/host_layout.hpp"
 #include "apps/deploy/agent/messages.hpp"
+#include "base/log.hpp"
 
 namespace hanse::deploy {
 

@@ -1,10 +1,10 @@
 // SPDX-License-Identifier: Apache-2.0
 // Copyright the Hanse authors
 #define DEPLOY_JSON_CODEC
-#include "base/parse_int.hpp"
-#include "base/text_encoding.hpp"
 #include "apps/deploy/agent/json_codec.hpp"
 #include "apps/deploy/logs/host_logs.hpp"
+#include "base/parse_int.hpp"
+#include "base/text_encoding.hpp"
 #include "os/log_files.hpp"
 
 namespace hanse::deploy {

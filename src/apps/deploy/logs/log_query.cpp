@@ -7,10 +7,10 @@
 #include <ranges>
 
 #include "base/lower_case.hpp"
+#include "base/name_list.hpp"
 #include "base/parse_int.hpp"
 #include "base/text_encoding.hpp"
 #include "base/utc_time.hpp"
-#include "base/name_list.hpp"
 #include "os/log_files.hpp"
 
 namespace hanse::deploy {

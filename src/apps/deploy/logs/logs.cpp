@@ -4,10 +4,10 @@
 
 #include <mutex>
 
-#include "base/utc_time.hpp"
-#include "codec/json_writer.hpp"
 #include "apps/deploy/logs/log_query.hpp"
 #include "apps/deploy/run/fleet.hpp"
+#include "base/utc_time.hpp"
+#include "codec/json_writer.hpp"
 
 namespace hanse::deploy {
 

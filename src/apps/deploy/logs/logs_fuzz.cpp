@@ -1,9 +1,9 @@
 // SPDX-License-Identifier: Apache-2.0
 // Copyright the Hanse authors
+#include "apps/deploy/logs/log_query.hpp"
 #include "base/fuzz_target.hpp"
 #include "base/text_encoding.hpp"
 #include "base/utc_time.hpp"
-#include "apps/deploy/logs/log_query.hpp"
 
 namespace hanse::deploy {
 namespace {

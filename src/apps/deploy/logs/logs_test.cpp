@@ -4,9 +4,9 @@
 
 #include <fstream>
 
+#include "apps/deploy/logs/log_query.hpp"
 #include "base/temporary_folder.hpp"
 #include "base/utc_time.hpp"
-#include "apps/deploy/logs/log_query.hpp"
 
 namespace hanse::deploy {
 namespace {

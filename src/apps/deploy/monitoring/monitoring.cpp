@@ -5,14 +5,14 @@
 #include <algorithm>
 #include <filesystem>
 
-#include "net/address.hpp"
-#include "net/client/server_url.hpp"
-#include "codec/json_writer.hpp"
-#include "base/name_list.hpp"
-#include "node/journal/staged_files.hpp"
 #include "apps/deploy/agent/host_layout.hpp"
 #include "apps/deploy/check/survey.hpp"
+#include "base/name_list.hpp"
+#include "codec/json_writer.hpp"
+#include "net/address.hpp"
+#include "net/client/server_url.hpp"
 #include "node/folder/paths.hpp"
+#include "node/journal/staged_files.hpp"
 #include "os/files.hpp"
 
 namespace hanse::deploy {

@@ -4,9 +4,9 @@
 
 #include <algorithm>
 
+#include "apps/deploy/run/report_json.hpp"
 #include "base/utc_time.hpp"
 #include "codec/json_writer.hpp"
-#include "apps/deploy/run/report_json.hpp"
 
 namespace hanse::deploy::page {
 

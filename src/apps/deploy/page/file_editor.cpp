@@ -5,9 +5,9 @@
 #include <algorithm>
 #include <filesystem>
 
+#include "apps/deploy/run/organisation_directory.hpp"
 #include "base/config_file.hpp"
 #include "codec/json_writer.hpp"
-#include "apps/deploy/run/organisation_directory.hpp"
 #include "os/files.hpp"
 
 namespace hanse::deploy::page {

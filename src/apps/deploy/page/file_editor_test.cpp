@@ -4,8 +4,8 @@
 
 #include <gtest/gtest.h>
 
-#include "base/temporary_folder.hpp"
 #include "apps/deploy/run/init.hpp"
+#include "base/temporary_folder.hpp"
 #include "os/files.hpp"
 
 namespace hanse::deploy::page {

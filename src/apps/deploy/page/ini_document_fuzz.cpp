@@ -1,9 +1,9 @@
 // SPDX-License-Identifier: Apache-2.0
 // Copyright the Hanse authors
+#include "apps/deploy/page/ini_document.hpp"
 #include "base/config_file.hpp"
 #include "base/fuzz_target.hpp"
 #include "base/text_encoding.hpp"
-#include "apps/deploy/page/ini_document.hpp"
 
 FUZZ_TARGET(ini_document, .per_byte = 1024) {
   using namespace hanse;

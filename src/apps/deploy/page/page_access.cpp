@@ -2,8 +2,8 @@
 // Copyright the Hanse authors
 #include "apps/deploy/page/page_access.hpp"
 
-#include "net/address.hpp"
 #include "crypto/tokens.hpp"
+#include "net/address.hpp"
 
 namespace hanse::deploy::page {
 namespace {

@@ -7,8 +7,8 @@
 
 #include <atomic>
 
-#include "net/http/http_message.hpp"
 #include "base/result.hpp"
+#include "net/http/http_message.hpp"
 
 namespace hanse::deploy::page {
 

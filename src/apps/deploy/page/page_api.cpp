@@ -4,13 +4,13 @@
 
 #include <algorithm>
 
-#include "codec/json_writer.hpp"
-#include "server/console/json.hpp"
 #include "apps/deploy/check/check.hpp"
 #include "apps/deploy/logs/logs.hpp"
 #include "apps/deploy/page/file_editor.hpp"
 #include "apps/deploy/page/topology.hpp"
 #include "apps/deploy/run/report_json.hpp"
+#include "codec/json_writer.hpp"
+#include "server/console/json.hpp"
 
 namespace hanse::deploy::page {
 namespace {

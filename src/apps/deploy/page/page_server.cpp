@@ -4,12 +4,12 @@
 
 #include <filesystem>
 
-#include "net/http/http_server.hpp"
-#include "codec/json_writer.hpp"
-#include "server/console/page_files.hpp"
-#include "server/console/workers.hpp"
 #include "apps/deploy/page/page_access.hpp"
 #include "apps/deploy/page/page_api.hpp"
+#include "codec/json_writer.hpp"
+#include "net/http/http_server.hpp"
+#include "server/console/page_files.hpp"
+#include "server/console/workers.hpp"
 
 namespace hanse::deploy::page {
 namespace {

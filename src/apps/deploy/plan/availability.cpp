@@ -4,10 +4,10 @@
 
 #include <algorithm>
 
-#include "base/config_file.hpp"
-#include "base/lower_case.hpp"
 #include "apps/deploy/plan/channel_quorum.hpp"
 #include "apps/deploy/plan/process_files.hpp"
+#include "base/config_file.hpp"
+#include "base/lower_case.hpp"
 
 namespace hanse::deploy {
 namespace {

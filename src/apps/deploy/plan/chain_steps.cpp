@@ -4,10 +4,10 @@
 
 #include <algorithm>
 
-#include "base/hex.hpp"
-#include "crypto/x509/x509_revocation.hpp"
 #include "admin/layout/trust_bundle.hpp"
 #include "apps/deploy/plan/genesis_steps.hpp"
+#include "base/hex.hpp"
+#include "crypto/x509/x509_revocation.hpp"
 
 namespace hanse::deploy {
 namespace {

@@ -4,8 +4,8 @@
 
 #include <algorithm>
 
-#include "base/base64.hpp"
 #include "apps/deploy/file/fabric_layout.hpp"
+#include "base/base64.hpp"
 
 namespace hanse::deploy {
 namespace {

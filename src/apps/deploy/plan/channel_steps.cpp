@@ -4,10 +4,10 @@
 
 #include <algorithm>
 
-#include "base/base64.hpp"
-#include "crypto/x509/x509_keys.hpp"
 #include "apps/deploy/file/fabric_layout.hpp"
 #include "apps/deploy/plan/process_files.hpp"
+#include "base/base64.hpp"
+#include "crypto/x509/x509_keys.hpp"
 
 namespace hanse::deploy {
 namespace {

@@ -2,10 +2,10 @@
 // Copyright the Hanse authors
 #include "apps/deploy/plan/fabric_steps.hpp"
 
-#include "crypto/x509/x509_keys.hpp"
 #include "apps/deploy/plan/channel_quorum.hpp"
 #include "apps/deploy/plan/test_fabric_hosts.hpp"
 #include "apps/deploy/run/fabric_files.hpp"
+#include "crypto/x509/x509_keys.hpp"
 #include "os/files.hpp"
 
 namespace hanse::deploy {

@@ -4,10 +4,10 @@
 
 #include <algorithm>
 
-#include "base/hex.hpp"
 #include "admin/governance/proposal_changes.hpp"
 #include "apps/deploy/agent/node_queries.hpp"
 #include "apps/deploy/plan/availability.hpp"
+#include "base/hex.hpp"
 
 namespace hanse::deploy {
 namespace {

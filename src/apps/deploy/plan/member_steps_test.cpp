@@ -2,11 +2,11 @@
 // Copyright the Hanse authors
 #include "apps/deploy/plan/member_steps.hpp"
 
-#include "base/test_savings.hpp"
 #include "admin/governance/proposal_changes.hpp"
 #include "apps/deploy/agent/node_queries.hpp"
 #include "apps/deploy/plan/test_hosts.hpp"
 #include "apps/deploy/run/organisation_directory.hpp"
+#include "base/test_savings.hpp"
 
 namespace hanse::deploy {
 namespace {

@@ -6,7 +6,6 @@
 
 #include <algorithm>
 
-#include "base/hex.hpp"
 #include "apps/deploy/plan/availability.hpp"
 #include "apps/deploy/plan/chain_steps.hpp"
 #include "apps/deploy/plan/fabric_steps.hpp"
@@ -14,6 +13,7 @@
 #include "apps/deploy/plan/process_steps.hpp"
 #include "apps/deploy/plan/releases.hpp"
 #include "apps/deploy/plan/site_steps.hpp"
+#include "base/hex.hpp"
 
 namespace hanse::deploy {
 namespace {

@@ -4,8 +4,8 @@
 
 #include <fmt/ranges.h>
 
-#include "crypto/x509/x509_revocation.hpp"
 #include "apps/deploy/plan/test_hosts.hpp"
+#include "crypto/x509/x509_revocation.hpp"
 
 namespace hanse::deploy {
 namespace {

@@ -7,14 +7,14 @@
 #include <algorithm>
 #include <ranges>
 
+#include "admin/pki/certificate_files.hpp"
+#include "apps/deploy/file/fabric_layout.hpp"
+#include "apps/deploy/plan/site_steps.hpp"
 #include "base/config_file.hpp"
 #include "base/text_encoding.hpp"
 #include "base/utc_time.hpp"
 #include "crypto/x509/x509_revocation.hpp"
 #include "crypto/x509/x509_server.hpp"
-#include "admin/pki/certificate_files.hpp"
-#include "apps/deploy/file/fabric_layout.hpp"
-#include "apps/deploy/plan/site_steps.hpp"
 #include "node/folder/config_edit.hpp"
 
 namespace hanse::deploy {

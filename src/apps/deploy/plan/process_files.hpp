@@ -3,8 +3,8 @@
 // Derives the files that a process should have, and compares them with those on its host.
 #pragma once
 
-#include "crypto/x509/x509.hpp"
 #include "apps/deploy/plan/context.hpp"
+#include "crypto/x509/x509.hpp"
 
 namespace hanse::deploy {
 

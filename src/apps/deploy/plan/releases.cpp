@@ -8,9 +8,9 @@
 #include <filesystem>
 #include <ranges>
 
-#include "base/config_file.hpp"
 #include "apps/deploy/plan/availability.hpp"
 #include "apps/deploy/plan/channel_quorum.hpp"
+#include "base/config_file.hpp"
 
 namespace hanse::deploy {
 namespace {

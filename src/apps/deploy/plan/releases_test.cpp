@@ -4,8 +4,8 @@
 
 #include <ranges>
 
-#include "base/source_dir.hpp"
 #include "apps/deploy/plan/test_hosts.hpp"
+#include "base/source_dir.hpp"
 #include "os/files.hpp"
 
 namespace hanse::deploy {

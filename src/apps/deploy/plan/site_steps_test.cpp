@@ -4,10 +4,10 @@
 
 #include <gtest/gtest.h>
 
-#include "base/utc_time.hpp"
-#include "crypto/x509/x509.hpp"
 #include "apps/deploy/file/deployment_file.hpp"
 #include "apps/deploy/plan/process_steps.hpp"
+#include "base/utc_time.hpp"
+#include "crypto/x509/x509.hpp"
 
 namespace hanse::deploy {
 namespace {

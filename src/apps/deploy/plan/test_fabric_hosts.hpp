@@ -6,11 +6,11 @@
 
 #include <filesystem>
 
-#include "base/base64.hpp"
 #include "apps/deploy/file/fabric_layout.hpp"
 #include "apps/deploy/plan/test_hosts.hpp"
 #include "apps/deploy/run/organisation_directory.hpp"
 #include "apps/deploy/run/step_runner.hpp"
+#include "base/base64.hpp"
 
 namespace hanse::deploy {
 

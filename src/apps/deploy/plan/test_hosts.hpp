@@ -6,15 +6,15 @@
 
 #include <gtest/gtest.h>
 
-#include "base/hex.hpp"
-#include "base/temporary_folder.hpp"
-#include "base/utc_time.hpp"
 #include "admin/chain/node_enrolment.hpp"
 #include "admin/chain/organisation.hpp"
 #include "apps/deploy/file/deployment_file.hpp"
 #include "apps/deploy/file/test_files.hpp"
 #include "apps/deploy/plan/context.hpp"
 #include "apps/deploy/run/apply.hpp"
+#include "base/hex.hpp"
+#include "base/temporary_folder.hpp"
+#include "base/utc_time.hpp"
 
 namespace hanse::deploy {
 

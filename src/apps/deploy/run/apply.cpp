@@ -6,9 +6,9 @@
 
 #include <algorithm>
 
-#include "base/utc_time.hpp"
 #include "apps/deploy/run/organisation_directory.hpp"
 #include "apps/deploy/run/step_runner.hpp"
+#include "base/utc_time.hpp"
 
 namespace hanse::deploy {
 namespace {

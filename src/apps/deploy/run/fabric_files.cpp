@@ -2,13 +2,13 @@
 // Copyright the Hanse authors
 #include "apps/deploy/run/fabric_files.hpp"
 
+#include "admin/chain/node_enrolment.hpp"
+#include "apps/deploy/file/fabric_layout.hpp"
 #include "base/utc_time.hpp"
 #include "crypto/x509/x509_keys.hpp"
 #include "keys/pem_file.hpp"
-#include "admin/chain/node_enrolment.hpp"
-#include "node/journal/staged_files.hpp"
-#include "apps/deploy/file/fabric_layout.hpp"
 #include "node/folder/paths.hpp"
+#include "node/journal/staged_files.hpp"
 #include "os/files.hpp"
 
 namespace hanse::deploy {

@@ -4,10 +4,10 @@
 
 #include <filesystem>
 
-#include "base/text_encoding.hpp"
 #include "admin/chain/consortium.hpp"
 #include "apps/deploy/file/deployment_file.hpp"
 #include "apps/deploy/run/organisation_directory.hpp"
+#include "base/text_encoding.hpp"
 #include "node/folder/config_edit.hpp"
 #include "node/folder/paths.hpp"
 #include "os/files.hpp"

@@ -6,18 +6,18 @@
 #include <filesystem>
 #include <fstream>
 
-#include "base/lower_case.hpp"
-#include "base/text_encoding.hpp"
-#include "crypto/x509/x509_revocation.hpp"
 #include "admin/chain/node_enrolment.hpp"
 #include "admin/chain/organisation.hpp"
-#include "admin/pki/certificate_files.hpp"
 #include "admin/layout/trust_bundle.hpp"
+#include "admin/pki/certificate_files.hpp"
 #include "apps/deploy/file/deployment_file.hpp"
 #include "apps/deploy/plan/chain_steps.hpp"
 #include "apps/deploy/plan/genesis_steps.hpp"
 #include "apps/deploy/run/fabric_files.hpp"
 #include "apps/deploy/run/site_authorities.hpp"
+#include "base/lower_case.hpp"
+#include "base/text_encoding.hpp"
+#include "crypto/x509/x509_revocation.hpp"
 #include "node/folder/paths.hpp"
 #include "os/files.hpp"
 

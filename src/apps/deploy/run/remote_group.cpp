@@ -39,8 +39,8 @@ Result<std::string> confirmed_read(const Fleet& fleet, const Process& node, cons
 }  // namespace
 
 Result<std::unique_ptr<client::GroupClient>> connect_through_agents(const Fleet& fleet, const Deployment& deployment,
-                                                                   const std::string& group, const Process& node,
-                                                                   const Process* witness) {
+                                                                    const std::string& group, const Process& node,
+                                                                    const Process* witness) {
   const auto call = [&, witness](std::string_view method, const std::string& params) -> Result<std::string> {
     if (method == "call" && witness != nullptr) return confirmed_read(fleet, node, *witness, params);
     auto result = TRY(call_on(fleet, node, method, params));

@@ -3,15 +3,15 @@
 // Reaches a group through the agents, so that votes can be signed on the operator's machine.
 #pragma once
 
-#include "client/requests/group_client.hpp"
 #include "apps/deploy/run/fleet.hpp"
+#include "client/requests/group_client.hpp"
 
 namespace hanse::deploy {
 
 // Returns a client that uses `node`. A vote names its proposal only by number, so one dishonest host could obtain a
 // vote for anything. Unless `witness` is null, contract reads therefore fail if that node returns a different result.
 Result<std::unique_ptr<client::GroupClient>> connect_through_agents(const Fleet& fleet, const Deployment& deployment,
-                                                                   const std::string& group, const Process& node,
-                                                                   const Process* witness);
+                                                                    const std::string& group, const Process& node,
+                                                                    const Process* witness);
 
 }  // namespace hanse::deploy

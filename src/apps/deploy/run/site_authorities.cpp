@@ -5,9 +5,9 @@
 #include <algorithm>
 #include <filesystem>
 
+#include "admin/pki/authority_files.hpp"
 #include "base/utc_time.hpp"
 #include "keys/pem_file.hpp"
-#include "admin/pki/authority_files.hpp"
 #include "os/files.hpp"
 
 namespace hanse::deploy {

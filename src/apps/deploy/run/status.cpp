@@ -4,13 +4,13 @@
 
 #include <algorithm>
 
-#include "base/hex.hpp"
-#include "base/utc_time.hpp"
 #include "admin/process/member_change.hpp"
 #include "apps/deploy/plan/availability.hpp"
 #include "apps/deploy/plan/releases.hpp"
 #include "apps/deploy/run/fleet.hpp"
 #include "apps/deploy/run/organisation_directory.hpp"
+#include "base/hex.hpp"
+#include "base/utc_time.hpp"
 
 namespace hanse::deploy {
 namespace {

@@ -4,13 +4,10 @@
 
 #include <algorithm>
 
-#include "base/hex.hpp"
-#include "base/utc_time.hpp"
 #include "admin/chain/node_enrolment.hpp"
 #include "admin/chain/organisation.hpp"
 #include "admin/governance/governance.hpp"
 #include "admin/governance/proposal_changes.hpp"
-#include "node/journal/folder_writer.hpp"
 #include "admin/pki/identity_files.hpp"
 #include "admin/pki/web3_certificates.hpp"
 #include "apps/deploy/file/fabric_layout.hpp"
@@ -18,6 +15,9 @@
 #include "apps/deploy/run/organisation_directory.hpp"
 #include "apps/deploy/run/remote_group.hpp"
 #include "apps/deploy/run/site_authorities.hpp"
+#include "base/hex.hpp"
+#include "base/utc_time.hpp"
+#include "node/journal/folder_writer.hpp"
 #include "os/files.hpp"
 
 namespace hanse::deploy {

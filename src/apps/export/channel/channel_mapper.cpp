@@ -4,9 +4,9 @@
 
 #include <limits>
 
+#include "apps/export/channel/channel_tables.hpp"
 #include "crypto/x509/x509_text.hpp"
 #include "fabric/wire/envelopes.hpp"
-#include "apps/export/channel/channel_tables.hpp"
 
 namespace hanse::exporter {
 namespace {

@@ -5,8 +5,8 @@
 
 #include <set>
 
-#include "base/config_file.hpp"
 #include "apps/export/model/mapper.hpp"
+#include "base/config_file.hpp"
 
 namespace hanse::exporter {
 

@@ -1,12 +1,12 @@
 // SPDX-License-Identifier: Apache-2.0
 // Copyright the Hanse authors
 // Any transaction must give rows that the sinks accept.
-#include "base/check.hpp"
-#include "base/clean_text.hpp"
-#include "base/fuzz_target.hpp"
 #include "apps/export/channel/portable_json.hpp"
 #include "apps/export/channel/test_blocks.hpp"
 #include "apps/export/model/values.hpp"
+#include "base/check.hpp"
+#include "base/clean_text.hpp"
+#include "base/fuzz_target.hpp"
 
 namespace hanse::exporter {
 namespace {

@@ -2,9 +2,9 @@
 // Copyright the Hanse authors
 #include <gtest/gtest.h>
 
-#include "fabric/wire/services.hpp"
 #include "apps/export/channel/portable_json.hpp"
 #include "apps/export/channel/test_blocks.hpp"
+#include "fabric/wire/services.hpp"
 
 namespace hanse::exporter {
 namespace {

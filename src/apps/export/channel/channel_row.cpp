@@ -4,11 +4,11 @@
 
 #include <ranges>
 
+#include "apps/export/channel/portable_json.hpp"
+#include "apps/export/model/values.hpp"
 #include "base/clean_text.hpp"
 #include "base/hex.hpp"
 #include "codec/json_writer.hpp"
-#include "apps/export/channel/portable_json.hpp"
-#include "apps/export/model/values.hpp"
 
 namespace hanse::exporter {
 

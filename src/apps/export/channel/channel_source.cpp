@@ -5,10 +5,10 @@
 #include <filesystem>
 #include <thread>
 
-#include "fabric/transport/deliver.hpp"
-#include "fabric/wire/envelopes.hpp"
 #include "apps/export/channel/channel_transaction.hpp"
 #include "apps/export/channel/deliver_client.hpp"
+#include "fabric/transport/deliver.hpp"
+#include "fabric/wire/envelopes.hpp"
 
 namespace hanse::exporter {
 namespace {

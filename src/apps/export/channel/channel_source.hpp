@@ -6,8 +6,8 @@
 
 #include <memory>
 
-#include "base/config_file.hpp"
 #include "apps/export/model/source.hpp"
+#include "base/config_file.hpp"
 
 namespace hanse::exporter {
 

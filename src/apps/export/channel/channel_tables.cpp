@@ -2,8 +2,8 @@
 // Copyright the Hanse authors
 #include "apps/export/channel/channel_tables.hpp"
 
-#include "fabric/wire/envelopes.hpp"
 #include "apps/export/channel/channel_row.hpp"
+#include "fabric/wire/envelopes.hpp"
 
 namespace hanse::exporter {
 namespace {

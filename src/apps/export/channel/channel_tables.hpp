@@ -3,10 +3,10 @@
 // The tables of a channel (docs/reference/export-fabric.md), each with the function that produces its rows.
 #pragma once
 
-#include "fabric/wire/services.hpp"
 #include "apps/export/channel/channel_transaction.hpp"
 #include "apps/export/model/rows.hpp"
 #include "apps/export/model/source.hpp"
+#include "fabric/wire/services.hpp"
 
 namespace hanse::exporter {
 

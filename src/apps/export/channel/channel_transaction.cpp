@@ -2,8 +2,8 @@
 // Copyright the Hanse authors
 #include "apps/export/channel/channel_transaction.hpp"
 
-#include "fabric/wire/envelopes.hpp"
 #include "apps/export/model/values.hpp"
+#include "fabric/wire/envelopes.hpp"
 
 namespace hanse::exporter {
 namespace {

@@ -3,8 +3,8 @@
 // Reads blocks from the peer that an export's configuration names.
 #pragma once
 
-#include "fabric/transport/blocking_deliver.hpp"
 #include "apps/export/channel/channel_source.hpp"
+#include "fabric/transport/blocking_deliver.hpp"
 
 namespace hanse::exporter {
 

@@ -5,8 +5,8 @@
 #include <nlohmann/json.hpp>
 #include <set>
 
-#include "base/clean_text.hpp"
 #include "apps/export/model/values.hpp"
+#include "base/clean_text.hpp"
 
 namespace hanse::exporter {
 namespace {

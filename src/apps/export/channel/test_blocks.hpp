@@ -3,8 +3,8 @@
 // Builds unsigned Fabric blocks for the mapper's tests.
 #pragma once
 
-#include "fabric/wire/envelopes.hpp"
 #include "apps/export/channel/channel_mapper.hpp"
+#include "fabric/wire/envelopes.hpp"
 
 namespace hanse::exporter {
 

@@ -5,9 +5,9 @@
 #include <filesystem>
 #include <fstream>
 
+#include "apps/export/group/sources.hpp"
 #include "codec/tars.hpp"
 #include "keys/encryption/file_stream.hpp"
-#include "apps/export/group/sources.hpp"
 #include "node/archive/files.hpp"
 
 namespace hanse::exporter {

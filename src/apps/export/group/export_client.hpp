@@ -3,10 +3,10 @@
 // Sends export queries to a node, and joins the chunks of each page. Calls block, and are not thread-safe.
 #pragma once
 
+#include "apps/export/group/group_source.hpp"
+#include "codec/tars.hpp"
 #include "net/client/endpoint.hpp"
 #include "net/http/http_message.hpp"
-#include "codec/tars.hpp"
-#include "apps/export/group/group_source.hpp"
 #include "protocol/ports/export_port.hpp"
 
 namespace hanse::exporter {

@@ -1,9 +1,9 @@
 // SPDX-License-Identifier: Apache-2.0
 // Copyright the Hanse authors
-#include "base/fuzz_target.hpp"
 #include "apps/export/group/sources.hpp"
 #include "apps/export/group/test_group.hpp"
 #include "apps/export/group/user_table_rows.hpp"
+#include "base/fuzz_target.hpp"
 
 namespace hanse::exporter {
 namespace {

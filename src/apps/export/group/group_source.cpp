@@ -4,9 +4,9 @@
 
 #include <filesystem>
 
-#include "net/client/credential_settings.hpp"
 #include "apps/export/group/export_client.hpp"
 #include "apps/export/group/sources.hpp"
+#include "net/client/credential_settings.hpp"
 #include "protocol/ethereum_header.hpp"
 
 namespace hanse::exporter {

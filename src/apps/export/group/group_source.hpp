@@ -6,9 +6,9 @@
 
 #include <memory>
 
-#include "net/client/server_url.hpp"
-#include "base/config_file.hpp"
 #include "apps/export/model/source.hpp"
+#include "base/config_file.hpp"
+#include "net/client/server_url.hpp"
 
 namespace hanse::exporter {
 

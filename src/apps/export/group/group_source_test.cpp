@@ -4,11 +4,11 @@
 
 #include <fstream>
 
-#include "base/hex.hpp"
-#include "base/temporary_folder.hpp"
 #include "apps/export/group/known_contracts.hpp"
 #include "apps/export/group/sources.hpp"
 #include "apps/export/group/test_group.hpp"
+#include "base/hex.hpp"
+#include "base/temporary_folder.hpp"
 #include "node/archive/make.hpp"
 
 namespace hanse::exporter {

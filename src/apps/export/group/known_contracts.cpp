@@ -5,9 +5,9 @@
 #include <map>
 #include <set>
 
+#include "apps/export/group/export_client.hpp"
 #include "base/hex.hpp"
 #include "base/lower_case.hpp"
-#include "apps/export/group/export_client.hpp"
 
 namespace hanse::exporter {
 namespace {

@@ -3,9 +3,9 @@
 // A group for tests: it executes transactions into a ledger, and serves export queries without a network.
 #pragma once
 
+#include "apps/export/group/export_client.hpp"
 #include "codec/abi.hpp"
 #include "computing/precompiled/tables/table_rows.hpp"
-#include "apps/export/group/export_client.hpp"
 #include "node/queries/export_queries.hpp"
 #include "scheduling/ordering/commit.hpp"
 #include "storage/ledger/ledger.hpp"

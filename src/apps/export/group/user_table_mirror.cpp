@@ -4,10 +4,10 @@
 
 #include <ranges>
 
-#include "base/hex.hpp"
-#include "base/text_encoding.hpp"
 #include "apps/export/group/export_client.hpp"
 #include "apps/export/group/user_table_rows.hpp"
+#include "base/hex.hpp"
+#include "base/text_encoding.hpp"
 
 namespace hanse::exporter {
 namespace {

@@ -4,9 +4,9 @@
 
 #include <gtest/gtest.h>
 
-#include "base/prng.hpp"
 #include "apps/export/group/test_group.hpp"
 #include "apps/export/group/user_table_rows.hpp"
+#include "base/prng.hpp"
 
 namespace hanse::exporter {
 namespace {

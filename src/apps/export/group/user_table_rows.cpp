@@ -2,10 +2,10 @@
 // Copyright the Hanse authors
 #include "apps/export/group/user_table_rows.hpp"
 
+#include "apps/export/model/values.hpp"
 #include "base/clean_text.hpp"
 #include "base/hex.hpp"
 #include "codec/json_writer.hpp"
-#include "apps/export/model/values.hpp"
 
 namespace hanse::exporter {
 namespace {

@@ -2,10 +2,10 @@
 // Copyright the Hanse authors
 #include "apps/export/mapping/fixed_tables.hpp"
 
-#include "codec/abi.hpp"
-#include "codec/scale.hpp"
 #include "apps/export/mapping/names.hpp"
 #include "apps/export/model/values.hpp"
+#include "codec/abi.hpp"
+#include "codec/scale.hpp"
 
 namespace hanse::exporter::mapping {
 namespace {

@@ -2,9 +2,9 @@
 // Copyright the Hanse authors
 #include "apps/export/mapping/group_mapper.hpp"
 
-#include "base/check.hpp"
 #include "apps/export/mapping/plan.hpp"
 #include "apps/export/mapping/typed_table.hpp"
+#include "base/check.hpp"
 
 namespace hanse::exporter {
 namespace mapping {

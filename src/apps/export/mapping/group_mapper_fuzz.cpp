@@ -2,11 +2,11 @@
 // Copyright the Hanse authors
 #include <nlohmann/json.hpp>
 
+#include "apps/export/mapping/test_chain.hpp"
+#include "apps/export/model/values.hpp"
 #include "base/clean_text.hpp"
 #include "base/fuzz_target.hpp"
 #include "codec/abi_json.hpp"
-#include "apps/export/mapping/test_chain.hpp"
-#include "apps/export/model/values.hpp"
 
 namespace hanse::exporter::mapping {
 namespace {

@@ -5,8 +5,8 @@
 
 #include <unordered_map>
 
-#include "base/seeded_hash.hpp"
 #include "apps/export/mapping/selection.hpp"
+#include "base/seeded_hash.hpp"
 
 namespace hanse::exporter::mapping {
 

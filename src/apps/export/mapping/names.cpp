@@ -4,11 +4,11 @@
 
 #include <bit>
 
+#include "apps/export/model/table.hpp"
+#include "apps/export/model/values.hpp"
 #include "base/clean_text.hpp"
 #include "base/hex.hpp"
 #include "crypto/suite.hpp"
-#include "apps/export/model/table.hpp"
-#include "apps/export/model/values.hpp"
 
 namespace hanse::exporter::mapping {
 namespace {

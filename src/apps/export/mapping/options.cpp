@@ -5,9 +5,9 @@
 #include <filesystem>
 #include <fstream>
 
+#include "apps/export/mapping/plan.hpp"
 #include "base/text_encoding.hpp"
 #include "codec/abi_json.hpp"
-#include "apps/export/mapping/plan.hpp"
 
 namespace hanse::exporter {
 namespace {

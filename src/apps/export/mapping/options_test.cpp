@@ -4,9 +4,9 @@
 
 #include <fstream>
 
+#include "apps/export/mapping/group_mapper.hpp"
 #include "base/temporary_folder.hpp"
 #include "base/test_savings.hpp"
-#include "apps/export/mapping/group_mapper.hpp"
 
 namespace hanse::exporter::mapping {
 namespace {

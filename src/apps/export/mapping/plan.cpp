@@ -2,11 +2,11 @@
 // Copyright the Hanse authors
 #include "apps/export/mapping/plan.hpp"
 
+#include "apps/export/mapping/names.hpp"
 #include "base/hex.hpp"
 #include "base/lower_case.hpp"
 #include "base/text_encoding.hpp"
 #include "codec/abi_json.hpp"
-#include "apps/export/mapping/names.hpp"
 #include "protocol/checksum_address.hpp"
 #include "protocol/contract_path.hpp"
 

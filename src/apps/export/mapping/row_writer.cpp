@@ -2,10 +2,10 @@
 // Copyright the Hanse authors
 #include "apps/export/mapping/row_writer.hpp"
 
+#include "apps/export/model/values.hpp"
 #include "base/check.hpp"
 #include "base/clean_text.hpp"
 #include "codec/json_writer.hpp"
-#include "apps/export/model/values.hpp"
 
 namespace hanse::exporter::mapping {
 namespace {

@@ -3,8 +3,8 @@
 // Writes values from a ledger into rows, in the forms that the column types require and within the size limit.
 #pragma once
 
-#include "codec/abi_view.hpp"
 #include "apps/export/model/batch.hpp"
+#include "codec/abi_view.hpp"
 #include "protocol/block.hpp"
 
 namespace hanse::exporter::mapping {

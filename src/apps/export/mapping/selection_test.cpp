@@ -2,8 +2,8 @@
 // Copyright the Hanse authors
 #include <gtest/gtest.h>
 
-#include "base/prng.hpp"
 #include "apps/export/mapping/test_chain.hpp"
+#include "base/prng.hpp"
 
 namespace hanse::exporter::mapping {
 namespace {

@@ -2,11 +2,11 @@
 // Copyright the Hanse authors
 #include "apps/export/mapping/stored_state.hpp"
 
+#include "apps/export/mapping/names.hpp"
 #include "base/hex.hpp"
 #include "base/parse_int.hpp"
 #include "base/text_encoding.hpp"
 #include "codec/abi_json.hpp"
-#include "apps/export/mapping/names.hpp"
 
 namespace hanse::exporter::mapping {
 namespace {

@@ -3,9 +3,9 @@
 // Test support: builds blocks and options.
 #pragma once
 
+#include "apps/export/mapping/group_mapper.hpp"
 #include "base/hex.hpp"
 #include "codec/abi.hpp"
-#include "apps/export/mapping/group_mapper.hpp"
 
 namespace hanse::exporter::mapping {
 

@@ -12,8 +12,8 @@
 #include <functional>
 #include <span>
 
-#include "base/result.hpp"
 #include "apps/export/model/batch.hpp"
+#include "base/result.hpp"
 
 namespace hanse::exporter {
 

@@ -4,7 +4,6 @@
 
 #include <filesystem>
 
-#include "client/requests/group_client.hpp"
 #include "apps/export/channel/channel_mapper.hpp"
 #include "apps/export/channel/channel_source.hpp"
 #include "apps/export/group/export_client.hpp"
@@ -13,6 +12,7 @@
 #include "apps/export/streams/file_sink.hpp"
 #include "apps/export/streams/kafka_sink.hpp"
 #include "apps/export/streams/webhook_sink.hpp"
+#include "client/requests/group_client.hpp"
 
 namespace hanse::exporter {
 namespace {

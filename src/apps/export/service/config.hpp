@@ -4,11 +4,11 @@
 // of this module reaches them only through the factories below.
 #pragma once
 
-#include "net/address.hpp"
 #include "apps/export/group/user_table_mirror.hpp"
 #include "apps/export/mapping/options.hpp"
 #include "apps/export/model/mapper.hpp"
 #include "apps/export/model/sink.hpp"
+#include "net/address.hpp"
 
 namespace hanse::exporter {
 

@@ -4,8 +4,8 @@
 
 #include <gtest/gtest.h>
 
-#include "base/temporary_folder.hpp"
 #include "apps/export/service/init.hpp"
+#include "base/temporary_folder.hpp"
 
 namespace hanse::exporter {
 namespace {

@@ -4,11 +4,11 @@
 
 #include <nlohmann/json.hpp>
 
+#include "apps/export/model/values.hpp"
+#include "apps/export/service/config.hpp"
 #include "base/hex.hpp"
 #include "base/text_encoding.hpp"
 #include "codec/json_writer.hpp"
-#include "apps/export/model/values.hpp"
-#include "apps/export/service/config.hpp"
 
 namespace hanse::exporter {
 namespace {

@@ -1,8 +1,8 @@
 // SPDX-License-Identifier: Apache-2.0
 // Copyright the Hanse authors
-#include "base/fuzz_target.hpp"
 #include "apps/export/service/cursor.hpp"
 #include "apps/export/service/status.hpp"
+#include "base/fuzz_target.hpp"
 
 // A cursor or a status that is accepted can be written and read again.
 FUZZ_TARGET(export_cursor, .per_byte = 256) {

@@ -6,8 +6,8 @@
 #include <future>
 
 #include "net/http/http_server.hpp"
-#include "server/lock/node_lock.hpp"
 #include "os/sd_notify.hpp"
+#include "server/lock/node_lock.hpp"
 
 namespace hanse::exporter {
 namespace {

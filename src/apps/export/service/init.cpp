@@ -8,12 +8,12 @@
 
 #include <filesystem>
 
+#include "apps/export/group/known_contracts.hpp"
+#include "apps/export/mapping/group_mapper.hpp"
 #include "base/hex.hpp"
 #include "base/lower_case.hpp"
 #include "base/text_encoding.hpp"
 #include "client/requests/group_client.hpp"
-#include "apps/export/group/known_contracts.hpp"
-#include "apps/export/mapping/group_mapper.hpp"
 #include "os/files.hpp"
 
 namespace hanse::exporter {

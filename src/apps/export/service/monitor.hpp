@@ -4,11 +4,11 @@
 // exporter is stuck. All methods are thread-safe.
 #pragma once
 
-#include "net/http/http_message.hpp"
-#include "base/metrics.hpp"
 #include "apps/export/service/config.hpp"
 #include "apps/export/service/cursor.hpp"
 #include "apps/export/service/status.hpp"
+#include "base/metrics.hpp"
+#include "net/http/http_message.hpp"
 
 namespace hanse::exporter {
 

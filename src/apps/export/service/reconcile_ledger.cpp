@@ -6,9 +6,9 @@
 #include <filesystem>
 #include <thread>
 
-#include "base/hex.hpp"
 #include "apps/export/service/config.hpp"
 #include "apps/export/service/cursor.hpp"
+#include "base/hex.hpp"
 
 namespace hanse::exporter {
 namespace {

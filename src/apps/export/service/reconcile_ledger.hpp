@@ -3,9 +3,9 @@
 // Supplies the ledger's rows to `hanse reconcile`, from an export's sink or directly from a source.
 #pragma once
 
-#include "base/config_file.hpp"
 #include "apps/export/service/config.hpp"
 #include "apps/reconcile/ledger.hpp"
+#include "base/config_file.hpp"
 
 namespace hanse::exporter {
 

@@ -2,8 +2,8 @@
 // Copyright the Hanse authors
 #include <gtest/gtest.h>
 
-#include "base/prng.hpp"
 #include "apps/export/service/test_export.hpp"
+#include "base/prng.hpp"
 
 namespace hanse::exporter::service_test {
 namespace {

@@ -5,8 +5,8 @@
 #include <array>
 #include <nlohmann/json.hpp>
 
-#include "codec/json_writer.hpp"
 #include "apps/export/model/values.hpp"
+#include "codec/json_writer.hpp"
 
 namespace hanse::exporter {
 namespace {

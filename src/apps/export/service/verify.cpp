@@ -4,8 +4,8 @@
 
 #include <random>
 
-#include "base/prng.hpp"
 #include "apps/export/service/cursor.hpp"
+#include "base/prng.hpp"
 
 namespace hanse::exporter {
 namespace {

@@ -4,9 +4,9 @@
 
 #include <array>
 
-#include "base/parse_int.hpp"
 #include "apps/export/model/type_names.hpp"
 #include "apps/export/sql/statements.hpp"
+#include "base/parse_int.hpp"
 
 namespace hanse::exporter::sql {
 namespace {

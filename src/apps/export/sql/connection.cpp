@@ -5,8 +5,8 @@
 #include <algorithm>
 #include <cstdlib>
 
-#include "base/text_encoding.hpp"
 #include "apps/export/sql/statements.hpp"
+#include "base/text_encoding.hpp"
 #include "os/files.hpp"
 #include "os/transfer.hpp"
 

@@ -10,11 +10,11 @@
 
 #include <deque>
 
-#include "base/percent_coding.hpp"
 #include "apps/export/model/values.hpp"
 #include "apps/export/sql/connection.hpp"
 #include "apps/export/sql/mysql_format.hpp"
 #include "apps/export/sql/statements.hpp"
+#include "base/percent_coding.hpp"
 #include "os/shared_library.hpp"
 
 namespace hanse::exporter::sql {

@@ -3,8 +3,8 @@
 // The table layout in MySQL and MariaDB, and the meaning of their errors.
 #pragma once
 
-#include "base/errors.hpp"
 #include "apps/export/model/table.hpp"
+#include "base/errors.hpp"
 
 namespace hanse::exporter::sql {
 

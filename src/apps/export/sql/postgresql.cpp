@@ -4,10 +4,10 @@
 // many tables it changes. Larger sets of rows are streamed with binary COPY.
 #include <postgresql/libpq-fe.h>
 
-#include "base/parse_int.hpp"
 #include "apps/export/sql/connection.hpp"
 #include "apps/export/sql/postgresql_format.hpp"
 #include "apps/export/sql/statements.hpp"
+#include "base/parse_int.hpp"
 #include "os/shared_library.hpp"
 
 namespace hanse::exporter::sql {

@@ -5,9 +5,9 @@
 #include <algorithm>
 #include <bit>
 
-#include "base/hex.hpp"
 #include "apps/export/model/values.hpp"
 #include "apps/export/sql/connection.hpp"
+#include "base/hex.hpp"
 
 namespace hanse::exporter::sql {
 namespace {

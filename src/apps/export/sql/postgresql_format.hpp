@@ -3,8 +3,8 @@
 // PostgreSQL's types, its two encodings of a row, and the meaning of its errors.
 #pragma once
 
-#include "base/error.hpp"
 #include "apps/export/model/rows.hpp"
+#include "base/error.hpp"
 
 namespace hanse::exporter::sql {
 

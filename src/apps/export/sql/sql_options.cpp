@@ -3,8 +3,8 @@
 #include <algorithm>
 #include <filesystem>
 
-#include "base/text_encoding.hpp"
 #include "apps/export/sql/sql_sink.hpp"
+#include "base/text_encoding.hpp"
 
 namespace hanse::exporter {
 namespace {

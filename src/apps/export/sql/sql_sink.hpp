@@ -3,8 +3,8 @@
 // The sinks for SQLite, PostgreSQL, MySQL and MariaDB. docs/reference/export-sinks.md describes their keys and tables.
 #pragma once
 
-#include "base/config_file.hpp"
 #include "apps/export/model/sink.hpp"
+#include "base/config_file.hpp"
 
 namespace hanse::exporter {
 

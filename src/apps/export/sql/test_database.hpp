@@ -6,10 +6,10 @@
 
 #include <unistd.h>
 
-#include "base/temporary_folder.hpp"
 #include "apps/export/model/sink_conformance.hpp"
 #include "apps/export/sql/connection.hpp"
 #include "apps/export/sql/statements.hpp"
+#include "base/temporary_folder.hpp"
 
 namespace hanse::exporter::sql {
 

@@ -6,11 +6,11 @@
 #include <filesystem>
 #include <fstream>
 
-#include "base/parse_int.hpp"
-#include "base/text_encoding.hpp"
 #include "apps/export/streams/manifest.hpp"
 #include "apps/export/streams/row_text.hpp"
 #include "apps/export/streams/table_file.hpp"
+#include "base/parse_int.hpp"
+#include "base/text_encoding.hpp"
 #include "os/files.hpp"
 
 namespace hanse::exporter {

@@ -5,8 +5,8 @@
 // table's directory therefore never contains a partial, uncommitted or duplicate file.
 #pragma once
 
-#include "base/config_file.hpp"
 #include "apps/export/model/sink.hpp"
+#include "base/config_file.hpp"
 
 namespace hanse::exporter {
 

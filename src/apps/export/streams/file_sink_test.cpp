@@ -4,10 +4,10 @@
 
 #include <sstream>
 
-#include "base/temporary_folder.hpp"
 #include "apps/export/model/sink_conformance.hpp"
 #include "apps/export/streams/manifest.hpp"
 #include "apps/export/streams/table_file.hpp"
+#include "base/temporary_folder.hpp"
 #include "os/files.hpp"
 
 namespace hanse::exporter::conformance {

@@ -11,10 +11,10 @@
 
 #include <random>
 
-#include "base/check.hpp"
-#include "base/parse_int.hpp"
 #include "apps/export/streams/kafka_client.hpp"
 #include "apps/export/streams/row_text.hpp"
+#include "base/check.hpp"
+#include "base/parse_int.hpp"
 
 namespace hanse::exporter {
 namespace {

@@ -3,9 +3,9 @@
 // KafkaSinkTest needs a broker. tests/e2e/export/streams-stage.mjs starts one and runs these tests.
 #include <random>
 
-#include "base/temporary_folder.hpp"
 #include "apps/export/model/sink_conformance.hpp"
 #include "apps/export/streams/kafka_client.hpp"
+#include "base/temporary_folder.hpp"
 #include "os/files.hpp"
 
 namespace hanse::exporter::conformance {

@@ -9,10 +9,10 @@
 #include <cstring>
 #include <filesystem>
 
+#include "apps/export/streams/row_text.hpp"
 #include "base/check.hpp"
 #include "base/parse_int.hpp"
 #include "base/text_encoding.hpp"
-#include "apps/export/streams/row_text.hpp"
 #include "os/files.hpp"
 
 namespace hanse::exporter {

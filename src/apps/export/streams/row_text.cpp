@@ -4,12 +4,12 @@
 
 #include <nlohmann/json.hpp>
 
+#include "apps/export/model/type_names.hpp"
+#include "apps/export/model/values.hpp"
 #include "base/clean_text.hpp"
 #include "base/hex.hpp"
 #include "base/parse_int.hpp"
 #include "codec/json_writer.hpp"
-#include "apps/export/model/type_names.hpp"
-#include "apps/export/model/values.hpp"
 
 namespace hanse::exporter {
 namespace {

@@ -2,9 +2,9 @@
 // Copyright the Hanse authors
 #include <sstream>
 
-#include "base/fuzz_target.hpp"
 #include "apps/export/streams/row_text.hpp"
 #include "apps/export/streams/table_file.hpp"
+#include "base/fuzz_target.hpp"
 
 // Whatever decodes as a JSON row or as a CSV file survives both encodings.
 FUZZ_TARGET(export_rows, .per_byte = 1024) {

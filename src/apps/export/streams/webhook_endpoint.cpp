@@ -5,10 +5,10 @@
 #include <cstdlib>
 #include <ctime>
 
+#include "apps/export/streams/setting_lines.hpp"
 #include "base/base64.hpp"
 #include "base/bytes.hpp"
 #include "crypto/tokens.hpp"
-#include "apps/export/streams/setting_lines.hpp"
 #include "os/files.hpp"
 #include "os/transfer.hpp"
 

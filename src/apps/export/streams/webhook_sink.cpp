@@ -4,13 +4,13 @@
 
 #include <filesystem>
 
-#include "base/hex.hpp"
-#include "base/text_encoding.hpp"
-#include "crypto/suite.hpp"
 #include "apps/export/model/values.hpp"
 #include "apps/export/streams/manifest.hpp"
 #include "apps/export/streams/row_text.hpp"
 #include "apps/export/streams/webhook_endpoint.hpp"
+#include "base/hex.hpp"
+#include "base/text_encoding.hpp"
+#include "crypto/suite.hpp"
 
 namespace hanse::exporter {
 namespace {

@@ -9,8 +9,8 @@
 
 #include <chrono>
 
-#include "base/config_file.hpp"
 #include "apps/export/model/sink.hpp"
+#include "base/config_file.hpp"
 
 namespace hanse::exporter {
 

@@ -1,8 +1,8 @@
 // SPDX-License-Identifier: Apache-2.0
 // Copyright the Hanse authors
-#include "base/temporary_folder.hpp"
 #include "apps/export/model/sink_conformance.hpp"
 #include "apps/export/streams/webhook_endpoint.hpp"
+#include "base/temporary_folder.hpp"
 
 namespace hanse::exporter::conformance {
 namespace {

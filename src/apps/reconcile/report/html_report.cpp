@@ -3,9 +3,9 @@
 // A report in one HTML file, without scripts or external resources.
 #include <ostream>
 
-#include "base/text_encoding.hpp"
 #include "apps/reconcile/report/line_format.hpp"
 #include "apps/reconcile/report/report_writer.hpp"
+#include "base/text_encoding.hpp"
 
 namespace hanse::reconcile {
 namespace {

@@ -2,9 +2,9 @@
 // Copyright the Hanse authors
 #include "apps/reconcile/report/summary.hpp"
 
+#include "apps/reconcile/values/text.hpp"
 #include "base/text_encoding.hpp"
 #include "codec/json_writer.hpp"
-#include "apps/reconcile/values/text.hpp"
 
 namespace hanse::reconcile {
 namespace {

@@ -4,11 +4,11 @@
 
 #include <simdjson.h>
 
+#include "apps/export/model/values.hpp"
 #include "base/clean_text.hpp"
 #include "base/hex.hpp"
 #include "base/lower_case.hpp"
 #include "base/text_encoding.hpp"
-#include "apps/export/model/values.hpp"
 
 namespace hanse::reconcile {
 namespace {

@@ -6,9 +6,9 @@
 
 #include <deque>
 
-#include "base/text_encoding.hpp"
 #include "apps/reconcile/sides/header.hpp"
 #include "apps/reconcile/values/format_survey.hpp"
+#include "base/text_encoding.hpp"
 
 namespace hanse::reconcile {
 namespace {

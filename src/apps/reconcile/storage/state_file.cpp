@@ -6,9 +6,9 @@
 
 #include <filesystem>
 
-#include "base/text_encoding.hpp"
 #include "apps/reconcile/storage/packing.hpp"
 #include "apps/reconcile/values/digest.hpp"
+#include "base/text_encoding.hpp"
 
 namespace hanse::reconcile {
 namespace {

@@ -4,8 +4,8 @@
 
 #include <algorithm>
 
-#include "base/parse_int.hpp"
 #include "apps/reconcile/values/text.hpp"
+#include "base/parse_int.hpp"
 
 namespace hanse::reconcile {
 namespace {

@@ -5,10 +5,10 @@
 #include <chrono>
 #include <cmath>
 
+#include "apps/reconcile/values/text.hpp"
 #include "base/lower_case.hpp"
 #include "base/parse_int.hpp"
 #include "base/text_encoding.hpp"
-#include "apps/reconcile/values/text.hpp"
 
 namespace hanse::reconcile {
 namespace {

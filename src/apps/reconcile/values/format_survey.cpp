@@ -2,8 +2,8 @@
 // Copyright the Hanse authors
 #include "apps/reconcile/values/format_survey.hpp"
 
-#include "base/text_encoding.hpp"
 #include "apps/reconcile/values/text.hpp"
+#include "base/text_encoding.hpp"
 
 namespace hanse::reconcile {
 

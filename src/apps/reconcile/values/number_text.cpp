@@ -6,8 +6,8 @@
 
 #include <charconv>
 
-#include "base/text_encoding.hpp"
 #include "apps/reconcile/values/text.hpp"
+#include "base/text_encoding.hpp"
 
 namespace hanse::reconcile {
 namespace {

@@ -5,9 +5,9 @@
 #include <unicode/bytestream.h>
 #include <unicode/normalizer2.h>
 
+#include "apps/reconcile/values/digest.hpp"
 #include "base/check.hpp"
 #include "base/lower_case.hpp"
-#include "apps/reconcile/values/digest.hpp"
 
 namespace hanse::reconcile {
 namespace {

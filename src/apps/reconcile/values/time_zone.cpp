@@ -7,9 +7,9 @@
 #include <ctime>
 #include <fstream>
 
+#include "apps/reconcile/values/text.hpp"
 #include "base/parse_int.hpp"
 #include "base/text_encoding.hpp"
-#include "apps/reconcile/values/text.hpp"
 
 namespace hanse::reconcile {
 namespace {

@@ -2,9 +2,9 @@
 // Copyright the Hanse authors
 #include <gtest/gtest.h>
 
-#include "base/prng.hpp"
 #include "apps/reconcile/values/format_survey.hpp"
 #include "apps/reconcile/values/text.hpp"
+#include "base/prng.hpp"
 
 namespace hanse::reconcile {
 namespace {

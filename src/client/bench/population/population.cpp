@@ -5,10 +5,10 @@
 #include <algorithm>
 
 #include "base/hex.hpp"
-#include "client/requests/test_accounts.hpp"
 #include "client/bench/bench_calls.hpp"
 #include "client/bench/population/contract_code.hpp"
 #include "client/bench/population/traffic.hpp"
+#include "client/requests/test_accounts.hpp"
 #include "protocol/created_address.hpp"
 
 namespace hanse::bench {

@@ -11,15 +11,15 @@
 #include <functional>
 
 #include "access/sdk/client.hpp"
-#include "base/progress.hpp"
 #include "base/notify.hpp"
+#include "base/progress.hpp"
 
 namespace hanse::bench {
 
 struct PopulationRequest {
   std::uint64_t accounts = 1'000'000;
   std::uint64_t senders = 100'000;  // The number of unused senders that are needed.
-  Notify notify;             // Is told what will be written before anything is sent, and then the progress.
+  Notify notify;                    // Is told what will be written before anything is sent, and then the progress.
   std::function<bool()> confirm;    // Is called after that notice if accounts are missing. False cancels.
   OnProgress on_progress = {};      // If set, it receives the progress instead of `notify`.
 };

@@ -4,8 +4,8 @@
 
 #include <gtest/gtest.h>
 
-#include "net/http/http_server.hpp"
 #include "base/check.hpp"
+#include "net/http/http_server.hpp"
 
 namespace hanse::bench {
 namespace {

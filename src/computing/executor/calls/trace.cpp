@@ -45,7 +45,8 @@ Result<std::string> run_transaction(const TraceJob& job, const state::StateReade
   return json.take();
 }
 
-Result<std::string> run_traced_block(const TraceJob& job, const state::StateReader& state, tracing::TraceBudget& budget) {
+Result<std::string> run_traced_block(const TraceJob& job, const state::StateReader& state,
+                                     tracing::TraceBudget& budget) {
   JsonWriter json;
   tracing::RunPlace place{.block = job.block, .number = job.context.head.number};
   const auto tracer = tracing::make_tracer(job.options, {json, budget, place});
@@ -63,7 +64,8 @@ Result<std::string> run_traced_block(const TraceJob& job, const state::StateRead
   return json.end_array().take();
 }
 
-Result<std::string> run_traced_call(const TraceJob& job, const state::StateReader& state, tracing::TraceBudget& budget) {
+Result<std::string> run_traced_call(const TraceJob& job, const state::StateReader& state,
+                                    tracing::TraceBudget& budget) {
   JsonWriter json;
   const tracing::RunPlace nowhere;
   const auto tracer = tracing::make_tracer(job.options, {json, budget, nowhere});

@@ -33,7 +33,8 @@ Result<SignerSet> read_signer_set(Call& call) {
 }
 
 // An account signs for one governor: its vote is never counted twice.
-Result<void> check_signer_accounts(const Committee& committee, const Governor& own, const std::vector<Address>& accounts) {
+Result<void> check_signer_accounts(const Committee& committee, const Governor& own,
+                                   const std::vector<Address>& accounts) {
   std::set<Address> named;
   for (const Address& account : accounts) {
     if (account == Address{} || !named.insert(account).second)

@@ -28,9 +28,9 @@ Result<void> of_committee(Call& call, const Read& read) {
 Result<void> get_info(Call& call) {
   const auto committee = TRY(committee_of(call));
   const auto& [voted, agreed] = committee.rates;
-  return set_results(
-      call, {address_word(std::uint64_t{voted}), address_word(std::uint64_t{agreed}), words(committee.governors, &Governor::account),
-             words(committee.governors, &Governor::weight)});
+  return set_results(call,
+                     {address_word(std::uint64_t{voted}), address_word(std::uint64_t{agreed}),
+                      words(committee.governors, &Governor::account), words(committee.governors, &Governor::weight)});
 }
 
 Result<void> get_weight(Call& call) {
@@ -131,7 +131,8 @@ std::vector<abi::Value> first_fields(const ProposalView& view) {
   const CommitteeProposal& proposal = view.proposal;
   const auto [type, resource] = shown_change(proposal);
   return {address_word(resource), address_word(proposal.proposer), address_word(static_cast<std::uint64_t>(type)),
-          address_word(static_cast<std::uint64_t>(proposal.deadline)), address_word(static_cast<std::uint64_t>(view.status))};
+          address_word(static_cast<std::uint64_t>(proposal.deadline)),
+          address_word(static_cast<std::uint64_t>(view.status))};
 }
 
 std::vector<abi::Value> all_fields(const ProposalView& view) {

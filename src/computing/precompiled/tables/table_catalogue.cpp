@@ -162,6 +162,8 @@ constexpr Function kCatalogueFunctions[] = {
 }  // namespace
 
 // Tables are files, so that its calls meet those of the file system.
-Contract table_manager() { return {built_in(0x1002), kCatalogueFunctions, Feature::system_contracts, built_in(0x100e)}; }
+Contract table_manager() {
+  return {built_in(0x1002), kCatalogueFunctions, Feature::system_contracts, built_in(0x100e)};
+}
 
 }  // namespace hanse::precompiled

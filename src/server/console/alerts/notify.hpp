@@ -3,9 +3,9 @@
 // Formats alerts as mail, chat messages and webhook calls, and sends them.
 #pragma once
 
+#include "os/transfer.hpp"
 #include "server/console/alerts/alerts.hpp"
 #include "server/console/json.hpp"
-#include "os/transfer.hpp"
 
 namespace hanse::console {
 

@@ -4,10 +4,10 @@
 
 #include "access/rpc/facades.hpp"
 #include "base/lower_case.hpp"
-#include "server/console/methods.hpp"
 #include "protocol/checksum_address.hpp"
 #include "protocol/ethereum_header.hpp"
 #include "protocol/settings.hpp"
+#include "server/console/methods.hpp"
 
 namespace hanse::console {
 namespace {

@@ -5,11 +5,11 @@
 
 #include "base/hex.hpp"
 #include "base/text_encoding.hpp"
-#include "server/console/log_tail.hpp"
-#include "server/console/methods.hpp"
 #include "node/folder/service_config.hpp"
 #include "os/own_program.hpp"
 #include "os/process.hpp"
+#include "server/console/log_tail.hpp"
+#include "server/console/methods.hpp"
 
 namespace hanse::console {
 namespace {

@@ -4,9 +4,9 @@
 #include <filesystem>
 #include <fstream>
 
+#include "base/base64.hpp"
 #include "net/address.hpp"
 #include "net/client/server_url.hpp"
-#include "base/base64.hpp"
 #include "server/console/methods.hpp"
 #include "server/console/reconcile_job.hpp"
 

@@ -4,8 +4,8 @@
 #include <sstream>
 
 #include "base/text_encoding.hpp"
-#include "server/console/methods.hpp"
 #include "os/files.hpp"
+#include "server/console/methods.hpp"
 
 namespace hanse::console {
 namespace {

@@ -1,7 +1,7 @@
 // SPDX-License-Identifier: Apache-2.0
 // Copyright the Hanse authors
-#include "server/console/methods.hpp"
 #include "protocol/contract_path.hpp"
+#include "server/console/methods.hpp"
 
 namespace hanse::console {
 namespace {

@@ -11,10 +11,10 @@
 #include <stop_token>
 
 #include "access/auth/tokens/discovery.hpp"
-#include "server/console/sign_in/external_user.hpp"
-#include "server/console/sign_in/settings.hpp"
 #include "os/transfer.hpp"
 #include "protocol/types.hpp"
+#include "server/console/sign_in/external_user.hpp"
+#include "server/console/sign_in/settings.hpp"
 
 namespace hanse::console {
 

@@ -7,10 +7,10 @@
 #include <ranges>
 
 #include "access/auth/tokens/discovery.hpp"
-#include "net/address.hpp"
 #include "base/config_file.hpp"
 #include "base/lower_case.hpp"
 #include "base/text_encoding.hpp"
+#include "net/address.hpp"
 #include "server/console/sign_in/ldap_text.hpp"
 #include "server/console/users.hpp"
 

@@ -7,9 +7,9 @@
 #include "base/lower_case.hpp"
 #include "crypto/suite.hpp"
 #include "crypto/tokens.hpp"
+#include "os/files.hpp"
 #include "server/console/sign_in/ldap_connection.hpp"
 #include "server/console/sign_in/ldap_login.hpp"
-#include "os/files.hpp"
 
 namespace hanse::console {
 namespace {

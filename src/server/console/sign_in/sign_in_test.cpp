@@ -6,10 +6,10 @@
 
 #include "base/base64.hpp"
 #include "base/temporary_folder.hpp"
+#include "os/files.hpp"
 #include "server/console/arguments.hpp"
 #include "server/console/sign_in/ldap_login.hpp"
 #include "server/console/sign_in/ldap_text.hpp"
-#include "os/files.hpp"
 
 namespace hanse::console {
 namespace {

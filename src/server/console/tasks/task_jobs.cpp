@@ -11,10 +11,10 @@
 #include <filesystem>
 #include <thread>
 
-#include "server/console/tasks/task.hpp"
 #include "os/files.hpp"
 #include "os/memory_file.hpp"
 #include "os/process.hpp"
+#include "server/console/tasks/task.hpp"
 
 namespace hanse::console {
 namespace {

@@ -6,9 +6,9 @@
 #include <filesystem>
 
 #include "base/base64.hpp"
+#include "os/own_program.hpp"
 #include "server/console/methods.hpp"
 #include "server/console/tasks/task.hpp"
-#include "os/own_program.hpp"
 
 namespace hanse::console {
 namespace {
