@@ -137,7 +137,8 @@ void Faults::on(const CrashAgainDue& due) {
 
 void Faults::on(const PauseDue&) {
   world_.probes().hit(Probe::paused);
-  world_.pause(prng_.below(world_.hosts().size()), static_cast<TimeUs>(prng_.between(20, 1'500)) * 1'000);
+  const TimeUs duration = static_cast<TimeUs>(prng_.between(20, 1'500)) * 1'000;
+  world_.pause(prng_.below(world_.hosts().size()), duration);
   world_.fault_after(somewhen(world_.plan().faults.pause_every), PauseDue{});
 }
 

@@ -30,8 +30,10 @@ void ChannelClients::act() {
   const sim::Host& host = any();
   const std::size_t sequence = channel_.blocks.sequence();
   if (!sent_.empty() && percent(load.repeat_percent)) return submit(host, sent_[prng_.below(sent_.size())]);
-  if (percent(load.invalid_percent))
-    return submit(host, transaction_of(prng_.next(), static_cast<Flaw>(prng_.between(1, host.honest() ? 2 : 4))));
+  if (percent(load.invalid_percent)) {
+    const auto flaw = static_cast<Flaw>(prng_.between(1, host.honest() ? 2 : 4));
+    return submit(host, transaction_of(prng_.next(), flaw));
+  }
   if (load.reconfigure_every > 0 && issued_ % (load.reconfigure_every / 2 + 1) == 0 &&
       sequence < channel_.history.changes.size())
     return submit(host, sent_.emplace_back(channel_.history.changes[sequence]));

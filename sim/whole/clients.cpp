@@ -330,7 +330,8 @@ Transaction Clients::next_transaction(Client& client) {
     tx.value = {};
     tx.to = client.contract;
     tx.gas_limit = prng.chance(1, 10) ? 30'000 : 300'000;   // now and then too little
-    tx.input = token_transfer(addresses_[prng.below(addresses_.size())], prng.chance(1, 10) ? ~0ull : prng.below(100));
+    const auto amount = prng.chance(1, 10) ? ~0ull : prng.below(100);
+    tx.input = token_transfer(addresses_[prng.below(addresses_.size())], amount);
   }
   return tx;
 }

@@ -52,8 +52,12 @@ void World::partition() {
 void World::crash() {
   Computer& computer = some_computer();
   if (!computer.is_on()) return;
-  if (prng_.chance(1, 5)) computer.power_fails();
-  else computer.fail_at(static_cast<Boundary>(prng_.below(kBoundaries)), prng_.below(30));
+  if (prng_.chance(1, 5)) {
+    computer.power_fails();
+    return;
+  }
+  const auto skipped = prng_.below(30);
+  computer.fail_at(static_cast<Boundary>(prng_.below(kBoundaries)), skipped);
 }
 
 void World::crash_all() {
