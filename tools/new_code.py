@@ -57,7 +57,7 @@ def affected_sources(root: pathlib.Path, commit: str, sources: list[str], settin
     difference = git(root, "diff", "--name-only", "--no-renames", commit, "--")
     changed = {*difference.stdout.splitlines(), *git(root, "ls-files", "-o", "--exclude-standard").stdout.splitlines()}
     version_line = r"^project\(hanse VERSION [0-9.]+ LANGUAGES CXX C\)$"
-    sanitizer_preset = r'^ *\{"name": "(dev|cores|tsan)", "inherits"'
+    sanitizer_preset = r'^ *\{"name": "(dev|tsan|fuzz)", "inherits"'
     new_settings = git(root, "diff", "-I", version_line, "-I", sanitizer_preset, commit, "--", *settings)
     if difference.returncode != 0 or new_settings.stdout:
         return sources

@@ -12,5 +12,3 @@
 #include <condition_variable>
 #include <mutex>
 #include <thread>
-
-#include "cmake/headers/core.hpp"

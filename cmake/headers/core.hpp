@@ -1,11 +1,16 @@
 // SPDX-License-Identifier: Apache-2.0
 // Copyright the Hanse authors
-// Precompiled for cores, and the start of every other precompiled header.
+// Precompiled for cores, and ahead of every other header in this directory.
 #pragma once
+
+// Clang warns about a deprecated call inside libstdc++ 12's std::stable_sort.
+#pragma GCC diagnostic push
+#pragma GCC diagnostic ignored "-Wdeprecated-declarations"
+#include <algorithm>
+#pragma GCC diagnostic pop
 
 #include <fmt/format.h>
 
-#include <algorithm>
 #include <array>
 #include <charconv>
 #include <cstdint>

@@ -17,8 +17,6 @@
 #include <shared_mutex>
 #include <thread>
 
-#include "cmake/headers/core.hpp"
-
 // Never called; see instantiate_containers().
 inline std::string instantiate_json(const std::string& text) {
   nlohmann::json json = nlohmann::json::parse(text);

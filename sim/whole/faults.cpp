@@ -56,8 +56,8 @@ void World::crash() {
     computer.power_fails();
     return;
   }
-  const auto skipped = prng_.below(30);
-  computer.fail_at(static_cast<Boundary>(prng_.below(kBoundaries)), skipped);
+  const auto countdown = prng_.below(30);
+  computer.fail_at(static_cast<Boundary>(prng_.below(kBoundaries)), countdown);
 }
 
 void World::crash_all() {

@@ -1,7 +1,7 @@
 // SPDX-License-Identifier: Apache-2.0
 // Copyright the Hanse authors
 // Sets up channels on nodes whose keys are on other machines, from public certificates alone. `hanse deploy` calls
-// these functions. This header includes nothing from fabric/, so any management module may use it.
+// these functions. This header includes nothing from fabric/, so its users need not compile those headers.
 #pragma once
 
 #include <map>

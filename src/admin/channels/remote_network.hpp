@@ -2,7 +2,7 @@
 // Copyright the Hanse authors
 // An organisation's peers and orderers on other machines. `hanse deploy` lists them in fabric/network.ini of the
 // organisation's directory, so that the channel and chaincode commands accept that directory. This header includes
-// nothing from fabric/, so any management module may use it.
+// nothing from fabric/, so its users need not compile those headers.
 #pragma once
 
 #include <cstdint>
