@@ -23,6 +23,7 @@
 #include "node/folder/config_edit.hpp"
 #include "node/journal/change_journal.hpp"
 #include "os/files.hpp"
+#include "os/poll_until.hpp"
 
 namespace hanse::admin {
 namespace {

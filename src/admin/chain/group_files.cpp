@@ -28,6 +28,7 @@
 #include "node/folder/paths.hpp"
 #include "node/journal/folder_writer.hpp"
 #include "os/files.hpp"
+#include "os/poll_until.hpp"
 #include "server/lock/node_lock.hpp"
 
 namespace hanse::admin {

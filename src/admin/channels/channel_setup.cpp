@@ -3,7 +3,6 @@
 #include "admin/channels/channel_setup.hpp"
 
 #include <filesystem>
-#include <thread>
 
 #include "base/hex.hpp"
 #include "fabric/config/update_admission.hpp"
@@ -16,6 +15,7 @@
 #include "fabric/service/settings.hpp"
 #include "fabric/wire/envelopes.hpp"
 #include "os/files.hpp"
+#include "os/poll_until.hpp"
 #include "server/lock/new_files_owner.hpp"
 #include "server/lock/node_lock.hpp"
 
@@ -182,12 +182,9 @@ Result<std::string> write_join_block(const std::string& node_folder, const std::
 
 Result<void> wait_for_joining(const std::string& file, const std::string& node_folder) {
   std::error_code ignored;
-  for (auto waited = std::chrono::milliseconds(0); fs::exists(file, ignored); waited += kPollInterval) {
-    if (waited > kJoinWithin)
-      return fail(Code::timeout, "timed out waiting for {} to join; restart it if it started without fabric.ini",
-                  node_folder);
-    std::this_thread::sleep_for(kPollInterval);
-  }
+  if (!poll_until(kJoinWithin, [&] { return !fs::exists(file, ignored); }, kPollInterval))
+    return fail(Code::timeout, "timed out waiting for {} to join; restart it if it started without fabric.ini",
+                node_folder);
   const fs::path rejection = fs::path(file).replace_extension("refused");
   const auto why = read_small_file(rejection);
   fs::remove(rejection, ignored);

@@ -11,7 +11,6 @@
 #include <cerrno>
 #include <csignal>
 #include <filesystem>
-#include <thread>
 
 #include "admin/process/node_client.hpp"
 #include "admin/process/node_pair.hpp"
@@ -23,6 +22,7 @@
 #include "node/folder/group_status.hpp"
 #include "os/files.hpp"
 #include "os/own_program.hpp"
+#include "os/poll_until.hpp"
 #include "os/process.hpp"
 #include "server/lock/node_lock.hpp"
 
@@ -32,7 +32,6 @@ namespace {
 namespace fs = std::filesystem;
 using std::chrono::seconds;
 
-constexpr auto kPollEvery = std::chrono::milliseconds(20);
 constexpr seconds kStopWithin{15}, kKilledWithin{5}, kLinkedWithin{10};
 constexpr std::size_t kShownLines = 12;
 
@@ -292,15 +291,6 @@ Result<void> check_program(const std::string& program, bool needs_access_control
               "{} has no access control, so it would ignore or reject the site's access policy and Web3 certificate; "
               "see docs/operate/upgrade.md#roll-back",
               program);
-}
-
-bool poll_until(seconds limit, const std::function<bool()>& condition) {
-  const auto deadline = std::chrono::steady_clock::now() + limit;
-  while (!condition()) {
-    if (std::chrono::steady_clock::now() > deadline) return false;
-    std::this_thread::sleep_for(kPollEvery);
-  }
-  return true;
 }
 
 void warn_of_lost_quorums(const Processes& stopping, std::string_view duration, const Notify& notify) {

@@ -36,9 +36,6 @@ Result<void> check_restartable(const LocalProcess& process);
 // Fails if the binary does not run on this machine, does not support Pro mode, or lacks a needed feature.
 Result<void> check_program(const std::string& program, bool needs_access_control = false);
 
-// Polls `condition` until it is true. Returns false if it is still false after `limit`.
-bool poll_until(std::chrono::seconds limit, const std::function<bool()>& condition);
-
 // `hanse chain stop` and the site commands must be able to stop any node, so they warn where other commands refuse
 // (quorum_check.hpp).
 //

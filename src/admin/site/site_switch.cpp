@@ -9,6 +9,7 @@
 #include "admin/site/site_standby.hpp"
 #include "base/name_list.hpp"
 #include "node/folder/promotion.hpp"
+#include "os/poll_until.hpp"
 #include "protocol/ports/released_messages.hpp"
 #include "server/lock/node_lock.hpp"
 #include "server/process/channels.hpp"

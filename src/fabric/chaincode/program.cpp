@@ -12,9 +12,9 @@
 #include <filesystem>
 #include <ranges>
 #include <set>
-#include <thread>
 
 #include "base/text_encoding.hpp"
+#include "os/poll_until.hpp"
 #include "os/process.hpp"
 
 namespace hanse::fabric {
@@ -190,11 +190,8 @@ bool ChaincodeProcess::has_ended() const {
 }
 
 bool ChaincodeProcess::wait_until(std::chrono::steady_clock::time_point deadline, const std::stop_token& stop) const {
-  while (!has_ended()) {
-    if (stop.stop_requested() || std::chrono::steady_clock::now() > deadline) return false;
-    std::this_thread::sleep_for(std::chrono::milliseconds(5));
-  }
-  return true;
+  poll_until(deadline, [&] { return has_ended() || stop.stop_requested(); }, std::chrono::milliseconds(5));
+  return has_ended();
 }
 
 void ChaincodeProcess::terminate() const { ::kill(pid_, SIGTERM); }

@@ -5,6 +5,7 @@
 #include <future>
 
 #include "net/http/http_connection.hpp"
+#include "os/poll_until.hpp"
 
 namespace hanse::net {
 namespace {
@@ -105,8 +106,7 @@ void HttpServer::stop() {
     });
   };
   for_all(&HttpConnection::drain);
-  while (parts_->shared->connection_count != 0 && std::chrono::steady_clock::now() < deadline)
-    std::this_thread::sleep_for(std::chrono::milliseconds(5));
+  poll_until(deadline, [this] { return parts_->shared->connection_count == 0; }, std::chrono::milliseconds(5));
   for_all(&HttpConnection::close);
   for (std::size_t count; (count = parts_->shared->connection_count) != 0;) parts_->shared->connection_count.wait(count);
 }

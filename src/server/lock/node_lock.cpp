@@ -16,8 +16,9 @@
 #include <iterator>
 #include <map>
 #include <mutex>
-#include <thread>
 #include <utility>
+
+#include "os/poll_until.hpp"
 
 namespace hanse::node {
 namespace {
@@ -100,9 +101,7 @@ void wait_for_the_last_one(int descriptor) {
   pid_t last = 0;
   const ssize_t size = ::pread(descriptor, text, sizeof text, 0);
   if (size <= 0 || std::from_chars(text, text + size, last).ec != std::errc() || last <= 0) return;
-  for (const auto until = std::chrono::steady_clock::now() + kEndsWithin;
-       is_ending(last) && std::chrono::steady_clock::now() < until;)
-    std::this_thread::sleep_for(kLookEvery);
+  poll_until(kEndsWithin, [&] { return !is_ending(last); }, kLookEvery);
 }
 
 }  // namespace

@@ -3,7 +3,6 @@
 #include "server/process/failover.hpp"
 
 #include <random>
-#include <thread>
 
 #include "access/rpc/monitoring.hpp"
 #include "access/site/node_dialer.hpp"
@@ -14,6 +13,7 @@
 #include "node/folder/open_store.hpp"
 #include "node/folder/promotion.hpp"
 #include "node/folder/settings_sync.hpp"
+#include "os/poll_until.hpp"
 #include "server/process/channel_replicas.hpp"
 #include "server/process/group_slot.hpp"
 
@@ -23,9 +23,7 @@ namespace {
 using failover::Pair;
 
 void wait_for(TimeMs limit_ms, const std::function<bool()>& holds) {
-  const auto until = std::chrono::steady_clock::now() + std::chrono::milliseconds(limit_ms);
-  while (!holds() && std::chrono::steady_clock::now() < until)
-    std::this_thread::sleep_for(std::chrono::milliseconds(1));
+  poll_until(std::chrono::milliseconds(limit_ms), holds, std::chrono::milliseconds(1));
 }
 
 }  // namespace

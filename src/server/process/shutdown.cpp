@@ -3,8 +3,8 @@
 // Stops the parts of a node, from the clients inwards.
 #include <algorithm>
 #include <chrono>
-#include <thread>
 
+#include "os/poll_until.hpp"
 #include "server/process/node_process_private.hpp"
 
 namespace hanse::node {
@@ -37,13 +37,11 @@ void NodeProcess::Impl::hand_over() {
   const auto deadline = std::chrono::steady_clock::now() + std::chrono::milliseconds(group::kHandoverMsMax);
   for (GroupSlot& group : groups) group.begin_handover();
   if (fabric) fabric->begin_handover();
-  while (!std::ranges::all_of(groups, &GroupSlot::has_handed_over) || (fabric && !fabric->has_handed_over())) {
-    if (std::chrono::steady_clock::now() >= deadline) {
-      log.warn("not all sealers acknowledged the shutdown within {} ms; stopping anyway", group::kHandoverMsMax);
-      return;
-    }
-    std::this_thread::sleep_for(std::chrono::milliseconds(2));
-  }
+  const auto has_handed_over = [&] {
+    return std::ranges::all_of(groups, &GroupSlot::has_handed_over) && (!fabric || fabric->has_handed_over());
+  };
+  if (!poll_until(deadline, has_handed_over, std::chrono::milliseconds(2)))
+    log.warn("not all sealers acknowledged the shutdown within {} ms; stopping anyway", group::kHandoverMsMax);
 }
 
 }  // namespace hanse::node

@@ -2,9 +2,9 @@
 // Copyright the Hanse authors
 // The part of KafkaClient that inspects and creates topics.
 #include <array>
-#include <thread>
 
 #include "apps/export/streams/kafka_client.hpp"
+#include "os/poll_until.hpp"
 
 namespace hanse::exporter {
 
@@ -93,12 +93,8 @@ Result<void> KafkaClient::create_topics(std::span<const KafkaTopic> topics) {
 }
 
 Result<void> KafkaClient::wait_for_topic(const std::string& topic) {
-  const auto deadline = Clock::now() + options_.timeout;
-  while (partition_count(topic).value_or(0) == 0) {
-    if (Clock::now() > deadline) return failure("find the new topic " + topic, RD_KAFKA_RESP_ERR__TIMED_OUT);
-    std::this_thread::sleep_for(std::chrono::milliseconds(20));
-  }
-  return {};
+  if (poll_until(options_.timeout, [&] { return partition_count(topic).value_or(0) != 0; })) return {};
+  return failure("find the new topic " + topic, RD_KAFKA_RESP_ERR__TIMED_OUT);
 }
 
 }  // namespace hanse::exporter

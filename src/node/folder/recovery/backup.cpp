@@ -12,7 +12,6 @@
 #include <cstring>
 #include <filesystem>
 #include <map>
-#include <thread>
 
 #include "base/hex.hpp"
 #include "node/folder/closed_group.hpp"
@@ -23,6 +22,7 @@
 #include "node/folder/store_directory.hpp"
 #include "os/disk_usage.hpp"
 #include "os/files.hpp"
+#include "os/poll_until.hpp"
 #include "storage/kv/verify_store.hpp"
 #include "storage/ledger/verify_ledger.hpp"
 
@@ -228,9 +228,7 @@ Result<void> request_copy(const std::string& data, std::chrono::seconds within) 
   fs::remove_all(copy_folder(data), error);  // left by an interrupted backup
   fs::remove(refused_file(data), error);
   TRY(write_small_file(wanted_file(data), "", kPublicMode, false));
-  const auto deadline = std::chrono::steady_clock::now() + within;
-  while (fs::exists(wanted_file(data), error) && std::chrono::steady_clock::now() < deadline)
-    std::this_thread::sleep_for(std::chrono::milliseconds(50));
+  poll_until(within, [&] { return !fs::exists(wanted_file(data), error); }, std::chrono::milliseconds(50));
   if (fs::exists(copy_folder(data), error)) return {};
   if (const auto why = read_small_file(refused_file(data))) {
     fs::remove(refused_file(data), error);
