@@ -10,25 +10,10 @@
 #include <filesystem>
 
 #include "base/text_encoding.hpp"
+#include "os/file_descriptor.hpp"
 
 namespace hanse {
 namespace {
-
-class File {
- public:
-  File(const std::string& path, int flags, unsigned mode = 0)
-      : descriptor_(::open(path.c_str(), flags | O_CLOEXEC, mode)) {}
-  ~File() {
-    if (descriptor_ >= 0) ::close(descriptor_);
-  }
-  File(const File&) = delete;
-  File& operator=(const File&) = delete;
-  int descriptor() const { return descriptor_; }
-  explicit operator bool() const { return descriptor_ >= 0; }
-
- private:
-  int descriptor_;
-};
 
 bool write_all(int descriptor, std::string_view text) {
   while (!text.empty()) {
@@ -43,12 +28,12 @@ bool write_all(int descriptor, std::string_view text) {
 }  // namespace
 
 Result<std::string> read_small_file(const std::string& path) {
-  const File file(path, O_RDONLY);
+  const auto file = FileDescriptor::open(path, O_RDONLY);
   if (!file) return fail(Code::io, "cannot open {}: {}", path, std::strerror(errno));
   std::string text;
   char chunk[16384];
   for (;;) {
-    const ssize_t got = ::read(file.descriptor(), chunk, sizeof chunk);
+    const ssize_t got = ::read(file.get(), chunk, sizeof chunk);
     if (got < 0 && errno == EINTR) continue;
     if (got < 0) return fail(Code::io, "cannot read {}: {}", path, std::strerror(errno));
     if (got == 0) return text;
@@ -67,9 +52,9 @@ Result<void> write_small_file(const std::string& path, std::string_view text, un
   const std::string temporary = fmt::format("{}.{}.new", path, ::getpid());
   ::unlink(temporary.c_str());  // A killed process with the same pid may have left it.
   {
-    const File file(temporary, O_WRONLY | O_CREAT | O_EXCL, mode);
+    const auto file = FileDescriptor::open(temporary, O_WRONLY | O_CREAT | O_EXCL, mode);
     if (!file) return fail(Code::io, "cannot create {}: {}", temporary, std::strerror(errno));
-    if (!write_all(file.descriptor(), text) || (durable && ::fsync(file.descriptor()) != 0)) {
+    if (!write_all(file.get(), text) || (durable && ::fsync(file.get()) != 0)) {
       const int reason = errno;
       ::unlink(temporary.c_str());
       return fail(Code::io, "cannot write {}: {}", temporary, std::strerror(reason));
@@ -82,8 +67,8 @@ Result<void> write_small_file(const std::string& path, std::string_view text, un
   }
   if (!durable) return {};
   const std::string folder = std::filesystem::path(path).parent_path().string();
-  const File parent(folder.empty() ? "." : folder, O_RDONLY | O_DIRECTORY);
-  if (!parent || ::fsync(parent.descriptor()) != 0)
+  const auto parent = FileDescriptor::open(folder.empty() ? "." : folder, O_RDONLY | O_DIRECTORY);
+  if (!parent || ::fsync(parent.get()) != 0)
     return fail(Code::io, "cannot sync the directory of {}: {}", path, std::strerror(errno));
   return {};
 }
@@ -95,8 +80,8 @@ Result<void> write_and_sync(int descriptor, std::string_view text, const std::st
 }
 
 Result<void> sync_path(const std::string& path) {
-  const File file(path, O_RDONLY);
-  if (!file || ::fsync(file.descriptor()) != 0) return fail(Code::io, "cannot sync {}: {}", path, std::strerror(errno));
+  const auto file = FileDescriptor::open(path, O_RDONLY);
+  if (!file || ::fsync(file.get()) != 0) return fail(Code::io, "cannot sync {}: {}", path, std::strerror(errno));
   return {};
 }
 

@@ -3,7 +3,6 @@
 #include "admin/site/site_change.hpp"
 
 #include <fcntl.h>
-#include <sys/file.h>
 #include <unistd.h>
 
 #include <cerrno>
@@ -20,6 +19,7 @@
 #include "node/folder/paths.hpp"
 #include "node/folder/promotion.hpp"
 #include "node/journal/change_journal.hpp"
+#include "os/file_lock.hpp"
 #include "os/files.hpp"
 #include "server/lock/node_lock.hpp"
 
@@ -240,15 +240,9 @@ Result<CertificateReport> apply_site_change(Result<SiteChange> change) {
   return reload_and_retire(steps_to_complete(*change, ""));
 }
 
-SiteLocks::~SiteLocks() {
-  for (const int descriptor : descriptors_) ::close(descriptor);
-}
-
 Result<void> SiteLocks::lock(const std::string& site) {
-  const int descriptor = ::open(site.c_str(), O_RDONLY | O_DIRECTORY | O_CLOEXEC);
-  if (descriptor < 0) return {};
-  descriptors_.push_back(descriptor);
-  if (::flock(descriptor, LOCK_EX | LOCK_NB) == 0 || errno != EWOULDBLOCK) return {};
+  descriptors_.push_back(FileDescriptor::open(site, O_RDONLY | O_DIRECTORY));
+  if (try_lock_file(descriptors_.back()) != LockStatus::busy) return {};
   return fail(Code::in_use, "another `hanse site` or `hanse group` command is changing {}; wait for it to finish",
               site);
 }

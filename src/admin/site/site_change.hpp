@@ -10,6 +10,7 @@
 #include "admin/pki/certificate_files.hpp"
 #include "base/notify.hpp"
 #include "node/folder/config_edit.hpp"
+#include "os/file_descriptor.hpp"
 
 namespace hanse::admin {
 
@@ -37,10 +38,6 @@ Result<CertificateReport> apply_site_change(Result<SiteChange> change);
 // Keeps other commands from changing some sites until it is destroyed.
 class SiteLocks {
  public:
-  SiteLocks() = default;
-  SiteLocks(SiteLocks&&) = default;
-  ~SiteLocks();
-
   // Locks one more site. A directory that cannot be opened is skipped: the command reports it better. Errors: in_use.
   Result<void> lock(const std::string& site);
 
@@ -48,7 +45,7 @@ class SiteLocks {
   std::optional<CertificateReport> completed;
 
  private:
-  std::vector<int> descriptors_;
+  std::vector<FileDescriptor> descriptors_;
 };
 
 // Locks the sites for `command` and carries out the steps left in their journals. Errors: in_use, and those of the

@@ -3,7 +3,6 @@
 #include "admin/storage/node_encryption.hpp"
 
 #include <fcntl.h>
-#include <sys/file.h>
 #include <sys/stat.h>
 #include <unistd.h>
 
@@ -19,6 +18,7 @@
 #include "node/folder/closed_group.hpp"
 #include "node/folder/paths.hpp"
 #include "node/folder/pending_operation.hpp"
+#include "os/file_lock.hpp"
 #include "os/files.hpp"
 #include "protocol/genesis.hpp"
 #include "server/console/database.hpp"
@@ -32,33 +32,19 @@ using PartState = node::EncryptedPart::State;
 constexpr std::chrono::minutes kNoProgressFor{10};
 
 // Two commands at once could each add a key, and the one that writes last would drop the other's.
-class KeysLock {
- public:
-  static Result<std::unique_ptr<KeysLock>> take(const std::string& folder) {
-    auto lock = std::make_unique<KeysLock>();
-    struct stat found{};
-    lock->descriptor_ = ::open(folder.c_str(), O_RDONLY | O_DIRECTORY | O_CLOEXEC);
-    if (lock->descriptor_ < 0 || ::fstat(lock->descriptor_, &found) != 0)
-      return fail(Code::io, "cannot open {}: {}", folder, std::strerror(errno));
-    if (::geteuid() == 0 && found.st_uid != 0)
-      return fail(
-          Code::refused,
-          "the node would be unable to read files that root writes to {}; run: sudo -u '#{}' hanse encryption …",
-          folder, found.st_uid);
-    if (::flock(lock->descriptor_, LOCK_EX | LOCK_NB) != 0)
-      return fail(Code::in_use, "another command is changing {}; wait for it to finish", folder);
-    return lock;
-  }
-  KeysLock() = default;
-  KeysLock(const KeysLock&) = delete;
-  KeysLock& operator=(const KeysLock&) = delete;
-  ~KeysLock() {
-    if (descriptor_ >= 0) ::close(descriptor_);
-  }
-
- private:
-  int descriptor_ = -1;
-};
+Result<FileDescriptor> lock_keys(const std::string& folder) {
+  auto lock = FileDescriptor::open(folder, O_RDONLY | O_DIRECTORY);
+  struct stat found{};
+  if (!lock || ::fstat(lock.get(), &found) != 0)
+    return fail(Code::io, "cannot open {}: {}", folder, std::strerror(errno));
+  if (::geteuid() == 0 && found.st_uid != 0)
+    return fail(Code::refused,
+                "the node would be unable to read files that root writes to {}; run: sudo -u '#{}' hanse encryption …",
+                folder, found.st_uid);
+  if (try_lock_file(lock) != LockStatus::locked)
+    return fail(Code::in_use, "another command is changing {}; wait for it to finish", folder);
+  return lock;
+}
 
 // The node, and its standby where that is on this machine.
 Result<std::vector<LocalNode>> with_standby(const LocalNode& home) {
@@ -227,7 +213,7 @@ Result<std::vector<NodeEncryption>> encryption_on(const EncryptionRequest& reque
   }
   auto operations = TRY(begin_operations(nodes, "on"));
   for (const auto& both : sites) {
-    const auto lock = TRY(KeysLock::take(both.front().folder));
+    const auto lock = TRY(lock_keys(both.front().folder));
     const auto stopped = TRY(lock_stopped(both));
     TRY(begin_encryption(both.front(), request.plan));
     TRY(encrypt_all(both, on_progress));
@@ -249,7 +235,7 @@ Result<std::vector<NodeEncryption>> encryption_rotate(const EncryptionRequest& r
   auto operations = TRY(begin_operations(nodes, "rotate"));
   std::vector<LocalNode> all;
   for (const LocalNode& home : nodes) {
-    const auto lock = TRY(KeysLock::take(home.folder));
+    const auto lock = TRY(lock_keys(home.folder));
     const auto both = TRY(with_standby(home));
     const auto stopped = TRY(lock_stopped(both));
     TRY(node::write_next_key(home.config, request.plan.value_or(encryption::EncryptionPlan())));

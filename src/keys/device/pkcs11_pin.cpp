@@ -4,7 +4,6 @@
 
 #include <fcntl.h>
 #include <openssl/crypto.h>
-#include <sys/file.h>
 #include <sys/stat.h>
 #include <unistd.h>
 
@@ -13,12 +12,13 @@
 #include <condition_variable>
 #include <map>
 #include <mutex>
-#include <thread>
 
 #include "base/hex.hpp"
 #include "base/text_encoding.hpp"
 #include "crypto/suite.hpp"
+#include "os/file_lock.hpp"
 #include "os/files.hpp"
+#include "os/poll_until.hpp"
 
 namespace hanse {
 namespace {
@@ -60,23 +60,11 @@ std::set<std::filesystem::path> record_directories() {
 }
 
 // Makes processes that start together take turns. It gives up waiting, because the holder may hang in its device.
-class PinFileLock {
- public:
-  explicit PinFileLock(const std::string& path) : descriptor_(::open(path.c_str(), O_RDONLY | O_CLOEXEC | O_NONBLOCK)) {
-    const auto deadline = std::chrono::steady_clock::now() + kTurnWaitMax / 2;
-    while (::flock(descriptor_, LOCK_EX | LOCK_NB) != 0 && errno == EWOULDBLOCK &&
-           std::chrono::steady_clock::now() < deadline)
-      std::this_thread::sleep_for(std::chrono::milliseconds(5));
-  }
-  PinFileLock(const PinFileLock&) = delete;
-  PinFileLock& operator=(const PinFileLock&) = delete;
-  ~PinFileLock() {
-    if (descriptor_ >= 0) ::close(descriptor_);
-  }
-
- private:
-  const int descriptor_;
-};
+FileDescriptor lock_pin_file(const std::string& path) {
+  auto file = FileDescriptor::open(path, O_RDONLY | O_NONBLOCK);
+  poll_until(kTurnWaitMax / 2, [&] { return try_lock_file(file) != LockStatus::busy; }, std::chrono::milliseconds(5));
+  return file;
+}
 
 // Runs `log_in` while no other thread does so for the device, unless this process has seen `mark` rejected.
 Result<void> attempt(const std::string& device, const Hash& mark, const std::function<Result<void>()>& log_in) {
@@ -150,7 +138,7 @@ Result<void> present_pin(const std::string& device, const std::string& pin_file,
                         .update(as_bytes(pin))
                         .finish();
   auto result = attempt(device, mark, [&]() -> Result<void> {
-    const PinFileLock file_lock(pin_file);
+    const FileDescriptor file_lock = lock_pin_file(pin_file);
     TRY(rejections.check());
     auto answer = log_in(pin);
     if (answer) rejections.clear();

@@ -3,7 +3,6 @@
 #include "node/archive/make.hpp"
 
 #include <fcntl.h>
-#include <sys/file.h>
 #include <unistd.h>
 
 #include <cerrno>
@@ -13,6 +12,7 @@
 
 #include "node/folder/encrypted_node.hpp"
 #include "node/snapshot/recent_block.hpp"
+#include "os/file_lock.hpp"
 #include "os/files.hpp"
 #include "storage/kv/erase_ranges.hpp"
 #include "storage/ledger/make_proof.hpp"
@@ -45,7 +45,7 @@ Result<void> sync_file(const std::string& path) {
 }
 
 // Syncs the parent directories too, because an interrupted run may have created them without syncing.
-Result<File> make_and_lock(const std::string& folder) {
+Result<FileDescriptor> make_and_lock(const std::string& folder) {
   std::error_code error;
   fs::create_directories(folder, error);
   const fs::path whole = error ? fs::path() : fs::canonical(folder, error);
@@ -54,9 +54,9 @@ Result<File> make_and_lock(const std::string& folder) {
        at = at.parent_path())
     TRY(sync_path(at.parent_path().string()));
   const std::string path = (whole / kLock).string();
-  File lock(std::fopen(path.c_str(), "abe"));
+  auto lock = FileDescriptor::open(path, O_WRONLY | O_CREAT | O_APPEND, 0666);
   if (!lock) return write_error(path);
-  if (::flock(::fileno(lock.get()), LOCK_EX | LOCK_NB) == 0) return lock;
+  if (try_lock_file(lock) == LockStatus::locked) return lock;
   if (errno == EWOULDBLOCK) return fail(Code::in_use, "another `hanse archive make` is writing to {}", folder);
   return fail(Code::io, "cannot lock {}: {}", path, std::strerror(errno));
 }

@@ -3,7 +3,6 @@
 #include "node/folder/pending_operation.hpp"
 
 #include <fcntl.h>
-#include <sys/file.h>
 #include <unistd.h>
 
 #include <cerrno>
@@ -12,6 +11,7 @@
 #include <utility>
 
 #include "node/folder/open_store.hpp"
+#include "os/file_lock.hpp"
 #include "os/files.hpp"
 
 namespace hanse::node {
@@ -22,11 +22,8 @@ namespace fs = std::filesystem;
 constexpr std::string_view kOperationExtension = ".incomplete";
 
 bool is_locked(const fs::path& path) {
-  const int descriptor = ::open(path.c_str(), O_RDONLY | O_CLOEXEC);
-  if (descriptor < 0) return false;
-  const bool locked = ::flock(descriptor, LOCK_SH | LOCK_NB) != 0;
-  ::close(descriptor);
-  return locked;
+  const auto file = FileDescriptor::open(path, O_RDONLY);
+  return file && try_lock_file(file, LockMode::shared) != LockStatus::locked;
 }
 
 }  // namespace
@@ -35,28 +32,27 @@ Result<PendingOperation> PendingOperation::begin(const std::string& node_folder,
                                                  std::string_view command) {
   const std::string path = fmt::format("{}/{}{}", node_folder, name, kOperationExtension);
   const bool existed = ::access(path.c_str(), F_OK) == 0;
-  const int descriptor = ::open(path.c_str(), O_WRONLY | O_CREAT | O_NOFOLLOW | O_CLOEXEC, kPublicMode);
-  if (descriptor < 0) return fail(Code::io, "cannot write {}: {}", path, std::strerror(errno));
-  PendingOperation operation(path, descriptor);
-  if (::flock(descriptor, LOCK_EX | LOCK_NB) != 0)
+  auto file = FileDescriptor::open(path, O_WRONLY | O_CREAT | O_NOFOLLOW, kPublicMode);
+  if (!file) return fail(Code::io, "cannot write {}: {}", path, std::strerror(errno));
+  PendingOperation operation(path, std::move(file));
+  if (try_lock_file(operation.file_) != LockStatus::locked)
     return fail(Code::in_use, "another {} command is running on {}; wait for it to finish", name, node_folder);
   operation.is_resumed_ = existed;
   operation.must_remove_ = !existed;
   if (!read_small_file(path).value_or("").empty()) return operation;
-  TRY(write_and_sync(descriptor, command, path));
+  TRY(write_and_sync(operation.file_.get(), command, path));
   TRY(sync_path(node_folder));
   return operation;
 }
 
 PendingOperation::PendingOperation(PendingOperation&& other) noexcept
     : path_(std::move(other.path_)),
-      descriptor_(std::exchange(other.descriptor_, -1)),
+      file_(std::move(other.file_)),
       is_resumed_(other.is_resumed_),
       must_remove_(std::exchange(other.must_remove_, false)) {}
 
 PendingOperation::~PendingOperation() {
   if (must_remove_) ::unlink(path_.c_str());
-  if (descriptor_ >= 0) ::close(descriptor_);
 }
 
 Result<void> PendingOperation::finish() {

@@ -9,6 +9,7 @@
 #include <vector>
 
 #include "base/result.hpp"
+#include "os/file_descriptor.hpp"
 
 namespace hanse::node {
 
@@ -30,10 +31,10 @@ class PendingOperation {
   Result<void> finish();
 
  private:
-  PendingOperation(std::string path, int descriptor) : path_(std::move(path)), descriptor_(descriptor) {}
+  PendingOperation(std::string path, FileDescriptor file) : path_(std::move(path)), file_(std::move(file)) {}
 
   std::string path_;
-  int descriptor_;
+  FileDescriptor file_;
   bool is_resumed_ = false, must_remove_ = false;
 };
 

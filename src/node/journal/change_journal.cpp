@@ -3,7 +3,6 @@
 #include "node/journal/change_journal.hpp"
 
 #include <fcntl.h>
-#include <sys/file.h>
 #include <sys/stat.h>
 #include <unistd.h>
 
@@ -18,6 +17,7 @@
 #include "base/hex.hpp"
 #include "codec/tars.hpp"
 #include "node/folder/open_store.hpp"
+#include "os/file_lock.hpp"
 #include "os/files.hpp"
 #include "os/own_program.hpp"
 
@@ -47,19 +47,18 @@ std::string own_command_line() {
 }
 
 // Returns the locked descriptor. The previous holder may have deleted the file, which then has to be opened again.
-Result<int> lock_journal(const std::string& path, int flags, std::chrono::seconds timeout) {
+Result<FileDescriptor> lock_journal(const std::string& path, int flags, std::chrono::seconds timeout) {
   const auto deadline = std::chrono::steady_clock::now() + timeout;
   for (;;) {
-    const int descriptor = ::open(path.c_str(), flags | O_APPEND | O_NOFOLLOW | O_CLOEXEC, kPublicMode);
-    if (descriptor < 0) {
+    auto file = FileDescriptor::open(path, flags | O_APPEND | O_NOFOLLOW, kPublicMode);
+    if (!file) {
       const int reason = errno;
       const bool is_gone = reason == ENOENT && (flags & O_CREAT) == 0;
       return fail(is_gone ? Code::not_found : Code::io, "cannot open {}: {}", path, std::strerror(reason));
     }
-    const bool is_busy = ::flock(descriptor, LOCK_EX | LOCK_NB) != 0 && errno == EWOULDBLOCK;
+    const bool is_busy = try_lock_file(file) == LockStatus::busy;
     struct stat status{};
-    if (!is_busy && ::fstat(descriptor, &status) == 0 && status.st_nlink > 0) return descriptor;
-    ::close(descriptor);
+    if (!is_busy && ::fstat(file.get(), &status) == 0 && status.st_nlink > 0) return file;
     if (std::chrono::steady_clock::now() >= deadline)
       return fail(Code::in_use, "another hanse command has locked {}; wait for it to finish", path);
     std::this_thread::sleep_for(std::chrono::milliseconds(20));
@@ -102,9 +101,7 @@ Result<void> visit_idle_journals(const fs::path& directory, int flags,
     const auto descriptor = lock_journal(path, flags, kNoLockTimeout);
     if (!descriptor && descriptor.error().code == Code::io) return pass(descriptor);
     if (!descriptor) continue;
-    auto visited = visit(path, *descriptor);
-    ::close(*descriptor);
-    if (!visited) return visited;
+    TRY(visit(path, descriptor->get()));
   }
   return {};
 }
@@ -141,30 +138,19 @@ Result<ChangeJournal> ChangeJournal::open(const std::string& directory, const st
   const fs::path base = fs::canonical(directory, failed);
   if (failed) return fail(Code::io, "cannot open {}: {}", directory, failed.message());
   const std::string path = base / fmt::format("{}{}", topic, kJournalExtension);
-  const auto descriptor = TRY(lock_journal(path, O_RDWR | O_CREAT, kJournalLockTimeout));
-  auto pending = recover_journal(path, descriptor);
-  if (!pending) {
-    ::close(descriptor);
-    return pass(pending);
-  }
-  ChangeJournal journal(path, descriptor);
-  journal.pending_ = std::move(*pending);
+  auto file = TRY(lock_journal(path, O_RDWR | O_CREAT, kJournalLockTimeout));
+  auto pending = TRY(recover_journal(path, file.get()));
+  ChangeJournal journal(path, std::move(file));
+  journal.pending_ = std::move(pending);
   TRY(inherit_owner(path));
   TRY(recover_journaled_files(base));
   return journal;
 }
 
-ChangeJournal::ChangeJournal(ChangeJournal&& other) noexcept
-    : path_(std::move(other.path_)),
-      descriptor_(std::exchange(other.descriptor_, -1)),
-      pending_(std::move(other.pending_)) {}
-
 // The deletion is not synced. A journal that reappears after a power failure only repeats steps that are safe to
 // repeat.
 ChangeJournal::~ChangeJournal() {
-  if (descriptor_ < 0) return;
-  if (!pending_) ::unlink(path_.c_str());
-  ::close(descriptor_);
+  if (file_ && !pending_) ::unlink(path_.c_str());
 }
 
 Result<void> ChangeJournal::commit(std::string operation, std::vector<std::string> state, const FileWrites& files,
@@ -174,13 +160,13 @@ Result<void> ChangeJournal::commit(std::string operation, std::vector<std::strin
   JournalRecord record{std::move(operation), std::move(state), own_command_line(), std::move(plan)};
   // Another command, such as `chain start`, may carry out a step of the pending operation.
   if (pending_ && pending_->operation == record.operation) record.command_line = pending_->command_line;
-  auto done = write_and_sync(descriptor_, fmt::format("{}{}\n", kPrepareLine, to_hex(tars::encode(record))), path_);
+  auto done = write_and_sync(file_.get(), fmt::format("{}{}\n", kPrepareLine, to_hex(tars::encode(record))), path_);
   if (done) done = sync_path(base);
   if (done) done = stage_files(files);
   if (done && validate) done = validate();
-  if (done) done = write_and_sync(descriptor_, fmt::format("{}\n", kCommitLine), path_);
+  if (done) done = write_and_sync(file_.get(), fmt::format("{}\n", kCommitLine), path_);
   // The journal decides what happens to the staged files, exactly as it does after a kill.
-  auto recovered = recover_journal(path_, descriptor_);
+  auto recovered = recover_journal(path_, file_.get());
   pending_ = recovered ? std::move(*recovered) : std::optional(std::move(record));
   if (done && !recovered) return pass(recovered);
   return done;

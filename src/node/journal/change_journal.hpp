@@ -14,6 +14,7 @@
 #include <optional>
 
 #include "node/journal/staged_files.hpp"
+#include "os/file_descriptor.hpp"
 
 namespace hanse::node {
 
@@ -36,7 +37,7 @@ class ChangeJournal {
   // Locks the journal and recovers the files of interrupted commands, so call it before reading what you will change.
   // Errors: in_use (another command kept the lock for 10 s), io, corrupt, and those of install_staged().
   static Result<ChangeJournal> open(const std::string& directory, const std::string& topic);
-  ChangeJournal(ChangeJournal&& other) noexcept;
+  ChangeJournal(ChangeJournal&&) noexcept = default;
   ChangeJournal& operator=(ChangeJournal&&) = delete;
   // Unlocks the journal, and deletes it unless a record is pending.
   ~ChangeJournal();
@@ -52,10 +53,10 @@ class ChangeJournal {
   void finish() { pending_.reset(); }
 
  private:
-  ChangeJournal(std::string path, int descriptor) : path_(std::move(path)), descriptor_(descriptor) {}
+  ChangeJournal(std::string path, FileDescriptor file) : path_(std::move(path)), file_(std::move(file)) {}
 
   std::string path_;
-  int descriptor_;
+  FileDescriptor file_;
   std::optional<JournalRecord> pending_;
 };
 

@@ -3,12 +3,12 @@
 #include "services/light/epoch_file.hpp"
 
 #include <fcntl.h>
-#include <sys/file.h>
 #include <unistd.h>
 
 #include <cstring>
 #include <filesystem>
 
+#include "os/file_lock.hpp"
 #include "os/files.hpp"
 
 namespace hanse::light {
@@ -17,11 +17,12 @@ Result<std::unique_ptr<EpochFile>> EpochFile::open(const std::string& path, Epoc
   constexpr off_t kBytesMax = 1 << 30;
   std::error_code ignored;  // open() reports any failure.
   std::filesystem::create_directories(std::filesystem::path(path).parent_path(), ignored);
-  const int descriptor = ::open(path.c_str(), O_RDWR | O_APPEND | O_CREAT | O_CLOEXEC, kPublicMode);
-  if (descriptor < 0) return fail(Code::io, "{}: {}", path, std::strerror(errno));
-  std::unique_ptr<EpochFile> file(new EpochFile(path, descriptor));
-  if (::flock(descriptor, LOCK_EX | LOCK_NB) != 0)
+  auto opened = FileDescriptor::open(path, O_RDWR | O_APPEND | O_CREAT, kPublicMode);
+  if (!opened) return fail(Code::io, "{}: {}", path, std::strerror(errno));
+  if (try_lock_file(opened) != LockStatus::locked)
     return fail(Code::in_use, "{} is in use by another light client; give each client its own directory", path);
+  const int descriptor = opened.get();
+  std::unique_ptr<EpochFile> file(new EpochFile(path, std::move(opened)));
   const off_t size = ::lseek(descriptor, 0, SEEK_END);
   if (size < 0) return file->failure();
   if (size > kBytesMax)
@@ -35,12 +36,10 @@ Result<std::unique_ptr<EpochFile>> EpochFile::open(const std::string& path, Epoc
   return file;
 }
 
-EpochFile::~EpochFile() { ::close(descriptor_); }
-
 Result<void> EpochFile::append(const proof::EpochEnd& end) {
   const Bytes record = Epochs::record_of(end);
   errno = ENOSPC;  // a short write sets none
-  if (::write(descriptor_, record.data(), record.size()) != std::ssize(record)) return failure();
+  if (::write(file_.get(), record.data(), record.size()) != std::ssize(record)) return failure();
   return {};
 }
 

@@ -5,6 +5,7 @@
 #pragma once
 
 #include "base/log.hpp"
+#include "os/file_descriptor.hpp"
 #include "services/light/epochs.hpp"
 
 namespace hanse::light {
@@ -13,18 +14,15 @@ class EpochFile {
  public:
   // Replays the valid records into `epochs` and truncates the file after them. Errors: io, in_use, too_large.
   static Result<std::unique_ptr<EpochFile>> open(const std::string& path, Epochs& epochs, const Log& log);
-  ~EpochFile();
-  EpochFile(const EpochFile&) = delete;
-  EpochFile& operator=(const EpochFile&) = delete;
 
   Result<void> append(const proof::EpochEnd& end);  // errors: io
 
  private:
-  EpochFile(std::string path, int descriptor) : path_(std::move(path)), descriptor_(descriptor) {}
+  EpochFile(std::string path, FileDescriptor file) : path_(std::move(path)), file_(std::move(file)) {}
   std::unexpected<Error> failure() const;  // by errno
 
   std::string path_;
-  int descriptor_;
+  FileDescriptor file_;
 };
 
 }  // namespace hanse::light

@@ -3,7 +3,6 @@
 #include "access/auth/audit/audit_files.hpp"
 
 #include <fcntl.h>
-#include <sys/file.h>
 #include <sys/stat.h>
 #include <unistd.h>
 
@@ -12,10 +11,10 @@
 #include <chrono>
 #include <cstring>
 #include <filesystem>
-#include <thread>
 
 #include "access/auth/audit/audit_record.hpp"
 #include "base/parse_int.hpp"
+#include "os/poll_until.hpp"
 
 namespace hanse::auth {
 namespace {
@@ -53,10 +52,6 @@ AuditLine make_audit_line(std::string_view bytes, std::uint64_t offset) {
 
 }  // namespace
 
-AuditDescriptor::~AuditDescriptor() {
-  if (descriptor_ >= 0) ::close(descriptor_);
-}
-
 std::unexpected<Error> audit_io_error(std::string_view action, const std::string& path) {
   return fail(Code::io, "cannot {} {}: {}", action, path, std::strerror(errno));
 }
@@ -81,20 +76,21 @@ Result<std::vector<std::uint64_t>> list_audit_files(const std::string& directory
   return files;
 }
 
-Result<void> lock_audit_directory(int descriptor, int operation, const std::string& directory) {
-  const auto deadline = std::chrono::steady_clock::now() + kAuditLockTimeout;
-  while (::flock(descriptor, operation | LOCK_NB) != 0) {
-    if (errno != EWOULDBLOCK && errno != EINTR) return audit_io_error("lock", directory);
-    if (std::chrono::steady_clock::now() > deadline)
-      return fail(Code::io, "another process has kept {} locked for {} s", directory, kAuditLockTimeout.count());
-    std::this_thread::sleep_for(std::chrono::milliseconds(1));
-  }
+Result<void> lock_audit_directory(const FileDescriptor& descriptor, LockMode mode, const std::string& directory) {
+  LockStatus status = LockStatus::busy;
+  const auto is_decided = [&] {
+    status = try_lock_file(descriptor, mode);
+    return status != LockStatus::busy;
+  };
+  if (!poll_until(kAuditLockTimeout, is_decided, std::chrono::milliseconds(1)))
+    return fail(Code::io, "another process has kept {} locked for {} s", directory, kAuditLockTimeout.count());
+  if (status == LockStatus::failed) return audit_io_error("lock", directory);
   return {};
 }
 
 Result<AuditFile> adopt_audit_file(int descriptor, const std::string& path) {
   if (descriptor < 0) return audit_io_error("open", path);
-  AuditFile file{path, AuditDescriptor(descriptor)};
+  AuditFile file{path, FileDescriptor(descriptor)};
   struct stat status{};
   if (::fstat(descriptor, &status) != 0) return audit_io_error("read", path);
   if (!S_ISREG(status.st_mode)) return fail(Code::io, "{} is not a regular file", path);
@@ -109,11 +105,11 @@ Result<AuditFile> open_audit_file(const std::string& path) {
 
 Result<AuditSnapshot> AuditSnapshot::create(const std::string& directory) {
   AuditSnapshot snapshot{directory};
-  const AuditDescriptor lock(::open(directory.c_str(), O_RDONLY | O_DIRECTORY | O_CLOEXEC));
+  const auto lock = FileDescriptor::open(directory, O_RDONLY | O_DIRECTORY);
   if (!lock && errno == ENOENT) return snapshot;
   if (!lock) return audit_io_error("open", directory);
   // A copy on a file system without locks, or a log whose writer hangs, must still be readable.
-  [[maybe_unused]] const auto locked = lock_audit_directory(lock.get(), LOCK_SH, directory);
+  [[maybe_unused]] const auto locked = lock_audit_directory(lock, LockMode::shared, directory);
   snapshot.files = TRY(list_audit_files(directory));
   if (!snapshot.files.empty())
     snapshot.newest_size = TRY(open_audit_file(snapshot.path(snapshot.files.size() - 1))).size;

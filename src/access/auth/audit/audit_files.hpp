@@ -8,34 +8,16 @@
 #include <optional>
 #include <string>
 #include <string_view>
-#include <utility>
 #include <vector>
 
 #include "base/result.hpp"
+#include "os/file_lock.hpp"
 
 namespace hanse::auth {
 
-// Owns a file descriptor, which is negative if nothing is open.
-class AuditDescriptor {
- public:
-  explicit AuditDescriptor(int descriptor = -1) : descriptor_(descriptor) {}
-  AuditDescriptor(AuditDescriptor&& other) noexcept : descriptor_(std::exchange(other.descriptor_, -1)) {}
-  AuditDescriptor& operator=(AuditDescriptor&& other) noexcept {
-    std::swap(descriptor_, other.descriptor_);
-    return *this;
-  }
-  ~AuditDescriptor();
-
-  int get() const { return descriptor_; }
-  explicit operator bool() const { return descriptor_ >= 0; }
-
- private:
-  int descriptor_;
-};
-
 struct AuditFile {
   std::string path = {};
-  AuditDescriptor descriptor = AuditDescriptor();
+  FileDescriptor descriptor = {};
   std::uint64_t size = 0;  // Readers ignore what lies beyond.
 };
 
@@ -45,8 +27,8 @@ std::unexpected<Error> audit_io_error(std::string_view action, const std::string
 std::string audit_file_name(std::uint64_t first_sequence);
 // Returns the first sequence number of each file, ascending. A missing directory has no files. Errors: io.
 Result<std::vector<std::uint64_t>> list_audit_files(const std::string& directory);
-// Takes the directory's lock with LOCK_EX or LOCK_SH, waiting a few seconds for it. Errors: io.
-Result<void> lock_audit_directory(int descriptor, int operation, const std::string& directory);
+// Takes the directory's lock, waiting a few seconds for it. Errors: io.
+Result<void> lock_audit_directory(const FileDescriptor& descriptor, LockMode mode, const std::string& directory);
 
 // Takes over a descriptor of a regular file; if it is negative, reports errno. Errors: io, bad_encoding (UTF-16, or
 // carriage returns as line endings).

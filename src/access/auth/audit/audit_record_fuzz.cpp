@@ -19,7 +19,7 @@ void check_line_parsers(std::string_view line) {
 
 // Both directions must cover the whole file and find every line feed.
 void check_line_reader(std::string_view bytes) {
-  const AuditFile file{"input", AuditDescriptor(::memfd_create("input", MFD_CLOEXEC)), bytes.size()};
+  const AuditFile file{"input", FileDescriptor(::memfd_create("input", MFD_CLOEXEC)), bytes.size()};
   CHECK(::write(file.descriptor.get(), bytes.data(), bytes.size()) == static_cast<ssize_t>(bytes.size()));
   AuditLineReader reader(file, 0);
   for (const bool is_forward : {true, false}) {

@@ -3,7 +3,6 @@
 #include "access/auth/audit/audit_writer.hpp"
 
 #include <fcntl.h>
-#include <sys/file.h>
 #include <sys/stat.h>
 #include <unistd.h>
 
@@ -85,11 +84,10 @@ AuditWriter::AuditWriter(std::string directory, std::uint64_t file_size)
     : directory_(std::move(directory)), file_size_(file_size) {}
 
 Result<void> AuditWriter::append(std::string_view& entries) {
-  const AuditDescriptor directory = TRY(open_directory());
-  TRY(lock_audit_directory(directory.get(), LOCK_EX, directory_));
+  const FileDescriptor directory = TRY(open_directory());
+  TRY(lock_audit_directory(directory, LockMode::exclusive, directory_));
   auto appended = append_locked(directory.get(), entries);
-  // Closing would not release the lock while a forked child has a copy of the descriptor.
-  ::flock(directory.get(), LOCK_UN);
+  unlock_file(directory);
   if (appended) return {};
   file_ = AuditFile();
   if (appended.error().code == Code::bad_encoding) appended.error().code = Code::corrupt;
@@ -101,12 +99,12 @@ Result<void> AuditWriter::sync() {
   return {};
 }
 
-Result<AuditDescriptor> AuditWriter::open_directory() const {
+Result<FileDescriptor> AuditWriter::open_directory() const {
   constexpr int kFlags = O_RDONLY | O_DIRECTORY | O_CLOEXEC;
-  if (AuditDescriptor existing(::open(directory_.c_str(), kFlags)); existing) return existing;
+  if (FileDescriptor existing(::open(directory_.c_str(), kFlags)); existing) return existing;
   if (errno != ENOENT) return audit_io_error("open", directory_);
   if (::mkdir(directory_.c_str(), 0700) != 0 && errno != EEXIST) return audit_io_error("create", directory_);
-  AuditDescriptor created(::open(directory_.c_str(), kFlags | O_NOFOLLOW));
+  FileDescriptor created(::open(directory_.c_str(), kFlags | O_NOFOLLOW));
   if (!created) return audit_io_error("open", directory_);
   const std::string parent = directory_ + "/..";
   TRY(inherit_owner(created.get(), directory_, parent));

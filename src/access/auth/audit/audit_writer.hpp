@@ -30,7 +30,7 @@ class AuditWriter {
   std::uint64_t records_written() const { return records_written_; }
 
  private:
-  Result<AuditDescriptor> open_directory() const;
+  Result<FileDescriptor> open_directory() const;
   Result<void> append_locked(int directory, std::string_view& entries);
   bool is_current(int directory) const;
   Result<void> catch_up(int directory);

@@ -3,13 +3,11 @@
 #include "apps/deploy/agent/agent.hpp"
 
 #include <fcntl.h>
-#include <sys/file.h>
 #include <sys/stat.h>
 #include <unistd.h>
 
 #include <csignal>
 #include <filesystem>
-#include <thread>
 
 #include "admin/chain/node_enrolment.hpp"
 #include "apps/deploy/agent/channel_state.hpp"
@@ -23,7 +21,9 @@
 #include "apps/deploy/logs/host_logs.hpp"
 #include "base/hex.hpp"
 #include "base/utc_time.hpp"
+#include "os/file_lock.hpp"
 #include "os/files.hpp"
+#include "os/poll_until.hpp"
 
 namespace hanse::deploy {
 namespace {
@@ -69,20 +69,15 @@ class Agent {
     const std::string path = layout_.state("lock");
     std::error_code ignored;
     std::filesystem::create_directories(layout_.state(""), ignored);
-    const int descriptor = ::open(path.c_str(), O_RDWR | O_CREAT | O_CLOEXEC, kSecretMode);
-    if (descriptor < 0) return fail(Code::io, "cannot open {}: {}", path, std::generic_category().message(errno));
-    const auto deadline = std::chrono::steady_clock::now() + std::chrono::seconds(2 * kSilenceSecondsMax);
-    while (::flock(descriptor, LOCK_EX | LOCK_NB) != 0) {
-      if (std::chrono::steady_clock::now() > deadline) {
-        ::close(descriptor);
-        return fail(
-            Code::in_use,
-            "the host is locked by {}; try again when that command, or the restart that it triggered, has finished",
-            read_small_file(path).value_or("another command"));
-      }
-      std::this_thread::sleep_for(std::chrono::milliseconds(100));
-    }
-    lock_ = descriptor;
+    auto file = FileDescriptor::open(path, O_RDWR | O_CREAT, kSecretMode);
+    if (!file) return fail(Code::io, "cannot open {}: {}", path, std::generic_category().message(errno));
+    const auto try_lock = [&] { return try_lock_file(file) == LockStatus::locked; };
+    if (!poll_until(std::chrono::seconds(2 * kSilenceSecondsMax), try_lock, std::chrono::milliseconds(100)))
+      return fail(
+          Code::in_use,
+          "the host is locked by {}; try again when that command, or the restart that it triggered, has finished",
+          read_small_file(path).value_or("another command"));
+    lock_ = file.release();
     // The owner is only a hint for others, so a full disk must not prevent locking.
     if (::ftruncate(lock_, 0) == 0)
       (void)write_and_sync(lock_, request.owner + " since " + utc_text(wall_clock_ms()), path);

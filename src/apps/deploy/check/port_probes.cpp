@@ -5,7 +5,6 @@
 #include <fcntl.h>
 #include <netdb.h>
 #include <poll.h>
-#include <sys/file.h>
 #include <sys/socket.h>
 #include <unistd.h>
 
@@ -18,6 +17,8 @@
 #include "apps/deploy/file/section.hpp"
 #include "base/parse_int.hpp"
 #include "net/address.hpp"
+#include "os/file_lock.hpp"
+#include "os/poll_until.hpp"
 
 namespace hanse::deploy {
 namespace {
@@ -132,7 +133,7 @@ TemporaryListeners::~TemporaryListeners() { close_all(); }
 void TemporaryListeners::close_all() {
   server_ = std::jthread();
   for (const int descriptor : std::exchange(sockets_, {})) ::close(descriptor);
-  if (lock_ >= 0) ::close(std::exchange(lock_, -1));
+  lock_ = FileDescriptor();
 }
 
 Result<PortStates> TemporaryListeners::replace(const HostLayout& layout, const ListenRequest& request) {
@@ -142,12 +143,10 @@ Result<PortStates> TemporaryListeners::replace(const HostLayout& layout, const L
   for (const WantedPort& port : request.ports)
     if (!is_plain_name(port.process)) return fail(Code::bad_request, "invalid process name");
   // A host that has never been changed has no lock file.
-  lock_ = ::open(layout.state("lock").c_str(), O_RDWR | O_CLOEXEC);
-  const auto deadline = std::chrono::steady_clock::now() + std::chrono::seconds(2);
-  while (lock_ >= 0 && ::flock(lock_, LOCK_EX | LOCK_NB) != 0) {
-    if (std::chrono::steady_clock::now() > deadline) return fail(Code::in_use, "another command has locked the host");
-    std::this_thread::sleep_for(std::chrono::milliseconds(kStopIntervalMs));
-  }
+  lock_ = FileDescriptor::open(layout.state("lock"), O_RDWR);
+  const auto try_lock = [&] { return try_lock_file(lock_) == LockStatus::locked; };
+  if (lock_ && !poll_until(std::chrono::seconds(2), try_lock, std::chrono::milliseconds(kStopIntervalMs)))
+    return fail(Code::in_use, "another command has locked the host");
   for (const WantedPort& port : request.ports) states.ports[port.number] = test_port(layout, port);
   server_ = std::jthread([this, token = request.token](const std::stop_token& stop) { serve(stop, token); });
   return states;

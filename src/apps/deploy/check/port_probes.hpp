@@ -8,6 +8,7 @@
 
 #include "apps/deploy/agent/host_layout.hpp"
 #include "apps/deploy/check/check_messages.hpp"
+#include "os/file_descriptor.hpp"
 
 namespace hanse::deploy {
 
@@ -28,7 +29,7 @@ class TemporaryListeners {
   void serve(const std::stop_token& stop, const std::string& token) const;
   void close_all();
 
-  int lock_ = -1;
+  FileDescriptor lock_;
   std::vector<int> sockets_;  // It does not change while `server_` runs.
   std::jthread server_;
 };

@@ -3,7 +3,6 @@
 #include "apps/export/streams/manifest.hpp"
 
 #include <sqlite3.h>
-#include <sys/file.h>
 #include <unistd.h>
 
 #include <cstring>
@@ -13,6 +12,7 @@
 #include "base/check.hpp"
 #include "base/parse_int.hpp"
 #include "base/text_encoding.hpp"
+#include "os/file_lock.hpp"
 #include "os/files.hpp"
 
 namespace hanse::exporter {
@@ -29,7 +29,7 @@ std::string result_column(sqlite3_stmt* statement, int column) {
 }  // namespace
 
 Manifest::Manifest(std::string path)
-    : path_(std::move(path)), lock_(nullptr, std::fclose), database_(nullptr, sqlite3_close) {}
+    : path_(std::move(path)), database_(nullptr, sqlite3_close) {}
 
 Result<Manifest> Manifest::open(const std::string& directory, std::string_view sink_type, SinkAccess access) {
   Manifest manifest(directory + "/manifest.sqlite");
@@ -43,8 +43,8 @@ Result<Manifest> Manifest::open(const std::string& directory, std::string_view s
 Result<void> Manifest::lock(const std::string& directory) {
   TRY(create_synced_directory(directory));
   const std::string path = directory + "/lock";
-  lock_.reset(std::fopen(path.c_str(), "ae"));
-  if (lock_ && ::flock(::fileno(lock_.get()), LOCK_EX | LOCK_NB) == 0) return {};
+  lock_ = FileDescriptor::open(path, O_WRONLY | O_CREAT | O_APPEND, 0666);
+  if (lock_ && try_lock_file(lock_) == LockStatus::locked) return {};
   if (errno == EWOULDBLOCK) return fail(Code::in_use, "another exporter has locked {}; stop it first", path);
   return fail(Code::io, "cannot lock {}: {}", path, std::strerror(errno));
 }
@@ -109,7 +109,7 @@ Result<State> Manifest::read(std::string_view section) {
 }
 
 Result<void> Manifest::write(const Changes& changes) {
-  CHECK(lock_ != nullptr);
+  CHECK(lock_.get() >= 0);
   TRY(execute("BEGIN IMMEDIATE"));
   for (const auto& [section, entries] : changes) {
     for (const auto& [key, value] : entries) {

@@ -4,9 +4,8 @@
 // time in proportion to its own size. A writer holds a file lock, which the kernel releases when the process dies.
 #pragma once
 
-#include <cstdio>
-
 #include "apps/export/model/sink.hpp"
+#include "os/file_descriptor.hpp"
 
 struct sqlite3;
 
@@ -43,7 +42,7 @@ class Manifest {
   std::unexpected<Error> last_error() const;
 
   std::string path_;
-  std::unique_ptr<std::FILE, int (*)(std::FILE*)> lock_;
+  FileDescriptor lock_;
   std::unique_ptr<sqlite3, int (*)(sqlite3*)> database_;  // null if there is nothing to read
 };
 

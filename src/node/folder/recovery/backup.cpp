@@ -2,9 +2,7 @@
 // Copyright the Hanse authors
 #include "node/folder/recovery/backup.hpp"
 
-#include <dirent.h>
 #include <fcntl.h>
-#include <sys/file.h>
 #include <sys/mman.h>
 #include <unistd.h>
 
@@ -21,6 +19,7 @@
 #include "node/folder/pending_operation.hpp"
 #include "node/folder/store_directory.hpp"
 #include "os/disk_usage.hpp"
+#include "os/file_lock.hpp"
 #include "os/files.hpp"
 #include "os/poll_until.hpp"
 #include "storage/kv/verify_store.hpp"
@@ -134,14 +133,13 @@ Result<BackedUpGroup> back_up(const NodeConfig& config, const GroupFolder& group
 }
 
 // Backups of two nodes into one directory must not take each other for an interrupted run.
-using DirectoryLock = std::unique_ptr<DIR, int (*)(DIR*)>;
-Result<DirectoryLock> lock_destination(const std::string& to) {
+Result<FileDescriptor> lock_destination(const std::string& to) {
   std::error_code error;
   fs::create_directories(to, error);
   TRY(done(error, to, "create"));
-  DirectoryLock lock(::opendir(to.c_str()), ::closedir);
+  auto lock = FileDescriptor::open(to, O_RDONLY | O_DIRECTORY);
   if (!lock) return fail(Code::io, "cannot open {}: {}", to, std::strerror(errno));
-  if (::flock(::dirfd(lock.get()), LOCK_EX | LOCK_NB) != 0 && errno == EWOULDBLOCK)
+  if (try_lock_file(lock) == LockStatus::busy)
     return fail(Code::in_use, "another backup is being written to {}", to);
   return lock;
 }
