@@ -14,6 +14,7 @@
 #include "fabric/service/credentials.hpp"
 #include "fabric/service/settings.hpp"
 #include "fabric/wire/envelopes.hpp"
+#include "os/directories.hpp"
 #include "os/files.hpp"
 #include "os/poll_until.hpp"
 #include "server/lock/new_files_owner.hpp"
@@ -229,8 +230,7 @@ Result<CreatedChannel> create_channel(const LocalNetwork& network, const std::st
                 name_of((*config)->consensus), (*config)->batch.max_message_count);
   const auto outcomes = joins ? join_nodes(network, *bytes) : std::vector<std::string>();
   if (!outcomes) return fail(outcomes.error(), "{}; fix the cause and run the command again", outcomes.error().text);
-  fs::rename(staged, fmt::format("{}/{}.block", folder, plan.id), error);
-  if (error) return fail(Code::io, "cannot rename {}: {}", staged, error.message());
+  TRY(rename_path(staged, fmt::format("{}/{}.block", folder, plan.id)));
   return CreatedChannel{*config, *outcomes};
 }
 

@@ -13,6 +13,7 @@
 #include "keys/device/device_reference.hpp"
 #include "keys/pem_file.hpp"
 #include "keys/pkcs12_file.hpp"
+#include "os/directories.hpp"
 
 namespace hanse::client {
 namespace {
@@ -35,8 +36,7 @@ Result<StoredAccount> store_account(const std::string& folder, const KeyPair& ke
   StoredAccount account{address, key.suite, file_of(folder, address)};
   std::error_code failed;
   if (fs::exists(account.file, failed)) return fail(Code::in_use, "{} already exists", account.file);
-  fs::create_directories(folder, failed);
-  if (failed) return fail(Code::io, "cannot create {}: {}", folder, failed.message());
+  TRY(make_directories(folder));
   fs::permissions(folder, fs::perms::owner_all, failed);
   TRY(save_key_file(account.file, key));
   return account;

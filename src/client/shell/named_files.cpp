@@ -8,6 +8,7 @@
 #include "base/nearest_word.hpp"
 #include "base/text_encoding.hpp"
 #include "client/requests/account_store.hpp"
+#include "os/directories.hpp"
 #include "os/files.hpp"
 
 namespace hanse::shell {
@@ -40,9 +41,7 @@ Result<std::string> NamedFiles::find(const std::string& name) const {
 
 Result<void> NamedFiles::write(const std::string& name, std::string_view text) const {
   const std::string path = TRY(path_of(name));
-  std::error_code error;
-  fs::create_directories(directory, error);
-  if (error) return fail(Code::io, "cannot create {}: {}", directory, error.message());
+  TRY(make_directories(directory));
   return write_small_file(path, text, kSecretMode);
 }
 

@@ -12,6 +12,7 @@
 
 #include "base/text_encoding.hpp"
 #include "fabric/wire/envelopes.hpp"
+#include "os/directories.hpp"
 #include "os/files.hpp"
 
 namespace hanse::fabric {
@@ -103,9 +104,8 @@ struct BuildSteps {
     TRY(sync_build(staged, stop));
     std::error_code error;
     fs::permissions(staged, fs::perms::owner_all, error);  // connection.json may contain a key.
-    if (!error) fs::rename(staged, output, error);
     if (error) return fail(Code::io, "cannot create {}: {}", output.string(), error.message());
-    TRY(sync_path(output.parent_path()));
+    TRY(publish_path(staged, output));
     auto package = read_build_output(raw, output);
     if (!package) return within(fmt::format("invalid release of external builder '{}'", builder.name), package.error());
     if (!package->is_service() && !has_script(builder, "run"))

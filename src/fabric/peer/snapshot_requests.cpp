@@ -6,6 +6,7 @@
 
 #include "base/config_file.hpp"
 #include "fabric/snapshot/export.hpp"
+#include "os/directories.hpp"
 #include "os/files.hpp"
 
 namespace hanse::fabric {
@@ -17,22 +18,12 @@ namespace fs = std::filesystem;
 constexpr std::string_view kRequested = "requests", kUnfinished = "temp", kCompleted = "completed";
 constexpr std::size_t kPendingMax = 1000;
 
-Result<void> create_directory_path(const fs::path& path) {
-  std::error_code error;
-  fs::create_directories(path, error);
-  if (error) return fail(Code::io, "cannot create {}: {}", path.string(), error.message());
-  return {};
-}
-
 Result<std::string> write_snapshot(const LedgerView& view, const fs::path& unfinished, const fs::path& completed,
                                    const std::stop_token& stop) {
-  TRY(create_directory_path(unfinished));
-  TRY(create_directory_path(completed.parent_path()));
+  TRY(make_directories(unfinished));
+  TRY(make_directories(completed.parent_path()));
   auto hash = TRY(export_snapshot(view, unfinished, stop));
-  std::error_code error;
-  fs::rename(unfinished, completed, error);
-  if (error) return fail(Code::io, "cannot create {}: {}", completed.string(), error.message());
-  TRY(sync_path(completed.parent_path()));
+  TRY(publish_path(unfinished, completed));
   return hash;
 }
 
@@ -72,7 +63,7 @@ Result<void> SnapshotRequests::add(std::uint64_t number, std::uint64_t newest) {
   if (pending_.size() >= kPendingMax)
     return fail(Code::bad_request, "the channel already has {} pending snapshot requests", kPendingMax);
   const fs::path file = path_of(kRequested, number);
-  TRY(create_directory_path(file.parent_path()));
+  TRY(make_directories(file.parent_path()));
   TRY(write_small_file(file, "", kPublicMode));
   pending_.insert(number);
   committer_.push(Committer::PublishAfter{number});

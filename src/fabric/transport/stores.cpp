@@ -7,6 +7,7 @@
 #include <mutex>
 
 #include "fabric/wire/envelopes.hpp"
+#include "os/directories.hpp"
 #include "os/files.hpp"
 
 namespace hanse::fabric {
@@ -22,9 +23,7 @@ std::vector<std::string> channels_in(const std::string& folder) {
 }
 
 Result<std::shared_ptr<kv::KvStore>> open_channel_store(const std::string& path, const kv::StoreMemory& memory) {
-  std::error_code error;
-  std::filesystem::create_directories(path, error);
-  if (error) return fail(Code::io, "cannot create {}: {}", path, error.message());
+  TRY(make_directories(path));
   return kv::open_rocksdb(path, memory);
 }
 
@@ -35,11 +34,7 @@ Result<void> check_store_name(const std::string& name, const std::string& channe
 }
 
 Result<void> rename_channel_store(const std::string& folder, const std::string& name, const std::string& channel_id) {
-  const std::string path = folder + "/" + channel_id;
-  std::error_code error;
-  std::filesystem::rename(folder + "/" + name, path, error);
-  if (error) return fail(Code::io, "cannot create {}: {}", path, error.message());
-  return sync_path(folder);
+  return publish_path(folder + "/" + name, folder + "/" + channel_id);
 }
 
 struct ChannelDatabases::LoopHandle {

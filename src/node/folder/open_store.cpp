@@ -12,6 +12,7 @@
 #include "codec/tars.hpp"
 #include "node/folder/paths.hpp"
 #include "node/folder/store_directory.hpp"
+#include "os/directories.hpp"
 #include "os/files.hpp"
 #include "scheduling/ordering/kinds.hpp"
 #include "scheduling/ordering/sealer_set.hpp"
@@ -135,11 +136,10 @@ Result<std::unique_ptr<kv::KvStore>> open_once(const StorePlace& place, const Lo
   if (is_incomplete(place.folder))
     return fail(Code::bad_config, "the restore of {} was interrupted: run `hanse restore` again", place.folder);
   TRY(path_exists(lost(place.folder)) ? replace_lost(place, log) : check_mark(place));
-  std::error_code error;
-  fs::create_directories(place.folder, error);
-  if (error) return fail(Code::io, "cannot create {}: {}", place.folder, error.message());
+  TRY(make_directories(place.folder));
   auto store = TRY(kv::open_rocksdb(place.folder, place.memory));
   const std::string mark = initialised(place.folder);
+  std::error_code error;
   if (path_exists(mark) && fs::file_size(mark, error) > 0) return store;
   TRY(write_small_file(mark, to_hex(place.self), kPublicMode));
   return store;

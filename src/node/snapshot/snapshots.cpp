@@ -7,6 +7,7 @@
 #include "codec/tars.hpp"
 #include "node/folder/ledger_copy.hpp"
 #include "node/folder/store_directory.hpp"
+#include "os/directories.hpp"
 #include "os/files.hpp"
 
 namespace hanse::node {
@@ -23,9 +24,7 @@ std::string partial(const std::string& folder) { return folder + ".fetching"; }
 std::string fetched(const std::string& folder) { return folder + ".fetched"; }
 
 Result<void> rename_folder(const std::string& from, const std::string& to) {
-  std::error_code error;
-  fs::rename(from, to, error);
-  if (error) return fail(Code::io, "cannot rename {}: {}", from, error.message());
+  TRY(rename_path(from, to));
   return sync_path(fs::path(to).parent_path().string());
 }
 

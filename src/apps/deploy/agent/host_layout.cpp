@@ -14,6 +14,7 @@
 #include "apps/deploy/agent/line_stream.hpp"
 #include "apps/deploy/agent/messages.hpp"
 #include "base/text_encoding.hpp"
+#include "os/directories.hpp"
 #include "os/files.hpp"
 #include "os/process.hpp"
 
@@ -59,9 +60,7 @@ Result<std::string> run_as_owner(const std::string& directory, unsigned timeout_
 Result<void> create_process_directory(const HostLayout& layout, const std::string& process) {
   namespace fs = std::filesystem;
   const std::string directory = layout.directory(process);
-  std::error_code failed;
-  fs::create_directories(directory, failed);
-  if (failed) return fail(Code::io, "cannot create {}: {}", directory, failed.message());
+  TRY(make_directories(directory));
   struct stat status{};
   if (!layout.has_user_units && ::stat(directory.c_str(), &status) == 0 && status.st_uid == 0) {
     if (!run_tool({"id", kServiceUser}))
@@ -69,6 +68,7 @@ Result<void> create_process_directory(const HostLayout& layout, const std::strin
                     "--shell", "/sbin/nologin", kServiceUser}));
     TRY(run_tool({"chown", "-R", "-h", fmt::format("{}:", kServiceUser), directory}));
   }
+  std::error_code failed;
   fs::permissions(directory, fs::perms::owner_all, failed);
   if (failed) return fail(Code::io, "cannot restrict the permissions of {}: {}", directory, failed.message());
   return sync_path(layout.data_directory);

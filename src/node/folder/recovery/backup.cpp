@@ -18,6 +18,7 @@
 #include "node/folder/paths.hpp"
 #include "node/folder/pending_operation.hpp"
 #include "node/folder/store_directory.hpp"
+#include "os/directories.hpp"
 #include "os/disk_usage.hpp"
 #include "os/file_lock.hpp"
 #include "os/files.hpp"
@@ -134,9 +135,7 @@ Result<BackedUpGroup> back_up(const NodeConfig& config, const GroupFolder& group
 
 // Backups of two nodes into one directory must not take each other for an interrupted run.
 Result<FileDescriptor> lock_destination(const std::string& to) {
-  std::error_code error;
-  fs::create_directories(to, error);
-  TRY(done(error, to, "create"));
+  TRY(make_directories(to));
   auto lock = FileDescriptor::open(to, O_RDONLY | O_DIRECTORY);
   if (!lock) return fail(Code::io, "cannot open {}: {}", to, std::strerror(errno));
   if (try_lock_file(lock) == LockStatus::busy)
@@ -214,8 +213,7 @@ Result<void> answer_copy_request(const std::string& data,
   const std::string unfinished = copy_folder(data) + ".unfinished";
   fs::remove_all(unfinished, error);
   auto copied = copy(unfinished);
-  if (copied) fs::rename(unfinished, copy_folder(data), error);
-  if (copied && error) copied = fail(Code::io, "cannot rename {}: {}", unfinished, error.message());
+  if (copied) copied = rename_path(unfinished, copy_folder(data));
   const auto told = copied ? copied : write_small_file(refused_file(data), copied.error().text, kPublicMode, false);
   fs::remove(wanted_file(data), error);
   return copied ? told : copied;

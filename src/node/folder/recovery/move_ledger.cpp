@@ -13,6 +13,7 @@
 #include "node/folder/paths.hpp"
 #include "node/folder/pending_operation.hpp"
 #include "node/folder/store_directory.hpp"
+#include "os/directories.hpp"
 #include "os/files.hpp"
 
 namespace hanse::node {
@@ -80,9 +81,7 @@ Result<std::optional<std::string>> retire_database(const std::string& folder) {
   } else if (!is_vacant(folder)) {
     name = folder + ".moved";
     for (int number = 2; entry_exists(*name); ++number) name = fmt::format("{}.moved-{}", folder, number);
-    std::error_code error;
-    std::filesystem::rename(folder, *name, error);
-    if (error) return fail(Code::io, "cannot rename {}: {}", folder, error.message());
+    TRY(rename_path(folder, *name));
   }
   for (const char* suffix : {".config", ".initialised"}) TRY(remove_tree(folder + suffix));
   TRY(sync_path(std::filesystem::path(folder).parent_path()));

@@ -11,6 +11,7 @@
 #include <filesystem>
 #include <thread>
 
+#include "os/directories.hpp"
 #include "os/files.hpp"
 #include "os/memory_file.hpp"
 #include "os/process.hpp"
@@ -43,13 +44,6 @@ std::vector<std::string> task_environment() {
   return environment;
 }
 
-Result<void> create_job_directory(const fs::path& directory) {
-  std::error_code error;
-  fs::create_directories(directory, error);
-  if (error) return fail(Code::io, "cannot create {}: {}", directory.string(), error.message());
-  return {};
-}
-
 Result<void> wait_for_command(pid_t child, const std::stop_token& stop) {
   const auto status = wait_for_exit(child, kTaskTimeout, stop);
   if (!status) {
@@ -69,9 +63,9 @@ Result<Files> run_command(const TaskPlan& plan, const std::string& executable, c
   if (input.descriptor() < 0 || output.descriptor() < 0) return fail(Code::io, "out of memory or file descriptors");
   TRY(write_and_sync(input.descriptor(), plan.input, "the command's input"));
   ::lseek(input.descriptor(), 0, SEEK_SET);
-  TRY(create_job_directory(directory));
+  TRY(make_directories(directory));
   for (const auto& [name, content] : plan.files) {
-    TRY(create_job_directory((directory / name).parent_path()));
+    TRY(make_directories((directory / name).parent_path()));
     TRY(write_small_file(directory / name, content, kSecretMode, false));
   }
   SpawnOptions options{

@@ -10,6 +10,7 @@
 #include <limits>
 #include <vector>
 
+#include "os/directories.hpp"
 #include "storage/kv/rocksdb/encrypted_files.hpp"
 
 namespace hanse::kv {
@@ -83,14 +84,13 @@ Result<void> copy_live_files(rocksdb::DB& db, EncryptedFiles* encrypted, const s
   rocksdb::Status status = kept.status();
   if (status.ok()) status = db.GetLiveFilesStorageInfo(options, &files);
   if (!status.ok()) return fail(Code::io, "cannot copy {}: {}", db.GetName(), status.ToString());
-  std::error_code error;
-  fs::create_directories(folder, error);
-  if (error) return fail(Code::io, "cannot create {}: {}", folder, error.message());
+  TRY(make_directories(folder));
   Result<void> copied;
   for (const rocksdb::LiveFileStorageInfo& file : files)
     if (copied) copied = encrypted ? copy(file, folder, *encrypted) : copy(file, folder);
   if (copied && encrypted) copied = encrypted->copy_keys(folder);
-  if (!copied) fs::remove_all(folder, error);
+  std::error_code ignored;
+  if (!copied) fs::remove_all(folder, ignored);
   return copied;
 }
 
