@@ -4,9 +4,8 @@
 
 #include <fmt/ranges.h>
 
-#include <ranges>
-
 #include "base/config_file.hpp"
+#include "base/split.hpp"
 
 namespace hanse::fabric {
 namespace {
@@ -19,9 +18,8 @@ Result<RemoteNode> read_remote_node(ConfigFile& file, const std::string& section
   node.orderer_port = static_cast<std::uint16_t>(TRY(file.number_or(section, "orderer_port", 0, 0, 65'535)));
   node.chaincode_timeout_ms =
       static_cast<std::int64_t>(TRY(file.number_or(section, "chaincode_timeout_ms", 0, 0, 3'600'000)));
-  const std::string channels = file.text_or(section, "channels", "");
-  for (const auto channel : std::views::split(channels, ' '))
-    if (!channel.empty()) node.channels.emplace_back(channel.begin(), channel.end());
+  node.channels = split(file.text_or(section, "channels", ""), ' ');
+  std::erase(node.channels, "");
   if (node.host.empty() || (node.peer_port == 0 && node.orderer_port == 0))
     return std::unexpected(file.error_at(section, "host", "and a port are required; run `hanse deploy apply`"));
   return node;

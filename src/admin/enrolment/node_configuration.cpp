@@ -6,7 +6,6 @@
 
 #include <algorithm>
 #include <filesystem>
-#include <ranges>
 
 #include "access/rpc/access_config.hpp"
 #include "admin/chain/chain_entry.hpp"
@@ -17,6 +16,7 @@
 #include "admin/pki/identity_files.hpp"
 #include "admin/pki/web3_certificates.hpp"
 #include "base/config_file.hpp"
+#include "base/split.hpp"
 #include "base/text_encoding.hpp"
 #include "crypto/x509/x509_keys.hpp"
 #include "keys/pem_file.hpp"
@@ -84,10 +84,7 @@ Result<std::string> plan_original_config(const std::string& folder, const std::s
 }
 
 void add_listed_peers(ConfigFile& file, Invitation& chain) {
-  const std::string list = file.text_or("p2p", "peers", "");
-  for (const auto part : std::views::split(list, ','))
-    if (const std::string_view address = trimmed(std::string_view(part.begin(), part.end())); !address.empty())
-      add_peer(chain, std::string(address));
+  for (const std::string& address : split_list(file.text_or("p2p", "peers", ""))) add_peer(chain, address);
 }
 
 // Returns the text of config.ini. `chain` is empty without an approval, and receives all peers.

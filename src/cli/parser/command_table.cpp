@@ -7,18 +7,14 @@
 #include <CLI/CLI.hpp>
 #include <ranges>
 
+#include "base/split.hpp"
+
 namespace hanse::cli {
 namespace {
 
 constexpr std::string_view kBeforeExample = "Example:\n";
 
 constexpr std::string_view kRange = " in [", kRangeTo = " - ";
-
-std::vector<std::string> split(std::string_view text, char at) {
-  std::vector<std::string> parts;
-  for (const auto part : std::views::split(text, at)) parts.emplace_back(part.begin(), part.end());
-  return parts;
-}
 
 OptionEntry entry_of(const CLI::Option& option) {
   OptionEntry entry{.description = option.get_description(),

@@ -1,6 +1,7 @@
 // SPDX-License-Identifier: Apache-2.0
 // Copyright the Hanse authors
 #include "base/fuzz_target.hpp"
+#include "base/split.hpp"
 #include "fabric/ca/fabric_ca_files.hpp"
 #include "fabric/ca/test_authority.hpp"
 
@@ -8,7 +9,7 @@
 // request may cause an internal error.
 FUZZ_TARGET(fabric_ca_request, .per_byte = 512, .fixed = 16u << 20) {
   using namespace hanse::fabric::ca;
-  auto lines = split(hanse::as_text(input), '\n');
+  auto lines = hanse::split(hanse::as_text(input), '\n');
   lines.resize(3);
   TestAuthority ca({.allows_identity_removal = true, .allows_affiliation_removal = true, .pseudonyms_max = 10});
   Exchange exchange{ca.signed_request(ca.admin, lines[0], lines[1], lines[2]), ca.now_s};

@@ -2,6 +2,7 @@
 // Copyright the Hanse authors
 // The routes cainfo, enroll and reenroll.
 #include "base/base64.hpp"
+#include "base/split.hpp"
 #include "fabric/ca/call.hpp"
 
 namespace hanse::fabric::ca {

@@ -6,6 +6,7 @@
 
 #include "base/lower_case.hpp"
 #include "base/parse_int.hpp"
+#include "base/split.hpp"
 #include "base/text_encoding.hpp"
 #include "fabric/ca/fabric_ca_files.hpp"
 #include "fabric/ca/issuer.hpp"

@@ -6,6 +6,7 @@
 
 #include "base/base64.hpp"
 #include "base/percent_coding.hpp"
+#include "base/split.hpp"
 #include "base/utc_time.hpp"
 #include "net/http/http_message.hpp"
 

@@ -8,6 +8,7 @@
 #include <array>
 
 #include "base/lower_case.hpp"
+#include "base/split.hpp"
 #include "base/text_encoding.hpp"
 
 namespace hanse::fabric::ca {
@@ -66,24 +67,6 @@ Result<void> check_may_grant(const Identity& registrar, const Attribute& granted
 }
 
 }  // namespace
-
-std::vector<std::string> split(std::string_view text, char separator) {
-  std::vector<std::string> parts;
-  if (text.empty()) return parts;
-  for (std::size_t end = text.find(separator); end != text.npos; end = text.find(separator)) {
-    parts.emplace_back(text.substr(0, end));
-    text.remove_prefix(end + 1);
-  }
-  parts.emplace_back(text);
-  return parts;
-}
-
-std::vector<std::string> split_list(std::string_view text) {
-  std::vector<std::string> items;
-  for (const std::string& part : split(text, ','))
-    if (const std::string_view item = trimmed(part); !item.empty()) items.emplace_back(item);
-  return items;
-}
 
 std::optional<bool> parse_flag(std::string_view text) {
   const std::string lower = in_lower_case(text);

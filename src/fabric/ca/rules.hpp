@@ -19,8 +19,6 @@ inline constexpr std::string_view kEnrollmentId = "hf.EnrollmentID", kType = "hf
 // Keeps a certificate small enough for a channel, which accepts identities of up to 16 KiB.
 constexpr std::size_t kAttributeBytesMax = 8u << 10;
 
-std::vector<std::string> split(std::string_view text, char separator);  // An empty text has no parts.
-std::vector<std::string> split_list(std::string_view text);             // Splits at commas, and trims the items.
 std::optional<bool> parse_flag(std::string_view text);                  // Accepts 1, t, true, 0, f and false.
 // Returns a serial number or key identifier in lower case, without colons and leading zeros.
 std::string normalise_hex(std::string_view text);

@@ -9,6 +9,7 @@
 
 #include "base/config_file.hpp"
 #include "base/parse_int.hpp"
+#include "base/split.hpp"
 #include "fabric/ca/rules.hpp"
 #include "os/files.hpp"
 

@@ -10,6 +10,7 @@
 
 #include "base/base64.hpp"
 #include "base/hex.hpp"
+#include "base/split.hpp"
 #include "base/text_encoding.hpp"
 #include "fabric/ca/rules.hpp"
 

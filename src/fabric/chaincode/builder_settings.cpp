@@ -4,8 +4,8 @@
 
 #include <algorithm>
 #include <filesystem>
-#include <ranges>
 
+#include "base/split.hpp"
 #include "base/text_encoding.hpp"
 #include "fabric/lifecycle/package.hpp"
 #include "fabric/transport/transport.hpp"
@@ -22,14 +22,11 @@ Result<ExternalBuilder> read_builder(ConfigFile& file, const std::string& sectio
                           (std::filesystem::path(node_folder) / path).lexically_normal()};
   if (!is_made_of(builder.name, ".-_"))
     return std::unexpected(file.error_at(section, "path", "needs a builder name of letters, digits, '.', '-' and '_'"));
-  const std::string names = file.text_or(section, "propagate_environment", "");
-  for (const auto part : std::views::split(names, ',')) {
-    const std::string name(trimmed(std::string_view(part.begin(), part.end())));
+  builder.propagated_variables = split_list(file.text_or(section, "propagate_environment", ""));
+  for (const std::string& name : builder.propagated_variables)
     if (!is_made_of("a" + name, ".-_"))
       return std::unexpected(
           file.error_at(section, "propagate_environment", "must be variable names separated by commas"));
-    if (!name.empty()) builder.propagated_variables.push_back(name);
-  }
   return builder;
 }
 

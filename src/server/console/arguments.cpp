@@ -9,6 +9,7 @@
 #include "base/config_file.hpp"
 #include "base/lower_case.hpp"
 #include "base/percent_coding.hpp"
+#include "base/split.hpp"
 #include "base/text_encoding.hpp"
 #include "crypto/suite.hpp"
 #include "protocol/checksum_address.hpp"
@@ -141,10 +142,6 @@ Json parse_query(std::string_view query) {
   return values;
 }
 
-std::vector<std::string> choices_of(const Field& field) {
-  std::vector<std::string> all;
-  for (const auto word : std::views::split(field.choices, ' ')) all.emplace_back(word.begin(), word.end());
-  return all;
-}
+std::vector<std::string> choices_of(const Field& field) { return split(field.choices, ' '); }
 
 }  // namespace hanse::console

@@ -5,6 +5,7 @@
 #include <filesystem>
 
 #include "base/base64.hpp"
+#include "base/split.hpp"
 #include "base/text_encoding.hpp"
 #include "fabric/ca/authority.hpp"
 #include "fabric/ca/rules.hpp"
@@ -55,7 +56,7 @@ Result<Json> list_ca_identities(ca::Authority& authority, const console::Call& c
 Result<Json> register_ca_identity(ca::Authority& authority, const console::Call& call) {
   const console::Arguments& given = call.arguments;
   Json attributes = Json::array();
-  for (const std::string& item : ca::split_list(given.text("attributes"))) {
+  for (const std::string& item : split_list(given.text("attributes"))) {
     const std::size_t equals = item.find('=');
     if (equals == item.npos) return fail(Code::bad_request, "attributes must be NAME=VALUE pairs, separated by commas");
     const std::string_view text = item;

@@ -3,10 +3,10 @@
 #include "services/signer/signer_config.hpp"
 
 #include <filesystem>
-#include <ranges>
 
 #include "base/config_file.hpp"
 #include "base/hex.hpp"
+#include "base/split.hpp"
 #include "base/text_encoding.hpp"
 #include "os/files.hpp"
 
@@ -15,9 +15,8 @@ namespace {
 
 Result<std::vector<Address>> addresses_at(ConfigFile& file, const std::string& section, const char* key) {
   std::vector<Address> all;
-  const std::string list = file.text_or(section, key, "");
-  for (const auto part : std::views::split(list, ',')) {
-    const auto address = fixed_from_hex<Address::kSize>(trimmed({part.begin(), part.end()}));
+  for (const std::string& part : split(file.text_or(section, key, ""), ',')) {
+    const auto address = fixed_from_hex<Address::kSize>(trimmed(part));
     if (!address) return std::unexpected(file.error_at(section, key, "must be a comma-separated list of addresses"));
     all.push_back(*address);
   }

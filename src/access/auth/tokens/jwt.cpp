@@ -6,6 +6,7 @@
 
 #include "access/auth/tokens/base64url.hpp"
 #include "base/lower_case.hpp"
+#include "base/split.hpp"
 #include "base/text_encoding.hpp"
 
 namespace hanse::auth {
@@ -30,12 +31,8 @@ Result<TimeMs> read_numeric_date(JsonNode claims, std::string_view name) {
 }
 
 std::vector<std::string> split_scopes(std::string_view text) {
-  std::vector<std::string> scopes;
-  while (!text.empty()) {
-    const std::string_view scope = text.substr(0, text.find(' '));
-    if (!scope.empty()) scopes.emplace_back(scope);
-    text.remove_prefix(std::min(text.size(), scope.size() + 1));
-  }
+  std::vector<std::string> scopes = split(text, ' ');
+  std::erase(scopes, "");
   return scopes;
 }
 

@@ -5,12 +5,12 @@
 #include <fmt/ranges.h>
 
 #include <algorithm>
-#include <ranges>
 
 #include "admin/pki/certificate_files.hpp"
 #include "apps/deploy/file/fabric_layout.hpp"
 #include "apps/deploy/plan/site_steps.hpp"
 #include "base/config_file.hpp"
+#include "base/split.hpp"
 #include "base/text_encoding.hpp"
 #include "base/utc_time.hpp"
 #include "crypto/x509/x509_revocation.hpp"
@@ -37,11 +37,8 @@ Settings settings_in(const std::string& text) {
 }
 
 std::set<std::string> peers_in(const std::string& config) {
-  const std::string list = settings_in(config)["p2p.peers"];
-  std::set<std::string> peers;
-  for (const auto part : std::views::split(list, ','))
-    if (const std::string_view peer = trimmed({part.begin(), part.end()}); !peer.empty()) peers.emplace(peer);
-  return peers;
+  const auto peers = split_list(settings_in(config)["p2p.peers"]);
+  return {peers.begin(), peers.end()};
 }
 
 void add_chain_files(const Context& context, const Process& node, const admin::Invitation& chain, Files& files) {

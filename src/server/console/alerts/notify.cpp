@@ -4,24 +4,16 @@
 
 #include <fmt/chrono.h>
 
-#include <ranges>
-
 #include "base/base64.hpp"
 #include "base/hex.hpp"
 #include "base/percent_coding.hpp"
+#include "base/split.hpp"
 #include "base/text_encoding.hpp"
 #include "crypto/tokens.hpp"
 #include "keys/encryption/gcm.hpp"
 
 namespace hanse::console {
 namespace {
-
-std::vector<std::string> mail_addresses(std::string_view list) {
-  std::vector<std::string> all;
-  for (const auto part : std::views::split(list, ','))
-    if (const std::string_view one = trimmed({part.begin(), part.end()}); !one.empty()) all.emplace_back(one);
-  return all;
-}
 
 bool is_mail_address(const std::string& text) {
   return std::ranges::count(text, '@') == 1 &&
@@ -137,7 +129,7 @@ std::string mail_body(const Receiver& receiver, const std::string& node_name, st
       "Message-ID: <{:.32}@{}>\r\n"
       "Content-Type: text/plain; charset=utf-8\r\nContent-Transfer-Encoding: quoted-printable\r\n\r\n{}",
       fmt::gmtime(static_cast<std::time_t>(now_ms / 1000)), receiver.mail_from,
-      fmt::join(mail_addresses(receiver.mail_to), ", "), name, first.finding.kind,
+      fmt::join(split_list(receiver.mail_to), ", "), name, first.finding.kind,
       first.is_raised ? first.finding.level() : "resolved", changes.size() > 1 ? ", and other alerts" : "",
       to_hex(encryption::random_secret()), receiver.mail_from.substr(receiver.mail_from.find('@') + 1),
       quoted_printable(describe_alerts(node_name, changes)));
@@ -159,7 +151,7 @@ Result<void> check_receiver(const Receiver& receiver) {
   if (!receiver.ca_file.empty() && !receiver.ca_file.starts_with('/'))
     return fail(Code::bad_request, "ca_file: must be the absolute path of a PEM file on the node's machine");
   if (receiver.kind != "mail") return {};
-  const auto addresses = mail_addresses(receiver.mail_to);
+  const auto addresses = split_list(receiver.mail_to);
   if (is_mail_address(receiver.mail_from) && !addresses.empty() && std::ranges::all_of(addresses, is_mail_address))
     return {};
   return fail(Code::bad_request,
@@ -190,7 +182,7 @@ TransferRequest notification(const Receiver& receiver, const std::string& node_n
                           .uses_curl_environment = true,
                           .fails_on_http_error = true};
   if (receiver.kind == "mail") {
-    request.mail = MailEnvelope{receiver.mail_from, mail_addresses(receiver.mail_to), mail_requires_tls(receiver)};
+    request.mail = MailEnvelope{receiver.mail_from, split_list(receiver.mail_to), mail_requires_tls(receiver)};
     request.body = mail_body(receiver, node_name, changes, now_ms);
   } else {
     request.headers = {"Content-Type: application/json"};

@@ -3,20 +3,14 @@
 #include "server/console/tasks/task.hpp"
 
 #include <algorithm>
-#include <ranges>
 
+#include "base/split.hpp"
 #include "base/text_encoding.hpp"
 
 namespace hanse::console {
 namespace {
 
 constexpr std::size_t kValueSizeMax = 1'000, kValueCountMax = 100, kUploadSizeMax = 4u << 20;
-
-std::vector<std::string> split_words(std::string_view text) {
-  std::vector<std::string> words;
-  for (const auto word : std::views::split(text, ' ')) words.emplace_back(word.begin(), word.end());
-  return words;
-}
 
 bool is_digit(char c) { return c >= '0' && c <= '9'; }
 
@@ -56,7 +50,7 @@ Result<void> check_value(const TaskParameter& parameter, const std::string& valu
     case ParameterType::number:
       return require(is_number(value), "must be a whole number without leading zeros");
     case ParameterType::choice:
-      return require(std::ranges::count(split_words(parameter.detail), value) > 0,
+      return require(std::ranges::count(split(parameter.detail, ' '), value) > 0,
                      fmt::format("must be one of: {}", parameter.detail));
     case ParameterType::flag:
       return require(value == "true" || value == "false", "must be true or false");
@@ -155,7 +149,7 @@ Result<const Task*> find_task(std::string_view name) {
 Result<std::vector<std::string>> preview_task(const Task& task, const TaskRequest& request,
                                               const TaskContext& context) {
   TRY(check_request(task, request));
-  std::vector<std::string> arguments = split_words(task.command);
+  std::vector<std::string> arguments = split(task.command, ' ');
   for (std::string& argument : arguments) argument = expand(argument, "", task, context);
   for (const TaskParameter& parameter : task.parameters) {
     if (parameter.pattern.empty()) continue;
