@@ -2,9 +2,12 @@
 // Copyright the Hanse authors
 #include "cli/access/client_output.hpp"
 
+#include <utility>
+
 #include "access/auth/policy/api_key.hpp"
 #include "base/name_list.hpp"
 #include "base/text_encoding.hpp"
+#include "base/text_table.hpp"
 #include "base/utc_time.hpp"
 #include "codec/json_writer.hpp"
 
@@ -52,23 +55,16 @@ std::vector<std::string> credential_lines(const auth::ClientEntry& client, TimeM
 
 std::string client_table(const auth::Policy& policy, TimeMs now_ms) {
   if (policy.clients.empty()) return "no clients; add one with `hanse client add`\n";
-  std::size_t name_width = std::string_view("CLIENT").size(), role_width = std::string_view("ROLE").size();
+  // The header is as wide as the longest status, so that the layout does not depend on the clients' statuses.
+  std::vector<TextRow> rows{{"CLIENT", "ROLE", "STATUS       ", "CREDENTIALS"}};
   for (const auto& [name, client] : policy.clients) {
-    name_width = std::max(name_width, name.size());
-    role_width = std::max(role_width, client.role->name.size());
-  }
-  const auto columns = [&](std::string_view name, std::string_view role, std::string_view status) {
-    return fmt::format("{:<{}}  {:<{}}  {:<13}  ", name, name_width, role, role_width, status);
-  };
-  std::string text = columns("CLIENT", "ROLE", "STATUS") + "CREDENTIALS\n";
-  for (const auto& [name, client] : policy.clients) {
-    std::string start = columns(name, client.role->name, client_status_name(client_status(client, now_ms)));
+    TextRow row{name, client.role->name, std::string(client_status_name(client_status(client, now_ms)))};
     for (const std::string& line : credential_lines(client, now_ms)) {
-      text.append(start).append(line).append("\n");
-      start = columns("", "", "");
+      row.push_back(line);
+      rows.push_back(std::exchange(row, TextRow(3)));
     }
   }
-  return text;
+  return format_table(rows);
 }
 
 // Describes the callers that have access although the policy does not list them as clients.

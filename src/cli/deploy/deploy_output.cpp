@@ -8,7 +8,9 @@
 #include <ranges>
 
 #include "apps/deploy/run/report_json.hpp"
+#include "base/split.hpp"
 #include "base/text_encoding.hpp"
+#include "base/text_table.hpp"
 
 namespace hanse::cli {
 namespace {
@@ -49,17 +51,6 @@ void add_findings(Lines& lines, const deploy::Plan& plan) {
 
 std::string count_of(std::size_t count, std::string_view noun) {
   return fmt::format("{} {}{}", count, noun, count == 1 ? "" : "s");
-}
-
-void add_table(Lines& lines, const std::vector<Lines>& rows) {
-  std::vector<std::size_t> widths(rows.front().size());
-  for (const Lines& row : rows)
-    for (std::size_t i = 0; i < row.size(); ++i) widths[i] = std::max(widths[i], row[i].size());
-  for (const Lines& row : rows) {
-    std::string line;
-    for (std::size_t i = 0; i < row.size(); ++i) line += fmt::format("{:{}}  ", row[i], widths[i]);
-    lines.emplace_back(trimmed(line));
-  }
 }
 
 std::string blocks_of(const deploy::ProcessStatus& process) {
@@ -119,11 +110,10 @@ Answer apply_answer(const deploy::ApplyResult& result) {
 }
 
 Answer status_answer(const deploy::Status& status) {
-  Lines lines;
-  std::vector<Lines> rows{{"NAME", "KIND", "HOST", "STATE", "VERSION", "BLOCK"}};
+  std::vector<TextRow> rows{{"NAME", "KIND", "HOST", "STATE", "VERSION", "BLOCK"}};
   for (const deploy::ProcessStatus& process : status.processes)
     rows.push_back({process.name, process.kind, process.host, process.state, process.version, blocks_of(process)});
-  add_table(lines, rows);
+  Lines lines = split(trimmed(format_table(rows)), '\n');
   for (const deploy::GroupStatus& group : status.groups) {
     lines.push_back(fmt::format("{}: {} of {} available; the quorum allows {} to be down", group.id,
                                 group.available_sealers, count_of(group.sealers, "sealer"), group.may_fail));

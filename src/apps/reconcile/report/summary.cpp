@@ -9,14 +9,6 @@
 namespace hanse::reconcile {
 namespace {
 
-// Counts the characters from U+3000 on, which are mostly East Asian, as two columns.
-std::size_t display_width(std::string_view text) {
-  std::size_t width = 0;
-  for (const char c : text)
-    if ((c & 0xC0) != 0x80) width += static_cast<unsigned char>(c) >= 0xE3 ? 2 : 1;
-  return width;
-}
-
 TextRow tally_row(std::string_view label, const Tallies& sides) {
   return {std::string(label), std::to_string(sides[kFile].rows), sides[kFile].sum.to_text(),
           std::to_string(sides[kChain].rows), sides[kChain].sum.to_text()};
@@ -110,26 +102,6 @@ std::vector<TextRow> total_rows(const Summary& summary) {
   align_decimals(rows, 2);
   align_decimals(rows, 4);
   return rows;
-}
-
-std::string format_table(const std::vector<TextRow>& rows, std::size_t first_right_aligned) {
-  std::vector<std::size_t> widths;
-  for (const TextRow& row : rows) {
-    widths.resize(std::max(widths.size(), row.size()));
-    for (std::size_t i = 0; i < row.size(); ++i) widths[i] = std::max(widths[i], display_width(printable(row[i])));
-  }
-  std::string text;
-  for (const TextRow& row : rows) {
-    for (std::size_t i = 0; i < row.size(); ++i) {
-      const std::string cell = printable(row[i]);
-      const std::string padding(widths[i] - display_width(cell), ' ');
-      text += i >= first_right_aligned ? padding + cell : cell + padding;
-      text += "  ";
-    }
-    text.resize(text.find_last_not_of(' ') + 1);
-    text += '\n';
-  }
-  return text;
 }
 
 std::string line_json(const TextRow& columns, const TextRow& cells) {

@@ -5,10 +5,9 @@
 
 #include "apps/reconcile/ledger.hpp"
 #include "apps/reconcile/matching/results.hpp"
+#include "base/text_table.hpp"
 
 namespace hanse::reconcile {
-
-using TextRow = std::vector<std::string>;
 
 struct Summary {
   std::string file_name;
@@ -39,8 +38,6 @@ std::string describe_outcome(const Summary& summary);
 std::vector<TextRow> fact_rows(const Summary& summary);
 // Returns a header, a row for each class that occurs, and the totals.
 std::vector<TextRow> total_rows(const Summary& summary);
-// Aligns the rows for a terminal and escapes their text. Columns from `first_right_aligned` on are right-aligned.
-std::string format_table(const std::vector<TextRow>& rows, std::size_t first_right_aligned = SIZE_MAX);
 // Returns an object with the line's non-empty cells.
 std::string line_json(const TextRow& columns, const TextRow& cells);
 
