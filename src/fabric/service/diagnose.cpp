@@ -2,11 +2,10 @@
 // Copyright the Hanse authors
 #include "fabric/service/diagnose.hpp"
 
-#include <fmt/chrono.h>
-
 #include <filesystem>
 
 #include "base/text_encoding.hpp"
+#include "base/utc_time.hpp"
 #include "fabric/chaincode/external_builders.hpp"
 #include "fabric/service/settings.hpp"
 
@@ -20,10 +19,6 @@ using port::Severity;
 
 constexpr std::int64_t kExpiryWarningS = 30L * 86'400;
 constexpr const char* kFixFile = "fix the file, or correct its path in fabric.ini";
-
-std::string time_text(std::int64_t time_s) {
-  return fmt::format("{:%FT%TZ}", fmt::gmtime(static_cast<std::time_t>(time_s)));
-}
 
 void add_problem(const port::Problem& problem, const char* subject, ChannelDiagnosis& out) {
   out.findings.push_back({problem.severity >= Severity::error, subject, problem.text, problem.fix});
@@ -115,12 +110,12 @@ std::optional<port::Problem> expiry_problem(const CertificateValidity& certifica
   const std::int64_t now_s = now_ms / 1000;
   if (now_s < from_s)
     return {{ProblemKind::certificate, Severity::error,
-             fmt::format("the Fabric certificate {} is not valid before {}", file, time_text(from_s)),
+             fmt::format("the Fabric certificate {} is not valid before {}", file, utc_text(from_s * 1000)),
              "check the system clock; if it is correct, request a new certificate from the CA"}};
   if (until_s - now_s >= kExpiryWarningS) return std::nullopt;
   const bool is_over = now_s > until_s;
   return {{ProblemKind::certificate, is_over ? Severity::error : Severity::warning,
-           fmt::format("the Fabric certificate {} {} on {}", file, is_over ? "expired" : "expires", time_text(until_s)),
+           fmt::format("the Fabric certificate {} {} on {}", file, is_over ? "expired" : "expires", utc_text(until_s * 1000)),
            "renew the certificate with the same key and restart the node; for a CA certificate, also update each "
            "channel's configuration"}};
 }

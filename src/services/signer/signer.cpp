@@ -3,7 +3,6 @@
 #include "services/signer/signer.hpp"
 
 #include <fcntl.h>
-#include <fmt/chrono.h>
 #include <unistd.h>
 
 #include <atomic>
@@ -12,6 +11,7 @@
 
 #include "access/rpc/jsonrpc.hpp"
 #include "access/sdk/account.hpp"
+#include "base/utc_time.hpp"
 #include "codec/json_writer.hpp"
 #include "keys/device/device_key.hpp"
 #include "net/http/http_server.hpp"
@@ -67,7 +67,7 @@ Transaction read_native(rpc::Params& params) {
 std::string log_line(const Caller& caller, const std::string& peer, const Transaction& tx,
                      const Result<Bytes>& signed_bytes, Suite suite) {
   JsonWriter json;
-  json.begin_object().key("time").text(fmt::format("{:%FT%TZ}", fmt::gmtime(std::time(nullptr))));
+  json.begin_object().key("time").text(utc_text(wall_clock_ms()));
   json.key("caller").text(caller.name).key("peer").text(peer).key("from").hex(tx.sender).key("to");
   tx.to ? json.hex(*tx.to) : json.null();
   json.key("value")

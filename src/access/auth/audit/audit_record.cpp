@@ -2,7 +2,6 @@
 // Copyright the Hanse authors
 #include "access/auth/audit/audit_record.hpp"
 
-#include <fmt/compile.h>
 #include <openssl/evp.h>
 #include <simdjson.h>
 
@@ -89,19 +88,6 @@ void append_count(std::string& out, std::uint64_t count) {
   if (count != 1) out.append(R"(,"count":)").append(fmt::format_int(count).c_str());
 }
 
-void append_time(std::string& out, std::int64_t unix_ms) {
-  const std::chrono::sys_time<std::chrono::milliseconds> time{std::chrono::milliseconds(unix_ms)};
-  const auto midnight = std::chrono::floor<std::chrono::days>(time);
-  const std::chrono::year_month_day date(midnight);
-  const std::chrono::hh_mm_ss clock(time - midnight);
-  std::array<char, 64> text{};
-  char* const end = fmt::format_to(text.data(), FMT_COMPILE("{:04}-{:02}-{:02}T{:02}:{:02}:{:02}.{:03}Z"),
-                                   static_cast<int>(date.year()), static_cast<unsigned>(date.month()),
-                                   static_cast<unsigned>(date.day()), clock.hours().count(), clock.minutes().count(),
-                                   clock.seconds().count(), clock.subseconds().count());
-  out.append(text.data(), end);
-}
-
 // Removes one of `separators` and then `size` digits from the start of `text`, if they are there.
 std::optional<unsigned> consume_digits(std::string_view& text, std::string_view separators, std::size_t size) {
   const std::size_t start = separators.empty() ? 0 : 1;
@@ -173,7 +159,7 @@ std::optional<AuditKind> parse_audit_kind(std::string_view name) {
 
 std::string format_audit_time(std::int64_t unix_ms) {
   std::string text;
-  append_time(text, unix_ms);
+  text += utc_text_ms(unix_ms);
   return text;
 }
 
@@ -207,7 +193,7 @@ void append_audit_fields(std::string& out, const AuditEvent& event) { append_eve
 
 void append_audit_entry(std::string& out, std::int64_t unix_ms, std::string_view fields, std::uint64_t count) {
   out.append(R"("time":")");
-  append_time(out, unix_ms);
+  out += utc_text_ms(unix_ms);
   out.append("\",").append(fields);
   append_count(out, count);
   out += '\n';
