@@ -35,9 +35,6 @@ target_link_libraries(disk_encryption INTERFACE ${GCRYPT_LIBRARY})
 find_library(CRYPT_LIBRARY crypt REQUIRED)                           # libcrypt-dev; shared, as the LGPL suggests
 add_library(password_hashes INTERFACE)
 target_link_libraries(password_hashes INTERFACE ${CRYPT_LIBRARY})
-find_library(CURL_LIBRARY curl REQUIRED)                             # libcurl4-openssl-dev
-add_library(url_transfers INTERFACE)
-target_link_libraries(url_transfers INTERFACE ${CURL_LIBRARY})
 
 # Its archive: a node without a console then loads nothing of it.
 find_library(SQLITE_ARCHIVE libsqlite3.a REQUIRED)                   # libsqlite3-dev
@@ -56,6 +53,9 @@ endif()
 
 # Only the header of PKCS#11: a token's module is loaded at run time.
 find_path(P11_KIT_HEADERS p11-kit/pkcs11.h PATH_SUFFIXES p11-kit-1 REQUIRED)   # libp11-kit-dev
+
+# Only the header: the first HTTP request or mail to an outside service loads libcurl.
+find_path(CURL_HEADERS curl/curl.h REQUIRED)                          # libcurl4-openssl-dev
 
 # Only the header: the Kafka sink loads the library at run time.
 find_path(RDKAFKA_HEADERS librdkafka/rdkafka.h REQUIRED)              # librdkafka-dev

@@ -34,12 +34,13 @@ Hanse is under the Apache License 2.0, whose text is in /usr/share/common-licens
 code of the libraries whose licences are in notices.gz beside this file. The Solidity compiler in
 /usr/share/hanse/solc is a program of its own under the GPL 3 (/usr/share/common-licenses/GPL-3); its LICENSE says more.
 """
+# dpkg-shlibdeps does not see libcurl, which is loaded on demand. CURLOPT_QUICK_EXIT needs version 7.87.
 CONTROL = """Package: hanse
 Version: {version}
 Architecture: {architecture}
 Maintainer: {maintainer}
 Installed-Size: {size}
-Depends: {libraries}, systemd-standalone-sysusers | systemd
+Depends: {libraries}, libcurl4 (>= 7.87.0), systemd-standalone-sysusers | systemd
 Recommends: ca-certificates, tzdata, libedit2
 Suggests: libpq5, libmariadb3, librdkafka1, libldap-2.5-0
 Section: net

@@ -20,6 +20,8 @@ SUMMARY = "consortium ledger shared by several organisations"
 DESCRIPTION = "Works with Ethereum, FISCO BCOS and Hyperledger Fabric clients."
 # A system has these in the version of its glibc; every other library can be carried.
 OF_GLIBC = re.compile(r"(ld-linux.*|linux-vdso|lib(c|m|dl|rt|pthread|resolv))\.so")
+# The program loads it on demand (src/os/transfer.cpp). Preloading makes ldd list it and its dependencies.
+LIBCURL = "libcurl.so.4"
 LIBRARY_PACKAGE = re.compile(r"lib[a-z0-9.+-]*-dev\b|nlohmann-json3-dev")
 LICENCE_FILE = re.compile(r"(un)?licen[cs]e|copying|notice|copyright", re.IGNORECASE)
 
@@ -29,12 +31,12 @@ class Machine(NamedTuple):
     them comes from this machine's build of the same sources."""
     name: str                               # as `uname -m` says it
     program: pathlib.Path
-    ldd: tuple[str | pathlib.Path, ...]     # lists the libraries of a program
+    ldd: tuple[str | pathlib.Path, ...]     # lists the libraries of a program, with libcurl
     root: pathlib.Path                      # where they lie
     emulator: tuple[str | pathlib.Path, ...] = ()   # the command that runs a program, if this machine cannot
 
 
-THIS = Machine(platform.machine(), PROGRAM, ("ldd",), pathlib.Path("/"))
+THIS = Machine(platform.machine(), PROGRAM, ("env", f"LD_PRELOAD={LIBCURL}", "ldd"), pathlib.Path("/"))
 
 
 def output_of(*command: str | pathlib.Path, cwd: str | pathlib.Path | None = None,
@@ -46,7 +48,7 @@ def arm64() -> Machine:
     """What the preset arm64 compiled, in qemu."""
     root = pathlib.Path(output_of(ROOT / "tools/arm64_root").strip())
     emulator = ("qemu-aarch64", "-L", root)
-    ldd = (*emulator, "-E", "LD_TRACE_LOADED_OBJECTS=1")
+    ldd = (*emulator, "-E", "LD_TRACE_LOADED_OBJECTS=1", "-E", f"LD_PRELOAD={LIBCURL}")
     return Machine("aarch64", ROOT / "build/arm64/hanse", ldd, root, emulator)
 
 
@@ -78,6 +80,8 @@ def set_times(folder: pathlib.Path, time: int) -> None:
 def libraries(machine: Machine) -> dict[str, pathlib.Path]:
     """{name: file} of the shared libraries that not every system has."""
     found = re.findall(r"(\S+) => /(\S+)", output_of(*machine.ldd, machine.program))
+    if LIBCURL not in dict(found):
+        raise RuntimeError(f"{LIBCURL} for {machine.name} is missing; install libcurl4")
     return {name: (machine.root / file).resolve() for name, file in found if not OF_GLIBC.match(name)}
 
 

@@ -9,28 +9,54 @@
 #include <cstring>
 #include <filesystem>
 #include <memory>
+#include <mutex>
 
 #include "base/check.hpp"
+#include "os/shared_library.hpp"
 
 namespace hanse {
 namespace {
 
-template <class T, auto release>
-using CurlHandle = std::unique_ptr<T, decltype(release)>;
-using CurlList = CurlHandle<curl_slist, curl_slist_free_all>;
+struct CurlLibrary : SharedLibrary {
+  CurlLibrary() : SharedLibrary("libcurl.so.4", "libcurl4", "libcurl") {}
 
-CurlList make_curl_list(const std::vector<std::string>& items) {
-  curl_slist* list = nullptr;
-  for (const std::string& item : items) {
-    list = curl_slist_append(list, item.c_str());
-    CHECK(list != nullptr);
-  }
-  return {list, curl_slist_free_all};
+  SHARED_FUNCTION(curl_easy_cleanup);
+  SHARED_FUNCTION(curl_easy_getinfo);
+  SHARED_FUNCTION(curl_easy_init);
+  SHARED_FUNCTION(curl_easy_setopt);
+  SHARED_FUNCTION(curl_easy_strerror);
+  SHARED_FUNCTION(curl_global_init);
+  SHARED_FUNCTION(curl_multi_add_handle);
+  SHARED_FUNCTION(curl_multi_cleanup);
+  SHARED_FUNCTION(curl_multi_info_read);
+  SHARED_FUNCTION(curl_multi_init);
+  SHARED_FUNCTION(curl_multi_perform);
+  SHARED_FUNCTION(curl_multi_poll);
+  SHARED_FUNCTION(curl_multi_remove_handle);
+  SHARED_FUNCTION(curl_multi_wakeup);
+  SHARED_FUNCTION(curl_slist_append);
+  SHARED_FUNCTION(curl_slist_free_all);
+};
+
+// A failure is not remembered: a node that was out of descriptors or memory must still send its later alerts.
+Result<const CurlLibrary*> load_curl() {
+  static std::mutex mutex;
+  static std::optional<CurlLibrary> loaded;
+  const std::lock_guard lock(mutex);
+  if (loaded) return &*loaded;
+  CurlLibrary library;
+  TRY(library.status());
+  const CURLcode initialised = library.curl_global_init(CURL_GLOBAL_DEFAULT);
+  CHECK(initialised == CURLE_OK);
+  return &loaded.emplace(std::move(library));
 }
+
+template <class T, class Return = void>
+using CurlHandle = std::unique_ptr<T, Return (*)(T*)>;
 
 class CurlTransfer {
  public:
-  explicit CurlTransfer(const TransferRequest& request) : request_(request), unsent_(request.body) {
+  CurlTransfer(const CurlLibrary& api, const TransferRequest& request) : api_(api), request_(request), unsent_(request.body) {
     CHECK(easy_ != nullptr);
     set(CURLOPT_ERRORBUFFER, message_.data());
     set(CURLOPT_URL, request.url.c_str());
@@ -55,7 +81,7 @@ class CurlTransfer {
       response_.status = static_cast<int>(info(CURLINFO_RESPONSE_CODE));
       return std::move(response_);
     }
-    const std::string message = message_.front() != '\0' ? message_.data() : curl_easy_strerror(code);
+    const std::string message = message_.front() != '\0' ? message_.data() : api_.curl_easy_strerror(code);
     return std::unexpected(TransferError{classify(code, message).error(),
                                          fmt::format("curl: ({}) {}", static_cast<int>(code), message),
                                          info(CURLINFO_SSL_VERIFYRESULT)});
@@ -63,15 +89,20 @@ class CurlTransfer {
 
  private:
   void set(CURLoption option, auto value) {
-    if (setup_error_ == CURLE_OK) setup_error_ = curl_easy_setopt(easy_.get(), option, value);
+    if (setup_error_ == CURLE_OK) setup_error_ = api_.curl_easy_setopt(easy_.get(), option, value);
   }
   void set_list(CURLoption option, const std::vector<std::string>& items) {
-    lists_.push_back(make_curl_list(items));
-    set(option, lists_.back().get());
+    curl_slist* list = nullptr;
+    for (const std::string& item : items) {
+      list = api_.curl_slist_append(list, item.c_str());
+      CHECK(list != nullptr);
+    }
+    lists_.emplace_back(list, api_.curl_slist_free_all);
+    set(option, list);
   }
   long info(CURLINFO what) const {
     long value = 0;
-    curl_easy_getinfo(easy_.get(), what, &value);
+    api_.curl_easy_getinfo(easy_.get(), what, &value);
     return value;
   }
 
@@ -101,7 +132,7 @@ class CurlTransfer {
 
   void configure_http() {
     set(CURLOPT_PROTOCOLS_STR, "http,https");
-    // With HTTP/2, libcurl would mix the system's nghttp2 with the copy that is linked into this program.
+    // A connection carries only one request, so HTTP/2 would gain nothing.
     set(CURLOPT_HTTP_VERSION, long{CURL_HTTP_VERSION_1_1});
     set(CURLOPT_USERAGENT, "curl/" LIBCURL_VERSION);
     set(CURLOPT_FAILONERROR, long{request_.fails_on_http_error});
@@ -130,17 +161,17 @@ class CurlTransfer {
   // Unlike curl_easy_perform(), the multi interface can be woken by a stop request.
   CURLcode perform(const std::stop_token& stop) {
     constexpr int kPollMs = 1000;
-    const CurlHandle<CURLM, curl_multi_cleanup> multi(curl_multi_init(), curl_multi_cleanup);
-    if (!multi || curl_multi_add_handle(multi.get(), easy_.get()) != CURLM_OK) return CURLE_FAILED_INIT;
-    const std::stop_callback wake(stop, [&] { curl_multi_wakeup(multi.get()); });
+    const CurlHandle<CURLM, CURLMcode> multi(api_.curl_multi_init(), api_.curl_multi_cleanup);
+    if (!multi || api_.curl_multi_add_handle(multi.get(), easy_.get()) != CURLM_OK) return CURLE_FAILED_INIT;
+    const std::stop_callback wake(stop, [&] { api_.curl_multi_wakeup(multi.get()); });
     int count = 0;
     while (!stop.stop_requested()) {
-      if (curl_multi_perform(multi.get(), &count) != CURLM_OK || count == 0) break;
-      if (curl_multi_poll(multi.get(), nullptr, 0, kPollMs, nullptr) != CURLM_OK) break;
+      if (api_.curl_multi_perform(multi.get(), &count) != CURLM_OK || count == 0) break;
+      if (api_.curl_multi_poll(multi.get(), nullptr, 0, kPollMs, nullptr) != CURLM_OK) break;
     }
     CURLcode code = stop.stop_requested() ? CURLE_OPERATION_TIMEDOUT : CURLE_UNRECOVERABLE_POLL;
-    if (const CURLMsg* done = curl_multi_info_read(multi.get(), &count)) code = done->data.result;
-    curl_multi_remove_handle(multi.get(), easy_.get());
+    if (const CURLMsg* done = api_.curl_multi_info_read(multi.get(), &count)) code = done->data.result;
+    api_.curl_multi_remove_handle(multi.get(), easy_.get());
     return code;
   }
 
@@ -189,22 +220,23 @@ class CurlTransfer {
     return copied;
   }
 
+  const CurlLibrary& api_;
   const TransferRequest& request_;
   std::string_view unsent_;
   TransferResponse response_;
   std::array<char, CURL_ERROR_SIZE> message_{};
-  std::vector<CurlList> lists_;
+  std::vector<CurlHandle<curl_slist>> lists_;
   CURLcode setup_error_ = CURLE_OK;
   // Destroyed first, because it points into the members above.
-  CurlHandle<CURL, curl_easy_cleanup> easy_{curl_easy_init(), curl_easy_cleanup};
+  CurlHandle<CURL> easy_{api_.curl_easy_init(), api_.curl_easy_cleanup};
 };
 
 }  // namespace
 
 std::expected<TransferResponse, TransferError> transfer(const TransferRequest& request, const std::stop_token& stop) {
-  static const CURLcode initialised = curl_global_init(CURL_GLOBAL_DEFAULT);
-  CHECK(initialised == CURLE_OK);
-  return CurlTransfer(request).run(stop);
+  const auto api = load_curl();
+  if (!api) return std::unexpected(TransferError{api.error(), api.error().text});
+  return CurlTransfer(**api, request).run(stop);
 }
 
 std::optional<std::string> find_ca_bundle(const std::string& root) {

@@ -3,6 +3,7 @@
 // One blocking HTTP request or SMTP delivery to an outside service, with libcurl. Each transfer has its own connection,
 // so no request is ever sent twice, and redirects are not followed. It needs no event loop, raises no signal and is
 // thread-safe. Pipelined calls to nodes and etcd use net::HttpClient, because libcurl cannot pipeline.
+// The first transfer loads libcurl, so that other commands do not pay for it and its many dependencies.
 #pragma once
 
 #include <chrono>
@@ -45,7 +46,8 @@ struct TransferResponse {
 };
 
 struct TransferError {
-  Error error;             // unreachable, timeout, bad_certificate or bad_frame; the text does not name the server
+  // unreachable, timeout, bad_certificate, bad_frame or not_supported (no libcurl). The text does not name the server.
+  Error error;
   std::string diagnostic;  // libcurl's number and message, in the form that the curl command prints
   long x509_error = 0;     // OpenSSL's X509_V_ERR code if the certificate chain was rejected
 };
