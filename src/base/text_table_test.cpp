@@ -9,7 +9,8 @@ namespace {
 
 TEST(TextTable, AlignsColumnsWithoutTrailingSpaces) {
   EXPECT_EQ(format_table({}), "");
-  EXPECT_EQ(format_table({{"NAME", "N", "NOTE"}, {"a", "100"}, {"", "", "x"}}), "NAME  N    NOTE\na     100\n           x\n");
+  EXPECT_EQ(format_table({{"NAME", "N", "NOTE"}, {"a", "100"}, {"", "", "x"}}),
+            "NAME  N    NOTE\na     100\n           x\n");
   EXPECT_EQ(format_table({{"a", "1"}, {"bb", "100"}}, 1), "a     1\nbb  100\n");
 }
 

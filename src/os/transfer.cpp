@@ -56,7 +56,8 @@ using CurlHandle = std::unique_ptr<T, Return (*)(T*)>;
 
 class CurlTransfer {
  public:
-  CurlTransfer(const CurlLibrary& api, const TransferRequest& request) : api_(api), request_(request), unsent_(request.body) {
+  CurlTransfer(const CurlLibrary& api, const TransferRequest& request)
+      : api_(api), request_(request), unsent_(request.body) {
     CHECK(easy_ != nullptr);
     set(CURLOPT_ERRORBUFFER, message_.data());
     set(CURLOPT_URL, request.url.c_str());

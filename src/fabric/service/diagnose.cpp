@@ -115,7 +115,8 @@ std::optional<port::Problem> expiry_problem(const CertificateValidity& certifica
   if (until_s - now_s >= kExpiryWarningS) return std::nullopt;
   const bool is_over = now_s > until_s;
   return {{ProblemKind::certificate, is_over ? Severity::error : Severity::warning,
-           fmt::format("the Fabric certificate {} {} on {}", file, is_over ? "expired" : "expires", utc_text(until_s * 1000)),
+           fmt::format("the Fabric certificate {} {} on {}", file, is_over ? "expired" : "expires",
+                       utc_text(until_s * 1000)),
            "renew the certificate with the same key and restart the node; for a CA certificate, also update each "
            "channel's configuration"}};
 }

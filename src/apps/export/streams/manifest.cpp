@@ -28,8 +28,7 @@ std::string result_column(sqlite3_stmt* statement, int column) {
 
 }  // namespace
 
-Manifest::Manifest(std::string path)
-    : path_(std::move(path)), database_(nullptr, sqlite3_close) {}
+Manifest::Manifest(std::string path) : path_(std::move(path)), database_(nullptr, sqlite3_close) {}
 
 Result<Manifest> Manifest::open(const std::string& directory, std::string_view sink_type, SinkAccess access) {
   Manifest manifest(directory + "/manifest.sqlite");

@@ -138,8 +138,7 @@ Result<FileDescriptor> lock_destination(const std::string& to) {
   TRY(make_directories(to));
   auto lock = FileDescriptor::open(to, O_RDONLY | O_DIRECTORY);
   if (!lock) return fail(Code::io, "cannot open {}: {}", to, std::strerror(errno));
-  if (try_lock_file(lock) == LockStatus::busy)
-    return fail(Code::in_use, "another backup is being written to {}", to);
+  if (try_lock_file(lock) == LockStatus::busy) return fail(Code::in_use, "another backup is being written to {}", to);
   return lock;
 }
 
