@@ -6,7 +6,6 @@
 #include <nlohmann/json.hpp>
 #include <ranges>
 
-#include "base/name_list.hpp"
 #include "net/http/http_client.hpp"
 
 namespace hanse::admin {
@@ -85,33 +84,6 @@ std::map<std::string, std::int64_t> samples_in(std::string_view page, std::strin
     std::from_chars(number.data(), number.data() + number.size(), samples[label]);
   }
   return samples;
-}
-
-void write_problems(JsonWriter& json, const std::vector<NodeProblem>& problems) {
-  json.key("problems").begin_array();
-  for (const NodeProblem& one : problems) {
-    json.begin_object().key("group").text(one.group).key("problem").text(one.name).key("severity").text(one.severity);
-    json.key("text").text(one.text).key("fix").text(one.fix).end_object();
-  }
-  json.end_array();
-}
-
-void ProblemSummary::add(const std::string& who, const std::vector<NodeProblem>& problems) {
-  for (const NodeProblem& one : problems) {
-    auto same = std::ranges::find(entries_, one, &Entry::first);
-    if (same == entries_.end()) same = entries_.insert(same, Entry{one, {}});
-    same->second.push_back(who);
-  }
-}
-
-std::string ProblemSummary::text() const {
-  std::string text;
-  for (const auto& [one, who] : entries_)
-    add_advice(text,
-               fmt::format("{}: {}{}{}: {}\n", one.severity == "warning" ? "warning" : "error", some_of(who),
-                           one.group.empty() ? "" : " ", one.group, one.text),
-               fmt::format("  fix: {}\n", one.fix));
-  return text;
 }
 
 Result<std::uint64_t> query_policy_fingerprint(const rpc::RpcConfig& config) {

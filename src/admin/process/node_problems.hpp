@@ -7,7 +7,6 @@
 #include <string>
 #include <vector>
 
-#include "codec/json_writer.hpp"
 #include "node/folder/node_config.hpp"
 
 namespace hanse::admin {
@@ -26,19 +25,6 @@ Result<std::vector<NodeProblem>> ask_problems(const rpc::RpcConfig& config);
 Result<std::string> ask_metrics(const rpc::RpcConfig& config);  // the page; errors as for ask_problems
 // Returns a metric's integer samples, keyed by the value of the first label.
 std::map<std::string, std::int64_t> samples_in(std::string_view page, std::string_view metric);
-
-void write_problems(JsonWriter& json, const std::vector<NodeProblem>& problems);  // the member "problems"
-
-// Merges identical problems of several processes into one entry that follows their names.
-class ProblemSummary {
- public:
-  void add(const std::string& who, const std::vector<NodeProblem>& problems);
-  std::string text() const;
-
- private:
-  using Entry = std::pair<NodeProblem, std::vector<std::string>>;
-  std::vector<Entry> entries_;
-};
 
 // Returns auth::fingerprint() of the policy that a running process enforces, or 0 if it has none.
 // Errors: those of ask_metrics().

@@ -5,6 +5,7 @@
 #include <algorithm>
 
 #include "admin/layout/chain_files.hpp"
+#include "base/name_list.hpp"
 #include "server/lock/node_lock.hpp"
 
 namespace hanse::cli {
@@ -55,6 +56,33 @@ std::string health_line(const ProcessHealth& health) {
     line += fmt::format("  peers {}", health.peer_count);
   if (health.block_number) line += fmt::format("  block {}", *health.block_number);
   return line + '\n';
+}
+
+void write_problems(JsonWriter& json, const std::vector<NodeProblem>& problems) {
+  json.key("problems").begin_array();
+  for (const NodeProblem& one : problems) {
+    json.begin_object().key("group").text(one.group).key("problem").text(one.name).key("severity").text(one.severity);
+    json.key("text").text(one.text).key("fix").text(one.fix).end_object();
+  }
+  json.end_array();
+}
+
+void ProblemSummary::add(const std::string& who, const std::vector<NodeProblem>& problems) {
+  for (const NodeProblem& one : problems) {
+    auto same = std::ranges::find(entries_, one, &Entry::first);
+    if (same == entries_.end()) same = entries_.insert(same, Entry{one, {}});
+    same->second.push_back(who);
+  }
+}
+
+std::string ProblemSummary::text() const {
+  std::string text;
+  for (const auto& [one, who] : entries_)
+    add_advice(text,
+               fmt::format("{}: {}{}{}: {}\n", one.severity == "warning" ? "warning" : "error", some_of(who),
+                           one.group.empty() ? "" : " ", one.group, one.text),
+               fmt::format("  fix: {}\n", one.fix));
+  return text;
 }
 
 }  // namespace hanse::cli

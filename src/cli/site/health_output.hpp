@@ -14,4 +14,17 @@ void write_pid(JsonWriter& json, pid_t pid);
 void write_health(JsonWriter& json, const ProcessHealth& health);
 std::string health_line(const ProcessHealth& health);
 
+void write_problems(JsonWriter& json, const std::vector<NodeProblem>& problems);  // the member "problems"
+
+// Merges identical problems of several processes into one entry that follows their names.
+class ProblemSummary {
+ public:
+  void add(const std::string& who, const std::vector<NodeProblem>& problems);
+  std::string text() const;
+
+ private:
+  using Entry = std::pair<NodeProblem, std::vector<std::string>>;
+  std::vector<Entry> entries_;
+};
+
 }  // namespace hanse::cli
