@@ -5,8 +5,10 @@
 #include <algorithm>
 #include <ranges>
 
+#include "access/rpc/process_status.hpp"
 #include "base/text_encoding.hpp"
 #include "codec/json_writer.hpp"
+#include "codec/tars.hpp"
 
 namespace hanse::rpc {
 namespace {
@@ -174,10 +176,16 @@ net::HttpHandler monitoring_handler(std::function<std::vector<GroupEndpoint>()> 
                       : path == "/readyz"   ? readiness
                       : path == "/problems" ? problems
                                             : nullptr;
-    if (other_paths && page == nullptr && path != "/metrics") return other_paths(std::move(request), std::move(reply));
+    const bool shows_metrics = path == "/metrics" || path == kProcessStatusPath;
+    if (other_paths && page == nullptr && !shows_metrics) return other_paths(std::move(request), std::move(reply));
     if (request.method != "GET" && request.method != "HEAD") return reply(plain(405, "method not allowed; use GET\n"));
     if (path == "/metrics")
       return reply({.content_type = kPrometheusText, .body = metrics.render() + traffic_metrics(endpoints())});
+    if (path == kProcessStatusPath) {
+      const Bytes status = tars::encode(status_from_metrics(metrics.render()));
+      reply({.content_type = "application/octet-stream", .body = std::string(as_text(status))});
+      return;
+    }
     if (page == readiness && request.target != path) {
       const auto query = parse_readiness_query(std::string_view(request.target).substr(path.size() + 1));
       if (!query) {

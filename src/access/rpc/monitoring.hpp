@@ -8,6 +8,7 @@
 //   /readyz     503 when a transaction that is sent here would not be decided; with ?channel=NAME, one of that
 //               Fabric channel; with ?group=ID, one of that group
 //   /problems   all of it as JSON, with what to do
+//   /process-status   the metrics that administration needs, as a ProcessStatus (process_status.hpp)
 // An endpoint without the id of a group has the problems that are no group's: those of Fabric's channels.
 #pragma once
 

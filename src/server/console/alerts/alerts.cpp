@@ -2,7 +2,6 @@
 // Copyright the Hanse authors
 #include "server/console/alerts/alerts.hpp"
 
-#include <charconv>
 #include <ranges>
 
 #include "base/hex.hpp"
@@ -12,8 +11,6 @@ namespace hanse::console {
 namespace {
 
 constexpr TimeMs kSettlesWithinMs = 3'000;  // a node that starts has no peers for a moment
-
-std::string_view metric_of(std::string_view series) { return trimmed(series.substr(0, series.find('{'))); }
 
 bool has_labels(std::string_view series, std::string_view selector) {
   const std::size_t brace = selector.find('{');
@@ -45,18 +42,6 @@ void find_in_member(const GroupFacts& facts, const NodeId& node, std::vector<Fin
 }
 
 }  // namespace
-
-Series parse_series(std::string_view page) {
-  Series all;
-  for (const auto part : std::views::split(page, '\n')) {
-    const std::string_view line(part.begin(), part.end());
-    const std::size_t blank = line.rfind(' ');
-    if (line.starts_with('#') || blank == std::string_view::npos || metric_of(line).ends_with("_bucket")) continue;
-    if (double value = 0; std::from_chars(line.begin() + blank + 1, line.end(), value).ec == std::errc())
-      all.emplace_hint(all.end(), line.substr(0, blank), value);
-  }
-  return all;
-}
 
 Series selected(const Series& all, std::string_view selector) {
   const std::string_view metric = metric_of(selector);

@@ -9,15 +9,11 @@
 #include <string>
 #include <string_view>
 
+#include "base/metric_series.hpp"
 #include "protocol/ports/health_port.hpp"
 #include "protocol/ports/node_port.hpp"
 
 namespace hanse::console {
-
-using Series = std::map<std::string, double, std::less<>>;  // by name and labels: hanse_view{group="group0"}
-
-// Parses the text of /metrics into values.
-Series parse_series(std::string_view page);  // Omits histogram buckets.
 
 // Returns the series that match a PromQL-style selector: a metric name, with any required labels in braces.
 Series selected(const Series& all, std::string_view selector);
