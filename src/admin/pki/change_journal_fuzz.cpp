@@ -1,6 +1,5 @@
 // SPDX-License-Identifier: Apache-2.0
 // Copyright the Hanse authors
-#include "admin/pki/trust_quorum.hpp"
 #include "base/fuzz_target.hpp"
 #include "node/journal/change_journal.hpp"
 
@@ -14,11 +13,6 @@ FUZZ_TARGET(change_journal, .per_byte = 256) {
   const auto truncated = node::parse_journal(as_text(input).substr(0, contents->committed_size));
   CHECK(truncated && !truncated->prepared && truncated->committed_size == contents->committed_size);
   CHECK(truncated->committed.has_value() == contents->committed.has_value());
-}
-
-FUZZ_TARGET(member_certificates) {
-  for (const MemberCertificate& member : parse_member_certificates(as_text(input)))
-    CHECK(!member.serial.contains('"') && !member.issuer.contains('\n'));
 }
 
 }  // namespace

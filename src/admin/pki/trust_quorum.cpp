@@ -3,15 +3,12 @@
 #include "admin/pki/trust_quorum.hpp"
 
 #include <algorithm>
-#include <ranges>
 
 #include "access/gateway/admission.hpp"
 #include "access/gateway/peer_probe.hpp"
 #include "admin/layout/site_addresses.hpp"
 #include "admin/process/node_pair.hpp"
-#include "admin/process/node_problems.hpp"
 #include "admin/process/quorum_check.hpp"
-#include "base/hex.hpp"
 #include "crypto/x509/x509_revocation.hpp"
 #include "keys/certificate_files.hpp"
 #include "keys/key_file.hpp"
@@ -20,6 +17,7 @@
 namespace hanse::admin {
 namespace {
 
+using MemberCertificate = rpc::ProcessStatus::Certificate;
 using IssuerAndSerial = std::pair<std::string, std::string>;
 
 // What a node accepts now and will reject after the change.
@@ -52,22 +50,6 @@ TrustLoss compare_trust(const net::TlsFiles& current, const net::TlsFiles& next)
   return loss;
 }
 
-std::string label_value(std::string_view line, std::string_view label) {
-  const std::string start = fmt::format("{}=\"", label);
-  const std::size_t at = line.find(start);
-  if (at == line.npos) return {};
-  line.remove_prefix(at + start.size());
-  return std::string(line.substr(0, line.find('"')));
-}
-
-// Gateways on other machines, and those of older releases, contribute nothing.
-std::vector<MemberCertificate> query_session_certificates(const LocalNode& node) {
-  std::string metrics = ask_metrics(active_member(node).config.rpc).value_or("");
-  for (const site::ServiceConfig& service : services_of(node.config, Role::gateway))
-    metrics += ask_metrics(service.rpc).value_or("");
-  return parse_member_certificates(metrics);
-}
-
 // Returns, for each node id that can be identified, whether `node` will still accept it. Later sources override
 // earlier ones: open sessions, the certificates that peers present now, and the files of the local nodes.
 Result<std::map<NodeId, bool>> predict_acceptance(const LocalNode& node, const std::vector<LocalNode>& local_nodes) {
@@ -78,7 +60,7 @@ Result<std::map<NodeId, bool>> predict_acceptance(const LocalNode& node, const s
   const TrustLoss loss = compare_trust((*current)->files(), next->files());
   if (loss.empty()) return accepted;
   if (is_node_running(node)) {
-    for (const MemberCertificate& member : query_session_certificates(node))
+    for (const MemberCertificate& member : query_session_certificates(node).certificates)
       accepted[member.node] = !loss.covers(member);
     std::vector<std::string> addresses = node.config.gateway.peers;
     for (const LocalNode& local : local_nodes)
@@ -120,17 +102,6 @@ std::set<std::string> unchecked_groups(const std::vector<LocalNode>& nodes) {
 
 }  // namespace
 
-std::vector<MemberCertificate> parse_member_certificates(std::string_view metrics) {
-  std::vector<MemberCertificate> members;
-  for (const auto part : std::views::split(metrics, '\n')) {
-    const std::string_view line(part.begin(), part.end());
-    if (!line.starts_with("hanse_gateway_peer_certificate{") || !line.ends_with(" 1")) continue;
-    if (const auto id = fixed_from_hex<NodeId::kSize>(label_value(line, "node_id")))
-      members.push_back({*id, label_value(line, "issuer"), label_value(line, "serial")});
-  }
-  return members;
-}
-
 Result<void> check_staged_trust_keeps_quorums(const Nodes& nodes, CertificateReport& report) {
   std::vector<LocalNode> local_nodes;
   for (const node::NodeConfig& config : nodes) local_nodes.push_back({process_at(config.folder, Role::node), config});
@@ -159,7 +130,7 @@ Result<std::vector<std::string>> groups_halted_by_access_lists(const node::NodeC
   auto groups = TRY(query_running_groups({&node, 1}));
   if (groups.empty()) return halted;
   // One rejected id ends a process's session, and with it the process's part in all groups.
-  const std::vector<MemberCertificate> sessions = query_session_certificates(node);
+  const std::vector<MemberCertificate> sessions = query_session_certificates(node).certificates;
   TrustLoss loss;
   for (const MemberCertificate& member : sessions)
     if (!lists.check(member.node)) loss.certificates.emplace(member.issuer, member.serial);

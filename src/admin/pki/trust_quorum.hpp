@@ -16,11 +16,4 @@ Result<void> check_staged_trust_keeps_quorums(const Nodes& nodes, CertificateRep
 // `config`. Errors: the node cannot be queried.
 Result<std::vector<std::string>> groups_halted_by_access_lists(const node::NodeConfig& config);
 
-struct MemberCertificate {
-  NodeId node;
-  std::string issuer, serial;
-};
-// Returns the certificates in use, from the page /metrics of a gateway.
-std::vector<MemberCertificate> parse_member_certificates(std::string_view metrics);
-
 }  // namespace hanse::admin

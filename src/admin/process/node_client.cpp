@@ -9,8 +9,8 @@
 #include "access/sdk/rejection.hpp"
 #include "admin/layout/local_access.hpp"
 #include "admin/layout/site_addresses.hpp"
+#include "admin/process/monitoring_client.hpp"
 #include "admin/process/node_pair.hpp"
-#include "admin/process/node_problems.hpp"
 #include "base/hex.hpp"
 #include "computing/precompiled/governance/members.hpp"
 #include "keys/key_file.hpp"
@@ -191,11 +191,14 @@ Result<NodeStatus> ask_own_status(const node::NodeConfig& config, const net::Ser
   const auto group = std::ranges::find(config.groups, group_id, &node::GroupFolder::id);
   if (group == config.groups.end()) return fail(Code::group_not_found, "the node is not in group {}", group_id);
   const auto key = TRY(load_key_file(group->key_file));
-  const auto page = TRY(ask_metrics(active_member({process_at(config.folder, Role::node), config}).config.rpc));
+  const LocalNode active = active_member({process_at(config.folder, Role::node), config});
+  const auto groups = TRY(query_process_status(active.config.rpc)).groups;
+  const auto found = std::ranges::find(groups, group_id, &rpc::ProcessStatus::Group::id);
+  const rpc::ProcessStatus::Group own = found == groups.end() ? rpc::ProcessStatus::Group() : *found;
   const auto members = TRY(ask_members(native_url, group_id));
   sdk::JsonRpcClient rpc(native_url, kAnswerWithinMs);
-  status->block_number = std::min<BlockNumber>(status->block_number, samples_in(page, "hanse_block_number")[group_id]);
-  status->peers = static_cast<std::size_t>(samples_in(page, "hanse_peers")[group_id]);
+  status->block_number = std::min<BlockNumber>(status->block_number, own.block_number);
+  status->peers = static_cast<std::size_t>(own.peer_count);
   status->role = role_in_group(rpc, group_id, key.public_key, members);
   TRY(add_block(rpc, group_id, *status));
   return status;

@@ -5,8 +5,8 @@
 #include <algorithm>
 #include <filesystem>
 
+#include "admin/process/monitoring_client.hpp"
 #include "admin/process/node_client.hpp"
-#include "admin/process/node_problems.hpp"
 #include "node/folder/group_status.hpp"
 #include "node/folder/open_store.hpp"
 #include "node/folder/promotion.hpp"
@@ -21,8 +21,8 @@ std::optional<bool> query_is_primary(const LocalProcess& process) {
   if (process.pid == 0 || !is_node(process.role)) return std::nullopt;
   const auto config = node::load_node_config(process.folder);
   if (!config) return std::nullopt;
-  const auto samples = samples_in(ask_metrics(config->rpc).value_or(""), "hanse_failover_primary");
-  return samples.empty() ? std::nullopt : std::optional(samples.begin()->second > 0);
+  const auto status = query_process_status(config->rpc);
+  return status ? status->is_primary : std::nullopt;
 }
 
 node::Freshness freshness_of_member(const LocalNode& member) {

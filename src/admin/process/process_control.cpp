@@ -12,9 +12,9 @@
 #include <csignal>
 #include <filesystem>
 
+#include "admin/process/monitoring_client.hpp"
 #include "admin/process/node_client.hpp"
 #include "admin/process/node_pair.hpp"
-#include "admin/process/node_problems.hpp"
 #include "admin/process/quorum_check.hpp"
 #include "admin/process/site_health.hpp"
 #include "base/temporary_folder.hpp"
@@ -93,7 +93,7 @@ bool serves(const LocalProcess& process) {
     return !url || answers(*url, first_running_group(*air).id);
   }
   const auto config = load_process_config(process);
-  return config && node::is_serving(process.folder) && (!has_console(config->rpc) || ask_metrics(config->rpc));
+  return config && node::is_serving(process.folder) && (!has_console(config->rpc) || query_process_status(config->rpc));
 }
 
 // Returns an empty string if the process is serving, an error text if it failed, or nothing while it starts. A process
@@ -164,11 +164,11 @@ std::vector<LocalNode> nodes_going_down(const Processes& stopping) {
     if (!is_node(process.role) || process.pid == 0 || stands_by(process)) continue;
     auto node = load_node(process.folder);
     if (!node || std::ranges::count(nodes, node->folder, &LocalNode::folder) > 0) continue;
-    const auto metrics = ask_metrics(node->config.rpc);
-    if (!metrics && has_console(node->config.rpc)) continue;  // it hangs, and does not vote now either
+    const auto status = query_process_status(node->config.rpc);
+    if (!status && has_console(node->config.rpc)) continue;  // it hangs, and does not vote now either
     const auto other = other_member(process.folder);
     const bool other_stays = !other || std::ranges::count(stopping, other->pid, &LocalProcess::pid) == 0;
-    if (other_stays && samples_in(metrics.value_or(""), "hanse_standby_in_step")[""] > 0) continue;
+    if (other_stays && status && status->is_standby_in_sync) continue;
     nodes.push_back(std::move(*node));
   }
   return nodes;
@@ -302,13 +302,15 @@ void warn_of_lost_quorums(const Processes& stopping, std::string_view duration, 
     if (stalls_other_sealers(group, nodes))
       notify(fmt::format("warning: group {} has no quorum {}, and cannot commit blocks", group.id, duration));
   std::map<std::string, std::int64_t> stopped_consenters;
-  for (const LocalNode& node : nodes)
-    for (const auto& [channel, margin] :
-         samples_in(ask_metrics(node.config.rpc).value_or(""), "hanse_channel_quorum_margin")) {
-      if (stopped_consenters[channel] == margin)
-        notify(fmt::format("warning: channel {} has no quorum {}, and cannot commit blocks", channel, duration));
-      ++stopped_consenters[channel];
+  for (const LocalNode& node : nodes) {
+    const auto status = query_process_status(node.config.rpc);
+    if (!status) continue;
+    for (const rpc::ProcessStatus::Channel& channel : status->channels) {
+      if (stopped_consenters[channel.id] == channel.quorum_margin)
+        notify(fmt::format("warning: channel {} has no quorum {}, and cannot commit blocks", channel.id, duration));
+      ++stopped_consenters[channel.id];
     }
+  }
 }
 
 }  // namespace hanse::admin

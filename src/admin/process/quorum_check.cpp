@@ -5,8 +5,9 @@
 #include <algorithm>
 #include <map>
 
+#include "admin/layout/site_addresses.hpp"
+#include "admin/process/monitoring_client.hpp"
 #include "admin/process/node_pair.hpp"
-#include "admin/process/node_problems.hpp"
 #include "node/folder/group_status.hpp"
 #include "node/folder/paths.hpp"
 
@@ -80,16 +81,30 @@ Result<void> check_quorums_without(std::span<const LocalNode> nodes, const std::
 
 Result<void> check_channel_quorums_after_stop(const LocalNode& stopping) {
   if (stopping.pid == 0 || !node::path_exists(stopping.folder + "/fabric.ini")) return {};
-  const auto metrics = ask_metrics(stopping.config.rpc);
-  if (!metrics) return reject_risks({"cannot check the quorum of the node's channels: " + metrics.error().text});
+  const auto status = query_process_status(stopping.config.rpc);
+  if (!status) return reject_risks({"cannot check the quorum of the node's channels: " + status.error().text});
   std::vector<std::string> risks;
-  for (const auto& [channel, margin] : samples_in(*metrics, "hanse_channel_quorum_margin"))
-    if (margin == 0)
+  for (const rpc::ProcessStatus::Channel& channel : status->channels)
+    if (channel.quorum_margin == 0)
       risks.push_back(
           fmt::format("channel {0} would lose its quorum without {1}. First remove the consenter with "
                       "`hanse channel update {0} --remove-consenter HOST:PORT`",
-                      channel, stopping.name));
+                      channel.id, stopping.name));
   return reject_risks(risks);
+}
+
+SessionCertificates query_session_certificates(const LocalNode& node) {
+  SessionCertificates sessions;
+  const auto add = [&](const LocalProcess& process, const rpc::RpcConfig& console) {
+    if (process.pid == 0) return;
+    const auto status = query_process_status(console);
+    if (status) std::ranges::copy(status->certificates, std::back_inserter(sessions.certificates));
+  };
+  const LocalNode active = active_member(node);
+  add(active, active.config.rpc);
+  for (const site::ServiceConfig& gateway : services_of(node.config, Role::gateway))
+    add(process_at(gateway.folder, Role::gateway), gateway.rpc);
+  return sessions;
 }
 
 }  // namespace hanse::admin

@@ -8,6 +8,7 @@
 #include <set>
 #include <span>
 
+#include "access/rpc/process_status.hpp"
 #include "admin/layout/local_node.hpp"
 #include "admin/process/node_client.hpp"
 
@@ -36,5 +37,12 @@ Result<void> check_quorums_without(std::span<const LocalNode> nodes, const std::
 
 // Fails if stopping the node would cost one of the channels that it orders its quorum.
 Result<void> check_channel_quorums_after_stop(const LocalNode& stopping);
+
+struct SessionCertificates {
+  std::vector<rpc::ProcessStatus::Certificate> certificates;
+};
+// Returns the certificates of the members that are connected to the node or to its gateways. Gateways on other
+// machines, and those of older releases, contribute nothing.
+SessionCertificates query_session_certificates(const LocalNode& node);
 
 }  // namespace hanse::admin

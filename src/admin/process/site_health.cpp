@@ -54,8 +54,8 @@ void complete_links_of_node(ProcessHealth& health) {
 
 void ask_process(ProcessHealth& health) {
   const rpc::RpcConfig& console = health.config.rpc;
-  const auto page = ask_metrics(console);
-  const auto problems = page ? ask_problems(console) : pass(page);
+  const auto status = query_process_status(console);
+  const auto problems = status ? ask_problems(console) : pass(status);
   if (!problems && !has_console(console))
     return health.problems.push_back({"", "health", "warning", problems.error().text,
                                       "set [rpc] console_port in config.ini and restart the process"});
@@ -64,15 +64,14 @@ void ask_process(ProcessHealth& health) {
                                       fmt::format("check its log: hanse site log {}", health.process.folder)});
   health.is_ready = std::ranges::none_of(*problems, prevents_readiness);
   std::ranges::copy(*problems, std::back_inserter(health.problems));
-  if (const auto builds = samples_in(*page, "hanse_build_info"); !builds.empty()) health.build = builds.begin()->first;
-  for (const auto& [to, count] : samples_in(*page, "hanse_link_up")) health.links[to] = count > 0;
-  if (const auto primary = samples_in(*page, "hanse_failover_primary"); !primary.empty())
-    health.leads = primary.begin()->second > 0;
-  health.is_in_sync = samples_in(*page, "hanse_standby_in_step")[""] > 0;
-  if (const auto blocks = samples_in(*page, "hanse_block_number"); !blocks.empty())
-    health.block_number = blocks.begin()->second;
-  const auto peers = samples_in(*page, is_node(health.process.role) ? "hanse_peers" : "hanse_gateway_sessions");
-  if (!peers.empty()) health.peer_count = static_cast<std::uint64_t>(peers.begin()->second);
+  health.build = status->build;
+  for (const auto& [to, count] : status->site_links) health.links[to] = count > 0;
+  health.leads = status->is_primary;
+  health.is_in_sync = status->is_standby_in_sync;
+  if (!is_node(health.process.role)) health.peer_count = static_cast<std::uint64_t>(status->session_count);
+  if (status->groups.empty()) return;
+  health.block_number = status->groups.front().block_number;
+  health.peer_count = static_cast<std::uint64_t>(status->groups.front().peer_count);
 }
 
 // Finds what an edit of config.ini, or an interrupted removal by an older version, leaves behind.

@@ -4,9 +4,8 @@
 
 #include <filesystem>
 #include <fstream>
-#include <ranges>
 
-#include "admin/process/node_problems.hpp"
+#include "admin/process/monitoring_client.hpp"
 #include "apps/deploy/agent/channel_state.hpp"
 #include "apps/deploy/agent/installation.hpp"
 #include "apps/deploy/agent/node_queries.hpp"
@@ -76,27 +75,20 @@ Result<void> observe_files(const std::filesystem::path& directory, const Process
   return {};
 }
 
-std::set<std::string> connected_peers_in(std::string_view metrics) {
-  constexpr std::string_view kLabel = "peer=\"";
-  std::set<std::string> peers;
-  for (const auto part : std::views::split(metrics, '\n')) {
-    std::string_view line(part.begin(), part.end());
-    if (!line.starts_with("hanse_gateway_peer_connected{") || !line.ends_with(" 1") || !line.contains(kLabel)) continue;
-    line.remove_prefix(line.find(kLabel) + kLabel.size());
-    peers.emplace(line.substr(0, line.find('"')));
-  }
-  return peers;
-}
-
 void observe_health(const std::string& monitoring, ProcessState& state) {
   if (monitoring.empty()) return;
   for (const std::string& path : state.is_installed() ? state.record.ready_paths : std::vector<std::string>{"/readyz"})
     if (state.not_ready.empty() && !path.starts_with(kChannelReadyPath)) state.not_ready = probe(monitoring, path);
-  if (const auto metrics = get_page(monitoring, "/metrics")) {
-    state.connected_peers = connected_peers_in(metrics->body);
-    state.site_links = admin::samples_in(metrics->body, "hanse_link_up");
-    state.channel_margins = admin::samples_in(metrics->body, "hanse_channel_quorum_margin");
-    state.unavailable_consenters = admin::samples_in(metrics->body, "hanse_channel_unavailable_consenters");
+  const auto status = admin::query_process_status([&](const std::string& path) -> Result<net::HttpResponse> {
+    auto page = TRY(get_page(monitoring, path));
+    return net::HttpResponse{.status = static_cast<int>(page.status), .body = std::move(page.body)};
+  });
+  if (!status) return;
+  state.connected_peers.insert(status->connected_peers.begin(), status->connected_peers.end());
+  state.site_links.insert(status->site_links.begin(), status->site_links.end());
+  for (const rpc::ProcessStatus::Channel& channel : status->channels) {
+    state.channel_margins[channel.id] = channel.quorum_margin;
+    state.unavailable_consenters[channel.id] = channel.unavailable_consenters;
   }
 }
 
