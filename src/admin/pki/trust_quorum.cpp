@@ -60,8 +60,9 @@ Result<std::map<NodeId, bool>> predict_acceptance(const LocalNode& node, const s
   const TrustLoss loss = compare_trust((*current)->files(), next->files());
   if (loss.empty()) return accepted;
   if (is_node_running(node)) {
-    for (const MemberCertificate& member : query_session_certificates(node).certificates)
-      accepted[member.node] = !loss.covers(member);
+    const SessionCertificates sessions = query_session_certificates(node);
+    TRY(reject_risks(sessions.errors));
+    for (const MemberCertificate& member : sessions.certificates) accepted[member.node] = !loss.covers(member);
     std::vector<std::string> addresses = node.config.gateway.peers;
     for (const LocalNode& local : local_nodes)
       for (const net::HostPort& listener : p2p_listeners(local.config)) std::erase(addresses, dial_address(listener));

@@ -29,6 +29,7 @@ Result<rpc::ProcessStatus> query_process_status(const GetPage& get_page) {
     if (status && !status->build.empty()) return status;
   }
   const auto metrics = TRY(get_page("/metrics"));
+  if (metrics.status != 200) return fail(Code::io, "/metrics returned HTTP status {}", metrics.status);
   return rpc::status_from_metrics(metrics.body);
 }
 

@@ -21,13 +21,13 @@ Json list_in(const Json& object, const char* key) {
 }
 
 // Older releases have no /problems page, so this reports why /readyz fails.
-std::vector<NodeProblem> readiness_problems(const rpc::RpcConfig& config) {
-  const auto readiness = get_monitoring_page(config, "/readyz");
-  if (!readiness || readiness->status == 200) return {};
-  std::string text = readiness->body;
+Result<std::vector<NodeProblem>> readiness_problems(const rpc::RpcConfig& config) {
+  const auto readiness = TRY(get_monitoring_page(config, "/readyz"));
+  if (readiness.status == 200) return std::vector<NodeProblem>();
+  std::string text = readiness.body;
   while (text.ends_with('\n')) text.pop_back();
   std::ranges::replace(text, '\n', ';');
-  return {{"", "health", "not_ready", std::move(text), "see docs/operate/troubleshooting.md"}};
+  return std::vector<NodeProblem>{{"", "health", "not_ready", std::move(text), "see docs/operate/troubleshooting.md"}};
 }
 
 // The page may have more or fewer fields if it comes from another version.
@@ -47,7 +47,8 @@ std::vector<NodeProblem> parse_problems(const std::string& page) {
 
 Result<std::vector<NodeProblem>> ask_problems(const rpc::RpcConfig& config) {
   const auto page = TRY(get_monitoring_page(config, "/problems"));
-  return page.status == 200 ? parse_problems(page.body) : readiness_problems(config);
+  if (page.status != 200) return readiness_problems(config);
+  return parse_problems(page.body);
 }
 
 }  // namespace hanse::admin

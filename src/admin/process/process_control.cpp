@@ -165,7 +165,8 @@ std::vector<LocalNode> nodes_going_down(const Processes& stopping) {
     auto node = load_node(process.folder);
     if (!node || std::ranges::count(nodes, node->folder, &LocalNode::folder) > 0) continue;
     const auto status = query_process_status(node->config.rpc);
-    if (!status && has_console(node->config.rpc)) continue;  // it hangs, and does not vote now either
+    const bool hangs = !status && status.error().code != Code::io && has_console(node->config.rpc);
+    if (hangs) continue;  // It does not vote now either.
     const auto other = other_member(process.folder);
     const bool other_stays = !other || std::ranges::count(stopping, other->pid, &LocalProcess::pid) == 0;
     if (other_stays && status && status->is_standby_in_sync) continue;

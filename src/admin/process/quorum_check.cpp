@@ -8,17 +8,12 @@
 #include "admin/layout/site_addresses.hpp"
 #include "admin/process/monitoring_client.hpp"
 #include "admin/process/node_pair.hpp"
+#include "node/folder/channel_stores.hpp"
 #include "node/folder/group_status.hpp"
 #include "node/folder/paths.hpp"
 
 namespace hanse::admin {
 namespace {
-
-// Each risk is a sentence without its full stop.
-Result<void> reject_risks(const std::vector<std::string>& risks) {
-  if (risks.empty()) return {};
-  return fail(Code::refused, "{}. Nothing was changed; use --force to proceed anyway", fmt::join(risks, ". "));
-}
 
 Result<RunningGroup> query_group(const LocalNode& node, const std::string& id) {
   const auto url = native_url(node.config);
@@ -31,6 +26,11 @@ Result<RunningGroup> query_group(const LocalNode& node, const std::string& id) {
 }
 
 }  // namespace
+
+Result<void> reject_risks(const std::vector<std::string>& risks) {
+  if (risks.empty()) return {};
+  return fail(Code::refused, "{}. Nothing was changed; use --force to proceed anyway", fmt::join(risks, ". "));
+}
 
 std::set<NodeId> member_ids(const GroupMembers& members) {
   std::set<NodeId> ids(members.observers.begin(), members.observers.end());
@@ -90,15 +90,25 @@ Result<void> check_channel_quorums_after_stop(const LocalNode& stopping) {
           fmt::format("channel {0} would lose its quorum without {1}. First remove the consenter with "
                       "`hanse channel update {0} --remove-consenter HOST:PORT`",
                       channel.id, stopping.name));
+  for (const node::ChannelStore& store : node::ChannelFiles{stopping.folder}.stores()) {
+    // An underscore marks a database that is being created or removed.
+    if (store.role != node::kOrdererRole || store.id.starts_with('_')) continue;
+    if (std::ranges::count(status->channels, store.id, &rpc::ProcessStatus::Channel::id) == 0)
+      risks.push_back(fmt::format("cannot check the quorum of channel {}: {} does not report how many consenters vote",
+                                  store.id, stopping.name));
+  }
   return reject_risks(risks);
 }
 
 SessionCertificates query_session_certificates(const LocalNode& node) {
   SessionCertificates sessions;
   const auto add = [&](const LocalProcess& process, const rpc::RpcConfig& console) {
-    if (process.pid == 0) return;
+    if (process.pid == 0 || !has_console(console)) return;
     const auto status = query_process_status(console);
     if (status) std::ranges::copy(status->certificates, std::back_inserter(sessions.certificates));
+    else
+      sessions.errors.push_back(fmt::format("cannot check the quorum: the connections of {} are unknown: {}",
+                                            label_of(process), status.error().text));
   };
   const LocalNode active = active_member(node);
   add(active, active.config.rpc);

@@ -16,6 +16,9 @@ namespace hanse::admin {
 
 constexpr const char* kForceHelp = "proceed even if a group or channel would lose its quorum";
 
+// Fails as the checks do, unless `risks` is empty. Each risk is a sentence without its full stop.
+Result<void> reject_risks(const std::vector<std::string>& risks);
+
 // Returns the ids of all sealers and observers.
 std::set<NodeId> member_ids(const GroupMembers& members);
 
@@ -35,14 +38,16 @@ Result<void> check_quorum(const std::string& group, const Sealers& sealers, cons
 // fails if a running node cannot be queried. Groups that no running node serves are not checked.
 Result<void> check_quorums_without(std::span<const LocalNode> nodes, const std::set<NodeId>& lost);
 
-// Fails if stopping the node would cost one of the channels that it orders its quorum.
+// Fails if stopping the node would cost one of the channels that it orders its quorum. Also fails if the node
+// cannot be queried, or does not report on a channel for which it has an orderer's database.
 Result<void> check_channel_quorums_after_stop(const LocalNode& stopping);
 
 struct SessionCertificates {
   std::vector<rpc::ProcessStatus::Certificate> certificates;
+  std::vector<std::string> errors;  // One risk for each running process that could not be queried.
 };
 // Returns the certificates of the members that are connected to the node or to its gateways. Gateways on other
-// machines, and those of older releases, contribute nothing.
+// machines, of older releases or without a console port contribute nothing.
 SessionCertificates query_session_certificates(const LocalNode& node);
 
 }  // namespace hanse::admin

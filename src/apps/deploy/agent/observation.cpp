@@ -81,7 +81,7 @@ void observe_health(const std::string& monitoring, ProcessState& state) {
     if (state.not_ready.empty() && !path.starts_with(kChannelReadyPath)) state.not_ready = probe(monitoring, path);
   const auto status = admin::query_process_status([&](const std::string& path) -> Result<net::HttpResponse> {
     auto page = TRY(get_page(monitoring, path));
-    return net::HttpResponse{.status = static_cast<int>(page.status), .body = std::move(page.body)};
+    return net::HttpResponse{.status = page.status, .body = std::move(page.body)};
   });
   if (!status) return;
   state.connected_peers.insert(status->connected_peers.begin(), status->connected_peers.end());
