@@ -32,7 +32,8 @@ class SqliteStatements : public testing::Test {
 };
 
 TEST_F(SqliteStatements, ReturnEachValueAsItWasBound) {
-  const std::vector<Json> values{nullptr, INT64_MIN, INT64_MAX, 0.5, "", "1", "'; DROP TABLE t; --", std::string("a\0b", 3)};
+  const std::vector<Json> values{
+      nullptr, INT64_MIN, INT64_MAX, 0.5, "", "1", "'; DROP TABLE t; --", std::string("a\0b", 3)};
   for (const Json& value : values) {
     const Json rows = run("SELECT ?1 AS v", std::vector<Json>(1, value)).value();
     EXPECT_EQ(rows.at(0).at("v").dump(), value.dump());

@@ -20,7 +20,7 @@ TEST(GenesisSummaries, AcceptOnlyAnIntactFirstBlock) {
   later.header.number = 5;
   damaged.header.data_hash.assign(32, 'x');
   const std::vector<std::pair<std::string, std::string>> cases{
-      {"\xff", "not a block"}, {encode(later), "not the genesis block"}, {encode(damaged), "does not match"}};
+      {"\xff", "not a block"}, {encode(later), "not the genesis block"}, {encode(damaged), "DataHash"}};
   for (const auto& [bytes, cause] : cases) {
     const auto summary = summarise_genesis(bytes);
     ASSERT_FALSE(summary) << cause;

@@ -91,7 +91,7 @@ Result<void> check_channel_quorums_after_stop(const LocalNode& stopping) {
                       "`hanse channel update {0} --remove-consenter HOST:PORT`",
                       channel.id, stopping.name));
   for (const node::ChannelStore& store : node::ChannelFiles{stopping.folder}.stores()) {
-    // An underscore marks a database that is being created or removed.
+    // An underscore marks a database that is being removed.
     if (store.role != node::kOrdererRole || store.id.starts_with('_')) continue;
     if (std::ranges::count(status->channels, store.id, &rpc::ProcessStatus::Channel::id) == 0)
       risks.push_back(fmt::format("cannot check the quorum of channel {}: {} does not report how many consenters vote",

@@ -30,8 +30,8 @@ struct MockOrderer {
     node.config.folder = node.folder;
     node.config.rpc.listen_host = "127.0.0.1";
     node.config.rpc.console_port = server->port();
-    for (const char* file :
-         {"fabric.ini", "fabric/orderer/trade/CURRENT", "fabric/orderer/_removed/CURRENT", "fabric/peer/other/CURRENT"}) {
+    for (const char* file : {"fabric.ini", "fabric/orderer/trade/CURRENT", "fabric/orderer/_removed/CURRENT",
+                             "fabric/peer/other/CURRENT"}) {
       std::filesystem::create_directories((folder.path() / file).parent_path());
       std::ofstream(folder.path() / file) << '\n';
     }
@@ -49,8 +49,9 @@ MockPages::value_type status_page(std::vector<rpc::ProcessStatus::Channel> chann
 }
 
 MockPages::value_type metrics_page(int margin, int http_status = 200) {
-  return {"/metrics",
-          {.status = http_status, .body = fmt::format("hanse_channel_quorum_margin{{channel=\"trade\"}} {}\n", margin)}};
+  return {
+      "/metrics",
+      {.status = http_status, .body = fmt::format("hanse_channel_quorum_margin{{channel=\"trade\"}} {}\n", margin)}};
 }
 
 TEST(ChannelQuorumCheck, AllowsAStopThatCostsNoQuorum) {
@@ -60,7 +61,8 @@ TEST(ChannelQuorumCheck, AllowsAStopThatCostsNoQuorum) {
       {"a released node", {metrics_page(1)}},
       {"a console that requires a login", {{rpc::kProcessStatusPath, {.status = 401}}, metrics_page(1)}},
       {"a page that is not a status", {{rpc::kProcessStatusPath, {.body = "<html>"}}, metrics_page(1)}}};
-  for (const auto& [name, pages] : cases) EXPECT_TRUE(check_channel_quorums_after_stop(MockOrderer(pages).node)) << name;
+  for (const auto& [name, pages] : cases)
+    EXPECT_TRUE(check_channel_quorums_after_stop(MockOrderer(pages).node)) << name;
 }
 
 TEST(ChannelQuorumCheck, RejectsAStopUnlessTheQuorumIsKnownToSurvive) {

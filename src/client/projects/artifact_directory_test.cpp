@@ -46,10 +46,11 @@ TEST(ContractSearch, SkipsDependenciesBuildOutputAndArtifactsOfSources) {
 }
 
 TEST(ContractSearch, RejectsInvalidAndAmbiguousNames) {
-  const std::vector<std::pair<std::vector<std::string>, Code>> cases{{{"my-token.abi"}, Code::bad_request},
-                                                                     {{"1Token.abi"}, Code::bad_request},
-                                                                     {{"a/Token.abi", "b/Token.abi"}, Code::bad_request},
-                                                                     {{"notes.txt"}, Code::not_found}};
+  const std::vector<std::pair<std::vector<std::string>, Code>> cases{
+      {{"my-token.abi"}, Code::bad_request},
+      {{"1Token.abi"}, Code::bad_request},
+      {{"a/Token.abi", "b/Token.abi"}, Code::bad_request},
+      {{"notes.txt"}, Code::not_found}};
   for (const auto& [files, code] : cases) {
     const SampleProject project(files);
     const auto found = find_contract_files({project.at("contracts")});
