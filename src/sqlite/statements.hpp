@@ -4,20 +4,12 @@
 // functions fail with io and SQLite's message, which does not name the file.
 #pragma once
 
-#include <memory>
 #include <nlohmann/json_fwd.hpp>
 #include <span>
 
-#include "base/result.hpp"
-
-struct sqlite3;
+#include "sqlite/database.hpp"
 
 namespace hanse::sqlite {
-
-struct CloseDatabase {
-  void operator()(sqlite3* database) const;
-};
-using DatabaseHandle = std::unique_ptr<sqlite3, CloseDatabase>;
 
 enum class Access : std::uint8_t { read, write };
 

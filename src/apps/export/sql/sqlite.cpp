@@ -9,6 +9,7 @@
 #include "apps/export/model/values.hpp"
 #include "apps/export/sql/connection.hpp"
 #include "apps/export/sql/statements.hpp"
+#include "sqlite/database.hpp"
 
 namespace hanse::exporter::sql {
 namespace {
@@ -35,32 +36,29 @@ Code classify_sqlite_error(int status) {
   }
 }
 
-int bind_sqlite_value(sqlite3_stmt* statement, const Rows& rows, std::size_t row, std::size_t column) {
-  const int parameter = static_cast<int>(column) + 1;
-  const ColumnType type = rows.table().columns[column].type;
-  if (rows.is_null(row, column)) return sqlite3_bind_null(statement, parameter);
-  if (type == ColumnType::timestamp) {
-    std::string time;
-    append_timestamp(time, rows.integer(row, column));
-    return sqlite3_bind_text(statement, parameter, time.c_str(), -1, SQLITE_TRANSIENT);
-  }
-  if (is_stored_as_integer(type)) return sqlite3_bind_int64(statement, parameter, rows.integer(row, column));
-  const std::string_view text = rows.text(row, column);
-  if (type == ColumnType::bytes)
-    return sqlite3_bind_blob64(statement, parameter, text.data(), text.size(), SQLITE_STATIC);
-  return sqlite3_bind_text64(statement, parameter, text.data(), text.size(), SQLITE_STATIC, SQLITE_UTF8);
+std::unexpected<Error> sqlite_failure(int status, std::string_view message) {
+  return database_failure(classify_sqlite_error(status), message);
 }
 
-std::optional<std::string_view> sqlite_field(sqlite3_stmt* statement, int column) {
-  if (sqlite3_column_type(statement, column) == SQLITE_NULL) return std::nullopt;
-  const auto* data = static_cast<const char*>(sqlite3_column_blob(statement, column));
-  return std::string_view(data, static_cast<std::size_t>(sqlite3_column_bytes(statement, column)));
+void bind_sqlite_value(sqlite::Statement& statement, const Rows& rows, std::size_t row, std::size_t column) {
+  const ColumnType type = rows.table().columns[column].type;
+  if (rows.is_null(row, column)) {
+    statement.bind_null();
+  } else if (type == ColumnType::timestamp) {
+    std::string time;
+    append_timestamp(time, rows.integer(row, column));
+    statement.bind_text_copy(time);
+  } else if (is_stored_as_integer(type)) {
+    statement.bind_integer(rows.integer(row, column));
+  } else if (type == ColumnType::bytes) {
+    statement.bind_blob(rows.text(row, column));
+  } else {
+    statement.bind_text(rows.text(row, column));
+  }
 }
 
 class SqliteConnection final : public Connection {
  public:
-  ~SqliteConnection() override { sqlite3_close(database_); }
-
   Result<void> open(const SqlOptions& options, SinkAccess access) {
     // SQLite never takes a path that starts with / or ./ for a URI or for :memory:.
     std::filesystem::path path = std::filesystem::path(".") / options.path;
@@ -71,10 +69,10 @@ class SqliteConnection final : public Connection {
     if (error) return database_failure(Code::io, error.message());
 
     const int mode = is_writer ? SQLITE_OPEN_READWRITE | SQLITE_OPEN_CREATE : SQLITE_OPEN_READONLY;
-    if (sqlite3_open_v2(path.c_str(), &database_, mode | SQLITE_OPEN_NOMUTEX, nullptr) != SQLITE_OK) return failure();
-    sqlite3_busy_timeout(database_, static_cast<int>(options.timeout_s * 1000));
+    database_ = TRY(sqlite::Database::open(path, mode | SQLITE_OPEN_NOMUTEX, sqlite_failure));
+    sqlite3_busy_timeout(database_.handle(), static_cast<int>(options.timeout_s * 1000));
     // By default, the quoted name of a missing column is read as a string.
-    sqlite3_db_config(database_, SQLITE_DBCONFIG_DQS_DML, 0, nullptr);
+    sqlite3_db_config(database_.handle(), SQLITE_DBCONFIG_DQS_DML, 0, nullptr);
     if (TRY(returns_rows("SELECT 1 FROM pragma_encoding WHERE encoding <> 'UTF-8'")))
       return fail(Code::bad_config, "the database's encoding is not UTF-8. Export into a new file");
     if (!is_writer) return {};
@@ -83,25 +81,25 @@ class SqliteConnection final : public Connection {
   }
 
   Result<std::uint64_t> execute(const std::string& statement) override {
-    if (sqlite3_exec(database_, statement.c_str(), nullptr, nullptr, nullptr) != SQLITE_OK) return failure();
-    return static_cast<std::uint64_t>(sqlite3_changes64(database_));
+    TRY(database_.run(statement));
+    return static_cast<std::uint64_t>(sqlite3_changes64(database_.handle()));
   }
 
   Result<void> query(const std::string& statement, const FieldVisitor& visit) override {
-    const Statement prepared = TRY(prepare(statement));
-    std::vector<std::optional<std::string_view>> fields(static_cast<std::size_t>(sqlite3_column_count(prepared.get())));
-    for (;;) {
-      const int status = sqlite3_step(prepared.get());
-      if (status == SQLITE_DONE) return {};
-      if (status != SQLITE_ROW) return failure();
-      for (std::size_t i = 0; i < fields.size(); ++i) fields[i] = sqlite_field(prepared.get(), static_cast<int>(i));
+    sqlite::Statement prepared = TRY(database_.prepare(statement));
+    const int column_count = sqlite3_column_count(prepared.handle());
+    std::vector<std::optional<std::string_view>> fields(column_count);
+    while (TRY(prepared.step())) {
+      for (int i = 0; i < column_count; ++i)
+        fields[i] = prepared.is_null(i) ? std::nullopt : std::optional(prepared.bytes(i));
       TRY(visit(fields));
     }
+    return {};
   }
 
   Result<void> begin() override {
     int has_moved = 0;
-    sqlite3_file_control(database_, "main", SQLITE_FCNTL_HAS_MOVED, &has_moved);
+    sqlite3_file_control(database_.handle(), "main", SQLITE_FCNTL_HAS_MOVED, &has_moved);
     if (has_moved != 0) return fail(Code::io, "the file was deleted or replaced. Start the export again");
     return run("BEGIN IMMEDIATE");
   }
@@ -140,12 +138,6 @@ class SqliteConnection final : public Connection {
   }
 
  private:
-  using Statement = std::unique_ptr<sqlite3_stmt, int (*)(sqlite3_stmt*)>;
-
-  std::unexpected<Error> failure() const {
-    return database_failure(classify_sqlite_error(sqlite3_errcode(database_)), sqlite3_errmsg(database_));
-  }
-
   // If two processes switch a new file at the same time, one of them fails without waiting for the busy timeout.
   Result<void> enable_wal(std::chrono::seconds timeout) {
     const auto deadline = std::chrono::steady_clock::now() + timeout;
@@ -156,27 +148,19 @@ class SqliteConnection final : public Connection {
     }
   }
 
-  Result<Statement> prepare(const std::string& statement) {
-    sqlite3_stmt* prepared = nullptr;
-    if (sqlite3_prepare_v2(database_, statement.c_str(), -1, &prepared, nullptr) != SQLITE_OK) return failure();
-    return Statement(prepared, sqlite3_finalize);
-  }
-
   // Binds each row's first columns to the statement's parameters.
   Result<void> run_per_row(const std::string& statement, const Rows& rows, Selection selection) {
-    const Statement prepared = TRY(prepare(statement));
-    const auto column_count = static_cast<std::size_t>(sqlite3_bind_parameter_count(prepared.get()));
+    sqlite::Statement prepared = TRY(database_.prepare(statement));
+    const auto column_count = static_cast<std::size_t>(sqlite3_bind_parameter_count(prepared.handle()));
     for (const std::size_t row : selection) {
-      for (std::size_t column = 0; column < column_count; ++column) {
-        if (bind_sqlite_value(prepared.get(), rows, row, column) != SQLITE_OK) return failure();
-      }
-      if (sqlite3_step(prepared.get()) != SQLITE_DONE) return failure();
-      sqlite3_reset(prepared.get());
+      for (std::size_t column = 0; column < column_count; ++column) bind_sqlite_value(prepared, rows, row, column);
+      TRY(prepared.step());
+      prepared.reset();
     }
     return {};
   }
 
-  sqlite3* database_ = nullptr;
+  sqlite::Database database_;
 };
 
 }  // namespace

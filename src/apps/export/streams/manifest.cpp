@@ -21,14 +21,9 @@ namespace {
 constexpr const char* kManifestFormat = "1";
 constexpr int kManifestBusyTimeoutMs = 30'000;
 
-std::string result_column(sqlite3_stmt* statement, int column) {
-  const auto* data = static_cast<const char*>(sqlite3_column_blob(statement, column));
-  return data == nullptr ? std::string() : std::string(data, sqlite3_column_bytes(statement, column));
-}
-
 }  // namespace
 
-Manifest::Manifest(std::string path) : path_(std::move(path)), database_(nullptr, sqlite3_close) {}
+Manifest::Manifest(std::string path) : path_(std::move(path)) {}
 
 Result<Manifest> Manifest::open(const std::string& directory, std::string_view sink_type, SinkAccess access) {
   Manifest manifest(directory + "/manifest.sqlite");
@@ -51,13 +46,13 @@ Result<void> Manifest::lock(const std::string& directory) {
 // A reader also opens the file for writing where it may, because SQLite must roll back a killed writer's transaction.
 Result<void> Manifest::connect(SinkAccess access) {
   const int flags = SQLITE_OPEN_READWRITE | (access == SinkAccess::write ? SQLITE_OPEN_CREATE : 0);
-  sqlite3* database = nullptr;
-  const int status = sqlite3_open_v2(path_.c_str(), &database, flags, nullptr);
-  database_.reset(database);
-  if (status != SQLITE_OK) return last_error();
-  sqlite3_busy_timeout(database, kManifestBusyTimeoutMs);
+  const auto make_error = [path = path_](int status, std::string_view message) {
+    return fail(status == SQLITE_BUSY ? Code::timeout : Code::io, "cannot access {}: {}", path, message);
+  };
+  database_ = TRY(sqlite::Database::open(path_, flags, make_error));
+  sqlite3_busy_timeout(database_.handle(), kManifestBusyTimeoutMs);
   if (access == SinkAccess::read) {
-    if (TRY(execute("SELECT name, type FROM sqlite_master")).empty()) database_.reset();
+    if (TRY(execute("SELECT name, type FROM sqlite_master")).empty()) database_ = {};
     return {};
   }
   // A write-ahead log would not work on a network file system.
@@ -81,26 +76,12 @@ Result<void> Manifest::check_format(std::string_view sink_type, SinkAccess acces
 }
 
 Result<State> Manifest::execute(const char* sql, std::initializer_list<std::string_view> parameters) {
-  if (!database_) return State{};
-  sqlite3_stmt* statement = nullptr;
-  if (sqlite3_prepare_v2(database_.get(), sql, -1, &statement, nullptr) != SQLITE_OK) return last_error();
-  const std::unique_ptr<sqlite3_stmt, int (*)(sqlite3_stmt*)> owner(statement, sqlite3_finalize);
-  int index = 0;
-  for (const std::string_view text : parameters) {
-    if (sqlite3_bind_text64(statement, ++index, text.data(), text.size(), SQLITE_STATIC, SQLITE_UTF8) != SQLITE_OK)
-      return last_error();
-  }
+  if (database_.handle() == nullptr) return State{};
+  sqlite::Statement statement = TRY(database_.prepare(sql));
+  for (const std::string_view text : parameters) statement.bind_text(text);
   State result;
-  for (int status = sqlite3_step(statement); status != SQLITE_DONE; status = sqlite3_step(statement)) {
-    if (status != SQLITE_ROW) return last_error();
-    result.emplace(result_column(statement, 0), result_column(statement, 1));
-  }
+  while (TRY(statement.step())) result.emplace(statement.bytes(0), statement.bytes(1));
   return result;
-}
-
-std::unexpected<Error> Manifest::last_error() const {
-  const Code code = sqlite3_errcode(database_.get()) == SQLITE_BUSY ? Code::timeout : Code::io;
-  return fail(code, "cannot access {}: {}", path_, sqlite3_errmsg(database_.get()));
 }
 
 Result<State> Manifest::read(std::string_view section) {

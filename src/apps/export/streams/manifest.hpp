@@ -6,8 +6,7 @@
 
 #include "apps/export/model/sink.hpp"
 #include "os/file_descriptor.hpp"
-
-struct sqlite3;
+#include "sqlite/database.hpp"
 
 namespace hanse::exporter {
 
@@ -39,11 +38,10 @@ class Manifest {
   Result<void> check_format(std::string_view sink_type, SinkAccess access);
   // Runs one statement, and returns the first two columns of its result as keys and values.
   Result<State> execute(const char* sql, std::initializer_list<std::string_view> parameters = {});
-  std::unexpected<Error> last_error() const;
 
   std::string path_;
   FileDescriptor lock_;
-  std::unique_ptr<sqlite3, int (*)(sqlite3*)> database_;  // null if there is nothing to read
+  sqlite::Database database_;  // not open if there is nothing to read
 };
 
 // Creates the directory and its missing parents, so that they survive a power failure. Errors: io.

@@ -26,48 +26,10 @@ std::int64_t chunk_checksum(std::string_view items) { return static_cast<std::in
 
 }  // namespace
 
-class StateFile::Query {
- public:
-  // The blobs must outlive the query.
-  Query(const StateFile& file, const std::string& sql, std::initializer_list<std::string_view> blobs = {})
-      : file_(file) {
-    if (sqlite3_prepare_v2(file.database_.get(), sql.c_str(), -1, &statement_, nullptr) != SQLITE_OK) return;
-    int index = 0;
-    for (const std::string_view blob : blobs)
-      sqlite3_bind_blob64(statement_, ++index, blob.data(), blob.size(), nullptr);
-  }
-  Query(const Query&) = delete;
-  ~Query() { sqlite3_finalize(statement_); }
-
-  // Returns whether there is a row.
-  Result<bool> step() {
-    const int status = statement_ != nullptr ? sqlite3_step(statement_) : SQLITE_ERROR;
-    if (status != SQLITE_ROW && status != SQLITE_DONE) return file_.last_error();
-    return status == SQLITE_ROW;
-  }
-  std::int64_t integer(int column) const { return sqlite3_column_int64(statement_, column); }
-  std::string_view blob(int column) const {
-    const auto* data = static_cast<const char*>(sqlite3_column_blob(statement_, column));
-    return {data, static_cast<std::size_t>(sqlite3_column_bytes(statement_, column))};
-  }
-
- private:
-  const StateFile& file_;
-  sqlite3_stmt* statement_ = nullptr;
-};
-
-void StateFile::CloseDatabase::operator()(sqlite3* database) const { sqlite3_close(database); }
-
-std::unexpected<Error> StateFile::last_error() const {
-  const int code = sqlite3_errcode(database_.get());
-  if (code == SQLITE_BUSY)
-    return fail(Code::in_use, "another reconciliation is using {}; try again when it has finished", path_);
-  return fail(code == SQLITE_CORRUPT || code == SQLITE_NOTADB ? Code::corrupt : Code::io,
-              "cannot use the state file {}: {}", path_, sqlite3_errmsg(database_.get()));
-}
-
-Result<void> StateFile::execute(const std::string& sql) {
-  if (sqlite3_exec(database_.get(), sql.c_str(), nullptr, nullptr, nullptr) != SQLITE_OK) return last_error();
+Result<void> StateFile::insert(const std::string& sql, std::initializer_list<std::string_view> blobs) {
+  sqlite::Statement statement = TRY(database_.prepare(sql));
+  for (const std::string_view blob : blobs) statement.bind_blob(blob);
+  TRY(statement.step());
   return {};
 }
 
@@ -76,21 +38,25 @@ Result<StateFile> StateFile::open(const std::string& path, bool may_create) {
   file.path_ = printable(path);
   std::error_code error;
   const bool is_on_disk = may_create || std::filesystem::exists(path, error) || error;
-  sqlite3* database = nullptr;
-  const int status = sqlite3_open(is_on_disk ? path.c_str() : ":memory:", &database);
-  file.database_.reset(database);
-  if (status != SQLITE_OK) return file.last_error();
-  TRY(file.execute("PRAGMA synchronous = EXTRA; BEGIN EXCLUSIVE"));
+  const auto make_error = [name = file.path_](int status, std::string_view message) {
+    if (status == SQLITE_BUSY)
+      return fail(Code::in_use, "another reconciliation is using {}; try again when it has finished", name);
+    return fail(status == SQLITE_CORRUPT || status == SQLITE_NOTADB ? Code::corrupt : Code::io,
+                "cannot use the state file {}: {}", name, message);
+  };
+  file.database_ = TRY(
+      sqlite::Database::open(is_on_disk ? path : ":memory:", SQLITE_OPEN_READWRITE | SQLITE_OPEN_CREATE, make_error));
+  TRY(file.database_.run("PRAGMA synchronous = EXTRA; BEGIN EXCLUSIVE"));
   TRY(file.check_schema());
   return file;
 }
 
 Result<void> StateFile::check_schema() {
-  Query query(*this, "SELECT *, (SELECT count(*) FROM sqlite_master) FROM pragma_application_id, pragma_user_version");
+  sqlite::Statement query = TRY(database_.prepare("SELECT *, (SELECT count(*) FROM sqlite_master) FROM pragma_application_id, pragma_user_version"));
   TRY(query.step());
   if (query.integer(2) == 0) {
     TRY(query.step());
-    return execute(fmt::format("PRAGMA application_id = {}; PRAGMA user_version = {}; {}", kStateApplicationId,
+    return database_.run(fmt::format("PRAGMA application_id = {}; PRAGMA user_version = {}; {}", kStateApplicationId,
                                kStateVersion, kStateSchema));
   }
   if (query.integer(0) != kStateApplicationId)
@@ -102,20 +68,20 @@ Result<void> StateFile::check_schema() {
 
 Result<std::vector<StoredRun>> StateFile::runs() {
   std::vector<StoredRun> runs;
-  Query query(*this, "SELECT * FROM runs ORDER BY number");
+  sqlite::Statement query = TRY(database_.prepare("SELECT * FROM runs ORDER BY number"));
   while (TRY(query.step())) {
     runs.push_back({query.integer(0), query.integer(1), query.integer(2), query.integer(3),
-                    TimeSpan{query.integer(4), query.integer(5)}, std::string(query.blob(6)),
-                    std::string(query.blob(7)), query.integer(8) != 0});
+                    TimeSpan{query.integer(4), query.integer(5)}, std::string(query.bytes(6)),
+                    std::string(query.bytes(7)), query.integer(8) != 0});
   }
   return runs;
 }
 
 Result<void> StateFile::read(const StoredRun& run, List list, const ItemVisitor& visit) {
-  Query query(*this, fmt::format("SELECT checksum, items FROM chunks WHERE run = {} AND list = {}", run.number,
-                                 std::to_underlying(list)));
+  sqlite::Statement query = TRY(database_.prepare(fmt::format("SELECT checksum, items FROM chunks WHERE run = {} AND list = {}", run.number,
+                                 std::to_underlying(list))));
   while (TRY(query.step())) {
-    std::string_view items = query.blob(1);
+    std::string_view items = query.bytes(1);
     if (query.integer(0) != chunk_checksum(items))
       return fail(Code::corrupt, "the state file {} is damaged; restore it from a backup", path_);
     while (!items.empty()) TRY(visit(unpack_text(items)));
@@ -128,7 +94,7 @@ Result<void> StateFile::write(const StoredRun& run, List list, const Spool& item
   const auto write_chunk = [&]() -> Result<void> {
     const std::string sql = fmt::format("INSERT INTO chunks VALUES ({}, {}, {}, ?)", run.number,
                                         std::to_underlying(list), chunk_checksum(chunk));
-    TRY(Query(*this, sql, {chunk}).step());
+    TRY(insert(sql, {chunk}));
     chunk.clear();
     return {};
   };
@@ -141,17 +107,17 @@ Result<void> StateFile::write(const StoredRun& run, List list, const Spool& item
 
 Result<void> StateFile::commit(const StoredRun& run, const Spool& open_rows, const Spool& fingerprints) {
   TRY(
-      execute(fmt::format("DELETE FROM runs WHERE number >= {0};"
+      database_.run(fmt::format("DELETE FROM runs WHERE number >= {0};"
                           "DELETE FROM chunks WHERE run >= {0} OR (run < {1} AND list = {2});"
                           "UPDATE runs SET has_open_rows = 0 WHERE number < {1} AND has_open_rows",
                           run.number, run.number - kRepeatableRuns, std::to_underlying(List::open_rows))));
   const std::string sql =
       fmt::format("INSERT INTO runs VALUES ({}, {}, {}, {}, {}, {}, ?, ?, 1)", run.number, run.from_ms, run.to_ms,
                   run.last_block, run.file_times.first_ms, run.file_times.last_ms);
-  TRY(Query(*this, sql, {run.genesis, run.layout}).step());
+  TRY(insert(sql, {run.genesis, run.layout}));
   TRY(write(run, List::open_rows, open_rows));
   TRY(write(run, List::fingerprints, fingerprints));
-  return execute("COMMIT");
+  return database_.run("COMMIT");
 }
 
 }  // namespace hanse::reconcile

@@ -7,8 +7,7 @@
 
 #include "apps/reconcile/storage/spool.hpp"
 #include "apps/reconcile/values/time_zone.hpp"
-
-struct sqlite3;
+#include "sqlite/database.hpp"
 
 namespace hanse::reconcile {
 
@@ -40,18 +39,12 @@ class StateFile {
   Result<void> commit(const StoredRun& run, const Spool& open_rows, const Spool& fingerprints);
 
  private:
-  struct CloseDatabase {
-    void operator()(sqlite3* database) const;
-  };
-  class Query;
-
-  Result<void> execute(const std::string& sql);
+  Result<void> insert(const std::string& sql, std::initializer_list<std::string_view> blobs);
   Result<void> check_schema();
   Result<void> write(const StoredRun& run, List list, const Spool& items);
-  std::unexpected<Error> last_error() const;
 
   std::string path_;
-  std::unique_ptr<sqlite3, CloseDatabase> database_;
+  sqlite::Database database_;
 };
 
 }  // namespace hanse::reconcile
