@@ -4,6 +4,7 @@
 
 #include "base/lower_case.hpp"
 #include "base/parse_int.hpp"
+#include "base/url_parts.hpp"
 
 namespace hanse::net {
 namespace {
@@ -43,12 +44,11 @@ std::string reachable_host(const std::string& listen_host) {
 Result<HttpUrl> parse_url(std::string_view text) {
   const std::string_view whole = text;
   HttpUrl url;
-  if (const auto end = text.find("://"); end != text.npos) {
-    const std::string scheme = in_lower_case(text.substr(0, end));
-    url.is_https = scheme == "https" || scheme == "wss";
-    if (url.is_https) url.port = 443;
-    if (url.is_https || scheme == "http" || scheme == "ws") text.remove_prefix(end + 3);
-  }
+  const UrlParts parts(text);
+  const std::string scheme = in_lower_case(parts.scheme);
+  url.is_https = scheme == "https" || scheme == "wss";
+  if (url.is_https) url.port = 443;
+  if (url.is_https || scheme == "http" || scheme == "ws") text = parts.after_scheme;
   if (const auto slash = text.find('/'); slash != text.npos) {
     url.target = text.substr(slash);
     text = text.substr(0, slash);

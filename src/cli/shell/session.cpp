@@ -10,6 +10,7 @@
 #include "base/hex.hpp"
 #include "base/nearest_word.hpp"
 #include "base/text_encoding.hpp"
+#include "base/url_parts.hpp"
 #include "cli/command.hpp"
 #include "client/shell/command_line.hpp"
 #include "client/shell/contract_names.hpp"
@@ -104,8 +105,7 @@ Result<void> ShellSession::use(const Argv& argv) {
 
 std::string ShellSession::prompt() const {
   const auto& [endpoint, from, accounts] = profile_;
-  std::string text = net::redact_url(client::url_of(endpoint));
-  if (const std::size_t scheme_end = text.find("://"); scheme_end != text.npos) text.erase(0, scheme_end + 3);
+  std::string text(UrlParts(net::redact_url(client::url_of(endpoint))).after_scheme);
   if (!from.empty()) text = fmt::format("{:.12}@{}", std::filesystem::path(from).filename().string(), text);
   if (!endpoint.group.empty()) text += " " + endpoint.group;
   return printable(text) + "> ";

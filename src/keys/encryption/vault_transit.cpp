@@ -11,6 +11,7 @@
 #include "base/config_file.hpp"
 #include "base/lower_case.hpp"
 #include "base/text_encoding.hpp"
+#include "base/url_parts.hpp"
 #include "os/files.hpp"
 
 namespace hanse::encryption {
@@ -76,18 +77,17 @@ Result<TransitUrl> parse_transit_url(std::string_view text) {
     return fail(Code::bad_config, "invalid Vault URL {}; expected https://HOST:8200/v1/transit/keys/NAME",
                 printable(text));
   };
-  const std::size_t scheme_end = text.find("://");
-  const std::string scheme = in_lower_case(text.substr(0, scheme_end));
-  if (scheme_end == text.npos || (scheme != "http" && scheme != "https") || !is_plain_word(text) ||
-      text.find_first_of("?#@") != text.npos)
+  const UrlParts parts(text);
+  const std::string scheme = in_lower_case(parts.scheme);
+  if ((scheme != "http" && scheme != "https") || !is_plain_word(text) || text.find_first_of("?#@") != text.npos)
     return refused();
-  const std::string_view rest = text.substr(scheme_end + 3, text.find_last_not_of('/') - scheme_end - 2);
-  const std::size_t path = rest.find('/'), keys = rest.rfind(kKeys);
-  if (keys == rest.npos || keys <= path || rest.find('/', keys + kKeys.size()) != rest.npos) return refused();
+  const std::string_view path = parts.target.substr(0, parts.target.find_last_not_of('/') + 1);
+  const std::size_t keys = path.rfind(kKeys);
+  if (keys == path.npos || keys == 0 || path.find('/', keys + kKeys.size()) != path.npos) return refused();
   TransitUrl url{.has_tls = scheme == "https",
-                 .mount = std::string(rest.substr(path, keys - path)),
-                 .name = std::string(rest.substr(keys + kKeys.size()))};
-  std::string_view host = rest.substr(0, path);
+                 .mount = std::string(path.substr(0, keys)),
+                 .name = std::string(path.substr(keys + kKeys.size()))};
+  std::string_view host = parts.authority;
   std::optional<std::uint64_t> port = scheme == "https" ? 443 : 80;
   if (const std::size_t colon = host.rfind(':'); colon != host.npos && !host.ends_with(']')) {
     port = number_in(host.substr(colon + 1), 1, 65'535);

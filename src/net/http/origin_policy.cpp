@@ -7,6 +7,7 @@
 #include <algorithm>
 
 #include "base/text_encoding.hpp"
+#include "base/url_parts.hpp"
 
 namespace hanse::net {
 namespace {
@@ -14,7 +15,6 @@ namespace {
 using Patterns = std::optional<std::vector<std::string>>;
 
 constexpr std::size_t kNowhere = std::string_view::npos;
-constexpr std::string_view kSchemeEnd = "://";
 
 bool matches(std::string_view pattern, std::string_view text) {
   const std::size_t star = pattern.find('*');
@@ -39,14 +39,14 @@ bool is_allowed_host(const Patterns& hosts, std::string_view authority) {
 
 // WebSocket libraries such as Netty send the server's own address as their origin.
 bool is_own_origin(std::string_view origin, std::string_view authority) {
-  const std::size_t end = origin.find(kSchemeEnd);
-  return end != kNowhere && equal_ignoring_case(origin.substr(end + kSchemeEnd.size()), authority);
+  const UrlParts parts(origin);
+  return parts.has_scheme && equal_ignoring_case(parts.after_scheme, authority);
 }
 
 // Wallets are browser extensions. Without CORS fields, the browser shows an HTTP response only to an extension that
 // has the user's permission for this host. It makes no such check for a WebSocket.
 bool is_extension_post(const HttpRequest& request, std::string_view origin) {
-  const std::string_view scheme = origin.substr(0, origin.find(kSchemeEnd));
+  const std::string_view scheme = origin.substr(0, origin.find("://"));
   return request.method == "POST" &&
          (scheme == "chrome-extension" || scheme == "moz-extension" || scheme == "safari-web-extension");
 }
@@ -65,9 +65,8 @@ OriginPolicy OriginPolicy::local_only() {
 
 bool is_origin_pattern(const std::string& text) {
   if (text == "*") return true;
-  const std::size_t end = text.find(kSchemeEnd);
-  return end != kNowhere && consists_of(text.substr(0, end), "+-.") &&
-         consists_of(text.substr(end + kSchemeEnd.size()), "*-._:[]");
+  const UrlParts parts(text);
+  return consists_of(parts.scheme, "+-.") && consists_of(parts.after_scheme, "*-._:[]");
 }
 
 bool is_host_pattern(const std::string& text) { return consists_of(text, "*-._"); }

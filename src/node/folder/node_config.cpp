@@ -2,6 +2,7 @@
 // Copyright the Hanse authors
 #include "node/folder/node_config.hpp"
 
+#include "base/url_parts.hpp"
 #include "node/folder/config_keys.hpp"
 #include "node/folder/group_status.hpp"
 #include "node/folder/memory_budget.hpp"
@@ -16,11 +17,11 @@ using namespace keys;
 
 // They stand in the page's content policy, which a semicolon would add to.
 bool is_origin(const std::string& text) {
-  const std::size_t host = text.starts_with("https://") ? 8 : text.starts_with("http://") ? 7 : text.size();
+  const UrlParts url(text);
   const auto is_allowed = [](unsigned char c) {
     return std::isalnum(c) != 0 || std::string_view(".-:[]").contains(static_cast<char>(c));
   };
-  return host < text.size() && std::ranges::all_of(text.substr(host), is_allowed);
+  return url.is_http_or_https() && !url.after_scheme.empty() && std::ranges::all_of(url.after_scheme, is_allowed);
 }
 constexpr List kOrigins{"origins such as `https://host:port`", is_origin};
 

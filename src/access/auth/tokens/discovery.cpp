@@ -5,6 +5,7 @@
 #include "access/auth/tokens/json_document.hpp"
 #include "access/auth/tokens/uri.hpp"
 #include "base/text_encoding.hpp"
+#include "base/url_parts.hpp"
 #include "os/transfer.hpp"
 
 namespace hanse::auth {
@@ -49,11 +50,11 @@ Result<std::string> read_endpoint(JsonNode document, std::string_view name, std:
 Result<void> check_provider_url(std::string_view url) {
   const std::string_view authority = uri_authority(url);
   if (authority.contains('@')) return fail(Code::bad_config, "the URL must not contain a user name or password");
-  const bool is_http = url.starts_with("http://");
+  const UrlParts parts(url);
   if (url.size() > kProviderUrlBytesMax || !is_uri(url) || url.contains('#') || !is_host_and_port(authority) ||
-      (!is_http && !url.starts_with("https://")))
+      !parts.is_http_or_https())
     return fail(Code::bad_config, "expected a URL such as https://login.example.com/path");
-  if (is_http && !is_loopback_authority(authority))
+  if (parts.scheme == "http" && !is_loopback_authority(authority))
     return fail(Code::bad_config, "the URL must use https; http is accepted only for loopback addresses");
   return {};
 }

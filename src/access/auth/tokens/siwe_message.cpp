@@ -8,6 +8,7 @@
 #include "base/hex.hpp"
 #include "base/parse_int.hpp"
 #include "base/text_encoding.hpp"
+#include "base/url_parts.hpp"
 #include "base/utc_time.hpp"
 #include "protocol/checksum_address.hpp"
 
@@ -59,9 +60,9 @@ Result<void> read_siwe_preamble(SiweLines& lines, SiweMessage& message) {
   std::string_view origin = lines.read().value_or("");
   const bool has_greeting = origin.ends_with(kSiweGreeting);
   if (has_greeting) origin.remove_suffix(kSiweGreeting.size());
-  if (const std::size_t end = origin.find("://"); end != origin.npos && is_uri_scheme(origin.substr(0, end))) {
-    message.scheme = origin.substr(0, end);
-    origin.remove_prefix(end + 3);
+  if (const UrlParts parts(origin); is_uri_scheme(parts.scheme)) {
+    message.scheme = parts.scheme;
+    origin = parts.after_scheme;
   }
   if (!has_greeting || !is_host_and_port(origin)) return lines.expected(fmt::format("\"DOMAIN{}\"", kSiweGreeting));
   message.domain = origin;

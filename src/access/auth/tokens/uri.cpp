@@ -8,6 +8,7 @@
 
 #include "base/lower_case.hpp"
 #include "base/parse_int.hpp"
+#include "base/url_parts.hpp"
 #include "net/address.hpp"
 #include "net/client/server_url.hpp"
 
@@ -52,10 +53,8 @@ bool is_host_and_port(std::string_view text) {
 }
 
 std::string_view uri_authority(std::string_view uri) {
-  const std::size_t colon = uri.find(':');
-  if (colon == uri.npos || !uri.substr(colon).starts_with("://")) return {};
-  uri.remove_prefix(colon + 3);
-  return uri.substr(0, uri.find_first_of("/?#"));
+  const UrlParts parts(uri);
+  return parts.has_scheme && !parts.scheme.contains(':') ? parts.authority : std::string_view();
 }
 
 bool is_loopback_authority(std::string_view authority) {

@@ -6,6 +6,7 @@
 
 #include "base/base64.hpp"
 #include "base/text_encoding.hpp"
+#include "base/url_parts.hpp"
 #include "base/utc_time.hpp"
 #include "crypto/x509/x509_keys.hpp"
 #include "fabric/ca/authority.hpp"
@@ -76,7 +77,7 @@ std::string text_at(const nlohmann::json& value, const char* pointer) {
 
 Result<void> enroll_with_parent(FolderWriter& files, const NewAuthority& plan, const AuthorityKey& key) {
   const Parent& parent = plan.parent;
-  if (!parent.url.starts_with("https://") && !parent.url.starts_with("http://"))
+  if (!UrlParts(parent.url).is_http_or_https())
     return fail(Code::bad_config, "the parent's URL must start with https:// or http://");
   if (parent.url.contains('@'))
     return fail(Code::bad_config,

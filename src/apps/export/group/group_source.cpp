@@ -6,6 +6,7 @@
 
 #include "apps/export/group/export_client.hpp"
 #include "apps/export/group/sources.hpp"
+#include "base/url_parts.hpp"
 #include "net/client/credential_settings.hpp"
 #include "protocol/ethereum_header.hpp"
 
@@ -41,9 +42,7 @@ Result<GroupSourceOptions> read_group_source_options(ConfigFile& file, const std
 
 std::string describe(const GroupSourceOptions& options) {
   if (!options.archive.empty()) return "archive " + options.archive;
-  const std::string url = net::redact_url(options.url);
-  const std::size_t scheme = url.find("://");
-  const std::string origin = url.substr(0, url.find('/', scheme == std::string::npos ? 0 : scheme + 3));
+  const std::string origin(UrlParts(net::redact_url(options.url)).origin);
   return options.group.empty() ? origin : fmt::format("{} at {}", options.group, origin);
 }
 

@@ -10,6 +10,7 @@
 #include "apps/export/streams/webhook_endpoint.hpp"
 #include "base/hex.hpp"
 #include "base/text_encoding.hpp"
+#include "base/url_parts.hpp"
 #include "crypto/suite.hpp"
 
 namespace hanse::exporter {
@@ -133,10 +134,10 @@ class WebhookSink final : public Sink {
 
 // Returns the scheme, host and port, or nothing if the URL is not HTTP or contains a login.
 std::optional<std::string_view> webhook_origin(std::string_view url) {
-  if (!url.starts_with("https://") && !url.starts_with("http://")) return std::nullopt;
-  const std::string_view origin = url.substr(0, url.find_first_of("/?#", url.find("//") + 2));
-  if (origin.ends_with('/') || origin.contains('@') || url.contains(' ')) return std::nullopt;
-  return origin;
+  const UrlParts parts(url);
+  if (!parts.is_http_or_https() || parts.authority.empty() || parts.authority.contains('@') || url.contains(' '))
+    return std::nullopt;
+  return parts.origin;
 }
 
 }  // namespace

@@ -1,6 +1,7 @@
 // SPDX-License-Identifier: Apache-2.0
 // Copyright the Hanse authors
 #include "base/text_encoding.hpp"
+#include "base/url_parts.hpp"
 #include "server/console/methods.hpp"
 
 namespace hanse::console {
@@ -8,9 +9,8 @@ namespace {
 
 // Strips the credentials, path and query, which may be secret.
 std::string scheme_and_host(const std::string& url) {
-  const std::size_t begin = url.find("://") + 3;
-  const std::string authority = url.substr(begin, url.find_first_of("/?#", begin) - begin);
-  return url.substr(0, begin) + authority.substr(authority.rfind('@') + 1);
+  const UrlParts parts(url);
+  return fmt::format("{}://{}", parts.scheme, parts.authority.substr(parts.authority.rfind('@') + 1));
 }
 
 }  // namespace

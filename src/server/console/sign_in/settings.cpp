@@ -10,6 +10,7 @@
 #include "base/config_file.hpp"
 #include "base/lower_case.hpp"
 #include "base/text_encoding.hpp"
+#include "base/url_parts.hpp"
 #include "net/address.hpp"
 #include "server/console/sign_in/ldap_text.hpp"
 #include "server/console/users.hpp"
@@ -156,7 +157,7 @@ Result<OidcSettings> read_oidc(const SectionReader& reader) {
   settings.client_secret = TRY(reader.secret("client_secret"));
   const std::string& url = settings.redirect_url =
       TRY(read_url(reader, "redirect_url", "the console's address, such as https://node.example.com:8600/"));
-  if (const std::size_t slash = url.find('/', url.find("://") + 3); slash != url.npos && slash + 1 != url.size())
+  if (UrlParts(url).target.size() > 1)
     return reader.reject("redirect_url", "must be the console's address without a path, such as https://HOST:8600/");
   auto scopes = split_words(TRY(reader.text("scopes", "openid profile")));
   if (std::ranges::count(scopes, "openid") == 0) scopes.insert(scopes.begin(), "openid");
@@ -169,9 +170,10 @@ Result<OidcSettings> read_oidc(const SectionReader& reader) {
 
 Result<LdapServer> parse_ldap_server(const std::string& url, bool uses_start_tls) {
   const std::string lower = in_lower_case(url);
-  const bool is_ldaps = lower.starts_with("ldaps://");
-  if (!is_ldaps && !lower.starts_with("ldap://")) return fail(Code::bad_config, "must start with ldaps:// or ldap://");
-  std::string authority = lower.substr(lower.find("://") + 3);
+  const UrlParts parts(lower);
+  const bool is_ldaps = parts.scheme == "ldaps";
+  if (!is_ldaps && parts.scheme != "ldap") return fail(Code::bad_config, "must start with ldaps:// or ldap://");
+  std::string authority(parts.after_scheme);
   if (authority.ends_with('/')) authority.pop_back();
   auto address = net::parse_host_port(authority);
   if (!address) address = net::parse_host_port(authority + (is_ldaps ? ":636" : ":389"));
