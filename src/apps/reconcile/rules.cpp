@@ -7,6 +7,7 @@
 #include <filesystem>
 #include <span>
 
+#include "base/config_section.hpp"
 #include "base/lower_case.hpp"
 #include "base/parse_int.hpp"
 #include "base/text_encoding.hpp"
@@ -26,31 +27,16 @@ std::vector<std::string> split_list(std::string_view text, char separator) {
   return items;
 }
 
-struct RulesSection {
-  ConfigFile& config;
-  std::string name;
-
-  bool is_empty() const { return config.keys(name).empty(); }
-  std::string text(std::string_view key) const { return config.text_or(name, key, ""); }
-  std::vector<std::string> list(std::string_view key) const {
-    auto items = split_list(text(key), ',');
-    std::erase(items, "");
-    return items;
-  }
-  std::unexpected<Error> reject(std::string_view key, std::string_view reason) const {
-    return std::unexpected(config.error_at(name, key, printable(reason)));
-  }
-  // Sets `target` to the position of the key's value in `names`, if the key is present.
-  template <class Choice>
-  Result<void> choose(std::string_view key, std::span<const std::string_view> names, auto& target) const {
-    const std::string value = in_lower_case(text(key));
-    if (value.empty()) return {};
-    const auto found = std::ranges::find(names, value);
-    if (found == names.end()) return reject(key, fmt::format("expected one of: {}", fmt::join(names, ", ")));
-    target = static_cast<Choice>(found - names.begin());
-    return {};
-  }
-};
+// Sets `target` to the position of the key's value in `names`, if the key is present.
+template <class Choice>
+void read_choice(const ConfigSection& section, std::string_view key, std::span<const std::string_view> names,
+                 auto& target) {
+  const std::string value = in_lower_case(section.text(key));
+  if (value.empty()) return;
+  const auto found = std::ranges::find(names, value);
+  if (found == names.end()) section.reject(key, fmt::format("expected one of: {}", fmt::join(names, ", ")));
+  else target = static_cast<Choice>(found - names.begin());
+}
 
 // Returns the NAME of each [PREFIX.NAME], in order.
 Result<std::vector<std::string>> section_names(const ConfigFile& config, std::string_view prefix) {
@@ -68,27 +54,27 @@ Result<std::vector<std::string>> section_names(const ConfigFile& config, std::st
   return names;
 }
 
-Result<FileOptions> read_file_options(const RulesSection& section) {
+FileOptions read_file_options(const ConfigSection& section) {
   FileOptions options;
   for (const std::string_view key : kFileOptionKeys) {
     const std::string value = section.text(key);
     if (value.empty()) continue;
-    if (const auto set = set_file_option(options, key, value); !set) return section.reject(key, set.error().text);
+    if (const auto set = set_file_option(options, key, value); !set) section.reject(key, printable(set.error().text));
   }
-  options.footer_rows = TRY(section.config.number_or(section.name, "footer_rows", 0, 0, 1000));
+  options.footer_rows = section.number("footer_rows", 0, 0, 1000);
   for (const std::string& label : section.list("total_labels")) options.total_labels.push_back(fold_text(label));
   return options;
 }
 
-Result<NumberOptions> read_number_options(const RulesSection& section) {
+NumberOptions read_number_options(const ConfigSection& section) {
   NumberOptions options;
   options.decimals =
-      static_cast<int>(TRY(section.config.number_or(section.name, "decimals", 0, 0, Amount::kFractionDigitsMax)));
-  TRY(section.choose<DecimalSeparator>("decimal_separator", kDecimalSeparatorNames, options.separator));
+      static_cast<int>(section.number("decimals", 0, 0, Amount::kFractionDigitsMax));
+  read_choice<DecimalSeparator>(section, "decimal_separator", kDecimalSeparatorNames, options.separator);
   return options;
 }
 
-Result<Normalization> read_normalization(const RulesSection& section) {
+Normalization read_normalization(const ConfigSection& section) {
   Normalization normalization;
   for (const std::string& name : section.list("normalize")) {
     if (name == "case") normalization.ignores_case = true;
@@ -99,54 +85,53 @@ Result<Normalization> read_normalization(const RulesSection& section) {
     else if (name == "bytes_as_text") normalization.is_bytes_as_text = true;
     else if (name == "number") normalization.is_number = true;
     else
-      return section.reject(
+      section.reject(
           "normalize", "expected any of: case, whitespace, punctuation, leading_zeros, hex, bytes_as_text, number");
   }
   return normalization;
 }
 
-Result<Field> read_field(ConfigFile& config, const std::string& name) {
-  const RulesSection section{config, "field." + name};
+Field read_field(const ConfigSection& section, const std::string& name) {
   if (name == "amount" || name == "date")
-    return section.reject("file", "this field name is reserved; use [amount], [time] or another name");
+    section.reject("file", "this field name is reserved; use [amount], [time] or another name");
   Field field{name, section.text("file"), section.text("chain")};
   if (field.file_column.empty() && field.chain_column.empty())
-    return section.reject("file", "a field needs a file column, a chain column or both");
-  field.normalization = TRY(read_normalization(section));
-  if (field.normalization.is_number) field.number = TRY(read_number_options(section));
-  field.checks_damage = TRY(config.flag_or(section.name, "check_damage", true));
+    section.reject("file", "a field needs a file column, a chain column or both");
+  field.normalization = read_normalization(section);
+  if (field.normalization.is_number) field.number = read_number_options(section);
+  field.checks_damage = section.flag("check_damage", true);
   if (const std::string pattern = section.text("file_pattern"); !pattern.empty()) {
     field.file_pattern = std::make_shared<const RE2>(pattern, RE2::Quiet);
-    if (!field.file_pattern->ok()) return section.reject("file_pattern", field.file_pattern->error());
+    if (!field.file_pattern->ok()) section.reject("file_pattern", printable(field.file_pattern->error()));
   }
   return field;
 }
 
-Result<AmountRule> read_amount_rule(const RulesSection& section) {
+AmountRule read_amount_rule(const ConfigSection& section) {
   static constexpr std::string_view kSigns[] = {"keep", "reverse", "ignore"};
   static constexpr std::string_view kDebitSigns[] = {"positive", "negative"};
-  if (section.is_empty()) return {};
+  if (section.keys().empty()) return {};
   AmountRule rule{section.text("file"), section.text("debit"), section.text("chain")};
   const std::string credit = section.text("credit");
   if (credit.empty() != rule.debit_column.empty() || credit.empty() == rule.file_column.empty())
-    return section.reject("file", "set either file, or both credit and debit");
+    section.reject("file", "set either file, or both credit and debit");
   if (!credit.empty()) rule.file_column = credit;
-  if (rule.chain_column.empty()) return section.reject("chain", "set it to the chain column with the amount");
-  rule.number = TRY(read_number_options(section));
-  TRY(section.choose<AmountRule::Sign>("sign", kSigns, rule.sign));
-  TRY(section.choose<bool>("debit_sign", kDebitSigns, rule.are_debits_negative));
+  if (rule.chain_column.empty()) section.reject("chain", "set it to the chain column with the amount");
+  rule.number = read_number_options(section);
+  read_choice<AmountRule::Sign>(section, "sign", kSigns, rule.sign);
+  read_choice<bool>(section, "debit_sign", kDebitSigns, rule.are_debits_negative);
   if (rule.are_debits_negative.has_value() && credit.empty())
-    return section.reject("debit_sign", "requires credit and debit");
+    section.reject("debit_sign", "requires credit and debit");
   return rule;
 }
 
-Result<TimeRule> read_time_rule(const RulesSection& section) {
+TimeRule read_time_rule(const ConfigSection& section) {
   static constexpr std::string_view kOutside[] = {"exclude", "include"};
-  if (section.is_empty()) return {};
+  if (section.keys().empty()) return {};
   TimeRule rule{section.text("file"), section.text("file_time"), section.text("chain")};
-  if (rule.file_column.empty()) return section.reject("file", "set it to the file column with the date");
-  TRY(section.choose<DateFormat>("date_format", kDateFormatNames, rule.format));
-  TRY(section.choose<bool>("outside_period", kOutside, rule.includes_outside_period));
+  if (rule.file_column.empty()) section.reject("file", "set it to the file column with the date");
+  read_choice<DateFormat>(section, "date_format", kDateFormatNames, rule.format);
+  read_choice<bool>(section, "outside_period", kOutside, rule.includes_outside_period);
   return rule;
 }
 
@@ -156,40 +141,41 @@ Condition make_condition(Condition::Effect effect, std::string_view columns, std
   return condition;
 }
 
-Result<std::vector<Condition>> read_conditions(ConfigFile& config, const std::string& side) {
+std::vector<Condition> read_conditions(const ConfigSection& amount, const std::string& side) {
   std::vector<Condition> conditions;
   for (const auto effect : {Condition::Effect::require, Condition::Effect::exclude}) {
-    const RulesSection section{config, side + (effect == Condition::Effect::require ? ".only" : ".except")};
-    const auto keys = config.keys(section.name);
-    if (keys.size() > kConditionCountMax)
-      return section.reject(keys.back(), fmt::format("exceeds the limit of {} conditions", kConditionCountMax));
+    const ConfigSection section = amount.sibling(side + (effect == Condition::Effect::require ? ".only" : ".except"));
+    const auto keys = section.keys();
+    if (keys.size() > kConditionCountMax) {
+      section.reject(keys.back(), fmt::format("exceeds the limit of {} conditions", kConditionCountMax));
+      return {};
+    }
     for (const std::string& key : keys) conditions.push_back(make_condition(effect, key, section.text(key)));
   }
-  const RulesSection amount{config, "amount"};
   const std::string key = side + "_negative_if";
   if (const std::string text = amount.text(key); !text.empty()) {
     const auto parts = split_list(text, '=');
-    if (parts.size() != 2) return amount.reject(key, "expected COLUMN = VALUE");
-    conditions.push_back(make_condition(Condition::Effect::make_negative, parts[0], parts[1]));
+    if (parts.size() != 2) amount.reject(key, "expected COLUMN = VALUE");
+    else conditions.push_back(make_condition(Condition::Effect::make_negative, parts[0], parts[1]));
   }
   for (const Condition& condition : conditions)
     if (condition.columns.size() > kConditionCountMax || std::ranges::count(condition.columns, "") > 0)
-      return fail(Code::bad_config, "a condition on the {} needs 1 to {} column names, separated by |", side,
-                  kConditionCountMax);
+      amount.record(fail(Code::bad_config, "a condition on the {} needs 1 to {} column names, separated by |", side,
+                  kConditionCountMax));
   return conditions;
 }
 
-Result<void> read_tolerances(const RulesSection& section, MatchRule& rule) {
+void read_tolerances(const ConfigSection& section, MatchRule& rule) {
   const std::string amount = section.text("amount_tolerance");
   if (std::string_view text = amount; !text.empty()) {
     const bool is_percentage = consume_suffix(text, "%");
     const auto value = Amount::parse(trimmed(text), is_percentage ? -7 : 0);
     const auto billionths = number_in(value ? value->to_text() : "", 0, MatchRule::kWholeInBillionths);
     if (!value || value->is_negative() || (is_percentage && !billionths))
-      return section.reject("amount_tolerance", "expected an amount such as 0.01, or a percentage such as 0.5%");
-    if (rule.has_amount_key) return section.reject("amount_tolerance", "has no effect while amount is one of the keys");
+      section.reject("amount_tolerance", "expected an amount such as 0.01, or a percentage such as 0.5%");
+    if (rule.has_amount_key) section.reject("amount_tolerance", "has no effect while amount is one of the keys");
     if (is_percentage) rule.amount_tolerance_billionths = static_cast<std::uint32_t>(billionths.value_or(0));
-    else rule.amount_tolerance = *value;
+    else rule.amount_tolerance = value.value_or(Amount());
   }
   const std::string time = section.text("time_tolerance");
   if (std::string_view text = time; !text.empty()) {
@@ -198,60 +184,62 @@ Result<void> read_tolerances(const RulesSection& section, MatchRule& rule) {
     const auto count = parse_int<std::uint32_t>(consume_digits(text));
     const auto unit = units.find(trimmed(text));
     if (!count || unit == units.end())
-      return section.reject("time_tolerance", "expected a duration such as 0s, 5m, 2h or 3d");
-    rule.time_tolerance_ms = *count * unit->second;
+      section.reject("time_tolerance", "expected a duration such as 0s, 5m, 2h or 3d");
+    else rule.time_tolerance_ms = *count * unit->second;
   }
-  return {};
 }
 
-Result<std::vector<std::size_t>> find_fields(const RulesSection& section, std::string_view key,
+std::vector<std::size_t> find_fields(const ConfigSection& section, std::string_view key,
                                              const std::vector<std::string>& names, const Rules& rules) {
   std::set<std::size_t> indexes;
   for (const std::string& name : names) {
     const auto field = std::ranges::find(rules.fields, name, &Field::name);
     if (field == rules.fields.end() || field->file_column.empty() || field->chain_column.empty())
-      return section.reject(key, fmt::format("needs a section [field.{}] with both file and chain", excerpt(name)));
-    indexes.insert(static_cast<std::size_t>(field - rules.fields.begin()));
+      section.reject(key, fmt::format("needs a section [field.{}] with both file and chain", printable(excerpt(name))));
+    else indexes.insert(static_cast<std::size_t>(field - rules.fields.begin()));
   }
   return std::vector(indexes.begin(), indexes.end());
 }
 
-Result<MatchRule> read_match_rule(ConfigFile& config, const std::string& name, const Rules& rules) {
+MatchRule read_match_rule(const ConfigSection& section, const std::string& name, const Rules& rules) {
   static constexpr std::string_view kGroupings[] = {"none", "file", "chain", "both"};
   static constexpr std::string_view kAmbiguous[] = {"report", "pair"};
-  const RulesSection section{config, "match." + name};
   MatchRule rule{name};
   auto keys = section.list("keys");
-  if (keys.empty()) return section.reject("keys", "list at least one key: a field name, `amount` or `date`");
+  if (keys.empty()) section.reject("keys", "list at least one key: a field name, `amount` or `date`");
   rule.has_amount_key = std::erase(keys, "amount") > 0;
   rule.has_date_key = std::erase(keys, "date") > 0;
-  rule.keys = TRY(find_fields(section, "keys", keys, rules));
+  rule.keys = find_fields(section, "keys", keys, rules);
   auto compared = section.list("compare");
   const bool compares_amount = std::erase(compared, "amount") > 0;
-  if (std::ranges::count(compared, "date") > 0) return section.reject("compare", "set time_tolerance to compare dates");
-  rule.compared = TRY(find_fields(section, "compare", compared, rules));
-  TRY(section.choose<MatchRule::Grouping>("group", kGroupings, rule.grouping));
-  TRY(section.choose<bool>("ambiguous", kAmbiguous, rule.pairs_ambiguous_rows));
-  TRY(read_tolerances(section, rule));
+  if (std::ranges::count(compared, "date") > 0) section.reject("compare", "set time_tolerance to compare dates");
+  rule.compared = find_fields(section, "compare", compared, rules);
+  read_choice<MatchRule::Grouping>(section, "group", kGroupings, rule.grouping);
+  read_choice<bool>(section, "ambiguous", kAmbiguous, rule.pairs_ambiguous_rows);
+  read_tolerances(section, rule);
   const bool uses_amount = rule.has_amount_key || compares_amount || !section.text("amount_tolerance").empty();
   if (uses_amount && rules.amount.file_column.empty())
-    return section.reject("keys", "this rule uses amounts, so it needs an [amount] section");
+    section.reject("keys", "this rule uses amounts, so it needs an [amount] section");
   if ((rule.has_date_key || rule.time_tolerance_ms) && rules.time.file_column.empty())
-    return section.reject("keys", "this rule uses times, so it needs a [time] section");
+    section.reject("keys", "this rule uses times, so it needs a [time] section");
   return rule;
 }
 
 Result<void> read_fields_and_matches(ConfigFile& config, Rules& rules) {
+  Result<void> status;
   const auto field_names = TRY(section_names(config, "field."));
-  for (const std::string& name : field_names) rules.fields.push_back(TRY(read_field(config, name)));
+  for (const std::string& name : field_names)
+    rules.fields.push_back(read_field({config, "field." + name, status}, name));
+  TRY(status);
   const auto match_names = TRY(section_names(config, "match."));
-  for (const std::string& name : match_names) rules.matches.push_back(TRY(read_match_rule(config, name, rules)));
+  for (const std::string& name : match_names)
+    rules.matches.push_back(read_match_rule({config, "match." + name, status}, name, rules));
   for (std::size_t i = 0; i < rules.fields.size(); ++i) {
     rules.fields[i].checks_damage &= std::ranges::any_of(rules.matches, [&](const MatchRule& rule) {
       return std::ranges::count(rule.keys, i) + std::ranges::count(rule.compared, i) > 0;
     });
   }
-  return {};
+  return status;
 }
 
 }  // namespace
@@ -272,19 +260,21 @@ Result<void> set_file_option(FileOptions& options, std::string_view key, const s
 
 Result<Rules> read_rules(ConfigFile& config, const std::string& directory) {
   Rules rules;
-  const RulesSection general{config, "reconcile"};
+  Result<void> status;
+  const ConfigSection general(config, "reconcile", status), amount(config, "amount", status);
   auto zone = TimeZone::load(config.text_or("reconcile", "time_zone", "UTC"));
-  if (!zone) return general.reject("time_zone", zone.error().text);
-  rules.zone = *std::move(zone);
+  if (!zone) general.reject("time_zone", zone.error().text);
+  else rules.zone = *std::move(zone);
   if (const std::string state = general.text("state"); !state.empty())
     rules.state_path = std::filesystem::path(directory.empty() ? "." : directory) / state;
-  rules.memory_bytes = TRY(config.number_or("reconcile", "memory_mib", 256, 1, 4096)) << 20;
-  rules.file = TRY(read_file_options({config, "file"}));
+  rules.memory_bytes = general.number("memory_mib", 256, 1, 4096) << 20;
+  rules.file = read_file_options({config, "file", status});
   rules.table = config.text_or("chain", "table", "token_transfers");
-  rules.amount = TRY(read_amount_rule({config, "amount"}));
-  rules.time = TRY(read_time_rule({config, "time"}));
-  rules.file_conditions = TRY(read_conditions(config, "file"));
-  rules.chain_conditions = TRY(read_conditions(config, "chain"));
+  rules.amount = read_amount_rule(amount);
+  rules.time = read_time_rule({config, "time", status});
+  rules.file_conditions = read_conditions(amount, "file");
+  rules.chain_conditions = read_conditions(amount, "chain");
+  TRY(status);
   TRY(read_fields_and_matches(config, rules));
   for (const std::string& id : config.keys("accepted"))
     rules.accepted[in_lower_case(id)] = excerpt(config.text_or("accepted", id, ""), 500);

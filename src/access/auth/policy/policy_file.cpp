@@ -34,13 +34,13 @@ class PolicyParser {
     read_each("role ", &PolicyParser::read_role);
     read_each("client ", &PolicyParser::read_client);
     read_each("issuer ", &PolicyParser::read_issuer);
-    if (sections_.contains("wallet")) read_wallet(SectionReader(file_, "wallet", error_));
-    read_access(SectionReader(file_, "access", error_));
-    SectionReader audit(file_, "audit", error_);
+    if (sections_.contains("wallet")) read_wallet(SectionReader(file_, "wallet", status_));
+    read_access(SectionReader(file_, "access", status_));
+    SectionReader audit(file_, "audit", status_);
     policy_.audits_reads = audit.is_other("reads", "no", "yes");
     policy_.sends_without_audit = audit.is_other("when_failing", "reject", "continue");
     TRY(file_.check_all_read());  // A misspelt key explains a missing one, so it is reported first.
-    if (error_) return std::unexpected(*error_);
+    TRY(status_);
     return std::move(policy_);
   }
 
@@ -72,7 +72,7 @@ class PolicyParser {
 
   void read_each(std::string_view prefix, void (PolicyParser::*read)(const std::string&, SectionReader)) {
     for (const std::string& section : file_.sections())
-      if (section.starts_with(prefix)) (this->*read)(section.substr(prefix.size()), {file_, section, error_});
+      if (section.starts_with(prefix)) (this->*read)(section.substr(prefix.size()), {file_, section, status_});
   }
 
   void read_access(SectionReader section) {
@@ -80,7 +80,7 @@ class PolicyParser {
     policy_.anonymous_role = section.role("anonymous", policy_);
     policy_.local_role = section.role("local", policy_);
     policy_.certificate_role = section.role("certificates", policy_);
-    for (const std::string& item : section.list("trusted_proxies")) {
+    for (const std::string& item : section.items("trusted_proxies")) {
       if (auto address = canonical_address(item)) policy_.trusted_proxies.push_back(std::move(*address));
       else section.reject("trusted_proxies", fmt::format("= {}: must be an IP address", printable(item)));
     }
@@ -91,7 +91,7 @@ class PolicyParser {
     if (addresses.size() != 1) section.reject("address", "must be a single address");
     const Address contract = addresses.empty() ? Address() : addresses.front();
     std::vector<ContractFunction>& functions = contracts_[name];
-    for (const std::string& item : split_list(section.required_text("functions"))) {
+    for (const std::string& item : split_list(section.required("functions"))) {
       if (item == "*") {
         functions.push_back({contract});
       } else if (const auto selector = from_hex(item); selector && selector->size() == kSelectorSize) {
@@ -148,7 +148,7 @@ class PolicyParser {
   }
 
   void read_functions(SectionReader& section, Role& role) const {
-    for (const std::string& name : section.list("contracts")) {
+    for (const std::string& name : section.items("contracts")) {
       const auto found = contracts_.find(name);
       if (!role.is_confined) section.reject("contracts", "requires `confined = yes`");
       else if (found == contracts_.end())
@@ -161,16 +161,16 @@ class PolicyParser {
 
   void read_client(const std::string& name, SectionReader section) {
     ClientEntry client;
-    client.role = section.role_named("role", section.required_text("role"), policy_);
+    client.role = section.role_named("role", section.required("role"), policy_);
     client.accounts = section.addresses("accounts").value_or(std::vector<Address>());
     client.is_revoked = section.is_other("revoked", "no", "yes");
-    for (const std::string& item : section.list("keys")) {
+    for (const std::string& item : section.items("keys")) {
       const auto key = parse_key_entry(item);
       if (!key) section.reject("keys", key.error().text);
       else if (!credentials_.insert(to_hex(key->hash)).second) section.reject("keys", "repeats a key");
       else client.keys.push_back(*key);
     }
-    client.certificates = section.list("certificates");
+    client.certificates = section.items("certificates");
     for (const std::string& item : client.certificates) {
       if (!item.contains('/'))
         section.reject(
@@ -186,8 +186,8 @@ class PolicyParser {
     constexpr std::string_view kMappingPrefix = "role.";
     IssuerEntry issuer;
     issuer.settings = {.name = name,
-                       .issuer = section.required_text("issuer"),
-                       .audience = section.required_text("audience"),
+                       .issuer = section.required("issuer"),
+                       .audience = section.required("audience"),
                        .keys_url = section.text("keys_url"),
                        .keys = section.named_file("keys_file", files_),
                        .ca_pem = section.named_file("ca", files_),
@@ -196,10 +196,10 @@ class PolicyParser {
     for (const std::string& key : section.keys()) {
       if (key.starts_with(kMappingPrefix))
         issuer.mappings.push_back(
-            {section.role_named(key, key.substr(kMappingPrefix.size()), policy_), section.list(key)});
+            {section.role_named(key, key.substr(kMappingPrefix.size()), policy_), section.items(key)});
     }
     issuer.default_role = section.role("default_role", policy_);
-    issuer.denied = section.list("denied");
+    issuer.denied = section.items("denied");
     if (issuer.mappings.empty() && !issuer.default_role)
       section.reject("default_role", "is missing; set it, or map groups to roles with `role.NAME = GROUP`");
     if (!issuer.mappings.empty() && issuer.settings.groups_claim.empty()) section.reject("groups_claim", "is missing");
@@ -216,7 +216,7 @@ class PolicyParser {
   void read_wallet(SectionReader section) {
     constexpr std::uint64_t kDayMinutes = 1'440;
     WalletEntry wallet;
-    wallet.settings.domains = split_list(section.required_text("domains"));
+    wallet.settings.domains = split_list(section.required("domains"));
     if (!std::ranges::all_of(wallet.settings.domains, is_host_and_port))
       section.reject("domains", "must list HOST or HOST:PORT, without a scheme, a path or wildcards");
     wallet.settings.secret = trimmed(section.named_file("secret_file", files_));
@@ -224,7 +224,7 @@ class PolicyParser {
       section.reject("secret_file", "must name a file with at least 32 random characters; use `openssl rand -hex 32`");
     wallet.settings.session_minutes =
         static_cast<std::uint32_t>(section.number("session_minutes", wallet.settings.session_minutes, 1, kDayMinutes));
-    wallet.role = section.role_named("role", section.required_text("role"), policy_);
+    wallet.role = section.role_named("role", section.required("role"), policy_);
     if (wallet.role && !wallet.role->is_confined)
       section.reject("role", "must be a confined role, because anyone can create a wallet and sign in");
     wallet.denied = section.addresses("denied").value_or(std::vector<Address>());
@@ -234,7 +234,7 @@ class PolicyParser {
   ConfigFile file_;
   const PolicyFiles& files_;
   const std::span<const std::string_view> method_names_;
-  std::optional<Error> error_;
+  Result<void> status_;
   std::set<std::string> sections_, credentials_;
   std::map<std::string, std::vector<ContractFunction>> contracts_;
   Policy policy_;

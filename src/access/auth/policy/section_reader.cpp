@@ -25,25 +25,19 @@ std::vector<std::string> split_list(std::string_view text) {
   return items;
 }
 
-std::string SectionReader::required_text(std::string_view key) {
-  std::string value = text(key);
-  if (value.empty()) reject(key, "is missing");
-  return value;
-}
-
 std::optional<SectionReader::List> SectionReader::patterns(std::string_view key) {
-  const auto value = file_.find(section_, key);
+  const auto value = find(key);
   if (!value) return std::nullopt;
-  List items = split_list(*value);
-  for (const std::string& item : items) {
+  List all = split_list(*value);
+  for (const std::string& item : all) {
     if (item.find('*') < item.size() - 1)
       reject(key, fmt::format("= {}: `*` is allowed only at the end of a name", printable(item)));
   }
-  return items;
+  return all;
 }
 
 std::optional<std::vector<Address>> SectionReader::addresses(std::string_view key) {
-  const auto value = file_.find(section_, key);
+  const auto value = find(key);
   if (!value) return std::nullopt;
   std::vector<Address> all;
   for (const std::string& item : split_list(*value)) {
@@ -54,15 +48,8 @@ std::optional<std::vector<Address>> SectionReader::addresses(std::string_view ke
   return all;
 }
 
-std::uint64_t SectionReader::number(std::string_view key, std::uint64_t fallback, std::uint64_t min,
-                                    std::uint64_t max) {
-  const auto value = file_.number_or(section_, key, fallback, min, max);
-  if (!value && !error_) error_ = value.error();
-  return value.value_or(fallback);
-}
-
 bool SectionReader::is_other(std::string_view key, std::string_view usual, std::string_view other) {
-  const std::string value = in_lower_case(file_.text_or(section_, key, usual));
+  const std::string value = in_lower_case(find(key).value_or(std::string(usual)));
   if (value != usual && value != other)
     reject(key, fmt::format("= {}: must be {} or {}", printable(value), usual, other));
   return value == other;
@@ -86,10 +73,6 @@ std::string SectionReader::named_file(std::string_view key, const PolicyFiles& f
   if (found != files.named_files.end() && !trimmed(found->second).empty()) return found->second;
   reject(key, "names an empty file");
   return {};
-}
-
-void SectionReader::reject(std::string_view key, std::string_view why) {
-  if (!error_) error_ = file_.error_at(section_, key, why);
 }
 
 }  // namespace hanse::auth
