@@ -93,6 +93,13 @@ find_library(LIBARCHIVE_ARCHIVE libarchive.a REQUIRED)                # libarchi
 add_library(tar_reader INTERFACE)
 target_link_libraries(tar_reader INTERFACE ${LIBARCHIVE_ARCHIVE})
 
+# Abseil's copy of cctz, linked statically. docs/internals/decisions/report-libraries.md compares it with Debian's cctz.
+find_library(ABSL_TIME_ARCHIVE libabsl_time.a REQUIRED)               # libabsl-dev
+find_library(ABSL_TIME_ZONE_ARCHIVE libabsl_time_zone.a REQUIRED)
+find_library(ABSL_INT128_ARCHIVE libabsl_int128.a REQUIRED)
+add_library(time_zones INTERFACE)
+target_link_libraries(time_zones INTERFACE ${ABSL_TIME_ARCHIVE} ${ABSL_TIME_ZONE_ARCHIVE} ${ABSL_INT128_ARCHIVE})
+
 # ICU is linked statically, so that all peers of one release order text alike. Only the root collation's data is kept.
 find_library(ICU_I18N_ARCHIVE libicui18n.a REQUIRED)                  # libicu-dev, which brings icupkg
 find_library(ICU_COMMON_ARCHIVE libicuuc.a REQUIRED)

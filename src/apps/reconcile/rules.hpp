@@ -110,7 +110,7 @@ struct Rules {
 };
 
 // Reads every key except those that locate the ledger. It accepts a file without match rules, which is enough to list
-// tables. Call it before starting threads; see TimeZone::load(). Errors: bad_config.
+// tables. Errors: bad_config.
 Result<Rules> read_rules(ConfigFile& config, const std::string& directory);
 
 }  // namespace hanse::reconcile

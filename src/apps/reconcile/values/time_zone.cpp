@@ -2,10 +2,11 @@
 // Copyright the Hanse authors
 #include "apps/reconcile/values/time_zone.hpp"
 
+#include <absl/time/time.h>
+
 #include <chrono>
 #include <cstdlib>
-#include <ctime>
-#include <fstream>
+#include <filesystem>
 
 #include "apps/reconcile/values/text.hpp"
 #include "base/parse_int.hpp"
@@ -14,19 +15,14 @@
 namespace hanse::reconcile {
 namespace {
 
-std::int64_t system_offset_ms(std::time_t time) {
-  std::tm local{};
-  ::localtime_r(&time, &local);
-  return local.tm_gmtoff * kSecondMs;
-}
-
-// The C library silently uses UTC for an unknown zone.
-bool is_installed_zone(const std::string& name) {
+// Loads by path, because the library gives a special meaning to names such as localtime and libc:UTC.
+bool load_installed_zone(std::string_view name, absl::TimeZone& zone) {
+  consume(name, "right/");  // These files count leap seconds, and block times do not.
   if (name.empty() || !is_letter(name[0]) || name.contains('.') || name.contains('\0')) return false;
   const char* directory = std::getenv("TZDIR");
-  std::string magic(4, '\0');
-  std::ifstream(fmt::format("{}/{}", directory ? directory : "/usr/share/zoneinfo", name)).read(magic.data(), 4);
-  return magic == "TZif";
+  const std::string path = fmt::format("{}/{}", directory ? directory : "/usr/share/zoneinfo", name);
+  std::error_code error;
+  return absl::LoadTimeZone(std::filesystem::absolute(path, error).string(), &zone);
 }
 
 void write_digits(std::string& text, std::size_t start, std::size_t count, std::int64_t value) {
@@ -57,39 +53,19 @@ Result<TimeZone> TimeZone::load(const std::string& name) {
     zone.initial_offset_ms_ = *offset;
     return zone;
   }
-  if (!is_installed_zone(name))
+  absl::TimeZone rules;
+  if (!load_installed_zone(name, rules))
     return fail(Code::bad_config,
                 "unknown time zone \"{}\"; use an offset such as +08:00, or a name such as Asia/Shanghai from the "
                 "tzdata package",
                 printable(excerpt(name)));
-  const char* current = std::getenv("TZ");
-  const bool was_set = current != nullptr;
-  const std::string previous = was_set ? current : "";
-  ::setenv("TZ", (":" + name).c_str(), 1);
-  ::tzset();
-  zone.read_transitions();
-  if (was_set) ::setenv("TZ", previous.c_str(), 1);
-  else ::unsetenv("TZ");
-  ::tzset();
-  return zone;
-}
-
-// Samples the process's zone every other day and bisects each change.
-void TimeZone::read_transitions() {
-  constexpr std::time_t kStep = 2 * kDayMs / kSecondMs;
-  constexpr std::time_t kYear2101 = 4'133'980'800;
-  initial_offset_ms_ = system_offset_ms(0);
-  std::int64_t offset_ms = initial_offset_ms_;
-  for (std::time_t time = kStep; time < kYear2101; time += kStep) {
-    if (system_offset_ms(time) == offset_ms) continue;
-    for (std::time_t before = time - kStep; before + 1 < time;) {
-      const std::time_t middle = (before + time) / 2;
-      if (system_offset_ms(middle) == offset_ms) before = middle;
-      else time = middle;
-    }
-    offset_ms = system_offset_ms(time);
-    transitions_.push_back({time * kSecondMs, offset_ms});
+  absl::Time time = absl::UnixEpoch();
+  zone.initial_offset_ms_ = rules.At(time).offset * kSecondMs;
+  for (absl::TimeZone::CivilTransition next; rules.NextTransition(time, &next) && next.to.year() <= 2100;) {
+    time = rules.At(next.to).trans;
+    zone.transitions_.push_back({absl::ToUnixMillis(time), rules.At(time).offset * kSecondMs});
   }
+  return zone;
 }
 
 std::int64_t TimeZone::offset_at(std::int64_t utc_ms) const {

@@ -27,8 +27,7 @@ std::optional<std::int64_t> parse_utc_offset(std::string_view text);
 
 class TimeZone {
  public:
-  // Accepts an offset or an IANA name. A name is resolved through the C library, which requires changing TZ briefly:
-  // call this before starting threads. Errors: bad_config.
+  // Accepts an offset, or an IANA name, whose rules from 1970 to 2100 are read from tzdata. Errors: bad_config.
   static Result<TimeZone> load(const std::string& name);
 
   const std::string& name() const { return name_; }
@@ -45,8 +44,6 @@ class TimeZone {
     std::int64_t utc_ms = 0;
     std::int64_t offset_ms = 0;
   };
-
-  void read_transitions();
 
   std::string name_ = "UTC";
   std::int64_t initial_offset_ms_ = 0;

@@ -92,6 +92,12 @@ TEST(TimeZone, HandlesClockChanges) {
   EXPECT_EQ(span("Europe/Berlin", "2024-10-27 02:30"), "2024-10-27T00:30 for 61 min");
   EXPECT_EQ(span("America/Sao_Paulo", "2018-11-04"), "2018-11-04T03:00 for 1380 min");  // Midnight was skipped.
   EXPECT_EQ(span("+05:45", "2024-01-01"), "2023-12-31T18:15 for 1440 min");
+  EXPECT_EQ(span("right/Europe/Berlin", "2100-03-28"), "2100-03-27T23:00 for 1380 min");
+}
+
+TEST(TimeZone, AcceptsOnlyInstalledZones) {
+  for (const char* name : {"", "Europe", "Europe/../UTC", "/etc/localtime", "libc:UTC", "Fixed/UTC+08:00:00"})
+    EXPECT_FALSE(TimeZone::load(name)) << name;
 }
 
 }  // namespace
