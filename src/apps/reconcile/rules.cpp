@@ -68,8 +68,7 @@ FileOptions read_file_options(const ConfigSection& section) {
 
 NumberOptions read_number_options(const ConfigSection& section) {
   NumberOptions options;
-  options.decimals =
-      static_cast<int>(section.number("decimals", 0, 0, Amount::kFractionDigitsMax));
+  options.decimals = static_cast<int>(section.number("decimals", 0, 0, Amount::kFractionDigitsMax));
   read_choice<DecimalSeparator>(section, "decimal_separator", kDecimalSeparatorNames, options.separator);
   return options;
 }
@@ -85,8 +84,8 @@ Normalization read_normalization(const ConfigSection& section) {
     else if (name == "bytes_as_text") normalization.is_bytes_as_text = true;
     else if (name == "number") normalization.is_number = true;
     else
-      section.reject(
-          "normalize", "expected any of: case, whitespace, punctuation, leading_zeros, hex, bytes_as_text, number");
+      section.reject("normalize",
+                     "expected any of: case, whitespace, punctuation, leading_zeros, hex, bytes_as_text, number");
   }
   return normalization;
 }
@@ -120,8 +119,7 @@ AmountRule read_amount_rule(const ConfigSection& section) {
   rule.number = read_number_options(section);
   read_choice<AmountRule::Sign>(section, "sign", kSigns, rule.sign);
   read_choice<bool>(section, "debit_sign", kDebitSigns, rule.are_debits_negative);
-  if (rule.are_debits_negative.has_value() && credit.empty())
-    section.reject("debit_sign", "requires credit and debit");
+  if (rule.are_debits_negative.has_value() && credit.empty()) section.reject("debit_sign", "requires credit and debit");
   return rule;
 }
 
@@ -161,7 +159,7 @@ std::vector<Condition> read_conditions(const ConfigSection& amount, const std::s
   for (const Condition& condition : conditions)
     if (condition.columns.size() > kConditionCountMax || std::ranges::count(condition.columns, "") > 0)
       amount.record(fail(Code::bad_config, "a condition on the {} needs 1 to {} column names, separated by |", side,
-                  kConditionCountMax));
+                         kConditionCountMax));
   return conditions;
 }
 
@@ -183,14 +181,13 @@ void read_tolerances(const ConfigSection& section, MatchRule& rule) {
         {"s", kSecondMs}, {"m", kMinuteMs}, {"h", kHourMs}, {"d", kDayMs}};
     const auto count = parse_int<std::uint32_t>(consume_digits(text));
     const auto unit = units.find(trimmed(text));
-    if (!count || unit == units.end())
-      section.reject("time_tolerance", "expected a duration such as 0s, 5m, 2h or 3d");
+    if (!count || unit == units.end()) section.reject("time_tolerance", "expected a duration such as 0s, 5m, 2h or 3d");
     else rule.time_tolerance_ms = *count * unit->second;
   }
 }
 
 std::vector<std::size_t> find_fields(const ConfigSection& section, std::string_view key,
-                                             const std::vector<std::string>& names, const Rules& rules) {
+                                     const std::vector<std::string>& names, const Rules& rules) {
   std::set<std::size_t> indexes;
   for (const std::string& name : names) {
     const auto field = std::ranges::find(rules.fields, name, &Field::name);

@@ -52,12 +52,13 @@ Result<StateFile> StateFile::open(const std::string& path, bool may_create) {
 }
 
 Result<void> StateFile::check_schema() {
-  sqlite::Statement query = TRY(database_.prepare("SELECT *, (SELECT count(*) FROM sqlite_master) FROM pragma_application_id, pragma_user_version"));
+  sqlite::Statement query = TRY(database_.prepare(
+      "SELECT *, (SELECT count(*) FROM sqlite_master) FROM pragma_application_id, pragma_user_version"));
   TRY(query.step());
   if (query.integer(2) == 0) {
     TRY(query.step());
     return database_.run(fmt::format("PRAGMA application_id = {}; PRAGMA user_version = {}; {}", kStateApplicationId,
-                               kStateVersion, kStateSchema));
+                                     kStateVersion, kStateSchema));
   }
   if (query.integer(0) != kStateApplicationId)
     return fail(Code::corrupt, "{} is not a reconciliation state file; set [reconcile] state to another path", path_);
@@ -78,8 +79,8 @@ Result<std::vector<StoredRun>> StateFile::runs() {
 }
 
 Result<void> StateFile::read(const StoredRun& run, List list, const ItemVisitor& visit) {
-  sqlite::Statement query = TRY(database_.prepare(fmt::format("SELECT checksum, items FROM chunks WHERE run = {} AND list = {}", run.number,
-                                 std::to_underlying(list))));
+  sqlite::Statement query = TRY(database_.prepare(fmt::format(
+      "SELECT checksum, items FROM chunks WHERE run = {} AND list = {}", run.number, std::to_underlying(list))));
   while (TRY(query.step())) {
     std::string_view items = query.bytes(1);
     if (query.integer(0) != chunk_checksum(items))
@@ -108,9 +109,9 @@ Result<void> StateFile::write(const StoredRun& run, List list, const Spool& item
 Result<void> StateFile::commit(const StoredRun& run, const Spool& open_rows, const Spool& fingerprints) {
   TRY(
       database_.run(fmt::format("DELETE FROM runs WHERE number >= {0};"
-                          "DELETE FROM chunks WHERE run >= {0} OR (run < {1} AND list = {2});"
-                          "UPDATE runs SET has_open_rows = 0 WHERE number < {1} AND has_open_rows",
-                          run.number, run.number - kRepeatableRuns, std::to_underlying(List::open_rows))));
+                                "DELETE FROM chunks WHERE run >= {0} OR (run < {1} AND list = {2});"
+                                "UPDATE runs SET has_open_rows = 0 WHERE number < {1} AND has_open_rows",
+                                run.number, run.number - kRepeatableRuns, std::to_underlying(List::open_rows))));
   const std::string sql =
       fmt::format("INSERT INTO runs VALUES ({}, {}, {}, {}, {}, {}, ?, ?, 1)", run.number, run.from_ms, run.to_ms,
                   run.last_block, run.file_times.first_ms, run.file_times.last_ms);

@@ -113,7 +113,7 @@ Result<std::string> parse_oidc_group(const std::string& group) {
 }
 
 ProviderSettings read_provider(const ProviderSection& reader, std::string_view label,
-                                       Result<std::string> (*parse_group)(const std::string&)) {
+                               Result<std::string> (*parse_group)(const std::string&)) {
   ProviderSettings settings;
   settings.label = reader.text("label", label);
   settings.session_minutes = reader.number("session_minutes", 60, 1, 720);
@@ -129,7 +129,7 @@ ProviderSettings read_provider(const ProviderSection& reader, std::string_view l
   }
   if (settings.roles.empty())
     reader.reject("viewer_groups",
-                         "is missing; no user can log in until you set this key, developer_groups or admin_groups");
+                  "is missing; no user can log in until you set this key, developer_groups or admin_groups");
   return settings;
 }
 
@@ -178,7 +178,8 @@ Result<LdapServer> parse_ldap_server(const std::string& url, bool uses_start_tls
 
 std::vector<LdapServer> read_ldap_servers(const ProviderSection& reader) {
   const bool uses_start_tls = reader.flag("start_tls", true);
-  const auto urls = split_words(reader.required("url", "is missing; set it to the directory's address, such as ldaps://HOST"));
+  const auto urls =
+      split_words(reader.required("url", "is missing; set it to the directory's address, such as ldaps://HOST"));
   if (urls.empty() || urls.size() > kLdapServersMax)
     reader.reject("url", fmt::format("must list 1 to {} servers", kLdapServersMax));
   std::vector<LdapServer> servers;
