@@ -2,9 +2,7 @@
 // Copyright the Hanse authors
 #include "base/config_section.hpp"
 
-#include <ranges>
-
-#include "base/text_encoding.hpp"
+#include "base/split.hpp"
 
 namespace hanse {
 
@@ -19,13 +17,7 @@ std::string ConfigSection::required(std::string_view key, std::string_view reaso
   return value;
 }
 
-std::vector<std::string> ConfigSection::list(std::string_view key) const {
-  const std::string value = text(key);
-  std::vector<std::string> items;
-  for (const auto part : std::views::split(value, ','))
-    if (const std::string_view item = trimmed({part.begin(), part.end()}); !item.empty()) items.emplace_back(item);
-  return items;
-}
+std::vector<std::string> ConfigSection::list(std::string_view key) const { return split_list(text(key)); }
 
 std::uint64_t ConfigSection::number(std::string_view key, std::uint64_t fallback, std::uint64_t min,
                                     std::uint64_t max) const {

@@ -13,6 +13,8 @@
 #include "base/result.hpp"
 #include "cli/parser/options.hpp"
 
+namespace hanse::admin {}
+
 namespace hanse::cli {
 
 using namespace admin;

@@ -109,7 +109,7 @@ struct Amop::Parts : std::enable_shared_from_this<Parts> {
   void step(auto&& event) {
     Effects effects;
     event(effects);
-    for (Effect& effect : effects) std::visit([this](auto& one) { carry_out(one); }, effect);
+    for (Effect& effect : effects) std::visit([&](auto& one) { carry_out(one); }, effect);
   }
   void carry_out(ToProcess& effect) { send(effect.to, std::move(effect.message)); }
   void carry_out(RequestTo& effect);

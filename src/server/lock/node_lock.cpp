@@ -93,7 +93,7 @@ std::string text_of(pid_t pid, const char* file) {
   return {std::istreambuf_iterator<char>(in), {}};
 }
 
-bool is_ending(pid_t pid) { return is_ending(text_of(pid, "stat"), text_of(pid, "status")); }
+bool is_ending(pid_t pid) { return node::is_ending(text_of(pid, "stat"), text_of(pid, "status")); }
 
 // The file names its last process. Its lock on the store goes a moment after that on this file.
 void wait_for_the_last_one(int descriptor) {

@@ -12,7 +12,7 @@ namespace {
 constexpr std::size_t kTablePathSizeMax = 50, kFieldsSizeMax = 1024;  // the latter: names of all values, with commas
 
 enum Refusal : int {
-  none = 0,
+  no_refusal = 0,
   table_exists = -50001,
   path_too_long = -50002,
   field_too_long = -50003,
@@ -69,7 +69,7 @@ Result<void> create(Call& call, std::string_view name, const TableInfo& info) {
   const bool added = TRY(add_file(call, path, {FileType::link, address, {}}));
   if (!added) return unmade();
   TRY(set_table_info(call, path, info));
-  return answer(call, none);
+  return answer(call, no_refusal);
 }
 
 Result<std::vector<std::string>> fields_of(Call& call, abi::Reader& arguments) {
@@ -123,7 +123,7 @@ Result<void> append_columns(Call& call) {
   fields.insert(fields.end(), added.begin(), added.end());
   TRY(check_fields(*info));
   TRY(set_table_info(call, path, *info));
-  return answer(call, none);
+  return answer(call, no_refusal);
 }
 
 Result<void> open_table(Call& call) {
