@@ -19,7 +19,7 @@ inline constexpr std::string_view kEnrollmentId = "hf.EnrollmentID", kType = "hf
 // Keeps a certificate small enough for a channel, which accepts identities of up to 16 KiB.
 constexpr std::size_t kAttributeBytesMax = 8u << 10;
 
-std::optional<bool> parse_flag(std::string_view text);                  // Accepts 1, t, true, 0, f and false.
+std::optional<bool> parse_flag(std::string_view text);  // Accepts 1, t, true, 0, f and false.
 // Returns a serial number or key identifier in lower case, without colons and leading zeros.
 std::string normalise_hex(std::string_view text);
 std::int64_t revocation_reason(std::string_view name);  // An unknown name means "unspecified".
