@@ -7,6 +7,7 @@
 
 #include "admin/channels/provisioning.hpp"
 #include "admin/layout/local_node.hpp"
+#include "admin/pki/reload.hpp"
 #include "admin/site/site_standby.hpp"
 #include "base/check.hpp"
 #include "crypto/openssl_key.hpp"

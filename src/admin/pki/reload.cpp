@@ -9,24 +9,6 @@
 #include "admin/process/node_pair.hpp"
 
 namespace hanse::admin {
-namespace {
-
-// Writes the files of the local standby that differ from the node's, and sends the standby SIGHUP.
-Result<void> copy_files_to_standby(const node::NodeConfig& home, CertificateReport& report) {
-  const auto own = TRY(load_paired_standby(home));
-  const auto files = TRY(files_for(home, own));
-  CertificateChange change;
-  for (const node::FileWrite& file : files)
-    if (is_stale_copy(file, own)) change.write_as_is(file.path, file.text, file.mode);
-  TRY(change.apply({}));
-  report.done.push_back(fmt::format("updated {} with the files of {}", own.folder, home.name));
-  note_replaced_lines(own, files.back().text, report);
-  if (const auto valid = check_policy_can_be_copied(home); !valid) report.next.push_back(valid.error().text);
-  reload_process({own.name, own.folder}, report);
-  return {};
-}
-
-}  // namespace
 
 void reload_process(const LocalProcess& process, CertificateReport& report) {
   const auto pid = node::running_process(process.folder);
@@ -42,6 +24,20 @@ void note_replaced_lines(const node::NodeConfig& own, const std::string& next, C
   for (const auto line : std::views::split(present, '\n'))
     if (const std::string_view text(line.begin(), line.end()); !next.contains(fmt::format("{}\n", text)))
       report.done.push_back(fmt::format("overwrote `{}` in the standby's config.ini with the node's settings", text));
+}
+
+Result<void> copy_files_to_standby(const node::NodeConfig& home, CertificateReport& report) {
+  const auto own = TRY(load_paired_standby(home));
+  const auto files = TRY(files_for(home, own));
+  CertificateChange change;
+  for (const node::FileWrite& file : files)
+    if (is_stale_copy(file, own)) change.write_as_is(file.path, file.text, file.mode);
+  TRY(change.apply({}));
+  report.done.push_back(fmt::format("updated {} with the files of {}", own.folder, home.name));
+  note_replaced_lines(own, files.back().text, report);
+  if (const auto valid = check_policy_can_be_copied(home); !valid) report.next.push_back(valid.error().text);
+  reload_process({own.name, own.folder}, report);
+  return {};
 }
 
 void sync_standby(const std::string& node_folder, CertificateReport& report) {

@@ -19,4 +19,7 @@ void sync_standby(const std::string& node_folder, CertificateReport& report);
 // Reports overwritten lines, because the operator may have edited the standby's config.ini instead of the node's.
 void note_replaced_lines(const node::NodeConfig& own, const std::string& next, CertificateReport& report);
 
+// Writes the files of the local standby that differ from the node's, and sends the standby SIGHUP.
+Result<void> copy_files_to_standby(const node::NodeConfig& home, CertificateReport& report);
+
 }  // namespace hanse::admin
