@@ -60,7 +60,10 @@ TEST(HardTimes, WhoWasAwayVotesAgainWhileSmallBlocksFollowQuickly) {
     cluster[3].distance = distance;
     std::uint64_t sent = 0;
     const auto run = [&](TimeMs ms) {
-      for (TimeMs at = 0; at < ms; at += 10) cluster.submit(sent++ % 3, {transfer(sent)}), cluster.tick(10);
+      for (TimeMs at = 0; at < ms; at += 10, ++sent) {
+        cluster.submit(sent % 3, {transfer(sent)});
+        cluster.tick(10);
+      }
     };
     run(200);
     cluster[3].away = true;

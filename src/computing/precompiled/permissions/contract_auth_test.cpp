@@ -79,7 +79,8 @@ struct ContractAuth : ContractFixture {
   template <class Change>
   std::int64_t decide(const Change& change) {
     next_transaction();
-    const vm::Callee callee{.to = built_in(0x10001), .input = Bytes(4), .gas = 1'000'000};
+    const Bytes selector_only(4);
+    const vm::Callee callee{.to = built_in(0x10001), .input = selector_only, .gas = 1'000'000};
     Call call(callee, *evm, config);
     const Result<std::int64_t> done = change(call);
     EXPECT_TRUE(done) << done.error().text;
@@ -210,7 +211,8 @@ TEST_P(ContractAuth, TheCommitteeNamesAnotherAdministrator) {
   EXPECT_EQ(code_as(kAdmin, kSetRule, {word(kContract), method(1), 1}), -50000);
   EXPECT_EQ(code_as(kOther, kSetRule, {word(kContract), method(1), 1}), 0);
   next_transaction();
-  const vm::Callee callee{.to = built_in(0x10001), .input = Bytes(4), .gas = 1'000'000};
+  const Bytes selector_only(4);
+  const vm::Callee callee{.to = built_in(0x10001), .input = selector_only, .gas = 1'000'000};
   Call call(callee, *evm, config);
   EXPECT_FALSE(set_admin(call, kUser, kOther)) << "of an account";
   EXPECT_FALSE(check_admin(call, kContract, kOther)) << "who is it already";
