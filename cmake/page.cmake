@@ -12,6 +12,7 @@ add_custom_command(
   COMMENT "page (vite)" VERBATIM)
 enable_language(ASM)
 add_library(page STATIC EXCLUDE_FROM_ALL ${CMAKE_BINARY_DIR}/page.s)
+target_compile_options(page PRIVATE -Wno-unused-command-line-argument)   # The assembler needs no definitions.
 target_link_libraries(module_server_console INTERFACE ZLIB::ZLIB page)
 
 # The project templates and the contract library, also next to the program.

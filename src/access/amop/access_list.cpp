@@ -31,7 +31,7 @@ Hash digest_of(Suite suite, std::string_view tag, std::string_view chain_id, con
   return bound_hash_of(suite, tag, chain_id, "", value);
 }
 
-Result<Address> recover_list_signer(Suite suite, const Hash& digest, BytesView signature) {
+Result<Address> recover_address(Suite suite, const Hash& digest, BytesView signature) {
   const auto key = recover(suite, digest, signature);
   return key ? Result<Address>(address_of(suite, *key)) : fail(Code::bad_signature, "{}", key.error().text);
 }
@@ -76,7 +76,7 @@ Result<CheckedList> check_list(std::string_view chain_id, SignedList list) {
   if (list.list.version == 0) return fail(Code::bad_request, "the access list has no version");
   const auto suite = TRY(suite_of(list.signature));
   const Hash digest = digest_of(suite, kListTag, chain_id, list.list);
-  const auto signer = TRY(recover_list_signer(suite, digest, list.signature));
+  const auto signer = TRY(recover_address(suite, digest, list.signature));
   if (signer != *owner)
     return fail(Code::bad_signature,
                 "the access list for {} was not signed by the topic's owner, or was signed for another chain",
@@ -95,11 +95,11 @@ Bytes sign_challenge(const KeyPair& key, std::string_view chain_id, std::string_
   return sign(key, digest_of(key.suite, kChallengeTag, chain_id, SignedChallenge{topic, challenge}));
 }
 
-Result<Address> recover_list_signer(std::string_view chain_id, std::string_view topic, const Hash& challenge,
-                                    BytesView signature) {
+Result<Address> signer_of(std::string_view chain_id, std::string_view topic, const Hash& challenge,
+                          BytesView signature) {
   const auto suite = TRY(suite_of(signature));
-  return recover_list_signer(suite, digest_of(suite, kChallengeTag, chain_id, SignedChallenge{topic, challenge}),
-                             signature);
+  return recover_address(suite, digest_of(suite, kChallengeTag, chain_id, SignedChallenge{topic, challenge}),
+                         signature);
 }
 
 }  // namespace hanse::amop
