@@ -6,20 +6,28 @@
 // Then nodes of that release and of this build share one chain, for which the release is built.
 //   --stored or --neighbours     one of the two
 //   --release 1303555            share a chain with this release only, and build no other
-import { execFileSync } from 'node:child_process';
-import { existsSync, readFileSync, readdirSync } from 'node:fs';
+//   --archives tools,fabric      check only the stored archives with these names, one at a time
+//   --unused FILE                with --archives: write the corrections that were not needed to this file
+//   --jobs 3                     with --stored: how many archives to check at a time
+import { execFileSync, spawn } from 'node:child_process';
+import { once } from 'node:events';
+import { existsSync, mkdtempSync, readFileSync, readdirSync, rmSync, writeFileSync } from 'node:fs';
 import { request } from 'node:https';
-import { basename, join } from 'node:path';
+import { tmpdir } from 'node:os';
+import { basename, dirname, join } from 'node:path';
 import { Corrections, ask, askOne, compare, load } from '../released/answers.mjs';
+import { archiveNames, parseArchiveNames, requiredArchives, workspaceNames } from '../released/archives.mjs';
 import { deployments } from '../released/deployments.mjs';
 import { Development } from '../released/development.mjs';
 import { goOn } from '../released/go_on.mjs';
 import { neighbours } from '../released/neighbours.mjs';
 import { loseDisk, openStored, startInStep } from '../released/stored_chain.mjs';
 import { compareSurface, surfaceOf } from '../released/surface.mjs';
+import { inSandbox, sandboxProblem } from '../released/workspaces/sandbox.mjs';
 import { assert, chainScenario, option, root } from './harness/chain.mjs';
 import { scenario, skip } from './harness/runner.mjs';
 
+const kJobs = 3;
 const recorded = join(root, 'tests/released'), shared = join(process.env.HANSE_SHARED ?? join(root, '../shared'), 'data/released');
 const foldersIn = folder => (existsSync(folder) ? readdirSync(folder) : []).map(name => join(folder, name)).filter(each => existsSync(join(each, 'chain.tar.xz')));
 const recordedSurface = folder => readFileSync(join(folder, 'surface.txt'), 'utf8').trim().split('\n');
@@ -71,20 +79,61 @@ async function checkStored(chain, folder) {
   return [...new Set(breaks)];
 }
 
-async function stored() {
-  const all = [...foldersIn(recorded), ...foldersIn(shared)];
-  for (const folder of all) await inChain(`what ${folder} holds`, join(folder, 'chain.tar.xz'), chain => checkStored(chain, folder));
-  for (const [name, { check, requiredWith }] of Object.entries(deployments)) {
-    const archives = all.map(folder => join(folder, `${name}.tar.xz`)).filter(existsSync);
-    assert(archives.length > 0, `no release has recorded ${name}.tar.xz`);
-    for (const folder of foldersIn(recorded).filter(each => recordedSurface(each).includes(requiredWith)))
-      assert(archives.includes(join(folder, `${name}.tar.xz`)), `${folder} lacks ${name}.tar.xz`);
-    for (const archive of archives) await inChain(`what ${archive} holds`, archive, chain => check(chain, corrections));
+const archivesNamed = name => [...foldersIn(recorded), ...foldersIn(shared)].map(folder => join(folder, `${name}.tar.xz`)).filter(existsSync);
+
+// Resolves to the exit status and output of a program. Prints the output in one piece, because programs run concurrently.
+async function runToEnd(program, args) {
+  const child = spawn(program, args, { stdio: ['ignore', 'pipe', 'pipe'] });
+  let output = '';
+  for (const stream of [child.stdout, child.stderr]) stream.setEncoding('utf8').on('data', text => { output += text; });
+  const [status] = await once(child, 'close');
+  console.log(output);
+  return { status, output };
+}
+
+function assertPassed({ status, output }) {
+  assert(status === 0, output.match(/^FAILED: ([^]*)/m)?.[1].trim() ?? `exit status ${status}`);
+}
+
+// Checks every release's archive of this name.
+async function checkArchives(name) {
+  const isWorkspace = workspaceNames.includes(name), problem = isWorkspace && sandboxProblem();
+  for (const archive of archivesNamed(name)) {
+    const what = `what ${archive} holds`;
+    if (problem) skip(what, problem);
+    else if (isWorkspace) await scenario(what, async () => assertPassed(await inSandbox(['check', name, archive], runToEnd)));
+    else if (name === 'chain') await inChain(what, archive, chain => checkStored(chain, dirname(archive)));
+    else await inChain(what, archive, chain => deployments[name].check(chain, corrections));
   }
+}
+
+// The harness blocks while a command runs, so each name gets a process. Returns the corrections that none of them used.
+async function checkConcurrently() {
+  const directory = mkdtempSync(join(tmpdir(), 'hanse-released-')), waiting = archiveNames.values(), results = new Map();
+  const work = async () => {
+    for (const name of waiting)
+      results.set(name, await runToEnd('setpriv', ['--pdeathsig', 'TERM', process.execPath, process.argv[1], '--archives', name, '--unused', join(directory, name)]));
+  };
+  try {
+    await Promise.all(Array.from({ length: option('jobs', kJobs) }, work));
+    for (const name of archiveNames) await scenario(`every ${name}.tar.xz`, () => assertPassed(results.get(name)));
+    const unusedByEach = readdirSync(directory).map(name => JSON.parse(readFileSync(join(directory, name))));
+    return corrections.unused().filter(line => unusedByEach.every(unused => unused.includes(line)));
+  } finally {
+    rmSync(directory, { recursive: true });
+  }
+}
+
+async function stored() {
+  await scenario('every release has its archives', () => {
+    for (const name of archiveNames) assert(archivesNamed(name).length > 0, `no release has recorded ${name}.tar.xz`);
+    for (const folder of foldersIn(recorded))
+      for (const name of requiredArchives(basename(folder))) assert(existsSync(join(folder, `${name}.tar.xz`)), `${folder} lacks ${name}.tar.xz`);
+  });
+  const unused = await checkConcurrently();
   // A correction may be about a chain that is not here.
   if (!existsSync(shared)) skip('further stored chains, and unused corrections', `${shared} does not exist`);
   else await scenario('every correction is used', () => {
-    const unused = [...corrections.unused()];
     assert(unused.length === 0, `no answer differs as these lines of corrections.txt say:\n${unused.join('\n')}`);
   });
 }
@@ -99,6 +148,11 @@ async function inOneChain() {
   }
 }
 
-const only = ['--stored', '--neighbours'].find(part => process.argv.includes(part));
-if (only !== '--neighbours') await stored();
-if (only !== '--stored') await inOneChain();
+if (option('archives', '')) {
+  for (const name of parseArchiveNames(option('archives', ''))) await checkArchives(name);
+  if (option('unused', '')) writeFileSync(option('unused', ''), JSON.stringify(corrections.unused()));
+} else {
+  const only = ['--stored', '--neighbours'].find(part => process.argv.includes(part));
+  if (only !== '--neighbours') await stored();
+  if (only !== '--stored') await inOneChain();
+}

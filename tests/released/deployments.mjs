@@ -2,7 +2,6 @@
 // Copyright the Hanse authors
 // What a release can store besides a plain chain. A deployment has the options of its chain, create(), which the release runs
 // once, and check(), which every later build runs on a copy. The responses of the release are stored with it, in expected.json.
-// Every release whose surface.txt has the line `requiredWith` must have recorded the deployment.
 import { execFileSync } from 'node:child_process';
 import { randomUUID } from 'node:crypto';
 import { readFileSync, readdirSync, rmSync, writeFileSync } from 'node:fs';
@@ -79,7 +78,6 @@ function fillConsole(chain, node) {
 // A governed, rotating group with state tries and an open proposal, and a Raft group. node1 is encrypted. node0 and node1 each
 // have a console database, a backup and an archive.
 const groups = {
-  requiredWith: 'command archive',
   options: { nodes: 5, funded: false, consensus: 'rpbft', args: ['--epoch-blocks', '5', '--console', 'admin'] },
   async create(chain) {
     chain.run('group', 'new', chain.dir, 'trade', '--consensus', 'raft');
@@ -124,7 +122,6 @@ const groups = {
 
 // A Max site with executors, TiKV and a standby, and an encrypted Pro site whose standby led last. Every block needs both.
 const sites = {
-  requiredWith: 'command site switch',
   options: { nodes: 1, room: 1, form: 'max', args: ['--rpcs', '1', '--gateways', '1'] },
   async create(chain) {
     const { etcd, tikv } = await chain.servers();
@@ -162,7 +159,6 @@ function passProposal(chain, ...change) {
 // Four nodes with an access policy, audit logs and an export. Their group moves from execution rules v1 to v2, and then depends
 // on v2: governors without coins vote despite a gas price, they mint coins, and a sender cannot afford tx_gas_limit.
 const access = {
-  requiredWith: 'command audit',
   options: { funded: false, args: ['--execution', 'v1'] },
   async create(chain) {
     createPolicy(chain);

@@ -3,15 +3,18 @@
 // Copyright the Hanse authors
 // record.mjs COMMIT: builds that commit, lets it store a chain of many kinds of blocks, and writes chain, answers and surface
 // to tests/released/COMMIT, where `system/released` finds them. README.md says when.
+//   --archives tools,fabric     record only these archives
 import { execFileSync } from 'node:child_process';
-import { copyFileSync, existsSync, mkdirSync, readFileSync, writeFileSync } from 'node:fs';
+import { cpSync, existsSync, mkdirSync, readFileSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { fileURLToPath } from 'node:url';
+import { parseArchiveNames, requiredArchives, workspaceNames } from './archives.mjs';
+import { inSandbox } from './workspaces/sandbox.mjs';
 
 const here = fileURLToPath(new URL('.', import.meta.url));
-const [commit, program] = execFileSync(join(here, 'build'), process.argv.slice(2), { encoding: 'utf8', stdio: ['ignore', 'pipe', 'inherit'] }).trim().split(' ');
+const [commit, program] = execFileSync(join(here, 'build'), process.argv.slice(2, 3), { encoding: 'utf8', stdio: ['ignore', 'pipe', 'inherit'] }).trim().split(' ');
 process.env.HANSE = program;              // read by chain.mjs
-const { Chain, root, rpc } = await import('../e2e/harness/chain.mjs');
+const { Chain, option, root, rpc } = await import('../e2e/harness/chain.mjs');
 const { ask, askOne, common } = await import('./answers.mjs');
 const { deployments, recordDeployment } = await import('./deployments.mjs');
 const { Development, session } = await import('./development.mjs');
@@ -54,42 +57,61 @@ async function develop() {
   return answers;
 }
 
-// The harness looks for the TiKV mock next to the binary, but `build` produces only the binary.
-function provideTikvMock() {
-  const target = join(program, '../tikv-double'), built = join(root, 'build/release/tikv-double');
-  if (existsSync(target)) return;
-  if (!existsSync(built)) throw new Error(`${built} is missing. Run: ./dev build tikv-double`);
-  copyFileSync(built, target);
+// The binary and the harness look for these files next to the binary, but `build` produces only the binary.
+function provideCompanions() {
+  for (const [name, target] of Object.entries({ 'tikv-double': 'tikv-double', 'solc': 'hanse', 'kit': 'hanse' })) {
+    const copy = join(program, '..', name), built = join(root, 'build/release', name);
+    if (existsSync(copy)) continue;
+    if (!existsSync(built)) throw new Error(`${built} is missing. Run: ./dev build ${target}`);
+    cpSync(built, copy, { recursive: true, dereference: true });
+  }
 }
 
-provideTikvMock();
-mkdirSync(folder, { recursive: true });
-const chain = await Chain.make({ args: ['--group', 'group0', '--group', 'group1:sm', '--console', 'admin'] });
-try {
-  configure(chain);
-  keepAccounts(chain);
-  chain.start();
-  await tell(chain);
-  await chain.agree(10_000, node => node.running);
-  chain.stop();
-  pack(chain, archive);
-} finally { chain.end(); }
+async function recordChain() {
+  const chain = await Chain.make({ args: ['--group', 'group0', '--group', 'group1:sm', '--console', 'admin'] });
+  try {
+    configure(chain);
+    keepAccounts(chain);
+    chain.start();
+    await tell(chain);
+    await chain.agree(10_000, node => node.running);
+    chain.stop();
+    pack(chain, archive);
+  } finally { chain.end(); }
+}
 
 // Asked of two copies on other ports, seconds apart: what differs is no promise.
-const first = await inCopy(async chain => {
-  const questions = await questionsOf(chain), answers = await ask(chain, questions);
-  const all = [...(await rpc(chain.web3(0), 'rpc.discover')).methods, ...(await rpc(chain.native(0), 'rpc.discover')).methods].map(({ name }) => name);
-  const left = all.filter(name => !kStateful.test(name) && !questions.some(([method]) => method === name));
-  if (left.length) throw new Error(`questions.mjs asks nothing of ${left.join(', ')}`);
-  return { questions, answers, surface: await surfaceOf(chain) };
-});
-const development = await develop();
-const second = await inCopy(chain => ask(chain, first.questions)), again = await develop();
-const lines = [...first.questions.map((question, i) => [question, common(first.answers[i], second[i], question[0])]),
-  ...session.map((question, i) => [['dev', ...question], common(development[i], again[i])])];
+async function recordAnswers() {
+  const first = await inCopy(async chain => {
+    const questions = await questionsOf(chain), answers = await ask(chain, questions);
+    const all = [...(await rpc(chain.web3(0), 'rpc.discover')).methods, ...(await rpc(chain.native(0), 'rpc.discover')).methods].map(({ name }) => name);
+    const left = all.filter(name => !kStateful.test(name) && !questions.some(([method]) => method === name));
+    if (left.length) throw new Error(`questions.mjs asks nothing of ${left.join(', ')}`);
+    return { questions, answers, surface: await surfaceOf(chain) };
+  });
+  const development = await develop();
+  const second = await inCopy(chain => ask(chain, first.questions)), again = await develop();
+  const lines = [...first.questions.map((question, i) => [question, common(first.answers[i], second[i], question[0])]),
+    ...session.map((question, i) => [['dev', ...question], common(development[i], again[i])])];
 
-const text = lines.map(line => JSON.stringify(line)).join('\n') + '\n';
-writeFileSync(join(folder, 'answers.jsonl.xz'), execFileSync('xz', ['-9e', '-c'], { input: text, maxBuffer: 1 << 28 }));
-writeFileSync(join(folder, 'surface.txt'), first.surface.join('\n') + '\n');
-for (const [name, deployment] of Object.entries(deployments)) await recordDeployment(deployment, join(folder, `${name}.tar.xz`));
-console.log(`${folder}: ${lines.length} answers, ${first.surface.length} lines of surface`);
+  const text = lines.map(line => JSON.stringify(line)).join('\n') + '\n';
+  writeFileSync(join(folder, 'answers.jsonl.xz'), execFileSync('xz', ['-9e', '-c'], { input: text, maxBuffer: 1 << 28 }));
+  writeFileSync(join(folder, 'surface.txt'), first.surface.join('\n') + '\n');
+  console.log(`${folder}: ${lines.length} answers, ${first.surface.length} lines of surface`);
+}
+
+async function record(name) {
+  const file = join(folder, `${name}.tar.xz`);
+  if (name === 'chain') {
+    await recordChain();
+    await recordAnswers();
+  } else if (workspaceNames.includes(name)) {
+    await inSandbox(['record', name, file], (command, args) => execFileSync(command, args, { stdio: 'inherit' }));
+  } else {
+    await recordDeployment(deployments[name], file);
+  }
+}
+
+provideCompanions();
+mkdirSync(folder, { recursive: true });
+for (const name of parseArchiveNames(option('archives', requiredArchives(commit).join()))) await record(name);
