@@ -52,14 +52,12 @@ const tone = (entry: Entry): string =>
       <td class="wraps">
         <span :title="visible(one.action)">{{ visible(actionText(one)) }}</span>
         <p>
-          <strong :title="visible(one.target)">
-            {{ visible(cut(one.target, TARGET_SIZE_MAX)) }} </strong>{{ ' '
+          <strong :title="visible(one.target)"> {{ visible(cut(one.target, TARGET_SIZE_MAX)) }} </strong>{{ ' '
           }}<span class="faint">{{ visible(one.group) }}</span>
         </p>
       </td>
       <td>
-        <span v-if="one.outcome" class="tag" :class="tone(one)">
-          {{ visible(outcomeText(one)) }} </span>{{ ' '
+        <span v-if="one.outcome" class="tag" :class="tone(one)"> {{ visible(outcomeText(one)) }} </span>{{ ' '
         }}<template v-if="one.count > 1">× {{ count(one.count) }}</template>
       </td>
       <td class="wraps details">

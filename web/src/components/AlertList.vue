@@ -12,8 +12,7 @@ defineProps<{ alerts: Alert[] }>();
 <template>
   <div v-for="alert in alerts" :key="alert.key" class="note" :class="alert.level" :data-alert="alert.kind">
     <p class="row spread">
-      <strong>
-        {{ word(alert.kind) }} </strong>{{ ' '
+      <strong> {{ word(alert.kind) }} </strong>{{ ' '
       }}<span class="faint">{{ alert.group }} {{ word(alert.level) }} · {{ time(alert.since_ms) }}</span>
     </p>
     <p lang="en">{{ visible(alert.text) }}</p>

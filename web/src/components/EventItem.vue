@@ -17,8 +17,7 @@ const decoded = useQuery(async () => decodeEvent(await abiOf(props.event.address
 <template>
   <div v-if="decoded.value !== undefined" class="stack item" data-event>
     <p class="row wraps">
-      <strong>
-        {{ decoded.value ? visible(decoded.value.entry.name) : t('Not decoded', '未解码') }} </strong>{{ ' '
+      <strong> {{ decoded.value ? visible(decoded.value.entry.name) : t('Not decoded', '未解码') }} </strong>{{ ' '
       }}<AddressLink :address="event.address" /> <slot />
     </p>
     <ValueList v-if="decoded.value" :values="decoded.value.values" />

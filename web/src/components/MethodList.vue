@@ -34,8 +34,7 @@ watch(filter, () => {
     :data-method="entry.name"
     @toggle="opened.add(signature)">
     <summary>
-      <code>
-        {{ cut(visible(signature), 200) }} </code>{{ ' '
+      <code> {{ cut(visible(signature), 200) }} </code>{{ ' '
       }}<span class="tag" :class="{ warning: !onlyReads(entry) }">{{
         onlyReads(entry) ? t('read', '只读') : t('write', '写入')
       }}</span>

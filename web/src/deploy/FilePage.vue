@@ -65,8 +65,8 @@ onActivated(refreshView);
         <div class="row">
           <span v-if="isDirty" class="tag warning" role="status">{{ t('Unsaved changes', '有未保存的修改') }}</span>
           <span v-else-if="saving.isDone" role="status">
-            <span class="tag good">
-              {{ t('Saved', '已保存') }} </span>{{ ' ' }}<a href="#/plan">{{ t('Review the plan', '查看计划') }}</a>
+            <span class="tag good"> {{ t('Saved', '已保存') }} </span>{{ ' '
+            }}<a href="#/plan">{{ t('Review the plan', '查看计划') }}</a>
           </span>
           <NButton :disabled="!isDirty" @click="discardDraft">{{ t('Discard', '放弃修改') }}</NButton>
           <NButton

@@ -24,8 +24,7 @@ const { query } = usePages<TransactionSummary>('transactions', () => ({ count: p
     :empty="t('No recent transactions.', '近期没有交易。')">
     <tr v-for="one in query.value?.items" :key="one.hash">
       <td>
-        <RouterLink class="mono" :to="link(`transaction/${one.hash}`)">
-          {{ short(one.hash) }} </RouterLink>{{ ' '
+        <RouterLink class="mono" :to="link(`transaction/${one.hash}`)"> {{ short(one.hash) }} </RouterLink>{{ ' '
         }}<span v-if="one.status" class="tag error">{{ t('failed', '失败') }}</span>
       </td>
       <td><AddressLink :address="one.from" /></td>

@@ -43,9 +43,8 @@ function stateOf({ number }: Member): { level: string; text: string } {
         <div v-for="one in members" :key="one.id" class="member" :class="{ leader: one.is_leader }" :title="one.id">
           <p class="wraps">
             <span class="dot" :class="stateOf(one).level" />{{ ' '
-            }}<strong>
-              {{ visible(one.name.slice(name ? name.length + 1 : 0)) }} </strong
-            >{{ ' ' }}<span v-if="one.is_self" class="faint">({{ word('own') }})</span>
+            }}<strong> {{ visible(one.name.slice(name ? name.length + 1 : 0)) }} </strong>{{ ' '
+            }}<span v-if="one.is_self" class="faint">({{ word('own') }})</span>
           </p>
           <p :class="one.number === null ? 'bad' : 'faint'">
             {{ one.is_leader ? t('leader', '主节点') : word(one.role) }}{{ one.weight > 1 ? ` ×${one.weight}` : '' }} ·

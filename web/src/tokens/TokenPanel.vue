@@ -20,8 +20,7 @@ const token: Query<Token | null> = useQuery(async () => {
 <template>
   <section v-if="token.value" class="panel" data-token>
     <h2>
-      <bdi>
-        {{ cut(visible(token.value.name), 100) || t('Token', '代币') }} </bdi>{{ ' '
+      <bdi> {{ cut(visible(token.value.name), 100) || t('Token', '代币') }} </bdi>{{ ' '
       }}<span class="tag">{{ token.value.standard }}</span>
     </h2>
     <dl class="facts">
