@@ -49,6 +49,7 @@ struct AllowedFunction {
 
 // State is asked for after block `at`: not_found for one that is not decided, not_supported where it is no longer kept.
 // With `pending`, the state is the latest one after the executable transactions of the pool have run on it.
+// NOLINTNEXTLINE(clang-analyzer-optin.performance.Padding): the members are in the order of their tags.
 struct CallContract {
   struct Reply {
     std::int32_t status = 0;
