@@ -2,14 +2,14 @@
 // SPDX-License-Identifier: Apache-2.0
 // Copyright the Hanse authors
 // JWTs and wallet sign-in on a real node: forged tokens, expiry, key rotation and a provider's outage under load.
-// usage: tests/e2e/access-tokens.mjs [--form pro]
+// usage: tests/e2e/access-tokens.mjs [--form pro] [--expiry-ms 3000] [--close-ms 1000]
 import assert from 'node:assert/strict';
 import { createHmac, randomBytes } from 'node:crypto';
 import { join } from 'node:path';
 import { Signer, encodePart, issued, kAudience, startProvider, startSmallIssuer } from './access-tokens/issuers.mjs';
 import { checkSecretChange, checkWalletSignIn, kWalletDomain, signIn } from './access-tokens/wallet.mjs';
 import { Socket, allLogs, callWith, changePolicy, kAccessDenied, kLocalAdmin, writePolicy } from './harness/access.mjs';
-import { accept, sleep } from './harness/chain.mjs';
+import { accept, clientPauseMs, option, sleep } from './harness/chain.mjs';
 
 /** @typedef {Awaited<ReturnType<typeof startProvider>>} Provider */
 
@@ -116,6 +116,8 @@ async function checkForgeries(url) {
   }));
 }
 
+const expiryMs = option('expiry-ms', 3000), closeMs = option('close-ms', 1000);
+
 /** Returns the time at which the node closed the socket. @param {Socket} socket @param {number} ms */
 const closedWithin = (socket, ms) => Promise.race([socket.closed, new Promise((_, reject) => {
   setTimeout(reject, ms, new Error('the WebSocket stayed open')).unref();
@@ -123,14 +125,14 @@ const closedWithin = (socket, ms) => Promise.race([socket.closed, new Promise((_
 
 /** @param {string} url */
 async function checkExpiry(url) {
-  const expires = Math.ceil(Date.now() / 1000) * 1000 + 3000;
+  const expires = Math.ceil(Date.now() / 1000) * 1000 + expiryMs;
   const tokens = [rsa.token(small.url, { exp: expires / 1000 }), await signIn(url, { expirationTime: new Date(expires) })];
   await Promise.all(tokens.map(async token => {
     const socket = await Socket.open(url, { token });
     assert.ok((await socket.call('eth_chainId')).result);
-    const late = await closedWithin(socket, 10_000) - expires;
+    const late = await closedWithin(socket, 2 * expiryMs + closeMs) - expires;
     console.log(`a WebSocket was closed ${late} ms after its token expired`);
-    assert.ok(late >= 0 && late < 1000);
+    assert.ok(late >= 0 && late < closeMs);
     await expectStatus(url, token, 401, /expired/);
   }));
 }
@@ -142,7 +144,7 @@ async function checkWithdrawal(url) {
   const withdrawn = await Socket.open(url, { token }), kept = await Socket.open(url, { token: rsa.token(small.url) });
   small.signers = [rsa];
   await Promise.all(Array.from({ length: 20 }, (_, i) => expectStatus(url, ecdsa.token(small.url, {}, { kid: `junk-${i}` }), 401, /known key/)));
-  await closedWithin(withdrawn, 1000);
+  await closedWithin(withdrawn, closeMs);
   assert.ok(small.keyRequests - before <= 2, `${small.keyRequests - before} fetches`);
   assert.ok((await kept.call('eth_chainId')).result);
   kept.close();
@@ -161,7 +163,7 @@ async function underLoad(url, nextToken, action) {
       for (let i = 0; i < 20 && !load.isOver; i++) {
         await expectStatus(url, token, 200);
         load.calls++;
-        await sleep(10);
+        await sleep(10 + clientPauseMs);
       }
     }
   });

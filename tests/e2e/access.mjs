@@ -3,6 +3,9 @@
 // Copyright the Hanse authors
 // Credentials, roles, limits and TLS on the client ports, in each deployment mode.
 //   --forms air,pro,max   Max mode ends with a failover, and repeats the matrix on the standby.
+//   --stride 1            the transports that need a request per method try every Nth method for each role
+//   --expiry-ms 3000      how long a rotated key stays valid
+//   --close-ms 1000       how soon its connections must close afterwards
 import assert from 'node:assert/strict';
 import { readFileSync } from 'node:fs';
 import { join } from 'node:path';
@@ -11,7 +14,7 @@ import {
   Socket, allLogs, callWith, changePolicy, clientMetric, configureRpc, kAccessDenied, kLocalAdmin, newKey, postJson, requestFor,
   sendReload, writePolicy, writeWeb3Certificate,
 } from './harness/access.mjs';
-import { accept, accounts, option, sleep, transfer, until } from './harness/chain.mjs';
+import { accept, accounts, clientPauseMs, option, sleep, transfer, until } from './harness/chain.mjs';
 
 /** @typedef {import('./harness/chain.mjs').Chain} Chain */
 
@@ -86,7 +89,7 @@ async function checkAllMethods(chain, ca) {
   const native = { url: secure(chain.native(0)), group: 'group0', isNative: true, tls: sdkTls(chain) };
   const targets = [web3, native, { ...web3, url: `${web3.url}/groups/second`, group: 'second' }, { ...native, group: 'second' }];
   let count = 0;
-  for (const target of targets) count += await checkMatrix(target);
+  for (const target of targets) count += await checkMatrix(target, option('stride', 1));
   console.log(`${chain.form}: ${count} decisions are as expected`);
 }
 
@@ -172,9 +175,12 @@ async function checkRotation(chain) {
   const [oldSocket, bystander] = [await Socket.open(url, { token: old.key }), await Socket.open(url, as('admin'))];
   const load = { token: old.key, isOver: false, statuses: /** @type {number[]} */ ([]) };
   const senders = Array.from({ length: 4 }, async () => {
-    while (!load.isOver) load.statuses.push(await statusOf(url, { token: load.token }));
+    while (!load.isOver) {
+      load.statuses.push(await statusOf(url, { token: load.token }));
+      if (clientPauseMs) await sleep(clientPauseMs);
+    }
   });
-  const expiry = new Date(Date.now() + 3000);
+  const expiry = new Date(Date.now() + option('expiry-ms', 3000));
   await withClient(`keys = ${old.entry} until ${expiry.toISOString()}, ${fresh.entry}`);
   await sleep(100);
   load.token = fresh.key;

@@ -3,20 +3,21 @@
 // Copyright the Hanse authors
 // The developer kit, used from an installed package outside the checkout. Projects download their own dependencies.
 //   --stages a,b    the stages to run (default: all)
+//   --skip a,b      the stages to leave out
 //   --prefix DIR    use the package that is installed in DIR, such as /usr (default: install this build temporarily)
 import assert from 'node:assert/strict';
 import { execFileSync } from 'node:child_process';
 import { mkdtempSync, rmSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
-import { option, root } from './harness/chain.mjs';
+import { option, root, selectStages } from './harness/chain.mjs';
 import { scenario } from './harness/runner.mjs';
 import { openWorkspace } from './kit/workspace.mjs';
 
 const kStages = ['compile', 'library', 'typescript', 'fabric', 'supply-chain', 'java', 'gradle', 'rust'];
 const kInstall = 'import pathlib, sys, staging; staging.stage_program(pathlib.Path(sys.argv[1]), staging.THIS)';
 
-const stages = option('stages', kStages.join()).split(',');
+const stages = selectStages(kStages);
 for (const stage of stages) assert(kStages.includes(stage), `unknown stage ${stage}; choose from ${kStages}`);
 
 const directory = mkdtempSync(join(tmpdir(), 'hanse-kit-'));

@@ -17,6 +17,7 @@ import { cpSync, mkdirSync, mkdtempSync, readFileSync, rmSync, symlinkSync, writ
 import { tmpdir } from 'node:os';
 import { basename, join, resolve } from 'node:path';
 import { hanse, option, root, rpc, until } from './harness/chain.mjs';
+import { kJavaOptions, withMaven } from './harness/java.mjs';
 import { requirePackages } from './harness/npm.mjs';
 import { scenario, skip, skipScript } from './harness/runner.mjs';
 
@@ -87,7 +88,7 @@ class Session {
 
   start(script) {
     const inherited = Object.fromEntries(Object.entries(process.env).filter(([name]) => kInheritedVariable.test(name)));
-    const env = { ...inherited, HOME: this.directory, TMPDIR: this.directory, LANG: 'C.UTF-8' };
+    const env = { ...inherited, HOME: this.directory, TMPDIR: this.directory, LANG: 'C.UTF-8', MAVEN_OPTS: kJavaOptions.join(' ') };
     const lines = ['. ~/shell-state', script, '{ export -p; printf "cd %q" "$PWD"; } >~/shell-state'];
     const stdio = ['ignore', 'pipe', 'pipe'];
     const child = spawn('bash', ['-ec', lines.join('\n')], { cwd: this.directory, env, stdio });
@@ -167,7 +168,7 @@ async function followPage({ file, quotes, check }) {
 
 /** Fills Maven's cache while the network is reachable. Returns the reason if that is not possible. */
 function fetchMavenPackages() {
-  const run = spawnSync('mvn', ['-B', '-q', 'compile'], { cwd: join(root, 'examples/fisco-bcos'), encoding: 'utf8' });
+  const run = withMaven(mvn => mvn(join(root, 'examples/fisco-bcos'), '-q', 'compile'));
   if (run.error) return 'Maven is not installed. Run: ./dev setup accept manual';
   return /could not transfer|unknown host/i.test(run.stdout) ? "Maven's repository is unreachable" : '';
 }

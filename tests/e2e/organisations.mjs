@@ -14,7 +14,7 @@ import { scenario } from './harness/runner.mjs';
 enterNetwork();
 const { all, nothingIsShared, Organisation } = await import('./harness/organisation.mjs');
 const { connectTls, served } = await import('./harness/tls-client.mjs');
-const { accounts, assert, now, option, post, rpc, sleep, transfer, until } = await import('./harness/chain.mjs');
+const { accounts, assert, clientPauseMs, now, option, post, rpc, sleep, transfer, until } = await import('./harness/chain.mjs');
 
 // A client of an organisation, which sends a transfer and asks for its receipt until it has one, then sends the next. When its node
 // refuses that it goes on at the next one's.
@@ -27,7 +27,7 @@ class Customer {
   async run() {
     for (let nonce = 0; !this.over; nonce++) {
       const signed = await transfer(this.account, nonce, accounts[9].address, 0n), began = now();
-      for (let receipt; !receipt; await sleep(10)) {
+      for (let receipt; !receipt; await sleep(10 + clientPauseMs)) {
         assert(now() - began < 60_000, `${this.banks[0].name} neither runs nor refuses a transfer`);
         receipt = await this.ask(signed);
         if (receipt) this.told.push({ hash: receipt.transactionHash, block: receipt.blockHash });

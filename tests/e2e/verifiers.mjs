@@ -5,16 +5,15 @@
 // mutated proves nothing else. Java is left out, with a line that says so, where there is no Maven.
 //   --only java, --only solidity
 //   --seed N, --rounds N      of the mutations; Java, which is faster, makes ten for each round
-import { spawnSync } from 'node:child_process';
 import { join } from 'node:path';
 import { assert, option, root } from './harness/chain.mjs';
+import { withMaven } from './harness/java.mjs';
 import { scenario, skip } from './harness/runner.mjs';
 
 const only = option('only', ''), seed = option('seed', 1), rounds = option('rounds', 300);
 
 function testJava() {
-  const args = ['-B', 'test', `-Dseed=${seed}`, `-Drounds=${10 * rounds}`];
-  const run = spawnSync('mvn', args, { cwd: join(root, 'verifiers/java'), encoding: 'utf8', maxBuffer: 64 << 20 });
+  const run = withMaven(mvn => mvn(join(root, 'verifiers/java'), 'test', `-Dseed=${seed}`, `-Drounds=${10 * rounds}`));
   const unreachable = run.status !== 0 && /could not transfer|unknown host/i.test(run.stdout);
   const missing = run.error ? `there is no Maven (${run.error.message})` : unreachable && "Maven's packages cannot be reached";
   if (missing) {

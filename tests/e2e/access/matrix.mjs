@@ -61,8 +61,12 @@ const kTransports = {
   'websocket path': (target, token, calls) => sendEach(target, `${target.url}/key/${token}`, undefined, calls),
 };
 
-/** Returns the number of decisions that it checked. @param {Target} target */
-export async function checkMatrix(target) {
+/**
+ * Returns the number of decisions that it checked. With a `stride`, the roles share the methods of the slow transports.
+ * @param {Target} target @param {number} stride
+ */
+export async function checkMatrix(target, stride) {
+  assert(stride <= Object.keys(kRoles).length, 'with this stride, no role would try some methods');
   const discovered = await callWith(target.url, { token: keys.everything.key, tls: target.tls }, 'rpc.discover');
   /** @type {Method[]} */
   const methods = discovered.json.result.methods;
@@ -73,17 +77,19 @@ export async function checkMatrix(target) {
     if (expected) assert.equal(method['x-class'], expected[1], method.name);
   }
   const groupOf = (/** @type {Method} */ method) => (!target.isNative || method.params[0]?.name === 'group' ? target.group : undefined);
-  /** @type {[string, unknown[]][]} */
-  const calls = methods.map(method => [method.name, target.isNative && groupOf(method) ? [target.group, ''] : []]);
+  /** @type {(method: Method) => [string, unknown[]]} */
+  const callOf = method => [method.name, target.isNative && groupOf(method) ? [target.group, ''] : []];
   let count = 0;
   for (const [transport, send] of Object.entries(kTransports)) {
     if (transport === 'batch' && target.isNative) continue; // FISCO BCOS's API has no batches.
-    for (const [name, role] of Object.entries(kRoles)) {
-      const responses = await send(target, keys[name].key, calls);
-      const denied = methods.filter((_, i) => responses[i].error?.code === kAccessDenied).map(method => method.name);
-      const expected = methods.filter(method => !role.allows(method, groupOf(method))).map(method => method.name);
+    const step = ['bearer', 'basic', 'path'].includes(transport) ? stride : 1;
+    for (const [offset, [name, role]] of Object.entries(kRoles).entries()) {
+      const tried = methods.filter((_, i) => (i + offset) % step === 0);
+      const responses = await send(target, keys[name].key, tried.map(callOf));
+      const denied = tried.filter((_, i) => responses[i].error?.code === kAccessDenied).map(method => method.name);
+      const expected = tried.filter(method => !role.allows(method, groupOf(method))).map(method => method.name);
       assert.deepEqual(denied, expected, `${name} over ${transport} at ${target.url}`);
-      count += methods.length;
+      count += tried.length;
     }
   }
   return count;

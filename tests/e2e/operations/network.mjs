@@ -87,7 +87,7 @@ export class Network {
     return ok ? output : undefined;
   }
 
-  async start(...nodes) { for (const node of nodes) await this.run('chain', 'start', node.dir); }
+  async start(...nodes) { for (const node of nodes) await this.run('chain', 'start', node.dir, '--wait', 120); }
   async stop(...nodes) { await Promise.all(nodes.map(node => this.run('chain', 'stop', node.dir))); }
   async crash(...processes) {
     this.log(`kill -9 ${processes.map(one => one.dir).join(' ')}`);

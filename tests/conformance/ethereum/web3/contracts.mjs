@@ -1,8 +1,8 @@
 // SPDX-License-Identifier: Apache-2.0
 // Copyright the Hanse authors
 // Contracts compiled by the solc of tests/demo.
-import { createHash } from 'node:crypto';
-import { existsSync, readFileSync, writeFileSync } from 'node:fs';
+import { createHash, randomUUID } from 'node:crypto';
+import { existsSync, readFileSync, renameSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
 import '../../../e2e/harness/chain.mjs'; // checks that the packages of tests/demo are installed
 import { runSolc } from '../../../e2e/harness/solc.mjs';
@@ -39,6 +39,10 @@ export function compiled(files, sources = join(here, 'contracts')) {
     folder,
     `contracts-${createHash('sha256').update(versions).update(files.map(read).join()).digest('hex').slice(0, 16)}.json`,
   );
-  if (!existsSync(file)) writeFileSync(file, JSON.stringify(compile(files, read)));
+  if (!existsSync(file)) {
+    const draft = `${file}.${randomUUID()}`; // Another test may read the file at any time.
+    writeFileSync(draft, JSON.stringify(compile(files, read)));
+    renameSync(draft, file);
+  }
   return { contracts: JSON.parse(readFileSync(file, 'utf8')), file };
 }

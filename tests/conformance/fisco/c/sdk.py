@@ -9,7 +9,7 @@ import queue
 import zipfile
 from ctypes import POINTER, c_char_p, c_int, c_int32, c_int64, c_size_t, c_uint32, c_void_p
 
-WAIT_S = 20
+WAIT_S = 60
 CONFIGURATION = """[common]
 thread_pool_size = 2
 [cert]

@@ -15,7 +15,7 @@ import org.fisco.bcos.sdk.v3.client.Client;
 
 /**
  * The running chain as the SDK's users reach it: by a config.toml that names peers and the folder of certificates, and
- * all else as the SDK has it by default.
+ * all else as the SDK has it by default. Only the timeout is longer than the default under CTest.
  */
 final class Chain {
     final List<String> peers;
@@ -27,6 +27,7 @@ final class Chain {
 
     private final Path certificates;
     private final boolean tlcp;
+    private final int timeoutMs;
     private final JsonNode contracts;
 
     Chain(Path settings) throws Exception {
@@ -36,6 +37,7 @@ final class Chain {
         program = json.get("program").asText();
         certificates = Path.of(json.get("certificates").asText());
         tlcp = json.get("tlcp").asBoolean();
+        timeoutMs = json.get("timeoutMs").asInt();
         sm = json.get("sm").asBoolean();
         contracts = json.get("contracts");
         sdk = BcosSDK.build(config("all", peers));
@@ -52,9 +54,10 @@ final class Chain {
                 [network]
                 peers = [%s]
                 defaultGroup = "group0"
+                messageTimeout = "%d"
                 [account]
                 keyStoreDir = "%s"
-                """.formatted(certificates, tlcp, quoted, folder.resolve("account"));
+                """.formatted(certificates, tlcp, quoted, timeoutMs, folder.resolve("account"));
         return Files.writeString(folder.resolve(name + ".toml"), text).toString();
     }
 

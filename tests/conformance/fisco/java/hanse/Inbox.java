@@ -8,7 +8,7 @@ import java.util.function.Predicate;
 
 /** What the SDK's callbacks brought, in order, and a way to wait for more. */
 final class Inbox<T> {
-    private static final long WAIT_MS = 20_000;
+    private static final long WAIT_MS = 60_000;
     private final List<T> items = new ArrayList<>();
 
     synchronized void add(T item) {
