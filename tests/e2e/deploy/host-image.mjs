@@ -18,9 +18,10 @@ const kMaskedUnits = ['console-getty.service', 'getty-static.service', 'e2scrub_
   'systemd-journal-catalog-update.service', 'apt-daily.timer', 'apt-daily-upgrade.timer', 'dpkg-db-backup.timer',
   'e2scrub_all.timer', 'fstrim.timer'];
 
-// Creates the shared image unless it is cached. Concurrent callers wait for each other. Throws if debootstrap fails.
+// Creates the shared image unless it is cached. Concurrent callers wait for each other. Returns the reason if
+// Debian's mirror is unreachable, and throws if debootstrap fails in any other way.
 export function ensureImage() {
-  if (existsSync(image)) return;
+  if (existsSync(image)) return undefined;
   console.log(`creating a minimal Debian 12 in ${image}; this takes a minute or two, once`);
   mkdirSync(cache, { recursive: true });
   const script = `test -e "$0" && exit
@@ -29,7 +30,9 @@ export function ensureImage() {
     rm "$0.part"/var/cache/apt/archives/*.deb
     mv "$0.part" "$0"`;
   const { status, stdout, stderr } = spawnSync('flock', [cache, 'unshare', '--mount', 'sh', '-ec', script, image], { encoding: 'utf8' });
+  if (/Failed getting release file/.test(stdout + stderr)) return "debootstrap cannot reach Debian's mirror";
   if (status !== 0) throw new Error(`debootstrap failed:\n${stdout.slice(-1000)}${stderr}`);
+  return undefined;
 }
 
 /**

@@ -90,9 +90,8 @@ async function runInside() {
 // whatever precedes it runs twice. Ends the script as skipped if this machine cannot boot hosts.
 export async function enterSandbox() {
   if (!process.env[kCgroupVariable]) {
-    const reason = whyUnavailable();
+    const reason = whyUnavailable() ?? ensureImage();
     if (reason) await skipScript(reason);
-    ensureImage();
     process.exit(await runInside());
   }
   if (existsSync('/run/netns/operator')) return;
