@@ -73,7 +73,7 @@ const kRules = `[reconcile]\ntime_zone = Europe/Berlin\nstate = bank.state\n[cha
 [field.payee]\nfile = Wallet\nchain = to_address\n[amount]\nfile = Amount\nchain = amount\n[match.same_amount]\nkeys = payee, amount\n`;
 const kReports = ['report.csv', 'report.xlsx', 'report.jsonl'];
 
-// Reconciles a statement with these amounts, for the period from `from` until now.
+// Reconciles a statement with these amounts, for the period from `from` so far.
 async function reconcile(from, amounts, options, status) {
   write('statement.csv', `Wallet,Amount\n${amounts.map(amount => `${payee},${amount}\n`).join('')}`);
   await sleep(1000 - Date.now() % 1000); // The period ends at a whole second.
