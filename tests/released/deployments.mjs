@@ -55,11 +55,19 @@ async function recordResponses(chain, requests) {
   writeFileSync(sibling(chain, 'expected.json'), JSON.stringify(requests.map((request, i) => [request, responses[i]])));
 }
 
+const kServiceNotReady = -32004;
+
 async function checkResponses(chain, corrections) {
   const lines = JSON.parse(readFileSync(sibling(chain, 'expected.json')));
   assert(lines.length > 0, 'nothing was recorded');
   for (let node = 0; node < chain.count; node++) {
-    const differences = compare(lines, await ask(chain, lines.map(([request]) => request), node), corrections);
+    let responses;
+    // On a busy machine, a site's RPC service may lose its node for a moment.
+    await until(`node${node} serves every request`, 60_000, async () => {
+      responses = await ask(chain, lines.map(([request]) => request), node);
+      return !responses.some(response => response?.error === kServiceNotReady);
+    });
+    const differences = compare(lines, responses, corrections);
     assert(differences.length === 0, `node${node} responds differently:\n${differences.join('\n')}`);
   }
 }
