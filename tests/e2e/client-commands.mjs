@@ -200,8 +200,8 @@ await accept('client commands on a Pro site', { nodes: 1, form: 'pro', args: ['-
   await checkKeys(chain, ['node0', 'node0/rpc0', 'node0/rpc1']);
   const token = await checkTls(chain);
   assert.equal(clientFindings(chain), '');
-  for (const verb of ['merge', 'split']) {
-    chain.run('site', verb, join(chain.dir, 'node0'));
+  for (const command of [['merge'], ['split', '--site-port', String(await freePorts(28500, 16))]]) {
+    chain.run('site', ...command, join(chain.dir, 'node0'));
     await expectStatus(chain, undefined, 401);
     await expectStatus(chain, token, 200);
   }

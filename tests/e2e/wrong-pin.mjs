@@ -68,7 +68,9 @@ async function encryptedNode(chain) {
 async function encryptedPair() {
   const node = at('max/node0'), etcd = createServer(socket => socket.destroy()).unref();
   await once(etcd.listen(0, '127.0.0.1'), 'listening');
-  execFileSync(hanse, ['chain', 'new', at('max'), '--nodes', '1', '--form', 'max', '--etcd', `127.0.0.1:${etcd.address().port}`,
+  const ports = [];
+  for (const name of ['p2p', 'rpc', 'web3', 'console', 'site']) ports.push(`--${name}-port`, String(await freePorts(28500, 32)));
+  execFileSync(hanse, ['chain', 'new', at('max'), ...ports, '--nodes', '1', '--form', 'max', '--etcd', `127.0.0.1:${etcd.address().port}`,
     '--encrypt-pkcs11', `pkcs11:object=disk${query(at('pin'))}`]);
   await expectOneAttempt(async () => {
     for (const member of [join(node, 'standby0'), node]) assert.equal((await run(['node', 'run', '--dir', member])).status, 78);
