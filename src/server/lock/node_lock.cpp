@@ -12,12 +12,11 @@
 #include <charconv>
 #include <csignal>
 #include <cstring>
-#include <fstream>
-#include <iterator>
 #include <map>
 #include <mutex>
 #include <utility>
 
+#include "os/files.hpp"
 #include "os/poll_until.hpp"
 
 namespace hanse::node {
@@ -89,8 +88,8 @@ constexpr auto kEndsWithin =
 constexpr auto kLookEvery = std::chrono::milliseconds(10);
 
 std::string text_of(pid_t pid, const char* file) {
-  std::ifstream in(fmt::format("/proc/{}/{}", pid, file));
-  return {std::istreambuf_iterator<char>(in), {}};
+  // Reading fails if the process is reaped after the file was opened.
+  return read_small_file(fmt::format("/proc/{}/{}", pid, file)).value_or("");
 }
 
 bool is_ending(pid_t pid) { return node::is_ending(text_of(pid, "stat"), text_of(pid, "status")); }
