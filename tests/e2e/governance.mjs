@@ -27,14 +27,19 @@ await accept('governance', { funded: false, room: 1, args: ['--group', 'group0',
 
     // Each owner has only his own node's folder.
     const own = (verb, i, ...args) => chain.json('proposal', verb, folder(i), ...args, '--group', group);
-    const { id } = own('new', 0, 'remove-node', sealers[3].nodeID);
+    const propose = async (i, ...change) => {
+      const proposal = own('new', i, ...change);
+      for (const other of [0, 1, 2, 3]) await until(`node${other} has the proposal`, 10_000, () => own('show', other, String(proposal.id)));
+      return proposal;
+    };
+    const { id } = await propose(0, 'remove-node', sealers[3].nodeID);
     const shown = chain.run('proposal', 'show', folder(1), String(id), '--group', group);
     assert(shown.includes('4 sealers, 1 may fail → 3 sealers, none may fail'), shown);
     assert(own('vote', 1, String(id)).status === 'open', 'two of four are not two thirds');
     assert(own('vote', 2, String(id), '--against').status === 'open', 'one no can still be outvoted');
     assert(own('withdraw', 0, String(id)).status === 'withdrawn', 'who proposed it takes it back');
 
-    const setting = own('new', 3, 'setting', 'tx_count_limit', '2000').id;
+    const { id: setting } = await propose(3, 'setting', 'tx_count_limit', '2000');
     own('vote', 0, String(setting));
     assert(own('vote', 1, String(setting)).status === 'passed', 'three of four are more than half');
     await until('node0 has the setting', 10_000, async () =>
@@ -47,7 +52,7 @@ await accept('governance', { funded: false, room: 1, args: ['--group', 'group0',
     const as = i => ['--from', people[i], '--accounts', folderOfPeople];
     const owner = own('governors', 1).governors[1].account;
     assert(own('signers', 1, ...people, '--needed', '2').changed, 'nobody else has to agree to that');
-    const several = own('new', 0, 'setting', 'tx_gas_limit', '200000000', 'and', 'threshold', 'deployment', '70');
+    const several = await propose(0, 'setting', 'tx_gas_limit', '200000000', 'and', 'threshold', 'deployment', '70');
     assert(several.changes.length === 2, 'one proposal makes both');
     const both = String(several.id);
     own('vote', 2, both);

@@ -40,6 +40,7 @@ async function refused(chain, what, folder, reason) {
     assert(chain.status().every(node => node.peers === 3), `${what}: got in`);
   } finally {
     child.kill('SIGKILL');
+    await exited;   // The next node needs its ports.
   }
   console.log(`${what}: refused (${logs().slice(before - 1).match(reason)[0]})`);
 }

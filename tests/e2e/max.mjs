@@ -306,8 +306,13 @@ async function members(chain) {
   chain.start();
   const heavy = await burner(chain.web3(3));
   let committed = 0;
-  for (const [load, url, share] of [['erc20', chain.web3(2), 0.4], ['transfer', chain.web3(1), 0.4], ['native', chain.native(3), 0.2]])
+  for (const [load, url, share] of [['erc20', chain.web3(2), 0.4], ['transfer', chain.web3(1), 0.4], ['native', chain.native(3), 0.2]]) {
     committed += (await chain.jsonLater('bench', load, '--rpc', url, '--txs', String(share * txs), '--rate', '1000')).committed;
+    // The next load reads the same senders' nonces from another node.
+    const heights = () => Promise.all([1, 2, 3].map(async i => Number(await rpc(chain.web3(i), 'eth_blockNumber'))));
+    const highest = Math.max(...await heights());
+    await until('all nodes have the load', 60_000, async () => Math.min(...await heights()) >= highest);
+  }
   assert(committed === txs, `${committed} of ${txs} were committed`);
   for (const site of sites) await until('executors run parts', 60_000, async () => partsAway((await inStep(site))[0]));
   await heavy.end(chain.web3(0));
