@@ -113,7 +113,8 @@ bool is_ending(std::string_view stat, std::string_view status) {
   if (name_end == stat.npos ||
       std::sscanf(std::string(stat.substr(name_end + 2)).c_str(), "%c %*d %*d %*d %*d %*d %lu", &state, &flags) != 2)
     return false;
-  if (state == 'Z' || state == 'X') return false;  // its files are closed
+  // The main thread may be a zombie while other threads still run. The last thread closes the files.
+  if (state == 'Z' || state == 'X') return status.contains("Threads:\t") && !status.contains("Threads:\t1\n");
   std::uint64_t pending = 0;
   for (const std::string_view key : {"SigPnd:\t", "ShdPnd:\t"}) {
     const std::size_t at = status.find(key);

@@ -77,6 +77,8 @@ TEST(NodeProcess, DoesNotRunWhileItIsBeingKilled) {
   EXPECT_FALSE(is_ending(runs, "SigPnd:\t0000000000004000\nShdPnd:\t0000000000000000\n"))
       << "SIGTERM: it stops in good order";
   EXPECT_FALSE(is_ending("12 (hanse) Z 1 12 12 0 -1 4194316 100 0", quiet)) << "its files are closed";
+  EXPECT_FALSE(is_ending("12 (hanse) Z 1 12 12 0 -1 4194316 100 0", "Threads:\t1\n"));
+  EXPECT_TRUE(is_ending("12 (hanse) Z 1 12 12 0 -1 4194316 100 0", "Threads:\t12\n")) << "its threads keep files open";
   EXPECT_FALSE(is_ending("", "")) << "there is no such process";
 }
 
