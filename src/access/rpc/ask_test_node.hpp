@@ -37,6 +37,10 @@ struct Asked {
   // The whole answer to one request.
   Json web3(const std::string& method, const Json& params) { return Json::parse(web3(request(method, params))); }
   Json native(const std::string& method, const Json& params) { return Json::parse(native(request(method, params))); }
+  // The functions above build a facade for each request, which is slow. This one uses the caller's.
+  static Json ask(const JsonRpc& facade, std::string_view method, const Json& params) {
+    return Json::parse(text_of(facade, request(std::string(method), params)));
+  }
 
  private:
   static std::string request(const std::string& method, const Json& params) {

@@ -18,27 +18,25 @@ std::vector<Json> strange_values() {
           Json{{"blockNumber", Json{{"blockNumber", "0x1"}}}}, Json{{"fromBlock", "0xzz"}}, Json{{"topics", Json::array({Json::array({1})})}},
           Json{{"gas", "0x" + std::string(64, 'f')}, {"value", "0x" + std::string(65, 'f')}}};
 }
-// rpc.discover reads no parameter and has a very long answer, so one combination per value is enough for it.
-std::vector<Json> later_values(const auto& method) {
-  return method.name == "rpc.discover" ? std::vector<Json>(1) : strange_values();
-}
 bool is_answer(const Json& answer) { return answer.contains("result") != answer.contains("error"); }
 
 // FISCO BCOS: wrong hex in a request of the Web3 port crashed the node.
 TEST(Incidents, FiscoWrongHexCrashesTheWeb3Port) {
   Asked asked;
+  const auto facade = web3_facade(asked.config, asked.group(), asked.metrics);
   for (const auto& method : web3::methods())
     for (const Json& first : strange_values())
-      for (const Json& second : later_values(method))
-        EXPECT_TRUE(is_answer(asked.web3(std::string(method.name), {first, second, first}))) << method.name << first << second;
+      for (const Json& second : strange_values())
+        EXPECT_TRUE(is_answer(Asked::ask(facade.http, method.name, {first, second, first}))) << method.name << first << second;
 }
 
 TEST(Incidents, FiscoWrongHexCrashesTheNativePort) {
   Asked asked;
+  const auto facade = native_facade(asked.config, {asked.group()}, asked.amop, asked.metrics);
   for (const auto& method : fisco::methods())
     for (const Json& first : strange_values())
-      for (const Json& second : later_values(method))
-        EXPECT_TRUE(is_answer(asked.native(std::string(method.name), {"group0", "", first, second, first}))) << method.name << first << second;
+      for (const Json& second : strange_values())
+        EXPECT_TRUE(is_answer(Asked::ask(facade.http, method.name, {"group0", "", first, second, first}))) << method.name << first << second;
 }
 
 // FISCO BCOS: a request that left the block tag out ended the process. So may any parameter be left out.
