@@ -27,7 +27,9 @@ bool write_all(int descriptor, std::string_view text) {
 
 }  // namespace
 
-Result<std::string> read_small_file(const std::string& path) {
+Result<std::string> read_small_file(const std::string& path) { return read_whole_file(path, kSmallFileSizeMax); }
+
+Result<std::string> read_whole_file(const std::string& path, std::size_t size_max) {
   const auto file = FileDescriptor::open(path, O_RDONLY);
   if (!file) return fail(Code::io, "cannot open {}: {}", path, std::strerror(errno));
   std::string text;
@@ -38,8 +40,7 @@ Result<std::string> read_small_file(const std::string& path) {
     if (got < 0) return fail(Code::io, "cannot read {}: {}", path, std::strerror(errno));
     if (got == 0) return text;
     text.append(chunk, static_cast<std::size_t>(got));
-    if (text.size() > kSmallFileSizeMax)
-      return fail(Code::too_large, "{} is larger than {} bytes", path, kSmallFileSizeMax);
+    if (text.size() > size_max) return fail(Code::too_large, "{} is larger than {} bytes", path, size_max);
   }
 }
 

@@ -16,6 +16,8 @@ constexpr unsigned kSecretMode = 0600, kPublicMode = 0644;
 
 // Returns the file's bytes. Errors: io, too_large.
 Result<std::string> read_small_file(const std::string& path);
+// Does the same with another limit. Do not read through std::istreambuf_iterator, which throws on a read error.
+Result<std::string> read_whole_file(const std::string& path, std::size_t size_max = SIZE_MAX);
 // Returns a file that people edit, normalised by decode_text(). Errors: io, too_large, bad_encoding.
 Result<std::string> read_text_file(const std::string& path);
 

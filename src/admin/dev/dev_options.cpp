@@ -5,7 +5,6 @@
 #include <cerrno>
 #include <cstring>
 #include <filesystem>
-#include <fstream>
 #include <numeric>
 #include <random>
 
@@ -134,12 +133,10 @@ std::string state_file(const std::string& path) {
 
 Result<node::SavedState> read_state(const std::string& path) {
   const std::string name = state_file(path);
-  std::ifstream file(name, std::ios::binary);
-  if (!file) return fail(Code::io, "cannot open {}: {}", name, std::strerror(errno));
   std::error_code ignored;  // a pipe has no size and is read regardless
   if (const auto size = fs::file_size(name, ignored); !ignored && size > node::kStateBytesMax)
     return fail(Code::too_large, "{} is too large: {} bytes, the limit is {}", name, size, node::kStateBytesMax);
-  const std::string saved((std::istreambuf_iterator<char>(file)), {});
+  const std::string saved = TRY(read_whole_file(name, node::kStateBytesMax));
   auto state = node::parse_state(as_bytes(saved));
   return state ? std::move(state) : fail(state.error(), "{}: {}", name, state.error().text);
 }

@@ -4,7 +4,10 @@
 
 #include <gtest/gtest.h>
 
+#include <filesystem>
+
 #include "admin/layout/chain_config.hpp"
+#include "base/temporary_folder.hpp"
 #include "protocol/genesis.hpp"
 
 namespace hanse::admin {
@@ -25,6 +28,14 @@ TEST(DevOptions, WhatOneNodeAloneCanDoIsRefusedElsewhere) {
   options = {.folder = "kept", .state_file = "state.json"};
   options.plan.node_count = 1;
   EXPECT_NE(refusal(options).find("--state requires"), std::string::npos);
+}
+
+TEST(DevOptions, ReportsAStateFileThatCannotBeRead) {
+  const TemporaryFolder folder("state");
+  std::filesystem::create_directory(folder.path() / "state.json");
+  const auto state = read_state(folder.path());
+  ASSERT_FALSE(state);
+  EXPECT_EQ(state.error().code, Code::io);
 }
 
 // Ape sends every transaction with the gas of a whole block.

@@ -79,12 +79,11 @@ std::string promotion_step(const node::NodeConfig& config) {
 }
 
 Result<node::SignedStatement> read_statement(const std::string& name) {
-  std::ifstream file(name, std::ios::binary);
-  if (!file) return fail(Code::io, "cannot open {}", name);
+  if (!std::ifstream(name)) return fail(Code::io, "cannot open {}", name);
   std::error_code ignored;
   if (const auto size = std::filesystem::file_size(name, ignored); ignored || size > node::kStatementBytesMax)
     return fail(Code::too_large, "{} must be a regular file of at most {} bytes", name, node::kStatementBytesMax);
-  const std::string saved((std::istreambuf_iterator<char>(file)), {});
+  const std::string saved = TRY(read_whole_file(name, node::kStatementBytesMax));
   auto statement = node::parse_statement(as_bytes(saved));
   return statement ? std::move(statement) : fail(statement.error(), "{}: {}", name, statement.error().text);
 }

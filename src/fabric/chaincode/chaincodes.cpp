@@ -4,7 +4,6 @@
 
 #include <algorithm>
 #include <filesystem>
-#include <fstream>
 
 #include "base/hex.hpp"
 #include "base/text_encoding.hpp"
@@ -28,13 +27,6 @@ bool is_program(const Package& package) {
 }
 
 constexpr TimeMs kStartupTimeoutMs = 300'000;  // Fabric's default for chaincode.startuptimeout.
-
-Result<std::string> read_file(const std::string& path) {
-  std::ifstream file(path, std::ios::binary);
-  std::string bytes(std::istreambuf_iterator<char>(file), {});
-  if (!file.is_open() || file.bad()) return fail(Code::io, "cannot read {}", path);
-  return bytes;
-}
 
 // Returns null if the service does not use TLS. The peer presents `own` unless the package has a client identity.
 Result<std::shared_ptr<const net::TlsContext>> service_tls(const ServiceAddress& service, const TlsIdentity& own) {
@@ -99,7 +91,7 @@ Result<void> Chaincodes::start() {
 }
 
 Result<Package> Chaincodes::load(const std::string& file) const {
-  const auto bytes = TRY(read_file(file));
+  const auto bytes = TRY(read_whole_file(file));
   const auto raw = TRY(open_raw_package(bytes));
   const std::string output = builder_output_of(raw.package.id);
   if (std::error_code absent; fs::exists(output, absent)) return read_build_output(raw.package, output);
@@ -180,7 +172,7 @@ void Chaincodes::install_next() {
 }
 
 Result<std::string> Chaincodes::bytes_of(const std::string& package_id) const {
-  if (packages_.contains(package_id)) return read_file(path_of(package_id) + ".tar.gz");
+  if (packages_.contains(package_id)) return read_whole_file(path_of(package_id) + ".tar.gz");
   return fail(Code::not_found, "chaincode install package '{:.300}' not found", printable(package_id));
 }
 

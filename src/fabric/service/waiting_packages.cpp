@@ -2,7 +2,7 @@
 // Copyright the Hanse authors
 #include "fabric/service/waiting_packages.hpp"
 
-#include <fstream>
+#include "os/files.hpp"
 
 namespace hanse::fabric {
 
@@ -20,8 +20,8 @@ void WaitingPackages::install_next() {
   if (waiting_.empty()) return;
   const fs::path path = waiting_.back();
   waiting_.pop_back();
-  std::ifstream file(path, std::ios::binary);
-  std::string bytes(std::istreambuf_iterator<char>(file), {});
+  // An unreadable file fails to install as an empty package.
+  std::string bytes = read_whole_file(path).value_or("");
   peer_.context().chaincodes.install(std::move(bytes), [this, path](const Result<Package>& package) {
     std::error_code ignored;
     if (package || package.error().code == Code::in_use) fs::remove(path, ignored);
