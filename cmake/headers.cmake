@@ -35,3 +35,6 @@ function(compile_as target level header)
 endfunction()
 
 file(CONFIGURE OUTPUT ${CMAKE_BINARY_DIR}/empty.cpp CONTENT "")
+
+add_library(shared_templates STATIC EXCLUDE_FROM_ALL cmake/headers/shared_templates.cpp)
+compile_as(shared_templates hot host)

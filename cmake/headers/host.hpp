@@ -17,6 +17,8 @@
 #include <shared_mutex>
 #include <thread>
 
+extern template class nlohmann::basic_json<>;  // See shared_templates.cpp.
+
 // Never called; see instantiate_containers().
 inline std::string instantiate_json(const std::string& text) {
   nlohmann::json json = nlohmann::json::parse(text);
