@@ -33,12 +33,6 @@
 #include <variant>
 #include <vector>
 
-// shared_templates.cpp compiles these once, with optimisation.
-extern template class std::basic_string<char>;
-extern template class std::basic_string_view<char>;
-extern template class std::vector<std::uint8_t>;
-extern template class std::vector<std::string>;
-
 // Never called. Clang stores the templates that this function instantiates in the precompiled header, so no source has
 // to instantiate them again.
 inline void instantiate_containers(std::vector<std::string>& texts, std::vector<std::uint8_t>& bytes,

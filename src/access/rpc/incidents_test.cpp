@@ -27,7 +27,8 @@ TEST(Incidents, FiscoWrongHexCrashesTheWeb3Port) {
   for (const auto& method : web3::methods())
     for (const Json& first : strange_values())
       for (const Json& second : strange_values())
-        EXPECT_TRUE(is_answer(Asked::ask(facade.http, method.name, {first, second, first}))) << method.name << first << second;
+        EXPECT_TRUE(is_answer(Asked::ask(facade.http, method.name, {first, second, first})))
+            << method.name << first << second;
 }
 
 TEST(Incidents, FiscoWrongHexCrashesTheNativePort) {
@@ -36,7 +37,8 @@ TEST(Incidents, FiscoWrongHexCrashesTheNativePort) {
   for (const auto& method : fisco::methods())
     for (const Json& first : strange_values())
       for (const Json& second : strange_values())
-        EXPECT_TRUE(is_answer(Asked::ask(facade.http, method.name, {"group0", "", first, second, first}))) << method.name << first << second;
+        EXPECT_TRUE(is_answer(Asked::ask(facade.http, method.name, {"group0", "", first, second, first})))
+            << method.name << first << second;
 }
 
 // FISCO BCOS: a request that left the block tag out ended the process. So may any parameter be left out.
