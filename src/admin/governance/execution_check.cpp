@@ -5,7 +5,7 @@
 #include <algorithm>
 #include <nlohmann/json.hpp>
 
-#include "access/sdk/client.hpp"
+#include "admin/governance/sync_status.hpp"
 #include "admin/process/node_client.hpp"
 #include "base/hex.hpp"
 #include "client/requests/built_in_calls.hpp"
@@ -35,10 +35,7 @@ Result<FeatureSupport> query_feature_support(const net::ServerUrl& url, const st
                                              const NamedFeature& feature) {
   using nlohmann::json;
   const auto members = TRY(ask_members(url, group));
-  const auto response = TRY(sdk::JsonRpcClient(url).call("getSyncStatus", json::array({group, ""}).dump()));
-  const json text = json::parse(response, nullptr, false);
-  const json status = json::parse(text.is_string() ? text.get<std::string>() : "", nullptr, false);
-  if (!status.contains("nodeID")) return fail(Code::bad_encoding, "{} returned an invalid sync status", url);
+  const json status = TRY(query_sync_status(url, group));
   std::vector<NodeId> nodes = members.observers;
   for (const Sealer& sealer : members.sealers) nodes.push_back(sealer.node);
   FeatureSupport support;

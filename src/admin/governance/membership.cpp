@@ -9,6 +9,7 @@
 
 #include "access/sdk/rejection.hpp"
 #include "admin/chain/new_node.hpp"
+#include "admin/governance/history_check.hpp"
 #include "admin/layout/local_node.hpp"
 #include "admin/process/node_pair.hpp"
 #include "admin/process/process_control.hpp"
@@ -126,8 +127,10 @@ Result<void> wait_until_synced(const node::NodeConfig& config, const GroupSeat& 
 Result<MembershipResult> apply_step(const MembershipRequest& options, const std::vector<LocalNode>& nodes,
                                     const AffectedNode& subject, Step step) {
   const auto seats = TRY(seats_of(options, nodes, subject, step));
-  for (const GroupSeat& seat : seats)  // check all groups before changing any
+  for (const GroupSeat& seat : seats) {  // check all groups before changing any
     TRY(check_keeps_quorum(options, seat, sealers_after(seat, step, options.weight)));
+    if (step == Step::leave && !options.force) TRY(check_history_kept(seat.url, seat.group, {seat.id}));
+  }
   MembershipResult result{.node = subject.name, .step = step};
   for (const GroupSeat& seat : seats) {
     if (step == Step::leave && subject.local && !is_member_at(seat)) {  // an interrupted run removed it

@@ -7,6 +7,7 @@
 
 #include "admin/chain/organisation.hpp"
 #include "admin/governance/execution_check.hpp"
+#include "admin/governance/history_check.hpp"
 #include "admin/governance/local_group.hpp"
 #include "admin/governance/proposal_changes.hpp"
 #include "admin/governance/proposal_effect.hpp"
@@ -77,14 +78,19 @@ Result<std::vector<KeyPair>> signing_keys(const GovernedGroup& group, const Prop
   return keys_of({request.from, request.accounts, group.nodes}, group.id, group.client->suite(), group.committee);
 }
 
-// Fails with Code::refused if the votes of `keys` would pass the proposal and leave the group without a quorum.
+// Fails with Code::refused if the votes of `keys` would pass the proposal and cost the group its quorum or history.
 Result<void> check_deciding_vote(const GovernedGroup& group, const precompiled::CommitteeProposal& proposal,
                                  std::span<const KeyPair> keys) {
   std::vector<Address> voters;
   for (const KeyPair& key : keys) voters.push_back(address_of(key.suite, key.public_key));
   if (!would_pass(proposal, group.committee, voters)) return {};
   const auto forecast = TRY(forecast_members(group, proposal.changes()));
-  return forecast.after ? check_quorum(group.id, forecast.after->sealers, *forecast.after) : Result<void>();
+  if (forecast.after) TRY(check_quorum(group.id, forecast.after->sealers, *forecast.after));
+  std::set<NodeId> leaving;
+  for (const ProposedChange& change : proposal.changes())
+    if (const auto node = fixed_from_hex<NodeId::kSize>(change.name); node && change.type == ProposalType::node_removal)
+      leaving.insert(*node);
+  return check_history_kept(group.url, group.id, leaving);
 }
 
 // Returns a line for each other group that a node remains in after `changes` remove it from `group`.

@@ -71,7 +71,7 @@ void add_node_members(Commands& commands, Command& node) {
     auto [app, options] = add(verb, description, fmt::format("hanse node {} /tmp/chain node4", verb), run);
     app.add_option("NODE", options->node, "name of a local node, such as node4, or the ID of a remote node")
         ->required();
-    app.add_flag("--force", options->force, kForceHelp);
+    app.add_flag("--force", options->force, std::string(kForceHelp) + " or its old blocks");
     return std::pair<Command&, std::shared_ptr<MembershipRequest>>(app, options);
   };
   {

@@ -1,0 +1,22 @@
+// SPDX-License-Identifier: Apache-2.0
+// Copyright the Hanse authors
+// Keeps a group from removing the last member that has its old blocks. New members could then no longer join by replay,
+// and nobody could serve the old receipts.
+#pragma once
+
+#include <map>
+#include <set>
+
+#include "admin/process/node_client.hpp"
+
+namespace hanse::admin {
+
+// Returns a sentence that names the blocks at risk, or nothing if the remaining members have all that the leaving ones
+// have. `oldest_blocks` lists the connected nodes. A leaving node that is not listed may have any block.
+std::optional<std::string> history_at_risk(const std::set<NodeId>& members, const std::set<NodeId>& leaving,
+                                           const std::map<NodeId, BlockNumber>& oldest_blocks);
+
+// Queries the node at `url`, and fails like the checks in quorum_check.hpp if blocks are at risk.
+Result<void> check_history_kept(const net::ServerUrl& url, const std::string& group, const std::set<NodeId>& leaving);
+
+}  // namespace hanse::admin
