@@ -5,6 +5,7 @@
 #include <algorithm>
 
 #include "base/plant.hpp"
+#include "sim/model_host.hpp"
 #include "sim/world.hpp"
 
 namespace hanse::sim {
@@ -25,6 +26,7 @@ void Faults::start() {
   if (plan.disk_lost_at > 0 && std::ranges::any_of(world_.plan().nodes, &NodePlan::recovers))
     world_.fault_after(plan.disk_lost_at + static_cast<TimeUs>(kLostWithin + prng_.between(1, 300'000)),
                        StatementsDue{});
+  if (plan.rollback_at > 0) world_.fault_after(somewhen(plan.rollback_at / 2), CopyDue{});
   world_.fault_after(plan.end, HealDue{});
 }
 
@@ -187,6 +189,32 @@ void Faults::on(const DiskLostDue&) {
 void Faults::on(const OneDiskLostDue& due) {
   world_.lose_disk(due.instance);
   world_.fault_after(static_cast<TimeUs>(prng_.between(1, 200'000)), RestartDue{due.instance});
+}
+
+void Faults::on(const CopyDue&) {
+  copied_instance_ = prng_.below(world_.hosts().size());
+  copy_ = world_.hosts()[copied_instance_]->disk();
+  copy_->crash(prng_);
+  world_.fault_after(world_.plan().faults.rollback_at - world_.now(), RollbackDue{});
+}
+
+// Nothing can save a block that only the rolled-back disk had, so a sole sealer waits for an observer to catch up.
+void Faults::on(const RollbackDue&) {
+  ModelHost& host = model_host(*world_.hosts()[copied_instance_]);
+  const bool is_sole_sealer = host.status().self && world_.plan().configs.front()->sealers.size() == 1;
+  const auto has_all_blocks = [&](const auto& other) {
+    return other.get() != &host && other->disk().head() >= host.decided();
+  };
+  const auto is_vote = [](const LogEntry& entry) { return ordering::proposal_in(entry.record) != nullptr; };
+  if (is_sole_sealer &&
+      (std::ranges::none_of(world_.hosts(), has_all_blocks) || std::ranges::any_of(host.disk().log(), is_vote))) {
+    world_.fault_after(1'000, RollbackDue{});
+    return;
+  }
+  crash(copied_instance_, 50'000);
+  if (world_.tracing()) world_.trace(fmt::format("n{} is rolled back to n{}", host.node(), copy_->head()));
+  host.stopped_disk() = std::move(*copy_);
+  world_.checkers().on_rolled_back(host.node());
 }
 
 void Faults::on(const HealDue&) {

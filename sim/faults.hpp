@@ -1,7 +1,8 @@
 // SPDX-License-Identifier: Apache-2.0
 // Copyright the Hanse authors
-// Episodes of trouble until the plan says that everything heals: partitions, crashes of one, some or all (with restarts,
-// and crashes again right after), pauses, clocks that are set wrong by up to a day, a disk that is lost for good.
+// Episodes of trouble until the plan says that everything heals: partitions, crashes of one, some or all (with
+// restarts, and crashes again right after), pauses, clocks that are set wrong by up to a day, a disk that is lost for
+// good or rolled back.
 #pragma once
 
 #include "sim/host.hpp"
@@ -18,6 +19,8 @@ struct PauseDue {};
 struct ClockJumpDue {};
 struct TimeServerMendedDue {};
 struct DiskLostDue {};
+struct CopyDue {};
+struct RollbackDue {};
 struct HealDue {};
 struct HandoverOver {
   std::size_t instance = 0;
@@ -25,8 +28,8 @@ struct HandoverOver {
   TimeUs restart_in_max = 0;
 };
 using Fault = std::variant<PartitionDue, PartitionOver, CrashDue, RestartDue, CrashAgainDue, PauseDue, ClockJumpDue,
-                           TimeServerMendedDue, DiskLostDue, HealDue, OneDiskLostDue, StatementsDue, StatementDue,
-                           RecoveryDue, HandoverOver>;
+                           TimeServerMendedDue, DiskLostDue, CopyDue, RollbackDue, HealDue, OneDiskLostDue,
+                           StatementsDue, StatementDue, RecoveryDue, HandoverOver>;
 
 class Faults {
  public:
@@ -48,6 +51,8 @@ class Faults {
   void on(const ClockJumpDue&);
   void on(const TimeServerMendedDue&);
   void on(const DiskLostDue&);
+  void on(const CopyDue&);
+  void on(const RollbackDue&);
   void on(const HealDue&);
   void on(const OneDiskLostDue& due);
   void on(const StatementsDue&) { recovery_.begin(); }
@@ -63,6 +68,8 @@ class Faults {
   World& world_;
   Prng prng_;
   QuorumRecovery recovery_;
+  std::optional<Disk> copy_;  // of the disk of the node that will be rolled back
+  std::size_t copied_instance_ = 0;
   bool healed_ = false;
   TimeUs healed_at_ = 0;
   std::set<View> restarted_views_;               // since the last crash of all

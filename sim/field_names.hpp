@@ -10,7 +10,7 @@
 
 namespace hanse::sim {
 
-using Names = std::array<std::string_view, 8>;
+using Names = std::array<std::string_view, 10>;
 
 template <class Struct>
 inline constexpr Names kFieldNames = Struct::has_no_names;   // add the new struct below
@@ -33,8 +33,9 @@ template <> inline constexpr Names kFieldNames<pbft::ViewChange> = {"list", "dec
 template <> inline constexpr Names kFieldNames<pbft::SignedClaimList> = {"node", "list", "signature"};
 template <> inline constexpr Names kFieldNames<pbft::NewView> = {"epoch", "view", "lists", "decided_proof", "proofs"};
 template <>
-inline constexpr Names kFieldNames<group::SyncStatus> = {"number",   "header", "epoch",       "view",
-                                                         "clock_ms", "silent", "first_whole", "supported_features"};
+inline constexpr Names kFieldNames<group::SyncStatus> = {
+    "number",         "header",     "epoch", "view", "clock_ms", "silent", "first_whole", "supported_features",
+    "recovery_block", "is_starting"};
 template <> inline constexpr Names kFieldNames<group::BlockRequest> = {"first", "count"};
 template <> inline constexpr Names kFieldNames<group::BlockReply> = {"blocks"};
 template <> inline constexpr Names kFieldNames<group::ProposalRequest> = {"proposal"};

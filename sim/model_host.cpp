@@ -46,6 +46,7 @@ group::Restored ModelHost::restored() const {
   }
   for (const LogEntry& entry : disk_.log()) out.records.push_back(entry.record);
   out.next_position = disk_.last_position() + 1;
+  out.may_be_copy = world_.plan().faults.reboots && life() > 1;
   return out;
 }
 
@@ -94,6 +95,7 @@ void ModelHost::step(const group::Event& event) {
 
 void ModelHost::on(const TickDue&) {
   const Clock& clock = world_.clock(node_);
+  world_.checkers().on_clock_read(node_, clock.wall(world_.now()));
   step(group::Tick{clock_->now(clock.steady(world_.now()), clock.wall(world_.now())), clock_->overshoot()});
   if (world_.stopped()) return;
   world_.checkers().after_tick(*this);

@@ -5,6 +5,8 @@
 #include <algorithm>
 #include <utility>
 
+#include "scheduling/ordering/sealer_set.hpp"
+
 namespace hanse::sim {
 
 namespace {
@@ -238,6 +240,25 @@ void draw_misbehaviour(Prng& prng, Plan& plan, std::vector<Weight>& weights) {
   plan.load.transactions = static_cast<int>(prng.between(6, 20));
 }
 
+// A sole sealer is the hardest case, because only observers can tell it that it is out of date.
+void draw_rollback(Prng& prng, Plan& plan, std::vector<Weight>& weights, bool keeps_count) {
+  if (!keeps_count && prng.chance(1, 3)) weights.resize(1);
+  weights.resize(weights.size() + prng.between(1, 2), 0);
+  plan.nodes.resize(weights.size());
+  draw_configs(prng, plan, weights, 0);
+  plan.faults.end = 1'000'000;
+  plan.faults.rollback_at = static_cast<TimeUs>(prng.between(100'000, 800'000));
+  plan.load.transactions = static_cast<int>(prng.between(10, 32));
+}
+
+// After a reboot, a false report of newer blocks stops a group that tolerates no Byzantine sealer. The startup check
+// also takes longer than the simulated operators wait before they repeat a recovery and restart all sealers.
+bool survives_reboots(const Plan& plan) {
+  const auto tolerates_lies = [](const auto& config) { return ordering::SealerSet(*config).faulty_max() > 0; };
+  return std::ranges::none_of(plan.nodes, &NodePlan::recovers) &&
+         (std::ranges::none_of(plan.nodes, &NodePlan::byzantine) || std::ranges::all_of(plan.configs, tolerates_lies));
+}
+
 // One leader mostly outlasts a short run. Raft goes wrong when several follow each other with entries in flight.
 void unsettle_leaders(Prng& prng, Plan& plan) {
   plan.limits.view_timeout_ms = static_cast<TimeMs>(prng.between(60, 150));
@@ -259,18 +280,22 @@ Plan draw_plan(std::uint64_t seed, const Setup& setup) {
   if (sealers) count = static_cast<std::size_t>(*sealers);
   if (mood == Mood::byzantine) count = std::clamp<std::size_t>(count, 4, sealers ? 10 : 7);   // fewer tolerate nobody
   std::vector<Weight> weights(count, 1);
+  const bool rolls_back = mood == Mood::everything && !is_channel && !has_handovers &&
+                          consensus != ConsensusKind::rpbft && Prng(seed ^ 0xbac).chance(1, 24);
   if (mood == Mood::byzantine) draw_misbehaviour(prng, plan, weights);
+  else if (rolls_back) draw_rollback(prng, plan, weights, sealers.has_value());
   else
     draw_everything(
         prng, plan, weights,
         mood == Mood::lost_quorum || (consensus != ConsensusKind::raft && !is_channel && Prng(~seed).chance(1, 12)));
   plan.limits = draw_limits(prng);
-  if (mood != Mood::byzantine && prng.chance(1, 6)) {
+  if (mood != Mood::byzantine && !rolls_back && prng.chance(1, 6)) {
     // Messages take about as long as the patience with a leader: many views for one number.
     plan.network.delay_min = 2'000;
     plan.network.delay_max = plan.limits.view_timeout_ms * static_cast<TimeUs>(prng.between(200, 700));
   }
-  if (consensus == ConsensusKind::raft && prng.chance(1, 2)) unsettle_leaders(prng, plan);
+  if (consensus == ConsensusKind::raft && !rolls_back && prng.chance(1, 2)) unsettle_leaders(prng, plan);
+  plan.faults.reboots = rolls_back || (survives_reboots(plan) && Prng(seed ^ 0xb007).chance(1, 16));
   plan.load.interval = plan.faults.end / plan.load.transactions;
   if (plan.configs.size() > 1) plan.load.reconfigure_every = static_cast<int>(prng.between(3, 12));
   if (consensus == ConsensusKind::rpbft) plan.load.reconfigure_every /= 3;

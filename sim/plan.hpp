@@ -82,6 +82,8 @@ struct FaultPlan {                   // mean time between episodes; 0: never
   TimeUs clock_jump_every = 0;
   bool storms = false;               // who restarts crashes again, and again
   TimeUs disk_lost_at = 0;
+  TimeUs rollback_at = 0;  // One node then restarts from an earlier copy of its disk. Such a seed has no other faults.
+  bool reboots = false;    // A restarted node cannot tell whether its disk was rolled back.
   TimeUs episode_max = 1'000'000;  // of a partition, or until a node that crashed starts again
 };
 

@@ -215,6 +215,11 @@ void World::submit_last() {
 
 bool World::level() const {
   if (!clients_->last_are_run()) return false;
+  const auto waits_for_blocks = [](const auto& host) {
+    return host->up() && host->status().self && host->status().condition == group::Condition::votes_lost;
+  };
+  const bool must_heal = !plan_.is_channel && std::ranges::none_of(plan_.nodes, &NodePlan::byzantine);
+  if (must_heal && std::ranges::any_of(hosts_, waits_for_blocks)) return false;
   const BlockNumber number = checkers_.known().reference_head();
   return std::ranges::all_of(
       hosts_, [&](const auto& host) { return !host->honest() || host->disk_is_lost() || host->is_level(number); });

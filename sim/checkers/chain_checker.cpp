@@ -96,7 +96,17 @@ void ChainChecker::extend(const LedgerBlock& block) {
                    number);
 }
 
+void ChainChecker::on_recovery_blocks_agreed(BlockNumber last) {
+  if (last <= recovery_block_) return;
+  recovery_block_ = last;
+  const Plan& plan = known_.plan();
+  const auto may_ask = [](const NodePlan& node) { return node.byzantine || node.loses_disk; };
+  if (plan.faults.rollback_at == 0 && std::ranges::none_of(plan.nodes, may_ask))
+    known_.violate("empty-blocks", "empty blocks up to n{} are agreed, but no sealer has lost its votes", last);
+}
+
 void ChainChecker::empty_is_due(const ProposalHead& head) const {
+  if (head.number <= recovery_block_) return;
   const GroupConfig& config = *known_.plan().configs[head.epoch];
   if (!last_filled_ || head.number - *last_filled_ > static_cast<BlockNumber>(config.empty_blocks))
     return known_.violate("empty-blocks", "n{} has no transactions, and {} may follow n{}", head.number,

@@ -25,6 +25,7 @@ class ChainChecker {
   // Answers true when this is the first append of that number anywhere.
   bool on_append(const Host& host, const LedgerBlock& block);
   std::size_t epochs_ended() const { return epochs_ended_; }
+  void on_recovery_blocks_agreed(BlockNumber last);  // by an honest replica
 
  private:
   struct Decision { ProposalHead head; Hash proposal, header; };
@@ -42,6 +43,7 @@ class ChainChecker {
   std::set<std::pair<Address, std::uint64_t>> web3_nonces_;
   std::size_t epochs_ended_ = 0;
   std::optional<BlockNumber> last_filled_;  // the last block with transactions
+  BlockNumber recovery_block_ = 0;
 };
 
 }  // namespace hanse::sim

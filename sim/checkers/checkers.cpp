@@ -12,9 +12,13 @@ void Checkers::on_effects(const ModelHost& host, const group::Effects& effects) 
   for (const auto& effect : effects) {
     if (const auto* send = std::get_if<group::SendVote>(&effect)) {
       on_vote_asked(host, send->message);
+      clocks_.on_asked(host.node(), send->message);
       if (std::holds_alternative<pbft::ViewChange>(send->message) && host.holds_commit())
         probes_.hit(Probe::commit_queued_while_leaving);
     }
+    if (const auto* send = std::get_if<group::SendPeer>(&effect))
+      if (const auto* status = std::get_if<group::SyncStatus>(&send->message))
+        chain_.on_recovery_blocks_agreed(status->recovery_block);
     if (const auto* execute = std::get_if<group::Execute>(&effect)) on_executes(host, execute->proposal);
     if (const auto* persist = std::get_if<group::Persist>(&effect))
       if (const Proposal* proposal = ordering::proposal_in(persist->record)) known_.learn(proposal->head);
@@ -24,11 +28,13 @@ void Checkers::on_effects(const ModelHost& host, const group::Effects& effects) 
 }
 
 void Checkers::on_vote_asked(const Host& host, const ordering::Message& message) {
+  if (has_rolled_back_) return;
   votes_.on_asked(host, message);
   if (const auto* change = std::get_if<pbft::ViewChange>(&message)) view_is_near(host, change->list.view);
 }
 
 void Checkers::on_vote_leaves(const Host& host, const SignedVote& vote, const std::optional<NodeId>& to) {
+  if (has_rolled_back_) return;
   if (known_.is_raft()) {
     if (host.has_lost_votes() && std::holds_alternative<ordering::Commit>(vote.message()))
       probes_.hit(Probe::votes_again);
@@ -136,7 +142,8 @@ void Checkers::bounded(const Host& host, const char* what, std::size_t is, std::
 void Checkers::after_tick(const Host& host) {
   const auto status = host.status();
   const auto& limits = known_.plan().limits;
-  if (!status.misconduct.empty()) known_.violate("nobody-lies", "n{} says: {}", host.node(), status.misconduct);
+  if (!status.misconduct.empty() && !has_rolled_back_)
+    known_.violate("nobody-lies", "n{} says: {}", host.node(), status.misconduct);
   bounded(host, "transactions wait", status.pending, 2 * limits.pool.count_max);  // peers bring more than clients may
   const std::size_t sealers = known_.plan().nodes.size(), window = limits.window_max;
   bounded(host, "messages are kept", status.kept, 4 * sealers + window * (2 + 5 * sealers) + 16 * window + 16);

@@ -7,6 +7,7 @@
 #include "scheduling/ordering/pbft/leader_rule.hpp"
 #include "sim/checkers/chain_checker.hpp"
 #include "sim/checkers/client_checker.hpp"
+#include "sim/checkers/clock_checker.hpp"
 #include "sim/checkers/raft_checker.hpp"
 #include "sim/checkers/vote_checker.hpp"
 #include "sim/probes.hpp"
@@ -23,6 +24,7 @@ class Checkers {
         votes_(known_, chain_),
         raft_(known_, chain_),
         clients_(known_),
+        clocks_(known_),
         probes_(probes) {}
 
   void on_boot(const Host& host) { votes_.on_boot(host); }
@@ -36,6 +38,12 @@ class Checkers {
   void on_decided(const Host& host, const group::Decided& decided);
   void on_told(const Host& host, const Hash& hash, BlockNumber number, const Hash& header) { clients_.on_told(host, hash, number, header); }
   void on_disk_lost(NodeNumber node) { clients_.on_disk_lost(node), raft_.on_disk_lost(node); }
+  // A sealer that was rolled back may contradict its votes, so from then on only the chain and the clients are checked.
+  void on_rolled_back(NodeNumber node) {
+    on_disk_lost(node);
+    has_rolled_back_ = true;
+  }
+  void on_clock_read(NodeNumber node, TimeMs wall_ms) { clocks_.on_clock_read(node, wall_ms); }
   void on_stated(const Host& host, Epoch epoch, View view) { votes_.on_stated(host, epoch, view); }
   void on_recovers(NodeNumber node, const std::set<NodeNumber>& by, Epoch epoch) {
     votes_.on_recovers(node, by, epoch);
@@ -63,6 +71,8 @@ class Checkers {
   VoteChecker votes_;
   RaftChecker raft_;
   ClientChecker clients_;
+  ClockChecker clocks_;
+  bool has_rolled_back_ = false;
   Probes& probes_;
   std::optional<pbft::LeaderRule> leaders_;      // of the reference's epoch
   Epoch leaders_of_ = 0;

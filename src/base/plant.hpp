@@ -74,6 +74,9 @@ namespace hanse::plant { inline constexpr double kCaughtWithinSeconds = 60; }
   plant(late_time_refused, "a future timestamp is rejected even when the parent requires it")                          \
   plant(promise_forgotten, "a replica votes in views below the one that its statement names")                          \
   plant(claims_left_out, "recovery uses the claims of only one statement")                                             \
+  plant(wrong_clock_trusted, "a clock's jump counts even after it was corrected, and a leader ignores other clocks")   \
+  plant(idle_group_waits, "an idle group makes no blocks for a sealer that has lost its votes")                        \
+  plant(stale_copy_leads, "a sealer proposes without checking whether its peers have newer blocks")                    \
   /* in the simulator's host: */                                                                                       \
   plant(bodies_not_durable, "the host does not sync bodies with the prepared record")                                  \
   plant(sends_do_not_wait, "the host sends messages before the preceding Persist is durable")                          \
@@ -114,6 +117,7 @@ namespace hanse::plant { inline constexpr double kCaughtWithinSeconds = 60; }
   plant(raft_entry_sent_once, "an entry lost in transit is not resent")                                                \
   plant(raft_epoch_not_bound, "terms and votes from another epoch are accepted")                                       \
   plant(raft_two_lead_next_epoch, "any leader that sees an epoch end leads the next epoch")                            \
+  plant(raft_own_clock_stamped, "a leader stamps entries with its own clock, whatever the others report")              \
   plant(raft_lost_keeps_term, "a sealer that lost its log votes again under the same leader")                          \
   plant(raft_lost_votes_behind, "a sealer that lost its log votes again before it has the blocks")
 // clang-format on

@@ -161,12 +161,12 @@ async function killed(chain) {
 // Only what a vault keeps is left: keys, genesis, configuration.
 async function everythingLost(chain) {
   await decide(chain, 0, 3);
-  await stop(chain, 3);
+  await stop(chain, 2, 3);   // Without node 2, the group cannot make the blocks that node 3 waits for.
   for (const name of readdirSync(group(chain, 3))) if (name.startsWith('data')) rmSync(join(group(chain, 3), name), { recursive: true });
-  chain.run('chain', 'start', chain.dir);
+  chain.run('chain', 'start', folder(chain, 3));
   await allSay(chain, 3, 'votes_lost', /this node is non-voting/);
-  await decide(chain, 0, 24);
-  await until('node 3 votes again', 30_000, async () => !(await page(chain, 3, 'problems')).text.includes('votes_lost'));
+  chain.run('chain', 'start', chain.dir);
+  await until('node 3 votes again, without any transaction', 30_000, async () => !(await page(chain, 3, 'problems')).text.includes('votes_lost'));
   await ready(chain, 3);
 }
 

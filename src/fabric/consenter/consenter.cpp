@@ -30,6 +30,7 @@ Result<void> Consenter::restore() {
   if (!voter.p256_key && !voter.signs_with_sm2 && loaded.config->consensus != ConsensusKind::raft)
     return fail(Code::bad_key, "under BFT, the key in an orderer's MSP directory must be P-256 or SM2");
   group::Restored& restored = loaded.restored;
+  restored.has_recovery_blocks = false;  // Fabric's peers reject a block without envelopes.
   self_ = restored.self = voter.key_id;
   name_ = {restored.config.suite, restored.config.chain_id, restored.config.group_id};
   config_ = loaded.config;

@@ -9,6 +9,7 @@
 
 #include "base/temporary_folder.hpp"
 #include "codec/tars.hpp"
+#include "node/folder/store_identity.hpp"
 #include "scheduling/ordering/effects.hpp"
 #include "storage/ledger/ledger.hpp"
 
@@ -84,6 +85,20 @@ TEST(OpenStore, OpensWhatItWroteAgain) {
   node.vote();
   ASSERT_EQ(node.records().size(), 1u);
   EXPECT_TRUE(std::holds_alternative<pbft::ViewRecord>(node.records()[0]));
+}
+
+TEST(OpenStore, TellsACopyFromTheDatabaseThatRanLast) {
+  const Node node;
+  EXPECT_FALSE(may_be_copy(node.data()));
+  node.vote();
+  EXPECT_TRUE(may_be_copy(node.data()));
+  ASSERT_TRUE(remember_store(node.data()));
+  fs::copy(node.data(), node.data() + ".old", fs::copy_options::recursive);
+  node.vote();
+  EXPECT_FALSE(may_be_copy(node.data()));
+  fs::remove_all(node.data());
+  fs::rename(node.data() + ".old", node.data());
+  EXPECT_TRUE(may_be_copy(node.data()));
 }
 
 TEST(OpenStore, ADamagedStoreIsSetAsideAndTheNodeKnowsThatItsVotesAreLost) {

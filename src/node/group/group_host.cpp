@@ -248,7 +248,7 @@ void GroupHost::Impl::publish_status() {
   metrics.writer_size.set(static_cast<double>(writer->size()));
   metrics.execution_size.set(static_cast<double>(execution->size()));
   // A founder that is back at a block where it was the only sealer knows nobody who has the later blocks.
-  is_behind = status.syncing ||
+  is_behind = status.syncing || (config.may_be_copy && status.startup_target) ||
               (status.condition == group::Condition::votes_lost && ledger->view()->config().sealers.size() == 1);
   const std::size_t count_max = config.limits.pool.count_max;
   pool_is_full = status.pending >= count_max - count_max / 16;  // a part of it is on its way when it fills
@@ -267,6 +267,7 @@ Result<std::unique_ptr<GroupHost>> GroupHost::open(GroupHostConfig config, std::
   auto impl = std::make_unique<Impl>(std::move(config), std::move(opened), runtime, metrics, log);
   impl->share_memory(impl->ledger->view()->config());
   auto restored = TRY(restore(*impl->ledger, impl->self, impl->bodies));
+  restored.may_be_copy = impl->config.may_be_copy;
   impl->core = std::make_unique<group::GroupCore>(std::move(restored), impl->config.limits);
   impl->core_status = impl->core->status();
   return std::unique_ptr<GroupHost>(new GroupHost(std::move(impl)));

@@ -42,6 +42,7 @@ struct GroupHostConfig {
   std::size_t state_cache_bytes = 0;
   bool has_remote_store = false;
   bool has_standby = false;
+  bool may_be_copy = false;        // As in group::Restored.
   Executors* executors = nullptr;  // of the process, which outlive the host; null: it has none
 };
 

@@ -229,13 +229,17 @@ TEST(NodeClock, BelievesALongAbsence) {
 
 TEST(NodeClock, TellsHowFarItIsAheadOnceAJumpWasUndone) {
   NodeClock clock(0, 100'000);
-  clock.now(10, 50'000);
-  EXPECT_EQ(clock.overshoot(), 0) << "a clock that was only set back is not believed";
   clock.now(20, 3'700'000);
   EXPECT_EQ(clock.overshoot(), 0);
   const TimeMs now = clock.now(30, 100'030);
   EXPECT_GT(now, 3'700'000);
   EXPECT_EQ(now - clock.overshoot(), 100'030);
+}
+
+TEST(NodeClock, TellsHowFarItIsAheadOnceAClockThatStartedWrongWasCorrected) {
+  NodeClock clock(0, 3'700'000);
+  const TimeMs now = clock.now(2, 100'000);
+  EXPECT_EQ(now - clock.overshoot(), 100'000);
 }
 
 TEST(HeaderSignatures, AreShownFromAQuorumOn) {

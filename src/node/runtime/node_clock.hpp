@@ -22,24 +22,24 @@ class NodeClock {
     const TimeMs off = wall_ms - (now_ms_ + passed);
     if (off > kJumpMs) {
       now_ms_ = wall_ms;
-      jumped_ms_ += off;
     } else if (passed >= 10) {
       now_ms_ += passed + std::clamp(off, -passed / 10, passed / 10);
     } else {
+      overshoot_ms_ = std::max<TimeMs>(-off, 0);
       return now_ms_ + passed;   // too little to correct by; counted with the next step
     }
     steady_ms_ = std::max(steady_ms, steady_ms_);
-    overshoot_ms_ = std::clamp<TimeMs>(now_ms_ - wall_ms, 0, jumped_ms_);
+    overshoot_ms_ = std::max<TimeMs>(now_ms_ - wall_ms, 0);
     return now_ms_;
   }
 
-  // How much of the jumps that were believed the wall clock has taken back.
+  // Returns how far the last result of now() is ahead of the wall clock, which has then been set back.
   TimeMs overshoot() const { return overshoot_ms_; }
 
  private:
   TimeMs steady_ms_;
   TimeMs now_ms_;
-  TimeMs jumped_ms_ = 0, overshoot_ms_ = 0;
+  TimeMs overshoot_ms_ = 0;
 };
 
 }  // namespace hanse::node

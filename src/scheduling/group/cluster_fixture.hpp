@@ -65,6 +65,7 @@ class Cluster {
     TimeMs execution_ms = 0;
     int slowness = 1;  // multiplies the time of `work`
     TimeMs clock_ahead = 0;
+    TimeMs overshoot = 0;  // The part of `clock_ahead` that has been corrected.
     TimeMs distance = 0;  // how long messages take from it and to it
     int votes_sent = 0;
     std::size_t gossiped = 0;
@@ -76,6 +77,11 @@ class Cluster {
   TimeMs now() const { return now_; }
   Node& operator[](std::size_t i) { return nodes_[i]; }
 
+  // As in a Fabric channel, or on an older release.
+  void disable_recovery_blocks(std::size_t i) {
+    nodes_[i].restored.has_recovery_blocks = false;
+    boot(i);
+  }
   // Its disk is gone: only its key is left, and the mark that it has voted.
   void lose_disk(std::size_t i) {
     nodes_[i] = {};
@@ -135,7 +141,8 @@ class Cluster {
       now_ += 10;
       for (; !later_.empty() && later_.begin()->first <= now_; later_.erase(later_.begin()))
         queue_.push_back(later_.begin()->second);
-      for (std::size_t i = 0; i < nodes_.size(); ++i) queue_.push_back({i, Tick{now_ + nodes_[i].clock_ahead}});
+      for (std::size_t i = 0; i < nodes_.size(); ++i)
+        queue_.push_back({i, Tick{now_ + nodes_[i].clock_ahead, nodes_[i].overshoot}});
       settle();
     }
   }

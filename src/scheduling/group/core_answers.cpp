@@ -33,6 +33,7 @@ GroupStatus GroupCore::status() const {
   if (const auto ahead = parts_->peer_notes.clock_ahead()) out.clock_ahead_ms = *ahead - parts_->overshoot;
   out.misconduct = replica->misconduct();
   out.restore_awaits = replica->restore_awaits();
+  if (parts_->startup.is_pending()) out.startup_target = parts_->startup.target();
   out.halt_reason = parts_->halt_reason;
   out.has_handed_over = parts_->handover.is_complete();
   return out;

@@ -18,7 +18,9 @@
 #include "scheduling/group/listeners.hpp"
 #include "scheduling/group/payload.hpp"
 #include "scheduling/group/peer_notes.hpp"
+#include "scheduling/group/quorum_time.hpp"
 #include "scheduling/group/restored_parts.hpp"
+#include "scheduling/group/startup_check.hpp"
 #include "scheduling/group/stopped_peers.hpp"
 #include "scheduling/ordering/replica.hpp"
 #include "scheduling/sync/sync.hpp"
@@ -35,7 +37,9 @@ struct GroupCore::Parts {
         listeners(restored.config, restored.self),
         appended(restored.head.number),
         appended_header(restored.head.header),
-        first_whole(restored.first_whole) {
+        first_whole(restored.first_whole),
+        startup(restored, *replica) {
+    empty_blocks.recovery = RecoveryBlocks(restored, limits.window_max);
     listeners.appended(appended);
     for (const auto& block : restored.recent) empty_blocks.decided(block.number, !block.hashes.empty());
     const GroupConfig& config = restored.config;
@@ -98,7 +102,9 @@ struct GroupCore::Parts {
   bool is_paced() const;
   bool seal();
   bool others_pause() const;
+  void update_time();
   bool seal_empty_block();
+  std::optional<TimeMs> recovery_block_due_since() const;
   std::optional<TimeMs> empty_block_due_since() const;
   void fetch(Effects& effects);
   std::optional<TimeMs> waiting_since() const;
@@ -125,6 +131,8 @@ struct GroupCore::Parts {
   BlockNumber appended;
   Hash appended_header;
   const BlockNumber first_whole;
+  StartupCheck startup;
+  QuorumTime time;
   std::map<BlockNumber, Hash> deciding;  // decided, not yet appended: header hashes
   TimeMs light_decided_at = 0;           // the last block with a transaction that was not heavy
   TimeMs now = 0, decided_at = 0, housekept_at = 0, dropped_at = 0;

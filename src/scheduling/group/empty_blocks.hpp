@@ -7,18 +7,22 @@
 // work: a leader that does not propose it loses its view.
 #pragma once
 
+#include "scheduling/group/recovery_blocks.hpp"
 #include "scheduling/ordering/replica.hpp"
 
 namespace hanse::group {
 
 class EmptyBlocks {
  public:
+  RecoveryBlocks recovery;  // These are allowed in addition.
+
   void decided(BlockNumber number, bool has_transactions) {
     if (has_transactions) last_filled_ = number;
   }
 
   // Returns true if the replica may vote for an empty proposal with this head. Its ancestors must be known.
   bool allows(const ordering::Replica& replica, const ProposalHead& head) const {
+    if (recovery.allows(replica, head)) return true;
     if (!may_follow(replica.config(), last_filled(replica, head.parent), head.number)) return false;
     const Proposal* parent = replica.find(head.parent);
     const TimeMs parent_time = parent ? parent->head.time_ms : replica.decided().time_ms;

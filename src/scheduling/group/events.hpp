@@ -30,9 +30,13 @@ struct SyncStatus {                 // sent on connect, on each decision and fro
   bool silent = false;              // it votes for nothing: halted, its votes lost, or held up by its disk
   BlockNumber first_whole = 0;      // it does not keep the blocks below; 0: it keeps all
   std::uint64_t supported_features = 0;  // as in PeerHead
+  BlockNumber recovery_block = 0;        // It votes for empty blocks up to this one (recovery_blocks.hpp).
+  bool is_starting = false;              // It has not passed its startup check (startup_check.hpp).
   static void fields(auto& self, auto&& field) {
     field(1, self.number), field(2, self.header), field(3, self.epoch), field(4, self.view);
     field(5, self.clock_ms), field(6, self.silent), field(7, self.first_whole), field(8, self.supported_features);
+    field(9, self.recovery_block);
+    field(10, self.is_starting);
   }
 };
 struct BlockRequest {               // blocks first … first + count − 1
@@ -88,7 +92,7 @@ using PeerMessage = std::variant<SyncStatus, BlockRequest, BlockReply, ProposalR
 // ---- events ----
 struct Tick {  // every 10 ms or so; the only source of time
   TimeMs now_ms = 0;
-  TimeMs overshoot_ms = 0;  // `now_ms` never goes back, so it stays that far ahead when a jump of the clock was undone
+  TimeMs overshoot_ms = 0;  // `now_ms` never goes back, so it stays that far ahead when the wall clock was set back
 };
 struct VoteReceived {                                                 // outer signature verified by the host; own votes
   NodeId from;                                                        // come back this way once they have left
@@ -177,6 +181,8 @@ struct Restored {
   std::uint64_t next_position = 1;  // of the consensus log
   TimeMs begun_ms = 0;              // when the ledger was; 0: unknown
   BlockNumber first_whole = 0;      // as in SyncStatus
+  bool may_be_copy = false;         // The database may have been rolled back since the node last ran.
+  bool has_recovery_blocks = true;  // False if the ledger cannot have empty blocks.
 };
 
 }  // namespace hanse::group

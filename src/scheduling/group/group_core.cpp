@@ -48,7 +48,10 @@ void GroupCore::Parts::on(const Tick& tick, Effects& effects) {
   gossip(gossip_batch.take(), effects);  // with the time at which they were accepted
   gossip_batch.on_tick();
   now = std::max(now, tick.now_ms);
-  replica->set_overshoot(overshoot = tick.overshoot_ms);
+  overshoot = tick.overshoot_ms;
+  update_time();
+  startup.on_tick(*replica, now);
+  if (empty_blocks.recovery.extend(*replica, replica->awaited_block(), now)) send_status({}, effects);
   if (decided_at == 0) decided_at = now;
   announce_shutdown_if_drained(effects);
   if (is_held_up()) replica->on_paused_tick(now);
@@ -62,6 +65,13 @@ void GroupCore::Parts::on(const Tick& tick, Effects& effects) {
   housekept_at = now;
   for (const auto& [hash, code] : pool.expire(now)) effects.push_back(Verdict{hash, code});
   gossip(pool.to_gossip_again(now, kGossipAgainMs, kGossipAgainMax), effects);
+}
+
+void GroupCore::Parts::update_time() {
+  time = quorum_time(*replica, peer_notes.clocks(), now - overshoot, limits.proposal_ahead_ms_max);
+  if (PLANTED(wrong_clock_trusted)) time = {now - overshoot, now, true};
+  if (PLANTED(raft_own_clock_stamped)) time.stamp_ms = now - overshoot;
+  replica->set_clock_offsets(time.stamp_ms - now, time.check_ms - now);
 }
 
 void GroupCore::Parts::gossip(std::vector<Hash> hashes, Effects& effects) const {
@@ -78,8 +88,10 @@ void GroupCore::Parts::gossip_if_due(Effects& effects) {
 
 // Since when there is something for a leader to propose.
 std::optional<TimeMs> GroupCore::Parts::waiting_since() const {
-  const auto oldest = pool.oldest_includable_since();
-  return oldest ? oldest : empty_block_due_since();
+  if (startup.is_pending()) return std::nullopt;
+  if (const auto oldest = pool.oldest_includable_since()) return oldest;
+  const auto recovery = recovery_block_due_since();
+  return recovery ? recovery : empty_block_due_since();
 }
 
 // Of this epoch nothing longer is kept, or hashed.
@@ -119,6 +131,7 @@ void GroupCore::Parts::on(const PeerChanged& event, Effects& effects) {
   if (!event.connected) {
     replica->on_peer_gone(event.peer);
     peer_notes.forget(event.peer);
+    empty_blocks.recovery.forget(event.peer);
     early_votes.forget(event.peer);
     handover.stop_waiting_for(event.peer);
     return listeners.gone(event.peer);
@@ -157,12 +170,15 @@ void GroupCore::Parts::on(const PeerReceived& event, Effects& effects) {
   std::visit([&](const auto& message) { on_message(event.from, message, effects); }, event.message);
 }
 
-void GroupCore::Parts::on_message(const NodeId& from, const SyncStatus& message, Effects&) {
+void GroupCore::Parts::on_message(const NodeId& from, const SyncStatus& message, Effects& effects) {
   sync.on_status({from, message.number, message.header, message.first_whole, message.supported_features}, now);
   if (message.epoch > replica->epoch() && is_sealer(replica->config(), from))
     sync.hurry(message.number);  // this node may have to vote now
   peer_notes.note(from, message.clock_ms, message.silent, now);
   replica->note_clock(peer_notes.clock_ahead().value_or(0));
+  if (!time.is_confirmed) update_time();
+  startup.on_status(*replica, from, message);
+  if (empty_blocks.recovery.on_status(*replica, from, message, now)) send_status({}, effects);
   replica->on_member_report(from, {message.number, message.epoch, message.view, message.silent});
   replica->on_peer_view(from, message.epoch, message.view, asked);
   if (message.number >= replica->decided().number && !message.silent) on_peer_in_sync(from);
@@ -241,6 +257,7 @@ void GroupCore::Parts::answer(ordering::Decide& effect, Effects& effects) {
   idle_gossip.decided();
   update_stopped_peers(effect.proposal.head);
   sync.on_decided(number);
+  if (feeding.contains(number)) startup.on_block_fetched();
   considering.forget(summary.proposal);
   if (PLANTED(delivered_twice) && feeding.contains(number))
     effects.push_back(Append{effect.proposal, effect.certificate, false});
@@ -254,6 +271,7 @@ void GroupCore::Parts::answer(ordering::Decide& effect, Effects& effects) {
   if (block.hashes.size() > summary.heavy.size()) light_decided_at = now;
   if (const auto it = feeding.find(number); it != feeding.end() && it->second == summary.proposal) feeding.erase(it);
   if (!ends_epoch) return;
+  update_time();
   sync.set_sources(sync::sources_of(*summary.next_config, self));
   listeners.set_config(*summary.next_config, self);
   for (const auto& [hash, code] : pool.set_config(pool_config(*summary.next_config, self)))
@@ -336,8 +354,10 @@ bool GroupCore::Parts::is_paced() const {
 bool GroupCore::Parts::seal() {
   if (others_pause()) pool.end_cooldowns();
   const auto number = replica->may_propose();
-  if (!number) return false;
+  if (!number || startup.is_pending()) return false;
   const auto& config = replica->config();
+  // Under Raft, an entry that followers reject for its time can still be decided after the next election.
+  if (!time.is_confirmed && consensus_of(config) == ConsensusKind::raft) return false;
   const bool must_be_full =
       replica->undecided_in_flight() || fill.waits(now - decided_at, limits.view_timeout_ms) || is_paced();
   if (must_be_full && !pool.can_seal(*number, config.tx_count_limit)) return false;
@@ -360,14 +380,20 @@ bool GroupCore::Parts::others_pause() const {
 }
 
 bool GroupCore::Parts::seal_empty_block() {
-  if (!empty_block_due_since()) return false;
-  replica->propose({}, asked, empty_block_period(replica->config()));
+  if (recovery_block_due_since()) replica->propose({}, asked);
+  else if (empty_block_due_since()) replica->propose({}, asked, empty_block_period(replica->config()));
+  else return false;
   return true;
+}
+
+std::optional<TimeMs> GroupCore::Parts::recovery_block_due_since() const {
+  if (replica->undecided_in_flight()) return std::nullopt;
+  return empty_blocks.recovery.due_since(*replica, now, decided_at);
 }
 
 std::optional<TimeMs> GroupCore::Parts::empty_block_due_since() const {
   if (replica->undecided_in_flight()) return std::nullopt;
-  return empty_blocks.due_since(*replica, now, decided_at, limits.proposal_ahead_ms_max);
+  return empty_blocks.due_since(*replica, now, decided_at, time.stamp_ms - now + limits.proposal_ahead_ms_max);
 }
 
 void GroupCore::Parts::fetch(Effects& effects) {
@@ -406,8 +432,9 @@ void GroupCore::Parts::spread_status(Effects& effects) {
 }
 
 void GroupCore::Parts::send_status(std::optional<NodeId> to, Effects& effects) {
-  effects.push_back(SendPeer{to, SyncStatus{appended, appended_header, replica->epoch(), replica->view(),
-                                            now - overshoot, is_silent(), first_whole, Features::known().bits}});
+  effects.push_back(SendPeer{
+      to, SyncStatus{appended, appended_header, replica->epoch(), replica->view(), now - overshoot, is_silent(),
+                     first_whole, Features::known().bits, empty_blocks.recovery.last(), startup.is_pending()}});
   if (const auto question = replica->question()) effects.push_back(SendPeer{to, StandingRequest{*question}});
 }
 

@@ -36,6 +36,8 @@ struct GroupStatus {                       // for operators and tests; a copy
   std::string misconduct;  // of another sealer, where the kind of consensus does not tolerate it
   // Set while a restored replica waits for the newest backup: the members that have not reported their last block.
   std::optional<std::vector<NodeId>> restore_awaits;
+  // Set until the startup check has passed: the highest block that peers have reported.
+  std::optional<BlockNumber> startup_target;
   bool has_handed_over = false;  // After BeginHandover: the node can stop without stalling the group.
 };
 

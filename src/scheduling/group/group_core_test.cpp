@@ -333,6 +333,7 @@ void decide(Cluster& cluster, std::size_t node, std::uint64_t first, std::uint64
 
 TEST(GroupCore, WhoLostItsDiskIsSilentUntilNothingItMayHaveVotedForIsUndecided) {
   Cluster cluster(4);
+  cluster.disable_recovery_blocks(0);
   cluster.tick(20);
   decide(cluster, 0, 0, 3);
   cluster.lose_disk(3);
@@ -389,6 +390,7 @@ TEST(GroupCore, ComparesItsClockWithTheMiddleOneOfTheOthers) {
 
 TEST(GroupCore, WhoHasNothingLeftIsSilentWhereTheOthersHaveBlocks) {
   Cluster cluster(4);
+  cluster.disable_recovery_blocks(0);
   cluster.tick(20);
   decide(cluster, 0, 0, 3);
   cluster.lose_all(3);
@@ -420,6 +422,7 @@ TEST(GroupCore, WhoBeginsWithItsGroupVotesAtOnce) {
 // What it said after the copy was made stands in the blocks that it fetches.
 TEST(GroupCore, AnOlderCopyOfItsStoreIsNoticedAndSilent) {
   Cluster cluster(4);
+  cluster.disable_recovery_blocks(0);
   cluster.tick(20);
   decide(cluster, 0, 0, 2);
   const Restored copy = cluster[3].restored;
@@ -469,6 +472,7 @@ TEST(GroupCore, TwoWhoLostTheirDisksDoNotBelieveOneAnother) {
 // Its log does not hold the view that it was told of, so after a crash it could say something else.
 TEST(GroupCore, WhoLostItsDiskTellsNobodyOfAView) {
   Cluster cluster(4);
+  cluster.disable_recovery_blocks(0);
   cluster.tick(20);
   cluster[1].away = true;  // leads block 1
   decide(cluster, 0, 0, 1);

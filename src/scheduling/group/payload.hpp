@@ -26,10 +26,9 @@ inline std::vector<Hash> hashes_of(BytesView payload) {
   return out;
 }
 
+// Whether an empty payload gets votes is decided in empty_blocks.hpp.
 inline bool is_well_formed(BytesView payload, const GroupConfig& config) {
-  const bool may_be_empty = config.empty_blocks > 0;  // when: empty_blocks.hpp
-  return (!payload.empty() || may_be_empty) && payload.size() % Hash::kSize == 0 &&
-         payload.size() / Hash::kSize <= config.tx_count_limit;
+  return payload.size() % Hash::kSize == 0 && payload.size() / Hash::kSize <= config.tx_count_limit;
 }
 
 }  // namespace hanse::group

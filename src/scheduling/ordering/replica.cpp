@@ -110,7 +110,7 @@ void Replica::propose(Bytes payload, Effects& effects, TimeMs after_parent_ms) {
   proposal.head = {epoch(), *number, *tip(), now_, *self_index_, view(), payload_hash_of(group_.suite, payload)};
   // A Byzantine Raft leader can give the parent any timestamp, so the sum saturates.
   const TimeMs parent_ms = std::min(parent_time(proposal.head), std::numeric_limits<TimeMs>::max() - after_parent_ms);
-  proposal.head.time_ms = std::max(proposal_time(), parent_ms + after_parent_ms);
+  proposal.head.time_ms = std::max(now_ + stamp_offset_ms_, parent_ms + after_parent_ms);
   proposal.payload = std::move(payload);
   const Hash hash = hash_of(proposal.head);
   const Known& known = known_[hash] = Known{std::move(proposal), true};

@@ -82,6 +82,8 @@ class Replica {
   // Returns the challenge of a replica that has lost its votes. Peers reply with their progress through on_standing.
   virtual std::optional<std::uint64_t> question() const = 0;
   virtual void on_standing(const NodeId& from, std::uint64_t question, Epoch of, BlockNumber decided, View view) = 0;
+  // Returns the block that the other sealers must decide before this one can vote again, or 0 if there is none.
+  virtual BlockNumber awaited_block() const { return 0; }
   // A restored replica also collects its peers' statuses (restore_barrier.hpp). restore_awaits() returns the members
   // whose status is missing, or nothing if the replica is not at that barrier.
   void on_member_report(const NodeId& from, const MemberReport& report);
@@ -93,9 +95,11 @@ class Replica {
                        Effects& effects) = 0;
   // Replaces on_tick while the owner withholds votes from this replica, so that no peer is timed out for the pause.
   virtual void on_paused_tick(TimeMs now) = 0;
-  // Sets how much earlier than the tick time proposals are stamped, so that peers do not defer them. Timers are
-  // unaffected.
-  void set_overshoot(TimeMs overshoot_ms) { overshoot_ms_ = overshoot_ms; }
+  // Sets the times with which proposals are stamped and checked, relative to the tick time. Timers are unaffected.
+  void set_clock_offsets(TimeMs stamp_ms, TimeMs check_ms) {
+    stamp_offset_ms_ = stamp_ms;
+    check_offset_ms_ = check_ms;
+  }
   void note_clock(TimeMs ahead_ms) { clock_ahead_ms_ = ahead_ms; }  // Records the lead over the peers' clocks.
 
   // Returns true if the synced block with this certificate may be passed to on_certified next.
@@ -110,6 +114,7 @@ class Replica {
   Condition condition() const;
   const Head& decided() const { return decided_; }
   const GroupConfig& config() const { return config_; }
+  const SealerSet& sealers() const { return sealers_; }
   Epoch epoch() const { return config_.epoch; }
   std::optional<NodeIndex> self() const { return self_index_; }
   virtual View view() const = 0;     // Raft's term
@@ -140,13 +145,13 @@ class Replica {
 
   Replica(const Start& start, Limits limits);
   virtual void on_proposed(const Hash& hash, const Proposal& proposal, Effects& effects) = 0;
-  virtual TimeMs proposal_time() const { return now_ - overshoot_ms_; }
   virtual void on_resigned(Effects&) {}
 
   bool votes() const { return condition() == Condition::voting; }
   bool is_halted() const { return fault_ == Condition::halted; }
   Hash hash_of(const ProposalHead& head) const;
   TimeMs parent_time(const ProposalHead& head) const;
+  TimeMs proposal_time_max() const { return now_ + check_offset_ms_ + limits_.proposal_ahead_ms_max; }
   // Validates a fetched block, except for its signatures.
   bool is_sound(const Proposal& proposal, const Certificate& certificate) const;
   // Requests execution if the proposal is ready. Returns true once it has been executed without ending the epoch.
@@ -183,7 +188,7 @@ class Replica {
 
  private:
   std::uint64_t next_position_;
-  TimeMs overshoot_ms_ = 0;
+  TimeMs stamp_offset_ms_ = 0, check_offset_ms_ = 0;
   std::optional<RestoreBarrier> barrier_;
 };
 

@@ -6,6 +6,7 @@
 #include "node/folder/closed_group.hpp"
 #include "node/folder/group_status.hpp"
 #include "node/folder/recovery/backup.hpp"
+#include "node/folder/store_identity.hpp"
 #include "node/queries/node_service.hpp"
 #include "node/runtime/client_jobs.hpp"
 #include "node/runtime/threads.hpp"
@@ -92,6 +93,14 @@ struct GroupSlot::Running {
     else log.error("{}", saved.error().text);
   }
 
+  // A copy must pass its startup check first, or a quick restart would skip that check.
+  void save_identity() {
+    if (is_identity_saved || data_folder.empty()) return;
+    if (host->config().may_be_copy && host->status().core.startup_target) return;
+    is_identity_saved = remember_store(data_folder).has_value();
+  }
+
+  bool is_identity_saved = false;
   const std::string data_folder;    // empty: in memory
   std::optional<TikvMonitor> tikv;  // The host's health check uses it.
   const std::unique_ptr<GroupHost> host;
@@ -143,6 +152,7 @@ Result<void> GroupSlot::start(const NodeConfig& config, const GroupFolder& group
   memory_ = memory;
   const std::string data_folder = config.storage == StorageEngine::memory ? "" : group.data_folder;
   of_host.executors = executors;
+  of_host.may_be_copy = pair == nullptr && !data_folder.empty() && may_be_copy(data_folder);
   const StorePlace place = place_of(config, group, of_host.genesis, of_host.key.public_key, memory.store);
   auto host = TRY(data_folder.empty() ? GroupHost::open(of_host, kv::open_memory(), runtime_, metrics_, log_)
                                       : open_host(place, of_host, pair));
@@ -162,6 +172,7 @@ Result<void> GroupSlot::start(const NodeConfig& config, const GroupFolder& group
     if (group.tikv) std::ranges::move(group.tikv->problems(), std::back_inserter(facts.of_site));
     return facts;
   };
+  running_->save_identity();
   running_->host->start(std::move(network));
   guard_.open(*running_);
   is_stopped_ = false;
@@ -187,6 +198,7 @@ void GroupSlot::close() {
   if (!running_) return;
   running_->host->stop();
   running_->save_config(log_);
+  running_->save_identity();
   running_.reset();
 }
 
@@ -203,6 +215,7 @@ bool GroupSlot::must_restart() {
   group.service.expire();
   if (group.data_folder.empty() || group.snapshots.is_fetched()) return group.snapshots.is_fetched();
   group.save_config(log_);
+  group.save_identity();
   const auto broken = group.host->broken_store();
   if (!broken || (broken->code == Code::corrupt && !can_fetch_again(group.place()))) return false;
   if (!takes_writes(group.data_folder)) return false;  // neither a new store nor the old one would open

@@ -63,7 +63,7 @@ Result<void> erase_pair_mark(const std::string& folder) {
   return failover::erase_mark(*store);
 }
 
-// Returns nothing if no other member can have newer blocks.
+// Returns nothing if no other member is known. The startup check then waits for unknown ones.
 std::optional<ordering::RestoredBackup> barrier_for(const ledger::LedgerView& view, const StorePlace& place,
                                                     const RestoreOptions& options) {
   const GroupConfig& config = view.config();
@@ -78,7 +78,7 @@ std::optional<ordering::RestoredBackup> barrier_for(const ledger::LedgerView& vi
   }
   const bool is_alone =
       config.sealers.size() + config.candidates.size() + config.observers.size() == 1 && is_member(config, place.self);
-  return is_alone && backup.epoch_min == 0 ? std::nullopt : std::optional(backup);
+  return is_alone && backup.epoch_min == 0 && !options.skips_absent ? std::nullopt : std::optional(backup);
 }
 
 // Records when a node that has lost its latest votes may vote again.

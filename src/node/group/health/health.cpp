@@ -20,12 +20,13 @@ using port::Severity;
 
 constexpr TimeMs kStalledAfterMs = 10'000;  // a leader that fails costs a second or two
 constexpr TimeMs kClockToleranceMs = 5'000;
+constexpr TimeMs kChainAheadMsMax = 60'000;
 constexpr std::size_t kNamedMax = 8;
 
 // A sealer whose store was replaced waits for blocks that the others must decide without it.
 constexpr char kTooManySilent[] =
-    "too many sealers are non-voting to recover automatically. If `hanse doctor` reports a failed key device on one of "
-    "them, repair it. Otherwise put back the original `data` directory of one of them, or see "
+    "too many sealers are non-voting to recover automatically. Run `hanse doctor` on each of them, and repair any full "
+    "disk or failed key device. Only if they report votes_lost, see "
     "docs/operate/runbooks/recovery.md#several-lost-disks";
 
 constexpr char kRestoreWaits[] =
@@ -73,6 +74,14 @@ Voters voters_of(const HealthInputs& facts) {
   return out;
 }
 
+const char* fix_of_quorum(const HealthInputs& facts, const Voters& voters) {
+  if (facts.core.restore_awaits) return kRestoreWaits;
+  if (!voters.away.empty())
+    return "start the disconnected nodes or fix the network; if they are up, run `hanse group list` on them to check "
+           "that they run this group";
+  return facts.store_error ? "fix this node's disk first" : kTooManySilent;
+}
+
 void check_quorum(const HealthInputs& facts, const Voters& voters, std::vector<Problem>& out) {
   const std::size_t others = facts.config.sealers.size() - (facts.core.self ? 1 : 0);
   if (facts.core.peers.empty() && others > 0)
@@ -85,11 +94,7 @@ void check_quorum(const HealthInputs& facts, const Voters& voters, std::vector<P
       fmt::format("no quorum: only {} of {} sealers are voting", voters.count, facts.config.sealers.size());
   if (!voters.away.empty()) text += "; not connected: " + names_of(voters.away, facts);
   if (!voters.silent.empty()) text += "; non-voting: " + names_of(voters.silent, facts);
-  const char* const fix = facts.core.restore_awaits ? kRestoreWaits
-                          : voters.away.empty()     ? kTooManySilent
-                                                : "start the disconnected nodes or fix the network; if they are up, "
-                                                  "run `hanse group list` on them to check that they run this group";
-  out.push_back({ProblemKind::no_quorum, Severity::not_ready, std::move(text), fix});
+  out.push_back({ProblemKind::no_quorum, Severity::not_ready, std::move(text), fix_of_quorum(facts, voters)});
 }
 
 // Returns the peers' oldest block if this node needs an earlier one. More sealers must report it than may be faulty.
@@ -103,7 +108,8 @@ std::optional<BlockNumber> first_kept_beyond_reach(const HealthInputs& facts) {
     first = std::min(peer.first_whole, first.value_or(peer.first_whole));
     if (const auto index = sealers.index_of(peer.node)) others -= sealers.weight(*index);
   }
-  return others < sealers.quorum() ? first : std::nullopt;
+  // All sealers that a new node knows may have been replaced.
+  return others < sealers.quorum() || !is_member(facts.config, facts.self) ? first : std::nullopt;
 }
 
 void check_membership(const HealthInputs& facts, std::vector<Problem>& out) {
@@ -121,7 +127,16 @@ void check_membership(const HealthInputs& facts, std::vector<Problem>& out) {
                    fmt::format("this node is not a member of the group; its latest block is {} ({})", core.appended,
                                at(facts.last_block_ms)),
                    "add the node to the group, or stop it: it serves stale data"});
-  if (core.syncing)
+  if (core.startup_target && *core.startup_target > core.decided)
+    out.push_back({ProblemKind::behind, Severity::not_ready,
+                   fmt::format("this node's database ends at block {}, but a peer has reported block {}", core.decided,
+                               *core.startup_target),
+                   "wait; the node proposes nothing until it has fetched those blocks. If they do not arrive, see "
+                   "docs/operate/backup-and-archive.md#restore-a-node"});
+  else if (core.startup_target)
+    out.push_back(
+        {ProblemKind::behind, Severity::not_ready, "checking whether any peer has newer blocks", "wait a few seconds"});
+  else if (core.syncing)
     out.push_back({ProblemKind::behind, Severity::not_ready,
                    fmt::format("catching up, block {} of {}", core.appended, core.highest_known),
                    "wait; if the gap does not shrink, check the peers"});
@@ -132,6 +147,12 @@ void check_key(const HealthInputs& facts, std::vector<Problem>& out) {
     out.push_back({ProblemKind::misconduct, Severity::error, facts.core.misconduct,
                    "Raft does not tolerate Byzantine faults; compare the members' reports and latest blocks, then stop "
                    "the faulty node and remove it from the group"});
+  for (const PeerHead& peer : facts.core.peers)
+    if (peer.number > 0 && peer.number == facts.core.decided && peer.header != facts.core.head_header)
+      out.push_back({ProblemKind::misconduct, Severity::error,
+                     fmt::format("{} has a different block {}", name_of(peer.node, facts.network), peer.number),
+                     "stop sending transactions and compare that block on all members; see "
+                     "docs/concepts/security-model.md#stale-copies"});
   for (const auto& [node, where] : facts.network.two_processes) {
     if (node == facts.self)
       out.push_back({ProblemKind::duplicate_key, Severity::error, "another process is using this node's key: " + where,
@@ -172,6 +193,12 @@ void check_certificate(const HealthInputs& facts, std::vector<Problem>& out) {
 void check_clock(const HealthInputs& facts, std::vector<Problem>& out) {
   const auto ahead = facts.core.clock_ahead_ms;
   const TimeMs off = ahead ? std::abs(*ahead) : facts.last_block_ms - facts.now_ms;
+  if (const TimeMs lead = facts.last_block_ms - facts.now_ms; off < kClockToleranceMs && lead >= kChainAheadMsMax)
+    out.push_back({ProblemKind::clock_off, Severity::error,
+                   fmt::format("the chain's time is {} s ahead of the members' clocks; its latest block is dated {}",
+                               lead / 1000, at(facts.last_block_ms)),
+                   "check all clocks. Block times cannot decrease, so contracts see this time until it has passed; see "
+                   "docs/concepts/security-model.md#clocks"});
   if (off < kClockToleranceMs) return;
   const char* const what = !ahead       ? "behind the timestamp of its latest block"
                            : *ahead > 0 ? "ahead of its peers"
@@ -252,7 +279,8 @@ Health evaluate_health(const HealthInputs& facts) {
          voters.weight < voters.quorum ? kTooManySilent
          : consensus_of(facts.config) == ConsensusKind::raft
              ? "wait: voting resumes once this node has caught up and a new leader is elected"
-             : "wait: voting resumes after about 16 more blocks; if the group is idle, send transactions"});
+             : "wait: voting resumes after about 16 more blocks. If the group is idle and some sealers run an older "
+               "release, send transactions"});
   check_device(facts, out.problems);
   check_key(facts, out.problems);
   check_clock(facts, out.problems);

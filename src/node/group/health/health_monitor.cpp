@@ -18,7 +18,7 @@ constexpr TimeMs kHealthEveryMs = 500;
 void HealthMonitor::tick(TimeMs now_ms, const group::GroupStatus& core) {
   report_corruption();
   publish_memory();
-  if (now_ms - checked_disk_ms_ >= kDiskEveryMs) {
+  if (now_ms - checked_disk_ms_ >= kDiskEveryMs || (now_ms - published_ms_ >= kHealthEveryMs && store_error())) {
     checked_disk_ms_ = now_ms;
     check_disk_space();
   }
@@ -37,7 +37,9 @@ void HealthMonitor::set_write_error(const std::optional<Error>& error) {
 std::optional<Error> HealthMonitor::store_error() const {
   if (auto broken = ledger_.broken()) return broken;
   const std::lock_guard lock(mutex_);
-  return write_error_;
+  if (write_error_ || !low_disk_space_ || low_disk_space_->free_bytes >= kv::kSpareBytes) return write_error_;
+  return Error{Code::io, fmt::format("the disk has {} MiB left and writes are paused until it has {} MiB",
+                                     low_disk_space_->free_bytes >> 20, kv::kSpareBytes >> 20)};
 }
 
 Health HealthMonitor::health(const group::GroupStatus& core) const {

@@ -79,6 +79,46 @@ TEST(Health, ANodeWhoseNextBlockNobodyKeepsIsToldSo) {
   EXPECT_EQ(one.found(), "not_member");
 }
 
+TEST(Health, ANewNodeWhoseKnownSealersAreGoneIsNotToldToJoinAgain) {
+  Facts one(1);
+  one.facts.self = node(9);
+  one.core.self.reset();
+  one.core.peers.push_back({node(5), 900, {}, 300});
+  EXPECT_EQ(one.found(), "behind");
+}
+
+TEST(Health, ASealerIsNotReadyUntilItHasPassedItsStartupCheck) {
+  Facts one(1);
+  one.core.startup_target = 0;
+  EXPECT_FALSE(one.evaluated().ready);
+  one.core.startup_target = 9;
+  ASSERT_EQ(one.found(), "behind");
+  EXPECT_TRUE(one.evaluated().problems[0].text.contains("ends at block 7, but a peer has reported block 9"));
+}
+
+TEST(Health, ReportsAChainThatIsAheadOfAllClocks) {
+  Facts one;
+  one.core.clock_ahead_ms = 3;
+  one.facts.last_block_ms = kNow + 4'000;
+  EXPECT_EQ(one.found(), "");
+  one.facts.last_block_ms = kNow + 86'400'000;
+  ASSERT_EQ(one.found(), "clock_off");
+  EXPECT_TRUE(one.evaluated().problems[0].text.contains("the chain's time is 86400 s ahead"));
+}
+
+TEST(Health, ReportsAPeerWithAnotherBlockAtTheSameHeight) {
+  Facts one;
+  one.core.peers[0].header.bytes[0] = 1;
+  EXPECT_EQ(one.found(), "misconduct");
+}
+
+TEST(Health, AFullDiskIsNoReasonForDisasterRecovery) {
+  Facts one(1);
+  one.facts.store_error = Error{Code::io, "the disk is full"};
+  ASSERT_EQ(one.found(), "disk_failing no_quorum");
+  for (const port::Problem& problem : one.evaluated().problems) EXPECT_FALSE(problem.fix.contains("recovery.md"));
+}
+
 TEST(Health, WithoutAQuorumItIsNotReadyAndNamesWhoIsMissing) {
   Facts one;
   one.lose(4);
@@ -201,7 +241,8 @@ TEST(Health, AClockThatNobodyMeasuresIsHeldAgainstTheLastBlockAndTheCertificates
             std::string::npos);
   EXPECT_NE(one.evaluated().problems[1].text.find("conf/tls.crt is not valid yet"), std::string::npos);
   one.core.clock_ahead_ms = 0;
-  EXPECT_EQ(one.found(), "certificate") << "then the block's leader was wrong";
+  ASSERT_EQ(one.found(), "clock_off certificate");
+  EXPECT_TRUE(one.evaluated().problems[0].text.starts_with("the chain's time")) << "then the block's leader was wrong";
 }
 
 TEST(Health, NamesEachCertificateAuthorityAndListThatExpiresWithTheCommandThatMendsIt) {

@@ -27,17 +27,25 @@ void LostVotes::answered(NodeIndex from, BlockNumber decided, View view) {
   answers_.try_emplace(from, Answer{decided, view});
 }
 
+std::optional<BlockNumber> LostVotes::last_possible_vote(const SealerSet& sealers, NodeIndex self,
+                                                         std::uint32_t window_max) const {
+  std::vector<std::pair<std::int64_t, WeightSum>> numbers;
+  for (const auto& [node, answer] : answers_)
+    if (node != self && node < sealers.size()) numbers.emplace_back(answer.decided, sealers.weight(node));
+  const auto decided = highest_of_a_quorum(std::move(numbers), sealers.quorum());
+  return decided ? std::optional(*decided + 2 * static_cast<BlockNumber>(window_max)) : std::nullopt;
+}
+
 std::optional<View> LostVotes::view_to_ask_for(const SealerSet& sealers, NodeIndex self, BlockNumber decided,
                                                View reached, std::uint32_t window_max) const {
-  std::vector<std::pair<std::int64_t, WeightSum>> numbers, views;
+  std::vector<std::pair<std::int64_t, WeightSum>> views;
   for (const auto& [node, answer] : answers_) {
     if (node == self || node >= sealers.size()) continue;
-    numbers.emplace_back(answer.decided, sealers.weight(node));
     views.emplace_back(static_cast<std::int64_t>(answer.view), sealers.weight(node));
   }
-  const auto number = highest_of_a_quorum(std::move(numbers), sealers.quorum());
+  const auto number = last_possible_vote(sealers, self, window_max);
   const auto view = highest_of_a_quorum(std::move(views), sealers.quorum());
-  if (!number || !view || decided < *number + 2 * static_cast<BlockNumber>(window_max)) return std::nullopt;
+  if (!number || !view || decided < *number) return std::nullopt;
   if (static_cast<View>(*view) > reached + 1) return std::nullopt;
   return static_cast<View>(*view) + 1;
 }

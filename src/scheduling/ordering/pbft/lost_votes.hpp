@@ -28,6 +28,9 @@ class LostVotes {
   void answered(NodeIndex from, BlockNumber decided, View view);
   void begin_epoch() { answers_.clear(); }
 
+  // Returns the highest number that this replica may have voted for, once a quorum of the others has answered.
+  std::optional<BlockNumber> last_possible_vote(const SealerSet& sealers, NodeIndex self,
+                                                std::uint32_t window_max) const;
   // The lowest view that this replica cannot have voted in, once every number that it may have voted for is decided here.
   // `reached`: a view that the group is proved to have been in. None honest can have asked for more than the next one when
   // it answered, so who says so is not believed: who asked for a view that nobody gets to would be silent for ever.

@@ -242,7 +242,7 @@ void Pbft::prepare_if(BlockNumber number, Effects& effects) {
   const auto& head = known.proposal.head;
   if (!known.considered || !plan_allows(number, *slot.proposal)) return;
   if (!may_prepare(facts_of(slot, *slot.proposal, head))) return;
-  if (!time_allows(head, parent_time(head), view_, now_ + limits_.proposal_ahead_ms_max)) return;
+  if (!time_allows(head, parent_time(head), view_, proposal_time_max())) return;
   slot.my_prepare = slot.proposal;
   send_covered(Prepare{epoch(), view_, number, *slot.proposal}, number, effects);
 }

@@ -32,6 +32,7 @@ class Pbft final : public Replica {
   void on_considered(const Hash& proposal, Effects& effects) override;
   void on_executed(const ExecutionSummary& summary, Effects& effects) override;
   std::optional<std::uint64_t> question() const override;
+  BlockNumber awaited_block() const override;
   void on_standing(const NodeId& from, std::uint64_t question, Epoch of, BlockNumber decided, View view) override;
   void on_tick(TimeMs now, std::optional<TimeMs> waiting_since, std::uint64_t backlog, bool behind,
                Effects& effects) override;

@@ -106,6 +106,13 @@ void Pbft::note_earlier_life(const ProposalHead& head, const Certificate& certif
 
 std::optional<std::uint64_t> Pbft::question() const { return lost_ ? std::optional(lost_->question()) : std::nullopt; }
 
+// One block more than the rule requires, because that block's certificate proves the view that the others have reached.
+BlockNumber Pbft::awaited_block() const {
+  if (!lost_ || lost_->recovery() || !self_index_) return 0;
+  const auto number = lost_->last_possible_vote(sealers_, *self_index_, limits_.window_max);
+  return number ? *number + 1 : 0;
+}
+
 void Pbft::on_standing(const NodeId& from, std::uint64_t question, Epoch of, BlockNumber decided, View view) {
   const auto index = sealers_.index_of(from);
   if (lost_ && index && question == lost_->question() && of == epoch()) lost_->answered(*index, decided, view);

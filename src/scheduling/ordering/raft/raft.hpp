@@ -99,7 +99,6 @@ class Raft final : public Replica {
   void on(const AppendReply& reply, NodeIndex from, Effects& effects);
   void on(const Commit& vote, NodeIndex from, const Bytes& signature, Effects& effects);
   void on_proposed(const Hash& hash, const Proposal& proposal, Effects& effects) override;
-  TimeMs proposal_time() const override;
   void take_entry(const Proposal& proposal, Effects& effects);
   void send_entry(std::optional<NodeIndex> to, const Hash& proposal, Effects& effects) const;
   bool refuses_next_entry() const;

@@ -22,12 +22,6 @@ std::optional<BlockNumber> Raft::may_propose() const {
   return number;
 }
 
-// A leader whose entry was refused for its time may be elected again, and what it inherits is not refused.
-TimeMs Raft::proposal_time() const {
-  const TimeMs own = Replica::proposal_time(), of_peers = now_ - clock_ahead_ms_;
-  return own > of_peers + limits_.proposal_ahead_ms_max ? of_peers : own;
-}
-
 void Raft::on_proposed(const Hash& hash, const Proposal& proposal, Effects& effects) {
   slots_[proposal.head.number].entry = Entry{.proposal = hash, .since = awake_ms_};
   send_entry(std::nullopt, hash, effects);
@@ -87,7 +81,7 @@ bool Raft::refuses_next_entry() const {
 }
 
 bool Raft::is_timely(const ProposalHead& head) const {
-  return time_allows(head, parent_time(head), term_, now_ + limits_.proposal_ahead_ms_max);
+  return time_allows(head, parent_time(head), term_, proposal_time_max());
 }
 
 void Raft::on(const AppendReply& reply, NodeIndex from, Effects& effects) {
