@@ -7,6 +7,7 @@
 
 #include <algorithm>
 #include <ctime>
+#include <set>
 
 #include "base/check.hpp"
 #include "crypto/x509/x509_template.hpp"
@@ -53,13 +54,26 @@ bool is_later(const X509_CRL* a, const X509_CRL* b) {
   return ASN1_TIME_compare(X509_CRL_get0_lastUpdate(a), X509_CRL_get0_lastUpdate(b)) > 0;
 }
 
-// A partial list (RFC 5280, 5.2.5) replaces no other.
-bool replaces(const X509_CRL* a, const X509_CRL* b) {
+bool lists_serial(X509_CRL* list, const ASN1_INTEGER* serial) {
+  X509_REVOKED* found = nullptr;
+  return X509_CRL_get0_by_serial(list, &found, const_cast<ASN1_INTEGER*>(serial)) == 1;
+}
+
+bool has_entries_of(X509_CRL* list, X509_CRL* other) {
+  const STACK_OF(X509_REVOKED)* const revoked = X509_CRL_get_REVOKED(other);
+  for (int i = 0; i < sk_X509_REVOKED_num(revoked); ++i)
+    if (!lists_serial(list, X509_REVOKED_get0_serialNumber(sk_X509_REVOKED_value(revoked, i)))) return false;
+  return true;
+}
+
+// A partial list (RFC 5280, 5.2.5) replaces no other. Nor does a later list that lacks entries, because an old copy of
+// the CA may have signed it.
+bool replaces(X509_CRL* a, X509_CRL* b) {
   const auto is_partial = [](const X509_CRL* list) {
     return X509_CRL_get_ext_by_NID(list, NID_issuing_distribution_point, -1) >= 0 ||
            X509_CRL_get_ext_by_NID(list, NID_delta_crl, -1) >= 0;
   };
-  return !is_partial(a) && !is_partial(b) && same_authority(a, b) && is_later(a, b);
+  return !is_partial(a) && !is_partial(b) && same_authority(a, b) && is_later(a, b) && has_entries_of(a, b);
 }
 
 Time seconds_from_now(std::int64_t offset_s) {
@@ -74,11 +88,6 @@ void name_in(X509_CRL* list, const ASN1_INTEGER* serial, const ASN1_TIME* since)
   CHECK(entry && X509_REVOKED_set_serialNumber(entry.get(), const_cast<ASN1_INTEGER*>(serial)) == 1);
   CHECK(X509_REVOKED_set_revocationDate(entry.get(), const_cast<ASN1_TIME*>(since)) == 1);
   CHECK(X509_CRL_add0_revoked(list, entry.release()) == 1);
-}
-
-bool lists_serial(X509_CRL* list, const ASN1_INTEGER* serial) {
-  X509_REVOKED* found = nullptr;
-  return X509_CRL_get0_by_serial(list, &found, const_cast<ASN1_INTEGER*>(serial)) == 1;
 }
 
 // An empty list with the next number.
@@ -96,18 +105,24 @@ CrlHandle next_list(const Issuer& authority, const X509_CRL* last, Validity vali
   return list;
 }
 
-// Returns the CA's next CRL, with all entries of its previous one.
+// Returns the CA's next CRL, with the entries of all its earlier ones.
 CrlHandle continued_list(const Issuer& authority, const std::vector<CrlHandle>& lists, Validity validity) {
+  std::vector<X509_CRL*> own;
   X509_CRL* last = nullptr;
-  for (const CrlHandle& list : lists)
-    if (is_signed_by(list.get(), X509_get0_pubkey(authority.certificate.get())) &&
-        (!last || is_later(list.get(), last)))
-      last = list.get();
+  for (const CrlHandle& list : lists) {
+    if (!is_signed_by(list.get(), X509_get0_pubkey(authority.certificate.get()))) continue;
+    own.push_back(list.get());
+    if (!last || is_later(list.get(), last)) last = list.get();
+  }
   CrlHandle next = next_list(authority, last, validity);
-  const STACK_OF(X509_REVOKED)* const revoked = last ? X509_CRL_get_REVOKED(last) : nullptr;
-  for (int i = 0; i < sk_X509_REVOKED_num(revoked); ++i) {
-    const X509_REVOKED* const one = sk_X509_REVOKED_value(revoked, i);
-    name_in(next.get(), X509_REVOKED_get0_serialNumber(one), X509_REVOKED_get0_revocationDate(one));
+  std::set<std::string> serials;
+  for (X509_CRL* const list : own) {
+    const STACK_OF(X509_REVOKED)* const revoked = X509_CRL_get_REVOKED(list);
+    for (int i = 0; i < sk_X509_REVOKED_num(revoked); ++i) {
+      const X509_REVOKED* const one = sk_X509_REVOKED_value(revoked, i);
+      const ASN1_INTEGER* const serial = X509_REVOKED_get0_serialNumber(one);
+      if (serials.insert(hex_of(serial)).second) name_in(next.get(), serial, X509_REVOKED_get0_revocationDate(one));
+    }
   }
   return next;
 }

@@ -70,6 +70,15 @@ TEST(Revocation, ALaterListReplacesTheOneOfTheSameAuthorityAlone) {
   EXPECT_EQ(keep_lists_of(twin.own.certificate, first).value(), "");
 }
 
+TEST(Revocation, ALaterListFromAnOldCopyOfTheCaTakesNothingBack) {
+  const Authority ours("ca");
+  const std::string real = ours.revoke("", {ours.issue("a")});
+  const std::string of_copy = ours.revoke(ours.revoke("", {ours.issue("b")}), {ours.issue("c")});
+  const std::string both = merge_revocation_lists(real, of_copy).value();
+  EXPECT_EQ(sizes(both), (std::vector<std::size_t>{1, 2}));
+  EXPECT_EQ(sizes(merge_revocation_lists(both, ours.revoke(both, {})).value()), (std::vector<std::size_t>{3}));
+}
+
 TEST(Revocation, RubbishIsRefused) {
   const Authority authority("ca");
   EXPECT_EQ(parse_revocation_lists("rubbish").error().code, Code::bad_certificate);
