@@ -161,6 +161,7 @@ Result<PolicyReport> run_policy_change(const PolicyCommand& command, const Polic
   const std::string action = "client " + command.verb;
   const std::string operation = command.client.empty() ? action : action + " " + command.client;
   auto journal = TRY(node::ChangeJournal::open(base, "clients"));
+  if (is_deployment) TRY(remember_deployment_policy(command.folder));
   PolicyPlan plan;
   if (const auto& interrupted = journal.pending()) {
     plan.is_resumed = interrupted->operation == operation;

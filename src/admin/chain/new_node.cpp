@@ -9,9 +9,11 @@
 #include "admin/chain/encryption.hpp"
 #include "admin/layout/chain_config.hpp"
 #include "admin/pki/certificate_trust.hpp"
+#include "admin/pki/clock_check.hpp"
 #include "admin/pki/identity_files.hpp"
 #include "admin/site/inherited_access.hpp"
 #include "admin/site/site_plans.hpp"
+#include "base/utc_time.hpp"
 #include "keys/key_file.hpp"
 #include "keys/pem_file.hpp"
 #include "net/address.hpp"
@@ -116,6 +118,7 @@ Result<void> write_all(node::FolderWriter& writer, const std::string& chain_fold
                        const node::NodeConfig& node0, node::NodeConfig own) {
   TRY(write_keys_file_like(writer, node0.folder));
   const auto authority = TRY(load_authority(chain_folder));
+  TRY(check_may_issue(chain_folder, authority.certificate, wall_clock_ms()));
   const auto trusted = TRY(read_pem_file(node0.gateway.ca_file));
   TRY(write_node_identity(writer, "", authority, own.name, trusted, x509::Validity::days(kCertificateDays)));
   const auto of_clients = TRY(own.rpc.ca_file.empty() ? Result<std::string>("") : read_pem_file(node0.rpc.ca_file));

@@ -9,7 +9,9 @@
 #include "admin/layout/chain_config.hpp"
 #include "admin/layout/trust_bundle.hpp"
 #include "admin/pki/certificate_files.hpp"
+#include "admin/pki/clock_check.hpp"
 #include "admin/pki/identity_files.hpp"
+#include "base/utc_time.hpp"
 #include "keys/key_file.hpp"
 #include "net/address.hpp"
 #include "node/folder/paths.hpp"
@@ -142,6 +144,7 @@ Result<RequestedNode> request_node(const Organisation& organisation, ChainPlan p
   const bool is_repeated = journal.pending().value_or(node::JournalRecord()).operation == operation;
   const auto resumed = TRY(finish_node_request(organisation, journal));
   if (const auto& node = resumed; node && is_repeated) return *node;
+  TRY(check_may_issue(organisation.folder, organisation.authority.certificate, wall_clock_ms()));
   const auto index = TRY(next_index(organisation.folder, first_index));
   plan.node_count = index + 1;
   TRY(check_plan(plan));

@@ -186,8 +186,10 @@ class ApprovalPlan {
           fmt::format("{}: the key of its {} is revoked; delete that key on the node, and approve "
                       "its new enrolment",
                       name, what));
-    if (is_revoked || (fits && !request_.renews)) {
-      if (const auto kept = x509::parse_certificate(present)) issuers_[kept->issuer] = name;
+    const auto kept = x509::parse_certificate(present);
+    const bool is_premature = kept && kept->valid_from_s > wall_clock_ms() / 1000;
+    if (is_revoked || (fits && !is_premature && !request_.renews)) {
+      if (kept) issuers_[kept->issuer] = name;
       return {};
     }
     authority_.keep(fresh, change);

@@ -5,6 +5,7 @@
 #pragma once
 
 #include <string>
+#include <vector>
 
 #include "admin/layout/chain_files.hpp"
 #include "node/folder/paths.hpp"
@@ -17,5 +18,16 @@ constexpr const char* kDeploymentPolicyFile = "access.ini";
 inline bool is_deployment_directory(const std::string& directory) {
   return node::path_exists(directory + "/" + kDeploymentFile) && !node_folders(directory);
 }
+
+// The directory's file `history` has a line for each fact that tells it apart from an older copy. Lines are only added.
+// These errors are io and too_large.
+Result<std::vector<std::string>> read_deployment_history(const std::string& directory);
+// Adds the lines that the file does not have yet.
+Result<void> extend_deployment_history(const std::string& directory, const std::vector<std::string>& lines);
+
+// Returns the line which says that the directory has had the access policy with this text.
+std::string policy_history_line(std::string_view policy);
+// Adds that line for the directory's policy, if it has one. Call it before the policy changes.
+Result<void> remember_deployment_policy(const std::string& directory);
 
 }  // namespace hanse::admin

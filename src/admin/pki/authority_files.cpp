@@ -6,7 +6,9 @@
 #include <chrono>
 #include <filesystem>
 #include <map>
+#include <set>
 
+#include "admin/pki/clock_check.hpp"
 #include "admin/pki/identity_files.hpp"
 #include "base/config_file.hpp"
 #include "base/utc_time.hpp"
@@ -36,6 +38,17 @@ std::string next_name(const std::string& name) {
   return name + "-2";
 }
 
+// A file that a node cannot load revokes nothing, and is skipped.
+std::string lists_installed_in(const std::string& folder, const std::string& authorities) {
+  std::set<std::string> texts;
+  for (const node::NodeConfig& node : nodes_in(folder).value_or(Nodes()))
+    for (const std::string& bundle : bundles_of(node))
+      texts.insert(pem_if_present(net::revocation_file(bundle)).value_or(""));
+  std::string lists;
+  for (const std::string& text : texts) lists += x509::keep_lists_of(authorities, text).value_or("");
+  return lists;
+}
+
 }  // namespace
 
 std::string authority_folder(const std::string& folder) {
@@ -54,6 +67,8 @@ Result<Authority> Authority::open(const AuthorityOptions& options, const std::st
   out.identity_ = TRY(out.read("ca"));
   out.certificate_ = TRY(x509::parse_certificate(out.identity_.certificate));
   TRY(out.repair_key());
+  out.folder_of_nodes_ = folder_of_nodes;
+  out.lists_of_nodes_ = lists_installed_in(folder_of_nodes, out.generations());
   return out;
 }
 
@@ -85,6 +100,8 @@ Result<x509::Identity> Authority::read(const std::string& name) {
 }
 
 Result<x509::Validity> Authority::validity_for(std::int64_t days) const {
+  if (!is_clock_checked_) TRY(check_may_issue(folder_of_nodes_, identity_.certificate, wall_clock_ms()));
+  is_clock_checked_ = true;
   const std::int64_t left_s = certificate_.valid_until_s - now_s();
   if (left_s <= 0)
     return fail(Code::bad_certificate, "CA {} expired on {}; replace it with `hanse certificate new-authority DIR`",
@@ -131,7 +148,7 @@ void Authority::keep(const std::string& certificate, CertificateChange& change) 
 }
 
 bool Authority::has_revoked(const std::string& certificates) const {
-  const auto lists = x509::load_revocation_lists(file("crl.pem"));
+  const auto lists = x509::parse_revocation_lists(lists_of_nodes_ + pem_if_present(file("crl.pem")).value_or(""));
   const auto parsed = x509::parse_certificates(certificates);
   return lists && parsed && std::ranges::any_of(*lists, [&](const x509::RevocationList& list) {
            return std::ranges::any_of(*parsed, std::bind_front(x509::revokes, std::cref(list)));
@@ -174,7 +191,8 @@ Result<std::vector<std::string>> Authority::issued_to(const std::string& name) c
 }
 
 Result<std::string> Authority::revoke(const std::vector<std::string>& certificates) {
-  std::string lists = TRY(pem_if_present(file("crl.pem")));
+  const auto own = TRY(pem_if_present(file("crl.pem")));
+  std::string lists = TRY(x509::merge_revocation_lists(own, lists_of_nodes_));
   std::map<std::string, std::vector<std::string>> by_issuer;  // keyed by the CA's file name
   if (certificates.empty()) by_issuer["ca"];
   for (const std::string& pem : certificates) {
@@ -202,6 +220,7 @@ Result<x509::Identity> Authority::replace(Suite suite, CertificateChange& change
   if (name() == "ca")
     return fail(Code::not_supported,
                 "cannot replace a CA named \"ca\": its files would conflict with those of the new CA");
+  TRY(check_issuing_clock(folder_of_nodes_, wall_clock_ms()));
   auto next = TRY(x509::create_authority(next_name(name()), x509::Validity::days(days_), suite));
   const auto as_saved = [this](const std::string& key) {
     return password_.empty() ? Result<std::string>(key) : x509::close_key(key, password_);

@@ -28,7 +28,9 @@ std::string authority_folder(const std::string& folder);
 
 class Authority {
  public:
-  // Loads the CA. Errors: io (the message says who can issue instead), bad_key, bad_certificate.
+  // Loads the CA. What the nodes in `folder_of_nodes` reject counts as revoked, because the CA's directory may be an
+  // old copy. The functions that issue check the clock first (clock_check.hpp).
+  // Errors: io (the message says who can issue instead), bad_key, bad_certificate.
   static Result<Authority> open(const AuthorityOptions& options, const std::string& folder_of_nodes);
 
   const std::string& name() const { return certificate_.name; }
@@ -69,7 +71,9 @@ class Authority {
   Result<void> repair_key();
   Result<x509::Identity> read(const std::string& name);
 
-  std::string folder_, password_file_;
+  std::string folder_, password_file_, folder_of_nodes_;
+  std::string lists_of_nodes_;  // those that this CA or its predecessors signed
+  mutable bool is_clock_checked_ = false;
   std::string password_;  // of ca.key; empty: it is not encrypted
   std::int64_t days_ = 0;
   x509::Identity identity_;

@@ -348,6 +348,11 @@ Result<CertificateReport> distrust_authority(const TrustRequest& options) {
 }
 
 Result<CertificateReport> rotate_authority(const TrustRequest& options) {
+  const fs::path authority =
+      options.authority.folder.empty() ? authority_folder(options.folder) : options.authority.folder;
+  if (is_deployment_directory((authority / "..").lexically_normal()))
+    return fail(Code::not_supported,
+                "hanse deploy manages the nodes of this CA and cannot install another one, so nothing was changed");
   const PkiChange command{
       .folder = options.folder, .operation = "certificate new-authority", .needs_nodes = false, .runs_once = true};
   return run_pki_change(command, std::bind_front(plan_new_authority, options));

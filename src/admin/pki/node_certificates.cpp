@@ -143,10 +143,15 @@ Result<void> plan_install_lists(const std::string& file, const std::string& pem,
   return {};
 }
 
-Result<void> plan_install_certificate(const std::string& file, const std::string& pem, const Nodes& nodes,
+Result<void> plan_install_certificate(const std::string& file, const std::string& pem, bool force, const Nodes& nodes,
                                       CertificateChange& change, CertificateReport& report) {
   const auto certificate = x509::parse_certificate(pem);
   if (!certificate) return fail(certificate.error(), "{}: {}", file, certificate.error().text);
+  if (!force && certificate->valid_from_s > wall_clock_ms() / 1000)
+    return fail(Code::bad_certificate,
+                "{} is not valid before {}, so peers would reject the node. Compare the clocks of this machine and the "
+                "CA's, and request another certificate; or add --force",
+                file, utc_text(certificate->valid_from_s * 1000));
   change.write(nodes.front().gateway.cert_file, pem, kPublicMode);
   report.done.push_back(fmt::format("{}: installed a certificate from {}, valid until {}", nodes.front().name,
                                     certificate->issuer, date_of(certificate->valid_until_s)));
@@ -201,7 +206,7 @@ Result<CertificateReport> install_certificate_file(const NodeCertificateRequest&
     return run_pki_change(command, std::bind_front(plan_install_lists, options.file, pem));
   TRY(one_node(options.folder));
   command.scope = PkiScope::certificates;
-  return run_pki_change(command, std::bind_front(plan_install_certificate, options.file, pem));
+  return run_pki_change(command, std::bind_front(plan_install_certificate, options.file, pem, options.force));
 }
 
 }  // namespace hanse::admin

@@ -4,7 +4,9 @@
 
 #include "admin/layout/chain_config.hpp"
 #include "admin/layout/site_addresses.hpp"
+#include "admin/pki/clock_check.hpp"
 #include "admin/pki/identity_files.hpp"
+#include "base/utc_time.hpp"
 #include "crypto/x509/x509_revocation.hpp"
 #include "keys/certificate_files.hpp"
 #include "keys/pem_file.hpp"
@@ -62,6 +64,7 @@ std::string SiteAuthority::issued_file(const std::string& name) const {
 
 Result<std::string> SiteAuthority::issue(const LocalProcess& process, const std::string& key, std::int64_t days,
                                          SiteChange& change) const {
+  TRY(check_may_issue(site_folder_, identity_.certificate, wall_clock_ms()));
   const std::string name = certified_name(process);
   const auto request = TRY(x509::make_request(name, key));
   const auto earlier = TRY(pem_if_present(issued_file(name)));
@@ -95,7 +98,6 @@ Result<void> SiteAuthority::revoke(const std::string& name, SiteChange& change) 
   const auto issued = read_pem_file(issued_file(name));
   if (!issued) return fail(issued.error(), "the site has no certificate for {}: {}", name, issued.error().text);
   const auto certificates = TRY(x509::split_certificates(*issued));
-  const auto list = TRY(x509::revoke(identity_, revocation_list_, certificates, kSiteAuthorityValidity));
   std::set<std::string> files{site_folder_ + "/site/crl.pem"};
   for (const LocalProcess& process : processes_of_site(site_folder_)) {
     if (process.name == name) continue;
@@ -103,6 +105,11 @@ Result<void> SiteAuthority::revoke(const std::string& name, SiteChange& change) 
     files.insert(net::revocation_file(link.ca_file));
     if (is_node(process.role)) change.reloads.push_back(process);
   }
+  // The node's directory may have been restored, so its services can have revocations that the CA lacks.
+  std::string earlier;
+  for (const std::string& file : files)
+    earlier += x509::keep_lists_of(identity_.certificate, pem_if_present(file).value_or("")).value_or("");
+  const auto list = TRY(x509::revoke(identity_, earlier + revocation_list_, certificates, kSiteAuthorityValidity));
   for (const std::string& file : files) change.files.write(file, list, kPublicMode);
   change.files.remove(issued_file(name));
   change.report.done.push_back(fmt::format("revoked the certificate of {}", name));

@@ -1,0 +1,78 @@
+// SPDX-License-Identifier: Apache-2.0
+// Copyright the Hanse authors
+#include "admin/access/test_access_chain.hpp"
+#include "admin/layout/deployment_directory.hpp"
+#include "admin/pki/certificate_trust.hpp"
+#include "admin/pki/clock_check.hpp"
+#include "admin/pki/node_certificates.hpp"
+#include "base/utc_time.hpp"
+#include "crypto/x509/x509_keys.hpp"
+#include "keys/certificate_files.hpp"
+
+namespace hanse::admin {
+namespace {
+
+using testing::IsSubstring;
+
+constexpr x509::Validity kFromTomorrow{.from_s = 86'400, .until_s = 9 * 86'400L};
+
+TEST(OldCopyOfACa, ContinuesTheListThatTheNodesHave) {
+  const TestAccessChain chain;
+  revoke_certificates({.folder = chain.at(), .who = {"sdk"}}).value();
+  std::filesystem::remove(chain.at("ca/crl.pem"));
+  revoke_certificates({.folder = chain.at(), .who = {"node1"}}).value();
+  for (const char* file : {"ca/crl.pem", "node0/conf/crl.pem"}) {
+    const auto lists = x509::load_revocation_lists(chain.at(file)).value();
+    ASSERT_EQ(lists.size(), 1u) << file;
+    EXPECT_EQ(lists[0].serials.size(), 2u) << file;
+  }
+}
+
+TEST(OldCopyOfACa, DoesNotCertifyARevokedKeyAgain) {
+  const TestAccessChain chain;
+  const std::string revoked = chain.read("node1/conf/tls.crt");
+  revoke_certificates({.folder = chain.at(), .who = {"node1"}}).value();
+  std::filesystem::remove(chain.at("ca/crl.pem"));
+  renew_node_certificates({.folder = chain.at("node1")}).value();
+  EXPECT_FALSE(x509::certify_same_key(chain.read("node1/conf/tls.crt"), revoked));
+}
+
+TEST(IssuingClock, MustAgreeWithTheFileSystem) {
+  const TestAccessChain chain;
+  EXPECT_EQ(error_text_of(check_issuing_clock(chain.at(), wall_clock_ms())), "");
+  EXPECT_PRED_FORMAT2(IsSubstring, "3 days ahead of",
+                      error_text_of(check_issuing_clock(chain.at(), wall_clock_ms() + 7 * kTestDayMs / 2)));
+}
+
+TEST(IssuingClock, MustNotBeBehindTheCa) {
+  const TestAccessChain chain;
+  const auto authority = x509::create_authority("chain0-ca", kFromTomorrow).value();
+  chain.write("ca/ca.crt", authority.certificate);
+  chain.write("ca/ca.key", authority.key);
+  EXPECT_PRED_FORMAT2(IsSubstring, "is not valid before",
+                      error_text_of(renew_node_certificates({.folder = chain.at()})));
+}
+
+TEST(IssuingClock, ACertificateThatIsNotValidYetIsNotInstalled) {
+  const TestAccessChain chain;
+  const auto request = x509::make_request("node0", chain.read("node0/conf/tls.key")).value();
+  const x509::Identity authority{chain.read("ca/ca.crt"), chain.read("ca/ca.key")};
+  chain.write("early.crt", x509::answer_request(authority, request, "", x509::Usage::node, kFromTomorrow).value());
+  const auto installed = install_certificate_file({.folder = chain.at("node0"), .file = chain.at("early.crt")});
+  EXPECT_PRED_FORMAT2(IsSubstring, "is not valid before", error_text_of(installed));
+}
+
+TEST(DeploymentDirectory, KeepsItsCaAndRemembersItsPolicies) {
+  const TestAccessChain chain;
+  for (const char* name : {"node0", "node1"}) std::filesystem::remove_all(chain.at(name));
+  chain.write(kDeploymentFile, "");
+  for (const char* name : {"", "ca"})
+    EXPECT_PRED_FORMAT2(IsSubstring, "hanse deploy", error_text_of(rotate_authority({.folder = chain.at(name)})));
+  chain.init();
+  const std::string earlier = chain.read(kDeploymentPolicyFile);
+  chain.add("payments");
+  EXPECT_EQ(read_deployment_history(chain.at()).value(), std::vector{policy_history_line(earlier)});
+}
+
+}  // namespace
+}  // namespace hanse::admin
