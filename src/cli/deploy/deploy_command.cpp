@@ -46,6 +46,14 @@ Result<Answer> deploy_change(const ChangeOptions& options, Format format) {
   return render_with(apply_answer, deploy::apply_deployment(deployment, options, report));
 }
 
+void add_stale_copy_options(Command& verb, deploy::ApplyOptions& options) {
+  verb.add_option("--lift", options.lifted, "revocation to undo, such as client:payments; repeatable")
+      ->allow_extra_args(false);
+  verb.add_option("--supersede", options.superseded,
+                  "ID of a revision to replace, which a lost copy of the directory has applied; repeatable")
+      ->allow_extra_args(false);
+}
+
 void add_deploy_init(Commands& commands, Command& noun) {
   const auto request = std::make_shared<deploy::InitRequest>();
   Command& verb = commands.add(noun, "init", "create an organisation's directory with a deploy.ini to edit",
@@ -73,6 +81,7 @@ void add_deploy_plan(Commands& commands, Command& noun) {
   add_goal("--rollback", deploy::Goal::rollback, "show the steps that `hanse deploy rollback` would take")
       ->excludes(upgrade);
   verb.add_flag("--force", options->force, "show the steps that would be taken with --force");
+  add_stale_copy_options(verb, *options);
 }
 
 void add_deploy_change(Commands& commands, Command& noun, deploy::Goal goal, const std::string& name,
@@ -88,6 +97,7 @@ void add_deploy_change(Commands& commands, Command& noun, deploy::Goal goal, con
   verb.add_option("--plan", options->expected_plan,
                   "plan ID printed by `hanse deploy plan`; fail if the steps have changed");
   verb.add_flag("--force", options->force, kDeployForceHelp);
+  add_stale_copy_options(verb, *options);
 }
 
 void add_deploy_status(Commands& commands, Command& noun) {

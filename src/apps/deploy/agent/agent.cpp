@@ -38,9 +38,9 @@ class Agent {
   std::string respond(std::string_view line) {
     const std::size_t space = std::min(line.find(' '), line.size());
     const auto response =
-        dispatch<ObserveRequest, LockRequest, EnrolRequest, CertifyRequest, InstallRequest, UninstallRequest,
-                 JoinRequest, CallRequest, ClockRequest, InspectRequest, ListenRequest, ProbeRequest, LogRequest>(
-            line.substr(0, space), line.substr(space));
+        dispatch<ObserveRequest, LockRequest, RevisionRequest, EnrolRequest, CertifyRequest, InstallRequest,
+                 UninstallRequest, JoinRequest, CallRequest, ClockRequest, InspectRequest, ListenRequest, ProbeRequest,
+                 LogRequest>(line.substr(0, space), line.substr(space));
     return response_line(response);
   }
 
@@ -81,6 +81,13 @@ class Agent {
     // The owner is only a hint for others, so a full disk must not prevent locking.
     if (::ftruncate(lock_, 0) == 0)
       (void)write_and_sync(lock_, request.owner + " since " + utc_text(wall_clock_ms()), path);
+    return Done();
+  }
+
+  Result<Done> handle(const RevisionRequest& request) {
+    if (lock_ < 0) return fail(Code::refused, "the host is not locked");
+    TRY(admin::check_organisation_name(request.organisation));
+    TRY(write_small_file(layout_.revision_file(request.organisation), request.revision, kPublicMode));
     return Done();
   }
 

@@ -5,7 +5,8 @@
 //   INSTALL/releases/DIGEST/      an unpacked release, which never changes
 //   INSTALL/current               a link to the release that was installed last, for commands that people run
 //   INSTALL/agent-PROTOCOL        a link to the release that provides the agent
-//   INSTALL/state/NAME/           a process's record.json, pending.json and copies of hand-edited files
+//   INSTALL/state/NAME/           a process's record.json, pending.json, and copies in edited/ and replaced/
+//   INSTALL/state/revision-ORG    the revision of the organisation's directory that was applied last
 //   INSTALL/state/lock
 //   DATA/NAME/                    the process's directory
 #pragma once
@@ -29,6 +30,7 @@ struct HostLayout {
 
   std::string release(const std::string& digest) const { return install_directory + "/releases/" + digest; }
   std::string state(const std::string& process) const { return install_directory + "/state/" + process; }
+  std::string revision_file(const std::string& organisation) const { return state("revision-" + organisation); }
   std::string directory(const std::string& process) const { return data_directory + "/" + process; }
   std::string unit_file(const std::string& process) const { return unit_directory + "/" + unit_name(process); }
   static std::string unit_name(const std::string& process) { return "hanse@" + process + ".service"; }

@@ -6,6 +6,7 @@
 #include <thread>
 
 #include "apps/deploy/agent/observation.hpp"
+#include "apps/deploy/agent/reload_check.hpp"
 #include "apps/deploy/agent/systemd.hpp"
 #include "apps/deploy/file/deployment.hpp"
 #include "apps/deploy/file/section.hpp"
@@ -22,6 +23,7 @@ namespace fs = std::filesystem;
 using Clock = std::chrono::steady_clock;
 
 constexpr auto kPollInterval = std::chrono::milliseconds(50);
+constexpr auto kReloadTimeout = std::chrono::seconds(15);
 
 std::string record_file(const HostLayout& layout, const std::string& process) {
   return layout.state(process) + "/record.json";
@@ -56,14 +58,27 @@ class Installation {
     TRY(create_process_directory(layout_, request_.process));
     if (layout_.has_user_units) TRY(enable_lingering());
     TRY(begin());
+    const bool were_in_force = check_reload(std::chrono::seconds(0)).has_value();
     if (const auto applied = apply(); !applied) return std::unexpected(roll_back(applied.error()));
+    // If the old files were rejected too, a rollback would repair nothing, and could undo a revocation.
+    const auto reloaded = check_reload(kReloadTimeout);
+    if (!reloaded && were_in_force) return std::unexpected(roll_back(reloaded.error()));
     TRY(save_file(record_file(layout_, request_.process), encode(pending_.target), kSecretMode));
     TRY(update_links());
     TRY(remove_file(pending_file(layout_, request_.process)));
+    TRY(reloaded);
     return Done{note_};
   }
 
  private:
+  // A process that starts exits if it cannot load its files.
+  Result<void> check_reload(std::chrono::seconds timeout) const {
+    const std::string& kind = request_.record.kind;
+    const bool reloads_files = kind == name_of(Kind::node) || kind == name_of(Kind::rpc) ||
+                               kind == name_of(Kind::gateway) || kind == name_of(Kind::executor);
+    return restarts_ || !reloads_files ? Result<void>() : check_files_in_force(directory_, timeout);
+  }
+
   Result<void> begin() {
     previous_ = TRY(load_record(layout_, request_.process));
     const auto interrupted = TRY(load_pending_change(layout_, request_.process));
@@ -116,7 +131,10 @@ class Installation {
     const auto has_digest = [&](const Record& record) {
       return record.digests.contains(path) && record.digests.at(path) == content_digest(*content);
     };
-    return has_digest(previous_) || has_digest(pending_.target) ? Result<void>() : keep_edited(path, *content);
+    if (has_digest(pending_.target)) return {};
+    if (!has_digest(previous_)) return keep_edited(path, *content);
+    const std::string copy = fmt::format("{}/replaced/{}/{}", layout_.state(request_.process), started_at_, path);
+    return save_file(copy, *content, kSecretMode);
   }
 
   Result<void> keep_edited(const std::string& path, const std::string& content) {

@@ -2,9 +2,10 @@
 // Copyright the Hanse authors
 // Changes one process on its host, as a transaction that needs no further contact with the operator:
 //
-//   1. Save the old files and unit in pending.json.
+//   1. Save the old files and unit in pending.json, and set aside a copy of each file that is about to change.
 //   2. Write the new ones, and start, restart or reload the process.
-//   3. Wait until it runs and every health check that passed in step 1 passes again.
+//   3. Wait until it runs and every health check that passed in step 1 passes again. After a reload, check that
+//      the new files are in force.
 //   4. Write record.json and remove pending.json. After a failure, restore what step 1 saved instead.
 //
 // If the host reboots in between, pending.json remains. The next installation keeps the old files from it, so it can

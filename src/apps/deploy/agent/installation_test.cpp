@@ -96,6 +96,24 @@ TEST_F(HostInstallation, SavesAHandEditedFileBeforeReplacingIt) {
   EXPECT_EQ(read_small_file(note.substr(note.find(root)) + "/config.ini").value(), "mine\n");
 }
 
+TEST_F(HostInstallation, SetsAsideTheFilesThatItReplacesOrRemoves) {
+  ASSERT_TRUE(install("a", {{"config.ini", "one\n"}, {"conf/old", "x"}, {"conf/same", "y"}}));
+  ASSERT_TRUE(install("a", {{"config.ini", "two\n"}, {"conf/same", "y"}}, false));
+  const fs::path copies = *fs::directory_iterator(root + "/install/state/node0/replaced");
+  EXPECT_EQ(read_small_file(copies / "config.ini").value(), "one\n");
+  EXPECT_EQ(read_small_file(copies / "conf/old").value(), "x");
+  EXPECT_FALSE(fs::exists(copies / "conf/same"));
+}
+
+TEST_F(HostInstallation, FailsAReloadOfFilesThatTheNodeCannotLoad) {
+  ASSERT_TRUE(install("a", {{"config.ini", "one\n"}}));
+  const auto reloaded = install_process(
+      layout, {"node0", {.kind = "node", .release = "a"}, {{"config.ini", "two\n"}}, "a", false, 60, 0});
+  ASSERT_FALSE(reloaded);
+  EXPECT_TRUE(reloaded.error().text.contains("has not loaded its files")) << reloaded.error().text;
+  EXPECT_EQ(observe().files.at("config.ini"), "two\n") << "the old files were no better";
+}
+
 TEST_F(HostInstallation, NeverReportsAKeyThatWasPastedIntoAManagedFile) {
   ASSERT_TRUE(install("a", {{"config.ini", "one\n"}}));
   ASSERT_TRUE(write_small_file(root + "/data/node0/config.ini", "-----BEGIN PRIVATE KEY-----\nsecret\n", kPublicMode));

@@ -27,6 +27,9 @@ constexpr int kSilenceSecondsMax = 20;  // An agent that hears nothing for this 
 // groups.
 constexpr const char* kChannelReadyPath = "/readyz?channel=";
 
+// An agent reports this instead of a file that holds a private key.
+constexpr const char* kWithheldText = "(withheld, because it contains a key)";
+
 // These are instantiated for each message by DEPLOY_MESSAGE (json_codec.hpp). Errors: bad_encoding.
 template <class Message>
 std::string encode(const Message& message);
@@ -117,6 +120,7 @@ struct HostState {
   std::string install_directory, data_directory;
   std::map<std::string, ReleaseInfo> releases;
   std::map<std::string, ProcessState> processes;  // those that were asked for, and all that have a record
+  std::string revision;                           // that of the organisation's last RevisionRequest; may be empty
 };
 
 struct ProcessQuery {
@@ -131,6 +135,7 @@ struct ObserveRequest {
   using Response = HostState;
   std::map<std::string, ProcessQuery> processes;
   bool verifies_releases = false;
+  std::string organisation = {};
 };
 
 // Takes the host's lock until the agent exits. Requests that change the host require it.
@@ -138,6 +143,13 @@ struct LockRequest {
   static constexpr std::string_view kName = "lock";
   using Response = Done;
   std::string owner;
+};
+
+// Stores which revision of the organisation's directory is about to be applied (plan/revisions.hpp).
+struct RevisionRequest {
+  static constexpr std::string_view kName = "revision";
+  using Response = Done;
+  std::string organisation, revision;
 };
 
 struct Text {
@@ -208,6 +220,9 @@ struct CallRequest {
 std::string response_line(const Result<std::string>& json);
 // Reverses response_line(). Returns nothing for any other line.
 std::optional<Result<std::string>> parse_response(std::string_view line);
+
+// Returns the problem with which a process reports that it has rejected reloaded files, or an empty string.
+std::string rejection_among(const std::vector<std::string>& problems);
 
 // Returns the name of a release's directory on a host, given the SHA-256 of its archive.
 inline std::string release_id_of(const std::string& sha256) { return sha256.substr(0, 16); }

@@ -5,6 +5,7 @@
 #include <filesystem>
 #include <fstream>
 
+#include "admin/chain/node_request.hpp"
 #include "admin/process/monitoring_client.hpp"
 #include "apps/deploy/agent/channel_state.hpp"
 #include "apps/deploy/agent/installation.hpp"
@@ -65,7 +66,7 @@ Result<void> observe_files(const std::filesystem::path& directory, const Process
   for (const std::string& path : paths) {
     if (!node::path_exists(directory / path)) continue;
     auto content = TRY(read_small_file(directory / path));
-    state.files[path] = content.contains("PRIVATE KEY") ? "(withheld, because it contains a key)" : std::move(content);
+    state.files[path] = content.contains("PRIVATE KEY") ? kWithheldText : std::move(content);
   }
   for (const auto& [certificate, key_file] : query.certificates) {
     if (!state.files.contains(certificate) || !node::path_exists(directory / key_file)) continue;
@@ -162,6 +163,9 @@ Result<HostState> observe_host(const HostLayout& layout, const ObserveRequest& r
     info.is_damaged = request.verifies_releases &&
                       !run_tool({"sh", "-c", R"(cd "$0" && sha256sum --quiet -c checksums)", layout.release(digest)});
   }
+  if (const std::string file = layout.revision_file(request.organisation);
+      admin::check_organisation_name(request.organisation) && node::path_exists(file))
+    host.revision = TRY(read_small_file(file));
   std::map<std::string, ProcessQuery> queries = request.processes;
   for (const std::string& name : subdirectories_of(layout.state(""))) queries.try_emplace(name);
   for (const auto& [name, query] : queries) {

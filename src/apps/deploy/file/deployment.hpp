@@ -18,6 +18,7 @@ namespace hanse::deploy {
 using Files = std::map<std::string, std::string>;  // contents by relative path
 
 constexpr const char* kConfigFile = "config.ini";
+constexpr const char* kPolicyFile = "conf/access.ini";
 constexpr const char* kOrganisationCa = "ca";
 constexpr const char* kSiteAuthorities = "sites/";  // It contains the CA of each node that has services.
 constexpr const char* kSiteCaFile = "site/ca.crt";

@@ -15,8 +15,6 @@
 namespace hanse::deploy {
 namespace {
 
-constexpr const char* kPolicyFile = "conf/access.ini";
-
 // Only keys that have no suitable default are written, so that the file also suits other releases.
 void set_defaults(ProcessDraft& draft, const Deployment& deployment, const std::string& address) {
   const admin::ChainPlan& chain = deployment.chain;

@@ -6,6 +6,7 @@
 
 #include "apps/deploy/plan/channel_quorum.hpp"
 #include "apps/deploy/plan/process_files.hpp"
+#include "apps/deploy/plan/unlisted_work.hpp"
 #include "base/config_file.hpp"
 #include "base/lower_case.hpp"
 
@@ -50,15 +51,6 @@ bool has_revoked_certificate(const ProcessState& node, const Step& step) {
   return certificate && is_revoked(*certificate, step.install.files.at(kRevocationFile));
 }
 
-void refuse(const Context& context, Step& step, const std::string& reason) {
-  if (context.options.force) {
-    step.details.push_back("forced, although " + reason);
-  } else if (!step.is_refused) {
-    step.obstacle = reason;
-    step.is_refused = true;
-  }
-}
-
 void guard_group(const Context& context, const Process& node, const std::string& group, Step& step) {
   const auto view = context.view_of(group);
   if (!view) {
@@ -98,6 +90,7 @@ void guard_interruption(const Context& context, const Process& process, Step& st
   const Process* node = interrupted_node(context, process);
   if (node == nullptr || !context.state_of(process).is_running) return;
   for (const admin::GroupPlan& group : context.deployment.chain.groups) guard_group(context, *node, group.id, step);
+  for (const std::string& group : running_unlisted_groups(context, *node)) guard_group(context, *node, group, step);
   if (process.kind != Kind::node) return;
   for (const ChannelVerdict& verdict : assess_channels(context, process))
     if (verdict.is_safe) step.details.push_back(verdict.text);

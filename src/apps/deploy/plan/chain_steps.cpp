@@ -6,7 +6,10 @@
 
 #include "admin/layout/trust_bundle.hpp"
 #include "apps/deploy/plan/genesis_steps.hpp"
+#include "apps/deploy/plan/revocations.hpp"
 #include "base/hex.hpp"
+#include "base/split.hpp"
+#include "base/text_encoding.hpp"
 #include "crypto/x509/x509_revocation.hpp"
 
 namespace hanse::deploy {
@@ -14,6 +17,9 @@ namespace {
 
 using admin::Invitation;
 using admin::NodeRequest;
+
+// It is a comment, so that other releases can read the file.
+constexpr std::string_view kLostNodeTag = "# replaces the lost node ";
 
 // A host that was wiped, or whose disk is not mounted, must not silently become a new member.
 bool has_requested_keys(const Context& context, const Process& node, const NodeRequest& request) {
@@ -37,10 +43,13 @@ const StoredRequest* plan_enrolment(const Context& context, const Process& node,
   const auto stored = context.local.own_requests.find(node.name);
   if (stored != context.local.own_requests.end()) {
     if (!has_requested_keys(context, node, stored->second.request))
-      plan.errors.push_back(fmt::format(
-          "{0} on {1} does not have the consensus key that it was created with. Mount or restore its directory. To "
-          "replace the node, set its role to removed and add a node with another name",
-          node.name, node.host));
+      block_process(
+          node.name,
+          fmt::format(
+              "{0} on {1} does not have the consensus key that it was created with. Mount or restore its directory. To "
+              "replace the node, set its role to removed and add a node with another name",
+              node.name, node.host),
+          plan);
     if (is_current(stored->second.request, node, context.local.draft)) return &stored->second;
   }
   if (context.is_known(node.host))
@@ -48,6 +57,17 @@ const StoredRequest* plan_enrolment(const Context& context, const Process& node,
         {Action::create_keys, node.host, node.name,
          stored == context.local.own_requests.end() ? "create the consensus keys" : "sign a new request"});
   return nullptr;
+}
+
+std::string lost_node_lines(const Context& context) {
+  std::string lines;
+  for (const admin::GroupPlan& group : context.deployment.chain.groups) {
+    if (!needs_sponsor(context, group.id)) continue;
+    for (const Process& node : context.deployment.processes)
+      if (node.kind == Kind::node && node.role == Role::removed && !context.node_id(node, group.id).empty())
+        lines += fmt::format("{}{}\n", kLostNodeTag, context.node_id(node, group.id));
+  }
+  return lines;
 }
 
 // Returns the requests that other organisations need: those of the sealers, or else those of the observers.
@@ -68,7 +88,7 @@ std::optional<std::vector<NodeRequest>> plan_own_requests(const Context& context
   if (!is_complete || requests.empty()) return std::nullopt;
   if (!context.deployment.founders.empty() || !context.deployment.invitation.empty() ||
       !context.deployment.members.empty())
-    share_file(context, request_file(context.deployment.organisation), text, plan);
+    share_file(context, request_file(context.deployment.organisation), lost_node_lines(context) + text, plan);
   return requests;
 }
 
@@ -111,7 +131,8 @@ Result<void> add_trust_and_peers(const Context& context, Invitation& chain) {
   // Signatures are checked first, or a forged list could displace the real one.
   const auto own_lists = TRY(x509::keep_lists_of(chain.authorities, local.revocation_lists));
   const auto invited_lists = TRY(x509::keep_lists_of(chain.authorities, invited));
-  chain.revocation_lists = TRY(x509::merge_revocation_lists(own_lists, invited_lists));
+  const std::string installed = installed_revocation_lists(context, kRevocationFile, chain.authorities);
+  chain.revocation_lists = TRY(x509::merge_revocation_lists(installed, own_lists + invited_lists));
   return {};
 }
 
@@ -125,8 +146,13 @@ Result<void> check_no_authority_dropped(const Context& context, const Invitation
       continue;
     for (const std::string& authority : admin::split_certificates(state.files.at(kTrustFile))) {
       const std::string name = TRY(x509::parse_certificate(authority)).name;
-      if (TRY(admin::add_authority(chain.authorities, authority)) != chain.authorities &&
-          !has_left(context, admin::organisation_of(name)))
+      if (TRY(admin::add_authority(chain.authorities, authority)) == chain.authorities) continue;
+      if (admin::organisation_of(name) == context.deployment.organisation)
+        return fail(Code::refused,
+                    "{0} trusts your CA {1}, but ca/ca.crt is another one, and hanse deploy cannot replace a CA. Copy "
+                    "ca/{1}.crt and ca/{1}.key back to ca/ca.crt and ca/ca.key, or restore ca/ from a backup",
+                    node->name, name);
+      if (!has_left(context, admin::organisation_of(name)))
         return fail(Code::refused,
                     "{0} would stop trusting the CA {1}. To remove that member, set [organisation {2}] role = removed. "
                     "Otherwise, restore its entry and its request file, or use --force",
@@ -171,6 +197,23 @@ std::optional<admin::Invitation> plan_chain(const Context& context, Plan& plan) 
   if (chain) return std::move(*chain);
   plan.errors.push_back(chain.error().text);
   return std::nullopt;
+}
+
+bool needs_sponsor(const Context& context, const std::string& group) {
+  const auto view = context.view_of(group);
+  const std::vector<const Process*> nodes = context.active_nodes();
+  const auto is_removed = [](const Process& node) { return node.kind == Kind::node && node.role == Role::removed; };
+  return view && std::ranges::any_of(context.deployment.processes, is_removed) && !nodes.empty() &&
+         !context.state_of(*view->node).is_ready() && std::ranges::none_of(nodes, [&](const Process* node) {
+           return view->has_member(context.node_id(*node, group));
+         });
+}
+
+std::set<std::string> lost_nodes_in(std::string_view requests) {
+  std::set<std::string> ids;
+  for (const std::string& line : split(requests, '\n'))
+    if (line.starts_with(kLostNodeTag)) ids.emplace(trimmed(std::string_view(line).substr(kLostNodeTag.size())));
+  return ids;
 }
 
 std::string request_file(const std::string& organisation) { return organisation + ".request"; }

@@ -4,6 +4,7 @@
 
 #include <algorithm>
 
+#include "base/config_file.hpp"
 #include "base/hex.hpp"
 
 namespace hanse::deploy {
@@ -69,6 +70,35 @@ void share_file(const Context& context, const std::string& name, std::string tex
   if (files.contains(name) && files.at(name) == text) return;
   plan.steps.push_back(
       {.action = Action::write_file, .summary = "write " + name, .path = name, .text = std::move(text)});
+}
+
+void block_process(const std::string& process, std::string error, Plan& plan) {
+  plan.errors.push_back(std::move(error));
+  plan.blocked.insert(process);
+  ++plan.contained_error_count;
+}
+
+void refuse(const Context& context, Step& step, const std::string& reason) {
+  if (context.options.force) {
+    step.details.push_back("forced, although " + reason);
+  } else if (!step.is_refused) {
+    step.obstacle = reason;
+    step.is_refused = true;
+  }
+}
+
+Settings settings_in(const std::string& config) {
+  Settings settings;
+  auto file = ConfigFile::parse(config, kConfigFile);
+  if (!file) return settings;
+  for (const std::string& section : file->sections())
+    for (const std::string& key : file->keys(section))
+      settings[fmt::format("{}.{}", section, key)] = file->text_or(section, key, "");
+  return settings;
+}
+
+Settings settings_among(const Files& files) {
+  return files.contains(kConfigFile) ? settings_in(files.at(kConfigFile)) : Settings();
 }
 
 std::string genesis_file(const std::string& group) { return "groups/" + group + "/genesis"; }

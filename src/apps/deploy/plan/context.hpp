@@ -11,6 +11,7 @@ namespace hanse::deploy {
 constexpr const char* kCertificateFile = "conf/tls.crt";
 constexpr const char* kTrustFile = "conf/ca.crt";
 constexpr const char* kRevocationFile = "conf/crl.pem";
+constexpr const char* kSiteRevocationFile = "site/crl.pem";
 
 // A group as one of the organisation's nodes reports it.
 struct GroupView {
@@ -46,6 +47,17 @@ struct Context {
 
 // Adds a step that writes a file in the organisation's directory, unless the file already has this text.
 void share_file(const Context& context, const std::string& name, std::string text, Plan& plan);
+
+// Adds an error that concerns only this process, and so leaves the others their fallbacks.
+void block_process(const std::string& process, std::string error, Plan& plan);
+
+// Refuses the step, or notes the reason in its details if the plan is forced.
+void refuse(const Context& context, Step& step, const std::string& reason);
+
+using Settings = std::map<std::string, std::string>;  // by "section.key"
+// These return no settings if config.ini is invalid or absent.
+Settings settings_in(const std::string& config);
+Settings settings_among(const Files& files);
 
 std::string genesis_file(const std::string& group);
 

@@ -36,10 +36,12 @@ void check_orderer_keys(const Context& context, const Process& node, Plan& plan)
   if (!node.has_orderer() || std::ranges::none_of(state.channels, orders)) return;
   for (const CertificateSpec& spec : {signing_certificate(kOrderer), tls_certificate(kOrderer)})
     if (!state.certified_keys.contains(spec.file))
-      plan.errors.push_back(
+      block_process(
+          node.name,
           fmt::format("{} or its certificate is missing or damaged in {} on {}, and a channel accepts only that key. "
                       "Restore the files. If only the certificate is lost, use --force to issue it again",
-                      spec.key_file, node.name, node.host));
+                      spec.key_file, node.name, node.host),
+          plan);
 }
 
 void plan_administrators(const Context& context, Plan& plan) {

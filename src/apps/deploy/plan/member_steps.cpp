@@ -7,6 +7,7 @@
 #include "admin/governance/proposal_changes.hpp"
 #include "apps/deploy/agent/node_queries.hpp"
 #include "apps/deploy/plan/availability.hpp"
+#include "apps/deploy/plan/chain_steps.hpp"
 #include "base/hex.hpp"
 
 namespace hanse::deploy {
@@ -164,6 +165,25 @@ void plan_organisation(const Context& context, const Member& member, const std::
   if (!account.empty()) planner.plan_governor(member, account, all_seal);
 }
 
+// Admits the new nodes of a member that has lost its last one. They propose the remaining changes themselves. The
+// request is void once the lost nodes have left, so an old copy of the file cannot bring back a node that has retired.
+void sponsor_nodes(const Context& context, const std::string& organisation, const std::string& group,
+                   const GroupView& view, MemberPlanner& planner) {
+  const auto& members = context.deployment.members;
+  const auto member = std::ranges::find(members, organisation, &Member::name);
+  const auto is_lost = [&](const std::string& id) {
+    return view.has_member(id) && !view.state->answering.contains(id);
+  };
+  if ((member != members.end() && member->role != Role::sealer) ||
+      std::ranges::none_of(context.local.lost_nodes.at(organisation), is_lost))
+    return;
+  for (const admin::NodeRequest& request : context.local.requests.at(organisation))
+    for (const admin::RequestedGroup& requested : request.groups)
+      if (const std::string id = to_hex(requested.node);
+          requested.id == group && view.state->governors.contains(to_hex(requested.governor)) && !view.has_member(id))
+        planner.plan_node({fmt::format("{} of {}", request.node, organisation), id, Role::observer, {}});
+}
+
 // Returns what other organisations have to do before the node can be ready, or an empty string.
 std::string outside_dependency(const Context& context, const Process& node) {
   for (const admin::GroupPlan& group : context.deployment.chain.groups) {
@@ -193,6 +213,12 @@ void plan_membership(const Context& context, Plan& plan) {
           planner.plan_node({node.name, context.node_id(node, group.id), node.role, node.weight});
     for (const Member& member : context.deployment.members)
       plan_organisation(context, member, group.id, *view, planner);
+    for (const auto& [organisation, ids] : context.local.lost_nodes)
+      sponsor_nodes(context, organisation, group.id, *view, planner);
+    if ((!context.local.requests.empty() || context.local.invitation) && needs_sponsor(context, group.id))
+      plan.waiting.push_back(
+          fmt::format("{}: send {} to the other members, whose `hanse deploy apply` then votes to admit your new node",
+                      group.id, request_file(context.deployment.organisation)));
   }
 }
 

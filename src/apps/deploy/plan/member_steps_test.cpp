@@ -4,6 +4,7 @@
 
 #include "admin/governance/proposal_changes.hpp"
 #include "apps/deploy/agent/node_queries.hpp"
+#include "apps/deploy/plan/chain_steps.hpp"
 #include "apps/deploy/plan/test_hosts.hpp"
 #include "apps/deploy/run/organisation_directory.hpp"
 #include "base/test_savings.hpp"
@@ -21,6 +22,7 @@ struct TwoOrganisations : testing::Test {
   void send_request(TestHosts& from, TestHosts& to) const {
     const std::string& name = from.deployment.organisation;
     to.local.requests[name] = read_requests(from.local.shared_files.at(name + ".request"), name).value();
+    to.local.lost_nodes[name] = lost_nodes_in(from.local.shared_files.at(name + ".request"));
   }
 
   // Bank A runs a chain and lists bank B, whose node is not running yet.
@@ -78,6 +80,30 @@ TEST_F(TwoOrganisations, DoNotReadmitANodeThatAMemberHasRetired) {
   a.group.answering.insert(b.id("node0"));
   a.apply();
   a.group.sealers.erase(b.id("node0"));
+  EXPECT_EQ(a.apply(), Texts());
+}
+
+TEST_F(TwoOrganisations, AdmitTheNodeThatReplacesAMembersOnlyOne) {
+  a.edit(TestHosts::file_with(3) + "[chain]\nfounders = bank-b\n");
+  b.edit(bank_b_file("founders = bank-a"));
+  a.apply();
+  b.apply();
+  send_request(a, b);
+  send_request(b, a);
+  a.apply();
+  b.apply();
+  const std::string lost = b.id("node0");
+  b.hosts["b"] = {.error = "no route"};
+  b.edit(bank_b_file("founders = bank-a") + "role = removed\n[host c]\n[node node1]\nhost = c\n");
+  b.state("node1").not_ready = "not a member";
+  b.apply();
+  EXPECT_TRUE(b.plan().waiting.at(0).contains("send bank-b.request"));
+  send_request(b, a);
+  EXPECT_EQ(a.apply().back(), "vote in group0 to make node1 of bank-b an observer");
+
+  // Both nodes leave later, and bank A still has the same file.
+  a.group.sealers.erase(lost);
+  a.group.observers.clear();
   EXPECT_EQ(a.apply(), Texts());
 }
 

@@ -6,12 +6,14 @@
 
 #include <algorithm>
 
+#include "admin/pki/clock_check.hpp"
 #include "apps/deploy/plan/availability.hpp"
 #include "apps/deploy/plan/chain_steps.hpp"
 #include "apps/deploy/plan/fabric_steps.hpp"
 #include "apps/deploy/plan/member_steps.hpp"
 #include "apps/deploy/plan/process_steps.hpp"
 #include "apps/deploy/plan/releases.hpp"
+#include "apps/deploy/plan/revisions.hpp"
 #include "apps/deploy/plan/site_steps.hpp"
 #include "base/hex.hpp"
 
@@ -35,6 +37,11 @@ void report_unknown_hosts(const Context& context, Plan& plan) {
   });
   for (const Host& host : context.deployment.hosts) {
     if (context.is_known(host.name)) continue;
+    if (const HostObservation& observed = context.hosts.at(host.name); observed.has_wrong_key) {
+      plan.errors.push_back(fmt::format("{}: {}", host.name, observed.error));
+      ++plan.contained_error_count;
+      continue;
+    }
     const std::string line =
         fmt::format("the state of {} is unknown: {}", host.name, context.hosts.at(host.name).error);
     const bool is_needed = std::ranges::any_of(context.deployment.processes, [&](const Process& process) {
@@ -42,6 +49,39 @@ void report_unknown_hosts(const Context& context, Plan& plan) {
     });
     (is_needed ? plan.unknown : plan.notes).push_back(line);
   }
+}
+
+// Certificates, requests and genesis blocks are dated by the operator's clock.
+bool is_dated(const Step& step) {
+  return !step.certificates.empty() || !step.install.companions.empty() || step.action == Action::create_authority ||
+         step.action == Action::create_keys || step.action == Action::create_channel;
+}
+
+// The operator's clock is trusted if at least half of the hosts agree with it.
+void check_clocks(const Context& context, Plan& plan) {
+  std::size_t agreeing_count = 0;
+  std::vector<std::string> differing;
+  for (const auto& [host, observed] : context.hosts) {
+    if (!observed.clock_ahead_ms) continue;
+    if (std::abs(*observed.clock_ahead_ms) <= admin::kIssuingClockToleranceMs) ++agreeing_count;
+    else
+      differing.push_back(fmt::format("{} that of {}", admin::describe_clock_offset(-*observed.clock_ahead_ms), host));
+  }
+  if (differing.empty()) return;
+  std::string text = fmt::format("the clock of this machine is {}", fmt::join(differing, ", and "));
+  if (differing.size() <= agreeing_count || std::ranges::none_of(plan.steps, is_dated)) {
+    plan.notes.push_back(std::move(text));
+    return;
+  }
+  plan.errors.push_back(text + ", so no certificate is issued; correct whichever clock is wrong");
+  ++plan.contained_error_count;
+  std::erase_if(plan.fallbacks, is_dated);
+}
+
+void drop_unsafe_fallbacks(Plan& plan) {
+  if (plan.errors.size() > plan.contained_error_count) plan.fallbacks.clear();
+  std::erase_if(plan.fallbacks,
+                [&](const Step& step) { return !step.obstacle.empty() || plan.blocked.contains(step.process); });
 }
 
 // Steps that depend on earlier ones have no contents yet, so the digest also covers the inputs. The order of restarts
@@ -70,6 +110,7 @@ Plan make_plan(const Deployment& deployment, const LocalState& local, const Obse
   const Context context{deployment, local, hosts, options};
   Plan plan;
   report_unknown_hosts(context, plan);
+  check_revisions(context, plan);
   plan_uploads(context, plan);
   plan_authorities(context, plan);
   const auto chain = plan_chain(context, plan);
@@ -83,13 +124,15 @@ Plan make_plan(const Deployment& deployment, const LocalState& local, const Obse
       plan.notes.push_back(
           fmt::format("the fingerprint of {} is {}", genesis.config.group_id, admin::spoken_digest(genesis)));
   note_single_points_of_failure(context, plan);
+  check_clocks(context, plan);
+  drop_unsafe_fallbacks(plan);
   std::ranges::stable_sort(plan.steps, {}, &Step::action);
   plan.digest = digest_of(context, plan.steps);
   return plan;
 }
 
 ObserveRequest observe_request(const Deployment& deployment, const Host& host) {
-  ObserveRequest request;
+  ObserveRequest request{.organisation = deployment.organisation};
   for (const Process& process : deployment.processes) {
     if (process.host != host.name) continue;
     ProcessQuery& query = request.processes[process.name];
@@ -101,7 +144,7 @@ ObserveRequest observe_request(const Deployment& deployment, const Host& host) {
       query.certificates[certificate.file] = certificate.key_file;
     }
     if (process.kind != Kind::node) continue;
-    query.files.insert(query.files.end(), {kTrustFile, kRevocationFile});
+    query.files.insert(query.files.end(), {kTrustFile, kRevocationFile, kSiteRevocationFile, kPolicyFile});
     for (const admin::GroupPlan& group : deployment.chain.groups) {
       query.groups.push_back(group.id);
       query.files.push_back(genesis_file(group.id));

@@ -1,7 +1,7 @@
 // SPDX-License-Identifier: Apache-2.0
 // Copyright the Hanse authors
 // The planner: a pure function from the file, the organisation's directory and the state of the hosts to the steps that
-// remain. It keeps no history. Applying runs the first steps, observes the hosts again and plans again, so an
+// remain. Applying runs the first steps, observes the hosts again and plans again, so an
 // interrupted run resumes wherever it stopped.
 #pragma once
 
@@ -35,12 +35,16 @@ struct LocalState {
   Files shared_files;         // those written for other organisations
   ProcessState fabric_files;  // Only `files` and `certified_keys` are set, for the public files in fabric/.
   Files genesis_blocks;       // by channel
+  std::map<std::string, std::set<std::string>> lost_nodes;  // by other organisation; see lost_nodes_in()
+  std::vector<std::string> history;                         // see admin/layout/deployment_directory.hpp
 };
 
 struct HostObservation {
   std::string error;  // If set, nothing is known about the host.
   bool has_agent = false;
   HostState state;
+  std::optional<std::int64_t> clock_ahead_ms = {};  // of the operator's clock
+  bool has_wrong_key = false;                       // `error` is an unknown or changed ssh host key.
 };
 using Observations = std::map<std::string, HostObservation>;
 
@@ -54,6 +58,9 @@ struct PlanOptions {
   Goal goal = Goal::apply;
   bool force = false;  // Skips the checks of quorums, versions and the upgrade window.
   std::int64_t now_ms = 0;
+  std::string author = {};                   // who runs the command, and where
+  std::vector<std::string> lifted = {};      // the revocations that may be undone, by name (revocations.hpp)
+  std::vector<std::string> superseded = {};  // the revisions that may be replaced, by ID (revisions.hpp)
 };
 
 // Steps run in this order.
@@ -92,17 +99,25 @@ struct Step {
   std::string witness = {};                // a node on another host that must confirm what a vote is about
   std::vector<std::string> proposal = {};  // the arguments of `hanse proposal new`
   std::vector<std::string> revoked_names = {};
+  std::vector<std::string> history = {};  // lines to add to the directory's history before the step runs
 };
 
 struct Plan {
   std::vector<Step> steps;
-  std::vector<std::string> errors;     // While there is one, no step runs.
+  std::vector<std::string> errors;     // While there is one, none of `steps` runs.
   std::vector<std::string> unknown;    // hosts that could not be observed
   std::vector<std::string> unhealthy;  // processes that should be ready and are not
   std::vector<std::string> waiting;    // what other organisations have to do
   std::vector<std::string> drift;      // how the hosts differ from what was applied, or from the file's release
   std::vector<std::string> notes;
-  std::string digest;  // of the steps and their contents
+  std::string digest;    // of the steps and their contents
+  std::string revision;  // what the directory and the hosts must record before a step changes a process
+
+  // Reloads that can run although the plan cannot finish, so that a broken host holds up no revocation or renewal on
+  // the others. A process may have several, of which the first that succeeds is enough.
+  std::vector<Step> fallbacks;
+  std::set<std::string> blocked;          // the processes that have an error of their own
+  std::size_t contained_error_count = 0;  // If `errors` has any others, there are no fallbacks.
 };
 
 Plan make_plan(const Deployment& deployment, const LocalState& local, const Observations& hosts,
@@ -110,6 +125,8 @@ Plan make_plan(const Deployment& deployment, const LocalState& local, const Obse
 
 // Returns what the agent on `host` must report for make_plan().
 ObserveRequest observe_request(const Deployment& deployment, const Host& host);
+// Adds the groups that only the host's own files list. Returns true if the host has to be observed again.
+bool add_unlisted_groups(const HostState& state, ObserveRequest& request);
 
 std::string_view name_of(Action action);
 

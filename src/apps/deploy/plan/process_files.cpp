@@ -8,8 +8,9 @@
 
 #include "admin/pki/certificate_files.hpp"
 #include "apps/deploy/file/fabric_layout.hpp"
+#include "apps/deploy/plan/revocations.hpp"
 #include "apps/deploy/plan/site_steps.hpp"
-#include "base/config_file.hpp"
+#include "apps/deploy/plan/unlisted_work.hpp"
 #include "base/split.hpp"
 #include "base/text_encoding.hpp"
 #include "base/utc_time.hpp"
@@ -24,21 +25,34 @@ constexpr std::int64_t kSecondsPerDay = 86'400;
 // New peers dial the existing nodes, so a changed peer list can wait for the next restart.
 constexpr std::array<std::string_view, 3> kKeysWithoutRestart{"p2p.peers", "p2p.allow", "p2p.deny"};
 
-using Settings = std::map<std::string, std::string>;  // by "section.key"
-
-Settings settings_in(const std::string& text) {
-  Settings settings;
-  auto file = ConfigFile::parse(text, kConfigFile);
-  if (!file) return settings;
-  for (const std::string& section : file->sections())
-    for (const std::string& key : file->keys(section))
-      settings[fmt::format("{}.{}", section, key)] = file->text_or(section, key, "");
-  return settings;
-}
-
 std::set<std::string> peers_in(const std::string& config) {
   const auto peers = split_list(settings_in(config)["p2p.peers"]);
   return {peers.begin(), peers.end()};
+}
+
+std::string site_revocation_lists(const Context& context, const Process& node) {
+  const LocalState& local = context.local;
+  const std::string directory = kSiteAuthorities + node.name;
+  if (!node.authority_files.contains(kSiteCaFile) || !local.authorities.contains(directory)) return "";
+  std::string own = local.sites.contains(directory) ? local.sites.at(directory).revocation_lists : "";
+  const std::string installed =
+      installed_revocation_lists(context, kSiteRevocationFile, local.authorities.at(directory));
+  if (installed.empty()) return own;
+  return x509::merge_revocation_lists(installed, own).value_or(installed);
+}
+
+void add_unlisted_group_files(const Context& context, const Process& process, WantedFiles& wanted) {
+  const ProcessState& state = context.state_of(process);
+  const std::vector<std::string> groups = unlisted_groups(context, process);
+  for (const std::string& newest : groups) {
+    std::vector<std::string> others = groups;
+    std::erase(others, newest);
+    Files earlier{{kConfigFile, wanted.files.at(kConfigFile)}};
+    wanted.earlier_configs.insert(content_digest(earlier.at(kConfigFile)));
+    keep_groups(state, others, earlier);
+    wanted.earlier_configs.insert(content_digest(earlier.at(kConfigFile)));
+  }
+  keep_groups(state, groups, wanted.files);
 }
 
 void add_chain_files(const Context& context, const Process& node, const admin::Invitation& chain, Files& files) {
@@ -47,10 +61,8 @@ void add_chain_files(const Context& context, const Process& node, const admin::I
       files[genesis_file(genesis.config.group_id)] = genesis.to_text();
   files[kTrustFile] = chain.authorities;
   if (!chain.revocation_lists.empty()) files[kRevocationFile] = chain.revocation_lists;
-  const auto site = context.local.sites.find(kSiteAuthorities + node.name);
-  if (node.authority_files.contains(kSiteCaFile) && site != context.local.sites.end() &&
-      !site->second.revocation_lists.empty())
-    files["site/crl.pem"] = site->second.revocation_lists;
+  if (std::string lists = site_revocation_lists(context, node); !lists.empty())
+    files[kSiteRevocationFile] = std::move(lists);
   const Files& current = context.state_of(node).files;
   std::set<std::string> peers = peers_in(files.at(kConfigFile));
   peers.insert(chain.peers.begin(), chain.peers.end());
@@ -80,9 +92,11 @@ void compare_settings(const std::string& current, const std::string& wanted, Fil
 }
 
 // The process may not have read a file that was edited by hand, even if the edit is what the file now asks for.
-bool was_edited_to_match(const ProcessState& state, const std::string& path, const std::string& content) {
+bool was_edited_to_match(const ProcessState& state, const std::string& path, const WantedFiles& wanted) {
   const auto applied = state.record.digests.find(path);
-  if (state.is_interrupted || applied == state.record.digests.end()) return false;
+  if (state.is_interrupted || applied == state.record.digests.end() || wanted.earlier_configs.contains(applied->second))
+    return false;
+  const std::string& content = wanted.files.at(path);
   const std::string& current = state.files.at(path);
   const bool matches = path == kConfigFile ? settings_in(current) == settings_in(content) : current == content;
   return matches && applied->second != content_digest(content) && applied->second != content_digest(current);
@@ -106,6 +120,8 @@ std::string reason_to_issue(const Context& context, const ProcessState& state, c
   if (!certificate || !authority || !state.certified_keys.contains(spec.file)) return "it does not match the key";
   if (certificate->issuer != authority->name) return "another CA issued it";
   if (!spec.hosts.empty() && x509::hosts_of(text) != spec.hosts) return "its host names differ";
+  if (certificate->valid_from_s > context.options.now_ms / 1000)
+    return "it is not valid before " + date_of(certificate->valid_from_s);
   // A renewed certificate cannot outlive the CA.
   const std::int64_t renew_at_s = certificate->valid_until_s - context.deployment.renew_days * kSecondsPerDay;
   if (context.options.now_ms / 1000 >= renew_at_s &&
@@ -124,6 +140,7 @@ WantedFiles wanted_files(const Context& context, const Process& process, const a
   if (process.kind == Kind::node) add_chain_files(context, process, chain, wanted.files);
   if (release.protocol == 0 && wanted.files.contains(kConfigFile))
     wanted.files[kConfigFile] = without_newer_keys(wanted.files[kConfigFile]);
+  add_unlisted_group_files(context, process, wanted);
   for (const auto& [path, authority] : process.authority_files)
     wanted.files[path] = authorities.contains(authority) ? authorities.at(authority) : "";
   for (const CertificateSpec& spec : process.certificates) {
@@ -154,7 +171,7 @@ FileChanges compare_files(const Process& process, const ProcessState& state, con
   for (const auto& [path, content] : wanted.files) {
     const auto current = state.files.find(path);
     if (current == state.files.end()) note("create", path);
-    else if (was_edited_to_match(state, path, content)) note("adopt the edited", path);
+    else if (was_edited_to_match(state, path, wanted)) note("adopt the edited", path);
     else if (current->second == content) continue;
     else if (path != kConfigFile) note("replace", path);
     else if (settings_in(current->second) == settings_in(content)) changes.details.push_back("rewrite " + path);

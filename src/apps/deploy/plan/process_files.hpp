@@ -12,6 +12,8 @@ struct WantedFiles {
   Files files;
   std::vector<CertificateSpec> certificates;  // those that must be issued; they are absent from `files`
   std::vector<std::string> details;           // one line for each certificate
+  // The digests of config.ini as it was before groups were added on the host, which starts them without a restart.
+  std::set<std::string> earlier_configs = {};
 };
 
 // `release` is the one that will read the files. The copy of a CA is empty until an earlier step has created the CA.

@@ -10,8 +10,10 @@
 #include "apps/deploy/plan/channel_quorum.hpp"
 #include "apps/deploy/plan/process_files.hpp"
 #include "apps/deploy/plan/releases.hpp"
+#include "apps/deploy/plan/revocations.hpp"
 #include "apps/deploy/plan/site_steps.hpp"
 #include "apps/deploy/plan/unit_file.hpp"
+#include "apps/deploy/plan/unlisted_work.hpp"
 
 namespace hanse::deploy {
 namespace {
@@ -72,6 +74,8 @@ void compare_unit(const ProcessState& state, const InstallRequest& wanted, FileC
   note(!changes_release && state.unit != wanted.unit, "replace the unit file", true);
   note(!changes_release && state.running_release != wanted.record.release, "run the installed release", true);
   note(!state.is_enabled, "enable the unit", false);
+  if (const std::string rejection = rejection_among(state.problems); !rejection.empty())
+    changes.details.push_back("load its files again, because it reports: " + rejection);
   const bool is_recorded = std::ranges::all_of(wanted.files, [&](const auto& file) {
     const auto digest = state.record.digests.find(file.first);
     return digest != state.record.digests.end() && digest->second == content_digest(file.second);
@@ -79,6 +83,18 @@ void compare_unit(const ProcessState& state, const InstallRequest& wanted, FileC
   note(changes.details.empty() && !changes_release &&
            (!is_recorded || state.record.ready_paths != wanted.record.ready_paths),
        "record the current state", false);
+}
+
+void add_fallbacks(const Context& context, const Process& process, const Step& step, Plan& plan) {
+  const auto can_be_issued = [&](const CertificateSpec& spec) {
+    return context.local.authorities.contains(spec.authority);
+  };
+  if (step.action == Action::reload && std::ranges::all_of(step.certificates, can_be_issued))
+    plan.fallbacks.push_back(step);
+  auto partial = plan_revocations_alone(context, process, step);
+  if (!partial) return;
+  if (process.kind == Kind::node) guard_peer_rules(context, process, *partial);
+  plan.fallbacks.push_back(std::move(*partial));
 }
 
 std::optional<Step> plan_process(const Context& context, const Process& process,
@@ -114,9 +130,12 @@ std::optional<Step> plan_process(const Context& context, const Process& process,
   step.install.restarts = step.action != Action::reload;
   if (!step.install.restarts && state.is_installed()) step.install.record.p2p_addresses = state.record.p2p_addresses;
   if (state.is_installed() || state.is_running) step.details = std::move(changes.details);
+  guard_revocations(context, process, step, plan);
+  if (process.kind == Kind::node) guard_unlisted_work(context, process, step);
   if (step.action == Action::restart) guard_interruption(context, process, step);
   if (state.is_running && process.kind == Kind::node) guard_peer_rules(context, process, step);
   guard_release_change(context, process, step);
+  if (state.is_running) add_fallbacks(context, process, step, plan);
   return step;
 }
 
@@ -177,6 +196,9 @@ void plan_processes(const Context& context, const std::optional<admin::Invitatio
   for (const Process* process : processes) {
     const bool is_removed = context.is_removed(*process);
     if (!is_removed) report_drift(context, *process, plan);
+    if (const auto groups = unlisted_groups(context, *process); !is_removed && !groups.empty())
+      plan.notes.push_back(
+          fmt::format("{} keeps the groups that only its host lists: {}", process->name, fmt::join(groups, ", ")));
     if (auto step = is_removed ? plan_removal(context, *process) : plan_process(context, *process, chain, plan))
       plan.steps.push_back(std::move(*step));
   }

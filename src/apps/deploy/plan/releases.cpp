@@ -97,8 +97,10 @@ void plan_uploads(const Context& context, Plan& plan) {
       if (observed.state.releases.contains(release)) continue;
       is_needed = is_needed || release == named;
       if (release != named)
-        plan.errors.push_back(fmt::format("release {} of {} is missing from {}; run `hanse deploy upgrade`", release,
-                                          process.name, host.name));
+        block_process(process.name,
+                      fmt::format("release {} of {} is missing from {}; run `hanse deploy upgrade`", release,
+                                  process.name, host.name),
+                      plan);
     }
     const bool needs_agent = is_used && !observed.has_agent;
     if (needs_agent) plan.steps.push_back(upload_step(host, host.agent));

@@ -46,7 +46,7 @@ TEST_F(Upgrade, IsRefusedWhileASealerIsDown) {
 
 TEST_F(Upgrade, WaitsForItsWindow) {
   edit(file_with(7, "release = new.tar.gz\nupgrade_window = 23:00-01:00"));
-  const std::int64_t midnight_ms = options.now_ms / 86'400'000 * 86'400'000;
+  const std::int64_t midnight_ms = (options.now_ms / 86'400'000 + 1) * 86'400'000;
   options.now_ms = midnight_ms + 3'600'000;
   EXPECT_EQ(apply(), kUploads);
   options.now_ms -= 60'000;

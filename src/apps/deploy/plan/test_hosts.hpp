@@ -39,7 +39,10 @@ class TestHosts {
   }
 
   virtual void edit(const std::string& text) {
-    deployment = parse_deployment(text, "deploy.ini", organisation_, read_no_file).value();
+    const auto read = [&](const std::string& path) {
+      return path.ends_with("access.ini") && !policy.empty() ? Result<std::string>(policy) : read_no_file(path);
+    };
+    deployment = parse_deployment(text, "deploy.ini", organisation_, read).value();
     local.draft = admin::draft_request(directory_, deployment.chain).value();
     for (const Host& host : deployment.hosts) hosts[host.name];
   }
@@ -56,9 +59,22 @@ class TestHosts {
       for (const Step* step : next_steps(next)) {
         taken.push_back(step->action == Action::vote ? step->summary
                                                      : fmt::format("{} {}", step->process, name_of(step->action)));
+        if (step->action >= Action::start) record_history(next, *step);
         run(*step);
       }
     return taken;
+  }
+
+  // Runs each process's first fallback, and returns the names of these processes.
+  std::vector<std::string> fall_back() {
+    std::vector<std::string> names;
+    for (const Step& step : plan().fallbacks) {
+      if (std::ranges::count(names, step.process) > 0) continue;
+      names.push_back(step.process);
+      run(step);
+    }
+    std::ranges::sort(names);
+    return names;
   }
 
   ProcessState& state(const std::string& name) {
@@ -73,8 +89,16 @@ class TestHosts {
   PlanOptions options;
   GroupState group;  // `answering` lists only other organisations' nodes.
   std::string leader = "node0";
+  std::string policy;  // the text of access.ini, which edit() reads
 
  protected:
+  void record_history(const Plan& planned, const Step& step) {
+    std::ranges::copy(step.history, std::back_inserter(local.history));
+    local.history.push_back(planned.revision);
+    for (auto& [name, host] : hosts)
+      if (host.error.empty()) host.state.revision = planned.revision;
+  }
+
   void run(const Step& step) {
     if (step.action == Action::upload) {
       const char* version = step.path == "old.tar.gz" ? "0.1.0" : "0.2.0";

@@ -6,6 +6,7 @@
 
 #include <algorithm>
 
+#include "admin/layout/deployment_directory.hpp"
 #include "apps/deploy/run/organisation_directory.hpp"
 #include "apps/deploy/run/step_runner.hpp"
 #include "base/utc_time.hpp"
@@ -23,6 +24,10 @@ constexpr auto kOutsideWait = std::chrono::seconds(3);
 // A step that keeps coming back would otherwise restart a node for ever.
 constexpr int kRepeatsMax = 2;
 
+PlanOptions plan_options(const ApplyOptions& options) {
+  return {options.goal, options.force, wall_clock_ms(), describe_operator(), options.lifted, options.superseded};
+}
+
 class Run {
  public:
   Run(const Deployment& deployment, const ApplyOptions& options, const ReportProgress& report)
@@ -36,17 +41,16 @@ class Run {
                   options_.expected_plan);
     for (changed_at_ = Clock::now(); plan().errors.empty(); TRY(replan())) {
       if (const std::vector<const Step*> steps = next_steps(plan()); !steps.empty()) {
-        const bool starts = steps.front()->action == Action::start;
+        TRY(record_history(steps));
         if (run_steps(steps)) continue;
-        if (starts) TRY(reload_running_processes());
-        return finish(Outcome::failed);
+        return replan() ? fail_after_fallbacks() : finish(Outcome::failed);
       } else if (const auto outcome = settled_outcome()) {
-        return finish(*outcome);
+        return *outcome == Outcome::failed ? fail_after_fallbacks() : finish(*outcome);
       } else {
         std::this_thread::sleep_for(kObserveInterval);
       }
     }
-    return finish(Outcome::failed);
+    return fail_after_fallbacks();
   }
 
  private:
@@ -61,7 +65,7 @@ class Run {
   Result<void> replan() {
     local_ = TRY(load_local_state(deployment_, archives_));
     const Observations hosts = TRY(fleet_.observe());
-    result_.remaining = make_plan(deployment_, local_, hosts, {options_.goal, options_.force, wall_clock_ms()});
+    result_.remaining = make_plan(deployment_, local_, hosts, plan_options(options_));
     return {};
   }
 
@@ -80,13 +84,38 @@ class Run {
     return waited < limit && has_changed_processes ? std::nullopt : std::optional(Outcome::failed);
   }
 
-  // A process that cannot start must not hold up a revocation or a renewal on the others.
-  Result<void> reload_running_processes() {
+  // A broken host must not hold up a revocation or a renewal on the others.
+  Result<ApplyResult> fail_after_fallbacks() {
+    std::map<std::string, std::vector<const Step*>> by_process;
+    std::vector<const Step*> all;
+    for (const Step& step : plan().fallbacks) {
+      if (has_failed(step)) continue;
+      by_process[step.process].push_back(&step);
+      all.push_back(&step);
+    }
+    if (all.empty()) return finish(Outcome::failed);
+    TRY(record_history(all));
+    run_in_parallel(by_process.size(), [&](std::size_t index) {
+      for (const Step* step : std::next(by_process.begin(), static_cast<std::ptrdiff_t>(index))->second)
+        if (run_step(*step)) break;
+    });
     TRY(replan());
-    std::vector<const Step*> reloads;
-    for (const Step& step : plan().steps)
-      if (plan().errors.empty() && step.action == Action::reload && step.obstacle.empty()) reloads.push_back(&step);
-    run_steps(reloads);
+    return finish(Outcome::failed);
+  }
+
+  bool has_failed(const Step& step) const {
+    return std::ranges::any_of(result_.steps, [&](const Progress& ran) {
+      return ran.state == Progress::State::failed && ran.process == step.process && ran.summary == step.summary;
+    });
+  }
+
+  // The directory comes first. After an interruption, it must know every revision that it has given to a host.
+  Result<void> record_history(const std::vector<const Step*>& steps) {
+    if (steps.front()->action < Action::start) return {};
+    std::vector<std::string> lines{plan().revision};
+    for (const Step* step : steps) std::ranges::copy(step->history, std::back_inserter(lines));
+    TRY(admin::extend_deployment_history(deployment_.directory, lines));
+    fleet_.store_revision(plan().revision);
     return {};
   }
 
@@ -97,7 +126,8 @@ class Run {
     return std::ranges::count(result_.steps, Progress::State::failed, &Progress::state) == 0;
   }
 
-  void run_step(const Step& step) {
+  // Returns false if the step failed.
+  bool run_step(const Step& step) {
     Progress progress{Progress::State::started, step.host, step.process, step.summary};
     std::unique_lock lock(mutex_);
     const std::string key =
@@ -108,7 +138,8 @@ class Run {
 
     const auto started = Clock::now();
     const auto remark =
-        is_repeated ? fail(Code::internal, "this step already ran but did not have the intended effect on the host")
+        is_repeated ? fail(Code::internal, "this step already ran but did not have the intended effect on the host\n{}",
+                           fmt::join(step.details, "\n"))
                     : runner_.run(step, local_);
     progress.state = remark ? Progress::State::done : Progress::State::failed;
     progress.remark = remark ? *remark : remark.error().text;
@@ -117,6 +148,7 @@ class Run {
     lock.lock();
     report_(progress);
     result_.steps.push_back(std::move(progress));
+    return remark.has_value();
   }
 
   const Deployment& deployment_;
@@ -154,7 +186,7 @@ Result<Plan> plan_deployment(const Deployment& deployment, const ApplyOptions& o
   auto archives = TRY(hash_archives(deployment));
   const auto local = TRY(load_local_state(deployment, std::move(archives)));
   const auto hosts = TRY(Fleet(deployment, Fleet::Access::read).observe());
-  return make_plan(deployment, local, hosts, {options.goal, options.force, wall_clock_ms()});
+  return make_plan(deployment, local, hosts, plan_options(options));
 }
 
 Result<ApplyResult> apply_deployment(const Deployment& deployment, const ApplyOptions& options,

@@ -22,7 +22,8 @@ using ReportProgress = std::function<void(const Progress&)>;
 struct ApplyOptions {
   Goal goal = Goal::apply;
   bool force = false;
-  std::string expected_plan;  // If set, nothing is done unless the plan has this digest.
+  std::string expected_plan;                              // If set, nothing is done unless the plan has this digest.
+  std::vector<std::string> lifted = {}, superseded = {};  // as in PlanOptions
 };
 
 enum class Outcome : std::uint8_t {
@@ -34,13 +35,14 @@ enum class Outcome : std::uint8_t {
 struct ApplyResult {
   Outcome outcome = Outcome::done;
   std::vector<Progress> steps;  // those that ran
-  Plan remaining;               // After a failed step, this is the plan that the step belonged to.
+  Plan remaining;               // what was left when the run ended
 };
 
 // Observes the hosts without changing them. Errors: those of load_local_state() and Fleet::connect().
 Result<Plan> plan_deployment(const Deployment& deployment, const ApplyOptions& options);
 
-// Runs steps until none remains or one fails. Errors: those of plan_deployment(); in_use; refused (the plan is stale).
+// Runs steps until none remains or one fails. A run that fails still carries out Plan::fallbacks. Errors: those of
+// plan_deployment(); in_use; refused (the plan is stale); io (the history cannot be written).
 Result<ApplyResult> apply_deployment(const Deployment& deployment, const ApplyOptions& options,
                                      const ReportProgress& report);
 

@@ -4,19 +4,30 @@
 
 #include <unistd.h>
 
+#include <algorithm>
 #include <atomic>
+
+#include "apps/deploy/check/check_messages.hpp"
+#include "base/utc_time.hpp"
 
 namespace hanse::deploy {
 namespace {
 
-std::string describe_this_command() {
-  std::array<char, 256> machine{};
-  ::gethostname(machine.data(), machine.size() - 1);
-  const char* user = std::getenv("USER");
-  return fmt::format("{}@{} (process {})", user != nullptr ? user : "a user", machine.data(), ::getpid());
+// A host's reading is clamped, so that arithmetic on the result cannot overflow.
+std::optional<std::int64_t> read_clock_ahead_ms(Connection& agent) {
+  const auto reading = agent.call(ClockRequest());
+  if (!reading) return std::nullopt;
+  return std::clamp<std::int64_t>(reading->time_ms, 0, std::int64_t{1} << 48) - wall_clock_ms();
 }
 
 }  // namespace
+
+std::string describe_operator() {
+  std::array<char, 256> machine{};
+  ::gethostname(machine.data(), machine.size() - 1);
+  const char* user = std::getenv("USER");
+  return fmt::format("{}@{}", user != nullptr ? user : "a user", machine.data());
+}
 
 void run_in_parallel(std::size_t count, const std::function<void(std::size_t)>& work) {
   // By default, a jump host's sshd starts dropping connections when ten are logging in.
@@ -44,13 +55,19 @@ Result<void> Fleet::connect() {
     else link.error = opened.error();
   });
   for (const auto& [name, link] : links_)
-    if (link.error && link.error->code != Code::unreachable) return fail(*link.error, "{}: {}", name, link.error->text);
+    if (link.error && link.error->code != Code::unreachable &&
+        (access_ == Access::read || link.error->code != Code::refused))
+      return fail(*link.error, "{}: {}", name, link.error->text);
   // Locking in the order of the names keeps two commands from each holding some of the hosts.
   for (auto& [name, link] : links_) {
     if (access_ == Access::read || !link.connection || link.is_locked) continue;
-    const auto locked = link.connection->call(LockRequest{describe_this_command()});
-    if (!locked) return fail(locked.error(), "{}: {}", name, locked.error().text);
-    link.is_locked = true;
+    const auto locked =
+        link.connection->call(LockRequest{fmt::format("{} (process {})", describe_operator(), ::getpid())});
+    link.is_locked = locked.has_value();
+    if (locked) continue;
+    if (locked.error().code == Code::in_use) return fail(locked.error(), "{}: {}", name, locked.error().text);
+    link.error = Error{Code::unreachable, locked.error().text};
+    link.connection.reset();
   }
   return {};
 }
@@ -61,18 +78,31 @@ Result<Observations> Fleet::observe(bool verifies_releases) {
   for (const Host& host : deployment_.hosts) hosts[host.name];
   run_in_parallel(deployment_.hosts.size(), [&](std::size_t index) {
     const Host& host = deployment_.hosts[index];
-    const Link& link = links_.at(host.name);
+    Link& link = links_.at(host.name);
     HostObservation& observed = hosts.at(host.name);
     if (link.error) observed.error = link.error->text;
+    observed.has_wrong_key = link.error && link.error->code == Code::refused;
     if (!link.connection) return;
     ObserveRequest request = observe_request(deployment_, host);
     request.verifies_releases = verifies_releases;
     auto state = link.connection->call(request);
+    if (state && add_unlisted_groups(*state, request)) state = link.connection->call(request);
+    if (!link.clock_ahead_ms) link.clock_ahead_ms = read_clock_ahead_ms(*link.connection);
+    if (state && link.revision.empty()) link.revision = state->revision;
+    observed.clock_ahead_ms = link.clock_ahead_ms;
     observed.has_agent = true;
     if (state) observed.state = std::move(*state);
     else observed.error = state.error().text;
   });
   return hosts;
+}
+
+void Fleet::store_revision(const std::string& revision) {
+  run_in_parallel(deployment_.hosts.size(), [&](std::size_t index) {
+    Link& link = links_.at(deployment_.hosts[index].name);
+    if (!link.connection || link.revision == revision) return;
+    if (link.connection->call(RevisionRequest{deployment_.organisation, revision})) link.revision = revision;
+  });
 }
 
 Result<Connection*> Fleet::agent(const std::string& host) const {

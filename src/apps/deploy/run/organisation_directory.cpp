@@ -57,6 +57,7 @@ Result<void> load_requests_of(const Deployment& deployment, const std::string& o
       return fail(Code::bad_config, "{} is for chain {}, not {}", path, request.chain_id, deployment.chain.chain_id);
   }
   local.requests[organisation] = std::move(requests);
+  local.lost_nodes[organisation] = lost_nodes_in(TRY(decode_text(saved, path)));
   return {};
 }
 
@@ -159,6 +160,7 @@ Result<std::map<std::string, std::string>> hash_archives(const Deployment& deplo
 
 Result<LocalState> load_local_state(const Deployment& deployment, std::map<std::string, std::string> archives) {
   LocalState local{.archives = std::move(archives)};
+  local.history = TRY(admin::read_deployment_history(deployment.directory));
   local.revocation_lists = TRY(load_revocation_lists(deployment));
   for (const Process& process : deployment.processes) TRY(load_process_files(deployment, process, local));
   TRY(check_voting_keys(deployment, local));

@@ -8,6 +8,7 @@
 //   NAME.request              the requests of one organisation, its own or another's
 //   NAME.invitation           the reply to an organisation that joins
 //   NAME.crl                  another organisation's revocation list
+//   history                   what has been applied from this directory (plan/revisions.hpp, plan/revocations.hpp)
 #pragma once
 
 #include "apps/deploy/plan/plan.hpp"

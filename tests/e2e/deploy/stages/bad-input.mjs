@@ -99,15 +99,16 @@ async function reportUnreachableAsUnknown(operator) {
 
 async function stopAtHostKey(operator, hosts) {
   const host = hosts.all[2];
-  const before = await hosts.each(snapshotOf);
+  const before = await snapshotOf(host);
   const fingerprint = async () => (await host.run('ssh-keygen -lf /etc/ssh/host_key.pub')).split(' ')[1];
   const assertStops = async problem => {
     const text = await operator.text(1, 'apply');
     assert.match(text, problem);
     assert.ok(text.includes(await fingerprint()), text);
-    assert.deepEqual(await hosts.each(snapshotOf), before);
+    assert.deepEqual(await snapshotOf(host), before);
+    await hosts.all[0].run('grep -q "^deny = .*bbbb" /var/lib/hanse/node1/config.ini');
   };
-  operator.set('settings', { 'p2p.deny': 'b'.repeat(128) });
+  operator.set('settings', { 'p2p.deny': `${'a'.repeat(128)}, ${'b'.repeat(128)}` });
   const restoreKey = await host.changeHostKey();
   await assertStops(/host3: the host key has changed/).finally(restoreKey);
 

@@ -18,12 +18,14 @@ async function reloadForDenyList(operator) {
   const before = await nodesOf(operator.hosts);
   const peerCount = async () => (await ask(first, 'getPeers')).peers.length;
   const { processes } = await operator.json(0, 'status');
-  operator.set('node node1', { 'p2p.deny': processes.find(process => process.host === second.name).groups[0].node_id });
+  const denied = processes.find(process => process.host === second.name).groups[0].node_id;
+  operator.set('node node1', { 'p2p.deny': denied });
   assert.deepEqual(actionsIn(await operator.json(0, 'plan')), ['reload']);
   await operator.expect(0, 'apply');
   await until('node1 disconnects node2', 30_000, async () => await peerCount() === 2);
   operator.set('node node1', { 'p2p.deny': undefined });
-  await operator.expect(0, 'apply');
+  assert.match(await operator.text(1, 'apply'), /--lift 'node:/);
+  await operator.expect(0, 'apply', '--lift', `node:${denied}`);
   await until('node1 reconnects', 60_000, async () => await peerCount() === 3);
   assert.deepEqual(await nodesOf(operator.hosts), before);
 }

@@ -1,8 +1,10 @@
 // SPDX-License-Identifier: Apache-2.0
 // Copyright the Hanse authors
 // Four bare hosts reach their first receipt with `init`, one edit and `apply`, and the chain survives a power cut.
+// An old copy of the directory, and a reload that a node rejects, fail the command.
 //   --short   only the first scenario, on two hosts
 import assert from 'node:assert/strict';
+import { cpSync, readFileSync, writeFileSync } from 'node:fs';
 import { rpc, until } from '../../harness/chain.mjs';
 import { scenario } from '../../harness/runner.mjs';
 import { reachFirstReceipt } from '../first-receipt.mjs';
@@ -11,12 +13,28 @@ import { assertReceiptsAt, commitTransfer } from '../load.mjs';
 import { Operator, nodesOf } from '../operator.mjs';
 import { currentRelease } from '../releases.mjs';
 
+// The last node has a file that it cannot load, which must fail the run without holding up the other hosts.
+async function revokeDespiteRejectionAndOldCopy(operator) {
+  const backup = new Operator(`${operator.directory}.backup`, operator.name);
+  cpSync(operator.directory, backup.directory, { recursive: true });
+  const [first, last] = [operator.hosts[0], operator.hosts.at(-1)];
+  const list = `/var/lib/hanse/node${operator.hosts.length - 1}/conf/crl.pem`;
+  await last.run(`echo damaged >${list}`);
+  writeFileSync(operator.file, readFileSync(operator.file, 'utf8').replace(/^\[settings]$/m, `$&\np2p.deny = ${'a'.repeat(128)}`));
+  assert.match(await operator.text(1, 'apply'), /has not loaded its files.*crl\.pem/);
+  await first.run('grep -q "^deny = aaaa" /var/lib/hanse/*/config.ini');
+  await last.run(`rm ${list}`);
+  await operator.expect(0, 'apply');
+  assert.match(await backup.text(1, 'apply', '--force'), /directory is out of date[^]*--lift 'node:aaaa/);
+}
+
 async function deployAndCutPower(hosts, sudo) {
   assert.equal(await hosts.all[0].run('command -v python3 hanse || true'), '');
   const { operator, receipt } = await reachFirstReceipt(hosts, currentRelease(), sudo);
   const urls = await operator.urls();
   await assertReceiptsAt(urls, [receipt]);
   for (const node of await nodesOf(hosts.all)) assert.equal(node.user, sudo ? 'hanse' : 'plain');
+  if (sudo) await revokeDespiteRejectionAndOldCopy(operator);
   await operator.assertIdempotent();
 
   // Nobody logs in before the receipts are checked, so the units must start by themselves.
