@@ -8,6 +8,7 @@
 #include <array>
 #include <fstream>
 
+#include "base/config_list.hpp"
 #include "base/parse_int.hpp"
 #include "base/released_wording.hpp"
 #include "base/text_encoding.hpp"
@@ -15,19 +16,8 @@
 namespace hanse {
 namespace {
 
-// Mail programs and word processors put other blanks around what is copied out of them, and nobody sees these.
-std::string_view bare(std::string_view text) {
-  constexpr std::array<std::string_view, 4> kInvisible{"\u00A0", "\u3000", "\u200B", "\uFEFF"};
-  for (std::size_t before = text.npos; before != text.size();) {
-    before = text.size();
-    text = trimmed(text);
-    for (const std::string_view blank : kInvisible) {
-      if (text.starts_with(blank)) text.remove_prefix(blank.size());
-      if (text.ends_with(blank)) text.remove_suffix(blank.size());
-    }
-  }
-  return text;
-}
+// A key cannot contain '=', so `places_` has the key with this suffix only if the key's value is enclosed in quotes.
+constexpr const char* kQuotedSuffix = "=";
 
 // A value may stand in quotes, as in other programs' files; quotes inside it are its own.
 std::string_view unquoted(std::string_view value) {
@@ -41,6 +31,19 @@ bool seems_commented(std::string_view value) {
 }
 
 }  // namespace
+
+std::string_view trim_invisible(std::string_view text) {
+  constexpr std::array<std::string_view, 4> kInvisible{"\u00A0", "\u3000", "\u200B", "\uFEFF"};
+  for (std::size_t before = text.npos; before != text.size();) {
+    before = text.size();
+    text = trimmed(text);
+    for (const std::string_view blank : kInvisible) {
+      if (text.starts_with(blank)) text.remove_prefix(blank.size());
+      if (text.ends_with(blank)) text.remove_suffix(blank.size());
+    }
+  }
+  return text;
+}
 
 Result<ConfigFile> ConfigFile::load(const std::string& path) {
   std::ifstream file(path, std::ios::binary);
@@ -60,25 +63,27 @@ Result<ConfigFile> ConfigFile::parse(std::string_view saved, std::string name) {
   std::string section;
   for (std::size_t number = 1; !text.empty(); ++number) {
     const std::size_t end = std::min(text.find('\n'), text.size());
-    const std::string_view line = bare(text.substr(0, end));
+    const std::string_view line = trim_invisible(text.substr(0, end));
     text.remove_prefix(std::min(end + 1, text.size()));
     if (line.empty() || line.front() == '#' || line.front() == ';') continue;
     if (line.front() == '[') {
-      if (line.back() != ']' || bare(line.substr(1, line.size() - 2)).empty())
+      if (line.back() != ']' || trim_invisible(line.substr(1, line.size() - 2)).empty())
         return fail(Code::bad_config, "{}:{}: invalid section header; expected [name]", name, number);
-      section = bare(line.substr(1, line.size() - 2));
+      section = trim_invisible(line.substr(1, line.size() - 2));
       file.sections_.push_back(section);
       continue;
     }
     const std::size_t equals = line.find('=');
     if (equals == line.npos || equals == 0)
       return fail(Code::bad_config, "{}:{}: invalid line; expected [section] or key = value", name, number);
-    const std::string key(bare(line.substr(0, equals)));
+    const std::string key(trim_invisible(line.substr(0, equals)));
     const auto [known, added] = file.places_.try_emplace({section, key}, file.entries_.size());
     if (!added)
       return fail(Code::bad_config, "{}:{}: [{}] {} is already set on line {}", name, number, section, key,
                   file.entries_[known->second].line);
-    file.entries_.push_back({section, key, std::string(unquoted(bare(line.substr(equals + 1)))), number});
+    const std::string_view written = trim_invisible(line.substr(equals + 1)), value = unquoted(written);
+    if (value != written) file.places_.try_emplace({section, key + kQuotedSuffix}, file.entries_.size());
+    file.entries_.push_back({section, key, std::string(value), number});
   }
   file.name_ = std::move(name);
   return file;
@@ -94,6 +99,11 @@ std::optional<std::string> ConfigFile::find(std::string_view section, std::strin
   if (place == places_.end()) return std::nullopt;
   entries_[place->second].read = true;
   return entries_[place->second].value;
+}
+
+std::optional<std::string> find_as_written(ConfigFile& file, std::string_view section, std::string_view key) {
+  const auto quoted = file.find(section, std::string(key) + kQuotedSuffix);
+  return quoted ? '"' + *quoted + '"' : file.find(section, key);
 }
 
 std::string ConfigFile::text_or(std::string_view section, std::string_view key, std::string_view fallback) {

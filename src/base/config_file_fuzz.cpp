@@ -2,6 +2,7 @@
 // Copyright the Hanse authors
 // What is read can be asked for, and written down it reads the same.
 #include "base/config_file.hpp"
+#include "base/config_list.hpp"
 #include "base/fuzz_target.hpp"
 
 namespace {
@@ -31,6 +32,8 @@ FUZZ_TARGET(config_file, .per_byte = 512) {
     const auto number = file->number_or("a", key, 1, 1, 100);
     if (number) CHECK(*number >= 1 && *number <= 100);
     (void)file->flag_or("a", key, false);
+    if (const auto items = hanse::read_list(*file, "a", key, hanse::ListItems::names))
+      CHECK(hanse::parse_list(hanse::list_text(*items), hanse::ListItems::names).value() == *items);
   }
   const std::string text = text_of(*file);
   auto again = hanse::ConfigFile::parse(text, "fuzz");

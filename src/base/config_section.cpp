@@ -2,8 +2,6 @@
 // Copyright the Hanse authors
 #include "base/config_section.hpp"
 
-#include "base/split.hpp"
-
 namespace hanse {
 
 std::string ConfigSection::text(std::string_view key, std::string_view fallback) const {
@@ -17,7 +15,12 @@ std::string ConfigSection::required(std::string_view key, std::string_view reaso
   return value;
 }
 
-std::vector<std::string> ConfigSection::list(std::string_view key) const { return split_list(text(key)); }
+std::vector<std::string> ConfigSection::list(std::string_view key, ListItems kind) const {
+  auto items = read_list(file_, name_, key, kind);
+  if (items) return std::move(*items);
+  record(pass(items));
+  return {};
+}
 
 std::uint64_t ConfigSection::number(std::string_view key, std::uint64_t fallback, std::uint64_t min,
                                     std::uint64_t max) const {

@@ -6,7 +6,7 @@
 // arguments of one function.
 #pragma once
 
-#include "base/config_file.hpp"
+#include "base/config_list.hpp"
 
 namespace hanse {
 
@@ -22,13 +22,13 @@ class ConfigSection {
   ConfigSection sibling(std::string name) const { return {file_, std::move(name), status_}; }
   std::vector<std::string> keys() const { return file_.keys(name_); }
   std::optional<std::string> find(std::string_view key) const { return file_.find(name_, key); }
+  std::string as_written(std::string_view key) const { return find_as_written(file_, name_, key).value_or(""); }
 
   // An empty value counts as absent. A file with stricter rules for all of its text overrides this function.
   virtual std::string text(std::string_view key, std::string_view fallback = {}) const;
   // Rejects an absent or empty value with `reason`.
   std::string required(std::string_view key, std::string_view reason = "is missing") const;
-  // Splits at commas, trims the items and drops empty ones.
-  std::vector<std::string> list(std::string_view key) const;
+  std::vector<std::string> list(std::string_view key, ListItems kind = ListItems::plain) const;
   // These two reject an empty value.
   std::uint64_t number(std::string_view key, std::uint64_t fallback, std::uint64_t min, std::uint64_t max) const;
   bool flag(std::string_view key, bool fallback) const;

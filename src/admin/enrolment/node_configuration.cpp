@@ -15,8 +15,7 @@
 #include "admin/layout/trust_bundle.hpp"
 #include "admin/pki/identity_files.hpp"
 #include "admin/pki/web3_certificates.hpp"
-#include "base/config_file.hpp"
-#include "base/split.hpp"
+#include "base/config_list.hpp"
 #include "base/text_encoding.hpp"
 #include "crypto/x509/x509_keys.hpp"
 #include "keys/pem_file.hpp"
@@ -83,8 +82,10 @@ Result<std::string> plan_original_config(const std::string& folder, const std::s
   return node::path_exists(file) ? read_text_file(file) : Result<std::string>(kNewNodeConfig);
 }
 
-void add_listed_peers(ConfigFile& file, Invitation& chain) {
-  for (const std::string& address : split_list(file.text_or("p2p", "peers", ""))) add_peer(chain, address);
+Result<void> add_listed_peers(ConfigFile& file, Invitation& chain) {
+  const auto peers = TRY(read_list(file, "p2p", "peers"));
+  for (const std::string& address : peers) add_peer(chain, address);
+  return {};
 }
 
 // Returns the text of config.ini. `chain` is empty without an approval, and receives all peers.
@@ -108,8 +109,8 @@ Result<std::string> plan_config_text(const ConfigureRequest& request, Invitation
         node::path_exists(fmt::format("{}/{}/node.key", request.folder, path)))
       edits.push_back({"groups", genesis.config.group_id, path});
   for (const std::string& id : current.keys("groups")) edits.push_back({"groups", id, current.find("groups", id)});
-  if (chain.groups.empty()) add_listed_peers(current, chain);
-  add_listed_peers(settings, chain);
+  if (chain.groups.empty()) TRY(add_listed_peers(current, chain));
+  TRY(add_listed_peers(settings, chain));
   edits.push_back({"p2p", "peers", fmt::format("{}", fmt::join(chain.peers, ", "))});
   const auto text = TRY(node::edit_config(original, file, edits));
   return std::string(kGeneratedMark) + text;

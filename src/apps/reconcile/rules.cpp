@@ -62,7 +62,8 @@ FileOptions read_file_options(const ConfigSection& section) {
     if (const auto set = set_file_option(options, key, value); !set) section.reject(key, printable(set.error().text));
   }
   options.footer_rows = section.number("footer_rows", 0, 0, 1000);
-  for (const std::string& label : section.list("total_labels")) options.total_labels.push_back(fold_text(label));
+  for (const std::string& label : section.list("total_labels", ListItems::names))
+    options.total_labels.push_back(fold_text(label));
   return options;
 }
 
@@ -133,9 +134,9 @@ TimeRule read_time_rule(const ConfigSection& section) {
   return rule;
 }
 
-Condition make_condition(Condition::Effect effect, std::string_view columns, std::string_view values) {
+Condition make_condition(Condition::Effect effect, std::string_view columns, const std::vector<std::string>& values) {
   Condition condition{effect, split_list(columns, '|')};
-  for (const std::string& value : split_list(values, ',')) condition.values.insert(fold_text(value));
+  for (const std::string& value : values) condition.values.insert(fold_text(value));
   return condition;
 }
 
@@ -148,13 +149,16 @@ std::vector<Condition> read_conditions(const ConfigSection& amount, const std::s
       section.reject(keys.back(), fmt::format("exceeds the limit of {} conditions", kConditionCountMax));
       return {};
     }
-    for (const std::string& key : keys) conditions.push_back(make_condition(effect, key, section.text(key)));
+    for (const std::string& key : keys)
+      conditions.push_back(make_condition(effect, key, section.list(key, ListItems::values)));
   }
   const std::string key = side + "_negative_if";
   if (const std::string text = amount.text(key); !text.empty()) {
     const auto parts = split_list(text, '=');
+    const auto values = parse_list(parts.back(), ListItems::values);
     if (parts.size() != 2) amount.reject(key, "expected COLUMN = VALUE");
-    else conditions.push_back(make_condition(Condition::Effect::make_negative, parts[0], parts[1]));
+    else if (!values) amount.reject(key, values.error().text);
+    else conditions.push_back(make_condition(Condition::Effect::make_negative, parts[0], *values));
   }
   for (const Condition& condition : conditions)
     if (condition.columns.size() > kConditionCountMax || std::ranges::count(condition.columns, "") > 0)

@@ -8,8 +8,8 @@
 #include <variant>
 
 #include "base/config_file.hpp"
+#include "base/config_list.hpp"
 #include "base/parse_int.hpp"
-#include "base/split.hpp"
 #include "fabric/ca/rules.hpp"
 #include "os/files.hpp"
 
@@ -57,7 +57,7 @@ Result<void> read_key(ConfigFile& file, const Key& key) {
   if (auto* const* text = std::get_if<std::string*>(&key.target)) {
     **text = *value;
   } else if (auto* const* list = std::get_if<std::vector<std::string>*>(&key.target)) {
-    **list = split_list(*value);
+    **list = TRY(read_list(file, key.section, key.name));
   } else if (auto* const* flag = std::get_if<bool*>(&key.target)) {
     **flag = TRY(file.flag_or(key.section, key.name, false));
   } else {
@@ -71,8 +71,7 @@ Result<void> read_key(ConfigFile& file, const Key& key) {
 }
 
 std::string value_text(const Key& key) {
-  if (const auto* list = std::get_if<std::vector<std::string>*>(&key.target))
-    return fmt::format("{}", fmt::join(**list, ", "));
+  if (const auto* list = std::get_if<std::vector<std::string>*>(&key.target)) return list_text(**list);
   if (const auto* text = std::get_if<std::string*>(&key.target)) return **text;
   if (const auto* flag = std::get_if<bool*>(&key.target)) return **flag ? "true" : "false";
   return std::to_string(*std::get<std::int64_t*>(key.target));

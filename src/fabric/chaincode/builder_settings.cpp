@@ -5,7 +5,7 @@
 #include <algorithm>
 #include <filesystem>
 
-#include "base/split.hpp"
+#include "base/config_list.hpp"
 #include "base/text_encoding.hpp"
 #include "fabric/lifecycle/package.hpp"
 #include "fabric/transport/transport.hpp"
@@ -22,7 +22,7 @@ Result<ExternalBuilder> read_builder(ConfigFile& file, const std::string& sectio
                           (std::filesystem::path(node_folder) / path).lexically_normal()};
   if (!is_made_of(builder.name, ".-_"))
     return std::unexpected(file.error_at(section, "path", "needs a builder name of letters, digits, '.', '-' and '_'"));
-  builder.propagated_variables = split_list(file.text_or(section, "propagate_environment", ""));
+  builder.propagated_variables = TRY(read_list(file, section, "propagate_environment"));
   for (const std::string& name : builder.propagated_variables)
     if (!is_made_of("a" + name, ".-_"))
       return std::unexpected(

@@ -1,7 +1,7 @@
 // SPDX-License-Identifier: Apache-2.0
 // Copyright the Hanse authors
 // The keys of a config.ini are defined by a function that calls key(section, name, member, form, meaning) for each one.
-// That table drives parsing, writing and docs/reference/config.md. This file has the value forms, those three visitors,
+// That table drives parsing, writing and docs/reference/config.md. This file has the value forms, the visitors,
 // and the keys that nodes and services share.
 #pragma once
 
@@ -13,7 +13,7 @@
 #include <set>
 
 #include "access/site/config.hpp"
-#include "base/config_file.hpp"
+#include "base/config_list.hpp"
 #include "base/hex.hpp"
 #include "net/address.hpp"
 #include "net/tls/tls_protocol.hpp"
@@ -170,8 +170,15 @@ inline constexpr Number kPort{0, 65535};
 
 struct Reader {
   void operator()(std::string_view section, std::string_view key, auto& member, const auto& form, std::string_view) {
-    const auto text = file.find(section, key);
+    auto text = file.find(section, key);
     if (!text) return;
+    if constexpr (requires { form.items; }) {
+      // No item of config.ini can contain a comma, so the form may split the text again.
+      const auto items = read_list(file, section, key);
+      if (!items && !error) error = items.error();
+      if (!items) return;
+      text = fmt::format("{}", fmt::join(*items, ","));
+    }
     if (const Wrong wrong = form.read(*text, member))
       refuse(section, key, fmt::format("= {}: must be {}", *wrong, form.values()));
   }
@@ -208,6 +215,14 @@ struct Writer {
   std::string_view last;
 };
 
+struct Collector {
+  void operator()(std::string_view section, std::string_view key, auto& member, const auto& form, std::string_view) {
+    if (auto value = form.write(member)) values[fmt::format("[{}] {}", section, key)] = std::move(*value);
+  }
+
+  std::map<std::string, std::string> values;
+};
+
 struct Describer {
   void operator()(std::string_view section, std::string_view key, auto& member, const auto& form,
                   std::string_view meaning) {
@@ -242,7 +257,7 @@ void rpc_keys(rpc::RpcConfig& rpc, const Path& path, auto&& key) {
   key("rpc", "web3_certificate", rpc.web3_cert_file, path, "Server certificate for [TLS on the Web3 port](../operate/access-control.md), in PEM format. If unset, the port has no TLS.");
   key("rpc", "web3_key", rpc.web3_key_file, path, "Required with `web3_certificate`. Its private key.");
   key("rpc", "web3_ca", rpc.web3_ca_file, path, "If set, TLS clients of the Web3 port must present a certificate from one of these CAs.");
-  key("rpc", "web3_plain", rpc.web3_plain, Choice{"all, loopback, none"}, "Which clients may use the Web3 port without TLS. Defaults to `loopback` if the port has a certificate, and otherwise to `all`.");
+  key("rpc", "web3_plain", rpc.web3_plain, Choice{"all, loopback, none"}, "Which clients may use the Web3 port without TLS. Defaults to `loopback` if the port has a certificate, and otherwise to `all`. An RPC service without its own certificate applies the stricter of its value and the node's.");
   key("rpc", "access_policy", rpc.access_policy_file, path, "The [access policy](access-policy.md) of the native and Web3 ports. **If unset, every client that can connect may call every method.**");
   key("rpc", "remote_clients", rpc.secures_remote_clients, Choice{"open, secured"}, "With `secured`, a `listen_host` other than loopback requires an access policy and TLS on the Web3 port. If unset, it behaves as `open`.");
   key("rpc", "allowed_origins", rpc.allowed.origins, kBrowserOrigins, "Browser origins that may call the native and Web3 ports (CORS and WebSocket). An empty value allows none. **If unset, all origins are allowed.**");

@@ -5,18 +5,25 @@
 #include <filesystem>
 
 #include "base/config_file.hpp"
+#include "base/config_list.hpp"
 #include "base/hex.hpp"
-#include "base/split.hpp"
 #include "base/text_encoding.hpp"
 #include "os/files.hpp"
+#include "protocol/checksum_address.hpp"
 
 namespace hanse::signer {
 namespace {
 
 Result<std::vector<Address>> addresses_at(ConfigFile& file, const std::string& section, const char* key) {
   std::vector<Address> all;
-  for (const std::string& part : split(file.text_or(section, key, ""), ',')) {
-    const auto address = fixed_from_hex<Address::kSize>(trimmed(part));
+  const auto items = TRY(read_list(file, section, key, ListItems::plain));
+  // An empty list of receivers allows all of them.
+  if (items.empty() && !file.text_or(section, key, "").empty())
+    return std::unexpected(file.error_at(section, key, "must be a comma-separated list of addresses"));
+  for (const std::string& item : items) {
+    if (const std::string wrong = wrong_checksum(item); !wrong.empty())
+      return std::unexpected(file.error_at(section, key, "= " + wrong));
+    const auto address = fixed_from_hex<Address::kSize>(item);
     if (!address) return std::unexpected(file.error_at(section, key, "must be a comma-separated list of addresses"));
     all.push_back(*address);
   }

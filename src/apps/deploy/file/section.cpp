@@ -8,6 +8,7 @@
 #include <filesystem>
 #include <ranges>
 
+#include "base/config_list.hpp"
 #include "base/lower_case.hpp"
 #include "base/text_encoding.hpp"
 
@@ -39,11 +40,10 @@ std::string Section::required(std::string_view key, std::string_view expected) {
 }
 
 std::vector<std::string> Section::list(std::string_view key, std::string_view fallback) {
-  const std::string value = text(key, fallback);
-  std::vector<std::string> items;
-  for (const auto part : std::views::split(value, ','))
-    if (const std::string_view item = trimmed({part.begin(), part.end()}); !item.empty()) items.emplace_back(item);
-  return items;
+  auto items = text(key).empty() ? parse_list(fallback) : parse_list(*find_as_written(list_->file_, header_, key));
+  if (items) return std::move(*items);
+  reject(key, items.error().text);
+  return {};
 }
 
 std::uint64_t Section::number(std::string_view key, std::uint64_t fallback, std::uint64_t min, std::uint64_t max) {

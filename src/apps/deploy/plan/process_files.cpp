@@ -10,7 +10,7 @@
 #include "apps/deploy/file/fabric_layout.hpp"
 #include "apps/deploy/plan/site_steps.hpp"
 #include "base/config_file.hpp"
-#include "base/split.hpp"
+#include "base/config_list.hpp"
 #include "base/text_encoding.hpp"
 #include "base/utc_time.hpp"
 #include "crypto/x509/x509_revocation.hpp"
@@ -37,7 +37,7 @@ Settings settings_in(const std::string& text) {
 }
 
 std::set<std::string> peers_in(const std::string& config) {
-  const auto peers = split_list(settings_in(config)["p2p.peers"]);
+  const auto peers = parse_list(settings_in(config)["p2p.peers"]).value_or(std::vector<std::string>());
   return {peers.begin(), peers.end()};
 }
 

@@ -6,6 +6,7 @@
 
 #include "apps/export/group/export_client.hpp"
 #include "apps/export/group/user_table_rows.hpp"
+#include "base/config_list.hpp"
 #include "base/hex.hpp"
 #include "base/text_encoding.hpp"
 
@@ -85,7 +86,9 @@ Result<UserTableOptions> read_user_table_options(ConfigFile& file) {
   UserTableOptions options;
   options.generation = TRY(file.number_or("tables", "user_tables_generation", 1, 1, 1'000'000));
   // The other keys of [tables] are flags, so true and false must not be mistaken for names.
-  const std::string list = file.text_or("tables", "user_tables", "none");
+  auto items = TRY(read_list(file, "tables", "user_tables", ListItems::values));  // An empty name is an error.
+  if (items.size() == 1) items = TRY(read_list(file, "tables", "user_tables"));
+  const std::string list = items.size() == 1 ? items.front() : file.text_or("tables", "user_tables", "none");
   const auto flag = file.flag_or("tables", "user_tables", false);
   options.is_enabled = flag.value_or(list != "none");
   if (flag || list == "none" || list == "all") return options;
@@ -93,8 +96,7 @@ Result<UserTableOptions> read_user_table_options(ConfigFile& file) {
     return std::unexpected(file.error_at("tables", "user_tables", text));
   };
   constexpr std::string_view kDirectory = "/tables/";
-  for (const auto item : std::views::split(list, ',')) {
-    std::string_view name = trimmed(std::string_view(item.begin(), item.end()));
+  for (std::string_view name : items) {
     if (name.starts_with(kDirectory)) name.remove_prefix(kDirectory.size());
     if (!is_user_table_name(name))
       return invalid(fmt::format("\"{:.100}\" is not a valid table name", printable(name)));

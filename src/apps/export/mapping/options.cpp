@@ -6,6 +6,8 @@
 #include <fstream>
 
 #include "apps/export/mapping/plan.hpp"
+#include "base/config_list.hpp"
+#include "base/split.hpp"
 #include "base/text_encoding.hpp"
 #include "codec/abi_json.hpp"
 
@@ -14,28 +16,24 @@ namespace {
 
 constexpr std::string_view kContractPrefix = "contract.";
 
-// Splits at the separators outside parentheses and double quotes, and drops the quotes and empty items.
-std::vector<std::string> split_list(std::string_view text, std::string_view separators = ",") {
-  std::vector<std::string> items(1);
-  int depth = 0;
-  bool is_quoted = false;
-  for (const char c : text) {
-    if (c == '(' && !is_quoted) ++depth;
-    if (c == ')' && !is_quoted) --depth;
-    if (c == '"') is_quoted = !is_quoted;
-    else if (depth <= 0 && !is_quoted && separators.contains(c)) items.emplace_back();
-    else items.back() += c;
-  }
-  for (std::string& item : items) item = std::string(trimmed(item));
-  std::erase(items, "");
-  return items;
+Result<void> read_filter(ConfigFile& file, const std::string& section, std::string_view key,
+                         std::optional<std::vector<std::string>>& filter) {
+  auto names = TRY(read_list(file, section, key));
+  if (names == std::vector<std::string>{"none"}) filter.emplace();
+  else if (file.find(section, key) && names != std::vector<std::string>{"all"}) filter = std::move(names);
+  return {};
 }
 
-std::optional<std::vector<std::string>> read_filter(ConfigFile& file, const std::string& section,
-                                                    std::string_view key) {
-  const std::string text = file.text_or(section, key, "all");
-  if (text == "all") return std::nullopt;
-  return text == "none" ? std::vector<std::string>() : split_list(text);
+// Spaces also separate addresses.
+Result<std::vector<std::string>> read_contract_addresses(ConfigFile& file, const std::string& section) {
+  std::vector<std::string> addresses;
+  auto items = TRY(read_list(file, section, "address"));
+  for (std::string& item : items) {
+    std::ranges::replace(item, '\t', ' ');
+    std::ranges::move(split(item, ' '), std::back_inserter(addresses));
+  }
+  std::erase(addresses, "");
+  return addresses;
 }
 
 Result<std::vector<std::string>> read_abis(ConfigFile& file, const std::string& section,
@@ -44,7 +42,8 @@ Result<std::vector<std::string>> read_abis(ConfigFile& file, const std::string& 
   std::error_code ignored;
   const bool is_one_file = std::filesystem::is_regular_file(directory / paths, ignored);  // It may contain a comma.
   std::vector<std::string> abis;
-  for (const std::string& path : is_one_file ? std::vector{paths} : split_list(paths)) {
+  const auto listed = is_one_file ? std::vector{paths} : TRY(read_list(file, section, "abi"));
+  for (const std::string& path : listed) {
     Result<std::string> text = read_abi_file(directory / path);
     if (!text) return std::unexpected(file.error_at(section, "abi", text.error()));
     abis.push_back(std::move(*text));
@@ -67,9 +66,12 @@ Result<ContractOptions> read_contract(ConfigFile& file, const std::string& secti
   }
   ContractOptions contract{.name = section.substr(kContractPrefix.size())};
   contract.abis = TRY(read_abis(file, section, directory));
-  contract.addresses = split_list(file.text_or(section, "address", ""), ", \t");
-  for (const std::string& factory : split_list(file.text_or(section, "factory", ""))) {
-    const std::vector<std::string> parts = split_list(factory, ".");
+  contract.addresses = TRY(read_contract_addresses(file, section));
+  const auto factories = TRY(read_list(file, section, "factory"));
+  for (const std::string& factory : factories) {
+    std::vector<std::string> parts = split(factory, '.');
+    for (std::string& part : parts) part = std::string(trimmed(part));
+    std::erase(parts, "");
     if (parts.size() < 3)
       return std::unexpected(
           file.error_at(section, "factory", "expected CONTRACT.EVENT.PARAMETER, such as bank.Opened.vault"));
@@ -77,8 +79,8 @@ Result<ContractOptions> read_contract(ConfigFile& file, const std::string& secti
   }
   if (file.find(section, "from_block"))
     contract.from_block = static_cast<BlockNumber>(TRY(file.number_or(section, "from_block", 0, 0, 1ULL << 62)));
-  contract.events = read_filter(file, section, "events");
-  contract.methods = read_filter(file, section, "methods");
+  TRY(read_filter(file, section, "events", contract.events));
+  TRY(read_filter(file, section, "methods", contract.methods));
   return contract;
 }
 

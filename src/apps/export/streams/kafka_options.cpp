@@ -6,6 +6,7 @@
 
 #include "apps/export/streams/kafka_client.hpp"
 #include "apps/export/streams/setting_lines.hpp"
+#include "base/config_list.hpp"
 #include "os/files.hpp"
 
 namespace hanse::exporter {
@@ -59,7 +60,8 @@ Result<void> read_inline_properties(ConfigFile& config, const std::string& direc
 
 Result<KafkaOptions> read_kafka_options(ConfigFile& config, const std::string& directory) {
   KafkaOptions options;
-  options.brokers = config.text_or("sink", "brokers", "");
+  const auto brokers = TRY(read_list(config, "sink", "brokers"));
+  options.brokers = fmt::format("{}", fmt::join(brokers, ","));
   if (options.brokers.empty() || options.brokers.contains('@'))
     return std::unexpected(config.error_at("sink", "brokers", "must list one or more HOST:PORT, separated by commas"));
   options.topic_prefix = config.text_or("sink", "topic_prefix", options.topic_prefix);

@@ -70,11 +70,14 @@ class ProviderSection final : public ConfigSection {
   const FileReader& read_file_;
 };
 
-std::vector<std::string> split_words(std::string text) {
-  std::ranges::replace(text, ',', ' ');
+// Spaces also separate scopes and URLs.
+std::vector<std::string> read_words(const ProviderSection& reader, std::string_view key) {
   std::vector<std::string> words;
-  for (const auto word : std::views::split(text, ' '))
-    if (!word.empty()) words.emplace_back(word.begin(), word.end());
+  for (const std::string& item : reader.list(key)) {
+    if (printable(item) != item) reader.reject(key, "contains a control character or invalid UTF-8");
+    for (const auto word : std::views::split(item, ' '))
+      if (!word.empty()) words.emplace_back(word.begin(), word.end());
+  }
   return words;
 }
 
@@ -93,6 +96,31 @@ std::vector<std::string> split_groups(std::string_view text) {
   return groups;
 }
 
+bool has_unescaped_comma(std::string_view group) {
+  for (std::size_t at = 0; at < group.size(); ++at)
+    if (group[at] == ',' && !group.substr(0, at).ends_with('\\')) return true;
+  return false;
+}
+
+// Besides the common list syntax, this file accepts semicolons as separators. DNs then need no quotes.
+std::vector<std::string> read_groups(const ProviderSection& reader, const std::string& key) {
+  const std::string written = reader.as_written(key), value = reader.find(key).value_or("");
+  if (printable(value) != value) reader.reject(key, "contains a control character or invalid UTF-8");
+  const std::string listed = value.substr(0, value.find(" # "));
+  const bool has_quotes = written.starts_with('"') || listed.contains(",\"") || listed.contains(", \"");
+  const bool has_commas = has_unescaped_comma(listed) && listed.find_first_of("=;") == std::string::npos;
+  const bool is_enclosed = written != value && listed.contains(';');
+  if ((has_quotes && !is_enclosed) || has_commas || written.starts_with("# "))
+    return reader.list(key, ListItems::names);
+  if (listed.contains(" ;") || listed.contains(" #"))
+    reader.reject(key, "must not contain ' ;' or ' #'; write a comment as ` # text`, or put the group in quotes");
+  std::vector<std::string> groups = split_groups(listed);
+  for (const std::string& group : groups)
+    if (group.starts_with('"') || (has_unescaped_comma(group) && !group.contains('=')))
+      reader.reject(key, "mixes semicolons with commas or quotes; separate the groups with commas");
+  return groups;
+}
+
 Result<std::string> parse_ldap_group(const std::string& group) {
   if (!group.contains('='))
     return fail(Code::bad_config, "must list full DNs, such as cn=admins,ou=groups,dc=example,dc=com");
@@ -105,8 +133,6 @@ Result<std::string> parse_oidc_group(const std::string& group) {
   for (const char next : group) {
     const bool is_escaped = (next == ',' || next == ';') && name.ends_with('\\');
     if (is_escaped) name.pop_back();
-    else if (next == ',')
-      return fail(Code::bad_config, "must separate groups with semicolons; write a comma in a name as \\,");
     name += next;
   }
   return name;
@@ -120,8 +146,7 @@ ProviderSettings read_provider(const ProviderSection& reader, std::string_view l
   settings.timeout_seconds = reader.number("timeout_seconds", 5, 1, 15);
   for (const Role role : {Role::viewer, Role::developer, Role::admin}) {
     const std::string key = fmt::format("{}_groups", node::role_name(role));
-    for (const std::string& written : split_groups(reader.text(key))) {
-      if (written.starts_with('"')) reader.reject(key, "must list groups without quotation marks");
+    for (const std::string& written : read_groups(reader, key)) {
       const auto group = parse_group(written);
       if (!group) reader.reject(key, group.error().text);
       else settings.roles[*group] = role;
@@ -149,7 +174,8 @@ OidcSettings read_oidc(const ProviderSection& reader) {
       read_url(reader, "redirect_url", "the console's address, such as https://node.example.com:8600/");
   if (UrlParts(url).target.size() > 1)
     reader.reject("redirect_url", "must be the console's address without a path, such as https://HOST:8600/");
-  auto scopes = split_words(reader.text("scopes", "openid profile"));
+  auto scopes = read_words(reader, "scopes");
+  if (scopes.empty()) scopes = {"openid", "profile"};
   if (std::ranges::count(scopes, "openid") == 0) scopes.insert(scopes.begin(), "openid");
   settings.scopes = fmt::format("{}", fmt::join(scopes, " "));
   settings.name_claim = reader.text("name_claim", "preferred_username");
@@ -178,10 +204,9 @@ Result<LdapServer> parse_ldap_server(const std::string& url, bool uses_start_tls
 
 std::vector<LdapServer> read_ldap_servers(const ProviderSection& reader) {
   const bool uses_start_tls = reader.flag("start_tls", true);
-  const auto urls =
-      split_words(reader.required("url", "is missing; set it to the directory's address, such as ldaps://HOST"));
-  if (urls.empty() || urls.size() > kLdapServersMax)
-    reader.reject("url", fmt::format("must list 1 to {} servers", kLdapServersMax));
+  const auto urls = read_words(reader, "url");
+  if (urls.empty()) reader.reject("url", "is missing; set it to the directory's address, such as ldaps://HOST");
+  if (urls.size() > kLdapServersMax) reader.reject("url", fmt::format("must list 1 to {} servers", kLdapServersMax));
   std::vector<LdapServer> servers;
   for (const std::string& url : urls) {
     auto server = parse_ldap_server(url, uses_start_tls);

@@ -58,6 +58,22 @@ TEST(SignInSettings, TheHighestRoleOfAUsersGroupsApplies) {
   EXPECT_EQ(oidc.role_of({"Operators", "operators2", "Sales", ""}), Role::none);
 }
 
+TEST(SignInSettings, GroupsMayUseTheCommonListSyntax) {
+  const auto admins = [](const std::string& list) {
+    auto roles = parse_settings(replaced(kOidcSection, "operators", list)).value().oidc->roles;
+    std::string names;
+    for (const auto& [name, role] : roles)
+      if (role == Role::admin) names += "<" + name + ">";
+    return names;
+  };
+  EXPECT_EQ(admins("a, b # not c; d"), "<a><b>");
+  EXPECT_EQ(admins("a; b # not c, d"), "<a><b>");
+  EXPECT_EQ(admins("a, \"cn=b,dc=c\""), "<a><cn=b,dc=c>");
+  EXPECT_EQ(admins("\"a, b\""), "<a, b>");
+  EXPECT_EQ(admins("\"a; b\""), "<a><b>");
+  EXPECT_EQ(admins("# nobody"), "");
+}
+
 TEST(SignInSettings, LdapGroupsAreDnsThatMayContainSeparators) {
   const LdapSettings ldap = *parse_settings(kLdapSection).value().ldap;
   EXPECT_EQ(ldap.role_of({normalise_dn("cn=Smith\\2C Jones,ou=groups,dc=example")}), Role::developer);
@@ -87,7 +103,7 @@ TEST(SignInSettings, MistakesNameTheLineAndNoSecret) {
       {replaced(oidc, "_file = secret", " = s3cret"), ":4: [oidc] client_secret is not allowed"},
       {replaced(oidc, "= secret", "= s3cret"), ":4: [oidc] client_secret_file names a file that cannot be read"},
       {replaced(oidc, "8600/", "8600/callback"), ":5: [oidc] redirect_url must be the console's address"},
-      {replaced(oidc, "operators", "operators, root"), ":7: [oidc] admin_groups must separate groups with semicolons"},
+      {replaced(oidc, "operators", "operators, root; staff"), ":7: [oidc] admin_groups mixes semicolons with commas"},
       {replaced(oidc, "operators", "operators ; staff"), "put comments on a separate line"},
       {oidc.substr(0, oidc.find("viewer")), "no user can log in"},
       {oidc + "ca = secret\n", ":8: [oidc] ca must name a file of PEM certificates"},
