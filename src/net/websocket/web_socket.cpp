@@ -6,6 +6,7 @@
 #include <boost/asio/write.hpp>
 
 #include "base/check.hpp"
+#include "base/text_encoding.hpp"
 #include "net/websocket/web_socket_session.hpp"
 #include "net/websocket/web_socket_teardown.hpp"
 
@@ -53,6 +54,10 @@ void WebSocket::send(WebSocketMessage message, std::move_only_function<void()> g
 }
 void WebSocket::close() const {
   if (const auto session = session_.lock()) session->close_soon();
+}
+
+void WebSocket::reject(std::string reason) const {
+  if (const auto session = session_.lock()) session->close_soon(std::move(reason));
 }
 
 struct WebSocketSession::Wire {
@@ -239,7 +244,7 @@ void WebSocketSession::drain() {
   if (!draining_) go_away();
 }
 
-void WebSocketSession::go_away() {
+void WebSocketSession::go_away(std::string_view reason) {
   draining_ = false;
   if (!std::exchange(open_, false)) return end();
   {
@@ -247,11 +252,16 @@ void WebSocketSession::go_away() {
     closing_ = true;
     waiting_.clear();
   }
-  wire_->stream.async_close(websocket::close_code::going_away, [self = shared_from_this()](ErrorCode) { self->end(); });
+  websocket::close_reason closing(reason.empty() ? websocket::close_code::going_away
+                                                 : websocket::close_code::policy_error);
+  // RFC 6455 allows 123 bytes of UTF-8.
+  for (reason = reason.substr(0, closing.reason.max_size()); !is_utf8(reason);) reason.remove_suffix(1);
+  closing.reason.assign(reason.data(), reason.size());
+  wire_->stream.async_close(closing, [self = shared_from_this()](ErrorCode) { self->end(); });
 }
 
-void WebSocketSession::close_soon() {
-  connection_->loop().post([self = shared_from_this()] { self->go_away(); });
+void WebSocketSession::close_soon(std::string reason) {
+  connection_->loop().post([self = shared_from_this(), reason = std::move(reason)] { self->go_away(reason); });
 }
 
 void WebSocketSession::end() {

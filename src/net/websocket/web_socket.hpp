@@ -31,6 +31,8 @@ class WebSocket {
   // once the message has left; not if the session ends first.
   void send(WebSocketMessage message, std::move_only_function<void()> gone = {}) const;
   void close() const;
+  // Closes with status 1008 (policy violation). The client receives the start of `reason`.
+  void reject(std::string reason) const;
 
  private:
   std::weak_ptr<WebSocketSession> session_;

@@ -26,7 +26,7 @@ class WebSocketSession : public std::enable_shared_from_this<WebSocketSession> {
 
   void send(WebSocketMessage message, std::move_only_function<void()> gone);
   void answered(std::optional<WebSocketMessage> answer);  // of one message that the receiver was given
-  void close_soon();
+  void close_soon(std::string reason = {});
 
  private:
   struct Wire;  // Beast's part
@@ -36,7 +36,7 @@ class WebSocketSession : public std::enable_shared_from_this<WebSocketSession> {
     std::move_only_function<void()> gone;
   };
 
-  void go_away();  // tells the client that the server does
+  void go_away(std::string_view reason = {});  // Sends status 1001, or 1008 if there is a reason.
   void read();
   void on_read(ErrorCode error);
   void put(Outgoing outgoing);
