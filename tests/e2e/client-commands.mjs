@@ -8,7 +8,7 @@ import { spawnSync } from 'node:child_process';
 import { existsSync, readFileSync, statSync, writeFileSync } from 'node:fs';
 import { userInfo } from 'node:os';
 import { join } from 'node:path';
-import { allLogs, callWith, kAccessDenied } from './harness/access.mjs';
+import { Socket, allLogs, callWith, configureRpc, kAccessDenied, sendReload } from './harness/access.mjs';
 import { accept, freePorts, hanse, until } from './harness/chain.mjs';
 import { startEtcd } from './harness/site/servers.mjs';
 
@@ -43,6 +43,7 @@ function clientFindings(chain) {
 
 /** @param {Chain} chain @param {string[]} processes */
 async function checkKeys(chain, processes) {
+  assert.doesNotMatch(attempt('doctor', chain.dir).output, /settings:|clients:| note /, 'a new chain runs what its files say');
   expectOutput(1, /hanse client init/, 'client', 'list', chain.dir);
   await expectStatus(chain, undefined, 200);
   assert.deepEqual(chain.json('client', 'init', chain.dir).in_force, processes);
@@ -130,6 +131,49 @@ async function checkEditedFiles(chain) {
   assert.equal(clientFindings(chain), '');
 }
 
+/** Commands report what node0 runs, and a typo does not block a revocation. @param {Chain} chain */
+async function checkSettingsInForce(chain) {
+  const node = join(chain.dir, 'node0'), files = [join(node, 'config.ini'), policyFile(chain)];
+  const [config, policy] = files.map(file => readFileSync(file, 'utf8'));
+  const { key } = chain.json('client', 'add', node, 'leaver', '--role', 'app');
+  const socket = await Socket.open(chain.web3(0), { token: key });
+  const closed = new Promise(resolve => socket.ws.on('close', (/** @type {number} */ code, /** @type {Buffer} */ reason) => resolve(`${code} ${reason}`)));
+
+  writeFileSync(files[0], config.replace(/^access_policy = .*/m, '').replace(/^plain = .*/m, 'plain = none'));
+  const unapplied = /access_policy is not in force[^]*\[rpc\] plain is not in force: it is `none` in config.ini, but `loopback`/;
+  expectOutput(1, unapplied, 'client', 'reload', node);
+  expectOutput(1, unapplied, 'doctor', node);
+  expectOutput(0, /^leaver +app +active[^]*access_policy is not in force/m, 'client', 'list', node);
+
+  for (const file of files) writeFileSync(file, `oops\n${readFileSync(file, 'utf8')}`);
+  expectOutput(0, /in force on node0\n.*access.ini:1: invalid line/, 'client', 'revoke', node, 'leaver');
+  assert.equal((await statuses(chain, key))[0], 401);
+  assert.equal(await closed, '1008 the client leaver is revoked');
+  expectOutput(0, /^leaver +app +revoked/m, 'client', 'list', node);
+
+  writeFileSync(files[0], config);
+  writeFileSync(files[1], policy);
+  assert.deepEqual(chain.json('client', 'reload', node).warnings, []);
+}
+
+/** A service's own settings are reported, and cannot be laxer than its node's `web3_plain`. @param {Chain} chain @param {string} token */
+async function checkServiceSettings(chain, token) {
+  const node = join(chain.dir, 'node0'), files = ['.', 'rpc0'].map(name => join(node, name, 'config.ini'));
+  const saved = files.map(file => readFileSync(file, 'utf8'));
+  writeFileSync(files[1], saved[1].replace('[rpc]\n', '[rpc]\nweb3_plain = all\n'));
+  expectOutput(1, /node0\/rpc0: \[rpc\] web3_plain is not in force.*restart the service/, 'client', 'reload', node);
+  chain.stop();
+  chain.run('chain', 'start', join(node, 'rpc0'));
+  await expectStatus(chain, undefined, 503);
+  chain.start();
+  configureRpc(chain, 0, { web3_plain: 'none' });
+  sendReload(chain, 0);
+  await until('the service rejects plain HTTP', 10_000, async () => (await statuses(chain, token))[0] === 403);
+  chain.stop();
+  files.forEach((file, i) => writeFileSync(file, saved[i]));
+  chain.start();
+}
+
 /** @param {Chain} chain */
 function checkMistakes(chain) {
   const before = readFileSync(policyFile(chain), 'utf8'), dir = chain.dir;
@@ -174,6 +218,7 @@ await accept('client commands on Air nodes', { nodes: 2, room: 1, form: 'air' },
   await checkCertificateClient(chain);
   const token = await checkTls(chain);
   await checkEditedFiles(chain);
+  await checkSettingsInForce(chain);
   checkMistakes(chain);
   chain.run('node', 'add', chain.dir);
   chain.count = 3;
@@ -200,6 +245,7 @@ await accept('client commands on a Pro site', { nodes: 1, form: 'pro', args: ['-
   await checkKeys(chain, ['node0', 'node0/rpc0', 'node0/rpc1']);
   const token = await checkTls(chain);
   assert.equal(clientFindings(chain), '');
+  await checkServiceSettings(chain, token);
   for (const command of [['merge'], ['split', '--site-port', String(await freePorts(28500, 16))]]) {
     chain.run('site', ...command, join(chain.dir, 'node0'));
     await expectStatus(chain, undefined, 401);

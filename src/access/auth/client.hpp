@@ -25,6 +25,8 @@ class Client {
   // These two do not restrict anything in `mode = log`.
   bool sees_group(std::string_view group) const { return only_logs_ || allows_group(*caller().role, group); }
   bool is_confined() const { return !only_logs_ && caller().role->is_confined; }
+  // Decides without recording anything, for a response that omits what the caller may not see.
+  bool allows(const Action& action) const { return only_logs_ || is_allowed(decide(caller(), action)); }
 
   // Decides, and records a denial. Errors: refused, with a text that starts with "access denied: ".
   Result<void> authorise(const Action& action) const;

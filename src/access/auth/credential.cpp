@@ -82,6 +82,9 @@ Credential credential_of(const net::HttpRequest& request, Port port, std::span<c
   credential.is_private = request.has_tls || request.is_from_loopback || is_proxy;
   if (is_proxy) credential.address = forwarded_address(request).value_or(credential.address);
   if (!credential.token.empty()) return credential;
+  credential.is_malformed = std::ranges::any_of(request.fields, [](const net::HttpField& field) {
+    return net::equal_ignoring_case(field.name, "Authorization") && !field.value.empty();
+  });
   if (request.certificate) {
     credential.certificate = request.certificate->issuer + "/" + common_name_in(request.certificate->subject);
     credential.is_certificate_direct = request.certificate->is_issuer_listed;

@@ -73,6 +73,8 @@ bool Directory::is_revoked(const Principal& principal) const {
 }
 
 Result<PrincipalPtr> Directory::find(const Credential& credential, TimeMs now_ms) const {
+  if (credential.is_malformed)
+    return fail(Code::refused, "the Authorization header is malformed; send `Authorization: Bearer TOKEN`");
   const std::string& token = credential.token;
   if (token.empty()) return credential.certificate.empty() ? find_anonymous(credential) : find_certificate(credential);
   if (token.starts_with(kApiKeyPrefix)) return find_key(token, now_ms);

@@ -24,6 +24,7 @@ const Rejection kNeedsTls{
     "was sent in plain text, so replace it"};
 const Rejection kTooManyFailures{429, "too many invalid tokens or signatures have come from this address", 1};
 const Rejection kTooManyWaiting{503, "too many requests are waiting for an issuer's new keys", 1};
+const Rejection kNoNodeYet{503, "no node is available yet; try another site or retry later", 1};
 const Rejection kNoWalletLogin{404, "wallet sign-in is not enabled; the access policy has no [wallet] section"};
 
 Rejection rejection_for(const Error& error) {
@@ -50,7 +51,7 @@ class Gate::Connection {
   // After watch(), only the gate's thread uses these.
   Authenticated authenticated;
   TimeMs expires_ms = authenticated.client ? authenticated.client->principal().expires_ms : kNeverMs;
-  std::function<void()> close;
+  Close close;
 
   const std::shared_ptr<Budget> budget;  // Null if the connection is not counted.
 };
@@ -86,6 +87,7 @@ struct Gate::Impl {
   Budgets budgets;
   AddressLimits addresses;
   std::atomic<bool> has_policy = false;  // Lets requests skip the mutex if there is none.
+  std::atomic<bool> is_waiting = false;
 
   std::mutex reload_mutex;   // Serialises set_policy().
   mutable std::mutex mutex;  // Guards the next four members.
@@ -224,7 +226,7 @@ void Gate::Impl::sweep(std::uint64_t count) {
       client->revoke();
       client->record({.kind = AuditKind::denial, .action = "close WebSocket", .outcome = "denied", .detail = *reason});
     }
-    std::exchange(connection->close, {})();
+    std::exchange(connection->close, {})(*reason);
   }
   if (count % kSweepsPerCleanUp == 0) budgets.forget_unused(now_ms);
   sweeper->after(kSweepInterval, [this, count] { sweep(count + 1); });
@@ -250,12 +252,21 @@ Result<void> Gate::set_policy(const Result<PolicyFiles>& files, std::span<const 
 
 bool Gate::has_policy() const { return impl_->has_policy; }
 
+void Gate::set_waiting(bool is_waiting) { impl_->is_waiting = is_waiting; }
+
+// A policy is set before the waiting ends, so the flags are read in the opposite order.
+bool Gate::is_open() const { return !impl_->is_waiting && !impl_->has_policy; }
+
 PolicyFiles Gate::policy_files() const {
   const std::lock_guard lock(impl_->mutex);
   return impl_->files;
 }
 
 void Gate::authenticate(const net::HttpRequest& request, Port port, Done done) {
+  if (impl_->is_waiting) {
+    done(std::unexpected(kNoNodeYet));
+    return;
+  }
   Impl::State used = impl_->current();
   if (!used.directory) {
     done(Authenticated());
@@ -284,7 +295,7 @@ std::expected<std::shared_ptr<Gate::Connection>, Rejection> Gate::open_connectio
   return std::make_shared<Connection>(std::move(authenticated), std::move(budget));
 }
 
-void Gate::watch(const std::shared_ptr<Connection>& connection, std::function<void()> close) {
+void Gate::watch(const std::shared_ptr<Connection>& connection, Close close) {
   const std::lock_guard lock(impl_->mutex);
   connection->close = std::move(close);
   std::erase_if(impl_->connections, [](const auto& one) { return one.expired(); });

@@ -40,6 +40,9 @@ class Gate {
   Result<void> set_policy(const Result<PolicyFiles>& files, std::span<const std::string_view> method_names = {});
   bool has_policy() const;
   PolicyFiles policy_files() const;  // Returns those in force.
+  // While an RPC service does not know whether its node has a policy, every request is rejected with status 503.
+  void set_waiting(bool is_waiting);
+  bool is_open() const;  // Returns true if requests need no check.
 
   // Calls `done` once: immediately, or on another thread if an issuer's keys must be fetched first.
   void authenticate(const net::HttpRequest& request, Port port, Done done);
@@ -48,7 +51,8 @@ class Gate {
   class Connection;
   std::expected<std::shared_ptr<Connection>, Rejection> open_connection(Authenticated authenticated);
   // `close` is called at most once, on the gate's thread, when the connection must end.
-  void watch(const std::shared_ptr<Connection>& connection, std::function<void()> close);
+  using Close = std::function<void(const std::string& reason)>;
+  void watch(const std::shared_ptr<Connection>& connection, Close close);
 
   // Wallet sign-in (EIP-4361). Both fail with status 404 unless the policy has a [wallet] section.
   struct WalletToken {

@@ -85,6 +85,13 @@ TEST_F(GateTest, NeverFallsBackFromAnInvalidCredential) {
   EXPECT_EQ(who(certificate_request("CN=shop")), "401");
 }
 
+TEST_F(GateTest, DoesNotTakeAMalformedHeaderForNoCredential) {
+  ASSERT_TRUE(set("anonymous = reader\nlocal = reader"));
+  for (const std::string& value : {key_, "Token " + key_, std::string("Bearer"), std::string("Basic !")})
+    EXPECT_EQ(who(loopback_request({{"Authorization", value}}), Port::native), "401");
+  EXPECT_EQ(who(loopback_request({{"Authorization", "Negotiate x"}}, "/key/" + key_)), "shop");
+}
+
 TEST_F(GateTest, RejectsAnExpiredKey) {
   ASSERT_TRUE(set(""));
   EXPECT_TRUE(authenticate(loopback_request({}, "/key/" + old_key_)).error().reason.contains("expired"));
@@ -158,7 +165,7 @@ TEST_F(GateTest, KeepsAUsedQuotaThroughAReload) {
 TEST_F(GateTest, ClosesOnlyTheConnectionsWhoseRightsChange) {
   const auto open = [this](const net::HttpRequest& request, std::promise<void>& closed) {
     const auto connection = gate_.open_connection(authenticate(request).value()).value();
-    gate_.watch(connection, [&closed] { closed.set_value(); });
+    gate_.watch(connection, [&closed](const std::string&) { closed.set_value(); });
     return connection;
   };
   std::promise<void> unchecked_closed, kept_closed, revoked_closed;

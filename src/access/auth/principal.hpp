@@ -23,11 +23,12 @@ class Principal {
   Principal(Caller verified, TimeMs until_ms, std::shared_ptr<Budget> own_budget, RequestCounters own_counters)
       : caller(std::move(verified)), expires_ms(until_ms), budget(std::move(own_budget)), counters(own_counters) {}
 
-  // Returns the role's confinement for a group of this suite. It is computed at the first call.
-  std::shared_ptr<const Confinement> confinement(Suite suite) const {
-    Cached& cached = confinements_.at(static_cast<std::size_t>(suite));
-    std::call_once(cached.once, [&] { cached.value = std::make_shared<Confinement>(confinement_of(caller, suite)); });
-    return cached.value;
+  // Returns the role's confinement in a group that the process serves. It is computed at the first call.
+  std::shared_ptr<const Confinement> confinement(Suite suite, const std::string& group) const {
+    const std::lock_guard lock(confinements_mutex_);
+    auto& cached = confinements_[{suite, group}];
+    if (!cached) cached = std::make_shared<Confinement>(confinement_of(caller, suite, group));
+    return cached;
   }
 
   const Caller caller;
@@ -36,11 +37,9 @@ class Principal {
   const RequestCounters counters;
 
  private:
-  struct Cached {
-    std::once_flag once;
-    std::shared_ptr<const Confinement> value;  // Shared with requests and subscriptions.
-  };
-  mutable std::array<Cached, 2> confinements_;
+  mutable std::mutex confinements_mutex_;
+  // Shared with requests and subscriptions.
+  mutable std::map<std::pair<Suite, std::string>, std::shared_ptr<const Confinement>> confinements_;
 };
 using PrincipalPtr = std::shared_ptr<const Principal>;  // Shared by the cache and the requests in progress.
 

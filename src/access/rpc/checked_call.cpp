@@ -120,7 +120,7 @@ bool CheckedCall::needs_view() const {
 }
 
 std::shared_ptr<const auth::Confinement> CheckedCall::confinement(Suite suite) const {
-  return client_->is_confined() ? client_->principal().confinement(suite) : nullptr;
+  return client_->is_confined() ? client_->principal().confinement(suite, group_.value_or("")) : nullptr;
 }
 
 port::Caller<port::NodePort> CheckedCall::view_of(port::Caller<port::NodePort> node, Suite suite) {

@@ -19,12 +19,16 @@ class CheckedCallTest : public testing::Test {
     gate_.authenticate({.peer = "192.0.2.1:1"}, auth::Port::web3,
                        [this](auth::Authentication result) { client_ = result.value().client; });
   }
-  // Returns the error code, or 0.
-  int code_of(const JsonRpc& facade, const std::string& method, const Json& params) {
+  Json response_of(const JsonRpc& facade, const std::string& method, const Json& params) {
     Json response;
     facade.handle(
         Json{{"jsonrpc", "2.0"}, {"id", 1}, {"method", method}, {"params", params}}.dump(),
         [&](const std::string& text) { response = Json::parse(text); }, client_);
+    return response;
+  }
+  // Returns the error code, or 0.
+  int code_of(const JsonRpc& facade, const std::string& method, const Json& params) {
+    const Json response = response_of(facade, method, params);
     return response.contains("result") ? 0 : response.at("error").at("code").get<int>();
   }
   int call() { return code_of(web3_, "eth_call", Json::array({{{"to", to_hex0x(test_address(1))}}})); }
@@ -66,6 +70,26 @@ TEST_F(CheckedCallTest, ChecksTheSenderOfANativeTransaction) {
   EXPECT_EQ(send_native(), kAccessDenied);
   set_role("classes = send\nsenders = " + to_hex0x(asked_.node.transaction(1).sender));
   EXPECT_EQ(send_native(), 0);
+}
+
+TEST_F(CheckedCallTest, ThePendingBlockListsThePoolOnlyWithItsClass) {
+  asked_.node.pending = true;
+  const auto pending = [&] { return response_of(web3_, "eth_getBlockByNumber", {"pending", true}).at("result"); };
+  set_role("classes = read, pool");
+  ASSERT_FALSE(pending().at("transactions").empty());
+  const Json root = pending().at("transactionsRoot");
+  set_role("classes = read");
+  EXPECT_TRUE(pending().at("transactions").empty());
+  EXPECT_NE(pending().at("transactionsRoot"), root);
+  EXPECT_EQ(response_of(web3_, "eth_getTransactionByBlockNumberAndIndex", {"pending", "0x0"}).at("result"), nullptr);
+}
+
+TEST_F(CheckedCallTest, APendingFilterEndsWithItsOwnersRight) {
+  set_role("classes = subscribe, pool");
+  const Json filter = Json::array({response_of(web3_, "eth_newPendingTransactionFilter", Json::array()).at("result")});
+  ASSERT_EQ(code_of(web3_, "eth_getFilterChanges", filter), 0);
+  set_role("classes = subscribe");
+  EXPECT_EQ(code_of(web3_, "eth_getFilterChanges", filter), kAccessDenied);
 }
 
 TEST_F(CheckedCallTest, DoesNotReportALimitAsAnUnknownGroupOnTheNativePort) {

@@ -83,7 +83,7 @@ net::HttpHandler PortGuard::guard(auth::Port port, ClientHandler given) {
   const auto handler = std::make_shared<const ClientHandler>(std::move(given));
   return [self = shared_from_this(), port, handler](net::HttpRequest request, net::HttpReply reply) {
     // A browser sends no credential with a CORS preflight.
-    if (!self->gate_ || !self->gate_->has_policy() || request.method == "OPTIONS") {
+    if (!self->gate_ || self->gate_->is_open() || request.method == "OPTIONS") {
       (*handler)(std::move(request), std::move(reply), nullptr);
       return;
     }
@@ -143,7 +143,7 @@ net::UpgradeCheck PortGuard::guard_sessions(auth::Port port, SessionHandler hand
             return;
           }
           reply(net::WebSocketHandler([self, handler, client, connection = *connection](const net::WebSocket& socket) {
-            self->gate_->watch(connection, [socket] { socket.close(); });
+            self->gate_->watch(connection, [socket](const std::string& reason) { socket.reject(reason); });
             return self->guard_messages(handler(socket, client), client, connection);
           }));
         });

@@ -7,7 +7,9 @@
 namespace hanse::site {
 
 ServiceAccess::ServiceAccess(const ServiceConfig& config, Registry& metrics, const Log& log)
-    : config_(config.rpc), log_(log.with("access")), gate_(config.folder, metrics, log_) {}
+    : config_(config.rpc), log_(log.with("access")), gate_(config.folder, metrics, log_) {
+  gate_.set_waiting(config_.access_policy_file.empty());
+}
 
 Result<void> ServiceAccess::load_own() {
   auto loaded = rpc::load_policy(gate_, config_);
@@ -18,7 +20,7 @@ Result<void> ServiceAccess::load_own() {
 const ServiceAccess::FromNode* ServiceAccess::first_with(bool (ClientAccess::*has)() const) const {
   for (const bool is_linked : {true, false})
     for (const auto& entry : nodes_)
-      if (entry.second.is_linked == is_linked && (entry.second.access.*has)()) return &entry.second;
+      if (entry.second.is_linked == is_linked && (has == nullptr || (entry.second.access.*has)())) return &entry.second;
   return nullptr;
 }
 
@@ -37,10 +39,12 @@ Result<void> ServiceAccess::set_node(std::size_t node, ClientAccess access) {
     tls = TRY(net::TlsContext::from(access.web3_tls, is_mutual ? net::TlsPeers::clients : net::TlsPeers::browsers));
   }
   rpc::RpcConfig effective = config_;
-  if (!effective.web3_plain) effective.web3_plain = access.web3_plain;
+  effective.web3_plain = web3_plain_with(access);
   TRY(rpc::check_clients_secured(effective, gate_.has_policy() || access.has_policy(), own_tls_ || tls));
   nodes_[node] = {std::move(access), std::move(tls)};
-  return follow_nodes();
+  TRY(follow_nodes());
+  gate_.set_waiting(false);
+  return {};
 }
 
 void ServiceAccess::lose_node(std::size_t node) {
@@ -51,11 +55,16 @@ void ServiceAccess::lose_node(std::size_t node) {
     log_.error("cannot use the next node's access policy: {}", followed.error().text);
 }
 
+// The values are ordered from `all` to `none`, and an unset one is less than all of them.
+std::optional<net::Plain> ServiceAccess::web3_plain_with(const ClientAccess& node) const {
+  return own_tls_ ? config_.web3_plain : std::max(config_.web3_plain, node.web3_plain);
+}
+
 void ServiceAccess::apply_tls(rpc::Server& server) const {
-  const FromNode* const source = own_tls_ ? nullptr : first_with(&ClientAccess::has_web3_tls);
-  if (source)
-    server.set_web3_tls(source->web3_tls, config_.web3_plain ? config_.web3_plain : source->access.web3_plain);
-  else server.set_web3_tls(own_tls_, config_.web3_plain);
+  const FromNode* const with_tls = own_tls_ ? nullptr : first_with(&ClientAccess::has_web3_tls);
+  const FromNode* const source = with_tls ? with_tls : first_with(nullptr);
+  server.set_web3_tls(with_tls ? with_tls->web3_tls : own_tls_,
+                      source ? web3_plain_with(source->access) : config_.web3_plain);
 }
 
 }  // namespace hanse::site

@@ -2,7 +2,8 @@
 // Copyright the Hanse authors
 // The access control of an RPC service. It uses the service's own policy and Web3 certificate if they are configured,
 // and otherwise those of the first node that has them. Only a restart turns access control off, so neither a lost
-// link nor a standby without a policy can open a port. Not thread-safe, except for gate().
+// link nor a standby without a policy can open a port. Until the first node has linked, a service without a policy of
+// its own rejects all requests. Not thread-safe, except for gate().
 #pragma once
 
 #include "access/auth/gate.hpp"
@@ -30,9 +31,12 @@ class ServiceAccess {
     std::shared_ptr<const net::TlsContext> web3_tls;  // second owner: the server
     bool is_linked = true;
   };
-  // Returns the first linked node that has the setting, else the first other one, else null.
+  // Returns the first linked node that has the setting, else the first other one, else null. A null `has` matches
+  // every node.
   const FromNode* first_with(bool (ClientAccess::*has)() const) const;
   Result<void> follow_nodes();
+  // Returns the stricter of the two settings, unless the service has its own certificate.
+  std::optional<net::Plain> web3_plain_with(const ClientAccess& node) const;
 
   const rpc::RpcConfig config_;
   const Log log_;

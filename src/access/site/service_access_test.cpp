@@ -34,6 +34,22 @@ TEST_F(ServiceAccessTest, UsesThePolicyOfTheFirstLinkedNodeThatHasOne) {
   EXPECT_EQ(access.gate().policy_files().text, "[role two]");
 }
 
+TEST_F(ServiceAccessTest, RejectsRequestsUntilANodeHasLinked) {
+  ServiceAccess access = make();
+  int status = 0;
+  const auto request = [&] {
+    access.gate().authenticate({.peer = "127.0.0.1:1"}, auth::Port::web3, [&](const auth::Authentication& result) {
+      status = result ? 200 : result.error().status;
+    });
+    return status;
+  };
+  EXPECT_EQ(request(), 503);
+  ASSERT_FALSE(access.set_node(0, {.policy = {"access.ini", "[role"}}));
+  EXPECT_FALSE(access.gate().is_open());
+  ASSERT_TRUE(access.set_node(0, {}));
+  EXPECT_EQ(request(), 200);
+}
+
 TEST_F(ServiceAccessTest, KeepsThePolicyIfItsNodeComesBackWithoutOne) {
   ServiceAccess access = make();
   ASSERT_TRUE(access.set_node(0, access_with_role("one")));

@@ -8,11 +8,10 @@
 #include <cerrno>
 #include <cstring>
 #include <filesystem>
-#include <set>
 
+#include "admin/access/policy_status.hpp"
 #include "admin/layout/chain_files.hpp"
 #include "admin/layout/deployment_directory.hpp"
-#include "admin/layout/site_addresses.hpp"
 #include "admin/pki/command_audit.hpp"
 #include "admin/pki/pki_change.hpp"
 #include "admin/pki/reload.hpp"
@@ -21,6 +20,7 @@
 #include "admin/process/process_control.hpp"
 #include "admin/site/site_change.hpp"
 #include "node/folder/config_edit.hpp"
+#include "node/folder/damaged_policy.hpp"
 #include "node/journal/change_journal.hpp"
 #include "os/files.hpp"
 #include "os/poll_until.hpp"
@@ -50,77 +50,122 @@ Result<void> check_staged_policies(const PolicyPlan& plan) {
 // A running process that has to enforce a policy.
 struct PolicyEnforcer {
   LocalProcess process;
-  rpc::RpcConfig rpc;
-  std::set<std::uint64_t> fingerprints;  // An RPC service may follow any node of its site.
+  bool stands_by = false;                     // It enforces its copy only when it takes over.
+  bool has_effect = true;                     // See PolicyPlan::ineffective.
+  std::set<std::uint64_t> fingerprints = {};  // An RPC service may follow any node of its site.
 };
-using PolicyEnforcers = std::map<std::string, PolicyEnforcer>;  // by directory
 
-void expect_policy(const LocalProcess& process, std::uint64_t fingerprint, PolicyEnforcers& enforcers) {
-  const auto config = load_process_config(process);
-  if (process.pid == 0 || !config) return;
-  enforcers.try_emplace(process.folder, PolicyEnforcer{process, config->rpc})
+// What the command waits for after it has sent SIGHUP.
+struct PolicyRollout {
+  std::map<std::string, PolicyEnforcer> enforcers;               // by directory
+  std::vector<std::pair<LocalProcess, std::int64_t>> signalled;  // With the version of their settings before that.
+  bool has_gaps = false;  // A process did not get the policy, or cannot confirm it.
+};
+
+void expect_policy(const LocalProcess& process, std::uint64_t fingerprint, bool has_effect, PolicyRollout& rollout) {
+  if (process.pid == 0) return;
+  const auto running = running_settings(process);
+  const bool is_standby = running ? running->stands_by : stands_by(process);
+  rollout.enforcers.try_emplace(process.folder, PolicyEnforcer{process, is_standby, has_effect})
       .first->second.fingerprints.insert(fingerprint);
 }
 
-void signal_policy_holder(const PolicyHolder& holder, PolicyEnforcers& enforcers, CertificateReport& report) {
+// A node applies only the revocations of an invalid file.
+std::uint64_t expected_fingerprint(const PolicyHolder& holder, const std::optional<node::RunningSettings>& running) {
+  const std::string& path = holder.rpc.access_policy_file;
+  if (const auto loaded = load_policy(path)) return auth::fingerprint(loaded->files);
+  const auto text = read_text_file(path);
+  if (!text || !running || running->policy.path.empty()) return 0;
+  return auth::fingerprint(node::with_revocations(running->policy, *text).value_or(auth::PolicyFiles()));
+}
+
+void signal_policy_holder(const PolicyHolder& holder, bool has_effect, PolicyRollout& rollout,
+                          CertificateReport& report) {
   const std::string& folder = holder.process.folder;
-  const std::uint64_t fingerprint =
-      auth::fingerprint(auth::read_policy_files(holder.rpc.access_policy_file).value_or(auth::PolicyFiles()));
+  const auto running = running_settings(holder.process);
+  const std::uint64_t fingerprint = expected_fingerprint(holder, running);
   const auto node = load_node(folder);
   if (node) sync_standby(folder, report);
+  const std::size_t told_count = report.told.size();
   reload_process(holder.process, report);
+  if (running && report.told.size() > told_count) rollout.signalled.emplace_back(holder.process, running->version);
   if (!holder.has_policy()) return;
-  // A standby enforces its copy only when it takes over.
-  for (const LocalProcess& member : pair_members(folder))
-    if (!stands_by(member)) expect_policy(member, fingerprint, enforcers);
-  if (!node) return;
-  const bool is_served = is_node_running(*node);
-  for (const site::ServiceConfig& service : services_of(node->config, Role::rpc)) {
+  if (!node && !holder.config_error) {
+    expect_policy(holder.process, fingerprint, has_effect, rollout);
+    return;
+  }
+  for (const LocalProcess& member : pair_members(folder)) expect_policy(member, fingerprint, has_effect, rollout);
+  const bool is_served = node ? is_node_running(*node) : holder.process.pid != 0;
+  for (const LocalProcess& service : is_node(holder.process.role) ? services_in(site_of(folder)) : Processes()) {
+    if (service.role != Role::rpc) continue;
     const std::string note = fmt::format(
         "{} has a policy of its own, which DID NOT CHANGE; run the command for that directory too", service.folder);
-    if (service.rpc.access_policy_file.empty()) {
-      if (is_served) expect_policy(process_at(service.folder, Role::rpc), fingerprint, enforcers);
+    if (!has_own_policy(service)) {
+      if (is_served) expect_policy(service, fingerprint, has_effect, rollout);
     } else if (std::ranges::count(report.next, note) == 0) {
       report.next.push_back(note);
+      rollout.has_gaps = true;
     }
   }
 }
 
-std::string why_not_in_force(const rpc::RpcConfig& config) {
-  const auto problems = ask_problems(config);
+std::string why_not_in_force(const PolicyEnforcer& enforcer) {
+  const auto port = running_console_port(enforcer.process);
+  const auto problems = port ? ask_problems(*port) : pass(port);
   if (!problems) return problems.error().text;
   const auto found = std::ranges::find(*problems, "access_control", &NodeProblem::name);
-  return found != problems->end() ? found->text : "check its log; a process of an older release must be restarted";
+  if (found != problems->end()) return found->text;
+  return enforcer.stands_by ? "it is a standby, and would take over with its old policy"
+                            : "check its log; a process of an older release must be restarted";
 }
 
-void wait_for_policies(const PolicyEnforcers& enforcers, const std::string& folder, PolicyReport& report) {
+void wait_for_policies(PolicyRollout& rollout, const std::string& folder, PolicyReport& report) {
   std::vector<const PolicyEnforcer*> waiting;
-  for (const auto& entry : enforcers) {
-    if (has_console(entry.second.rpc)) waiting.push_back(&entry.second);
-    else
-      report.steps.next.push_back(fmt::format("{} has no [rpc] console_port, so check its log for the new policy",
-                                              label_of(entry.second.process)));
+  for (const auto& entry : rollout.enforcers) {
+    const auto in_force = running_policy_fingerprint(entry.second.process);
+    if (in_force || in_force.error().code != Code::not_supported) {
+      waiting.push_back(&entry.second);
+      continue;
+    }
+    rollout.has_gaps = true;
+    report.steps.next.push_back(fmt::format("{} has no [rpc] console_port, so check its log for the new policy",
+                                            label_of(entry.second.process)));
   }
   const auto has_confirmed = [](const PolicyEnforcer* one) {
-    const auto fingerprint = query_policy_fingerprint(one->rpc);
+    const auto fingerprint = running_policy_fingerprint(one->process);
     return fingerprint && *fingerprint != 0 && one->fingerprints.contains(*fingerprint);
+  };
+  const auto has_reloaded = [](const auto& signalled) {
+    const auto running = running_settings(signalled.first);
+    return !running || running->version != signalled.second;
   };
   const std::vector<const PolicyEnforcer*> all = waiting;
   poll_until(kPolicyReloadTimeout, [&] {
+    std::erase_if(rollout.signalled, has_reloaded);
     std::erase_if(waiting, has_confirmed);
-    return waiting.empty();
+    return waiting.empty() && rollout.signalled.empty();
   });
   for (const PolicyEnforcer* one : all) {
     const std::string label = label_of(one->process);
     if (std::ranges::count(waiting, one) == 0) {
-      report.in_force.push_back(label);
+      if (!one->has_effect) report.not_in_force.push_back(label);
+      else if (!one->stands_by) report.in_force.push_back(label);
       continue;
     }
     report.not_in_force.push_back(label);
     report.is_complete = false;
     report.steps.next.push_back(
         fmt::format("the policy is saved but NOT IN FORCE on {}: {}. Fix the cause, then run: hanse client reload {}",
-                    label, why_not_in_force(one->rpc), folder));
+                    label, why_not_in_force(*one), folder));
+  }
+}
+
+// A reload is meant to apply everything, so it names every key, and fails if one of them controls access.
+void report_unapplied_settings(const PolicyHolders& holders, bool is_reload, PolicyReport& report) {
+  for (const UnappliedSetting& one : find_unapplied_settings(holders)) {
+    const bool is_access = one.kind == UnappliedSetting::Kind::access;
+    if (is_access || is_reload) report.warnings.push_back(one.text + "; " + one.fix);
+    if (is_access && is_reload) report.is_complete = false;
   }
 }
 
@@ -144,13 +189,20 @@ Result<auth::Policy> PolicyPlan::edit(const PolicyHolder& holder, const LoadedPo
   const std::string& path = holder.rpc.access_policy_file;
   auto text = TRY(node::edit_config(current.saved, path, edits));
   auto next = TRY(load_policy(path, std::move(text)));
+  TRY(write(holder, current.saved, std::move(next.saved), std::move(summary)));
+  return std::move(next.policy);
+}
+
+Result<void> PolicyPlan::write(const PolicyHolder& holder, std::string original, std::string text,
+                               std::string summary) {
+  const std::string& path = holder.rpc.access_policy_file;
   std::error_code failed;
   const std::string target = fs::canonical(path, failed);  // Nodes may share a policy through symbolic links.
   if (failed) return fail(Code::io, "cannot open {}: {}", path, failed.message());
-  files.push_back({target, std::move(next.saved), kSecretMode, true});
-  originals[target] = current.saved;
+  files.push_back({target, std::move(text), kSecretMode, true});
+  originals[target] = std::move(original);
   summaries[holder.process.folder] = std::move(summary);
-  return std::move(next.policy);
+  return {};
 }
 
 Result<PolicyReport> run_policy_change(const PolicyCommand& command, const PolicyPlanner& planner) {
@@ -166,23 +218,29 @@ Result<PolicyReport> run_policy_change(const PolicyCommand& command, const Polic
     plan.is_resumed = interrupted->operation == operation;
     resume_policy_change(base, *interrupted, plan.report);
   }
-  auto holders = TRY(find_policy_holders(command.folder));
+  const bool is_revocation = command.verb == "revoke";
+  auto holders =
+      TRY(is_revocation ? find_readable_policy_holders(command.folder) : find_policy_holders(command.folder));
+  if (command.verb != "init") use_paths_in_force(holders);
   TRY(planner(holders, plan));
   std::vector<std::string> changed;
   changed.reserve(plan.summaries.size());
   for (const auto& entry : plan.summaries) changed.push_back(fs::path(entry.first).lexically_proximate(base));
   TRY(journal.commit(operation, std::move(changed), plan.files, [&plan] { return check_staged_policies(plan); }));
 
-  PolicyReport report{.steps = std::move(plan.report)};
+  PolicyReport report{
+      .steps = std::move(plan.report), .is_complete = plan.is_complete, .warnings = std::move(plan.warnings)};
   for (const auto& [folder, summary] : plan.summaries)
     audit_command(folder, {.action = action, .target = command.client, .detail = summary}, report.steps);
-  PolicyEnforcers enforcers;
+  PolicyRollout rollout;
   for (const PolicyHolder& holder : holders)
     if (is_deployment)
       report.steps.next.push_back("the policy is NOT IN FORCE until you run: hanse deploy apply " + command.folder);
     else if (holder.has_policy() || !holder.rpc.web3_cert_file.empty())
-      signal_policy_holder(holder, enforcers, report.steps);
-  wait_for_policies(enforcers, command.folder, report);
+      signal_policy_holder(holder, !plan.ineffective.contains(holder.process.folder), rollout, report.steps);
+  wait_for_policies(rollout, command.folder, report);
+  if (is_revocation && rollout.has_gaps) report.is_complete = false;
+  report_unapplied_settings(holders, command.verb == "reload", report);
   if (approval)
     report.steps.next.push_back(fmt::format(
         "enrolled nodes keep their old policy until they restart with a new copy of {}", approval->process.folder));

@@ -7,6 +7,7 @@
 
 #include <functional>
 #include <map>
+#include <set>
 
 #include "admin/layout/policy_holders.hpp"
 #include "admin/pki/certificate_files.hpp"
@@ -27,24 +28,30 @@ struct PolicyPlan {
   std::map<std::string, std::string> originals;  // The bytes that each edited file had when it was read.
   std::map<std::string, std::string> summaries;  // For the audit log, by the directory of each changed holder.
   CertificateReport report;
+  std::vector<std::string> warnings;
+  bool is_complete = true;            // It is false if the change cannot have its full effect.
+  std::set<std::string> ineffective;  // The directories of the holders on which it has none.
 
   // Plans the edits, and returns the policy that results. Errors: those of load_policy().
   Result<auth::Policy> edit(const PolicyHolder& holder, const LoadedPolicy& current,
                             const std::vector<node::ConfigEdit>& edits, std::string summary);
+  // Plans a file's text without validating it.
+  Result<void> write(const PolicyHolder& holder, std::string original, std::string text, std::string summary);
 };
 
 struct PolicyReport {
   CertificateReport steps;
   std::vector<std::string> in_force;      // The running processes that have confirmed the policy.
-  std::vector<std::string> not_in_force;  // Those that have not. `steps.next` says why.
+  std::vector<std::string> not_in_force;  // Those that have not. `steps.next` or `warnings` says why.
   bool is_complete = true;  // It is false if the operator has to fix something, and run `hanse client reload`.
+  std::vector<std::string> warnings = {};
 };
 
 // The planner sets the path of the policy in each holder that gets its first one.
 using PolicyPlanner = std::function<Result<void>(PolicyHolders& holders, PolicyPlan& plan)>;
 
 // An error means that no policy was changed, unless it comes from ChangeJournal::commit(). Errors: also those of
-// find_policy_holders() and `planner`; in_use.
+// find_policy_holders() and `planner`; in_use. Only "revoke" proceeds if a config.ini is invalid.
 Result<PolicyReport> run_policy_change(const PolicyCommand& command, const PolicyPlanner& planner);
 
 }  // namespace hanse::admin

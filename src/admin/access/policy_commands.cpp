@@ -6,9 +6,8 @@
 #include <filesystem>
 
 #include "access/auth/policy/api_key.hpp"
-#include "access/auth/policy/section_reader.hpp"
 #include "admin/access/policy_queries.hpp"
-#include "base/config_file.hpp"
+#include "base/config_list.hpp"
 #include "base/hex.hpp"
 #include "base/lower_case.hpp"
 #include "base/name_list.hpp"
@@ -16,6 +15,7 @@
 #include "base/utc_time.hpp"
 #include "keys/certificate_files.hpp"
 #include "node/folder/config_edit.hpp"
+#include "node/folder/damaged_policy.hpp"
 #include "node/folder/paths.hpp"
 #include "os/files.hpp"
 
@@ -30,25 +30,115 @@ constexpr TimeMs kSecondMs = 1'000, kKeyDayMs = 86'400'000;
 using HolderEditor =
     std::function<Result<std::string>(const auth::Policy& policy, std::vector<node::ConfigEdit>& edits)>;
 
+// Returns the clients' keys from a policy that has an error. It has no roles, and serves only to plan a revocation.
+auth::Policy readable_clients(std::string_view text) {
+  constexpr std::string_view kPrefix = "client ";
+  auth::Policy policy;
+  for (const auto& [place, value] : node::readable_values(text)) {
+    if (place == std::pair<std::string, std::string>("access", "mode"))
+      policy.only_logs = in_lower_case(value) == "log";
+    if (!place.first.starts_with(kPrefix)) continue;
+    auth::ClientEntry& client = policy.clients[place.first.substr(kPrefix.size())];
+    for (const std::string& item : parse_list(value).value_or(std::vector<std::string>())) {
+      if (place.second == "certificates") client.certificates.push_back(item);
+      if (const auto key = auth::parse_key_entry(item); key && place.second == "keys") client.keys.push_back(*key);
+    }
+  }
+  return policy;
+}
+
+// Checks that the node will find the revocation in the damaged text. Returns the summary, as `editor` does.
+Result<std::string> edit_damaged_policy(const PolicyHolder& holder, const Error& damage, const HolderEditor& editor,
+                                        PolicyPlan& plan) {
+  const std::string& path = holder.rpc.access_policy_file;
+  auto saved = TRY(read_small_file(path));
+  std::vector<node::ConfigEdit> edits;
+  auto summary = TRY(editor(readable_clients(TRY(decode_text(saved, path))), edits));
+  if (edits.size() != 1) return std::unexpected(damage);  // The error may be hiding the client or its key.
+  node::ConfigEdit& edit = edits.front();
+  edit.value = edit.value.value_or("");  // A missing line removes no key.
+  auto text = TRY(node::edit_config(saved, path, edits));
+  const auto values = node::readable_values(TRY(decode_text(text, path)));
+  const auto [first, last] = values.equal_range({edit.section, edit.key});
+  if (std::distance(first, last) != 1 || first->second != edit.value) return std::unexpected(damage);
+  plan.warnings.push_back(
+      fmt::format("{}. A running node applies only the revocation, and cannot restart until you "
+                  "correct the file",
+                  damage.text));
+  TRY(plan.write(holder, std::move(saved), std::move(text), summary));
+  return summary;
+}
+
+// Returns the editor's summary, and adds the holder's unedited policy to `results`.
+Result<std::string> edit_policy(const PolicyHolder& holder, const HolderEditor& editor, bool is_revocation,
+                                PolicyPlan& plan, std::vector<SharedPolicy>& results) {
+  auto current = load_policy(holder.rpc.access_policy_file);
+  if (!current && is_revocation) return edit_damaged_policy(holder, current.error(), editor, plan);
+  if (!current) return pass(current);
+  std::vector<node::ConfigEdit> edits;
+  auto summary = editor(current->policy, edits);
+  if (!summary && summary.error().code == Code::not_found)
+    return fail(summary.error(), "{}: {}", label_of(holder.process), summary.error().text);
+  if (!summary) return summary;
+  if (!edits.empty()) TRY(plan.edit(holder, *current, edits, *summary));
+  else if (!summary->empty()) plan.summaries[holder.process.folder] = *summary;
+  for (std::string& warning : find_ungrouped_contracts(current->policy, holder.groups))
+    if (std::ranges::count(plan.warnings, warning) == 0) plan.warnings.push_back(std::move(warning));
+  add_shared_policy(results, holder, current->files, std::move(current->policy));
+  return summary;
+}
+
+// A revocation has no effect on a node that serves every request.
+void warn_if_still_served(const PolicyHolders& holders, PolicyPlan& plan) {
+  std::vector<std::string> logging;
+  for (const PolicyHolder& holder : holders) {
+    if (holder.config_error) plan.warnings.push_back(holder.config_error->text);
+    if (!holder.has_policy()) plan.is_complete = false;
+    const auto running = running_settings(holder.process);
+    const bool keeps_mode = running && !load_policy(holder.rpc.access_policy_file);
+    const auto text = keeps_mode ? running->policy.text : read_text_file(holder.rpc.access_policy_file).value_or("");
+    if (!readable_clients(text).only_logs) continue;
+    logging.push_back(label_of(holder.process));
+    plan.ineffective.insert(holder.process.folder);
+  }
+  if (logging.empty()) return;
+  plan.is_complete = false;
+  plan.warnings.push_back(
+      fmt::format("the revoked credentials STILL WORK on {}, because `mode = log` serves every "
+                  "request; set `mode = enforce`, then run `hanse client reload`",
+                  some_of(logging)));
+}
+
 // Plans `editor`'s edits for each holder that has a policy. Returns the number of holders to which it applied.
 Result<std::size_t> edit_policies(const std::string& folder, const PolicyHolders& holders, const HolderEditor& editor,
-                                  PolicyPlan& plan) {
+                                  PolicyPlan& plan, bool is_revocation = false) {
+  for (const PolicyHolder& holder : holders)
+    if (holder.config_error && !check_has_policy(folder, holders)) return std::unexpected(*holder.config_error);
   TRY(check_has_policy(folder, holders));
   std::map<std::string, std::vector<std::string>> names_by_summary;
   std::vector<std::string> open, skipped;
+  std::vector<SharedPolicy> policies;
+  // One node must not block a revocation on the others.
+  std::vector<std::pair<const PolicyHolder*, Error>> failures;
   for (const PolicyHolder& holder : holders) {
     const std::string label = label_of(holder.process);
     if (!holder.has_policy()) {
       open.push_back(label);
       continue;
     }
-    const auto current = TRY(load_policy(holder.rpc.access_policy_file));
-    std::vector<node::ConfigEdit> edits;
-    const auto summary = TRY(editor(current.policy, edits));
-    (summary.empty() ? skipped : names_by_summary[summary]).push_back(label);
-    if (!edits.empty()) TRY(plan.edit(holder, current, edits, summary));
-    else if (!summary.empty()) plan.summaries[holder.process.folder] = summary;
+    const auto summary = edit_policy(holder, editor, is_revocation, plan, policies);
+    if (!summary && !is_revocation) return pass(summary);
+    if (summary) (summary->empty() ? skipped : names_by_summary[*summary]).push_back(label);
+    else failures.emplace_back(&holder, summary.error());
   }
+  if (names_by_summary.empty() && !failures.empty()) return std::unexpected(failures.front().second);
+  for (const auto& [holder, error] : failures) {
+    plan.warnings.push_back(fmt::format("NOTHING WAS REVOKED on {}: {}", label_of(holder->process), error.text));
+    plan.ineffective.insert(holder->process.folder);
+    plan.is_complete = false;
+  }
+  if (auto difference = compare_policies(policies)) plan.warnings.push_back(std::move(*difference));
+  if (is_revocation) warn_if_still_served(holders, plan);
   for (const auto& [summary, names] : names_by_summary)
     plan.report.done.push_back(fmt::format("{}: {}", some_of(names), summary));
   if (!skipped.empty())
@@ -56,7 +146,7 @@ Result<std::size_t> edit_policies(const std::string& folder, const PolicyHolders
   if (!open.empty())
     plan.report.next.push_back(
         fmt::format("there is NO ACCESS POLICY on {}; run: hanse client init {}", some_of(open), folder));
-  return holders.size() - open.size() - skipped.size();
+  return holders.size() - open.size() - skipped.size() - failures.size();
 }
 
 std::string keys_text(const std::vector<auth::KeyEntry>& keys) {
@@ -72,9 +162,10 @@ Result<std::string> load_certificate_entry(const std::string& file) {
     return fail(Code::bad_certificate, "{} is a CA certificate; pass the client's certificate, such as sdk.crt", file);
   std::string entry = certificate.issuer + "/" + certificate.name;
   if (certificate.issuer.empty() || certificate.name.empty() || printable(entry) != entry ||
-      auth::split_list(entry + ", x") != std::vector<std::string>{entry, "x"})
+      certificate.name.contains(','))
     return fail(Code::bad_certificate,
-                "{} cannot be listed as \"{}\": it and its CA need common names without commas or control characters",
+                "{} cannot be listed as \"{}\": it and its CA need common names without control characters, and its "
+                "own must not have a comma",
                 file, printable(entry));
   return entry;
 }
@@ -120,7 +211,7 @@ Result<void> plan_add_client(const ClientRequest& request, const std::string& cr
     if (!accounts.empty()) edits.push_back({section, "accounts", accounts});
     auto entries = is_same && has_certificate ? present->second.certificates : std::vector<std::string>();
     if (std::ranges::count(entries, credential) == 0) entries.push_back(credential);
-    edits.push_back({section, has_certificate ? "certificates" : "keys", fmt::format("{}", fmt::join(entries, ", "))});
+    edits.push_back({section, has_certificate ? "certificates" : "keys", list_text(entries)});
     return fmt::format("added the client {} with the role {} and {}", request.name, request.role, summary);
   };
   TRY(edit_policies(request.folder, holders, editor, plan));
@@ -131,7 +222,7 @@ Result<void> plan_add_client(const ClientRequest& request, const std::string& cr
 Result<void> edit_client(
     const ClientRequest& request, const PolicyHolders& holders,
     const std::function<Result<std::string>(const auth::ClientEntry&, std::vector<node::ConfigEdit>&)>& edit,
-    PolicyPlan& plan) {
+    PolicyPlan& plan, bool is_revocation = false) {
   std::optional<Error> missing;
   bool is_known = false;
   const auto editor = [&](const auth::Policy& policy, std::vector<node::ConfigEdit>& edits) -> Result<std::string> {
@@ -140,7 +231,8 @@ Result<void> edit_client(
     is_known |= client.has_value();
     return client ? edit(*client, edits) : std::string();
   };
-  if (TRY(edit_policies(request.folder, holders, editor, plan)) > 0 || (is_known && plan.is_resumed)) return {};
+  if (TRY(edit_policies(request.folder, holders, editor, plan, is_revocation)) > 0 || (is_known && plan.is_resumed))
+    return {};
   if (!is_known && missing) return std::unexpected(*missing);
   return fail(Code::not_found, "the client {} has no key with this ID; list the IDs with: hanse client list {}",
               request.name, request.folder);
@@ -314,7 +406,7 @@ Result<ClientReport> revoke_policy_client(const ClientRequest& request, TimeMs n
   };
   return ClientReport{
       TRY(run_policy_change({request.folder, "revoke", request.name}, [&](PolicyHolders& holders, PolicyPlan& plan) {
-        return edit_client(request, holders, edit, plan);
+        return edit_client(request, holders, edit, plan, true);
       }))};
 }
 

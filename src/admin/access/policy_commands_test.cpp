@@ -208,6 +208,57 @@ TEST(ClientRevoke, RemovesOneKeyOrMarksTheClientWhereverItExists) {
   EXPECT_FALSE(error_text_of(revoke_policy_client(chain.request(added.key), kTestNowMs)).contains(added.key));
 }
 
+TEST(ClientRevoke, ATypoElsewhereDoesNotBlockIt) {
+  const TestAccessChain chain;
+  chain.init();
+  chain.add("payments");
+  chain.edit(kFirstPolicy, {{"role app", "clases", "read"}});
+  chain.write("node1/config.ini", chain.read("node1/config.ini") + "oops\n");
+  const PolicyReport report = revoke_policy_client(chain.request("payments"), kTestNowMs).value().policy;
+  EXPECT_TRUE(report.is_complete);
+  EXPECT_EQ(report.warnings.size(), 2u);
+  for (const char* file : {kFirstPolicy, kSecondPolicy}) EXPECT_TRUE(chain.read(file).contains("\nrevoked = yes\n"));
+}
+
+TEST(ClientRevoke, FailsWhereTheKeyStillWorksAndProceedsElsewhere) {
+  const TestAccessChain chain;
+  chain.init();
+  chain.add("payments");
+  const auto warnings = [&] {
+    const PolicyReport report = revoke_policy_client(chain.request("payments"), kTestNowMs).value().policy;
+    EXPECT_FALSE(report.is_complete);
+    return fmt::format("{}", fmt::join(report.warnings, "\n"));
+  };
+  chain.edit(kFirstPolicy, {{"access", "mode", "log"}});
+  EXPECT_PRED_FORMAT2(IsSubstring, "STILL WORK on node0,", warnings());
+  chain.write(kFirstPolicy, "[client payments\n");
+  EXPECT_PRED_FORMAT2(IsSubstring, "NOTHING WAS REVOKED on node0", warnings());
+  EXPECT_TRUE(chain.policy("node1").clients.at("payments").is_revoked);
+}
+
+TEST(ClientReload, NamesTheNodesThatDiffer) {
+  const TestAccessChain chain;
+  init_policy(chain.at(), true).value();
+  EXPECT_TRUE(reload_policy(chain.at()).value().warnings.empty());
+  chain.edit(kFirstPolicy, {{"access", "mode", "enforce"}, {"role extra", "classes", "read"}});
+  EXPECT_PRED_FORMAT2(IsSubstring, "IS SERVED on node1", reload_policy(chain.at()).value().warnings.at(0));
+  EXPECT_PRED_FORMAT2(IsSubstring, "node1: the policy has no role",
+                      error_text_of(add_policy_client({chain.at(), "a", "extra"}, 0)));
+}
+
+TEST(ClientReload, WarnsOfAContractThatNamesNoneOfSeveralGroups) {
+  const auto warning_count = [](const char* of_role, const char* of_contract, const std::vector<std::string>& groups) {
+    const std::string text =
+        fmt::format("[role r]\nconfined = yes\ncontracts = c\n{}\n[contract c]\naddress = {}\nfunctions = a(), b()\n{}",
+                    of_role, std::string(40, '1'), of_contract);
+    return find_ungrouped_contracts(load_policy("access.ini", text).value().policy, groups).size();
+  };
+  EXPECT_EQ(warning_count("", "", {"a", "b"}), 1u);
+  EXPECT_EQ(warning_count("", "", {"a"}), 0u);
+  EXPECT_EQ(warning_count("groups = a", "", {"a", "b"}), 0u);
+  EXPECT_EQ(warning_count("", "groups = *", {"a", "b"}), 0u);
+}
+
 TEST(ClientExplain, AppliesTheRoleTheClientsStatusAndTheMode) {
   auth::Policy policy = load_policy("access.ini", R"([role app]
 classes = read, send

@@ -7,8 +7,6 @@
 #include "access/auth/policy/api_key.hpp"
 #include "access/auth/policy/decision.hpp"
 #include "access/rpc/facades.hpp"
-#include "admin/process/node_pair.hpp"
-#include "admin/process/node_problems.hpp"
 #include "base/hex.hpp"
 #include "base/lower_case.hpp"
 #include "base/name_list.hpp"
@@ -55,10 +53,66 @@ std::vector<std::string> untested_conditions(const auth::Role& role, const auth:
   return notes;
 }
 
-void note_if_not_in_force(const PolicyHolder& holder, std::uint64_t fingerprint, std::vector<std::string>& stale) {
-  if (holder.process.pid == 0 || stands_by(holder.process)) return;
-  if (query_policy_fingerprint(holder.rpc).value_or(fingerprint) != fingerprint)
-    stale.push_back(label_of(holder.process));
+// The labels of processes, by what is wrong with them.
+struct PolicyGaps {
+  std::vector<std::string> open, stale, unconfirmed, separate;
+  std::map<std::string, std::vector<std::string>> by_console_role;
+};
+
+void check_policy_of(const LocalProcess& process, std::uint64_t expected, PolicyGaps& gaps) {
+  if (process.pid == 0) return;
+  const auto in_force = running_policy_fingerprint(process);
+  std::vector<std::string>& labels = has_own_policy(process) && in_force != expected ? gaps.separate
+                                     : in_force                                      ? gaps.stale
+                                                                                     : gaps.unconfirmed;
+  if (const std::string label = label_of(process); in_force != expected && std::ranges::count(labels, label) == 0)
+    labels.push_back(label);
+}
+
+Result<void> add_to_listing(const PolicyHolder& holder, PolicyListing& listing, PolicyGaps& gaps) {
+  const std::string label = label_of(holder.process);
+  const auto running = running_settings(holder.process);
+  const bool is_published = running && running->role == Role::node;
+  if (holder.config_error && !is_published) return std::unexpected(*holder.config_error);
+  if (holder.config_error) listing.warnings.push_back(holder.config_error->text);
+  const auto saved = holder.has_policy() ? load_policy(holder.rpc.access_policy_file) : LoadedPolicy();
+  if (!saved && !is_published) return pass(saved);
+  if (!saved) listing.warnings.push_back(saved.error().text);
+  const auth::PolicyFiles& files = is_published ? running->policy : saved->files;
+  const std::uint64_t expected = auth::fingerprint(saved ? saved->files : files);
+  if (!saved) gaps.stale.push_back(label);
+  else check_policy_of(holder.process, expected, gaps);
+  if (holder.process.pid != 0)
+    for (const LocalProcess& follower : running_followers(holder)) check_policy_of(follower, expected, gaps);
+  if (running && running->value_of("[console] enabled") == "yes" && running->value_of("[console] local_role") != "none")
+    gaps.by_console_role[running->value_of("[console] local_role")].push_back(label);
+  if (files.path.empty()) {
+    gaps.open.push_back(label);
+    return {};
+  }
+  auth::Policy policy = TRY(auth::parse_policy(files));
+  for (std::string& warning : find_ungrouped_contracts(policy, holder.groups))
+    if (std::ranges::count(listing.warnings, warning) == 0) listing.warnings.push_back(std::move(warning));
+  add_shared_policy(listing.policies, holder, files, std::move(policy));
+  return {};
+}
+
+void describe_gaps(const PolicyGaps& gaps, const std::string& folder, PolicyListing& listing) {
+  std::vector<std::string>& warnings = listing.warnings;
+  if (auto difference = compare_policies(listing.policies)) warnings.push_back(std::move(*difference));
+  if (!gaps.open.empty()) warnings.push_back("the nodes differ: there is no access policy on " + some_of(gaps.open));
+  if (!gaps.stale.empty())
+    warnings.push_back(
+        fmt::format("the policy file differs from the policy in force on {}; run: hanse client reload {}",
+                    some_of(gaps.stale), folder));
+  if (!gaps.separate.empty())
+    warnings.push_back(
+        fmt::format("{} has a policy of its own; run the command for its directory too", some_of(gaps.separate)));
+  if (!gaps.unconfirmed.empty())
+    warnings.push_back("cannot find out which policy is in force on " + some_of(gaps.unconfirmed));
+  for (const auto& [role, labels] : gaps.by_console_role)
+    listing.notes.push_back(fmt::format(
+        "on {}, programs on the node's machine have the console role {} without a login", some_of(labels), role));
 }
 
 }  // namespace
@@ -93,29 +147,19 @@ Result<void> check_has_policy(const std::string& folder, const PolicyHolders& ho
 }
 
 Result<PolicyListing> list_policies(const std::string& folder) {
-  const auto holders = TRY(find_policy_holders(folder));
-  TRY(check_has_policy(folder, holders));
+  auto holders = TRY(find_readable_policy_holders(folder));
+  use_paths_in_force(holders);
   PolicyListing listing;
-  std::vector<std::string> open, stale;
-  for (const PolicyHolder& holder : holders) {
-    if (!holder.has_policy()) {
-      open.push_back(label_of(holder.process));
-      continue;
-    }
-    auto loaded = TRY(load_policy(holder.rpc.access_policy_file));
-    const std::uint64_t fingerprint = auth::fingerprint(loaded.files);
-    auto same = std::ranges::find(listing.policies, fingerprint, &SharedPolicy::fingerprint);
-    if (same == listing.policies.end())
-      same = listing.policies.insert(same, {{}, fingerprint, std::move(loaded.policy)});
-    same->holders.push_back(label_of(holder.process));
-    note_if_not_in_force(holder, fingerprint, stale);
-  }
-  if (listing.policies.size() > 1)
-    listing.warnings.push_back(fmt::format("the nodes differ: they have {} policies", listing.policies.size()));
-  if (!open.empty()) listing.warnings.push_back("the nodes differ: there is no access policy on " + some_of(open));
-  if (!stale.empty())
-    listing.warnings.push_back(fmt::format(
-        "the policy file differs from the policy in force on {}; run: hanse client reload {}", some_of(stale), folder));
+  PolicyGaps gaps;
+  for (const PolicyHolder& holder : holders) TRY(add_to_listing(holder, listing, gaps));
+  if (listing.policies.empty() && !gaps.stale.empty())
+    return fail(Code::not_found,
+                "the access policy in force on {} differs from what config.ini names; run: hanse doctor {}",
+                some_of(gaps.stale), folder);
+  if (listing.policies.empty()) TRY(check_has_policy(folder, {}));
+  describe_gaps(gaps, folder, listing);
+  for (const UnappliedSetting& one : find_unapplied_settings(holders))
+    if (one.kind != UnappliedSetting::Kind::harmless) listing.warnings.push_back(one.text + "; " + one.fix);
   return listing;
 }
 

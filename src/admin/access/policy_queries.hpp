@@ -3,7 +3,7 @@
 // Reads the access policies in a directory, for `hanse client list` and `hanse client explain`. It changes nothing.
 #pragma once
 
-#include "admin/layout/policy_holders.hpp"
+#include "admin/access/policy_status.hpp"
 
 namespace hanse::admin {
 
@@ -17,17 +17,13 @@ Result<auth::ClientEntry> find_policy_client(const auth::Policy& policy, const s
 // Fails with not_found, and names `hanse client init`, unless at least one holder has a policy.
 Result<void> check_has_policy(const std::string& folder, const PolicyHolders& holders);
 
-// One policy, and the holders whose files are identical to it.
-struct SharedPolicy {
-  std::vector<std::string> holders;
-  std::uint64_t fingerprint = 0;
-  auth::Policy policy;
-};
 struct PolicyListing {
   std::vector<SharedPolicy> policies;  // There is more than one if the holders differ.
-  std::vector<std::string> warnings;   // They name holders that differ, have no policy or enforce another one.
+  std::vector<std::string> warnings;   // They name holders that differ, and whatever is saved but not in force.
+  std::vector<std::string> notes;      // They name access that no policy controls.
 };
-// Errors: those of find_policy_holders(), check_has_policy() and load_policy().
+// Lists the policy that each running node enforces, and the file of each stopped one. Errors: those of
+// find_readable_policy_holders(), check_has_policy() and load_policy().
 Result<PolicyListing> list_policies(const std::string& folder);
 
 struct AccessQuery {

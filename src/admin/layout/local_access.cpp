@@ -77,7 +77,7 @@ rpc::RpcConfig with_inherited_web3_tls(rpc::RpcConfig ports, const std::string& 
   const auto config = node::load_node_config(site_of(folder));
   if (!config) return ports;
   ports.web3_cert_file = config->rpc.web3_cert_file;
-  if (!ports.web3_plain) ports.web3_plain = config->rpc.web3_plain;
+  ports.web3_plain = std::max(ports.web3_plain, config->rpc.web3_plain);
   return ports;
 }
 

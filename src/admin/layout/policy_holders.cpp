@@ -13,6 +13,7 @@
 #include "admin/layout/deployment_directory.hpp"
 #include "admin/layout/site_addresses.hpp"
 #include "base/text_encoding.hpp"
+#include "node/folder/damaged_policy.hpp"
 #include "os/files.hpp"
 
 namespace hanse::admin {
@@ -20,9 +21,21 @@ namespace {
 
 namespace fs = std::filesystem;
 
+PolicyHolder holder_with_invalid_config(const LocalProcess& process, const Error& error) {
+  PolicyHolder holder{process, {}, error};
+  const auto values = node::readable_values(read_text_file(process.folder + "/config.ini").value_or(""));
+  if (const auto path = values.find({"rpc", "access_policy"}); path != values.end() && !path->second.empty())
+    holder.rpc.access_policy_file = (fs::path(process.folder) / path->second).lexically_normal();
+  return holder;
+}
+
 Result<PolicyHolder> load_policy_holder(const LocalProcess& process) {
-  auto config = TRY(load_process_config(process));
-  PolicyHolder holder{process, std::move(config.rpc)};
+  auto config = load_process_config(process);
+  if (!config) return holder_with_invalid_config(process, config.error());
+  PolicyHolder holder{process, std::move(config->rpc)};
+  if (const auto own = node::load_node_config(process.folder))
+    for (const node::GroupFolder& group : own->groups)
+      if (group.status != node::GroupStatus::removed) holder.groups.push_back(group.id);
   if (is_node(process.role) || holder.has_policy()) return holder;
   return fail(Code::bad_config, "{} is a service without a policy of its own; run the command for its node's directory",
               process.folder);
@@ -45,7 +58,7 @@ std::optional<PolicyHolder> find_approval_holder(const std::string& folder) {
   return PolicyHolder{process_at(files.folder, Role::node), {.access_policy_file = files.policy()}};
 }
 
-Result<PolicyHolders> find_policy_holders(const std::string& folder) {
+Result<PolicyHolders> find_readable_policy_holders(const std::string& folder) {
   if (is_deployment_directory(folder)) return PolicyHolders{deployment_policy_holder(folder)};
   PolicyHolders holders;
   if (auto approval = find_approval_holder(folder)) holders.push_back(std::move(*approval));
@@ -59,6 +72,13 @@ Result<PolicyHolders> find_policy_holders(const std::string& folder) {
     if (!sites.insert(processes.front().folder).second) continue;
     for (const LocalProcess& process : processes) holders.push_back(TRY(load_policy_holder(process)));
   }
+  return holders;
+}
+
+Result<PolicyHolders> find_policy_holders(const std::string& folder) {
+  auto holders = TRY(find_readable_policy_holders(folder));
+  for (const PolicyHolder& holder : holders)
+    if (holder.config_error) return std::unexpected(*holder.config_error);
   return holders;
 }
 

@@ -15,6 +15,8 @@ constexpr const char* kPolicyFile = "conf/access.ini";
 struct PolicyHolder {
   LocalProcess process;
   rpc::RpcConfig rpc;
+  std::optional<Error> config_error = {};  // If it is set, `rpc` has only the policy's path.
+  std::vector<std::string> groups = {};
 
   bool has_policy() const { return !rpc.access_policy_file.empty(); }
 };
@@ -23,7 +25,10 @@ using PolicyHolders = std::vector<PolicyHolder>;
 // Returns the holder of an organisation's approval (enrolment/approval_files.hpp), whose nodes run elsewhere.
 std::optional<PolicyHolder> find_approval_holder(const std::string& folder);
 // Returns the nodes in the directory of a chain, an organisation or a node, and the nodes that share a site's services
-// with them. A local standby stands for its node. Errors: io, bad_config (also for a service that follows its node).
+// with them. A local standby stands for its node. An invalid config.ini sets `config_error`. Errors: io, bad_config
+// (for a service that follows its node).
+Result<PolicyHolders> find_readable_policy_holders(const std::string& folder);
+// Does the same, but fails if a config.ini is invalid.
 Result<PolicyHolders> find_policy_holders(const std::string& folder);
 
 struct LoadedPolicy {

@@ -11,6 +11,7 @@ std::string starter_policy(bool only_logs) {
   constexpr std::string_view kText = R"(## Who may call this node's RPC ports. See docs/reference/access-policy.md.
 ## After editing this file, run `hanse client reload DIR`. If the file is invalid, the old policy stays in force.
 ## Put comments on lines of their own.
+## In a list, put a name in double quotes if it contains a comma, as an LDAP DN does.
 
 [access]
 ## `enforce` rejects requests that the policy does not allow. `log` records them in the audit log, and serves them.
@@ -51,6 +52,7 @@ classes = status, read, subscribe
 ## Add such a client with `hanse client add DIR NAME --role customer --account ADDRESS`.
 # [contract token]
 # address = 0x5FbDB2315678afecb367f032d93F642f64180aa3
+# groups = group0
 # functions = decimals(), transfer(address,uint256)
 #
 # [role customer]

@@ -74,6 +74,7 @@ Result<void> add_node_to(ServiceConfig& service, const node::NodeConfig& config)
 Result<ServiceConfig> service_like(const std::vector<LocalNode>& nodes, Role role) {
   const node::NodeConfig& first = nodes.front().config;
   ServiceConfig service = inherit_service_settings(first, role);
+  service.rpc.web3_plain.reset();  // The service follows the running node.
   for (const LocalNode& one : nodes) TRY(add_node_to(service, one.config));
   for (const LocalProcess& standby : standbys_in(first.folder))
     if (const auto config = node::load_node_config(standby.folder); config && !site_address(*config, role).empty())

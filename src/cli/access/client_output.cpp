@@ -142,6 +142,7 @@ Answer render_client_change(const ClientReport& report) {
   Answer answer{.exit_code = policy.is_complete ? kDone : kFailed};
   for (const std::string& line : policy.steps.done) answer.text += line + '\n';
   if (!policy.in_force.empty()) answer.text += fmt::format("in force on {}\n", some_of(policy.in_force));
+  for (const std::string& line : policy.warnings) answer.text += fmt::format("warning: {}\n", line);
   for (const std::string& line : policy.steps.next) answer.text += fmt::format("next: {}\n", line);
   if (!report.key.empty())
     answer.text += fmt::format("Store this key now; it cannot be shown again:\n{}\n", report.key);
@@ -153,6 +154,7 @@ Answer render_client_change(const ClientReport& report) {
   write_texts(json, "in_force", policy.in_force);
   write_texts(json, "not_in_force", policy.not_in_force);
   write_texts(json, "next", policy.steps.next);
+  write_texts(json, "warnings", policy.warnings);
   answer.json = json.end_object().take();
   return answer;
 }
@@ -172,7 +174,9 @@ Answer render_client_list(const PolicyListing& listing, TimeMs now_ms) {
     write_other_callers(json.end_array(), shared.policy);
     json.end_object();
   }
-  return with_listing_warnings(std::move(answer), json.end_array(), listing);
+  for (const std::string& note : listing.notes) answer.text += fmt::format("note: {}\n", note);
+  write_texts(json.end_array(), "notes", listing.notes);
+  return with_listing_warnings(std::move(answer), json, listing);
 }
 
 Result<Answer> render_explanations(const PolicyListing& listing, const AccessQuery& query, TimeMs now_ms) {

@@ -7,6 +7,7 @@
 #include "node/folder/group_status.hpp"
 #include "node/folder/memory_budget.hpp"
 #include "node/folder/paths.hpp"
+#include "node/folder/running_settings.hpp"
 #include "node/folder/service_config.hpp"
 #include "node/folder/shared_settings.hpp"
 
@@ -269,6 +270,14 @@ SettingValues shared_config_keys(NodeConfig config) {
   return values;
 }
 
+ConfigValues config_values(NodeConfig config) {
+  Collector collector;
+  for_each_key(config, collector);
+  for (const GroupFolder& group : config.groups)
+    collector.values["[groups] " + group.id] = Path{config.folder}.write(folder_of(group)).value_or("");
+  return std::move(collector.values);
+}
+
 gateway::GatewayConfig served_gateway(const NodeConfig& config) {
   gateway::GatewayConfig gateway = config.gateway;
   gateway.chain_id = config.chain_id;
@@ -291,7 +300,8 @@ std::string config_page() {
       "# Configuration reference\n\nThis page lists the keys of a node's `config.ini`, a [service's "
       "`config.ini`](#service-configuration) and [`encryption.ini`](#encryptionini). See [Run a "
       "node](../operate/run-a-node.md) for how to apply changes, and the [Fabric reference](fabric.md) for "
-      "`fabric.ini`.\n\nOmitted keys take their defaults, and unknown keys are rejected. Relative paths are resolved "
+      "`fabric.ini`.\n\nOmitted keys take their defaults, and unknown keys are rejected. [Lists](lists.md) may have "
+      "quotes and comments. Relative paths are resolved "
       "from the directory that contains the file.\n\n## `[groups]`\n\nAdd a line `<id> = <directory>` for each of the "
       "node's [groups](../operate/groups.md). The directory contains the group's `genesis`, `node.key`, `status` and "
       "database (`data`).\n";

@@ -6,6 +6,7 @@
 
 #include "access/port/balancer.hpp"
 #include "node/folder/config_keys.hpp"
+#include "node/folder/running_settings.hpp"
 
 namespace hanse::node {
 namespace {
@@ -17,6 +18,8 @@ using site::ServiceConfig;
 constexpr Choice kSuites{"standard, sm"};
 
 struct Ports {
+  std::string_view items = "ports";
+
   Wrong read(const std::string& text, std::vector<std::uint16_t>& out) const {
     for (const std::string& item : items_of(text))
       if (Wrong wrong = kPort.read(item, out.emplace_back())) return wrong;
@@ -25,7 +28,7 @@ struct Ports {
   std::optional<std::string> write(const std::vector<std::uint16_t>& all) const {
     return fmt::format("{}", fmt::join(all, ", "));
   }
-  std::string values() const { return "ports, separated by commas"; }
+  std::string values() const { return fmt::format("{}, separated by commas", items); }
 };
 
 // clang-format off: tables
@@ -109,6 +112,13 @@ std::string to_text(ServiceConfig config) {
   for_each_service_key(config, writer);
   for (const auto& [id, suite] : config.groups) writer("groups", id, suite, kSuites, "");
   return writer.text;
+}
+
+ConfigValues config_values(ServiceConfig config) {
+  Collector collector;
+  for_each_service_key(config, collector);
+  for (const auto& [id, suite] : config.groups) collector("groups", id, suite, kSuites, "");
+  return std::move(collector.values);
 }
 
 std::string service_config_page() {

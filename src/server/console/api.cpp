@@ -43,7 +43,8 @@ Result<Visitor> identify(const Services& services, const std::string& owner_toke
   const std::string token(request.bearer_token());
   Result<Visitor> visitor;
   if (token.empty()) {
-    visitor->role = is_local(request) ? services.node.config.console.local_role : Role::none;
+    const bool has_local_role = is_local(request) && request.field("Authorization").empty();
+    visitor->role = has_local_role ? services.node.config.console.local_role : Role::none;
   } else if (sha256(as_bytes(token)) == sha256(as_bytes(owner_token))) {
     visitor = Visitor{.role = Role::admin, .is_owner = true};
   } else {

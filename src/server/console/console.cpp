@@ -3,11 +3,15 @@
 #include "server/console/console.hpp"
 
 #include <sys/stat.h>
+#include <unistd.h>
 
 #include <filesystem>
 
+#include "access/auth/policy/policy_file.hpp"
+#include "base/name_list.hpp"
 #include "crypto/tokens.hpp"
 #include "net/tls/tls.hpp"
+#include "node/folder/running_settings.hpp"
 #include "os/files.hpp"
 #include "server/console/api.hpp"
 #include "server/console/page_files.hpp"
@@ -66,6 +70,27 @@ Result<std::shared_ptr<const net::TlsContext>> tls_of(const node::NodeConfig& co
   return net::TlsContext::for_browsers(config.console.cert_file, config.console.key_file);
 }
 
+// Commands edit [p2p] peers without a restart, because a new member dials the others.
+std::optional<Finding> find_unapplied_settings(const std::string& folder) {
+  constexpr TimeMs kEditedWithinMs = 10'000;
+  const auto running = node::read_running_settings(folder);
+  if (!running || running->pid != ::getpid()) return std::nullopt;
+  const auto differences = node::find_setting_differences(folder, *running);
+  std::vector<std::string> names;
+  if (!differences) names.emplace_back("config.ini, which has an error");
+  for (const node::SettingDifference& one : differences.value_or(std::vector<node::SettingDifference>()))
+    if (one.name != "[p2p] peers") names.push_back(one.name);
+  const auto saved = running->policy.path.empty() ? running->policy : auth::read_policy_files(running->policy.path);
+  if (!saved || *saved != running->policy) names.emplace_back("the access policy");
+  if (names.empty()) return std::nullopt;
+  return Finding{.key = "settings",
+                 .kind = "console",
+                 .text = "these settings are saved but not in force: " + some_of(names),
+                 .fix = "run `hanse doctor` on the node's machine, which says how to apply them",
+                 .lasts_ms_min = kEditedWithinMs,
+                 .runbook = runbook_for("settings")};
+}
+
 }  // namespace
 
 struct Console::Impl {
@@ -119,6 +144,7 @@ Result<bool> Console::Impl::load_sign_in() {
 
 std::vector<Finding> Console::Impl::own_findings() const {
   std::vector<Finding> found = startup_findings;
+  if (auto settings = find_unapplied_settings(node.config.folder)) found.push_back(std::move(*settings));
   if (const std::string problem = sign_in.problem(); !problem.empty())
     found.push_back({"sign-in", "console", true, "", "cannot load the sign-in settings: " + problem,
                      "correct the file, then send SIGHUP to the node", 0, kSignInRunbook});

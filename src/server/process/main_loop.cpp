@@ -8,6 +8,7 @@
 #include "access/site/service.hpp"
 #include "node/executors/executor_service.hpp"
 #include "node/folder/folder_access.hpp"
+#include "node/folder/running_settings.hpp"
 #include "node/folder/service_config.hpp"
 #include "node/journal/change_journal.hpp"
 #include "os/sd_notify.hpp"
@@ -48,6 +49,7 @@ Result<bool> serve_until_stopped(const StopSignals& stop, NodeLock& lock, const 
 Result<bool> run_once(NodeConfig& config, const StopSignals& stop, NodeLock& lock, const Notify& notify) {
   const auto process = TRY(NodeProcess::start(config));
   process->answer_group_request();
+  process->publish_settings();
   Result<void> followed;
   const auto poll = [&] {
     followed = process->follow_role();
@@ -68,14 +70,35 @@ bool should_retry(const NodeConfig& config, const Error& error) {
 }
 bool should_retry(const site::ServiceConfig&, const Error&) { return false; }
 
+// A reload changes only a service's groups. A Web3 path is served until the process stops.
+void follow_service_groups(site::ServiceConfig& running, site::ServiceConfig read) {
+  for (const std::string& id : running.rpc.web3_groups)
+    if (std::ranges::count(read.rpc.web3_groups, id) == 0) read.rpc.web3_groups.push_back(id);
+  running.rpc.web3_groups = std::move(read.rpc.web3_groups);
+  running.groups = std::move(read.groups);
+}
+
 Result<bool> run_once(const site::ServiceConfig& config, const StopSignals& stop, NodeLock& lock,
                       const Notify& notify) {
   const auto service =
       TRY(config.role == Role::executor ? start_executor_service(config) : site::Service::start(config));
+  site::ServiceConfig running = config;
+  RunningSettingsFile file(config.folder);
+  const auto publish = [&] {
+    const ConfigValues values = config_values(running);
+    const auto published = file.publish({config.folder, config.role, {values.begin(), values.end()}});
+    if (!published) notify("commands cannot see which settings are in force: " + published.error().text);
+  };
+  publish();
   const auto reload = [&] {
     service->reload();
-    if (const auto read = load_service_config(config.folder)) service->add_groups(*read);
-    else notify("cannot reload the groups, keeping the current ones: " + read.error().text);
+    if (const auto read = load_service_config(config.folder)) {
+      service->add_groups(*read);
+      follow_service_groups(running, *read);
+    } else {
+      notify("cannot reload the groups, keeping the current ones: " + read.error().text);
+    }
+    publish();
   };
   return serve_until_stopped(stop, lock, notify, reload, [] { return std::optional(kServicePollInterval); });
 }

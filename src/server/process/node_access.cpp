@@ -2,8 +2,12 @@
 // Copyright the Hanse authors
 #include "server/process/node_access.hpp"
 
+#include "access/auth/policy/policy_file.hpp"
 #include "access/rpc/access_config.hpp"
+#include "access/rpc/facades.hpp"
+#include "node/folder/damaged_policy.hpp"
 #include "node/folder/paths.hpp"
+#include "os/files.hpp"
 
 namespace hanse::node {
 
@@ -22,17 +26,38 @@ Result<void> NodeAccess::load() {
   return rpc::check_clients_secured(settings_.rpc, gate_.has_policy(), web3_tls_ != nullptr);
 }
 
+void NodeAccess::apply_revocations(const std::string& path) {
+  const auto text = read_text_file(path);
+  if (!text || !gate_.has_policy()) return;
+  const auto files = auth::read_policy_files(path, *text);
+  if (files && auth::parse_policy(*files, rpc::method_names())) return;
+  const auto next = with_revocations(gate_.policy_files(), *text);
+  if (next && *next != gate_.policy_files() && gate_.set_policy(next))
+    log_.warn("{} has an error, so only its revocations were applied", path);
+}
+
 void NodeAccess::reload() {
+  rpc::RpcConfig& current = settings_.rpc;
+  NodeConfig next = settings_;
   // An error in config.ini must not hold up a revocation. The reload of the peer lists reports it.
   if (const auto read = load_node_config(settings_.folder)) {
     if (gate_.has_policy() && read->rpc.access_policy_file.empty())
       log_.warn("config.ini no longer sets [rpc] access_policy; the policy stays in force until the node restarts");
-    rpc::update_access_settings(settings_.rpc, read->rpc);
+    rpc::update_access_settings(next.rpc, read->rpc);
   }
-  if (const auto loaded = rpc::load_policy(gate_, settings_.rpc); !loaded)
-    log_.error("cannot reload the access policy; nothing has changed: {}", loaded.error().text);
-  if (const auto tls = rpc::read_web3_tls(served_rpc(settings_))) web3_tls_ = *tls;
-  else log_.error("cannot reload the Web3 port's certificate; nothing has changed: {}", tls.error().text);
+  apply_revocations(next.rpc.access_policy_file);
+  if (const auto loaded = rpc::load_policy(gate_, next.rpc)) current.access_policy_file = next.rpc.access_policy_file;
+  else log_.error("cannot reload the access policy; nothing has changed: {}", loaded.error().text);
+  current.web3_plain = next.rpc.web3_plain;
+  const auto tls = rpc::read_web3_tls(served_rpc(next));
+  if (!tls) {
+    log_.error("cannot reload the Web3 port's certificate; nothing has changed: {}", tls.error().text);
+    return;
+  }
+  web3_tls_ = *tls;
+  current.web3_ca_file = next.rpc.web3_ca_file;
+  current.web3_cert_file = next.rpc.web3_cert_file;
+  current.web3_key_file = next.rpc.web3_key_file;
 }
 
 site::ClientAccess NodeAccess::for_services() const {

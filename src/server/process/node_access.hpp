@@ -18,7 +18,8 @@ class NodeAccess {
   NodeAccess(NodeConfig& settings, Registry& metrics, const Log& log);
 
   Result<void> load();  // Call it once, at startup.
-  // Reads the access keys of config.ini into `settings`, then their files. It logs errors and keeps what is in force.
+  // Reads the access keys of config.ini and their files, and updates `settings` with those that it applies. It
+  // logs errors and keeps what is in force, but applies the revocations of an invalid policy.
   void reload();
 
   auth::Gate& gate() { return gate_; }
@@ -26,6 +27,8 @@ class NodeAccess {
   site::ClientAccess for_services() const;
 
  private:
+  void apply_revocations(const std::string& path);  // Does nothing if the file is valid.
+
   NodeConfig& settings_;
   const Log log_;
   auth::Gate gate_;

@@ -122,6 +122,8 @@ Result<void> NodeProcess::Impl::follow_folder(GroupsReport& report) {
   TRY(divide_memory(read));
   settings.groups = std::move(read.groups);
   settings.memory_budget_mb = read.memory_budget_mb;
+  for (const std::string& id : settings.rpc.web3_groups)  // A path is served until the process stops.
+    if (std::ranges::count(read.rpc.web3_groups, id) == 0) read.rpc.web3_groups.push_back(id);
   settings.rpc.web3_groups = std::move(read.rpc.web3_groups);
   for (GroupSlot& group : groups)
     if (group.runs() && !runs_group(settings, group.name().id)) stop_group(group);
@@ -321,6 +323,7 @@ Result<void> NodeProcess::Impl::lead() {
 Result<void> NodeProcess::Impl::start_channels() {
   std::optional<fabric::Replication> replication;
   if (failover) replication = channel_replication(failover->pair());
+  fabric_values = read_fabric_values(settings.folder);
   fabric =
       TRY(fabric::Service::start(settings.folder, channel_memory, replication, threads, metrics, log.with("fabric")));
   return {};
@@ -374,6 +377,8 @@ void NodeProcess::Impl::reload_lists() {
   const auto read = load_node_config(settings.folder);
   const auto taken = read ? gateway->set_lists(read->gateway.allow, read->gateway.deny) : pass(read);
   if (!taken) return log.error("cannot reload the allow and deny lists: {}", taken.error().text);
+  settings.gateway.allow = read->gateway.allow;
+  settings.gateway.deny = read->gateway.deny;
   log.info("reloaded peer lists: {} allowed (0: all), {} denied", read->gateway.allow.size(),
            read->gateway.deny.size());
 }
@@ -402,12 +407,30 @@ void NodeProcess::reload() {
       impl_->log.error("cannot reload the failover certificates: {}", taken.error().text);
   }
   impl_->access->reload();
-  if (impl_->stands_by()) return;
-  impl_->access->apply_tls(*impl_->rpc);
-  impl_->site_ports->set_client_access(impl_->access->for_services());
-  impl_->reload_lists();
-  impl_->reload_certificates();
-  if (impl_->console) impl_->console->reload();
+  if (!impl_->stands_by()) {
+    impl_->access->apply_tls(*impl_->rpc);
+    impl_->site_ports->set_client_access(impl_->access->for_services());
+    impl_->reload_lists();
+    impl_->reload_certificates();
+    if (impl_->console) impl_->console->reload();
+  }
+  impl_->publish_settings();
+}
+
+void NodeProcess::Impl::publish_settings() {
+  if (!running_settings) return;
+  ConfigValues values = config_values(settings);
+  values.insert(fabric_values.begin(), fabric_values.end());
+  const auto published = running_settings->publish({.folder = settings.folder,
+                                                    .values = {values.begin(), values.end()},
+                                                    .policy = access->gate().policy_files(),
+                                                    .stands_by = stands_by()});
+  if (!published) log.warn("commands cannot see which settings are in force: {}", published.error().text);
+}
+
+void NodeProcess::publish_settings() {
+  impl_->running_settings.emplace(impl_->settings.folder);
+  impl_->publish_settings();
 }
 
 Result<void> NodeProcess::follow_role() {
@@ -416,6 +439,7 @@ Result<void> NodeProcess::follow_role() {
   if (!impl_->stands_by() || impl_->failover->pair().role() != failover::Pair::Role::primary) return {};
   auto served = impl_->lead();
   if (!served) impl_->log.error("cannot take over: {}", served.error().text);
+  else impl_->publish_settings();
   return served;
 }
 
@@ -439,6 +463,7 @@ void NodeProcess::answer_group_request() {
   GroupsReport report{.token = requested_token(config().folder)};
   if (std::exchange(impl_->answered_token, report.token) == report.token) return;
   if (const auto followed = impl_->follow_folder(report); !followed) report.error = followed.error().text;
+  impl_->publish_settings();
   for (const GroupSlot& group : impl_->groups)
     if (group.runs()) report.groups.try_emplace(group.name().id);
   if (const auto written = write_groups_report(config().folder, report); !written)

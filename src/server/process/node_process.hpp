@@ -27,6 +27,8 @@ class NodeProcess {
   // certificates, CAs and revocation lists, and immediately closes sessions that they reject. An invalid file is logged
   // and changes nothing. Reopens the log file if it has been moved.
   void reload();
+  // From now on, publishes the settings in force (running_settings.hpp). The caller must hold the directory's lock.
+  void publish_settings();
 
   // Returns true if a failed database can be fixed by restarting the node within this process: it is damaged and other
   // members can replace it, or its disk is writable again. Call it periodically. It also saves what a restart needs to

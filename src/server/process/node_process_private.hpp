@@ -10,6 +10,7 @@
 #include "node/development/development.hpp"
 #include "node/executors/executors.hpp"
 #include "node/folder/group_status.hpp"
+#include "node/folder/running_settings.hpp"
 #include "node/runtime/threads.hpp"
 #include "server/console/console.hpp"
 #include "server/console/methods.hpp"
@@ -50,11 +51,14 @@ struct NodeProcess::Impl {
   std::vector<gateway::Neighbour> neighbours();
   void reload_lists();
   void reload_certificates();
+  void publish_settings();
   Network network_of(std::string group_id);
   std::vector<port::Problem> site_problems();
   bool stands_by() const { return failover && !rpc; }
 
-  NodeConfig settings;
+  NodeConfig settings;         // Those in force.
+  ConfigValues fabric_values;  // Those in force.
+  std::optional<RunningSettingsFile> running_settings;
   std::optional<DevelopmentPlan> development;
   Log log;
   MemoryBudget memory;                     // without the channels' part

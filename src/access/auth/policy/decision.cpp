@@ -66,9 +66,10 @@ std::string explain(const Caller& caller, const Action& action, Decision decisio
   std::unreachable();
 }
 
-Confinement confinement_of(const Caller& caller, Suite suite) {
+Confinement confinement_of(const Caller& caller, Suite suite, std::string_view group) {
   Confinement confinement{caller.accounts, {}};
   for (const ContractFunction& function : caller.role->functions) {
+    if (function.groups && !matches_any(*function.groups, group)) continue;
     const Hash hash = hash_of(suite, as_bytes(function.signature));
     confinement.functions.push_back(
         {function.contract, function.signature.empty() ? function.selector : to_bytes(BytesView(hash).first(4))});

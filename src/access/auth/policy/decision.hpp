@@ -45,6 +45,7 @@ Decision decide(const Caller& caller, const Action& action);
 std::string explain(const Caller& caller, const Action& action, Decision decision);
 
 bool allows_group(const Role& role, std::string_view group);
-Confinement confinement_of(const Caller& caller, Suite suite);  // The role must be confined.
+// The role must be confined.
+Confinement confinement_of(const Caller& caller, Suite suite, std::string_view group);
 
 }  // namespace hanse::auth

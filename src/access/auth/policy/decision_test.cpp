@@ -60,10 +60,17 @@ TEST(Decide, QuotesAClientsTextSafely) {
 TEST(ConfinementOf, UsesTheSelectorsOfTheSuite) {
   const Caller caller = caller_with("confined = yes\ncontracts = t",
                                     "[contract t]\nfunctions = balanceOf(address), *\naddress = " + to_hex0x(kListed));
-  const Confinement standard = confinement_of(caller, Suite::standard);
+  const Confinement standard = confinement_of(caller, Suite::standard, "group0");
   EXPECT_EQ(to_hex(standard.functions.at(0).selector), "70a08231");
   EXPECT_TRUE(standard.functions.at(1).selector.empty());
-  EXPECT_NE(confinement_of(caller, Suite::sm).functions.at(0), standard.functions.at(0));
+  EXPECT_NE(confinement_of(caller, Suite::sm, "group0").functions.at(0), standard.functions.at(0));
+}
+
+TEST(ConfinementOf, ListsAContractOnlyInItsGroups) {
+  const Caller caller = caller_with("confined = yes\ncontracts = t",
+                                    "[contract t]\ngroups = group0\nfunctions = *\naddress = " + to_hex0x(kListed));
+  EXPECT_EQ(confinement_of(caller, Suite::standard, "group0").functions.size(), 1U);
+  EXPECT_TRUE(confinement_of(caller, Suite::standard, "group1").functions.empty());
 }
 
 }  // namespace

@@ -35,6 +35,7 @@ struct ContractFunction {
   Address contract;
   std::string signature = {};  // Canonical. Its selector depends on the group's crypto suite.
   Bytes selector = {};
+  std::optional<std::vector<std::string>> groups = {};  // Patterns. If not set, it applies in all of the role's groups.
 
   bool operator==(const ContractFunction&) const = default;
 };

@@ -91,7 +91,7 @@ class PolicyParser {
     if (addresses.size() != 1) section.reject("address", "must be a single address");
     const Address contract = addresses.empty() ? Address() : addresses.front();
     std::vector<ContractFunction>& functions = contracts_[name];
-    for (const std::string& item : split_list(section.required("functions"))) {
+    for (const std::string& item : section.required_list("functions")) {
       if (item == "*") {
         functions.push_back({contract});
       } else if (const auto selector = from_hex(item); selector && selector->size() == kSelectorSize) {
@@ -104,11 +104,14 @@ class PolicyParser {
                                                 printable(item)));
       }
     }
+    const auto groups = section.patterns("groups");
+    for (ContractFunction& function : functions) function.groups = groups;
   }
 
   void read_role(const std::string& name, SectionReader section) {
     Role role{name};
-    for (const std::string& item : split_list(in_lower_case(section.text("classes")))) {
+    for (const std::string& written : section.items("classes")) {
+      const std::string item = in_lower_case(written);
       const auto* const found = std::ranges::find(kMethodClassNames, item);
       if (item == "*") role.classes.set();
       else if (found != kMethodClassNames.end()) role.classes.set(found - kMethodClassNames.begin());
@@ -171,6 +174,9 @@ class PolicyParser {
       else client.keys.push_back(*key);
     }
     client.certificates = section.items("certificates");
+    // The quotes around a single entry may protect a comma in its CA's name.
+    if (std::ranges::any_of(client.certificates, [](const std::string& item) { return !item.contains('/'); }))
+      client.certificates = section.list("certificates", ListItems::names);
     for (const std::string& item : client.certificates) {
       if (!item.contains('/'))
         section.reject(
@@ -196,10 +202,13 @@ class PolicyParser {
     for (const std::string& key : section.keys()) {
       if (key.starts_with(kMappingPrefix))
         issuer.mappings.push_back(
-            {section.role_named(key, key.substr(kMappingPrefix.size()), policy_), section.items(key)});
+            {section.role_named(key, key.substr(kMappingPrefix.size()), policy_), section.list(key, ListItems::names)});
     }
     issuer.default_role = section.role("default_role", policy_);
-    issuer.denied = section.items("denied");
+    // "a, b" in quotes may be one subject or two, so both readings are denied.
+    issuer.denied = section.list("denied", ListItems::names);
+    if (const auto split = section.items("denied"); split != issuer.denied)
+      issuer.denied.insert(issuer.denied.end(), split.begin(), split.end());
     if (issuer.mappings.empty() && !issuer.default_role)
       section.reject("default_role", "is missing; set it, or map groups to roles with `role.NAME = GROUP`");
     if (!issuer.mappings.empty() && issuer.settings.groups_claim.empty()) section.reject("groups_claim", "is missing");
@@ -216,7 +225,7 @@ class PolicyParser {
   void read_wallet(SectionReader section) {
     constexpr std::uint64_t kDayMinutes = 1'440;
     WalletEntry wallet;
-    wallet.settings.domains = split_list(section.required("domains"));
+    wallet.settings.domains = section.required_list("domains");
     if (!std::ranges::all_of(wallet.settings.domains, is_host_and_port))
       section.reject("domains", "must list HOST or HOST:PORT, without a scheme, a path or wildcards");
     wallet.settings.secret = trimmed(section.named_file("secret_file", files_));

@@ -80,6 +80,8 @@ TEST(PolicyFile, NamesTheLineAndTheCauseOfAnError) {
       {role + "denied_methods = eth_Call", "no method has this name"},
       {role + "groups = a*b", "only at the end"},
       {role + "senders = 0x12", "item 1 must be an address"},
+      {role + "senders = 0x5FbDB2315678afecb367f032d93F642f64180aa4", "has an invalid checksum (EIP-55)"},
+      {role + "groups = a; b", "access.ini:3: [role r] groups has a semicolon"},
       {role + "burst = 5", "requires `rate`"},
       {role + "rate = 0", "must be a number from 1"},
       {role + "contracts = token", "requires `confined = yes`"},
@@ -101,6 +103,34 @@ TEST(PolicyFile, NamesTheLineAndTheCauseOfAnError) {
     ASSERT_FALSE(parsed) << text;
     EXPECT_TRUE(parsed.error().text.contains(expected)) << parsed.error().text;
   }
+}
+
+TEST(PolicyFile, NeverReadsACommentOrPartOfAQuotedNameAsAName) {
+  using Names = std::vector<std::string>;
+  const Policy policy = policy_from(R"([role a]
+classes = "read, send"
+[role b]
+[client one]
+role = a
+certificates = "Acme, Inc./pay"
+[client two]
+role = a
+certificates = "ca/x, ca/y"
+[issuer i]
+issuer = https://idp.example
+audience = a
+groups_claim = groups
+role.a = admins # not auditors, analysts
+role.b = "CN=Ledger Admins,OU=Groups,DC=bank"
+denied = "eve, mallory"
+)")
+                            .value();
+  EXPECT_EQ(policy.roles.at("a")->classes.count(), 2U);
+  EXPECT_EQ(policy.clients.at("one").certificates, Names{"Acme, Inc./pay"});
+  EXPECT_EQ(policy.clients.at("two").certificates, (Names{"ca/x", "ca/y"}));
+  EXPECT_EQ(policy.issuers.at(0).mappings.at(0).groups, Names{"admins"});
+  EXPECT_EQ(policy.issuers.at(0).mappings.at(1).groups, Names{"CN=Ledger Admins,OU=Groups,DC=bank"});
+  EXPECT_EQ(policy.issuers.at(0).denied, (Names{"eve, mallory", "eve", "mallory"}));
 }
 
 TEST(PolicyFile, DoesNotRepeatAKeyThatWasPastedInPlaceOfItsHash) {

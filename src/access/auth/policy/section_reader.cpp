@@ -7,28 +7,19 @@
 #include "base/hex.hpp"
 #include "base/lower_case.hpp"
 #include "base/text_encoding.hpp"
+#include "protocol/checksum_address.hpp"
 
 namespace hanse::auth {
 
-std::vector<std::string> split_list(std::string_view text) {
-  std::vector<std::string> items;
-  std::size_t start = 0;
-  std::ptrdiff_t depth = 0;
-  for (std::size_t i = 0; i <= text.size(); ++i) {
-    if (i < text.size()) {
-      depth += (text[i] == '(' ? 1 : 0) - (text[i] == ')' ? 1 : 0);
-      if (text[i] != ',' || depth > 0) continue;
-    }
-    if (const std::string_view item = trimmed(text.substr(start, i - start)); !item.empty()) items.emplace_back(item);
-    start = i + 1;
-  }
-  return items;
+SectionReader::List SectionReader::required_list(std::string_view key) {
+  List all = list(key);
+  if (all.empty()) reject(key, "is missing");
+  return all;
 }
 
 std::optional<SectionReader::List> SectionReader::patterns(std::string_view key) {
-  const auto value = find(key);
-  if (!value) return std::nullopt;
-  List all = split_list(*value);
+  if (!find(key)) return std::nullopt;
+  List all = list(key);
   for (const std::string& item : all) {
     if (item.find('*') < item.size() - 1)
       reject(key, fmt::format("= {}: `*` is allowed only at the end of a name", printable(item)));
@@ -37,10 +28,10 @@ std::optional<SectionReader::List> SectionReader::patterns(std::string_view key)
 }
 
 std::optional<std::vector<Address>> SectionReader::addresses(std::string_view key) {
-  const auto value = find(key);
-  if (!value) return std::nullopt;
+  if (!find(key)) return std::nullopt;
   std::vector<Address> all;
-  for (const std::string& item : split_list(*value)) {
+  for (const std::string& item : list(key)) {
+    if (const std::string wrong = wrong_checksum(item); !wrong.empty()) reject(key, "= " + wrong);
     // The item is not quoted, because it could be a private key that was pasted by mistake.
     if (const auto address = fixed_from_hex<Address::kSize>(item)) all.push_back(*address);
     else reject(key, fmt::format("item {} must be an address of 40 hex digits", all.size() + 1));

@@ -9,15 +9,13 @@
 
 namespace hanse::auth {
 
-// Splits at commas outside parentheses, and trims the items.
-std::vector<std::string> split_list(std::string_view text);
-
 class SectionReader : public ConfigSection {
  public:
   using List = std::vector<std::string>;
   using ConfigSection::ConfigSection;
 
-  List items(std::string_view key) { return split_list(text(key)); }
+  List items(std::string_view key) { return list(key); }
+  List required_list(std::string_view key);
   // Returns nothing if the key is absent. An empty value is an empty list.
   std::optional<List> patterns(std::string_view key);
   std::optional<std::vector<Address>> addresses(std::string_view key);

@@ -21,7 +21,7 @@ enum class EventStatus : std::int32_t {
   group_not_exist = -41002,
   invalid_range = -41003,
   timeout = -41005,
-  not_permitted = -41006,  // the client has too many already
+  not_permitted = -41006,  // The access policy denies it, or the client has too many subscriptions.
   not_subscribed = -41007,
 };
 

@@ -189,7 +189,8 @@ void Session::subscribe(const WireMessage& message, MessageReply reply) {
   if (request.status != EventStatus::ok) return answer(request.status);
   for (const std::string& path : request.paths)
     request.logs.addresses.push_back(contract_address_of_path(group->suite, path));
-  if (client_ && client_->is_confined()) request.confinement = client_->principal().confinement(group->suite);
+  if (client_ && client_->is_confined())
+    request.confinement = client_->principal().confinement(group->suite, request.group_id);
   group->events->subscribe(listener_, std::move(request), std::move(answer));
 }
 

@@ -16,7 +16,7 @@ void count_in_block(const Group& group, Params& params, Reply reply, std::uint64
   const bool pending = params.is_pending(0);
   if (!params.ok()) return reply(params.refusal());
   if (pending)
-    return with_pending_block(group.node, std::move(reply), [count](const WholeBlock& whole) {
+    return with_pending_block(group.node, params, std::move(reply), [count](const WholeBlock& whole) {
       return JsonWriter().quantity(count(whole.block)).take();
     });
   group.node->send(port::GetBlock{block, false},
@@ -81,7 +81,7 @@ void get_block(const Group& group, Params& params, Reply reply) {
     write_block(json, whole, full);
     return json.take();
   };
-  if (pending) return with_pending_block(group.node, std::move(reply), write);
+  if (pending) return with_pending_block(group.node, params, std::move(reply), write);
   with_whole_block(group.node, block, full, std::move(reply), write);
 }
 
@@ -93,7 +93,7 @@ void get_header(const Group& group, Params& params, Reply reply) {
     write_head(json, whole);
     return json.take();
   };
-  if (params.is_pending(0)) with_pending_block(group.node, std::move(reply), write);
+  if (params.is_pending(0)) with_pending_block(group.node, params, std::move(reply), write);
   else with_whole_block(group.node, block, false, std::move(reply), write);
 }
 

@@ -52,7 +52,14 @@ FilterPtr find(const Group& group, Params& params, Reply& reply) {  // null: ans
   if (!params.ok()) return reply(params.refusal()), nullptr;
   FilterPtr filter = own_filter(group, params, id);
   if (!filter) reply(refuse(kServerError, "filter not found"));
-  return filter;
+  const auto& client = params.client();
+  if (!filter || !client || filter->kind != FilterKind::pending) return filter;
+  // The filter outlives changes to its owner's role. Each API has its own name for the method that creates it.
+  if (client->allows({"newPendingTransactionFilter", classes::kPool})) return filter;
+  const auto allowed = client->authorise({"eth_newPendingTransactionFilter", classes::kPool});
+  if (allowed) return filter;
+  reply(refuse(kAccessDenied, allowed.error().text));
+  return nullptr;
 }
 
 void answer_new_blocks(const Node& node, const FilterPtr& filter, Reply reply) {

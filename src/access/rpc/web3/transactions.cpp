@@ -68,10 +68,11 @@ void get_in_block(const Group& group, Params& params, Reply reply, std::string (
   const bool pending = params.is_pending(0);
   if (!params.ok()) return reply(params.refusal());
   if (pending)
-    return with_pending_block(group.node, std::move(reply), [index, write](const WholeBlock& whole) -> std::string {
-      const auto& transactions = whole.block.transactions;
-      return index < transactions.size() ? write({.transaction = transactions[index]}) : "null";
-    });
+    return with_pending_block(
+        group.node, params, std::move(reply), [index, write](const WholeBlock& whole) -> std::string {
+          const auto& transactions = whole.block.transactions;
+          return index < transactions.size() ? write({.transaction = transactions[index]}) : "null";
+        });
   group.node->send(port::GetBlock{block, false},
                    [node = group.node, index, write, reply = std::move(reply)](Result<port::BlockView> view) mutable {
                      if (!view) return reply(null_or_error(view.error()));

@@ -2,7 +2,9 @@
 // Copyright the Hanse authors
 #include "access/rpc/web3/whole_block.hpp"
 
+#include "access/auth/client.hpp"
 #include "access/rpc/continuation.hpp"
+#include "access/rpc/method.hpp"
 #include "access/rpc/web3/errors.hpp"
 
 namespace hanse::rpc::web3 {
@@ -40,12 +42,20 @@ void with_whole_block(const Node& node, port::BlockRef block, bool with_transact
              });
 }
 
-void with_pending_block(const Node& node, Reply reply, WriteBlock write) {
-  node->send(
-      port::GetPendingBlock{},
-      then(std::move(reply), node_error, [node, write = std::move(write)](port::BlockView& block, Reply reply) mutable {
-        finish(node, {.block = std::move(block), .pending = true}, std::move(reply), std::move(write));
-      }));
+void with_pending_block(const Node& node, const Params& params, Reply reply, WriteBlock write) {
+  // A confined reader's view of the node already hides the transactions of others.
+  const auto& client = params.client();
+  const bool sees_pool = !client || client->is_confined() || client->allows({"txpool_content", classes::kPool});
+  auto on_block = [node, sees_pool, write = std::move(write)](port::BlockView& block, Reply reply) mutable {
+    if (!sees_pool) {
+      block.transactions.clear();
+      block.transaction_hashes.clear();
+      block.header.transactions_root = {};  // The root of a single transaction is its hash.
+      block.size = 0;
+    }
+    finish(node, {.block = std::move(block), .pending = true}, std::move(reply), std::move(write));
+  };
+  node->send(port::GetPendingBlock{}, then(std::move(reply), node_error, std::move(on_block)));
 }
 
 }  // namespace hanse::rpc::web3

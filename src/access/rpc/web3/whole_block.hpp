@@ -13,8 +13,9 @@ namespace hanse::rpc::web3 {
 void with_whole_block(const port::Caller<port::NodePort>& node, port::BlockRef block, bool with_transactions, Reply reply,
                       std::move_only_function<std::string(const WholeBlock&)> write);
 
-// The block to come, as far as it is known: the transactions that wait for it.
-void with_pending_block(const port::Caller<port::NodePort>& node, Reply reply,
+// The block to come, as far as it is known: the transactions that wait for it. The block is empty for a client that
+// may not list the pool, because wallets need its header.
+void with_pending_block(const port::Caller<port::NodePort>& node, const Params& params, Reply reply,
                         std::move_only_function<std::string(const WholeBlock&)> write);
 
 }  // namespace hanse::rpc::web3

@@ -19,6 +19,7 @@ constexpr std::pair<std::string_view, const char*> kRunbookBySubject[] = {
     {"other_genesis", "docs/operate/runbooks/consensus.md#genesis-mismatch"},
     {"health", "docs/operate/runbooks/node.md#node-down"},
     {"config", "docs/operate/runbooks/node.md#invalid-configuration"},
+    {"settings", "docs/operate/runbooks/node.md#setting-not-in-force"},
     {"access", "docs/operate/runbooks/node.md#file-permissions"},
     {"access_control", "docs/operate/runbooks/access.md#access-control-problem"},
     {"clients", "docs/operate/runbooks/access.md#access-control-problem"},
