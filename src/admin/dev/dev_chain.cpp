@@ -6,7 +6,9 @@
 #include <future>
 
 #include "admin/chain/new_chain.hpp"
+#include "admin/layout/development_mark.hpp"
 #include "base/temporary_folder.hpp"
+#include "os/files.hpp"
 #include "protocol/genesis.hpp"
 #include "server/process/node_process.hpp"
 
@@ -73,7 +75,10 @@ Result<void> run_dev_chain(const DevOptions& options, const DevHooks& hooks, con
   std::optional<TemporaryFolder> temporary;  // deleted on exit
   if (options.folder.empty()) temporary.emplace("dev");
   const std::string home = temporary ? temporary->path().string() : options.folder;
-  if (!chain_nodes(home)) TRY(write_chain(plan, home));
+  if (!chain_nodes(home)) {
+    TRY(write_chain(plan, home));
+    TRY(write_small_file(home + kDevelopmentMark, "", kPublicMode, false));
+  }
   if (hooks.before_start) TRY(hooks.before_start(home));
   const auto configs = TRY(load_configs(home));
   const auto genesis = TRY(Genesis::load(configs.front().groups.front().genesis_file));

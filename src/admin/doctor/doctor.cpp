@@ -2,18 +2,26 @@
 // Copyright the Hanse authors
 #include "admin/doctor/doctor.hpp"
 
+#include <unistd.h>
+
+#include <filesystem>
 #include <future>
 
 #include "access/sdk/rejection.hpp"
+#include "admin/doctor/thresholds.hpp"
 #include "admin/governance/governance.hpp"
 #include "admin/layout/chain_files.hpp"
+#include "admin/layout/development_mark.hpp"
 #include "admin/layout/site_addresses.hpp"
 #include "admin/process/node_client.hpp"
 #include "admin/process/node_pair.hpp"
 #include "admin/process/node_problems.hpp"
+#include "admin/process/settings_in_force.hpp"
 #include "base/utc_time.hpp"
 #include "node/folder/folder_access.hpp"
 #include "node/folder/group_status.hpp"
+#include "node/folder/paths.hpp"
+#include "os/poll_until.hpp"
 #include "protocol/genesis.hpp"
 #include "server/console/alerts/alerts.hpp"
 #include "server/lock/node_lock.hpp"
@@ -52,6 +60,7 @@ std::optional<bool> has_committee(const node::NodeConfig& config, const std::str
 
 std::vector<std::string> open_groups(const node::NodeConfig& config, bool runs) {
   std::vector<std::string> notes;
+  if (node::path_exists(config.folder + "/.." + kDevelopmentMark)) return notes;  // It is open by design.
   for (const node::GroupFolder& group : config.groups) {
     const auto genesis = Genesis::load(group.genesis_file);
     if (!genesis || genesis->config.features.has(Feature::governance)) continue;
@@ -61,6 +70,41 @@ std::vector<std::string> open_groups(const node::NodeConfig& config, bool runs) 
       notes.push_back(fmt::format("group {}: {}; create a committee with `hanse committee new`", group.id, kOpenGroup));
   }
   return notes;
+}
+
+// A process that has just started lacks peers, links and votes, and the fixes for those problems would do harm.
+void wait_for_start_up(const LocalProcess& process) {
+  constexpr std::array<std::string_view, 6> kPassingProblems{"no_peers",  "no_quorum", "votes_lost",
+                                                             "site_link", "executor",  "failover"};
+  std::error_code failed;
+  const auto started = std::filesystem::last_write_time(process.folder + "/node.pid", failed);
+  const auto port = running_console_port(process);
+  if (process.pid == 0 || failed || !port || !has_console(*port)) return;
+  const auto age = std::chrono::floor<std::chrono::milliseconds>(std::chrono::file_clock::now() - started);
+  if (age.count() < 0 || age >= kStartUpTime) return;
+  const auto is_passing = [&](const NodeProblem& one) { return std::ranges::count(kPassingProblems, one.name) != 0; };
+  const auto has_started = [&] {
+    const auto problems = ask_problems(*port);
+    return problems && std::ranges::none_of(*problems, is_passing);
+  };
+  poll_until(kStartUpTime - age, has_started, std::chrono::milliseconds(100));
+}
+
+void look_at_settings(const std::string& folder, Examined& out) {
+  using Kind = UnappliedSetting::Kind;
+  const Processes processes = processes_in(folder).value_or(Processes());
+  for (const LocalProcess& process : processes) {
+    for (UnappliedSetting& one : find_unapplied_settings(process)) {
+      if (&process != &processes.front()) one.text = fmt::format("{}: {}", process.name, one.text);
+      if (one.kind == Kind::harmless) out.notes.push_back(std::move(one.text));
+      else
+        out.findings.push_back({.stops = false,
+                                .subject = "settings",
+                                .text = std::move(one.text),
+                                .fix = std::move(one.fix),
+                                .is_advisory = one.kind != Kind::access});
+    }
+  }
 }
 
 Findings examine(const Patient& node) {
@@ -90,6 +134,7 @@ Result<std::vector<Examined>> examine_folder(const std::string& folder) {
   if (!folders && !interrupted.empty())
     return std::vector<Examined>{{.name = folder_name(folder), .findings = interrupted}};
   if (!folders) return pass(folders);
+  for (const LocalProcess& process : processes_in(folder).value_or(Processes())) wait_for_start_up(process);
   std::vector<Examined> out;
   std::vector<Patient> patients;
   std::vector<std::string> stopped;
@@ -98,9 +143,12 @@ Result<std::vector<Examined>> examine_folder(const std::string& folder) {
     out.push_back({.name = folder_name(one), .findings = {}, .runs = pid.has_value()});
     if (folders->size() == 1 && role_of_folder(one) != Role::node) break;
     auto config = node::load_node_config(one);
-    if (const auto usable = node::check_folder_access(one); !pid && !usable)
-      out.back().findings.push_back({true, "access", usable.error().text,
-                                     "correct the ownership or permissions, then start the node as its own user"});
+    // The other checks would take a file that this user cannot read for a damaged one.
+    if (const auto usable = node::check_folder_access(one); !usable && (!pid || ::geteuid() != 0))
+      out.back().findings.push_back(
+          {true, "access", usable.error().text,
+           pid ? "run `hanse doctor` as the user who runs the node"
+               : "correct the ownership or permissions, then start the node as its own user"});
     else if (!config) out.back().findings.push_back({true, "config", config.error().text, "correct the file"});
     patients.push_back({config ? std::move(*config) : node::NodeConfig{}, pid, {}});
     if (config && !pid)
@@ -125,6 +173,7 @@ Result<std::vector<Examined>> examine_folder(const std::string& folder) {
   compare_genesis(configs, out);
   look_at_sites(*folders, out);
   for (std::size_t i = 0; i < out.size(); ++i) look_at_clients((*folders)[i], wall_clock_ms(), out[i].findings);
+  for (std::size_t i = 0; i < out.size(); ++i) look_at_settings((*folders)[i], out[i]);
   out.front().findings.insert(out.front().findings.begin(), interrupted.begin(), interrupted.end());
   return out;
 }

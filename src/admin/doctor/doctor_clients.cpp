@@ -9,7 +9,6 @@
 #include "admin/doctor/doctor.hpp"
 #include "admin/layout/site_addresses.hpp"
 #include "admin/process/node_pair.hpp"
-#include "admin/process/node_problems.hpp"
 #include "base/config_file.hpp"
 #include "base/name_list.hpp"
 #include "base/utc_time.hpp"
@@ -40,7 +39,7 @@ void look_at_exposure(const LocalProcess& process, const rpc::RpcConfig& own, co
   const std::string folder = node != nullptr ? site_of(process.folder) : "NODE_DIR";
   const bool node_lacks_policy = node != nullptr
                                      ? node->access_policy_file.empty()
-                                     : process.pid != 0 && query_policy_fingerprint(own) == std::uint64_t{0};
+                                     : process.pid != 0 && running_policy_fingerprint(process) == std::uint64_t{0};
   const bool is_required = own.secures_remote_clients.value_or(false);
   const auto report = [&](std::string_view lack, std::string fix) {
     Finding& finding = out.emplace_back(client_warning(
@@ -52,7 +51,8 @@ void look_at_exposure(const LocalProcess& process, const rpc::RpcConfig& own, co
     report(own.web3_port ? "there is no access policy, so anyone who reaches the Web3 port can read the whole ledger"
                          : "there is no access policy, so all clients may call every method",
            "hanse client init " + folder);
-  if (own.web3_plain == net::Plain::all) return;  // A proxy terminates TLS.
+  if (std::max(own.web3_plain, node != nullptr ? node->web3_plain : std::nullopt) == net::Plain::all)
+    return;  // A proxy terminates TLS.
   if (own.web3_port && own.web3_cert_file.empty() && node != nullptr && node->web3_cert_file.empty())
     report("the Web3 port has no TLS", fmt::format("hanse certificate web3 {} --host NAME", folder));
 }
@@ -97,14 +97,18 @@ bool look_at_policy_file(const LocalProcess& process, const std::string& path, T
     out.push_back(client_warning("the access policy has `mode = log`, so no request is denied",
                                  "set `mode = enforce` in the policy, then run: hanse client reload DIR", true));
   look_at_key_expiry(loaded->policy, now_ms, out);
+  for (const PolicyHolder& holder : find_policy_holders(process.folder).value_or(PolicyHolders()))
+    if (holder.rpc.access_policy_file == path)
+      for (std::string& text : find_ungrouped_contracts(loaded->policy, holder.groups))
+        out.push_back(client_warning(std::move(text), "edit the policy, then run: hanse client reload DIR", true));
   return true;
 }
 
 void look_at_policy_in_force(const LocalProcess& process, const rpc::RpcConfig& own, const rpc::RpcConfig& source,
                              Findings& out) {
-  if (process.pid == 0 || stands_by(process)) return;
+  if (process.pid == 0) return;
   const auto on_disk = fingerprint_on_disk(source);
-  const auto in_force = query_policy_fingerprint(own);
+  const auto in_force = running_policy_fingerprint(process);
   if (!on_disk || !in_force || *on_disk == *in_force) return;
   if (*on_disk == 0)
     out.push_back(client_warning(

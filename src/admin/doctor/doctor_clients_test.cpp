@@ -19,6 +19,18 @@ std::string client_findings(const TestAccessChain& chain, const char* name = "no
   return text;
 }
 
+// The disk, the limits and the ports depend on the machine.
+TEST(DoctorClients, AFreshInstallationHasNoFindings) {
+  for (const SitePlan& site : {SitePlan(), SitePlan{.form = Form::pro, .etcd = {"127.0.0.1:1"}}}) {
+    const TestAccessChain chain(site, site.etcd.empty() ? Suite::sm : Suite::standard);
+    const auto examined = examine_folder(chain.at()).value();
+    ASSERT_EQ(examined.size(), 2u);
+    for (const Examined& node : examined)
+      for (const Finding& one : node.findings)
+        EXPECT_TRUE(one.subject == "disk" || one.subject == "limits" || one.subject == "port") << one.text;
+  }
+}
+
 TEST(DoctorClients, AnExposedPortIsAdviceUnlessTheNodeWouldNotStart) {
   const TestAccessChain chain;
   EXPECT_EQ(client_findings(chain), "");

@@ -105,8 +105,16 @@ void look_at_leftovers(const std::string& data, Findings& out) {
                      "check the disk, and delete the directory once the node has recovered"});
 }
 
-void look_at_copy(const std::string& data, Findings& out) {
-  if (const std::string copy = node::copy_folder(data); node::path_exists(copy))
+bool is_backup_running(const std::string& folder) {
+  return std::ranges::any_of(pair_members(folder), [](const LocalProcess& member) {
+    const auto interrupted = node::interrupted_operations(member.folder);
+    return node::path_exists(member.folder + "/backup.incomplete") &&
+           std::ranges::count(interrupted, std::string("backup"), &node::InterruptedOperation::name) == 0;
+  });
+}
+
+void look_at_copy(const std::string& data, const std::string& folder, Findings& out) {
+  if (const std::string copy = node::copy_folder(data); node::path_exists(copy) && !is_backup_running(folder))
     out.push_back({false, "data", copy + " is left over from an interrupted backup and uses disk space",
                    "if no backup is running: rm -r " + copy, runbook_for("interrupted")});
 }
@@ -118,7 +126,7 @@ Finding unreadable_store(const Error& error) {
   if (code == Code::bad_key || code == Code::bad_config)
     return {true, "data", error.text, "run `hanse encryption status` for details; the database is not damaged",
             runbook_for("key")};
-  if (code == Code::io || code == Code::unreachable || code == Code::timeout)
+  if (code != Code::corrupt)
     return {true, "data", error.text, "fix the cause; this error does not mean that the database is damaged",
             runbook_for("health")};
   return {true, "data", error.text,
@@ -150,13 +158,16 @@ Result<void> read_store(const std::string& data) {
 }
 
 std::string fix_of_missing_store(const std::string& data, const node::NodeConfig& config) {
+  if (std::error_code ignored; fs::is_symlink(data, ignored) && !fs::exists(data, ignored))
+    return "mount the disk that this symbolic link points to; do not replace the database";
   if (config.failover.port)
     return "put the directory back, or follow docs/operate/runbooks/sites.md#no-standby (#no-primary if this was "
            "the primary); do not restore a backup while the other member of the pair has the ledger";
   if (config.storage == node::StorageEngine::tikv)
     return "put the directory back, or run `hanse storage rebuild-journal`";
   return fmt::format(
-      "put the directory back, or restore a backup. Warning: discarding the data is safe only if a quorum of other "
+      "mount its disk, put the directory back, or restore a backup. Warning: discarding the data is safe only if a "
+      "quorum of other "
       "sealers is running with intact data; otherwise the group stalls and blocks may be lost (see `hanse recover`). "
       "To download the ledger from peers: mv {0}.initialised {0}.lost",
       data);
@@ -175,7 +186,7 @@ void look_at_store(const std::string& data, const Patient& node, Findings& out) 
                    node.config.storage == node::StorageEngine::tikv ? "docs/operate/runbooks/sites.md#lost-journal"
                                                                     : "docs/operate/runbooks/recovery.md#lost-disk"});
   look_at_leftovers(data, out);
-  look_at_copy(data, out);
+  look_at_copy(data, node.config.folder, out);
   if (!there || node.pid) return;
   if (const auto holder = holder_of(data + "/LOCK"))
     return out.push_back({true, "data", fmt::format("process {} has {} open, but is not this node", *holder, data),

@@ -17,6 +17,7 @@
 #include "base/temporary_folder.hpp"
 #include "crypto/x509/x509.hpp"
 #include "keys/key_file.hpp"
+#include "node/folder/pending_operation.hpp"
 #include "os/files.hpp"
 #include "protocol/ports/health_port.hpp"
 #include "storage/kv/format.hpp"
@@ -191,6 +192,20 @@ TEST(Doctor, AGenesisThatCannotBeReadOrIsOfAnotherGroupOrDiffers) {
   EXPECT_TRUE(has(all((*examined)[1].findings), "differs from"));
   write(chain.group() + "/genesis", text.substr(0, text.size() / 2));
   EXPECT_TRUE(has(seen(look_at_keys, chain.node), "error genesis: "));
+}
+
+TEST(Doctor, NeitherARunningBackupNorAnUnmountedDiskIsAReasonToDiscardData) {
+  const Chain chain;
+  fs::create_directory(chain.group() + "/data.copy");
+  EXPECT_TRUE(has(seen(look_at_data, chain.node), "is left over"));
+  const auto backup = node::PendingOperation::begin(chain.folder(0), "backup", "hanse backup").value();
+  EXPECT_EQ(seen(look_at_data, chain.node), "");
+  write(chain.group() + "/data.initialised", "");
+  fs::create_directory_symlink(chain.folder(0) + "/unmounted/data", chain.group() + "/data");
+  Findings findings;
+  look_at_data(chain.node, findings);
+  ASSERT_EQ(findings.size(), 1u);
+  EXPECT_TRUE(has(findings.front().fix, "do not replace the database"));
 }
 
 TEST(Doctor, AConfigurationThatCannotBeRead) {

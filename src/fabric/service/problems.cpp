@@ -54,8 +54,8 @@ void check_votes(const OrderedChannel& channel, std::vector<Problem>& out) {
          fmt::format("no quorum: only {} of {} consenters are voting; {} connected consenter(s) are not voting", voting,
                      config.consenters.size(), silent),
          is_silent || !core.silent.empty()
-             ? "restart stopped or hung orderers; if all are running, put back the original database of a non-voting "
-               "orderer"
+             ? "wait if the orderers have just started; restart stopped or hung orderers; if all are running and one "
+               "has lost its database, put back the original database of that non-voting orderer"
              : "restart stopped or hung orderers; if all are running, check their logs for connection errors"});
   if (core.waits_ms >= kStalledAfterMs)
     out.push_back(
