@@ -11,7 +11,8 @@
 #include "apps/deploy/plan/revocations.hpp"
 #include "apps/deploy/plan/site_steps.hpp"
 #include "apps/deploy/plan/unlisted_work.hpp"
-#include "base/split.hpp"
+#include "base/config_file.hpp"
+#include "base/config_list.hpp"
 #include "base/text_encoding.hpp"
 #include "base/utc_time.hpp"
 #include "crypto/x509/x509_revocation.hpp"
@@ -26,7 +27,7 @@ constexpr std::int64_t kSecondsPerDay = 86'400;
 constexpr std::array<std::string_view, 3> kKeysWithoutRestart{"p2p.peers", "p2p.allow", "p2p.deny"};
 
 std::set<std::string> peers_in(const std::string& config) {
-  const auto peers = split_list(settings_in(config)["p2p.peers"]);
+  const auto peers = parse_list(settings_in(config)["p2p.peers"]).value_or(std::vector<std::string>());
   return {peers.begin(), peers.end()};
 }
 
