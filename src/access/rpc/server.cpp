@@ -19,6 +19,7 @@ namespace {
 
 constexpr std::size_t kNativeRequestsMax = 4'096;     // of a connection: those that send transactions wait for receipts
 constexpr std::size_t kNativeUnaskedBytesMax = 32u << 20;  // a half for messages of other clients, which mind it (AMOP)
+constexpr std::size_t kRequestHeadBytesMax = 40u << 10;    // The longest JWT, and 8 KiB for the rest.
 constexpr std::chrono::seconds kDrainWithin{1};            // half of what an HTTP server waits
 constexpr std::uint64_t kRefusalLinesPerSecond = 10;  // more say nothing new, and anybody can cause them
 
@@ -220,6 +221,7 @@ Result<std::unique_ptr<Server>> Server::start(RpcConfig config, std::vector<Grou
     http.limits.body_bytes_max = &server == &parts->console ? std::max(kConsoleBodyBytesMax, pages.body_bytes_max)
                                  : &server != &parts->web3  ? std::max(config.body_bytes_max, fisco::kMessageBytesMax)
                                                             : config.body_bytes_max;
+    http.limits.header_bytes_max = kRequestHeadBytesMax;
     auto started = net::HttpServer::start(parts->io, http, std::move(handler));
     if (!started) return error = started.error(), false;
     server = std::move(*started);

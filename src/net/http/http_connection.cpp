@@ -11,7 +11,7 @@
 namespace hanse::net {
 namespace {
 
-constexpr std::size_t kReadBytes = 16u << 10;      // also the longest head that fits, whatever the limits say
+constexpr std::size_t kReadBytes = 16u << 10;        // A longer head enlarges the buffer, up to the limit.
 constexpr std::size_t kJoinBodyBytesMax = 4u << 10;  // a shorter body is copied behind its head: one buffer to write
 constexpr std::chrono::seconds kLingerMax{1};
 
@@ -174,7 +174,11 @@ void HttpConnection::parse() {
       break;
     }
     if (parser_.take_expects_continue()) go_on();
-    if (begin_ == 0 && end_ == buffer_.size()) refuse(431);   // one line fills the buffer
+    if (begin_ == 0 && end_ == buffer_.size()) {  // One line fills the buffer, so no read is in progress.
+      if (buffer_.size() < shared_.config.limits.header_bytes_max)
+        buffer_.resize(shared_.config.limits.header_bytes_max);
+      else refuse(431);
+    }
     break;
   }
   parsing_ = false;

@@ -126,6 +126,15 @@ TEST(HttpServer, RefusesLongHeadsInOneLineAndInMany) {
   EXPECT_TRUE(many.hear_all().starts_with("HTTP/1.1 431 "));
 }
 
+TEST(HttpServer, TakesAHeadThatIsLongerThanItsFirstBuffer) {
+  Served served(kEcho, {.limits = {.header_bytes_max = 40'000}});
+  RawClient client(served.server->port());
+  client.say(post("abc", "A: " + std::string(39'000, 'x') + "\r\n"));
+  EXPECT_TRUE(client.hear(">").ends_with("<abc>"));
+  client.say("GET / HTTP/1.1\r\nHost: x\r\nA: " + std::string(41'000, 'x'));
+  EXPECT_TRUE(client.hear_all().contains("HTTP/1.1 431 "));
+}
+
 TEST(HttpServer, AnswersGarbageWith400AndCloses) {
   Served served;
   for (const char* garbage :

@@ -11,7 +11,7 @@ Result<VerifiedToken> check_access_claims(const Jwt& jwt, const IssuerSettings& 
   // Accepting such a token without the proof would remove the protection that its issuer intended.
   if (jwt.claims()["cnf"].exists())
     return fail(Code::refused, "the token is bound to a key (cnf); only bearer tokens are supported");
-  const TimeMs expires_ms = TRY(jwt.check_claims(issuer.issuer, issuer.audience, now_ms));
+  const TimeMs expires_ms = TRY(jwt.check_claims(issuer.issuer, issuer.audience, now_ms, issuer.audience_claim));
   const JsonNode id = jwt.claims()["jti"];
   if (id.exists() && !id.string()) return fail(Code::refused, "the token's jti claim is not a string");
   return VerifiedToken{.issuer_name = issuer.name,

@@ -141,7 +141,7 @@ TEST_F(AccessToken, RejectsMalformedTokens) {
   expect_rejected("..", "header");
   expect_rejected(token({}, {{"crit", R"(["b64"])"}, {"b64", "false"}}), "crit");
   expect_rejected(token({}, {{"kid", "1"}}), "kid");
-  expect_rejected(token({{"pad", json_quoted(std::string(6200, 'x'))}}), "longer than");
+  expect_rejected(token({{"pad", json_quoted(std::string(25'000, 'x'))}}), "longer than");
   expect_rejected(token({{"deep", std::string(16, '[') + std::string(16, ']')}}), "nested");
   expect_rejected(token({{R"(\u0073ub)", R"("admin")"}}), "duplicate JSON key");
   expect_rejected(signer_.sign_with_header("ES256", R"({"alg":"none","alg":"ES256"})", test_claims()),
@@ -223,6 +223,25 @@ TEST_F(AccessToken, HasClaimsAtPaths) {
     settings_.groups_claim = path;
     EXPECT_EQ(verify(text).value().groups, groups) << path;
   }
+}
+
+TEST_F(AccessToken, ReadsManyGroupsAndRolesInAnObject) {
+  settings_.groups_claim = "g";
+  const std::vector<std::string> ids(200, json_quoted(std::string(36, 'a')));
+  EXPECT_EQ(verify(token({{"g", fmt::format("[{}]", fmt::join(ids, ","))}})).value().groups.size(), 200U);
+  EXPECT_EQ(verify(token({{"g", R"({"ops":{"1":"bank.example"},"admin":{},"root":false})"}})).value().groups,
+            std::vector<std::string>{"ops"});
+}
+
+TEST_F(AccessToken, WithoutAudMustNameTheServiceInTheConfiguredClaim) {
+  const std::string scoped = token({{"aud", ""}, {"scope", R"("openid hanse")"}});
+  expect_rejected(scoped, "(aud)");
+  settings_.audience_claim = "scope";
+  EXPECT_TRUE(verify(scoped));
+  expect_rejected(token({{"aud", ""}, {"scope", R"("openid hanse2")"}}), "(scope)");
+  expect_rejected(token({{"aud", R"("other")"}, {"scope", R"("hanse")"}}), "another audience");
+  settings_.audience_claim = "iss";
+  EXPECT_FALSE(check_issuer(settings_));
 }
 
 TEST_F(AccessToken, BelongsToTheIssuerThatItsIssAndAudName) {

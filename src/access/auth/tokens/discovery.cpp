@@ -2,6 +2,8 @@
 // Copyright the Hanse authors
 #include "access/auth/tokens/discovery.hpp"
 
+#include <algorithm>
+
 #include "access/auth/tokens/json_document.hpp"
 #include "access/auth/tokens/uri.hpp"
 #include "base/text_encoding.hpp"
@@ -13,11 +15,13 @@ namespace {
 
 constexpr std::size_t kProviderUrlBytesMax = 2048;
 
-Result<std::string> get_from_provider(std::string_view url, const FetchOptions& options) {
+Result<std::string> get_from_provider(std::string_view url, const FetchOptions& options,
+                                      std::vector<std::string> headers = {
+                                          "Accept: application/json, application/jwk-set+json"}) {
   TRY(check_provider_url(url));
   const std::string_view shown = url.substr(0, url.find('?'));  // A query might contain a secret.
   auto response = transfer({.url = std::string(url),
-                            .headers = {"Accept: application/json, application/jwk-set+json"},
+                            .headers = std::move(headers),
                             .ca_pem = options.ca_pem,
                             .uses_curl_environment = !is_loopback_authority(uri_authority(url)),
                             .timeout = options.timeout,
@@ -73,6 +77,8 @@ Result<ProviderMetadata> parse_provider_metadata(std::string_view json, std::str
   metadata.keys_url = TRY(read_endpoint(root, "jwks_uri", issuer));
   if (metadata.keys_url.empty()) return fail(Code::bad_config, "the discovery document has no jwks_uri");
   metadata.token_auth_methods = root["token_endpoint_auth_methods_supported"].strings();
+  // Most uses of a provider do not need this endpoint, so an unusable one is no error.
+  metadata.user_info_endpoint = read_endpoint(root, "userinfo_endpoint", issuer).value_or("");
   return metadata;
 }
 
@@ -80,6 +86,13 @@ Result<ProviderMetadata> discover_provider(std::string_view issuer, const FetchO
   const std::string_view base = issuer.substr(0, issuer.size() - (issuer.ends_with('/') ? 1 : 0));
   const std::string json = TRY(get_from_provider(fmt::format("{}/.well-known/openid-configuration", base), options));
   return parse_provider_metadata(json, issuer);
+}
+
+Result<std::string> fetch_user_info(std::string_view url, std::string_view access_token, const FetchOptions& options) {
+  if (access_token.empty() || std::ranges::any_of(access_token, [](char c) { return c <= ' ' || c > '~'; }))
+    return fail(Code::bad_encoding, "the provider returned no usable access token");
+  return get_from_provider(url, options,
+                           {"Accept: application/json", fmt::format("Authorization: Bearer {}", access_token)});
 }
 
 Result<KeySet> fetch_key_set(std::string_view url, const FetchOptions& options) {

@@ -25,6 +25,7 @@ struct ProviderMetadata {
   std::string authorization_endpoint, token_endpoint;
   std::string keys_url;
   std::vector<std::string> token_auth_methods;  // `token_endpoint_auth_methods_supported`
+  std::string user_info_endpoint = {};
 };
 
 // Accepts an https URL, or an http URL of a loopback host, without a user name or a fragment. Errors: bad_config.
@@ -35,6 +36,9 @@ Result<ProviderMetadata> parse_provider_metadata(std::string_view json, std::str
 
 // Fetches ISSUER/.well-known/openid-configuration. Errors: those of transfer() and parse_provider_metadata().
 Result<ProviderMetadata> discover_provider(std::string_view issuer, const FetchOptions& options = {});
+
+// Fetches the claims of the user for whom the access token was issued. Errors: those of transfer(), and bad_encoding.
+Result<std::string> fetch_user_info(std::string_view url, std::string_view access_token, const FetchOptions& options);
 
 // Fetches a JWK Set. Errors: those of transfer() and KeySet::parse_published().
 Result<KeySet> fetch_key_set(std::string_view url, const FetchOptions& options = {});

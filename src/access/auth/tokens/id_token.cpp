@@ -26,8 +26,18 @@ Result<IdToken> verify_id_token(std::string_view token, const KeySet& keys, cons
   return IdToken{.subject = std::string(jwt.subject()),
                  .name = std::string(claims.find_path(rules.name_claim).string().value_or("")),
                  .groups = jwt.list_claim(rules.groups_claim),
+                 .has_groups_claim = claims.find_path(rules.groups_claim).exists(),
                  .has_groups_overage = is_elsewhere && !claims.find_path(rules.groups_claim).exists(),
                  .expires_ms = expires_ms};
+}
+
+Result<std::vector<std::string>> groups_in_user_info(std::string_view json, std::string_view subject,
+                                                     std::string_view groups_claim) {
+  const auto document = JsonDocument::parse(json);
+  if (!document) return fail(Code::bad_encoding, "the UserInfo response {}", document.error().text);
+  if (document->root()["sub"].string() != subject)
+    return fail(Code::bad_encoding, "the UserInfo response is about another user than the ID token");
+  return document->root().find_path(groups_claim).names();
 }
 
 }  // namespace hanse::auth

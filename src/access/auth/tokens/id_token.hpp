@@ -24,11 +24,16 @@ struct IdToken {
   std::string subject;
   std::string name;  // Empty if the claim is absent or not a string.
   std::vector<std::string> groups;
+  bool has_groups_claim = false;
   bool has_groups_overage = false;  // The provider omitted the groups claim because it is too long, as Entra ID does.
   TimeMs expires_ms = 0;
 };
 
 // Errors: refused. The text never quotes the token.
 Result<IdToken> verify_id_token(std::string_view token, const KeySet& keys, const IdTokenRules& rules, TimeMs now_ms);
+
+// Returns the groups in a UserInfo response, which must be about `subject` (section 5.3.2). Errors: bad_encoding.
+Result<std::vector<std::string>> groups_in_user_info(std::string_view json, std::string_view subject,
+                                                     std::string_view groups_claim);
 
 }  // namespace hanse::auth

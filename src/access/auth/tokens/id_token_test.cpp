@@ -67,5 +67,12 @@ TEST_F(IdTokenCheck, ReportsOmittedGroups) {
   EXPECT_TRUE(verify({{"hasgroups", "true"}}).value().has_groups_overage);
 }
 
+TEST(UserInfo, MustBeAboutTheUserOfTheIdToken) {
+  constexpr std::string_view kResponse = R"({"sub":"alice","groups":["ops"]})";
+  EXPECT_EQ(groups_in_user_info(kResponse, "alice", "groups").value(), std::vector<std::string>{"ops"});
+  EXPECT_FALSE(groups_in_user_info(kResponse, "bob", "groups"));
+  EXPECT_FALSE(groups_in_user_info(R"({"groups":["ops"]})", "alice", "groups"));
+}
+
 }  // namespace
 }  // namespace hanse::auth

@@ -24,7 +24,7 @@ const TrustedIssuer* find_issuer(const TrustedIssuers& issuers, const Jwt& jwt) 
   const TrustedIssuer* found = nullptr;
   for (const TrustedIssuer& issuer : issuers) {
     if (jwt.claims()["iss"].string() != issuer.settings.issuer) continue;
-    if (jwt.has_audience(issuer.settings.audience)) return &issuer;
+    if (jwt.has_audience(issuer.settings.audience, issuer.settings.audience_claim)) return &issuer;
     found = &issuer;
   }
   return found;
@@ -62,6 +62,9 @@ TokenAttempt attempt_verification(const TrustedIssuers& issuers, std::string_vie
 Result<void> check_issuer(const IssuerSettings& settings) {
   if (settings.issuer.empty()) return fail(Code::bad_config, "issuer is missing");
   if (settings.audience.empty()) return fail(Code::bad_config, "audience is missing");
+  constexpr std::array<std::string_view, 5> kAudienceClaims{"aud", "client_id", "azp", "scope", "scp"};
+  if (std::ranges::count(kAudienceClaims, settings.audience_claim) == 0)
+    return fail(Code::bad_config, "audience_claim must be one of {}", fmt::join(kAudienceClaims, ", "));
   if (!settings.keys.empty()) {
     if (!settings.keys_url.empty()) return fail(Code::bad_config, "specify a key file or keys_url, but not both");
     const auto keys = KeySet::parse_file(settings.keys);

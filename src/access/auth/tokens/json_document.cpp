@@ -54,6 +54,14 @@ std::vector<std::string> JsonNode::strings() const {
   return all;
 }
 
+std::vector<std::string> JsonNode::names() const {
+  std::vector<std::string> all = strings();
+  auto* const object = const_cast<json_t*>(value_);  // Jansson has no constant iterators.
+  for (void* member = json_object_iter(object); member != nullptr; member = json_object_iter_next(object, member))
+    if (json_object_size(json_object_iter_value(member)) != 0) all.emplace_back(json_object_iter_key(member));
+  return all;
+}
+
 void JsonDocument::Release::operator()(json_t* value) const { json_decref(value); }
 
 Result<JsonDocument> JsonDocument::parse(std::string_view text) {

@@ -30,6 +30,9 @@ class JsonNode {
   std::optional<double> number() const;
   std::vector<JsonNode> elements() const;    // Empty unless this is an array.
   std::vector<std::string> strings() const;  // Returns this string, or the strings in this array.
+  // Does the same, but for an object it returns the names of the members that are non-empty objects. That is how
+  // Zitadel lists roles, each with the organisations that grant it.
+  std::vector<std::string> names() const;
 
  private:
   const json_t* value_;

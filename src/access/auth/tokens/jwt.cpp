@@ -74,9 +74,13 @@ Result<void> Jwt::verify_signature(const KeySet& keys) const {
   return fail(Code::refused, "the token's signature is invalid");
 }
 
-Result<TimeMs> Jwt::check_claims(std::string_view issuer, std::string_view audience, TimeMs now_ms) const {
+Result<TimeMs> Jwt::check_claims(std::string_view issuer, std::string_view audience, TimeMs now_ms,
+                                 std::string_view audience_claim) const {
   if (claims_["iss"].string() != issuer) return fail(Code::refused, "the token's issuer (iss) is not trusted");
-  if (!has_audience(audience)) return fail(Code::refused, "the token is for another audience (aud)");
+  if (!has_audience(audience, audience_claim)) {
+    if (claims_["aud"].exists()) return fail(Code::refused, "the token is for another audience (aud)");
+    return fail(Code::refused, "the token does not name this service as its audience ({})", audience_claim);
+  }
   if (subject().empty() || subject().size() > kSubjectBytesMax || printable(subject()) != subject())
     return fail(Code::refused, "the token's subject (sub) is missing, too long or not printable");
   const TimeMs expires_ms = TRY(read_numeric_date(claims(), "exp"));
@@ -94,8 +98,9 @@ std::string_view Jwt::algorithm() const { return header_["alg"].string().value_o
 std::string_view Jwt::key_id() const { return header_["kid"].string().value_or(""); }
 std::string_view Jwt::subject() const { return claims_["sub"].string().value_or(""); }
 
-bool Jwt::has_audience(std::string_view audience) const {
-  return std::ranges::count(claims_["aud"].strings(), audience) > 0;
+bool Jwt::has_audience(std::string_view audience, std::string_view claim) const {
+  if (claim == "aud") return std::ranges::count(claims_["aud"].strings(), audience) > 0;
+  return !claims_["aud"].exists() && std::ranges::count(list_claim(claim), audience) > 0;
 }
 
 TokenPurpose Jwt::purpose() const {
@@ -122,7 +127,7 @@ TokenPurpose Jwt::purpose() const {
 std::vector<std::string> Jwt::list_claim(std::string_view path) const {
   const JsonNode claim = claims().find_path(path);
   if (const auto text = claim.string(); text && (path == "scope" || path == "scp")) return split_scopes(*text);
-  return claim.strings();
+  return claim.names();
 }
 
 }  // namespace hanse::auth

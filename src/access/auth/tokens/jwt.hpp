@@ -10,8 +10,8 @@
 
 namespace hanse::auth {
 
-inline constexpr std::size_t kJwtBytesMax = 8u << 10;
-inline constexpr TimeMs kClockToleranceMs = 60'000;  // It applies to `nbf` and `iat`, but not to `exp`.
+inline constexpr std::size_t kJwtBytesMax = 32u << 10;  // The 200 group IDs that Entra ID may send take 10 KiB.
+inline constexpr TimeMs kClockToleranceMs = 60'000;     // It applies to `nbf` and `iat`, but not to `exp`.
 
 // What a token says about its own purpose. Many providers mark only one kind, or neither.
 enum class TokenPurpose : std::uint8_t { unmarked, access, identity, other };
@@ -24,14 +24,16 @@ class Jwt {
   // Errors: not_found (a newer key set might verify the token), refused.
   Result<void> verify_signature(const KeySet& keys) const;
   // Checks iss, aud, sub, exp, nbf and iat, and returns the expiry. Errors: refused.
-  Result<TimeMs> check_claims(std::string_view issuer, std::string_view audience, TimeMs now_ms) const;
+  Result<TimeMs> check_claims(std::string_view issuer, std::string_view audience, TimeMs now_ms,
+                              std::string_view audience_claim = "aud") const;
 
   JsonNode claims() const { return claims_.root(); }
   std::string_view key_id() const;  // Empty if the header has no `kid`.
   std::string_view subject() const;
-  bool has_audience(std::string_view audience) const;
+  // A claim other than `aud` counts only in a token without `aud`, which cannot be an ID token.
+  bool has_audience(std::string_view audience, std::string_view claim) const;
   TokenPurpose purpose() const;
-  // Returns the strings of a claim. `scope` and `scp` are split at spaces; other strings are not.
+  // Returns the names in a claim (JsonNode::names). `scope` and `scp` are split at spaces; other strings are not.
   std::vector<std::string> list_claim(std::string_view path) const;
 
  private:

@@ -3,6 +3,7 @@
 #include "access/auth/tokens/access_token.hpp"
 #include "access/auth/tokens/base64url.hpp"
 #include "access/auth/tokens/discovery.hpp"
+#include "access/auth/tokens/id_token.hpp"
 #include "access/auth/tokens/siwe_message.hpp"
 #include "access/auth/tokens/uri.hpp"
 #include "access/auth/tokens/wallet_login.hpp"
@@ -72,6 +73,7 @@ FUZZ_TARGET(key_set, .per_byte = 256, .fixed = 2u << 20) {
 }
 
 FUZZ_TARGET(oidc_discovery, .per_byte = 256) {
+  if (const auto groups = groups_in_user_info(as_text(input), "seed", "a.b")) CHECK(groups->size() < input.size());
   const auto metadata = parse_provider_metadata(as_text(input), "https://login.example");
   if (metadata) CHECK(metadata->keys_url.starts_with("https://") && is_uri(metadata->keys_url));
 }

@@ -10,7 +10,8 @@
 namespace hanse::console {
 namespace {
 
-constexpr char kMemberOf[] = "memberOf";
+constexpr char kMemberOf[] = "memberOf", kObjectSid[] = "objectSid", kPrimaryGroupId[] = "primaryGroupID";
+constexpr std::string_view kMatchingRuleInChain = "1.2.840.113556.1.4.1941";  // It follows nested groups.
 constexpr int kLdapGroupsMax = 5'000;
 
 Result<void> bind_service_account(LdapConnection& connection, const LdapSettings& settings) {
@@ -32,14 +33,31 @@ Result<LdapConnection> connect_to_any_server(const LdapSettings& settings, const
 }
 
 Result<std::vector<std::string>> search_groups(LdapConnection& connection, const LdapSettings& settings,
-                                               const ExternalUser& user) {
-  TRY(bind_service_account(connection, settings));
-  const std::string filter = fill_ldap_filter(settings.group_filter, user.display_name, user.origin);
+                                               const std::string& name, const std::string& dn) {
+  const std::string filter = fill_ldap_filter(settings.group_filter, name, dn);
   auto entries = TRY(connection.search(settings.group_base, filter, {}, kLdapGroupsMax));
   std::vector<std::string> dns;
   dns.reserve(entries.size());
   for (LdapEntry& entry : entries) dns.push_back(std::move(entry.dn));
   return dns;
+}
+
+// Active Directory lists a user's primary group, usually Domain Users, in neither `memberOf` nor `member`.
+Result<void> add_primary_group(LdapConnection& connection, const LdapSettings& settings, const LdapEntry& entry,
+                               ExternalUser& user) {
+  const std::vector<std::string>& sids = entry.values.at(kObjectSid);
+  const std::vector<std::string>& ids = entry.values.at(kPrimaryGroupId);
+  if (sids.empty() || ids.empty()) return {};
+  const std::string filter = primary_group_filter(sids.front(), ids.front()), domain = domain_of_dn(entry.dn);
+  if (filter.empty() || domain.empty()) return {};
+  TRY(bind_service_account(connection, settings));
+  const auto found = TRY(connection.search(domain, filter, {}, 2));
+  if (found.size() != 1) return {};
+  user.groups.push_back(found.front().dn);
+  if (!settings.group_filter.contains(kMatchingRuleInChain)) return {};
+  const auto outer = TRY(search_groups(connection, settings, user.display_name, found.front().dn));
+  user.groups.insert(user.groups.end(), outer.begin(), outer.end());
+  return {};
 }
 
 }  // namespace
@@ -51,7 +69,7 @@ Result<ExternalUser> authenticate_with_ldap(const LdapSettings& settings, const 
   if (name.empty() || password.empty()) return fail(Code::refused, "the username or the password is empty");
   auto connection = TRY(connect_to_any_server(settings, stop));
   auto entries = TRY(connection.search(settings.user_base, fill_ldap_filter(settings.user_filter, name, ""),
-                                       {settings.name_attribute, kMemberOf}, 2));
+                                       {settings.name_attribute, kMemberOf, kObjectSid, kPrimaryGroupId}, 2));
   if (entries.empty()) return fail(Code::refused, "no directory entry matches this username");
   if (entries.size() > 1) return fail(Code::refused, "several directory entries match this username");
   LdapEntry& entry = entries.front();
@@ -62,8 +80,13 @@ Result<ExternalUser> authenticate_with_ldap(const LdapSettings& settings, const 
   const std::vector<std::string>& names = entry.values[settings.name_attribute];
   ExternalUser user{.display_name = names.empty() ? entry.dn : std::ranges::min(names), .origin = entry.dn};
   user.name = "ldap:" + user.display_name;
-  if (settings.group_base.empty()) user.groups = std::move(entry.values[kMemberOf]);
-  else user.groups = TRY(search_groups(connection, settings, user));
+  if (settings.group_base.empty()) {
+    user.groups = std::move(entry.values[kMemberOf]);
+  } else {
+    TRY(bind_service_account(connection, settings));
+    user.groups = TRY(search_groups(connection, settings, user.display_name, user.origin));
+  }
+  TRY(add_primary_group(connection, settings, entry, user));
   for (std::string& group : user.groups) group = normalise_dn(group);
   return user;
 }

@@ -7,6 +7,8 @@
 #include <charconv>
 
 #include "base/lower_case.hpp"
+#include "base/parse_int.hpp"
+#include "base/split.hpp"
 
 namespace hanse::console {
 namespace {
@@ -90,6 +92,29 @@ std::string normalise_dn(std::string_view dn) {
     else normal += byte;
   }
   return in_lower_case(normal);
+}
+
+// A SID has a header of 8 bytes, and then little-endian numbers of 4 bytes ([MS-DTYP] 2.4.2.2). The last number
+// identifies the account within its domain.
+std::string primary_group_filter(std::string_view user_sid, std::string_view group_id) {
+  constexpr std::size_t kHeaderSize = 8, kNumberSize = 4;
+  const auto relative_id = parse_int<std::uint32_t>(group_id);
+  if (!relative_id || user_sid.size() <= kHeaderSize ||
+      user_sid.size() != kHeaderSize + kNumberSize * static_cast<unsigned char>(user_sid[1]))
+    return {};
+  std::string filter = "(objectSid=";
+  for (const char byte : user_sid.substr(0, user_sid.size() - kNumberSize)) append_hex_escape(filter, byte);
+  for (std::size_t i = 0; i < kNumberSize; ++i) append_hex_escape(filter, static_cast<char>(*relative_id >> (8 * i)));
+  return filter + ")";
+}
+
+std::string domain_of_dn(std::string_view dn) {
+  std::string domain;
+  for (const std::string& component : split(normalise_dn(dn), ',')) {
+    if (!component.starts_with("dc=")) domain.clear();
+    else domain += (domain.empty() ? "" : ",") + component;
+  }
+  return domain;
 }
 
 }  // namespace hanse::console

@@ -20,4 +20,10 @@ bool is_ldap_filter(std::string_view text);
 // style of escapes, because slapd writes `\2C` where Active Directory writes `\,`. The result is only for comparing.
 std::string normalise_dn(std::string_view dn);
 
+// Returns the filter that finds an Active Directory user's primary group, given the user's `objectSid` and
+// `primaryGroupID`, or an empty text if either is malformed.
+std::string primary_group_filter(std::string_view user_sid, std::string_view group_id);
+// Returns the DC components at the end of a DN, which name its domain, or an empty text if there are none.
+std::string domain_of_dn(std::string_view dn);
+
 }  // namespace hanse::console

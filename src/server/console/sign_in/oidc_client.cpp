@@ -114,14 +114,14 @@ TransferRequest token_request(const OidcSettings& settings, const auth::Provider
   return request;
 }
 
-Result<std::string> parse_token_response(const TransferResponse& response) {
+Result<OidcTokens> parse_token_response(const TransferResponse& response) {
   const Json body = parse_json(response.body).value_or(Json());
   const auto member = [&](const char* name) {
     return body.contains(name) && body[name].is_string() ? body[name].get<std::string>() : std::string();
   };
   if (response.status == 200) {
     if (member("id_token").empty()) return fail(Code::unreachable, "the token endpoint returned no ID token");
-    return member("id_token");
+    return OidcTokens{member("id_token"), member("access_token")};
   }
   const std::string error = member("error");
   if (error == "invalid_grant")
@@ -161,7 +161,7 @@ Result<ExternalUser> OidcClient::finish(const OidcResponse& response, TimeMs now
   const auto provider = TRY(discover(stop));
   const auto redeemed = transfer(token_request(settings_, provider, response.code, secrets.verifier), stop);
   if (!redeemed) return fail(Code::unreachable, "the token request failed: {}", redeemed.error().error.text);
-  const auto encoded = TRY(parse_token_response(*redeemed));
+  const auto tokens = TRY(parse_token_response(*redeemed));
   const auto keys = auth::fetch_key_set(provider.keys_url, fetch_options(stop));
   if (!keys) return fail(Code::unreachable, "cannot fetch the provider's keys: {}", keys.error().text);
   const auth::IdTokenRules rules{.issuer = settings_.issuer,
@@ -169,12 +169,20 @@ Result<ExternalUser> OidcClient::finish(const OidcResponse& response, TimeMs now
                                  .nonce = secrets.nonce,
                                  .name_claim = settings_.name_claim,
                                  .groups_claim = settings_.groups_claim};
-  auto token = auth::verify_id_token(encoded, *keys, rules, now_ms);
+  auto token = auth::verify_id_token(tokens.id_token, *keys, rules, now_ms);
   if (!token) return fail(Code::refused, "the provider's ID token is invalid: {}", token.error().text);
   if (token->has_groups_overage && token->groups.empty())
     return fail(Code::refused,
                 "the identity provider omitted your groups because there are too many; ask its administrator to send "
                 "only the groups that are assigned to this application");
+  // Some providers, such as Okta, keep ID tokens short and return the groups only from this endpoint.
+  if (!token->has_groups_claim && !provider.user_info_endpoint.empty()) {
+    const auto user_info = auth::fetch_user_info(provider.user_info_endpoint, tokens.access_token, fetch_options(stop));
+    if (!user_info)
+      return fail(Code::unreachable, "the ID token has no claim `{}`, and the UserInfo request failed: {}",
+                  settings_.groups_claim, user_info.error().text);
+    token->groups = TRY(auth::groups_in_user_info(*user_info, token->subject, settings_.groups_claim));
+  }
   return user_of_token(settings_, std::move(*token));
 }
 

@@ -37,8 +37,12 @@ Result<OidcSecrets> check_oidc_response(std::string_view key, const OidcResponse
 std::string authorisation_url(const OidcSettings& settings, const std::string& endpoint, const OidcSecrets& secrets);
 TransferRequest token_request(const OidcSettings& settings, const auth::ProviderMetadata& provider,
                               const std::string& code, const std::string& verifier);
-// Returns the ID token. Errors: refused (the code is invalid), unreachable. They quote only the OAuth error code.
-Result<std::string> parse_token_response(const TransferResponse& response);
+
+struct OidcTokens {
+  std::string id_token, access_token;
+};
+// Errors: refused (the code is invalid), unreachable. They quote only the OAuth error code.
+Result<OidcTokens> parse_token_response(const TransferResponse& response);
 
 class OidcClient {
  public:

@@ -147,8 +147,10 @@ OidcSettings read_oidc(const ProviderSection& reader) {
   settings.client_secret = reader.secret("client_secret");
   const std::string& url = settings.redirect_url =
       read_url(reader, "redirect_url", "the console's address, such as https://node.example.com:8600/");
-  if (UrlParts(url).target.size() > 1)
-    reader.reject("redirect_url", "must be the console's address without a path, such as https://HOST:8600/");
+  if (!UrlParts(url).target.empty() && !url.ends_with('/'))
+    reader.reject(
+        "redirect_url",
+        "must be the console's address, ending with a slash, such as https://HOST:8600/ or https://HOST/hanse/");
   auto scopes = split_words(reader.text("scopes", "openid profile"));
   if (std::ranges::count(scopes, "openid") == 0) scopes.insert(scopes.begin(), "openid");
   settings.scopes = fmt::format("{}", fmt::join(scopes, " "));

@@ -24,6 +24,15 @@ std::string fingerprint_of(const ProviderSettings& settings, Json identity) {
   return to_hex(sha256(as_bytes(json_text(identity))));
 }
 
+// A session is named `oidc:SUBJECT (NAME)`, `oidc:SUBJECT` or `ldap:NAME`. `name` may have any NAME for an OIDC user.
+bool is_session_of(const Json& session, const std::string& name) {
+  std::string account = session.value("name", "");
+  if (!account.starts_with("oidc:")) return name == account;
+  const std::string annotation = " (" + session.value("display_name", "") + ")";
+  if (account.ends_with(annotation)) account.resize(account.size() - annotation.size());
+  return name == account || (name.starts_with(account + " (") && name.ends_with(')'));
+}
+
 std::unexpected<Error> not_configured(std::string_view provider) {
   return fail(Code::not_supported, "this console has no {} login; see docs/operate/single-sign-on.md", provider);
 }
@@ -229,8 +238,14 @@ Result<Json> SignIn::list_users(TimeMs now_ms) const {
 }
 
 Result<void> SignIn::end_sessions(const std::string& name) {
-  const auto ended = TRY(database_.run("DELETE FROM external_sessions WHERE name = ?1 RETURNING name", {name}));
-  if (ended.empty())
+  const auto sessions = TRY(database_.run("SELECT DISTINCT name, display_name FROM external_sessions"));
+  bool has_ended = false;
+  for (const Json& session : sessions) {
+    if (!is_session_of(session, name)) continue;
+    TRY(database_.run("DELETE FROM external_sessions WHERE name = ?1", {session.at("name")}));
+    has_ended = true;
+  }
+  if (!has_ended)
     return fail(Code::not_found, "'{}' is not logged in; use the external-users method to list logged-in users", name);
   return {};
 }

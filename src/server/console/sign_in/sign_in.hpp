@@ -58,8 +58,9 @@ class SignIn {
   // The role is `none` if the token is unknown or its session has ended.
   Result<Visitor> visitor_with(const std::string& token, TimeMs now_ms) const;
   Result<void> log_out(const std::string& token);
-  Result<Json> list_users(TimeMs now_ms) const;        // Returns the name, role and session end of each logged-in user.
-  Result<void> end_sessions(const std::string& name);  // Errors: not_found.
+  Result<Json> list_users(TimeMs now_ms) const;  // Returns the name, role and session end of each logged-in user.
+  // Ends all sessions of an account, under whichever name an OIDC user had at the time. Errors: not_found.
+  Result<void> end_sessions(const std::string& name);
 
  private:
   struct Providers {

@@ -169,7 +169,7 @@ TEST(OidcTokenRequest, AuthenticatesTheClientAsTheProviderRequires) {
 }
 
 TEST(OidcTokenResponse, ErrorsQuoteOnlyTheErrorCode) {
-  EXPECT_EQ(parse_token_response({200, R"({"id_token":"a.b.c"})"}), "a.b.c");
+  EXPECT_EQ(parse_token_response({200, R"({"id_token":"a.b.c"})"}).value().id_token, "a.b.c");
   for (const char* body : {"", "[]", "<html>", R"({"id_token":7})"}) EXPECT_FALSE(parse_token_response({200, body}));
   EXPECT_EQ(parse_token_response({400, R"({"error":"invalid_grant"})"}).error().code, Code::refused);
   EXPECT_FALSE(parse_token_response({401, R"({"error":"bad s3cret"})"}).error().text.contains("s3cret"));
@@ -201,6 +201,29 @@ TEST(SignIn, AFaultyFileLeavesTheEarlierSettingsInForce) {
   EXPECT_FALSE(sign_in.reload());
   EXPECT_EQ(sign_in.labels().at("oidc"), "Bank");
   EXPECT_TRUE(sign_in.problem().contains("sign-in.ini:2"));
+}
+
+TEST(SignIn, EndsASubjectsSessionsUnderAllItsNames) {
+  const auto database = Database::open("").value();
+  SignIn sign_in("", *database, Log(), {});
+  for (const char* given : {"oidc:u1 (new)", "oidc:u1", "oidc:u1 (newest)"}) {
+    ASSERT_TRUE(
+        database->run("REPLACE INTO external_sessions VALUES ('a', 'oidc:u1 (old)', 'old', '', '', 0), "
+                      "('b', 'oidc:u1 (new)', 'new', '', '', 0), ('c', 'oidc:u1', 'u1', '', '', 0), "
+                      "('d', 'oidc:u10 (new)', 'new', '', '', 0), ('e', 'oidc:u2 (u1)', 'u1', '', '', 0)"));
+    ASSERT_TRUE(sign_in.end_sessions(given));
+    EXPECT_EQ(json_text(database->run("SELECT token FROM external_sessions ORDER BY token").value()),
+              R"([{"token":"d"},{"token":"e"}])");
+    EXPECT_FALSE(sign_in.end_sessions(given));
+  }
+}
+
+TEST(LdapText, FindsThePrimaryGroupInTheUsersDomain) {
+  const std::string sid{1, 2, 0, 0, 0, 0, 0, 5, 21, 0, 0, 0, 0x50, 4, 0, 0};  // S-1-5-21-1104
+  EXPECT_EQ(primary_group_filter(sid, "513"), R"((objectSid=\01\02\00\00\00\00\00\05\15\00\00\00\01\02\00\00))");
+  EXPECT_EQ(primary_group_filter(sid.substr(0, 12), "513"), "");
+  EXPECT_EQ(primary_group_filter(sid, "*"), "");
+  EXPECT_EQ(domain_of_dn("CN=a\\,DC=x,OU=Staff,DC=Corp, DC=example"), "dc=corp,dc=example");
 }
 
 }  // namespace
