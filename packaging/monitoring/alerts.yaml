@@ -77,7 +77,7 @@ groups:
         for: 5m
         labels: {severity: warning}
         annotations:
-          summary: "{{ $labels.instance }} rejected a new access policy, cannot write its audit log or cannot reach an identity provider"
+          summary: "{{ $labels.instance }} rejected a new access policy, cannot write its audit log, has lost audit records or cannot reach an identity provider"
           runbook: "docs/operate/runbooks/access.md#access-control-problem"
       - alert: HanseDown
         expr: up{job="hanse"} == 0

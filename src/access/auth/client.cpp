@@ -12,14 +12,7 @@ Client::Client(PrincipalPtr principal, const Credential& credential, const Polic
       audit_(audit),
       port_(credential.port),
       address_(credential.address),
-      only_logs_(policy.only_logs),
-      audits_reads_(policy.audits_reads),
-      sends_without_audit_(policy.sends_without_audit) {}
-
-bool Client::has_flags_of(const Policy& policy) const {
-  return only_logs_ == policy.only_logs && audits_reads_ == policy.audits_reads &&
-         sends_without_audit_ == policy.sends_without_audit;
-}
+      only_logs_(policy.only_logs) {}
 
 Result<void> Client::authorise(const Action& action) const {
   if (is_revoked_) return fail(Code::refused, "access denied: the credential has expired or changed; reconnect");
@@ -28,10 +21,10 @@ Result<void> Client::authorise(const Action& action) const {
         caller().name.empty() ? "the request has no valid credential" : explain(caller(), action, decision);
     record_denial(action, reason);
     if (!only_logs_) return fail(Code::refused, "access denied: {}", reason);
-  } else if (action.access.method_class == MethodClass::send && !sends_without_audit_ && audit_.is_failing()) {
-    const std::string reason = "the node cannot write its audit log, so it accepts no transactions";
-    record_denial(action, reason);
-    if (!only_logs_) return fail(Code::unreachable, "{}", reason);
+  } else if (action.access.method_class == MethodClass::send) {
+    auto allowed = audit_.check_sending();
+    if (!allowed) record_denial(action, allowed.error().text);
+    if (!only_logs_) return allowed;
   }
   return {};
 }
@@ -102,14 +95,19 @@ void Client::record(AuditEvent event) const {
   audit_.record(std::move(event));
 }
 
-void Client::record_read(const Action& action, bool has_succeeded) const {
+bool Client::is_recorded_read(const Action& action) const {
   const MethodClass method_class = action.access.method_class;
-  if (!audits_reads_ || method_class == MethodClass::status || method_class == MethodClass::send) return;
+  return method_class != MethodClass::status && method_class != MethodClass::send && audit_.records_reads();
+}
+
+void Client::record_read(const Action& action, bool has_succeeded, std::string parameters) const {
+  if (!is_recorded_read(action)) return;
   record({.kind = AuditKind::read,
           .action = std::string(action.method),
           .group = std::string(action.group.value_or("")),
           .target = std::string(action.topic.value_or("")),
-          .outcome = has_succeeded ? "ok" : "failed"});
+          .outcome = has_succeeded ? "ok" : "failed",
+          .detail = std::move(parameters)});
 }
 
 void Client::record_denial(const Action& action, std::string reason) const {

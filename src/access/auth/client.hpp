@@ -16,12 +16,12 @@ inline constexpr std::uint64_t kBytesPerUnit = 16u << 10;
 
 class Client {
  public:
-  // `audit` must outlive the client. Only the policy's flags are kept.
+  // `audit` must outlive the client. Only the policy's mode is kept.
   Client(PrincipalPtr principal, const Credential& credential, const Policy& policy, AuditLog& audit);
 
   const Caller& caller() const { return principal_->caller; }
   const Principal& principal() const { return *principal_; }
-  bool has_flags_of(const Policy& policy) const;  // Returns true if its mode and audit settings are this policy's.
+  bool has_mode_of(const Policy& policy) const { return only_logs_ == policy.only_logs; }
   // These two do not restrict anything in `mode = log`.
   bool sees_group(std::string_view group) const { return only_logs_ || allows_group(*caller().role, group); }
   bool is_confined() const { return !only_logs_ && caller().role->is_confined; }
@@ -44,8 +44,10 @@ class Client {
   // Fills in the caller, the address and the source.
   void record(AuditEvent event) const;
   void record_denial(const Action& action, std::string reason) const;
-  void record_read(const Action& action, bool has_succeeded) const;  // Records it only if the policy audits reads.
-  void revoke() { is_revoked_ = true; }                              // Denies all further actions.
+  bool is_recorded_read(const Action& action) const;  // Returns true if the policy audits this action as a read.
+  // Records the action if is_recorded_read(). `parameters` says what was read.
+  void record_read(const Action& action, bool has_succeeded, std::string parameters = {}) const;
+  void revoke() { is_revoked_ = true; }  // Denies all further actions.
 
  private:
   Result<void> throttle(const Throttled& throttled, std::string_view method);
@@ -54,7 +56,7 @@ class Client {
   AuditLog& audit_;
   const Port port_;
   const std::string address_;
-  const bool only_logs_, audits_reads_, sends_without_audit_;
+  const bool only_logs_;
   std::atomic<bool> is_revoked_ = false;
   std::atomic<std::uint32_t> retry_after_s_ = 0;
 };

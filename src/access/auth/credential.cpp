@@ -4,6 +4,7 @@
 
 #include <algorithm>
 
+#include "access/auth/address_range.hpp"
 #include "access/auth/policy/policy.hpp"
 #include "base/base64.hpp"
 #include "base/text_encoding.hpp"
@@ -50,7 +51,9 @@ std::optional<std::string> forwarded_address(const net::HttpRequest& request) {
   std::string_view list;
   for (const net::HttpField& field : request.fields)
     if (net::equal_ignoring_case(field.name, "X-Forwarded-For")) list = field.value;
-  return canonical_address(std::string(trimmed(list.substr(list.rfind(',') + 1))));
+  const std::string entry(trimmed(list.substr(list.rfind(',') + 1)));
+  if (auto address = canonical_address(entry)) return address;
+  return entry.contains(':') ? canonical_address(peer_address(entry)) : std::nullopt;  // Some add the port.
 }
 
 bool is_from_local_program(const net::HttpRequest& request) {
@@ -78,7 +81,8 @@ std::string common_name_in(std::string_view subject) {
 
 Credential credential_of(const net::HttpRequest& request, Port port, std::span<const std::string> trusted_proxies) {
   Credential credential{.port = port, .token = token_of(request), .address = peer_address(request.peer)};
-  const bool is_proxy = std::ranges::count(trusted_proxies, credential.address) != 0;
+  const bool is_proxy = std::ranges::any_of(
+      trusted_proxies, [&](const std::string& range) { return is_in_range(credential.address, range); });
   credential.is_private = request.has_tls || request.is_from_loopback || is_proxy;
   if (is_proxy) credential.address = forwarded_address(request).value_or(credential.address);
   if (!credential.token.empty()) return credential;

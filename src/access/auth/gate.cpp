@@ -7,8 +7,8 @@
 #include "access/auth/address_limits.hpp"
 #include "access/auth/directory.hpp"
 #include "access/auth/policy/policy_file.hpp"
+#include "access/auth/policy_history.hpp"
 #include "access/auth/tokens/issuers.hpp"
-#include "base/hex.hpp"
 #include "base/utc_time.hpp"
 #include "net/io.hpp"
 
@@ -63,7 +63,11 @@ struct Gate::Impl {
   };
 
   Impl(const std::string& directory, Registry& registry, const Log& own_log)
-      : metrics(registry), log(own_log), audit(audit_directory(directory), registry, own_log) {}
+      : metrics(registry),
+        log(own_log),
+        audit_path(audit_directory(directory)),
+        audit(audit_path, registry, own_log),
+        history(directory) {}
 
   State current() const {
     const std::lock_guard lock(mutex);
@@ -82,7 +86,9 @@ struct Gate::Impl {
 
   Registry& metrics;
   const Log log;
+  const std::string audit_path;
   AuditLog audit;
+  PolicyHistory history;  // Guarded by `reload_mutex`.
   Budgets budgets;
   AddressLimits addresses;
   std::atomic<bool> has_policy = false;  // Lets requests skip the mutex if there is none.
@@ -106,6 +112,7 @@ Result<void> Gate::Impl::replace_policy(const PolicyFiles& next, std::span<const
   std::vector<IssuerSettings> settings;
   for (const IssuerEntry& issuer : after->policy().issuers) settings.push_back(issuer.settings);
   issuers.configure(std::move(settings));
+  audit.set_rules({after->policy().audits_reads, !after->policy().sends_without_audit});
   {
     const std::lock_guard lock(mutex);
     state = {after, state.version + 1};
@@ -118,15 +125,9 @@ Result<void> Gate::Impl::replace_policy(const PolicyFiles& next, std::span<const
       .set(static_cast<double>(fingerprint(next)));
   if (!sweeper) sweeper.emplace().post([this] { sweep(1); });
 
-  std::string summary = before ? describe_changes(before->policy(), after->policy()) : "loaded";
-  if (summary.empty()) summary = "no setting changed";
+  const std::string summary = history.record(next, after->policy(), audit);
   log.info("access policy: {:.500}", summary);
   if (after->policy().only_logs) log.warn("the access policy has `mode = log`, so no request is denied");
-  audit.record({.source = "node",
-                .action = "load policy",
-                .target = "sha256:" + to_hex(sha256(as_bytes(next.text))),
-                .outcome = "ok",
-                .detail = std::move(summary)});
   return {};
 }
 
@@ -195,7 +196,7 @@ std::optional<std::string> Gate::Impl::why_close(Connection& connection, const S
   if (known.policy_version == now.version && now_ms < connection.expires_ms) return std::nullopt;
 
   const Directory& directory = *now.directory;
-  if (!known.client->has_flags_of(directory.policy())) return "the policy's mode or audit settings changed";
+  if (!known.client->has_mode_of(directory.policy())) return "the policy's mode changed";
   auto found = directory.find(known.credential, now_ms);
   if (found && !*found) {
     const auto verified = issuers.verify_now(known.credential.token, now_ms);
@@ -328,6 +329,17 @@ void Gate::record(AuditEvent event) {
   if (has_policy()) impl_->audit.record(std::move(event));
 }
 
+Credential Gate::read_credential(const net::HttpRequest& request) const {
+  const auto directory = impl_->current().directory;
+  if (!directory) return credential_of(request, Port::web3, {});
+  return credential_of(request, Port::web3, directory->policy().trusted_proxies);
+}
+
+Result<void> Gate::check_sending() const {
+  const auto directory = impl_->current().directory;
+  return directory && !directory->policy().only_logs ? impl_->audit.check_sending() : Result<void>();
+}
+
 AuditLog& Gate::audit_log() { return impl_->audit; }
 
 std::vector<port::Problem> Gate::problems() const {
@@ -342,6 +354,8 @@ std::vector<port::Problem> Gate::problems() const {
   if (!impl_->policy_error.empty())
     found.push_back({kKind, error, "the previous access policy is still in force: " + impl_->policy_error,
                      "correct the file, then run `hanse client reload`"});
+  if (auto text = impl_->audit.open_loss())
+    found.push_back({kKind, error, std::move(*text), audit_loss_fix(impl_->audit_path)});
   return found;
 }
 

@@ -2,7 +2,7 @@
 // Copyright the Hanse authors
 // The access control of one process: it holds the current policy, turns credentials into clients, and closes the
 // connections whose credentials expire or lose their rights. Without a policy it checks nothing and has no thread.
-// Thread-safe; no function blocks on the network or the disk.
+// Thread-safe; only the constructor blocks on the disk, and nothing on the network.
 #pragma once
 
 #include <expected>
@@ -61,6 +61,10 @@ class Gate {
 
   // Records an event of another component, such as the console. It does nothing while there is no policy.
   void record(AuditEvent event);
+  // Lets another component's port honour the trusted proxies. Nothing in the result has been verified.
+  Credential read_credential(const net::HttpRequest& request) const;
+  // Lets another component honour `[audit] when_failing`. Errors: unreachable.
+  Result<void> check_sending() const;
   AuditLog& audit_log();
   std::vector<port::Problem> problems() const;
 

@@ -6,11 +6,13 @@
 
 #include <future>
 
+#include "access/auth/address_range.hpp"
 #include "access/auth/audit/audit_search.hpp"
 #include "access/auth/policy/api_key.hpp"
 #include "base/base64.hpp"
 #include "base/temporary_folder.hpp"
 #include "net/tls/tls.hpp"
+#include "os/files.hpp"
 
 namespace hanse::auth {
 namespace {
@@ -102,6 +104,40 @@ TEST_F(GateTest, RecordsWhoseKeyWasRejected) {
   EXPECT_EQ(page.records.at(0).event.outcome, "denied");
 }
 
+TEST_F(GateTest, RecordsEveryChangeThatARestartApplies) {
+  const std::string secret(40, 's');
+  const auto run_with = [&](const std::string& more, const std::string& wallet_secret) {
+    const std::string text =
+        "[role r]\nconfined = yes\n[wallet]\nrole = r\ndomains = a.example\nsecret_file = s\n" + more;
+    EXPECT_TRUE(
+        Gate(directory_.path(), metrics_, Log()).set_policy(PolicyFiles{"a.ini", text, {{"s", wallet_secret}}}));
+    return search_audit_log(audit_directory(directory_.path()), {}).value().records.at(0).event.detail;
+  };
+  EXPECT_TRUE(run_with("", secret).contains("added role r"));
+  EXPECT_FALSE(read_small_file(directory_.path() / "checkpoint.policy").value().contains(secret));
+  EXPECT_EQ(run_with("", secret), "loaded at startup: no setting changed");
+  EXPECT_EQ(run_with("", secret + "2"), "loaded at startup: changed [wallet]");
+  std::string many;
+  for (int i = 0; i < 100; ++i) many += fmt::format("[client c{}]\nrole = r\n", i);
+  EXPECT_TRUE(run_with(many + "[client ghost]\nrole = r", secret + "2").contains("added client ghost"));
+}
+
+TEST_F(GateTest, TakesTheAddressFromAProxyInATrustedRange) {
+  const auto address = [this](const char* forwarded) {
+    return gate_.read_credential(remote_request({{"X-Forwarded-For", forwarded}})).address;
+  };
+  ASSERT_TRUE(set("trusted_proxies = 192.0.2.2/31, 2001:db8::/32"));
+  EXPECT_EQ(address("198.51.100.7"), "192.0.2.1");
+  ASSERT_TRUE(set("trusted_proxies = 192.0.2.0/31"));
+  EXPECT_EQ(address("198.51.100.7"), "198.51.100.7");
+  EXPECT_EQ(address("198.51.100.7:4711"), "198.51.100.7");
+  EXPECT_EQ(address("[2001:DB8::7]:4711"), "2001:db8::7");
+  EXPECT_TRUE(is_in_range("2001:db8:ffff::1", "2001:db8::/32"));
+  EXPECT_FALSE(is_in_range("2001:db9::1", "2001:db8::/32"));
+  for (const char* range : {"0.0.0.0/0", "10.0.0.5/8", "10.0.0.0/33", "10.0.0.0/", "10.0/16", "::/0"})
+    EXPECT_FALSE(canonical_range(range)) << range;
+}
+
 TEST_F(GateTest, AcceptsAKeyInPlainTextOnlyFromATrustedProxy) {
   ASSERT_TRUE(set(""));
   EXPECT_EQ(who(remote_request({bearer()})), "403");
@@ -168,7 +204,7 @@ TEST_F(GateTest, ClosesOnlyTheConnectionsWhoseRightsChange) {
 
   const auto kept = open(remote_request(), kept_closed);  // It is checked before the next one.
   const auto revoked = open(loopback_request({bearer()}), revoked_closed);
-  ASSERT_TRUE(set("anonymous = reader", "revoked = yes"));
+  ASSERT_TRUE(set("anonymous = reader", "revoked = yes\n[audit]\nreads = yes"));
   revoked_closed.get_future().wait();
   EXPECT_EQ(kept_closed.get_future().wait_for(std::chrono::seconds(0)), std::future_status::timeout);
 }

@@ -2,6 +2,7 @@
 // Copyright the Hanse authors
 #include "access/rpc/checked_call.hpp"
 
+#include "access/auth/audit/audit_record.hpp"
 #include "access/rpc/confined/confined_view.hpp"
 
 namespace hanse::rpc {
@@ -24,11 +25,12 @@ std::uint64_t base_cost(MethodClass method_class, bool runs_long) {
 
 }  // namespace
 
-Result<void> check_message(const auth::ClientPtr& client, const auth::Action& action, std::size_t bytes) {
+Result<void> check_message(const auth::ClientPtr& client, const auth::Action& action, std::size_t bytes,
+                           std::string_view parameters) {
   if (!client) return {};
   TRY(client->admit(action, base_cost(action.access.method_class, false), bytes));
   client->finish(0);
-  client->record_read(action, true);
+  client->record_read(action, true, auth::abbreviate_parameters(parameters));
   return {};
 }
 
@@ -40,14 +42,17 @@ struct CheckedCall::View {
   }
 
   void handle(port::SubmitTransaction request, port::ReplyTo<port::SubmitTransaction> reply) const {
-    if (const auto allowed = call->check_sender(suite, request.transaction); !allowed) {
+    // The node recovers the sender again, but does not return it.
+    const auto decoded = decode_transaction(suite, request.transaction);
+    if (const auto allowed = call->check_sender(decoded); !allowed) {
       reply(pass(allowed));
       return;
     }
-    node->send(std::move(request), [call = call, reply = std::move(reply)](Result<Hash> hash) mutable {
-      // A rejected transaction changes nothing and costs its sender nothing, so a flood of them must be aggregated.
-      if (hash) call->record(AuditKind::change, "ok", {}, to_hex0x(*hash));
-      else call->record(AuditKind::denial, "failed", hash.error().text);
+    std::string sender = decoded ? to_hex0x(decoded->sender) : "";
+    std::string recipient = decoded && decoded->to ? to_hex0x(*decoded->to) : "";
+    node->send(std::move(request), [call = call, sender = std::move(sender), recipient = std::move(recipient),
+                                    reply = std::move(reply)](Result<Hash> hash) mutable {
+      call->record_sent(hash, std::move(sender), std::move(recipient));
       reply(std::move(hash));
     });
   }
@@ -96,6 +101,8 @@ std::expected<std::shared_ptr<CheckedCall>, RpcError> CheckedCall::admit(const D
     return refuse(limit_code, "limit exceeded: " + admitted.error().text);
   if (!admitted) return refuse(admitted.error().code == Code::refused ? kAccessDenied : kBusy, admitted.error().text);
   call->is_open_ = true;
+  if (call->client_->is_recorded_read(call->action()))
+    call->parameters_ = auth::abbreviate_parameters(params.all_as_json());
   return call;
 }
 
@@ -134,24 +141,27 @@ port::Caller<port::NodePort> CheckedCall::view_of(port::Caller<port::NodePort> n
   });
 }
 
-// The node recovers the sender again, so only roles that restrict senders pay for this.
-Result<void> CheckedCall::check_sender(Suite suite, const EncodedTransaction& encoded) {
+Result<void> CheckedCall::check_sender(const Result<Transaction>& transaction) {
   const auth::Role& role = *client_->caller().role;
   if (client_->is_confined() || (!role.senders && !role.is_confined)) return {};  // A confined view checks it itself.
+  if (!transaction) return pass(transaction);
   auth::Action with_sender = action();
-  with_sender.sender = TRY(decode_transaction(suite, encoded)).sender;
+  with_sender.sender = transaction->sender;
   auto allowed = client_->authorise(with_sender);
   is_denied_ = !allowed && allowed.error().code == Code::refused;
   return allowed;
 }
 
-void CheckedCall::record(AuditKind kind, std::string outcome, std::string detail, std::string transaction) const {
-  client_->record({.kind = kind,
+// A rejected transaction changes nothing and costs its sender nothing, so a flood of them must be aggregated.
+void CheckedCall::record_sent(const Result<Hash>& hash, std::string sender, std::string recipient) const {
+  client_->record({.kind = hash ? AuditKind::change : AuditKind::denial,
                    .action = std::string(method_),
                    .group = group_.value_or(""),
-                   .outcome = std::move(outcome),
-                   .detail = std::move(detail),
-                   .transaction = std::move(transaction)});
+                   .target = std::move(recipient),
+                   .outcome = hash ? "ok" : "failed",
+                   .detail = hash ? "" : hash.error().text,
+                   .transaction = hash ? to_hex0x(*hash) : "",
+                   .sender = std::move(sender)});
 }
 
 Reply CheckedCall::settling(Reply reply) {
@@ -159,7 +169,7 @@ Reply CheckedCall::settling(Reply reply) {
     if (outcome) self->extra_cost_ += outcome->size() / auth::kBytesPerUnit;
     self->finish();
     if (self->is_denied_ && !outcome) outcome.error().code = kAccessDenied;
-    else self->client_->record_read(self->action(), outcome.has_value());
+    else self->client_->record_read(self->action(), outcome.has_value(), std::move(self->parameters_));
     reply(std::move(outcome));
   };
 }

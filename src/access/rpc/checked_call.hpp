@@ -12,8 +12,9 @@
 namespace hanse::rpc {
 
 // Checks and charges a session's message that is not a JSON-RPC request. A null client passes.
-// Errors: refused, rate_limited.
-Result<void> check_message(const auth::ClientPtr& client, const auth::Action& action, std::size_t bytes = 0);
+// `parameters` tells the audit log what is read. Errors: refused, rate_limited.
+Result<void> check_message(const auth::ClientPtr& client, const auth::Action& action, std::size_t bytes = 0,
+                           std::string_view parameters = {});
 
 class CheckedCall : public std::enable_shared_from_this<CheckedCall> {
  public:
@@ -34,8 +35,8 @@ class CheckedCall : public std::enable_shared_from_this<CheckedCall> {
  private:
   struct View;
   auth::Action action() const;
-  Result<void> check_sender(Suite suite, const EncodedTransaction& encoded);
-  void record(auth::AuditKind kind, std::string outcome, std::string detail, std::string transaction = {}) const;
+  Result<void> check_sender(const Result<Transaction>& transaction);
+  void record_sent(const Result<Hash>& hash, std::string sender, std::string recipient) const;
   void finish();
 
   const auth::ClientPtr client_;
@@ -43,6 +44,7 @@ class CheckedCall : public std::enable_shared_from_this<CheckedCall> {
   const auth::Access access_;
   const bool runs_long_;
   const std::optional<std::string> group_;
+  std::string parameters_;  // Set only if the request is recorded as a read.
   std::atomic<std::uint64_t> extra_cost_ = 0;
   std::atomic<bool> is_open_ = false, is_denied_ = false;
 };

@@ -4,6 +4,9 @@
 
 #include <gtest/gtest.h>
 
+#include <thread>
+
+#include "access/auth/audit/audit_search.hpp"
 #include "access/auth/gate.hpp"
 #include "access/rpc/ask_test_node.hpp"
 #include "base/temporary_folder.hpp"
@@ -30,6 +33,15 @@ class CheckedCallTest : public testing::Test {
   int call() { return code_of(web3_, "eth_call", Json::array({{{"to", to_hex0x(test_address(1))}}})); }
   int send_native() {
     return code_of(native_, "sendTransaction", {"group0", "", to_hex0x(asked_.node.transaction(1).encoded)});
+  }
+  // Waits until the audit log has a record of this method.
+  auth::AuditEvent recorded(const std::string& method) const {
+    for (int i = 0; i < 6000; ++i) {
+      const auto page = auth::search_audit_log(auth::audit_directory(directory_.path()), {.text = method}).value();
+      if (!page.records.empty()) return page.records.front().event;
+      std::this_thread::sleep_for(std::chrono::milliseconds(5));
+    }
+    return {};
   }
 
   TemporaryFolder directory_{"checked-call"};
@@ -66,6 +78,14 @@ TEST_F(CheckedCallTest, ChecksTheSenderOfANativeTransaction) {
   EXPECT_EQ(send_native(), kAccessDenied);
   set_role("classes = send\nsenders = " + to_hex0x(asked_.node.transaction(1).sender));
   EXPECT_EQ(send_native(), 0);
+}
+
+TEST_F(CheckedCallTest, RecordsTheSenderAndWhatWasRead) {
+  set_role("classes = read, send\n[audit]\nreads = yes");
+  ASSERT_EQ(send_native(), 0);
+  ASSERT_EQ(call(), 0);
+  EXPECT_EQ(recorded("sendTransaction").sender, to_hex0x(asked_.node.transaction(1).sender));
+  EXPECT_EQ(recorded("eth_call").detail, R"([{"to":")" + to_hex0x(test_address(1)) + R"("}])");
 }
 
 TEST_F(CheckedCallTest, DoesNotReportALimitAsAnUnknownGroupOnTheNativePort) {

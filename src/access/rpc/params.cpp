@@ -45,6 +45,8 @@ Params::Params(const simdjson::dom::array* array, std::size_t bytes, bool in_bat
 
 std::size_t Params::size() const { return array_ ? array_->size() - std::min(skipped_, array_->size()) : 0; }
 
+std::string Params::all_as_json() const { return array_ && array_->size() != 0 ? simdjson::minify(*array_) : ""; }
+
 bool Params::has(std::size_t place) const {
   if (!array_) return false;
   const auto value = array_->at(skipped_ + place);

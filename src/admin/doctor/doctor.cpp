@@ -5,6 +5,7 @@
 #include <future>
 
 #include "access/sdk/rejection.hpp"
+#include "admin/doctor/doctor_audit.hpp"
 #include "admin/governance/governance.hpp"
 #include "admin/layout/chain_files.hpp"
 #include "admin/layout/site_addresses.hpp"
@@ -125,6 +126,7 @@ Result<std::vector<Examined>> examine_folder(const std::string& folder) {
   compare_genesis(configs, out);
   look_at_sites(*folders, out);
   for (std::size_t i = 0; i < out.size(); ++i) look_at_clients((*folders)[i], wall_clock_ms(), out[i].findings);
+  for (std::size_t i = 0; i < out.size(); ++i) look_at_audit_logs((*folders)[i], out[i].findings);
   out.front().findings.insert(out.front().findings.begin(), interrupted.begin(), interrupted.end());
   return out;
 }

@@ -10,7 +10,6 @@
 #include "base/text_encoding.hpp"
 
 namespace hanse::admin {
-namespace {
 
 std::string operator_name() {
   const passwd* const user = ::getpwuid(::geteuid());
@@ -19,8 +18,6 @@ std::string operator_name() {
   return original != nullptr && *original != '\0' ? fmt::format("{} (sudo by {:.64})", name, printable(original))
                                                   : name;
 }
-
-}  // namespace
 
 void audit_command(const std::string& folder, auth::AuditEvent event, CertificateReport& report) {
   event.source = "cli";

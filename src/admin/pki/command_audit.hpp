@@ -9,6 +9,8 @@ namespace hanse::admin {
 
 struct CertificateReport;
 
+std::string operator_name();  // Returns the user's name, and that of the user who ran sudo.
+
 // A full disk must not keep the operator from revoking a credential, so a failure is only added to `report`.
 void audit_command(const std::string& folder, auth::AuditEvent event, CertificateReport& report);
 

@@ -5,7 +5,9 @@
 #include <algorithm>
 
 #include "access/auth/audit/audit_heads.hpp"
+#include "access/auth/audit/audit_log.hpp"
 #include "access/auth/audit/audit_trails.hpp"
+#include "admin/pki/command_audit.hpp"
 #include "base/text_encoding.hpp"
 #include "codec/json_writer.hpp"
 
@@ -18,6 +20,11 @@ struct AuditVerifyArguments {
   std::string directory;
   std::vector<std::string> heads;
   std::vector<std::string> log_files;
+};
+
+struct AuditAcknowledgeArguments {
+  std::string directory;
+  std::string reason;
 };
 
 struct AuditSearchArguments {
@@ -39,7 +46,10 @@ std::string audit_option_problem(const std::string& value) {
 std::string describe_verification(const std::string& log, const auth::AuditVerification& result, std::size_t heads) {
   if (const auto& problem = result.problem) {
     const std::string line = problem->line == 0 ? "" : fmt::format(":{}", problem->line);
-    return fmt::format("{}  FAILED\n  {}{}: {}\n", log, problem->file, line, problem->text);
+    std::string text = fmt::format("{}  FAILED\n  {}{}: {}\n", log, problem->file, line, problem->text);
+    if (result.open_loss.empty()) return text;
+    if (result.open_loss != problem->text) text += fmt::format("  {}\n", result.open_loss);
+    return text + fmt::format("  {}\n", auth::audit_loss_fix(log));
   }
   if (result.records == 0) return log + "  is empty\n";
   std::string text = fmt::format("{}  ok, {} {}\n  head {}\n", log, result.records,
@@ -50,8 +60,10 @@ std::string describe_verification(const std::string& log, const auth::AuditVerif
   if (result.gaps > 0)
     text +=
         fmt::format("  possible gaps after a crash or a full disk: {}; search for {}\n", result.gaps, auth::kAuditGap);
+  if (result.losses > 0)
+    text += fmt::format("  acknowledged losses: {}; search for {}\n", result.losses, auth::kAuditLoss);
   if (heads > 0) text += fmt::format("  heads matched: {} of {}", result.heads_matched, heads);
-  else text += "  to detect truncation or a rewritten log, pass --head or --heads-from";
+  else text += "  to detect a log that was rewritten together with its checkpoint, pass --head or --heads-from";
   if (result.heads_matched < heads) text += "; the others are older than the first record";
   return text + "\n";
 }
@@ -60,7 +72,8 @@ void write_verification(JsonWriter& json, const std::string& log, const auth::Au
   json.begin_object().key("directory").text(log).key("ok").boolean(!result.problem);
   json.key("records").number(result.records).key("first_sequence").number(result.first_sequence);
   if (result.records > 0) json.key("head").text(auth::format_audit_head(result.head));
-  json.key("gaps").number(result.gaps);
+  json.key("gaps").number(result.gaps).key("losses").number(result.losses);
+  if (!result.open_loss.empty()) json.key("unacknowledged_loss").text(result.open_loss);
   json.key("torn_lines").number(result.torn_lines).key("heads_matched").number(result.heads_matched);
   if (const auto& problem = result.problem) {
     json.key("problem").begin_object().key("file").text(problem->file).key("line").number(problem->line);
@@ -94,6 +107,24 @@ Result<Answer> run_audit_verify(const AuditVerifyArguments& arguments) {
       print_notice(
           fmt::format("warning: {} was not verified; verify it separately, with the heads recorded for it", other));
   answer.json = json.end_array().key("ok").boolean(answer.exit_code == kDone).end_object().take();
+  return answer;
+}
+
+Result<Answer> run_audit_acknowledge(const AuditAcknowledgeArguments& arguments) {
+  if (trimmed(arguments.reason).empty()) return fail(Code::bad_request, "--reason must say what happened");
+  const auto logs = TRY(auth::find_audit_logs(arguments.directory));
+  Answer answer;
+  JsonWriter json;
+  json.begin_object().key("acknowledged").begin_array();
+  for (const std::string& log : logs) {
+    const auth::AuditEvent event{.source = "cli", .caller = admin::operator_name(), .detail = arguments.reason};
+    const std::string loss = TRY(auth::acknowledge_audit_loss(log, event));
+    if (loss.empty()) continue;
+    answer.text += fmt::format("{}  acknowledged\n  {}\n", log, loss);
+    json.begin_object().key("directory").text(log).key("loss").text(loss).end_object();
+  }
+  if (answer.text.empty()) answer.text = "there is no loss to acknowledge\n";
+  answer.json = json.end_array().end_object().take();
   return answer;
 }
 
@@ -138,7 +169,7 @@ Result<Answer> run_audit_search(const AuditSearchArguments& arguments) {
 void add_audit_verify(Commands& commands, Command& audit) {
   const auto arguments = std::make_shared<AuditVerifyArguments>();  // shared with the action
   Command& verify =
-      commands.add(audit, "verify", "check that no record has been edited, removed, inserted or reordered",
+      commands.add(audit, "verify", "check that no record has been lost, edited, removed, inserted or reordered",
                    "hanse audit verify /tmp/chain/node0 --heads-from node0.log",
                    [arguments](Format) { return run_audit_verify(*arguments); });
   verify.add_option("DIR", arguments->directory, kAuditDirectoryHelp)->required();
@@ -150,6 +181,16 @@ void add_audit_verify(Commands& commands, Command& audit) {
       .add_option("--heads-from", arguments->log_files, "check every head found in this copy of the process's log file")
       ->type_name("LOGFILE")
       ->allow_extra_args(false);
+}
+
+void add_audit_acknowledge(Commands& commands, Command& audit) {
+  const auto arguments = std::make_shared<AuditAcknowledgeArguments>();  // shared with the action
+  Command& acknowledge =
+      commands.add(audit, "acknowledge", "end the alert about lost or altered records, and record who ended it and why",
+                   "hanse audit acknowledge /tmp/chain/node0 --reason INC-4711",
+                   [arguments](Format) { return run_audit_acknowledge(*arguments); });
+  acknowledge.add_option("DIR", arguments->directory, kAuditDirectoryHelp)->required();
+  acknowledge.add_option("--reason", arguments->reason, "what happened, or a reference to the incident")->required();
 }
 
 void add_audit_search(Commands& commands, Command& audit) {
@@ -178,9 +219,10 @@ void add_audit_search(Commands& commands, Command& audit) {
 }  // namespace
 
 void add_audit(Commands& commands) {
-  Command& audit = commands.noun("audit", "verify and search audit logs");
+  Command& audit = commands.noun("audit", "verify and search audit logs, and acknowledge lost records");
   add_audit_verify(commands, audit);
   add_audit_search(commands, audit);
+  add_audit_acknowledge(commands, audit);
 }
 
 }  // namespace hanse::cli

@@ -63,6 +63,20 @@ TEST_F(AuditCommand, VerifyComparesHeads) {
   EXPECT_EQ(run({"verify", node, "--head", "3"}), kUsage);
 }
 
+TEST_F(AuditCommand, VerifyFailsAfterALossUntilItIsAcknowledged) {
+  ASSERT_TRUE(auth::append_audit_event(path, {}));
+  std::filesystem::remove_all(path);
+  for (const std::string& directory : {node, path + "/"}) {
+    EXPECT_EQ(run({"verify", directory}), kFailed);
+    EXPECT_TRUE(output.contains("hanse audit acknowledge")) << output;
+  }
+  EXPECT_EQ(run({"acknowledge", node, "--reason", " "}), kUsage);
+  EXPECT_EQ(run({"acknowledge", node, "--reason", "INC-1"}), kDone);
+  EXPECT_NE(search().at(0).event.caller, "");
+  EXPECT_EQ(run({"verify", node}), kDone);
+  EXPECT_TRUE(output.contains("acknowledged losses: 1")) << output;
+}
+
 TEST_F(AuditCommand, SearchFiltersAndKeepsClientsTextInItsField) {
   fill(3);
   ASSERT_TRUE(auth::append_audit_event(path, {.kind = auth::AuditKind::denial, .action = "x caller=root\n\x1b[2J"}));

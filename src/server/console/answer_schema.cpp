@@ -22,7 +22,7 @@ constexpr NamedShape kNamedShapes[] = {
                 "is_development?:flag is_site?:flag more_methods?:[text] signers?:[text] web3?:text native?:text web3_group?:text}"},
     {"AuditEntry", "{id:integer at_ms:integer name:text address:text method:text arguments:text error:text}"},
     {"AuditRecord", "{sequence:integer|null at_ms:integer kind:'change'|'denial'|'login'|'read' source:text caller:text address:text "
-                    "action:text group:text target:text outcome:text detail:text transaction:text count:integer}"},
+                    "action:text group:text target:text outcome:text detail:text transaction:text sender:text count:integer}"},
     {"JsonRpcAnswer", "{jsonrpc:'2.0' id:integer result?:any error?:{code:integer message:text data?:any}}"},
 
     {"Member", "{id:text name:text role:'sealer'|'candidate'|'observer' weight:integer is_self:flag is_leader:flag number:integer|null}"},

@@ -2,6 +2,7 @@
 // Copyright the Hanse authors
 #include "server/console/api.hpp"
 
+#include "access/auth/gate.hpp"
 #include "base/text_encoding.hpp"
 
 namespace hanse::console {
@@ -38,6 +39,11 @@ net::HttpResponse refusal(const Error& error) {
   }
 }
 
+// Behind a trusted proxy, this is the address of the proxy's client.
+std::string client_address(const NodeContext& node, const net::HttpRequest& request) {
+  return node.gate != nullptr ? node.gate->read_credential(request).address : address_of(request);
+}
+
 // An invalid or expired token grants no role, even to a local client.
 Result<Visitor> identify(const Services& services, const std::string& owner_token, const net::HttpRequest& request) {
   const std::string token(request.bearer_token());
@@ -51,7 +57,7 @@ Result<Visitor> identify(const Services& services, const std::string& owner_toke
     if (visitor && visitor->role == Role::none) visitor = services.sign_in.visitor_with(token, wall_ms());
   }
   if (visitor) {
-    visitor->address = address_of(request);
+    visitor->address = client_address(services.node, request);
     visitor->token = token;
   }
   return visitor;
@@ -97,8 +103,28 @@ net::HttpResponse deny_role(const Services& services, const Visitor& visitor, co
                           method.name, node::role_name(method.role), node::role_name(visitor.role)));
 }
 
-void write_audit(const Call& call, const Method& method, const Result<Json>& result) {
-  if (method.effect != Effect::changes) return;
+// Like the class `status` of the RPC ports, these methods show only how the node is doing. Open pages poll them.
+bool is_status(const Method& method) {
+  return method.role == Role::none || method.name == "status" || method.name == "samples" || method.name == "alerts";
+}
+
+void write_read(const Call& call, const Method& method, const Result<Json>& result) {
+  const auth::AuditLog* const chain = call.node.audit();
+  if (chain == nullptr || !chain->records_reads() || is_status(method)) return;
+  AuditedRequest request{std::string(method.name), call.arguments.summary(method.fields), call.note};
+  request.is_read = true;
+  if (!result) request.error = result.error();
+  if (!call.ledger.id().empty()) request.arguments["group"] = call.ledger.id();
+  if (method.effect == Effect::relays) {
+    request.method += "/" + call.arguments.text("method");
+    request.arguments.erase("method");
+    if (call.arguments.has("params"))
+      request.arguments["params"] = auth::abbreviate_parameters(json_text(call.arguments["params"]));
+  }
+  call.trail.record_in_chain(audit_event_of(call.visitor, request));
+}
+
+void write_change(const Call& call, const Method& method, const Result<Json>& result) {
   // A login with a provider that is not configured is not throttled, so anyone could fill the disk with them.
   if (!result && method.role == Role::none && result.error().code == Code::not_supported) return;
   AuditedRequest request{std::string(method.name), call.arguments.summary(method.fields), call.note};
@@ -122,7 +148,8 @@ net::HttpResponse answer_api(const Services& services, const std::string& owner_
   if (request.method != "POST" && (request.method != "GET" || method->effect >= Effect::acts))
     return refusal(405, {Code::bad_request, "this method requires POST"});
   if (method->role == Role::none && is_cross_site(request))
-    return deny(services, {.address = address_of(request)}, *method, 403, "cross-site requests are not allowed");
+    return deny(services, {.address = client_address(services.node, request)}, *method, 403,
+                "cross-site requests are not allowed");
   const auto visitor = guarded([&] { return identify(services, owner_token, request); });
   if (!visitor) return refusal(visitor.error());
   if (visitor->role < method->role) return deny_role(services, *visitor, *method);
@@ -136,7 +163,8 @@ net::HttpResponse answer_api(const Services& services, const std::string& owner_
   AuditNote note;
   const Call call{services, *visitor, *arguments, std::move(*ledger), note};
   Result<Json> result = guarded([&] { return method->handle(call); });
-  write_audit(call, *method, result);
+  if (method->effect == Effect::changes) write_change(call, *method, result);
+  else write_read(call, *method, result);
   if (!result) return refusal(result.error());
   return {.body = method->effect == Effect::relays ? std::move(result->get_ref<std::string&>()) : json_text(*result)};
 }

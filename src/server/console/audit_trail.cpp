@@ -2,6 +2,7 @@
 // Copyright the Hanse authors
 #include "server/console/audit_trail.hpp"
 
+#include "base/lower_case.hpp"
 #include "base/parse_int.hpp"
 
 namespace hanse::console {
@@ -36,19 +37,11 @@ std::string take_argument(Json& arguments, const char* name) {
 }
 
 Json entry_json(const auth::AuditEvent& event, Json sequence, TimeMs at_ms, std::uint64_t count) {
-  return {{"sequence", std::move(sequence)},
-          {"at_ms", at_ms},
-          {"kind", auth::audit_kind_name(event.kind)},
-          {"source", event.source},
-          {"caller", event.caller},
-          {"address", event.address},
-          {"action", event.action},
-          {"group", event.group},
-          {"target", event.target},
-          {"outcome", event.outcome},
-          {"detail", event.detail},
-          {"transaction", event.transaction},
-          {"count", count}};
+  return {{"sequence", std::move(sequence)}, {"at_ms", at_ms},         {"kind", auth::audit_kind_name(event.kind)},
+          {"source", event.source},          {"caller", event.caller}, {"address", event.address},
+          {"action", event.action},          {"group", event.group},   {"target", event.target},
+          {"outcome", event.outcome},        {"detail", event.detail}, {"transaction", event.transaction},
+          {"sender", event.sender},          {"count", count}};
 }
 
 Json row_entry_json(const Json& row) {
@@ -87,21 +80,25 @@ Result<std::uint64_t> count_dropped_events(const std::string& directory) {
 auth::AuditEvent audit_event_of(const Visitor& visitor, const AuditedRequest& request) {
   const bool is_login = request.method.starts_with("login");
   auth::AuditEvent event{.source = "console",
-                         .caller = visitor.is_owner ? "(hanse console)" : visitor.name,
+                         .caller = request.note.caller.empty() ? visitor.name : request.note.caller,
                          .address = visitor.address,
                          .action = request.method,
-                         .outcome = std::string(outcome_of(request, is_login))};
-  if (!request.note.caller.empty()) event.caller = request.note.caller;
+                         .outcome = std::string(outcome_of(request, is_login)),
+                         .sender = request.note.sender};
+  // An older release may have created a user with the command's name.
+  if (in_lower_case(event.caller).starts_with(kOwnerName)) event.caller.insert(0, "user ");
+  if (visitor.is_owner && request.note.caller.empty()) event.caller = kOwnerName;
   if (request.is_denied || (is_login && request.error) || event.outcome == "rate-limited")
     event.kind = auth::AuditKind::denial;
   else if (is_login || request.method == "logout") event.kind = auth::AuditKind::login;
+  else if (request.is_read) event.kind = auth::AuditKind::read;
 
   Json arguments = request.arguments;
   event.group = take_argument(arguments, "group");
   event.target = take_argument(arguments, arguments.contains("name")    ? "name"
                                           : arguments.contains("topic") ? "topic"
                                                                         : "address");
-  if (!request.error) event.transaction = take_argument(arguments, "transaction");
+  if (!request.error && !request.is_read) event.transaction = take_argument(arguments, "transaction");
   std::vector<std::string> parts;
   // During an outage, the user gets general advice and the note has the cause.
   const bool has_cause = request.error && request.error->code == Code::unreachable && !request.note.detail.empty();
@@ -200,6 +197,8 @@ Result<Json> AuditTrail::verify(const std::optional<auth::AuditHead>& checkpoint
               {"has_head", verified.heads_matched != 0},
               {"dropped_events", dropped},
               {"gaps", verified.gaps},
+              {"losses", verified.losses},
+              {"unacknowledged_loss", verified.open_loss},
               {"problem", ""}};
   if (const auto& problem = verified.problem) {
     const std::string line = problem->line == 0 ? "" : fmt::format(":{}", problem->line);
@@ -207,6 +206,13 @@ Result<Json> AuditTrail::verify(const std::optional<auth::AuditHead>& checkpoint
         problem->file.empty() ? problem->text : fmt::format("{}{}: {}", problem->file, line, problem->text);
   }
   return result;
+}
+
+Result<std::string> AuditTrail::acknowledge(const Visitor& visitor, std::string reason,
+                                            const std::string& service) const {
+  auth::AuditEvent event = audit_event_of(visitor, {});
+  event.detail = std::move(reason);
+  return auth::acknowledge_audit_loss(directory_of(service), std::move(event));
 }
 
 }  // namespace hanse::console

@@ -3,8 +3,8 @@
 // Records what the console's users do, and searches the record.
 //
 // Changes and logins go to the database's `audit` table, which the `audit` method and older releases read. If the node
-// has a hash-chained audit log, they go there too, together with every denial. The table `audit_chained` lists the rows
-// that were sent to both, so that a search can show each event once. Thread-safe.
+// has a hash-chained audit log, they go there too, together with denials and reads. The table `audit_chained` lists the
+// rows that were sent to both, so that a search can show each event once. Thread-safe.
 #pragma once
 
 #include "access/auth/audit/audit_log.hpp"
@@ -18,6 +18,7 @@ namespace hanse::console {
 struct AuditNote {
   std::string caller;  // The signed-in user.
   std::string detail;
+  std::string sender = {};  // The account that signed a transaction.
 };
 
 struct AuditedRequest {
@@ -26,6 +27,7 @@ struct AuditedRequest {
   AuditNote note = {};
   std::optional<Error> error = {};
   bool is_denied = false;  // The caller lacked the required role.
+  bool is_read = false;
 };
 
 // Describes a request as an entry of the hash-chained log.
@@ -47,6 +49,8 @@ class AuditTrail {
   Result<Json> search(const auth::AuditQuery& query, const std::string& service = "") const;
   // Verifies the newest part of the chained log, and that it contains `checkpoint`. Errors: io.
   Result<Json> verify(const std::optional<auth::AuditHead>& checkpoint, const std::string& service = "") const;
+  // Ends the alert about lost records, and returns its text, which is empty if there was no alert. Errors: io, corrupt.
+  Result<std::string> acknowledge(const Visitor& visitor, std::string reason, const std::string& service) const;
 
  private:
   std::string directory_of(const std::string& service) const;

@@ -18,6 +18,7 @@ TEST(AuditEventOfARequest, SeparatesChangesLoginsAndDenials) {
       {{.method = "save-user"}, change, "ok"},
       {{.method = "change-group", .error = refused}, change, "failed"},
       {{.method = "users", .error = refused, .is_denied = true}, denial, "denied"},
+      {{.method = "account", .is_read = true}, read, "ok"},
       {{.method = "login-ldap"}, login, "ok"},
       {{.method = "login", .error = refused}, denial, "denied"},
       {{.method = "login", .error = limited}, denial, "rate-limited"},
@@ -36,6 +37,13 @@ TEST(AuditEventOfARequest, NamesTheTargetAndQuotesTextThatLooksLikeArguments) {
   EXPECT_EQ(event.group, "group0");
   EXPECT_EQ(event.target, "0x12");
   EXPECT_EQ(event.detail, "label: \"a; role: admin\"");
+}
+
+TEST(AuditEventOfARequest, NoUserPassesForTheCommand) {
+  EXPECT_EQ(audit_event_of({.is_owner = true}, {}).caller, "(hanse console)");
+  EXPECT_EQ(audit_event_of({.name = "(hanse console)"}, {}).caller, "user (hanse console)");
+  const auto database = Database::open("").value();
+  EXPECT_FALSE(Users(*database).save("(Hanse Console)", Role::admin, "a long password"));
 }
 
 // Users u0 to u2 are saved without the chained log, and u3 to u5 with it.

@@ -6,6 +6,7 @@
 
 #include <filesystem>
 
+#include "access/auth/gate.hpp"
 #include "crypto/tokens.hpp"
 #include "net/tls/tls.hpp"
 #include "os/files.hpp"
@@ -33,7 +34,10 @@ net::HttpResponse page_or_redirect(const NodeContext& node, const net::HttpReque
   const auto location = explorer_location(path, wallet_group(node));
   if (!location) return page_file(request, path);
   net::HttpResponse response = plain_response(302, *location);
-  response.fields.push_back({"Location", *location});
+  // The address is relative, because a proxy may serve the console under a path.
+  std::string root = ".";
+  for (auto depth = std::ranges::count(path, '/'); depth > 1; --depth) root += "/..";
+  response.fields.push_back({"Location", root + *location});
   return response;
 }
 
@@ -155,7 +159,8 @@ void Console::Impl::handle(net::HttpRequest request, net::HttpReply reply) {
     response.fields.insert(response.fields.end(), fields.begin(), fields.end());
     (*reply)(std::move(response));
   };
-  if (!is_private(request, node.config.rpc.listen_host))
+  if (!is_private(request, node.config.rpc.listen_host) &&
+      (node.gate == nullptr || !node.gate->read_credential(request).is_private))
     return answer(plain_response(
         403, tls ? "remote access to the console requires https://"
                  : "remote access to the console requires TLS; set [console] certificate and key, or use `ssh -L`"));

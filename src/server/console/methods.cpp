@@ -41,7 +41,9 @@ std::span<const Method> own_methods() {
        audit_search, "search the audit log of the node or of an RPC service, newest first; `since` and `until` are ISO 8601 times; for the next page, pass `older` as `before`; continue until `older` is null, even if a page is empty",
        "{items:[AuditRecord] older:text|null damaged_lines:integer}"},
       {"audit-verify", admin, reads, {{"process", Kind::name, false}, {"head", Kind::name, false}}, audit_verify, "verify the newest 32 MiB of the audit log's hash chain, and check that it contains an earlier `head`",
-       "{is_recording:flag write_error:text records:integer first_sequence:integer last_sequence:integer head:text is_partial:flag has_head:flag dropped_events:integer gaps:integer problem:text processes:[text]}"},
+       "{is_recording:flag write_error:text records:integer first_sequence:integer last_sequence:integer head:text is_partial:flag has_head:flag dropped_events:integer gaps:integer losses:integer unacknowledged_loss:text problem:text processes:[text]}"},
+      {"audit-acknowledge", admin, changes, {{"process", Kind::name, false}, {"reason"}}, audit_acknowledge, "end the alert about lost or altered audit records, like `hanse audit acknowledge`; `loss` is empty if there was no alert",
+       "{loss:text}"},
 
       {"status", viewer, reads, {kGroup}, status, "get the latest block, consensus state, members, settings, throughput and active alerts", "Status"},
       {"quorum", viewer, reads, {kGroup, {"weight", Kind::number}}, quorum, "calculate the quorum for a given total sealer weight", "{quorum:integer}"},

@@ -59,7 +59,7 @@ struct Call : Services {
 enum class Effect : std::uint8_t {
   reads,    // by GET or POST
   relays,   // by GET or POST; the handler returns serialised JSON as a string
-  acts,     // by POST, and not audited, because an open page repeats it
+  acts,     // by POST, and audited only as a read, because an open page repeats it
   changes,  // by POST, and written to the audit trail
 };
 
@@ -92,7 +92,7 @@ Handler labels, set_label, contract, save_contract, sources, source, save_source
 // sign_in_methods.cpp
 Handler log_in_with_ldap, start_oidc_login, finish_oidc_login, list_external_users, end_sessions;
 // audit_methods.cpp
-Handler audit, audit_search, audit_verify;
+Handler audit, audit_search, audit_verify, audit_acknowledge;
 // wasm_methods.cpp
 Handler check_wasm;
 // node_methods.cpp

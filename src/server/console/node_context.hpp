@@ -10,7 +10,8 @@
 
 namespace hanse::auth {
 class AuditLog;
-}
+class Gate;
+}  // namespace hanse::auth
 
 namespace hanse::console {
 
@@ -36,6 +37,7 @@ struct NodeContext {
   port::Caller<port::HealthPort> more_health = {};  // That component's health. May be null.
   // Returns the node's hash-chained audit log, or null while there is none. A reload can turn the log on, but not off.
   std::function<auth::AuditLog*()> audit = [] { return nullptr; };
+  const auth::Gate* gate = nullptr;  // Has the access policy, if there is one. May be null.
 };
 
 inline TimeMs wall_ms() {

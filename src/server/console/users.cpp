@@ -42,6 +42,8 @@ bool is_loopback(const std::string& host) {
          (::inet_pton(AF_INET, plain.c_str(), &address) == 1 && ntohl(address.s_addr) >> 24 == kLoopbackNetwork);
 }
 
+bool imitates_owner(std::string_view user_name) { return in_lower_case(user_name).contains(kOwnerName); }
+
 std::string stored_token(const std::string& token) { return to_hex(sha256(as_bytes(token))); }
 
 std::string address_of(const net::HttpRequest& request) { return host_in(request.peer); }
@@ -71,6 +73,8 @@ Result<void> Users::save(const std::string& name, Role role, const std::string& 
     if (changed.empty()) return fail(Code::bad_request, "a password is required for a new user");
     return {};
   }
+  if (imitates_owner(name) && TRY(database_.run("SELECT name FROM users WHERE name = ?1", {name})).empty())
+    return fail(Code::bad_request, "the name {} is reserved for the command", kOwnerName);
   const auto letters = std::ranges::count_if(password, [](unsigned char c) { return (c & 0xc0) != 0x80; });
   if (std::cmp_less(letters, kPasswordSizeMin))
     return fail(Code::bad_request, "the password must have at least {} characters", kPasswordSizeMin);

@@ -13,6 +13,9 @@ namespace hanse::console {
 
 using Role = node::ConsoleRole;
 
+inline constexpr std::string_view kOwnerName = "(hanse console)";  // The command's name in the audit log.
+bool imitates_owner(std::string_view user_name);
+
 // Identifies the sender of a request, as far as the request alone allows.
 struct Visitor {
   std::string name;  // Empty if not logged in.

@@ -2,6 +2,7 @@
 // Copyright the Hanse authors
 #include "server/process/node_access.hpp"
 
+#include "access/auth/audit/audit_checkpoint.hpp"
 #include "access/rpc/access_config.hpp"
 #include "node/folder/paths.hpp"
 
@@ -12,7 +13,8 @@ NodeAccess::NodeAccess(NodeConfig& settings, Registry& metrics, const Log& log)
 
 Result<void> NodeAccess::load() {
   TRY(rpc::load_policy(gate_, settings_.rpc));
-  if (!gate_.has_policy() && path_exists(auth::audit_directory(settings_.folder))) {
+  const std::string audit = auth::audit_directory(settings_.folder);
+  if (!gate_.has_policy() && (path_exists(audit) || path_exists(auth::audit_checkpoint_file(audit)))) {
     gate_.audit_log().record({.source = "node",
                               .action = "start without policy",
                               .outcome = "ok",

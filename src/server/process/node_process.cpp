@@ -248,9 +248,9 @@ Result<void> NodeProcess::Impl::start_console(const NodeConfig& config) {
   if (fabric) fabric_methods = fabric::console_methods(*fabric);
   std::ranges::move(fabric::ca_methods(config.folder), std::back_inserter(fabric_methods));
   const auto audit_log = [&gate = access->gate()] { return gate.has_policy() ? &gate.audit_log() : nullptr; };
-  console = TRY(
-      console::Console::start({config, [this] { return ledgers(); }, [this] { return neighbours(); }, *amop, metrics,
-                               log.with("console"), fabric_methods, fabric ? fabric->health() : nullptr, audit_log}));
+  console = TRY(console::Console::start({config, [this] { return ledgers(); }, [this] { return neighbours(); }, *amop,
+                                         metrics, log.with("console"), fabric_methods,
+                                         fabric ? fabric->health() : nullptr, audit_log, &access->gate()}));
   return {};
 }
 

@@ -27,6 +27,7 @@ struct AuditEvent {
   std::string outcome = {};  // ok, failed, denied, would-deny or rate-limited
   std::string detail = {};   // The reason for a denial or failure, or a summary of the change.
   std::string transaction = {};
+  std::string sender = {};  // The account that signed the transaction.
 };
 
 }  // namespace hanse::auth

@@ -13,6 +13,7 @@
 #include <thread>
 
 #include "access/auth/audit/audit_heads.hpp"
+#include "access/auth/audit/audit_search.hpp"
 #include "access/auth/audit/audit_writer.hpp"
 #include "access/auth/audit/denial_tally.hpp"
 #include "base/utc_time.hpp"
@@ -35,6 +36,10 @@ constexpr std::chrono::milliseconds kTimerInterval(250);
 constexpr std::chrono::seconds kSyncInterval(1);
 constexpr std::chrono::seconds kHeadInterval(60);
 
+struct SavedFile {
+  std::string path, bytes;
+};
+
 }  // namespace
 
 struct AuditLog::Impl {
@@ -44,6 +49,8 @@ struct AuditLog::Impl {
         dropped_metric(metrics.counter("hanse_audit_dropped_events_total",
                                        "Events that were not recorded because the audit log's queue was full.")),
         failing_metric(metrics.gauge("hanse_audit_failing", "1 if the audit log cannot be written or cannot keep up.")),
+        loss_metric(metrics.gauge("hanse_audit_unacknowledged_loss",
+                                  "1 if audit records were lost or altered and this has not been acknowledged.")),
         open_marker(directory + ".open"),
         writer(std::move(directory)) {}
 
@@ -54,15 +61,19 @@ struct AuditLog::Impl {
   void collect(bool is_last);
   Result<void> write(bool is_last);
   void report(const Result<void>& written);
+  void report_loss();
   void log_head(bool is_last);
 
   const Log log;
   Counter& written_metric;
   Counter& dropped_metric;
   Gauge& failing_metric;
+  Gauge& loss_metric;
   // This file exists until the last event has been written. It is outside the log's directory, whose disk may be full.
   const std::string open_marker;
   std::atomic<bool> is_failing = false;
+  std::atomic<bool> records_reads = false;
+  std::atomic<bool> guards_sends = false;
 
   std::mutex mutex;  // Guards this group. It is never held during I/O.
   std::condition_variable wake;
@@ -70,6 +81,8 @@ struct AuditLog::Impl {
   DenialTally denials;
   std::array<std::uint64_t, 4> dropped = {};  // By kind, since the last notice.
   std::optional<std::string> write_error;     // Only the log's thread changes it.
+  std::optional<std::string> open_loss;       // Only the log's thread changes it.
+  std::optional<SavedFile> queued_file;       // It follows the events in `queue`.
   bool is_waiting = false;                    // The thread needs to be woken for the next event.
   bool is_stopping = false;
   std::thread thread;
@@ -77,6 +90,7 @@ struct AuditLog::Impl {
   // Only the log's thread uses these.
   AuditWriter writer;
   std::string batch;  // Entries that have left the queue and are not yet written.
+  std::optional<SavedFile> batch_file;
   AuditHead synced_head;
   AuditHead logged_head;
   AuditClock::time_point next_sync = {};
@@ -117,7 +131,10 @@ void AuditLog::Impl::run() {
     // After a failure the batch is retried alone, which bounds it.
     if (batch.empty() || is_last) collect(is_last);
     lock.unlock();
+    const std::uint64_t before = writer.records_written();
     const Result<void> written = write(is_last);
+    written_metric.add(writer.records_written() - before);
+    report_loss();
     if (!is_last) report(written);
     else if (!written) log.error("the last audit events were lost: {}", written.error().text);
     else ::unlink(open_marker.c_str());
@@ -129,7 +146,7 @@ void AuditLog::Impl::run() {
     if (is_stopping || write_error || !queue.empty() || !batch.empty()) continue;
     is_waiting = true;
     const auto is_woken = [this] { return !is_waiting || is_stopping; };
-    if (denials.empty() && writer.head() == logged_head) wake.wait(lock, is_woken);
+    if (denials.empty() && writer.head() == logged_head) wake.wait_until(lock, next_sync, is_woken);
     else wake.wait_for(lock, kTimerInterval, is_woken);
     is_waiting = false;
   }
@@ -138,6 +155,7 @@ void AuditLog::Impl::run() {
 void AuditLog::Impl::collect(bool is_last) {
   if (batch.empty()) batch.swap(queue);
   else batch += std::exchange(queue, {});
+  if (queued_file) batch_file = std::exchange(queued_file, std::nullopt);
   const auto now = std::chrono::duration_cast<std::chrono::milliseconds>(AuditClock::now().time_since_epoch());
   if (is_last) denials.flush(batch);
   else denials.flush_if_due(batch, now.count());
@@ -153,19 +171,31 @@ void AuditLog::Impl::collect(bool is_last) {
 Result<void> AuditLog::Impl::write(bool is_last) {
   if (!batch.empty()) {
     std::string_view rest = batch;
-    const std::uint64_t before = writer.records_written();
     Result<void> appended = writer.append(rest);
-    written_metric.add(writer.records_written() - before);
     batch.erase(0, batch.size() - rest.size());
     if (!appended) return appended;
     if (batch.capacity() > kQueueBytesKept) batch.shrink_to_fit();
   }
-  if (writer.head() == synced_head) return {};
-  if (!is_last && !write_error && AuditClock::now() < next_sync) return {};
+  if (!is_last && !write_error && !batch_file && AuditClock::now() < next_sync) return {};
   TRY(writer.sync());
   synced_head = writer.head();
   next_sync = AuditClock::now() + kSyncInterval;
+  if (const auto file = std::exchange(batch_file, std::nullopt)) {
+    if (const auto saved = write_small_file(file->path, file->bytes, kSecretMode); !saved)
+      log.warn("the next start may record a change again: {}", saved.error().text);
+  }
   return {};
+}
+
+void AuditLog::Impl::report_loss() {
+  const auto& loss = writer.open_loss();
+  std::optional<std::string> text = loss ? std::optional(describe_open_loss(*loss)) : std::nullopt;
+  if (text == open_loss) return;
+  if (text) log.error("{}", *text);
+  else log.info("the loss of audit records was acknowledged");
+  loss_metric.set(text ? 1 : 0);
+  const std::lock_guard lock(mutex);
+  open_loss = std::move(text);
 }
 
 void AuditLog::Impl::report(const Result<void>& written) {
@@ -231,6 +261,28 @@ std::optional<std::string> AuditLog::problem() const {
   return "events arrive faster than the audit log's disk can store them";
 }
 
+std::optional<std::string> AuditLog::open_loss() const {
+  const std::lock_guard lock(impl_->mutex);
+  return impl_->open_loss;
+}
+
+void AuditLog::save_after_sync(std::string path, std::string bytes) {
+  const std::lock_guard lock(impl_->mutex);
+  impl_->queued_file = SavedFile{std::move(path), std::move(bytes)};
+}
+
+void AuditLog::set_rules(AuditRules rules) {
+  impl_->records_reads = rules.records_reads;
+  impl_->guards_sends = rules.guards_sends;
+}
+
+bool AuditLog::records_reads() const { return impl_->records_reads; }
+
+Result<void> AuditLog::check_sending() const {
+  if (!is_failing() || !impl_->guards_sends) return {};
+  return fail(Code::unreachable, "the node cannot write its audit log, so it accepts no transactions");
+}
+
 Result<void> append_audit_event(const std::string& directory, const AuditEvent& event) {
   std::string fields;
   append_audit_fields(fields, event);
@@ -240,6 +292,16 @@ Result<void> append_audit_event(const std::string& directory, const AuditEvent& 
   AuditWriter writer(directory);
   TRY(writer.append(entries));
   return writer.sync();
+}
+
+Result<std::string> acknowledge_audit_loss(const std::string& directory, AuditEvent event) {
+  if (TRY(find_audit_loss(directory)).empty()) return std::string();
+  return AuditWriter(directory).acknowledge(std::move(event));
+}
+
+std::string audit_loss_fix(const std::string& directory) {
+  return fmt::format("find out what removed or changed the records, then run: hanse audit acknowledge {} --reason TEXT",
+                     directory);
 }
 
 }  // namespace hanse::auth

@@ -17,6 +17,12 @@ namespace hanse::auth {
 // Returns the audit log's directory within the directory of a node or RPC service.
 inline std::string audit_directory(const std::string& process_directory) { return process_directory + "/audit"; }
 
+// The [audit] section of the policy in force.
+struct AuditRules {
+  bool records_reads = false;
+  bool guards_sends = false;  // No transaction is accepted while the log is failing.
+};
+
 class AuditLog {
  public:
   // Creates nothing until the first event. `metrics` must outlive the log.
@@ -30,6 +36,14 @@ class AuditLog {
   // Returns true while the log cannot be written or its queue is full. It is cheap enough to call for each request.
   bool is_failing() const;
   std::optional<std::string> problem() const;  // Says why the log is failing.
+  // Describes a loss of records that has not been acknowledged. The log checks its files once a second.
+  std::optional<std::string> open_loss() const;
+  // Replaces a secret file once the events recorded so far are durable. A later call supersedes one that is waiting.
+  void save_after_sync(std::string path, std::string bytes);
+
+  void set_rules(AuditRules rules);
+  bool records_reads() const;
+  Result<void> check_sending() const;  // Errors: unreachable, if no transaction may be accepted now.
 
  private:
   struct Impl;
@@ -38,5 +52,10 @@ class AuditLog {
 
 // Appends one event and syncs it, for a command. It is safe while a node writes to the same log. Errors: io, corrupt.
 Result<void> append_audit_event(const std::string& directory, const AuditEvent& event);
+// Ends the alert about a loss by recording who has dealt with it, and why. Returns the loss, or an empty text if there
+// was none. It is safe while a node writes to the same log. Errors: io, corrupt, bad_encoding.
+Result<std::string> acknowledge_audit_loss(const std::string& directory, AuditEvent event);
+// Returns the advice for an alert about a loss.
+std::string audit_loss_fix(const std::string& directory);
 
 }  // namespace hanse::auth

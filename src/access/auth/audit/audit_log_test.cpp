@@ -134,6 +134,27 @@ TEST_F(AuditLogging, RecoversFromAFullDiskWithoutLosingChanges) {
   EXPECT_EQ(count_events({.text = std::string(kAuditRecovered)}), 1);
 }
 
+TEST_F(AuditLogging, AlertsAboutALossWhileIdle) {
+  const Gauge& alert = metrics.gauge("hanse_audit_unacknowledged_loss", "");
+  log->record({});
+  ASSERT_TRUE(becomes_true([&] { return verify().records == 1; }));
+  std::filesystem::remove(file());
+  ASSERT_TRUE(becomes_true([&] { return log->open_loss().has_value(); }));
+  EXPECT_EQ(alert.value(), 1);
+  ASSERT_TRUE(acknowledge_audit_loss(path, {}));
+  ASSERT_TRUE(becomes_true([&] { return !log->open_loss(); }));
+  EXPECT_EQ(alert.value(), 0);
+}
+
+TEST_F(AuditLogging, RejectsTransactionsWhileFailingOnlyIfItsRulesSaySo) {
+  const FileSizeLimit limit(0);
+  log->record({});
+  ASSERT_TRUE(becomes_true([&] { return log->is_failing(); }));
+  EXPECT_TRUE(log->check_sending());
+  log->set_rules({.guards_sends = true});
+  EXPECT_FALSE(log->check_sending());
+}
+
 TEST_F(AuditLogging, DropsReadsBeforeChangesAndRecordsHowMany) {
   const std::string detail(1000, 'x');
   {

@@ -6,6 +6,7 @@
 #include <simdjson.h>
 
 #include <algorithm>
+#include <cctype>
 #include <chrono>
 
 #include "base/check.hpp"
@@ -215,6 +216,19 @@ std::string audit_notice(std::string_view action, std::string detail, std::uint6
   std::string entry;
   append_audit_entry(entry, wall_clock_ms(), fields, count);
   return entry;
+}
+
+std::string abbreviate_parameters(std::string_view json) {
+  constexpr std::size_t kDigitsMax = 8 + 2 * 64;  // A selector and two arguments.
+  std::string text;
+  std::size_t digits = 0;
+  for (const char next : json) {
+    digits = std::isxdigit(static_cast<unsigned char>(next)) != 0 ? digits + 1 : 0;
+    if (digits <= kDigitsMax) text += next;
+    else if (digits == kDigitsMax + 1) text += "...";
+    if (text.size() > kAuditDetailSizeMax) break;
+  }
+  return text;
 }
 
 std::string audit_record_json(const AuditRecord& record) {

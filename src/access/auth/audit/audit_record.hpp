@@ -28,6 +28,9 @@ constexpr std::string_view kAuditDamage = "audit.damage";
 constexpr std::string_view kAuditDropped = "audit.dropped";
 constexpr std::string_view kAuditGap = "audit.gap";
 constexpr std::string_view kAuditRecovered = "audit.recovered";
+constexpr std::string_view kAuditArchived = "audit.archived";
+constexpr std::string_view kAuditLoss = "audit.loss";
+constexpr std::string_view kAuditAcknowledge = "audit.acknowledge";  // Its source is the tool that the person used.
 
 // The newest record of a log. Its hash depends on every earlier record. An empty log has the default value.
 struct AuditHead {
@@ -68,6 +71,9 @@ AuditHead append_audit_line(std::string& out, std::string_view entry, const Audi
 // Returns the entry of a record about the log itself.
 std::string audit_notice(std::string_view action, std::string detail, std::uint64_t count = 1);
 
+// Shortens a request's parameters for `detail`. Long hex values lose their ends, so that they crowd out no other value.
+std::string abbreviate_parameters(std::string_view json);
+
 // Returns the event's text fields in the order of a line, each with its JSON key.
 template <class Event>
 auto audit_fields_of(Event& event) {
@@ -75,7 +81,8 @@ auto audit_fields_of(Event& event) {
   return std::array{
       Field{"source", &event.source},   Field{"caller", &event.caller}, Field{"address", &event.address},
       Field{"action", &event.action},   Field{"group", &event.group},   Field{"target", &event.target},
-      Field{"outcome", &event.outcome}, Field{"detail", &event.detail}, Field{"transaction", &event.transaction}};
+      Field{"outcome", &event.outcome}, Field{"detail", &event.detail}, Field{"transaction", &event.transaction},
+      Field{"sender", &event.sender}};
 }
 
 // Returns the record's line as JSON, without a line feed and with `record.hash` as its hash.

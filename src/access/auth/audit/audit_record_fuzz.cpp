@@ -3,7 +3,7 @@
 #include <sys/mman.h>
 #include <unistd.h>
 
-#include "access/auth/audit/audit_files.hpp"
+#include "access/auth/audit/audit_checkpoint.hpp"
 #include "access/auth/audit/audit_heads.hpp"
 #include "base/fuzz_target.hpp"
 #include "base/text_encoding.hpp"
@@ -51,7 +51,9 @@ void check_field_round_trip(std::string_view bytes) {
 }  // namespace
 }  // namespace hanse::auth
 
-FUZZ_TARGET(audit_line, .fixed = 1u << 20) {
+FUZZ_TARGET(audit_line, .per_byte = 256, .fixed = 1u << 20) {
   hanse::auth::check_line_reader(hanse::as_text(input));
   hanse::auth::check_field_round_trip(hanse::as_text(input));
+  if (const auto checkpoint = hanse::auth::decode_audit_checkpoint(hanse::as_text(input)))
+    CHECK(hanse::auth::decode_audit_checkpoint(hanse::auth::encode_audit_checkpoint(*checkpoint)).has_value());
 }

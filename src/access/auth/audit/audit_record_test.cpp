@@ -53,6 +53,11 @@ TEST(AuditRecord, TheLargestRecordFitsInALine) {
   EXPECT_EQ(parse_audit_line(first_line_of(event)).value().event.detail.size(), kAuditDetailSizeMax);
 }
 
+TEST(AuditRecord, LongParametersLeaveRoomForTheOthers) {
+  const std::string text = abbreviate_parameters(R"([{"data":"0x)" + std::string(5000, 'a') + R"(","to":"0x12"}])");
+  EXPECT_TRUE(text.ends_with(R"(aa...","to":"0x12"}])")) << text;
+}
+
 TEST(AuditRecord, EveryChangedByteIsDetected) {
   const std::string line = first_line_of({.caller = "ann"});
   for (std::size_t i = 0; i < line.size(); ++i)

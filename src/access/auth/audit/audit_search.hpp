@@ -62,8 +62,14 @@ struct AuditVerification {
   std::uint64_t torn_lines = 0;              // Writes that a crash interrupted. They are not a problem.
   std::uint64_t gaps = 0;                    // Times that the process ended before it had written all events.
   std::uint64_t heads_matched = 0;           // The other heads are older than `first_sequence`.
+  std::uint64_t losses = 0;                  // Times that a writer found records missing or altered.
+  std::string open_loss = {};                // From find_audit_loss(). It is a problem too.
   std::optional<AuditProblem> problem = {};  // The first one.
 };
+
+// Describes a loss that has not been acknowledged, whether or not a writer has recorded it yet. Returns an empty text
+// if there is none. Errors: io, bad_encoding.
+Result<std::string> find_audit_loss(const std::string& directory);
 
 // A log that was altered is not an error, but has a `problem`. Errors: io, bad_encoding.
 Result<AuditVerification> verify_audit_log(const std::string& directory, const AuditVerifyOptions& options = {});

@@ -5,7 +5,7 @@
 #include <algorithm>
 #include <filesystem>
 
-#include "access/auth/audit/audit_files.hpp"
+#include "access/auth/audit/audit_checkpoint.hpp"
 #include "access/auth/audit/audit_log.hpp"
 
 namespace hanse::auth {
@@ -14,12 +14,20 @@ namespace {
 // From a chain's directory to node0/removed/rpc1.
 constexpr int kProcessDepthMax = 3;
 
+// A log that was deleted still counts, because its loss must be reported.
+bool has_checkpoint(const std::string& log) {
+  std::error_code ignored;
+  return std::filesystem::exists(audit_checkpoint_file(log), ignored);
+}
+
 // A directory that cannot be read is an error, because skipping it could leave a log unverified.
 Result<void> collect_audit_logs(const std::filesystem::path& directory, int depth, std::vector<std::string>& logs) {
   namespace fs = std::filesystem;
   const fs::path own = fs::path(audit_directory(directory.string())).lexically_normal();
   std::error_code ignored;
-  if (fs::is_directory(own, ignored)) {
+  if (has_checkpoint(own.string())) {
+    logs.push_back(own.string());
+  } else if (fs::is_directory(own, ignored)) {
     // A group, a channel or a client may be named "audit" too.
     const bool is_process = fs::exists(directory / "config.ini", ignored);
     if (is_process || !TRY(list_audit_files(own.string())).empty()) logs.push_back(own.string());
@@ -55,7 +63,7 @@ Result<std::vector<AuditMatch>> search_whole_log(const std::string& log, AuditQu
 
 Result<std::vector<std::string>> find_audit_logs(const std::string& directory) {
   std::vector<std::string> logs;
-  if (!TRY(list_audit_files(directory)).empty()) logs.push_back(directory);
+  if (has_checkpoint(directory) || !TRY(list_audit_files(directory)).empty()) logs.push_back(directory);
   else TRY(collect_audit_logs(directory, 0, logs));
   if (logs.empty())
     return fail(Code::not_found,
@@ -66,8 +74,7 @@ Result<std::vector<std::string>> find_audit_logs(const std::string& directory) {
 
 Result<std::string> find_own_audit_log(const std::string& directory) {
   const auto logs = TRY(find_audit_logs(directory));
-  std::error_code ignored;
-  if (logs.size() == 1 || std::filesystem::equivalent(logs.front(), audit_directory(directory), ignored))
+  if (logs.size() == 1 || audit_checkpoint_file(logs.front()) == audit_checkpoint_file(audit_directory(directory)))
     return logs.front();
   return fail(Code::bad_request, "a head applies to one audit log, but {} has {} logs; specify one node or service",
               directory, logs.size());

@@ -2,7 +2,7 @@
 // Copyright the Hanse authors
 #include <algorithm>
 
-#include "access/auth/audit/audit_files.hpp"
+#include "access/auth/audit/audit_checkpoint.hpp"
 #include "access/auth/audit/audit_search.hpp"
 
 namespace hanse::auth {
@@ -19,14 +19,21 @@ class ChainCheck {
   std::optional<std::string> add(const AuditRecord& record) {
     if (auto problem = check_link(record)) return problem;
     if (result.records == 0) {
-      while (next_head_ < heads_.size() && heads_[next_head_].sequence < record.sequence - 1) ++next_head_;
-      if (auto problem = compare_heads({record.sequence - 1, record.previous})) return problem;
+      skip_heads_before(record.sequence - 1);
+      // A loss record refers to a record that is gone, so that reference does not vouch for a head.
+      if (is_audit_loss(record)) skip_heads_before(record.sequence);
+      else if (auto problem = compare_heads({record.sequence - 1, record.previous})) return problem;
     }
+    // Only a recorded loss lets the chain skip a record.
+    if (next_head_ < heads_.size() && heads_[next_head_].sequence < record.sequence)
+      return fmt::format("the log was truncated: it lacks record {}, which it previously reached",
+                         heads_[next_head_].sequence);
     if (auto problem = compare_heads({record.sequence, record.hash})) return problem;
     if (result.records++ == 0) result.first_sequence = record.sequence;
     result.head = {record.sequence, record.hash};
     if (record.event.source == kAuditNoticeSource && record.event.action == kAuditTornLine) ++result.torn_lines;
     if (record.event.source == kAuditNoticeSource && record.event.action == kAuditGap) ++result.gaps;
+    if (is_audit_loss(record)) ++result.losses;
     return std::nullopt;
   }
 
@@ -43,11 +50,16 @@ class ChainCheck {
   AuditVerification result;
 
  private:
+  void skip_heads_before(std::uint64_t sequence) {
+    while (next_head_ < heads_.size() && heads_[next_head_].sequence < sequence) ++next_head_;
+  }
+
   std::optional<std::string> check_link(const AuditRecord& record) const {
     if (result.records == 0) {
       if (record.sequence == 1 && !record.previous.is_zero()) return "record 1 refers to an earlier record";
       return std::nullopt;
     }
+    if (is_audit_loss(record) && record.sequence > result.head.sequence) return std::nullopt;
     if (record.sequence != result.head.sequence + 1)
       return fmt::format("expected record {} but found record {}: records were removed, inserted or reordered",
                          result.head.sequence + 1, record.sequence);
@@ -94,16 +106,22 @@ Result<VerifyStart> find_verify_start(const AuditSnapshot& snapshot, std::uint64
   return VerifyStart();
 }
 
+Result<bool> starts_with_loss(const AuditSnapshot& snapshot, std::size_t index) {
+  const auto record = TRY(read_first_audit_record(snapshot.directory, snapshot.files[index]));
+  return record && is_audit_loss(*record);
+}
+
 // Sets `check.result.problem` if the file has one. Lines have numbers only if `offset` is 0.
 Result<void> verify_file(const AuditSnapshot& snapshot, std::size_t index, std::uint64_t offset, ChainCheck& check) {
   const AuditFile file = TRY(snapshot.open(index));
   AuditLineReader reader(file, offset);
   if (offset > 0) TRY(skip_line(reader));
+  const bool may_be_torn = index + 1 == snapshot.files.size() || TRY(starts_with_loss(snapshot, index + 1));
   bool is_first_record = offset == 0;
   for (std::uint64_t number = 1; const auto line = TRY(reader.next()); ++number) {
     if (line->text.empty()) continue;
     const auto record = parse_audit_line(line->text);
-    if (!record && !line->is_terminated && index + 1 == snapshot.files.size() && TRY(skip_line(reader))) {
+    if (!record && !line->is_terminated && may_be_torn && TRY(skip_line(reader))) {
       ++check.result.torn_lines;
       break;
     }
@@ -131,7 +149,8 @@ Result<AuditVerification> verify_audit_log(const std::string& directory, const A
   AuditVerification& result = check.result;
   result.is_partial = start.index > 0 || start.offset > 0;
   for (std::size_t index = start.index; index < snapshot.files.size() && !result.problem; ++index) {
-    if (result.records > 0 && snapshot.files[index] > result.head.sequence + 1) {
+    if (result.records > 0 && snapshot.files[index] > result.head.sequence + 1 &&
+        !TRY(starts_with_loss(snapshot, index))) {
       result.problem = AuditProblem{snapshot.path(index), 1,
                                     fmt::format("records {} to {} are missing: a file was removed or truncated",
                                                 result.head.sequence + 1, snapshot.files[index] - 1)};
@@ -139,10 +158,13 @@ Result<AuditVerification> verify_audit_log(const std::string& directory, const A
     }
     TRY(verify_file(snapshot, index, index == start.index ? start.offset : 0, check));
   }
+  result.open_loss = TRY(find_audit_loss(directory));
   if (result.problem) return result;
   if (auto problem = check.check_end()) {
     const std::string file = snapshot.files.empty() ? directory : snapshot.path(snapshot.files.size() - 1);
     result.problem = AuditProblem{file, 0, std::move(*problem)};
+  } else if (!result.open_loss.empty()) {
+    result.problem = AuditProblem{directory, 0, result.open_loss};
   }
   return result;
 }

@@ -9,6 +9,7 @@
 #include <algorithm>
 #include <cerrno>
 
+#include "base/utc_time.hpp"
 #include "os/files.hpp"
 
 namespace hanse::auth {
@@ -46,13 +47,31 @@ Result<FileEnd> read_file_end(const AuditFile& file) {
   return end;
 }
 
-// Returns the head before `files.back()`, for when that file has no valid record.
-Result<AuditHead> read_earlier_head(const std::string& directory, const std::vector<std::uint64_t>& files) {
-  const AuditHead unknown{files.back() - 1, {}};
-  if (files.size() < 2) return unknown;
-  const AuditFile file = TRY(open_audit_file(directory + "/" + audit_file_name(files[files.size() - 2])));
-  const FileEnd end = TRY(read_file_end(file));
-  return end.head && end.head->sequence == unknown.sequence ? *end.head : unknown;
+// Adds the last record to each file, and omits files without one. A file is read only if it differs from `known`.
+Result<std::vector<AuditExtent>> read_extents(const std::string& directory, const std::vector<AuditExtent>& files,
+                                              const std::vector<AuditExtent>& known) {
+  std::vector<AuditExtent> extents;
+  for (const AuditExtent& file : files) {
+    const auto same = std::ranges::lower_bound(known, file.first_sequence, {}, &AuditExtent::first_sequence);
+    const bool is_known = same != known.end() && same->first_sequence == file.first_sequence && same->size == file.size;
+    std::optional<AuditHead> last;
+    if (is_known && same->modified_ns == file.modified_ns) {
+      last = same->head();
+    } else {
+      const AuditFile opened = TRY(open_audit_file(directory + "/" + audit_file_name(file.first_sequence)));
+      last = TRY(read_file_end(opened)).head;
+    }
+    if (last) extents.push_back({file.first_sequence, file.size, file.modified_ns, last->sequence, last->hash});
+  }
+  return extents;
+}
+
+// Returns true if another writer has recorded the loss of everything up to `head`.
+Result<bool> is_loss_recorded(const std::string& directory, const std::vector<AuditExtent>& files,
+                              const AuditHead& head) {
+  if (std::ranges::count(files, head.sequence + 1, &AuditExtent::first_sequence) == 0) return false;
+  const auto record = TRY(read_first_audit_record(directory, head.sequence + 1));
+  return record && is_audit_loss(*record) && record->previous == head.hash;
 }
 
 // Returns the number of bytes written. If that is not all of them, errno says why.
@@ -84,19 +103,72 @@ AuditWriter::AuditWriter(std::string directory, std::uint64_t file_size)
     : directory_(std::move(directory)), file_size_(file_size) {}
 
 Result<void> AuditWriter::append(std::string_view& entries) {
-  const FileDescriptor directory = TRY(open_directory());
-  TRY(lock_audit_directory(directory, LockMode::exclusive, directory_));
-  auto appended = append_locked(directory.get(), entries);
-  unlock_file(directory);
-  if (appended) return {};
-  file_ = AuditFile();
-  if (appended.error().code == Code::bad_encoding) appended.error().code = Code::corrupt;
-  return appended;
+  return with_lock([&](int directory) { return append_locked(directory, entries); });
 }
 
 Result<void> AuditWriter::sync() {
-  if (file_.descriptor && ::fdatasync(file_.descriptor.get()) != 0) return audit_io_error("sync", file_.path);
+  TRY(sync_file());  // This can be slow, so other writers must not wait for it.
+  return with_lock([this](int directory) -> Result<void> {
+    TRY(catch_up(directory));
+    return save_checkpoint();
+  });
+}
+
+Result<std::string> AuditWriter::acknowledge(AuditEvent event) {
+  std::string acknowledged;
+  const auto record = [&](int directory) -> Result<void> {
+    TRY(catch_up(directory));
+    TRY(save_checkpoint());
+    if (!open_loss_) return {};
+    acknowledged = describe_open_loss(*open_loss_);
+    event.kind = AuditKind::change;
+    event.action = kAuditAcknowledge;
+    event.target = fmt::format("record {}", open_loss_->sequence);
+    event.outcome = "ok";
+    std::string fields;
+    append_audit_fields(fields, event);
+    std::string entry;
+    append_audit_entry(entry, wall_clock_ms(), fields);
+    TRY(write_first_in_file(directory, entry));
+    return save_checkpoint();
+  };
+  TRY(with_lock(record));
+  return acknowledged;
+}
+
+Result<void> AuditWriter::with_lock(const std::function<Result<void>(int directory)>& action) {
+  const FileDescriptor directory = TRY(open_directory());
+  TRY(lock_audit_directory(directory, LockMode::exclusive, directory_));
+  auto done = action(directory.get());
+  unlock_file(directory);
+  if (done) return {};
+  file_ = AuditFile();
+  if (done.error().code == Code::bad_encoding) done.error().code = Code::corrupt;
+  return done;
+}
+
+Result<void> AuditWriter::sync_file() {
+  if (!file_.descriptor || head_ == synced_head_) return {};
+  if (::fdatasync(file_.descriptor.get()) != 0) return audit_io_error("sync", file_.path);
+  synced_head_ = head_;
   return {};
+}
+
+// The checkpoint names only durable records, and need not be durable itself, because an older one remains true.
+Result<void> AuditWriter::save_checkpoint() {
+  TRY(sync_file());
+  if (!std::ranges::equal(known_.files, open_loss_files_, {}, &AuditExtent::first_sequence)) {
+    open_loss_ = TRY(find_open_loss(directory_, known_.files));
+    open_loss_files_.clear();
+    for (const AuditExtent& file : known_.files) open_loss_files_.push_back(file.first_sequence);
+  }
+  known_.open_loss = open_loss_ ? open_loss_->sequence : 0;
+  std::string encoded = encode_audit_checkpoint(known_);
+  if (encoded == saved_checkpoint_) return {};
+  const std::string path = audit_checkpoint_file(directory_);
+  TRY(write_small_file(path, encoded, kSecretMode, false));
+  saved_checkpoint_ = std::move(encoded);
+  return inherit_owner(FileDescriptor::open(path, O_RDONLY | O_NOFOLLOW).get(), path, directory_);
 }
 
 Result<FileDescriptor> AuditWriter::open_directory() const {
@@ -126,31 +198,84 @@ bool AuditWriter::is_current(int directory) const {
   struct stat named{};
   if (!file_.descriptor || ::fstat(file_.descriptor.get(), &opened) != 0) return false;
   if (::stat(file_.path.c_str(), &named) != 0 || named.st_ino != opened.st_ino) return false;
+  if (known_.files.empty() || known_.files.back().modified_ns != modified_ns_of(file_)) return false;
   const bool has_successor = ::faccessat(directory, audit_file_name(head_.sequence + 1).c_str(), F_OK, 0) == 0;
   return static_cast<std::uint64_t>(opened.st_size) == file_.size && !has_successor;
 }
 
 Result<void> AuditWriter::catch_up(int directory) {
   file_ = AuditFile();
-  const auto files = TRY(list_audit_files(directory_));
-  if (files.empty()) return {};
-  const std::string name = audit_file_name(files.back());
-  const std::string path = directory_ + "/" + name;
-  file_ = TRY(adopt_audit_file(::openat(directory, name.c_str(), O_RDWR | O_NOFOLLOW | O_CLOEXEC), path));
-  const FileEnd end = TRY(read_file_end(file_));
-  const AuditHead found = end.head ? *end.head : TRY(read_earlier_head(directory_, files));
-  // If records that this writer has seen were removed or replaced, continuing from them makes that evident.
-  if (found.sequence > head_.sequence) head_ = found;
+  const auto files = TRY(stat_audit_files(directory_));
+  TRY(check_files(files));
+  known_.files = TRY(read_extents(directory_, files, known_.files));
+  if (!files.empty()) {
+    first_sequence_ = files.back().first_sequence;
+    const std::string name = audit_file_name(first_sequence_);
+    file_ = TRY(
+        adopt_audit_file(::openat(directory, name.c_str(), O_RDWR | O_NOFOLLOW | O_CLOEXEC), directory_ + "/" + name));
+    // Numbers are never used twice, so the chain is whole again if the lost records are put back.
+    if (!known_.files.empty() && known_.files.back().last_sequence > head_.sequence) head_ = known_.files.back().head();
+    if (first_sequence_ - 1 > head_.sequence) head_ = {first_sequence_ - 1, {}};
+  }
+  if (!unwritten_loss_.empty()) {
+    // What is left of the log is evidence, so it is not repaired.
+    TRY(write_first_in_file(directory, audit_notice(kAuditLoss, unwritten_loss_)));
+    unwritten_loss_.clear();
+    return save_checkpoint();
+  }
+  return file_.descriptor ? repair_end() : Result<void>();
+}
 
+// Compares the files with what this writer has seen, and with a checkpoint that another writer or run has saved.
+Result<void> AuditWriter::check_files(const std::vector<AuditExtent>& files) {
+  std::string loss = TRY(compare_with_checkpoint(directory_, files, known_));
+  if (!loss.empty() && TRY(is_loss_recorded(directory_, files, head_))) loss.clear();
+  std::string saved = TRY(read_audit_checkpoint(directory_));
+  if (saved != saved_checkpoint_) {
+    auto checkpoint = decode_audit_checkpoint(saved);
+    if (loss.empty() && !checkpoint) loss = checkpoint.error().text;
+    if (checkpoint && !checkpoint->files.empty()) {
+      if (loss.empty()) loss = TRY(compare_with_checkpoint(directory_, files, *checkpoint));
+      if (checkpoint->files.back().last_sequence > head_.sequence) head_ = checkpoint->files.back().head();
+      known_ = std::move(*checkpoint);
+    }
+    saved_checkpoint_ = std::move(saved);
+  }
+  if (!loss.empty()) {
+    if (unwritten_loss_.empty()) unwritten_loss_ = std::move(loss);
+  } else if (!files.empty() && !known_.files.empty() &&
+             known_.files.front().first_sequence < files.front().first_sequence) {
+    unwritten_notices_ += audit_notice(
+        kAuditArchived, fmt::format("records {} to {} were moved away or deleted", known_.files.front().first_sequence,
+                                    files.front().first_sequence - 1));
+  }
+  return {};
+}
+
+Result<void> AuditWriter::repair_end() {
+  const FileEnd end = TRY(read_file_end(file_));
   if (end.torn_offset < file_.size) TRY(replace_torn_line(end.torn_offset, end.torn_beginning));
   if (end.lacks_line_feed) {
-    if (write_at(file_, "\n", file_.size) != 1) return audit_io_error("write", path);
+    if (write_at(file_, "\n", file_.size) != 1) return audit_io_error("write", file_.path);
     ++file_.size;
   }
-  if (!end.has_damage) return {};
-  const std::string notice = audit_notice(kAuditDamage, "the lines before this record are not valid records");
-  std::string_view entries = notice;
-  return write_entries(entries);
+  note_written();
+  std::string notices = std::exchange(unwritten_notices_, {});
+  if (end.has_damage)
+    notices.insert(0, audit_notice(kAuditDamage, "the lines before this record are not valid records"));
+  for (std::string_view entries = notices; !entries.empty();) TRY(write_entries(entries));
+  return {};
+}
+
+Result<void> AuditWriter::write_first_in_file(int directory, std::string_view entry) {
+  if (!file_.descriptor || first_sequence_ != head_.sequence + 1) TRY(start_file(directory));
+  return write_entries(entry);
+}
+
+void AuditWriter::note_written() {
+  if (head_.sequence < first_sequence_) return;
+  if (known_.files.empty() || known_.files.back().first_sequence != first_sequence_) known_.files.emplace_back();
+  known_.files.back() = {first_sequence_, file_.size, modified_ns_of(file_), head_.sequence, head_.hash};
 }
 
 // The notice overwrites the torn line, so a second crash cannot remove the line without leaving a trace.
@@ -173,8 +298,9 @@ Result<void> AuditWriter::replace_torn_line(std::uint64_t offset, const std::str
 }
 
 Result<void> AuditWriter::start_file(int directory) {
-  TRY(sync());
-  const std::string name = audit_file_name(head_.sequence + 1);
+  TRY(sync_file());
+  first_sequence_ = head_.sequence + 1;
+  const std::string name = audit_file_name(first_sequence_);
   const std::string path = directory_ + "/" + name;
   file_ = TRY(
       adopt_audit_file(::openat(directory, name.c_str(), O_RDWR | O_CREAT | O_EXCL | O_CLOEXEC, kSecretMode), path));
@@ -215,6 +341,7 @@ Result<void> AuditWriter::write_entries(std::string_view& entries) {
   file_.size += lines_.size();
   head_ = head;
   entries = rest;
+  note_written();
   return result;
 }
 

@@ -109,7 +109,7 @@ TEST_F(AuditWriting, MakesTruncationDuringItsLifetimeEvident) {
   for (int i = 0; i < 3; ++i) append(writer, {});
   edit_lines([](std::vector<std::string>& lines) { lines.resize(1); });
   append(writer, {});
-  EXPECT_TRUE(problem().starts_with("2: expected record 2 but found record 4")) << problem();
+  EXPECT_TRUE(problem().contains("records 2 to 3 are missing")) << problem();
 }
 
 TEST_F(AuditWriting, ContinuesTheChainIfAllFilesAreMovedAway) {
@@ -118,7 +118,8 @@ TEST_F(AuditWriting, ContinuesTheChainIfAllFilesAreMovedAway) {
   const AuditHead moved = writer.head();
   std::filesystem::remove_all(path);
   append(writer, {});
-  EXPECT_EQ(problem({.heads = {moved}}), "");
+  EXPECT_EQ(search().back().event.action, kAuditLoss);
+  EXPECT_EQ(search().back().previous, moved.hash);
   EXPECT_EQ(verify().first_sequence, 2);
 }
 

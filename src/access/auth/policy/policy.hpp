@@ -92,7 +92,7 @@ struct Policy {
   // The roles of callers without a credential, of those on this machine, and of certificates that no client lists.
   // Null means that such callers are rejected.
   RolePtr anonymous_role, local_role, certificate_role;
-  std::vector<std::string> trusted_proxies;  // IP addresses in the form of canonical_address()
+  std::vector<std::string> trusted_proxies;  // in the form of canonical_range()
   bool audits_reads = false;
   bool sends_without_audit = false;  // Transactions are accepted while the audit log cannot be written.
   std::map<std::string, RolePtr, std::less<>> roles;

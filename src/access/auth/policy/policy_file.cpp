@@ -6,6 +6,7 @@
 #include <filesystem>
 #include <set>
 
+#include "access/auth/address_range.hpp"
 #include "access/auth/policy/api_key.hpp"
 #include "access/auth/policy/section_reader.hpp"
 #include "access/auth/tokens/issuers.hpp"
@@ -81,8 +82,10 @@ class PolicyParser {
     policy_.local_role = section.role("local", policy_);
     policy_.certificate_role = section.role("certificates", policy_);
     for (const std::string& item : section.items("trusted_proxies")) {
-      if (auto address = canonical_address(item)) policy_.trusted_proxies.push_back(std::move(*address));
-      else section.reject("trusted_proxies", fmt::format("= {}: must be an IP address", printable(item)));
+      if (auto address = canonical_range(item)) policy_.trusted_proxies.push_back(std::move(*address));
+      else
+        section.reject("trusted_proxies",
+                       fmt::format("= {}: must be an IP address, or a range such as 10.0.0.0/24", printable(item)));
     }
   }
 
@@ -192,7 +195,8 @@ class PolicyParser {
                        .keys = section.named_file("keys_file", files_),
                        .ca_pem = section.named_file("ca", files_),
                        .groups_claim = section.text("groups_claim"),
-                       .accounts_claim = section.text("accounts_claim")};
+                       .accounts_claim = section.text("accounts_claim"),
+                       .audience_claim = section.text("audience_claim", "aud")};
     for (const std::string& key : section.keys()) {
       if (key.starts_with(kMappingPrefix))
         issuer.mappings.push_back(

@@ -183,7 +183,7 @@ void Session::subscribe(const WireMessage& message, MessageReply reply) {
   const Group* group = present->find(request.group_id);
   if (!request.paths.empty() && group && !group->is_wasm_port) request.status = EventStatus::invalid_params;
   if (request.status != EventStatus::ok) return answer(request.status);
-  if (!check_message(client_, {kSubscribeEvents.name, kSubscribeEvents.access, request.group_id}))
+  if (!check_message(client_, {kSubscribeEvents.name, kSubscribeEvents.access, request.group_id}, 0, message.payload))
     request.status = EventStatus::not_permitted;
   else if (!group) request.status = EventStatus::group_not_exist;
   if (request.status != EventStatus::ok) return answer(request.status);

@@ -1,6 +1,6 @@
 // SPDX-License-Identifier: Apache-2.0
 // Copyright the Hanse authors
-// Handlers that search and verify the audit log.
+// Handlers that search and verify the audit log, and acknowledge a loss.
 #include "server/console/methods.hpp"
 
 namespace hanse::console {
@@ -53,6 +53,12 @@ Result<Json> audit_verify(const Call& call) {
   Json result = TRY(call.trail.verify(checkpoint, service));
   result["processes"] = rpc_services(call);
   return result;
+}
+
+Result<Json> audit_acknowledge(const Call& call) {
+  const auto service = TRY(service_argument(call));
+  const auto loss = TRY(call.trail.acknowledge(call.visitor, call.arguments.text("reason"), service));
+  return Json{{"loss", loss}};
 }
 
 }  // namespace hanse::console

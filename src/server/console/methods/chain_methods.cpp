@@ -2,6 +2,7 @@
 // Copyright the Hanse authors
 #include <future>
 
+#include "access/auth/gate.hpp"
 #include "access/rpc/facades.hpp"
 #include "base/lower_case.hpp"
 #include "protocol/checksum_address.hpp"
@@ -264,7 +265,11 @@ Result<Json> web3(const Call& call) {
 
 Result<Json> send(const Call& call) {
   const TransactionKind kind = call.arguments.flag("native") ? TransactionKind::native : TransactionKind::web3;
-  const auto hash = TRY(call.ask(port::SubmitTransaction{{kind, call.arguments.bytes("transaction")}}));
+  Bytes encoded = call.arguments.bytes("transaction");
+  if (const auto decoded = decode_transaction(call.ledger.endpoint.suite, kind, encoded))
+    call.note.sender = to_hex0x(decoded->sender);
+  if (call.node.gate != nullptr) TRY(call.node.gate->check_sending());
+  const auto hash = TRY(call.ask(port::SubmitTransaction{{kind, std::move(encoded)}}));
   return Json{{"hash", to_hex0x(hash)}};
 }
 
