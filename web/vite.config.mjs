@@ -29,6 +29,7 @@ const input = ['index.html', 'deploy.html'];
 const verifier = fileURLToPath(new URL('../verifiers/typescript/src', import.meta.url));
 
 export default {
+  base: './', // A proxy may serve the console under a path.
   plugins: [vue(), licences()],
   // The verifier is built from its sources, with this folder's copies of its packages.
   resolve: { alias: { '@hanse/verifier': `${verifier}/index.ts` }, dedupe: ['@noble/curves', '@noble/hashes'] },

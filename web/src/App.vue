@@ -62,7 +62,7 @@ watch(
         </RouterLink>
       </div>
       <p class="menu-section version">
-        {{ session?.version }} <a href="/licences.txt">{{ t('Licences', '许可证') }}</a>
+        {{ session?.version }} <a href="licences.txt">{{ t('Licences', '许可证') }}</a>
       </p>
     </nav>
     <div class="beside">

@@ -217,7 +217,7 @@ router.afterEach(to => {
 addEventListener(
   'vite:preloadError',
   () =>
-    void fetch('/').then(
+    void fetch('.').then(
       () => location.reload(),
       () => undefined,
     ),

@@ -21,11 +21,16 @@ export const isOffline = ref(false);
 export const generation = ref(0);
 export const wantedLogin = shallowRef<{ ended: Promise<boolean>; end: (goesOn: boolean) => void }>();
 
-export const token = (): string | null => localStorage.getItem('token');
+/** The console's address, with a final slash. A proxy may serve the console under a path. */
+export const home = new URL('.', location.href);
+// Consoles under different paths of one origin share the storage, but must not get each other's tokens.
+const TOKEN_KEY = home.pathname === '/' ? 'token' : `token ${home.pathname}`;
+
+export const token = (): string | null => localStorage.getItem(TOKEN_KEY);
 
 export function setToken(next: string | null): void {
-  if (next) localStorage.setItem('token', next);
-  else localStorage.removeItem('token');
+  if (next) localStorage.setItem(TOKEN_KEY, next);
+  else localStorage.removeItem(TOKEN_KEY);
   takeToken();
 }
 
@@ -34,7 +39,7 @@ function takeToken(): void {
   generation.value++;
 }
 addEventListener('storage', event => {
-  if (event.key === 'token') takeToken();
+  if (event.key === TOKEN_KEY) takeToken();
 });
 
 /** False: the user declined. */
@@ -59,7 +64,7 @@ async function post(method: string, given: Arguments): Promise<Response> {
   const headers: Record<string, string> = token() ? { Authorization: `Bearer ${token()}` } : {};
   const signal = AbortSignal.timeout(method === 'status' ? 5_000 : 70_000);
   try {
-    const response = await fetch(`/api/v1/${method}`, { method: 'POST', headers, signal, body: JSON.stringify(given) });
+    const response = await fetch(`api/v1/${method}`, { method: 'POST', headers, signal, body: JSON.stringify(given) });
     if (isOffline.value) generation.value++;
     isOffline.value = false;
     return response;

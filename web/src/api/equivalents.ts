@@ -1,7 +1,7 @@
 // SPDX-License-Identifier: Apache-2.0
 // Copyright the Hanse authors
 // The command and the request that do what an action of the page does, for bash or zsh.
-import { token, type Arguments } from './client';
+import { home, token, type Arguments } from './client';
 import { group, session } from './node';
 
 const SECRETS = ['password', 'new_password', 'url', 'login', 'secret'];
@@ -44,5 +44,5 @@ export function request(method: string, given: Arguments): string {
   const shown = Object.fromEntries(
     givenOnly(given).map(([name, value]) => [name, SECRETS.includes(name) ? '…' : value]),
   );
-  return `curl ${quoted(`${location.origin}/api/v1/${method}`)}${token() ? ' -H "Authorization: Bearer $TOKEN"' : ''} -d ${quoted(JSON.stringify(shown))}`;
+  return `curl ${quoted(`${home.href}api/v1/${method}`)}${token() ? ' -H "Authorization: Bearer $TOKEN"' : ''} -d ${quoted(JSON.stringify(shown))}`;
 }

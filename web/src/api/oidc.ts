@@ -5,7 +5,7 @@
 import { ref } from 'vue';
 import { messageOf } from '../text/format';
 import { t } from '../text/language';
-import { askForLogin, call, setToken } from './client';
+import { askForLogin, call, home, setToken } from './client';
 
 interface Pending {
   ticket: string;
@@ -20,7 +20,7 @@ function takeResponse(): { query: URLSearchParams; pending: Pending | null } | u
   if (!query.has('state')) return undefined;
   const pending: Pending | null = JSON.parse(sessionStorage.getItem('oidc') ?? 'null');
   sessionStorage.removeItem('oidc');
-  history.replaceState(null, '', `/${pending?.route ?? ''}`);
+  history.replaceState(null, '', `${home.href}${pending?.route ?? ''}`);
   return { query, pending };
 }
 
@@ -29,12 +29,12 @@ const response = takeResponse();
 
 export async function startOidcLogin(): Promise<void> {
   const started = await call<{ url: string; ticket: string; redirect_url: string }>('login-oidc-start');
-  const { origin } = new URL(started.redirect_url);
-  if (origin !== location.origin)
+  const { href } = new URL(started.redirect_url);
+  if (href !== home.href)
     throw new Error(
       t(
-        `This login works only at ${origin}. Open the console there.`,
-        `此登录方式仅适用于 ${origin}，请在该地址打开控制台。`,
+        `This login works only at ${href}. Open the console there.`,
+        `此登录方式仅适用于 ${href}，请在该地址打开控制台。`,
       ),
     );
   sessionStorage.setItem('oidc', JSON.stringify({ ticket: started.ticket, route: location.hash }));

@@ -63,6 +63,7 @@ const tone = (entry: Entry): string =>
       <td class="wraps details">
         <span lang="en">{{ visible(one.detail) }}</span>
         <p class="mono">{{ visible(one.transaction) }}</p>
+        <p v-if="one.sender" class="mono">{{ t('Sender', '发送方') }} {{ visible(one.sender) }}</p>
       </td>
     </tr>
   </DataTable>

@@ -25,6 +25,8 @@ interface Verification {
   has_head: boolean;
   dropped_events: number;
   gaps: number;
+  losses: number;
+  unacknowledged_loss: string;
   problem: string;
   processes: string[];
 }
@@ -37,6 +39,9 @@ watch(
   verified => emit('services', verified?.processes ?? []),
 );
 const range = computed(() => `${count(check.value?.first_sequence)}–${count(check.value?.last_sequence)}`);
+const isOnlyLoss = computed(
+  () => !!check.value?.unacknowledged_loss && check.value.problem.endsWith(check.value.unacknowledged_loss),
+);
 const earlier = ref(''),
   compared = shallowRef<Verification>(),
   comparison = useAction();
@@ -47,6 +52,14 @@ watch(earlier, () => {
 const compare = (): Promise<void> =>
   comparison.run(async () => {
     compared.value = await call<Verification>('audit-verify', { process: props.process, head: earlier.value });
+  });
+const reason = ref(''),
+  acknowledgement = useAction();
+const acknowledge = (): Promise<void> =>
+  acknowledgement.run(async () => {
+    await call('audit-acknowledge', { process: props.process, reason: reason.value });
+    reason.value = '';
+    await check.reload();
   });
 const saveCheckpoint = (): void =>
   download(
@@ -63,11 +76,19 @@ const saveCheckpoint = (): void =>
       <p v-if="check.value.problem" class="note error" role="alert">
         <strong>{{ t('Yes. The log has been altered or damaged.', '是。日志已被篡改或损坏。') }}</strong>
         {{
-          check.value.records
+          check.value.records && !isOnlyLoss
             ? t(`Entries ${range} are intact; do not rely on later ones.`, `第 ${range} 条完好，之后的记录不可信。`)
             : ''
         }}
         {{ t('Report this to your security team:', '请向安全团队报告：') }} {{ visible(check.value.problem) }}
+      </p>
+      <p v-else-if="check.value.losses" class="note warning">
+        {{
+          t(
+            `Acknowledged losses: ${count(check.value.losses)}. The remaining entries are intact. To see what was lost, search for audit.loss.`,
+            `已确认的记录丢失：${count(check.value.losses)} 次。其余记录完好。搜索 audit.loss 可查看丢失的内容。`,
+          )
+        }}
       </p>
       <p v-else-if="check.value.records" class="note good">
         <strong>{{ t(`Entries ${range} are intact.`, `第 ${range} 条记录完好。`) }}</strong>
@@ -86,6 +107,16 @@ const saveCheckpoint = (): void =>
           )
         }}
       </p>
+      <form v-if="check.value.unacknowledged_loss" class="row fields" @submit.prevent="acknowledge">
+        <TextField
+          v-model="reason"
+          :label="t('What happened', '事件说明')"
+          :hint="t('The log records this text with your name', '日志会记录此说明和您的名称')" />
+        <NButton attr-type="submit" :disabled="!reason.trim() || acknowledgement.isBusy">{{
+          t('Acknowledge the loss', '确认记录丢失')
+        }}</NButton>
+      </form>
+      <ErrorNote :error="acknowledgement.error" />
       <p v-if="!check.value.is_recording" class="note warning">
         {{
           t(

@@ -18,6 +18,7 @@ export interface Entry {
   outcome: string;
   detail: string;
   transaction: string;
+  sender: string;
   count: number;
 }
 
@@ -72,6 +73,10 @@ const ACTIONS: Record<string, [string, string]> = {
   'client rotate': ['Replace a client’s key', '更换客户端密钥'],
   'audit-search': ['Read the audit log', '查看审计日志'],
   'audit.dropped': ['Events were not recorded', '有事件未被记录'],
+  'audit.loss': ['Entries were lost or altered', '有记录丢失或被篡改'],
+  'audit.acknowledge': ['Acknowledge a loss', '确认记录丢失'],
+  'audit-acknowledge': ['Request to acknowledge a loss', '请求确认记录丢失'],
+  'audit.archived': ['The oldest files were moved away', '最早的文件已被移走'],
   'audit.gap': ['Entries may be missing here', '此处可能缺少记录'],
   'start without policy': ['Start without access control', '在未启用访问控制时启动'],
   'audit.damage': ['The log was found damaged', '发现日志损坏'],
@@ -141,6 +146,7 @@ export function entriesAsCsv(entries: Entry[]): string {
     'detail',
     'transaction',
     'count',
+    'sender',
   ] as const;
   return csv([
     ['sequence', 'time', ...columns],

@@ -7,6 +7,6 @@ import { t } from '../text/language';
 
 <template>
   <MetricCharts>
-    <a href="/metrics">{{ t('All metrics (Prometheus format)', '全部指标（Prometheus 格式）') }}</a>
+    <a href="metrics">{{ t('All metrics (Prometheus format)', '全部指标（Prometheus 格式）') }}</a>
   </MetricCharts>
 </template>

@@ -170,7 +170,7 @@ const save = (): Promise<void> =>
             '可从 @openzeppelin/contracts 导入合约。部署后，本控制台的用户均可查看源码。',
           )
         }}
-        <a href="/solc/LICENSE">{{ t('Compiler licence', '编译器许可证') }}</a>
+        <a href="solc/LICENSE">{{ t('Compiler licence', '编译器许可证') }}</a>
       </p>
     </section>
     <div class="stack">

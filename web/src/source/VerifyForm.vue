@@ -2,6 +2,7 @@
 <!-- Copyright the Hanse authors -->
 <script setup lang="ts">
 import { computed, reactive, shallowRef } from 'vue';
+import { home } from '../api/client';
 import { command, folder, request } from '../api/equivalents';
 import { callGroup, group, status } from '../api/node';
 import { useAction, useQuery } from '../api/query';
@@ -59,7 +60,7 @@ const verify = (): Promise<void> =>
     emit('verified');
   });
 
-const url = `${location.origin}/groups/${group.value}`;
+const url = `${home.href}groups/${group.value}`;
 const recipes = computed(() => [
   `forge verify-contract ${props.address} NAME --chain ${status.value!.chain_id} --verifier custom --verifier-url ${url}/api --verifier-api-key local`,
   `etherscan: {\n  apiKey: { hanse: 'local' },\n  customChains: [{ network: 'hanse', chainId: ${status.value!.chain_id}, urls: { apiURL: '${url}/api', browserURL: '${url}' } }],\n},`,

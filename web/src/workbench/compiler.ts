@@ -56,7 +56,7 @@ function run(input: unknown): Promise<{ version: string; output: Output }> {
     worker.onerror = error => {
       worker?.terminate();
       worker = undefined;
-      void fetch('/solc/LICENSE')
+      void fetch('solc/LICENSE')
         .then(
           async found =>
             new Error(found.ok ? `${t('Compiler error', '编译器出错')}: ${error.message}` : await found.text()),

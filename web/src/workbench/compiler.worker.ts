@@ -4,7 +4,7 @@
 declare function importScripts(url: string): void;
 declare const Module: { cwrap: (name: string, answer: string, given: string[]) => (...given: unknown[]) => string };
 
-importScripts('/solc/soljson.js');
+importScripts(`${import.meta.env.DEV ? '' : '..'}/solc/soljson.js`); // The built worker is in assets/.
 const solidityCompile = Module.cwrap('solidity_compile', 'string', ['string', 'number', 'number']);
 const solidityReset = Module.cwrap('solidity_reset', 'null', []),
   version = Module.cwrap('solidity_version', 'string', [])();
