@@ -59,6 +59,7 @@ async function useUsers() {
   await call('remove-user', { name: 'dora' });
   for (const count of [1, 1000]) for (const method of ['audit', 'audit-search']) await call(method, { count });
   await call('audit-verify');
+  await call('audit-acknowledge', { reason: 'nothing was lost' });
 }
 
 async function useProviders(chain, { oidc }) {

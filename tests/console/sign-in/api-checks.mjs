@@ -3,8 +3,10 @@
 // Logins by LDAP and OIDC through the API: roles, rejected logins, faulty settings and providers that hang.
 import assert from 'node:assert/strict';
 import { once } from 'node:events';
+import { mkdirSync, rmSync } from 'node:fs';
 import { connect } from 'node:net';
-import { until } from '../../e2e/harness/chain.mjs';
+import { join } from 'node:path';
+import { accounts, transfer, until } from '../../e2e/harness/chain.mjs';
 import { api, ask, saved } from '../nodes.mjs';
 import { send } from './oidc.mjs';
 import { startSilentServer } from './setup.mjs';
@@ -69,6 +71,16 @@ export async function ldapRoles(world) {
   assert.equal(world.referred.sockets.length, 0, 'connections to the server of a referral');
 }
 
+export async function ldapPrimaryGroup(world) {
+  const groups = { viewer_groups: 'CN=Domain Users,DC=example', developer_groups: `cn=everyone,${GROUPS}` };
+  await world.reconfigure({ ldap: groups });
+  assert.equal(await identity(world, await byLdap(world, 'paula')), 'ldap:paula: viewer');
+  // slapd does not know the rule for nested groups, so the first alternative finds the outer group.
+  await world.reconfigure({ ldap: { ...groups, group_base: GROUPS, group_filter: '(|(member={dn})(member:1.2.840.113556.1.4.1941:={dn}))' } });
+  assert.equal(await identity(world, await byLdap(world, 'paula')), 'ldap:paula: developer');
+  await world.reconfigure();
+}
+
 export async function ldapRejections(world) {
   assert.equal(await bindWithoutPassword(world.slapd.port, dnOf('ada')), 0, 'slapd accepts an empty password');
   assertRejected(await byLdap(world, 'ada', ''), 400, /password is required/);
@@ -87,6 +99,8 @@ export async function oidcRoles(world) {
   assert.equal(await identity(world, await byOidc(world, 'olga')), 'oidc:u-1001 (olga): admin');
   assert.equal(await identity(world, await byOidc(world, 'otto')), 'oidc:u-1002 (otto): developer');
   assert.equal(await identity(world, await byOidc(world, 'oona')), 'oidc:u-1003 (oona): viewer');
+  assert.equal(await identity(world, await byOidc(world, 'enzo')), 'oidc:u-1006 (enzo): admin');
+  assert.equal(await identity(world, await byOidc(world, 'okko')), 'oidc:u-1007 (okko): viewer');
   assertRejected(await byOidc(world, 'nils'), 403, /none of your groups/);
   assertRejected(await byOidc(world, 'cancel'), 403, /access_denied/);
 }
@@ -134,6 +148,27 @@ export async function sessionsEnd(world) {
   await reconfigure();
   assert.equal(await identity(world, ada), ': none');
   assert.equal(await identity(world, olga), 'oidc:u-1001 (olga): admin');
+}
+
+export async function longTokensReachTheNode({ web3 }) {
+  const { status, text } = await send(web3, { body: '{}', headers: bearer(`a.${'b'.repeat(32_000)}.c`) });
+  assert.equal(status, 401, text);
+}
+
+export async function sendingNeedsTheAuditLog({ url, owner, folder }) {
+  const transaction = await transfer(accounts[0], 0, accounts[1].address), checkpoint = join(folder, 'checkpoint.audit');
+  const hasRecovered = async () => (await api(url, 'audit-search', { text: 'audit.recovered' }, owner)).items.length > 0;
+  await until('a directory takes the place of the checkpoint', 30_000, () => {
+    rmSync(checkpoint, { force: true });
+    return mkdirSync(checkpoint, { recursive: true }) !== undefined;
+  });
+  await until('the log fails', 30_000, async () => /^hanse_audit_failing 1/m.test((await send(`${url}/metrics`)).text));
+  assert.match((await ask(url, 'send', { transaction }, owner)).answer.error.text, /cannot write its audit log/);
+  rmSync(checkpoint, { recursive: true });
+  await until('the log recovers', 30_000, hasRecovered);
+  const { hash } = await api(url, 'send', { transaction }, owner);
+  await until('the log names the sender', 30_000, async () =>
+    (await api(url, 'audit-search', { text: hash }, owner)).items[0]?.sender === accounts[0].address.toLowerCase());
 }
 
 export async function misconfiguredProviders(world) {

@@ -2,7 +2,7 @@
 // Copyright the Hanse authors
 // The login dialog and the audit page in Chromium.
 import assert from 'node:assert/strict';
-import { readdirSync, readFileSync, writeFileSync } from 'node:fs';
+import { readdirSync, readFileSync, rmSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { option, until } from '../../e2e/harness/chain.mjs';
 import { choose, go, look, press, see, type } from '../browser.mjs';
@@ -116,6 +116,39 @@ export async function noticeMissingEntries(page, { folder }) {
   await see(page, 'Entries 1–9 are intact');
   if (option('shots', '')) await look(page, 'audit-altered');
   writeFileSync(file, saved);
+}
+
+export async function acknowledgeTheLoss(page, { url, owner, folder }) {
+  const isAlerted = async () => (await api(url, 'alerts', {}, owner)).raised.some(one => one.text.includes('audit log was found incomplete'));
+  rmSync(join(folder, 'audit', readdirSync(join(folder, 'audit')).sort().at(-1)));
+  await until('the console raises an alert', 30_000, isAlerted);
+  await page.reload();
+  await type(page, 'What happened', 'INC-4711');
+  await press(page, 'Acknowledge the loss');
+  await page.getByLabel('What happened').waitFor({ state: 'detached' });
+  const { items } = await api(url, 'audit-search', { text: 'audit.acknowledge' }, owner);
+  assert.deepEqual(items.map(one => [one.caller, one.detail]), [['oidc:u-1001 (olga)', 'INC-4711']]);
+  await until('the alert ends', 30_000, async () => !await isAlerted());
+}
+
+export async function workBehindAProxy(page, { url, owner, useProxy, auditReads }) {
+  const home = await useProxy(), account = `0x${'12'.repeat(20)}`, outside = [];
+  await auditReads();
+  page.on('request', request => request.url().startsWith(new URL(home).origin) && !request.url().startsWith(home) && outside.push(request.url()));
+  await page.goto(`${home}address/${account}`);
+  await byOidc(page, 'olga');
+  await see(page.locator('header'), 'olga · administrator');
+  assert.equal(page.url(), `${home}#/group0/address/${account}`);
+  await until('the log has the read, with the address of the browser', 30_000, async () => {
+    const { items } = await api(url, 'audit-search', { kind: 'read', caller: 'oidc:u-1001 (olga)', text: account }, owner);
+    return items.length > 0 && items.every(one => one.address === '127.0.0.1');
+  });
+  await go(page, 'group0/workbench');
+  const compiler = page.context().waitForEvent('response', response => response.url().endsWith('/soljson.js'));
+  await press(page, 'Compile');
+  assert.equal((await compiler).status(), 200);
+  assert.deepEqual(outside, []);
+  await page.close();
 }
 
 export async function logInDuringAnOutage(page, { oidc, slapd, reconfigure }) {

@@ -1,7 +1,7 @@
 // SPDX-License-Identifier: Apache-2.0
 // Copyright the Hanse authors
 // A real OpenID provider (the npm package oidc-provider) on loopback. It requires PKCE and a client secret.
-import { generateKeyPairSync, randomBytes } from 'node:crypto';
+import { generateKeyPairSync, randomBytes, randomUUID } from 'node:crypto';
 import { once } from 'node:events';
 import { readFileSync } from 'node:fs';
 import http from 'node:http';
@@ -16,7 +16,11 @@ const ACCOUNTS = {
   'u-1003': { preferred_username: 'oona', groups: ['staff'] },
   'u-1004': { preferred_username: 'nils', groups: ['visitors'] },
   'u-1005': { preferred_username: 'root', groups: ['staff'] },
+  'u-1006': { preferred_username: 'enzo', groups: [...Array.from({ length: 199 }, () => randomUUID()), 'operators'] },
+  'u-1007': { preferred_username: 'okko' },
 };
+// Like Okta, the provider returns these claims only from its UserInfo endpoint.
+const USER_INFO = { 'u-1007': { groups: ['staff'] } };
 const LOGIN_PAGE = '<!doctype html><title>Provider</title><form method="post"><label>Account <input name="account"></label><button>Continue</button></form>';
 
 /** Sends one request on a new connection, and returns the status, headers and text of the response. */
@@ -26,10 +30,10 @@ export async function send(url, { body = undefined, ...options } = {}) {
   return { status: response.statusCode, headers: response.headers, text: Buffer.concat(await response.toArray()).toString() };
 }
 
-function createProvider(issuer, redirectUrl) {
+function createProvider(issuer, redirectUrls) {
   const key = generateKeyPairSync('rsa', { modulusLength: 2048 }).privateKey.export({ format: 'jwk' });
   return new Provider(issuer, {
-    clients: [{ client_id: CLIENT_ID, client_secret: CLIENT_SECRET, redirect_uris: [redirectUrl] }],
+    clients: [{ client_id: CLIENT_ID, client_secret: CLIENT_SECRET, redirect_uris: redirectUrls }],
     jwks: { keys: [key] },
     cookies: { keys: [randomBytes(32).toString('hex')] },
     pkce: { required: () => true },
@@ -37,7 +41,7 @@ function createProvider(issuer, redirectUrl) {
     conformIdTokenClaims: false,
     features: { devInteractions: { enabled: false } },
     ttl: { AccessToken: 600, Grant: 600, IdToken: 600, Interaction: 600, Session: 600 },
-    findAccount: (_, sub) => ({ accountId: sub, claims: () => ({ sub, ...ACCOUNTS[sub] }) }),
+    findAccount: (_, sub) => ({ accountId: sub, claims: use => ({ sub, ...ACCOUNTS[sub], ...use === 'userinfo' && USER_INFO[sub] }) }),
   });
 }
 
@@ -57,12 +61,12 @@ async function interact(provider, request, response) {
 /**
  * Starts the provider. `issued` collects the codes and tokens that it hands out.
  * @param {{ca: string, certificate: string, key: string}} tls
- * @param {string} redirectUrl
+ * @param {string[]} redirectUrls
  */
-export async function startOidcProvider(tls, redirectUrl) {
+export async function startOidcProvider(tls, redirectUrls) {
   const server = https.createServer({ cert: readFileSync(tls.certificate), key: readFileSync(tls.key) });
   await once(server.listen(0, '127.0.0.1'), 'listening');
-  const issuer = `https://127.0.0.1:${server.address().port}`, provider = createProvider(issuer, redirectUrl), handle = provider.callback(), issued = [];
+  const issuer = `https://127.0.0.1:${server.address().port}`, provider = createProvider(issuer, redirectUrls), handle = provider.callback(), issued = [];
   provider.on('authorization_code.saved', code => issued.push(code.jti));
   provider.on('grant.success', ({ body }) => issued.push(body.id_token, body.access_token));
   server.on('request', (request, response) => (request.url.startsWith('/interaction/') ? interact(provider, request, response) : handle(request, response)));

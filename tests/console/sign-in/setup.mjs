@@ -5,9 +5,10 @@ import { once } from 'node:events';
 import { mkdtempSync, readFileSync, writeFileSync } from 'node:fs';
 import { createServer } from 'node:net';
 import { join } from 'node:path';
-import { until } from '../../e2e/harness/chain.mjs';
+import { freePorts, until } from '../../e2e/harness/chain.mjs';
 import { scratch, shell, utf16 } from '../nodes.mjs';
 import { CLIENT_ID, CLIENT_SECRET, startOidcProvider } from './oidc.mjs';
+import { startProxy } from './proxy.mjs';
 import { GROUPS, PEOPLE, SERVICE_DN, SERVICE_PASSWORD, startSlapd } from './slapd.mjs';
 
 async function createCertificates(directory) {
@@ -43,12 +44,14 @@ function signInFile(redirectUrl, { oidc, slapd, tls }, changes = {}) {
 /**
  * Configures node 0 of a chain that has not started, and runs `body` while the providers are up.
  * `reconfigure({ oidc, ldap })` rewrites the file with these keys changed, and waits until the node has read it.
+ * `useProxy()` puts the console and its OIDC login behind a reverse proxy, and returns the console's address there.
  */
 export async function withProviders(chain, body) {
   const directory = mkdtempSync(join(scratch, 'providers-')), tls = await createCertificates(directory), redirectUrl = `${chain.console(0)}/`;
   const referred = await startSilentServer(), started = [referred];
+  const proxyUrl = `https://127.0.0.1:${await freePorts(23950, 1)}/ledger/node0/`;
   try {
-    const oidc = await startOidcProvider(tls, redirectUrl);
+    const oidc = await startOidcProvider(tls, [redirectUrl, proxyUrl]);
     started.push(oidc);
     const slapd = await startSlapd(join(directory, 'slapd'), tls, `ldap://${referred.address}`);
     started.push(slapd);
@@ -63,7 +66,12 @@ export async function withProviders(chain, body) {
       process.kill(Number(readFileSync(file('node.pid'), 'utf8')), 'SIGHUP');
       await until('the node reads the file', 30_000, () => reloads() > before);
     }
-    await body({ oidc, slapd, tls, referred, reconfigure });
+    async function useProxy() {
+      started.push(await startProxy(join(directory, 'nginx'), tls, proxyUrl, chain.console(0)));
+      await reconfigure({ oidc: { redirect_url: proxyUrl } });
+      return proxyUrl;
+    }
+    await body({ oidc, slapd, tls, referred, reconfigure, useProxy });
   } finally {
     await Promise.all(started.map(server => server.stop()));
   }

@@ -13,11 +13,15 @@ export const ldapPassword = uid => `ldap pässword of ${uid}`;
 export const dnOf = uid => `cn=${uid}\\, Test,${PEOPLE}`;
 const MEMBERS = { 'admins': ['ada'], 'Developers\\, EMEA': ['dev', 'ada'], 'staff': ['vera', 'dev', 'ada', 'twin', 'o(hara)*'], 'visitors': ['nora'] };
 
+// Like an Active Directory user, Paula belongs only to her primary group, which does not list her.
+const DOMAIN_USERS = 'cn=Domain Users,dc=example', DOMAIN_SID = '010500000000000515000000a1b2c3d4002a28295c000000';
+const sid = relativeId => `objectSid:: ${Buffer.from(DOMAIN_SID + relativeId, 'hex').toString('base64')}`;
+
 function ldif(referral) {
   const entry = (dn, ...lines) => `${[`dn: ${dn}`, ...lines].join('\n')}\n\n`;
   const password = text => `userPassword:: ${Buffer.from(text).toString('base64')}`;
   const groupsOf = uid => Object.keys(MEMBERS).filter(group => MEMBERS[group].includes(uid));
-  const person = (name, uid) => entry(dnOf(name), 'objectClass: inetOrgPerson', `cn: ${name}, Test`, 'sn: Test', `uid: ${uid}`, password(ldapPassword(uid)),
+  const person = (name, uid, ...more) => entry(dnOf(name), 'objectClass: inetOrgPerson', ...more, `cn: ${name}, Test`, 'sn: Test', `uid: ${uid}`, password(ldapPassword(uid)),
     ...groupsOf(uid).map(group => `memberOf: cn=${group},${GROUPS}`));
   return [
     entry('dc=example', 'objectClass: domain', 'dc: example'),
@@ -27,12 +31,17 @@ function ldif(referral) {
     entry(`ou=abroad,${PEOPLE}`, 'objectClass: referral', 'objectClass: extensibleObject', 'ou: abroad', `ref: ${referral}/ou=abroad,${PEOPLE}`),
     ...[...new Set(Object.values(MEMBERS).flat())].map(uid => person(uid, uid)),
     person('other twin', 'twin'),
+    person('paula', 'paula', 'objectClass: extensibleObject', sid('50040000'), 'primaryGroupID: 513'),
+    entry(DOMAIN_USERS, 'objectClass: applicationProcess', 'objectClass: extensibleObject', 'cn: Domain Users', sid('01020000')),
+    entry(`cn=everyone,${GROUPS}`, 'objectClass: groupOfNames', 'cn: everyone', `member: ${DOMAIN_USERS}`),
     ...Object.entries(MEMBERS).map(([group, uids]) => entry(`cn=${group},${GROUPS}`, 'objectClass: groupOfNames', `cn: ${group.replace('\\', '')}`,
       ...uids.map(uid => `member: ${dnOf(uid)}`))),
   ].join('');
 }
 
 const configuration = (prefix, directory, tls) => `${['core', 'cosine', 'inetorgperson'].map(name => `include ${prefix}/etc/ldap/schema/${name}.schema`).join('\n')}
+attributetype ( 1.2.840.113556.1.4.146 NAME 'objectSid' EQUALITY octetStringMatch SYNTAX 1.3.6.1.4.1.1466.115.121.1.40 )
+attributetype ( 1.2.840.113556.1.4.98 NAME 'primaryGroupID' SYNTAX 1.3.6.1.4.1.1466.115.121.1.27 )
 modulepath ${prefix}/usr/lib/ldap
 moduleload back_mdb.so
 moduleload memberof.so
