@@ -8,7 +8,7 @@
 
 #include "apps/deploy/file/fabric_layout.hpp"
 #include "apps/deploy/file/section.hpp"
-#include "base/split.hpp"
+#include "base/config_list.hpp"
 #include "node/folder/config_edit.hpp"
 
 namespace hanse::deploy {
@@ -59,7 +59,7 @@ std::vector<std::string> running_unlisted_groups(const Context& context, const P
 void keep_groups(const ProcessState& state, const std::vector<std::string>& groups, Files& files) {
   if (groups.empty()) return;
   Settings current = settings_among(state.files);
-  const std::vector<std::string> with_web3 = split_list(current["rpc.web3_groups"]);
+  const std::vector<std::string> with_web3 = parse_list(current["rpc.web3_groups"]).value_or(std::vector<std::string>());
   std::string& config = files.at(kConfigFile);
   // The node's first group stays first.
   const std::vector<std::string> listed = groups_among(files);
@@ -71,7 +71,7 @@ void keep_groups(const ProcessState& state, const std::vector<std::string>& grou
       files[path] = state.files.at(path);
   }
   for (const std::string& id : with_web3) {
-    std::vector<std::string> ids = split_list(settings_in(config)["rpc.web3_groups"]);
+    std::vector<std::string> ids = parse_list(settings_in(config)["rpc.web3_groups"]).value_or(std::vector<std::string>());
     if (std::ranges::count(groups, id) == 0 || std::ranges::count(ids, id) > 0) continue;
     ids.push_back(id);
     config = node::set_value(config, "rpc", "web3_groups", fmt::format("{}", fmt::join(ids, ", ")));
