@@ -31,6 +31,8 @@ type config struct {
 	dieAt                       int64
 	election, latency           time.Duration
 	whileStdin, noRegions, tidb bool
+	otherURL                    bool
+	compression                 string
 }
 
 func must(err error) {
@@ -59,6 +61,8 @@ func parseFlags() *config {
 	flag.BoolVar(&c.whileStdin, "while-stdin", false, "read commands from standard input, and exit when it closes")
 	flag.BoolVar(&c.noRegions, "no-regions", false, "fail every region lookup by key")
 	flag.BoolVar(&c.tidb, "tidb", false, "store a TiDB metadata key in the column family write")
+	flag.BoolVar(&c.otherURL, "other-url", false, "list a URL with the other scheme first for each PD member")
+	flag.StringVar(&c.compression, "compression", "", "compress the stores' responses with gzip or deflate")
 	flag.Parse()
 
 	c.pd = splitList(*pd)
@@ -90,6 +94,9 @@ func main() {
 		options = append(options, mutualTLS(config.tlsDir))
 	}
 	pdEndpoints := newEndpoints(config.pd, config.latency, &counters.connections, options)
+	if config.compression != "" {
+		options = append(options, grpc.RPCCompressor(compressor(config.compression)))
+	}
 	kvEndpoints := newEndpoints(config.kv, config.latency, &counters.connections, options)
 	members := &members{endpoints: pdEndpoints, election: config.election}
 	cluster := openCluster(config, kvEndpoints)

@@ -57,13 +57,16 @@ func (s *pdServer) checkRequest(header *pdpb.RequestHeader, followerError error)
 }
 
 func (s *pdServer) GetMembers(context.Context, *pdpb.GetMembersRequest) (*pdpb.GetMembersResponse, error) {
-	scheme := "http://"
+	scheme, otherScheme := "http://", "https://"
 	if s.config.tlsDir != "" {
-		scheme = "https://"
+		scheme, otherScheme = otherScheme, scheme
 	}
 	response := &pdpb.GetMembersResponse{Header: okHeader()}
 	for i, endpoint := range s.members.endpoints {
 		urls := []string{scheme + endpoint.address}
+		if s.config.otherURL {
+			urls = append([]string{otherScheme + "127.0.0.1:0"}, urls...) // Nothing can listen on port 0.
+		}
 		member := &pdpb.Member{Name: fmt.Sprint("pd-", i), MemberId: uint64(i + 1), ClientUrls: urls, PeerUrls: urls}
 		response.Members = append(response.Members, member)
 	}

@@ -1,6 +1,8 @@
 // SPDX-License-Identifier: Apache-2.0
 // Copyright the Hanse authors
 // Calls as HTTP/2 streams: headers, messages behind a prefix of five bytes, and the status in trailers.
+#include <zlib.h>
+
 #include <algorithm>
 #include <charconv>
 
@@ -21,6 +23,31 @@ constexpr std::size_t kUnreadBytesMax = 256u << 20;  // on one connection of a s
 nghttp2_nv header(std::string_view name, std::string_view value) {
   const auto bytes = [](std::string_view text) { return const_cast<std::uint8_t*>(as_bytes(text).data()); };
   return {bytes(name), bytes(value), name.size(), value.size(), NGHTTP2_NV_FLAG_NONE};
+}
+
+// Accepts gRPC's encodings gzip and deflate, which zlib tells apart by their headers. Some versions of TiKV compress
+// their responses although the client has not offered to accept that.
+std::expected<std::string, GrpcStatus> inflate_message(std::string message) {
+  constexpr int kDetectHeader = 32;
+  z_stream stream{};
+  CHECK(inflateInit2(&stream, MAX_WBITS + kDetectHeader) == Z_OK);
+  stream.next_in = reinterpret_cast<Bytef*>(message.data());
+  stream.avail_in = static_cast<uInt>(message.size());
+  std::string plain;
+  int outcome = Z_OK;
+  while (outcome == Z_OK && stream.total_out <= kGrpcMessageBytesMax) {
+    plain.resize(std::min<std::size_t>(2 * (plain.size() + message.size()), kGrpcMessageBytesMax + 1));
+    stream.next_out = reinterpret_cast<Bytef*>(plain.data()) + stream.total_out;
+    stream.avail_out = static_cast<uInt>(plain.size() - stream.total_out);
+    outcome = inflate(&stream, Z_NO_FLUSH);
+  }
+  plain.resize(stream.total_out);
+  inflateEnd(&stream);
+  if (plain.size() > kGrpcMessageBytesMax)
+    return std::unexpected(GrpcStatus{GrpcCode::resource_exhausted, "a decompressed message is too large"});
+  if (outcome != Z_STREAM_END)
+    return std::unexpected(GrpcStatus{GrpcCode::internal, "a compressed message is not valid gzip or deflate data"});
+  return plain;
 }
 
 // Truncates the text between two characters, so that the result has at most `bytes_max` bytes.
@@ -225,7 +252,8 @@ void GrpcConnection::on_data(GrpcStream& stream, std::string_view data) {
   while (is_server_ ? stream.is_open() : !stream.is_cancelled_) {
     if (!take_up_to(kPrefixBytes)) return;
     const auto size = read_be<std::uint32_t>(as_bytes(stream.in_).data() + 1);
-    if (stream.in_[0] != 0) return refuse(GrpcCode::unimplemented, "compressed messages are not supported");
+    const bool is_compressed = stream.in_[0] != 0;
+    if (is_compressed && is_server_) return refuse(GrpcCode::unimplemented, "compressed messages are not supported");
     if (size > kGrpcMessageBytesMax)
       return refuse(GrpcCode::resource_exhausted,
                     fmt::format("received message larger than max ({} vs. {})", size, kGrpcMessageBytesMax));
@@ -237,7 +265,13 @@ void GrpcConnection::on_data(GrpcStream& stream, std::string_view data) {
       return refuse(GrpcCode::resource_exhausted, "too many large messages in flight");
     }
     std::string message = take_incoming(stream);
-    if (stream.on_message) stream.on_message(std::move(message.erase(0, kPrefixBytes)));
+    message.erase(0, kPrefixBytes);
+    if (is_compressed) {
+      auto plain = inflate_message(std::move(message));
+      if (!plain) return refuse(plain.error().code, std::move(plain.error().message));
+      message = std::move(*plain);
+    }
+    if (stream.on_message) stream.on_message(std::move(message));
   }
 }
 

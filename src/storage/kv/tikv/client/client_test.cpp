@@ -67,6 +67,26 @@ TEST_F(Routing, FindsANewPdLeaderThatIsNotAmongItsEndpoints) {
   EXPECT_EQ(stores->size(), 3u);
 }
 
+TEST_F(Routing, UsesThePdUrlWithItsOwnScheme) {
+  cluster_.start({"-other-url"});
+  const auto checked = check_tikv(cluster_.address());
+  EXPECT_TRUE(checked) << failure_text(checked);
+}
+
+TEST_F(Routing, ReadsCompressedResponses) {
+  for (const char* encoding : {"gzip", "deflate"}) {
+    cluster_.start({"-compression", encoding});
+    client_ = Client::make(cluster_.address(), "p/").value();
+    const std::vector<RawRow> rows{{numbered_key(1), Bytes(200'000, 7)}};
+    ASSERT_TRUE(client_.put(rows));
+    const RawRange all{{'k'}, {'l'}};
+    const auto read = client_.scan({&all, 1}, 1, Fetch::rows);
+    ASSERT_TRUE(read) << failure_text(read);
+    ASSERT_EQ(read->size(), 1u);
+    EXPECT_EQ(read->front().value, rows.front().value);
+  }
+}
+
 TEST_F(Routing, KnownRegionsNeedNoPd) {
   split(10);
   ASSERT_TRUE(client_.put(numbered_rows(10)));

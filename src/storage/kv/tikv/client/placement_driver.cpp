@@ -10,17 +10,24 @@ namespace {
 constexpr std::int32_t kRegionsPerLookup = 512;
 constexpr std::uint32_t kKeyspaceIdMax = 0xff'ffff;
 
-std::optional<std::string> client_address(const wire::Member& member) {
-  if (member.client_urls.empty()) return std::nullopt;
-  const auto url = net::parse_url(member.client_urls.front());
-  return url ? std::optional(net::to_text({url->host, url->port})) : std::nullopt;
+// Like PD's own client, it takes the first URL whose scheme matches the client's, or else the first URL.
+std::optional<std::string> client_address(const wire::Member& member, bool uses_tls) {
+  std::optional<std::string> first;
+  for (const std::string& text : member.client_urls) {
+    const auto url = net::parse_url(text);
+    if (!url) continue;
+    std::string address = net::to_text({url->host, url->port});
+    if (url->is_https == uses_tls) return address;
+    if (!first) first = std::move(address);
+  }
+  return first;
 }
 
 // Returns the response if it names a leader, and is from the expected cluster. A `cluster_id` of 0 accepts any.
 Result<wire::MembersResponse> members_in(const Reply& reply, std::uint64_t cluster_id) {
   if (!reply) return pass(reply);
   auto response = TRY(protobuf::decode<wire::MembersResponse>(*reply));
-  if (!client_address(response.leader)) return fail(Code::io, "no leader has been elected");
+  if (!client_address(response.leader, false)) return fail(Code::io, "no leader has been elected");
   if (cluster_id != 0 && response.header.cluster_id != cluster_id)
     return fail(Code::unreachable, "it belongs to another cluster");
   return response;
@@ -66,14 +73,14 @@ Result<PlacementDriver::Leader> PlacementDriver::leader(Clock::time_point deadli
   const auto found = std::ranges::find_if(replies, names_leader);
   if (found == replies.end()) return std::unexpected(explain(calls, replies, cluster_id == 0));
   const auto response = TRY(members_in(*found, cluster_id));
-  Leader named{client_address(response.leader).value_or(""), response.header.cluster_id};
+  Leader named{client_address(response.leader, uses_tls_).value_or(""), response.header.cluster_id};
   if (const auto failure = connections_.failure_of(named.address))
     return fail(Code::io, "PD leader {}: {}", named.address, failure->text);
 
   lock.lock();
   members_ = {endpoints_.begin(), endpoints_.end()};
   for (const wire::Member& member : response.members)
-    if (const auto address = client_address(member)) members_.insert(*address);
+    if (const auto address = client_address(member, uses_tls_)) members_.insert(*address);
   leader_ = named;
   return named;
 }
