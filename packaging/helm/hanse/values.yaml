@@ -32,6 +32,8 @@ clients:
   hosts: []
   service:
     type: ClusterIP
+    # A node keeps its own filters, and another node may be a block behind. AWS load balancers require None.
+    sessionAffinity: ClientIP
     annotations: {}
 
 p2p:

@@ -19,6 +19,7 @@ export async function rejectBadValues(cluster) {
     [{ replicas: 4 }, /replicas/],
     [{ nodes: 65 }, /nodes/],
     [{ clients: { access: 'none' } }, /access/],
+    [{ clients: { service: { sessionAffinity: 'Cookie' } } }, /sessionAffinity/],
     [{ groups: ['group0', 'group1:sm'] }, /organisation.smGovernor/],
     [{ p2p: { external: [{ host: 'a.example' }] } }, /one entry for each of the 4 nodes/],
     [{ nodes: 1, p2p: { external: [{ host: 'a b' }] } }, /host/],
@@ -33,6 +34,9 @@ export async function rejectBadValues(cluster) {
   const text = await render({ organisation, config });
   for (const line of [`terminationGracePeriodSeconds: ${seconds}`, 'pool_bytes_max = 268435456', 'enabled = yes'])
     assert.ok(text.includes(`${line}\n`), line);
+  assert.match(text, /sessionAffinity: ClientIP\n/);
+  const service = { type: 'LoadBalancer', sessionAffinity: 'None' };
+  assert.match(await render({ organisation, clients: { service } }), /type: LoadBalancer\n {2}sessionAffinity: None\n/);
 }
 
 /**

@@ -25,7 +25,7 @@ metadata:
   {{- end }}
 spec:
   type: {{ .Values.clients.service.type }}
-  sessionAffinity: ClientIP  # A node keeps its own filters, and another node may be a block behind.
+  sessionAffinity: {{ .Values.clients.service.sessionAffinity | default "ClientIP" }}
   selector: {{- include "hanse.selector" . | nindent 4 }}
   ports:
     - {name: fisco, port: 20200, targetPort: fisco}
