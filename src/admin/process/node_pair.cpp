@@ -10,11 +10,15 @@
 #include "node/folder/group_status.hpp"
 #include "node/folder/open_store.hpp"
 #include "node/folder/promotion.hpp"
+#include "os/poll_until.hpp"
 
 namespace hanse::admin {
 namespace {
 
 namespace fs = std::filesystem;
+
+// A process closes its console port for a moment when its role changes.
+constexpr std::chrono::seconds kRoleReportedWithin{5};
 
 // Returns nothing for a process that does not respond or has no standby.
 std::optional<bool> query_is_primary(const LocalProcess& process) {
@@ -25,10 +29,11 @@ std::optional<bool> query_is_primary(const LocalProcess& process) {
   return status ? status->is_primary : std::nullopt;
 }
 
-node::Freshness freshness_of_member(const LocalNode& member) {
+Result<node::Freshness> freshness_of_member(const LocalNode& member) {
   if (!member.config.failover.port) return node::Freshness::current;
   if (member.pid == 0) return node::check_freshness(member.config);
-  return stands_by(member) ? node::Freshness::stale : node::Freshness::current;
+  const bool is_standby = TRY(query_is_standby(member));
+  return is_standby ? node::Freshness::stale : node::Freshness::current;
 }
 
 bool has_any_database(const node::NodeConfig& config) {
@@ -69,6 +74,21 @@ bool stands_by(const LocalProcess& process) {
   return config && config->failover.port && query_is_primary(process) == false;
 }
 
+Result<bool> query_is_standby(const LocalProcess& process) {
+  if (process.pid == 0) return false;
+  const auto config = TRY(node::load_node_config(process.folder));
+  Result<rpc::ProcessStatus> status;
+  poll_until(kRoleReportedWithin, [&] {
+    status = query_process_status(config.rpc);
+    return status || !has_console(config.rpc);
+  });
+  if (status) return status->is_primary == false;
+  return fail(Code::refused,
+              "{} is running but does not report whether it is the primary, so its data may be outdated: {}. Stop it, "
+              "or check its [rpc] console_port",
+              label_of(process), status.error().text);
+}
+
 bool is_node_running(const LocalNode& node) {
   if (node.pid != 0 || !node.config.failover.port) return node.pid != 0;
   if (const auto other = other_member(node.folder)) return other->pid != 0;
@@ -106,7 +126,7 @@ Result<CurrentMember> current_member(const std::string& folder) {
   const auto other = other_member(current.node.folder);
   // A node that has lost all its databases has no newer copy that a command could overlook.
   if (other && !has_any_database(current.node.config) && !has_any_database(other->config)) return current;
-  const node::Freshness freshness = freshness_of_member(current.node);
+  const node::Freshness freshness = TRY(freshness_of_member(current.node));
   current.is_stale = freshness == node::Freshness::stale;
   if (current.is_stale)
     current.warning = fmt::format(

@@ -18,9 +18,13 @@ std::optional<LocalNode> other_member(const std::string& folder);
 // Returns true if the node has a standby and only one of the two directories is on this machine.
 bool has_remote_member(const node::NodeConfig& config);
 
-// These return true if the process runs and reports that it is, or is not, the primary of a pair.
+// These return true if the process runs and reports that it is, or is not, the primary of a pair. Both
+// return false for a process that does not respond, so a guard must not rely on that value.
 bool leads(const LocalProcess& process);
 bool stands_by(const LocalProcess& process);
+// For guards. Returns true if the process runs as a standby, whatever its config.ini now says. Fails with refused if it
+// runs and does not report its role.
+Result<bool> query_is_standby(const LocalProcess& process);
 
 // Returns true if a member runs here, or if a local RPC service is served by a member on another machine. Use it in
 // place of `node.pid != 0` before native_url(node.config).
@@ -35,7 +39,7 @@ struct CurrentMember {
   std::string warning;    // for the operator; set if `is_stale`, or if that cannot be ruled out
 };
 // Finds the member whose databases have the node's newest blocks and votes. It opens the databases of stopped members
-// and may query etcd, so call it before lock_pair(). Errors: those of load_node().
+// and may query etcd, so call it before lock_pair(). Errors: those of load_node() and query_is_standby().
 Result<CurrentMember> current_member(const std::string& folder);
 // Returns the other member if it is on this machine and leads, or has led later than the member in `folder`.
 std::optional<LocalProcess> later_leader(const std::string& folder);

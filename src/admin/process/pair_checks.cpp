@@ -30,7 +30,8 @@ bool standby_has_newer_data(const node::NodeConfig& home) {
 // The operator has taken [failover] out of the node's config.ini.
 Result<void> check_runs_alone(const LocalNode& home) {
   const bool is_promoted = node::read_promotion(home.folder).value_or(std::nullopt).has_value();
-  const bool may_lead = home.pid != 0 ? !stands_by(home) : is_promoted || !node::has_pair_marks(home.config);
+  const bool is_standby = TRY(query_is_standby(home));
+  const bool may_lead = home.pid != 0 ? !is_standby : is_promoted || !node::has_pair_marks(home.config);
   if (may_lead && !later_leader(home.folder)) return {};
   return fail(Code::refused,
               "{0} has no [failover] section, but its standby may have newer blocks. Restore the section in config.ini "

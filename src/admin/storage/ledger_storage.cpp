@@ -126,7 +126,7 @@ Result<std::vector<VerifiedGroup>> verify_storage(const std::string& node_folder
   const auto current = TRY(current_member(node_folder));
   if (!current.warning.empty()) notify(fmt::format("warning: {}", current.warning));
   const node::NodeConfig& config = current.node.config;
-  if (stands_by(current.node))
+  if (config.failover.port && TRY(query_is_standby(current.node)))
     return fail(Code::refused, "{} is currently the standby; run this on the primary's machine", config.folder);
   const bool is_running = node::running_process(config.folder).has_value();
   std::optional<node::NodeLock> lock;

@@ -17,9 +17,9 @@ namespace {
 
 Result<node::BackedUp> back_up_process(const std::string& node_folder, const std::string& to, const Notify& notify,
                                        const OnProgress& on_progress) {
-  if (stands_by(process_at(node_folder, Role::node)))
-    return fail(Code::refused, "{} is currently the standby; run the backup on the primary's machine", node_folder);
   const auto config = TRY(node::load_node_config(node_folder));
+  if (config.failover.port && TRY(query_is_standby(process_at(node_folder, Role::node))))
+    return fail(Code::refused, "{} is currently the standby; run the backup on the primary's machine", node_folder);
   if (config.storage == node::StorageEngine::memory)
     return fail(Code::not_supported, "{} stores its blocks in memory, so there is nothing to back up", node_folder);
   std::optional<node::NodeLock> lock;  // keeps a stopped node from starting during the backup
@@ -81,7 +81,7 @@ Result<void> protect_other_members_channels(const std::string& backup, const nod
     if (!other)
       notify(
           fmt::format("warning: the standby's copy of {} may be newer than the backup, and starting this node "
-                      "overwrites it; first see {}",
+                      "replaces it; first see {}",
                       store.name(), kRunbook));
     else if (const auto copy = node::ChannelFiles{other->folder}.folder_of(store); !node::can_fill(copy))
       return fail(Code::refused,
