@@ -239,8 +239,8 @@ async function mistakes(chain) {
   rmSync(join(node.folder, 'promote'));
   wipe(node);
   await etcd.start();
-  await start();
-  await says(standby0, /has diverged from the local database/);
+  for (const one of [standby0, node]) spawn(hanse, ['node', 'run', '--dir', one.folder], { stdio: 'ignore' });
+  await says(node, /has seen newer data/);
   await stop();
   chain.run('site', 'promote', standby0.folder, '--votes');
   wipe(node);
@@ -268,7 +268,7 @@ async function mistakes(chain) {
   console.log('old copies, backups, wrong promotions and a pair that is founded twice lose nothing, and make no second primary');
 }
 
-// etcd goes back by one takeover, and the process that it names leads again.
+// etcd goes back by one takeover. The process that it names must not lead, even after the other has stopped again.
 async function restoredEtcd(chain) {
   const site = await makeMax(chain, 0, { onTikv: false }), { etcd } = await chain.servers(), url = urlOf(site.rpc0);
   const data = join(chain.dir, '../etcd'), stop = () => chain.jsonLater('chain', 'stop', chain.dir);
@@ -286,9 +286,9 @@ async function restoredEtcd(chain) {
   rmSync(data, { recursive: true });
   renameSync(`${data}.old`, data);
   await etcd.start();
-  for (let start = 0; start < 2; start++) {
-    await chain.jsonLater('chain', 'start', chain.dir);
-    await says(later, /has diverged from the local database/);
+  for (const started of [[later, stale], [stale]]) {
+    for (const one of started) spawn(hanse, ['node', 'run', '--dir', one.folder], { stdio: 'ignore' });
+    await says(stale, /has seen newer data/);
     await stop();
   }
   editFile(join(later.folder, 'config.ini'), text => text.replace(/\[failover\][^[]*/, ''));
@@ -297,7 +297,7 @@ async function restoredEtcd(chain) {
   await chain.jsonLater('chain', 'start', later.folder);
   const [{ block_number: last }] = chain.json('backup', site.node.folder, join(chain.dir, '../backup')).groups;
   assert(last >= Number(client.receipts.at(-1).blockNumber), 'blocks are lost, or the old store was backed up');
-  console.log('after a restored etcd the later store is not overwritten, and goes on alone');
+  console.log('after a restored etcd the stale process waits, and the later one goes on alone');
 }
 
 async function members(chain) {

@@ -2,12 +2,15 @@
 // SPDX-License-Identifier: Apache-2.0
 // Copyright the Hanse authors
 // Commands work while a node's standby leads, has led last or is on another machine, and no edit gives the pair two leaders.
-import { readFileSync, renameSync, rmSync, writeFileSync } from 'node:fs';
+import { spawn } from 'node:child_process';
+import { cpSync, readFileSync, readdirSync, renameSync, rmSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
-import { accept, assert, option, until } from './harness/chain.mjs';
+import { callWith, writeWeb3Certificate } from './harness/access.mjs';
+import { accept, assert, freePorts, hanse, option, until } from './harness/chain.mjs';
 import { attempt, expectOutput } from './harness/commands.mjs';
-import { pidOf } from './harness/site/faults.mjs';
+import { page, pidOf } from './harness/site/faults.mjs';
 import { Pair } from './harness/site/pair.mjs';
+import { Process } from './operations/node.mjs';
 
 // Runs `body` while the member's config.ini has no [failover].
 function withoutFailover(folder, body) {
@@ -103,6 +106,59 @@ async function remoteStandby(site) {
   chain.run('site', 'sync', node);
 }
 
+// The standby has a Web3 port of its own, and its certificate file is damaged after the standby has loaded it.
+async function damagedCertificate(site) {
+  const { chain, node, standby } = site;
+  const port = await freePorts(28500, 1), config = join(standby, 'config.ini'), file = join(standby, 'conf/web3.crt');
+  await site.lead('node0');
+  chain.run('chain', 'stop', node);
+  const ca = readFileSync(writeWeb3Certificate(chain, 0));
+  writeFileSync(config, readFileSync(config, 'utf8').replace('[rpc]\n', `$&web3_port = ${port}\n`));
+  chain.start();
+  await site.ready();
+  writeFileSync(file, 'damaged');
+  process.kill(pidOf({ folder: node }), 'SIGKILL');
+  await until('the standby serves', 60_000, async () => (await callWith(`https://127.0.0.1:${port}`, { tls: { ca } }, 'eth_chainId')).json.result);
+  writeFileSync(file, ca);
+}
+
+// Nothing says that a hung process is still the primary.
+async function unresponsive(site) {
+  await site.lead('node0');
+  const pids = [site.node, site.standby].map(folder => pidOf({ folder }));
+  for (const pid of pids) process.kill(pid, 'SIGSTOP');
+  try {
+    expectOutput(1, /does not report whether it is the primary/, 'backup', site.node, join(site.chain.dir, '../hung'));
+  } finally { for (const pid of pids) process.kill(pid, 'SIGCONT'); }
+}
+
+// The primary's disk returns to an earlier state while its standby is down. The services keep running.
+async function rolledBack(site) {
+  const { chain, node, standby } = site;
+  const groups = join(node, 'groups'), snapshot = join(chain.dir, '../snapshot');
+  await site.lead('node0');
+  chain.run('chain', 'stop', node);
+  cpSync(groups, snapshot, { recursive: true });
+  chain.start();
+  await site.lead('node0');
+  for (let count = 0; count < 3; count++) await site.commit();
+  await site.lead('node0');
+  const primary = site.processes().find(one => one.role === 'node');
+  for (const folder of [node, standby]) process.kill(pidOf({ folder }), 'SIGSTOP');
+  await Promise.all([node, standby].map(folder => new Process(folder).stop('SIGKILL')));
+  rmSync(groups, { recursive: true });
+  renameSync(snapshot, groups);
+  expectOutput(1, /standby0 .* has newer data/, 'site', 'promote', node, '--votes');
+
+  spawn('setpriv', ['--pdeathsig', 'KILL', hanse, 'node', 'run', '--dir', node], { stdio: 'ignore' }).unref();
+  await until('a service objects', 60_000, async () => /(rpc|gateway)0 has seen newer data/.test((await page(primary, 'problems')).text));
+  await new Process(node).stop();
+  chain.run('site', 'promote', node, '--accept-data-loss', '--votes');
+  chain.run('chain', 'start', node);
+  await site.ready();
+  assert(readdirSync(join(standby, 'groups/group0')).some(name => name.startsWith('data.replaced-')), 'the newer database is gone');
+}
+
 // An older version deleted the record of the certificate first, and could be killed there.
 async function halfRemoved(site) {
   await site.lead('node0');
@@ -125,7 +181,7 @@ await accept('standby', { nodes: 2, args: ['--console', 'admin'] }, async chain 
   chain.run(...site.split);
   chain.run(...site.addStandby);
   chain.start();
-  const stages = { onlyTheStandbyRuns, groups, remoteStandby, halfRemoved, failedAddition };
+  const stages = { onlyTheStandbyRuns, groups, remoteStandby, unresponsive, rolledBack, damagedCertificate, halfRemoved, failedAddition };
   for (const name of option('stages', Object.keys(stages).join(',')).split(',')) {
     await stages[name](site);
     chain.start();

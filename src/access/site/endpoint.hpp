@@ -10,6 +10,13 @@ namespace hanse::site {
 
 inline constexpr TimeMs kTickMs = 100;
 
+// Makes a node's services witnesses of its progress, so that a stale member of a failover pair cannot use them. Both
+// functions are called on any thread.
+struct ProgressExchange {
+  std::function<Bytes()> current;
+  std::function<Result<void>(const std::string& service, BytesView remembered)> check;  // An error rejects the link.
+};
+
 class Endpoint {
  public:
   virtual ~Endpoint() = default;

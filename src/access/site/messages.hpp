@@ -25,17 +25,25 @@ struct Hello {
   amop::Identity amop;                  // of a node
   bool follows_groups = false;          // of a service: it takes groups that come and go during a link
   bool handles_access = false;          // A node sends ClientAccess; an RPC service enforces it.
+  Bytes progress = {};                  // of a service: the last Progress that it received for this node
   static void fields(auto& self, auto&& field) {
     field(1, self.version), field(2, self.oldest_version), field(3, self.build), field(4, self.chain_id);
     field(5, self.groups), field(6, self.amop), field(7, self.follows_groups);
     field(8, self.handles_access);
+    field(9, self.progress);
   }
 };
 struct Bye {
   std::string reason;
   static void fields(auto& self, auto&& field) { field(1, self.reason); }
 };
-using LinkWire = port::Wire<port::PortId::link, std::tuple<Hello, Bye>>;
+// How far the primary of a failover pair has written. A service does not interpret it.
+struct Progress {
+  static constexpr port::Delivery kDelivery = kOrdered;
+  Bytes report;
+  static void fields(auto& self, auto&& field) { field(1, self.report); }
+};
+using LinkWire = port::Wire<port::PortId::link, std::tuple<Hello, Bye, Progress>>;
 
 // ---- from an RPC service: its clients use the node's AMOP router. They are numbered by the service.
 

@@ -21,6 +21,7 @@ Result<void> NodeLinks::open(const ServiceConfig& config, std::size_t threads_pe
         metrics,
         log.with("site"),
         [this, node, on_open = callbacks.on_open](const Peer& peer) { return on_open(node, *dialers_[node], peer); }};
+    side.node_progress = std::make_shared<Bytes>();
     const bool has_standby = node < config.standbys.size();
     if (has_standby) side.config.silence_ms_max = config.link.silence_ms;
     dialers_.push_back(std::make_unique<NodeDialer>(std::move(address), threads_per_link, std::move(side),

@@ -27,8 +27,10 @@ class SiteLink : public std::enable_shared_from_this<SiteLink> {
     Hello own = side_.hello;
     if (side_.groups) own.groups = side_.groups();
     groups_told_ = own.groups.size();
-    if (is_name_for(side_.peer_role, name)) LinkWire::notify(*channel_, own);
-    else refuse(fmt::format("{} does not have the {} role that this port requires", name, name_of(side_.peer_role)));
+    if (side_.node_progress) own.progress = *side_.node_progress;
+    if (!is_name_for(side_.peer_role, name))
+      refuse(fmt::format("{} does not have the {} role that this port requires", name, name_of(side_.peer_role)));
+    else if (side_.on_open) LinkWire::notify(*channel_, own);
     tick_later();
     link_->start({[self = shared_from_this()](net::Frame frame) { self->receive(std::move(frame)); },
                   [self = shared_from_this(), on_closed = std::move(on_closed)](const Error& why) {
@@ -37,6 +39,9 @@ class SiteLink : public std::enable_shared_from_this<SiteLink> {
   }
 
   void handle(const Bye& bye) { link_->close({Code::refused, "closed by the peer: " + bye.reason.substr(0, 500)}); }
+  void handle(Progress told) {
+    if (endpoint_ && side_.node_progress) *side_.node_progress = std::move(told.report);
+  }
   void handle(Hello hello) {
     const Hello& own = side_.hello;
     if (endpoint_) return refuse("duplicate hello message");
@@ -45,6 +50,9 @@ class SiteLink : public std::enable_shared_from_this<SiteLink> {
                                 hello.build, own.build, hello.version < own.version ? hello.build : own.build));
     if (hello.chain_id != own.chain_id)
       return refuse(fmt::format("chain ID mismatch: \"{}\" and \"{}\"", hello.chain_id, own.chain_id));
+    const auto checked = side_.progress ? side_.progress->check(link_->peer().name(), hello.progress) : Result<void>();
+    if (!side_.on_open) return link_->close({Code::unreachable, "the node is starting"});
+    if (!checked) return refuse("this node is stale: " + checked.error().text);
     link_->set_body_bytes_max(port::kBodyBytesMax);
     side_.log.info("linked to {} at {}, build {}", link_->peer().name(), link_->remote(), hello.build);
     meters_.emplace(side_.metrics, label_);
@@ -111,8 +119,16 @@ class SiteLink : public std::enable_shared_from_this<SiteLink> {
     if (!endpoint_) return age_ms_ == kHelloWithinMs ? refuse("timed out waiting for the hello message") : void();
     channel_->advance(kTickMs);
     endpoint_->tick();
+    if (side_.progress) send_progress();
     meters_->queued.set(static_cast<double>(link_->queued_bytes()));
     meters_->calls.set(static_cast<double>(channel_->call_count()));
+  }
+
+  void send_progress() {
+    Bytes current = side_.progress->current();
+    if (current == sent_progress_.report) return;
+    sent_progress_.report = std::move(current);
+    LinkWire::notify(*channel_, sent_progress_);
   }
 
   bool end(const Error& why) {
@@ -135,6 +151,7 @@ class SiteLink : public std::enable_shared_from_this<SiteLink> {
   std::optional<Meters> meters_;  // Set on hello, before other threads can use the channel.
   std::unique_ptr<Endpoint> endpoint_;
   std::size_t groups_told_ = 0;
+  Progress sent_progress_;
   TimeMs age_ms_ = 0;
 };
 

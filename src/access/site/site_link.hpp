@@ -24,8 +24,11 @@ struct LinkSide {
   net::LinkConfig config;
   Registry& metrics;  // outlives the links
   Log log;
+  // Without it, the link sends no hello and is closed as soon as the peer's progress has been checked.
   std::function<std::unique_ptr<Endpoint>(const Peer& peer)> on_open;
   std::function<std::vector<port::GroupName>()> groups = {};  // for the hello, where they change; any thread
+  std::optional<ProgressExchange> progress = {};              // Set by a member of a failover pair.
+  std::shared_ptr<Bytes> node_progress = {};  // Set by a service. Shared by its successive links to one node.
 };
 
 // Errors: those of net::TlsContext, and bad_certificate for a certificate of another role than `own`.

@@ -31,7 +31,7 @@ Result<void> hand_over(LocalProcess& old, const Processes& both, const StartOpti
   TRY(stop_all(std::span(&old, 1)));
   poll_until(kTakeoverWithin, [&] { return std::ranges::any_of(both, leads); });
   TRY(restart_process(old, options));
-  if (!leads(old)) return {};
+  if (TRY(query_is_standby(old))) return {};
   return fail(Code::timeout, "the standby did not take over and {} is the primary again; check the standby's log",
               old.name);
 }
@@ -44,6 +44,32 @@ Result<CertificateReport> finish_switch(const std::string& home, const LocalProc
   report.done.push_back(
       fmt::format("{} has handed over and is now the standby (process {})", old.name, node::pid_text(old.pid)));
   return report;
+}
+
+Result<void> check_has_newest_data(const std::string& folder, const node::NodeConfig& config) {
+  const auto other = other_member(folder);
+  const bool is_paired = other && other->config.failover.port && config.failover.port;
+  if (const auto newer = is_paired ? node::find_newer_database(other->config, config) : std::nullopt;
+      newer && node::find_newer_database(config, other->config))
+    return fail(Code::refused,
+                "{} and {} each have writes that the other lacks, so promoting this process would lose data of {}. "
+                "Choose one of them and add --accept-data-loss; see docs/operate/runbooks/sites.md#stale-process",
+                folder, other->folder, *newer);
+  if (is_paired && node::has_led_later(other->config, config) && node::has_led_later(config, other->config))
+    return fail(Code::refused,
+                "{} and {} each have the newest database of a different group, so neither can be promoted. If the last "
+                "primary lost a database while the pair was in sync, move groups/*/data* (on TiKV, journal*) of that "
+                "process elsewhere and "
+                "promote the other process with --votes. Otherwise see docs/operate/runbooks/sites.md#no-primary",
+                folder, other->folder);
+  if (const auto later = later_leader(folder))
+    return fail(
+        Code::refused,
+        "{0} was the primary more recently or has newer data, so promoting this process would lose data. Promote that "
+        "process instead, unless it is running standalone. To continue from the older data, add --accept-data-loss; "
+        "see docs/operate/runbooks/sites.md#no-primary",
+        later->folder);
+  return {};
 }
 
 }  // namespace
@@ -104,27 +130,13 @@ Result<CertificateReport> site_switch(const std::string& folder, const StartOpti
   return finish_switch(home, old, handed_over);
 }
 
-Result<CertificateReport> site_promote(const std::string& folder, bool has_votes) {
+Result<CertificateReport> site_promote(const std::string& folder, bool has_votes, bool accepts_loss) {
   const auto config = TRY(node::load_node_config(folder));
   for (const LocalProcess& process : pair_members(folder))
     if (process.pid != 0)
       return fail(Code::in_use, "{} is running; stop both the primary and the standby first", label_of(process));
   const auto lock = TRY(lock_pair(folder));
-  const auto other = other_member(folder);
-  const bool is_paired = other && other->config.failover.port && config.failover.port;
-  if (is_paired && node::has_led_later(other->config, config) && node::has_led_later(config, other->config))
-    return fail(Code::refused,
-                "{} and {} each have the newest database of a different group, so neither can be promoted. If the last "
-                "primary lost a database while the pair was in sync, move groups/*/data* (on TiKV, journal*) of that "
-                "process elsewhere and "
-                "promote the other process with --votes. Otherwise see docs/operate/runbooks/sites.md#no-primary",
-                folder, other->folder);
-  if (const auto later = later_leader(folder))
-    return fail(
-        Code::refused,
-        "{0} was the primary more recently, so promoting this process would lose data. Promote that process with "
-        "--votes instead, unless it is running standalone. If its databases are unusable, move them elsewhere first",
-        later->folder);
+  if (!accepts_loss) TRY(check_has_newest_data(folder, config));
   TRY(node::promote_node(config, has_votes));
   TRY(withdraw_others(folder));
   CertificateReport report;
@@ -133,8 +145,9 @@ Result<CertificateReport> site_promote(const std::string& folder, bool has_votes
                   has_votes ? "" : ", and will vote again once the other sealers have committed more blocks"));
   if (!check_is_synced(process_at(folder, role_of_folder(folder))))
     report.next.push_back("the standby's files differ from the node's: hanse site sync " + site_of(folder));
-  report.next.emplace_back(config.failover.port ? "start it before the other process, whose databases it will overwrite"
-                                                : "make sure that the other process never starts again");
+  report.next.emplace_back(
+      config.failover.port ? "start it before the other process, which will set its own databases aside and copy these"
+                           : "make sure that the other process never starts again");
   return report;
 }
 

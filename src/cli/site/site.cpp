@@ -21,7 +21,7 @@ struct SiteOptions : SiteRequest {
   std::vector<std::string> names;
   StartOptions start{.within_s = 60};
   std::size_t line_count_max = 10'000;
-  bool has_votes = false;
+  bool has_votes = false, accepts_loss = false;
 };
 
 Answer render_processes(const std::vector<ProcessHealth>& processes) {
@@ -117,11 +117,14 @@ void add_site_failover(Commands& commands, Command& noun, const std::shared_ptr<
       ->required();
 
   Command& promote =
-      commands.add(noun, "promote", "make a stopped process the primary after etcd or the primary's disk has been lost",
-                   "hanse site promote /tmp/chain/node0/standby0",
-                   [options](Format) { return answer_from(site_promote(options->folder, options->has_votes)); });
+      commands.add(noun, "promote", "make a stopped process the primary after etcd or a disk was lost or rolled back",
+                   "hanse site promote /tmp/chain/node0/standby0", [options](Format) {
+                     return answer_from(site_promote(options->folder, options->has_votes, options->accepts_loss));
+                   });
   promote.add_option("DIR", options->folder, "node or standby directory")->required();
   promote.add_flag("--votes", options->has_votes, "resume voting immediately; safe only for the most recent primary");
+  promote.add_flag("--accept-data-loss", options->accepts_loss,
+                   "proceed even if the other process has newer data, which it then sets aside");
 }
 
 }  // namespace

@@ -13,6 +13,7 @@
 #include "fabric/wire/envelopes.hpp"
 #include "node/folder/encrypted_node.hpp"
 #include "node/folder/open_store.hpp"
+#include "node/folder/promotion.hpp"
 #include "node/folder/recovery/backup.hpp"
 #include "node/folder/store_directory.hpp"
 #include "storage/kv/store_encryption.hpp"
@@ -147,6 +148,7 @@ Result<BackedUpChannel> restore(const ChannelFiles& backup, ConfigFile& facts, c
   const OnProgress on_progress = with_subject(options.on_progress, store.name());
   TRY(node::copy_files(backup.folder_of(store), to, on_progress));
   if (node::is_encrypted(config)) TRY(kv::encrypt_store(to, on_progress));  // The backup may predate encryption.
+  TRY(node::forget_pair_history(to));
   auto restored = TRY(last_block_of(store, to));
   if (to_hex(restored.block) != facts.text_or(store.name(), "block_hash", ""))
     return fail(Code::corrupt, "the last block in {} does not match the backup's metadata", backup.folder_of(store));

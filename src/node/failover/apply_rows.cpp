@@ -3,6 +3,7 @@
 #include "node/failover/apply_rows.hpp"
 
 #include "base/plant.hpp"
+#include "node/failover/mark.hpp"
 #include "storage/kv/format.hpp"
 
 namespace hanse::failover {
@@ -52,6 +53,11 @@ Result<ReceivedRows> receive_rows(Rows message) {
     if (value) received.rows.put(key, *value);
     else received.rows.erase(key);
   }
+  const std::optional<Lineage>& lineage = received.head.lineage;
+  if (lineage && std::ranges::any_of(lineage->databases, [](const auto& one) { return one.second.timelines.empty(); }))
+    return fail(Code::bad_frame, "the primary sent an empty history");
+  // The count is stored atomically with the batch.
+  if (!range && !rows.empty() && received.head.count) put_write_count(received.rows, *received.head.count);
   return received;
 }
 

@@ -14,8 +14,8 @@ struct ReceivedRows {
   kv::WriteBatch rows;
 };
 
-// Validates the message and copies its rows. Errors: bad_frame if a key is not a replicated one, or if the keys of a
-// range are outside it or not ascending.
+// Validates the message and copies its rows, adding the write count to a batch. Errors: bad_frame if a key is not a
+// replicated one, or if the keys of a range are outside it or not ascending.
 Result<ReceivedRows> receive_rows(Rows message);
 
 // Writes the rows without syncing. For a range it writes only the differences, so updating an earlier copy is cheap.

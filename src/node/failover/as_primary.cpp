@@ -9,6 +9,8 @@ namespace {
 
 constexpr std::size_t kLagBytesMax = 128u << 20;
 constexpr TimeMs kSilencesUntilResigning = 3;
+// etcd keeps every revision unless its operator compacts them.
+constexpr TimeMs kRecordProgressEveryMs = TimeMs{10} * 60 * 1000;
 
 }  // namespace
 
@@ -56,14 +58,24 @@ void Pair::Impl::update_etcd_row() {
       return resign("both the standby and etcd are unreachable");
     }
   }
-  if (is_true) {
+  const bool is_requested = must_record;
+  if (is_true && !is_progress_due(is_requested && !status.is_in_sync)) {
+    if (is_requested) must_record = false;
     if (may_query_etcd(config.silence_ms)) poll_etcd();
     return;
   }
   if (!may_query_etcd(etcd_error || !write_error.empty() ? tick_ms() : 0)) return;
   PairRow next = *known.row;
   next.standby = synced_copy;
+  next.progress = abridged(report_of(replicator->lineage()));
+  recorded_ms = now_ms;
   query_etcd(std::move(next));
+}
+
+bool Pair::Impl::is_progress_due(bool is_requested) const {
+  const bool is_time = is_requested || now_ms - recorded_ms >= kRecordProgressEveryMs;
+  if (!is_time || etcd_error || !write_error.empty()) return false;
+  return known.row->progress != abridged(report_of(replicator->lineage()));
 }
 
 // Replication starts only if etcd names no standby and no write is in flight, so the requester cannot be taking over.
@@ -72,6 +84,7 @@ void Pair::Impl::handle_input(Asked& asked) {
   const auto refuse = [&](std::string why) {
     ReplicationWire::notify(*asked.channel, End{{follow.copy}, std::move(why)});
   };
+  if (is_stale) return refuse("not the primary: its data is stale; see docs/operate/runbooks/sites.md#stale-process");
   if (role != Role::primary || follow.primary != candidate.life) return refuse("not the primary");
   if (follow.identity != config.identity) {
     failure_reason = "the two processes differ in groups, Fabric roles, node keys, storage engine or database format";

@@ -27,9 +27,7 @@ void Pair::Impl::stand_by() {
 // A term has one primary. If etcd assigns this database's term to another database, etcd was restored and the two have
 // diverged. This database then leaves the pair, so that no later term overwrites it.
 Result<void> Pair::Impl::record_divergence() {
-  auto store = stores.begin();
   for (auto& [group, mark] : candidate.stores) {
-    kv::KvStore& own = **store++;
     const auto& row = known.row;
     if (!row || mark.state != StoreMark::State::own || mark.term != row->term || mark.pair != row->pair) continue;
     if (const auto holder = row->holders.find(group); holder == row->holders.end() || holder->second == mark.id)
@@ -38,21 +36,23 @@ Result<void> Pair::Impl::record_divergence() {
               row->term);
     StoreMark parted = mark;
     parted.pair = candidate.life;
-    TRY(write_mark(own, parted));
+    TRY(write_mark(*stores.at(group), parted));
     mark = parted;
   }
   return {};
 }
 
+void Pair::Impl::wait_because(const std::string& why) {
+  if (std::exchange(failure_reason, why) != why) log.warn("cannot become primary or standby: {}", why);
+  Role starting = Role::starting;
+  role.compare_exchange_strong(starting, Role::standby);
+}
+
 void Pair::Impl::act_on(Decision decision) {
-  const auto wait = [this](const std::string& why) {
-    if (std::exchange(failure_reason, why) != why) log.warn("cannot become primary or standby: {}", why);
-    Role starting = Role::starting;
-    role.compare_exchange_strong(starting, Role::standby);
-  };
+  is_stale = false;
   switch (decision.kind) {
     case Decision::Kind::wait:
-      return wait(decision.failure_reason);
+      return wait_because(decision.failure_reason);
     case Decision::Kind::follow: {
       candidate.lost_copy = 0;
       Role starting = Role::starting;
@@ -60,23 +60,57 @@ void Pair::Impl::act_on(Decision decision) {
       if (!dialed)
         return static_cast<void>(failure_reason = fmt::format("no link to {}, the last primary", known.row->primary));
       following = {.copy = prng.next() | 1, .heard_ms = now_ms};
+      testify();
       return ReplicationWire::notify(*dialed, Follow{{following->copy}, known.row->life, config.identity});
     }
     case Decision::Kind::put:
-      // A restart trusts the databases that etcd names, so acknowledged writes must reach the disk first.
-      for (const SharedStore& store : stores)
-        if (const auto synced = PLANTED(takeover_before_sync) ? Result<void>() : store->write({}, true); !synced)
-          return wait(synced.error().text);
-      if (const auto synced = sync_attachments(); !synced) return wait(synced.error().text);
-      return query_etcd(std::move(decision.row));
-    case Decision::Kind::lead: {
-      if (const auto marked = write_marks(StoreMark::State::own, known.row->term); !marked)
-        return wait(marked.error().text);
-      log.info("became primary in term {}", known.row->term);
-      failure_reason.clear();
-      if (Role before = role; before != Role::resigned) role.compare_exchange_strong(before, Role::primary);
-    }
+      claim(std::move(decision.row));
+      break;
+    case Decision::Kind::lead:
+      if (!may_lead()) break;
+      if (const auto led = become_primary(); !led) wait_because(led.error().text);
   }
+}
+
+bool Pair::Impl::may_lead() {
+  const auto why = promoted_generation ? std::nullopt : check_witnesses();
+  is_stale = why.has_value();
+  if (why) wait_because(*why);
+  return !why;
+}
+
+void Pair::Impl::claim(PairRow row) {
+  const bool is_promoted = candidate.promoted_over == (known.row ? known.row->life : 0);
+  promoted_generation = is_promoted ? std::optional(next_generation()) : std::nullopt;
+  if (!may_lead()) return;
+  // A standby that has been in sync until now need not wait for witnesses.
+  if (!is_promoted && candidate.lost_copy == 0 && now_ms - opened_ms < config.inquiry_ms) return;
+  // A restart trusts the databases that etcd names, so acknowledged writes must reach the disk first.
+  Result<void> synced;
+  for (const auto& [group, store] : stores)
+    if (synced && !PLANTED(takeover_before_sync)) synced = store->write({}, true);
+  if (synced) synced = sync_attachments();
+  if (!synced) {
+    wait_because(synced.error().text);
+    return;
+  }
+  row.progress = abridged(report_of(replicator->lineage()));
+  if (promoted_generation) row.progress.generation = *promoted_generation;
+  query_etcd(std::move(row));
+}
+
+Result<void> Pair::Impl::become_primary() {
+  Lineage lineage = replicator->lineage();
+  if (promoted_generation) lineage.generation = *promoted_generation;
+  for (auto& [name, history] : lineage.databases) begin_timeline(history, candidate.life, known.row->term);
+  TRY(write_group_histories(lineage, StoreMark::State::own));
+  TRY(write_attached_histories(lineage));
+  timeline_id = candidate.life;
+  led_term = known.row->term;
+  log.info("became primary in term {}", known.row->term);
+  failure_reason.clear();
+  if (Role before = role; before != Role::resigned) role.compare_exchange_strong(before, Role::primary);
+  return {};
 }
 
 void Pair::Impl::handle_input(ReceivedRows& received) {
@@ -95,20 +129,39 @@ Result<void> Pair::Impl::apply(const ReceivedRows& received) {
   const Rows& head = received.head;
   if (head.sequence != following->sequence + 1)
     return fail(Code::bad_frame, "a replication message was lost or too large");
-  if (head.sequence == 1) {
-    log.info("copying databases from {}", known.row->primary);
-    TRY(write_marks(StoreMark::State::incomplete, known.row->term));
-    following->stores = stores;
-    if (config.attachments) TRY(adopt_attachments(head.attached.value_or(std::vector<std::string>())));
-  }
+  if (head.sequence == 1) TRY(begin_copy(head));
   if (head.store >= following->stores.size()) return fail(Code::bad_frame, "the primary sent an unknown database");
-  TRY(apply_rows(*following->stores[head.store], received));
+  const auto& [name, store] = following->stores[head.store];
+  TRY(apply_rows(*store, received));
+  const bool has_new_count = head.count && replicator->set_count(name, *head.count);
+  if (has_new_count && (head.range || received.rows.empty())) {
+    kv::WriteBatch batch;
+    put_write_count(batch, *head.count);
+    TRY(store->write(batch, false));
+  }
   following->sequence = head.sequence;
   if (!head.completes) return {};
   TRY(sync_attachments());  // The marks of the groups declare these complete too.
   log.info("finished copying databases");
   following->is_complete = true;
-  return write_marks(StoreMark::State::copy, candidate.stores.begin()->second.term);
+  for (auto& [group, mark] : candidate.stores) {
+    mark.state = StoreMark::State::copy;
+    TRY(write_mark(*stores.at(group), mark));
+  }
+  return {};
+}
+
+// The groups' marks are written first, because they also say that the attached databases are incomplete.
+Result<void> Pair::Impl::begin_copy(const Rows& first) {
+  const Lineage primary = first.lineage.value_or(Lineage());
+  const auto attached = first.attached.value_or(std::vector<std::string>());
+  TRY(set_aside(primary, attached));
+  log.info("copying databases from {}", known.row->primary);
+  testimonies.clear();
+  TRY(write_group_histories(primary, StoreMark::State::incomplete));
+  following->stores.assign(stores.begin(), stores.end());
+  if (config.attachments) TRY(adopt_attachments(attached));
+  return write_attached_histories(primary);
 }
 
 Result<void> Pair::Impl::adopt_attachments(const std::vector<std::string>& names) {
@@ -119,7 +172,7 @@ Result<void> Pair::Impl::adopt_attachments(const std::vector<std::string>& names
   }
   for (const std::string& name : names) TRY(attach(name));
   const Stores attached = replicator->attached();
-  for (const std::string& name : names) following->stores.push_back(attached.at(name));
+  for (const std::string& name : names) following->stores.emplace_back(name, attached.at(name));
   return {};
 }
 

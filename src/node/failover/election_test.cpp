@@ -74,7 +74,9 @@ TEST(EtcdAnswer, GivesTheRowOrItsAbsence) {
       R"({"header":{"revision":"1"},"succeeded":true,"responses":[{"response_range":{"header":{"revision":"1"}}}]})");
   ASSERT_TRUE(absent);
   EXPECT_FALSE(absent->row);
-  const std::string request = etcd_request("k", Revision{7, row_of_other()});
+  PairRow row = row_of_other();
+  row.progress = {4, {{"g", ~std::uint64_t{0}, 3, 12}}};
+  const std::string request = etcd_request("k", Revision{7, row});
   EXPECT_TRUE(request.contains(R"("mod_revision":"7")"));
   const std::size_t at = request.find(R"("value":)");
   const auto answer_with = [](const std::string& value) {
@@ -84,7 +86,7 @@ TEST(EtcdAnswer, GivesTheRowOrItsAbsence) {
   const auto present = answer_with(request.substr(at, request.find('}', at) - at));
   ASSERT_TRUE(present);
   EXPECT_EQ(present->number, 8);
-  EXPECT_EQ(present->row, row_of_other());
+  EXPECT_EQ(present->row, row);
   for (const char* value : {R"("value":"e30=")", R"("value":"!")", R"("value":7)", R"("key":"")"})
     EXPECT_FALSE(answer_with(value)) << value;
 }

@@ -15,8 +15,27 @@ namespace {
 using Json = nlohmann::json;
 
 Json row_as_json(const PairRow& row) {
-  return {{"term", row.term},       {"primary", row.primary}, {"life", row.life},
-          {"standby", row.standby}, {"holders", row.holders}, {"pair", row.pair}};
+  Json confirmed = Json::array();
+  for (const Position& one : row.progress.confirmed)
+    confirmed.push_back(Json::array({one.database, one.timeline, one.term, one.batch}));
+  return {{"term", row.term},
+          {"primary", row.primary},
+          {"life", row.life},
+          {"standby", row.standby},
+          {"holders", row.holders},
+          {"pair", row.pair},
+          {"generation", row.progress.generation},
+          {"confirmed", confirmed}};
+}
+
+// Throws on a malformed value.
+ProgressReport progress_in(const Json& row) {
+  if (!row.contains("confirmed")) return {};
+  ProgressReport report{row.at("generation").get<std::uint64_t>()};
+  for (const Json& one : row.at("confirmed"))
+    report.confirmed.push_back({one.at(0).get<std::string>(), one.at(1).get<std::uint64_t>(),
+                                one.at(2).get<std::uint64_t>(), one.at(3).get<std::uint64_t>()});
+  return report;
 }
 
 // Throws on a malformed response. etcd encodes 64-bit numbers as strings and omits empty fields.
@@ -30,7 +49,7 @@ Revision revision_in(const Json& answer) {
   Revision revision{.row = PairRow{row.at("term").get<std::uint64_t>(), row.at("primary").get<std::string>(),
                                    row.at("life").get<std::uint64_t>(), row.at("standby").get<std::uint64_t>(),
                                    row.at("holders").get<std::map<std::string, std::uint64_t>>(),
-                                   row.at("pair").get<std::uint64_t>()}};
+                                   row.at("pair").get<std::uint64_t>(), progress_in(row)}};
   const auto number = found.at("mod_revision").get<std::string>();
   std::from_chars(number.data(), number.data() + number.size(), revision.number);
   return revision;

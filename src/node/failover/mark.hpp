@@ -1,8 +1,10 @@
 // SPDX-License-Identifier: Apache-2.0
 // Copyright the Hanse authors
-// Records a database's role in a failover pair, under a key that is never replicated (docs/internals/storage.md).
+// Records a database's role in a failover pair, and its history, under keys that are never replicated
+// (docs/internals/storage.md). An attached database has only the history.
 #pragma once
 
+#include "node/failover/history.hpp"
 #include "storage/kv/kv_store.hpp"
 
 namespace hanse::failover {
@@ -14,13 +16,24 @@ struct StoreMark {
   State state = State::own;
   std::uint64_t pair = 0;    // That primary's PairRow::pair.
   bool is_founders = false;  // Which process chose `id`. The ID is invalid in the other process's directory.
+  // Older releases drop the following members whenever they lead or copy, so a stored history is never outdated.
+  std::uint64_t generation = 0;  // See Lineage.
+  std::vector<Timeline> timelines = {};
+  std::optional<Testimony> objection = {};  // Why the process was last found to be stale.
   static void fields(auto& self, auto&& field) {
     field(1, self.id), field(2, self.term), field(3, self.state), field(4, self.pair), field(5, self.is_founders);
+    field(6, self.generation);
+    field(7, self.timelines);
+    field(8, self.objection);
   }
 };
 
-Result<StoreMark> read_mark(const kv::KvStore& store);               // errors: io, corrupt
-Result<void> write_mark(kv::KvStore& store, const StoreMark& mark);  // Also makes all earlier writes durable.
-Result<void> erase_mark(kv::KvStore& store);                         // The change is durable on return.
+Result<StoreMark> read_mark(const kv::KvStore& store);  // errors: io, corrupt
+// Returns unknown_history(term) if the database has none. Errors: io, corrupt.
+Result<History> read_history(const kv::KvStore& store, std::uint64_t term);
+// Also makes all earlier writes durable.
+Result<void> write_mark(kv::KvStore& store, const StoreMark& mark, const std::optional<WriteCount>& count = {});
+void put_write_count(kv::WriteBatch& batch, const WriteCount& count);
+Result<void> erase_mark(kv::KvStore& store);  // Also erases the history. The change is durable on return.
 
 }  // namespace hanse::failover

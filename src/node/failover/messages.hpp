@@ -1,11 +1,12 @@
 // SPDX-License-Identifier: Apache-2.0
 // Copyright the Hanse authors
-// The messages between a primary and its standby (docs/internals/wire.md §9). Each but SettingsOffer names a "copy":
+// The messages between a primary and its standby (docs/internals/wire.md §9). The first four name a "copy":
 // one replication session, which starts with a full transfer, then stays in sync, and ends permanently at its first
 // error.
 #pragma once
 
 #include "access/port/wire.hpp"
+#include "node/failover/history.hpp"
 
 namespace hanse::failover {
 
@@ -35,9 +36,13 @@ struct Rows : CopyMessage {
   bool completes = false;                            // True for the last range of the last database.
   std::uint64_t forgotten_below = 0;                 // See KvStore::forgotten_below().
   std::optional<std::vector<std::string>> attached;  // Only in the first message, and only if there are any.
+  std::optional<WriteCount> count;                   // The database's. Older releases omit this and the next.
+  std::optional<Lineage> lineage;                    // Only in the first message.
   static void fields(auto& self, auto&& field) {
     field(1, self.copy), field(2, self.sequence), field(3, self.store), field(4, self.rows), field(5, self.range);
     field(6, self.completes), field(7, self.forgotten_below), field(8, self.attached);
+    field(9, self.count);
+    field(10, self.lineage);
   }
 };
 
@@ -89,6 +94,12 @@ struct SettingsOffer {
   }
 };
 
-using ReplicationWire = port::Wire<port::PortId::replication, std::tuple<Follow, Rows, Stored, End, SettingsOffer>>;
+// Sent on the dialed link when it opens, and before each Follow. Older releases ignore this message.
+struct Testify : Testimony {
+  static constexpr port::Delivery kDelivery{.is_ordered = true};
+};
+
+using ReplicationWire =
+    port::Wire<port::PortId::replication, std::tuple<Follow, Rows, Stored, End, SettingsOffer, Testify>>;
 
 }  // namespace hanse::failover

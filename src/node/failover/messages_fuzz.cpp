@@ -12,9 +12,16 @@ namespace {
 FUZZ_TARGET(replication, .per_byte = 512) {
   static_cast<void>(tars::decode<Follow>(input));
   static_cast<void>(tars::decode<End>(input));
+  Lineage own{.databases = {{"g", unknown_history(1)}}};
+  begin_timeline(own.databases[0].second, 5, 2);
+  if (const auto told = tars::decode<Testify>(input)) static_cast<void>(find_missing(own, abridged(told->report)));
   auto rows = tars::decode<Rows>(input);
   const auto received = rows ? receive_rows(std::move(*rows)) : pass(rows);
   if (!received) return;
+  if (const auto& lineage = received->head.lineage) {
+    static_cast<void>(find_missing(*lineage, report_of(own)));
+    static_cast<void>(loss_of("g", *lineage, own));
+  }
   const auto store = kv::open_memory();
   kv::WriteBatch before;
   for (std::uint8_t key = 0; key < 0xf0; key += 0x30) before.put(Bytes{key}, Bytes{key});

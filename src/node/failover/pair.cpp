@@ -1,7 +1,5 @@
 // SPDX-License-Identifier: Apache-2.0
 // Copyright the Hanse authors
-#include <ranges>
-
 #include "node/failover/pair_private.hpp"
 #include "protocol/ports/released_messages.hpp"
 
@@ -23,6 +21,7 @@ class PairEnd final : public site::Endpoint {
   }
   void handle(Follow follow) { push(Asked{channel_, std::move(follow)}); }
   void handle(End end) { push(std::move(end)); }
+  void handle(Testify told) { push(Testimony{std::move(told.witness), std::move(told.report)}); }
   void handle(const SettingsOffer&) {}  // The pair's owner takes these off the link.
   void handle(Rows rows) {
     if (auto received = receive_rows(std::move(rows))) push(std::move(*received));
@@ -43,11 +42,6 @@ class PairEnd final : public site::Endpoint {
   const ChannelPtr channel_;
 };
 
-std::vector<SharedStore> in_order(const Stores& stores) {
-  const auto all = std::views::values(stores);
-  return {all.begin(), all.end()};
-}
-
 Error explain_etcd_error(const Error& error, bool is_rejected_write) {
   if (is_rejected_write) return error.with_text("etcd rejects writes: " + error.text);
   if (error.code == Code::unreachable || error.code == Code::timeout)
@@ -59,7 +53,7 @@ Error explain_etcd_error(const Error& error, bool is_rejected_write) {
 
 Pair::Impl::Impl(PairConfig given, Stores opened, Etcd client, node::Runtime& threads, Registry& metrics, Log lines)
     : config(std::move(given)),
-      stores(in_order(std::exchange(opened, {}))),
+      stores(std::move(opened)),
       etcd(std::move(client)),
       runtime(threads),
       log(std::move(lines)),
@@ -73,7 +67,9 @@ Pair::Impl::Impl(PairConfig given, Stores opened, Etcd client, node::Runtime& th
       candidate{
           .name = config.name, .life = prng.next() | 1, .founds = config.founds, .promoted_over = config.promoted_over},
       asked_ms(runtime.steady_ms() - config.silence_ms),
-      wrote_ms(runtime.steady_ms() - kSilencesPerWriteProbe * config.silence_ms) {}
+      wrote_ms(runtime.steady_ms() - kSilencesPerWriteProbe * config.silence_ms),
+      opened_ms(runtime.steady_ms()),
+      recorded_ms(opened_ms) {}
 
 // Drains the inbox before reading the clock, so that a paused process does not see a false timeout.
 std::chrono::milliseconds Pair::Impl::turn() {
@@ -91,6 +87,7 @@ std::chrono::milliseconds Pair::Impl::turn() {
 void Pair::Impl::handle_input(Dialed& made) {
   if (following) lose_primary("the link was closed", true);
   dialed = std::move(made.channel);
+  testify();
 }
 
 void Pair::Impl::handle_input(Unlinked& unlinked) {
@@ -148,21 +145,15 @@ void Pair::Impl::handle_input(Result<Revision>& answer) {
   if (doubtful != known.number) doubtful.reset();
 }
 
-Result<void> Pair::Impl::write_marks(StoreMark::State state, std::uint64_t term) {
-  auto store = stores.begin();
-  for (auto& [group, mark] : candidate.stores) {
-    mark.state = state;
-    mark.term = term;
-    mark.pair = known.row->pair;
-    TRY(write_mark(**store++, mark));
-  }
-  return {};
-}
-
 Result<void> Pair::Impl::attach(const std::string& name) {
   if (replicator->store(name)) return {};
   auto store = TRY(config.attachments->open(name));
-  replicator->attach(name, std::move(store));
+  History history = TRY(read_history(*store, kEveryTerm));
+  if (led_term != 0) {
+    begin_timeline(history, timeline_id += 2, led_term);
+    TRY(write_mark(*store, {.timelines = history.timelines}, history.count));
+  }
+  replicator->attach(name, std::move(store), std::move(history));
   return {};
 }
 
@@ -190,7 +181,10 @@ void Pair::Impl::publish() {
   using port::Severity;
   std::vector<port::Problem> found;
   add_etcd_problem(found);
-  if (!is_in_sync) {
+  if (is_stale) {
+    found.push_back({port::ProblemKind::failover, Severity::not_ready, "cannot become primary: " + failure_reason,
+                     "a disk or etcd was rolled back; see docs/operate/runbooks/sites.md#stale-process"});
+  } else if (!is_in_sync) {
     const bool copies = following ? following->sequence > 0 : copy != 0;
     const std::string why = copies                   ? "it is still copying, or etcd does not list it as in sync yet"
                             : failure_reason.empty() ? "it is not replicating from the primary"
@@ -235,6 +229,7 @@ Result<std::unique_ptr<Pair>> Pair::open(PairConfig config, Stores stores, Etcd 
     for (const std::string& name : impl->config.attachments->list())
       if (const auto opened = impl->attach(name); !opened)
         impl->log.error("cannot open the database {}: {}", name, opened.error().text);
+  TRY(impl->load_histories());
   impl->inbox->start(runtime, node::StrandKind::failover, [self = impl.get()] { return self->turn(); });
   return std::unique_ptr<Pair>(new Pair(std::move(impl)));
 }
@@ -275,6 +270,24 @@ bool Pair::has_unsent_rows() const {
   const Replicator::Status status = impl_->replicator->status();
   return status.is_in_sync && status.unacknowledged_bytes > 0;
 }
+
+Bytes Pair::progress() const { return tars::encode(abridged(report_of(impl_->replicator->lineage()))); }
+
+Result<void> Pair::check_progress(const std::string& service, BytesView progress) {
+  auto report = TRY(tars::decode<ProgressReport>(progress));
+  Testimony testimony{service, std::move(report)};
+  const auto why = why_stale(impl_->replicator->lineage(), testimony);
+  impl_->inbox->push_answer(std::move(testimony));
+  if (why) return fail(Code::refused, "{}", *why);
+  return {};
+}
+
+void Pair::record_progress() {
+  impl_->must_record = true;
+  impl_->inbox->push_answer(Acknowledged());
+}
+
+bool Pair::is_recording_progress() const { return impl_->must_record && role() == Role::primary; }
 
 std::vector<port::Problem> Pair::problems() const {
   const std::lock_guard lock(impl_->mutex);

@@ -19,7 +19,7 @@
 
 namespace hanse::failover {
 
-// Databases other than the groups', which the primary may create and remove while it runs. They have no marks and take
+// Databases other than the groups', which the primary may create and remove while it runs. They have no IDs and take
 // no part in the election: they are complete, and the newest, whenever the groups' databases in the same process are.
 struct Attachments {
   std::function<std::vector<std::string>()> list;  // Returns the names of those on this process's disk.
@@ -38,6 +38,9 @@ struct PairConfig {
   std::uint64_t seed = 0;              // Seeds the random IDs, and must never be reused.
   std::size_t range_bytes = 1u << 20;  // The chunk size of the initial transfer.
   std::optional<Attachments> attachments = {};
+  TimeMs inquiry_ms = 0;  // How long a process that has just started listens for witnesses before it may lead.
+  // Keeps a copy of a standby's database, of a group or attached, before it is overwritten. An error prevents that.
+  std::function<Result<void>(const std::string& name, const kv::KvStore& store, Loss loss)> set_aside = {};
 };
 
 using Stores = std::map<std::string, std::shared_ptr<kv::KvStore>>;  // by group or name; see SharedStore
@@ -66,6 +69,14 @@ class Pair {
   void when_replicated(std::move_only_function<void()> then);
   bool has_unsent_rows() const;  // True if an in-sync standby has yet to acknowledge some rows.
   std::vector<port::Problem> problems() const;
+
+  Bytes progress() const;  // Returns what a primary tells its services, so that they can be witnesses.
+  // Takes what a service was told, by this or an earlier primary. Fails with refused if this process lacks some of it;
+  // the process then resigns, or does not become primary.
+  Result<void> check_progress(const std::string& service, BytesView progress);
+  // Makes a primary that has no standby in sync write its progress to etcd now, instead of within some minutes.
+  void record_progress();
+  bool is_recording_progress() const;
 
  private:
   struct Impl;

@@ -1,7 +1,7 @@
 // SPDX-License-Identifier: Apache-2.0
 // Copyright the Hanse authors
 // The state of a Pair. pair.cpp implements its strand and etcd requests; as_standby.cpp and as_primary.cpp implement
-// the two roles.
+// the two roles, and stale_copies.cpp the checks against rolled-back databases.
 #pragma once
 
 #include "base/prng.hpp"
@@ -25,8 +25,11 @@ struct Asked {
   Follow follow;
 };
 struct Acknowledged {};  // Only wakes the strand.
-using Input = std::variant<Dialed, Unlinked, Asked, Acknowledged, ReceivedRows, End, Result<Revision>>;
+using Input = std::variant<Dialed, Unlinked, Asked, Acknowledged, ReceivedRows, End, Testimony, Result<Revision>>;
 using Inbox = node::StrandQueue<Input>;
+
+// Returns the reason if the witness has seen a write that `own` lacks.
+std::optional<std::string> why_stale(const Lineage& own, const Testimony& testimony);
 
 struct Pair::Impl {
   Impl(PairConfig given, Stores opened, Etcd client, node::Runtime& threads, Registry& metrics, Log lines);
@@ -43,7 +46,6 @@ struct Pair::Impl {
   void send_to_etcd(std::optional<Revision> swap);
   void add_etcd_problem(std::vector<port::Problem>& found) const;
   bool may_query_etcd(TimeMs every_ms) const { return !is_asking && now_ms - asked_ms >= every_ms; }
-  Result<void> write_marks(StoreMark::State state, std::uint64_t term);
   Result<void> attach(const std::string& name);  // Does nothing if the database is already attached.
   void publish();
   TimeMs tick_ms() const { return config.silence_ms / 8; }
@@ -54,6 +56,11 @@ struct Pair::Impl {
   void stand_by();
   Result<void> record_divergence();
   void act_on(Decision decision);
+  void wait_because(const std::string& why);
+  bool may_lead();  // Returns false if a witness objects, and reports that.
+  void claim(PairRow row);
+  Result<void> become_primary();
+  Result<void> begin_copy(const Rows& first);
   void handle_input(ReceivedRows& received);
   Result<void> apply(const ReceivedRows& received);
   Result<void> adopt_attachments(const std::vector<std::string>& names);
@@ -65,11 +72,24 @@ struct Pair::Impl {
   void handle_input(Asked& asked);
   void watch_standby();
   void update_etcd_row();
+  bool is_progress_due(bool is_requested) const;
   void lose_standby(const std::string& why);
   void resign(const std::string& why);
 
+  // ---- stale_copies.cpp
+  Result<void> load_histories();
+  // These store the histories in `lineage`, and unknown ones for the databases that it lacks.
+  Result<void> write_group_histories(const Lineage& lineage, StoreMark::State state);
+  Result<void> write_attached_histories(const Lineage& lineage);
+  void handle_input(Testimony& testimony);
+  std::optional<std::string> check_witnesses();  // Returns why this process is stale, and records that durably.
+  Result<void> keep_objection(const Testimony& testimony);
+  std::uint64_t next_generation() const;
+  void testify();
+  Result<void> set_aside(const Lineage& primary, const std::vector<std::string>& attached);
+
   const PairConfig config;
-  const std::vector<SharedStore> stores;  // in the order of candidate.stores
+  const Stores stores;  // of the groups
   const Etcd etcd;
   node::Runtime& runtime;
   const Log log;
@@ -91,12 +111,18 @@ struct Pair::Impl {
   std::string write_error;  // Why etcd rejected the last write. Reads do not clear it.
   std::string failure_reason;
   bool etcd_went_back = false;  // etcd's last response had a lower revision than this primary knew.
+  const TimeMs opened_ms;
+  TimeMs recorded_ms;                                 // When the progress in etcd was last brought up to date.
+  std::map<std::string, ProgressReport> testimonies;  // The latest of each witness.
+  std::optional<Testimony> objection;
+  bool is_stale = false;                             // Only a witness keeps this process from leading.
+  std::optional<std::uint64_t> promoted_generation;  // Set if the last claim was made because of a promotion.
 
   struct Following {
     std::uint64_t copy = 0, sequence = 0, acknowledged = 0;
     bool is_complete = false;
     TimeMs heard_ms = 0;
-    std::vector<SharedStore> stores = {};  // In the primary's order, with the attached ones.
+    std::vector<std::pair<std::string, SharedStore>> stores = {};  // In the primary's order, with the attached ones.
   };
   ChannelPtr dialed;
   std::optional<Following> following;
@@ -114,6 +140,8 @@ struct Pair::Impl {
 
   // ---- for other threads
   std::atomic<Role> role = Role::starting;
+  std::atomic<bool> must_record = false;
+  std::atomic<std::uint64_t> led_term = 0, timeline_id = 0;  // Set when the process becomes primary.
   mutable std::mutex mutex;
   std::vector<port::Problem> problems;
 };

@@ -5,6 +5,7 @@
 #include <gtest/gtest.h>
 
 #include "access/port/test_link.hpp"
+#include "node/failover/replicator.hpp"
 #include "node/failover/settings_link.hpp"
 
 namespace hanse::failover {
@@ -84,6 +85,17 @@ TEST_F(LonePrimary, ProbesDoNotChangeTheKey) {
   EXPECT_EQ(revision_.number, 1);
 }
 
+TEST_F(LonePrimary, RecordsItsProgressInEtcdEveryTenMinutes) {
+  kv::WriteBatch batch;
+  batch.put(Bytes{1}, Bytes{1});
+  ASSERT_TRUE(pair_->store("group0")->write(batch, true));
+  runtime_.run_for(500'000);
+  EXPECT_EQ(revision_.number, 1);
+  runtime_.run_for(1'000'000);
+  EXPECT_EQ(revision_.number, 2);
+  EXPECT_EQ(revision_.row->progress.confirmed.size(), 1u);
+}
+
 TEST_F(LonePrimary, OffersFlowOnlyTowardsTheProcessThatDialed) {
   SettingsLink accepting, dialing;
   accepting.publish({.is_primary = true});
@@ -102,6 +114,240 @@ TEST_F(LonePrimary, OffersFlowOnlyTowardsTheProcessThatDialed) {
   accepting.publish({.revocation_lists = {"list"}});
   link.pass_all();
   EXPECT_EQ(dialing.take_received(), SettingsOffer{.revocation_lists = {"list"}});
+}
+
+Stores copy_of(const Stores& stores) {
+  Stores copies;
+  for (const auto& [name, store] : stores) {
+    kv::WriteBatch rows;
+    EXPECT_TRUE(store->snapshot()->scan({}, Bytes{0xff, 0xff}, [&](BytesView key, BytesView value) {
+      rows.put(key, value);
+      return true;
+    }));
+    copies[name] = kv::open_memory();
+    EXPECT_TRUE(copies[name]->write(rows, true));
+  }
+  return copies;
+}
+
+// Two processes, each with two groups and a channel. The parameter names the database that the tests write to.
+class Rollback : public testing::TestWithParam<std::string> {
+ protected:
+  static constexpr const char* kChannel = "peer/c";
+  struct Process {
+    SteppedRuntime runtime;
+    Registry metrics;
+    std::unique_ptr<Pair> pair;
+  };
+  struct Link {
+    std::unique_ptr<site::Endpoint> accepted, dialed;
+    port::TestLink frames;
+  };
+
+  Rollback() {
+    for (Stores& disk : disks_)
+      for (const char* name : {"g", "h", kChannel}) disk[name] = kv::open_memory();
+    start(0);
+    start(1);
+    run();
+    write(0);
+  }
+
+  void start(std::size_t index, std::optional<std::uint64_t> promoted_over = {}) {
+    Stores groups = disks_[index];
+    const SharedStore channel = groups.extract(kChannel).mapped();
+    PairConfig config{.name = fmt::format("process{}", index),
+                      .founds = index == 0,
+                      .promoted_over = promoted_over,
+                      .seed = ++starts_,
+                      .inquiry_ms = 800};
+    config.attachments = {[] { return std::vector<std::string>{kChannel}; },
+                          [channel](const std::string&) -> Result<SharedStore> { return channel; },
+                          {}};
+    config.set_aside = [this](const std::string& name, const kv::KvStore& store, Loss loss) {
+      set_aside_.emplace_back(name, loss, store.get(Bytes{written_}).value().has_value());
+      return Result<void>();
+    };
+    const Etcd etcd = [this](std::optional<Revision> swap, port::OneReply<Revision> reply) {
+      if (swap && swap->number == etcd_.number) etcd_ = {etcd_.number + 1, swap->row};
+      reply(etcd_);
+    };
+    Process& process = processes_[index].emplace();
+    process.pair = Pair::open(std::move(config), groups, etcd, process.runtime, process.metrics, Log()).value();
+    for (std::size_t dialer = 0; dialer < 2 && processes_[1 - index]; ++dialer) {
+      Link& link = links_[dialer].emplace();
+      link.accepted = pair(1 - dialer).join(link.frames.node.channel, false);
+      link.dialed = pair(dialer).join(link.frames.service.channel, true);
+      link.frames.node.serve = std::bind_front(&site::Endpoint::serve, link.accepted.get());
+      link.frames.service.serve = std::bind_front(&site::Endpoint::serve, link.dialed.get());
+    }
+  }
+  void crash(std::initializer_list<std::size_t> indices) {
+    for (auto& link : links_) link.reset();
+    for (const std::size_t index : indices) processes_[index].reset();
+  }
+  void run() {
+    for (int step = 0; step < 60; ++step) {
+      for (auto& process : processes_)
+        if (process) process->runtime.run_for(50);
+      for (auto& link : links_)
+        if (link) link->frames.pass_all();
+    }
+  }
+  void write(std::size_t index) {
+    ASSERT_TRUE(leads(index));
+    kv::WriteBatch batch;
+    batch.put(Bytes{++written_}, Bytes{1});
+    const auto store = GetParam() == kChannel ? pair(index).attach(kChannel).value() : pair(index).store(GetParam());
+    ASSERT_TRUE(store->write(batch, true));
+    run();
+  }
+  // Leaves both processes down, and the primary's disk without the last write.
+  void roll_back_primary() {
+    const Stores snapshot = copy_of(disks_[0]);
+    write(0);
+    told_ = pair(0).progress();
+    crash({0, 1});
+    disks_[0] = snapshot;
+  }
+  Pair& pair(std::size_t index) { return *processes_[index]->pair; }
+  bool leads(std::size_t index) { return pair(index).role() == Pair::Role::primary; }
+  bool has_last_write(std::size_t index) { return disks_[index][GetParam()]->get(Bytes{written_}).value().has_value(); }
+  bool is_stale_by(std::size_t index, const std::string& witness) {
+    const auto problems = pair(index).problems();
+    return !leads(index) && std::ranges::any_of(problems, [&](const port::Problem& problem) {
+      return problem.text.contains(witness + " has seen newer data") && problem.text.contains(GetParam() + " lacks");
+    });
+  }
+
+  std::array<Stores, 2> disks_;
+  Revision etcd_;
+  std::uint64_t starts_ = 0;
+  std::uint8_t written_ = 0;
+  Bytes told_;                                                  // What a service remembers.
+  std::vector<std::tuple<std::string, Loss, bool>> set_aside_;  // The flag says that the copy has the last write.
+  std::array<std::optional<Process>, 2> processes_;
+  std::array<std::optional<Link>, 2> links_;
+};
+INSTANTIATE_TEST_SUITE_P(Databases, Rollback, testing::Values("h", "peer/c"));
+
+TEST_P(Rollback, RestartsAndTakeoversAreNotMistakenForIt) {
+  for (std::size_t primary : {0U, 1U, 0U}) {
+    crash({0, 1});
+    start(0);
+    start(1);
+    run();
+    write(primary);
+    crash({primary});
+    run();
+    start(primary);
+    run();
+    write(1 - primary);
+    EXPECT_TRUE(has_last_write(primary));
+  }
+  EXPECT_TRUE(set_aside_.empty());
+}
+
+TEST_P(Rollback, AStandbyFollowsAgain) {
+  const Stores snapshot = copy_of(disks_[1]);
+  write(0);
+  crash({0, 1});
+  disks_[1] = snapshot;
+  start(0);
+  start(1);
+  run();
+  EXPECT_TRUE(leads(0));
+  EXPECT_TRUE(has_last_write(1));
+}
+
+TEST_P(Rollback, APrimaryWaitsUntilItsStandbyIsPromoted) {
+  roll_back_primary();
+  start(0);
+  start(1);
+  run();
+  EXPECT_TRUE(is_stale_by(0, "process1"));
+  EXPECT_EQ(etcd_.row->term, 1u);
+  crash({0, 1});
+  start(1, etcd_.row->life);
+  start(0);
+  run();
+  EXPECT_TRUE(leads(1));
+  EXPECT_TRUE(has_last_write(0));
+  crash({1});
+  run();
+  EXPECT_TRUE(leads(0));
+}
+
+TEST_P(Rollback, APrimaryResignsWhenItsStandbyReturnsLater) {
+  roll_back_primary();
+  start(0);
+  run();
+  const std::uint8_t lost = written_;
+  write(0);
+  write(0);
+  written_ = lost;
+  start(1);
+  run();
+  EXPECT_EQ(pair(0).role(), Pair::Role::resigned);
+  EXPECT_TRUE(has_last_write(1));
+  crash({0, 1});
+  start(0);
+  run();
+  EXPECT_TRUE(is_stale_by(0, "process1")) << "although no witness is running now";
+}
+
+TEST_P(Rollback, AServiceIsAWitnessAgainstBothProcesses) {
+  const Stores standby = copy_of(disks_[1]);
+  roll_back_primary();
+  disks_[1] = standby;
+  start(0);
+  start(1);
+  processes_[0]->runtime.run_for(500);
+  EXPECT_FALSE(pair(0).check_progress("rpc0", told_));
+  run();
+  EXPECT_TRUE(is_stale_by(0, "rpc0"));
+  EXPECT_EQ(etcd_.row->term, 1u);
+}
+
+TEST_P(Rollback, EtcdIsAWitnessOfAPrimaryThatStoppedInOrder) {
+  crash({1});
+  run();
+  const Stores snapshot = copy_of(disks_[0]);
+  write(0);
+  pair(0).record_progress();
+  run();
+  EXPECT_FALSE(pair(0).is_recording_progress());
+  crash({0});
+  disks_[0] = snapshot;
+  start(0);
+  run();
+  EXPECT_TRUE(is_stale_by(0, "etcd"));
+}
+
+TEST_P(Rollback, ARestoredEtcdDoesNotMakeTheFormerPrimaryLead) {
+  const Revision backup = etcd_;
+  crash({0});
+  run();
+  write(1);
+  crash({1});
+  etcd_ = backup;
+  start(0);
+  start(1);
+  run();
+  EXPECT_TRUE(is_stale_by(0, "process1"));
+  EXPECT_EQ(etcd_.number, backup.number);
+}
+
+TEST_P(Rollback, AnOperatorCanAcceptTheOlderCopyAndTheNewerOneIsSetAside) {
+  roll_back_primary();
+  start(0, etcd_.row->life);
+  start(1);
+  run();
+  EXPECT_TRUE(pair(0).check_progress("rpc0", told_));
+  run();
+  EXPECT_TRUE(leads(0));
+  EXPECT_FALSE(has_last_write(1));
+  EXPECT_EQ(set_aside_, (decltype(set_aside_){{GetParam(), Loss::confirmed, true}}));
 }
 
 }  // namespace

@@ -3,6 +3,7 @@
 #include "node/failover/replicator.hpp"
 
 #include "base/plant.hpp"
+#include "node/failover/mark.hpp"
 #include "storage/kv/format.hpp"
 
 namespace hanse::failover {
@@ -32,8 +33,8 @@ class Replicator::Store final : public kv::KvStore {
   kv::KvStore& local_;
 };
 
-Replicator::Replicator(const std::vector<SharedStore>& groups, std::size_t range_bytes) : range_bytes_(range_bytes) {
-  for (const SharedStore& store : groups) databases_.push_back(std::make_shared<Database>("", store));
+Replicator::Replicator(const Stores& groups, std::size_t range_bytes) : range_bytes_(range_bytes) {
+  for (const auto& [group, store] : groups) databases_.push_back(std::make_shared<Database>("", store, group));
 }
 
 std::unique_ptr<kv::KvStore> Replicator::store(std::size_t index) {
@@ -48,10 +49,11 @@ std::unique_ptr<kv::KvStore> Replicator::store(const std::string& name) {
   return std::make_unique<Store>(shared_from_this(), *found);
 }
 
-void Replicator::attach(const std::string& name, SharedStore store) {
+void Replicator::attach(const std::string& name, SharedStore store, History history) {
   const std::lock_guard lock(mutex_);
   CHECK(std::ranges::count(databases_, name, &Database::name) == 0);
   databases_.push_back(std::make_shared<Database>(name, std::move(store)));
+  databases_.back()->history = std::move(history);
   invalidate_copy();
 }
 
@@ -79,24 +81,93 @@ Stores Replicator::attached() const {
   return all;
 }
 
+Replicator::Database& Replicator::find(const std::string& label) const {
+  const auto found = std::ranges::find(databases_, label, &Database::label);
+  CHECK(found != databases_.end());
+  return **found;
+}
+
+Lineage Replicator::copy_lineage() const {
+  Lineage all{generation_};
+  for (const DatabasePtr& database : databases_) all.databases.emplace_back(database->label(), database->history);
+  return all;
+}
+
+Lineage Replicator::lineage() const {
+  const std::lock_guard lock(mutex_);
+  return copy_lineage();
+}
+
+void Replicator::set_generation(std::uint64_t generation) {
+  const std::lock_guard lock(mutex_);
+  generation_ = generation;
+}
+
+void Replicator::set_history(const std::string& database, History history) {
+  const std::lock_guard lock(mutex_);
+  find(database).history = std::move(history);
+}
+
+bool Replicator::set_count(const std::string& database, const WriteCount& count) {
+  const std::lock_guard lock(mutex_);
+  return std::exchange(find(database).history.count, count) != count;
+}
+
+std::unique_lock<std::mutex> Replicator::pause_writes(const std::string& group) {
+  std::unique_lock lock(mutex_);
+  std::mutex& writing = find(group).writing;
+  lock.unlock();
+  return std::unique_lock(writing);
+}
+
 Result<void> Replicator::write(const DatabasePtr& database, const kv::WriteBatch& batch, bool sync) {
   if (!batch.empty()) {
     const std::lock_guard writing(database->writing);
-    TRY(database->store->write(batch, false));
-    const std::lock_guard lock(mutex_);
-    if (held_) held_->emplace_back(database, batch);
-    else send(database, batch);
+    std::unique_lock lock(mutex_);
+    const WriteCount count{database->history.count.written + 1, database->history.count.confirmed};
+    lock.unlock();
+    kv::WriteBatch counted = batch;
+    put_write_count(counted, count);
+    TRY(database->store->write(counted, false));
+    lock.lock();
+    database->history.count.written = count.written;
+    if (!status_.counts) database->replicated = count.written;
+    if (held_) held_->push_back({database, batch, count.written});
+    else send(database, batch, count.written);
   }
-  return sync ? database->store->write({}, true) : Result<void>();
+  return sync ? sync_database(database) : Result<void>();
 }
 
-void Replicator::send(const DatabasePtr& database, const kv::WriteBatch& batch, Rows message) {
+Result<void> Replicator::sync_database(const DatabasePtr& database) {
+  std::unique_lock lock(mutex_);
+  const std::uint64_t written = database->history.count.written;
+  lock.unlock();
+  TRY(database->store->write({}, true));
+  lock.lock();
+  const std::uint64_t confirmed_before = database->history.count.confirmed;
+  database->synced = std::max(database->synced, written);
+  database->confirm();
+  if (status_.counts) return {};
+  // No standby learns of the confirmation, so it is stored here. A concurrent batch will do that instead.
+  const std::unique_lock writing(database->writing, std::try_to_lock);
+  const WriteCount count = database->history.count;
+  lock.unlock();
+  if (!writing || count.confirmed == confirmed_before) return {};
+  kv::WriteBatch confirmation;
+  put_write_count(confirmation, count);
+  return database->store->write(confirmation, false);
+}
+
+void Replicator::send(const DatabasePtr& database, const kv::WriteBatch& batch, std::uint64_t number, Rows message) {
   const auto position = std::ranges::find(databases_, database);
   if (!channel_ || position == databases_.end()) return;
   message.copy = status_.copy;
   message.sequence = ++status_.sent;
   message.store = static_cast<std::uint16_t>(position - databases_.begin());
   message.forgotten_below = database->store->forgotten_below();
+  database->sent = {number, std::min(number, database->history.count.confirmed)};
+  message.count = database->sent;
+  if (message.sequence == 1) message.lineage = copy_lineage();
   if (message.sequence == 1 && !databases_.back()->name.empty()) {
     message.attached.emplace();
     for (const DatabasePtr& one : databases_)
@@ -107,7 +178,8 @@ void Replicator::send(const DatabasePtr& database, const kv::WriteBatch& batch, 
     // Each process sets the format of an attached database when it opens it.
     if (database->name.empty() || key.front() != kv::kFormatTag) message.rows.push_back({key, value});
   });
-  status_.unacknowledged_bytes += sizes_.emplace_back(batch.bytes());
+  unacknowledged_.push_back({batch.bytes(), database, number});
+  status_.unacknowledged_bytes += unacknowledged_.back().bytes;
   ReplicationWire::notify(*channel_, message);
 }
 
@@ -119,7 +191,7 @@ void Replicator::begin(std::shared_ptr<port::Channel> channel, std::uint64_t cop
   CHECK(!status_.counts);
   channel_ = std::move(channel);
   status_ = {.copy = copy};
-  sizes_.clear();
+  unacknowledged_.clear();
   complete_at_.reset();
 }
 
@@ -131,11 +203,13 @@ Result<bool> Replicator::send_range() {
     database = databases_[next_store_];
   }
   std::unique_ptr<kv::Snapshot> snapshot;
+  std::uint64_t number = 0;
   {
     const std::lock_guard writing(database->writing);
     const std::lock_guard lock(mutex_);
     held_.emplace();
     snapshot = database->store->snapshot();
+    number = database->history.count.written;
   }
   kv::WriteBatch rows;
   const Bytes last{kv::kFormatTag};
@@ -167,23 +241,34 @@ Result<bool> Replicator::send_range() {
   message.completes = next_store_ == databases_.size();
   // A batch that was written before the snapshot has been sent, so the stores are whole with this message.
   if (message.completes) complete_at_ = status_.sent + 1;
-  send(database, rows, std::move(message));
+  send(database, rows, number, std::move(message));
   last_ranges_ = {last_ranges_.back(), status_.sent};
-  for (const auto& [store, batch] : newer) send(store, batch);
+  for (const Held& one : newer) send(one.database, one.batch, one.number);
   return true;
 }
 
+// It also tells the standby of batches that were confirmed after they were sent.
 void Replicator::send_heartbeat() {
   const std::lock_guard lock(mutex_);
-  if (sizes_.empty()) send(databases_.front(), {});
+  for (const DatabasePtr& database : databases_)
+    if (status_.counts && database->sent.confirmed != database->history.count.confirmed)
+      send(database, {}, database->history.count.written);
+  if (unacknowledged_.empty()) send(databases_.front(), {}, databases_.front()->history.count.written);
 }
 
 void Replicator::acknowledge(const Stored& stored) {
   {
     const std::lock_guard lock(mutex_);
     if (!channel_ || stored.copy != status_.copy || stored.sequence > status_.sent) return;
-    for (; status_.acknowledged < stored.sequence; ++status_.acknowledged, sizes_.pop_front())
-      status_.unacknowledged_bytes -= sizes_.front();
+    for (; status_.acknowledged < stored.sequence; ++status_.acknowledged) {
+      const Unacknowledged& message = unacknowledged_.front();
+      status_.unacknowledged_bytes -= message.bytes;
+      if (const DatabasePtr database = message.database.lock()) {
+        database->replicated = std::max(database->replicated, message.number);
+        database->confirm();
+      }
+      unacknowledged_.pop_front();
+    }
     if (!status_.counts && complete_at_ && status_.acknowledged >= *complete_at_) {
       status_.counts = true;
       in_sync_at_ = status_.sent;
@@ -229,6 +314,10 @@ void Replicator::release() {
     const std::lock_guard lock(mutex_);
     CHECK(!channel_);
     status_.counts = false;
+    for (const DatabasePtr& database : databases_) {
+      database->replicated = database->history.count.written;
+      database->confirm();
+    }
   }
   call_waiters();
 }

@@ -8,6 +8,8 @@
 //
 // Besides the groups' databases, which are fixed, it replicates named ones that can be attached and detached at any
 // time. Such a change ends the current copy, like a lost link, and the next copy covers the new set.
+//
+// It also keeps each database's history (history.hpp), in either role, and counts the writes that it replicates.
 #pragma once
 
 #include <deque>
@@ -25,14 +27,22 @@ using Stores = std::map<std::string, SharedStore>;
 // Shared by its pair, its stores and its link.
 class Replicator : public std::enable_shared_from_this<Replicator> {
  public:
-  Replicator(const std::vector<SharedStore>& groups, std::size_t range_bytes);
+  Replicator(const Stores& groups, std::size_t range_bytes);
 
   std::unique_ptr<kv::KvStore> store(std::size_t index);        // Returns a wrapper that replicates the group's writes.
   std::unique_ptr<kv::KvStore> store(const std::string& name);  // The same for an attached database, or null.
-  void attach(const std::string& name, SharedStore store);      // The name must be new and not empty.
+  // The name must be new and not empty.
+  void attach(const std::string& name, SharedStore store, History history = unknown_history(kEveryTerm));
   void detach(const std::string& name);
   Stores attached() const;
   void when_replicated(std::move_only_function<void()> then);  // See KvStore::when_replicated().
+
+  // These name a database by its group or its attached name. The setters do not write to it.
+  Lineage lineage() const;
+  void set_generation(std::uint64_t generation);
+  void set_history(const std::string& database, History history);
+  bool set_count(const std::string& database, const WriteCount& count);  // Returns true if that is a change.
+  std::unique_lock<std::mutex> pause_writes(const std::string& group);
 
   void begin(std::shared_ptr<port::Channel> channel, std::uint64_t copy);  // Requires that no standby counts.
   // Sends the next range. Returns false if there is no standby, the transfer is complete, or the window is full.
@@ -57,17 +67,39 @@ class Replicator : public std::enable_shared_from_this<Replicator> {
   struct Database {
     const std::string name;  // Empty for a group.
     const SharedStore store;
-    std::mutex writing;  // Ensures that a range never includes an unsent batch.
+    const std::string group = {};
+    std::mutex writing = {};  // Ensures that a range never includes an unsent batch.
+    // The replicator's mutex_ guards the rest.
+    History history = unknown_history(kEveryTerm);
+    std::uint64_t synced = 0, replicated = 0;  // The last such batches. The lower one is confirmed.
+    WriteCount sent = {};
+
+    const std::string& label() const { return name.empty() ? group : name; }
+    void confirm() { history.count.confirmed = std::max(history.count.confirmed, std::min(synced, replicated)); }
   };
   using DatabasePtr = std::shared_ptr<Database>;  // Shared with its wrappers, which may outlive a detach().
+  struct Held {
+    DatabasePtr database;
+    kv::WriteBatch batch;
+    std::uint64_t number = 0;
+  };
+  struct Unacknowledged {
+    std::size_t bytes = 0;
+    std::weak_ptr<Database> database;
+    std::uint64_t number = 0;
+  };
   struct Waiter {
     std::uint64_t sequence = 0;
     std::move_only_function<void()> then;
   };
   Result<void> write(const DatabasePtr& database, const kv::WriteBatch& batch, bool sync);
+  Result<void> sync_database(const DatabasePtr& database);
   void call_waiters();
-  void send(const DatabasePtr& database, const kv::WriteBatch& batch, Rows message = {});  // under mutex_
-  void invalidate_copy();                                                                  // under mutex_
+  // The caller of the next four holds mutex_. `number` is that of the last batch whose effects the message has.
+  void send(const DatabasePtr& database, const kv::WriteBatch& batch, std::uint64_t number, Rows message = {});
+  void invalidate_copy();
+  Lineage copy_lineage() const;
+  Database& find(const std::string& label) const;
 
   const std::size_t range_bytes_;
   std::size_t next_store_ = 0;  // With next_key_, the position of the transfer.
@@ -79,9 +111,10 @@ class Replicator : public std::enable_shared_from_this<Replicator> {
   std::vector<DatabasePtr> databases_;  // The groups, then the attached databases.
   std::shared_ptr<port::Channel> channel_;
   Status status_;
-  std::deque<std::size_t> sizes_;  // The sizes of unacknowledged messages.
+  std::uint64_t generation_ = 0;
+  std::deque<Unacknowledged> unacknowledged_;
   // Batches newer than the range being read. They are sent after the range, which would otherwise overwrite them.
-  std::optional<std::vector<std::pair<DatabasePtr, kv::WriteBatch>>> held_;
+  std::optional<std::vector<Held>> held_;
   std::optional<std::uint64_t> complete_at_;
   std::uint64_t in_sync_at_ = 0;  // The last sequence number that was replicated asynchronously.
   std::deque<Waiter> waiters_;

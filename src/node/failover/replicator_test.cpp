@@ -48,7 +48,8 @@ struct Replicated : testing::Test {
   }
 
   std::vector<SharedStore> stores{kv::open_memory(), kv::open_memory()}, copies{kv::open_memory(), kv::open_memory()};
-  std::shared_ptr<Replicator> replicator = std::make_shared<Replicator>(stores, 200);
+  std::shared_ptr<Replicator> replicator =
+      std::make_shared<Replicator>(Stores{{"a", stores[0]}, {"b", stores[1]}}, 200);
   std::atomic<std::uint64_t> sequence = 0;
   std::optional<std::vector<std::string>> announced;
   std::shared_ptr<port::Channel> channel =
@@ -104,6 +105,23 @@ TEST_F(Replicated, AStandbyThatCountsIsWaitedForUntilItIsReleased) {
   EXPECT_EQ(done, 2);
   replicator->release();
   EXPECT_EQ(done, 3);
+}
+
+TEST_F(Replicated, ABatchIsConfirmedOnlyOnceItIsSyncedAndAcknowledged) {
+  Prng prng(5);
+  const auto store = replicator->store(0);
+  const auto count = [&] { return replicator->lineage().find("a")->count; };
+  copy_all();
+  ASSERT_TRUE(store->write(random_batch(prng), true));
+  EXPECT_EQ(count(), (WriteCount{1, 0}));
+  ASSERT_TRUE(store->write(random_batch(prng), false));
+  acknowledge();
+  EXPECT_EQ(count(), (WriteCount{2, 1}));
+  replicator->end();
+  ASSERT_TRUE(store->write(random_batch(prng), true));
+  EXPECT_EQ(count(), (WriteCount{3, 2}));
+  replicator->release();
+  EXPECT_EQ(count(), (WriteCount{3, 3}));
 }
 
 TEST_F(Replicated, WritesToANewDatabaseWaitUntilTheStandbyThatLacksItIsReleased) {

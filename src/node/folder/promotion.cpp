@@ -5,6 +5,7 @@
 #include <charconv>
 #include <filesystem>
 
+#include "node/folder/channel_stores.hpp"
 #include "node/folder/closed_group.hpp"
 #include "node/folder/open_store.hpp"
 #include "os/files.hpp"
@@ -46,6 +47,32 @@ StoreMark mark_of(const GroupFolder& group) {
   return mark.state == StoreMark::State::incomplete ? StoreMark() : mark;
 }
 
+// Leaves out the databases that are missing, incomplete or have no history.
+failover::Lineage lineage_of(const NodeConfig& config) {
+  failover::Lineage lineage;
+  const auto add = [&](const std::string& name, const std::string& folder) {
+    if (is_given_up(folder)) return;
+    const auto store = kv::open_rocksdb(folder);
+    if (!store) return;
+    const StoreMark mark = failover::read_mark(**store).value_or(StoreMark());
+    auto history = failover::read_history(**store, mark.term);
+    if (!history || !history->is_known() || mark.state == StoreMark::State::incomplete) return;
+    lineage.generation = std::max(lineage.generation, mark.generation);
+    lineage.databases.emplace_back(name, std::move(*history));
+  };
+  for (const GroupFolder& group : config.groups)
+    if (group.status == GroupStatus::running) add(group.id, group.data_folder);
+  // The groups' marks say whether the channels' databases are complete, and whether their histories are current.
+  if (lineage.databases.empty()) return lineage;
+  const ChannelFiles channels{config.folder};
+  for (const ChannelStore& store : channels.stores()) add(store.name(), channels.folder_of(store));
+  return lineage;
+}
+
+bool lacks_writes_of(const failover::Lineage& own, const failover::Lineage& other) {
+  return failover::find_missing(own, failover::report_of(other)).has_value();
+}
+
 Result<failover::Revision> exchange_with_etcd(const FailoverSettings& settings,
                                               const std::optional<failover::Revision>& swap) {
   const auto etcd = TRY(open_etcd(settings, kAnswerWithinMs));
@@ -83,12 +110,25 @@ Result<void> check_tikv_answers(const NodeConfig& config) {
 // Terms are not comparable if the pair has been created again.
 bool has_led_later(const NodeConfig& one, const NodeConfig& other) {
   const auto age = [](const StoreMark& mark) { return std::pair(mark.term, mark.state == StoreMark::State::own); };
+  const failover::Lineage of_one = lineage_of(one), of_other = lineage_of(other);
+  const bool is_newer = lacks_writes_of(of_other, of_one), is_older = lacks_writes_of(of_one, of_other);
   return std::ranges::any_of(one.groups, [&](const GroupFolder& group) {
     const auto same = std::ranges::find(other.groups, group.id, &GroupFolder::id);
     if (group.status != GroupStatus::running || same == other.groups.end()) return false;
     const StoreMark mine = mark_of(group), theirs = mark_of(*same);
+    if (is_newer != is_older && mine.term > 0 && theirs.term > 0) return is_newer;
     return mine.term > 0 && (theirs.pair == 0 || theirs.pair == mine.pair) && age(mine) > age(theirs);
   });
+}
+
+std::optional<std::string> find_newer_database(const NodeConfig& one, const NodeConfig& other) {
+  const auto missing = failover::find_missing(lineage_of(other), failover::report_of(lineage_of(one)));
+  return missing ? std::optional(missing->database) : std::nullopt;
+}
+
+Result<void> forget_pair_history(const std::string& folder) {
+  const auto store = TRY(kv::open_rocksdb(folder));
+  return failover::erase_mark(*store);
 }
 
 Freshness check_freshness(const NodeConfig& config) {
@@ -96,10 +136,13 @@ Freshness check_freshness(const NodeConfig& config) {
   const auto promotion = read_promotion(config.folder).value_or(std::nullopt);
   if (promotion && (!row || row->life == *promotion)) return Freshness::current;
 
+  const failover::Lineage lineage = lineage_of(config);
+  if (row && failover::find_missing(lineage, row->progress)) return Freshness::stale;
   Freshness freshness = Freshness::current;
   for (const GroupFolder& group : config.groups) {
     if (group.status != GroupStatus::running) continue;
     const StoreMark mark = mark_of(group);
+    if (mark.objection && failover::find_missing(lineage, mark.objection->report)) return Freshness::stale;
     if (row && row->term >= mark.term && row->holders.contains(group.id)) {
       if (row->holders.at(group.id) != mark.id) return Freshness::stale;
     } else if (mark.state != StoreMark::State::own) {

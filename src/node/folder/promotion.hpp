@@ -25,8 +25,14 @@ Result<std::uint64_t> life_in_etcd(const FailoverSettings& failover);
 Result<void> check_tikv_answers(const NodeConfig& config);
 
 // Returns true if the database marks show that `one` was primary more recently than `other` in some group. Both must be
-// stopped. A missing or unreadable database counts as never having been primary.
+// stopped. A missing or unreadable database counts as never having been primary. If only one of the two has confirmed
+// writes that the other lacks, the other was rolled back, and its terms do not count.
 bool has_led_later(const NodeConfig& one, const NodeConfig& other);
+// Returns a database of a group or channel in which `one` has confirmed writes that `other` lacks. Both must be
+// stopped.
+std::optional<std::string> find_newer_database(const NodeConfig& one, const NodeConfig& other);
+// Erases the history of a closed database that an operator has restored, so that its age does not stop the process.
+Result<void> forget_pair_history(const std::string& folder);
 
 // Whether one member of a pair has the node's newest blocks and votes.
 enum class Freshness : std::uint8_t { current, stale, unknown };

@@ -12,6 +12,7 @@
 #include "node/failover/settings_link.hpp"
 #include "node/folder/open_store.hpp"
 #include "node/folder/promotion.hpp"
+#include "node/folder/replaced_stores.hpp"
 #include "node/folder/settings_sync.hpp"
 #include "os/poll_until.hpp"
 #include "server/process/channel_replicas.hpp"
@@ -21,6 +22,8 @@ namespace hanse::node {
 namespace {
 
 using failover::Pair;
+
+constexpr TimeMs kExpiryCheckEveryMs = 10'000;
 
 void wait_for(TimeMs limit_ms, const std::function<bool()>& holds) {
   poll_until(std::chrono::milliseconds(limit_ms), holds, std::chrono::milliseconds(1));
@@ -32,6 +35,8 @@ struct Failover::Impl {
   Result<void> open_stores(const MemoryShare& memory);
   Result<void> add_channels(const kv::StoreMemory& memory);
   Result<void> open_links();
+  void wait_for_first_role(const site::ProgressExchange& progress);
+  void expire_copies();
   void report_package_error(const Error& error);
   bool sync_settings(bool is_forced);
 
@@ -49,7 +54,7 @@ struct Failover::Impl {
   bool is_leading = false;  // start_leading() has been called.
   SettingsSync settings{config, log};
   failover::SettingsLink settings_link = {};
-  TimeMs settings_synced_ms = 0;
+  TimeMs settings_synced_ms = 0, expiry_checked_ms = 0;
   std::unique_ptr<failover::EtcdClient> etcd = {};
   std::unique_ptr<Pair> pair = {};
   std::unique_ptr<site::ServiceListener> listener = {};
@@ -127,6 +132,35 @@ Result<void> Failover::Impl::open_links() {
   return {};
 }
 
+// A node's ports for its services open only once it leads, so it listens on them now to learn what the services have
+// seen. If it cannot listen, it cannot serve them later either.
+void Failover::Impl::wait_for_first_role(const site::ProgressExchange& progress) {
+  const site::NodeSettings& own = config.site;
+  Registry unpublished;
+  std::vector<std::unique_ptr<site::ServiceListener>> listeners;
+  for (const auto& [role, port] :
+       {std::pair(site::Role::rpc, own.rpc_port), std::pair(site::Role::gateway, own.gateway_port),
+        std::pair(site::Role::executor, own.executor_port)}) {
+    const auto link = site::link_config(own.link, site::Role::node, role);
+    if (!port || !link) continue;
+    auto started = site::ServiceListener::start(
+        own.listen_host, *port, 1,
+        {{.build = kVersion, .chain_id = config.chain_id}, role, *link, unpublished, Log(), {}, {}, progress});
+    if (started) listeners.push_back(std::move(*started));
+  }
+  wait_for(TimeMs{3} * own.link.silence_ms, [&] { return pair->role() != Pair::Role::starting; });
+}
+
+void Failover::Impl::expire_copies() {
+  if (runtime.steady_ms() - expiry_checked_ms < kExpiryCheckEveryMs) return;
+  expiry_checked_ms = runtime.steady_ms();
+  const auto lacks_room = [](const auto& one) {
+    const auto room = one.second->disk_room();
+    return room && room->lacks(true);
+  };
+  expire_previous_stores(config, std::ranges::any_of(stores, lacks_room), log);
+}
+
 Failover::Failover(std::unique_ptr<Impl> impl) : impl_(std::move(impl)) {}
 
 Result<std::unique_ptr<Failover>> Failover::start(const NodeConfig& config, const MemoryShare& memory,
@@ -149,17 +183,22 @@ Result<std::unique_ptr<Failover>> Failover::start(const NodeConfig& config, cons
                                .promoted_over = promotion,
                                .silence_ms = silence_ms,
                                .seed = std::uint64_t{entropy()} << 32 | entropy(),
-                               .attachments = impl->attachments},
+                               .attachments = impl->attachments,
+                               .inquiry_ms = silence_ms,
+                               .set_aside = std::bind_front(keep_replaced_store, config, impl->log)},
                               impl->stores, std::bind_front(&failover::EtcdClient::exchange, &etcd), runtime, metrics,
                               impl->log));
   TRY(impl->open_links());
-  wait_for(TimeMs{2} * silence_ms, [&] { return impl->pair->role() != Pair::Role::starting; });
-  return std::unique_ptr<Failover>(new Failover(std::move(impl)));
+  std::unique_ptr<Failover> started(new Failover(std::move(impl)));
+  started->impl_->wait_for_first_role(started->progress_exchange());
+  return started;
 }
 
 Failover::~Failover() {
   impl_->sync_settings(true);
-  wait_for(impl_->config.site.link.silence_ms, [this] { return !pair().has_unsent_rows(); });
+  pair().record_progress();
+  wait_for(impl_->config.site.link.silence_ms,
+           [this] { return !pair().has_unsent_rows() && !pair().is_recording_progress(); });
   impl_->console.close();
   pair().stop();
   impl_->listener.reset();
@@ -169,6 +208,10 @@ Failover::~Failover() {
 }
 
 Pair& Failover::pair() { return *impl_->pair; }
+
+site::ProgressExchange Failover::progress_exchange() {
+  return {std::bind_front(&Pair::progress, &pair()), std::bind_front(&Pair::check_progress, &pair())};
+}
 
 Result<void> Failover::serve_console(std::function<std::vector<port::Problem>()> other_problems) {
   return impl_->console.open(impl_->config.rpc, impl_->metrics, [this, other_problems = std::move(other_problems)] {
@@ -196,6 +239,8 @@ Result<void> Failover::start_leading() {
   }
   return remove_promotion(impl_->config.folder);
 }
+
+void Failover::expire_copies() { impl_->expire_copies(); }
 
 void Failover::replicate_packages() {
   if (!impl_->packages) return;

@@ -21,9 +21,11 @@ class Failover {
   ~Failover();  // Stop the groups first: the standby takes over when the link closes.
 
   failover::Pair& pair();
+  site::ProgressExchange progress_exchange();  // It must not be used after this object is destroyed.
   Result<void> serve_console(std::function<std::vector<port::Problem>()> other_problems);
   Result<void> start_leading();  // Releases the console port, and queues replicated packages for installation.
   void replicate_packages();     // Call it periodically after start_leading().
+  void expire_copies();          // Call it periodically; see expire_previous_stores().
   bool must_restart();           // Returns true if the process has resigned or a database has failed.
   Result<void> reload_certificates();
   std::vector<port::Problem> problems() const;  // Thread-safe.

@@ -263,9 +263,17 @@ Result<void> NodeProcess::Impl::start_rpc(const NodeConfig& config) {
   }
   // With those that do not run: the web3 port must not pass to another ledger while its own is stopped.
   for (const GroupSlot& group : groups) endpoints.push_back(group.for_rpc());
+  // A standby takes over with the Web3 certificate that it has loaded, even if the file has been damaged since.
+  rpc::RpcConfig served = served_rpc(config);
+  const bool keeps_web3_tls = failover && access->for_services().has_web3_tls();
+  if (keeps_web3_tls) {
+    served.web3_cert_file.clear();
+    served.web3_plain = net::Plain::none;
+  }
   rpc = TRY(rpc::Server::start(
-      served_rpc(config), std::move(endpoints), *amop, metrics, log.with("rpc"), std::move(development),
+      served, std::move(endpoints), *amop, metrics, log.with("rpc"), std::move(development),
       [this] { return neighbours(); }, console ? console->pages() : rpc::Pages(), &access->gate()));
+  if (keeps_web3_tls) access->apply_tls(*rpc);
   const auto why_not_ready = [this](const std::string& id) { return fabric->why_not_ready(id); };
   if (fabric) rpc->add_group({.health = fabric->health(), .why_not_ready = why_not_ready});
   for (const GroupSlot& group : groups)
@@ -292,6 +300,7 @@ Result<void> NodeProcess::Impl::open_all(const NodeConfig& config) {
     return serve(config);
   }
   failover = TRY(Failover::start(settings, memory.of_group, channel_memory.database, threads, metrics, log));
+  site_ports->exchange_progress(failover->progress_exchange());
   if (failover->pair().role() == failover::Pair::Role::primary) return lead();
   log.info("{} is on standby, running {}", config.name, config.rpc.client_version);
   return failover->serve_console([this] {
@@ -412,6 +421,7 @@ void NodeProcess::reload() {
 
 Result<void> NodeProcess::follow_role() {
   if (impl_->failover) impl_->failover->replicate_packages();
+  if (impl_->failover) impl_->failover->expire_copies();
   if (impl_->failover && impl_->failover->sync_settings(false)) reload();
   if (!impl_->stands_by() || impl_->failover->pair().role() != failover::Pair::Role::primary) return {};
   auto served = impl_->lead();

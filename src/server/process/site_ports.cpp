@@ -47,9 +47,9 @@ Result<void> SitePorts::listen(Role role, std::uint16_t port, std::size_t thread
     const std::lock_guard lock(mutex_);
     return groups_;
   };
-  auto listener =
-      TRY(site::ServiceListener::start(config_.site.listen_host, port, thread_count,
-                                       {hello, role, std::move(link), metrics_, log_, std::move(join), groups}));
+  auto listener = TRY(
+      site::ServiceListener::start(config_.site.listen_host, port, thread_count,
+                                   {hello, role, std::move(link), metrics_, log_, std::move(join), groups, progress_}));
   log_.info("listening for {} services on port {}", name_of(role), listener->port());
   listeners_.push_back(std::move(listener));
   return {};

@@ -22,6 +22,7 @@ class SitePorts {
   SitePorts(const NodeConfig& config, Registry& metrics, const Log& log);
   ~SitePorts();
 
+  void exchange_progress(site::ProgressExchange progress) { progress_ = std::move(progress); }  // before listening
   // These fail with bad_config, bad_certificate or io (names a port that is in use). The hub is used until close().
   Result<void> listen_for_gateways(const site::Hello& hello, site::GatewayHub& hub);
   Result<void> listen_for_rpc(const site::Hello& hello, site::RpcOffer offer, site::ClientAccess access);
@@ -46,6 +47,7 @@ class SitePorts {
   const NodeConfig& config_;
   Registry& metrics_;
   const Log log_;
+  std::optional<site::ProgressExchange> progress_;
   mutable std::mutex mutex_;  // Guards the next three members.
   std::vector<port::GroupName> groups_;
   site::GatewayHub* gateway_hub_ = nullptr;
