@@ -23,7 +23,8 @@ node.id=1
 log.dirs=${join(directory, 'data')}
 listeners=PLAINTEXT://127.0.0.1:${port},SASL_PLAINTEXT://127.0.0.1:${port + 1},CONTROLLER://127.0.0.1:${port + 2}
 listener.security.protocol.map=PLAINTEXT:PLAINTEXT,SASL_PLAINTEXT:SASL_PLAINTEXT,CONTROLLER:PLAINTEXT
-sasl.enabled.mechanisms=PLAIN
+sasl.enabled.mechanisms=PLAIN,SCRAM-SHA-512
+listener.name.sasl_plaintext.scram-sha-512.sasl.jaas.config=org.apache.kafka.common.security.scram.ScramLoginModule required;
 listener.name.sasl_plaintext.plain.sasl.jaas.config=\
   org.apache.kafka.common.security.plain.PlainLoginModule required user_hanse="test-password";
 controller.listener.names=CONTROLLER
@@ -47,7 +48,8 @@ export async function start(directory) {
   const brokers = `127.0.0.1:${port}`;
   const config = join(directory, 'server.properties');
   writeFileSync(config, brokerProperties(directory, port));
-  await run('java', [...java, 'kafka.tools.StorageTool', 'format', '-t', 'aGFuc2UtZXhwb3J0LWUyZQ', '-c', config]);
+  await run('java', [...java, 'kafka.tools.StorageTool', 'format', '-t', 'aGFuc2UtZXhwb3J0LWUyZQ', '-c', config,
+    '--add-scram', 'SCRAM-SHA-512=[name=hanse,password=test-password]']);
 
   let broker;
   let exited;

@@ -64,6 +64,8 @@ struct KafkaApi : SharedLibrary {
   SHARED_FUNCTION(rd_kafka_topic_result_error);
   SHARED_FUNCTION(rd_kafka_topic_result_error_string);
   SHARED_FUNCTION(rd_kafka_topic_result_name);
+  SHARED_FUNCTION(rd_kafka_version);
+  SHARED_FUNCTION(rd_kafka_version_str);
 };
 
 // Check status() before the first call.

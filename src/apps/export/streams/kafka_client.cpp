@@ -10,6 +10,8 @@ namespace {
 // A commit returns shortly before its records become readable. A transaction that stays open for longer than this is
 // taken to be uncommitted.
 constexpr std::chrono::seconds kOpenTransactionWait{2};
+// Before 2.6.1, librdkafka repeats its nonce in a SCRAM login, which Kafka 4 rejects as wrong credentials.
+constexpr int kCorrectScramVersion = 0x02060100;
 
 KafkaProperties default_client_properties(const KafkaOptions& options, KafkaRole role) {
   KafkaProperties properties{
@@ -77,6 +79,9 @@ Result<void> KafkaClient::start(KafkaRole role) {
         return fail(Code::bad_config, "invalid Kafka client property: {}", printable(reason.data()));
     }
   }
+  for (const char* name : {"sasl.mechanism", "sasl.mechanisms"})
+    if (const auto mechanism = overrides.find(name); mechanism != overrides.end())
+      has_faulty_scram_ = mechanism->second.starts_with("SCRAM") && api_.rd_kafka_version() < kCorrectScramVersion;
   const bool is_producer = role == KafkaRole::producer || role == KafkaRole::transactional_producer;
   api_.rd_kafka_conf_set_opaque(config.get(), this);
   api_.rd_kafka_conf_set_error_cb(config.get(), on_error);
@@ -97,7 +102,9 @@ KafkaClient::~KafkaClient() {
 
 void KafkaClient::on_error(rd_kafka_t*, int code, const char* reason, void* context) {
   if (code == RD_KAFKA_RESP_ERR__ALL_BROKERS_DOWN || code == RD_KAFKA_RESP_ERR__FATAL) return;
-  static_cast<KafkaClient*>(context)->connection_error_ = reason;
+  auto& self = *static_cast<KafkaClient*>(context);
+  self.connection_error_ = reason;
+  self.connection_code_ = code;
 }
 
 void KafkaClient::on_delivery(rd_kafka_t*, const rd_kafka_message_t* message, void* context) {
@@ -112,6 +119,11 @@ std::unexpected<Error> KafkaClient::failure(std::string_view action, rd_kafka_re
   if (classify_kafka_error(delivery_error_) != Code::unreachable) code = delivery_error_;
   std::string reason = detail != nullptr ? detail : api_.rd_kafka_err2str(code);
   if (!connection_error_.empty()) reason += fmt::format(" ({})", connection_error_);
+  if (has_faulty_scram_ && connection_code_ == RD_KAFKA_RESP_ERR__AUTHENTICATION)
+    reason += fmt::format(
+        "; Kafka 4 rejects SCRAM logins from librdkafka {} even with the right password, so install librdkafka 2.6.1 "
+        "or later, or use another mechanism",
+        api_.rd_kafka_version_str());
   if (code == RD_KAFKA_RESP_ERR_MSG_SIZE_TOO_LARGE || code == RD_KAFKA_RESP_ERR_POLICY_VIOLATION)
     reason += "; if the cluster limits message size, lower [sink] max_message_bytes";
   return fail(classify_kafka_error(code), "Kafka at {}: cannot {}: {}", printable(options_.brokers), action,

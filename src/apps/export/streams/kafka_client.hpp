@@ -87,7 +87,9 @@ class KafkaClient {
   KafkaOptions options_;
   rd_kafka_t* handle_ = nullptr;
   std::map<std::string, Handle<rd_kafka_topic_t>> topics_;
+  bool has_faulty_scram_ = false;
   std::string connection_error_;
+  int connection_code_ = 0;
   rd_kafka_resp_err_t delivery_error_ = RD_KAFKA_RESP_ERR_NO_ERROR;  // the first one
   std::int64_t delivered_offset_ = 0;
 };

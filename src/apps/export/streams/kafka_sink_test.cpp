@@ -117,6 +117,25 @@ TEST_F(KafkaSinkTest, LogsInWithAPropertiesFile) {
   ASSERT_FALSE(rejected);
   EXPECT_TRUE(rejected.error().text.contains("Authentication failed")) << rejected.error().text;
   EXPECT_FALSE(rejected.error().text.contains("mistyped"));
+  EXPECT_FALSE(rejected.error().text.contains("2.6.1"));
+}
+
+TEST_F(KafkaSinkTest, LogsInWithScramOrNamesTheLibraryThatCan) {
+  const char* brokers = std::getenv("HANSE_TEST_KAFKA_SASL");
+  if (brokers == nullptr) GTEST_SKIP() << "HANSE_TEST_KAFKA_SASL does not name a broker";
+  const TemporaryFolder folder("kafka");
+  options.brokers = brokers;
+  options.properties_file = folder.path() / "kafka.properties";
+  const std::string login = "security.protocol=sasl_plaintext\nsasl.mechanism=SCRAM-SHA-512\nsasl.username=hanse\n";
+  write_small_file(options.properties_file, login + "sasl.password=test-password", kSecretMode).value();
+  if (kafka_api().rd_kafka_version() >= 0x02060100) {
+    expect_round_trip(open, batch_of(notes, 1, {"a"}));
+    return;
+  }
+  options.timeout = std::chrono::seconds(3);
+  const auto rejected = open(SinkAccess::write);
+  ASSERT_FALSE(rejected);
+  EXPECT_TRUE(rejected.error().text.contains("install librdkafka 2.6.1")) << rejected.error().text;
 }
 
 }  // namespace
