@@ -20,13 +20,16 @@ import { memberProcedures } from './operations/members.mjs';
 import { Network } from './operations/network.mjs';
 import { ordererProcedures } from './operations/orderers.mjs';
 import { Random } from './operations/random.mjs';
+import { rollbackProcedures } from './operations/rollbacks.mjs';
 import { siteProcedures } from './operations/sites.mjs';
 import { storageProcedures } from './operations/storage.mjs';
 import { scenario } from './harness/runner.mjs';
 
 // A procedure has targets(network), which lists what it can be applied to, and run(network, target). It starts from a healthy
 // network and leaves every process running.
-const procedures = { ...siteProcedures, ...certificateProcedures, ...memberProcedures, ...storageProcedures, ...ordererProcedures };
+const procedures = {
+  ...siteProcedures, ...certificateProcedures, ...memberProcedures, ...storageProcedures, ...ordererProcedures, ...rollbackProcedures,
+};
 const names = option('only', Object.keys(procedures).join(',')).split(',');
 for (const name of names) assert(procedures[name], `there is no procedure ${name}; choose from ${Object.keys(procedures).join(', ')}`);
 const totals = { networks: 0, failures: 0, procedures: 0, 'killed commands': 0, 'acknowledged transactions': 0 };
