@@ -3,8 +3,13 @@
 #include "os/sandbox.hpp"
 
 #include <gtest/gtest.h>
+#include <netinet/in.h>
+#include <sys/stat.h>
+#include <sys/wait.h>
 
+#include "base/temporary_folder.hpp"
 #include "os/files.hpp"
+#include "os/poll_until.hpp"
 
 namespace hanse {
 namespace {
@@ -40,6 +45,114 @@ TEST(Sandbox, EndsAProgramAtEachLimit) {
                    .value()
                    .succeeded);
   EXPECT_EQ(run_script("sleep 60", {.timeout = std::chrono::seconds(1)}).error().code, Code::timeout);
+}
+
+class UntrustedCode : public testing::Test {
+ protected:
+  void SetUp() override {
+    if (const auto supported = Sandbox::check_support(); !supported) GTEST_SKIP() << supported.error().text;
+    std::filesystem::create_directory(own_);
+    ASSERT_TRUE(write_small_file(key_, "secret", kSecretMode, false));
+  }
+  std::unique_ptr<Sandbox> start(const std::string& script) {
+    plan_.argv = {"bash", "-c", script};
+    std::filesystem::remove(plan_.log_file);
+    return Sandbox::start(plan_).value();
+  }
+  // Returns the script's output.
+  std::string run(const std::string& script) {
+    auto sandbox = start(script);
+    const pid_t child = sandbox->pid();
+    EXPECT_TRUE(poll_until(std::chrono::minutes(1), [&] {
+      siginfo_t info{};
+      return ::waitid(P_PID, static_cast<id_t>(child), &info, WEXITED | WNOHANG | WNOWAIT) == 0 && info.si_pid != 0;
+    }));
+    sandbox.reset();
+    kill_and_reap(child);
+    return read_small_file(plan_.log_file).value();
+  }
+  void expect_denied(const std::string& command) {
+    const std::string output = run(command + " || echo failed");
+    EXPECT_TRUE(output.ends_with("failed\n")) << command << ": " << output;
+    EXPECT_TRUE(output.contains("not permitted") || output.contains("Permission denied")) << command << ": " << output;
+  }
+
+  const TemporaryFolder folder_{"sandbox"};
+  const std::string own_ = folder_.path() / "own", key_ = folder_.path() / "own.key";
+  SandboxPlan plan_{.environment = {"PATH=/usr/bin:/bin"},
+                    .directory = own_,
+                    .log_file = folder_.path() / "log",
+                    .access = {.readable = system_paths(), .writable = {own_}}};
+};
+
+TEST_F(UntrustedCode, WorksInItsOwnDirectory) {
+  EXPECT_EQ(run("set -e; mkdir a b; echo 'echo ran' > a/tool; chmod +x a/tool; mv a/tool b; cp -a b c; "
+                "tar c c | tar x -C a; a/c/tool; sleep 60 & kill $!; wait; echo done >> /dev/stderr"),
+            "ran\ndone\n");
+  EXPECT_EQ(run("touch -d @7 old; ln -s old link; touch -h -d @9 link; stat -c %Y old link"), "7\n9\n");
+}
+
+TEST_F(UntrustedCode, CannotReadOrChangeOtherFiles) {
+  struct stat before{}, after{};
+  ::stat(key_.c_str(), &before);
+  for (const char* command :
+       {"cat ../own.key", "ls ..", "echo > ../own.key", "rm ../own.key", "mv ../own.key .", "chmod 644 ../own.key",
+        "ln -s ../own.key link; chmod 644 link", "touch ../new", "touch -d 2001-01-01 ../own.key", "chown 1 ../own.key",
+        "perl -e 'truncate(q(../own.key), 0) or die $!'"})
+    expect_denied(command);
+  run("ln ../own.key hard");
+  EXPECT_EQ(run("test -r ../own.key; echo $?; test -w /bin/sh; echo $?; test -r /bin/sh -a -w .; echo $?"),
+            "1\n1\n0\n");
+  ::stat(key_.c_str(), &after);
+  EXPECT_EQ(std::tie(after.st_mode, after.st_uid, after.st_mtime, after.st_nlink, after.st_size),
+            std::tie(before.st_mode, before.st_uid, before.st_mtime, before.st_nlink, before.st_size));
+}
+
+TEST_F(UntrustedCode, CannotReachAnotherProcess) {
+  const pid_t plain = spawn_process({.argv = {"sleep", "60"}}).value();
+  auto neighbour = start("exec sleep 60");
+  const pid_t sandboxed = neighbour->pid();
+  for (const pid_t other : {plain, sandboxed})
+    for (const char* command : {"kill $P", "cat /proc/$P/environ", "cat /proc/$P/cmdline", "ls /proc/$P/fd",
+                                "prlimit --nofile=1 --pid $P", "renice -n 19 -p $P"})
+      expect_denied(fmt::format("P={}; {}", other, command));
+  neighbour.reset();
+  for (const pid_t other : {plain, sandboxed}) EXPECT_EQ(WTERMSIG(kill_and_reap(other)), SIGKILL);
+}
+
+TEST_F(UntrustedCode, ConnectsOnlyToTheListedPorts) {
+  expect_denied("perl -e 'socket(S, 1, 1, 0) or die $!'");  // a Unix socket
+  if (!can_restrict_ports()) GTEST_SKIP() << "this kernel's Landlock has no port rules";
+  const FileDescriptor server(::socket(AF_INET, SOCK_STREAM | SOCK_CLOEXEC, 0));
+  sockaddr_in address{.sin_family = AF_INET, .sin_addr = {htonl(INADDR_LOOPBACK)}};
+  socklen_t size = sizeof address;
+  ASSERT_EQ(::bind(server.get(), reinterpret_cast<sockaddr*>(&address), size), 0);
+  ASSERT_EQ(::listen(server.get(), 1), 0);
+  ASSERT_EQ(::getsockname(server.get(), reinterpret_cast<sockaddr*>(&address), &size), 0);
+  const std::uint16_t port = ntohs(address.sin_port);
+  const std::string connect = fmt::format("echo > /dev/tcp/127.0.0.1/{}", port);
+  expect_denied(connect);
+  plan_.access.ports = {{port, port}};
+  EXPECT_EQ(run(connect), "");
+}
+
+TEST_F(UntrustedCode, IsKilledIfItsProcessesTogetherExceedALimit) {
+  plan_.thread_count_max = 10;
+  plan_.memory_bytes = 64u << 20;
+  const auto allocate = [](int count) {
+    return fmt::format("for i in $(seq {}); do perl -e 'vec($x, 30 << 20, 8) = 1; sleep {}' & done; wait", count,
+                       count == 1 ? 1 : 50);
+  };
+  EXPECT_EQ(run(allocate(1)), "");
+  EXPECT_EQ(run(allocate(3)), "killed: the sandbox exceeded its limit of 64 MiB of memory\n");
+  EXPECT_EQ(run("for i in $(seq 12); do setsid sleep 50 & done; wait"),
+            "killed: the sandbox exceeded its limit of 10 processes and threads\n");
+}
+
+TEST_F(UntrustedCode, LeavesNoDaemonBehind) {
+  EXPECT_EQ(run("setsid -f flock lock sh -c 'touch locked; exec sleep 60'; until test -e locked; do sleep 0.01; done"),
+            "");
+  EXPECT_TRUE(run_program({{"flock", "--wait", "20", own_ + "/lock", "true"}}, {}).value().succeeded);
 }
 
 }  // namespace

@@ -1,0 +1,289 @@
+// SPDX-License-Identifier: Apache-2.0
+// Copyright the Hanse authors
+#include "os/sandbox_calls.hpp"
+
+#include <fmt/format.h>
+#include <linux/audit.h>
+#include <linux/filter.h>
+#include <linux/netlink.h>
+#include <linux/seccomp.h>
+#include <linux/sockios.h>
+#include <netinet/in.h>
+#include <sched.h>
+#include <sys/ioctl.h>
+#include <sys/mman.h>
+#include <sys/resource.h>
+#include <sys/socket.h>
+#include <sys/stat.h>
+#include <sys/syscall.h>
+#include <sys/uio.h>
+
+#include <algorithm>
+#include <array>
+#include <cerrno>
+#include <cstring>
+#include <optional>
+
+#include "os/landlock.hpp"
+
+namespace hanse {
+namespace {
+
+#ifdef __x86_64__
+constexpr std::uint32_t kArchitecture = AUDIT_ARCH_X86_64;
+#else
+constexpr std::uint32_t kArchitecture = AUDIT_ARCH_AARCH64;
+#endif
+// Later calls, such as fchmodat2 and setxattrat, appear not to exist. This also excludes the x32 interface.
+constexpr std::uint32_t kLastKnownCall = 450;
+constexpr std::uint32_t kDeny = SECCOMP_RET_ERRNO | EPERM, kAbsent = SECCOMP_RET_ERRNO | ENOSYS;
+constexpr std::uint32_t kSucceedWithoutEffect = SECCOMP_RET_ERRNO;
+constexpr std::uint32_t kSocketTypeMask = 0xf;
+
+// True if the low 32 bits of an argument, masked, equal the value.
+struct ArgumentTest {
+  std::uint32_t index = 0, value = 0, mask = UINT32_MAX;
+};
+
+// A call that changes or tests a file's metadata, with the indexes of its arguments. -1 means that it has no such
+// argument.
+struct MetadataCall {
+  enum class Change : std::uint8_t { mode, owner, times, none };
+  int number = 0;
+  Change change = Change::mode;
+  int descriptor = -1, path = -1, flags = -1;
+  bool follows_links = true;
+
+  std::uint32_t value() const { return static_cast<std::uint32_t>(std::max(descriptor, path) + 1); }
+};
+constexpr MetadataCall kMetadataCalls[] = {
+    {SYS_fchmod, MetadataCall::Change::mode, 0},           {SYS_fchmodat, MetadataCall::Change::mode, 0, 1},
+    {SYS_fchown, MetadataCall::Change::owner, 0},          {SYS_fchownat, MetadataCall::Change::owner, 0, 1, 4},
+    {SYS_utimensat, MetadataCall::Change::times, 0, 1, 3}, {SYS_faccessat, MetadataCall::Change::none, 0, 1},
+    {SYS_faccessat2, MetadataCall::Change::none, 0, 1, 3},
+#ifdef __x86_64__
+    {SYS_access, MetadataCall::Change::none, -1, 0},       {SYS_chmod, MetadataCall::Change::mode, -1, 0},
+    {SYS_chown, MetadataCall::Change::owner, -1, 0},       {SYS_lchown, MetadataCall::Change::owner, -1, 0, -1, false},
+#endif
+};
+
+// The first rule that matches a call decides. A call that matches none is allowed.
+class CallFilter {
+ public:
+  void add(std::initializer_list<int> calls, std::uint32_t action, std::initializer_list<ArgumentTest> tests = {}) {
+    for (const int call : calls) {
+      auto skipped = static_cast<std::uint8_t>(3 * tests.size() + 1);
+      load(offsetof(seccomp_data, nr));
+      code_.push_back(BPF_JUMP(BPF_JMP | BPF_JEQ | BPF_K, static_cast<std::uint32_t>(call), 0, skipped));
+      for (const ArgumentTest& test : tests) {
+        skipped -= 3;
+        load(offsetof(seccomp_data, args) + sizeof(std::uint64_t) * test.index);
+        code_.push_back(BPF_STMT(BPF_ALU | BPF_AND | BPF_K, test.mask));
+        code_.push_back(BPF_JUMP(BPF_JMP | BPF_JEQ | BPF_K, test.value, 0, skipped));
+      }
+      code_.push_back(BPF_STMT(BPF_RET | BPF_K, action));
+    }
+  }
+
+  FileDescriptor install() {
+    code_.push_back(BPF_STMT(BPF_RET | BPF_K, SECCOMP_RET_ALLOW));
+    const sock_fprog program{static_cast<unsigned short>(code_.size()), code_.data()};
+    return FileDescriptor(
+        static_cast<int>(::syscall(SYS_seccomp, SECCOMP_SET_MODE_FILTER, SECCOMP_FILTER_FLAG_NEW_LISTENER, &program)));
+  }
+
+ private:
+  void load(std::size_t offset) {
+    code_.push_back(BPF_STMT(BPF_LD | BPF_W | BPF_ABS, static_cast<std::uint32_t>(offset)));
+  }
+
+  std::vector<sock_filter> code_ = {BPF_STMT(BPF_LD | BPF_W | BPF_ABS, offsetof(seccomp_data, arch)),
+                                    BPF_JUMP(BPF_JMP | BPF_JEQ | BPF_K, kArchitecture, 1, 0),
+                                    BPF_STMT(BPF_RET | BPF_K, kAbsent),
+                                    BPF_STMT(BPF_LD | BPF_W | BPF_ABS, offsetof(seccomp_data, nr)),
+                                    BPF_JUMP(BPF_JMP | BPF_JGT | BPF_K, kLastKnownCall, 0, 1),
+                                    BPF_STMT(BPF_RET | BPF_K, kAbsent)};
+};
+
+// fork() is not passed to the supervisor: a signal would interrupt it with EINTR, which shells do not expect.
+void add_process_rules(CallFilter& filter) {
+  filter.add({SYS_ptrace, SYS_process_vm_readv, SYS_process_vm_writev, SYS_process_madvise, SYS_kcmp, SYS_migrate_pages,
+              SYS_move_pages, SYS_ioprio_set, SYS_unshare, SYS_setns, SYS_bpf, SYS_perf_event_open, SYS_userfaultfd,
+              SYS_syslog, SYS_add_key, SYS_request_key, SYS_keyctl},
+             kDeny);
+  filter.add({SYS_clone3, SYS_pidfd_open, SYS_pidfd_getfd, SYS_pidfd_send_signal, SYS_io_uring_setup}, kAbsent);
+  filter.add({SYS_clone}, SECCOMP_RET_ALLOW, {{0, 0, CLONE_NEWUSER | CLONE_PARENT}});
+  filter.add({SYS_clone}, kDeny);
+  filter.add({SYS_setsid}, kSucceedWithoutEffect);
+  filter.add({SYS_prlimit64}, SECCOMP_RET_ALLOW, {{0, 0}});
+  filter.add({SYS_kill, SYS_tkill, SYS_tgkill, SYS_rt_sigqueueinfo, SYS_rt_tgsigqueueinfo, SYS_prlimit64,
+              SYS_sched_setaffinity, SYS_sched_setparam, SYS_sched_setscheduler, SYS_sched_setattr, SYS_setpriority,
+              SYS_setpgid},
+             SECCOMP_RET_USER_NOTIF);
+  // The owner of a file receives SIGIO, and a lease blocks other processes that open the file.
+  for (const std::uint32_t command : {F_SETOWN, F_SETOWN_EX, F_SETLEASE})
+    filter.add({SYS_fcntl}, kDeny, {{1, command}});
+  for (const std::uint32_t command : {FIOSETOWN, SIOCSPGRP}) filter.add({SYS_ioctl}, kDeny, {{1, command}});
+}
+
+// These objects are shared with other processes, or use memory that no process is charged for.
+void add_memory_rules(CallFilter& filter) {
+  filter.add({SYS_shmget, SYS_shmat, SYS_shmctl, SYS_msgget, SYS_msgsnd, SYS_msgrcv, SYS_msgctl, SYS_semget, SYS_semop,
+              SYS_semtimedop, SYS_semctl, SYS_mq_open, SYS_mq_unlink, SYS_memfd_create, SYS_memfd_secret},
+             kAbsent);
+  filter.add({SYS_mmap}, kDeny, {{3, MAP_SHARED | MAP_ANONYMOUS, MAP_SHARED | MAP_ANONYMOUS}});
+}
+
+// Landlock does not control a file's metadata, and before Linux 6.2 it does not control truncation.
+void add_file_rules(CallFilter& filter) {
+  const auto restrict_open = [&](int call, std::uint32_t flags) {
+    filter.add({call}, kDeny, {{flags, O_RDONLY | O_TRUNC, O_ACCMODE | O_TRUNC}});
+    filter.add({call}, kDeny, {{flags, O_ACCMODE, O_ACCMODE}});  // This mode needs no access right.
+  };
+  restrict_open(SYS_openat, 2);
+  filter.add({SYS_openat2}, kAbsent);
+  filter.add({SYS_truncate, SYS_inotify_add_watch, SYS_fanotify_init}, kDeny);
+  for (const MetadataCall& call : kMetadataCalls) {
+    if (call.change == MetadataCall::Change::none)
+      filter.add({call.number}, SECCOMP_RET_ALLOW, {{call.value(), 0, R_OK | W_OK}});
+    filter.add({call.number}, SECCOMP_RET_USER_NOTIF);
+  }
+  filter.add(
+      {SYS_setxattr, SYS_lsetxattr, SYS_fsetxattr, SYS_removexattr, SYS_lremovexattr, SYS_fremovexattr, SYS_fallocate},
+      SECCOMP_RET_ERRNO | EOPNOTSUPP);
+#ifdef __x86_64__
+  restrict_open(SYS_open, 1);
+  filter.add({SYS_utime, SYS_utimes, SYS_futimesat}, kAbsent);
+#endif
+}
+
+// Landlock's port rules apply only to connect() with plain TCP. A datagram socket pair could send to any local socket.
+void add_socket_rules(CallFilter& filter) {
+  for (const std::uint32_t family : {AF_INET, AF_INET6}) {
+    for (const std::uint32_t protocol : {IPPROTO_IP, IPPROTO_TCP})
+      filter.add({SYS_socket}, SECCOMP_RET_ALLOW, {{0, family}, {1, SOCK_STREAM, kSocketTypeMask}, {2, protocol}});
+    filter.add({SYS_socket}, SECCOMP_RET_ALLOW, {{0, family}, {1, SOCK_DGRAM, kSocketTypeMask}});
+  }
+  filter.add({SYS_socket}, SECCOMP_RET_ALLOW, {{0, AF_NETLINK}, {2, NETLINK_ROUTE}});  // It lists the interfaces.
+  for (const std::uint32_t type : {SOCK_STREAM, SOCK_SEQPACKET})
+    filter.add({SYS_socketpair}, SECCOMP_RET_ALLOW, {{0, AF_UNIX}, {1, type, kSocketTypeMask}});
+  filter.add({SYS_socket, SYS_socketpair}, SECCOMP_RET_ERRNO | EACCES);
+  filter.add({SYS_sendto, SYS_sendmmsg}, kDeny, {{3, MSG_FASTOPEN, MSG_FASTOPEN}});
+  filter.add({SYS_sendmsg}, kDeny, {{2, MSG_FASTOPEN, MSG_FASTOPEN}});
+}
+
+bool read_callers_memory(const seccomp_notif& request, std::uint64_t address, void* into, std::size_t size) {
+  const iovec local{into, size};
+  // NOLINTNEXTLINE(performance-no-int-to-ptr): the address belongs to another process.
+  const iovec remote{reinterpret_cast<void*>(address), size};
+  return ::process_vm_readv(static_cast<pid_t>(request.pid), &local, 1, &remote, 1, 0) == static_cast<ssize_t>(size);
+}
+
+// A read that crosses into an unmapped page fails as a whole, so each piece stays within one page.
+std::optional<std::string> read_path_argument(const seccomp_notif& request, std::uint64_t address) {
+  constexpr std::size_t kPieceBytes = 4096;
+  std::string path;
+  while (!path.contains('\0') && path.size() < kPieceBytes) {
+    std::string piece(kPieceBytes - (address + path.size()) % kPieceBytes, '\0');
+    if (!read_callers_memory(request, address + path.size(), piece.data(), piece.size())) return std::nullopt;
+    path += piece;
+  }
+  return path.substr(0, path.find('\0'));
+}
+
+// Opens the file that the call names. On failure the result is empty, and errno has the cause.
+FileDescriptor open_target(const seccomp_notif& request, const MetadataCall& call) {
+  const auto& arguments = request.data.args;
+  const int descriptor = call.descriptor < 0 ? AT_FDCWD : static_cast<int>(arguments[call.descriptor]);
+  const std::string caller = fmt::format("/proc/{}/", request.pid);
+  const std::string base = descriptor == AT_FDCWD ? caller + "cwd" : fmt::format("{}fd/{}", caller, descriptor);
+  const std::uint64_t flags = call.flags < 0 ? 0 : arguments[call.flags];
+  if (call.path < 0 || arguments[call.path] == 0) return FileDescriptor::open(base, O_PATH);
+  auto path = read_path_argument(request, arguments[call.path]);
+  if (!path) return {};
+  if (path->empty()) return FileDescriptor::open((flags & AT_EMPTY_PATH) != 0 ? base : "", O_PATH);
+  constexpr std::string_view kSelf = "/proc/self/";  // glibc implements lchmod() through this directory.
+  if (path->starts_with(kSelf)) path->replace(0, kSelf.size(), caller);
+  if (path->starts_with("/dev/fd/")) path->replace(0, std::strlen("/dev/"), caller);
+  const bool follows_links = call.follows_links && (flags & AT_SYMLINK_NOFOLLOW) == 0;
+  return FileDescriptor::open(std::filesystem::path(base) / *path, follows_links ? O_PATH : O_PATH | O_NOFOLLOW);
+}
+
+bool is_in_any(const std::filesystem::path& path, const std::vector<std::filesystem::path>& roots) {
+  return std::ranges::any_of(roots, [&](const auto& root) { return is_beneath(path, root); });
+}
+
+// Landlock does not apply to access(), which would tell a program that it can open a file that it cannot. Returns an
+// errno value, or 0 to let the kernel decide. Nothing is protected by this result, so a race is harmless.
+int check_access(const seccomp_notif& request, const MetadataCall& call, const SandboxExtent& extent) {
+  const FileDescriptor file = open_target(request, call);
+  std::error_code ignored;
+  const auto actual = std::filesystem::read_symlink(fmt::format("/proc/self/fd/{}", file.get()), ignored);
+  if (!actual.is_absolute() || is_in_any(actual, extent.writable)) return 0;
+  return (request.data.args[call.value()] & W_OK) == 0 && is_in_any(actual, extent.readable) ? 0 : EACCES;
+}
+
+// Returns an errno value. The caller could replace the path after a check, so this process opens the file, checks the
+// open file and makes the change itself.
+int change_metadata(const seccomp_notif& request, const MetadataCall& call, const SandboxExtent& extent) {
+  const FileDescriptor file = open_target(request, call);
+  if (!file) return errno;
+  const std::string link = fmt::format("/proc/self/fd/{}", file.get());
+  std::error_code ignored;
+  const std::filesystem::path actual = std::filesystem::read_symlink(link, ignored);
+  if (!is_in_any(actual, extent.directories)) return EPERM;
+  // Archivers that run as root insist on restoring owners, but the files must remain the node's.
+  if (call.change == MetadataCall::Change::owner) return 0;
+  const std::uint64_t value = request.data.args[call.value()];
+  if (call.change == MetadataCall::Change::times) {
+    std::array<timespec, 2> times{};
+    if (value != 0 && !read_callers_memory(request, value, times.data(), sizeof times)) return EFAULT;
+    return ::utimensat(AT_FDCWD, link.c_str(), value != 0 ? times.data() : nullptr, 0) == 0 ? 0 : errno;
+  }
+  auto mode = static_cast<mode_t>(value & ACCESSPERMS);
+  if (std::ranges::count(extent.directories, actual) > 0) mode |= S_IRWXU;  // The directory must stay removable.
+  return ::chmod(link.c_str(), mode) == 0 ? 0 : errno;
+}
+
+// Returns an errno value for a call whose argument names a process or thread. 0 means the caller or its group.
+int check_target(const seccomp_data& call, pid_t group) {
+  const bool is_priority = call.nr == SYS_setpriority;
+  if (is_priority && static_cast<int>(call.args[0]) != PRIO_PROCESS) return EPERM;
+  const auto target = static_cast<pid_t>(call.args[is_priority ? 1 : 0]);
+  if (target <= 0) return target == 0 || target == -group ? 0 : EPERM;
+  const pid_t target_group = ::getpgid(target);
+  if (target_group < 0) return ESRCH;
+  return target_group == group ? 0 : EPERM;
+}
+
+}  // namespace
+
+FileDescriptor filter_system_calls() {
+  CallFilter filter;
+  add_process_rules(filter);
+  add_memory_rules(filter);
+  add_file_rules(filter);
+  add_socket_rules(filter);
+  return filter.install();
+}
+
+// Letting a call continue is safe only if the decision depends on registers, which the caller cannot change meanwhile.
+void respond_to_system_call(int listener, const SandboxExtent& extent) {
+  seccomp_notif request{};
+  if (::ioctl(listener, SECCOMP_IOCTL_NOTIF_RECV, &request) != 0) return;  // A signal has interrupted the call.
+  seccomp_notif_resp response{.id = request.id};
+  const auto* const metadata = std::ranges::find(kMetadataCalls, request.data.nr, &MetadataCall::number);
+  const bool is_about_file = metadata != std::end(kMetadataCalls);
+  if (is_about_file && metadata->change != MetadataCall::Change::none) {
+    response.error = -change_metadata(request, *metadata, extent);
+  } else if (request.data.nr == SYS_setpgid) {
+    if (extent.group == 0) response.flags = SECCOMP_USER_NOTIF_FLAG_CONTINUE;
+  } else {
+    response.error =
+        is_about_file ? -check_access(request, *metadata, extent) : -check_target(request.data, extent.group);
+    if (response.error == 0) response.flags = SECCOMP_USER_NOTIF_FLAG_CONTINUE;
+  }
+  ::ioctl(listener, SECCOMP_IOCTL_NOTIF_SEND, &response);
+}
+
+}  // namespace hanse
