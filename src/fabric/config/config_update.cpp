@@ -6,6 +6,7 @@
 #include <ranges>
 
 #include "base/text_encoding.hpp"
+#include "fabric/config/config_changes.hpp"
 #include "fabric/wire/envelopes.hpp"
 
 namespace hanse::fabric {
@@ -235,27 +236,6 @@ Result<ConfigPtr> config_after(const ChannelConfig& config, ConfigGroup tree) {
   return next;
 }
 
-template <class Item>
-void list_differences(const std::map<std::string, Item>& from, const std::map<std::string, Item>& to,
-                      const std::string& path, std::vector<std::string>& lines) {
-  for (const auto& [name, item] : from)
-    if (!to.contains(name)) lines.push_back(fmt::format("removes {}{}", path, name));
-  for (const auto& [name, item] : to) {
-    const auto old = from.find(name);
-    if (old == from.end()) {
-      lines.push_back(fmt::format("adds {}{}", path, name));
-    } else if constexpr (std::is_same_v<Item, ConfigGroup>) {
-      const std::string below = path + name + "/";
-      if (old->second.mod_policy != item.mod_policy) lines.push_back(fmt::format("changes {}mod_policy", below));
-      list_differences(old->second.groups, item.groups, below, lines);
-      list_differences(old->second.values, item.values, below, lines);
-      list_differences(old->second.policies, item.policies, "the policy " + below, lines);
-    } else if (old->second != item) {
-      lines.push_back(fmt::format("changes {}{}", path, name));
-    }
-  }
-}
-
 Result<ConfigPtr> apply_update_as_peer(const ChannelConfig& config, const Envelope& update, SignatureCache& cache) {
   const auto payload = open_payload(update.payload);
   const auto envelope =
@@ -279,10 +259,7 @@ Result<std::vector<std::string>> preview_update(const ChannelConfig& config, std
   auto tree = TRY(updated_tree(config, config_update, nullptr));
   const auto next = TRY(config_after(config, std::move(tree)));
   TRY(check_ordering(config, *next));
-  std::vector<std::string> lines;
-  list_differences<ConfigGroup>({{"Channel", config.tree.channel_group}}, {{"Channel", next->tree.channel_group}}, "/",
-                                lines);
-  return lines;
+  return describe_changes(config.tree.channel_group, next->tree.channel_group);
 }
 
 Result<ConfigPtr> next_config(const ChannelConfig& config, std::string_view config_envelope, SignatureCache& cache) {

@@ -11,8 +11,7 @@ namespace hanse::fabric {
 // bad_request, with Fabric's message, and those of ChannelConfig::from().
 Result<ConfigPtr> apply_update(const ChannelConfig& config, const Envelope& update, SignatureCache& cache);
 
-// Describes a ConfigUpdate with one line per changed element, such as "adds /Channel/Application/Org3MSP". Fails like
-// apply_update(), except that it checks no signatures.
+// Describes a ConfigUpdate as describe_changes() does. Fails like apply_update(), except that it checks no signatures.
 Result<std::vector<std::string>> preview_update(const ChannelConfig& config, std::string_view config_update);
 
 // Returns the configuration in a ConfigEnvelope. Fails unless applying its last_update to `config` produces it.

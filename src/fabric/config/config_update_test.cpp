@@ -4,6 +4,8 @@
 
 #include <gtest/gtest.h>
 
+#include "base/hex.hpp"
+#include "fabric/config/config_changes.hpp"
 #include "fabric/config/test_network.hpp"
 
 namespace hanse::fabric {
@@ -193,6 +195,38 @@ TEST_F(ConfigUpdates, MustProduceTheConfigurationInTheirBlock) {
   EXPECT_FALSE(next_config(*config_, encode(ConfigEnvelope{{2, tree.channel_group}, update}), cache_));
   remove_c(tree.channel_group);
   EXPECT_FALSE(next_config(*config_, encode(ConfigEnvelope{tree, update}), cache_));
+}
+
+TEST_F(ConfigUpdates, ShowSignersTheOldAndNewValues) {
+  const auto preview = [&](const std::function<void(ConfigGroup&)>& edit) {
+    std::string text;
+    const auto entries = preview_update(*config_, encode(update_for(edit))).value();
+    for (const std::string& entry : entries) text += entry + "\n";
+    return text;
+  };
+  EXPECT_EQ(preview(add_anchor_of_a),
+            "adds /Channel/Application/A/AnchorPeers\n  + localhost:7051\n  + mod_policy: Admins\n");
+  const std::string resized = preview(resize_batches);
+  EXPECT_TRUE(resized.contains(fmt::format("  - max_message_count: {}\n", config_->batch.max_message_count)))
+      << resized;
+  EXPECT_TRUE(resized.contains("  + max_message_count: 7\n")) << resized;
+  const std::string usurped = preview([](ConfigGroup& root) {
+    root.groups[kApplication].policies["Admins"].policy =
+        TypedPolicy{kSignaturePolicy, encode(n_out_of(1, {principal_of("C", Role::admin)}))};
+  });
+  EXPECT_EQ(usurped, "changes the policy /Channel/Application/Admins\n  - MAJORITY Admins\n  + OutOf(1, 'C.admin')\n");
+}
+
+TEST_F(ConfigUpdates, ShowEveryCertificateOfANewOrganisationAndUnknownFields) {
+  ConfigGroup before = config_->tree.channel_group, after = before;
+  remove_c(before);
+  batch_size_in(after).value += "\x78\x01";
+  std::string text;
+  for (const std::string& entry : describe_changes(before, after)) text += entry + "\n";
+  const Hash root = x509::parse_certificate(network_.plan.peers[2].msp.root_certs[0]).value().fingerprint;
+  EXPECT_TRUE(text.contains("  + root CA: ca, SHA-256 fingerprint " + to_hex(root))) << text;
+  EXPECT_TRUE(text.contains("adds the policy /Channel/Application/C/Admins\n  + OutOf(1, 'C.admin')")) << text;
+  EXPECT_TRUE(text.contains("BatchSize\n  + not fully decoded")) << text;
 }
 
 }  // namespace
