@@ -149,6 +149,10 @@ void add_ca_import(cli::Commands& commands, cli::Command& noun) {
   app.add_option("--port", options->port, "port to listen on (default: from the server's configuration file)")
       ->check(cli::Range(0, 65'535));
   app.add_flag("--no-tls", options->is_plain, kPlainHelp);
+  app.add_option("--cert", options->certificate_file,
+                 "the CA's certificate (default: from the server's configuration file)");
+  app.add_option("--chain", options->chain_file,
+                 "an intermediate CA's chain (default: from the server's configuration file)");
   app.add_option("--key", options->key, "path or PKCS#11 URI of the CA's key (default: search the server's keystore)");
 }
 

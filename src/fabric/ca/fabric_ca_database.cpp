@@ -40,20 +40,21 @@ Result<void> copy_user(const Json& row, Registry& registry) {
                                  row["incorrect_password_attempts"], state == kRevokedState});
 }
 
-Result<void> copy_certificate(const Json& row, Registry& registry) {
+Result<void> copy_certificate(const Json& row, Registry& registry, X509* authority, ImportCounts& counts) {
   const std::string pem = row["pem"];
   const auto parsed = x509::read_certificates(pem);
   if (!parsed)
     return fail(Code::corrupt, "a certificate of {} is damaged: {}", printable(json_text(row["id"])),
                 parsed.error().text);
   X509* const certificate = parsed->front().get();
+  if (X509_verify(certificate, X509_get0_pubkey(authority)) != 1) ++counts.foreign_certificates;
   CertificateRecord record{id_of(certificate), row["id"], pem, x509::seconds_of(X509_get0_notAfter(certificate))};
   record.reason = row["reason"];
   if (row["status"] == "revoked") record.revoked_s = std::max<std::int64_t>(row["revoked_s"].get<std::int64_t>(), 0);
   return registry.add_certificate(record);
 }
 
-Result<ImportCounts> copy_tables(const std::string& path, Registry& registry) {
+Result<ImportCounts> copy_tables(const std::string& path, Registry& registry, X509* authority) {
   const auto database = TRY(sqlite::open_database(path, sqlite::Access::read));
   sqlite3* const source = database.get();
   TRY(sqlite::run_script(source, "PRAGMA busy_timeout = 5000; BEGIN"));
@@ -67,18 +68,20 @@ Result<ImportCounts> copy_tables(const std::string& path, Registry& registry) {
     const std::string name = row["name"];
     return name.empty() ? Result<void>() : registry.add_affiliation(name);
   }));
-  counts.certificates = TRY(copy_table(source, "certificates",
-                                       {text_column("id"), text_column("pem"), text_column("status"),
-                                        number_column("reason"), "ifnull(unixepoch(revoked_at), 0) AS revoked_s"},
-                                       [&](const Json& row) { return copy_certificate(row, registry); }));
+  counts.certificates =
+      TRY(copy_table(source, "certificates",
+                     {text_column("id"), text_column("pem"), text_column("status"), number_column("reason"),
+                      "ifnull(unixepoch(revoked_at), 0) AS revoked_s"},
+                     [&](const Json& row) { return copy_certificate(row, registry, authority, counts); }));
   return counts;
 }
 
 }  // namespace
 
-Result<ImportCounts> import_fabric_database(const std::string& path, Registry& registry) {
+Result<ImportCounts> import_fabric_database(const std::string& path, Registry& registry, std::string_view authority) {
+  const auto certificates = TRY(x509::read_certificates(authority));
   TRY(registry.begin());
-  auto counts = copy_tables(path, registry);
+  auto counts = copy_tables(path, registry, certificates.front().get());
   if (!counts) {
     registry.roll_back();
     return fail(counts.error(), "cannot import {}: {}", path, counts.error().text);

@@ -24,10 +24,11 @@ Result<FabricConfig> parse_fabric_config(std::string_view saved);
 
 struct ImportCounts {
   std::size_t identities = 0, affiliations = 0, certificates = 0;
+  std::size_t foreign_certificates = 0;  // Those that the CA's key did not sign.
 };
 
 // Copies a consistent snapshot of the database into an empty registry. It does not change the source, and the server
-// may be running. Errors: io, corrupt.
-Result<ImportCounts> import_fabric_database(const std::string& path, Registry& registry);
+// may be running. `authority` is the CA's PEM certificate. Errors: io, corrupt, bad_certificate.
+Result<ImportCounts> import_fabric_database(const std::string& path, Registry& registry, std::string_view authority);
 
 }  // namespace hanse::fabric::ca

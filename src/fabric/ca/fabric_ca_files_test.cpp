@@ -4,6 +4,7 @@
 
 #include <gtest/gtest.h>
 
+#include "fabric/ca/server.hpp"
 #include "fabric/ca/test_authority.hpp"
 
 namespace hanse::fabric::ca {
@@ -63,7 +64,12 @@ TEST(CaImport, PasswordsCertificatesAndRevocationsAreKept) {
                                                old.admin.certificate, ann.certificate))
       .value();
   Registry registry = Registry::create(old.path("new.db"), false).value();
-  EXPECT_EQ(import_fabric_database(old.path("old.db"), registry)->certificates, 2U);
+  const std::string authority = read_small_file(old.path(kCertificateFile)).value();
+  const ImportCounts counts = import_fabric_database(old.path("old.db"), registry, authority).value();
+  EXPECT_EQ(counts.certificates, 2U);
+  EXPECT_EQ(counts.foreign_certificates, 0U);
+  Registry other = Registry::create(old.path("other.db"), false).value();
+  EXPECT_EQ(import_fabric_database(old.path("old.db"), other, ann.certificate).value().foreign_certificates, 2U);
 
   const Identity admin = registry.find_identity("admin").value().value();
   EXPECT_TRUE(is_same_hash(hash_password("U*U", admin.password_hash), admin.password_hash));
@@ -80,8 +86,17 @@ TEST(CaImport, PasswordsCertificatesAndRevocationsAreKept) {
 TEST(CaImport, AFileThatIsNoDatabaseIsAnError) {
   TestAuthority old;
   Registry registry = Registry::create(old.path("new.db"), false).value();
-  EXPECT_FALSE(import_fabric_database(old.path(kCertificateFile), registry));
-  EXPECT_FALSE(import_fabric_database(old.path("absent.db"), registry));
+  EXPECT_FALSE(import_fabric_database(old.path(kCertificateFile), registry, old.admin.certificate));
+  EXPECT_FALSE(import_fabric_database(old.path("absent.db"), registry, old.admin.certificate));
+}
+
+TEST(CaServer, WarnsOfACertificateThatClientsReject) {
+  const std::string pem = x509::create_authority("ca", x509::Validity::days(100)).value().certificate;
+  const std::int64_t until_s = x509::parse_certificate(pem).value().valid_until_s, day_s = 86'400;
+  EXPECT_EQ(describe_validity_problem(pem, until_s - 31 * day_s), "");
+  EXPECT_TRUE(describe_validity_problem(pem, until_s - day_s).starts_with("expires on"));
+  EXPECT_TRUE(describe_validity_problem(pem, until_s + 1).starts_with("expired on"));
+  EXPECT_TRUE(describe_validity_problem(pem, until_s - 101 * day_s).starts_with("is not valid before"));
 }
 
 }  // namespace

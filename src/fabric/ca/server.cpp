@@ -60,7 +60,28 @@ Result<void> check_keys(const Authority& authority) {
   return {};
 }
 
+void warn_of_validity(const Settings& settings, const Log& log) {
+  const auto check = [&](const std::string& file, const char* advice) {
+    const std::string path = settings.path(file);
+    const std::string problem = describe_validity_problem(read_pem_file(path).value_or(""), wall_clock_ms() / 1000);
+    if (!problem.empty()) log.warn("the certificate {} {}; {}", path, problem, advice);
+  };
+  check(kCertificateFile, "no certificate of this CA is valid outside that period");
+  if (settings.has_tls && !settings.tls_cert.empty())
+    check(settings.tls_cert, "replace it, or remove tls_cert and tls_key from ca.ini so that the CA issues its own");
+}
+
 }  // namespace
+
+std::string describe_validity_problem(std::string_view pem, std::int64_t now_s) {
+  constexpr std::int64_t kWarningS = 30L * 86'400;
+  const auto certificate = x509::parse_certificate(pem);
+  if (!certificate) return "cannot be read";
+  if (now_s < certificate->valid_from_s) return "is not valid before " + utc_text(certificate->valid_from_s * 1000);
+  const std::int64_t until_s = certificate->valid_until_s;
+  if (until_s - now_s >= kWarningS) return "";
+  return (now_s > until_s ? "expired on " : "expires on ") + utc_text(until_s * 1000);
+}
 
 struct Server::Pending {
   Exchange exchange;
@@ -79,6 +100,7 @@ Server::~Server() {
 Result<std::unique_ptr<Server>> Server::start(const Settings& settings, const Log& log) {
   Authority authority = TRY(Authority::open(settings, log));
   TRY(check_keys(authority));
+  warn_of_validity(settings, log);
   net::HttpServerConfig config{
       .host = settings.listen_host, .port = static_cast<std::uint16_t>(settings.port), .limits = kRequestLimits};
   config.pipeline_count_max = 1;  // One connection must not fill the queues.

@@ -36,4 +36,7 @@ class Server {
   std::unique_ptr<net::HttpServer> http_;
 };
 
+// Returns a text such as "expired on …" if the certificate is not valid now or expires within 30 days, and else "".
+std::string describe_validity_problem(std::string_view pem, std::int64_t now_s);
+
 }  // namespace hanse::fabric::ca

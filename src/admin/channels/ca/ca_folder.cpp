@@ -179,7 +179,7 @@ Result<void> import_files(FolderWriter& files, const ImportOptions& options, con
   const fs::path home = options.source;
   const auto certificate = TRY(read_pem_file(home / config.certificate_file));
   files.file(kCertificateFile, certificate, kPublicMode);
-  if (file_exists(home / config.chain_file)) {
+  if (!options.chain_file.empty() || file_exists(home / config.chain_file)) {
     const auto chain = TRY(read_pem_file(home / config.chain_file));
     files.file(kChainFile, chain, kPublicMode);
   }
@@ -200,6 +200,22 @@ Result<void> import_files(FolderWriter& files, const ImportOptions& options, con
   return {};
 }
 
+// A server that takes its certificate from a variable may have an unused one from `init` in its home directory.
+Result<void> check_issued_certificates(const ImportOptions& options, const fs::path& file,
+                                       ImportedAuthority& imported) {
+  const ImportCounts& counts = imported.counts;
+  if (counts.foreign_certificates == 0) return {};
+  if (counts.foreign_certificates == counts.certificates && options.certificate_file.empty())
+    return fail(Code::bad_config,
+                "{} issued none of the {} certificates in the database; name the certificate that the server uses "
+                "(FABRIC_CA_SERVER_CA_CERTFILE) with --cert, and its key with --key",
+                file.string(), counts.certificates);
+  imported.warnings.push_back(
+      fmt::format("{} did not issue {} of the {} certificates in the database, so this CA cannot accept them",
+                  file.string(), counts.foreign_certificates, counts.certificates));
+  return {};
+}
+
 }  // namespace
 
 Result<void> create_authority(const NewAuthority& plan) {
@@ -217,7 +233,9 @@ Result<ImportedAuthority> import_authority(const ImportOptions& options) {
   // A server that is configured only by environment variables has the default layout.
   const bool has_config = file_exists(home / kFabricConfigFile);
   const auto saved = TRY(has_config ? read_small_file(home / kFabricConfigFile) : Result<std::string>());
-  const FabricConfig config = TRY(parse_fabric_config(saved));
+  FabricConfig config = TRY(parse_fabric_config(saved));
+  if (!options.certificate_file.empty()) config.certificate_file = fs::absolute(options.certificate_file);
+  if (!options.chain_file.empty()) config.chain_file = fs::absolute(options.chain_file);
   if (!file_exists(home / config.database_file))
     return fail(Code::io, "{} does not exist; give the home directory of a Fabric CA server",
                 (home / config.database_file).string());
@@ -234,8 +252,9 @@ Result<ImportedAuthority> import_authority(const ImportOptions& options) {
     TRY(write_settings(files, settings));
     TRY(check_issuer(files, settings));
     Registry registry = TRY(Registry::create(files.root() / kDatabaseFile));
-    imported.counts = TRY(import_fabric_database(home / config.database_file, registry));
-    return {};
+    const auto certificate = TRY(read_pem_file(home / config.certificate_file));
+    imported.counts = TRY(import_fabric_database(home / config.database_file, registry, certificate));
+    return check_issued_certificates(options, home / config.certificate_file, imported);
   }));
   return imported;
 }

@@ -37,6 +37,7 @@ struct ImportOptions {
   std::optional<std::uint32_t> port;
   std::string listen_host;
   std::vector<std::string> hosts;
+  std::string certificate_file, chain_file;
   std::string key;  // a file or a pkcs11: URI
   bool is_plain = false;
 };
