@@ -22,6 +22,7 @@ class BuilderPort {
 
   // Issues a client certificate for one start of a chaincode.
   Result<RunCredentials> issue(const std::string& package_id, const std::string& msp_id) const;
+  std::uint16_t port() const { return server_->port(); }
 
  private:
   x509::Identity ca_;

@@ -83,11 +83,50 @@ Result<void> Chaincodes::start() {
     if (package) packages_[package->id] = *package;
     else log_.error("skipping package {}: {}", entry.path().string(), package.error().text);
   }
+  check_sandbox();
   if (settings_.external.builders.empty()) return {};
   auto port = BuilderPort::open(context_.loop, settings_.external, methods());
   if (!port) return within("cannot open the port for external builders", port.error());
   builder_port_ = std::move(*port);
   return {};
+}
+
+Installation Chaincodes::installation_of(const std::string& package_id) const {
+  std::error_code error;
+  return fs::exists(marker_of(package_id), error) || error ? Installation::current : Installation::before_sandbox;
+}
+
+void Chaincodes::check_sandbox() {
+  const SandboxSettings& sandbox = settings_.external.sandbox;
+  std::vector<const ExternalBuilder*> builders;
+  if (settings_.builds) builders.push_back(nullptr);
+  for (const ExternalBuilder& builder : settings_.external.builders) builders.push_back(&builder);
+  std::set<std::string> warnings;
+  for (const ExternalBuilder* builder : builders) {
+    const std::string name = builder != nullptr ? builder->name : "";
+    const std::string subject = builder != nullptr ? "external builder " + name : "the peer's own builds";
+    const auto is_needed = needs_sandbox(sandbox, builder, Installation::current);
+    if (is_needed == false) {
+      log_.warn("sandbox = false for {}, so chaincode can read the node's keys", subject);
+      continue;
+    }
+    if (!is_needed) warnings.insert(is_needed.error().text);
+    else if (!can_restrict_ports())
+      log_.warn("sandbox_ports is not in force for {}, because it needs Linux 6.7 or later", subject);
+    for (const auto& [id, package] : packages_)
+      if (package.builder == name && !package.is_service() && (builder != nullptr || is_program(package)) &&
+          needs_sandbox(sandbox, builder, installation_of(id)) == false)
+        warnings.insert(
+            fmt::format("chaincode {} was installed by an earlier release, and runs without a sandbox", id));
+  }
+  sandbox_warnings_.assign(warnings.begin(), warnings.end());
+}
+
+Result<void> Chaincodes::build_program(const Package& package, const std::stop_token& stop) const {
+  const auto sandbox = TRY(ChaincodeSandbox::create_if_needed(
+      settings_.external.sandbox, nullptr, Installation::current,
+      {.writable = {path_of(package.id)}, .ports = {ephemeral_ports()}}, builders_.scratch()));
+  return sandbox ? build(program_of(package), *sandbox, builders_.log_file(), stop) : build(program_of(package), stop);
 }
 
 Result<Package> Chaincodes::load(const std::string& file) const {
@@ -106,7 +145,7 @@ Result<Package> Chaincodes::build_internally(const RawPackage& raw, const std::s
   Result<void> built;
   if (is_program(package) && settings_.builds) {
     built = write_files(path_of(package.id), opened->code);
-    if (built) built = build(program_of(package), stop);
+    if (built) built = build_program(package, stop);
   } else if (is_program(package)) {
     built = fail(Code::not_supported,
                  "building {} packages is disabled on this peer; set [chaincode] build = true in fabric.ini, or {}",
@@ -144,8 +183,12 @@ Result<Package> Chaincodes::store(const std::string& bytes, const std::stop_toke
   };
   remove_builds();
   auto package = build_package(*raw, stop);
-  if (package) TRY(write_small_file(path_of(id) + ".tar.gz", bytes, kSecretMode));
-  else remove_builds();
+  if (!package) {
+    remove_builds();
+    return package;
+  }
+  TRY(write_small_file(marker_of(id), "", kPublicMode));
+  TRY(write_small_file(path_of(id) + ".tar.gz", bytes, kSecretMode));
   return package;
 }
 
@@ -200,9 +243,23 @@ Result<void> Chaincodes::launch_with_builder(const Package& package, Launch& int
   // Without a port no builder is configured, which start() reports.
   const auto credentials = TRY(builder_port_ ? builder_port_->issue(package.id, settings_.msp_id) : RunCredentials());
   auto started = TRY(builders_.start(package, builder_output_of(package.id), credentials.chaincode_json,
-                                     path_of(package.id) + ".log"));
+                                     path_of(package.id) + ".log", builder_port_ ? builder_port_->port() : 0,
+                                     installation_of(package.id)));
   into.started.emplace(std::move(started));
   into.certificate_hash = credentials.certificate_hash;
+  return {};
+}
+
+Result<void> Chaincodes::launch_program(const Package& package, Launch& into) {
+  if (!settings_.builds) return fail(Code::not_supported, "[chaincode] build is disabled in fabric.ini");
+  const auto own = TRY(net::parse_host_port(settings_.own_address));
+  auto sandbox = TRY(ChaincodeSandbox::create_if_needed(
+      settings_.external.sandbox, nullptr, installation_of(package.id),
+      {.writable = {path_of(package.id)}, .ports = {{own.port, own.port}}}, builders_.scratch()));
+  const ChaincodeProcess::Peer peer{settings_.own_address, settings_.msp_id, into.secret_name,
+                                    path_of(package.id) + ".log"};
+  auto process = TRY(ChaincodeProcess::start(program_of(package), peer, sandbox ? &*sandbox : nullptr));
+  into.started.emplace(StartedChaincode{std::nullopt, std::move(sandbox), std::move(process)});
   return {};
 }
 
@@ -210,13 +267,7 @@ Result<void> Chaincodes::launch(const Package& package, Launch& into) {
   retire_process(into);
   if (!package.builder.empty() && !package.is_service()) return launch_with_builder(package, into);
   into.secret_name = package.id + "-" + to_hex(KeyPair::generate(Suite::standard).secret).substr(0, 32);
-  if (is_program(package) && !package.is_service()) {
-    if (!settings_.builds) return fail(Code::not_supported, "[chaincode] build is disabled in fabric.ini");
-    auto process = TRY(ChaincodeProcess::start(program_of(package), {settings_.own_address, settings_.msp_id,
-                                                                     into.secret_name, path_of(package.id) + ".log"}));
-    into.started.emplace(StartedChaincode{std::nullopt, std::move(process)});
-    return {};
-  }
+  if (is_program(package) && !package.is_service()) return launch_program(package, into);
   if (!package.is_service() && package.type != kSampleType)
     return fail(
         Code::not_found,

@@ -38,6 +38,8 @@ class Chaincodes {
   // Loads the installed packages, and logs and skips those that cannot be read. Fails if external builders are
   // configured and their port cannot be opened.
   Result<void> start();
+  // Describes the packages that run without a sandbox, or cannot run, because fabric.ini makes no choice.
+  const std::vector<std::string>& sandbox_warnings() const { return sandbox_warnings_; }
   void tick();
   net::GrpcMethods methods();
 
@@ -79,6 +81,12 @@ class Chaincodes {
   std::string path_of(const std::string& package_id) const;
   ChaincodeProgram program_of(const Package& package) const;
   std::string builder_output_of(const std::string& package_id) const { return path_of(package_id) + ".build"; }
+  // This file marks a package that was installed by a release with a sandbox.
+  std::string marker_of(const std::string& package_id) const { return path_of(package_id) + ".sandbox"; }
+  Installation installation_of(const std::string& package_id) const;
+  void check_sandbox();
+  Result<void> build_program(const Package& package, const std::stop_token& stop) const;
+  Result<void> launch_program(const Package& package, Launch& into);
   Result<Package> load(const std::string& file) const;
   Result<Package> build_internally(const RawPackage& raw, const std::stop_token& stop) const;
   Result<Package> build_package(const RawPackage& raw, const std::stop_token& stop) const;
@@ -103,6 +111,7 @@ class Chaincodes {
   std::map<std::string, Package> packages_;
   std::map<std::string, Launch> launches_;
   std::list<Exiting> exiting_;
+  std::vector<std::string> sandbox_warnings_;
   std::deque<std::pair<std::string, Installed>> installs_;  // The first entry is in progress.
   std::jthread installer_;
 };

@@ -6,7 +6,6 @@
 #include <unistd.h>
 
 #include <algorithm>
-#include <fstream>
 #include <ranges>
 #include <set>
 
@@ -20,8 +19,6 @@ namespace {
 
 namespace fs = std::filesystem;
 
-constexpr const char* kScratch = "scratch";
-
 std::string script_of(const ExternalBuilder& builder, std::string_view step) {
   std::error_code ignored;
   return fs::absolute(builder.path, ignored) / "bin" / step;
@@ -32,26 +29,24 @@ bool has_script(const ExternalBuilder& builder, std::string_view step) {
 }
 
 Result<ChaincodeProcess> start_script(const ExternalBuilder& builder, std::string_view step, Argv argv,
-                                      const std::string& log_file) {
+                                      const std::string& log_file, const std::optional<ChaincodeSandbox>& sandbox) {
   std::set<std::string> names{"LD_LIBRARY_PATH", "LIBPATH", "PATH", "TMPDIR"};
   names.insert(builder.propagated_variables.begin(), builder.propagated_variables.end());
-  Argv environment;
-  for (const std::string& name : names)
-    if (const char* value = std::getenv(name.c_str())) environment.push_back(name + "=" + value);
   argv.insert(argv.begin(), script_of(builder, step));
-  return ChaincodeProcess::start(std::move(argv), std::move(environment), "", log_file);
+  return ChaincodeProcess::start(std::move(argv), inherited_variables({names.begin(), names.end()}), "", log_file,
+                                 sandbox ? &*sandbox : nullptr);
 }
 
-// Returns the whole file if it is small, and otherwise only its start and its end.
-std::string read_both_ends(const fs::path& path) {
-  constexpr std::streamoff kEndBytes = 65'536;
-  std::ifstream file(path, std::ios::binary | std::ios::ate);
-  const std::streamoff size = std::max<std::streamoff>(file.tellg(), 0);
-  const std::streamoff first = std::min(size, kEndBytes), last = std::min(size - first, kEndBytes);
-  std::string text(static_cast<std::size_t>(first + last), '\0');
-  file.seekg(0).read(text.data(), first);
-  file.seekg(size - last).read(text.data() + first, last);
-  return text;
+// The peer reads a release outside the sandbox, so a link could lead it to the node's files, and a pipe could block it.
+Result<void> check_has_only_files(const fs::path& release) {
+  std::error_code error, ignored;
+  for (fs::recursive_directory_iterator at(release, error), end; !error && at != end; at.increment(error))
+    if (const fs::file_status status = at->symlink_status(ignored);
+        !fs::is_regular_file(status) && !fs::is_directory(status))
+      return fail(Code::bad_request, "'{:.200}' in the release is neither a regular file nor a directory",
+                  printable(at->path().lexically_relative(release).string()));
+  if (error) return fail(Code::io, "cannot read {}: {}", release.string(), error.message());
+  return {};
 }
 
 // The directories and the deadline that the steps of one installation share.
@@ -61,6 +56,7 @@ struct BuildSteps {
   std::stop_token stop;
   std::string source = scratch / "src", metadata = scratch / "metadata";
   std::string built = scratch / "out/bld", released = scratch / "out/release";
+  std::optional<ChaincodeSandbox> sandbox = {};  // Of the builder that is being tried.
 
   Result<void> prepare(const RawPackage& raw) const {
     ArchiveLayout layout;
@@ -85,7 +81,7 @@ struct BuildSteps {
     const std::string name = fmt::format("bin/{} of external builder '{}'", step, builder.name);
     std::error_code ignored;
     fs::remove(log_file, ignored);
-    auto process = TRY(start_script(builder, step, std::move(arguments), log_file));
+    auto process = TRY(start_script(builder, step, std::move(arguments), log_file, sandbox));
     if (!process.wait_until(deadline, stop))
       return fail(Code::timeout, "{} {}{}", name,
                   stop.stop_requested() ? "was interrupted" : "exceeded [chaincode] builder_timeout_s",
@@ -99,6 +95,7 @@ struct BuildSteps {
   Result<Package> build(const ExternalBuilder& builder, const Package& raw, const fs::path& output) const {
     TRY(run(builder, "build", {source, metadata, built}));
     if (has_script(builder, "release")) TRY(run(builder, "release", {built, released}));
+    if (sandbox) TRY(check_has_only_files(released));
     const fs::path staged = scratch / "out";
     TRY(write_files(staged, {{"builder", builder.name}}));
     TRY(sync_build(staged, stop));
@@ -143,7 +140,12 @@ Result<Package> read_build_output(Package package, const fs::path& output) {
   return package;
 }
 
-void ExternalBuilders::remove_scratch() const { remove_build(folder_ / kScratch); }
+void ExternalBuilders::remove_scratch() const { remove_build(scratch()); }
+
+const ExternalBuilder* ExternalBuilders::find(const std::string& name) const {
+  const auto found = std::ranges::find(settings_.builders, name, &ExternalBuilder::name);
+  return found == settings_.builders.end() ? nullptr : &*found;
+}
 
 std::vector<std::string> ExternalBuilders::missing_scripts() const {
   std::vector<std::string> paths;
@@ -159,11 +161,16 @@ Result<BuilderOutcome> ExternalBuilders::build(const RawPackage& raw, const fs::
   if (settings_.builders.empty()) return outcome;
   std::string prefix = "fabric-" + raw.package.id;  // As in Fabric, a script can find the package id in its arguments.
   std::ranges::replace(prefix, ':', '-');
-  const auto scratch = TRY(ScratchDirectory::create(folder_ / kScratch / prefix));
-  const BuildSteps steps{scratch.path(), folder_ / "builder.log", std::chrono::steady_clock::now() + settings_.timeout,
-                         stop};
+  const auto directory = TRY(ScratchDirectory::create(scratch() / prefix));
+  BuildSteps steps{directory.path(), log_file(), std::chrono::steady_clock::now() + settings_.timeout, stop};
   TRY(steps.prepare(raw));
   for (const ExternalBuilder& builder : settings_.builders) {
+    auto sandbox = TRY(ChaincodeSandbox::create_if_needed(
+        settings_.sandbox, &builder, Installation::current,
+        {.writable = {steps.source, steps.metadata, steps.built, steps.released}, .ports = {ephemeral_ports()}},
+        scratch()));
+    steps.sandbox.reset();
+    if (sandbox) steps.sandbox.emplace(std::move(*sandbox));
     const auto detected = steps.run(builder, "detect", {steps.source, steps.metadata});
     if (!detected && detected.error().code == Code::timeout) return pass(detected);
     if (!detected) {
@@ -179,15 +186,20 @@ Result<BuilderOutcome> ExternalBuilders::build(const RawPackage& raw, const fs::
 }
 
 Result<StartedChaincode> ExternalBuilders::start(const Package& package, const fs::path& output,
-                                                 const std::string& chaincode_json, const std::string& log_file) const {
-  const auto builder = std::ranges::find(settings_.builders, package.builder, &ExternalBuilder::name);
-  if (builder == settings_.builders.end())
+                                                 const std::string& chaincode_json, const std::string& log_file,
+                                                 std::uint16_t peer_port, Installation installation) const {
+  const ExternalBuilder* const builder = find(package.builder);
+  if (builder == nullptr)
     return fail(Code::not_found, "the package needs [builder.{}], which is missing from fabric.ini",
                 printable(package.builder));
-  auto directory = TRY(ScratchDirectory::create(folder_ / kScratch / "fabric-run"));
+  auto directory = TRY(ScratchDirectory::create(scratch() / "fabric-run"));
   TRY(write_small_file(directory.path() / "chaincode.json", chaincode_json, kSecretMode, false));
-  auto process = TRY(start_script(*builder, "run", {output / "bld", directory.path()}, log_file));
-  return StartedChaincode{std::move(directory), std::move(process)};
+  const Argv directories{output / "bld", directory.path()};
+  auto sandbox =
+      TRY(ChaincodeSandbox::create_if_needed(settings_.sandbox, builder, installation,
+                                             {.writable = directories, .ports = {{peer_port, peer_port}}}, scratch()));
+  auto process = TRY(start_script(*builder, "run", directories, log_file, sandbox));
+  return StartedChaincode{std::move(directory), std::move(sandbox), std::move(process)};
 }
 
 }  // namespace hanse::fabric

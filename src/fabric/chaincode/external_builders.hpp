@@ -20,6 +20,7 @@ struct BuilderOutcome {
 
 struct StartedChaincode {
   std::optional<ScratchDirectory> run_directory;  // Set if `process` is a builder's bin/run.
+  std::optional<ChaincodeSandbox> sandbox;
   ChaincodeProcess process;
 };
 
@@ -31,17 +32,24 @@ class ExternalBuilders {
 
   // Removes the scratch directories of an earlier process. Call it before any build or start.
   void remove_scratch() const;
+  std::filesystem::path scratch() const { return folder_ / "scratch"; }
+  std::filesystem::path log_file() const { return folder_ / "builder.log"; }
+  // Returns null if no such builder is configured.
+  const ExternalBuilder* find(const std::string& name) const;
   // Returns the paths of the required scripts that are missing or not executable.
   std::vector<std::string> missing_scripts() const;
 
   // Builds the package into `output`, which must not exist, with the first builder that accepts it. Errors:
-  // execution_failed and timeout (both with the script's output), bad_request (an invalid archive or release), io.
+  // execution_failed and timeout (both with the script's output), bad_request (an invalid archive or release), io,
+  // and those of needs_sandbox() and ChaincodeSandbox.
   Result<BuilderOutcome> build(const RawPackage& raw, const std::filesystem::path& output,
                                const std::stop_token& stop) const;
 
-  // Starts bin/run. Errors: not_found (the package's builder is not configured), io.
+  // Starts bin/run, which may connect to `peer_port`. Errors: not_found (the package's builder is not configured), io,
+  // and those of needs_sandbox() and ChaincodeSandbox.
   Result<StartedChaincode> start(const Package& package, const std::filesystem::path& output,
-                                 const std::string& chaincode_json, const std::string& log_file) const;
+                                 const std::string& chaincode_json, const std::string& log_file,
+                                 std::uint16_t peer_port = 0, Installation installation = Installation::current) const;
 
  private:
   const BuilderSettings settings_;

@@ -15,6 +15,7 @@ namespace fs = std::filesystem;
 
 class ExternalBuild : public testing::Test {
  protected:
+  ExternalBuild() { settings_.sandbox.is_enabled = Sandbox::check_support().has_value(); }
   // The builder's detect, build and run succeed unless `scripts` replaces them. An empty script is left out.
   void add_builder(const std::string& name, Files scripts = {}) {
     scripts.insert({{"detect", "true"}, {"build", "true"}, {"run", "true"}});
@@ -93,6 +94,7 @@ TEST_F(ExternalBuild, ShowsBothEndsOfAFailureAndTriesNoOtherBuilder) {
 TEST_F(ExternalBuild, KillsAScriptAndItsChildrenAtTheTimeout) {
   const std::string lock = root_ / "lock";
   add_builder("a", {{"detect", "flock " + lock + " sleep 60 & wait"}});
+  settings_.sandbox.writable = {root_};
   settings_.timeout = std::chrono::milliseconds(200);
   EXPECT_EQ(failure(), "bin/detect of external builder 'a' exceeded [chaincode] builder_timeout_s");
   EXPECT_TRUE(run_program({{"flock", "--wait", "20", lock, "true"}}, {}).value().succeeded);
@@ -141,6 +143,58 @@ TEST_F(ExternalBuild, RunsOnlyWithTheBuilderThatBuiltIt) {
   EXPECT_FALSE(builders().start(package, output_, "{}", root_ / "log"));
 }
 
+class SandboxedBuild : public ExternalBuild {
+ protected:
+  void SetUp() override {
+    if (const auto supported = Sandbox::check_support(); !supported) GTEST_SKIP() << supported.error().text;
+    settings_.sandbox = {.private_paths = {key_}};
+    ASSERT_TRUE(write_small_file(key_, "secret", kSecretMode, false));
+  }
+  std::string output_of_run(const Package& package, Installation installation) const {
+    fs::remove(root_ / "log");
+    const auto started = builders().start(package, output_, "{}", root_ / "log", 0, installation);
+    EXPECT_TRUE(started.value().process.wait_until(std::chrono::steady_clock::now() + std::chrono::minutes(1)));
+    return read_small_file(root_ / "log").value();
+  }
+
+  const std::string key_ = root_ / "node.key";
+};
+
+TEST_F(SandboxedBuild, ReadsTheNodesKeyInNoStep) {
+  const std::string script = "if cat " + key_ + "; then exit 1; fi; test -z \"$HOME\" || touch $HOME/a $TMPDIR/b";
+  add_builder("a", {{"detect", script}, {"build", script}, {"release", script}, {"run", script}});
+  const Package package = built();
+  EXPECT_TRUE(output_of_run(package, Installation::current).contains("Permission denied"));
+  EXPECT_EQ(output_of_run(package, Installation::before_sandbox).substr(0, 6), "secret");
+}
+
+TEST_F(SandboxedBuild, CannotMakeThePeerFollowALink) {
+  add_builder("a",
+              {{"release", "mkdir -p $2/chaincode/server; ln -s " + key_ + " $2/chaincode/server/connection.json"}});
+  EXPECT_EQ(failure(), "'chaincode/server/connection.json' in the release is neither a regular file nor a directory");
+}
+
+TEST_F(SandboxedBuild, RejectsAGrantThatContainsAKey) {
+  add_builder("a");
+  settings_.sandbox.readable = {root_ / "a/.."};
+  EXPECT_TRUE(failure().contains("which contains the node's " + key_));
+}
+
+TEST(SandboxChoice, NeedsASettingOnAMachineWithoutSupport) {
+  const Result<void> present, absent = fail(Code::not_supported, "no Landlock");
+  const ExternalBuilder plain{"a"}, exempt{.is_sandboxed = false}, confined{.is_sandboxed = true};
+  const SandboxSettings unset, on{.is_enabled = true}, off{.is_enabled = false};
+  using enum Installation;
+  EXPECT_EQ(needs_sandbox(unset, nullptr, before_sandbox, present), true);
+  EXPECT_EQ(needs_sandbox(unset, nullptr, before_sandbox, absent), false);
+  EXPECT_EQ(needs_sandbox(on, &plain, before_sandbox, present), true);
+  EXPECT_EQ(needs_sandbox(on, &exempt, current, present), false);
+  EXPECT_EQ(needs_sandbox(off, &confined, current, present), true);
+  EXPECT_EQ(needs_sandbox(off, &plain, current, absent), false);
+  EXPECT_FALSE(needs_sandbox(on, nullptr, before_sandbox, absent).has_value());
+  EXPECT_TRUE(needs_sandbox(unset, &plain, current, absent).error().text.contains("[chaincode] sandbox = false"));
+}
+
 Result<BuilderSettings> builder_settings_in(const std::string& text) {
   auto file = ConfigFile::parse(text, "fabric.ini").value();
   return read_builder_settings(file, "/node");
@@ -158,8 +212,10 @@ TEST(BuilderSections, KeepTheOrderOfTheFile) {
 }
 
 TEST(BuilderSections, RejectInvalidValues) {
-  for (const char* text : {"[builder.a]", "[builder.]\npath = a", "[builder.a]\npath = a\npropagate_environment = A B",
-                           "[chaincode]\nbuilder_timeout_s = 0", "[chaincode]\nbuilder_address = host"})
+  for (const char* text :
+       {"[builder.a]", "[builder.]\npath = a", "[builder.a]\npath = a\npropagate_environment = A B",
+        "[chaincode]\nbuilder_timeout_s = 0", "[chaincode]\nbuilder_address = host", "[chaincode]\nsandbox = maybe",
+        "[chaincode]\nsandbox_ports = https", "[builder.a]\npath = a\nsandbox ="})
     EXPECT_FALSE(builder_settings_in(text)) << text;
 }
 

@@ -10,6 +10,8 @@
 #include <algorithm>
 #include <csignal>
 #include <filesystem>
+#include <fstream>
+#include <functional>
 #include <ranges>
 #include <set>
 
@@ -80,12 +82,33 @@ bool is_in_path(const std::string& tool) {
 }
 
 // The node's environment may contain secrets, so only the variables that toolchains need are passed on.
-Argv environment_for(const ChaincodeProcess::Peer& peer) {
-  Argv all{"CORE_CHAINCODE_ID_NAME=" + peer.name, "CORE_PEER_ADDRESS=" + peer.address,
-           "CORE_PEER_LOCALMSPID=" + peer.msp_id, "CORE_PEER_TLS_ENABLED=false"};
-  for (const char* name : {"PATH", "HOME", "LANG", "TMPDIR", "JAVA_HOME"})
-    if (const char* value = std::getenv(name)) all.push_back(fmt::format("{}={}", name, value));
+Argv toolchain_environment(const ChaincodeSandbox* sandbox) {
+  Argv all = inherited_variables({"PATH", "HOME", "LANG", "TMPDIR", "JAVA_HOME", "GOROOT", "GOPROXY", "GOSUMDB",
+                                  "SSL_CERT_FILE", "SSL_CERT_DIR", "NODE_EXTRA_CA_CERTS"});
+  if (sandbox != nullptr) all.insert(all.end(), sandbox->variables().begin(), sandbox->variables().end());
   return all;
+}
+
+using RunStep = std::function<Result<ProgramResult>(Argv argv)>;
+
+Result<void> run_build_steps(const ChaincodeProgram& program, const RunStep& run) {
+  if (!has(program.source, ".")) return fail(Code::not_found, "code.tar.gz in the package has no src/ directory");
+  for (Argv argv : build_steps(program)) {
+    const auto named = std::ranges::find_if(argv, [](const std::string& word) { return !word.contains('='); });
+    if (!is_in_path(*named)) return fail(Code::not_found, "{} is not installed or not in PATH", *named);
+    const std::string tool = *named == "sh" ? named[1] : *named;
+    argv.insert(argv.begin(), {"env", "--chdir", program.source});
+    const auto ended = run(std::move(argv));
+    if (!ended) return fail(ended.error(), "{}: {}", tool, ended.error().text);
+    if (!ended->succeeded)
+      return fail(Code::execution_failed, "{} failed:\n{}", tool,
+                  excerpt_of(ended->output + ended->errors, program.source));
+  }
+  if (program.type == "java" && jars_in(program.source).empty())
+    return fail(
+        Code::execution_failed,
+        "no jar found; the build must produce build/libs/chaincode.jar (Gradle) or target/chaincode.jar (Maven)");
+  return {};
 }
 
 // The output of the previous run explains a crash, so it is always kept: in the log, or in LOG.1.
@@ -96,6 +119,17 @@ void rotate_log(const std::string& file) {
 }
 
 }  // namespace
+
+std::string read_both_ends(const std::string& path) {
+  constexpr std::streamoff kEndBytes = 65'536;
+  std::ifstream file(path, std::ios::binary | std::ios::ate);
+  const std::streamoff size = std::max<std::streamoff>(file.tellg(), 0);
+  const std::streamoff first = std::min(size, kEndBytes), last = std::min(size - first, kEndBytes);
+  std::string text(static_cast<std::size_t>(first + last), '\0');
+  file.seekg(0).read(text.data(), first);
+  file.seekg(size - last).read(text.data() + first, last);
+  return text;
+}
 
 // Compilers name the cause first, and build tools last.
 std::string excerpt_of(std::string_view said, const std::string& source) {
@@ -143,38 +177,45 @@ Argv start_command(const ChaincodeProgram& program, const std::string& peer_addr
 }
 
 Result<void> build(const ChaincodeProgram& program, const std::stop_token& stop) {
-  if (!has(program.source, ".")) return fail(Code::not_found, "code.tar.gz in the package has no src/ directory");
-  for (Argv argv : build_steps(program)) {
-    const auto named = std::ranges::find_if(argv, [](const std::string& word) { return !word.contains('='); });
-    if (!is_in_path(*named)) return fail(Code::not_found, "{} is not installed or not in PATH", *named);
-    const std::string tool = *named == "sh" ? named[1] : *named;
-    argv.insert(argv.begin(), {"env", "--chdir", program.source});
-    const auto ended = run_program({.argv = std::move(argv), .timeout = kBuildTimeMax}, stop);
-    if (!ended) return fail(ended.error(), "{}: {}", tool, ended.error().text);
-    if (!ended->succeeded)
-      return fail(Code::execution_failed, "{} failed:\n{}", tool,
-                  excerpt_of(ended->output + ended->errors, program.source));
-  }
-  if (program.type == "java" && jars_in(program.source).empty())
-    return fail(
-        Code::execution_failed,
-        "no jar found; the build must produce build/libs/chaincode.jar (Gradle) or target/chaincode.jar (Maven)");
-  return {};
+  return run_build_steps(
+      program, [&](Argv argv) { return run_program({.argv = std::move(argv), .timeout = kBuildTimeMax}, stop); });
 }
 
-Result<ChaincodeProcess> ChaincodeProcess::start(const ChaincodeProgram& program, const Peer& peer) {
-  return start(start_command(program, peer.address), environment_for(peer), program.source, peer.log_file);
+Result<void> build(const ChaincodeProgram& program, const ChaincodeSandbox& sandbox, const std::string& log_file,
+                   const std::stop_token& stop) {
+  return run_build_steps(program, [&](Argv argv) -> Result<ProgramResult> {
+    std::error_code ignored;
+    fs::remove(log_file, ignored);
+    auto process =
+        TRY(ChaincodeProcess::start(std::move(argv), toolchain_environment(&sandbox), "", log_file, &sandbox));
+    if (!process.wait_until(std::chrono::steady_clock::now() + kBuildTimeMax, stop))
+      return fail(Code::timeout, "the build did not finish within {} s", kBuildTimeMax.count());
+    const int status = std::move(process).reap();
+    return ProgramResult{status == 0, read_both_ends(log_file), ""};
+  });
+}
+
+Result<ChaincodeProcess> ChaincodeProcess::start(const ChaincodeProgram& program, const Peer& peer,
+                                                 const ChaincodeSandbox* sandbox) {
+  Argv environment = toolchain_environment(sandbox);
+  environment.insert(environment.end(), {"CORE_CHAINCODE_ID_NAME=" + peer.name, "CORE_PEER_ADDRESS=" + peer.address,
+                                         "CORE_PEER_LOCALMSPID=" + peer.msp_id, "CORE_PEER_TLS_ENABLED=false"});
+  return start(start_command(program, peer.address), std::move(environment), program.source, peer.log_file, sandbox);
 }
 
 Result<ChaincodeProcess> ChaincodeProcess::start(Argv argv, Argv environment, const std::string& directory,
-                                                 const std::string& log_file) {
+                                                 const std::string& log_file, const ChaincodeSandbox* sandbox) {
+  if (!log_file.empty()) rotate_log(log_file);
+  if (sandbox != nullptr) {
+    auto started = TRY(Sandbox::start(sandbox->plan(std::move(argv), std::move(environment), directory, log_file)));
+    return ChaincodeProcess(std::move(started));
+  }
   SpawnOptions options{.argv = std::move(argv),
                        .environment = std::move(environment),
                        .directory = directory,
                        .files = {{.path = "/dev/null", .flags = O_RDONLY}},
                        .has_own_process_group = true};
   if (!log_file.empty()) {
-    rotate_log(log_file);
     options.files.push_back({.path = log_file, .flags = O_WRONLY | O_CREAT | O_APPEND, .mode = 0600});
     options.files.push_back({.descriptor = STDOUT_FILENO});
   }
@@ -196,10 +237,14 @@ bool ChaincodeProcess::wait_until(std::chrono::steady_clock::time_point deadline
 
 void ChaincodeProcess::terminate() const { ::kill(pid_, SIGTERM); }
 
-int ChaincodeProcess::reap() && { return kill_and_reap(std::exchange(pid_, 0)); }
+int ChaincodeProcess::reap() && {
+  sandbox_.reset();
+  return kill_and_reap(std::exchange(pid_, 0));
+}
 
 ChaincodeProcess::~ChaincodeProcess() {
   if (pid_ == 0) return;
+  sandbox_.reset();
   ::kill(-pid_, SIGKILL);
   ::waitpid(pid_, nullptr, 0);
 }

@@ -9,7 +9,7 @@
 #include <utility>
 #include <vector>
 
-#include "base/result.hpp"
+#include "fabric/chaincode/chaincode_sandbox.hpp"
 
 namespace hanse::fabric {
 
@@ -31,7 +31,12 @@ Result<std::string> type_of_source(const std::string& folder);
 
 // Runs the build steps. Errors: not_found, timeout, execution_failed (with the start and end of the build output).
 Result<void> build(const ChaincodeProgram& program, const std::stop_token& stop);
+// Does the same in a sandbox, and replaces `log_file` with the output of each step.
+Result<void> build(const ChaincodeProgram& program, const ChaincodeSandbox& sandbox, const std::string& log_file,
+                   const std::stop_token& stop);
 
+// Returns the whole file if it is small, and otherwise only its start and its end.
+std::string read_both_ends(const std::string& path);
 // Returns the start and the end of a build's output, with paths relative to `source`.
 std::string excerpt_of(std::string_view said, const std::string& source);
 
@@ -44,23 +49,29 @@ class ChaincodeProcess {
     std::string log_file;  // Output is appended to this file. If empty, the process inherits stdout and stderr.
   };
 
-  static Result<ChaincodeProcess> start(const ChaincodeProgram& program, const Peer& peer);
-  // Starts a command with exactly this environment. An empty `directory` means the node's working directory.
+  // A process in a sandbox needs a log file.
+  static Result<ChaincodeProcess> start(const ChaincodeProgram& program, const Peer& peer,
+                                        const ChaincodeSandbox* sandbox = nullptr);
+  // Starts a command with this environment. An empty `directory` means the sandbox's home directory, or else the node's
+  // working directory.
   static Result<ChaincodeProcess> start(Argv argv, Argv environment, const std::string& directory,
-                                        const std::string& log_file);
-  ChaincodeProcess(ChaincodeProcess&& other) noexcept : pid_(std::exchange(other.pid_, 0)) {}
+                                        const std::string& log_file, const ChaincodeSandbox* sandbox);
+  ChaincodeProcess(ChaincodeProcess&& other) noexcept
+      : pid_(std::exchange(other.pid_, 0)), sandbox_(std::move(other.sandbox_)) {}
   ~ChaincodeProcess();
   bool has_ended() const;
   // Blocks until the process ends. Returns false if the deadline or a stop request comes first.
   bool wait_until(std::chrono::steady_clock::time_point deadline, const std::stop_token& stop = {}) const;
   // Sends SIGTERM to the process, but not to its children.
   void terminate() const;
-  // Returns the wait status of a process that has ended, and leaves its children running.
+  // Returns the wait status of a process that has ended. Its children keep running only if it has no sandbox.
   int reap() &&;
 
  private:
   explicit ChaincodeProcess(pid_t pid) : pid_(pid) {}
+  explicit ChaincodeProcess(std::unique_ptr<Sandbox> sandbox) : pid_(sandbox->pid()), sandbox_(std::move(sandbox)) {}
   pid_t pid_;
+  std::unique_ptr<Sandbox> sandbox_;
 };
 
 }  // namespace hanse::fabric

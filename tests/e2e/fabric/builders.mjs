@@ -7,7 +7,7 @@ import { existsSync, mkdirSync, readFileSync, readdirSync, rmSync, symlinkSync, 
 import { join } from 'node:path';
 import { freePorts, until } from '../harness/chain.mjs';
 import { attempt } from '../harness/commands.mjs';
-import { acceptChannel, editSettings, fabricTests, load } from './channel.mjs';
+import { acceptChannel, editSettings, fabricTests, load, sandboxChoice } from './channel.mjs';
 
 const { issue } = await load('wire/certificates.mjs');
 const { Connection } = await load('wire/connection.mjs');
@@ -24,7 +24,8 @@ function clientOf(ca) {
   return { client_cert: String(certificate), client_key: key.export({ type: 'pkcs8', format: 'pem' }) };
 }
 
-// The scripts and the test exchange files in `dir`.
+// The scripts and the test exchange files in this directory.
+const shared = (chain, name = '') => join(chain.dir, 'shared', name);
 const scriptsIn = dir => ({
   detect: 'grep -q scripted "$2/metadata.json"',
   build: `if [ -e "$1/broken" ]; then echo 'syntax error' >&2; exit 2; fi
@@ -48,11 +49,12 @@ const scriptsIn = dir => ({
 
 function prepare(chain) {
   const bin = join(chain.dir, 'builder/bin');
-  mkdirSync(bin, { recursive: true });
-  for (const [name, text] of Object.entries(scriptsIn(chain.dir))) writeFileSync(join(bin, name), `#!/bin/sh -e\n${text}\n`, { mode: 0o755 });
+  for (const directory of [bin, shared(chain)]) mkdirSync(directory, { recursive: true });
+  for (const [name, text] of Object.entries(scriptsIn(shared(chain)))) writeFileSync(join(bin, name), `#!/bin/sh -e\n${text}\n`, { mode: 0o755 });
   symlinkSync(join(fabricTests, 'node_modules'), join(chain.dir, '../node_modules'));
   const variables = Object.entries(clientOf(kClientCa)).map(([name, pem]) => `${name} = ${pem.replaceAll('\n', '\\n')}\n`).join('');
-  editSettings(chain, 0, text => `${text}\n[builder.shell]\npath = ../builder\n[variables]\n${variables}`);
+  const sandbox = `[chaincode]\nsandbox_read = ${join(fabricTests, 'node_modules')}\nsandbox_write = ../shared\n${sandboxChoice()}`;
+  editSettings(chain, 0, text => `${text}\n${sandbox}\n[builder.shell]\npath = ../builder\n[variables]\n${variables}`);
 }
 
 const query = async (network, chaincode, ...args) => String(payloadOf(await network.peers[0].process(network.proposal({ chaincode, args }))));
@@ -74,9 +76,9 @@ const kScripted = chaincodePackage('shelf', {
 async function interruptBuild(chain, network) {
   await assert.rejects(install(network, chaincodePackage('broken', { broken: '' }, 'scripted')), /bin\/build .* exit status 2\nsyntax error/);
   await assert.rejects(install(network, chaincodePackage('odd', {}, 'odd')), /unknown package type.*\nbin\/detect of external builder 'shell'/);
-  writeFileSync(join(chain.dir, 'hold'), '');
+  writeFileSync(shared(chain, 'hold'), '');
   const interrupted = assert.rejects(install(network, kScripted));
-  await until('the build starts', kWithinMs, () => existsSync(join(chain.dir, 'builds')));
+  await until('the build starts', kWithinMs, () => existsSync(shared(chain, 'builds')));
   await define(network, { name: 'shelf' }, kScripted.id);
   process.kill(chain.pids()[0], 'SIGKILL');
   await interrupted;
@@ -85,7 +87,7 @@ async function interruptBuild(chain, network) {
 async function checkRun(chain, network) {
   await install(network, kScripted);
   for (const [key, size] of [['a', 2], ['b', 1]]) await network.transact(network.proposal({ chaincode: 'shelf', args: ['Put', key, JSON.stringify({ size })] }));
-  const given = JSON.parse(readFileSync(join(chain.dir, 'chaincode.json')));
+  const given = JSON.parse(readFileSync(shared(chain, 'chaincode.json')));
   assert.deepEqual([given.chaincode_id, given.mspid], [kScripted.id, 'Org1MSP']);
   async function register(name, { client_cert: cert, client_key: key }) {
     const connection = new Connection(given.peer_address, Buffer.from(given.root_cert), kWithinMs, cert && { cert: Buffer.from(cert), key: Buffer.from(key) });
@@ -132,11 +134,11 @@ async function checkService(network, { address, child }) {
 
 // Calls time out while the process starts, but the peer does not start it again.
 async function checkSlowStart(chain, network) {
-  for (const name of ['hold', 'starts']) writeFileSync(join(chain.dir, name), '');
+  for (const name of ['hold', 'starts']) writeFileSync(shared(chain, name), '');
   for (let call = 0; call < 2; call++) await assert.rejects(query(network, 'shelf', 'Pid', '0'), /could not launch/);
-  rmSync(join(chain.dir, 'hold'));
+  rmSync(shared(chain, 'hold'));
   await until('the chaincode responds', kWithinMs, () => query(network, 'shelf', 'Pid', '0'));
-  assert.equal(readFileSync(join(chain.dir, 'starts'), 'utf8'), 'started\n');
+  assert.equal(readFileSync(shared(chain, 'starts'), 'utf8'), 'started\n');
 }
 
 function checkDoctor(chain) {
@@ -153,17 +155,17 @@ export const run = () => acceptChannel('fabric, builders', { nodes: 1, prepare }
   chain.stop();
   chain.start();
   assert(!existsSync(join(chain.dir, 'node0/fabric/packages/scratch')), 'the interrupted build was not removed');
-  rmSync(join(chain.dir, 'hold'));
+  rmSync(shared(chain, 'hold'));
   await withNetwork(descriptor, network => checkRun(chain, network));
   chain.stop();
-  assert(existsSync(join(chain.dir, 'terminated')), 'bin/run got no SIGTERM');
+  assert(existsSync(shared(chain, 'terminated')), 'bin/run got no SIGTERM');
   assert.deepEqual(readdirSync(join(chain.dir, 'node0/fabric/packages/scratch')), []);
   chain.start();
   await withNetwork(descriptor, async network => {
     const service = await startService(chain, network.orgs[0].tls);
     try {
       assert.equal(await query(network, 'shelf', 'Find', '{"selector":{"size":{"$gt":0}}}'), '["b","a"]', 'the released index determines the order');
-      assert.equal(readFileSync(join(chain.dir, 'builds'), 'utf8'), 'built\n'.repeat(2), 'the restart repeated the build');
+      assert.equal(readFileSync(shared(chain, 'builds'), 'utf8'), 'built\n'.repeat(2), 'the restart repeated the build');
       await checkService(network, service);
     } finally { service.child.kill('SIGKILL'); }
   });

@@ -1,11 +1,13 @@
 // SPDX-License-Identifier: Apache-2.0
 // Copyright the Hanse authors
 // A chain whose nodes are Fabric peers and orderers, as `hanse channel new` makes it.
+import { spawnSync } from 'node:child_process';
 import { readFileSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { accept, root } from '../harness/chain.mjs';
 import { requirePackages } from '../harness/npm.mjs';
 import { freePortsAt } from '../harness/ports.mjs';
+import { skip } from '../harness/runner.mjs';
 
 export const fabricTests = join(root, 'tests/conformance/fabric');
 requirePackages(fabricTests);
@@ -31,4 +33,12 @@ export function acceptChannel(name, { nodes = 2, orderers = nodes, args = [], ch
     chain.start();
     await body(chain, descriptor);
   });
+}
+
+// Returns the line of [chaincode] that a peer needs on a kernel without version 2 of Landlock, and otherwise ''.
+export function sandboxChoice() {
+  const version = spawnSync('perl', ['-e', 'print syscall(444, 0, 0, 1)'], { encoding: 'utf8' }).stdout;
+  if (Number(version) >= 2) return '';
+  skip('the chaincode sandbox', 'this kernel has no Landlock');
+  return 'sandbox = false';
 }

@@ -5,14 +5,14 @@ import assert from 'node:assert/strict';
 import { appendFileSync, readFileSync, symlinkSync } from 'node:fs';
 import { join } from 'node:path';
 import { setKey, sleep, until } from '../harness/chain.mjs';
-import { acceptChannel, editSettings, fabricTests, load } from './channel.mjs';
+import { acceptChannel, editSettings, fabricTests, load, sandboxChoice } from './channel.mjs';
 
 const { define, install } = await load('wire/lifecycle.mjs');
 const { Network, payloadOf } = await load('wire/network.mjs');
 const { chaincodePackage } = await load('wire/packages.mjs');
 
 function prepare(chain) {
-  editSettings(chain, 0, setKey('build', 'true'));
+  editSettings(chain, 0, setKey('build', `true\nsandbox_read = ${join(fabricTests, 'node_modules')}\n${sandboxChoice()}`));
   symlinkSync(join(fabricTests, 'node_modules'), join(chain.dir, '../node_modules'));
 }
 
@@ -35,6 +35,13 @@ async function checkErrors(network) {
   assert((await errorOf('endorse', message)).details[0].message.endsWith(message), 'the detail is truncated');
   assert((await errorOf('evaluate', message)).message.endsWith(message), 'the message is truncated');
   for (const method of ['endorse', 'evaluate']) assert.match((await errorOf(method, message.repeat(20))).details[0].message, /€\.{3} \[truncated from \d+ bytes]$/);
+}
+
+// npm runs the script in the sandbox, where it fails and so shows its output.
+async function checkSandboxedBuild(chain, network) {
+  const scripts = { install: `cat ${chain.dir}/node0/groups/group0/node.key` };
+  const files = { 'src/package.json': JSON.stringify({ scripts }), 'src/.npmrc': 'offline=true\nupdate-notifier=false\n' };
+  await assert.rejects(install(network, chaincodePackage('curious', files, 'node')), /node\.key: Permission denied/);
 }
 
 async function checkCrashLog(network, log) {
@@ -70,6 +77,7 @@ export const run = () => acceptChannel('fabric, processes', { nodes: 1, prepare 
     for (const one of [first, second]) await install(network, one);
     await define(network, { name: 'shelf' }, first.id);
     await checkErrors(network);
+    if (!sandboxChoice()) await checkSandboxedBuild(chain, network);
     await checkCrashLog(network, join(chain.dir, `node0/fabric/packages/${first.id.replace(':', '.')}.log`));
     await checkUpgrade(network, first, second);
   } finally { network.close(); }
