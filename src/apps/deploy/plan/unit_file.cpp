@@ -37,7 +37,7 @@ constexpr std::string_view kSandbox = R"(User={}
 ReadWritePaths={}
 CapabilityBoundingSet=
 LockPersonality=yes
-MemoryDenyWriteExecute=yes
+{}
 PrivateDevices=yes
 PrivateTmp=yes
 ProtectClock=yes
@@ -56,7 +56,7 @@ RestrictRealtime=yes
 RestrictSUIDSGID=yes
 SystemCallArchitectures=native
 SystemCallErrorNumber=ENOSYS
-SystemCallFilter=@system-service landlock_create_ruleset landlock_add_rule landlock_restrict_self
+SystemCallFilter=@system-service seccomp landlock_create_ruleset landlock_add_rule landlock_restrict_self
 )";
 
 }  // namespace
@@ -70,13 +70,15 @@ std::string unit_file_text(const Process& process, bool is_system_unit, const st
     command += " " + argument;
   }
   const bool is_exporter = process.kind == Kind::exporter;
-  return fmt::format(kUnit, fmt::arg("kind", name_of(process.kind)), fmt::arg("name", process.name),
-                     fmt::arg("directory", process_directory), fmt::arg("command", command),
-                     fmt::arg("reload", is_exporter ? "" : "ExecReload=/bin/sh -c \"kill -HUP $MAINPID\"\n"),
-                     fmt::arg("permanent_failures", is_exporter ? "1 2" : "78"),
-                     fmt::arg("umask", is_exporter ? "0027" : "0077"),
-                     fmt::arg("sandbox", is_system_unit ? fmt::format(kSandbox, kServiceUser, process_directory) : ""),
-                     fmt::arg("target", is_system_unit ? "multi-user.target" : "default.target"));
+  // A node's chaincode may need a just-in-time compiler, and must not stop the node by running out of memory.
+  const char* const memory = process.kind == Kind::node ? "OOMPolicy=continue" : "MemoryDenyWriteExecute=yes";
+  return fmt::format(
+      kUnit, fmt::arg("kind", name_of(process.kind)), fmt::arg("name", process.name),
+      fmt::arg("directory", process_directory), fmt::arg("command", command),
+      fmt::arg("reload", is_exporter ? "" : "ExecReload=/bin/sh -c \"kill -HUP $MAINPID\"\n"),
+      fmt::arg("permanent_failures", is_exporter ? "1 2" : "78"), fmt::arg("umask", is_exporter ? "0027" : "0077"),
+      fmt::arg("sandbox", is_system_unit ? fmt::format(kSandbox, kServiceUser, process_directory, memory) : ""),
+      fmt::arg("target", is_system_unit ? "multi-user.target" : "default.target"));
 }
 
 }  // namespace hanse::deploy
