@@ -347,7 +347,7 @@ Result<UpdateOutcome> sign_and_send(LocalNetwork& network, const ChannelPeers& p
   const auto changes = TRY(list_changes(config, update, options));
   const auto signers = TRY(administrators(network, config, options.signers));
   const std::size_t signature_count = add_signatures(update, signers);
-  const Signer submitter = TRY(user_beside(*peers.current->settings.peer, "Admin"));
+  const Signer submitter = TRY(administrator_of(*peers.current->settings.peer));
   const Envelope envelope =
       submitter.envelope({HeaderType::config_update, 0, timestamp_at(wall_ms()), options.channel_id}, encode(update));
   SignatureCache cache;
@@ -400,8 +400,14 @@ std::size_t add_signatures(ConfigUpdateEnvelope& update, const std::vector<Signe
 }
 
 Result<UpdateOutcome> update_channel(const UpdateOptions& options, const Notify& warn) {
-  const auto network = TRY(LocalNetwork::open(options.folder));
-  const auto peers = TRY(network->channel_peers(options.channel_id));
+  auto network = TRY(LocalNetwork::open(options.folder, options.signers));
+  auto found = network->channel_peers(options.channel_id);
+  if (!found && !options.signers.empty()) {
+    // A signer need not be allowed to read the channel, if the local administrator is.
+    network = TRY(LocalNetwork::open(options.folder));
+    if (auto local = network->channel_peers(options.channel_id)) found = std::move(local);
+  }
+  const auto peers = TRY(std::move(found));
   auto outcome = sign_and_send(*network, peers, options, warn);
   if (outcome || !options.out_file.empty()) return outcome;
   const auto config = network->config(*peers.current, options.channel_id);

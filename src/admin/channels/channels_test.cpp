@@ -8,6 +8,7 @@
 #include <filesystem>
 
 #include "base/temporary_folder.hpp"
+#include "crypto/x509/x509_server.hpp"
 
 namespace hanse::fabric {
 namespace {
@@ -69,6 +70,31 @@ TEST(JoinChannel, LeavesTheBlockForAStoppedNode) {
   const JoinedChannel joined = join_channel(created.block_file, options.folder).value();
   EXPECT_EQ(joined.outcomes, std::vector<std::string>{"will join at its next start"});
   EXPECT_FALSE(std::filesystem::is_empty(joined.nodes.front().settings.files.join_folder()));
+}
+
+TEST(LocalNetwork, SignsAsAnAdministratorAnywhereOnDisk) {
+  const TemporaryFolder folder("channels");
+  const NewChannelOptions options = channel_in(folder, 1);
+  ASSERT_TRUE(new_channel(options));
+  const std::string moved = folder.path() / "admin";
+  std::filesystem::rename(
+      options.folder + "/organizations/peerOrganizations/org1.example.com/users/Admin@org1.example.com/msp", moved);
+  const auto administrator = [&](const std::string& signer) {
+    return administrator_of(*LocalNetwork::open(options.folder, {signer}).value()->nodes().front().settings.peer);
+  };
+  EXPECT_TRUE(administrator("Org1MSP=" + moved));
+  EXPECT_FALSE(administrator("Org2MSP=" + moved));
+  EXPECT_FALSE(LocalNetwork::open(options.folder, {moved}));
+}
+
+TEST(LocalNetwork, FindsAHostThatTheNodesCertificateCovers) {
+  const auto ca = x509::create_authority("ca", x509::Validity::days(1)).value();
+  const std::map<std::string, std::string> cases{
+      {"a.example.com", "a.example.com"}, {"*.example.com", "this-node.example.com"}, {"192.0.2.1", "192.0.2.1"}};
+  for (const auto& [name, host] : cases) {
+    const auto server = x509::issue_server(ca, "node", std::span(&name, 1), x509::Validity::days(1)).value();
+    EXPECT_EQ(verifiable_host(server.certificate), host);
+  }
 }
 
 }  // namespace

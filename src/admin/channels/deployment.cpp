@@ -25,7 +25,7 @@ Result<DefinitionArgs> deploy(LocalNetwork& network, ChaincodePlan plan, std::st
 
 // The definition names no package, so the next run changes nothing on the channel.
 Result<void> build_and_define(const ChaincodeProgram& program, const Deployment& options, const Notify& report) {
-  const auto network = TRY(LocalNetwork::open(options.folder));
+  const auto network = TRY(LocalNetwork::open(options.folder, options.signers));
   for (const LocalNode* peer : network->peers())
     if (!peer->settings.is_development)
       return fail(
@@ -58,7 +58,7 @@ Result<DefinitionArgs> deploy_chaincode(const Deployment& options) {
                 options.source);
   auto package =
       TRY(options.source == kSampleType ? make_package(kSampleType, kSampleType, {}) : read_whole_file(options.source));
-  const auto network = TRY(LocalNetwork::open(options.folder));
+  const auto network = TRY(LocalNetwork::open(options.folder, options.signers));
   return deploy(*network, options.plan, std::move(package));
 }
 
@@ -70,7 +70,7 @@ Result<void> run_chaincode(Deployment options, const Notify& report) {
   TRY(build_and_define(program, options, report));
   // This must precede all threads. An earlier thread could receive the signal and exit without stopping the chaincode.
   const node::StopSignals stop(true);
-  const auto network = TRY(LocalNetwork::open(options.folder));
+  const auto network = TRY(LocalNetwork::open(options.folder, options.signers));
   const auto peers = TRY(network->channel_peers(options.plan.channel_id));
   std::vector<ChaincodeProcess> processes;
   processes.reserve(peers.members.size());

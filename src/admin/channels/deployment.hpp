@@ -11,6 +11,7 @@ namespace hanse::fabric {
 struct Deployment {
   std::string folder, source;
   ChaincodePlan plan;
+  std::vector<std::string> signers = {};  // As for LocalNetwork::open().
 };
 
 // Installs, approves and commits the package in the file `source`, or the built-in one if `source` is "sample".

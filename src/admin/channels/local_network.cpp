@@ -13,6 +13,7 @@
 #include "admin/layout/chain_files.hpp"
 #include "admin/process/node_pair.hpp"
 #include "base/text_encoding.hpp"
+#include "crypto/x509/x509_server.hpp"
 #include "crypto/x509/x509_text.hpp"
 #include "fabric/msp/msp_folder.hpp"
 #include "fabric/transport/deliver.hpp"
@@ -110,8 +111,16 @@ Result<Signer> user_beside(const RoleSettings& node, std::string_view name) {
     if (user.is_in_token()) TRY(user.try_sign({"hanse"}));  // A peer would only report an invalid signature.
     return user;
   }
-  return fail(Code::not_found, "cannot sign as {} of {}: {}/{}@…/msp does not exist", name, node.msp_id, users.string(),
-              name);
+  return fail(Code::not_found,
+              "cannot sign as {0} of {1}: {2}/{0}@…/msp does not exist; name the MSP directory with --sign {1}=DIR",
+              name, node.msp_id, users.string());
+}
+
+Result<Signer> administrator_of(const RoleSettings& node) {
+  if (node.admin_folder.empty()) return user_beside(node, "Admin");
+  Signer admin = TRY(read_signer(node.msp_id, node.admin_folder));
+  if (admin.is_in_token()) TRY(admin.try_sign({"hanse"}));
+  return admin;
 }
 
 std::string certified_host(const std::string& pem, const std::string& wanted) {
@@ -133,6 +142,13 @@ std::string certified_host(const std::string& pem, const std::string& wanted) {
   return wanted;
 }
 
+std::string verifiable_host(const std::string& pem) {
+  std::string host = certified_host(pem, "localhost");
+  const std::vector<std::string> hosts = x509::hosts_of(pem).value_or(std::vector<std::string>());
+  if (hosts.empty() || std::ranges::count(hosts, host) > 0) return host;
+  return hosts.front().starts_with("*.") ? "this-node" + hosts.front().substr(1) : hosts.front();
+}
+
 Result<std::string> read_whole_file(const std::string& path) {
   std::error_code error;
   const auto size = fs::file_size(path, error);
@@ -144,22 +160,35 @@ Result<std::string> read_whole_file(const std::string& path) {
   return bytes;
 }
 
-Result<std::unique_ptr<LocalNetwork>> LocalNetwork::open(const std::string& folder) {
+Result<std::unique_ptr<LocalNetwork>> LocalNetwork::open(const std::string& folder,
+                                                         const std::vector<std::string>& signers) {
   auto network = std::make_unique<LocalNetwork>();
   network->folder_ = folder;
-  if (std::error_code absent; fs::exists(fs::path(folder) / kRemoteNetworkFile, absent)) {
-    TRY(network->load_remote_nodes(fs::path(folder) / kRemoteNetworkFile));
-    return network;
+  std::error_code absent;
+  const fs::path remote = fs::path(folder) / kRemoteNetworkFile;
+  TRY(fs::exists(remote, absent) ? network->load_remote_nodes(remote) : network->load_local_nodes());
+  for (const std::string& signer : signers) {
+    const std::size_t equals = signer.find('=');
+    if (equals == 0 || equals == signer.npos || equals + 1 == signer.size())
+      return fail(Code::bad_request, "invalid value '{}': expected MSPID=VALUE", signer);
+    for (LocalNode& node : network->nodes_)
+      if (auto& peer = node.settings.peer;
+          peer && peer->msp_id == signer.substr(0, equals) && peer->admin_folder.empty())
+        peer->admin_folder = signer.substr(equals + 1);
   }
-  const auto folders = TRY(admin::node_folders(folder));
+  return network;
+}
+
+Result<void> LocalNetwork::load_local_nodes() {
+  const auto folders = TRY(admin::node_folders(folder_));
   for (const std::string& one : folders) {
     if (!has_settings(one)) continue;
     auto settings = TRY(load_active_settings(one));
-    network->nodes_.push_back({one, std::move(settings)});
+    nodes_.push_back({one, std::move(settings)});
   }
-  if (network->nodes_.empty())
-    return fail(Code::not_found, "no node in {} has a fabric.ini; run `hanse channel new` first", folder);
-  return network;
+  if (nodes_.empty())
+    return fail(Code::not_found, "no node in {} has a fabric.ini; run `hanse channel new` first", folder_);
+  return {};
 }
 
 Result<void> LocalNetwork::load_remote_nodes(const std::string& file) {
@@ -238,10 +267,10 @@ Result<std::string> LocalNetwork::call(const LocalNode& from, const Target& to, 
   const Settings& settings = from.settings;
   const RoleSettings& role = settings.peer ? *settings.peer : *settings.orderer;
   const auto tls = TRY(read_tls(role));
-  const auto msp = TRY(read_node_msp(role.msp_id, role.msp_folder, role.tls_cert_file));
+  std::vector<std::string> skipped;
+  const auto msp = TRY(read_node_msp(role.msp_id, role.msp_folder, role.tls_cert_file, &skipped));
   const auto own = TRY(Msp::from(msp));
-  const std::string orderer_host =
-      is_remote() ? settings.listen_host : certified_host(tls.certificate.text, "localhost");
+  const std::string orderer_host = is_remote() ? settings.listen_host : verifiable_host(tls.certificate.text);
   const std::string own_address = settings.peer ? settings.peer_address : net::to_text({orderer_host, role.port});
   const Target target = to.address.empty() ? Target{own_address, own.tls_authorities()} : to;
   auto reached_at = settings.reached_at;
@@ -272,7 +301,7 @@ Result<std::string> LocalNetwork::call(const LocalNode& from, const Target& to, 
 
 Result<std::string> LocalNetwork::query_address(const LocalNode& from, const std::string& address,
                                                 const std::string& authorities, const Call& what) {
-  const auto admin = TRY(user_beside(*from.settings.peer, "Admin"));
+  const auto admin = TRY(administrator_of(*from.settings.peer));
   const auto answer =
       TRY(call(from, {address, authorities, what.timeout}, kProcessProposal, encode(proposal_of(admin, what).first)));
   auto response = TRY(decode<ProposalResponse>(answer));
@@ -288,13 +317,13 @@ Result<std::string> LocalNetwork::query_peer(const LocalNode& peer, const Call& 
 
 Result<std::string> LocalNetwork::call_snapshot_service(const LocalNode& peer, const char* path,
                                                         const std::string& channel_id, std::uint64_t block_number) {
-  const auto admin = TRY(user_beside(*peer.settings.peer, "Admin"));
+  const auto admin = TRY(administrator_of(*peer.settings.peer));
   const std::string request = encode(SnapshotRequest{admin.new_header(), channel_id, block_number});
   return call(peer, {}, path, encode(SignedRequest{request, admin.sign({request})}));
 }
 
 Result<std::string> LocalNetwork::evaluate(const LocalNode& peer, const Call& what) {
-  const auto admin = TRY(user_beside(*peer.settings.peer, "Admin"));
+  const auto admin = TRY(administrator_of(*peer.settings.peer));
   const auto answer =
       TRY(call(peer, {}, kEvaluate, encode(ProposalRequest{"", what.channel_id, proposal_of(admin, what).first})));
   const auto response = TRY(decode<EvaluateResponse>(answer));
@@ -303,7 +332,7 @@ Result<std::string> LocalNetwork::evaluate(const LocalNode& peer, const Call& wh
 
 Result<Committed> LocalNetwork::submit(const LocalNode& peer, const Call& what,
                                        const std::vector<std::string>& endorsers) {
-  const auto admin = TRY(user_beside(*peer.settings.peer, "Admin"));
+  const auto admin = TRY(administrator_of(*peer.settings.peer));
   const auto [proposal, id] = proposal_of(admin, what);
   const auto endorsed =
       TRY(call(peer, {}, kEndorse, encode(ProposalRequest{id, what.channel_id, proposal, endorsers})));
@@ -360,7 +389,7 @@ Result<Block> LocalNetwork::orderer_block(const LocalNode& node, const std::stri
 
 Result<VotersResponse> LocalNetwork::voters_at(const LocalNode& from, const ChannelConfig& config,
                                                const std::string& address) {
-  const auto admin = TRY(user_beside(*from.settings.peer, "Admin"));
+  const auto admin = TRY(administrator_of(*from.settings.peer));
   const Envelope request = admin.envelope({.timestamp = timestamp_at(wall_ms()), .channel_id = config.id}, "");
   const auto answer =
       TRY(call(from, {address, config.tls_authorities(config.orderers), kProbeTimeout}, kGetVoters, encode(request)));

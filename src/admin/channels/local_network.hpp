@@ -41,16 +41,24 @@ struct Committed {
 // Loads users/NAME@…/msp of the node's organisation, in cryptogen's layout. Errors: not_found, those of read_signer().
 Result<Signer> user_beside(const RoleSettings& node, std::string_view name);
 
+// Loads the administrator that --sign names for the node's organisation, or else the user Admin. Errors: as above.
+Result<Signer> administrator_of(const RoleSettings& node);
+
 // Returns a host name that passes TLS verification: `wanted` if the certificate names it, else its first name.
 std::string certified_host(const std::string& pem, const std::string& wanted);
+
+// Returns any host that the certificate covers, even by a wildcard. Use it only to verify a node at a known address.
+std::string verifiable_host(const std::string& pem);
 
 // Reads a file that fits into one gRPC message. Errors: io, too_large.
 Result<std::string> read_whole_file(const std::string& path);
 
 class LocalNetwork {
  public:
-  // Loads the settings of all nodes without connecting to them. Errors: not_found, bad_config.
-  static Result<std::unique_ptr<LocalNetwork>> open(const std::string& folder);
+  // Loads the settings of all nodes without connecting to them. `signers` has the values of --sign, as MSPID=DIR.
+  // Errors: not_found, bad_config, bad_request.
+  static Result<std::unique_ptr<LocalNetwork>> open(const std::string& folder,
+                                                    const std::vector<std::string>& signers = {});
   ~LocalNetwork() { loop_.stop(); }
 
   const std::vector<LocalNode>& nodes() const { return nodes_; }
@@ -89,6 +97,7 @@ class LocalNetwork {
   Result<VotersResponse> voters_at(const LocalNode& from, const ChannelConfig& config, const std::string& address);
 
  private:
+  Result<void> load_local_nodes();
   Result<void> load_remote_nodes(const std::string& file);
   std::vector<const LocalNode*> joined_peers(const std::string& msp_id, const std::string& channel_id) const;
 

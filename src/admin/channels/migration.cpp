@@ -41,9 +41,9 @@ bool lacks_peer_role(const Credentials& own) {
 
 Result<void> check_credentials(const Settings& settings, std::vector<std::string>& warnings) {
   if (settings.orderer) TRY(read_orderer_credentials(settings));
-  if (!settings.peer) return {};
-  const Credentials own = TRY(read_credentials(*settings.peer));
-  if (lacks_peer_role(own))
+  const Credentials own = TRY(read_credentials(settings.peer ? *settings.peer : *settings.orderer));
+  warnings.insert(warnings.end(), own.warnings.begin(), own.warnings.end());
+  if (settings.peer && lacks_peer_role(own))
     warnings.push_back(
         fmt::format("the certificate in {}/signcerts is not a peer's, so its endorsements do not satisfy {}.peer; "
                     "enrol an identity of type peer",
@@ -63,7 +63,8 @@ Result<Settings> settings_of_peer(const MigrationOptions& options) {
 Result<LedgerSourcePtr> connect_as_peer(const RoleSettings& role, BlockingDeliver::Target target,
                                         SourceContent content) {
   const auto own = TRY(read_credentials(role));
-  auto msp_config = TRY(read_node_msp(role.msp_id, role.msp_folder, role.tls_cert_file));
+  std::vector<std::string> skipped;
+  auto msp_config = TRY(read_node_msp(role.msp_id, role.msp_folder, role.tls_cert_file, &skipped));
   target.authorities = TRY(Msp::from(std::move(msp_config))).tls_authorities();
   target.tls = own.tls;
   return open_peer_source(target, own.signer, content);
@@ -168,7 +169,7 @@ Result<Comparison> compare_channel(const MigrationOptions& options, std::uint64_
         Code::bad_request,
         "{} is this Hanse peer's own address; pass another peer with --peer, or correct [peer] address in fabric.ini",
         printable(options.source_address));
-  const std::string certified = net::to_text({certified_host(tls.certificate.text, "localhost"), role.port});
+  const std::string certified = net::to_text({verifiable_host(tls.certificate.text), role.port});
   const auto own = connect_as_peer(role, {options.channel_id, address, certified}, SourceContent::blocks);
   if (!own) return within("the Hanse peer must be running and have joined the channel", own.error());
   const auto other = TRY(open_source(options, settings, SourceContent::blocks));

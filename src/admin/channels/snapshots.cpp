@@ -123,7 +123,7 @@ Result<node::ChannelFiles> stopped_peer_files(const PeerChoice& choice) {
 }
 
 Result<PeerSnapshots> manage_snapshots(const SnapshotOptions& options, const OnProgress& on_progress) {
-  const auto network = TRY(LocalNetwork::open(options.peer.folder));
+  const auto network = TRY(LocalNetwork::open(options.peer.folder, options.peer.signers));
   const LocalNode* peer = TRY(choose_peer(*network, options.peer));
   const std::string& id = options.channel_id;
   if (options.cancelled_block != 0) {
@@ -139,7 +139,7 @@ Result<PeerSnapshots> manage_snapshots(const SnapshotOptions& options, const OnP
 
 Result<std::string> join_by_snapshot(const PeerChoice& choice, const std::string& directory,
                                      const OnProgress& on_progress) {
-  const auto network = TRY(LocalNetwork::open(choice.folder));
+  const auto network = TRY(LocalNetwork::open(choice.folder, choice.signers));
   const LocalNode* peer = TRY(choose_peer(*network, choice));
   const auto before = TRY(channels_of_peer(*network, *peer));
   TRY(network->query_peer(*peer, {"", "cscc", {"JoinChainBySnapshot", fs::absolute(directory).string()}}));

@@ -10,6 +10,7 @@ namespace hanse::fabric {
 
 struct PeerChoice {
   std::string folder, node_name;
+  std::vector<std::string> signers = {};  // As for LocalNetwork::open().
 };
 
 Result<const LocalNode*> choose_peer(const LocalNetwork& network, const PeerChoice& choice);

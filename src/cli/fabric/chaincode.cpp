@@ -43,7 +43,7 @@ std::unexpected<Error> with_hint(Error error) {
 }
 
 Result<cli::Answer> chaincode_call(const ChaincodeOptions& options, bool submits) {
-  const auto network = TRY(LocalNetwork::open(options.folder));
+  const auto network = TRY(LocalNetwork::open(options.folder, options.signers));
   const auto peer = TRY(network->peer_of(options.organisation, options.plan.channel_id));
   const Call call{options.plan.channel_id, options.plan.name, options.args, options.is_init};
   const auto shown = [](const std::string& result) {
@@ -164,6 +164,7 @@ void add_chaincode(cli::Commands& commands) {
   }
   for (cli::Command* app : {&run, &deployment, &invoke, &query}) {
     app->add_option("--dir", options->folder, "chain or node directory")->required();
+    add_sign_option(*app, options->signers);
     app->add_option("--channel", options->plan.channel_id, "channel name")->capture_default_str();
   }
 }

@@ -76,8 +76,8 @@ void list_channels(LocalNetwork& network, const LocalNode& node, cli::Answer& an
   }
 }
 
-Result<cli::Answer> channel_list(const std::string& folder) {
-  const auto network = TRY(LocalNetwork::open(folder));
+Result<cli::Answer> channel_list(const std::string& folder, const Assignments& signers) {
+  const auto network = TRY(LocalNetwork::open(folder, signers));
   cli::Answer answer;
   Json all = Json::array();
   for (const LocalNode& node : network->nodes()) list_channels(*network, node, answer, all);
@@ -130,7 +130,10 @@ Result<cli::Answer> channel_update(const UpdateOptions& options) {
         "{}",
         options.out_file, outcome.signature_count,
         outcome.config ? "the policy is satisfied" : outcome.config.error().text, options.channel_id, options.out_file);
-    return cli::Answer{text, Json{{"file", options.out_file}, {"is_complete", outcome.config.has_value()}}.dump()};
+    return cli::Answer{
+        text,
+        Json{{"file", options.out_file}, {"is_complete", outcome.config.has_value()}, {"changes", outcome.changes}}
+            .dump()};
   }
   const ChannelConfig& config = **outcome.config;
   text += fmt::format("channel {} is at config sequence {}, ordered by {}", config.id, config.tree.sequence,
@@ -176,10 +179,11 @@ void add_channel_update(cli::Commands& commands, cli::Command& channel) {
 
 struct ProveOptions {
   std::string tx_id, folder, channel_id = kDefaultChannel;
+  Assignments signers;
 };
 
 Result<cli::Answer> channel_prove(const ProveOptions& options) {
-  const auto network = TRY(LocalNetwork::open(options.folder));
+  const auto network = TRY(LocalNetwork::open(options.folder, options.signers));
   const TransactionProof proof = TRY(prove_transaction(*network, options.channel_id, options.tx_id));
   Json json{{"statement", to_hex0x(as_bytes(proof.statement))}, {"signatures", Json::array()}};
   for (const auto& [signer, signature] : proof.signatures)
@@ -200,6 +204,7 @@ void add_channel_prove(cli::Commands& commands, cli::Command& channel) {
   app.add_option("ID", options->tx_id, "transaction ID")->required();
   app.add_option("--dir", options->folder, "chain or node directory")->required();
   app.add_option("--channel", options->channel_id, "channel name")->capture_default_str();
+  add_sign_option(app, options->signers);
 }
 
 }  // namespace
@@ -215,11 +220,12 @@ void add_channel(cli::Commands& commands) {
       ->required();
   join.add_option("--dir", names->second, "chain or node directory")->required();
   add_channel_update(commands, channel);
-  commands
-      .add(channel, "list", "list each node's channels and their heights", "hanse channel list --dir /tmp/chain",
-           [names](cli::Format) { return channel_list(names->second); })
-      .add_option("--dir", names->second, "chain or node directory")
-      ->required();
+  const auto signers = std::make_shared<Assignments>();
+  cli::Command& list = commands.add(channel, "list", "list each node's channels and their heights",
+                                    "hanse channel list --dir /tmp/chain",
+                                    [names, signers](cli::Format) { return channel_list(names->second, *signers); });
+  list.add_option("--dir", names->second, "chain or node directory")->required();
+  add_sign_option(list, *signers);
   add_channel_prove(commands, channel);
   add_snapshot_commands(commands, channel);
 }

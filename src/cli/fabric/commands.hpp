@@ -16,6 +16,7 @@ void add_snapshot_commands(cli::Commands& commands, cli::Command& channel);  // 
 
 struct PeerChoice;
 void add_handover(cli::Commands& commands, cli::Command& migrate);
+void add_sign_option(cli::Command& app, std::vector<std::string>& signers);
 void add_peer_options(cli::Command& app, PeerChoice& peer);  // Adds --dir and --node.
 
 }  // namespace hanse::fabric

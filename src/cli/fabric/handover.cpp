@@ -22,11 +22,13 @@ cli::Answer handover_answer(const std::vector<CopiedChannel>& channels, std::str
     text += fmt::format("{}: copied {} block(s); height {}, last block hash {}\n", one.id, one.block_count, one.height,
                         hash);
     for (const std::string& obstacle : one.obstacles) text += fmt::format("  not ready: {}\n", obstacle);
+    for (const std::string& warning : one.warnings) text += fmt::format("  warning: {}\n", warning);
     list.push_back({{"channel", one.id},
                     {"blocks", one.block_count},
                     {"height", one.height},
                     {"block_hash", hash},
-                    {"obstacles", one.obstacles}});
+                    {"obstacles", one.obstacles},
+                    {"warnings", one.warnings}});
   }
   const bool is_ready = std::ranges::all_of(channels, [](const CopiedChannel& one) { return one.obstacles.empty(); });
   text += is_ready ? fmt::format("next: check that every orderer prints the same hashes, then {}", next)
@@ -76,8 +78,7 @@ void add_maintenance(cli::Commands& commands, cli::Command& migrate) {
       });
   app.add_option("STATE", *state, "on pauses, off resumes")->one_of_ignoring_case({"on", "off"})->required();
   add_orderer_options(app, options->node, options->channel_ids);
-  app.add_option("--sign", options->signers, "MSPID=DIR: sign as the administrator in this MSP directory; repeatable")
-      ->allow_extra_args(false);
+  add_sign_option(app, options->signers);
 }
 
 }  // namespace

@@ -32,6 +32,7 @@ void add_channel_snapshot(cli::Commands& commands, cli::Command& channel) {
                                    [options](cli::Format format) { return channel_snapshot(*options, format); });
   app.add_option("NAME", options->channel_id, "channel name")->required();
   add_peer_options(app, options->peer);
+  add_sign_option(app, options->peer.signers);
   cli::Option* block =
       app.add_option("--block", options->block, "schedule the snapshot for this block (default: take it now)");
   cli::Option* cancel =
@@ -94,6 +95,11 @@ void add_archive_commands(cli::Commands& commands, cli::Command& channel) {
 
 }  // namespace
 
+void add_sign_option(cli::Command& app, std::vector<std::string>& signers) {
+  app.add_option("--sign", signers, "MSPID=DIR: sign as the administrator in this MSP directory; repeatable")
+      ->allow_extra_args(false);
+}
+
 void add_peer_options(cli::Command& app, PeerChoice& peer) {
   app.add_option("--dir", peer.folder, "node, chain or organisation directory")->required();
   app.add_option("--node", peer.node_name, "node to act on, if the directory contains several peers");
@@ -108,6 +114,7 @@ void add_snapshot_commands(cli::Commands& commands, cli::Command& channel) {
                    [options](cli::Format format) { return channel_join_snapshot(*options, format); });
   join.add_option("SNAPSHOT", options->argument, "snapshot directory on the peer's machine")->required();
   add_peer_options(join, options->peer);
+  add_sign_option(join, options->peer.signers);
   cli::Command& leave = commands.add(channel, "leave", "remove a stopped peer from a channel; its database is kept",
                                      "hanse channel leave mychannel --dir /tmp/chain/node4",
                                      [options](cli::Format) { return channel_leave(*options); });

@@ -16,11 +16,13 @@ constexpr std::size_t kLinkQueueBytesMax = 256U << 20;
 
 }  // namespace
 
-Gossip::Gossip(const ServiceContext& service, Dialer& dialer, Signer signer, std::string address, GossipRoutes routes)
+Gossip::Gossip(const ServiceContext& service, Dialer& dialer, Signer signer, std::string address,
+               std::string internal_address, GossipRoutes routes)
     : service_(service),
       dialer_(dialer),
       routes_(std::move(routes)),
-      membership_(std::move(signer), std::move(address), wall_ms(), service.signatures.cache()) {}
+      membership_(std::move(signer), std::move(address), wall_ms(), service.signatures.cache(),
+                  std::move(internal_address)) {}
 
 net::GrpcMethods Gossip::methods() {
   return {{kGossipPing,

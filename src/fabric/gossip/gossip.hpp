@@ -20,7 +20,8 @@ class Gossip {
   using Reply = std::function<void(Result<GossipMessage>)>;
 
   // `service` and `dialer` must outlive this object.
-  Gossip(const ServiceContext& service, Dialer& dialer, Signer signer, std::string address, GossipRoutes routes);
+  Gossip(const ServiceContext& service, Dialer& dialer, Signer signer, std::string address,
+         std::string internal_address, GossipRoutes routes);
 
   net::GrpcMethods methods();
   void tick();                               // Must be called four times per second.

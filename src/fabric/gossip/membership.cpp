@@ -25,9 +25,11 @@ std::span<const GossipEnvelope> first_listed(std::span<const GossipEnvelope> all
 }  // namespace
 
 // Fabric's incarnation number is in nanoseconds, so either implementation can replace the other with the same identity.
-Membership::Membership(Signer signer, std::string address, std::int64_t now_ms, SignatureCache& cache)
+Membership::Membership(Signer signer, std::string address, std::int64_t now_ms, SignatureCache& cache,
+                       std::string internal_address)
     : signer_(std::move(signer)),
       address_(std::move(address)),
+      internal_address_(std::move(internal_address)),
       pki_id_(pki_id_of(signer_.identity().serialized)),
       cache_(cache),
       now_ms_(now_ms),
@@ -48,9 +50,19 @@ void Membership::update(std::vector<GossipChannel> channels, std::int64_t now_ms
   if (own_identity_.signature.empty()) own_identity_ = sign({.peer_identity = PeerIdentity{pki_id_, identity}});
   own_alive_ =
       sign({.tag = kGossipTagEmpty, .alive_msg = AliveMessage{{address_, pki_id_, kHanseMetadata}, time_, identity}});
+  if (!internal_address_.empty()) {
+    const std::string secret = encode(TextValue{internal_address_});
+    own_alive_.secret = Envelope{secret, signer_.sign({secret})};
+  }
   for (const auto& [config, own] : channels_)
     own_states_[config->id] = sign({.tag = kGossipTagChannelOrOrganisation,
                                     .state_info = StateInfo{time_, pki_id_, channel_mac_of(pki_id_, config->id), own}});
+}
+
+GossipEnvelope Membership::own_alive_for(const Member& receiver) const {
+  GossipEnvelope alive = own_alive_;
+  if (receiver.msp_id != signer_.identity().msp_id) alive.secret.reset();
+  return alive;
 }
 
 GossipEnvelope Membership::introduction(const std::string& certificate_hash) const {
@@ -109,7 +121,7 @@ bool Membership::may_disclose(const Member& subject, const Member& receiver) con
 }
 
 GossipMessage Membership::membership_response(const Member& receiver, std::uint64_t nonce) const {
-  MembershipResponse response{{own_alive_}};
+  MembershipResponse response{{own_alive_for(receiver)}};
   for (const auto& [id, member] : members_) {
     if (member.alive.payload.empty() || !may_disclose(member, receiver)) continue;
     response.alive.push_back(member.alive);
@@ -121,7 +133,8 @@ GossipMessage Membership::membership_response(const Member& receiver, std::uint6
 std::vector<GossipEnvelope> Membership::announcements(const std::string& pki_id) const {
   const Member& member = members_.at(pki_id);
   std::vector<GossipEnvelope> all{
-      unsigned_envelope({.nonce = time_.seq_num, .tag = kGossipTagEmpty, .mem_req = MembershipRequest{own_alive_}}),
+      unsigned_envelope(
+          {.nonce = time_.seq_num, .tag = kGossipTagEmpty, .mem_req = MembershipRequest{own_alive_for(member)}}),
       unsigned_envelope(membership_response(member, 0))};
   if (member.signed_identity.payload.empty())
     all.push_back(unsigned_envelope({.tag = kGossipTagEmpty, .hello = GossipHello{time_.seq_num, kPullIdentities}}));
@@ -141,9 +154,9 @@ void Membership::record_alive(const GossipEnvelope& envelope, Output& out) {
   const std::string internal = internal_endpoint_in(envelope);
   const auto found = members_.find(alive->membership.pki_id);
   if (found == members_.end()) {
-    const std::string& address = alive->membership.endpoint.empty() ? internal : alive->membership.endpoint;
     const bool is_hanse = alive->membership.metadata == kHanseMetadata;
-    if (!address.empty()) (is_hanse ? out.hanse_addresses : out.fabric_addresses).push_back(address);
+    for (const std::string& address : {alive->membership.endpoint, internal})
+      if (!address.empty()) (is_hanse ? out.hanse_addresses : out.fabric_addresses).push_back(address);
     return;
   }
   Member& member = found->second;
@@ -239,7 +252,8 @@ std::vector<GossipPeer> Membership::peers_of(const ChannelConfig& config) const 
     const std::string& address = is_internal ? member.internal_endpoint : member.endpoint;
     IdentityPtr identity = identity_in(id, config);
     if (identity && !address.empty())
-      all.push_back({id, std::move(identity), address, is_internal, state->second.properties});
+      all.push_back({id, std::move(identity), address, is_internal, state->second.properties,
+                     member.msp_id == signer_.identity().msp_id ? member.internal_endpoint : ""});
   }
   return all;
 }

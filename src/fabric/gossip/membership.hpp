@@ -22,6 +22,7 @@ struct GossipPeer {
   std::string address;
   bool is_internal = false;  // True if it has no external endpoint, so that only its organisation may know of it.
   PeerProperties properties;
+  std::string internal_address = {};  // Set only for a peer of this organisation.
 };
 
 class Membership {
@@ -31,8 +32,9 @@ class Membership {
     std::vector<std::string> fabric_addresses, hanse_addresses;  // Unverified.
   };
 
-  // `cache` must outlive this object.
-  Membership(Signer signer, std::string address, std::int64_t now_ms, SignatureCache& cache);
+  // `cache` must outlive this object. Only peers of this organisation learn of `internal_address`.
+  Membership(Signer signer, std::string address, std::int64_t now_ms, SignatureCache& cache,
+             std::string internal_address = "");
 
   // Replaces this peer's channels and signs new messages about it. Removes members that are no longer peers of any.
   void update(std::vector<GossipChannel> channels, std::int64_t now_ms);
@@ -65,6 +67,7 @@ class Membership {
   };
 
   GossipEnvelope sign(const GossipMessage& message) const;
+  GossipEnvelope own_alive_for(const Member& receiver) const;
   IdentityPtr identify(const std::string& serialized) const;  // Returns null unless it is a peer of any channel.
   bool is_signed_by(const std::string& serialized, const std::string& payload, const std::string& signature) const;
   bool may_disclose(const Member& subject, const Member& receiver) const;
@@ -75,7 +78,7 @@ class Membership {
   void handle_pull(const std::string& pki_id, const GossipMessage& message, Output& out);
 
   const Signer signer_;
-  const std::string address_, pki_id_;
+  const std::string address_, internal_address_, pki_id_;
   SignatureCache& cache_;
   std::int64_t now_ms_;
   PeerTime time_;

@@ -62,7 +62,10 @@ TEST_F(GossipMembership, HidesThirdOrganisationsAndInternalEndpoints) {
   send('b', alive('b', "b:1"));
   send('c', alive('c', "c:1"));
   EXPECT_EQ(disclosed_to('b'), (std::set<std::string>{"a:1", "A:1"}));
-  EXPECT_EQ(disclosed_to('A'), (std::set<std::string>{"a:1", "b:1", "c:1"}));
+  EXPECT_EQ(disclosed_to('A'), (std::set<std::string>{"a:1+", "b:1", "c:1"}));
+  send('A', state('A', "channel", 1));
+  EXPECT_EQ(listed().at(0).address, "A:1");
+  EXPECT_EQ(listed().at(0).internal_address, "internal:1");
 }
 
 TEST_F(GossipMembership, DoesNotListAHansePeer) {

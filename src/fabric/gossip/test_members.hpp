@@ -28,7 +28,7 @@ struct TestMembers {
   const TestNetwork& network;
   const ConfigPtr config = network.config();
   SignatureCache cache;
-  Membership membership{network.signers.at('a'), "a:1", 0, cache};
+  Membership membership{network.signers.at('a'), "a:1", 0, cache, "inside:1"};
 };
 
 }  // namespace hanse::fabric

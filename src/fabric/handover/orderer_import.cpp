@@ -8,12 +8,16 @@
 
 #include "base/text_encoding.hpp"
 #include "fabric/consenter/block_import.hpp"
+#include "fabric/consenter/cut_block.hpp"
 #include "fabric/consenter/rows.hpp"
 #include "fabric/migration/block_files.hpp"
+#include "fabric/migration/history_check.hpp"
 #include "fabric/wire/envelopes.hpp"
 
 namespace hanse::fabric {
 namespace {
+
+static_assert(kOrderedEnvelopeBytesMax == kEnvelopeBytesMax);
 
 Result<void> check_continues(BlockFiles& files, const BlockImport& target) {
   if (files.first_block() > 0) return fail(Code::corrupt, "the block files start at block {}", files.first_block());
@@ -84,6 +88,8 @@ Result<CopiedChannel> import_ordered_blocks(const OrdererImport& import, kv::KvS
   }
   CopiedChannel copied{import.channel_id, count, target.height(), target.last_hash(),
                        obstacles_to_start(target, keys, import)};
+  if (std::string warning = envelope_limit_warning(target.config()->batch); !warning.empty())
+    copied.warnings.push_back(std::move(warning));
   const bool is_ready = copied.obstacles.empty();
   kv::WriteBatch batch;
   if (is_ready) {

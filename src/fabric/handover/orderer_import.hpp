@@ -14,6 +14,7 @@ struct CopiedChannel {
   std::uint64_t block_count = 0, height = 0;
   Hash last_hash;
   std::vector<std::string> obstacles;  // Why the target must not start yet. Empty if it is ready.
+  std::vector<std::string> warnings = {};
 };
 
 struct OrdererImport {

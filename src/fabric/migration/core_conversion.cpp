@@ -28,9 +28,12 @@ class CoreConverter : SettingsWriter {
     convert_membership(listen.port);
     add_flag("couchdb_rules", in_lower_case(core_.text("ledger.state.stateDatabase")) == "couchdb");
     add("compare_with", reference_peer);
-    convert_chaincode();
+    if (const std::uint64_t timeout_ms = core_.duration_ms("peer.gossip.pvtData.pushAckTimeout"); timeout_ms != 3000)
+      add_number("private_push_timeout_ms", timeout_ms);
+    convert_chaincode(listen.port);
     convert_address_overrides();
     warn_of_plugins();
+    warn_of_changed_settings();
     TRY(core_.status());
     return std::move(out_);
   }
@@ -54,27 +57,62 @@ class CoreConverter : SettingsWriter {
 
   void convert_membership(std::uint16_t port) {
     std::string address = core_.text("peer.gossip.externalEndpoint");
-    if (address.empty()) address = core_.text("peer.address");
+    const std::string internal = core_.text("peer.address");
+    if (address.empty()) address = internal;
     if (address.empty() || address.starts_with("0.0.0.0:"))
       warn("peer.gossip.externalEndpoint is not set; set [peer] address so that other peers can reach this one");
     else add("address", address);
+    if (internal != address && !internal.starts_with("0.0.0.0:")) add("internal_address", internal);
     std::vector<std::string> bootstrap = core_.words("peer.gossip.bootstrap");
     std::erase(bootstrap, address);
+    std::erase(bootstrap, internal);
     std::erase(bootstrap, fmt::format("127.0.0.1:{}", port));
     add("bootstrap", fmt::to_string(fmt::join(bootstrap, ", ")));
     if (!core_.flag("peer.gossip.useLeaderElection") && core_.flag("peer.gossip.orgLeader"))
       add("leader_election", "false");
   }
 
-  void convert_chaincode() {
+  net::HostPort address_or(const std::string& key, const net::HostPort& fallback) {
+    return core_.text(key).empty() ? fallback : required_address(key);
+  }
+
+  // Fabric has one port for all chaincode. Hanse has a local one, and another for the chaincode that builders start.
+  void convert_chaincode_ports(std::uint16_t peer_port, bool has_builders) {
+    constexpr std::uint16_t kDefaultPort = 7052;
+    const std::string peer_host = address_or("peer.address", {"0.0.0.0"}).host;
+    const net::HostPort listen = address_or("peer.chaincodeListenAddress", {peer_host, kDefaultPort});
+    const net::HostPort advertised =
+        address_or("peer.chaincodeAddress", {listen.host == "0.0.0.0" ? peer_host : listen.host, listen.port});
+    const std::string& host = advertised.host;
+    if (!has_builders || host == "0.0.0.0" || host == "localhost" || host == "::1" || host.starts_with("127.")) {
+      if (!core_.text("peer.chaincodeListenAddress").empty()) add_number("port", listen.port);
+      if (!has_builders && !core_.text("peer.chaincodeAddress").empty())
+        warn("peer.chaincodeAddress is not converted, because the peer has no external builder that starts chaincode");
+      return;
+    }
+    const std::uint64_t local_port = std::max(listen.port, peer_port) + 3;  // Orderers and CAs often use the next two.
+    add_number("port", local_port);
+    add("builder_listen_host", listen.host);
+    add("builder_address", net::to_text({host, listen.port}));
+    warn(fmt::format("builder_address has Fabric's chaincode port, so [chaincode] port is {}; check that it is free",
+                     local_port));
+    if (advertised.port != listen.port)
+      warn(fmt::format("peer.chaincodeAddress: Hanse gives chaincode the port that it listens on, {}, instead of {}",
+                       listen.port, advertised.port));
+  }
+
+  void convert_chaincode(std::uint16_t peer_port) {
+    std::vector<CoreValues::Item> builders = core_.items("chaincode.externalBuilders");
+    // Hanse has this builder built in.
+    std::erase_if(builders, [](const CoreValues::Item& one) {
+      return one.contains("path") && one.at("path").ends_with("/ccaas_builder");
+    });
     start_section("chaincode");
-    if (!core_.text("peer.chaincodeListenAddress").empty())
-      add_number("port", required_address("peer.chaincodeListenAddress").port);
+    convert_chaincode_ports(peer_port, !builders.empty());
     add_number("timeout_ms", core_.duration_ms("chaincode.executetimeout"));
     add_number("builder_timeout_s", core_.duration_ms("chaincode.installTimeout") / 1000);
     add_flag("development", core_.text("chaincode.mode") == "dev");
-    for (CoreValues::Item& builder : core_.items("chaincode.externalBuilders")) {
-      if (builder["path"].ends_with("/ccaas_builder")) continue;  // Hanse has this builder built in.
+    for (CoreValues::Item& builder : builders) {
       std::string name = builder["name"];
       if (name.empty()) name = std::filesystem::path(builder["path"]).filename();
       const auto is_invalid = [](unsigned char c) { return std::isalnum(c) == 0 && c != '.' && c != '_'; };
@@ -82,6 +120,8 @@ class CoreConverter : SettingsWriter {
       start_section("builder." + name);
       add("path", resolve(builder["path"]));
       add("propagate_environment", builder["propagateenvironment"]);
+      warn(fmt::format(
+          "builder {0} runs in a sandbox; if it uses Docker or Kubernetes, set [builder.{0}] sandbox = false", name));
     }
     for (const CoreValues::Item& variables : core_.items("CHAINCODE_AS_A_SERVICE_BUILDER_CONFIG")) {
       start_section("variables");

@@ -4,6 +4,8 @@
 
 #include <gtest/gtest.h>
 
+#include "fabric/migration/history_check.hpp"
+
 namespace hanse::fabric {
 namespace {
 
@@ -105,6 +107,33 @@ Admin: {ListenAddress: "127.0.0.1:9443", TLS: {Enabled: true}}
   ASSERT_EQ(converted.warnings.size(), 1U);
   EXPECT_TRUE(converted.warnings.front().starts_with("General.Cluster.ListenPort"));
   EXPECT_TRUE(values.ignored().empty());
+}
+
+TEST_F(CoreConversion, WarnsOfEachChangedSettingThatItDoesNotConvert) {
+  ASSERT_TRUE(core_.add_yaml("peer: {tls: {clientRootCAs: {files: [tls/ca.crt]}}, gateway: {enabled: True}}", "more"));
+  for (const char* assignment : {"chaincode.externalBuilders=", "peer.gossip.pullInterval=9s", "CORE_VM_NEW=secret",
+                                 "chaincode.node.runtime=$(DOCKER_NS)/fabric-nodeenv:2.5"})
+    ASSERT_TRUE(core_.add_assignment(assignment));
+  EXPECT_EQ(
+      convert().value().warnings,
+      (std::vector<std::string>{"peer.gossip.pullInterval differs from Fabric's sample file, but is not converted",
+                                "CORE_VM_NEW differs from Fabric's sample file, but is not converted"}));
+}
+
+TEST_F(CoreConversion, KeepsTheAddressesOfPeersAndChaincodeAndThePushTimeout) {
+  for (const char* assignment : {"peer.address=inside:7051", "peer.gossip.pvtData.pushAckTimeout=10s",
+                                 "peer.chaincodeListenAddress=0.0.0.0:7052", "peer.chaincodeAddress=service:7052"})
+    ASSERT_TRUE(core_.add_assignment(assignment));
+  const std::string text = convert().value().text;
+  for (const char* lines :
+       {"address = peer0:7051\ninternal_address = inside:7051\n", "private_push_timeout_ms = 10000\n",
+        "port = 7055\nbuilder_listen_host = 0.0.0.0\nbuilder_address = service:7052\n"})
+    EXPECT_TRUE(text.contains(lines)) << lines << text;
+}
+
+TEST(EnvelopeLimit, IsReportedIfTheChannelAllowsMore) {
+  EXPECT_EQ(envelope_limit_warning({.absolute_max_bytes = 16u << 20}), "");
+  EXPECT_TRUE(envelope_limit_warning({.absolute_max_bytes = 99u << 20}).contains("16 MiB"));
 }
 
 }  // namespace

@@ -13,6 +13,7 @@
 
 #include "base/lower_case.hpp"
 #include "base/text_encoding.hpp"
+#include "fabric/migration/sample_values.hpp"
 
 namespace hanse::fabric {
 namespace {
@@ -81,6 +82,21 @@ std::string_view without_comment(std::string_view line) {
 std::string_view unquoted(std::string_view text) {
   const bool is_quoted = text.size() >= 2 && text.front() == text.back() && (text[0] == '"' || text[0] == '\'');
   return is_quoted ? text.substr(1, text.size() - 2) : text;
+}
+
+bool is_sample_value(const std::string& variable, std::string value) {
+  std::erase(value, ' ');
+  value = in_lower_case(value);
+  std::istringstream words{std::string(kSampleValues)};
+  for (std::string word, section; words >> word;) {
+    if (word.starts_with('[')) section = word.substr(1, word.size() - 2) + ".";
+    const std::size_t equals = word.find('=');
+    if (equals == word.npos || variable_of(section + word.substr(0, equals)) != variable) continue;
+    const std::string sample = in_lower_case(word.substr(equals + 1));
+    if (value == sample || (sample.ends_with('*') && value.starts_with(sample.substr(0, sample.size() - 1))))
+      return true;
+  }
+  return false;
 }
 
 }  // namespace
@@ -213,6 +229,17 @@ std::vector<std::string> CoreValues::used() const {
   std::vector<std::string> names;
   for (const auto& [key, value] : values_)
     if (value.is_used) names.push_back(value.name);
+  return names;
+}
+
+std::vector<std::string> CoreValues::changed_but_ignored() const {
+  std::vector<std::string> names;
+  for (const auto& [key, value] : values_) {
+    if (value.is_used || value.text.empty()) continue;
+    const YAML::Node list = value.is_list ? load_yaml(value.text).value_or(YAML::Node()) : YAML::Node();
+    if (!is_sample_value(key, value.is_list ? fmt::to_string(fmt::join(scalars_in(list), ",")) : value.text))
+      names.push_back(value.name);
+  }
   return names;
 }
 

@@ -38,6 +38,8 @@ class CoreValues {
   std::vector<std::string> used() const;
   // Returns the other settings that have a value. A section of which nothing was read is listed once, as "NAME.*".
   std::vector<std::string> ignored() const;
+  // Returns each setting that was not read, unless it has the value of Fabric's sample file.
+  std::vector<std::string> changed_but_ignored() const;
 
  private:
   struct Value {

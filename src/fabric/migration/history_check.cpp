@@ -30,6 +30,12 @@ bool is_idemix(const ConfigGroup& organisation) {
 
 }  // namespace
 
+std::string envelope_limit_warning(const BatchSize& batch) {
+  if (batch.absolute_max_bytes <= kOrderedEnvelopeBytesMax) return "";
+  return fmt::format("the channel's AbsoluteMaxBytes is {}, but Hanse's orderers reject transactions above {} MiB",
+                     batch.absolute_max_bytes, kOrderedEnvelopeBytesMax >> 20);
+}
+
 void HistoryCheck::add_obstacle(std::string kind, const std::string& what, std::string remedy) {
   if (obstacles_.size() >= kObstaclesMax && !obstacles_.contains(what)) return;
   Obstacle& obstacle = obstacles_[what];
@@ -59,6 +65,7 @@ void HistoryCheck::add_config(const Block& block) {
 }
 
 void HistoryCheck::add_transaction(const std::string& envelope, ValidationCode code) {
+  oversized_count_ += envelope.size() > kOrderedEnvelopeBytesMax ? 1 : 0;
   const auto payload = open_committed_payload(decode_committed<Envelope>(envelope).payload);
   if (!payload || payload->channel.type != HeaderType::endorser_transaction) return;
   const bool is_valid = code == ValidationCode::valid;
@@ -169,6 +176,9 @@ void HistoryCheck::add_config_findings(std::vector<MigrationFinding>& all) const
            fmt::format("{}, and remove the organisation from the channel", kMoveOffIdemix)});
   if (!config_->has_v2_lifecycle())
     all.push_back({"capability", true, "the channel still uses Fabric 1's validation rules", kEnableV2});
+  if (const std::string warning = envelope_limit_warning(config_->batch); !warning.empty())
+    all.push_back({"ordering", false, fmt::format("{}; the ledger has {} of that size", warning, oversized_count_),
+                   "keep Fabric's orderers if clients need larger transactions"});
   if (!config_->orderable)
     all.push_back({"ordering", false, "Hanse's orderers cannot run this channel: " + config_->orderable.error().text,
                    "keep Fabric's orderers, or change the configuration before you replace them"});

@@ -17,6 +17,11 @@ struct MigrationFinding {
   std::string text, remedy;
 };
 
+inline constexpr std::size_t kOrderedEnvelopeBytesMax = 16u << 20;
+
+// Returns "" unless the channel allows larger envelopes than Hanse's orderers accept.
+std::string envelope_limit_warning(const BatchSize& batch);
+
 class HistoryCheck {
  public:
   explicit HistoryCheck(bool follows_couchdb) : follows_couchdb_(follows_couchdb) {}
@@ -51,7 +56,7 @@ class HistoryCheck {
   std::map<std::string, Plugins> definitions_;  // Of `_lifecycle`.
   std::set<std::string> legacy_definitions_;    // Of `lscc`.
   std::map<std::string, Obstacle> obstacles_;   // By description.
-  std::uint64_t invalid_write_set_count_ = 0;
+  std::uint64_t invalid_write_set_count_ = 0, oversized_count_ = 0;
   std::vector<MigrationFinding> package_findings_;
 };
 

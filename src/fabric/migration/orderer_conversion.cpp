@@ -20,6 +20,7 @@ class OrdererConverter : SettingsWriter {
     convert_identity();
     convert_admin(host);
     warn_of_cluster_settings();
+    warn_of_changed_settings();
     TRY(core_.status());
     return std::move(out_);
   }

@@ -34,6 +34,11 @@ class SettingsWriter {
   void add_number(const std::string& key, std::uint64_t value) { add(key, value == 0 ? "" : std::to_string(value)); }
   void add_flag(const std::string& key, bool value) { add(key, value ? "true" : ""); }
   void warn(const std::string& text) { out_.warnings.push_back(printable(text)); }
+  // Call it last. It shows no values, because some are passwords.
+  void warn_of_changed_settings() {
+    for (const std::string& name : core_.changed_but_ignored())
+      warn(name + " differs from Fabric's sample file, but is not converted");
+  }
 
   std::string required(const std::string& key) {
     std::string value = core_.text(key);

@@ -29,8 +29,17 @@ Result<void> check_folder(const std::string& folder) {
   return {};
 }
 
-Result<void> read_all(const fs::path& folder, std::vector<std::string>& texts) {
-  for (const fs::path& file : msp_files_in(folder)) texts.push_back(TRY(read_pem_file(file)));
+Result<void> read_all(const fs::path& folder, std::vector<std::string>& texts, std::vector<std::string>* warnings) {
+  for (const fs::path& file : msp_files_in(folder)) {
+    auto pem = read_pem_file(file);
+    if (pem) {
+      texts.push_back(std::move(*pem));
+      continue;
+    }
+    const bool is_revocation_list = folder.filename() == "crls" && is_der(read_small_file(file).value_or(""));
+    if (warnings == nullptr || pem.error().code != Code::bad_encoding || is_revocation_list) return pass(pem);
+    warnings->push_back("skipped a file: " + pem.error().text);
+  }
   return {};
 }
 
@@ -38,19 +47,23 @@ std::string text_in(const YAML::Node& node, const char* key) {
   return !node || !node[key] || node[key].IsNull() ? "" : node[key].as<std::string>();
 }
 
-Result<UnitIdentifier> unit_in(const YAML::Node& node, const fs::path& folder) {
+Result<UnitIdentifier> unit_in(const YAML::Node& node, const fs::path& folder, std::vector<std::string>* warnings) {
   std::string file = text_in(node, "Certificate");
   std::ranges::replace(file, '\\', '/');  // as cryptogen writes it on Windows
   const auto certificate = file.empty() ? Result<std::string>() : read_pem_file(folder / file);
-  if (!certificate) return within((folder / "config.yaml").string(), certificate.error());
-  return UnitIdentifier{*certificate, text_in(node, "OrganizationalUnitIdentifier")};
+  const std::string unit = text_in(node, "OrganizationalUnitIdentifier"), name = folder / "config.yaml";
+  if (certificate) return UnitIdentifier{*certificate, unit};
+  if (warnings == nullptr || certificate.error().code != Code::io) return within(name, certificate.error());
+  warnings->push_back(
+      fmt::format("{}: any CA of the MSP may issue the OU {}: {}", name, unit, certificate.error().text));
+  return UnitIdentifier{"", unit};
 }
 
-Result<void> read_units(const fs::path& folder, FabricMspConfig& config) try {
+Result<void> read_units(const fs::path& folder, FabricMspConfig& config, std::vector<std::string>* warnings) try {
   const auto text = TRY(read_text_file(folder / "config.yaml"));
   const YAML::Node root = YAML::Load(text);
   for (const YAML::Node& node : root["OrganizationalUnitIdentifiers"])
-    config.units.push_back(TRY(unit_in(node, folder)));
+    config.units.push_back(TRY(unit_in(node, folder, nullptr)));
   const YAML::Node nodes = root["NodeOUs"];
   bool is_enabled = false;
   if (!text_in(nodes, "Enable").empty() && !YAML::convert<bool>::decode(nodes["Enable"], is_enabled))
@@ -62,7 +75,7 @@ Result<void> read_units(const fs::path& folder, FabricMspConfig& config) try {
                                   {"AdminOUIdentifier", &units.admin},
                                   {"OrdererOUIdentifier", &units.orderer}}) {
     if (text_in(nodes[key], "OrganizationalUnitIdentifier").empty()) continue;
-    *into = TRY(unit_in(nodes[key], folder));
+    *into = TRY(unit_in(nodes[key], folder, warnings));
   }
   return {};
 } catch (const YAML::Exception& problem) {
@@ -95,7 +108,8 @@ std::set<fs::path> msp_files_in(const fs::path& folder) {
   return files;
 }
 
-Result<FabricMspConfig> read_msp_folder(const std::string& msp_id, const std::string& folder) {
+Result<FabricMspConfig> read_msp_folder(const std::string& msp_id, const std::string& folder,
+                                        std::vector<std::string>* warnings) {
   TRY(check_folder(folder));
   FabricMspConfig config{.name = msp_id, .crypto = CryptoConfig{"SHA2", "SHA256"}};
   for (const auto& [name, into] : {std::pair("cacerts", &config.root_certs),
@@ -104,23 +118,25 @@ Result<FabricMspConfig> read_msp_folder(const std::string& msp_id, const std::st
                                    {"crls", &config.revocation_lists},
                                    {"tlscacerts", &config.tls_root_certs},
                                    {"tlsintermediatecerts", &config.tls_intermediate_certs}})
-    TRY(read_all(fs::path(folder) / name, *into));
+    TRY(read_all(fs::path(folder) / name, *into, warnings));
+  if (config.root_certs.empty())
+    TRY(read_all(fs::path(folder) / "cacerts", config.root_certs, nullptr));  // Names the cause.
   if (config.root_certs.empty())
     return fail(Code::bad_config, "{} is not an MSP directory: no certificate in cacerts/", folder);
   if (std::ranges::any_of(config.root_certs, is_sm2_certificate)) config.crypto = {kSm3Family, "SHA256"};
   std::error_code absent;
-  if (fs::exists(fs::path(folder) / "config.yaml", absent)) TRY(read_units(folder, config));
+  if (fs::exists(fs::path(folder) / "config.yaml", absent)) TRY(read_units(folder, config, warnings));
   return config;
 }
 
 Result<FabricMspConfig> read_node_msp(const std::string& msp_id, const std::string& folder,
-                                      const std::string& tls_cert_file) {
-  auto config = read_msp_folder(msp_id, folder);
+                                      const std::string& tls_cert_file, std::vector<std::string>* warnings) {
+  auto config = read_msp_folder(msp_id, folder, warnings);
   if (!config || !config->tls_root_certs.empty()) return config;
   fs::path tls = fs::path(tls_cert_file).parent_path();
   if (tls.filename() == "signcerts") tls = tls.parent_path();
-  TRY(read_all(tls / "tlscacerts", config->tls_root_certs));
-  TRY(read_all(tls / "tlsintermediatecerts", config->tls_intermediate_certs));
+  TRY(read_all(tls / "tlscacerts", config->tls_root_certs, warnings));
+  TRY(read_all(tls / "tlsintermediatecerts", config->tls_intermediate_certs, warnings));
   if (!config->tls_root_certs.empty()) return config;
   const auto copied = read_pem_file(tls / "ca.crt");
   if (!copied)
@@ -133,8 +149,9 @@ Result<FabricMspConfig> read_node_msp(const std::string& msp_id, const std::stri
 // Enrolling again leaves the earlier keys in the keystore.
 Result<Signer> read_signer(const std::string& msp_id, const std::string& folder) {
   TRY(check_folder(folder));
-  std::vector<std::string> certificates;
-  TRY(read_all(fs::path(folder) / "signcerts", certificates));
+  std::vector<std::string> certificates, skipped;
+  TRY(read_all(fs::path(folder) / "signcerts", certificates, &skipped));
+  if (certificates.empty()) TRY(read_all(fs::path(folder) / "signcerts", certificates, nullptr));  // Names the cause.
   if (certificates.empty()) return fail(Code::bad_config, "{} has no certificate in signcerts/", folder);
   const fs::path uri_file = fs::path(folder) / "keystore/pkcs11.uri";
   if (std::error_code absent; fs::exists(uri_file, absent))

@@ -83,5 +83,17 @@ TEST_F(MspFolder, OfANodeHasTheTlsAuthoritiesThatFabricCaLeavesBesideItsCertific
   EXPECT_EQ(of_node("tls/server.crt").value().tls_root_certs, Texts{own});
 }
 
+TEST_F(MspFolder, OfANodeSkipsWhatFabricSkipsAndSaysSo) {
+  add("msp/crls/crl.pem", "");
+  add("msp/admincerts/README", "Not used.");
+  add("msp/config.yaml",
+      "NodeOUs: {Enable: true, PeerOUIdentifier: {Certificate: b.pem, OrganizationalUnitIdentifier: p}}");
+  Texts warnings;
+  EXPECT_EQ(read_msp_folder("A", folder_.path() / "msp", &warnings).value().node_units->peer->unit, "p");
+  EXPECT_EQ(warnings.size(), 3U);
+  add("msp/crls/crl.der", "\x30\x82\x01\x01");
+  EXPECT_FALSE(read_msp_folder("A", folder_.path() / "msp", &warnings));
+}
+
 }  // namespace
 }  // namespace hanse::fabric

@@ -36,7 +36,11 @@ void PeerDiscovery::set_config(ConfigPtr config) {
 void PeerDiscovery::refresh_fabric_peers() {
   const std::vector<RemotePeer> before = std::exchange(fabric_peers_, {});
   for (const GossipPeer& peer : context_.gossip->peers_of(*config_)) {
-    const auto client = context_.dialer.client(peer.address, authorities_);
+    const bool has_two_addresses = !peer.internal_address.empty() && peer.internal_address != peer.address;
+    if (has_two_addresses) learn(peer.internal_address);
+    const auto inside = contacts_.find(peer.internal_address);
+    const bool is_inside = has_two_addresses && inside != contacts_.end() && inside->second.runs_fabric;
+    const auto client = context_.dialer.client(is_inside ? peer.internal_address : peer.address, authorities_);
     if (!client) continue;
     PeerStatus status{
         .address = peer.address, .height = peer.properties.ledger_height, .protocol_version = kVersionOfFabricPeers};
@@ -54,8 +58,8 @@ void PeerDiscovery::refresh_fabric_peers() {
 }
 
 void PeerDiscovery::learn(const std::string& address) {
-  if (address == context_.address || address.size() > kAddressBytesMax ||
-      (contacts_.size() >= kContactsMax && !contacts_.contains(address)))
+  if (address.empty() || address == context_.address || address == context_.internal_address ||
+      address.size() > kAddressBytesMax || (contacts_.size() >= kContactsMax && !contacts_.contains(address)))
     return;
   const auto [contact, is_new] = contacts_.try_emplace(address);
   contact->second.heard_of_ms = context_.runtime.steady_ms();
@@ -98,9 +102,11 @@ void PeerDiscovery::probe(const std::string& address, Contact& contact, const st
   contact.remote.client = *client;
   PeerStatus own = own_();
   own.waits = then != nullptr;
+  if (contact.is_own_organisation) own.internal_address = context_.internal_address;
   (*client)->call(kProbePeer, signed_message(encode(own)), std::chrono::seconds(3),
                   [this, end, address](const net::GrpcAnswer& answer) {
                     const bool runs_fabric = !answer && answer.error().code == GrpcCode::unimplemented;
+                    contacts_.at(address).runs_fabric = runs_fabric;
                     if (runs_fabric) context_.gossip->connect(address);
                     if (!answer) return end(nullptr, "", runs_fabric ? "" : answer.error().message);
                     open(*answer, nullptr, [end](const IdentityPtr& peer, const std::string& status) {
@@ -116,34 +122,49 @@ void PeerDiscovery::on_probe_result(const std::string& address, const IdentityPt
   --contact.pending_count;
   contact.is_self =
       peer && peer->fingerprint == context_.signer.identity().fingerprint && reported.address == context_.address;
-  const bool is_there = peer && !contact.is_self && reported.address == address;
+  contact.is_own_organisation = peer && peer->msp_id == context_.msp_id();
+  const std::string internal = contact.is_own_organisation ? reported.internal_address : "";
+  const bool is_there = peer && !contact.is_self && (reported.address == address || internal == address);
   if (is_there && !contact.remote.identity) log_.info("found peer {} of {} at {}", peer->name, peer->msp_id, address);
   if (!peer && !problem.empty() && contact.problem != problem) log_.warn("cannot reach peer {}: {}", address, problem);
   contact.problem = peer ? "" : problem;
   contact.remote.identity = is_there ? peer : nullptr;
   contact.remote.status = reported;
   if (peer) learn(reported.address);
+  learn(internal);
   for (const std::string& other : std::span(reported.others).first(std::min(reported.others.size(), kOthersMax)))
     learn(other);
 }
 
 std::string PeerDiscovery::answer(const IdentityPtr& peer, const PeerStatus& reported) {
-  learn(reported.address);
-  if (const auto known = contacts_.find(reported.address); known != contacts_.end()) {
+  const bool is_own_organisation = peer->msp_id == context_.msp_id();
+  for (const std::string& address : {reported.address, is_own_organisation ? reported.internal_address : ""}) {
+    learn(address);
+    const auto known = contacts_.find(address);
+    if (known == contacts_.end()) continue;
     RemotePeer& remote = known->second.remote;
     if (!remote.identity) probe(known->first, known->second);
     else if (remote.identity->fingerprint == peer->fingerprint) remote.status = reported;
   }
   PeerStatus own = own_();
-  for (const RemotePeer& one : alive())
+  if (is_own_organisation) own.internal_address = context_.internal_address;
+  for (const RemotePeer& one : alive()) {
     if (!one.is_internal) own.others.push_back(one.status.address);
+    if (is_own_organisation && !one.status.internal_address.empty()) own.others.push_back(one.status.internal_address);
+  }
   return signed_message(encode(own));
 }
 
+// A peer that responds at both of its addresses is listed once, with the client for the internal address.
 std::vector<RemotePeer> PeerDiscovery::alive() const {
   std::vector<RemotePeer> all = fabric_peers_;
-  for (const auto& [address, contact] : contacts_)
-    if (contact.remote.identity) all.push_back(contact.remote);
+  std::set<std::pair<Hash, std::string_view>> listed;
+  for (const bool is_inside : {true, false})
+    for (const auto& [address, contact] : contacts_) {
+      const RemotePeer& remote = contact.remote;
+      if (!remote.identity || (address != remote.status.address) != is_inside) continue;
+      if (listed.emplace(remote.identity->fingerprint, remote.status.address).second) all.push_back(remote);
+    }
   return all;
 }
 

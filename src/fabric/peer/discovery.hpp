@@ -6,6 +6,8 @@
 // Every message between peers is an envelope signed by the sender's MSP identity and bound to its TLS certificate. A
 // peer signs its own address, so private data never goes to a host that merely claims to belong to an organisation.
 //
+// Peers of one organisation also exchange their internal addresses, and use those wherever a probe succeeds there.
+//
 // A peer that does not implement the probe runs Fabric, and is reached through fabric/gossip instead.
 #pragma once
 #include <set>
@@ -29,11 +31,13 @@ struct PeerStatus {
   std::uint32_t protocol_version = 0;
   std::string commit_hash;  // Of block `height` - 1. Nodes before protocol version 2 send none.
   OrdererLink orderer_link = OrdererLink::none;
+  std::string internal_address = {};  // Sent only to peers of the sender's organisation.
   static void fields(auto& self, auto&& field) {
     field(1, self.address), field(2, self.height), field(3, self.chaincodes), field(4, self.others);
     field(5, self.waits);
     field(6, self.protocol_version);
     field(7, self.orderer_link);
+    field(8, self.internal_address);
     field(15, self.commit_hash);
   }
 };
@@ -73,7 +77,8 @@ class PeerDiscovery {
   struct Contact {
     RemotePeer remote;           // Its identity is null while the peer is unresponsive.
     unsigned pending_count = 0;  // Counts the probes in progress.
-    bool is_self = false;
+    bool is_self = false, is_own_organisation = false;
+    bool runs_fabric = false;  // True if a Fabric peer responded to the last probe.
     TimeMs heard_of_ms = 0;
     std::string problem;
   };

@@ -93,7 +93,8 @@ Result<DeliverResponse> block_with_private_data(const BlockSource& source, std::
 Peer::Peer(PeerContext context, Msp own_msp)
     : context_(std::move(context)),
       own_msp_(alone(std::move(own_msp)), true),
-      gossip_(context_.service, context_.dialer, context_.signer, context_.address, gossip_routes()),
+      gossip_(context_.service, context_.dialer, context_.signer, context_.address, context_.internal_address,
+              gossip_routes()),
       snapshot_join_(context_, [this](const std::string& channel_id) { return open(channel_id, nullptr); }) {
   context_.gossip = &gossip_;
 }

@@ -22,10 +22,12 @@ struct PeerContext {
   std::function<SourcePtr(const std::string& channel_id)> own_orderer;
   bool requires_client_auth = false;
   std::string snapshot_folder;
-  bool follows_couchdb = false;     // True if the Fabric peers of channels that began under Fabric use CouchDB.
-  bool elects_leader = true;        // If false, the peer never follows another peer of its organisation.
-  std::string reference_peer = {};  // The address of a peer that must reach the same results, or "".
-  Gossip* gossip = nullptr;         // The Peer sets it.
+  bool follows_couchdb = false;       // True if the Fabric peers of channels that began under Fabric use CouchDB.
+  bool elects_leader = true;          // If false, the peer never follows another peer of its organisation.
+  std::string reference_peer = {};    // The address of a peer that must reach the same results, or "".
+  std::string internal_address = {};  // If set, the peers of this organisation try it before `address`.
+  std::chrono::milliseconds private_push_timeout{3000};
+  Gossip* gossip = nullptr;  // The Peer sets it.
 
   const std::string& msp_id() const { return signer.identity().msp_id; }
 };

@@ -80,7 +80,7 @@ void PrivateData::push_to_fabric(const RemotePeer& peer, const PrivateValues& pa
   context_.gossip->request(
       peer.gossip_id,
       {.channel = state_.config->id, .tag = kGossipTagChannel, .private_data = PrivateDataMessage{std::move(payload)}},
-      std::chrono::seconds(3), [then = std::move(then)](const Result<GossipMessage>& response) {
+      context_.private_push_timeout, [then = std::move(then)](const Result<GossipMessage>& response) {
         const std::string error = !response       ? response.error().text
                                   : response->ack ? printable(response->ack->error)
                                                   : "unexpected response";
@@ -115,7 +115,7 @@ void PrivateData::distribute(const std::vector<PrivateValue>& values, const Defi
               fail(Code::unreachable, "Failed disseminating private data to {}: {}", address, answer.error().message));
       };
       if (peer.runs_fabric()) push_to_fabric(peer, part, *collection, std::move(on_response));
-      else peer.client->call(kPushPrivate, message, std::chrono::seconds(3), std::move(on_response));
+      else peer.client->call(kPushPrivate, message, context_.private_push_timeout, std::move(on_response));
     }
   }
   store(values, [all](const Result<void>& stored) { all->end_one(stored); });

@@ -18,7 +18,8 @@ namespace fs = std::filesystem;
 namespace {
 
 Result<std::string> read_client_cas(const RoleSettings& role) {
-  const auto config = TRY(read_node_msp(role.msp_id, role.msp_folder, role.tls_cert_file));
+  std::vector<std::string> skipped;
+  const auto config = TRY(read_node_msp(role.msp_id, role.msp_folder, role.tls_cert_file, &skipped));
   const auto msp = TRY(Msp::from(config));
   if (role.client_ca_file.empty()) return msp.tls_authorities();
   const auto named = TRY(read_pem_file(role.client_ca_file));
@@ -29,7 +30,8 @@ Result<std::string> read_client_cas(const RoleSettings& role) {
 }  // namespace
 
 Result<Credentials> read_credentials(const RoleSettings& role) {
-  auto config = TRY(read_msp_folder(role.msp_id, role.msp_folder));
+  std::vector<std::string> warnings;
+  auto config = TRY(read_msp_folder(role.msp_id, role.msp_folder, &warnings));
   auto msp = TRY(Msp::from(std::move(config)));
   const auto signer = TRY(read_signer(role.msp_id, role.msp_folder));
   const auto tls = TRY(read_tls(role));
@@ -40,11 +42,11 @@ Result<Credentials> read_credentials(const RoleSettings& role) {
                 own ? own->problem : own.error().text);
   if (signer.identity().signs_with_sm2 && !msp.uses_sm3())
     return fail(Code::bad_certificate, "{}: an SM2 identity requires an SM2 CA in cacerts/", role.msp_folder);
-  if (!role.requires_client_auth) return Credentials{std::move(msp), signer, tls, server_tls};
+  if (!role.requires_client_auth) return Credentials{std::move(msp), signer, tls, server_tls, "", warnings};
   const auto cas = TRY(read_client_cas(role));
   const auto mutual_tls =
       TRY(net::grpc_mutual_tls({role.msp_folder + "/tlscacerts and client_ca", cas}, tls.certificate, tls.key));
-  return Credentials{std::move(msp), signer, tls, mutual_tls, cas};
+  return Credentials{std::move(msp), signer, tls, mutual_tls, cas, warnings};
 }
 
 Result<OrdererCredentials> read_orderer_credentials(const Settings& settings) {
@@ -70,7 +72,9 @@ std::vector<CertificateValidity> certificate_validities(const Settings& settings
     is_own[role->tls_cert_file] = true;
     is_own.try_emplace(role->client_ca_file, false);
     const fs::path msp(role->msp_folder);
-    if (const auto own = msp_files_in(msp / "signcerts"); !own.empty()) is_own[*own.begin()] = true;
+    const auto files = msp_files_in(msp / "signcerts");
+    const auto own = std::ranges::find_if(files, [](const fs::path& file) { return read_pem_file(file).has_value(); });
+    if (own != files.end()) is_own[*own] = true;
     for (const char* kind : {"cacerts", "intermediatecerts", "tlscacerts", "tlsintermediatecerts"})
       for (const fs::path& file : msp_files_in(msp / kind)) is_own.try_emplace(file, false);
   }

@@ -12,6 +12,7 @@ struct Credentials {
   TlsIdentity tls;
   std::shared_ptr<const net::TlsContext> server_tls;  // Shared with the server.
   std::string client_cas;  // The PEM CAs that client_auth trusts besides the channels'. Empty if it is off.
+  std::vector<std::string> warnings = {};  // One for each part of the MSP directory that was skipped.
 };
 
 struct OrdererCredentials : Credentials {

@@ -40,6 +40,9 @@ void check_role(const RoleSettings& role, const auto& credentials, ChannelDiagno
   if (!credentials) out.findings.push_back({true, "certificate", credentials.error().text, kFixFile});
   else if (const auto signature = credentials->signer.try_sign({"hanse doctor"}); !signature)
     out.findings.push_back({true, "certificate", signature.error().text, "check the token, its URI and its PIN file"});
+  if (credentials)
+    for (const std::string& warning : credentials->warnings)
+      out.findings.push_back({false, "certificate", warning, "correct the file, or move it out of the MSP directory"});
   out.key_files.push_back(role.tls_key_file);
   std::error_code absent;
   for (const auto& entry : fs::directory_iterator(role.msp_folder + "/keystore", absent))

@@ -145,6 +145,7 @@ Result<void> Service::Impl::listen(GrpcPort port, net::HostPort address, std::sh
 
 Result<void> Service::Impl::start_orderer() {
   const auto own = TRY(read_orderer_credentials(settings));
+  for (const std::string& warning : own.warnings) service.log.warn("{}", warning);
   orderer_dialer.emplace(loop, own.tls, settings.reached_at);
   orderer.emplace(OrdererContext{service,
                                  runtime,
@@ -178,6 +179,7 @@ Result<void> Service::Impl::start_orderer() {
 
 Result<void> Service::Impl::start_peer() {
   auto own = TRY(read_credentials(*settings.peer));
+  for (const std::string& warning : own.warnings) service.log.warn("{}", warning);
   const auto invoke = [this](const Invocation& caller, const std::string& name, ChaincodeInput input,
                              Completed completed) {
     endorser->invoke_for(caller, name, std::move(input), std::move(completed));
@@ -195,11 +197,12 @@ Result<void> Service::Impl::start_peer() {
                      service.log.with("chaincode"));
   TRY(open_port([this] { return chaincodes->start(); }));
   peer_dialer.emplace(loop, own.tls, settings.reached_at);
-  peer.emplace(PeerContext{service, runtime, *peer_dialer, *chaincodes, own.signer,
-                           settings.files.role_folder(node::kPeerRole), settings.peer_address, settings.bootstrap,
-                           own_orderer, settings.peer->requires_client_auth, settings.files.snapshots_folder(),
-                           settings.follows_couchdb, settings.elects_leader, settings.reference_peer},
-               std::move(own.msp));
+  peer.emplace(
+      PeerContext{service, runtime, *peer_dialer, *chaincodes, own.signer, settings.files.role_folder(node::kPeerRole),
+                  settings.peer_address, settings.bootstrap, own_orderer, settings.peer->requires_client_auth,
+                  settings.files.snapshots_folder(), settings.follows_couchdb, settings.elects_leader,
+                  settings.reference_peer, settings.internal_address, settings.private_push_timeout},
+      std::move(own.msp));
   endorser.emplace(*peer);
   gateway.emplace(*peer, *endorser,
                   [this](Envelope envelope, auto reply) { orderer->broadcast(std::move(envelope), std::move(reply)); });
@@ -314,6 +317,11 @@ ChannelProblems Service::Impl::find_problems() const {
   if (peer && !peer->snapshot_join().failure().empty())
     all[""].push_back({port::ProblemKind::behind, port::Severity::warning, peer->snapshot_join().failure(),
                        "fix the cause and rerun `hanse channel join-snapshot`"});
+  if (chaincodes)
+    for (const std::string& warning : chaincodes->sandbox_warnings())
+      all[""].push_back(
+          {port::ProblemKind::access_control, port::Severity::warning, warning,
+           "set [chaincode] sandbox in fabric.ini and restart the node; see docs/operate/chaincode-sandbox.md"});
   if (waiting_packages)
     for (const std::string& failure : waiting_packages->failures())
       all[""].push_back({port::ProblemKind::behind, port::Severity::warning, failure,

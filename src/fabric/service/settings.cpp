@@ -57,6 +57,9 @@ net::GrpcLimits read_limits(const ConfigSection& section) {
 void read_peer(const ConfigSection& peer, Settings& out) {
   out.peer_address =
       checked_address(peer, "address", peer.find("address").value_or(fmt::format("localhost:{}", out.peer->port)));
+  if (const auto named = peer.text("internal_address"); !named.empty())
+    out.internal_address = checked_address(peer, "internal_address", named);
+  out.private_push_timeout = std::chrono::milliseconds(peer.number("private_push_timeout_ms", 3000, 1, 3'600'000));
   for (const std::string& address : peer.list("bootstrap"))
     out.bootstrap.push_back(checked_address(peer, "bootstrap", address));
   out.follows_couchdb = peer.flag("couchdb_rules", false);
@@ -97,6 +100,11 @@ Result<Settings> parse_settings(std::string_view saved, const std::string& node_
   if (out.orderer) {
     out.admin_port = read_port(orderer, "admin_port", out.orderer->port + 3);
     out.admin_ca_file = resolve_setting_path(node_folder, orderer.text("admin_ca"));
+  }
+  for (const auto& role : {out.peer, out.orderer}) {
+    if (!role) continue;
+    out.builders.sandbox.private_paths.push_back(role->msp_folder + "/keystore");
+    out.builders.sandbox.private_paths.push_back(role->tls_key_file);
   }
   TRY(file.check_all_read());
   TRY(status);

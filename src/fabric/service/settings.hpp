@@ -22,7 +22,8 @@ struct RoleSettings {
   std::uint16_t port = 0;
   std::string msp_id, msp_folder, tls_cert_file, tls_key_file;
   bool requires_client_auth = false;
-  std::string client_ca_file;  // Optional client CAs in addition to the TLS CAs of the MSP and the channels.
+  std::string client_ca_file;     // Optional client CAs in addition to the TLS CAs of the MSP and the channels.
+  std::string admin_folder = {};  // The MSP directory from a command's --sign. It is not a key of the file.
 };
 
 struct Settings {
@@ -33,11 +34,12 @@ struct Settings {
   net::GrpcLimits limits = {};  // Of each port.
 
   std::optional<RoleSettings> peer;
-  std::string peer_address;
+  std::string peer_address, internal_address;
   std::vector<std::string> bootstrap;
   bool follows_couchdb = false;
   bool elects_leader = true;
   std::string reference_peer;
+  std::chrono::milliseconds private_push_timeout{3000};
   std::uint16_t chaincode_port = 0;
   bool builds_chaincode = false, is_development = false;
   std::int64_t chaincode_timeout_ms = 0;

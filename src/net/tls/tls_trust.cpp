@@ -156,8 +156,9 @@ Error TlsTrust::explain(const TlsVerifyResult& result) const {
   Error error = result.explain();
   switch (result.code) {
     case X509_V_ERR_HOSTNAME_MISMATCH:
-      error.text = fmt::format("the server's certificate is for {}, not for {}{}",
-                               list_server_names(result.certificate), server_name_, hints_.wrong_name);
+      error.text =
+          fmt::format("the server's certificate is for {}, not for {}{}", list_server_names(result.certificate),
+                      server_name_.empty() ? "this host" : server_name_, hints_.wrong_name);
       break;
     case X509_V_ERR_UNABLE_TO_GET_ISSUER_CERT_LOCALLY:
     case X509_V_ERR_UNABLE_TO_VERIFY_LEAF_SIGNATURE:

@@ -1,9 +1,10 @@
 // SPDX-License-Identifier: Apache-2.0
 // Copyright the Hanse authors
 // One orderer and several peers of one organisation. Only an elected peer gets its blocks from the orderer.
+// As behind NAT, only the first peer can be reached at its external address. The administrator's MSP is stored elsewhere.
 //   --peers 3
 import assert from 'node:assert/strict';
-import { cpSync, readFileSync, writeFileSync } from 'node:fs';
+import { cpSync, readFileSync, renameSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { option, until } from '../harness/chain.mjs';
 import { onlyFile, waitUntilReady } from './administration.mjs';
@@ -30,8 +31,18 @@ function prepare(chain) {
     writeFileSync(join(directory, 'msp/keystore/priv_sk'), key.export({ type: 'pkcs8', format: 'pem' }));
     editSettings(chain, i, text => text.replace(/^(msp_id|msp|tls_cert|tls_key) = .*\n/gm, '')
       .replace('[peer]\n', `[peer]\n${identityLines.replaceAll('peer0', `peer${i}`)}`));
+    editSettings(chain, i, hideExternalAddress);
   }
+  renameSync(join(organisation, `users/Admin@${kDomain}/msp`), join(chain.dir, 'admin'));
 }
+
+// The external address gets the peer's own chaincode port, where no TLS handshake succeeds.
+function hideExternalAddress(text) {
+  const port = Number(/^\[peer]\n(?:.*\n)*?port = (\d+)/m.exec(text)[1]);
+  return text.replace('[peer]\n', `[peer]\naddress = localhost:${port + 1}\ninternal_address = localhost:${port}\n`);
+}
+
+const sign = chain => ['--sign', `Org2MSP=${join(chain.dir, 'admin')}`];
 
 async function metricsOf(chain, i) {
   const text = await (await fetch(`${chain.console(i)}/metrics`)).text();
@@ -43,7 +54,7 @@ async function metricsOf(chain, i) {
 async function servedByOrderer(chain, peers) {
   const measure = () => Promise.all(peers.map(i => metricsOf(chain, i)));
   const before = await measure();
-  for (let count = 0; count < 3; count++) await chain.jsonLater('chaincode', 'invoke', 'basic', 'InitLedger', '--dir', join(chain.dir, `node${peers[0]}`));
+  for (let count = 0; count < 3; count++) await chain.jsonLater('chaincode', 'invoke', 'basic', 'InitLedger', '--dir', join(chain.dir, `node${peers[0]}`), ...sign(chain));
   await until('all peers have the blocks', kWithinMs, async () => new Set((await measure()).map(one => one.height)).size === 1);
   const after = await measure();
   return peers.filter((_, index) => after[index].fromOrderer > before[index].fromOrderer);
@@ -58,7 +69,9 @@ async function waitForLeader(chain, peers) {
 
 export const run = () => acceptChannel('fabric, leaders', { nodes: kPeers.length + 1, orderers: 1, prepare }, async chain => {
   await Promise.all(kPeers.map(i => waitUntilReady(chain, i)));
-  await chain.jsonLater('chaincode', 'deploy', 'sample', '--name', 'basic', '--dir', chain.dir);
+  await chain.jsonLater('chaincode', 'deploy', 'sample', '--name', 'basic', '--dir', chain.dir, ...sign(chain));
+  await chain.jsonLater('channel', 'list', '--dir', join(chain.dir, 'node1'), ...sign(chain));
+  await chain.jsonLater('channel', 'update', 'mychannel', '--dir', join(chain.dir, 'node1'), '--block-size', '9', '--out', join(chain.dir, 'update'), ...sign(chain));
   const first = await waitForLeader(chain, kPeers);
 
   // A frozen leader keeps its connections open, so its followers have to notice by themselves.
