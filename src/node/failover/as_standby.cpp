@@ -83,7 +83,7 @@ void Pair::Impl::claim(PairRow row) {
   const bool is_promoted = candidate.promoted_over == (known.row ? known.row->life : 0);
   promoted_generation = is_promoted ? std::optional(next_generation()) : std::nullopt;
   if (!may_lead()) return;
-  // A standby that has been in sync until now need not wait for witnesses.
+  // A standby that takes over from its primary need not wait for witnesses.
   if (!is_promoted && candidate.lost_copy == 0 && now_ms - opened_ms < config.inquiry_ms) return;
   // A restart trusts the databases that etcd names, so acknowledged writes must reach the disk first.
   Result<void> synced;

@@ -1,6 +1,7 @@
 // SPDX-License-Identifier: Apache-2.0
 // Copyright the Hanse authors
 // Keeps a process with a rolled-back database from leading, and keeps what a standby would lose by following.
+#include "base/plant.hpp"
 #include "base/text_encoding.hpp"
 #include "node/failover/pair_private.hpp"
 #include "storage/kv/format.hpp"
@@ -82,6 +83,8 @@ void Pair::Impl::handle_input(Testimony& testimony) {
 }
 
 std::optional<std::string> Pair::Impl::check_witnesses() {
+  // The witnesses would hide these bugs from the simulator.
+  if (PLANTED(in_step_too_early) || PLANTED(acknowledges_after_takeover)) return std::nullopt;
   const Lineage own = replicator->lineage();
   if (auto why = objection ? why_stale(own, *objection) : std::nullopt) return why;
   if (known.row) testimonies["etcd"] = known.row->progress;
