@@ -8,8 +8,8 @@
 #include <future>
 
 #include "access/sdk/rejection.hpp"
-#include "admin/doctor/thresholds.hpp"
 #include "admin/doctor/doctor_audit.hpp"
+#include "admin/doctor/thresholds.hpp"
 #include "admin/governance/governance.hpp"
 #include "admin/layout/chain_files.hpp"
 #include "admin/layout/development_mark.hpp"

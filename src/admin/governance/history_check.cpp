@@ -22,7 +22,8 @@ std::optional<std::string> history_at_risk(const std::set<NodeId>& members, cons
     else if (known != oldest_blocks.end()) kept = std::min(kept, known->second);
   }
   if (kept <= std::max<BlockNumber>(lost, 1)) return std::nullopt;
-  return fmt::format("no other connected member has {}", kept == kNone ? "its blocks" : fmt::format("the blocks below {}", kept));
+  return fmt::format("no other connected member has {}",
+                     kept == kNone ? "its blocks" : fmt::format("the blocks below {}", kept));
 }
 
 Result<void> check_history_kept(const net::ServerUrl& url, const std::string& group, const std::set<NodeId>& leaving) {
@@ -37,9 +38,10 @@ Result<void> check_history_kept(const net::ServerUrl& url, const std::string& gr
       oldest_blocks[*id] = node.value("archivedBlockNumber", BlockNumber{0});
   const auto risk = history_at_risk(member_ids(members), leaving, oldest_blocks);
   if (!risk) return {};
-  return reject_risks({fmt::format("group {} could lose its history: {}. Start or add a member that has all blocks, or "
-                                   "run `hanse archive restore` on one",
-                                   group, *risk)});
+  return reject_risks(
+      {fmt::format("group {} could lose its history: {}. Start or add a member that has all blocks, or "
+                   "run `hanse archive restore` on one",
+                   group, *risk)});
 }
 
 }  // namespace hanse::admin

@@ -66,7 +66,7 @@ class Cluster {
     int slowness = 1;  // multiplies the time of `work`
     TimeMs clock_ahead = 0;
     TimeMs overshoot = 0;  // The part of `clock_ahead` that has been corrected.
-    TimeMs distance = 0;  // how long messages take from it and to it
+    TimeMs distance = 0;   // how long messages take from it and to it
     int votes_sent = 0;
     std::size_t gossiped = 0;
     std::size_t blocks_served = 0, statuses_sent = 0;

@@ -47,8 +47,7 @@ TEST(RecoveryBlocks, AreLimitedAndOnlyForSealers) {
     Cluster cluster(4, 1);
     cluster.tick(100);
     const SyncStatus status{.silent = true, .recovery_block = 1'000'000};
-    for (std::size_t i = 0; i < 4; ++i)
-      cluster.tell(i, PeerReceived{node_id(i == asking ? 2 : asking), status});
+    for (std::size_t i = 0; i < 4; ++i) cluster.tell(i, PeerReceived{node_id(i == asking ? 2 : asking), status});
     cluster.tick(30'000);
     EXPECT_EQ(cluster[0].restored.head.number, asking == 3 ? 24 : 0);
   }

@@ -35,7 +35,8 @@ TEST(WrongClocks, ACorrectedClockRejectsAProposalThatIsDatedAhead) {
     cluster[2].bodies[transfer(0).hash] = transfer(0);
     cluster.hear_of(2, 0, {transfer(0)});
     const Bytes payload = payload_of(std::vector{transfer(0).hash});
-    const ProposalHead head{0, 1, named("genesis"), cluster.now() + ahead_ms, 1, 0, payload_hash_of(Suite::standard, payload)};
+    const ProposalHead head{
+        0, 1, named("genesis"), cluster.now() + ahead_ms, 1, 0, payload_hash_of(Suite::standard, payload)};
     cluster.hear(2, 1, pbft::PrePrepare{0, {head, payload}});
     EXPECT_EQ(cluster[2].votes_sent, ahead_ms == 0 ? 1 : 0);
   }

@@ -7,9 +7,9 @@
 
 #include <filesystem>
 
+#include "access/auth/gate.hpp"
 #include "access/auth/policy/policy_file.hpp"
 #include "base/name_list.hpp"
-#include "access/auth/gate.hpp"
 #include "crypto/tokens.hpp"
 #include "net/tls/tls.hpp"
 #include "node/folder/running_settings.hpp"

@@ -2,8 +2,8 @@
 // Copyright the Hanse authors
 #include "server/process/node_access.hpp"
 
-#include "access/auth/policy/policy_file.hpp"
 #include "access/auth/audit/audit_checkpoint.hpp"
+#include "access/auth/policy/policy_file.hpp"
 #include "access/rpc/access_config.hpp"
 #include "access/rpc/facades.hpp"
 #include "node/folder/damaged_policy.hpp"

@@ -59,7 +59,8 @@ std::vector<std::string> running_unlisted_groups(const Context& context, const P
 void keep_groups(const ProcessState& state, const std::vector<std::string>& groups, Files& files) {
   if (groups.empty()) return;
   Settings current = settings_among(state.files);
-  const std::vector<std::string> with_web3 = parse_list(current["rpc.web3_groups"]).value_or(std::vector<std::string>());
+  const std::vector<std::string> with_web3 =
+      parse_list(current["rpc.web3_groups"]).value_or(std::vector<std::string>());
   std::string& config = files.at(kConfigFile);
   // The node's first group stays first.
   const std::vector<std::string> listed = groups_among(files);
@@ -71,7 +72,8 @@ void keep_groups(const ProcessState& state, const std::vector<std::string>& grou
       files[path] = state.files.at(path);
   }
   for (const std::string& id : with_web3) {
-    std::vector<std::string> ids = parse_list(settings_in(config)["rpc.web3_groups"]).value_or(std::vector<std::string>());
+    std::vector<std::string> ids =
+        parse_list(settings_in(config)["rpc.web3_groups"]).value_or(std::vector<std::string>());
     if (std::ranges::count(groups, id) == 0 || std::ranges::count(ids, id) > 0) continue;
     ids.push_back(id);
     config = node::set_value(config, "rpc", "web3_groups", fmt::format("{}", fmt::join(ids, ", ")));
