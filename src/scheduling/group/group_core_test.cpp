@@ -374,20 +374,6 @@ TEST(GroupCore, KnowsWhoIsSilentAndHowLongWorkWaits) {
   EXPECT_NEAR(static_cast<double>(cluster[0].core->status().waits_ms), 7'000, 100);
 }
 
-TEST(GroupCore, ComparesItsClockWithTheMiddleOneOfTheOthers) {
-  Cluster cluster(4);
-  cluster.tick(3'000);
-  EXPECT_LT(*cluster[0].core->status().clock_ahead_ms, 100);
-  const auto says = [&](std::size_t peer, TimeMs ahead) {
-    Effects effects;
-    cluster[0].core->step(PeerReceived{node_id(peer), SyncStatus{.clock_ms = cluster.now() + ahead}}, effects);
-  };
-  says(1, 60'000);
-  EXPECT_LT(std::abs(*cluster[0].core->status().clock_ahead_ms), 100) << "it is the other one's";
-  says(2, 60'000);
-  EXPECT_EQ(cluster[0].core->status().clock_ahead_ms, -60'000);
-}
-
 TEST(GroupCore, WhoHasNothingLeftIsSilentWhereTheOthersHaveBlocks) {
   Cluster cluster(4);
   cluster.disable_recovery_blocks(0);

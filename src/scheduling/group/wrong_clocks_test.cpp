@@ -27,6 +27,20 @@ void expect_timely_blocks(Cluster& cluster, std::size_t node, BlockNumber count)
   EXPECT_LE(cluster[node].restored.head.time_ms, cluster.now());
 }
 
+TEST(WrongClocks, ANodeComparesItsClockWithTheMedianOfItsPeers) {
+  Cluster cluster(4);
+  cluster.tick(3'000);
+  EXPECT_LT(*cluster[0].core->status().clock_ahead_ms, 100);
+  const auto says = [&](std::size_t peer, TimeMs ahead) {
+    Effects effects;
+    cluster[0].core->step(PeerReceived{node_id(peer), SyncStatus{.clock_ms = cluster.now() + ahead}}, effects);
+  };
+  says(1, 60'000);
+  EXPECT_LT(std::abs(*cluster[0].core->status().clock_ahead_ms), 100) << "it is the other one's";
+  says(2, 60'000);
+  EXPECT_EQ(cluster[0].core->status().clock_ahead_ms, -60'000);
+}
+
 TEST(WrongClocks, ACorrectedClockRejectsAProposalThatIsDatedAhead) {
   for (const TimeMs ahead_ms : {TimeMs{0}, kDayMs}) {
     Cluster cluster = group_under(ConsensusKind::pbft, 4);
