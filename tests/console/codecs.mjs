@@ -8,7 +8,7 @@ import { saved, webPackage } from './nodes.mjs';
 
 const { outputFiles: [bundle] } = webPackage('esbuild').buildSync({
   stdin: { contents: ['abi/coding', 'abi/scale', 'api/node', 'keys/native', 'tokens/amounts', 'wasm/deployment'].map(name => `export * from './${name}';`).join(''), resolveDir: join(root, 'web/src') },
-  banner: { js: 'const localStorage = { getItem: () => "en" }, document = { documentElement: {}, createElement() {} }, addEventListener = () => {};' },
+  banner: { js: 'const localStorage = { getItem: () => "en" }, document = { documentElement: {}, createElement() {} }, addEventListener = () => {}, location = new URL("http://localhost/");' },
   bundle: true, write: false, format: 'esm', external: ['crypto'],
 });
 export const codecs = await import(saved('codecs.mjs', bundle.text));

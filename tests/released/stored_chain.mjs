@@ -49,6 +49,9 @@ export async function openStored(archive) {
   return chain;
 }
 
+// Returns true while the node catches up, or checks whether its peers have newer blocks.
+export const isBehind = node => node.problems?.some(({ problem }) => problem === 'behind');
+
 // Every node has the last block of each group, and sees all others.
 export async function startInStep(chain) {
   let groups;
@@ -57,7 +60,7 @@ export async function startInStep(chain) {
   for (const group of groups)
     await until(`all are in step in ${group}`, 60_000, () => {
       const { nodes } = chain.json('chain', 'status', chain.dir, '--group', group);
-      return nodes.every(node => node.peers === chain.count - 1 && node.block_hash === nodes[0].block_hash);
+      return nodes.every(node => node.peers === chain.count - 1 && node.block_hash === nodes[0].block_hash && !isBehind(node));
     });
 }
 

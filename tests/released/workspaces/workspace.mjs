@@ -12,6 +12,7 @@ import { dirname, join } from 'node:path';
 import { text } from 'node:stream/consumers';
 import { hanse, until } from '../../e2e/harness/chain.mjs';
 import { kMountPoint } from './sandbox.mjs';
+import { isBehind } from '../stored_chain.mjs';
 
 export const kWorkspace = join(kMountPoint, 'hanse');
 export const kTimeoutMs = 120_000;
@@ -110,7 +111,7 @@ export async function waitForSync(...directories) {
   let nodes;
   await until(`the nodes of ${directories} are in sync`, kTimeoutMs, () => {
     nodes = directories.flatMap(directory => json(`chain status ${directory}`).nodes);
-    return nodes.every(node => node.block_hash && node.block_hash === nodes[0].block_hash && node.peers === nodes.length - 1);
+    return nodes.every(node => node.block_hash && node.block_hash === nodes[0].block_hash && node.peers === nodes.length - 1 && !isBehind(node));
   });
   return nodes[0];
 }
