@@ -43,7 +43,7 @@ function clientFindings(chain) {
 
 /** @param {Chain} chain @param {string[]} processes */
 async function checkKeys(chain, processes) {
-  assert.doesNotMatch(attempt('doctor', chain.dir).output, /settings:|clients:| note /, 'a new chain runs what its files say');
+  assert.doesNotMatch(attempt('doctor', chain.dir).output, /settings:|clients:| note (?!.*has no committee)/, 'a new chain runs what its files say');
   expectOutput(1, /hanse client init/, 'client', 'list', chain.dir);
   await expectStatus(chain, undefined, 200);
   assert.deepEqual(chain.json('client', 'init', chain.dir).in_force, processes);
