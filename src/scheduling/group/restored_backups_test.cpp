@@ -84,10 +84,12 @@ TEST_P(RestoredBackups, AnAbsentSealerIsSkippedOnRequest) {
 }
 
 TEST_P(RestoredBackups, OneMemberOfAnIntactGroupReturnsAsAfterALostDisk) {
+  const BlockNumber before = status(0).decided;
   restore(1);
-  cluster_.tick(5'000);
+  cluster_.tick(10'000);
   EXPECT_FALSE(status(1).restore_awaits);
-  EXPECT_EQ(status(1).condition, GetParam() == ConsensusKind::raft ? Condition::voting : Condition::votes_lost);
+  EXPECT_EQ(status(1).condition, Condition::voting);
+  EXPECT_EQ(status(1).decided - before, GetParam() == ConsensusKind::raft ? 0 : 17) << "recovery blocks";
 }
 
 TEST_P(RestoredBackups, AnObserverThatLostItsDiskDoesNotStaySilent) {
