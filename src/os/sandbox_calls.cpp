@@ -48,11 +48,10 @@ struct ArgumentTest {
 // A call that changes or tests a file's metadata, with the indexes of its arguments. -1 means that it has no such
 // argument.
 struct MetadataCall {
-  enum class Change : std::uint8_t { mode, owner, times, none };
+  enum class Change : std::uint8_t { mode, owner, link_owner, times, none };
   int number = 0;
   Change change = Change::mode;
   int descriptor = -1, path = -1, flags = -1;
-  bool follows_links = true;
 
   std::uint32_t value() const { return static_cast<std::uint32_t>(std::max(descriptor, path) + 1); }
 };
@@ -63,7 +62,7 @@ constexpr MetadataCall kMetadataCalls[] = {
     {SYS_faccessat2, MetadataCall::Change::none, 0, 1, 3},
 #ifdef __x86_64__
     {SYS_access, MetadataCall::Change::none, -1, 0},       {SYS_chmod, MetadataCall::Change::mode, -1, 0},
-    {SYS_chown, MetadataCall::Change::owner, -1, 0},       {SYS_lchown, MetadataCall::Change::owner, -1, 0, -1, false},
+    {SYS_chown, MetadataCall::Change::owner, -1, 0},       {SYS_lchown, MetadataCall::Change::link_owner, -1, 0},
 #endif
 };
 
@@ -205,7 +204,7 @@ FileDescriptor open_target(const seccomp_notif& request, const MetadataCall& cal
   constexpr std::string_view kSelf = "/proc/self/";  // glibc implements lchmod() through this directory.
   if (path->starts_with(kSelf)) path->replace(0, kSelf.size(), caller);
   if (path->starts_with("/dev/fd/")) path->replace(0, std::strlen("/dev/"), caller);
-  const bool follows_links = call.follows_links && (flags & AT_SYMLINK_NOFOLLOW) == 0;
+  const bool follows_links = call.change != MetadataCall::Change::link_owner && (flags & AT_SYMLINK_NOFOLLOW) == 0;
   return FileDescriptor::open(std::filesystem::path(base) / *path, follows_links ? O_PATH : O_PATH | O_NOFOLLOW);
 }
 
@@ -233,7 +232,7 @@ int change_metadata(const seccomp_notif& request, const MetadataCall& call, cons
   const std::filesystem::path actual = std::filesystem::read_symlink(link, ignored);
   if (!is_in_any(actual, extent.directories)) return EPERM;
   // Archivers that run as root insist on restoring owners, but the files must remain the node's.
-  if (call.change == MetadataCall::Change::owner) return 0;
+  if (call.change == MetadataCall::Change::owner || call.change == MetadataCall::Change::link_owner) return 0;
   const std::uint64_t value = request.data.args[call.value()];
   if (call.change == MetadataCall::Change::times) {
     std::array<timespec, 2> times{};

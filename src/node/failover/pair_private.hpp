@@ -111,11 +111,11 @@ struct Pair::Impl {
   std::string write_error;  // Why etcd rejected the last write. Reads do not clear it.
   std::string failure_reason;
   bool etcd_went_back = false;  // etcd's last response had a lower revision than this primary knew.
+  bool is_stale = false;        // Only a witness keeps this process from leading.
   const TimeMs opened_ms;
   TimeMs recorded_ms;                                 // When the progress in etcd was last brought up to date.
   std::map<std::string, ProgressReport> testimonies;  // The latest of each witness.
   std::optional<Testimony> objection;
-  bool is_stale = false;                             // Only a witness keeps this process from leading.
   std::optional<std::uint64_t> promoted_generation;  // Set if the last claim was made because of a promotion.
 
   struct Following {

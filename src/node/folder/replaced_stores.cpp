@@ -65,6 +65,7 @@ Result<void> keep_replaced_store(const NodeConfig& config, const Log& log, const
 
 void expire_previous_stores(const NodeConfig& config, bool is_disk_low, const Log& log) {
   std::vector<std::string> paths;
+  paths.reserve(config.groups.size());
   for (const GroupFolder& group : config.groups) paths.push_back(previous_path(config, group.id));
   for (const std::string_view role : kChannelRoles) {
     std::error_code failed;

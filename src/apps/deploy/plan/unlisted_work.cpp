@@ -66,7 +66,8 @@ void keep_groups(const ProcessState& state, const std::vector<std::string>& grou
   const std::vector<std::string> listed = groups_among(files);
   std::string previous = listed.empty() ? "" : listed.back();
   for (const std::string& id : groups) {
-    config = node::set_value(config, "groups", id, current["groups." + id], previous);
+    const std::string& directory = current["groups." + id];
+    config = node::set_value(config, "groups", id, directory, previous);
     previous = id;
     if (const std::string path = genesis_file(id); state.record.digests.contains(path) && state.files.contains(path))
       files[path] = state.files.at(path);
