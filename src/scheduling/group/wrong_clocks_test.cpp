@@ -73,6 +73,19 @@ TEST(WrongClocks, ARaftLeaderDoesNotUseAClockThatHasJustJumped) {
   expect_timely_blocks(cluster, 0, 2);
 }
 
+TEST(WrongClocks, ASoleRaftSealerReplacesAnEntryFromBeforeItsClockWasCorrected) {
+  Cluster cluster = group_under(ConsensusKind::raft, 1);
+  cluster[0].clock_ahead = kDayMs;
+  cluster[0].execution_ms = 100;
+  cluster.tick(10);
+  cluster.submit(0, {transfer(100)});
+  cluster.tick(10);
+  cluster[0].overshoot = kDayMs;
+  cluster.tick(3'000);
+  EXPECT_EQ(cluster[0].restored.head.number, 1);
+  EXPECT_LE(cluster[0].restored.head.time_ms, cluster.now());
+}
+
 TEST(WrongClocks, AGroupThatNeedsASealerWithASlowClockKeepsDeciding) {
   for (const ConsensusKind kind : {ConsensusKind::pbft, ConsensusKind::raft}) {
     Cluster cluster = group_under(kind, 2);

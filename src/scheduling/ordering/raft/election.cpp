@@ -132,6 +132,7 @@ void Raft::on_tick(TimeMs now, std::optional<TimeMs>, std::uint64_t, bool behind
   if (is_leader() && !hears_majority()) step_down("lost contact with the majority", effects);
   if (is_leader() && awake_ms_ - std::max(in_sync_at_, decided_at_) > 4 * election_timeout())
     step_down("this node is lagging behind its peers", effects);
+  if (is_leader() && refuses_next_entry()) step_down("its clock was corrected after it proposed a block", effects);
   schedule_early_election();
   const bool may_stand = votes() && !has_resigned_ && !is_leader() && !successor_ && !behind;
   if (may_stand && awake_ms_ >= election_at_) ask_for_pre_votes(effects);
