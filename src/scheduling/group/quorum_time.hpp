@@ -16,7 +16,8 @@ struct QuorumTime {
   bool is_confirmed = false;  // False if the sealers with known clocks are not a quorum.
 };
 
-// Returns `own_ms` unless that is more than `tolerance_ms` away from the latest time that a quorum has reached.
+// `stamp_ms` is `own_ms`, or the latest time that a quorum has reached if the two differ by more than `tolerance_ms`.
+// `check_ms` is the later of `stamp_ms` and `own_ms`.
 QuorumTime quorum_time(const ordering::Replica& replica, const std::map<NodeId, TimeMs>& peer_clocks, TimeMs own_ms,
                        TimeMs tolerance_ms);
 

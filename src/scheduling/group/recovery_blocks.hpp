@@ -1,6 +1,6 @@
 // SPDX-License-Identifier: Apache-2.0
 // Copyright the Hanse authors
-// Empty blocks for a PBFT sealer that has lost its votes. That sealer may vote again only above a certain height, which
+// Empty blocks for a PBFT sealer that has lost its log. That sealer may vote again only above a certain height, which
 // an idle group would never reach (docs/internals/pbft.md).
 //
 // The sealer names the height in its status, and the others repeat it in theirs. The blocks are due only while every

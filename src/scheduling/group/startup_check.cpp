@@ -19,16 +19,16 @@ bool skips_absent_members(const Record& record) {
 }  // namespace
 
 StartupCheck::StartupCheck(const Restored& restored, const ordering::Replica& replica)
-    : may_be_copy_(restored.may_be_copy), expects_strangers_(restored.may_be_copy) {
+    : may_be_copy_(restored.may_be_copy), awaits_non_members_(restored.may_be_copy) {
   const auto self = replica.self();
   if (!self || std::ranges::any_of(restored.records, skips_absent_members) || PLANTED(stale_copy_leads)) return;
-  if (!expects_strangers_ && replica.sealers().weight(*self) < replica.sealers().quorum()) return;
+  if (!awaits_non_members_ && replica.sealers().weight(*self) < replica.sealers().quorum()) return;
   const GroupConfig& config = restored.config;
   awaited_.insert(config.observers.begin(), config.observers.end());
   for (const Sealer& sealer : config.sealers) awaited_.insert(sealer.node);
   for (const Sealer& candidate : config.candidates) awaited_.insert(candidate.node);
   awaited_.erase(restored.self);
-  is_pending_ = expects_strangers_ || !awaited_.empty();
+  is_pending_ = awaits_non_members_ || !awaited_.empty();
 }
 
 // A voting sealer that has passed its own check speaks for the members that it knows.
@@ -40,7 +40,7 @@ void StartupCheck::on_status(const ordering::Replica& replica, const NodeId& fro
   const auto self = replica.self();
   const bool decides_alone = self && sealers.weight(*self) >= sealers.quorum();
   if (status.is_starting || status.silent || decides_alone || !sealers.index_of(from)) return;
-  expects_strangers_ = false;
+  awaits_non_members_ = false;
   awaited_.clear();
 }
 
@@ -48,10 +48,10 @@ void StartupCheck::on_tick(const ordering::Replica& replica, TimeMs now_ms) {
   if (!is_pending_) return;
   if (ticked_at_ms_ != 0) elapsed_ms_ += std::min(now_ms - ticked_at_ms_, kCountedTickMsMax);
   ticked_at_ms_ = now_ms;
-  if (elapsed_ms_ < kListenMs && (expects_strangers_ || !awaited_.empty())) return;
-  const bool tolerates_lies =
+  if (elapsed_ms_ < kListenMs && (awaits_non_members_ || !awaited_.empty())) return;
+  const bool tolerates_byzantine =
       consensus_of(replica.config()) != ConsensusKind::raft && replica.sealers().faulty_max() > 0;
-  const bool gives_up = (tolerates_lies || !may_be_copy_) && elapsed_ms_ - fetched_at_ms_ >= kFetchMs;
+  const bool gives_up = (tolerates_byzantine || !may_be_copy_) && elapsed_ms_ - fetched_at_ms_ >= kFetchMs;
   is_pending_ = replica.decided().number < target_ && !gives_up;
 }
 

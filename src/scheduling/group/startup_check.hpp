@@ -5,7 +5,8 @@
 // Reports from non-members count too, because the database may predate their admission.
 //
 // The check applies if the database may be a copy, or if the sealer is a quorum by itself. Otherwise the votes of the
-// other sealers keep it from deciding a height twice.
+// other sealers keep it from deciding a height twice. The host detects a possible copy
+// (node/folder/store_identity.hpp), and accepts connections from non-members until the check has passed.
 #pragma once
 
 #include <set>
@@ -35,7 +36,7 @@ class StartupCheck {
  private:
   bool is_pending_ = false;
   bool may_be_copy_ = false;
-  bool expects_strangers_ = false;
+  bool awaits_non_members_ = false;
   std::set<NodeId> awaited_;   // The known members that have not reported.
   std::set<NodeId> reported_;  // Only the first status counts, because a running group keeps growing.
   BlockNumber target_ = 0;

@@ -23,7 +23,7 @@ namespace {
 using Names = std::set<std::string>;
 using Credentials = std::map<std::string, TimeMs>;  // the expiry of each, by name
 
-// Whom a process's files reject and accept.
+// The clients, nodes and credentials that a process's files revoke or accept.
 struct AccessRules {
   std::string policy_path;            // empty without a policy
   std::optional<std::string> policy;  // unset if the file is missing or invalid
