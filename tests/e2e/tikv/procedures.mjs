@@ -4,7 +4,7 @@
 import { cpSync, readFileSync, rmSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { accounts, assert, rpc, setKey, sleep, until } from '../harness/chain.mjs';
-import { said } from '../harness/commands.mjs';
+import { attempt, said } from '../harness/commands.mjs';
 import { editFile } from '../harness/site/heavy.mjs';
 import { payer } from '../harness/site/max.mjs';
 import { clusterKey } from '../harness/site/tikv.mjs';
@@ -121,9 +121,10 @@ export async function alone(chain, cluster) {
   if (cluster.command) {
     await loseAccounts(chain, folder, cluster);
     expectOutput(/group0 is damaged/, 'storage', 'verify', folder);
-    said('chain', 'start', folder);
-    const balance = await rpc(url, 'eth_getBalance', accounts[9].address, 'latest').catch(error => error.message);
-    assert(/a region has lost data/.test(balance), `a lost account has the balance ${balance}`);
+    // The first read of the region fails. That is the client's, unless the node has a block to execute as it starts.
+    const started = attempt('chain', 'start', folder);
+    const outcome = started.status === 0 ? await rpc(url, 'eth_getBalance', accounts[9].address, 'latest').catch(error => error.message) : started.output;
+    assert(/a region has lost data/.test(outcome), `the loss of an account is not reported: ${outcome}`);
     await stop(chain);
   }
   rmSync(journalOf(folder), { recursive: true });
