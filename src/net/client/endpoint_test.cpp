@@ -77,6 +77,18 @@ TEST(Endpoint, RejectsAnUntrustedCertificate) {
   EXPECT_MENTIONS(echo.post("https://localhost", {.ca_file = echo.files.path("other-ca.crt")}), "untrusted CA");
 }
 
+TEST(Endpoint, RejectsACertificateThatAListInTheCaFileRevokes) {
+  SecureEcho echo;
+  echo.start("localhost");
+  const auto post_after_revoking = [&](const std::string& name) {
+    echo.files.revoke(name);
+    echo.files.write("trust.pem", echo.files.text("ca.crt") + echo.files.text("crl.pem"));
+    return echo.post("https://localhost", {.ca_file = echo.files.path("trust.pem")});
+  };
+  EXPECT_EQ(post_after_revoking("node0"), "ok");
+  EXPECT_MENTIONS(post_after_revoking("localhost"), "revoked");
+}
+
 TEST(Endpoint, RejectsACertificateForAnotherHost) {
   SecureEcho echo;
   echo.start("node0");

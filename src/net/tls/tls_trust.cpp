@@ -137,8 +137,11 @@ Result<TlsTrust> TlsTrust::from(const TlsFiles& files, TlsPeers peers) {
 Result<TlsTrust> TlsTrust::for_client(const TlsClientOptions& options) {
   const bool uses_system_cas = options.files.authorities.path.empty();
   CHECK(options.requires_node_certificate ? !uses_system_cas : !options.server_name.empty());
+  TlsFiles files = options.files;
+  // As in OpenSSL's CAfile, revocation lists may follow the CA certificates.
+  if (files.authorities.text.contains("-----BEGIN X509 CRL-----")) files.revocation_lists = files.authorities;
   // A store for browsers starts without CAs.
-  auto trust = TRY(from(options.files, uses_system_cas ? TlsPeers::browsers : TlsPeers::clients));
+  auto trust = TRY(from(files, uses_system_cas ? TlsPeers::browsers : TlsPeers::clients));
   trust.peers_ = options.requires_node_certificate ? TlsPeers::nodes : TlsPeers::clients;
   trust.server_name_ = options.server_name;
   trust.hints_ = options.hints;
