@@ -50,18 +50,25 @@ TrustLoss compare_trust(const net::TlsFiles& current, const net::TlsFiles& next)
   return loss;
 }
 
-// Returns, for each node id that can be identified, whether `node` will still accept it. Later sources override
-// earlier ones: open sessions, the certificates that peers present now, and the files of the local nodes.
-Result<std::map<NodeId, bool>> predict_acceptance(const LocalNode& node, const std::vector<LocalNode>& local_nodes) {
-  std::map<NodeId, bool> accepted;
+struct Acceptance {
+  std::map<NodeId, bool> accepted;  // For each node id that can be identified, whether the node will still accept it.
+  bool is_complete = true;          // False if the node may have sessions with other node ids.
+};
+
+// Later sources override earlier ones: open sessions, the certificates that peers present now, and the files of the
+// local nodes.
+Result<Acceptance> predict_acceptance(const LocalNode& node, const std::vector<LocalNode>& local_nodes) {
+  Acceptance prediction;
+  auto& [accepted, is_complete] = prediction;
   const auto current = gateway::read_tls(served_gateway(node.config));
   const auto next = TRY(read_staged_p2p_tls(node.config));
-  if (!current) return accepted;  // the change repairs files that the node cannot load
+  if (!current) return prediction;  // the change repairs files that the node cannot load
   const TrustLoss loss = compare_trust((*current)->files(), next->files());
-  if (loss.empty()) return accepted;
+  if (loss.empty()) return prediction;
   if (is_node_running(node)) {
     const SessionCertificates sessions = query_session_certificates(node);
     TRY(reject_risks(sessions.errors));
+    is_complete = sessions.is_complete;
     for (const MemberCertificate& member : sessions.certificates) accepted[member.node] = !loss.covers(member);
     std::vector<std::string> addresses = node.config.gateway.peers;
     for (const LocalNode& local : local_nodes)
@@ -75,7 +82,7 @@ Result<std::map<NodeId, bool>> predict_acceptance(const LocalNode& node, const s
     for (const node::GroupFolder& group : local.config.groups)
       if (const auto key = load_key_file(group.key_file)) accepted[key->public_key] = !is_revoked;
   }
-  return accepted;
+  return prediction;
 }
 
 // A node that is the only member of all its groups needs no connections.
@@ -106,21 +113,25 @@ std::set<std::string> unchecked_groups(const std::vector<LocalNode>& nodes) {
 Result<void> check_staged_trust_keeps_quorums(const Nodes& nodes, CertificateReport& report) {
   std::vector<LocalNode> local_nodes;
   for (const node::NodeConfig& config : nodes) local_nodes.push_back({process_at(config.folder, Role::node), config});
-  std::set<NodeId> lost;
-  bool narrows_trust = false;
+  LostMembers change;
+  std::set<NodeId> identified;
+  bool is_complete = true;
   for (const LocalNode& node : local_nodes) {
-    const auto accepted = TRY(predict_acceptance(node, local_nodes));
-    narrows_trust = narrows_trust || !accepted.empty();
-    for (const auto& [id, is_accepted] : accepted)
-      if (!is_accepted) lost.insert(id);
+    const Acceptance prediction = TRY(predict_acceptance(node, local_nodes));
+    is_complete = is_complete && prediction.is_complete;
+    for (const auto& [id, is_accepted] : prediction.accepted) {
+      identified.insert(id);
+      if (!is_accepted) change.lost.insert(id);
+    }
   }
-  if (!narrows_trust) return {};
+  if (identified.empty() && is_complete) return {};
+  if (!is_complete) change.identified = std::move(identified);
   if (const auto ids = unchecked_groups(local_nodes); !ids.empty())
     report.next.push_back(fmt::format(
         "if this change rejects a sealer, check the quorum of these groups, which are not running locally: {}",
         fmt::join(ids, ", ")));
-  drop_sole_members(local_nodes, lost);
-  return check_quorums_without(local_nodes, lost);
+  drop_sole_members(local_nodes, change.lost);
+  return check_quorums_without(local_nodes, change);
 }
 
 Result<std::vector<std::string>> groups_halted_by_access_lists(const node::NodeConfig& config) {

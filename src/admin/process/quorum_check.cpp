@@ -61,21 +61,32 @@ Result<void> check_quorum(const std::string& group, const Sealers& sealers, cons
   return reject_risks({fmt::format("group {} would lose its quorum: {}", group, *reason)});
 }
 
-Result<void> check_quorums_without(std::span<const LocalNode> nodes, const std::set<NodeId>& lost) {
-  if (lost.empty()) return {};
+std::optional<std::string> risk_to_quorum(RunningGroup group, const LostMembers& change) {
+  GroupMembers& members = group.members;
+  if (standstill(members.sealers, members.answering, members.voting)) return std::nullopt;
+  for (const NodeId& node : change.lost) members.answering.erase(node);
+  if (const auto reason = standstill(members.sealers, members.answering, members.voting))
+    return fmt::format(
+        "group {0} would lose its quorum: {1}. First remove the affected sealers with "
+        "`hanse node remove DIR NODE --group {0}`",
+        group.id, *reason);
+  if (!change.identified) return std::nullopt;
+  const std::size_t unknown_count =
+      std::erase_if(members.answering, [&](const NodeId& node) { return !change.identified->contains(node); });
+  if (!standstill(members.sealers, members.answering, members.voting)) return std::nullopt;
+  return fmt::format(
+      "cannot check the quorum of group {}: the certificates of {} connected member(s) are unknown. Add their "
+      "addresses to [p2p] peers",
+      group.id, unknown_count);
+}
+
+Result<void> check_quorums_without(std::span<const LocalNode> nodes, const LostMembers& change) {
+  if (change.lost.empty() && !change.identified) return {};
   auto groups = query_running_groups(nodes);
   if (!groups) return reject_risks({"cannot check the quorum: " + groups.error().text});
   std::vector<std::string> risks;
-  for (RunningGroup& group : *groups) {
-    GroupMembers& members = group.members;
-    if (standstill(members.sealers, members.answering, members.voting)) continue;
-    for (const NodeId& node : lost) members.answering.erase(node);
-    if (const auto reason = standstill(members.sealers, members.answering, members.voting))
-      risks.push_back(
-          fmt::format("group {0} would lose its quorum: {1}. First remove the affected sealers with "
-                      "`hanse node remove DIR NODE --group {0}`",
-                      group.id, *reason));
-  }
+  for (RunningGroup& group : *groups)
+    if (auto risk = risk_to_quorum(std::move(group), change)) risks.push_back(std::move(*risk));
   return reject_risks(risks);
 }
 
@@ -112,6 +123,7 @@ SessionCertificates query_session_certificates(const LocalNode& node) {
   };
   const LocalNode active = active_member(node);
   add(active, active.config.rpc);
+  sessions.is_complete = has_console(active.config.rpc) && !node.config.site.gateway_port;
   for (const site::ServiceConfig& gateway : services_of(node.config, Role::gateway))
     add(process_at(gateway.folder, Role::gateway), gateway.rpc);
   return sessions;

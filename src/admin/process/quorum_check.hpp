@@ -34,9 +34,19 @@ Result<std::vector<RunningGroup>> query_running_groups(std::span<const LocalNode
 // Fails unless the members that vote at the moment are a quorum of `sealers`.
 Result<void> check_quorum(const std::string& group, const Sealers& sealers, const GroupMembers& members);
 
-// Fails if a group that one of `nodes` serves has a quorum, and would have none without the node ids in `lost`. Also
-// fails if a running node cannot be queried. Groups that no running node serves are not checked.
-Result<void> check_quorums_without(std::span<const LocalNode> nodes, const std::set<NodeId>& lost);
+// The members that a change of trust would disconnect.
+struct LostMembers {
+  std::set<NodeId> lost;
+  // Set if some connections are unknown. A member that is not listed may then be lost too.
+  std::optional<std::set<NodeId>> identified = {};
+};
+
+// Returns a risk for reject_risks() if the group has a quorum, and might have none after the change.
+std::optional<std::string> risk_to_quorum(RunningGroup group, const LostMembers& change);
+
+// Fails if the change is a risk to a group that one of `nodes` serves, or if a running node cannot be queried. Groups
+// that no running node serves are not checked.
+Result<void> check_quorums_without(std::span<const LocalNode> nodes, const LostMembers& change);
 
 // Fails if stopping the node would cost one of the channels that it orders its quorum. Also fails if the node
 // cannot be queried, or does not report on a channel for which it has an orderer's database.
@@ -45,6 +55,7 @@ Result<void> check_channel_quorums_after_stop(const LocalNode& stopping);
 struct SessionCertificates {
   std::vector<rpc::ProcessStatus::Certificate> certificates;
   std::vector<std::string> errors;  // One risk for each running process that could not be queried.
+  bool is_complete = false;         // False if the node has no console port, or may have gateways on other machines.
 };
 // Returns the certificates of the members that are connected to the node or to its gateways. Gateways on other
 // machines, of older releases or without a console port contribute nothing.

@@ -88,6 +88,30 @@ TEST(ChannelQuorumCheck, NeedsNoMarginFromANodeThatOrdersNothing) {
   EXPECT_TRUE(check_channel_quorums_after_stop(mock.node));
 }
 
+TEST(GroupQuorumCheck, CountsMembersWithUnknownCertificatesAsLost) {
+  RunningGroup group{.id = "group0"};
+  std::array<NodeId, 4> ids{};
+  for (std::uint8_t i = 0; i < ids.size(); ++i) {
+    ids[i].bytes[0] = i;
+    group.members.sealers.push_back({.node = ids[i], .weight = 1});
+    group.members.answering.insert(ids[i]);
+  }
+  const auto risk = [&](const LostMembers& change) { return risk_to_quorum(group, change).value_or("none"); };
+  const std::set<NodeId> first_three{ids[0], ids[1], ids[2]};
+  EXPECT_EQ(risk({.lost = {ids[0]}}), "none");
+  EXPECT_EQ(risk({.lost = {}, .identified = first_three}), "none");
+  EXPECT_PRED_FORMAT2(testing::IsSubstring, "would lose its quorum", risk({.lost = {ids[0], ids[1]}}));
+  EXPECT_PRED_FORMAT2(testing::IsSubstring, "certificates of 1 connected member(s) are unknown",
+                      risk({.lost = {ids[0]}, .identified = first_three}));
+}
+
+TEST(SessionQuery, IsIncompleteIfGatewaysMayRunElsewhere) {
+  MockOrderer mock({status_page({})});
+  EXPECT_TRUE(query_session_certificates(mock.node).is_complete);
+  mock.node.config.site.gateway_port = 1;
+  EXPECT_FALSE(query_session_certificates(mock.node).is_complete);
+}
+
 TEST(SessionQuery, ReportsARunningNodeThatCannotBeQueried) {
   EXPECT_TRUE(query_session_certificates(MockOrderer({status_page({})}).node).errors.empty());
   MockOrderer failing({metrics_page(1, 503)});
