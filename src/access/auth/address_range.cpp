@@ -41,4 +41,11 @@ bool is_in_range(const std::string& address, const std::string& range) {
   return network_of(address, range.substr(slash + 1)) == range.substr(0, slash);
 }
 
+std::string peer_address(std::string_view peer) {
+  const std::string_view host = peer.substr(0, peer.rfind(':'));
+  if (!host.starts_with('[')) return std::string(host);
+  const std::string inside(host.substr(1, host.size() - 2));
+  return canonical_address(inside).value_or(inside);
+}
+
 }  // namespace hanse::auth

@@ -5,6 +5,7 @@
 
 #include <optional>
 #include <string>
+#include <string_view>
 
 namespace hanse::auth {
 
@@ -13,5 +14,7 @@ namespace hanse::auth {
 std::optional<std::string> canonical_range(const std::string& text);
 // `range` is a result of canonical_range(), and `address` of canonical_address().
 bool is_in_range(const std::string& address, const std::string& range);
+// Returns the address of a peer such as "1.2.3.4:5" or "[::1]:5", as canonical_address() spells it.
+std::string peer_address(std::string_view peer);
 
 }  // namespace hanse::auth

@@ -38,14 +38,6 @@ std::string token_of(const net::HttpRequest& request) {
   return token.empty() ? std::string(path_token(request.target)) : token;
 }
 
-// `peer` is "1.2.3.4:5" or "[::1]:5".
-std::string peer_address(std::string_view peer) {
-  const std::string_view host = peer.substr(0, peer.rfind(':'));
-  if (!host.starts_with('[')) return std::string(host);
-  const std::string inside(host.substr(1, host.size() - 2));
-  return canonical_address(inside).value_or(inside);
-}
-
 // A proxy appends its client's address. Whatever precedes that entry may be forged.
 std::optional<std::string> forwarded_address(const net::HttpRequest& request) {
   std::string_view list;

@@ -5,10 +5,12 @@
 #include <algorithm>
 #include <ranges>
 
+#include "access/auth/address_range.hpp"
 #include "access/rpc/process_status.hpp"
 #include "base/text_encoding.hpp"
 #include "codec/json_writer.hpp"
 #include "codec/tars.hpp"
+#include "net/http/proxy_fields.hpp"
 
 namespace hanse::rpc {
 namespace {
@@ -153,6 +155,18 @@ std::string traffic_metrics(const std::vector<GroupEndpoint>& groups) {
   return page.render();
 }
 
+// Commands on this machine connect over loopback or from the listen address. A proxy there does too, for anyone.
+bool may_monitor(const RpcConfig& config, const net::HttpRequest& request) {
+  if (!config.monitoring_clients) return true;
+  const std::string address = auth::peer_address(request.peer);
+  const bool is_local = request.is_from_loopback || address == auth::canonical_range(config.listen_host);
+  if (is_local && !net::has_proxy_field(request)) return true;
+  return std::ranges::any_of(*config.monitoring_clients, [&](const std::string& listed) {
+    const auto range = auth::canonical_range(listed);
+    return range && auth::is_in_range(address, *range);
+  });
+}
+
 }  // namespace
 
 std::string_view name_of(Severity severity) {
@@ -160,8 +174,8 @@ std::string_view name_of(Severity severity) {
   return kNames[static_cast<std::size_t>(severity)];
 }
 
-net::HttpHandler monitoring_handler(std::function<std::vector<GroupEndpoint>()> endpoints, Registry& metrics,
-                                    net::HttpHandler other_paths) {
+net::HttpHandler monitoring_handler(const RpcConfig& config, std::function<std::vector<GroupEndpoint>()> endpoints,
+                                    Registry& metrics, net::HttpHandler other_paths) {
   metrics
       .gauge("hanse_build_info", "Always 1. The version label gives the release and commit of the binary.",
              {{"version", kVersion}})
@@ -169,8 +183,8 @@ net::HttpHandler monitoring_handler(std::function<std::vector<GroupEndpoint>()> 
   const auto now = std::chrono::system_clock::now().time_since_epoch();
   metrics.gauge("process_start_time_seconds", "Time at which this process started serving, as a Unix timestamp.")
       .set(std::chrono::duration<double>(now).count());
-  return [endpoints = std::move(endpoints), &metrics, other_paths = std::move(other_paths)](net::HttpRequest request,
-                                                                                            net::HttpReply reply) {
+  return [config, endpoints = std::move(endpoints), &metrics, other_paths = std::move(other_paths)](
+             net::HttpRequest request, net::HttpReply reply) {
     const std::string path = request.target.substr(0, request.target.find('?'));
     const auto page = path == "/healthz"    ? health
                       : path == "/readyz"   ? readiness
@@ -178,6 +192,10 @@ net::HttpHandler monitoring_handler(std::function<std::vector<GroupEndpoint>()> 
                                             : nullptr;
     const bool shows_metrics = path == "/metrics" || path == kProcessStatusPath;
     if (other_paths && page == nullptr && !shows_metrics) return other_paths(std::move(request), std::move(reply));
+    if (!may_monitor(config, request)) {
+      reply(plain(403, "this address is not listed in [rpc] monitoring_clients\n"));
+      return;
+    }
     if (request.method != "GET" && request.method != "HEAD") return reply(plain(405, "method not allowed; use GET\n"));
     if (path == "/metrics")
       return reply({.content_type = kPrometheusText, .body = metrics.render() + traffic_metrics(endpoints())});
@@ -212,7 +230,8 @@ Result<void> MonitoringPort::open(const RpcConfig& config, Registry& metrics, Pr
   net::HttpServerConfig http{.host = config.listen_host, .port = *config.console_port};
   http.limits.body_bytes_max = kConsoleBodyBytesMax;
   const GroupEndpoint all{.group_id = "site", .health = port::local<port::HealthPort>(*this)};
-  server_ = TRY(net::HttpServer::start(io_, http, monitoring_handler([all] { return std::vector{all}; }, metrics)));
+  server_ =
+      TRY(net::HttpServer::start(io_, http, monitoring_handler(config, [all] { return std::vector{all}; }, metrics)));
   return {};
 }
 

@@ -25,9 +25,9 @@ inline constexpr std::size_t kConsoleBodyBytesMax = 4u << 10;  // nothing there 
 
 std::string_view name_of(port::Severity severity);
 
-// `other_paths`, if there is one, answers the rest.
-net::HttpHandler monitoring_handler(std::function<std::vector<GroupEndpoint>()> endpoints, Registry& metrics,
-                                    net::HttpHandler other_paths = {});
+// `other_paths`, if there is one, answers the rest. `config.monitoring_clients` does not apply to those paths.
+net::HttpHandler monitoring_handler(const RpcConfig& config, std::function<std::vector<GroupEndpoint>()> endpoints,
+                                    Registry& metrics, net::HttpHandler other_paths = {});
 
 // That port for a process that runs no group: a service, or a standby.
 class MonitoringPort {

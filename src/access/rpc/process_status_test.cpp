@@ -16,10 +16,42 @@ ProcessStatus served_status(Registry& metrics) {
   const auto no_groups = [] { return std::vector<GroupEndpoint>(); };
   const auto login = [](const net::HttpRequest&, net::HttpReply reply) { reply({.status = 401}); };
   net::HttpResponse response;
-  const net::HttpHandler handler = monitoring_handler(no_groups, metrics, login);
+  const net::HttpHandler handler = monitoring_handler({}, no_groups, metrics, login);
   handler({.method = "GET", .target = kProcessStatusPath}, [&](net::HttpResponse sent) { response = std::move(sent); });
   EXPECT_EQ(response.status, 200);
   return tars::decode<ProcessStatus>(as_bytes(response.body)).value();
+}
+
+int status_for(const RpcConfig& config, net::HttpRequest request) {
+  Registry metrics;
+  const auto no_groups = [] { return std::vector<GroupEndpoint>(); };
+  const auto console = [](const net::HttpRequest&, net::HttpReply reply) { reply({.status = 200}); };
+  int status = 0;
+  request.method = "GET";
+  monitoring_handler(config, no_groups, metrics, console)(std::move(request),
+                                                          [&](const net::HttpResponse& sent) { status = sent.status; });
+  return status;
+}
+
+TEST(MonitoringClients, OnlyListedMachinesAndThisOneReadMetricsAndHealth) {
+  const RpcConfig config{.listen_host = "10.0.0.1", .monitoring_clients = {{"10.1.0.0/16", "FD00::5"}}};
+  for (const std::string target : {"/metrics", "/process-status", "/problems", "/healthz", "/readyz?t=1"}) {
+    SCOPED_TRACE(target);
+    EXPECT_EQ(status_for({}, {.target = target, .peer = "10.2.0.1:4711"}), 200);
+    EXPECT_EQ(status_for(config, {.target = target, .peer = "10.2.0.1:4711"}), 403);
+    for (const char* peer : {"10.1.7.7:4711", "[::ffff:10.1.7.7]:4711", "[fd00::5]:4711", "10.0.0.1:4711"})
+      EXPECT_EQ(status_for(config, {.target = target, .peer = peer}), 200) << peer;
+  }
+  EXPECT_EQ(status_for(config, {.target = "/api/v1", .peer = "10.2.0.1:4711"}), 200);
+}
+
+TEST(MonitoringClients, AProxyOnThisMachineMustBeListed) {
+  net::HttpRequest request{.target = "/metrics", .peer = "127.0.0.1:4711", .is_from_loopback = true};
+  const RpcConfig none{.monitoring_clients = std::vector<std::string>()};
+  EXPECT_EQ(status_for(none, request), 200);
+  request.fields.push_back({"X-Forwarded-For", "127.0.0.1"});
+  EXPECT_EQ(status_for(none, request), 403);
+  EXPECT_EQ(status_for({.monitoring_clients = std::vector<std::string>{"127.0.0.1"}}, request), 200);
 }
 
 TEST(ProcessStatusPage, PairsTheSamplesOfEachGroupAndChannel) {

@@ -39,6 +39,8 @@ struct RpcConfig {
   std::string web3_ca_file = {}, web3_cert_file = {}, web3_key_file = {};
   std::optional<net::Plain> web3_plain = {};        // Unset: `loopback` if the port has a certificate, otherwise `all`.
   std::optional<bool> secures_remote_clients = {};  // See check_clients_secured() in access_config.hpp.
+  // Addresses and CIDR ranges of the other machines that may read metrics and health. Unset: all.
+  std::optional<std::vector<std::string>> monitoring_clients = {};
 };
 
 // As the native port reads its PEM files; none: it is without TLS.

@@ -266,8 +266,8 @@ Result<std::unique_ptr<Server>> Server::start(RpcConfig config, std::vector<Grou
     return all.monitored;
   };
   if (config.console_port &&
-      !serve(config.console_port, parts->console, monitoring_handler(monitored, metrics, std::move(pages.handler)),
-             {.tls = pages.tls}))
+      !serve(config.console_port, parts->console,
+             monitoring_handler(config, monitored, metrics, std::move(pages.handler)), {.tls = pages.tls}))
     return std::unexpected(error);
   return std::unique_ptr<Server>(new Server(std::move(parts)));
 }

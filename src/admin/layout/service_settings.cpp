@@ -13,6 +13,7 @@ site::ServiceConfig inherit_service_settings(const node::NodeConfig& node, site:
   rpc::RpcConfig& rpc = service.rpc;
   if (role == site::Role::rpc) rpc = node.rpc;
   rpc.listen_host = node.rpc.listen_host;
+  rpc.monitoring_clients = node.rpc.monitoring_clients;
   for (std::string* file : {&rpc.ca_file, &rpc.cert_file, &rpc.key_file, &rpc.access_policy_file, &rpc.web3_ca_file,
                             &rpc.web3_cert_file, &rpc.web3_key_file})
     file->clear();

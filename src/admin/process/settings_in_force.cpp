@@ -20,9 +20,9 @@ using SettingKind = UnappliedSetting::Kind;
 constexpr std::array<std::string_view, 5> kReloadedAccessKeys{"[rpc] access_policy", "[rpc] web3_certificate",
                                                               "[rpc] web3_key", "[rpc] web3_ca", "[rpc] web3_plain"};
 // Each RPC service has its own value of these.
-constexpr std::array<std::string_view, 7> kKeysOfRpcServices{
+constexpr std::array<std::string_view, 8> kKeysOfRpcServices{
     "[rpc] plain",          "[rpc] protocols",     "[rpc] remote_clients", "[rpc] allowed_origins",
-    "[rpc] body_bytes_max", "[rpc] allowed_hosts", "[rpc] web3_groups"};
+    "[rpc] body_bytes_max", "[rpc] allowed_hosts", "[rpc] web3_groups",    "[rpc] monitoring_clients"};
 
 SettingKind kind_of_setting(std::string_view name) {
   if (name == "[p2p] peers") return SettingKind::harmless;  // A new member dials the others.

@@ -45,6 +45,7 @@ Result<node::NodeConfig> standby_beside(const node::NodeConfig& home, PortAlloca
   own.failover.peer = dial_address({host, home.failover.port.value_or(0)});
   own.failover.begins_as_standby = true;
   own.rpc.listen_host = home.rpc.listen_host;
+  own.rpc.monitoring_clients = home.rpc.monitoring_clients;
   own.rpc.native_port = own.rpc.web3_port = own.rpc.wasm_port = std::nullopt;
   own.rpc.console_port = ports.take(own.rpc.listen_host);
   own.log = home.log;

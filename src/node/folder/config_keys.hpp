@@ -12,6 +12,7 @@
 #include <ranges>
 #include <set>
 
+#include "access/auth/address_range.hpp"
 #include "access/site/config.hpp"
 #include "base/config_list.hpp"
 #include "base/hex.hpp"
@@ -99,6 +100,8 @@ inline constexpr List kProtocols{"`tls`, `tlcp`, `tls-sm`, or TLCP cipher suites
 inline constexpr List kBrowserOrigins{"`*`, or origins such as `https://app.example.com` without a path",
                                       net::is_origin_pattern};
 inline constexpr List kHostNames{"`*`, or host names without a port", net::is_host_pattern};
+inline constexpr List kAddressRanges{"IP addresses or CIDR ranges",
+                                     [](const std::string& item) { return auth::canonical_range(item).has_value(); }};
 inline constexpr List kGroupIds{"group IDs", [](const std::string&) { return true; }, false};
 
 // An enum value, given by name. The names must be listed in the enum's order.
@@ -249,6 +252,7 @@ void rpc_keys(rpc::RpcConfig& rpc, const Path& path, auto&& key) {
   key("rpc", "web3_port", rpc.web3_port, kPort, "Port for [Ethereum clients](../develop/ethereum.md). Disabled if unset; 0 picks a free port.");
   key("rpc", "web3_groups", rpc.web3_groups, kGroupIds, "Groups that the Web3 port serves at `/groups/ID`. They must use the standard crypto suite. All other paths serve the first group with that suite.");
   key("rpc", "console_port", rpc.console_port, kPort, "Port for [metrics, health checks](../operate/monitoring.md) and a node's console. Disabled if unset; 0 picks a free port.");
+  key("rpc", "monitoring_clients", rpc.monitoring_clients, kAddressRanges, "Other machines that may read [metrics and health checks](../operate/monitoring.md#restrict-access). An empty value allows none. **If unset, all are allowed.**");
   key("rpc", "ca", rpc.ca_file, path, "CA certificate used to verify FISCO BCOS clients. Defaults to `[p2p] ca`.");
   key("rpc", "certificate", rpc.cert_file, path, "Server certificate for the native port. Defaults to `[p2p] certificate`.");
   key("rpc", "key", rpc.key_file, path, "Private key for `certificate`. Defaults to `[p2p] key`.");

@@ -53,7 +53,8 @@ void for_each_service_key(ServiceConfig& config, auto&& key) {
   service_keys(config, key);
   link_keys(config.link, path, key);
   rpc_keys(config.rpc, path, [&](std::string_view section, std::string_view name, auto&&... rest) {
-    if (config.role == Role::rpc || name == "listen_host" || name == "console_port") key(section, name, rest...);
+    const bool is_for_monitoring = name == "listen_host" || name == "console_port" || name == "monitoring_clients";
+    if (config.role == Role::rpc || is_for_monitoring) key(section, name, rest...);
   });
   log_keys(config.log, path, key);
 }
