@@ -12,7 +12,7 @@ import { existsSync, readFileSync, rmSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { promisify } from 'node:util';
 import { Context } from './export/context.mjs';
-import { accounts, ethers, hanse, option, root } from './harness/chain.mjs';
+import { accounts, ethers, hanse, option, root, rpc } from './harness/chain.mjs';
 import { scenario } from './harness/runner.mjs';
 import { Payments, centsOf, describeLine, expectedDifferences, idOf } from './reconcile/payments.mjs';
 
@@ -138,8 +138,26 @@ async function checkExport() {
   await exported.json('run', '--to-block', '1');
   const { stderr } = await runHanse(1, 'reconcile', 'exported.ini', 'plain.csv', ...period(statement.day));
   assert.match(stderr, /not reached/);
+  writeFileSync(path('empty.csv'), 'Reference,Payer,Payee,Amount,Booked\n');
+  const { json: stale } = await runHanse(0, 'reconcile', 'exported.ini', 'empty.csv');
+  assert.match(stale.notes.join(), /The export is at block 1 of/);
   await exported.catchUp();
   await checkPlanted('exported.ini', 'plain.csv', statement);
+
+  // Payments that the table lacks are never clean: those that do not fit the ABI, and those before from_block.
+  const runWith = (status, rules) => {
+    writeFileSync(path('changed.ini'), rules);
+    return runHanse(status, 'reconcile', 'changed.ini', 'empty.csv', ...period(statement.day));
+  };
+  const indexed = payments.section.replace('uint256 amount', 'uint256 indexed amount');
+  const misfit = await context.newExport('sqlite', { source: chain.source, mapping: `[tables]\nlogs = false\n${indexed}` });
+  await misfit.catchUp();
+  const direct = `${kRules}[source]\n${chain.source}\n`;
+  for (const rules of [`${direct}${indexed}\n`, `${kRules}[chain]\nexport = ${misfit.config}\n`])
+    assert.equal((await runWith(3, rules)).json.classes.find(one => one.class === 'unreadable').chain.rows, rows);
+  assert.equal((await runWith(3, `${direct}${indexed}\n[tables]\nundecoded_logs = false\n`)).json.doubts, 1);
+  const later = `${direct}${payments.section}\nfrom_block = ${Number(await rpc(chain.url, 'eth_blockNumber')) + 1}\n`;
+  assert.match((await runWith(1, later)).stderr, /lower the contract's from_block/);
 }
 
 async function checkReports() {

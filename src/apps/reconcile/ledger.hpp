@@ -31,6 +31,12 @@ struct BlockRange {
   std::int64_t last = -1;
 };
 
+// What a reader must know about a result. A run with a doubt is never reported as clean.
+struct Caveats {
+  std::vector<std::string> notes;
+  std::vector<std::string> doubts;  // Each says what may be missing, and how to remove the doubt.
+};
+
 class Ledger {
  public:
   virtual ~Ledger() = default;
@@ -45,7 +51,9 @@ class Ledger {
   //
   // Passes each row of these blocks to `visit` once, in bounded chunks and in any order. The range is not empty and
   // lies within one that find_blocks() returned. A mirror yields its current rows, or fails with not_supported.
+  // For a contract's table, it also passes that table's rows in undecoded_logs or undecoded_calls.
   virtual Result<void> scan(const exporter::TablePtr& table, BlockRange blocks, const exporter::RowVisitor& visit) = 0;
+  virtual Caveats caveats(const exporter::Table& /*table*/, const Period& /*period*/) const { return {}; }
 };
 
 }  // namespace hanse::reconcile

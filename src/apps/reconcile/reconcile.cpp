@@ -54,6 +54,7 @@ class Reconciliation {
     const exporter::TablePtr table = TRY(find_table(ledger_, rules_.table));
     if (!rules_.state_path.empty()) TRY(open_state());
     summary_.blocks = TRY(state_ ? state_->find_blocks(ledger_, table) : find_blocks(table));
+    summary_.add(ledger_.caveats(*table, period_));
     TRY(read_sides(table));
     if (outside_period_count_ > 0 && outside_period_count_ == dated_row_count_)
       return fail(Code::bad_request,
@@ -129,7 +130,7 @@ class Reconciliation {
     reader.reset();
     summary_.file_format = tabular::describe(file.info);
     summary_.file_sha256 = TRY(sha256_of_file(request_.file));
-    std::ranges::copy(file.notes, std::back_inserter(summary_.notes));
+    summary_.add(file.caveats);
 
     const RecordVisitor visit = [&](Record record, std::string_view exclusion) { add_record(record, exclusion); };
     const auto visit_rows = [&](const exporter::Rows& rows) {
@@ -138,6 +139,7 @@ class Reconciliation {
     };
     if (const BlockRange blocks = summary_.blocks; blocks.first <= blocks.last)
       TRY(state_ ? state_->scan(ledger_, table, blocks, visit_rows) : ledger_.scan(table, blocks, visit_rows));
+    summary_.add(chain.caveats());
     const auto visit_other = [&](RowClass row_class, Record record, std::string_view detail) {
       ++summary_.read[kFile].rows;
       results_.add(row_class, record, detail);

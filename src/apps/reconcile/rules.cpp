@@ -120,7 +120,8 @@ AmountRule read_amount_rule(const ConfigSection& section) {
   rule.number = read_number_options(section);
   read_choice<AmountRule::Sign>(section, "sign", kSigns, rule.sign);
   read_choice<bool>(section, "debit_sign", kDebitSigns, rule.are_debits_negative);
-  if (rule.are_debits_negative.has_value() && credit.empty()) section.reject("debit_sign", "requires credit and debit");
+  if (rule.are_debits_negative.has_value() && credit.empty() && section.text("file_negative_if").empty())
+    section.reject("debit_sign", "requires credit and debit, or file_negative_if");
   return rule;
 }
 
@@ -164,6 +165,10 @@ std::vector<Condition> read_conditions(const ConfigSection& amount, const std::s
     if (condition.columns.size() > kConditionCountMax || std::ranges::count(condition.columns, "") > 0)
       amount.record(fail(Code::bad_config, "a condition on the {} needs 1 to {} column names, separated by |", side,
                          kConditionCountMax));
+  for (const Condition& condition : conditions)
+    if (!std::ranges::all_of(condition.values, is_utf8))
+      amount.record(fail(Code::bad_config, "the condition on {} is not valid UTF-8; save the rules as UTF-8",
+                         printable(condition.columns[0])));
   return conditions;
 }
 

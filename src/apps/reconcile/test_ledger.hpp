@@ -17,6 +17,9 @@ struct TestPayment {
   std::string cents;
   std::string time = "2026-01-01T12:00:00Z";
   std::string details = "{}";
+  std::string token = "0x01";
+  bool is_success = true;
+  bool is_decoded = true;
 
   std::int64_t time_ms() const { return parse_unambiguous_time(time)->in_zone({}).first_ms; }
 };
@@ -35,7 +38,8 @@ class TestLedger final : public Ledger {
     exporter::Table table{"token_transfers"};
     table.columns = {{"block_number", integer}, {is_channel ? "transaction_time" : "block_time", timestamp},
                      {"transaction_hash", hex}, {"reference", text},
-                     {"cents", big_integer},    {"details", json}};
+                     {"cents", big_integer},    {"details", json},
+                     {"token_address", hex},    {"success", boolean}};
     return {std::make_shared<exporter::Table>(table)};
   }
 
@@ -50,16 +54,29 @@ class TestLedger final : public Ledger {
   }
 
   Result<void> scan(const exporter::TablePtr& table, BlockRange blocks, const exporter::RowVisitor& visit) override {
-    exporter::Rows rows(table);
+    using enum exporter::ColumnType;
+    exporter::Table logs{"undecoded_logs"};
+    logs.columns = {{"block_number", integer}, {"log_index", integer}, {"reason", text}};
+    exporter::Rows rows(table), undecoded(std::make_shared<exporter::Table>(logs));
     for (std::int64_t block = blocks.last; block >= blocks.first; --block) {
       const TestPayment& payment = payments[static_cast<std::size_t>(block)];
       if (is_channel && (payment.time_ms() < from_ms_ || payment.time_ms() >= to_ms_)) continue;
+      if (!payment.is_decoded) {
+        undecoded.add_integer(block);
+        undecoded.add_integer(0);
+        undecoded.add_text("wrong_topic_count");
+        undecoded.end_row();
+        continue;
+      }
       rows.add_integer(block);
       rows.add_integer(payment.time_ms());
       rows.add_text(fmt::format("0x{:064x}", block));
-      for (const std::string& text : {payment.reference, payment.cents, payment.details}) rows.add_text(text);
+      for (const std::string& value : {payment.reference, payment.cents, payment.details, payment.token})
+        rows.add_text(value);
+      rows.add_integer(payment.is_success ? 1 : 0);
       rows.end_row();
     }
+    TRY(visit(undecoded));
     return visit(rows);
   }
 

@@ -12,6 +12,32 @@ namespace {
 constexpr auto kSeparatorNames = std::to_array<std::pair<char, std::string_view>>(
     {{',', "comma"}, {';', "semicolon"}, {'\t', "tab"}, {'|', "pipe"}, {' ', "space"}});
 
+// The encodings of the WHATWG Encoding Standard, which encoding_rs implements. The first five are in Encoding's order.
+constexpr auto kEncodingNames = std::to_array<std::string_view>(
+    {"UTF-8",          "UTF-16LE",     "UTF-16BE",     "GB18030",      "Windows-1252", "Windows-874",
+     "Windows-1250",   "Windows-1251", "Windows-1253", "Windows-1254", "Windows-1255", "Windows-1256",
+     "Windows-1257",   "Windows-1258", "ISO-8859-2",   "ISO-8859-3",   "ISO-8859-4",   "ISO-8859-5",
+     "ISO-8859-6",     "ISO-8859-7",   "ISO-8859-8",   "ISO-8859-10",  "ISO-8859-13",  "ISO-8859-14",
+     "ISO-8859-15",    "ISO-8859-16",  "KOI8-R",       "KOI8-U",       "IBM866",       "Macintosh",
+     "x-mac-cyrillic", "Big5",         "EUC-JP",       "ISO-2022-JP",  "Shift_JIS",    "EUC-KR"});
+// Names after normalise_option() and with "cp" replaced by "windows".
+constexpr auto kEncodingAliases =
+    std::to_array<std::pair<std::string_view, std::string_view>>({{"ascii", "utf8"},
+                                                                  {"utf16", "utf16le"},
+                                                                  {"gbk", "gb18030"},
+                                                                  {"gb2312", "gb18030"},
+                                                                  {"windows936", "gb18030"},
+                                                                  {"latin1", "windows1252"},
+                                                                  {"iso88591", "windows1252"},
+                                                                  {"latin2", "iso88592"},
+                                                                  {"iso88599", "windows1254"},
+                                                                  {"tis620", "windows874"},
+                                                                  {"windows866", "ibm866"},
+                                                                  {"windows932", "shiftjis"},
+                                                                  {"sjis", "shiftjis"},
+                                                                  {"windows949", "euckr"},
+                                                                  {"windows950", "big5"}});
+
 std::string normalise_option(std::string_view name) {
   std::string key = in_lower_case(name);
   std::erase_if(key, [](char c) { return c == '-' || c == '_' || c == ' '; });
@@ -22,9 +48,7 @@ std::string normalise_option(std::string_view name) {
 
 std::string_view name_of(Format format) { return std::array{"csv", "jsonl", "xlsx"}[std::to_underlying(format)]; }
 
-std::string_view name_of(Encoding encoding) {
-  return std::array{"UTF-8", "UTF-16LE", "UTF-16BE", "GB18030", "Windows-1252"}[std::to_underlying(encoding)];
-}
+std::string_view name_of(Encoding encoding) { return kEncodingNames.at(std::to_underlying(encoding)); }
 
 Result<Format> parse_format(std::string_view name) {
   const std::string key = normalise_option(name);
@@ -35,14 +59,14 @@ Result<Format> parse_format(std::string_view name) {
 }
 
 Result<Encoding> parse_encoding(std::string_view name) {
-  const std::string key = normalise_option(name);
-  if (key == "utf8" || key == "ascii") return Encoding::utf8;
-  if (key == "utf16" || key == "utf16le") return Encoding::utf16le;
-  if (key == "utf16be") return Encoding::utf16be;
-  if (key == "gb18030" || key == "gbk" || key == "gb2312" || key == "cp936") return Encoding::gb18030;
-  if (key == "windows1252" || key == "cp1252" || key == "latin1" || key == "iso88591") return Encoding::windows1252;
-  return fail(Code::bad_config, "unknown encoding \"{}\"; use UTF-8, UTF-16LE, UTF-16BE, GB18030 or Windows-1252",
-              printable(name));
+  std::string key = normalise_option(name);
+  if (key.starts_with("cp")) key.replace(0, 2, "windows");
+  for (const auto& [alias, standard] : kEncodingAliases)
+    if (key == alias) key = standard;
+  for (std::size_t i = 0; i < kEncodingNames.size(); ++i)
+    if (normalise_option(kEncodingNames[i]) == key) return static_cast<Encoding>(i);
+  return fail(Code::bad_config, "unknown encoding \"{}\"; use one of: {}", printable(name),
+              fmt::join(kEncodingNames, ", "));
 }
 
 Result<char> parse_separator(std::string_view name) {

@@ -18,6 +18,7 @@ namespace hanse::tabular {
 constexpr std::size_t kColumnCountMax = 16'384;
 
 enum class Format : std::uint8_t { csv, json_lines, xlsx };  // csv includes TSV
+// Only the encodings that can be detected are named. parse_encoding() also returns higher values.
 enum class Encoding : std::uint8_t { utf8, utf16le, utf16be, gb18030, windows1252 };
 
 // These return names that the parse functions accept, such as "jsonl" and "UTF-16LE".

@@ -3,6 +3,7 @@
 #include "apps/tabular/csv_writer.hpp"
 #include "apps/tabular/test_files.hpp"
 #include "apps/tabular/text_input.hpp"
+#include "base/config_list.hpp"
 
 namespace hanse::tabular {
 namespace {
@@ -82,7 +83,19 @@ TEST_F(TextFile, ObeysOptions) {
   EXPECT_EQ(rows_of("{}^é,x", options), "1[{}][Ã©,x]");
   EXPECT_PRED2(contains, rows_of("a,b", {.format = Format::xlsx}), "not in xlsx format");
   EXPECT_FALSE(parse_separator("\""));
-  EXPECT_FALSE(parse_encoding("big5"));
+  EXPECT_FALSE(parse_encoding("ebcdic"));
+}
+
+TEST_F(TextFile, ReadsEveryEncodingThatItOffers) {
+  const auto read = [&](const std::string& bytes, std::string_view name) {
+    return rows_of(bytes, {.encoding = parse_encoding(name).value()});
+  };
+  EXPECT_EQ(read("P\xB3,\x9C", "cp1250"), "1[Pł][ś]");
+  EXPECT_EQ(read("\x95\x5C,\x83\x7C", "SJIS"), "1[表][ポ]");
+  const std::string error = parse_encoding("").error().text;
+  const auto names = parse_list(error.substr(error.find("GB18030"))).value();
+  EXPECT_GT(names.size(), 30U);
+  for (const std::string& name : names) EXPECT_EQ(read("a,b", name), "1[a][b]") << name;
 }
 
 TEST_F(TextFile, KeepsJsonNumbersExactAndMergesKeys) {

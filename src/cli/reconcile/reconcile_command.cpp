@@ -73,7 +73,7 @@ Result<Answer> run_reconcile(const ReconcileOptions& options) {
   request.now_ms = std::chrono::system_clock::now().time_since_epoch() / std::chrono::milliseconds(1);
   if (!request.proof_directory.empty()) request.write_proof = TRY(make_proof_writer(ledger->description()));
   const auto summary = TRY(reconcile::run_reconciliation(rules, *ledger, request));
-  return Answer{to_text(summary), to_json(summary), summary.difference_count() > 0 ? kHasDifferences : kDone};
+  return Answer{to_text(summary), to_json(summary), summary.is_clean() ? kDone : kHasDifferences};
 }
 
 void add_period_options(Command& command, reconcile::Request& request) {

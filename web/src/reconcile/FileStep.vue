@@ -15,7 +15,19 @@ import { t } from '../text/language';
 import { NButton } from '../ui';
 import { section, type Preview, type Upload } from './types';
 
-const ENCODINGS = ['utf-8', 'utf-16le', 'utf-16be', 'gb18030', 'windows-1252'];
+const ENCODINGS = [
+  'utf-8',
+  'utf-16le',
+  'utf-16be',
+  'gb18030',
+  'windows-1252',
+  'windows-1250',
+  'windows-1251',
+  'windows-1254',
+  'big5',
+  'shift_jis',
+  'euc-kr',
+];
 const HEX = Array.from({ length: 256 }, (_, byte) => byte.toString(16).padStart(2, '0'));
 const upload = defineModel<Upload>();
 const chosen = shallowRef<File>(),

@@ -76,8 +76,9 @@ const save = (format: string, base64: string): void =>
 <template>
   <section class="panel">
     <h2>{{ t('Result', '对账结果') }}</h2>
-    <p class="note" :class="total ? 'bad' : 'good'" role="status">
+    <p class="note" :class="total || result.summary.doubts ? 'bad' : 'good'" role="status">
       {{ t('Differences:', '差异数：') }} {{ count(total) }}
+      <template v-if="result.summary.doubts">{{ t('(in doubt; see the notes)', '（结果存疑，请查看说明）') }}</template>
     </p>
     <p v-for="note in result.summary.notes" :key="note" class="note" lang="en">{{ visible(note) }}</p>
     <DataTable :label="t('Totals', '合计')" :count="classes.length" :heads="totalHeads">

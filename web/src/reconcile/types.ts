@@ -27,6 +27,7 @@ interface Total {
 export interface Reconciliation {
   summary: {
     differences: number;
+    doubts: number;
     notes: string[];
     classes: { class: string; lines: number; file: Total; chain: Total }[];
   };

@@ -37,6 +37,20 @@ RowVisitor only_within(const reconcile::Period& period, const RowVisitor& visit)
   };
 }
 
+// Returns a visitor that forwards the rows of `table`, and those of its undecoded table that belong to it.
+RowVisitor only_of_table(const Table& table, const RowVisitor& visit) {
+  return [&table, visit](const Rows& rows) -> Result<void> {
+    if (rows.table().name == table.name) return visit(rows);
+    const std::vector<Column>& columns = rows.table().columns;
+    const auto owner =
+        static_cast<std::size_t>(std::ranges::find(columns, "table_name", &Column::name) - columns.begin());
+    Rows selected(rows.table_ptr());
+    for (std::size_t row = 0; row < rows.size(); ++row)
+      if (rows.text(row, owner) == table.name) selected.add_row(rows, row);
+    return selected.size() > 0 ? visit(selected) : Result<void>();
+  };
+}
+
 class ExportLedger final : public reconcile::Ledger {
  public:
   explicit ExportLedger(ExportConfig config) : config_(std::move(config)) {}
@@ -85,8 +99,11 @@ class ExportLedger final : public reconcile::Ledger {
 
   Result<void> scan(const TablePtr& table, reconcile::BlockRange blocks, const RowVisitor& visit) override {
     if (table->kind == TableKind::history) {
-      const RowVisitor filter = only_within(channel_period_, visit);
-      return sink_ ? sink_->scan(table, blocks.first, blocks.last, filter) : scan_source(*table, blocks, filter);
+      const RowVisitor filter = only_of_table(*table, only_within(channel_period_, visit));
+      if (!sink_) return scan_source(*table, blocks, filter);
+      if (const TablePtr undecoded = find_table(undecoded_table_of(*table)))
+        TRY(sink_->scan(undecoded, blocks.first, blocks.last, filter));
+      return sink_->scan(table, blocks.first, blocks.last, filter);
     }
     if (!sink_ || config_.sink.family != SinkFamily::sql)
       return fail(Code::not_supported,
@@ -95,7 +112,41 @@ class ExportLedger final : public reconcile::Ledger {
     return sink_->scan(table, 0, kBlockNumberMax, visit);
   }
 
+  reconcile::Caveats caveats(const Table& table, const reconcile::Period& period) const override {
+    reconcile::Caveats found;
+    if (const std::string_view name = undecoded_table_of(table); !name.empty() && !find_table(name))
+      found.doubts.push_back(
+          fmt::format("payments that do not fit the ABI would go unnoticed. Set {} = true in [tables].", name));
+    if (!sink_ || period.to_ms || table.kind == TableKind::mirror) return found;
+    if (source_error_) found.notes.emplace_back("The node is unreachable, so the export may lack later blocks.");
+    else if (ledger_.head > last_block_)
+      found.notes.push_back(fmt::format("The export is at block {} of {}, so later payments are not compared.",
+                                        last_block_, ledger_.head));
+    return found;
+  }
+
  private:
+  TablePtr find_table(std::string_view name) const {
+    const auto found = std::ranges::find(tables_, name, &Table::name);
+    return found == tables_.end() ? nullptr : *found;
+  }
+
+  // Returns null for a fixed table. One section's name may start with another's, so the longest name wins.
+  const ContractOptions* contract_of(const Table& table) const {
+    const ContractOptions* found = nullptr;
+    for (const ContractOptions& contract : config_.source.mapping.contracts)
+      if (table.name.starts_with(contract.name + "_evt_") || table.name.starts_with(contract.name + "_call_"))
+        if (found == nullptr || contract.name.size() > found->name.size()) found = &contract;
+    return found;
+  }
+
+  // Returns the name of the table that receives what `table` cannot decode, or an empty name.
+  std::string_view undecoded_table_of(const Table& table) const {
+    const ContractOptions* contract = contract_of(table);
+    if (contract == nullptr) return {};
+    return table.name.starts_with(contract->name + "_evt_") ? "undecoded_logs" : "undecoded_calls";
+  }
+
   Result<void> open_source(const Cursor& cursor) {
     source_ = TRY(config_.source.open());
     ledger_ = TRY(source_->info());
@@ -122,23 +173,19 @@ class ExportLedger final : public reconcile::Ledger {
                   mapper->next_block(), last_block_);
     tables_ = mapper->tables();
     if (const auto mirror = TRY(config_.source.open_mirror(state))) tables_.push_back(mirror->table());
-    if (const auto found = std::ranges::find(tables_, "blocks", &Table::name); found != tables_.end())
-      blocks_table_ = *found;
+    blocks_table_ = find_table("blocks");
     return {};
   }
 
-  // A contract's from_block can precede the export's. A later one is taken to be the block that created the contract.
   BlockNumber first_block_of(const Table& table) const {
-    for (const ContractOptions& contract : config_.source.mapping.contracts)
-      if (table.name.starts_with(contract.name + "_evt_") || table.name.starts_with(contract.name + "_call_"))
-        return std::min(config_.from_block, contract.from_block.value_or(config_.from_block));
-    return config_.from_block;
+    const ContractOptions* contract = contract_of(table);
+    return contract == nullptr ? config_.from_block : contract->from_block.value_or(config_.from_block);
   }
 
   static std::unexpected<Error> starts_too_early(BlockNumber first) {
     return fail(Code::not_found,
-                "the period starts before the first available block ({}); choose a later period, or use an "
-                "export that has the earlier blocks",
+                "the period starts before the first available block ({}); choose a later period, lower the "
+                "contract's from_block, or use an export that has the earlier blocks",
                 first);
   }
 
@@ -230,11 +277,13 @@ class ExportLedger final : public reconcile::Ledger {
     // The children of factories are known only from the earlier blocks.
     const auto has_factories = [](const ContractOptions& contract) { return !contract.factories.empty(); };
     if (std::ranges::none_of(source.mapping.contracts, has_factories)) mapper->replay_from(blocks.first);
+    const std::string_view undecoded = undecoded_table_of(table);
     return for_each_block(*source_, mapper->next_block(), blocks.last, [&](const SourceBlock& block) -> Result<void> {
       Batch batch;
       mapper->add_block(block, batch);
       for (const Rows& rows : batch.tables)
-        if (block.number >= blocks.first && rows.table().name == table.name) TRY(visit(rows));
+        if (block.number >= blocks.first && (rows.table().name == table.name || rows.table().name == undecoded))
+          TRY(visit(rows));
       return {};
     });
   }

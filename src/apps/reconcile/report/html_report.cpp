@@ -49,8 +49,8 @@ class HtmlReport final : public ReportWriter {
   Result<void> begin(const Summary& summary) override {
     out_ << kHtmlHead;
     out_ << fmt::format("<title>{0}</title>\n<h1>{0}</h1>\n<p class=\"outcome{1}\">{2}</p>\n",
-                        "Reconciliation of " + escape_html(summary.file_name),
-                        summary.difference_count() > 0 ? " open" : "", describe_outcome(summary));
+                        "Reconciliation of " + escape_html(summary.file_name), summary.is_clean() ? "" : " open",
+                        describe_outcome(summary));
     write_table(total_rows(summary), {{0, false}, {1, true}, {2, true}, {3, true}, {4, true}}, true);
     write_table(fact_rows(summary), {{0, false}, {1, false}}, false);
     return {};

@@ -72,8 +72,15 @@ std::uint64_t Summary::difference_count() const {
   return count;
 }
 
+void Summary::add(const Caveats& caveats) {
+  std::ranges::copy(caveats.notes, std::back_inserter(notes));
+  for (const std::string& doubt : caveats.doubts) notes.push_back("In doubt: " + doubt);
+  doubt_count += caveats.doubts.size();
+}
+
 std::string describe_outcome(const Summary& summary) {
   const std::uint64_t count = summary.difference_count();
+  if (count == 0 && !summary.is_clean()) return "The compared rows agree, but the result is in doubt; see the notes.";
   return count == 0 ? "No differences." : fmt::format("{} difference{}.", count, count == 1 ? "" : "s");
 }
 
@@ -124,6 +131,7 @@ std::string to_text(const Summary& summary) {
 std::string to_json(const Summary& summary) {
   JsonWriter json;
   json.begin_object().key("version").raw("1").key("differences").number(summary.difference_count());
+  json.key("doubts").number(summary.doubt_count);
   json.key("file").begin_object().key("name").text(summary.file_name).key("sha256").text(summary.file_sha256);
   json.key("format").text(summary.file_format).end_object().key("rules_sha256").text(summary.rules_sha256);
   json.key("ledger").begin_object().key("name").text(summary.ledger.name).key("genesis").text(summary.ledger.genesis);

@@ -24,12 +24,15 @@ struct Summary {
   ClassTotals classes;
   Tallies read;
   Tallies carried;
-  std::vector<std::string> notes;
+  std::vector<std::string> notes;  // including the doubts
+  std::uint64_t doubt_count = 0;
   TextRow columns;
   std::vector<TextRow> first_differences;
 
   Tallies total() const;
   std::uint64_t difference_count() const;
+  bool is_clean() const { return difference_count() == 0 && doubt_count == 0; }
+  void add(const Caveats& caveats);
 };
 
 // Returns a sentence such as "3 differences."

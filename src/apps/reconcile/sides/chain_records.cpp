@@ -73,6 +73,35 @@ Result<void> check_filter_values(const exporter::Table& table, const Condition& 
   return {};
 }
 
+bool has_condition_on(const Rules& rules, Condition::Effect effect, std::string_view column) {
+  const auto is_column = [&](const std::string& name) { return in_lower_case(name) == column; };
+  return std::ranges::any_of(rules.chain_conditions, [&](const Condition& condition) {
+    return condition.effect == effect && std::ranges::any_of(condition.columns, is_column);
+  });
+}
+
+// Returns the column that shows whether a transaction succeeded, unless the rules have their own filter on it.
+ChainColumn find_success_column(const exporter::Table& table, const Rules& rules) {
+  const bool is_of_contract = find_any_column(table, {"_transaction_hash"}).index.has_value();
+  const std::string_view name = is_of_contract ? "_success" : "success";  // A parameter may be called success.
+  const bool is_filtered = has_condition_on(rules, Condition::Effect::require, name) ||
+                           has_condition_on(rules, Condition::Effect::exclude, name);
+  const ChainColumn column = find_any_column(table, {name});
+  return is_filtered || column.type != ColumnType::boolean ? ChainColumn() : column;
+}
+
+// Returns the column of the token, unless the rules choose the tokens or compare them.
+ChainColumn find_unchecked_token_column(const exporter::Table& table, const Rules& rules) {
+  constexpr std::string_view kName = "token_address";
+  const auto is_token = [&](std::size_t field) { return in_lower_case(rules.fields[field].chain_column) == kName; };
+  const bool is_compared = std::ranges::all_of(rules.matches, [&](const MatchRule& rule) {
+    return std::ranges::any_of(rule.keys, is_token) || std::ranges::any_of(rule.compared, is_token);
+  });
+  if (table.name != "token_transfers" || is_compared || has_condition_on(rules, Condition::Effect::require, kName))
+    return {};
+  return find_any_column(table, {kName});
+}
+
 // Leaves the value in hex if it is not text.
 void decode_padded_text(std::string& value) {
   const auto bytes = from_hex(value);
@@ -157,25 +186,62 @@ struct ChainRecordReader::Impl {
     if (is_intact_long_id(value)) has_intact_long_ids.set(field_index);
   }
 
+  bool has_failed(const ChainColumn& column) const {
+    return has_value(column) && rows->integer(row, *column.index) == 0;
+  }
+
+  void read_amount(const FilterResult& filter) {
+    if (amount.index) draft.amount = read_number(text_of(amount), rules.amount.number, rules.amount.chain_column);
+    if (!draft.amount) return;
+    if (filter.is_negative && filter.exclusion.empty() && *draft.amount != Amount())
+      (draft.amount->is_negative() ? has_negative_debit : has_positive_debit) = true;
+    if (filter.is_negative) draft.amount = -draft.amount->abs();
+    if (rules.amount.sign == AmountRule::Sign::ignore) draft.amount = draft.amount->abs();
+  }
+
   void read_row(const RecordVisitor& visit) {
     draft.reset(static_cast<std::uint64_t>(rows->integer(row, rows->table().block_column)));
-    const FilterResult filter =
-        apply_filters(rules.chain_conditions, [&](std::size_t i) { return text_of(filters[i]); });
-    if (amount.index) draft.amount = read_number(text_of(amount), rules.amount.number, rules.amount.chain_column);
-    if (draft.amount && filter.is_negative) draft.amount = -draft.amount->abs();
-    if (draft.amount && rules.amount.sign == AmountRule::Sign::ignore) draft.amount = draft.amount->abs();
+    FilterResult filter = apply_filters(rules.chain_conditions, [&](std::size_t i) { return text_of(filters[i]); });
+    if (filter.exclusion.empty() && has_failed(success)) {
+      filter.exclusion = "success";
+      ++failed_count;
+    }
+    read_amount(filter);
     if (filter.exclusion.empty()) {
       if (has_value(index)) draft.index = static_cast<std::uint32_t>(rows->integer(row, *index.index));
       draft.origin = text_of(transaction);
+      if (has_value(token) && tokens.size() < 2) tokens.emplace(text_of(token));
       read_time();
       for (std::size_t i = 0; i < fields.size(); ++i) read_field(i);
     }
     visit(draft.finish(), filter.exclusion);
   }
 
+  // Only the contract's address is known, so no other filter can exclude the row.
+  void read_undecoded_row(const RecordVisitor& visit) {
+    const auto column = [&](std::string_view name) { return find_any_column(rows->table(), {name}); };
+    draft.reset(static_cast<std::uint64_t>(rows->integer(row, rows->table().block_column)));
+    draft.index = static_cast<std::uint32_t>(rows->integer(row, 1));
+    draft.origin = text_of(column("transaction_hash"));
+    if (const ChainColumn block_time = column("block_time"); has_value(block_time)) {
+      const std::int64_t time_ms = rows->integer(row, *block_time.index);
+      draft.time = {time_ms, time_ms};
+    }
+    draft.note = fmt::format("does not fit the contract's ABI: {}", text_of(column("reason")));
+    const ChainColumn address = column("address");
+    FilterResult filter = apply_filters(address_conditions, [&](std::size_t) { return text_of(address); });
+    if (success.index && has_failed(column("success"))) filter.exclusion = "success";
+    visit(draft.finish(), filter.exclusion);
+  }
+
   const Rules& rules;
   RecordDraft draft;
-  ChainColumn amount, time, transaction, index;
+  std::string table_name;
+  ChainColumn amount, time, transaction, index, success, token;
+  std::vector<Condition> address_conditions;  // those on the column _address alone
+  std::uint64_t failed_count = 0;
+  std::set<std::string> tokens;  // the first two
+  bool has_positive_debit = false, has_negative_debit = false;
   std::vector<ChainColumn> fields, filters;
   FieldSet has_intact_long_ids;
   const exporter::Rows* rows = nullptr;
@@ -202,14 +268,40 @@ Result<ChainRecordReader> ChainRecordReader::create(const exporter::Table& table
   for (const Field& field : rules.fields) impl->fields.push_back(TRY(resolve_column(table, field.chain_column)));
   for (const std::string& name : filter_columns(rules.chain_conditions))
     impl->filters.push_back(TRY(resolve_column(table, name)));
-  for (const Condition& condition : rules.chain_conditions) TRY(check_filter_values(table, condition));
+  for (const Condition& condition : rules.chain_conditions) {
+    TRY(check_filter_values(table, condition));
+    if (condition.columns.size() == 1 && in_lower_case(condition.columns[0]) == "_address")
+      impl->address_conditions.push_back(condition);
+  }
+  impl->table_name = table.name;
+  impl->success = find_success_column(table, rules);
+  impl->token = find_unchecked_token_column(table, rules);
   return ChainRecordReader(std::move(impl));
 }
 
 void ChainRecordReader::read(const exporter::Rows& rows, const RecordVisitor& visit) {
   impl_->rows = &rows;
-  for (impl_->row = 0; impl_->row < rows.size(); ++impl_->row)
-    if (!rows.is_deletion(impl_->row)) impl_->read_row(visit);
+  const bool is_undecoded = rows.table().name != impl_->table_name;
+  for (impl_->row = 0; impl_->row < rows.size(); ++impl_->row) {
+    if (is_undecoded) impl_->read_undecoded_row(visit);
+    else if (!rows.is_deletion(impl_->row)) impl_->read_row(visit);
+  }
+}
+
+Caveats ChainRecordReader::caveats() const {
+  Caveats found;
+  if (impl_->failed_count > 0)
+    found.notes.push_back(
+        fmt::format("Chain rows excluded because their transaction failed: {}.", impl_->failed_count));
+  if (impl_->tokens.size() > 1)
+    found.doubts.push_back(
+        fmt::format("the chain rows are transfers of several tokens, including {}. Set token_address in [chain.only].",
+                    fmt::join(impl_->tokens, " and ")));
+  if (impl_->has_positive_debit && impl_->has_negative_debit)
+    found.doubts.emplace_back(
+        "the rows that chain_negative_if selects have both signs, so a reversal may count as a payment. Filter the "
+        "reversals, or remove the key.");
+  return found;
 }
 
 FieldSet ChainRecordReader::has_intact_long_ids() const { return impl_->has_intact_long_ids; }

@@ -15,7 +15,9 @@ class ChainRecordReader {
   ChainRecordReader(ChainRecordReader&&) noexcept;
   ~ChainRecordReader();
 
+  // Rows of another table stand for data that could not be decoded (see Ledger::scan), and are unreadable.
   void read(const exporter::Rows& rows, const RecordVisitor& visit);
+  Caveats caveats() const;  // of the rows that have been read
   FieldSet has_intact_long_ids() const;
 
  private:

@@ -18,7 +18,7 @@ class FileRecordReader {
       report_other(RowClass::not_data, "footer");
     else if (row_.kind == title) report_other(RowClass::not_data, "title or header");
     else if (row_.kind == total || (row_.kind == amount_only && is_unlabelled_total())) read_total();
-    else if (row_.kind == malformed || row_.kind == remark) read_malformed();
+    else if (row_.kind == malformed || row_.kind == joined || row_.kind == remark) read_malformed();
     else read_data();
   }
 
@@ -27,6 +27,7 @@ class FileRecordReader {
   struct RunningSum {
     Amount written;
     Amount with_signs;
+    Amount credits, debits;  // of the two columns, if the file has them
   };
 
   void report_other(RowClass row_class, std::string_view what) {
@@ -47,24 +48,45 @@ class FileRecordReader {
 
   std::optional<Amount> read_amount() {
     const AmountRule& rule = rules_.amount;
+    debit_ = {};
     if (rule.file_column.empty()) return std::nullopt;
     if (row_.cells[SavedRow::kDebit].text.empty()) return read_number(SavedRow::kAmount, rule.file_column);
     const auto credit =
         row_.cells[SavedRow::kAmount].text.empty() ? Amount() : read_number(SavedRow::kAmount, rule.file_column);
     const auto debit = read_number(SavedRow::kDebit, rule.debit_column);
     if (!credit || !debit) return std::nullopt;
+    debit_ = file_.are_debits_negative ? -*debit : *debit;
     // Parsing checks that the result is still within the limit of digits.
-    const std::string net = (*credit - (file_.are_debits_negative ? -*debit : *debit)).to_text();
+    const std::string net = (*credit - debit_).to_text();
     const auto amount = Amount::parse(net);
     if (!amount) draft_.reject(rule.file_column, net, "within the digit limit");
     return amount;
   }
 
   // A spreadsheet sums in floating point, so a total can have noise far below the rows' last digit.
-  bool equals_a_sum(const Amount& total) const {
-    const Amount noise = Amount::parse("0.5", std::max(fraction_digits_, 2)).value_or(Amount());
-    return std::ranges::any_of(std::array{all_.written, all_.with_signs, section_.written, section_.with_signs},
-                               [&](const Amount& sum) { return (total - sum).abs() <= noise; });
+  bool is_near(const Amount& total, const Amount& sum) const {
+    return (total - sum).abs() <= Amount::parse("0.5", std::max(fraction_digits_, 2)).value_or(Amount());
+  }
+
+  // `net` is the result of read_amount(). A row with two totals must be right in both columns. A row with one has
+  // either the total of its column or the net total.
+  bool equals_a_sum(const Amount& net) const {
+    Amount credit = net;
+    credit += debit_;
+    const bool has_credit = credit != Amount(), has_debit = debit_ != Amount();
+    return std::ranges::any_of(std::array{all_, section_}, [&](const RunningSum& sum) {
+      if (has_credit && has_debit) return is_near(credit, sum.credits) && is_near(debit_, sum.debits);
+      if (is_near(net, sum.written) || is_near(net, sum.with_signs)) return true;
+      if (rules_.amount.debit_column.empty()) return false;
+      const bool is_of_debits = has_debit || row_.cells[SavedRow::kAmount].text.empty();
+      return is_of_debits ? is_near(debit_, sum.debits) : is_near(credit, sum.credits);
+    });
+  }
+
+  std::string describe_sums() const {
+    if (rules_.amount.debit_column.empty()) return all_.written.to_text();
+    return fmt::format("{} (credits {}, debits {})", all_.written.to_text(), all_.credits.to_text(),
+                       all_.debits.to_text());
   }
 
   bool is_unlabelled_total() {
@@ -80,14 +102,15 @@ class FileRecordReader {
     const bool has_amount = is_filled(row_.cells[SavedRow::kAmount]) || is_filled(row_.cells[SavedRow::kDebit]);
     if (!has_amount) report_other(RowClass::not_data, "total row not checked because it has no amount");
     else if (total && equals_a_sum(*total)) report_other(RowClass::not_data, "correct total");
-    else report_other(RowClass::wrong_total, "the readable rows above this total add up to " + all_.written.to_text());
-    if (has_amount) section_ = {};
+    else report_other(RowClass::wrong_total, "the readable rows above this total add up to " + describe_sums());
+    has_section_ended_ |= has_amount;
   }
 
   void read_malformed() {
     const char* reason = row_.kind == SavedRow::Kind::remark ? "no amount" : "more cells than the header has";
     if (row_.kind == SavedRow::Kind::malformed && file_.info.format == tabular::Format::json_lines)
       reason = "not a JSON object";
+    if (row_.kind == SavedRow::Kind::joined) reason = "the whole row is in one cell";
     draft_.note = fmt::format("{}: {}", reason, row_.text);
     // The cells of a malformed row cannot be trusted to exclude it.
     options_.visit_data(draft_.finish(), row_.kind == SavedRow::Kind::remark ? row_.filter.exclusion : "");
@@ -116,8 +139,16 @@ class FileRecordReader {
   }
 
   void set_amount(const Amount& written) {
-    Amount amount = row_.filter.is_negative ? -written.abs() : written;
+    Amount amount = written;
+    // A debit with the opposite of the usual sign is a reversal.
+    if (row_.filter.is_negative && !rules_.amount.debit_column.empty()) amount = -written.abs();
+    else if (row_.filter.is_negative && !file_.are_debits_negative) amount = -written;
+    if (std::exchange(has_section_ended_, false)) section_ = {};
     for (RunningSum* sum : {&all_, &section_}) {
+      if (!rules_.amount.debit_column.empty()) {
+        (sum->credits += written) += debit_;
+        sum->debits += debit_;
+      }
       sum->written += written;
       sum->with_signs += amount;
     }
@@ -147,7 +178,9 @@ class FileRecordReader {
   SavedRow row_;
   RecordDraft draft_;
   RunningSum all_;
-  RunningSum section_;  // since the previous total
+  RunningSum section_;  // since the last total that a data row follows
+  bool has_section_ended_ = false;
+  Amount debit_;  // of the row that read_amount() read last; positive unless it is a reversal
   std::uint64_t data_rows_ = 0;
   int fraction_digits_ = 0;
 };

@@ -5,6 +5,7 @@
 #include <re2/re2.h>
 
 #include <deque>
+#include <ranges>
 
 #include "apps/reconcile/sides/header.hpp"
 #include "apps/reconcile/values/format_survey.hpp"
@@ -34,6 +35,23 @@ std::string_view extract(const RE2& pattern, std::string_view text) {
   return {groups[count - 1].data(), groups[count - 1].size()};
 }
 
+// Recognises a row that was quoted as a whole, or appended with another separator.
+bool has_joined_cells(std::string_view text, std::size_t column_count) {
+  return std::ranges::any_of(std::string_view(",;|\t"), [&](char separator) {
+    std::size_t count = 0;
+    bool has_number = false;
+    for (const auto part : std::views::split(text, separator)) {
+      ++count;
+      has_number = has_number || FormatSurvey().add_number(trimmed({part.begin(), part.end()}), 0);
+    }
+    return has_number && count >= std::min<std::size_t>(column_count, 3);
+  });
+}
+
+bool is_ascii_text(std::string_view text) {
+  return std::ranges::all_of(text, [](unsigned char c) { return c < 0x80; });
+}
+
 class FileSurveyor {
  public:
   explicit FileSurveyor(const Rules& rules) : rules_(rules), file_{Spool(rules.spool_bytes())} {
@@ -44,6 +62,9 @@ class FileSurveyor {
     references_.push_back(rules.time.clock_column);
     std::ranges::copy(filter_columns(rules.file_conditions), std::back_inserter(references_));
     buffers_.resize(references_.size());
+    for (const Condition& condition : rules.file_conditions)
+      if (condition.effect == Condition::Effect::require)
+        unseen_values_.insert(condition.values.begin(), condition.values.end());
   }
 
   Result<SurveyedFile> run(tabular::Reader& reader) {
@@ -65,6 +86,7 @@ class FileSurveyor {
       file_.footer_start = saved_.number;
     }
     note_unread_data();
+    note_unseen_values();
     TRY(decide_formats());
     TRY(decide_debit_sign());
     return std::move(file_);
@@ -121,8 +143,10 @@ class FileSurveyor {
     const std::string_view first = trimmed(row.at(0).text);
     const bool is_prose =
         !first.empty() && !is_digit(first[0]) && (first.find_first_of(" :#*") != first.npos || (first[0] & 0x80) != 0);
-    const bool lacks_amount = !rules_.amount.file_column.empty();
-    return lacks_amount && is_prose && std::ranges::count_if(row.cells, has_text) == 1 ? remark : data;
+    if (rules_.amount.file_column.empty() || first.empty() || std::ranges::count_if(row.cells, has_text) > 1)
+      return data;
+    if (has_joined_cells(first, header_.names.size())) return joined;
+    return is_prose ? remark : data;
   }
 
   bool looks_like_data() const {
@@ -134,12 +158,37 @@ class FileSurveyor {
 
   void note_unread_data() {
     if (data_above_header_row_ > 0)
-      file_.notes.push_back(
+      file_.caveats.notes.push_back(
           fmt::format("Row {} has an amount, but rows above the header are not reconciled.", data_above_header_row_));
     if (file_.info.sheets.size() > 1)
-      file_.notes.push_back(
+      file_.caveats.notes.push_back(
           fmt::format("The workbook has {} sheets, and only \"{}\" was read. [file] sheet selects another.",
                       file_.info.sheets.size(), printable(file_.info.sheet)));
+  }
+
+  // A mistyped or garbled value of [file.only] would silently exclude rows.
+  void note_unseen_values() {
+    if (unseen_values_.empty() || !has_excluded_rows_) return;
+    const std::string values = printable(excerpt(fmt::format("\"{}\"", fmt::join(unseen_values_, "\", \"")), 200));
+    const bool is_guessed = !rules_.file.read.encoding && file_.info.format != tabular::Format::xlsx &&
+                            file_.info.encoding >= tabular::Encoding::gb18030;
+    if (is_guessed && !has_seen_non_ascii_value_ && !std::ranges::all_of(unseen_values_, is_ascii_text))
+      file_.caveats.doubts.push_back(
+          fmt::format("no row has {} from [file.only], and the encoding {} is a guess. Set [file] encoding.", values,
+                      name_of(file_.info.encoding)));
+    else file_.caveats.notes.push_back(fmt::format("Rows were excluded, and no row has {} from [file.only].", values));
+  }
+
+  void filter_row(const tabular::Row& row) {
+    const std::size_t first = saved_.cells.size() + 1;
+    saved_.filter =
+        apply_filters(rules_.file_conditions, [&](std::size_t i) { return row.at(columns_[first + i]).text; });
+    if (saved_.kind != SavedRow::Kind::data) return;
+    has_excluded_rows_ |= !saved_.filter.exclusion.empty();
+    for (std::size_t i = first; i < columns_.size() && !unseen_values_.empty(); ++i) {
+      const std::string value = fold_text(row.at(columns_[i]).text);
+      if (unseen_values_.erase(value) > 0 && !is_ascii_text(value)) has_seen_non_ascii_value_ = true;
+    }
   }
 
   void save_row(const tabular::Row& row) {
@@ -147,8 +196,7 @@ class FileSurveyor {
     saved_.number = row.number;
     saved_.kind = classify(row);
     if (row.number < header_.row && looks_like_data()) data_above_header_row_ = row.number;
-    saved_.filter = apply_filters(rules_.file_conditions,
-                                  [&](std::size_t i) { return row.at(columns_[saved_.cells.size() + 1 + i]).text; });
+    filter_row(row);
     excerpt_ = saved_.kind == SavedRow::Kind::data ? "" : row_excerpt(row);
     saved_.text = excerpt_;
     saved_.save(item_);
@@ -174,8 +222,10 @@ class FileSurveyor {
     file_.last_data_row = saved_.number;
     survey_number(cells[SavedRow::kAmount], surveys_[SavedRow::kAmount]);
     survey_number(cells[SavedRow::kDebit], surveys_[SavedRow::kAmount]);
+    const bool is_marked_debit = saved_.filter.is_negative && rules_.amount.debit_column.empty();
     for (const auto separator : {DecimalSeparator::point, DecimalSeparator::comma}) {
-      const auto debit = parse_local_number(cells[SavedRow::kDebit].text, separator);
+      const auto debit =
+          parse_local_number(cells[is_marked_debit ? SavedRow::kAmount : SavedRow::kDebit].text, separator);
       if (debit && *debit > Amount()) positive_debit_row_ = saved_.number;
       if (debit && *debit < Amount()) negative_debit_row_ = saved_.number;
     }
@@ -197,7 +247,7 @@ class FileSurveyor {
     if (!decision.problem.empty())
       return fail(Code::bad_config, "the column \"{}\" {}; set {} = {} in the rules", printable(references_[cell]),
                   decision.problem, option, fmt::join(decision.choices, " or "));
-    if (decision.matters) file_.notes.push_back(fmt::format("Detected {} = {}.", option, decision.choices[0]));
+    if (decision.matters) file_.caveats.notes.push_back(fmt::format("Detected {} = {}.", option, decision.choices[0]));
     return static_cast<Format>(decision.format);
   }
 
@@ -205,12 +255,14 @@ class FileSurveyor {
     const std::optional<bool> configured = rules_.amount.are_debits_negative;
     file_.are_debits_negative = configured.value_or(negative_debit_row_ > 0);
     if (configured.has_value() || negative_debit_row_ == 0) return {};
+    const AmountRule& rule = rules_.amount;
     if (positive_debit_row_ > 0)
       return fail(Code::bad_config,
-                  "the column \"{}\" is positive in row {} and negative in row {}; set [amount] debit_sign = "
+                  "the debit in column \"{}\" is positive in row {} and negative in row {}; set [amount] debit_sign = "
                   "positive or negative, to match the sign of an ordinary debit",
-                  printable(rules_.amount.debit_column), positive_debit_row_, negative_debit_row_);
-    file_.notes.emplace_back("Detected [amount] debit_sign = negative.");
+                  printable(rule.debit_column.empty() ? rule.file_column : rule.debit_column), positive_debit_row_,
+                  negative_debit_row_);
+    file_.caveats.notes.emplace_back("Detected [amount] debit_sign = negative.");
     return {};
   }
 
@@ -241,6 +293,9 @@ class FileSurveyor {
   std::uint64_t data_above_header_row_ = 0;
   std::uint64_t positive_debit_row_ = 0;
   std::uint64_t negative_debit_row_ = 0;
+  std::set<std::string> unseen_values_;  // of [file.only]
+  bool has_seen_non_ascii_value_ = false;
+  bool has_excluded_rows_ = false;
   bool has_readable_dates_ = false;
   std::string first_date_;
   SavedRow saved_;

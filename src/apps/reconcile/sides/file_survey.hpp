@@ -6,6 +6,7 @@
 
 #include <bitset>
 
+#include "apps/reconcile/ledger.hpp"
 #include "apps/reconcile/sides/row_filter.hpp"
 #include "apps/reconcile/storage/spool.hpp"
 
@@ -21,6 +22,7 @@ struct SavedRow {
     total,
     amount_only,  // a total without a label, if it equals the sum
     remark,       // a single cell of text, which is a footer if no data follows
+    joined,       // a single cell that contains the cells of a row
     malformed,
   };
   // Indexes into `cells`. The fields follow.
@@ -48,7 +50,7 @@ struct SurveyedFile {
   DateFormat date_format = DateFormat::dmy;
   bool are_debits_negative = false;
   FieldSet has_intact_long_ids;
-  std::vector<std::string> notes;  // the formats that were detected
+  Caveats caveats;
 };
 
 // Errors: those of tabular::Reader, and bad_config for a missing or ambiguous column.

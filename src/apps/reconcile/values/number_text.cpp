@@ -5,6 +5,7 @@
 #include <fmt/format.h>
 
 #include <charconv>
+#include <cmath>
 
 #include "apps/reconcile/values/text.hpp"
 #include "base/text_encoding.hpp"
@@ -100,7 +101,10 @@ std::optional<Amount> parse_workbook_number(std::string_view text) {
   if (text.size() <= kSpreadsheetDigits || !text.contains('.')) return Amount::parse(text);
   double value = 0;
   if (std::from_chars(text.data(), text.data() + text.size(), value).ec != std::errc()) return std::nullopt;
-  return Amount::parse(fmt::format("{:.14e}", value));
+  // A difference such as 1250.1 - 1200 has its noise within the 15 digits.
+  const bool is_noisy =
+      std::abs(value) >= 0.01 && std::abs(value) < 1e6 && std::abs(value - (std::round(value * 1e4) / 1e4)) < 1e-10;
+  return Amount::parse(is_noisy ? fmt::format("{:.4f}", value) : fmt::format("{:.14e}", value));
 }
 
 }  // namespace hanse::reconcile

@@ -3,6 +3,7 @@
 #include "apps/reconcile/values/text.hpp"
 
 #include <unicode/bytestream.h>
+#include <unicode/casemap.h>
 #include <unicode/normalizer2.h>
 
 #include "apps/reconcile/values/digest.hpp"
@@ -94,7 +95,24 @@ std::string_view clean_cell(std::string_view text, std::string& buffer) {
 
 std::string fold_text(std::string_view text) {
   std::string buffer;
-  return in_lower_case(clean_cell(text, buffer));
+  text = clean_cell(text, buffer);
+  if (std::ranges::all_of(text, [](unsigned char c) { return c < 0x80; })) return in_lower_case(text);
+  std::string folded;
+  icu::StringByteSink<std::string> sink(&folded);
+  UErrorCode status = U_ZERO_ERROR;
+  icu::CaseMap::utf8Fold(U_FOLD_CASE_DEFAULT, text, sink, nullptr, status);
+  if (U_FAILURE(status)) return in_lower_case(text);
+  // Turkish pairs I with ı and İ with i, so all four become i.
+  buffer.clear();
+  for (text = folded; !text.empty();) {
+    if (consume(text, "\u0131") || consume(text, "i\u0307")) {
+      buffer += 'i';
+    } else {
+      buffer += text[0];
+      text.remove_prefix(1);
+    }
+  }
+  return buffer;
 }
 
 std::string excerpt(std::string_view text, std::size_t size_max) {

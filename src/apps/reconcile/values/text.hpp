@@ -39,7 +39,7 @@ constexpr bool is_all_digits(std::string_view text) { return !consume_digits(tex
 // Converts full-width characters and unusual spaces to ASCII, trims the text, and removes the wrappers that keep a
 // spreadsheet from reading it as a number. The result points into `text` or `buffer`.
 std::string_view clean_cell(std::string_view text, std::string& buffer);
-// Returns the cleaned text in lower case, which is how filters and labels are compared.
+// Returns the cleaned text with the case of all letters folded, which is how filters and labels are compared.
 std::string fold_text(std::string_view text);
 // Returns at most `size_max` bytes of whole characters, followed by an ellipsis if the text is longer.
 std::string excerpt(std::string_view text, std::size_t size_max = 80);

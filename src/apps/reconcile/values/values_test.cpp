@@ -62,6 +62,9 @@ TEST(LocalNumber, IsReadWithEitherSeparator) {
     EXPECT_EQ(shown(parse_local_number(clean_cell(text, buffer), DecimalSeparator::comma)), comma) << text;
   }
   EXPECT_EQ(shown(parse_workbook_number("0.30000000000000004")), "0.3");
+  EXPECT_EQ(shown(parse_workbook_number("50.0999999999999")), "50.1");
+  EXPECT_EQ(shown(parse_workbook_number("50.0999999912345")), "50.0999999912345");
+  EXPECT_EQ(shown(parse_workbook_number("0.000000000012345")), "0.000000000012345");
 }
 
 TEST(WrittenTime, IsReadInCommonForms) {
