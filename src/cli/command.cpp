@@ -2,11 +2,14 @@
 // Copyright the Hanse authors
 #include "cli/command.hpp"
 
+#include <unistd.h>
+
 #include <CLI/CLI.hpp>
 #include <algorithm>
 #include <cerrno>
 #include <cstdio>
 #include <cstring>
+#include <ranges>
 #include <utility>
 
 #include "access/rpc/version.hpp"
@@ -18,7 +21,23 @@
 namespace hanse::cli {
 namespace {
 
+// Chain data can contain escape sequences that would rewrite what a terminal shows.
+std::string printable_lines(std::string_view text) {
+  std::vector<std::string> lines;
+  for (const auto part : std::views::split(text, '\n')) {
+    std::string_view line(part.begin(), part.end());
+    if (line.ends_with('\r')) line.remove_suffix(1);
+    lines.push_back(printable(line));
+  }
+  return fmt::format("{}", fmt::join(lines, "\n"));
+}
+
 void print(std::FILE* to, std::string_view text) {
+  std::string escaped;
+  if (::isatty(::fileno(to)) == 1) {
+    escaped = printable_lines(text);
+    text = escaped;
+  }
   if (text.empty()) return;
   std::fwrite(text.data(), 1, text.size(), to);
   if (text.back() != '\n') std::fputc('\n', to);
@@ -99,6 +118,18 @@ void check_no_terminator(const Words& words) {
                             CLI::ExitCodes::ExtrasError);
 }
 
+// CLI11 takes any word that starts with -h for a request for help, and would exit with 0 without running the command.
+void parse_words(CLI::App& root, Words reversed, const Words& typed) {
+  try {
+    root.parse(std::move(reversed));
+  } catch (const CLI::CallForHelp&) {
+    const auto is_help = [](const std::string& word) { return word == "-h" || word == "-help" || word == "--help"; };
+    if (std::ranges::any_of(typed, is_help)) throw;
+    throw CLI::ParseError("to pass an argument that starts with -h, put it after --, with all options before the --",
+                          CLI::ExitCodes::ExtrasError);
+  }
+}
+
 // `hanse dev` runs only a command that follows --. Any other stray word is a mistake.
 void check_dev_command(const CLI::App& root, const Words& words) {
   for (const CLI::App* verb : root.get_subcommands()) {
@@ -155,7 +186,7 @@ int Commands::run(int argc, const char* const* argv) {
   std::ranges::reverse(words);  // as CLI11 takes them
   try {
     check_no_terminator(typed);
-    app_->parse(std::move(words));
+    parse_words(*app_, std::move(words), typed);
     check_dev_command(*app_, typed);
   } catch (const CLI::ParseError& problem) {
     if (problem.get_exit_code() == 0) return app_->exit(problem);  // prints help or version

@@ -57,6 +57,12 @@ TEST(Command, IsUsedWronglyWithTwo) {
     EXPECT_EQ(run(arguments, good).code, kUsage);
 }
 
+TEST(Command, DoesNotTakeTextForARequestForHelp) {
+  EXPECT_EQ(run({"thing", "do", "-high priority"}, good).code, kUsage);
+  EXPECT_EQ(run({"thing", "do", "--", "-high priority"}, good).out, "done\n");
+  EXPECT_EQ(run({"thing", "do", "-h"}, good).code, kDone);
+}
+
 TEST(Command, TakesValuesAsPeopleTypeThem) {
   Commands commands;
   std::string text, verbatim;

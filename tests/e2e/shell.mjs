@@ -3,7 +3,7 @@
 // Copyright the Hanse authors
 // `hanse shell` on a terminal and from a script, with profiles, contract names, transfers and SQL, in a standard and an SM group.
 import assert from 'node:assert/strict';
-import { spawn, spawnSync } from 'node:child_process';
+import { execFileSync, spawn, spawnSync } from 'node:child_process';
 import { readFileSync, readdirSync, statSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { accept, accounts, hanse, root, rpc, until } from './harness/chain.mjs';
@@ -79,6 +79,11 @@ async function checkPayments(chain) {
   chain.run('contract', 'send', 'Points', 'rename', '\x1b[2J');
   assert.equal(chain.run('balance', 'test1', '--token', 'Points'), '12.5 \\x1b[2J\n');
   expectOutput(0, /only simulates/, 'contract', 'call', 'Points', 'rename', 'X');
+  expectOutput(0, /no contract at 0x7777/, 'contract', 'send', recipient, 'deposit()');
+  const simulateTransfer = (...options) => lastResult(`call Points transfer ${recipient} 2000`, ...options).values;
+  assert.deepEqual([simulateTransfer(), simulateTransfer('--from', 'test1')], [['true'], ['false']]);
+  const onTerminal = execFileSync('script', ['-qec', '"$HANSE" contract call Points symbol', '/dev/null'], { encoding: 'utf8', env: { ...process.env, HANSE: hanse } });
+  assert.equal(onTerminal.trim(), '\\x1b[2J');
   expectOutput(1, /feature_balance_precompiled/, 'balance', '--profile', 'sm');
 }
 

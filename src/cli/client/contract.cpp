@@ -81,6 +81,8 @@ Result<Answer> run_call(client::ContractRequest request) {
 Result<Answer> run_send(const client::ContractRequest& options) {
   client::ContractRequest request = TRY(with_value_in_wei(options));
   TRY(shell::resolve_names(request));
+  if (client::calls_no_contract(request))
+    print_notice(fmt::format("warning: there is no contract at {}, so no function will run", request.address));
   return render_with(render_outcome, client::contract_send(request));
 }
 
@@ -141,7 +143,8 @@ void add_contract(Commands& commands) {
                                   [options](Format) { return run_call(*options); });
   add_target(calling, *options);
   add_endpoint_options(calling, options->endpoint);
-  calling.add_option("--from", options->from, "caller address (msg.sender)")->excludes("--group");
+  calling.add_option("--from", options->from, "caller (msg.sender): an address, a key file, or test0 to test9")
+      ->excludes("--group");
 
   Command& sending = commands.add(noun, "send", "send a transaction to a contract and wait for the receipt",
                                   "hanse contract send 0x5fbd… \"transfer(address,uint256)\" 0x7099… 100 --from test0",

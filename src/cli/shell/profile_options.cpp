@@ -43,6 +43,9 @@ Argv apply_profile(const CommandEntry& command, Argv argv, const shell::Profile&
   // In a command without --accounts, --from does not name a key.
   if (takes_option(command, "--accounts"))
     defaults.insert(defaults.end(), {{"--accounts", profile.accounts}, {"--from", profile.from}});
+  // A call over the native port has no sender.
+  else if (command.path == "contract call" && profile.endpoint.group.empty() && !option_value(argv, "--group"))
+    defaults.emplace_back("--from", profile.from);
   // The options go right after the command, where an unfinished option of the user cannot take one as its value.
   const std::size_t space = command.path.find(' ');
   const bool has_verb = space != std::string::npos && argv.size() > 1 && argv[1] == command.path.substr(space + 1);

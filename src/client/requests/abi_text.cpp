@@ -39,7 +39,7 @@ std::vector<std::string_view> split(std::string_view text) {
   for (std::size_t i = 0; i <= text.size(); ++i) {
     if (i < text.size() && text[i] == '"' && (before == ',' || before == '[' || before == '('))
       i = closing_quote(text, i);
-    if (i < text.size() && text[i] != ' ') before = text[i];
+    if (i < text.size() && !trimmed(text.substr(i, 1)).empty()) before = text[i];
     if (i < text.size() && (text[i] == '[' || text[i] == '(')) ++depth;
     if (i < text.size() && (text[i] == ']' || text[i] == ')')) --depth;
     if (i < text.size() && (text[i] != ',' || depth != 0)) continue;
@@ -199,11 +199,30 @@ Result<Bytes> encode_sequence(const std::vector<const AbiType*>& types, const st
   return heads;
 }
 
+// Returns true if the quotes or braces that open one element close in a later one, so a comma has cut the text.
+bool is_cut_at_comma(std::span<const std::string_view> elements) {
+  constexpr std::pair<std::string_view, std::string_view> kPairs[] = {{"'", "'"}, {"“", "”"}, {"‘", "’"}, {"{", "}"}};
+  return std::ranges::any_of(kPairs, [&](const auto& pair) {
+    bool is_open = false;
+    for (const std::string_view element : elements) {
+      if (is_open && element.ends_with(pair.second)) return true;
+      is_open = is_open || (element.starts_with(pair.first) && !element.ends_with(pair.second));
+    }
+    return false;
+  });
+}
+
 // Of an array or a tuple with its brackets. A JSON string stands for its text, so that a text may hold a comma.
-std::vector<std::string> elements_of(std::string_view text) {
+Result<std::vector<std::string>> elements_of(std::string_view text) {
+  const auto written = split(text.substr(1, text.size() - 2));
+  const auto invalid = [&](std::string_view fix) { return fail(Code::bad_request, "invalid list {}: {}", text, fix); };
+  if (is_cut_at_comma(written)) return invalid("put text that contains a comma in straight double quotes");
+  const bool is_quoted = !written.empty() && written.front().starts_with('"');
+  if (is_quoted && written.back().empty()) return invalid("remove the last comma, or write an empty text as \"\"");
   std::vector<std::string> elements;
-  for (const std::string_view element : split(text.substr(1, text.size() - 2))) {
+  for (const std::string_view element : written) {
     const Json json = element.starts_with('"') ? Json::parse(element, nullptr, false) : Json();
+    if (json.is_discarded()) return invalid("an element that starts with a double quote must be one JSON string");
     elements.push_back(json.is_string() ? json.get<std::string>() : std::string(element));
   }
   return elements;
@@ -212,7 +231,7 @@ std::vector<std::string> elements_of(std::string_view text) {
 Result<Bytes> encode_array(const AbiType& type, std::string_view text) {
   if (!text.starts_with('[') || !text.ends_with(']'))
     return fail(Code::bad_request, "invalid array \"{}\": expected [a,b,c]", text);
-  const auto values = elements_of(text);
+  const auto values = TRY(elements_of(text));
   if (!type.open && values.size() != type.size)
     return fail(Code::bad_request, "\"{}\": expected {} element(s), got {}", text, type.size, values.size());
   Bytes out;
@@ -224,9 +243,10 @@ Result<Bytes> encode_array(const AbiType& type, std::string_view text) {
 }
 
 Result<Bytes> encode_tuple(const AbiType& type, std::string_view text) {
-  if (!text.starts_with('(') || !text.ends_with(')'))
+  const bool is_json_array = text.starts_with('[') && text.ends_with(']');  // as the console's forms take it
+  if (!is_json_array && (!text.starts_with('(') || !text.ends_with(')')))
     return fail(Code::bad_request, "invalid tuple \"{}\": expected (a,b,c)", text);
-  const auto values = elements_of(text);
+  const auto values = TRY(elements_of(text));
   if (values.size() != type.size)
     return fail(Code::bad_request, "\"{}\": expected {} member(s), got {}", text, type.size, values.size());
   return encode_sequence(pointers_to(type.element), {values.begin(), values.end()});

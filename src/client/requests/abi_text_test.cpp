@@ -17,6 +17,17 @@ std::string encoded(std::string_view signature, const Values& values) {
   return to_hex(*encode_call(Suite::standard, *parse_signature(signature), values));
 }
 
+TEST(AbiText, EncodesAListAsTypedOrFails) {
+  const std::string expected = encoded("f(string[])", {R"(["Smith, John","Lee, Ann"])"});
+  EXPECT_EQ(encoded("f(string[])", {"[\r\n\t\"Smith, John\",\n  \"Lee, Ann\"\n]"}), expected);
+  EXPECT_EQ(encoded("f((string,uint8))", {R"(["a, b", 1])"}), encoded("f((string,uint8))", {R"(("a, b",1))"}));
+  const auto texts = parse_signature("f(string[])").value().inputs;
+  for (const char* typed : {R"(["Smith, John])", R"(["a" "b"])", R"(["a",])", "['Smith, John']", "[“Smith, John”]",
+                            R"([{"a":1,"b":2}])", R"(["C:\data"])"})
+    EXPECT_FALSE(encode_values(texts, {typed})) << typed;
+  EXPECT_TRUE(encode_values(texts, {"['tis,{a},O'Brien]"}));
+}
+
 // The examples of the ABI's specification.
 TEST(AbiText, EncodesTheExamplesOfTheSpecification) {
   EXPECT_EQ(encoded("baz(uint32,bool)", {"69", "true"}),

@@ -94,6 +94,13 @@ Result<Prepared> prepare(const ContractRequest& options) {
   return prepared;
 }
 
+// A call needs no key, so any address will do.
+Result<Address> find_caller(const ContractRequest& options, Suite suite) {
+  if (auto address = parse_address(options.from)) return address;
+  const KeyPair key = TRY(find_account(options.accounts, options.from, suite));
+  return address_of(key.suite, key.public_key);
+}
+
 // clang-format off: a table
 constexpr std::pair<std::int64_t, std::string_view> kReturnCodes[] = {
     {-50000, "permission denied"},
@@ -220,13 +227,22 @@ Result<Outcome> contract_send(const ContractRequest& options) {
   return outcome;
 }
 
+bool calls_no_contract(const ContractRequest& options) {
+  constexpr std::ptrdiff_t kBuiltInZeroCount = 17;  // Built-in contracts have low addresses, and need no code.
+  const auto address = parse_address(options.address);
+  if (!address || options.function.empty()) return false;
+  if (std::ranges::count(BytesView(*address).first(kBuiltInZeroCount), 0) == kBuiltInZeroCount) return false;
+  const std::string& group = options.endpoint.group;
+  const auto params = group.empty() ? nlohmann::json::array({to_hex0x(*address), "latest"})
+                                    : nlohmann::json::array({group, "", to_hex0x(*address)});
+  const auto code =
+      sdk::JsonRpcClient(server_of(options.endpoint)).call(group.empty() ? "eth_getCode" : "getCode", params.dump());
+  return code == R"("0x")" || code == R"("")";
+}
+
 Result<CallOutput> contract_call(const ContractRequest& options) {
   auto prepared = TRY(prepare(options));
-  if (!options.from.empty()) {
-    const auto caller = fixed_from_hex<Address::kSize>(options.from);
-    if (!caller) return fail(Code::bad_request, "--from must be an address for a call: {}", caller.error().text);
-    prepared.order.from = *caller;
-  }
+  if (!options.from.empty()) prepared.order.from = TRY(find_caller(options, prepared.group->suite()));
   const auto result = prepared.group->call(prepared.order);
   if (!result) return std::unexpected(with_error_name(result.error(), options.endpoint, prepared.order, options.abi));
   const Bytes& output = *result;

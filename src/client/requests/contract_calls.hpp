@@ -35,6 +35,8 @@ struct CallOutput {
 Result<Outcome> contract_deploy(const ContractRequest& options, const Notify& notify);
 // Sends a transaction and waits for its block. Errors: execution_failed, and refused with `checks_code`.
 Result<Outcome> contract_send(const ContractRequest& options);
+// Returns true if the request names a function, and the node says that the address has no code.
+bool calls_no_contract(const ContractRequest& options);
 // Calls a function without a transaction and decodes its output.
 Result<CallOutput> contract_call(const ContractRequest& options);
 
