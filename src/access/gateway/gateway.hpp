@@ -66,6 +66,8 @@ struct Neighbour {
 struct Outlook {
   std::map<NodeId, std::string> names;  // those that were connected since the start, by the name in their certificate
   std::map<NodeId, std::string> two_processes;  // members whose node key two processes use, and where these are
+  bool rejects_peers =
+      false;  // A peer's last attempt failed on a certificate or the allow list, which may be outdated.
 };
 
 // As the gateway reads its PEM files.

@@ -134,6 +134,8 @@ bool Roster::is_let_in(Session& session) {
 void Roster::note_refusal(const Refused& refused, bool by_port) {
   std::lock_guard lock(refusals_mutex_);
   ++refused_[static_cast<std::size_t>(refused.reason)];
+  if (refused.reason == Refusal::certificate || refused.reason == Refusal::not_allowed)
+    rejected_peer_at_ = Clock::now();
   // Of two processes the node tells its operator; the one that is refused comes again every few seconds.
   if (refused.reason == Refusal::duplicate || refused.reason == Refusal::itself ||
       refused.reason == Refusal::two_processes)

@@ -154,6 +154,7 @@ class Roster {
 
   mutable std::mutex refusals_mutex_;
   std::array<std::uint64_t, kRefusalCount> refused_{};
+  std::optional<std::chrono::steady_clock::time_point> rejected_peer_at_;  // See Outlook::rejects_peers.
   RefusalLines refusal_lines_;
 
   std::unique_ptr<net::LinkListener> listener_;

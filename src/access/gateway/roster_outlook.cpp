@@ -9,6 +9,7 @@ namespace {
 
 using Clock = std::chrono::steady_clock;
 constexpr std::chrono::seconds kCandidateFor{10};  // A rejected peer retries every 3 s.
+constexpr std::chrono::seconds kRetryWithin{4};
 constexpr std::size_t kCandidatesMax = 1'000;
 constexpr std::chrono::minutes kTwinFor{10};  // A duplicate of our own key is reported to us only once.
 
@@ -31,6 +32,10 @@ std::vector<Neighbour> Roster::neighbours() const {
 
 Outlook Roster::outlook(const std::string& group_id) const {
   Outlook out;
+  {
+    const std::lock_guard lock(refusals_mutex_);
+    out.rejects_peers = rejected_peer_at_ && Clock::now() - *rejected_peer_at_ < kRetryWithin;
+  }
   const std::lock_guard lock(tables_mutex_);
   const auto found = groups_.find(group_id);
   if (found == groups_.end()) return out;

@@ -332,6 +332,7 @@ gateway::Outlook GatewayHub::outlook(const std::string& group_id) const {
     const GroupOutlook& one = gateway.report->groups[index_of(group_id)];
     all.names.insert(one.names.begin(), one.names.end());
     all.two_processes.insert(one.two_processes.begin(), one.two_processes.end());
+    all.rejects_peers |= one.rejects_peers;
   }
   return all;
 }

@@ -169,9 +169,11 @@ struct ProcessMessage {
 };
 struct GroupOutlook {  // gateway::Outlook
   std::vector<std::pair<NodeId, std::string>> names, two_processes;
+  bool rejects_peers = false;
   bool operator==(const GroupOutlook&) const = default;
   static void fields(auto& self, auto&& field) {
     field(1, tars::required(self.names)), field(2, tars::required(self.two_processes));
+    field(3, self.rejects_peers);
   }
 };
 // The first report signals that the gateway is listening.

@@ -165,8 +165,8 @@ void Relay::report() {
   if (!running) return;
   GatewayReport now{running->neighbours()};
   while (const auto id = id_of(now.groups.size())) {
-    const auto [names, two_processes] = running->outlook(*id);
-    now.groups.push_back({{names.begin(), names.end()}, {two_processes.begin(), two_processes.end()}});
+    const auto [names, two_processes, rejects_peers] = running->outlook(*id);
+    now.groups.push_back({{names.begin(), names.end()}, {two_processes.begin(), two_processes.end()}, rejects_peers});
   }
   if (now != reported_) FromGatewayWire::notify(*node_.channel, reported_ = std::move(now));
 }

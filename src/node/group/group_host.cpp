@@ -177,7 +177,9 @@ bool GroupHost::Impl::tick_if_due() {
   const TimeMs now = clock.now(runtime.steady_ms(), runtime.wall_ms());
   if (now - ticked_ms < kFreshMs) return false;
   ticked_ms = now;
-  step(group::Tick{now, clock.overshoot()});
+  const bool is_deaf =
+      config.may_be_copy && core_status.startup_target && misses_peers(ledger->view()->config(), self, peers.facts());
+  step(group::Tick{now, clock.overshoot(), is_deaf});
   if (now - expired_ms >= kExpireMs) {
     expired_ms = now;
     monitor.tick(now, core_status);

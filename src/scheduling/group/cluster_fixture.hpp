@@ -66,6 +66,7 @@ class Cluster {
     int slowness = 1;  // multiplies the time of `work`
     TimeMs clock_ahead = 0;
     TimeMs overshoot = 0;  // The part of `clock_ahead` that has been corrected.
+    bool misses_peers = false;
     TimeMs distance = 0;   // how long messages take from it and to it
     int votes_sent = 0;
     std::size_t gossiped = 0;
@@ -142,7 +143,7 @@ class Cluster {
       for (; !later_.empty() && later_.begin()->first <= now_; later_.erase(later_.begin()))
         queue_.push_back(later_.begin()->second);
       for (std::size_t i = 0; i < nodes_.size(); ++i)
-        queue_.push_back({i, Tick{now_ + nodes_[i].clock_ahead, nodes_[i].overshoot}});
+        queue_.push_back({i, Tick{now_ + nodes_[i].clock_ahead, nodes_[i].overshoot, nodes_[i].misses_peers}});
       settle();
     }
   }

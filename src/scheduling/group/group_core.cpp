@@ -50,6 +50,7 @@ void GroupCore::Parts::on(const Tick& tick, Effects& effects) {
   now = std::max(now, tick.now_ms);
   overshoot = tick.overshoot_ms;
   update_time();
+  if (tick.misses_peers) startup.listen_again();
   startup.on_tick(*replica, now);
   if (empty_blocks.recovery.extend(*replica, replica->awaited_block(), now)) send_status({}, effects);
   if (decided_at == 0) decided_at = now;

@@ -78,6 +78,19 @@ TEST(StartupCheck, ASoleSealerKeepsWaitingForBlocksThatAnUnknownNodeReported) {
   EXPECT_EQ(cluster[0].core->status().startup_target, 7);
 }
 
+TEST(StartupCheck, ListensOnlyWhileTheHostCanAcceptPeers) {
+  Cluster cluster(1);
+  roll_back(cluster, 0, cluster[0].restored);
+  cluster[0].misses_peers = true;
+  add_blocks(cluster, 0, 1);
+  cluster.tick(60'000);
+  cluster[0].misses_peers = false;
+  cluster.tick(StartupCheck::kListenMs - 1'000);
+  EXPECT_EQ(cluster[0].restored.head.number, 0);
+  cluster.tick(2'000);
+  EXPECT_EQ(cluster[0].restored.head.number, 1);
+}
+
 TEST(StartupCheck, AFalseReportOnlyDelaysAnOrdinaryRestart) {
   Cluster cluster(1, 1);
   cluster[1].away = true;

@@ -48,10 +48,13 @@ void StartupCheck::on_tick(const ordering::Replica& replica, TimeMs now_ms) {
   if (!is_pending_) return;
   if (ticked_at_ms_ != 0) elapsed_ms_ += std::min(now_ms - ticked_at_ms_, kCountedTickMsMax);
   ticked_at_ms_ = now_ms;
-  if (elapsed_ms_ < kListenMs && (awaits_non_members_ || !awaited_.empty())) return;
+  const bool is_listening = awaits_non_members_ ? elapsed_ms_ - listening_since_ms_ < kListenMs
+                                                : elapsed_ms_ < kListenMs && !awaited_.empty();
+  if (is_listening) return;
   const bool tolerates_byzantine =
       consensus_of(replica.config()) != ConsensusKind::raft && replica.sealers().faulty_max() > 0;
-  const bool gives_up = (tolerates_byzantine || !may_be_copy_) && elapsed_ms_ - fetched_at_ms_ >= kFetchMs;
+  const bool gives_up =
+      (tolerates_byzantine || !may_be_copy_) && elapsed_ms_ - std::max(fetched_at_ms_, listening_since_ms_) >= kFetchMs;
   is_pending_ = replica.decided().number < target_ && !gives_up;
 }
 

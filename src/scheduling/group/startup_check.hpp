@@ -28,6 +28,8 @@ class StartupCheck {
 
   void on_status(const ordering::Replica& replica, const NodeId& from, const SyncStatus& status);
   void on_block_fetched() { fetched_at_ms_ = elapsed_ms_; }
+  // Restarts the wait for non-members, because the host could not have accepted one so far.
+  void listen_again() { listening_since_ms_ = elapsed_ms_; }
   void on_tick(const ordering::Replica& replica, TimeMs now_ms);
 
   bool is_pending() const { return is_pending_; }
@@ -41,7 +43,7 @@ class StartupCheck {
   std::set<NodeId> reported_;  // Only the first status counts, because a running group keeps growing.
   BlockNumber target_ = 0;
   TimeMs ticked_at_ms_ = 0;
-  TimeMs elapsed_ms_ = 0, fetched_at_ms_ = 0;  // These exclude pauses and clock jumps.
+  TimeMs elapsed_ms_ = 0, fetched_at_ms_ = 0, listening_since_ms_ = 0;  // These exclude pauses and clock jumps.
 };
 
 }  // namespace hanse::group

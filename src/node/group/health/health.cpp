@@ -14,6 +14,8 @@
 namespace hanse::node {
 namespace {
 
+constexpr TimeMs kOutrunMsMax = 20'000;
+
 using port::Problem;
 using port::ProblemKind;
 using port::Severity;
@@ -133,6 +135,11 @@ void check_membership(const HealthInputs& facts, std::vector<Problem>& out) {
                                *core.startup_target),
                    "wait; the node proposes nothing until it has fetched those blocks. If they do not arrive, see "
                    "docs/operate/backup-and-archive.md#restore-a-node"});
+  else if (core.startup_target && facts.network.rejects_peers && misses_peers(facts.config, facts.self, facts.network))
+    out.push_back({ProblemKind::behind, Severity::not_ready,
+                   "this node's database may be out of date, and a peer that may have newer blocks cannot connect",
+                   "the log says why the peer is rejected. Correct the clock, certificates or allow list; if the peer "
+                   "is not a member, stop it or block its address"});
   else if (core.startup_target)
     out.push_back(
         {ProblemKind::behind, Severity::not_ready, "checking whether any peer has newer blocks", "wait a few seconds"});
@@ -140,6 +147,11 @@ void check_membership(const HealthInputs& facts, std::vector<Problem>& out) {
     out.push_back({ProblemKind::behind, Severity::not_ready,
                    fmt::format("catching up, block {} of {}", core.appended, core.highest_known),
                    "wait; if the gap does not shrink, check the peers"});
+  else if (facts.outrun_for_ms >= kOutrunMsMax)
+    out.push_back({ProblemKind::behind, Severity::not_ready,
+                   fmt::format("this node stays at block {}, although other sealers report later blocks", core.decided),
+                   "run `hanse doctor` on those sealers; if they report misconduct, see "
+                   "docs/concepts/security-model.md#stale-copies"});
 }
 
 void check_key(const HealthInputs& facts, std::vector<Problem>& out) {
@@ -148,7 +160,8 @@ void check_key(const HealthInputs& facts, std::vector<Problem>& out) {
                    "Raft does not tolerate Byzantine faults; compare the members' reports and latest blocks, then stop "
                    "the faulty node and remove it from the group"});
   for (const PeerHead& peer : facts.core.peers)
-    if (peer.number > 0 && peer.number == facts.core.decided && peer.header != facts.core.head_header)
+    if ((peer.number > 0 && peer.number == facts.core.decided && peer.header != facts.core.head_header) ||
+        std::ranges::count(facts.forked_peers, peer) > 0)
       out.push_back({ProblemKind::misconduct, Severity::error,
                      fmt::format("{} has a different block {}", name_of(peer.node, facts.network), peer.number),
                      "stop sending transactions and compare that block on all members; see "
@@ -237,6 +250,23 @@ std::string fix_of_disk(const Error& error) {
 }
 
 }  // namespace
+
+bool misses_peers(const GroupConfig& config, const NodeId& self, const NetworkFacts& network) {
+  if (std::ranges::count(network.missing_services, "gateway") > 0) return true;
+  Weight own = 0, total = 0;
+  for (const Sealer& sealer : config.sealers) {
+    total += sealer.weight;
+    if (sealer.node == self) own = sealer.weight;
+  }
+  return network.rejects_peers && own >= quorum_weight(consensus_of(config), total);
+}
+
+bool is_outrun(const GroupConfig& config, const group::GroupStatus& core) {
+  const auto ahead_count = std::ranges::count_if(core.peers, [&](const PeerHead& peer) {
+    return peer.number > core.decided && std::ranges::count(config.sealers, peer.node, &Sealer::node) > 0;
+  });
+  return 3 * ahead_count > std::ssize(config.sealers);
+}
 
 Health evaluate_health(const HealthInputs& facts) {
   Health out;

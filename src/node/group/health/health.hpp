@@ -25,7 +25,15 @@ struct HealthInputs {
   std::optional<Error> store_outage = {};
   bool has_key_in_device = false;
   std::optional<Error> device_error = {};  // Set if the key device does not sign.
+  std::vector<PeerHead> forked_peers = {};  // Those whose last block differs from an earlier block of this node.
+  TimeMs outrun_for_ms = 0;                 // How long is_outrun() has been true without a new block.
 };
+
+// Returns true if a peer with newer blocks might be unable to connect. Rejections count only for a sealer that is a
+// quorum by itself, so that a stranger cannot hold up a group whose machines have all rebooted.
+bool misses_peers(const GroupConfig& config, const NodeId& self, const NetworkFacts& network);
+// Returns true if more than a third of the sealers report later blocks.
+bool is_outrun(const GroupConfig& config, const group::GroupStatus& core);
 
 struct Health {
   std::vector<port::Problem> problems;  // Sorted with the most severe first.

@@ -24,6 +24,7 @@ void HealthMonitor::tick(TimeMs now_ms, const group::GroupStatus& core) {
   }
   if (now_ms - published_ms_ >= kHealthEveryMs) {
     published_ms_ = now_ms;
+    compare_with_peers(runtime_.steady_ms(), core);
     publish_health(core);
   }
 }
@@ -46,6 +47,8 @@ Health HealthMonitor::health(const group::GroupStatus& core) const {
   const auto view = ledger_.view();
   std::unique_lock lock(mutex_);
   const auto room = low_disk_space_;
+  const auto forked_peers = forked_peers_;
+  const TimeMs outrun_for_ms = outrun_for_ms_;
   lock.unlock();
   return evaluate_health({.config = view->config(),
                           .self = key_.public_key,
@@ -57,7 +60,9 @@ Health HealthMonitor::health(const group::GroupStatus& core) const {
                           .network = peers_.facts(),
                           .store_outage = ledger_.away(),
                           .has_key_in_device = key_.device != nullptr,
-                          .device_error = key_.device ? key_.device->status().trouble : std::nullopt});
+                          .device_error = key_.device ? key_.device->status().trouble : std::nullopt,
+                          .forked_peers = forked_peers,
+                          .outrun_for_ms = outrun_for_ms});
 }
 
 void HealthMonitor::report_corruption() {
@@ -76,6 +81,31 @@ void HealthMonitor::check_disk_space() {
   metrics_.disk_needed_bytes.set(static_cast<double>(room->needed_bytes));
   const std::lock_guard lock(mutex_);
   low_disk_space_ = room->lacks(low_disk_space_.has_value()) ? room : std::nullopt;
+}
+
+// A peer that is catching up costs no read, because only a head that has not moved since the last call is compared.
+void HealthMonitor::compare_with_peers(TimeMs now_ms, const group::GroupStatus& core) {
+  const auto view = ledger_.view();
+  std::map<NodeId, ComparedHead> compared;
+  std::vector<PeerHead> forked;
+  for (const PeerHead& peer : core.peers) {
+    if (peer.number <= 0 || peer.number >= core.decided || peer.number > view->head().number) continue;
+    const auto known = compared_.find(peer.node);
+    ComparedHead& one = compared[peer.node] = {peer};
+    if (known == compared_.end() || known->second.head != peer) continue;
+    one.differs = known->second.differs;
+    if (!one.differs.has_value() && !ledger_.away()) {
+      const auto own = view->header_hash(peer.number);
+      one.differs = own && *own != peer.header;
+    }
+    if (one.differs.value_or(false)) forked.push_back(peer);
+  }
+  compared_ = std::move(compared);
+  const bool has_moved = std::exchange(decided_, core.decided) != core.decided;
+  if (has_moved || kept_up_ms_ == 0 || !is_outrun(view->config(), core)) kept_up_ms_ = now_ms;
+  const std::lock_guard lock(mutex_);
+  forked_peers_ = std::move(forked);
+  outrun_for_ms_ = now_ms - kept_up_ms_;
 }
 
 void HealthMonitor::publish_memory() {

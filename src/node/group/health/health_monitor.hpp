@@ -38,6 +38,7 @@ class HealthMonitor {
  private:
   void report_corruption();
   void check_disk_space();
+  void compare_with_peers(TimeMs now_ms, const group::GroupStatus& core);
   void publish_memory();
   void publish_health(const group::GroupStatus& core);
 
@@ -51,10 +52,19 @@ class HealthMonitor {
   HealthLog health_log_;
   TimeMs checked_disk_ms_ = 0, published_ms_ = 0;
   bool corruption_reported_ = false;
+  struct ComparedHead {
+    PeerHead head;
+    std::optional<bool> differs = {};
+  };
+  std::map<NodeId, ComparedHead> compared_;  // The peers that lag, as of the last comparison.
+  BlockNumber decided_ = 0;
+  TimeMs kept_up_ms_ = 0;  // When this node last decided a block or was not outrun.
 
-  mutable std::mutex mutex_;  // Guards the next two members.
+  mutable std::mutex mutex_;  // Guards the members below.
   std::optional<Error> write_error_;
   std::optional<kv::DiskRoom> low_disk_space_;
+  std::vector<PeerHead> forked_peers_;
+  TimeMs outrun_for_ms_ = 0;
 };
 
 }  // namespace hanse::node

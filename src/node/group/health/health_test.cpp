@@ -50,6 +50,31 @@ struct Facts {
       .config = config, .self = {}, .core = core, .last_block_ms = kNow - 1'000, .now_ms = kNow, .network = {}};
 };
 
+TEST(Health, AForkIsReportedAtAnyHeight) {
+  Facts one;
+  one.core.peers[0].number = 4;
+  EXPECT_FALSE(one.found().contains("misconduct"));
+  one.facts.forked_peers = {one.core.peers[0]};
+  EXPECT_TRUE(one.found().contains("misconduct"));
+}
+
+TEST(Health, ANodeThatStaysBehindIsNotReady) {
+  Facts one;
+  one.core.peers[0].number = 9;
+  EXPECT_FALSE(is_outrun(one.config, one.core)) << "one sealer may be Byzantine";
+  one.core.peers[1].number = 9;
+  EXPECT_TRUE(is_outrun(one.config, one.core));
+  one.facts.outrun_for_ms = 60'000;
+  EXPECT_FALSE(one.evaluated().ready);
+}
+
+TEST(Health, OnlyASealerThatDecidesAloneWaitsForRejectedPeers) {
+  EXPECT_FALSE(misses_peers(Facts(1).config, node(1), {.missing_services = {"RPC"}}));
+  EXPECT_TRUE(misses_peers(Facts(1).config, node(1), {.rejects_peers = true}));
+  EXPECT_FALSE(misses_peers(Facts(4).config, node(1), {.rejects_peers = true}));
+  EXPECT_TRUE(misses_peers(Facts(4).config, node(1), {.missing_services = {"gateway"}}));
+}
+
 TEST(Health, NothingIsWrongWithAGroupThatDecides) {
   for (const std::uint8_t sealers : std::initializer_list<std::uint8_t>{1, 2, 4, 7}) {
     const Facts one(sealers);

@@ -37,6 +37,7 @@ struct NetworkFacts {
   std::vector<std::string> missing_services;  // roles of which the node expects a service and has none: "gateway"
   std::map<NodeId, std::string> other_genesis;  // members that began from another genesis, and how theirs differs
   std::vector<port::Problem> of_site;           // with its executors and its standby
+  bool rejects_peers = false;                   // as in gateway::Outlook
 };
 
 struct Network {
