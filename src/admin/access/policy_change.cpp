@@ -21,6 +21,8 @@
 #include "admin/site/site_change.hpp"
 #include "node/folder/config_edit.hpp"
 #include "node/folder/damaged_policy.hpp"
+#include "node/folder/paths.hpp"
+#include "node/folder/revocation_record.hpp"
 #include "node/journal/change_journal.hpp"
 #include "os/files.hpp"
 #include "os/poll_until.hpp"
@@ -190,6 +192,12 @@ Result<auth::Policy> PolicyPlan::edit(const PolicyHolder& holder, const LoadedPo
   auto text = TRY(node::edit_config(current.saved, path, edits));
   auto next = TRY(load_policy(path, std::move(text)));
   TRY(write(holder, current.saved, std::move(next.saved), std::move(summary)));
+  // A deployment directory has a history of its own.
+  if (const std::string& folder = holder.process.folder; node::path_exists(folder + "/config.ini")) {
+    auto record = TRY(node::next_revoked_clients(folder, current.policy, next.policy));
+    const std::string file = node::revoked_clients_file(folder);
+    if (!record.empty() || node::path_exists(file)) files.push_back({file, std::move(record), kPublicMode, true});
+  }
   return std::move(next.policy);
 }
 

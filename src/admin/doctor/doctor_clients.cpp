@@ -13,6 +13,8 @@
 #include "base/name_list.hpp"
 #include "base/utc_time.hpp"
 #include "node/folder/certificates.hpp"
+#include "node/folder/paths.hpp"
+#include "node/folder/revocation_record.hpp"
 #include "node/group/health/expiry.hpp"
 
 namespace hanse::admin {
@@ -155,6 +157,22 @@ void look_at_agreement(const LocalProcess& process, const rpc::RpcConfig& own, c
         fmt::format("hanse certificate web3 {} --host NAME", own.web3_cert_file.empty() ? process.folder : site)));
 }
 
+// Returns false if the policy must not be reloaded as it is.
+bool look_at_lost_protection(const node::NodeConfig& config, Findings& out) {
+  const auto clients = node::check_clients_stay_revoked(config);
+  for (const Result<void>& checked : {clients, node::check_certificates_stay_revoked(config)})
+    if (!checked)
+      out.push_back({.stops = true,
+                     .subject = "clients",
+                     .text = checked.error().text,
+                     .fix = "restore the revocation or lift it; until then, the node does not load the file or start"});
+  const std::string unused = config.folder + "/conf/access.ini";
+  if (config.rpc.access_policy_file.empty() && node::path_exists(unused))
+    out.push_back(client_warning(fmt::format("{} is not used, because [rpc] access_policy is empty or unset", unused),
+                                 "set the key and restart the node, or delete the file to leave the ports open"));
+  return clients.has_value();
+}
+
 Findings find_client_problems(const LocalProcess& process, const rpc::RpcConfig& own, TimeMs now_ms) {
   const std::string site = site_of(process.folder);
   const auto home = node::load_node_config(site);
@@ -163,6 +181,8 @@ Findings find_client_problems(const LocalProcess& process, const rpc::RpcConfig&
   Findings out;
   look_at_exposure(process, own, node, out);
   look_at_web3_tls(process, own, now_ms, out);
+  if (const auto config = node::load_node_config(process.folder); is_node(process.role) && config)
+    if (!look_at_lost_protection(*config, out)) return out;
   if (!path.empty() && !look_at_policy_file(process, path, now_ms, out)) return out;
   if (home && !home->rpc.access_policy_file.empty() && !load_policy(home->rpc.access_policy_file)) return out;
   if (!path.empty() || is_node(process.role)) look_at_policy_in_force(process, own, own, out);

@@ -96,6 +96,13 @@ TEST(DoctorClients, ComparesTheNodesBehindTheSameServices) {
   EXPECT_PRED_FORMAT2(IsSubstring, "which shares the RPC services", client_findings(chain, "node1"));
 }
 
+TEST(DoctorClients, NoticesAPolicyThatIsNoLongerUsed) {
+  const TestAccessChain chain;
+  chain.init();
+  chain.edit("node1/config.ini", {{"rpc", "access_policy", ""}});
+  EXPECT_PRED_FORMAT2(IsSubstring, "access.ini is not used", client_findings(chain, "node1"));
+}
+
 TEST(DoctorClients, CoversTheWeb3Certificate) {
   const TestAccessChain chain;
   issue_web3_certificates({.folder = chain.at(), .hosts = {"rpc.example.com"}, .authority = {.days = 5}}).value();

@@ -8,6 +8,7 @@
 #include "base/utc_time.hpp"
 #include "crypto/x509/x509_keys.hpp"
 #include "keys/certificate_files.hpp"
+#include "node/folder/revocation_record.hpp"
 
 namespace hanse::admin {
 namespace {
@@ -26,6 +27,34 @@ TEST(OldCopyOfACa, ContinuesTheListThatTheNodesHave) {
     ASSERT_EQ(lists.size(), 1u) << file;
     EXPECT_EQ(lists[0].serials.size(), 2u) << file;
   }
+}
+
+TEST(OldCopyOfConf, DoesNotUndoTheRevocationOfACertificate) {
+  const TestAccessChain chain;
+  const auto check = [&] { return error_text_of(node::check_certificates_stay_revoked(chain.config("node0"))); };
+  revoke_certificates({.folder = chain.at(), .who = {"sdk"}}).value();
+  const std::string earlier = chain.read("node0/conf/crl.pem");
+  revoke_certificates({.folder = chain.at(), .who = {"node1"}}).value();
+  EXPECT_EQ(check(), "");
+  chain.write("node0/conf/crl.pem", earlier);
+  EXPECT_PRED_FORMAT2(IsSubstring, "lacks the revoked certificate", check());
+  install_certificate_file({.folder = chain.at("node0"), .file = chain.at("node0/revoked.crl")}).value();
+  EXPECT_EQ(check(), "");
+}
+
+TEST(OldCopyOfConf, DoesNotUndoTheRevocationOfAKey) {
+  const TestAccessChain chain;
+  const auto check = [&] { return error_text_of(node::check_clients_stay_revoked(chain.config("node0"))); };
+  chain.init();
+  chain.add("billing");
+  const std::string earlier = chain.read("node0/conf/access.ini");
+  revoke_policy_client(chain.request("billing"), kTestNowMs).value();
+  EXPECT_EQ(check(), "");
+  chain.write("node0/conf/access.ini", earlier);
+  chain.add("other");
+  EXPECT_PRED_FORMAT2(IsSubstring, "of the client billing", check());
+  revoke_policy_client(chain.request("billing"), kTestNowMs).value();
+  EXPECT_EQ(check(), "");
 }
 
 TEST(OldCopyOfACa, DoesNotCertifyARevokedKeyAgain) {

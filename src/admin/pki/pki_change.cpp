@@ -12,6 +12,7 @@
 #include "admin/pki/command_audit.hpp"
 #include "admin/pki/trust_quorum.hpp"
 #include "node/folder/paths.hpp"
+#include "node/folder/revocation_record.hpp"
 #include "node/journal/change_journal.hpp"
 
 namespace hanse::admin {
@@ -63,6 +64,12 @@ std::vector<std::string> encode_resume_state(const fs::path& base, const Nodes& 
   return state;
 }
 
+void record_revocations(const Nodes& nodes, CertificateReport& report) {
+  for (const node::NodeConfig& config : nodes)
+    if (const auto recorded = node::record_revoked_certificates(config); !recorded)
+      report.next.push_back("an old crl.pem would go unnoticed: " + recorded.error().text);
+}
+
 // The journal has put the files in place. This has the nodes reload, and returns the report that was never printed.
 CertificateReport resume_pki_change(const fs::path& base, const node::JournalRecord& record) {
   CertificateReport report{.done = {"finished the interrupted command: " + record.operation}};
@@ -76,6 +83,7 @@ CertificateReport resume_pki_change(const fs::path& base, const node::JournalRec
     if (config) nodes.push_back(std::move(*config));
     else report.next.push_back("send SIGHUP to this node manually: " + config.error().text);
   }
+  record_revocations(nodes, report);
   report.tell(nodes);
   return report;
 }
@@ -121,6 +129,7 @@ Result<CertificateReport> run_pki_change(const PkiChange& command, const PkiPlan
   const auth::AuditEvent event{.action = command.operation, .detail = fmt::format("{}", fmt::join(report.done, "; "))};
   for (const node::NodeConfig& node : audited)
     if (!node.rpc.access_policy_file.empty()) audit_command(node.folder, event, report);
+  record_revocations(nodes, report);
   if (command.scope == PkiScope::certificates) report.tell_of_own_certificates(nodes);
   else report.tell(nodes);
   journal.finish();

@@ -8,6 +8,7 @@
 #include "access/rpc/facades.hpp"
 #include "node/folder/damaged_policy.hpp"
 #include "node/folder/paths.hpp"
+#include "node/folder/revocation_record.hpp"
 #include "os/files.hpp"
 
 namespace hanse::node {
@@ -16,6 +17,8 @@ NodeAccess::NodeAccess(NodeConfig& settings, Registry& metrics, const Log& log)
     : settings_(settings), log_(log.with("access")), gate_(settings.folder, metrics, log_) {}
 
 Result<void> NodeAccess::load() {
+  TRY(check_clients_stay_revoked(settings_));
+  TRY(check_certificates_stay_revoked(settings_));
   TRY(rpc::load_policy(gate_, settings_.rpc));
   const std::string audit = auth::audit_directory(settings_.folder);
   if (!gate_.has_policy() && (path_exists(audit) || path_exists(auth::audit_checkpoint_file(audit)))) {
@@ -48,7 +51,9 @@ void NodeAccess::reload() {
     rpc::update_access_settings(next.rpc, read->rpc);
   }
   apply_revocations(next.rpc.access_policy_file);
-  if (const auto loaded = rpc::load_policy(gate_, next.rpc)) current.access_policy_file = next.rpc.access_policy_file;
+  const auto checked = check_clients_stay_revoked(next);
+  const auto loaded = checked ? rpc::load_policy(gate_, next.rpc) : gate_.set_policy(pass(checked));
+  if (loaded) current.access_policy_file = next.rpc.access_policy_file;
   else log_.error("cannot reload the access policy; nothing has changed: {}", loaded.error().text);
   current.web3_plain = next.rpc.web3_plain;
   const auto tls = rpc::read_web3_tls(served_rpc(next));

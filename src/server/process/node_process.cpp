@@ -7,6 +7,7 @@
 #include "node/folder/encrypted_node.hpp"
 #include "node/folder/folder_access.hpp"
 #include "node/folder/promotion.hpp"
+#include "node/folder/revocation_record.hpp"
 #include "server/process/allocator.hpp"
 #include "server/process/ca_pages.hpp"
 #include "server/process/channel_replicas.hpp"
@@ -163,9 +164,14 @@ Network NodeProcess::Impl::network_of(std::string id) {
             gateway::Outlook outlook;
             to_gateway.use([&](gateway::PeerNetwork& open) { outlook = open.outlook(id); });
             auto [read, refused] = certificates.now();
-            return NetworkFacts{std::move(outlook.names), std::move(outlook.two_processes), std::move(read),
-                                std::move(refused),       site_ports->missing_services(),   {},
-                                site_problems()};
+            return NetworkFacts{std::move(outlook.names),
+                                std::move(outlook.two_processes),
+                                std::move(read),
+                                std::move(refused),
+                                site_ports->missing_services(),
+                                {},
+                                site_problems(),
+                                outlook.rejects_peers};
           }};
 }
 
@@ -393,7 +399,8 @@ void NodeProcess::Impl::reload_lists() {
 }
 
 void NodeProcess::Impl::reload_certificates() {
-  auto taken = gateway->reload_certificates();
+  auto taken = check_certificates_stay_revoked(settings);
+  if (taken) taken = gateway->reload_certificates();
   if (taken) taken = rpc->reload_certificates();
   if (taken) taken = site_ports->reload_certificates();
   if (taken && console) {
