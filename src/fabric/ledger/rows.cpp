@@ -4,6 +4,7 @@
 
 #include <algorithm>
 
+#include "fabric/query/couchdb_value.hpp"
 #include "fabric/wire/envelopes.hpp"
 
 namespace hanse::fabric {
@@ -70,7 +71,8 @@ std::string history_key(const StateKey& key, const Version& version) {
 }
 
 std::string index_id(const Index& index) {
-  return digest_of(row_key(RowTag::index, encode(Index{index.scope, index.definition}))).substr(0, 12);
+  const std::string variant = is_couchdb_collation(index.collation) ? "couchdb" : "";
+  return digest_of(row_key(RowTag::index, encode(Index{index.scope, index.definition}) + variant)).substr(0, 12);
 }
 
 std::string end_of(std::string prefix) {

@@ -5,6 +5,7 @@
 #include <algorithm>
 
 #include "base/hex.hpp"
+#include "fabric/query/couchdb_value.hpp"
 #include "fabric/query/plan.hpp"
 #include "fabric/wire/envelopes.hpp"
 
@@ -69,9 +70,11 @@ class QueryRun {
   Source choose_source() const {
     if (!plan_.index && !plan_.range.is_unbounded()) return {values_, plan_.range, false, !plan_.needs_sorting};
     Source source{values_, {}, false, !plan_.index && !plan_.needs_sorting};
-    const std::string planned_id = plan_.index ? index_id({arguments_.scope, *plan_.index}) : "";
+    const std::string collation = arguments_.reads_as_couchdb ? couchdb_collation() : collation_version();
+    const std::string planned_id =
+        plan_.index ? index_id({.scope = arguments_.scope, .definition = *plan_.index, .collation = collation}) : "";
     for (const Index& index : view_.indexes) {
-      if (!index.is_ready || index.scope != arguments_.scope) continue;
+      if (!index.is_ready || index.scope != arguments_.scope || index.collation != collation) continue;
       const std::string id = index_id(index);
       if (id == planned_id) return {row_key(RowTag::index_entry, id), plan_.range, true, !plan_.needs_sorting};
       // Another index, such as one from an earlier package, can still avoid a full scan.
@@ -104,9 +107,16 @@ class QueryRun {
     });
   }
 
+  std::string result_of(const std::string& key, std::string value) const {
+    if (!arguments_.reads_as_couchdb)
+      return query_.fields.empty() ? std::move(value) : select_fields(to_document(key, value), query_.fields);
+    if (query_.has_field_list) return select_couchdb_fields(std::move(value), query_.fields);
+    return couchdb_value(std::move(value));
+  }
+
   // Returns nothing if the row is not part of the result.
   std::optional<std::string> position_of(const std::string& key, const std::string& value) const {
-    const Json document = to_document(key, value);
+    const Json document = arguments_.reads_as_couchdb ? to_couchdb_document(key, value) : to_document(key, value);
     if (!query_.selector.matches(document)) return std::nullopt;
     auto entry = indexer_ ? indexer_->entry(document) : key;
     if (!entry || !plan_.range.contains(*entry)) return std::nullopt;
@@ -142,7 +152,7 @@ class QueryRun {
   void add_row(std::string position, std::string key, StateRow row) {
     last_position_ = std::move(position);
     if (++match_count_ <= query_.skip) return;
-    if (!query_.fields.empty()) row.value = select_fields(to_document(key, row.value), query_.fields);
+    row.value = result_of(key, std::move(row.value));
     result_bytes_ += row.value.size();
     results_.rows.push_back({std::move(key), std::move(row.value), row.version});
     if (result_bytes_ > kResultBytesMax) status_ = fail(Code::too_large, "the results exceed 256 MiB; use pagination");

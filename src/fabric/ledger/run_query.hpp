@@ -13,6 +13,7 @@ struct QueryArguments {
   std::vector<IndexDefinition> indexes;  // The indexes that the chaincode's package declares for the scope.
   std::size_t count_max = 1;             // Must be at least 1.
   std::string bookmark;                  // If not empty, it replaces the bookmark inside the query.
+  bool reads_as_couchdb = false;         // Match and return values as CouchDB re-encodes them.
 };
 
 struct QueryRow {

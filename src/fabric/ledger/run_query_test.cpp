@@ -5,6 +5,7 @@
 #include <gtest/gtest.h>
 
 #include "fabric/ledger/writer.hpp"
+#include "fabric/query/couchdb_value.hpp"
 #include "fabric/wire/envelopes.hpp"
 
 namespace hanse::fabric {
@@ -87,6 +88,31 @@ TEST_F(RunQuery, AnIndexOfAnEarlierPackageNarrowsTheScanButNotTheOrder) {
   declared_.clear();
   EXPECT_EQ(page(query, 10).value().scanned_count, 2u);
   EXPECT_EQ(read_pages(query).first, "ad");
+}
+
+TEST_F(RunQuery, CanMatchAndReturnValuesAsCouchDbHasThem) {
+  commit([&](LedgerWriter& writer) {
+    writer.set_public({scope_, "e"}, StateRow{.value = R"({"size": 7.0, "owner": "<\ud83d"})"});
+    writer.set_public({scope_, "f"}, StateRow{.value = "\xef\xbb\xbf{\"size\": 8}"});
+  });
+  const auto run = [&](const std::string& rest, bool reads_as_couchdb) {
+    const std::string query = R"({"selector": {"size": {"$gt": 5}})" + rest + "}";
+    return run_query(*view(), {scope_, query, declared_, 10, "", reads_as_couchdb}, [] { return false; }).value();
+  };
+  build_indexes(100);  // These lack "e", so they must not serve the other kind of query.
+  for (const std::size_t scanned_count : {6, 1}) {
+    EXPECT_EQ(run("", false).rows.at(0).key, "f");
+    const QueryResults results = run("", true);
+    EXPECT_EQ(results.scanned_count, scanned_count);
+    ASSERT_EQ(results.rows.size(), 1u);
+    EXPECT_EQ(results.rows.front().value, "{\"owner\":\"\\u003c\ufffd\",\"size\":7}");
+    commit([&](LedgerWriter& writer) {
+      writer.build_more({.scope = scope_, .definition = declared_.front(), .collation = couchdb_collation()}, 100);
+    });
+    ASSERT_TRUE(migrate_indexes(*store_));
+  }
+  EXPECT_EQ(run(R"(, "fields": ["owner"])", true).rows.at(0).value, "{\"owner\":\"\\u003c\ufffd\"}");
+  EXPECT_EQ(run(R"(, "fields": [])", true).rows.at(0).value, "{}");
 }
 
 TEST_F(RunQuery, RejectsTheBookmarkOfAnotherOrder) {

@@ -4,7 +4,7 @@
 
 #include <algorithm>
 
-#include "fabric/query/collation.hpp"
+#include "fabric/query/couchdb_value.hpp"
 #include "fabric/query/index.hpp"
 #include "storage/kv/packed_rows.hpp"
 
@@ -18,10 +18,10 @@ using StoredIndexes = std::map<std::string, Index>;  // by database key
 Result<void> reset_indexes(kv::KvStore& store, const StoredIndexes& indexes, const std::string& collation) {
   kv::WriteBatch batch;
   for (const auto& [old_key, index] : indexes) {
-    const std::string key = row_key(RowTag::index, index_id(index));
+    const Index reset{.scope = index.scope, .definition = index.definition, .collation = collation};
+    const std::string key = row_key(RowTag::index, index_id(reset));
     if (key != old_key) batch.erase(as_bytes(old_key));
-    batch.put(as_bytes(key),
-              as_bytes(encode(Index{.scope = index.scope, .definition = index.definition, .collation = collation})));
+    batch.put(as_bytes(key), as_bytes(encode(reset)));
   }
   return store.write(batch, true);
 }
@@ -54,7 +54,8 @@ std::optional<std::string> LedgerWriter::entry_key(const Index& index, std::stri
     if (!compiled) return std::nullopt;  // no query can use such an index
     indexer = std::make_shared<const Indexer>(std::move(*compiled));
   }
-  const auto entry = indexer->entry(to_document(key, row->value));
+  const auto entry = indexer->entry(is_couchdb_collation(index.collation) ? to_couchdb_document(key, row->value)
+                                                                          : to_document(key, row->value));
   if (!entry) return std::nullopt;
   return row_key(RowTag::index_entry, id + *entry);
 }
@@ -159,7 +160,7 @@ void LedgerWriter::drop_transient(std::int64_t before_ms) {
 bool LedgerWriter::build_more(Index index, std::size_t row_count) {
   const std::string prefix = values_prefix(index.scope);
   index.is_ready = true;
-  index.collation = collation_version();
+  index.collation = is_couchdb_collation(index.collation) ? couchdb_collation() : collation_version();
   reader_.scan(prefix + std::exchange(index.built_up_to, {}), end_of(prefix),
                [&](std::string_view key, std::string_view value) {
                  key.remove_prefix(prefix.size());
@@ -193,7 +194,9 @@ Result<void> migrate_indexes(kv::KvStore& store) {
       indexes.emplace(key, reader.decoded<Index>(value));
       return true;
     });
-  const auto is_current = [](const auto& stored) { return stored.second.collation == collation_version(); };
+  const auto is_current = [](const auto& stored) {
+    return stored.second.collation == collation_version() || stored.second.collation == couchdb_collation();
+  };
   if (!reader.status() || std::ranges::all_of(indexes, is_current)) return reader.status();
   // While entries are being erased, the indexes have no collation, so no release trusts them.
   TRY(reset_indexes(store, indexes, ""));

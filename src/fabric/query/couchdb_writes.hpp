@@ -12,4 +12,11 @@ namespace hanse::fabric {
 // starts with "_" or is named "~version".
 Result<void> check_couchdb_write(std::string_view key, std::string_view value);
 
+// Fails with bad_request if the key is empty or starts with "_". Fabric's peers cannot even read such a key.
+Result<void> check_couchdb_key(std::string_view key);
+
+// Checks the fields of a value as Go decodes it, which includes malformed text and deep nesting. Only endorsement may
+// use this check, because peers must keep validating blocks alike.
+Result<void> check_couchdb_fields(std::string_view value);
+
 }  // namespace hanse::fabric

@@ -57,6 +57,7 @@ Result<RichQuery> RichQuery::parse(std::string_view text) {
                    .sort = std::move(sort.names),
                    .is_descending = sort.descending_count != 0,
                    .fields = std::move(fields.names),
+                   .has_field_list = json["fields"].is_array(),
                    .skip = std::min(skip.get<std::size_t>(), kSkipMax),
                    .use_index = parse_use_index(json["use_index"]),
                    .bookmark = json["bookmark"].is_string() ? json["bookmark"].get<std::string>() : ""};

@@ -14,7 +14,8 @@ struct RichQuery {
   bool matches_nothing = false;  // the whole selector is an empty `$and`, `$or` or `$not`
   FieldNames sort;
   bool is_descending = false;
-  FieldNames fields;  // empty returns the whole value
+  FieldNames fields;            // empty returns the whole value
+  bool has_field_list = false;  // `fields` is present, even if it is empty
   std::size_t skip = 0;
   std::vector<std::string> use_index;  // empty, a design document, or a design document and an index name
   std::string bookmark;

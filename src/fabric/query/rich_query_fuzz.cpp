@@ -2,6 +2,8 @@
 // Copyright the Hanse authors
 // A query, an index file and a document, a line each: a covering range of the index contains every match.
 #include "base/fuzz_target.hpp"
+#include "base/text_encoding.hpp"
+#include "fabric/query/couchdb_value.hpp"
 #include "fabric/query/plan.hpp"
 
 FUZZ_TARGET(fabric_query, .per_byte = 8192, .fixed = 64u << 20) {
@@ -25,4 +27,17 @@ FUZZ_TARGET(fabric_query, .per_byte = 8192, .fixed = 64u << 20) {
   if (plan.index && !plan.needs_sorting && entry) CHECK(sort_position(query->sort, document));
   const ScanRange range = covering_range(query->selector, *index);
   CHECK(range.is_unbounded() || (entry && range.contains(*entry)));
+}
+
+// A state value. Re-encoding gives an object in UTF-8 with the same members, and accepts what a strict parser accepts.
+FUZZ_TARGET(fabric_couchdb_value, .per_byte = 256, .fixed = 1U << 20) {
+  using namespace hanse::fabric;
+  const std::string_view value = hanse::as_text(input);
+  const auto reencoded = reencode_as_couchdb(value);
+  const auto strict = value.starts_with('{') && !value.contains('\0') ? parse_object(value) : std::nullopt;
+  CHECK(reencoded || !strict);
+  if (!reencoded) return;
+  CHECK(hanse::is_utf8(*reencoded) && !reencoded->contains('<'));
+  const auto again = parse_couchdb_object(*reencoded);
+  CHECK(again && (!strict || again->size() == strict->size()));
 }
