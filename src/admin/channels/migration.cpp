@@ -129,7 +129,9 @@ Result<MigrationReport> check_migration(const MigrationOptions& options, const O
   const Settings settings = TRY(settings_of_peer(options));
   const auto source = TRY(open_source(options, settings, SourceContent::blocks));
   MigrationReport report{source->first_block(), source->height()};
-  HistoryCheck check(settings.follows_couchdb);
+  std::optional<CouchDbCheck> couchdb;
+  if (settings.follows_couchdb) couchdb.emplace(settings.peer->msp_id, settings.has_couchdb_reads);
+  HistoryCheck check(std::move(couchdb));
   ProgressStage stage(on_progress, "checking", ProgressUnit::blocks, report.height - report.first_block);
   for (std::uint64_t number = report.first_block; number < report.height; ++number) {
     const SourceBlock next = TRY(source->read(number));

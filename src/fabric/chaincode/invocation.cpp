@@ -3,6 +3,7 @@
 #include "fabric/chaincode/invocation.hpp"
 
 #include "base/text_encoding.hpp"
+#include "fabric/query/couchdb_value.hpp"
 #include "fabric/query/couchdb_writes.hpp"
 
 namespace hanse::fabric {
@@ -27,6 +28,16 @@ Result<void> check_utf8(std::string_view key) {
 }
 
 std::unexpected<Error> response_too_large() { return fail(Code::too_large, "the response exceeds 96 MiB"); }
+
+Cursor with_couchdb_values(Cursor cursor) {
+  return [cursor = std::move(cursor)]() -> std::optional<std::string> {
+    const auto encoded = cursor();
+    if (!encoded) return std::nullopt;
+    KeyValue row = decode<KeyValue>(*encoded).value();
+    row.value = couchdb_value(std::move(row.value));
+    return encode(row);
+  };
+}
 
 }  // namespace
 
@@ -62,8 +73,13 @@ Result<std::string> StateRequests::read(ShimType type, const KeyRequest& request
   if (is_hash && !scope.is_private()) return fail(Code::bad_request, "a collection name is required");
   Simulation& simulation = *invocation_.simulation;
   const StateKey key{scope, request.key};
-  if (type == ShimType::get_state_metadata) return encode(MetadataEntries{simulation.metadata(key)});
-  return is_hash ? simulation.value_hash(key) : simulation.value(key);
+  if (is_hash) return simulation.value_hash(key);
+  const bool is_metadata = type == ShimType::get_state_metadata;
+  // Fabric stores a private key's metadata under the key's hash.
+  if (invocation_.reads_as_couchdb && !(is_metadata && scope.is_private())) TRY(check_couchdb_key(key.key));
+  if (is_metadata) return encode(MetadataEntries{simulation.metadata(key)});
+  auto value = TRY(simulation.value(key));
+  return invocation_.reads_as_couchdb ? couchdb_value(std::move(value)) : std::move(value);
 }
 
 Result<std::string> StateRequests::read_several(const KeysRequest& request) {
@@ -90,6 +106,7 @@ Result<void> StateRequests::write(ShimType type, WriteRecord record) {
   const StateKey key{scope, std::move(record.key)};
   if (invocation_.channel.config->origin == Origin::fabric_with_couchdb)
     TRY(check_couchdb_write(key.key, record.value));
+  if (invocation_.reads_as_couchdb) TRY(check_couchdb_fields(record.value));
   if (type == ShimType::put_state_metadata)
     return simulation.put_metadata(key, record.metadata.value_or(MetadataEntry()));
   if (type == ShimType::put_state) return simulation.put(key, std::move(record.value));
@@ -111,6 +128,7 @@ Result<std::string> StateRequests::range(const RangeRequest& request) {
   Simulation& simulation = *invocation_.simulation;
   const bool can_continue = !page->bookmark.empty() && !scope.is_private();
   Cursor cursor = simulation.range(scope, can_continue ? page->bookmark : request.start_key, request.end_key);
+  if (invocation_.reads_as_couchdb) cursor = with_couchdb_values(std::move(cursor));
   if (!is_paginated(*page)) return begin_iterator(std::move(cursor));
   QueryResponse response{.id = std::to_string(++iterator_count_)};
   std::size_t bytes = 0;
@@ -120,18 +138,22 @@ Result<std::string> StateRequests::range(const RangeRequest& request) {
     response.results.push_back({std::move(*row)});
   }
   if (scope.is_private()) return encode(response);
-  const std::string bookmark =
+  std::string bookmark =
       response.results.empty()
           ? ""
           : simulation.key_after(scope, decode<KeyValue>(response.results.back().text)->key, request.end_key);
+  if (bookmark.empty() && invocation_.reads_as_couchdb) bookmark = request.end_key;
   response.page = encode(PageMetadata{response.results.size(), bookmark});
   return encode(response);
 }
 
 Result<QueryArguments> StateRequests::begin_rich_query(const QueryRequest& request, const Page& page) {
   const auto scope = TRY(begin_query(request, page));
-  QueryArguments arguments{
-      .scope = scope, .query = request.query, .count_max = size_of(page), .bookmark = page.bookmark};
+  QueryArguments arguments{.scope = scope,
+                           .query = request.query,
+                           .count_max = size_of(page),
+                           .bookmark = page.bookmark,
+                           .reads_as_couchdb = invocation_.reads_as_couchdb};
   if (invocation_.indexes)
     for (const Index& index : *invocation_.indexes)
       if (index.scope.collection == scope.collection) arguments.indexes.push_back(index.definition);

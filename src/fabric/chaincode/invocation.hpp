@@ -18,6 +18,7 @@ struct Invocation {
   ChaincodeInput input;
   bool is_nested = false;
   const std::vector<Index>* indexes = nullptr;  // Points into the installed package, if any. Read it only on the loop.
+  bool reads_as_couchdb = false;                // The chaincode gets what a Fabric peer would read from CouchDB.
 
   const std::string& tx_id() const { return proposal->channel.tx_id; }
 };

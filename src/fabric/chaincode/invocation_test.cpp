@@ -21,6 +21,7 @@ class ChaincodeRequests : public testing::Test {
     const ViewPtr view = commit_changes(defining.view(), [&](LedgerWriter& writer) {
       for (const KeyWrite& write : definition.writes)
         writer.set_public({{kLifecycle}, write.key}, StateRow{{1, 0}, write.value});
+      writer.set_public({{"basic"}, "json"}, StateRow{{1, 0}, R"({"b": 1.10, "a": 2})"});
     });
     return {.channel = {view, config, Definitions::read(view, *config, "A").value()},
             .simulation = std::make_shared<Simulation>(view, "tx"),
@@ -64,6 +65,21 @@ TEST_F(ChaincodeRequests, CannotWriteWhatCouchDbPeersReject) {
     EXPECT_TRUE(requests.answer(ShimType::put_state, encode(WriteRecord{"key", "{}"})));
     EXPECT_EQ(requests.answer(ShimType::put_state, encode(WriteRecord{"_key", "{}"})).has_value(),
               origin != Origin::fabric_with_couchdb);
+  }
+}
+
+TEST_F(ChaincodeRequests, ReadAsFromCouchDbOnlyWithTheSetting) {
+  for (const bool reads_as_couchdb : {false, true}) {
+    Invocation invocation = start(ValidationRules::fabric, Origin::fabric_with_couchdb);
+    invocation.reads_as_couchdb = reads_as_couchdb;
+    StateRequests requests(invocation);
+    const std::string expected = reads_as_couchdb ? R"({"a":2,"b":1.1})" : R"({"b": 1.10, "a": 2})";
+    EXPECT_EQ(requests.answer(ShimType::get_state, encode(KeyRequest{"json"})).value(), expected);
+    EXPECT_TRUE(
+        requests.answer(ShimType::get_state_by_range, encode(RangeRequest{"j", "k"})).value().contains(expected));
+    EXPECT_NE(requests.answer(ShimType::get_state, encode(KeyRequest{"_key"})).has_value(), reads_as_couchdb);
+    EXPECT_NE(requests.answer(ShimType::put_state, encode(WriteRecord{"key", "{\"_id\":\"\xff\"}"})).has_value(),
+              reads_as_couchdb);
   }
 }
 

@@ -206,6 +206,7 @@ void Endorser::invoke(Invocation invocation, Completed completed) {
                                                 invocation.channel.config->id, printable(invocation.chaincode)),
                                     package.error());
   if (!may) return completed(within("invalid invocation", may.error()));
+  invocation.reads_as_couchdb = peer_.context().reads_as_couchdb(*invocation.channel.config);
   chaincodes.invoke(*package, std::move(invocation), std::move(completed));
 }
 

@@ -26,7 +26,7 @@ class CoreConverter : SettingsWriter {
     add_number("port", listen.port);
     convert_identity();
     convert_membership(listen.port);
-    add_flag("couchdb_rules", in_lower_case(core_.text("ledger.state.stateDatabase")) == "couchdb");
+    convert_state_database();
     add("compare_with", reference_peer);
     if (const std::uint64_t timeout_ms = core_.duration_ms("peer.gossip.pvtData.pushAckTimeout"); timeout_ms != 3000)
       add_number("private_push_timeout_ms", timeout_ms);
@@ -70,6 +70,15 @@ class CoreConverter : SettingsWriter {
     add("bootstrap", fmt::to_string(fmt::join(bootstrap, ", ")));
     if (!core_.flag("peer.gossip.useLeaderElection") && core_.flag("peer.gossip.orgLeader"))
       add("leader_election", "false");
+  }
+
+  void convert_state_database() {
+    if (in_lower_case(core_.text("ledger.state.stateDatabase")) != "couchdb") return;
+    add_flag("couchdb_rules", true);
+    add_flag("couchdb_reads", true);
+    warn(
+        "couchdb_reads is on, and any other Hanse peers of the channels need it too; see "
+        "docs/operate/migrate-from-fabric.md#networks-with-couchdb");
   }
 
   net::HostPort address_or(const std::string& key, const net::HostPort& fallback) {

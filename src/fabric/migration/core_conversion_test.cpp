@@ -48,7 +48,8 @@ TEST_F(CoreConversion, VariablesReplaceKeys) {
       "CHAINCODE_AS_A_SERVICE_BUILDER_CONFIG={\"peerName\":\"peer0\"}\n",
       "env"));
   const std::string text = convert().value().text;
-  for (const char* line : {"msp_id = Org2MSP\n", "couchdb_rules = true\n", "[variables]\npeerName = peer0\n"})
+  for (const char* line :
+       {"msp_id = Org2MSP\n", "couchdb_rules = true\ncouchdb_reads = true\n", "[variables]\npeerName = peer0\n"})
     EXPECT_TRUE(text.contains(line)) << line;
 }
 

@@ -84,6 +84,7 @@ void HistoryCheck::add_transaction(const std::string& envelope, ValidationCode c
   for (const NamespaceSet& one : decode_committed<ReadWriteSet>(action.results).namespaces) {
     if (one.name != invoked && !decode_committed<KeySet>(one.set).writes.empty()) check_chaincode(one.name);
     if (is_valid) add_definitions(one);
+    if (is_valid && couchdb_) couchdb_->add_writes(one);
   }
 }
 
@@ -135,6 +136,7 @@ void HistoryCheck::add_package(const std::string& name, std::string_view bytes, 
   const auto raw = open_raw_package(bytes);
   const auto code = raw ? unpack(raw->code_archive) : pass(raw);
   const auto indexes = code ? indexes_in(*code) : pass(code);
+  if (indexes && couchdb_) couchdb_->add_package(raw->package.id, *indexes);
   if (!indexes)
     package_findings_.push_back(
         {"package", false, fmt::format("package {} cannot be installed: {}", printable(name), indexes.error().text),
@@ -193,16 +195,13 @@ std::vector<MigrationFinding> HistoryCheck::findings() const {
          fmt::format("{}; then join with a snapshot of block {} or later", obstacle.remedy, obstacle.last_block)});
   add_definition_findings(all);
   add_config_findings(all);
-  if (invalid_write_set_count_ > 0 && !follows_couchdb_)
-    all.push_back({"couchdb", true,
-                   fmt::format("{} transaction(s) are INVALID_WRITESET, a result that depends on the state database",
-                               invalid_write_set_count_),
-                   "if the Fabric peers use CouchDB, set [peer] couchdb_rules = true before the peer joins"});
-  if (follows_couchdb_)
+  if (invalid_write_set_count_ > 0 && !couchdb_)
     all.push_back(
-        {"couchdb", false,
-         "CouchDB re-encodes JSON values and Hanse does not, so endorsements from both kinds of peer can differ",
-         "make chaincode parse and re-encode the JSON that it reads; take snapshots at a LevelDB peer"});
+        {"couchdb", true,
+         fmt::format("{} transaction(s) are INVALID_WRITESET, a result that depends on the state database",
+                     invalid_write_set_count_),
+         "if the Fabric peers use CouchDB, set [peer] couchdb_rules and couchdb_reads before the peer joins"});
+  if (couchdb_) std::ranges::move(couchdb_->findings(), std::back_inserter(all));
   if (first_block_ > 0U)
     all.push_back(
         {"configuration", false,

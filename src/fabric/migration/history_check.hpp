@@ -7,15 +7,9 @@
 #include <set>
 
 #include "fabric/config/channel_config.hpp"
-#include "fabric/wire/transaction.hpp"
+#include "fabric/migration/couchdb_check.hpp"
 
 namespace hanse::fabric {
-
-struct MigrationFinding {
-  std::string kind;         // Such as "idemix". docs/operate/migrate-from-fabric.md lists them.
-  bool is_blocker = false;  // True if a peer that joins at block 0 would halt or diverge.
-  std::string text, remedy;
-};
 
 inline constexpr std::size_t kOrderedEnvelopeBytesMax = 16u << 20;
 
@@ -24,7 +18,8 @@ std::string envelope_limit_warning(const BatchSize& batch);
 
 class HistoryCheck {
  public:
-  explicit HistoryCheck(bool follows_couchdb) : follows_couchdb_(follows_couchdb) {}
+  // `couchdb` is set if the peer has `couchdb_rules`.
+  explicit HistoryCheck(std::optional<CouchDbCheck> couchdb) : couchdb_(std::move(couchdb)) {}
 
   void add_block(const Block& block);
   void add_package(const std::string& name, std::string_view bytes, bool can_build);
@@ -49,7 +44,7 @@ class HistoryCheck {
   void add_definition_findings(std::vector<MigrationFinding>& all) const;
   void add_config_findings(std::vector<MigrationFinding>& all) const;
 
-  const bool follows_couchdb_;
+  std::optional<CouchDbCheck> couchdb_;
   std::optional<std::uint64_t> first_block_;
   std::uint64_t block_ = 0;
   ConfigPtr config_;                            // Null while the configuration is unknown or rejected.

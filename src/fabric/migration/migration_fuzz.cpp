@@ -13,7 +13,7 @@ FUZZ_TARGET(fabric_block_record, .per_byte = 1024, .fixed = 4U << 20) {
   const auto block = decode_block_record(hanse::as_text(input));
   if (!block) return;
   CHECK(encode(decode_block_record(encode_block_record(*block)).value()) == encode(*block));
-  HistoryCheck check(false);
+  HistoryCheck check(CouchDbCheck("Org1MSP", false));
   check.add_block(*block);
   for (const MigrationFinding& finding : check.findings()) CHECK(!finding.remedy.empty());
 }

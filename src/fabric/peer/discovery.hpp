@@ -32,12 +32,14 @@ struct PeerStatus {
   std::string commit_hash;  // Of block `height` - 1. Nodes before protocol version 2 send none.
   OrdererLink orderer_link = OrdererLink::none;
   std::string internal_address = {};  // Sent only to peers of the sender's organisation.
+  bool reads_as_couchdb = false;
   static void fields(auto& self, auto&& field) {
     field(1, self.address), field(2, self.height), field(3, self.chaincodes), field(4, self.others);
     field(5, self.waits);
     field(6, self.protocol_version);
     field(7, self.orderer_link);
     field(8, self.internal_address);
+    field(9, self.reads_as_couchdb);
     field(15, self.commit_hash);
   }
 };

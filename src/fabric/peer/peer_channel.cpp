@@ -6,6 +6,9 @@
 
 #include <algorithm>
 
+#include "base/text_encoding.hpp"
+#include "fabric/query/couchdb_value.hpp"
+
 namespace hanse::fabric {
 namespace {
 
@@ -20,6 +23,20 @@ std::string_view name_of_rules(const ChannelConfig& config) {
 std::string list_some(std::span<const std::string> differences) {
   constexpr std::size_t kListedMax = 3;
   return fmt::to_string(fmt::join(differences.first(std::min(differences.size(), kListedMax)), "; "));
+}
+
+// Returns the peers that give chaincode other bytes for JSON values. Only block 1 shows a Hanse peer whether the
+// channel began under Fabric.
+std::vector<std::string> peers_with_other_reads(const PeerStatus& own, const ChannelConfig& config,
+                                                const std::vector<RemotePeer>& peers) {
+  std::vector<std::string> addresses;
+  for (const RemotePeer& one : peers) {
+    const bool reads_as_couchdb =
+        one.runs_fabric() ? config.origin == Origin::fabric_with_couchdb : one.status.reads_as_couchdb;
+    if (reads_as_couchdb != own.reads_as_couchdb && own.height > 1 && one.status.height > 1)
+      addresses.push_back(printable(one.status.address));
+  }
+  return addresses;
 }
 
 }  // namespace
@@ -152,6 +169,7 @@ void PeerChannel::on_packages_changed() {
     if (package == context_.chaincodes.packages().end()) continue;
     for (Index index : package->second.indexes) {
       index.scope.chaincode = name;
+      if (context_.reads_as_couchdb(*state_.config)) index.collation = couchdb_collation();
       wanted.indexes.push_back(std::move(index));
     }
   }
@@ -232,6 +250,7 @@ Result<OutcomePtr> PeerChannel::outcome(std::uint64_t number) const {
 PeerStatus PeerChannel::status() const {
   PeerStatus own{.address = context_.address, .height = height(), .protocol_version = kProtocolVersion};
   own.orderer_link = puller_.orderer_link();
+  own.reads_as_couchdb = context_.reads_as_couchdb(*state_.config);
   own.commit_hash = state_.view->head.commit_hash;
   if (is_halted()) return own;  // Gateways do not choose a peer that has no chaincodes.
   for (const auto& [name, definition] : state_.definitions->chaincodes)
@@ -251,6 +270,11 @@ std::vector<port::Problem> PeerChannel::problems() const {
                    fmt::format("this peer's ledger differs from that of {} other peer(s): {}", differences.size(),
                                list_some(differences)),
                    kSeeRunbook});
+  if (const auto others = peers_with_other_reads(status(), *state_.config, discovery_.alive()); !others.empty())
+    all.push_back({ProblemKind::behind, Severity::warning,
+                   fmt::format("couchdb_reads is {} here, so endorsements can differ from those of {}",
+                               context_.reads_as_couchdb(*state_.config) ? "on" : "off", list_some(others)),
+                   "see docs/operate/migrate-from-fabric.md#networks-with-couchdb"});
   if (!store_problem_.empty())
     all.push_back({ProblemKind::disk_failing, Severity::error, "cannot commit blocks: " + store_problem_,
                    "free up disk space or check the disk; the peer retries every second"});

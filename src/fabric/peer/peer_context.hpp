@@ -27,9 +27,13 @@ struct PeerContext {
   std::string reference_peer = {};    // The address of a peer that must reach the same results, or "".
   std::string internal_address = {};  // If set, the peers of this organisation try it before `address`.
   std::chrono::milliseconds private_push_timeout{3000};
+  bool has_couchdb_reads = false;
   Gossip* gossip = nullptr;  // The Peer sets it.
 
   const std::string& msp_id() const { return signer.identity().msp_id; }
+  bool reads_as_couchdb(const ChannelConfig& config) const {
+    return has_couchdb_reads && config.origin == Origin::fabric_with_couchdb;
+  }
 };
 
 }  // namespace hanse::fabric

@@ -197,12 +197,12 @@ Result<void> Service::Impl::start_peer() {
                      service.log.with("chaincode"));
   TRY(open_port([this] { return chaincodes->start(); }));
   peer_dialer.emplace(loop, own.tls, settings.reached_at);
-  peer.emplace(
-      PeerContext{service, runtime, *peer_dialer, *chaincodes, own.signer, settings.files.role_folder(node::kPeerRole),
-                  settings.peer_address, settings.bootstrap, own_orderer, settings.peer->requires_client_auth,
-                  settings.files.snapshots_folder(), settings.follows_couchdb, settings.elects_leader,
-                  settings.reference_peer, settings.internal_address, settings.private_push_timeout},
-      std::move(own.msp));
+  peer.emplace(PeerContext{service, runtime, *peer_dialer, *chaincodes, own.signer,
+                           settings.files.role_folder(node::kPeerRole), settings.peer_address, settings.bootstrap,
+                           own_orderer, settings.peer->requires_client_auth, settings.files.snapshots_folder(),
+                           settings.follows_couchdb, settings.elects_leader, settings.reference_peer,
+                           settings.internal_address, settings.private_push_timeout, settings.has_couchdb_reads},
+               std::move(own.msp));
   endorser.emplace(*peer);
   gateway.emplace(*peer, *endorser,
                   [this](Envelope envelope, auto reply) { orderer->broadcast(std::move(envelope), std::move(reply)); });

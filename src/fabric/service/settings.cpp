@@ -63,6 +63,9 @@ void read_peer(const ConfigSection& peer, Settings& out) {
   for (const std::string& address : peer.list("bootstrap"))
     out.bootstrap.push_back(checked_address(peer, "bootstrap", address));
   out.follows_couchdb = peer.flag("couchdb_rules", false);
+  out.has_couchdb_reads = peer.flag("couchdb_reads", false);
+  if (out.has_couchdb_reads && !out.follows_couchdb)
+    peer.reject("couchdb_reads", "has no effect without couchdb_rules = true");
   out.elects_leader = peer.flag("leader_election", true);
   if (const auto named = peer.text("compare_with"); !named.empty())
     out.reference_peer = checked_address(peer, "compare_with", named);

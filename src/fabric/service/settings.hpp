@@ -36,7 +36,7 @@ struct Settings {
   std::optional<RoleSettings> peer;
   std::string peer_address, internal_address;
   std::vector<std::string> bootstrap;
-  bool follows_couchdb = false;
+  bool follows_couchdb = false, has_couchdb_reads = false;
   bool elects_leader = true;
   std::string reference_peer;
   std::chrono::milliseconds private_push_timeout{3000};
