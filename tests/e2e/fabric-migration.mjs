@@ -2,10 +2,11 @@
 // SPDX-License-Identifier: Apache-2.0
 // Copyright the Hanse authors
 // `hanse migrate` on a network of Fabric's own nodes. Each stage is a file in fabric-migration/.
-//   --stages follow,import,check,gossip,handover,recorded,handover-files
+//   --stages follow,import,check,gossip,couchdb,handover,recorded,handover-files
 //   --fabric-bin DIR      has Fabric's `peer` and `orderer`; without it, only the last two stages run
 //   --ordering raft,bft   the consensus types of Fabric's orderers
 //   --record              writes fabric-migration/recorded.br again
+// The stage couchdb also needs CouchDB; see couchdb.mjs.
 import { option } from './harness/chain.mjs';
 
-for (const stage of option('stages', 'follow,import,check,gossip,handover,recorded,handover-files').split(',')) await (await import(`./fabric-migration/${stage}.mjs`)).run();
+for (const stage of option('stages', 'follow,import,check,gossip,couchdb,handover,recorded,handover-files').split(',')) await (await import(`./fabric-migration/${stage}.mjs`)).run();

@@ -29,12 +29,18 @@ export class CouchDb {
     this.address = `127.0.0.1:${port}`;
     mkdirSync(folder, { recursive: true });
     writeFileSync(flags, kErlangFlags);
-    writeFileSync(settings, ['[couchdb]', 'single_node = true', `database_dir = ${folder}`, `view_index_dir = ${folder}`,
+    // With the default compression, conda-forge's build cannot read back a repetitive document.
+    writeFileSync(settings, ['[couchdb]', 'single_node = true', 'file_compression = none', `database_dir = ${folder}`, `view_index_dir = ${folder}`,
       '[cluster]', 'q = 1', '[smoosh]', `state_dir = ${folder}`, '[chttpd]', 'bind_address = 127.0.0.1', `port = ${port}`,
       '[log]', 'level = critical', '[admins]', `admin = ${this.#password}`, ''].join('\n'));
     const argv = ['env', `HOME=${folder}`, `COUCHDB_ARGS_FILE=${flags}`, `COUCHDB_INI_FILES=etc/default.ini ${settings}`, join(kHome, 'bin/couchdb')];
     this.server = await new Server(folder, this.address, argv, () => this.#require('GET', '_up')).start();
     return this;
+  }
+
+  // The keys of ledger.state.couchDBConfig in a Fabric peer's core.yaml.
+  get peerSettings() {
+    return { couchDBAddress: this.address, username: 'admin', password: this.#password, maxRetries: 3, maxRetriesOnStartup: 10, requestTimeout: '35s' };
   }
 
   stop() { return this.server.kill(); }

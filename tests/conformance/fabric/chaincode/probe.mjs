@@ -98,14 +98,15 @@ class Operations {
 
   setMetadata(key, name, value, collection) { return this.#value(Type.PUT_STATE_METADATA, peer.PutStateMetadata, { key, collection, metadata: metadataEntry(name, value) }); }
 
-  // The options are {collection, pageSize, bookmark}.
+  // The options are {collection, pageSize, bookmark, listsAllBytes}. The last one lists every row, and parses no value.
   range(startkey, endkey, options = {}) {
-    return this.#page(Type.GET_STATE_BY_RANGE, peer.GetStateByRange, { startkey, endkey, collection: options.collection, metadata: paging(options) }, pair);
+    return this.#page(Type.GET_STATE_BY_RANGE, peer.GetStateByRange, { startkey, endkey, collection: options.collection, metadata: paging(options) }, pair,
+      options.listsAllBytes ? Infinity : kListedMax);
   }
 
   query(query, options = {}) {
     const fields = { query: JSON.stringify(query), collection: options.collection, metadata: paging(options) };
-    return this.#page(Type.GET_QUERY_RESULT, peer.GetQueryResult, fields, document, Infinity);
+    return this.#page(Type.GET_QUERY_RESULT, peer.GetQueryResult, fields, options.listsAllBytes ? pair : document, Infinity);
   }
 
   history(key) { return this.#page(Type.GET_HISTORY_FOR_KEY, peer.GetHistoryForKey, { key }, modification); }

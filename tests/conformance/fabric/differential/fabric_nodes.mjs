@@ -11,8 +11,8 @@ import { until } from '../wire/network.mjs';
 // An external builder for packages of the type ccaas. Its arguments are the source, metadata and output directories.
 const kBuilder = {
   detect: 'grep -q ccaas "$2/metadata.json"',
-  build: 'cp "$1/connection.json" "$3/"',
-  release: 'mkdir -p "$2/chaincode/server" && cp "$1/connection.json" "$2/chaincode/server/"',
+  build: 'cp -r "$1/." "$3/"',
+  release: 'mkdir -p "$2/chaincode/server" && cp "$1/connection.json" "$2/chaincode/server/" && { [ ! -d "$1/META-INF" ] || cp -r "$1/META-INF/." "$2/"; }',
 };
 const kSoftwareKeys = { Default: 'SW', SW: { Hash: 'SHA2', Security: 256 } };
 const local = port => `127.0.0.1:${port}`;
@@ -51,8 +51,8 @@ class FabricNode {
 // Writes a peer's core.yaml and returns its path. `home` contains the node's msp and tls directories. The peer uses `port` and
 // the next one. `bootstrap` lists addresses of peers of the same organisation. `reconcileInterval`, such as '1s', enables the
 // reconciliation of private data. `gossip`, `privateData` and `gateway` override keys of peer.gossip, peer.gossip.pvtData and
-// peer.gateway.
-export function writePeerConfig({ directory, home, mspId, port, privateDataWait = '60s', bootstrap = [`localhost:${port}`], reconcileInterval, gossip, privateData, gateway }) {
+// peer.gateway, and `state` those of ledger.state.
+export function writePeerConfig({ directory, home, mspId, port, privateDataWait = '60s', bootstrap = [`localhost:${port}`], reconcileInterval, gossip, privateData, gateway, state }) {
   const builder = join(directory, 'builder'), file = name => ({ file: join(home, 'tls', name) });
   mkdirSync(join(builder, 'bin'), { recursive: true });
   for (const [name, script] of Object.entries(kBuilder)) writeFileSync(join(builder, 'bin', name), `#!/bin/sh\n${script}\n`, { mode: 0o755 });
@@ -80,7 +80,7 @@ export function writePeerConfig({ directory, home, mspId, port, privateDataWait 
       system: { _lifecycle: 'enable', cscc: 'enable', lscc: 'enable', qscc: 'enable' },
       runtimeParams: { useWriteBatch: true, maxSizeWriteBatch: 1000, useGetMultipleKeys: true, maxSizeGetMultipleKeys: 1000 },
     },
-    ledger: { state: { stateDatabase: 'goleveldb' }, history: { enableHistoryDatabase: true }, snapshots: { rootDir: join(directory, 'snapshots') } },
+    ledger: { state: { stateDatabase: 'goleveldb', ...state }, history: { enableHistoryDatabase: true }, snapshots: { rootDir: join(directory, 'snapshots') } },
     operations: { listenAddress: local(0) },
     metrics: { provider: 'disabled' },
   });
