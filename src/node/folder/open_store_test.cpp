@@ -87,6 +87,14 @@ TEST(OpenStore, OpensWhatItWroteAgain) {
   EXPECT_TRUE(std::holds_alternative<pbft::ViewRecord>(node.records()[0]));
 }
 
+TEST(OpenStore, RecognisesTheFileNamesOfAnEncryptedDatabase) {
+  const Node node;
+  node.vote();
+  fs::rename(node.data() + "/IDENTITY", node.data() + "/IDENTITY.enc");
+  ASSERT_TRUE(remember_store(node.data()));
+  EXPECT_FALSE(may_be_copy(node.data()));
+}
+
 TEST(OpenStore, TellsACopyFromTheDatabaseThatRanLast) {
   const Node node;
   EXPECT_FALSE(may_be_copy(node.data()));

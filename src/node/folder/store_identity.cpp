@@ -10,19 +10,18 @@
 #include "os/files.hpp"
 
 namespace hanse::node {
-namespace {
 
-// RocksDB writes the file IDENTITY only when it creates a database. Returns an empty string if a fact is missing.
+// RocksDB writes the file IDENTITY only when it creates a database.
 std::string store_identity(const std::string& folder) {
   std::string boot_id;
   std::ifstream("/proc/sys/kernel/random/boot_id") >> boot_id;
   struct stat file = {};
-  if (boot_id.empty() || ::stat((folder + "/IDENTITY").c_str(), &file) != 0) return "";
+  const std::string encrypted = folder + "/IDENTITY.enc";
+  const std::string path = path_exists(encrypted) ? encrypted : folder + "/IDENTITY";
+  if (boot_id.empty() || ::stat(path.c_str(), &file) != 0) return "";
   return fmt::format("{} {} {} {}.{:09}\n", boot_id, file.st_dev, file.st_ino, file.st_ctim.tv_sec,
                      file.st_ctim.tv_nsec);
 }
-
-}  // namespace
 
 bool may_be_copy(const std::string& folder) {
   if (!path_exists(folder + "/CURRENT")) return false;

@@ -10,6 +10,9 @@
 
 namespace hanse::node {
 
+// Returns a text that changes when the database is copied or the machine boots, or "" if a fact is missing.
+std::string store_identity(const std::string& folder);
+
 // Returns true if `folder` has a database other than the one that remember_store() saw since the machine booted.
 bool may_be_copy(const std::string& folder);
 
