@@ -37,6 +37,9 @@ class GrpcConnection : public std::enable_shared_from_this<GrpcConnection> {
   void end_if_idle(Clock::time_point now);  // Takes a server's connection one step through a graceful shutdown.
   void promote_to_link() { shared_->slots.promote_to_link(*this); }
   Clock::time_point idle_since() const { return streams_.empty() ? idle_since_ : Clock::time_point::max(); }
+  // Returns when the server last worked on a request of this connection, or the maximum if it still does. A call that
+  // lacks its first message or is finished does not count, because a client needs no credentials to keep that open.
+  Clock::time_point unserved_since() const { return served_.empty() ? served_at_ : Clock::time_point::max(); }
   bool takes_calls() const { return !is_closed_ && nghttp2_session_check_request_allowed(session_) != 0; }
   GrpcStreamPtr open(const std::string& path, std::optional<std::chrono::milliseconds> time_max);
 
@@ -54,6 +57,7 @@ class GrpcConnection : public std::enable_shared_from_this<GrpcConnection> {
   void flush_soon();
   void flush();
   void end(GrpcStream& stream, const GrpcStatus& otherwise);
+  void end_service(const GrpcStream& stream);
   std::string take_incoming(GrpcStream& stream);
   GrpcStreamPtr find(std::int32_t id) const;
   GrpcStreamPtr add(std::int32_t id);
@@ -70,6 +74,8 @@ class GrpcConnection : public std::enable_shared_from_this<GrpcConnection> {
   const std::shared_ptr<GrpcShared> shared_;
   const Clock::time_point made_at_ = Clock::now();
   Clock::time_point idle_since_ = made_at_;
+  Clock::time_point served_at_ = made_at_;
+  std::unordered_set<std::int32_t> served_;  // The open streams that have received a message.
   Shutdown shutdown_ = Shutdown::none;
   Clock::time_point shutdown_step_at_;
   Tcp::socket socket_;

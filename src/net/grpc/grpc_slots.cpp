@@ -94,9 +94,9 @@ std::optional<GrpcRejection> GrpcSlots::make_room(const GrpcServerConfig& config
   GrpcConnection* idlest = nullptr;
   Clock::time_point idle_since = Clock::now() - idle_min;
   for (const auto& [connection, slot] : clients_.slots) {
-    if ((is_address_full && slot.origin != origin) || connection->idle_since() > idle_since) continue;
+    if ((is_address_full && slot.origin != origin) || connection->unserved_since() > idle_since) continue;
     idlest = connection;
-    idle_since = connection->idle_since();
+    idle_since = connection->unserved_since();
   }
   if (idlest == nullptr) return is_address_full ? GrpcRejection::address_limit : GrpcRejection::port_limit;
   // gRPC clients reconnect on their next call.

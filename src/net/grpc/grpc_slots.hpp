@@ -2,7 +2,8 @@
 // Copyright the Hanse authors
 // Decides which connections a gRPC server keeps. Each connection has a slot in one of three pools, and each pool has a
 // total limit and a limit per address:
-// - clients: the configured limits. When they are reached, a new connection replaces the longest-idle one.
+// - clients: the configured limits. When they are reached, a new connection replaces the one that has had no request
+//   in progress for the longest time. Handlers must therefore finish a call whose first message does not authenticate.
 // - reserve: connections that found no room. They may only call the methods of links, and are closed after the
 //   handshake timeout. This gives a node the chance to authenticate while clients occupy the port.
 // - links: connections of authenticated nodes. Other connections never replace them.

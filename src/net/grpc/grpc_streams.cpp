@@ -125,7 +125,12 @@ bool GrpcConnection::count_unread(std::size_t bytes) {
   return true;
 }
 
+void GrpcConnection::end_service(const GrpcStream& stream) {
+  if (served_.erase(stream.id_) > 0) served_at_ = Clock::now();
+}
+
 void GrpcConnection::queue(GrpcStream& stream) {
+  if (stream.last_status_) end_service(stream);
   if (is_server_ && !std::exchange(stream.has_begun_answer_, true)) {
     std::vector headers{header(":status", "200"), header("content-type", "application/grpc")};
     const nghttp2_data_provider data = provider();
@@ -187,6 +192,7 @@ std::string GrpcConnection::take_incoming(GrpcStream& stream) {
 // The caller must keep the stream alive.
 void GrpcConnection::end(GrpcStream& stream, const GrpcStatus& otherwise) {
   streams_.erase(stream.id_);
+  end_service(stream);
   if (streams_.empty()) idle_since_ = Clock::now();
   take_incoming(stream);
   unread_bytes_ -= stream.queued_bytes();
@@ -271,6 +277,7 @@ void GrpcConnection::on_data(GrpcStream& stream, std::string_view data) {
       if (!plain) return refuse(plain.error().code, std::move(plain.error().message));
       message = std::move(*plain);
     }
+    if (is_server_) served_.insert(stream.id_);
     if (stream.on_message) stream.on_message(std::move(message));
   }
 }

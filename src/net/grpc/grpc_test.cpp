@@ -75,10 +75,10 @@ class GrpcCalls : public testing::Test {
     return raw.hear("12345678").ends_with("12345678");
   }
 
-  // Connects from a loopback address and leaves a call open.
+  // Connects from a loopback address and leaves a call open. A link's first message is left to the caller.
   std::unique_ptr<RawClient> connect_busy(const std::string& from, const std::string& path = "/hold") {
     auto raw = std::make_unique<RawClient>(port_, from.c_str());
-    answers_ping(*raw, preface_ + request_headers(1, path));
+    answers_ping(*raw, preface_ + request_headers(1, path) + (path == "/link" ? "" : empty_message_));
     return raw;
   }
 
@@ -90,6 +90,7 @@ class GrpcCalls : public testing::Test {
 
   std::map<GrpcRejection, int> rejections_;
   const std::string preface_ = "PRI * HTTP/2.0\r\n\r\nSM\r\n\r\n" + http2_frame(4, 0, 0, "");
+  const std::string empty_message_ = http2_frame(0, 0, 1, std::string(5, '\0'));
   std::promise<GrpcCode> ended_;
   IoLoop loop_;
   std::unique_ptr<GrpcServer> server_;
@@ -154,12 +155,27 @@ TEST_F(StrictGrpcCalls, EndWhenAMessageThatHasBegunStalls) {
 TEST_F(StrictGrpcCalls, TakeThePlaceOfAConnectionWithoutCallsAndOfNoOther) {
   RawClient raw(port_);
   const std::string ping = http2_frame(6, 0, 0, "12345678");
-  raw.say(preface_ + request_headers(1, "/wait") + ping);
+  raw.say(preface_ + request_headers(1, "/wait") + empty_message_ + ping);
   ASSERT_TRUE(raw.hear("12345678").ends_with("12345678"));
   EXPECT_EQ(status_of(call("/echo", "")[0]).code, GrpcCode::unavailable);
   raw.say(http2_frame(3, 0, 1, {"\0\0\0\x08", 4}));
   ended_.get_future().wait();
   EXPECT_TRUE(call("/echo", "")[0]);
+}
+
+TEST_F(StrictGrpcCalls, TakeThePlaceOfACallThatSendsNoRequest) {
+  RawClient raw(port_);
+  ASSERT_TRUE(answers_ping(raw, preface_ + request_headers(1, "/hold")));
+  EXPECT_TRUE(call("/echo", "")[0]);
+  EXPECT_EQ(rejections(GrpcRejection::evicted), 1);
+}
+
+TEST_F(StrictGrpcCalls, TakeThePlaceOfACallWhoseResponseIsNeverRead) {
+  RawClient raw(port_);
+  const std::string no_window = http2_frame(4, 0, 0, {"\0\4\0\0\0\0", 6});
+  ASSERT_TRUE(answers_ping(raw, preface_ + no_window + request_headers(1, "/echo") + empty_message_));
+  EXPECT_TRUE(call("/echo", "")[0]);
+  EXPECT_EQ(rejections(GrpcRejection::evicted), 1);
 }
 
 class GrpcAddressLimit : public GrpcCalls {
@@ -230,13 +246,11 @@ class GrpcLinks : public GrpcCalls {
   GrpcLinks()
       : GrpcCalls({.limits = {.connections_max = 1, .handshake_timeout = std::chrono::seconds(2)},
                    .link_methods = {"/link"}}) {}
-
-  const std::string authentication_ = http2_frame(0, 0, 1, std::string(5, '\0'));
 };
 
 TEST_F(GrpcLinks, DoNotCountTowardsTheLimit) {
   const auto link = connect_busy("127.0.0.2", "/link");
-  ASSERT_TRUE(answers_ping(*link, authentication_));
+  ASSERT_TRUE(answers_ping(*link, empty_message_));
   EXPECT_TRUE(call("/echo", "")[0]);
   EXPECT_TRUE(answers_ping(*link));
 }
@@ -251,7 +265,7 @@ TEST_F(GrpcLinks, CanConnectWhileClientsFillThePort) {
   flood.reserve(400);
   for (int i = 0; i < 400; ++i) flood.push_back(connect_busy(fmt::format("127.0.1.{}", 1 + i / 20), "/link"));
   EXPECT_FALSE(answers_ping(*flood.front()));
-  ASSERT_TRUE(answers_ping(*link, authentication_));
+  ASSERT_TRUE(answers_ping(*link, empty_message_));
 
   flood.back()->hear_all();
   EXPECT_FALSE(answers_ping(*flood.back())) << "it never authenticated";

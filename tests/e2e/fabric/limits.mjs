@@ -11,6 +11,8 @@ import { acceptChannel, editSettings, load } from './channel.mjs';
 const [{ Network }, { chaincodePackage }, { define, gatewaysReady, install }, { signPayload }] =
   await Promise.all(['network', 'packages', 'lifecycle', 'transactions'].map(name => load(`wire/${name}.mjs`)));
 
+const { common, encode } = await load('wire/messages.mjs');
+
 const kConnections = 4;
 const kWithinMs = 60_000;
 
@@ -18,12 +20,17 @@ function prepare(chain) {
   editSettings(chain, 0, text => `${text}\n[fabric]\nconnections_max = ${kConnections}\nidle_timeout_s = 1\n`);
 }
 
-// Opens a connection and a stream that sends nothing.
-async function occupy(address, ca, path) {
+// Opens a connection and a stream that sends nothing but the envelope, if there is one.
+async function occupy(address, ca, path, envelope) {
   const session = connect(`https://${address}`, { ca });
   session.on('error', () => {});
   await once(session, 'connect');
-  if (path) session.request({ ':method': 'POST', ':path': path, 'content-type': 'application/grpc' }).on('error', () => {});
+  const stream = path && session.request({ ':method': 'POST', ':path': path, 'content-type': 'application/grpc' }).on('error', () => {});
+  if (envelope) {
+    const message = encode(common.Envelope, envelope), prefix = Buffer.alloc(5);
+    prefix.writeUInt32BE(message.length, 1);
+    await new Promise(resolve => stream.write(Buffer.concat([prefix, message]), resolve));
+  }
   await new Promise(resolve => session.ping(resolve));
   return session;
 }
@@ -37,17 +44,32 @@ async function createAsset(network, i, asset) {
   return true;
 }
 
+async function checkSilentStreams(descriptor, network) {
+  const sessions = [];
+  const { address } = descriptor.peers[0];
+  try {
+    await sleep(1100);  // As in checkFlood().
+    for (let i = 0; i < kConnections; i++) sessions.push(await occupy(address, network.orgs[0].tls.ca, '/protos.Deliver/Deliver'));
+    let attempt = 0;
+    await until('a client replaces a silent stream', kWithinMs, () => createAsset(network, 0, `silent${attempt++}`));
+  } finally {
+    for (const session of sessions) session.destroy();
+  }
+}
+
 async function checkFlood(chain, descriptor, network) {
   const ports = [
-    [descriptor.peers[0].address, network.orgs[0].tls.ca, '/protos.Endorser/ProcessProposal'],
-    [descriptor.orderers[0].address, network.ordererOrg.tls.ca, '/orderer.AtomicBroadcast/Broadcast'],
+    [descriptor.peers[0].address, network.orgs[0].tls.ca, '/protos.Deliver/Deliver', '/protos.Endorser/ProcessProposal'],
+    [descriptor.orderers[0].address, network.ordererOrg.tls.ca, '/orderer.AtomicBroadcast/Deliver', '/orderer.AtomicBroadcast/Broadcast'],
   ];
+  const subscription = network.seek({ start: 'newest', stop: Number.MAX_SAFE_INTEGER });
   const sessions = [];
   try {
     chain.run('chain', 'stop', join(chain.dir, 'node1'));
     await sleep(1100);  // The flood can only evict the client's connection once that has been idle for a second.
-    for (const [address, ca, path] of ports) {
-      for (let i = 0; i < 3 * kConnections; i++) sessions.push(await occupy(address, ca, path));
+    for (const [address, ca, deliver, other] of ports) {
+      for (let i = 0; i < kConnections; i++) sessions.push(await occupy(address, ca, deliver, subscription));
+      for (let i = 0; i < 2 * kConnections; i++) sessions.push(await occupy(address, ca, other));
     }
     const metrics = await (await fetch(`${chain.console(0)}/metrics`)).text();
     for (const port of ['peer', 'orderer']) {
@@ -85,6 +107,7 @@ export const run = () => acceptChannel('fabric, limits', { prepare }, async (cha
     await gatewaysReady(network, { chaincode: 'basic', args: ['AssetExists', 'none'] });
     await checkIdleTimeout(descriptor, network);
     await checkFlood(chain, descriptor, network);
+    await checkSilentStreams(descriptor, network);
   } finally {
     network.close();
   }
