@@ -159,7 +159,7 @@ if(TARGET hanse)
   hanse_acceptance_test(couchdb --seeds 3 --queries 200)
   hanse_split_test(fabric SKIP timeouts,upgrade
                    PARTS facts,replay developer,queries,administrator,abuse faults,roles operator,renewal,stored
-                         proofs,console,sm,tokens standby,processes,builders collections,discovery,snapshots,leaders updates,interrupted
+                         proofs,console,sm,tokens standby,processes,builders collections,discovery,snapshots,leaders updates,rollback,interrupted
                    ARGS --kills 2 --rounds 1 --ready-ms 60000 --device $<TARGET_FILE:test-device> ${light_load})
   hanse_acceptance_test(fabric-migration)
   hanse_acceptance_test(fabric-ca --stages server,keys,channel)

@@ -13,6 +13,7 @@
 #include "fabric/config/config_update.hpp"
 #include "fabric/config/update_admission.hpp"
 #include "fabric/msp/msp_folder.hpp"
+#include "fabric/orderer/quorum_check.hpp"
 #include "fabric/wire/envelopes.hpp"
 #include "keys/pem_file.hpp"
 #include "os/files.hpp"
@@ -348,8 +349,9 @@ Result<UpdateOutcome> sign_and_send(LocalNetwork& network, const ChannelPeers& p
   const auto signers = TRY(administrators(network, config, options.signers));
   const std::size_t signature_count = add_signatures(update, signers);
   const Signer submitter = TRY(administrator_of(*peers.current->settings.peer));
-  const Envelope envelope =
-      submitter.envelope({HeaderType::config_update, 0, timestamp_at(wall_ms()), options.channel_id}, encode(update));
+  ChannelHeader header{HeaderType::config_update, 0, timestamp_at(wall_ms()), options.channel_id};
+  if (options.is_forced && options.out_file.empty()) header.extension = kForcedUpdate;
+  const Envelope envelope = submitter.envelope(header, encode(update));
   SignatureCache cache;
   const auto next = apply_update(config, envelope, cache);
   // The orderer that receives the update may be of an older version, which does not check this.

@@ -16,9 +16,11 @@ constexpr BlockNumber kFetchedAheadMax = 256, kUnsyncedBlocksMax = 4;
 }  // namespace
 
 Result<std::unique_ptr<Consenter>> Consenter::open(kv::KvStore& store, const OrdererKeys& keys, SignatureCache& cache,
-                                                   group::GroupLimits limits, ConsenterRoutes routes, Log log) {
+                                                   group::GroupLimits limits, ConsenterRoutes routes, Log log,
+                                                   bool may_be_copy) {
   std::unique_ptr<Consenter> self(new Consenter(store, keys, cache, std::move(routes), std::move(log)));
   self->limits_ = limits;
+  self->may_be_copy_ = may_be_copy;
   TRY(self->restore());
   self->requested_sync_.number = static_cast<BlockNumber>(self->head_.number);
   return self;
@@ -30,7 +32,8 @@ Result<void> Consenter::restore() {
   if (!voter.p256_key && !voter.signs_with_sm2 && loaded.config->consensus != ConsensusKind::raft)
     return fail(Code::bad_key, "under BFT, the key in an orderer's MSP directory must be P-256 or SM2");
   group::Restored& restored = loaded.restored;
-  restored.has_recovery_blocks = false;  // Fabric's peers reject a block without envelopes.
+  restored.has_recovery_blocks = false;  // Fabric's peers reject an empty block, so the owner submits envelopes.
+  restored.may_be_copy = may_be_copy_;
   self_ = restored.self = voter.key_id;
   name_ = {restored.config.suite, restored.config.chain_id, restored.config.group_id};
   config_ = loaded.config;
@@ -104,6 +107,7 @@ void Consenter::on_tick(TimeMs now_ms, TimeMs overshoot_ms) {
   now_ms_ = now_ms;
   vote_if_confirmed({now_ms, overshoot_ms});
   step(group::Tick{now_ms, overshoot_ms});
+  may_be_copy_ = may_be_copy_ && core_->status().startup_target;
 }
 
 void Consenter::on_peer(const NodeId& peer, bool is_connected) {

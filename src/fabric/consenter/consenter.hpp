@@ -10,6 +10,7 @@
 #include <unordered_map>
 
 #include "base/log.hpp"
+#include "fabric/consenter/history_proof.hpp"
 #include "fabric/consenter/ordered_blocks.hpp"
 #include "fabric/consenter/votes.hpp"
 #include "node/group/core_host.hpp"
@@ -53,9 +54,10 @@ class Consenter final : private node::CoreHost {
   };
 
   // Restores a consenter from a store that OrderedBlocks::begin() has initialised. The store, the keys and the cache
-  // must outlive it. Errors: io, corrupt, bad_key.
+  // must outlive it. `may_be_copy` is as in group::Restored. Errors: io, corrupt, bad_key.
   static Result<std::unique_ptr<Consenter>> open(kv::KvStore& store, const OrdererKeys& keys, SignatureCache& cache,
-                                                 group::GroupLimits limits, ConsenterRoutes routes, Log log);
+                                                 group::GroupLimits limits, ConsenterRoutes routes, Log log,
+                                                 bool may_be_copy = false);
 
   void start();
   void begin_handover() { step(group::BeginHandover{}); }
@@ -69,6 +71,15 @@ class Consenter final : private node::CoreHost {
   // Offers the envelopes to the pool, and calls each reply exactly once before it returns.
   void submit(std::vector<Submission> submissions);
 
+  // Returns a proof with the requested parts, or nothing if no configuration follows the base. Errors: io, corrupt.
+  Result<std::optional<HistoryProof>> prove_history(const HistoryRequest& request) const;
+  // Verifies the proof and compares it with this ledger. Errors: refused and others for a false proof; io, corrupt.
+  Result<HistoryComparison> compare_history(const HistoryProof& proof, const PublicKey& sender_tls_key) const;
+
+  // Returns true until a consenter whose store may be a copy has passed its startup check (group::StartupCheck).
+  bool may_be_copy() const { return may_be_copy_; }
+  // Returns false if this may be the consenter's first store, which needs no recovery to start voting.
+  bool may_have_voted() const { return !witnesses_ || has_objection_; }
   const ConfigPtr& config() const { return config_; }
   const NodeId& self() const { return self_; }
   std::uint64_t height() const { return head_.number + 1; }
@@ -114,6 +125,10 @@ class Consenter final : private node::CoreHost {
   void update_store_rank(const Certificate& certificate);
   void vote_if_confirmed(const group::Tick& tick);
   void save_stores();
+
+  // history_proof.cpp
+  Result<bool> has_block(const BlockSeal& seal) const;
+  Result<ConfigPtr> config_after(std::uint64_t number) const;
 
   // carry_out.cpp: the effects of the core (node/group/core_host.hpp).
   void sign_and_send(group::SendVote& vote, Ticket after) override;
@@ -165,6 +180,8 @@ class Consenter final : private node::CoreHost {
   StoreId store_id_ = 0;
   KnownStores stores_;
   std::optional<Witnesses> witnesses_;  // Set while the store is unconfirmed and has no record.
+  bool has_objection_ = false;          // True if a witness has named an earlier store.
+  bool may_be_copy_ = false;
   TimeMs now_ms_ = 0, introduced_ms_ = 0;
 
   SyncPoint requested_sync_;

@@ -28,6 +28,7 @@ void Consenter::handle(const NodeId& from, const Introduction& introduction) {
   if (introduction.is_request) introduce(from, false);
   const bool is_new_objection = witnesses_ && witnesses_->record_response(from, introduction, now_ms_);
   if (is_new_objection) {
+    has_objection_ = true;
     const auto sender = std::ranges::find(config_->consenters, from, &ConsenterEntry::vote_key);
     log_.warn("consenter {} reports that this orderer had an earlier database; its voting history is lost",
               sender == config_->consenters.end() ? "(removed)" : sender->address);

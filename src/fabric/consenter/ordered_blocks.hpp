@@ -90,9 +90,10 @@ class OrderedBlocks {
                              const std::function<std::optional<EnvelopeList>(const Proposal&)>& find_cached = {}) const;
   // Returns the block in the form that a consenter fetches to catch up.
   Result<CertifiedBlock> certified(BlockNumber number) const;
+  // Returns what the consenters decided for a block above the base, without its envelopes.
+  Result<OrderedBlock> ordered(BlockNumber number) const;
 
  private:
-  Result<OrderedBlock> ordered(BlockNumber number) const;
   Result<std::vector<std::string>> envelopes(const ProposalKey& key) const;
   Result<std::optional<std::string>> unordered_block(std::uint64_t number) const;
   Result<void> write(kv::WriteBatch& batch);

@@ -13,7 +13,7 @@ namespace hanse::fabric::orderer_rows {
 inline constexpr std::uint8_t kEnvelopesTag = 0x85, kOrderedTag = 0x86, kImportedBlockTag = 0x8e;
 // The database has at most one of each of these entries.
 inline constexpr std::uint8_t kBeginningTag = 0xa0, kHeadTag = 0xa1, kJoinedWithTag = 0xa2, kStoresTag = 0xa3;
-inline constexpr std::uint8_t kImportTag = 0xa4;
+inline constexpr std::uint8_t kImportTag = 0xa4, kIdentityTag = 0xa5;
 
 // A database has either this entry or an Import.
 struct Beginning {

@@ -1,6 +1,7 @@
 // SPDX-License-Identifier: Apache-2.0
 // Copyright the Hanse authors
 #include "base/fuzz_target.hpp"
+#include "fabric/consenter/history_proof.hpp"
 #include "fabric/consenter/votes.hpp"
 
 FUZZ_TARGET(fabric_consenter_messages, .per_byte = 256) {
@@ -16,4 +17,14 @@ FUZZ_TARGET(fabric_consenter_messages, .per_byte = 256) {
   p256_id.bytes.back() = 1;
   CHECK(vote_check(p256_id, 1, {}, vote->signature).is_valid != true);
   CHECK(vote_check(hashed_key_id(""), 1, {}, vote->signature).is_valid == false);
+}
+
+FUZZ_TARGET(fabric_history_proof, .per_byte = 256) {
+  using namespace hanse::fabric;
+  if (const auto request = decode_history_request(input)) CHECK(decode_history_request(encode_history(*request)));
+  const auto proof = decode_history_proof(input);
+  if (!proof) return;
+  const hanse::Bytes written = encode_history(*proof);
+  const auto again = decode_history_proof(written);
+  CHECK(again && encode_history(*again) == written);
 }

@@ -9,7 +9,7 @@
 namespace hanse::fabric {
 namespace {
 
-constexpr TimeMs kDialEveryMs = 500;
+constexpr TimeMs kDialEveryMs = 500, kRejectionEveryMs = 2'000;
 constexpr std::size_t kQueuedBytesMax = 64u << 20;  // Further messages are dropped. The core retransmits.
 
 }  // namespace
@@ -63,6 +63,7 @@ void ConsenterLinks::dial(Link& link) {
   };
   link.stream->on_end = [this, &link](const GrpcStatus& status) {
     link.stream.reset();
+    link.was_rejected = status.code == GrpcCode::permission_denied;
     report_problem(link, status.message);
     if (std::exchange(link.is_connected, false)) on_peer_(link.entry.vote_key, false);
   };
@@ -108,12 +109,26 @@ void ConsenterLinks::send(const std::optional<NodeId>& to, BytesView message) {
       link.stream->send(as_text(message));
 }
 
+std::vector<ClientPtr> ConsenterLinks::take_rejecting(TimeMs now_ms) {
+  std::vector<ClientPtr> clients;
+  for (auto& [id, link] : links_) {
+    if (now_ms < link.rejection_due_ms || !std::exchange(link.was_rejected, false)) continue;
+    link.rejection_due_ms = now_ms + kRejectionEveryMs;
+    clients.push_back(link.client);
+  }
+  return clients;
+}
+
 // The SubjectPublicKeyInfo of P-256 has 91 bytes, and ends with the point.
-std::optional<NodeId> ConsenterLinks::consenter_with(const net::TlsPeer& peer) const {
+PublicKey tls_key_of(const net::TlsPeer& peer) {
   constexpr std::string_view kCurve = "\x06\x08\x2a\x86\x48\xce\x3d\x03\x01\x07";
   const std::string_view der = as_text(peer.public_key);
   const bool is_p256 = der.size() == 91 && der.substr(13, kCurve.size()) == kCurve;
-  const PublicKey key = is_p256 ? PublicKey::of(as_bytes(der).last(PublicKey::kSize)) : hashed_key_id(der);
+  return is_p256 ? PublicKey::of(as_bytes(der).last(PublicKey::kSize)) : hashed_key_id(der);
+}
+
+std::optional<NodeId> ConsenterLinks::consenter_with(const net::TlsPeer& peer) const {
+  const PublicKey key = tls_key_of(peer);
   for (const auto& [id, link] : links_)
     if (link.entry.tls_key == key) return id;
   return std::nullopt;

@@ -11,6 +11,11 @@ namespace hanse::fabric {
 
 // The client sends the channel's id, then messages. The server responds once, with a LinkResponse.
 inline constexpr const char* kStep = "/hanse.Orderer/Step";
+// A consenter whose link is rejected sends a HistoryProof, and receives a HistoryRequest.
+inline constexpr const char* kProveHistory = "/hanse.Orderer/History";
+
+// Returns the key of the client's TLS certificate, in the form of ConsenterEntry::tls_key.
+PublicKey tls_key_of(const net::TlsPeer& peer);
 
 struct LinkResponse {
   std::uint32_t protocol_version = 0;
@@ -40,6 +45,8 @@ class ConsenterLinks {
   // Keeps links to exactly the consenters of these configurations, and redials broken links whose delay has passed.
   void update(const std::vector<ConfigPtr>& configs, const NodeId& self, TimeMs now_ms);
   void send(const std::optional<NodeId>& to, BytesView message);
+  // Returns the clients of the consenters that have rejected this orderer's key. Each is returned at most every 2 s.
+  std::vector<ClientPtr> take_rejecting(TimeMs now_ms);
 
   std::optional<NodeId> consenter_with(const net::TlsPeer& peer) const;
   void dial_soon(const NodeId& consenter);  // Skips the redial delay. Call it when that consenter connects.
@@ -61,6 +68,8 @@ class ConsenterLinks {
     std::string problem;  // The error that was logged last.
     std::uint64_t protocol_version = 0;
     ChannelBase base;
+    bool was_rejected = false;
+    TimeMs rejection_due_ms = 0;
   };
 
   void dial(Link& link);

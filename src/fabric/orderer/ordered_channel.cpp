@@ -14,6 +14,7 @@ namespace {
 constexpr std::array<std::uint8_t, 1> kJoinedWithKey{orderer_rows::kJoinedWithTag};
 constexpr TimeMs kOpenAgainMs = 5'000, kRetryIntervalMs = 1'000, kNoQuorumTimeoutMs = 3'000;
 constexpr TimeMs kHangsAfterMs = 8'000;  // Consenters report their height even when idle.
+constexpr int kHistoryRoundsMax = 2;     // For the configurations, and then for one more block.
 
 }  // namespace
 
@@ -28,6 +29,8 @@ Result<void> OrderedChannel::open(const Block* joined_with) {
   kv::WriteBatch batch;
   if (joined_with) batch.put(kJoinedWithKey, as_bytes(encode(*joined_with)));
   TRY(store_->write(batch, true));
+  if (joined_with) TRY(save_identity());
+  may_be_copy_ = TRY(may_be_copy());
   const auto row = TRY(store_->get(kJoinedWithKey));
   const auto has_import = TRY(OrderedBlocks::has_import(*store_));
   if (!row && has_import)
@@ -50,7 +53,8 @@ Result<void> OrderedChannel::start_consenter() {
       [this](const std::optional<NodeId>& to, BytesView message) { links_->send(to, message); },
       [this](SyncPoint point) { syncs_->push_answer(SyncPoint(point)); }, [this] { wake_followers(); }};
   const group::GroupLimits limits{.pool = {.bytes_max = context_.service.databases.memory().pool_bytes}};
-  consenter_ = TRY(Consenter::open(*store_, context_.keys, context_.service.signatures.cache(), limits, routes, log_));
+  consenter_ = TRY(
+      Consenter::open(*store_, context_.keys, context_.service.signatures.cache(), limits, routes, log_, may_be_copy_));
   open_links(consenter_->blocks().base());
   syncs_.emplace(0).start(context_.runtime, node::StrandKind::sync, [this] { return sync_once(); });
   had_quorum_ms_ = context_.runtime.steady_ms();
@@ -172,6 +176,7 @@ void OrderedChannel::on_synced(const SyncPoint& point) {
 }
 
 void OrderedChannel::tick() {
+  if (has_forked_) return;
   const TimeMs steady_ms = context_.runtime.steady_ms();
   if (const auto outage = context_.keys.identity.outage()) {
     fail_with(*outage);
@@ -192,11 +197,18 @@ void OrderedChannel::tick() {
       return fail_with(
           {Code::wrong_genesis, "the fetched blocks do not match the join block; remove the channel and join again"});
     joined_config_.reset();
+    is_stale_ = false;
   }
-  failure_.clear();
+  if (may_be_copy_ && !consenter_->may_be_copy() && !joined_config_)
+    if (const auto saved = save_identity(); !saved) {
+      fail_with(saved.error());
+      return;
+    }
+  failure_ = is_stale_ ? "its database is out of date; fetching the newer blocks from the other consenters" : "";
   std::vector configs{config()};
   if (joined_config_) configs.push_back(joined_config_);
   links_->update(configs, consenter_->self(), steady_ms);
+  for (const ClientPtr& client : links_->take_rejecting(steady_ms)) send_history(client, {}, kHistoryRoundsMax);
   if (const auto is_fetching = fetch_later_base(); !is_fetching || *is_fetching) {
     if (!is_fetching) fail_with(is_fetching.error());
     return;
@@ -207,7 +219,19 @@ void OrderedChannel::tick() {
   }
   const TimeMs now_ms = clock_.now(steady_ms, context_.runtime.wall_ms());
   consenter_->on_tick(now_ms, clock_.overshoot());
+  submit_recovery_envelope(steady_ms);
   flush_submissions();
+}
+
+void OrderedChannel::submit_recovery_envelope(TimeMs steady_ms) {
+  const ChannelConfig& current = *config();
+  if (current.consensus == ConsensusKind::raft || !consenter_->may_have_voted()) return;
+  const group::GroupStatus core = consenter_->status();
+  if (core.condition != group::Condition::votes_lost || core.restore_awaits || core.syncing || core.pending > 0 ||
+      consenter_->may_be_copy() || voters().size() < quorum_weight(current.consensus, current.consenters.size()))
+    return;
+  if (const auto envelope = recovery_.take(current, context_.keys.identity, height(), steady_ms))
+    submit({encode(*envelope), [](const Result<void>&) {}});
 }
 
 void OrderedChannel::request_genesis() {
@@ -277,11 +301,20 @@ std::vector<NodeId> OrderedChannel::voters() const {
   std::vector<NodeId> all;
   if (core.condition != group::Condition::votes_lost) all.push_back(consenter_->self());
   for (const ConsenterEntry& one : config()->consenters) {
-    const bool is_connected = std::ranges::count(core.peers, one.vote_key, &PeerHead::node) > 0;
-    if (is_connected && std::ranges::count(core.silent, one.vote_key) == 0 && has_heard(one.vote_key))
+    // Until its first status arrives, a consenter may or may not be voting.
+    const auto peer = std::ranges::find(core.peers, one.vote_key, &PeerHead::node);
+    const bool has_reported = peer != core.peers.end() && !peer->header.is_zero();
+    if (has_reported && std::ranges::count(core.silent, one.vote_key) == 0 && has_heard(one.vote_key))
       all.push_back(one.vote_key);
   }
   return all;
+}
+
+std::vector<NodeId> OrderedChannel::non_voters() const {
+  if (!consenter_) return {};
+  group::GroupStatus core = consenter_->status();
+  if (core.condition == group::Condition::votes_lost) core.silent.push_back(consenter_->self());
+  return std::move(core.silent);
 }
 
 std::vector<std::string> OrderedChannel::outdated_nodes(const ChannelConfig& next, std::uint32_t version) const {
@@ -326,8 +359,9 @@ void OrderedChannel::submit(Consenter::Submission submission) {
 
 // An orderer that was removed while it was down still finds itself in its configuration, but the others reject its
 // connections. It would lose what it accepted, so after a start it holds submissions until it has reached a quorum.
+// A possible copy holds them too, because they must not be in the pool if it learns that it is out of date.
 void OrderedChannel::flush_submissions() {
-  if (submissions_.empty() || (is_ordering() && !has_reached_quorum_)) return;
+  if (submissions_.empty() || (is_ordering() && (!has_reached_quorum_ || consenter_->may_be_copy()))) return;
   auto all = std::exchange(submissions_, {});
   if (is_ordering()) {
     consenter_->submit(std::move(all));

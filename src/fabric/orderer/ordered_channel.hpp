@@ -6,9 +6,14 @@
 // An orderer that joins with a later configuration block requests block 0 from the consenters named there, and then
 // fetches all blocks with their certificates. It orders nothing until it has reached the block that it joined with.
 // If those consenters took the channel over from Fabric, it first fetches the blocks up to their base (base_fetch.hpp).
+//
+// An orderer whose database may be a copy holds submissions until its startup check has passed. If a consenter proves a
+// later configuration (history_proof.hpp), the orderer continues as if it had joined with that block. If it has already
+// ordered other blocks, it stops instead.
 #pragma once
 #include "fabric/consenter/consenter.hpp"
 #include "fabric/orderer/base_fetch.hpp"
+#include "fabric/orderer/recovery_envelopes.hpp"
 #include "fabric/transport/deliver.hpp"
 #include "node/runtime/node_clock.hpp"
 #include "node/runtime/strand_queue.hpp"
@@ -24,6 +29,7 @@ struct OrdererContext {
   bool requires_client_auth = false;
   // Returns the addresses of the channel's peers with an older protocol version, as far as this node knows them.
   std::function<std::vector<std::string>(const std::string& channel_id, std::uint32_t version)> outdated_peers;
+  std::string left_folder;  // As in node::ChannelFiles.
 };
 
 struct OrderingStatus {
@@ -55,6 +61,9 @@ class OrderedChannel final : public BlockSource, public std::enable_shared_from_
   bool is_ordering() const;
   // Returns the consenters that vote and that this orderer hears, itself included.
   std::vector<NodeId> voters() const;
+  // Returns the consenters that are connected but report that they do not vote, itself included.
+  std::vector<NodeId> non_voters() const;
+  bool has_forked() const { return has_forked_; }  // If true, the channel stays closed until the node restarts.
   // Returns the addresses of the consenters of `next`, and of the peers, that may have an older protocol version.
   std::vector<std::string> outdated_nodes(const ChannelConfig& next, std::uint32_t version) const;
   // Returns the configuration that the orderer joined with while it is still fetching the blocks before it, else null.
@@ -65,8 +74,18 @@ class OrderedChannel final : public BlockSource, public std::enable_shared_from_
 
   void submit(Consenter::Submission submission);
   void accept_link(const GrpcStreamPtr& stream);  // Accepts an incoming stream that has named this channel.
+  // Verifies the proof, and follows or stops if it shows a stale database. Returns what else the sender must send.
+  Result<HistoryRequest> handle_history(const HistoryProof& proof, const net::TlsPeer& sender);
 
  private:
+  // stale_copies.cpp
+  Result<bool> may_be_copy() const;
+  Result<void> save_identity();
+  void send_history(const ClientPtr& client, const HistoryRequest& request, int rounds_left);
+  Result<void> follow(const HistoryComparison& newer);
+  void stop_after_fork(std::uint64_t number);
+
+  void submit_recovery_envelope(TimeMs steady_ms);
   Result<void> start_consenter();
   void stop_consenter();
   void open_links(const ChannelBase& base);
@@ -102,6 +121,10 @@ class OrderedChannel final : public BlockSource, public std::enable_shared_from_
   bool is_shutting_down_ = false;
   bool awaits_standby_ = false;
   std::size_t genesis_tries_ = 0;
+  bool may_be_copy_ = false;  // True until the database's identity has been saved.
+  bool is_stale_ = false;     // True if `joined_config_` came from a proof.
+  bool has_forked_ = false;
+  RecoveryEnvelopes recovery_;
 };
 
 }  // namespace hanse::fabric

@@ -7,8 +7,10 @@
 #include "fabric/config/config_update.hpp"
 #include "fabric/config/fabric_checks.hpp"
 #include "fabric/config/update_admission.hpp"
+#include "fabric/orderer/quorum_check.hpp"
 #include "fabric/orderer/voters.hpp"
 #include "fabric/transport/stores.hpp"
+#include "os/directories.hpp"
 
 namespace hanse::fabric {
 namespace {
@@ -101,7 +103,17 @@ Result<void> Orderer::join(const Block& config_block) {
   return {};
 }
 
+Result<void> Orderer::keep_forked_database(const std::string& channel_id) const {
+  const std::string kept = fmt::format("{}/{:.200}.orderer-{}", context_.left_folder, channel_id, wall_ms());
+  TRY(make_directories(context_.left_folder));
+  const auto store = TRY(context_.service.databases.open(context_.folder, channel_id));
+  TRY(store->copy_to(kept));
+  context_.service.log.with("orderer", channel_id).warn("kept the forked database in {}", kept);
+  return {};
+}
+
 Result<void> Orderer::remove(const std::string& channel_id) {
+  if (const auto known = find(channel_id); known && known->has_forked()) TRY(keep_forked_database(channel_id));
   const auto channel = channels_.extract(channel_id);
   if (!channel) return fail(Code::not_found, "channel does not exist");
   channel.mapped()->close();
@@ -140,6 +152,11 @@ Result<std::string> Orderer::admit(const OrderedChannel& channel, const ChannelC
     return fail(Code::bad_request, "error applying config update to existing channel '{}': {}", config.id,
                 admissible.error().text);
   TRY(check_node_versions(channel, config, **next));
+  const auto keeps_quorum = check_quorum_after_update(config, **next, {channel.voters(), channel.non_voters()},
+                                                      payload.channel.extension == kForcedUpdate);
+  if (!keeps_quorum && !channel.is_ordering())
+    return fail(Code::unreachable, "this orderer is not active on the channel");
+  TRY(keeps_quorum);
   const std::string config_envelope = encode(ConfigEnvelope{(*next)->tree, envelope});
   TRY(check_update_for_fabric(config, **next, config_envelope, serves_fabric));
   const Signer& own = context_.keys.identity;
@@ -222,6 +239,18 @@ void Orderer::serve_voters(const GrpcStreamPtr& stream, const std::string& reque
   net::answer(*stream, encode(response));
 }
 
+void Orderer::serve_history(const GrpcStreamPtr& stream, const std::string& request) {
+  const auto proof = decode_history_proof(as_bytes(request));
+  const auto channel = proof ? find(proof->channel_id) : nullptr;
+  if (!channel) {
+    stream->finish({GrpcCode::not_found, "the remote orderer has not joined the channel"});
+    return;
+  }
+  const auto next = channel->handle_history(*proof, stream->peer());
+  if (next) net::answer(*stream, std::string(as_text(encode_history(*next))));
+  else stream->finish({GrpcCode::permission_denied, "the proof is not valid for this orderer's ledger"});
+}
+
 net::GrpcMethods Orderer::methods() {
   const auto serve_step = [this](const GrpcStreamPtr& stream) {
     stream->on_half_close = [stream] { stream->finish(); };
@@ -237,6 +266,7 @@ net::GrpcMethods Orderer::methods() {
           {kOrdererDeliver, deliver_method(context_.service, {[this](const std::string& id) { return find(id); },
                                                               admits, nullptr, context_.requires_client_auth})},
           {kGetVoters, net::with_request(std::bind_front(&Orderer::serve_voters, this))},
+          {kProveHistory, net::with_request(std::bind_front(&Orderer::serve_history, this))},
           {kStep, serve_step}};
 }
 

@@ -20,6 +20,7 @@ class Orderer {
 
   // Joins the block's channel. Errors: in_use (already joined), bad_config, not_supported, io.
   Result<void> join(const Block& config_block);
+  // Deletes the channel's database, or moves it to `fabric.left` if it contains a fork.
   Result<void> remove(const std::string& channel_id);
   std::shared_ptr<OrderedChannel> find(const std::string& channel_id) const;
   const Channels& channels() const { return channels_; }
@@ -31,10 +32,12 @@ class Orderer {
 
  private:
   void tick();
+  Result<void> keep_forked_database(const std::string& channel_id) const;
   Result<std::string> admit(const OrderedChannel& channel, const ChannelConfig& config, const Envelope& envelope,
                             const OpenedPayload& payload, const IdentityPtr& writer);
   void serve_broadcast(const GrpcStreamPtr& stream);
   void serve_voters(const GrpcStreamPtr& stream, const std::string& request);
+  void serve_history(const GrpcStreamPtr& stream, const std::string& request);
 
   OrdererContext context_;
   Channels channels_;

@@ -78,7 +78,7 @@ void check_votes(const OrderedChannel& channel, std::vector<Problem>& out) {
     out.push_back({ProblemKind::votes_lost, Severity::warning, "non-voting because its voting history was lost",
                    config.consensus == ConsensusKind::raft
                        ? "wait; voting resumes once it has caught up and the others have elected a new leader"
-                       : "wait; voting resumes after the others have ordered about 16 more blocks"});
+                       : "wait; voting resumes within seconds if the other consenters form a quorum"});
 }
 
 Problem token_problem(const Error& outage) {
@@ -117,6 +117,7 @@ std::vector<Problem> problems_of(const PeerChannel& channel, const Peer& peer) {
 
 std::string why_not_in_sync(const OrderedChannel& channel) {
   if (!channel.is_ordering()) return "not ordering yet";
+  if (channel.consenter()->may_be_copy()) return "checking whether another consenter has newer blocks";
   const group::GroupStatus core = channel.consenter()->status();
   const std::size_t count = channel.config()->consenters.size();
   if (core.peers.size() + 1 < quorum_weight(channel.config()->consensus, count))

@@ -153,7 +153,8 @@ Result<void> Service::Impl::start_orderer() {
                                  {own.signer, own.by_tls},
                                  settings.files.role_folder(node::kOrdererRole),
                                  settings.orderer->requires_client_auth,
-                                 std::bind_front(&Impl::outdated_peers, this)});
+                                 std::bind_front(&Impl::outdated_peers, this),
+                                 settings.files.left_folder()});
   TRY(listen(GrpcPort::orderer, {settings.listen_host, settings.orderer->port}, own.server_tls, orderer->methods()));
   if (settings.orderer->requires_client_auth) orderer_trust.emplace(own, service.log);
   const net::HttpServerConfig admin_config = limited_admin_config(

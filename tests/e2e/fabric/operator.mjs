@@ -47,7 +47,7 @@ class Operator {
   }
 }
 
-async function aDiskDies(operator) {
+async function aDiskDies(operator, { orderers }) {
   const { chain } = operator, backup = join(chain.dir, '../backup');
   const stores = answer => (answer.channels ?? []).map(one => `${one.role}/${one.channel}${one.silent ? ' silent' : ''}`);
   assert.deepEqual(stores(await chain.jsonLater('backup', operator.node(3), backup)), ['peer/mychannel', 'orderer/mychannel']);
@@ -61,18 +61,22 @@ async function aDiskDies(operator) {
   assert.deepEqual(stores(chain.json('restore', backup, operator.node(3), '--votes')), [], 'stores that are there stay');
   wipe();
   assert.deepEqual(stores(chain.json('restore', backup, operator.node(3))), ['peer/mychannel', 'orderer/mychannel silent']);
+  operator.stop(0);  // Without it, the others cannot order the blocks that the restored orderer waits for.
   operator.start(3);
   await operator.reports(3, /^votes_lost: channel mychannel/m);
   assert.match(await operator.readiness(3), /^503 .*non-voting/s);
   await operator.has(3);
   await until('its package is installed', kWithinMs, () => existsSync(operator.node(3, 'fabric/packages')));
 
-  operator.stop(0);
   await operator.reports(1, /^no_quorum: channel mychannel.* 1 .*not voting/m);
+  await operator.reports(2, /^no_quorum: channel mychannel.* 1 .*not voting/m);
+  assert.match(said('channel', 'update', 'mychannel', '--dir', chain.dir, '--remove-consenter', orderers[0].address, '--force'), /quorum loss.* is non-voting/);
   assert.match(said('channel', 'list', '--dir', chain.dir), /node0 is not running/);
   await until('a command turns to a peer that runs', kWithinMs, () => chain.jsonLater('chaincode', 'query', 'basic', 'ReadAsset', 'asset1', '--dir', chain.dir));
   operator.start(0);
-  await until('the restored orderer votes again', kWithinMs, async () => await operator.create() && !/votes_lost/.test(await operator.problems(3)));
+  await operator.isReady(3);  // The channel is idle.
+  await until('a transaction after the recovery', kWithinMs, () => operator.create());
+  await operator.has(3);
   console.log('a disk dies: the backup of a running node brings its channels back, and its orderer is silent at first');
 }
 
@@ -181,11 +185,11 @@ async function mistakes(operator) {
   console.log('mistakes: a copy beside a store, a misspelt organisation, and a second channel of one name are told');
 }
 
-export const run = () => acceptChannel('fabric, operator', { nodes: 4, prepare }, async chain => {
+export const run = () => acceptChannel('fabric, operator', { nodes: 4, prepare }, async (chain, descriptor) => {
   const operator = new Operator(chain);
   await until('the sample is deployed', kWithinMs, () => chain.jsonLater('chaincode', 'deploy', 'sample', '--name', 'basic', '--dir', chain.dir));
   await until('a first asset', kWithinMs, async () => said('chaincode', 'invoke', 'basic', 'InitLedger', '--dir', chain.dir).includes('is valid'));
-  await aDiskDies(operator);
+  await aDiskDies(operator, descriptor);
   await halfHang(operator);
   await halfStop(operator, wrongSettings);
   await aFolderIsLost(operator);

@@ -11,7 +11,6 @@ import { acceptChannel, load } from './channel.mjs';
 
 const { common, encode } = await load('wire/messages.mjs');
 const { Network } = await load('wire/network.mjs');
-const { envelope } = await load('wire/transactions.mjs');
 
 const kWithinMs = 60_000;
 
@@ -60,10 +59,7 @@ export const run = () => acceptChannel('fabric, renewal', { nodes: 4 }, async (c
     const { block } = await network.orderers[0].deliver(network.seek({ start: 'newest', stop: 'newest' })).first();
     writeFileSync(latest, encode(common.Block, block));
     joins(latest);
-    await until('it votes again, after some blocks', kWithinMs, async () => {
-      await network.orderers[0].broadcast(envelope({ signer: network.orgs[0].user, channel: network.channel, type: common.HeaderType.MESSAGE }, 'filler'));
-      return (await fetch(`${chain.console(2)}/readyz?channel=mychannel`)).ok;
-    });
+    await isReady();  // It votes again, although the channel is idle.
   } finally { network.close(); }
   chain.run('chain', 'stop', join(chain.dir, 'node3'));
   await orders();

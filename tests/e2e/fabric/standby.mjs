@@ -130,7 +130,8 @@ async function promoteOutdatedStandby(site) {
   renameSync(join(standby.dir, 'fabric/orderer/alone'), join(chain.dir, '../alone'));
   chain.run('site', 'promote', standby.dir);
   chain.start();
-  await until('the orderer does not vote', kWithinMs, async () => (await standby.page('problems')).text.includes('mychannel, orderer: non-voting'));
+  await until('the orderer has recovered from its lost votes', kWithinMs, () =>
+    readFileSync(join(standby.dir, 'log/node.log'), 'utf8').split('\n').some(line => line.includes('mychannel') && line.includes('voting resumes')));
   await until('the orderer votes again', kWithinMs, async () => await invoke() && (await standby.page('readyz?channel=mychannel')).ok);
 }
 
