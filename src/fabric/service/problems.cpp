@@ -235,6 +235,15 @@ void ProblemReport::update_memory(const OpenStores& stores, const ChannelMemory&
   channel_count_ = std::max(channel_count_, channels.size());
 }
 
+// Returns a reason if the node is only a peer of the channel, and the orderers have no quorum.
+std::string Readiness::probe_orderers(const Roles& roles, const std::string& channel_id, TimeMs steady_ms) {
+  const PeerChannel* channel = roles.peer ? roles.peer->find(channel_id) : nullptr;
+  if (!channel || (roles.orderer && roles.orderer->find(channel_id))) return "";
+  QuorumProbe& probe = probes_[channel_id];
+  probe.tick(roles.peer->context(), *channel->config(), steady_ms);
+  return probe.lacks_quorum() ? fmt::format("channel {}, peer: the orderers have no quorum\n", channel_id) : "";
+}
+
 // After a start or a join the node does not know the channel's height yet, so it waits before it reports ready.
 std::map<std::string, std::string> Readiness::evaluate(const Roles& roles, const ChannelProblems& problems,
                                                        TimeMs steady_ms) {
@@ -247,7 +256,7 @@ std::map<std::string, std::string> Readiness::evaluate(const Roles& roles, const
   std::map<std::string, std::string> reasons;
   for (const auto& [id, found] : problems) {
     if (id.empty()) continue;
-    std::string& lines = reasons[id] = of_node + why_not_ready(roles, id, found);
+    std::string& lines = reasons[id] = of_node + why_not_ready(roles, id, found) + probe_orderers(roles, id, steady_ms);
     TimeMs& settled_at_ms = settled_at_ms_.try_emplace(id, steady_ms + kSettlesMs).first->second;
     if (steady_ms >= settled_at_ms) continue;
     if (lines.empty()) lines = fmt::format("channel {}: waiting for other nodes to report their heights\n", id);

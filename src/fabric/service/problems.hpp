@@ -7,6 +7,7 @@
 #include "fabric/peer/peer.hpp"
 #include "fabric/service/backup.hpp"
 #include "fabric/service/credentials.hpp"
+#include "fabric/service/quorum_probe.hpp"
 #include "node/group/health/health.hpp"
 
 namespace hanse::fabric {
@@ -54,11 +55,14 @@ class Readiness {
   explicit Readiness(std::span<const CertificateValidity> certificates) : certificates_(certificates) {}
 
   // Returns why each channel is not ready, with one line per reason: an error in `problems`, a role that has not yet
-  // connected or caught up, or a certificate of this node outside its validity period.
+  // connected or caught up, orderers without a quorum, or a certificate of this node outside its validity period.
   std::map<std::string, std::string> evaluate(const Roles& roles, const ChannelProblems& problems, TimeMs steady_ms);
 
  private:
+  std::string probe_orderers(const Roles& roles, const std::string& channel_id, TimeMs steady_ms);
+
   std::span<const CertificateValidity> certificates_;
+  std::map<std::string, QuorumProbe> probes_;  // Never erased, because calls in flight refer to them.
   std::map<std::string, TimeMs> settled_at_ms_;
 };
 

@@ -29,11 +29,12 @@ export const run = () => acceptChannel('fabric, roles', { nodes: 3, orderers: 2,
   await answers(kPeer, /^503 .*no orderer is delivering blocks/);
   assert.throws(listed, ({ stdout }) => stdout.includes('node0 is not running'));
   chain.run('chain', 'start', node(1));
-  await answers(kPeer, /^200/);
+  await answers(kPeer, /^503 channel mychannel, peer: the orderers have no quorum\n$/);
   await until('the problem is gone', kWithinMs, async () => !(await (await fetch(`${chain.console(kPeer)}/problems`)).text()).includes('cannot fetch blocks'));
   const early = join(chain.dir, '../early');
   cpSync(join(node(0), 'fabric'), early, { recursive: true });
   chain.start();
+  await answers(kPeer, /^200/);
   await until('blocks come again', kWithinMs, () => chain.jsonLater('chaincode', 'deploy', 'sample', '--name', 'basic', '--dir', chain.dir));
   await until('all list the new blocks', kWithinMs, () => {
     const counts = new Set(listed().map(line => Number(line.split(' ')[2])));
