@@ -21,6 +21,8 @@ const kControllers = [
   'statefulset', 'disruption', 'endpointslice', 'garbagecollector', 'serviceaccount', 'persistentvolume-binder',
   'pvc-protection',
 ];
+// Kubernetes 1.35.0 to 1.35.3 enable this by default. It keeps a StatefulSet from replacing a pod that is not ready.
+const kFeatureGates = { 'feature-gates': 'MaxUnavailableStatefulSet=true' };
 
 export const tool = (/** @type {string} */ name) => join(root, 'build/tools/kubernetes/bin', name);
 export const missingTools = () => kTools.filter(name => !existsSync(tool(name)));
@@ -56,10 +58,11 @@ export class Cluster {
       'service-cluster-ip-range': '10.78.0.0/24',
       'kubelet-preferred-address-types': 'InternalIP',
       'disable-admission-plugins': 'TaintNodesByCondition',
+      ...kFeatureGates,
     });
     await until('the API server is ready', 180_000, () => this.api('GET', '/readyz'));
     const client = { kubeconfig: this.kubeconfig, 'leader-elect': 'false', 'secure-port': '0' };
-    this.#serve('kube-controller-manager', { ...client, controllers: kControllers.join(',') });
+    this.#serve('kube-controller-manager', { ...client, ...kFeatureGates, controllers: kControllers.join(',') });
     this.#serve('kube-scheduler', client);
   }
 

@@ -112,8 +112,17 @@ export class OneOrganisation {
     await until('the last pod keeps failing', kWaitMs, () => (release.pod(3).restarts.get('configure') ?? 0) > 1 &&
       /pool_cuont_max/.test(release.pod(3).containers.get('configure')?.log ?? ''));
     await transact(release.web3(0, this.key));
+    const broken = release.pod(3).metadata.uid;
     await release.helm(['rollback', 'hanse']);
     release.values = before;
+    const get = async name => JSON.parse(await release.kubectl(['get', name, '-o', 'json']));
+    await until('the controller has seen the rollback', kWaitMs, async () => {
+      const { metadata, status } = await get('statefulset/hanse');
+      return status.observedGeneration === metadata.generation;
+    });
+    const { uid, deletionTimestamp } = (await get('pod/hanse-3')).metadata;
+    assert.deepEqual([uid, deletionTimestamp], [broken, undefined], 'the rollback alone has replaced the pod');
+    await release.kubectl(['delete', 'pod', 'hanse-3']);
     await release.waitForRollout();
     assert.deepEqual(others(), untouched);
     await this.checkLedger();
