@@ -30,7 +30,6 @@ void HealthMonitor::tick(TimeMs now_ms, const group::GroupStatus& core) {
 }
 
 void HealthMonitor::set_write_error(const std::optional<Error>& error) {
-  metrics_.disk_failing.set(error ? 1 : 0);
   const std::lock_guard lock(mutex_);
   write_error_ = error;
 }
@@ -69,7 +68,6 @@ void HealthMonitor::report_corruption() {
   const auto broken = corruption_reported_ ? std::nullopt : ledger_.broken();
   if (!broken || broken->code != Code::corrupt) return;  // the writer reports failed writes
   corruption_reported_ = true;
-  metrics_.disk_failing.set(1);
   log_.error("the database is damaged; requests for unreadable data will fail: {}", broken->text);
 }
 
@@ -123,6 +121,7 @@ void HealthMonitor::publish_memory() {
 void HealthMonitor::publish_health(const group::GroupStatus& core) {
   const Health found = health(core);
   metrics_.ready.set(found.ready ? 1 : 0);
+  metrics_.disk_failing.set(store_error() ? 1 : 0);
   metrics_.sealers_voting.set(static_cast<double>(found.voting));
   metrics_.quorum_margin.set(static_cast<double>(found.margin));
   metrics_.undecided_seconds.set(static_cast<double>(core.waits_ms) / 1000);
