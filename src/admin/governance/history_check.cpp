@@ -26,9 +26,9 @@ std::optional<std::string> history_at_risk(const std::set<NodeId>& members, cons
                      kept == kNone ? "its blocks" : fmt::format("the blocks below {}", kept));
 }
 
-Result<void> check_history_kept(const net::ServerUrl& url, const std::string& group, const std::set<NodeId>& leaving) {
+Result<void> check_history_kept(const net::ServerUrl& url, const std::string& group, const GroupMembers& members,
+                                const std::set<NodeId>& leaving) {
   if (leaving.empty()) return {};
-  const auto members = TRY(ask_members(url, group));
   const auto status = TRY(query_sync_status(url, group));
   nlohmann::json nodes = status.value("peers", nlohmann::json::array());
   nodes.push_back(status);

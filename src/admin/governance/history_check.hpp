@@ -16,7 +16,9 @@ namespace hanse::admin {
 std::optional<std::string> history_at_risk(const std::set<NodeId>& members, const std::set<NodeId>& leaving,
                                            const std::map<NodeId, BlockNumber>& oldest_blocks);
 
-// Queries the node at `url`, and fails like the checks in quorum_check.hpp if blocks are at risk.
-Result<void> check_history_kept(const net::ServerUrl& url, const std::string& group, const std::set<NodeId>& leaving);
+// Queries the node at `url`, which has reported `members`, and fails like the checks in quorum_check.hpp if blocks are
+// at risk.
+Result<void> check_history_kept(const net::ServerUrl& url, const std::string& group, const GroupMembers& members,
+                                const std::set<NodeId>& leaving);
 
 }  // namespace hanse::admin

@@ -90,7 +90,7 @@ Result<void> check_deciding_vote(const GovernedGroup& group, const precompiled::
   for (const ProposedChange& change : proposal.changes())
     if (const auto node = fixed_from_hex<NodeId::kSize>(change.name); node && change.type == ProposalType::node_removal)
       leaving.insert(*node);
-  return check_history_kept(group.url, group.id, leaving);
+  return check_history_kept(group.url, group.id, forecast.before, leaving);
 }
 
 // Returns a line for each other group that a node remains in after `changes` remove it from `group`.
