@@ -22,6 +22,7 @@
 #include "node/folder/paths.hpp"
 #include "node/folder/pending_operation.hpp"
 #include "node/folder/recovery/backup.hpp"
+#include "node/folder/store_directory.hpp"
 #include "node/group/health/expiry.hpp"
 #include "os/files.hpp"
 #include "protocol/genesis.hpp"
@@ -97,12 +98,9 @@ std::optional<pid_t> holder_of(const std::string& lock_file) {
 }
 
 void look_at_leftovers(const std::string& data, Findings& out) {
-  std::error_code ignored;
-  const fs::path folder(data);
-  for (const auto& entry : fs::directory_iterator(folder.parent_path(), ignored))
-    if (entry.path().filename().string().starts_with(folder.filename().string() + ".damaged-"))
-      out.push_back({false, "data", fmt::format("{} is a damaged database that was moved aside", entry.path().string()),
-                     "check the disk, and delete the directory once the node has recovered"});
+  for (const std::string& path : node::damaged_stores_of(data))
+    out.push_back({false, "data", path + " is a damaged database that was moved aside",
+                   "check the disk, and delete the directory once the node has recovered"});
 }
 
 bool is_backup_running(const std::string& folder) {

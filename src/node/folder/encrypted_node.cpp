@@ -11,6 +11,7 @@
 #include "node/folder/channel_stores.hpp"
 #include "node/folder/group_status.hpp"
 #include "node/folder/paths.hpp"
+#include "node/folder/store_directory.hpp"
 #include "os/files.hpp"
 #include "storage/kv/store_encryption.hpp"
 
@@ -62,6 +63,8 @@ std::vector<StoreFolder> stores_of(const NodeConfig& config) {
   std::set<std::string> moved_aside = entries_of(channels.left_folder());
   for (const std::string& folder : entries_of(config.folder + "/fabric.replaced"))
     moved_aside.merge(entries_of(folder));
+  for (const GroupFolder& group : config.groups)
+    if (is_own_volume(group.data_folder)) moved_aside.merge(entries_of(group.data_folder));
   for (const std::string& path : moved_aside)
     if (kv::contains_store(path)) stores.push_back({path, true});
   for (const std::string& path : entries_of_groups(config))

@@ -2,9 +2,6 @@
 // Copyright the Hanse authors
 #include "node/folder/open_store.hpp"
 
-#include <fmt/chrono.h>
-
-#include <ctime>
 #include <filesystem>
 #include <random>
 
@@ -29,22 +26,11 @@ std::string lost(const std::string& folder) { return folder + ".lost"; }
 std::string lost_in_tikv(const std::string& folder) { return folder + ".lost-tikv"; }
 std::string kept_config(const std::string& folder) { return folder + ".config"; }
 
-// Free after the first of the names that nothing has.
-std::string name_aside(const std::string& folder) {
-  const std::string stamp = fmt::format("{:%Y%m%dT%H%M%SZ}", fmt::gmtime(std::time(nullptr)));
-  std::string name = fmt::format("{}.damaged-{}", folder, stamp);
-  for (int again = 2; path_exists(name); ++again) name = fmt::format("{}.damaged-{}-{}", folder, stamp, again);
-  return name;
-}
-
 Result<void> set_aside(const std::string& folder, const Log& log) {
   if (is_vacant(folder)) return {};
-  const std::string name = name_aside(folder);
-  std::error_code error;
-  fs::rename(folder, name, error);
-  if (error) return fail(Code::io, "cannot move {} aside: {}", folder, error.message());
+  const std::string name = TRY(move_damaged_store(folder));
   log.error("moved {} to {}; it is no longer used and can be deleted", folder, name);
-  return sync_path(fs::path(folder).parent_path().string());
+  return {};
 }
 
 std::uint64_t add_votes_lost(ledger::ConsensusLog& log, kv::WriteBatch& batch,
@@ -223,7 +209,7 @@ bool takes_writes(const std::string& folder) {
   const bool written = write_small_file(trial, std::string(4096, '.'), kPublicMode).has_value();
   std::error_code ignored;
   fs::remove(trial, ignored);
-  const auto space = fs::space(fs::path(folder).parent_path(), ignored);
+  const auto space = fs::space(is_own_volume(folder) ? fs::path(folder) : fs::path(folder).parent_path(), ignored);
   return written && !ignored && space.available >= kv::kSpareBytes;
 }
 

@@ -9,6 +9,7 @@
 
 #include "base/temporary_folder.hpp"
 #include "codec/tars.hpp"
+#include "node/folder/store_directory.hpp"
 #include "node/folder/store_identity.hpp"
 #include "scheduling/ordering/effects.hpp"
 #include "storage/ledger/ledger.hpp"
@@ -122,6 +123,23 @@ TEST(OpenStore, ADamagedStoreIsSetAsideAndTheNodeKnowsThatItsVotesAreLost) {
   EXPECT_EQ(std::get<ordering::VotesLostRecord>(again.at(0)).question,
             std::get<ordering::VotesLostRecord>(records[0]).question);
   EXPECT_EQ(node.aside().size(), 1u) << "it is done once";
+}
+
+// A link stands for a mount point, which only root could create.
+TEST(OpenStore, ADamagedStoreOnItsOwnVolumeIsSetAsideWithinIt) {
+  const Node node;
+  const TemporaryFolder volume("volume");
+  fs::create_directory_symlink(volume.path(), node.data());
+  node.vote();
+  const std::string file = node.damage();
+  ASSERT_TRUE(std::holds_alternative<ordering::VotesLostRecord>(node.records().at(0)));
+  EXPECT_TRUE(fs::is_symlink(node.data()));
+  const auto aside = damaged_stores_of(node.data());
+  ASSERT_EQ(aside.size(), 1u);
+  ASSERT_TRUE(begin_filling(node.data()));  // as a snapshot or a restore does
+  abandon_filling(node.data());
+  EXPECT_TRUE(is_vacant(node.data()));
+  EXPECT_TRUE(fs::exists(volume.path() / fs::path(aside[0]).filename() / file));
 }
 
 TEST(OpenStore, ACrashWhileTheStoreIsReplacedForgetsNothing) {

@@ -3,14 +3,18 @@
 #include "node/folder/store_directory.hpp"
 
 #include <fcntl.h>
+#include <fmt/chrono.h>
 #include <sys/stat.h>
 #include <unistd.h>
 
 #include <cerrno>
 #include <cstring>
+#include <ctime>
 #include <filesystem>
 #include <vector>
 
+#include "node/folder/paths.hpp"
+#include "os/directories.hpp"
 #include "os/disk_usage.hpp"
 #include "os/files.hpp"
 
@@ -21,11 +25,26 @@ namespace fs = std::filesystem;
 
 fs::path incomplete_mark(const fs::path& directory) { return directory / "HANSE-INCOMPLETE"; }
 
+std::string damaged_prefix(const fs::path& directory) { return directory.filename().string() + ".damaged-"; }
+
+bool is_damaged_store_of(const fs::path& directory, const fs::path& entry) {
+  return entry.filename().string().starts_with(damaged_prefix(directory));
+}
+
+std::string unused_damaged_path(const fs::path& directory, const fs::path& parent) {
+  const std::string first =
+      parent / fmt::format("{}{:%Y%m%dT%H%M%SZ}", damaged_prefix(directory), fmt::gmtime(std::time(nullptr)));
+  std::string path = first;
+  for (int number = 2; path_exists(path); ++number) path = fmt::format("{}-{}", first, number);
+  return path;
+}
+
 Result<std::vector<fs::path>> contents_of(const fs::path& directory) {
   std::vector<fs::path> paths;
   std::error_code error;
   for (fs::directory_iterator at(directory, error), end; !error && at != end; at.increment(error))
-    if (at->path().filename() != "lost+found") paths.push_back(at->path());
+    if (at->path().filename() != "lost+found" && !is_damaged_store_of(directory, at->path()))
+      paths.push_back(at->path());
   if (error && error != std::errc::no_such_file_or_directory)
     return fail(Code::io, "cannot read {}: {}", directory.string(), error.message());
   return paths;
@@ -66,6 +85,32 @@ bool is_own_volume(const std::string& directory) {
   struct statx status{};
   return ::statx(AT_FDCWD, directory.c_str(), AT_SYMLINK_NOFOLLOW, STATX_TYPE, &status) == 0 &&
          (S_ISLNK(status.stx_mode) || (status.stx_attributes & STATX_ATTR_MOUNT_ROOT) != 0);
+}
+
+Result<std::string> move_damaged_store(const std::string& directory) {
+  const bool is_volume = is_own_volume(directory);
+  const fs::path parent = is_volume ? fs::path(directory) : fs::path(directory).parent_path();
+  std::string aside = unused_damaged_path(directory, parent);
+  if (is_volume) {
+    const auto contents = TRY(contents_of(directory));
+    TRY(make_directories(aside));
+    for (const fs::path& path : contents) TRY(rename_path(path, aside / path.filename()));
+    TRY(sync_path(aside));
+  } else {
+    TRY(rename_path(directory, aside));
+  }
+  TRY(sync_path(parent));
+  return aside;
+}
+
+std::vector<std::string> damaged_stores_of(const std::string& directory) {
+  std::vector<std::string> paths;
+  for (const fs::path& parent : {fs::path(directory).parent_path(), fs::path(directory)}) {
+    std::error_code error;
+    for (fs::directory_iterator at(parent, error), end; !error && at != end; at.increment(error))
+      if (is_damaged_store_of(directory, at->path())) paths.push_back(at->path());
+  }
+  return paths;
 }
 
 Result<void> begin_filling(const std::string& directory) {

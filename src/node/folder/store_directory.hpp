@@ -6,18 +6,26 @@
 #pragma once
 
 #include <string>
+#include <vector>
 
 #include "base/progress.hpp"
 #include "base/result.hpp"
 
 namespace hanse::node {
 
-// Returns true if the directory is missing, or has nothing but a file system's lost+found.
+// Returns true if the directory is missing, or has nothing but a file system's lost+found and damaged databases that
+// were set aside in it.
 bool is_vacant(const std::string& directory);
 bool is_incomplete(const std::string& directory);
 inline bool can_fill(const std::string& directory) { return is_vacant(directory) || is_incomplete(directory); }
 // Returns true for a symbolic link or a mount point.
 bool is_own_volume(const std::string& directory);
+
+// Moves a damaged database out of the way, and returns its new path. That is next to the directory, or inside it if it
+// is a volume. After an interruption, a second call moves the remaining files to another path.
+Result<std::string> move_damaged_store(const std::string& directory);
+// Returns the paths that move_damaged_store() has created.
+std::vector<std::string> damaged_stores_of(const std::string& directory);
 
 // Creates the directory, marks it durably as incomplete, and deletes its contents.
 Result<void> begin_filling(const std::string& directory);
