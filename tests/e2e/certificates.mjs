@@ -5,7 +5,7 @@
 // client and a node are revoked and the node comes back. No node is started again for it, and nothing is lost that a client was told.
 //   --rounds 3    how often all of it happens
 import { spawnSync } from 'node:child_process';
-import { existsSync, readFileSync } from 'node:fs';
+import { existsSync, readFileSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { connectTls, served } from './harness/tls-client.mjs';
 import { skip } from './harness/runner.mjs';
@@ -126,7 +126,36 @@ async function nodeIsRevoked(chain, load) {
   console.log('node: revoked, refused, and back with another key');
 }
 
+// A preloaded library puts the commands' clock a year ahead. Debian 12's libfaketime cannot run hanse.
+function clockIsAhead(chain) {
+  const [dir, source, library, password] = ['ahead', 'clock.c', 'clock.so', 'password'].map(name => join(chain.dir, '..', name));
+  writeFileSync(source, `#include <sys/syscall.h>
+    #include <time.h>
+    #include <unistd.h>
+    int clock_gettime(clockid_t id, struct timespec* t) {
+      long failed = syscall(SYS_clock_gettime, id, t);
+      if (!failed && id == CLOCK_REALTIME) t->tv_sec += 365 * 86400;
+      return failed;
+    }`);
+  const built = run('cc', '-shared', '-fPIC', '-o', library, source);
+  assert(built.status === 0, built.text);
+  writeFileSync(password, 'a long enough password', { mode: 0o600 });
+  const ahead = (...args) => run('env', `LD_PRELOAD=${library}`, ...args);
+  const newOrganisation = ['org', 'new', dir, '--name', 'bank'];
+  for (const command of [['chain', 'new', dir], newOrganisation, ['deploy', 'init', dir],
+    ['channel', 'new', 'mychannel', '--dir', dir], ['ca', 'new', dir, '--password-file', password]]) {
+    const { status, text } = ahead(hanse, ...command);
+    assert(status === 1 && /clock is 365 days ahead/.test(text) && !existsSync(dir), `${command.join(' ')}: ${text}`);
+  }
+  const faked = ahead('FAKETIME=+1y', hanse, ...newOrganisation);
+  assert(faked.status === 0, `with a deliberate date: ${faked.text}`);
+  const revoked = ahead(hanse, 'certificate', 'revoke', dir, 'sdk');
+  assert(revoked.status === 0 && /dates may be wrong/.test(revoked.text), `revocation: ${revoked.text}`);
+  console.log('clock: one that is ahead creates no CA, and delays no revocation');
+}
+
 await accept('certificates', {}, async chain => {
+  clockIsAhead(chain);
   chain.start();
   await peers(chain, 3, 3, 3, 3);
   const load = new Load(chain), clock = run('sh', '-c', 'command -v faketime').status === 0;

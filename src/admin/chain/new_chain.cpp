@@ -8,8 +8,10 @@
 
 #include "admin/chain/encryption.hpp"
 #include "admin/layout/chain_config.hpp"
+#include "admin/pki/clock_check.hpp"
 #include "admin/pki/identity_files.hpp"
 #include "admin/site/site_standby.hpp"
+#include "base/utc_time.hpp"
 #include "keys/key_file.hpp"
 #include "os/files.hpp"
 
@@ -96,7 +98,9 @@ Result<void> write_chain_files(node::FolderWriter& writer, const ChainPlan& plan
 
 Result<void> write_chain(const ChainPlan& plan, const std::string& folder) {
   TRY(check_plan(plan));
-  return node::write_folder(folder, plan.storage != node::StorageEngine::memory,
+  const bool is_durable = plan.storage != node::StorageEngine::memory;
+  if (is_durable) TRY(check_issuing_clock(folder, wall_clock_ms()));
+  return node::write_folder(folder, is_durable,
                             [&](node::FolderWriter& writer) { return write_chain_files(writer, plan); });
 }
 

@@ -115,6 +115,7 @@ Result<std::string> own_certificates(std::string_view chain) {
 
 Result<void> write_organisation(const std::string& folder, const std::string& name, const std::vector<Suite>& suites) {
   TRY(check_organisation_name(name));
+  TRY(check_issuing_clock(folder, wall_clock_ms()));
   return node::write_folder(folder, true, [&](node::FolderWriter& writer) -> Result<void> {
     TRY(write_authority(writer, name + "-ca", x509::Validity::days(kCertificateDays), std::ranges::max(suites)));
     for (const Suite suite : suites) writer.file(governor_file(suite), to_pem(KeyPair::generate(suite)), kSecretMode);

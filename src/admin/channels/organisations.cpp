@@ -7,9 +7,11 @@
 
 #include "admin/channels/provisioning.hpp"
 #include "admin/layout/local_node.hpp"
+#include "admin/pki/clock_check.hpp"
 #include "admin/pki/reload.hpp"
 #include "admin/site/site_standby.hpp"
 #include "base/check.hpp"
+#include "base/utc_time.hpp"
 #include "crypto/openssl_key.hpp"
 #include "crypto/x509/x509_text.hpp"
 #include "fabric/service/settings.hpp"
@@ -168,6 +170,7 @@ Result<void> create_organisations(const std::string& chain_folder, std::span<con
     return fail(Code::bad_config,
                 "ports for {} nodes, spaced {} apart from {}, would exceed 65535; lower --fabric-port",
                 node_folders.size(), kPortsApart, plan.first_port);
+  if (!plan.is_development) TRY(admin::check_issuing_clock(chain_folder, wall_clock_ms()));
   const Suite suite = plan.uses_sm2 ? Suite::sm : Suite::standard;
   return node::write_folder(chain_folder + "/organizations", !plan.is_development, [&](FolderWriter& files) {
     OrganisationWriter orderers(files, "ordererOrganizations", "example.com", suite);

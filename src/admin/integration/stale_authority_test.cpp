@@ -73,13 +73,60 @@ TEST(IssuingClock, MustAgreeWithTheFileSystem) {
                       error_text_of(check_issuing_clock(chain.at(), wall_clock_ms() + 7 * kTestDayMs / 2)));
 }
 
-TEST(IssuingClock, MustNotBeBehindTheCa) {
+TEST(IssuingClock, IsComparedForADirectoryThatDoesNotExistYet) {
+  const TemporaryFolder folder("clock");
+  const std::string absent = folder.path() / "new/chain";
+  EXPECT_EQ(error_text_of(check_issuing_clock(absent, wall_clock_ms())), "");
+  EXPECT_PRED_FORMAT2(IsSubstring, "3 days behind",
+                      error_text_of(check_issuing_clock(absent, wall_clock_ms() - 7 * kTestDayMs / 2)));
+}
+
+TEST(IssuingClock, IsRejectedOnlyOnEvidence) {
+  constexpr TimeMs kYearMs = 365 * kTestDayMs;
+  struct Case {
+    LocalClock clock;
+    bool is_wrong = false, is_doubtful = false;
+  };
+  const auto after_build = [](TimeMs age_ms, bool is_synchronised = false, bool is_faked = false) {
+    return LocalClock{kTestNowMs + age_ms, kTestNowMs, is_synchronised, is_faked};
+  };
+  for (const auto& [clock, is_wrong, is_doubtful] : {
+           Case{after_build(0)},
+           Case{after_build(-kTestDayMs / 2)},
+           Case{after_build(kYearMs / 2)},
+           Case{after_build(3 * kYearMs, true)},
+           Case{after_build(3 * kYearMs), false, true},
+           Case{after_build(-kYearMs, true), false, true},
+           Case{after_build(-20 * kYearMs), true, true},
+           Case{after_build(-20 * kYearMs, false, true), false, true},
+           Case{{.now_ms = 0}},
+       }) {
+    EXPECT_EQ(was_never_set(clock), is_wrong) << clock.now_ms;
+    EXPECT_EQ(describe_clock_doubt(clock).has_value(), is_doubtful) << clock.now_ms;
+  }
+  EXPECT_EQ(build_time_ms("0.2.0+20270115080000.af1fe149eb49.modified"), kTestNowMs);
+  EXPECT_EQ(build_time_ms("0.2.0"), std::nullopt);
+}
+
+TEST(IssuingClock, MustNotBeBehindTheCaWhichCanBeReplaced) {
   const TestAccessChain chain;
   const auto authority = x509::create_authority("chain0-ca", kFromTomorrow).value();
   chain.write("ca/ca.crt", authority.certificate);
   chain.write("ca/ca.key", authority.key);
-  EXPECT_PRED_FORMAT2(IsSubstring, "is not valid before",
-                      error_text_of(renew_node_certificates({.folder = chain.at()})));
+  for (const char* file : {"node0/conf/ca.crt", "node1/conf/ca.crt"}) chain.write(file, authority.certificate);
+  for (const std::string node : {"node0", "node1"}) {
+    const auto early = x509::issue(authority, node, x509::Usage::node, kFromTomorrow).value();
+    chain.write(node + "/conf/tls.crt", early.certificate);
+    chain.write(node + "/conf/tls.key", early.key);
+  }
+  const std::string error = error_text_of(renew_node_certificates({.folder = chain.at()}));
+  EXPECT_PRED_FORMAT2(IsSubstring, "is not valid before", error);
+  EXPECT_PRED_FORMAT2(IsSubstring, "hanse certificate new-authority", error);
+  EXPECT_EQ(error_text_of(rotate_authority({.folder = chain.at()})), "");
+  EXPECT_EQ(error_text_of(renew_node_certificates({.folder = chain.at()})), "");
+  const auto tls = net::TlsContext::from_files(chain.at("node0/conf/ca.crt"), chain.at("node0/conf/tls.crt"),
+                                               chain.at("node0/conf/tls.key"), net::TlsPeers::nodes);
+  EXPECT_EQ(error_text_of(tls.value()->check_own_certificate()), "");
 }
 
 TEST(IssuingClock, ACertificateThatIsNotValidYetIsNotInstalled) {

@@ -10,6 +10,7 @@
 #include "admin/layout/client_files.hpp"
 #include "admin/layout/deployment_directory.hpp"
 #include "admin/layout/trust_bundle.hpp"
+#include "admin/pki/clock_check.hpp"
 #include "admin/pki/pki_change.hpp"
 #include "admin/process/quorum_check.hpp"
 #include "base/hex.hpp"
@@ -274,6 +275,11 @@ Result<void> plan_revoke(const TrustRequest& options, const Nodes& nodes, Certif
   }
   const auto lists = TRY(authority.revoke(certificates));
   if (options.who.empty()) report.done.push_back(fmt::format("{} re-signed its revocation list", authority.name()));
+  if (const auto error = find_clock_error(options.folder, wall_clock_ms()))
+    report.next.push_back(
+        fmt::format("the list applies, but its dates may be wrong: {}. Correct the clock, then run: hanse certificate "
+                    "revoke {}",
+                    *error, options.folder));
   const std::string file = authority.file("crl.pem");
   for (const std::string& certificate : certificates) authority.keep(certificate, change);
   change.write(file, lists, kPublicMode);

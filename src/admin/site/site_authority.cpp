@@ -64,7 +64,7 @@ std::string SiteAuthority::issued_file(const std::string& name) const {
 
 Result<std::string> SiteAuthority::issue(const LocalProcess& process, const std::string& key, std::int64_t days,
                                          SiteChange& change) const {
-  TRY(check_may_issue(site_folder_, identity_.certificate, wall_clock_ms()));
+  TRY(check_may_issue(site_folder_, identity_.certificate, wall_clock_ms(), AuthorityKind::site));
   const std::string name = certified_name(process);
   const auto request = TRY(x509::make_request(name, key));
   const auto earlier = TRY(pem_if_present(issued_file(name)));
@@ -113,6 +113,8 @@ Result<void> SiteAuthority::revoke(const std::string& name, SiteChange& change) 
   for (const std::string& file : files) change.files.write(file, list, kPublicMode);
   change.files.remove(issued_file(name));
   change.report.done.push_back(fmt::format("revoked the certificate of {}", name));
+  if (const auto error = find_clock_error(site_folder_, wall_clock_ms()))
+    change.report.next.push_back("the revocation applies, but its date may be wrong: " + *error);
   return {};
 }
 

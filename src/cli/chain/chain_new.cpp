@@ -4,6 +4,7 @@
 
 #include "admin/chain/encryption.hpp"
 #include "admin/chain/new_chain.hpp"
+#include "admin/pki/clock_check.hpp"
 #include "cli/chain/chain_options.hpp"
 #include "cli/command.hpp"
 #include "cli/storage/encryption_command.hpp"
@@ -91,6 +92,7 @@ Result<Answer> chain_new(const NewChainOptions& options) {
     plan.console.organisation_directory = std::filesystem::absolute(options.folder, error).lexically_normal();
     if (error) return fail(Code::io, "cannot resolve {}: {}", options.folder, error.message());
   }
+  admin::warn_of_doubtful_clock(print_notice);
   TRY(write_chain(plan, options.folder));
   return Answer{as_text(options, plan), as_json(options, plan)};
 }

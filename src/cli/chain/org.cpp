@@ -3,6 +3,7 @@
 #include <algorithm>
 
 #include "admin/chain/consortium.hpp"
+#include "admin/pki/clock_check.hpp"
 #include "admin/process/quorum_check.hpp"
 #include "base/hex.hpp"
 #include "cli/chain/chain_options.hpp"
@@ -18,6 +19,7 @@ struct NewOptions {
 };
 
 Result<Answer> org_new(const NewOptions& options) {
+  admin::warn_of_doubtful_clock(print_notice);
   const auto governors = TRY(create_organisation(options.folder, options.name, options.sm));
   Answer answer{fmt::format("{}: created organisation {} and its CA\n", options.folder, options.name), {}};
   JsonWriter json;

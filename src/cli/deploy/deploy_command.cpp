@@ -2,6 +2,7 @@
 // Copyright the Hanse authors
 #include "cli/deploy/deploy_command.hpp"
 
+#include "admin/pki/clock_check.hpp"
 #include "apps/deploy/agent/agent.hpp"
 #include "apps/deploy/agent/observation.hpp"
 #include "apps/deploy/file/deployment_file.hpp"
@@ -24,6 +25,7 @@ struct ChangeOptions : deploy::ApplyOptions {
 };
 
 Result<Answer> deploy_init(const deploy::InitRequest& request) {
+  admin::warn_of_doubtful_clock(print_notice);
   const auto file = TRY(deploy::init_deployment(request));
   JsonWriter json;
   json.begin_object().key("file").text(file);

@@ -7,6 +7,7 @@
 
 #include "admin/channels/ca/ca_folder.hpp"
 #include "admin/channels/ca/ca_operations.hpp"
+#include "admin/pki/clock_check.hpp"
 #include "base/text_encoding.hpp"
 #include "codec/json_writer.hpp"
 #include "keys/password.hpp"
@@ -49,6 +50,7 @@ Result<cli::Answer> ca_new(const NewCaOptions& options) {
   plan.admin_password = TRY(ask_password(options.password_file, plan.admin_id, true));
   if (!plan.parent.url.empty())
     plan.parent.password = TRY(ask_password(options.parent_password_file, plan.parent.id + " at the parent CA", false));
+  admin::warn_of_doubtful_clock(cli::print_notice);
   TRY(ca::create_authority(plan));
   const std::string certificate = settings.path(ca::kCertificateFile);
   JsonWriter json;

@@ -3,6 +3,7 @@
 // hanse channel new, join, update, list, prove
 #include "admin/channels/channel_update.hpp"
 #include "admin/channels/channels.hpp"
+#include "admin/pki/clock_check.hpp"
 #include "base/hex.hpp"
 #include "cli/chain/chain_options.hpp"
 #include "cli/fabric/commands.hpp"
@@ -25,6 +26,7 @@ cli::Answer join_answer(const JoinedChannel& joined, std::string text, Json json
 }
 
 Result<cli::Answer> channel_new(const NewChannelOptions& options) {
+  admin::warn_of_doubtful_clock(cli::print_notice);
   const JoinedChannel joined = TRY(new_channel(options));
   const ConfigPtr& config = joined.config;
   const std::string& id = options.channel.id;

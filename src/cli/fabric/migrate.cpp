@@ -4,6 +4,7 @@
 #include <fmt/ranges.h>
 
 #include "admin/channels/migration.hpp"
+#include "admin/pki/clock_check.hpp"
 #include "base/hex.hpp"
 #include "cli/chain/chain_options.hpp"
 #include "cli/fabric/commands.hpp"
@@ -21,6 +22,7 @@ cli::Answer migration_answer(std::string text, const Json& json, bool is_match =
 }
 
 Result<cli::Answer> migrate_init(const NodeFromFabricOptions& options) {
+  admin::warn_of_doubtful_clock(cli::print_notice);
   const NodeFromFabric peer = TRY(create_node_from_fabric(options));
   std::string text = fmt::format("created {}\nused: {}\nignored: {}\n", settings_file_in(peer.node_folder),
                                  fmt::join(peer.used, ", "), fmt::join(peer.ignored, ", "));

@@ -138,6 +138,14 @@ TEST(CaTokens, AnExpiredCertificateCanOnlyReenrollAndOnlyIfAllowed) {
   }
 }
 
+TEST(CaClock, NothingIsIssuedBeforeTheCaIsValid) {
+  TestAuthority ca;
+  ca.now_s -= kHourS;
+  EXPECT_EQ(ca.send(ca.enrollment("admin", "adminpw")).outcome(), std::pair(500, 0));
+  ca.now_s += kHourS;
+  EXPECT_EQ(ca.send(ca.enrollment("admin", "adminpw")).outcome(), kCreated);
+}
+
 TEST(CaIdentities, ARegistrarSeesAndChangesOnlyItsOwnScope) {
   TestAuthority ca;
   const auto registrar = ca.add("reg", kClientRegistrar);

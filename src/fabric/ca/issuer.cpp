@@ -132,7 +132,11 @@ bool Issuer::has_issued(X509* certificate) const {
 Result<CertificateRecord> Issuer::issue(x509::CertificateTemplate fields, EVP_PKEY* key, std::int64_t now_s) const {
   const std::int64_t expires_s = x509::seconds_of(X509_get0_notAfter(certificate_.get()));
   if (expires_s <= now_s) return reject(kCannotIssue, "The CA certificate expired at {}", utc_text(expires_s * 1000));
-  fields.valid_from_s = std::max(fields.valid_from_s, x509::seconds_of(X509_get0_notBefore(certificate_.get())));
+  const std::int64_t starts_s = x509::seconds_of(X509_get0_notBefore(certificate_.get()));
+  if (starts_s > now_s)
+    return reject(kCannotIssue, "The CA certificate is not valid before {}; check the clock of the CA's machine",
+                  utc_text(starts_s * 1000));
+  fields.valid_from_s = std::max(fields.valid_from_s, starts_s);
   fields.valid_until_s = std::min(fields.valid_until_s, expires_s);
   auto pem = x509::create_certificate(fields, key, key_.signer(certificate_.get()));
   // The device's codes would be mistaken for those of a rejection.

@@ -41,7 +41,7 @@ class Issuer {
   bool may_issue_authorities() const;
   bool has_issued(X509* certificate) const;
 
-  // Shortens the validity to that of the CA. Fails with kCannotIssue if the CA has expired.
+  // Shortens the validity to that of the CA. Fails with kCannotIssue if the CA has expired or is not valid yet.
   Result<CertificateRecord> issue(x509::CertificateTemplate fields, EVP_PKEY* key, std::int64_t now_s) const;
   // Returns a PEM revocation list.
   Result<std::string> create_revocation_list(std::span<const Revocation> revocations, std::int64_t now_s,

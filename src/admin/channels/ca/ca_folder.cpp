@@ -4,6 +4,7 @@
 
 #include <nlohmann/json.hpp>
 
+#include "admin/pki/clock_check.hpp"
 #include "base/base64.hpp"
 #include "base/text_encoding.hpp"
 #include "base/url_parts.hpp"
@@ -220,6 +221,7 @@ Result<void> check_issued_certificates(const ImportOptions& options, const fs::p
 
 Result<void> create_authority(const NewAuthority& plan) {
   TRY(check_plan(plan));
+  if (!plan.existing) TRY(admin::check_issuing_clock(plan.settings.folder, wall_clock_ms()));
   return node::write_folder(plan.settings.folder, plan.is_durable, [&](FolderWriter& files) -> Result<void> {
     TRY(write_settings(files, plan.settings));
     TRY(create_registry(files.root(), plan));

@@ -5,8 +5,10 @@
 #include <csignal>
 #include <nlohmann/json.hpp>
 
+#include "admin/pki/clock_check.hpp"
 #include "base/percent_coding.hpp"
 #include "base/text_encoding.hpp"
+#include "base/utc_time.hpp"
 #include "fabric/ca/pseudonyms.hpp"
 #include "fabric/ca/server.hpp"
 #include "keys/pem_file.hpp"
@@ -19,6 +21,8 @@ Result<void> run_authority(const std::string& folder,
                            const std::function<void(const std::string& name, const std::string& url)>& on_ready,
                            const Notify& notify) {
   const Settings settings = TRY(load_settings(folder));
+  const auto certificate = TRY(read_pem_file(settings.path(kCertificateFile)));
+  TRY(admin::check_may_issue(folder, certificate, wall_clock_ms(), admin::AuthorityKind::fabric));
   node::allow_open_files();
   std::signal(SIGPIPE, SIG_IGN);
   const node::StopSignals stop;

@@ -78,6 +78,19 @@ void check_clocks(const Context& context, Plan& plan) {
   std::erase_if(plan.fallbacks, is_dated);
 }
 
+// This runs before any host enrols, so that a directory from a wrong clock can still be replaced.
+void check_authority_dates(const Context& context, Plan& plan) {
+  if (std::ranges::none_of(plan.steps, is_dated)) return;
+  for (const auto& [directory, certificate] : context.local.authorities) {
+    const auto started =
+        admin::check_authority_has_started(certificate, admin::AuthorityKind::deployment, context.options.now_ms);
+    if (started || started.error().code != Code::refused) continue;
+    plan.errors.push_back(started.error().text);
+    ++plan.contained_error_count;
+    std::erase_if(plan.fallbacks, is_dated);
+  }
+}
+
 void drop_unsafe_fallbacks(Plan& plan) {
   if (plan.errors.size() > plan.contained_error_count) plan.fallbacks.clear();
   std::erase_if(plan.fallbacks,
@@ -125,6 +138,7 @@ Plan make_plan(const Deployment& deployment, const LocalState& local, const Obse
           fmt::format("the fingerprint of {} is {}", genesis.config.group_id, admin::spoken_digest(genesis)));
   note_single_points_of_failure(context, plan);
   check_clocks(context, plan);
+  check_authority_dates(context, plan);
   drop_unsafe_fallbacks(plan);
   std::ranges::stable_sort(plan.steps, {}, &Step::action);
   plan.digest = digest_of(context, plan.steps);

@@ -183,6 +183,12 @@ TEST_F(TwoHosts, IssueNothingByAClockThatMostHostsContradict) {
   EXPECT_EQ(state("node0").files.at(kPolicyFile), policy);
 }
 
+TEST_F(TwoHosts, IssueNothingWithACaThatIsNotValidYet) {
+  state("node1").files[kCertificateFile] = issue_client({.from_s = 86'400, .until_s = 500 * 86'400L});
+  local.authorities[kOrganisationCa] = x509::create_authority("early", {86'400, 500 * 86'400L}).value().certificate;
+  EXPECT_PRED_FORMAT2(IsSubstring, "CA early is not valid before", errors());
+}
+
 TEST_F(TwoHosts, ReplaceACertificateThatIsNotValidYet) {
   state("node1").files[kCertificateFile] = issue_client({.from_s = 86'400, .until_s = 500 * 86'400L});
   EXPECT_PRED_FORMAT2(IsSubstring, "because it is not valid before", plan().steps.at(0).details.at(0));

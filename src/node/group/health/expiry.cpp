@@ -46,10 +46,11 @@ std::optional<ExpiryProblem> expiry_problem(const Certificate& certificate, Time
         true, fmt::format("{} is revoked: peers reject this node", subject),
         fmt::format("to keep using this node, run `hanse certificate renew {} --new-key`", certificate.folder)};
   if (now_ms < certificate.from_ms)
-    return ExpiryProblem{true,
-                         fmt::format("{} is not valid yet: it becomes valid in {} day(s), according to the local clock",
-                                     subject, (certificate.from_ms - now_ms) / kDayMs + 1),
-                         "check the system clock; if it is correct, request a new certificate"};
+    return ExpiryProblem{
+        true,
+        fmt::format("{} is not valid yet: it becomes valid in {} day(s), according to the local clock", subject,
+                    (certificate.from_ms - now_ms) / kDayMs + 1),
+        "check the system clock; if it is correct, " + (certificate.kind == Kind::own ? "run " + fix : fix)};
   if (left >= kWarnMs) return {};
   if (left > 0)
     return ExpiryProblem{
