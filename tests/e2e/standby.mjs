@@ -106,7 +106,21 @@ async function remoteStandby(site) {
   chain.run('site', 'sync', node);
 }
 
-// The standby has a Web3 port of its own, and its certificate file is damaged after the standby has loaded it.
+// The files are as bad in the node's directory, so comparing the two directories shows nothing.
+async function damagedCredentials(site) {
+  const { node, standby } = site;
+  await site.lead('node0');
+  for (const name of ['conf/tls.key', 'groups/group0/node.key']) {
+    const files = [node, standby].map(folder => join(folder, name)), saved = readFileSync(files[0]);
+    for (const file of files) writeFileSync(file, 'damaged');
+    await until(`${name} is reported`, 60_000, () => attempt('site', 'status', node).status === 1);
+    expectOutput(1, new RegExp(`unable to take over: .*standby0/${name}`), 'site', 'switch', node);
+    for (const file of files) writeFileSync(file, saved);
+    await until(`${name} is accepted`, 60_000, () => attempt('site', 'status', node).status === 0);
+  }
+}
+
+// The standby has a Web3 port of its own. Its Web3 and P2P certificates are damaged after it has read them.
 async function damagedCertificate(site) {
   const { chain, node, standby } = site;
   const port = await freePorts(28500, 1), config = join(standby, 'config.ini'), file = join(standby, 'conf/web3.crt');
@@ -116,9 +130,10 @@ async function damagedCertificate(site) {
   writeFileSync(config, readFileSync(config, 'utf8').replace('[rpc]\n', `$&web3_port = ${port}\n`));
   chain.start();
   await site.ready();
-  writeFileSync(file, 'damaged');
+  for (const path of [file, join(standby, 'conf/tls.crt')]) writeFileSync(path, 'damaged');
   process.kill(pidOf({ folder: node }), 'SIGKILL');
   await until('the standby serves', 60_000, async () => (await callWith(`https://127.0.0.1:${port}`, { tls: { ca } }, 'eth_chainId')).json.result);
+  assert(readFileSync(join(standby, 'conf/tls.crt.damaged'), 'utf8') === 'damaged', 'the damaged file was not set aside');
   writeFileSync(file, ca);
 }
 
@@ -181,7 +196,8 @@ await accept('standby', { nodes: 2, args: ['--console', 'admin'] }, async chain 
   chain.run(...site.split);
   chain.run(...site.addStandby);
   chain.start();
-  const stages = { onlyTheStandbyRuns, groups, remoteStandby, unresponsive, rolledBack, damagedCertificate, halfRemoved, failedAddition };
+  const stages = { onlyTheStandbyRuns, groups, remoteStandby, unresponsive, rolledBack, damagedCredentials, damagedCertificate,
+    halfRemoved, failedAddition };
   for (const name of option('stages', Object.keys(stages).join(',')).split(',')) {
     await stages[name](site);
     chain.start();

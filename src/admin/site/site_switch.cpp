@@ -114,6 +114,10 @@ Result<CertificateReport> site_switch(const std::string& folder, const StartOpti
   const auto primary = std::ranges::find(health, std::optional(true), &ProcessHealth::leads);
   if (primary == health.end())
     return fail(Code::not_found, "no primary with a standby is running in {}; check `hanse site status`", home);
+  for (const ProcessHealth& member : health)
+    for (const NodeProblem& one : member.problems)
+      if (member.leads == false && one.name == "certificate" && one.severity != "warning")
+        return fail(Code::refused, "nothing was changed because {}; {}", one.text, one.fix);
   TRY(check_could_start(primary->process));
   TRY(check_is_synced(both.back()));
   // The standby has its own connection and credentials, so it may be the only one that cannot use etcd.

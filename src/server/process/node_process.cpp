@@ -311,24 +311,23 @@ Result<void> NodeProcess::Impl::open_all(const NodeConfig& config) {
   site_ports->exchange_progress(failover->progress_exchange());
   if (failover->pair().role() == failover::Pair::Role::primary) return lead();
   log.info("{} is on standby, running {}", config.name, config.rpc.client_version);
+  takeover_check.update(settings, threads.steady_ms(), true);
   return failover->serve_console([this] {
     auto found = access->gate().problems();
+    std::ranges::move(takeover_check.problems(), std::back_inserter(found));
     if (key_service) std::ranges::move(key_service->problems(), std::back_inserter(found));
     return found;
   });
 }
 
-// Lists and certificates may have changed since the settings were read, and a standby does not look at them.
+// Lists and certificates may have changed since the settings were read. The repair comes first, because the primary's
+// CA bundle is accepted only next to a usable certificate.
 Result<void> NodeProcess::Impl::lead() {
+  takeover_check.repair(settings, log);
   if (failover->sync_settings(true))
     if (const auto taken = failover->reload_certificates(); !taken)
       log.error("cannot reload the failover certificates: {}", taken.error().text);
-  if (const auto read = load_node_config(settings.folder)) {
-    settings.gateway = read->gateway;
-    settings.rpc.ca_file = read->rpc.ca_file;
-    settings.rpc.plain = read->rpc.plain;
-    settings.rpc.allowed = read->rpc.allowed;
-  }
+  apply_takeover_settings(settings);
   certificates.refresh(settings, metrics);
   access->reload();
   TRY(failover->start_leading());
@@ -423,7 +422,9 @@ void NodeProcess::reload() {
       impl_->log.error("cannot reload the failover certificates: {}", taken.error().text);
   }
   impl_->access->reload();
-  if (!impl_->stands_by()) {
+  if (impl_->stands_by()) {
+    impl_->takeover_check.update(impl_->settings, impl_->threads.steady_ms(), true);
+  } else {
     impl_->access->apply_tls(*impl_->rpc);
     impl_->site_ports->set_client_access(impl_->access->for_services());
     impl_->reload_lists();
@@ -453,7 +454,11 @@ Result<void> NodeProcess::follow_role() {
   if (impl_->failover) impl_->failover->replicate_packages();
   if (impl_->failover) impl_->failover->expire_copies();
   if (impl_->failover && impl_->failover->sync_settings(false)) reload();
-  if (!impl_->stands_by() || impl_->failover->pair().role() != failover::Pair::Role::primary) return {};
+  if (!impl_->stands_by()) return {};
+  if (impl_->failover->pair().role() != failover::Pair::Role::primary) {
+    impl_->takeover_check.update(impl_->settings, impl_->threads.steady_ms(), false);
+    return {};
+  }
   auto served = impl_->lead();
   if (!served) impl_->log.error("cannot take over: {}", served.error().text);
   else impl_->publish_settings();

@@ -21,6 +21,7 @@
 #include "server/process/node_access.hpp"
 #include "server/process/node_process.hpp"
 #include "server/process/site_ports.hpp"
+#include "server/process/takeover_check.hpp"
 
 namespace hanse::node {
 
@@ -65,6 +66,7 @@ struct NodeProcess::Impl {
   std::optional<std::size_t> channels_mb;  // Fixed at startup.
   fabric::ChannelMemory channel_memory;
   CertificatesInUse certificates;
+  TakeoverCheck takeover_check;                  // Used only on standby.
   std::optional<KeyServiceMonitor> key_service;  // none: the node is not encrypted
   Registry metrics;
   std::optional<NodeAccess> access;  // It outlives every reply to a client.

@@ -29,12 +29,12 @@ Result<void> check_authorities_differ(const NodeConfig& config) {
   return {};
 }
 
+}  // namespace
+
 Result<net::LinkConfig> read_link_config(const NodeConfig& config, Role peer) {
   TRY(check_authorities_differ(config));
   return site::link_config(config.site.link, Role::node, peer);
 }
-
-}  // namespace
 
 SitePorts::SitePorts(const NodeConfig& config, Registry& metrics, const Log& log)
     : config_(config), metrics_(metrics), log_(log.with("site")) {}

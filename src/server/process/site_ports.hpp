@@ -5,6 +5,7 @@
 
 #include "access/site/gateway_hub.hpp"
 #include "access/site/rpc_hub.hpp"
+#include "net/link/link.hpp"
 #include "node/folder/node_config.hpp"
 
 namespace hanse::site {
@@ -15,6 +16,9 @@ struct Peer;
 namespace hanse::node {
 
 class Executors;
+
+// Loads the files with which a node listens for services of this role.
+Result<net::LinkConfig> read_link_config(const NodeConfig& config, site::Role peer);
 
 class SitePorts {
  public:

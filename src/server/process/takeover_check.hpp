@@ -1,0 +1,42 @@
+// SPDX-License-Identifier: Apache-2.0
+// Copyright the Hanse authors
+// A standby opens its ports only when it takes over, which is too late to find that a certificate or key is damaged.
+// This class loads those files whenever they change, and reports what would fail.
+//
+// It also remembers the last usable TLS certificates and keys, as a primary keeps those that it has loaded. It never
+// puts back a CA bundle or a revocation list, because an older one could admit a peer that has been shut out.
+//
+// problems() is thread-safe. Call the other functions on the main thread.
+#pragma once
+
+#include <map>
+#include <mutex>
+
+#include "node/folder/certificates.hpp"
+#include "protocol/ports/health_port.hpp"
+
+namespace hanse::node {
+
+// Reads those keys of config.ini again that a standby applies when it takes over. An invalid file changes nothing.
+void apply_takeover_settings(NodeConfig& settings);
+
+class TakeoverCheck {
+ public:
+  // Unless it is forced, it reads the files at most once a second.
+  void update(const NodeConfig& settings, TimeMs steady_ms, bool is_forced);
+  // Puts back each certificate and key that no longer form a pair, and keeps the damaged file as NAME.damaged. It does
+  // not recreate a deleted file, or touch a link or a file outside the node's directory.
+  void repair(const NodeConfig& settings, const Log& log) const;
+  std::vector<port::Problem> problems() const;
+
+ private:
+  using Files = std::map<std::string, std::string>;  // The bytes of each readable file, by path.
+
+  std::optional<TimeMs> updated_ms_;
+  Files usable_;  // As they were when the check last passed.
+  mutable std::mutex mutex_;
+  std::string error_;
+  std::vector<NetworkFacts::Certificate> certificates_;
+};
+
+}  // namespace hanse::node
