@@ -5,6 +5,8 @@
 #include <filesystem>
 
 #include "admin/process/node_pair.hpp"
+#include "admin/storage/audit_backup.hpp"
+#include "admin/storage/policy_backup.hpp"
 #include "node/folder/closed_group.hpp"
 #include "node/folder/group_status.hpp"
 #include "node/folder/open_store.hpp"
@@ -25,7 +27,16 @@ Result<node::BackedUp> back_up_process(const std::string& node_folder, const std
   std::optional<node::NodeLock> lock;  // keeps a stopped node from starting during the backup
   const bool is_running = node::running_process(node_folder).has_value();
   if (!is_running) lock.emplace(TRY(node::NodeLock::take(node_folder)));
-  auto written = TRY(node::back_up_node(config, to, is_running, on_progress));
+  bool has_policy = false;
+  std::vector<std::string> audit_logs;
+  const auto copy_access_files = [&]() -> Result<void> {
+    has_policy = TRY(back_up_policy(config, to, notify));
+    audit_logs = TRY(back_up_audit_logs(node_folder, to));
+    return {};
+  };
+  auto written = TRY(node::back_up_node(config, to, is_running, copy_access_files, on_progress));
+  written.has_policy = has_policy;
+  written.audit_logs = std::move(audit_logs);
   for (const node::GroupFolder& group : config.groups)
     if (group.status == node::GroupStatus::running &&
         std::ranges::count(written.groups, group.id, &node::BackedUpGroup::id) == 0)
@@ -105,6 +116,27 @@ void warn_of_channels(const node::ChannelFiles& files, const node::BackedUpChann
                       one.store.id));
 }
 
+// `config` is that of the pair member that gets the databases. The policy is restored in `node_folder` itself.
+Result<node::BackedUp> restore_contents(const std::string& from, const std::string& node_folder,
+                                        const node::NodeConfig& config, const node::RestoreOptions& options,
+                                        const Notify& notify) {
+  if (!options.group.empty()) return node::restore_node(from, config, options, nullptr);
+  const auto named = TRY(node::load_node_config(node_folder));
+  bool has_policy = false;
+  std::vector<std::string> audit_logs;
+  const node::CopyMore copy_access_files = [&]() -> Result<void> {
+    audit_logs = TRY(restore_audit_logs(from, node_folder, notify));
+    has_policy = TRY(restore_policy(from, named, notify));
+    return {};
+  };
+  const bool lacks_files = lacks_policy_of(from, named) || lacks_audit_logs_of(from, node_folder);
+  auto restored = TRY(node::restore_node(from, config, options, lacks_files ? copy_access_files : nullptr));
+  if (!lacks_files) TRY(copy_access_files());  // It copies nothing, but reports what differs.
+  restored.has_policy = has_policy;
+  restored.audit_logs = std::move(audit_logs);
+  return restored;
+}
+
 }  // namespace
 
 Result<node::BackedUp> back_up(const std::string& node_folder, const std::string& to, const Notify& notify,
@@ -125,7 +157,7 @@ Result<RestoreReport> restore_backup(const std::string& from, const std::string&
                 node_folder);
   const auto locks = TRY(lock_pair(node_folder));
   if (options.group.empty()) TRY(protect_other_members_channels(from, config, notify));
-  const auto restored = TRY(node::restore_node(from, config, options));
+  const auto restored = TRY(restore_contents(from, node_folder, config, options, notify));
   for (const std::string& id : restored.missing)
     notify(
         fmt::format("warning: group {} has no database and is not in this backup: restore another backup, or see "

@@ -1,6 +1,7 @@
 // SPDX-License-Identifier: Apache-2.0
 // Copyright the Hanse authors
-// Backs up and restores the databases of a node. For a node with a standby, it picks the member that led last.
+// Backs up and restores the databases, the access policy and the audit logs of a node. For a node with a standby, it
+// picks the member that led last.
 #pragma once
 
 #include "base/notify.hpp"
@@ -13,10 +14,10 @@ struct RestoreReport {
   std::string next_step;  // empty unless the node has a standby
 };
 
-// Copies the databases of a running or stopped node to the directory `to`, and verifies the copy.
+// Copies the data of a running or stopped node to the directory `to`, and verifies the copy.
 Result<node::BackedUp> back_up(const std::string& node_folder, const std::string& to, const Notify& notify,
                                const OnProgress& on_progress = {});
-// Restores the databases that a stopped node has lost.
+// Restores what a stopped node has lost.
 Result<RestoreReport> restore_backup(const std::string& from, const std::string& node_folder,
                                      const node::RestoreOptions& options, const Notify& notify);
 

@@ -36,6 +36,12 @@ Answer render_backup(const node::BackedUp& all, std::string_view folder, std::st
     json.begin_object().key("channel").text(store.id).key("role").text(store.role).key("block_number").number(number);
     json.key("block_hash").hex(block).key("silent").boolean(silent).end_object();
   }
+  json.end_array().key("access_policy").boolean(all.has_policy).key("audit_logs").begin_array();
+  if (all.has_policy) answer.text += fmt::format("access policy  {}\n", verb);
+  for (const std::string& name : all.audit_logs) {
+    answer.text += fmt::format("audit log ({})  {}\n", name, verb);
+    json.text(name);
+  }
   answer.json = json.end_array().end_object().take();
   return answer;
 }
@@ -65,13 +71,14 @@ void add_backup(Commands& commands) {
   };
   auto options = std::make_shared<Options>();
   Command& backup =
-      commands.add(commands.root(), "backup", "back up a running or stopped node's databases, and verify the backup",
+      commands.add(commands.root(), "backup",
+                   "back up a running or stopped node's databases, access policy and audit logs, and verify the backup",
                    "hanse backup /tmp/chain/node0 /mnt/backups/node0-monday",
                    [options](Format format) { return run_backup(options->node, options->backup, format); });
   backup.add_option("DIR", options->node, "node directory")->required();
   backup.add_option("TO", options->backup, "new or empty directory on another disk")->required();
   Command& restored = commands.add(
-      commands.root(), "restore", "restore a node's missing databases from a backup",
+      commands.root(), "restore", "restore a node's missing databases, access policy and audit logs from a backup",
       "hanse restore /mnt/backups/node0-monday /tmp/chain/node0",
       [options](Format format) { return run_restore(options->backup, options->node, options->restore, format); });
   restored.add_option("FROM", options->backup, "backup directory written by `hanse backup`")->required();

@@ -55,7 +55,7 @@ ChannelDiagnosis diagnose_node_channels(const std::string& node_folder, TimeMs n
   return fabric::diagnose_files({node_folder}, now_ms);
 }
 
-Result<BackedUp> back_up_node(const NodeConfig& config, const std::string& to, bool is_running,
+Result<BackedUp> back_up_node(const NodeConfig& config, const std::string& to, bool is_running, const CopyMore& more,
                               const OnProgress& on_progress) {
   const ChannelFiles files{config.folder};
   const auto copy_group = [&](const GroupFolder& group) {
@@ -68,21 +68,23 @@ Result<BackedUp> back_up_node(const NodeConfig& config, const std::string& to, b
   Result<BackedUpChannels> channels;
   const auto back_up_channels = [&](std::string& facts) -> Result<void> {
     channels = fabric::back_up_channels(config, {to}, copy_channels, facts, on_progress);
-    return channels ? Result<void>() : pass(channels);
+    return channels ? more() : pass(channels);
   };
   const auto groups = TRY(write_backup(config, to, copy_group, back_up_channels, on_progress));
   return BackedUp{groups, *channels};
 }
 
-Result<BackedUp> restore_node(const std::string& from, const NodeConfig& config, const RestoreOptions& options) {
+Result<BackedUp> restore_node(const std::string& from, const NodeConfig& config, const RestoreOptions& options,
+                              const CopyMore& more) {
   if (options.group.empty()) TRY(check_channels_can_be_kept(config));
-  Result<BackedUpChannels> channels;
-  const RestoreMore restore_channels = [&](ConfigFile& facts) -> Result<void> {
-    channels = fabric::restore_channels({from}, facts, config, options);
-    return channels ? Result<void>() : pass(channels);
-  };
   const bool has_channels = options.group.empty() && fabric::lacks_any_of({from}, {config.folder});
-  const auto groups = TRY(restore_backup(from, config, options, has_channels ? restore_channels : nullptr));
+  Result<BackedUpChannels> channels;
+  const RestoreMore restore_rest = [&](ConfigFile& facts) -> Result<void> {
+    if (has_channels) channels = fabric::restore_channels({from}, facts, config, options);
+    if (!channels) return pass(channels);
+    return more ? more() : Result<void>();
+  };
+  const auto groups = TRY(restore_backup(from, config, options, has_channels || more ? restore_rest : nullptr));
   return BackedUp{groups.restored, *channels, groups.kept, groups.missing};
 }
 

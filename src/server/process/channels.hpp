@@ -25,11 +25,18 @@ struct BackedUp {
   BackedUpGroups groups;
   BackedUpChannels channels;
   std::vector<std::string> kept = {}, missing = {};  // as in RestoredGroups
+  bool has_policy = false;
+  std::vector<std::string> audit_logs = {};  // The names of their processes.
 };
 
+// Copies further files. It runs after the channels, while the backup or the restore is still marked as incomplete.
+using CopyMore = std::function<Result<void>()>;
+
 // These extend write_backup() and restore_backup() to channels. A running node copies its databases on request.
-Result<BackedUp> back_up_node(const NodeConfig& config, const std::string& to, bool is_running,
-                              const OnProgress& on_progress = {});
-Result<BackedUp> restore_node(const std::string& from, const NodeConfig& config, const RestoreOptions& options);
+Result<BackedUp> back_up_node(const NodeConfig& config, const std::string& to, bool is_running, const CopyMore& more,
+                              const OnProgress& on_progress);
+// If `more` is set, the restore succeeds even if no database is missing.
+Result<BackedUp> restore_node(const std::string& from, const NodeConfig& config, const RestoreOptions& options,
+                              const CopyMore& more);
 
 }  // namespace hanse::node
