@@ -90,9 +90,8 @@ class HistoryProofs : public testing::TestWithParam<ConsensusKind> {
   }
 
   Envelope resize_batches(const SoleConsenter& at, std::uint32_t count) {
-    return update(at, [&](ConfigGroup& group) {
-      set_value(group, "BatchSize", encode(BatchSize{count, 1u << 20, 1u << 20}));
-    });
+    return update(
+        at, [&](ConfigGroup& group) { set_value(group, "BatchSize", encode(BatchSize{count, 1u << 20, 1u << 20})); });
   }
 
   Envelope change_consenters(const SoleConsenter& at, const std::vector<BftConsenter>& consenters) {

@@ -26,10 +26,10 @@ TEST(QuorumCheck, CountsConsentersThatVoteOrAreNew) {
     const char *current, *next, *voting, *non_voting;
     bool is_accepted, is_accepted_by_force;
   } cases[] = {
-      {kBft, "abcd", "abc", "abcd", "", true, true},   {kBft, "abcd", "abc", "abd", "c", false, false},
-      {kBft, "abcd", "abc", "abd", "", false, true},   {kBft, "abcd", "abd", "abd", "c", true, true},
-      {kBft, "abcd", "abce", "abd", "c", true, true},  {kRaft, "abc", "ac", "ab", "c", false, false},
-      {kRaft, "abcd", "abc", "abd", "c", true, true},  {kRaft, "a", "ab", "a", "", true, true},
+      {kBft, "abcd", "abc", "abcd", "", true, true},  {kBft, "abcd", "abc", "abd", "c", false, false},
+      {kBft, "abcd", "abc", "abd", "", false, true},  {kBft, "abcd", "abd", "abd", "c", true, true},
+      {kBft, "abcd", "abce", "abd", "c", true, true}, {kRaft, "abc", "ac", "ab", "c", false, false},
+      {kRaft, "abcd", "abc", "abd", "c", true, true}, {kRaft, "a", "ab", "a", "", true, true},
       {kRaft, "abc", "cba", "", "a", true, true},
   };
   for (const auto& one : cases) {

@@ -50,8 +50,9 @@ Result<HistoryRequest> OrderedChannel::handle_history(const HistoryProof& proof,
 }
 
 Result<void> OrderedChannel::follow(const HistoryComparison& newer) {
-  log_.warn("this database is out of date: it ends at block {}, and a consenter has proved the configuration in block {}",
-            height() - 1, newer.config_block.header.number);
+  log_.warn(
+      "this database is out of date: it ends at block {}, and a consenter has proved the configuration in block {}",
+      height() - 1, newer.config_block.header.number);
   kv::WriteBatch batch;
   batch.put(Bytes{orderer_rows::kJoinedWithTag}, as_bytes(encode(newer.config_block)));
   TRY(store_->write(batch, true));

@@ -21,9 +21,10 @@ void QuorumProbe::tick(const PeerContext& peer, const ChannelConfig& config, Tim
   if (addresses.empty()) return;
   sent_ms_ = steady_ms;
   is_waiting_ = true;
-  auto reply = [this, quorum = quorum_weight(config.consensus, config.consenters.size()), count = addresses.size()](
-                   const net::GrpcAnswer& answer) { on_response(answer, quorum, count); };
-  const auto client = peer.dialer.client(addresses[rotation_ % addresses.size()], config.tls_authorities(config.orderers));
+  auto reply = [this, quorum = quorum_weight(config.consensus, config.consenters.size()),
+                count = addresses.size()](const net::GrpcAnswer& answer) { on_response(answer, quorum, count); };
+  const auto client =
+      peer.dialer.client(addresses[rotation_ % addresses.size()], config.tls_authorities(config.orderers));
   if (!client) {
     reply(grpc_failure(GrpcCode::unavailable, client.error().text));
     return;
