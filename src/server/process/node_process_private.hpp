@@ -1,6 +1,7 @@
 // SPDX-License-Identifier: Apache-2.0
 // Copyright the Hanse authors
-// The implementation of NodeProcess. node_process.cpp starts its parts, and shutdown.cpp stops them.
+// The implementation of NodeProcess. node_process.cpp starts its parts, settings_reload.cpp reconfigures them, and
+// shutdown.cpp stops them.
 #pragma once
 
 #include "access/amop/amop.hpp"
