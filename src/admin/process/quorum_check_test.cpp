@@ -91,8 +91,8 @@ TEST(ChannelQuorumCheck, NeedsNoMarginFromANodeThatOrdersNothing) {
 TEST(GroupQuorumCheck, CountsMembersWithUnknownCertificatesAsLost) {
   RunningGroup group{.id = "group0"};
   std::array<NodeId, 4> ids{};
-  for (std::uint8_t i = 0; i < ids.size(); ++i) {
-    ids[i].bytes[0] = i;
+  for (std::size_t i = 0; i < ids.size(); ++i) {
+    ids[i].bytes[0] = static_cast<std::uint8_t>(i);
     group.members.sealers.push_back({.node = ids[i], .weight = 1});
     group.members.answering.insert(ids[i]);
   }

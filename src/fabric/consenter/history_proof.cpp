@@ -130,7 +130,7 @@ Result<HistoryComparison> Consenter::compare_history(const HistoryProof& proof, 
   HistoryComparison stale{.config = config, .config_block = {last.seal.header(), BlockData{{last.config_envelope}}}};
   if (first.seal.number <= head_.number) stale.forked_block = first.seal.number;
   if (stale.forked_block || head_.number == last_shared) return stale;
-  const HistoryComparison incomplete{.request = {.needs_configs = true, .block_number = head_.number}};
+  HistoryComparison incomplete{.request = {.needs_configs = true, .block_number = head_.number}};
   const std::optional<CertifiedSeal>& theirs = proof.requested_block;
   if (!theirs || theirs->seal.number > head_.number) return incomplete;
   TRY(verify_certificate(*theirs, *shared_config, name_, cache_));

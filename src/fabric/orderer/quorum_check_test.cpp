@@ -22,15 +22,15 @@ ChannelConfig config_of(ConsensusKind consensus, std::string_view names) {
 TEST(QuorumCheck, CountsConsentersThatVoteOrAreNew) {
   constexpr ConsensusKind kRaft = ConsensusKind::raft, kBft = ConsensusKind::pbft;
   const struct {
-    ConsensusKind consensus;
     const char *current, *next, *voting, *non_voting;
+    ConsensusKind consensus;
     bool is_accepted, is_accepted_by_force;
   } cases[] = {
-      {kBft, "abcd", "abc", "abcd", "", true, true},  {kBft, "abcd", "abc", "abd", "c", false, false},
-      {kBft, "abcd", "abc", "abd", "", false, true},  {kBft, "abcd", "abd", "abd", "c", true, true},
-      {kBft, "abcd", "abce", "abd", "c", true, true}, {kRaft, "abc", "ac", "ab", "c", false, false},
-      {kRaft, "abcd", "abc", "abd", "c", true, true}, {kRaft, "a", "ab", "a", "", true, true},
-      {kRaft, "abc", "cba", "", "a", true, true},
+      {"abcd", "abc", "abcd", "", kBft, true, true},  {"abcd", "abc", "abd", "c", kBft, false, false},
+      {"abcd", "abc", "abd", "", kBft, false, true},  {"abcd", "abd", "abd", "c", kBft, true, true},
+      {"abcd", "abce", "abd", "c", kBft, true, true}, {"abc", "ac", "ab", "c", kRaft, false, false},
+      {"abcd", "abc", "abd", "c", kRaft, true, true}, {"a", "ab", "a", "", kRaft, true, true},
+      {"abc", "cba", "", "a", kRaft, true, true},
   };
   for (const auto& one : cases) {
     SCOPED_TRACE(fmt::format("{} to {} while {} vote", one.current, one.next, one.voting));

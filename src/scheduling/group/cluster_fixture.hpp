@@ -67,7 +67,7 @@ class Cluster {
     TimeMs clock_ahead = 0;
     TimeMs overshoot = 0;  // The part of `clock_ahead` that has been corrected.
     bool misses_peers = false;
-    TimeMs distance = 0;   // how long messages take from it and to it
+    TimeMs distance = 0;  // how long messages take from it and to it
     int votes_sent = 0;
     std::size_t gossiped = 0;
     std::size_t blocks_served = 0, statuses_sent = 0;

@@ -92,7 +92,7 @@ using PeerMessage = std::variant<SyncStatus, BlockRequest, BlockReply, ProposalR
 // ---- events ----
 struct Tick {  // every 10 ms or so; the only source of time
   TimeMs now_ms = 0;
-  TimeMs overshoot_ms = 0;  // `now_ms` never goes back, so it stays that far ahead when the wall clock was set back
+  TimeMs overshoot_ms = 0;    // `now_ms` never goes back, so it stays that far ahead when the wall clock was set back
   bool misses_peers = false;  // A peer with newer blocks might be unable to connect. See startup_check.hpp.
 };
 struct VoteReceived {                                                 // outer signature verified by the host; own votes

@@ -24,7 +24,7 @@ struct HealthInputs {
   NetworkFacts network;
   std::optional<Error> store_outage = {};
   bool has_key_in_device = false;
-  std::optional<Error> device_error = {};  // Set if the key device does not sign.
+  std::optional<Error> device_error = {};   // Set if the key device does not sign.
   std::vector<PeerHead> forked_peers = {};  // Those whose last block differs from an earlier block of this node.
   TimeMs outrun_for_ms = 0;                 // How long is_outrun() has been true without a new block.
 };
