@@ -2,11 +2,11 @@
 // SPDX-License-Identifier: Apache-2.0
 // Copyright the Hanse authors
 // The manual's recovery procedures lose no receipt and leave no group stalled, with each consensus kind and with other features.
-// --stages pbft,raft,rpbft,groups,volumes,observer,founder,standby,channels,kills   For kills: --stride N   --syscalls rename,unlink,mkdir
+// --stages pbft,raft,rpbft,groups,volumes,observer,founder,files,standby,channels,kills   For kills: --stride N   --syscalls rename,unlink,mkdir
 import assert from 'node:assert/strict';
 import { cpSync, existsSync, mkdirSync, readFileSync, renameSync, rmSync, symlinkSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
-import { accept, freePorts, selectStages, setKey, until } from './harness/chain.mjs';
+import { accept, freePorts, rpc, selectStages, setKey, sleep, until } from './harness/chain.mjs';
 import { expectOutput } from './harness/commands.mjs';
 import { acceptChannel } from './fabric/channel.mjs';
 import { requireStrace } from './harness/interrupt.mjs';
@@ -104,6 +104,34 @@ async function founderWithObserver(operator) {
   await operator.continues([0, 1]);
 }
 
+// The restored configuration is out of date too: it rejects the observer, and admits a revoked client.
+async function founderWithOldFiles(operator) {
+  const { chain } = operator, policy = join(operator.node(0), 'conf/access.ini');
+  await operator.continues();
+  const { nodeID } = JSON.parse(await rpc(chain.native(0), 'getConsensusStatus', 'group0', ''));
+  operator.backUp(0);
+  chain.run('node', 'add', chain.dir);
+  await operator.continues([0, 1]);
+  chain.run('chain', 'stop', operator.node(0));
+  operator.deleteData(0);
+  operator.restore(0);
+  chain.configure(0, 'p2p', 'allow', nodeID);
+  operator.start(0);
+  await sleep(7000); // Longer than the startup check listens.
+  await operator.shows(0, 'readyz', /^503[^]*cannot connect/);
+  chain.run('chain', 'stop', operator.node(0));
+  chain.configure(0, 'p2p', 'allow', '');
+  await operator.continues([0, 1]);
+
+  chain.stop();
+  chain.run('client', 'init', chain.dir);
+  chain.run('client', 'add', chain.dir, 'billing', '--role', 'app');
+  const earlier = readFileSync(policy);
+  chain.run('client', 'revoke', chain.dir, 'billing');
+  writeFileSync(policy, earlier);
+  expectOutput(1, /admits the revoked key/, 'node', 'run', '--dir', operator.node(0));
+}
+
 async function standby(operator) {
   const { chain } = operator, pair = await Pair.prepare(chain);
   const nodes = [3, 2, 1, 0];   // node0's own process may stand by, so the probes go to node3
@@ -182,6 +210,7 @@ const stages = {
   volumes: () => stage('volumes', { nodes: 1, args: twoGroups }, volumesAndSettings),
   observer: () => stage('founder with an observer', { nodes: 1, room: 1 }, founderWithObserver),
   founder: () => stage('founder', { nodes: 1, room: 1 }, founder),
+  files: () => stage('founder with old files', { nodes: 1, room: 1 }, founderWithOldFiles),
   standby: () => stage('standby', {}, standby),
   async channels() {
     for (const [consensus, nodes] of [['pbft', 4], ['raft', 3]])
