@@ -2,6 +2,7 @@
 // Copyright the Hanse authors
 #include "node/folder/revocation_record.hpp"
 
+#include <filesystem>
 #include <ranges>
 #include <set>
 
@@ -20,6 +21,14 @@ std::string revoked_certificates_file(const std::string& folder) { return folder
 
 Result<std::string> read_if_present(const std::string& path) {
   return path_exists(path) ? read_text_file(path) : std::string();
+}
+
+// A killed command leaves the temporary file of write_small_file(). Its journal's lock keeps other writers out.
+void remove_unfinished_writes(const std::filesystem::path& file) {
+  std::error_code error;
+  for (std::filesystem::directory_iterator at(file.parent_path(), error), end; !error && at != end; at.increment(error))
+    if (at->path().extension() == ".new" && at->path().stem().stem() == file.filename())
+      std::filesystem::remove(at->path(), error);
 }
 
 // Returns the client that each credential admits, by the credential's line in the record.
@@ -75,6 +84,7 @@ Result<std::string> next_revoked_clients(const std::string& folder, const auth::
 
 Result<void> record_revoked_certificates(const NodeConfig& config) {
   const std::string path = revoked_certificates_file(config.folder), recorded = TRY(read_if_present(path));
+  remove_unfinished_writes(path);
   std::string merged = recorded;
   for (const std::string& ca_file : p2p_and_client_ca_files(config))
     if (const std::string lists = TRY(read_if_present(net::revocation_file(ca_file))); !lists.empty())
