@@ -28,21 +28,24 @@ await accept('quorum checks', { funded: false }, async chain => {
   await chain.agree(60_000);
   assert(groupsChangedBy('remove', chain.dir, stranger) === 'group0,second', 'the node stays in a group');
 
-  // A sealer that lost its disk is connected, and cannot vote.
+  // A sealer that lost its disk is connected, and cannot vote. It is frozen, or it would vote again within seconds.
   const ids = (await status()).consensusNodeList.map(sealer => sealer.nodeID), { nodeID: self } = await status();
   chain.run('chain', 'stop', dir(3));
   loseDisk(chain, 3);
-  chain.start();
+  const { pid } = chain.startNode(3), agree = () => chain.agree(60_000, (_, i) => i < 3);
   await until('node0 knows that one sealer cannot vote', 60_000, async () => ids.includes((await status()).nonVotingNodeList[0]));
-  await chain.agree(60_000);
-  expectRejection('node', 'demote', chain.dir, 'node0');
-  expectRejection('node', 'suspend', chain.dir, 'node0');
+  expectRejection('node', 'suspend', chain.dir, 'node0'); // It needs that sealer's signature.
+  process.kill(pid, 'SIGSTOP');
+  try {
+    expectRejection('node', 'demote', chain.dir, 'node0');
+  } finally { process.kill(pid, 'SIGKILL'); }
+  await until('node0 has lost that sealer', 60_000, async () => (await status()).nonVotingNodeList.length === 0);
 
   // Only the deciding vote is rejected.
   const id = String(chain.json('proposal', 'new', dir(0), 'node', self, '0').id);
-  await chain.agree(60_000);
+  await agree();
   chain.run('proposal', 'vote', dir(1), id);
-  await chain.agree(60_000);
+  await agree();
   expectRejection('proposal', 'vote', dir(2), id);
   expectRejection('proposal', 'new', dir(2), 'node', self, '0');
   assert(chain.json('proposal', 'vote', dir(2), id, '--force').status === 'passed', '--force does not cast the vote');

@@ -47,6 +47,8 @@ async function killWhileItHas(chain, folder) {
 
 async function checkJoined(chain, old) {
   const url = chain.web3(4);
+  // An idle group makes empty blocks until a sealer that lost its disk may vote again.
+  await until('node4 has recovered', 60_000, async () => !(await (await fetch(`${chain.console(4)}/problems`)).text()).includes('votes_lost'));
   await chain.agree(60_000);
   for (const call of [['eth_getBlockByNumber', 'latest', true], ['eth_getProof', accounts[0].address, [], 'latest'], ['eth_getBlockByNumber', '0x0', false]])
     same(await rpc(url, ...call), await rpc(chain.web3(0), ...call));
