@@ -205,6 +205,7 @@ void Soundness::check_planted_cases(std::uint64_t count) {
 }
 
 TEST_F(Soundness, NoPlantedDifferenceIsReportedAsClean) { check_planted_cases(1000); }
+// It takes minutes, so CI runs only the sample above. docs/internals/testing.md has the command.
 TEST_F(Soundness, DISABLED_NoneOfAHundredThousandIsReportedAsClean) { check_planted_cases(100'000); }
 
 }  // namespace
