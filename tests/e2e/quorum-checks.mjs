@@ -30,13 +30,15 @@ await accept('quorum checks', { funded: false }, async chain => {
 
   // A sealer that lost its disk is connected, and cannot vote. It is frozen, or it would vote again within seconds.
   const ids = (await status()).consensusNodeList.map(sealer => sealer.nodeID), { nodeID: self } = await status();
+  const suspension = join(chain.dir, 'suspension.txt');
+  chain.run('node', 'suspend', chain.dir, 'node0', '--out', suspension);
   chain.run('chain', 'stop', dir(3));
   loseDisk(chain, 3);
   const { pid } = chain.startNode(3), agree = () => chain.agree(60_000, (_, i) => i < 3);
   await until('node0 knows that one sealer cannot vote', 60_000, async () => ids.includes((await status()).nonVotingNodeList[0]));
-  expectRejection('node', 'suspend', chain.dir, 'node0'); // It needs that sealer's signature.
   process.kill(pid, 'SIGSTOP');
   try {
+    expectRejection('committee', 'send', chain.dir, suspension);
     expectRejection('node', 'demote', chain.dir, 'node0');
   } finally { process.kill(pid, 'SIGKILL'); }
   await until('node0 has lost that sealer', 60_000, async () => (await status()).nonVotingNodeList.length === 0);

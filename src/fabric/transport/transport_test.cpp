@@ -6,6 +6,7 @@
 #include <gtest/gtest.h>
 
 #include <filesystem>
+#include <future>
 
 #include "base/temporary_folder.hpp"
 #include "fabric/config/test_network.hpp"
@@ -76,16 +77,21 @@ TEST(QueuedSignatures, KeepTheirOrderWhenASignerIsUnknown) {
   SignatureCache cache;
   SignatureQueue queue(loop, cache);
   std::vector<bool> accepted;
+  std::promise<void> done;
   const auto check = [&](char signer, const Envelope& envelope) {
     queue.check(*config->msps, network.signers.at(signer).identity().serialized, {envelope.payload}, envelope.signature,
-                [&](const IdentityPtr& identity) { accepted.push_back(identity != nullptr); });
+                [&](const IdentityPtr& identity) {
+                  accepted.push_back(identity != nullptr);
+                  if (accepted.size() == 3) done.set_value();
+                });
   };
   loop.run_and_wait([&] {
     check('x', by_outsider);
     check('a', by_member);
     check('b', by_member);
   });
-  loop.run_and_wait([] {});
+  done.get_future().wait();
+  loop.stop();
   EXPECT_EQ(accepted, (std::vector{false, true, false}));
 }
 
