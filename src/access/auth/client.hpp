@@ -45,6 +45,7 @@ class Client {
 
   // Fills in the caller, the address and the source.
   void record(AuditEvent event) const;
+  AuditLog& audit_log() const { return audit_; }
   void record_denial(const Action& action, std::string reason) const;
   bool is_recorded_read(const Action& action) const;  // Returns true if the policy audits this action as a read.
   // Records the action if is_recorded_read(). `parameters` says what was read.

@@ -114,7 +114,8 @@ Result<void> Gate::Impl::replace_policy(const PolicyFiles& next, std::span<const
   std::vector<IssuerSettings> settings;
   for (const IssuerEntry& issuer : after->policy().issuers) settings.push_back(issuer.settings);
   issuers.configure(std::move(settings));
-  audit.set_rules({after->policy().audits_reads, !after->policy().sends_without_audit});
+  const Policy& policy = after->policy();
+  audit.set_rules({policy.audits_reads, !policy.sends_without_audit, policy.audits_ahead && !policy.only_logs});
   {
     const std::lock_guard lock(mutex);
     state = {after, state.version + 1};

@@ -48,13 +48,38 @@ struct CheckedCall::View {
       reply(pass(allowed));
       return;
     }
-    std::string sender = decoded ? to_hex0x(decoded->sender) : "";
-    std::string recipient = decoded && decoded->to ? to_hex0x(*decoded->to) : "";
-    node->send(std::move(request), [call = call, sender = std::move(sender), recipient = std::move(recipient),
-                                    reply = std::move(reply)](Result<Hash> hash) mutable {
-      call->record_sent(hash, std::move(sender), std::move(recipient));
-      reply(std::move(hash));
+    auth::AuditEvent event{.action = std::string(call->method_),
+                           .group = call->group_.value_or(""),
+                           .target = decoded && decoded->to ? to_hex0x(*decoded->to) : "",
+                           .sender = decoded ? to_hex0x(decoded->sender) : ""};
+    auth::AuditLog& audit = call->client_->audit_log();
+    if (!decoded || !audit.writes_ahead()) {
+      submit(std::move(request), std::move(event), std::move(reply));
+      return;
+    }
+    auth::AuditEvent received = event;
+    received.outcome = "received";
+    received.transaction = to_hex0x(decoded->hash);
+    call->client_->record(std::move(received));
+    audit.when_durable([view = *this, request = std::move(request), event = std::move(event),
+                        reply = std::move(reply)](const Result<void>& durable) mutable {
+      if (durable) view.submit(std::move(request), std::move(event), std::move(reply));
+      else reply(pass(durable));
     });
+  }
+
+  // A rejected transaction changes nothing and costs its sender nothing, so a flood of them must be aggregated.
+  void submit(port::SubmitTransaction request, auth::AuditEvent event,
+              port::ReplyTo<port::SubmitTransaction> reply) const {
+    node->send(std::move(request),
+               [call = call, event = std::move(event), reply = std::move(reply)](Result<Hash> hash) mutable {
+                 event.kind = hash ? AuditKind::change : AuditKind::denial;
+                 event.outcome = hash ? "ok" : "failed";
+                 if (hash) event.transaction = to_hex0x(*hash);
+                 else event.detail = hash.error().text;
+                 call->client_->record(std::move(event));
+                 reply(std::move(hash));
+               });
   }
 
   void handle(port::CallContract request, port::ReplyTo<port::CallContract> reply) const {
@@ -150,18 +175,6 @@ Result<void> CheckedCall::check_sender(const Result<Transaction>& transaction) {
   auto allowed = client_->authorise(with_sender);
   is_denied_ = !allowed && allowed.error().code == Code::refused;
   return allowed;
-}
-
-// A rejected transaction changes nothing and costs its sender nothing, so a flood of them must be aggregated.
-void CheckedCall::record_sent(const Result<Hash>& hash, std::string sender, std::string recipient) const {
-  client_->record({.kind = hash ? AuditKind::change : AuditKind::denial,
-                   .action = std::string(method_),
-                   .group = group_.value_or(""),
-                   .target = std::move(recipient),
-                   .outcome = hash ? "ok" : "failed",
-                   .detail = hash ? "" : hash.error().text,
-                   .transaction = hash ? to_hex0x(*hash) : "",
-                   .sender = std::move(sender)});
 }
 
 Reply CheckedCall::settling(Reply reply) {

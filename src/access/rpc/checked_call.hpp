@@ -36,7 +36,6 @@ class CheckedCall : public std::enable_shared_from_this<CheckedCall> {
   struct View;
   auth::Action action() const;
   Result<void> check_sender(const Result<Transaction>& transaction);
-  void record_sent(const Result<Hash>& hash, std::string sender, std::string recipient) const;
   void finish();
 
   const auth::ClientPtr client_;

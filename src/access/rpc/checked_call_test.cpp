@@ -4,6 +4,7 @@
 
 #include <gtest/gtest.h>
 
+#include <future>
 #include <thread>
 
 #include "access/auth/audit/audit_search.hpp"
@@ -110,6 +111,26 @@ TEST_F(CheckedCallTest, RecordsTheSenderAndWhatWasRead) {
   ASSERT_EQ(call(), 0);
   EXPECT_EQ(recorded("sendTransaction").sender, to_hex0x(asked_.node.transaction(1).sender));
   EXPECT_EQ(recorded("eth_call").detail, R"([{"to":")" + to_hex0x(test_address(1)) + R"("}])");
+}
+
+TEST_F(CheckedCallTest, RecordsATransactionBeforeTheNodeGetsItIfThePolicySaysSo) {
+  set_role("classes = send\n[audit]\nwrite_ahead = yes");
+  const auto transaction = asked_.node.transaction(1);
+  const Json params{"group0", "", to_hex0x(transaction.encoded)};
+  std::vector<auth::AuditRecord> records;
+  std::promise<void> replied;
+  native_.handle(
+      Json{{"jsonrpc", "2.0"}, {"id", 1}, {"method", "sendTransaction"}, {"params", params}}.dump(),
+      [&](const std::string&) {
+        records =
+            auth::search_audit_log(auth::audit_directory(directory_.path()), {.text = "received"}).value().records;
+        replied.set_value();
+      },
+      client_);
+  replied.get_future().wait();
+  gate_.audit_log().wait_for_callbacks();
+  ASSERT_EQ(records.size(), 1U);
+  EXPECT_EQ(records.front().event.transaction, to_hex0x(transaction.hash));
 }
 
 TEST_F(CheckedCallTest, DoesNotReportALimitAsAnUnknownGroupOnTheNativePort) {

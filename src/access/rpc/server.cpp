@@ -186,18 +186,23 @@ Result<std::shared_ptr<const net::TlsContext>> read_web3_tls(const RpcConfig& co
 }
 
 struct Server::Parts {
-  Parts(RpcConfig settings, Registry& registry, std::vector<GroupEndpoint> groups, auth::Gate* gate)
+  Parts(RpcConfig settings, Registry& registry, std::vector<GroupEndpoint> groups, auth::Gate* own_gate)
       : config(std::move(settings)),
         metrics(registry),
         monitored(std::move(groups)),
+        gate(own_gate),
         guard(std::make_shared<PortGuard>(gate, io)) {}
   Parts(const Parts&) = delete;
-  ~Parts() { guard->close(); }
+  ~Parts() {
+    guard->close();
+    if (gate != nullptr) gate->audit_log().wait_for_callbacks();  // They reply on this server's connections.
+  }
 
   RpcConfig config;
   Registry& metrics;
   std::vector<GroupEndpoint> monitored;
   std::mutex monitored_mutex;
+  auth::Gate* const gate;
   Web3Routes web3_routes;
   std::vector<std::shared_ptr<fisco::GroupDirectory>> directories;   // shared with the native and WASM façades
   net::IoPool io{std::clamp<std::size_t>(core_count() / 3, 2, 16)};  // HTTP and JSON: up to a third of a node's work

@@ -110,6 +110,7 @@ const OUTCOMES: Record<string, [string, string]> = {
   'ok': ['Succeeded', '成功'],
   'failed': ['Failed', '失败'],
   'denied': ['Denied', '已拒绝'],
+  received: ['Received', '已接收'],
   'would-deny': ['Allowed, but against the policy', '已放行，但违反策略'],
   'rate-limited': ['Too many requests', '请求过多'],
 };

@@ -11,6 +11,7 @@
 #include <condition_variable>
 #include <mutex>
 #include <thread>
+#include <vector>
 
 #include "access/auth/audit/audit_heads.hpp"
 #include "access/auth/audit/audit_search.hpp"
@@ -40,6 +41,12 @@ struct SavedFile {
   std::string path, bytes;
 };
 
+using DurableCallbacks = std::vector<std::move_only_function<void(Result<void>)>>;
+
+std::unexpected<Error> cannot_record_sends() {
+  return fail(Code::unreachable, "the node cannot write its audit log, so it accepts no transactions");
+}
+
 }  // namespace
 
 struct AuditLog::Impl {
@@ -61,6 +68,7 @@ struct AuditLog::Impl {
   void collect(bool is_last);
   Result<void> write(bool is_last);
   void report(const Result<void>& written);
+  void run_callbacks(bool is_written);
   void report_loss();
   void log_head(bool is_last);
 
@@ -74,15 +82,18 @@ struct AuditLog::Impl {
   std::atomic<bool> is_failing = false;
   std::atomic<bool> records_reads = false;
   std::atomic<bool> guards_sends = false;
+  std::atomic<bool> writes_ahead = false;
 
   std::mutex mutex;  // Guards this group. It is never held during I/O.
-  std::condition_variable wake;
+  std::condition_variable wake, callbacks_ended;
   std::string queue;  // Entries.
   DenialTally denials;
   std::array<std::uint64_t, 4> dropped = {};  // By kind, since the last notice.
   std::optional<std::string> write_error;     // Only the log's thread changes it.
   std::optional<std::string> open_loss;       // Only the log's thread changes it.
   std::optional<SavedFile> queued_file;       // It follows the events in `queue`.
+  DurableCallbacks queued_callbacks;          // So do these.
+  std::size_t callback_count = 0;             // Queued, in the batch or running.
   bool is_waiting = false;                    // The thread needs to be woken for the next event.
   bool is_stopping = false;
   std::thread thread;
@@ -91,6 +102,7 @@ struct AuditLog::Impl {
   AuditWriter writer;
   std::string batch;  // Entries that have left the queue and are not yet written.
   std::optional<SavedFile> batch_file;
+  DurableCallbacks batch_callbacks;
   AuditHead synced_head;
   AuditHead logged_head;
   AuditClock::time_point next_sync = {};
@@ -138,12 +150,14 @@ void AuditLog::Impl::run() {
     if (!is_last) report(written);
     else if (!written) log.error("the last audit events were lost: {}", written.error().text);
     else ::unlink(open_marker.c_str());
+    run_callbacks(written.has_value());
     log_head(is_last);
     if (is_last) return;
 
     lock.lock();
-    wake.wait_for(lock, write_error ? kTimerInterval : kWritePause, [this] { return is_stopping; });
-    if (is_stopping || write_error || !queue.empty() || !batch.empty()) continue;
+    wake.wait_for(lock, write_error ? kTimerInterval : kWritePause,
+                  [this] { return is_stopping || (!write_error && !queued_callbacks.empty()); });
+    if (is_stopping || write_error || !queue.empty() || !batch.empty() || !queued_callbacks.empty()) continue;
     is_waiting = true;
     const auto is_woken = [this] { return !is_waiting || is_stopping; };
     if (denials.empty() && writer.head() == logged_head) wake.wait_until(lock, next_sync, is_woken);
@@ -156,6 +170,7 @@ void AuditLog::Impl::collect(bool is_last) {
   if (batch.empty()) batch.swap(queue);
   else batch += std::exchange(queue, {});
   if (queued_file) batch_file = std::exchange(queued_file, std::nullopt);
+  batch_callbacks.swap(queued_callbacks);
   const auto now = std::chrono::duration_cast<std::chrono::milliseconds>(AuditClock::now().time_since_epoch());
   if (is_last) denials.flush(batch);
   else denials.flush_if_due(batch, now.count());
@@ -176,7 +191,7 @@ Result<void> AuditLog::Impl::write(bool is_last) {
     if (!appended) return appended;
     if (batch.capacity() > kQueueBytesKept) batch.shrink_to_fit();
   }
-  if (!is_last && !write_error && !batch_file && AuditClock::now() < next_sync) return {};
+  if (!is_last && !write_error && !batch_file && batch_callbacks.empty() && AuditClock::now() < next_sync) return {};
   TRY(writer.sync());
   synced_head = writer.head();
   next_sync = AuditClock::now() + kSyncInterval;
@@ -185,6 +200,20 @@ Result<void> AuditLog::Impl::write(bool is_last) {
       log.warn("the next start may record a change again: {}", saved.error().text);
   }
   return {};
+}
+
+void AuditLog::Impl::run_callbacks(bool is_written) {
+  if (!is_written) {  // The queue is not collected until the batch has been written, which may take long.
+    const std::lock_guard lock(mutex);
+    for (auto& then : std::exchange(queued_callbacks, {})) batch_callbacks.push_back(std::move(then));
+  }
+  const std::size_t count = batch_callbacks.size();
+  if (count == 0) return;
+  for (auto& then : batch_callbacks) then(is_written || !guards_sends ? Result<void>() : cannot_record_sends());
+  batch_callbacks.clear();
+  const std::lock_guard lock(mutex);
+  callback_count -= count;
+  callbacks_ended.notify_all();
 }
 
 void AuditLog::Impl::report_loss() {
@@ -271,7 +300,23 @@ void AuditLog::save_after_sync(std::string path, std::string bytes) {
   impl_->queued_file = SavedFile{std::move(path), std::move(bytes)};
 }
 
+void AuditLog::when_durable(std::move_only_function<void(Result<void>)> then) {
+  const std::lock_guard lock(impl_->mutex);
+  impl_->queued_callbacks.push_back(std::move(then));
+  ++impl_->callback_count;
+  impl_->is_waiting = false;
+  impl_->wake.notify_one();
+}
+
+void AuditLog::wait_for_callbacks() {
+  std::unique_lock lock(impl_->mutex);
+  impl_->callbacks_ended.wait(lock, [this] { return impl_->callback_count == 0; });
+}
+
+bool AuditLog::writes_ahead() const { return impl_->writes_ahead; }
+
 void AuditLog::set_rules(AuditRules rules) {
+  impl_->writes_ahead = rules.writes_ahead;
   impl_->records_reads = rules.records_reads;
   impl_->guards_sends = rules.guards_sends;
 }
@@ -280,7 +325,7 @@ bool AuditLog::records_reads() const { return impl_->records_reads; }
 
 Result<void> AuditLog::check_sending() const {
   if (!is_failing() || !impl_->guards_sends) return {};
-  return fail(Code::unreachable, "the node cannot write its audit log, so it accepts no transactions");
+  return cannot_record_sends();
 }
 
 Result<void> append_audit_event(const std::string& directory, const AuditEvent& event) {

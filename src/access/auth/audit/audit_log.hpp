@@ -4,6 +4,7 @@
 // thread; the log's own thread writes and syncs. Thread-safe.
 #pragma once
 
+#include <functional>
 #include <memory>
 #include <optional>
 #include <string>
@@ -21,6 +22,7 @@ inline std::string audit_directory(const std::string& process_directory) { retur
 struct AuditRules {
   bool records_reads = false;
   bool guards_sends = false;  // No transaction is accepted while the log is failing.
+  bool writes_ahead = false;  // A transaction's record is durable before the node gets the transaction.
 };
 
 class AuditLog {
@@ -41,7 +43,13 @@ class AuditLog {
   // Replaces a secret file once the events recorded so far are durable. A later call supersedes one that is waiting.
   void save_after_sync(std::string path, std::string bytes);
 
+  // Calls `then` on the log's thread once the events recorded so far are durable, or with the result of check_sending()
+  // if they cannot be written. Callbacks run in order and must not block. An event must have been recorded.
+  void when_durable(std::move_only_function<void(Result<void>)> then);
+  void wait_for_callbacks();  // Returns once every callback of when_durable() has run and been destroyed.
+
   void set_rules(AuditRules rules);
+  bool writes_ahead() const;
   bool records_reads() const;
   Result<void> check_sending() const;  // Errors: unreachable, if no transaction may be accepted now.
 

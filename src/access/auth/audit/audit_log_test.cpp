@@ -155,6 +155,31 @@ TEST_F(AuditLogging, RejectsTransactionsWhileFailingOnlyIfItsRulesSaySo) {
   EXPECT_FALSE(log->check_sending());
 }
 
+TEST_F(AuditLogging, RunsCallbacksInOrderOnceTheirEventsAreWritten) {
+  std::vector<std::uint64_t> order;
+  for (std::uint64_t i = 1; i <= 50; ++i) {
+    log->record({});
+    log->when_durable([&, i](const Result<void>& durable) {
+      if (durable && verify().records >= i) order.push_back(i);
+    });
+  }
+  log->wait_for_callbacks();
+  EXPECT_EQ(order.size(), 50U);
+  EXPECT_TRUE(std::ranges::is_sorted(order));
+}
+
+TEST_F(AuditLogging, FailsCallbacksWhileTheDiskIsFullOnlyIfItsRulesSaySo) {
+  const FileSizeLimit limit(0);
+  for (const bool guards_sends : {true, false, true}) {
+    std::optional<bool> has_passed;
+    log->set_rules({.guards_sends = guards_sends});
+    log->record({});
+    log->when_durable([&](const Result<void>& durable) { has_passed = durable.has_value(); });
+    log->wait_for_callbacks();
+    EXPECT_EQ(has_passed, !guards_sends);
+  }
+}
+
 TEST_F(AuditLogging, DropsReadsBeforeChangesAndRecordsHowMany) {
   const std::string detail(1000, 'x');
   {

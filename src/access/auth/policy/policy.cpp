@@ -105,7 +105,8 @@ std::string describe_changes(const Policy& before, const Policy& after) {
   note_role("local", before.local_role, after.local_role);
   note_role("certificates", before.certificate_role, after.certificate_role);
   if (before.trusted_proxies != after.trusted_proxies) changes.emplace_back("changed [access] (trusted_proxies)");
-  if (before.audits_reads != after.audits_reads || before.sends_without_audit != after.sends_without_audit)
+  if (before.audits_reads != after.audits_reads || before.sends_without_audit != after.sends_without_audit ||
+      before.audits_ahead != after.audits_ahead)
     changes.emplace_back("changed [audit]");
   if (before.wallet && after.wallet ? !is_same(*before.wallet, *after.wallet) : before.wallet || after.wallet)
     changes.emplace_back("changed [wallet]");

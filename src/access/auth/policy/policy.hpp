@@ -95,6 +95,7 @@ struct Policy {
   RolePtr anonymous_role, local_role, certificate_role;
   std::vector<std::string> trusted_proxies;  // in the form of canonical_range()
   bool audits_reads = false;
+  bool audits_ahead = false;         // A transaction is recorded durably before the node gets it.
   bool sends_without_audit = false;  // Transactions are accepted while the audit log cannot be written.
   std::map<std::string, RolePtr, std::less<>> roles;
   std::map<std::string, ClientEntry, std::less<>> clients;

@@ -39,6 +39,7 @@ class PolicyParser {
     read_access(SectionReader(file_, "access", status_));
     SectionReader audit(file_, "audit", status_);
     policy_.audits_reads = audit.is_other("reads", "no", "yes");
+    policy_.audits_ahead = audit.is_other("write_ahead", "no", "yes");
     policy_.sends_without_audit = audit.is_other("when_failing", "reject", "continue");
     TRY(file_.check_all_read());  // A misspelt key explains a missing one, so it is reported first.
     TRY(status_);

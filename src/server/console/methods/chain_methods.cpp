@@ -263,12 +263,27 @@ Result<Json> web3(const Call& call) {
   return call_web3(call, method, call.arguments["params"]);
 }
 
+static Result<void> record_received(auth::AuditLog& log, const Call& call, const Hash& hash) {
+  auth::AuditEvent event = audit_event_of(call.visitor, {.method = "send", .note = call.note});
+  event.group = call.arguments.text("group");
+  event.outcome = "received";
+  event.transaction = to_hex0x(hash);
+  std::promise<Result<void>> durable;
+  auto result = durable.get_future();
+  log.record(std::move(event));
+  log.when_durable(
+      [durable = std::move(durable)](Result<void> synced) mutable { durable.set_value(std::move(synced)); });
+  return result.get();
+}
+
 Result<Json> send(const Call& call) {
   const TransactionKind kind = call.arguments.flag("native") ? TransactionKind::native : TransactionKind::web3;
   Bytes encoded = call.arguments.bytes("transaction");
-  if (const auto decoded = decode_transaction(call.ledger.endpoint.suite, kind, encoded))
-    call.note.sender = to_hex0x(decoded->sender);
+  const auto decoded = decode_transaction(call.ledger.endpoint.suite, kind, encoded);
+  if (decoded) call.note.sender = to_hex0x(decoded->sender);
   if (call.node.gate != nullptr) TRY(call.node.gate->check_sending());
+  auth::AuditLog* log = call.node.audit ? call.node.audit() : nullptr;
+  if (decoded && log != nullptr && log->writes_ahead()) TRY(record_received(*log, call, decoded->hash));
   const auto hash = TRY(call.ask(port::SubmitTransaction{{kind, std::move(encoded)}}));
   return Json{{"hash", to_hex0x(hash)}};
 }
