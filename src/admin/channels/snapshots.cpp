@@ -13,6 +13,7 @@
 #include "fabric/snapshot/import.hpp"
 #include "fabric/snapshot/join_progress.hpp"
 #include "fabric/wire/snapshot.hpp"
+#include "node/folder/encrypted_node.hpp"
 #include "os/disk_usage.hpp"
 #include "os/files.hpp"
 #include "server/lock/node_lock.hpp"
@@ -186,8 +187,12 @@ Result<MovedBlocks> archive_channel(const ArchiveOptions& options, const OnProgr
         Code::refused,
         "only blocks before a snapshot can be archived, and the peer {}; start it and run `hanse channel snapshot`",
         newest ? fmt::format("has no snapshot after block {}", *newest) : "has no snapshot");
-  return archive_blocks(files.folder_of({node::kPeerRole, id}), options.before != 0 ? options.before : *newest,
-                        fs::path(options.directory) / id, on_progress);
+  const std::string database = files.folder_of({node::kPeerRole, id}), archive = fs::path(options.directory) / id;
+  if (std::error_code error; fs::exists(node::keys_file_in(files.folder), error) || error) {
+    fs::create_directories(archive, error);
+    TRY(node::copy_keys_file(node::keys_file_in(files.folder), archive));
+  }
+  return archive_blocks(database, options.before != 0 ? options.before : *newest, archive, on_progress);
 }
 
 Result<MovedBlocks> unarchive_channel(const ArchiveOptions& options, const OnProgress& on_progress) {

@@ -8,6 +8,7 @@
 #include "base/config_file.hpp"
 #include "fabric/snapshot/record_files.hpp"
 #include "fabric/wire/envelopes.hpp"
+#include "keys/encryption/file_stream.hpp"
 #include "os/files.hpp"
 #include "storage/kv/erase_ranges.hpp"
 #include "storage/kv/packed_rows.hpp"
@@ -41,10 +42,8 @@ bool is_block_of(RowReader& ledger, std::uint64_t number, const std::string& byt
          hash_of(*block->data) == block->header.data_hash && block->metadata.slots[kFilterSlot] == codes;
 }
 
-Result<void> read_block_file(const LedgerView& view, const std::string& path, BlockSpan span,
-                             const BlockVisitor& visit) {
-  auto input = std::make_unique<std::ifstream>(path, std::ios::binary);
-  if (!*input) return fail(Code::io, "cannot read {}: {}", path, std::generic_category().message(errno));
+Result<void> read_blocks(const LedgerView& view, const std::string& path, std::unique_ptr<std::istream> input,
+                         BlockSpan span, const BlockVisitor& visit) {
   RecordReader file(path, std::move(input));
   RowReader ledger(view);
   for (std::uint64_t number = span.first; number <= span.last; ++number) {
@@ -56,6 +55,18 @@ Result<void> read_block_file(const LedgerView& view, const std::string& path, Bl
     TRY(visit(number, bytes));
   }
   return file.finish();
+}
+
+Result<void> read_block_file(const LedgerView& view, const std::string& path, BlockSpan span,
+                             const BlockVisitor& visit) {
+  if (TRY(encryption::header_of_file(path))) {
+    const auto file = TRY(encryption::DecryptedFile::open(path));
+    const auto read = read_blocks(view, path, std::make_unique<std::istream>(file->stream().rdbuf()), span, visit);
+    return file->error() ? std::unexpected(*file->error()) : read;
+  }
+  auto input = std::make_unique<std::ifstream>(path, std::ios::binary);
+  if (!*input) return fail(Code::io, "cannot read {}: {}", path, std::generic_category().message(errno));
+  return read_blocks(view, path, std::move(input), span, visit);
 }
 
 Result<void> verify_block_file(const LedgerView& view, const std::string& path, BlockSpan span,
@@ -70,7 +81,9 @@ Result<void> verify_block_file(const LedgerView& view, const std::string& path, 
 Result<void> write_block_file(const LedgerView& view, const std::string& path, BlockSpan span,
                               const OnProgress& on_progress) {
   ProgressStage stage(on_progress, "archiving", ProgressUnit::blocks, span.count());
-  RecordWriter file(path);
+  std::optional<encryption::NodeKeys> keys;
+  if (const auto keys_file = encryption::keys_file_of(path)) keys = TRY(encryption::load_node_keys(*keys_file));
+  RecordWriter file(path, keys ? &keys->ring.front() : nullptr);
   RowReader ledger(view);
   for (std::uint64_t number = span.first; number <= span.last; ++number) {
     const std::string bytes = ledger.block(number).value_or("");

@@ -5,6 +5,7 @@
 //
 // An archive is a directory of files named FIRST-LAST.blocks. Each has the strings of record_files.hpp: for every
 // block its encoding, then the SHA-256 of that.
+// A file is encrypted if an encryption.ini applies to its path (keys/encryption/node_keys.hpp).
 // The ledger keeps the hash and the validation results of every block, and checks the files against them.
 // Both functions can be interrupted and called again.
 #pragma once

@@ -31,12 +31,20 @@ std::string StreamingSha256::finish() {
   return std::string(as_text(digest));
 }
 
-RecordWriter::RecordWriter(std::string path) : path_(std::move(path)), file_(path_, std::ios::binary) {
+RecordWriter::RecordWriter(std::string path, const encryption::Key* key)
+    : path_(std::move(path)), file_(path_, std::ios::binary) {
+  if (key != nullptr) encryptor_.emplace(*key, encryption::Layout::chunks);
   append({&kFileFormat, 1});
 }
 
 void RecordWriter::append(std::string_view bytes) {
   hash_.add(bytes);
+  Bytes encrypted;
+  if (encryptor_) encryptor_->add(as_bytes(bytes), encrypted);
+  store(encryptor_ ? as_text(encrypted) : bytes);
+}
+
+void RecordWriter::store(std::string_view bytes) {
   if (!(file_ << bytes) && error_ == 0) error_ = errno != 0 ? errno : EIO;
 }
 
@@ -52,6 +60,9 @@ void RecordWriter::write_string(std::string_view bytes) {
 }
 
 Result<std::string> RecordWriter::finish() {
+  Bytes end;
+  if (encryptor_) encryptor_->finish(end);
+  store(as_text(end));
   file_.close();
   if (!file_)
     return fail(Code::io, "cannot write {}: {}", path_, std::generic_category().message(error_ != 0 ? error_ : errno));

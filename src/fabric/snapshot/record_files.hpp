@@ -10,6 +10,7 @@
 
 #include "base/result.hpp"
 #include "crypto/x509/x509_text.hpp"
+#include "keys/encryption/encrypted_file.hpp"
 
 namespace hanse::fabric {
 
@@ -25,17 +26,19 @@ class StreamingSha256 {
 
 class RecordWriter {
  public:
-  explicit RecordWriter(std::string path);
+  explicit RecordWriter(std::string path, const encryption::Key* key = nullptr);  // A key encrypts the file.
 
   void write_number(std::uint64_t number);
   void write_string(std::string_view bytes);
-  Result<std::string> finish();  // Syncs the file and returns its SHA-256. Errors: io.
+  Result<std::string> finish();  // Syncs the file and returns the SHA-256 of its plaintext. Errors: io.
 
  private:
   void append(std::string_view bytes);
+  void store(std::string_view bytes);
 
   const std::string path_;
   std::ofstream file_;
+  std::optional<encryption::Encryptor> encryptor_;
   StreamingSha256 hash_;
   int error_ = 0;
 };

@@ -137,7 +137,12 @@ async function onTheDisk(run) {
   const backup = join(chain.dir, '../backup');
   await chain.jsonLater('backup', node, backup);
   assert(!spawnSync('grep', ['-rlF', 'Org1MSP', join(backup, 'fabric')], { encoding: 'utf8' }).stdout, 'the backup is plain');
+  await chain.jsonLater('channel', 'snapshot', 'mychannel', '--dir', node);
   await run.kill(1);
+  const archive = join(chain.dir, '../archive'), move = verb => chain.json('channel', verb, 'mychannel', archive, '--dir', node).blocks;
+  const archived = move('archive');
+  assert(archived > 0 && !spawnSync('grep', ['-rlF', 'Org1MSP', archive], { encoding: 'utf8' }).stdout, 'the archive is plain');
+  assert(move('unarchive') === archived, 'the encrypted archive is not restored');
   rmSync(store, { recursive: true });
   assert(chain.json('restore', backup, node).channels.length === 1, 'the peer\'s store is not restored');
   chain.start();
