@@ -24,6 +24,7 @@ constexpr TimeMs kIdleTickMs = 100;
 constexpr TimeMs kActiveForMs = 2'000;  // after the last event
 constexpr TimeMs kFreshMs = 5;          // the core's time may be that old when it handles an event
 constexpr TimeMs kExpireMs = 100;       // what is in no hurry is looked after that often
+constexpr TimeMs kIsolatedMs = 10'000;  // A node that reaches no member for this long listens to other peers.
 constexpr TimeMs kSubmitPatienceMs = 10'000;
 constexpr TimeMs kPatienceMsMax = 600'000;  // of those who wait for receipts and news
 
@@ -183,6 +184,9 @@ bool GroupHost::Impl::tick_if_due() {
   if (now - expired_ms >= kExpireMs) {
     expired_ms = now;
     monitor.tick(now, core_status);
+    const TimeMs steady_ms = runtime.steady_ms();
+    if (!member_seen_ms || !peers.is_isolated()) member_seen_ms = steady_ms;
+    is_isolated = steady_ms - *member_seen_ms >= kIsolatedMs;
     if (device_votes) device_votes->publish_metrics();
     waiters.expire(runtime.steady_ms());
     post_replies(subscribers.expire(runtime.steady_ms()));

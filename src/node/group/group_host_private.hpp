@@ -63,7 +63,7 @@ struct GroupHost::Impl final : CoreHost {
   }
   void publish_status();
   void claim_seat();
-  bool hears_everybody() const { return is_behind || !hanse::is_member(ledger->view()->config(), self); }
+  bool hears_everybody() const { return is_behind || is_isolated || !hanse::is_member(ledger->view()->config(), self); }
 
   // ---- carry_out.cpp: the effects of the core (core_host.hpp)
   void flush_effects();
@@ -120,6 +120,7 @@ struct GroupHost::Impl final : CoreHost {
   ledger::LogIndexer log_indexer;           // of one job at a time
   std::atomic<bool> pool_is_full{false};    // as the group thread saw it last: nothing of clients is even looked at
   std::atomic<bool> is_behind{false};       // its configuration may be an old one
+  std::atomic<bool> is_isolated{false};     // No member has been connected for a while.
   mutable std::mutex status_mutex;
   group::GroupStatus core_status;
 
@@ -137,6 +138,7 @@ struct GroupHost::Impl final : CoreHost {
   struct { BlockNumber number = 0; TimeMs at_ms = 0; std::size_t count = 0; } asked_for;   // the last one, and how many were
   std::map<BlockNumber, ExecutedPtr> appending;
   SeatClaims seat_claims;
+  std::optional<TimeMs> member_seen_ms;
   NodeClock clock;
   TimeMs ticked_ms = 0, active_ms = 0, expired_ms = 0;
   BlockNumber index_logs_at = 0;  // when the chain is that long; highest: a job is at it

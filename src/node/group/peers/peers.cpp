@@ -135,6 +135,13 @@ void Peers::serve_bodies(const NodeId& from, const group::BodyRequest& request) 
   });
 }
 
+bool Peers::is_isolated() const {
+  const auto config = ledger_.view()->shared_config();
+  if (config->sealers.size() == 1 && is_sealer(*config, self_)) return false;  // No block is decided without it.
+  const std::lock_guard lock(connected_mutex_);
+  return std::ranges::none_of(connected_, [&](const NodeId& peer) { return hanse::is_member(*config, peer); });
+}
+
 bool Peers::is_member(const NodeId& node) const {
   const auto view = ledger_.view();
   return members_.contains(view->config(), view->head().number, node);

@@ -33,6 +33,7 @@ class Peers {
 
   Members& members() { return members_; }
   bool is_member(const NodeId& node) const;  // Only members are served blocks and transactions.
+  bool is_isolated() const;                  // No other member is connected, so all may have been replaced.
   NetworkFacts facts() const { return network_.facts(); }
 
   void send(const NodeId& to, SharedBytes bytes) const { send_to({&to, 1}, std::move(bytes)); }
