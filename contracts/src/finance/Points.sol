@@ -59,6 +59,8 @@ contract Points is ERC20, Ownable2Step {
     error SettlementTooLarge(int256 debtorPosition, int256 creditorPosition);
     /// @notice The amount is zero.
     error ZeroAmount();
+    /// @notice The scheme cannot be left without an owner.
+    error OwnerRequired();
 
     /// @notice Creates a scheme without issuers.
     /// @param tokenName The ERC-20 name.
@@ -118,6 +120,11 @@ contract Points is ERC20, Ownable2Step {
         payer.position -= change;
         payee.position += change;
         emit Settled(debtor, msg.sender, amount);
+    }
+
+    /// @notice Always reverts, because no issuer could be suspended or limited without an owner.
+    function renounceOwnership() public pure override {
+        revert OwnerRequired();
     }
 
     /// @notice Points are whole numbers.

@@ -133,10 +133,11 @@ contract Receivables is ERC1155, ReentrancyGuard {
     }
 
     /// @notice Acknowledges the debt irrevocably and gives the supplier its units. Only the debtor can call this.
-    /// @param id A submitted invoice. A supplier that is a contract must accept ERC-1155 tokens.
+    /// @param id A submitted invoice that is not past due. A supplier that is a contract must accept ERC-1155 tokens.
     function accept(uint256 id) public virtual {
         Invoice storage invoice = _invoiceWithStatus(id, Status.Submitted);
         if (msg.sender != invoice.debtor) revert Unauthorized(msg.sender);
+        if (Clock.nowSeconds() > invoice.dueTime) revert PastDue(invoice.dueTime);
         invoice.status = Status.Accepted;
         emit Accepted(id);
         _mint(invoice.supplier, id, invoice.amount, "");

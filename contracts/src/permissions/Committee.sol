@@ -2,13 +2,16 @@
 // Copyright the Hanse authors
 pragma solidity ^0.8.27;
 
+import {ERC1155Holder} from "@openzeppelin/contracts/token/ERC1155/utils/ERC1155Holder.sol";
+import {ERC721Holder} from "@openzeppelin/contracts/token/ERC721/utils/ERC721Holder.sol";
 import {Address} from "@openzeppelin/contracts/utils/Address.sol";
 import {Clock} from "../time/Clock.sol";
 
 /// @title A weighted vote that acts as one account
 /// @notice Use a committee wherever a contract expects an owner, an administrator or guardians. Members vote with
-/// transactions, so they need no voting token and can use either cryptographic suite. A committee accepts no coins.
-contract Committee {
+/// transactions, so they need no voting token and can use either cryptographic suite. A committee can hold tokens,
+/// but accepts no coins.
+contract Committee is ERC721Holder, ERC1155Holder {
     struct Member {
         address account;
         uint32 weight;

@@ -30,6 +30,11 @@ contract PointsTest is Test {
         points.setIssuer(HOTEL, true, 2000);
     }
 
+    function test_TheOwnerCannotRenounce() public {
+        vm.expectRevert(Points.OwnerRequired.selector);
+        points.renounceOwnership();
+    }
+
     function test_TheLimitIsInclusive() public {
         vm.startPrank(AIRLINE);
         points.issue(address(this), 400, "second");

@@ -4,6 +4,7 @@ pragma solidity ^0.8.27;
 
 import {ReentrancyGuard} from "@openzeppelin/contracts/utils/ReentrancyGuard.sol";
 import {Receivables} from "../../src/finance/Receivables.sol";
+import {Committee} from "../../src/permissions/Committee.sol";
 import {Clock} from "../../src/time/Clock.sol";
 import {OddToken} from "../exchange/OddToken.sol";
 import {Test} from "../Test.sol";
@@ -66,6 +67,26 @@ contract ReceivablesTest is Test {
         receivables.cancel(1);
         vm.expectPartialRevert(Receivables.WrongStatus.selector);
         receivables.accept(1);
+    }
+
+    function test_AnInvoiceCannotBeAcceptedAfterItIsDue() public {
+        vm.warp(DUE + 1);
+        vm.expectRevert(abi.encodeWithSelector(Receivables.PastDue.selector, DUE));
+        receivables.accept(1);
+        vm.warp(DUE);
+        receivables.accept(1);
+    }
+
+    function test_ACommitteeCanBeASupplier() public {
+        Committee.Member[] memory members = new Committee.Member[](1);
+        members[0] = Committee.Member(address(this), 1);
+        Committee committee = new Committee(members, 1, 1 days);
+        bytes memory submission = abi.encodeCall(receivables.submit, (address(this), 700, DUE, "C"));
+        committee.execute(committee.propose(address(receivables), submission));
+        receivables.accept(2);
+        receivables.pay(2);
+        committee.execute(committee.propose(address(receivables), abi.encodeCall(receivables.redeem, (2))));
+        vm.assertEq(cash.balanceOf(address(committee)), 700);
     }
 
     function test_EachStepHappensOnceAndInOrder() public {

@@ -119,6 +119,14 @@ contract SupplyChainTest is InvariantTest {
         invoices.setCreditLimit(BUYER, 1);
     }
 
+    function test_TheBankCannotRenounce() external {
+        vm.startPrank(address(bank));
+        vm.expectRevert(Deposit.OwnerRequired.selector);
+        deposit.renounceOwnership();
+        vm.expectRevert(Invoices.OwnerRequired.selector);
+        invoices.renounceOwnership();
+    }
+
     function test_OnlyTheBuyerIncursItsDebt() external {
         uint256 id = bank.submit(SUPPLIER, 1);
         vm.expectPartialRevert(Receivables.Unauthorized.selector);

@@ -17,6 +17,7 @@ contract Invoices is Receivables, Ownable {
     event CreditLimitSet(address indexed buyer, uint256 limit);
 
     error CreditLimitExceeded(uint256 debt, uint256 limit);
+    error OwnerRequired();
 
     /// @notice Makes the caller the bank.
     constructor(IERC20 deposit) Receivables(deposit, "") Ownable(msg.sender) {}
@@ -25,6 +26,11 @@ contract Invoices is Receivables, Ownable {
     function setCreditLimit(address buyer, uint256 limit) external onlyOwner {
         creditLimit[buyer] = limit;
         emit CreditLimitSet(buyer, limit);
+    }
+
+    /// @notice Always reverts, because no credit limit could change without the bank.
+    function renounceOwnership() public pure override {
+        revert OwnerRequired();
     }
 
     /// @inheritdoc Receivables
