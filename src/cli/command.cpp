@@ -15,7 +15,7 @@
 #include "access/rpc/version.hpp"
 #include "base/text_encoding.hpp"
 #include "cli/parser/command_errors.hpp"
-#include "cli/shell/profile_options.hpp"
+#include "cli/shell/address_options.hpp"
 #include "codec/json_writer.hpp"
 
 namespace hanse::cli {
@@ -34,7 +34,7 @@ std::string printable_lines(std::string_view text) {
 
 void print(std::FILE* to, std::string_view text) {
   std::string escaped;
-  if (::isatty(::fileno(to)) == 1) {
+  if (to == stderr || ::isatty(::fileno(to)) == 1) {
     escaped = printable_lines(text);
     text = escaped;
   }
@@ -182,13 +182,25 @@ int Commands::run(int argc, const char* const* argv) {
     report("error", completed.error(), format_of(typed));
     return kUsage;
   }
+  const TypedCommand command = locate_values(*app_, *completed);
+  if (!option_value(typed, "--help")) completed = replace_address_names(command, std::move(*completed));
+  if (!completed) {
+    report("error", completed.error(), format_of(typed));
+    return kFailed;
+  }
   Words words = std::move(*completed);
+  mark_text(command, words);
   std::ranges::reverse(words);  // as CLI11 takes them
   try {
     check_no_terminator(typed);
     parse_words(*app_, std::move(words), typed);
     check_dev_command(*app_, typed);
   } catch (const CLI::ParseError& problem) {
+    if (problem.get_exit_code() == 0 && command.has_help_among_text) {
+      print_output(app_->help());
+      print_notice("the command did not run; to pass -h or --help as text, put it after --");
+      return kUsage;
+    }
     if (problem.get_exit_code() == 0) return app_->exit(problem);  // prints help or version
     const UsageError error = usage_error(*app_, problem);
     report(error.command, {Code::bad_request, error.text}, format_of(typed));
@@ -200,7 +212,8 @@ int Commands::run(int argc, const char* const* argv) {
     report("error", answer.error(), format);
     return kFailed;
   }
-  print(stdout, format == Format::json ? answer->json : answer->text);
+  const bool is_terminal = ::isatty(STDOUT_FILENO) == 1;
+  print(stdout, format == Format::json ? answer->json : add_checksums(command.path, typed, answer->text, is_terminal));
   if (std::ferror(stdout) == 0 || errno == EPIPE) return answer->exit_code;
   print(stderr,
         fmt::format("error: the command completed, but its output could not be written: {}", std::strerror(errno)));

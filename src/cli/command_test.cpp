@@ -4,6 +4,8 @@
 
 #include <gtest/gtest.h>
 
+#include "cli/shell/address_options.hpp"
+
 namespace hanse::cli {
 namespace {
 
@@ -61,6 +63,48 @@ TEST(Command, DoesNotTakeTextForARequestForHelp) {
   EXPECT_EQ(run({"thing", "do", "-high priority"}, good).code, kUsage);
   EXPECT_EQ(run({"thing", "do", "--", "-high priority"}, good).out, "done\n");
   EXPECT_EQ(run({"thing", "do", "-h"}, good).code, kDone);
+}
+
+// Returns the values that the command received, or its exit code.
+std::string send_text(std::vector<const char*> arguments) {
+  Commands commands;
+  std::string target, from;
+  std::vector<std::string> texts;
+  Command& app = commands.add(commands.root(), "send", "sends", "hanse send", good);
+  app.add_option("TARGET", target);
+  app.add_word_list(kVerbatim, texts, "texts");
+  app.add_option("--from", from);
+  arguments.insert(arguments.begin(), {"hanse", "send"});
+  testing::internal::CaptureStdout();
+  testing::internal::CaptureStderr();
+  const int code = commands.run(static_cast<int>(arguments.size()), arguments.data());
+  testing::internal::GetCapturedStdout();
+  testing::internal::GetCapturedStderr();
+  return code == kDone ? fmt::format("{} {} from {}", target, fmt::join(texts, "|"), from) : std::to_string(code);
+}
+
+TEST(Command, TextMayStartWithADash) {
+  for (const char* text : {"-high priority", "-help", "-ok", "-x", "-5", "-.5", "-", "--a b", "---", "-->", "-- a"})
+    EXPECT_EQ(send_text({"a", text, "--from", "me", "-ojson", text}), fmt::format("a {0}|{0} from me", text));
+  EXPECT_EQ(send_text({"--from=me", "a", "--", "--from", "-h"}), "a --from|-h from me");
+}
+
+TEST(Command, AMistypedOptionIsNotText) {
+  for (const char* option : {"--form", "--form=me", "-from"})
+    EXPECT_EQ(send_text({"a", "b", option, "me"}), "2") << option;
+  EXPECT_EQ(send_text({"-x", "b"}), "2");
+  EXPECT_EQ(send_text({"a", "-h"}), "2");
+}
+
+TEST(Command, AddsChecksumsOnlyForPeople) {
+  const std::string lower = "0x70997970c51812dc3a010c7d01b50e0d17dc79c8",
+                    mixed = "0x70997970C51812dc3A010C7d01b50e0d17dc79C8";
+  const std::string others = fmt::format(" keys/{0} {0}.pem {0}00", lower);
+  EXPECT_EQ(add_checksums("proposal show", {}, lower + "." + others, false), mixed + "." + others);
+  EXPECT_EQ(add_checksums("contract deploy", {}, lower, true), mixed);
+  EXPECT_EQ(add_checksums("contract deploy", {}, lower, false), lower);
+  EXPECT_EQ(add_checksums("group usage", {"--csv"}, lower, true), lower);
+  EXPECT_EQ(add_checksums("sql", {}, lower, true), lower);
 }
 
 TEST(Command, TakesValuesAsPeopleTypeThem) {

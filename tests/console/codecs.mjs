@@ -1,13 +1,14 @@
 // SPDX-License-Identifier: Apache-2.0
 // Copyright the Hanse authors
-// Unit tests of the page's codecs for WebAssembly contracts and token amounts. They need neither a node nor a browser.
+// Unit tests of the page's codecs for arguments, WebAssembly contracts and token amounts. They need neither a node nor a browser.
 import assert from 'node:assert/strict';
+import { readFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { ethers, root } from '../e2e/harness/chain.mjs';
 import { saved, webPackage } from './nodes.mjs';
 
 const { outputFiles: [bundle] } = webPackage('esbuild').buildSync({
-  stdin: { contents: ['abi/coding', 'abi/scale', 'api/node', 'keys/native', 'tokens/amounts', 'wasm/deployment'].map(name => `export * from './${name}';`).join(''), resolveDir: join(root, 'web/src') },
+  stdin: { contents: ['abi/coding', 'abi/scale', 'abi/values', 'api/node', 'keys/native', 'tokens/amounts', 'wasm/deployment'].map(name => `export * from './${name}';`).join(''), resolveDir: join(root, 'web/src') },
   banner: { js: 'const localStorage = { getItem: () => "en" }, document = { documentElement: {}, createElement() {} }, addEventListener = () => {}, location = new URL("http://localhost/");' },
   bundle: true, write: false, format: 'esm', external: ['crypto'],
 });
@@ -17,6 +18,18 @@ const { decodeCall, decodeEvent, decodeScale, encodeScale, entriesOf, entryOf, i
 const parameters = types => entryOf(`function f(${types})`).inputs;
 const texts = decoded => decoded?.values.map(one => one.text);
 const zeros = size => '00'.repeat(size);
+
+// The tests of src/client/requests read the same table. A case without a value must be rejected.
+function argumentsAgreeWithTheCommandLine() {
+  const cases = JSON.parse(readFileSync(new URL('arguments.json', import.meta.url), 'utf8'));
+  const plain = value => (Array.isArray(value) ? value.map(plain) : typeof value === 'bigint' ? String(value) : value);
+  assert.notEqual(cases.length, 0);
+  for (const { type, typed, value } of cases) {
+    const [parameter] = parameters(type);
+    if (value === undefined) assert.throws(() => codecs.valueOf(parameter, typed), Error, `${type} ${typed}`);
+    else assert.deepEqual(plain(codecs.valueOf(parameter, typed)), value, `${type} ${typed}`);
+  }
+}
 
 function tokenAmountsAreExact() {
   const euro = { symbol: 'EUR', decimals: 6 };
@@ -78,6 +91,7 @@ function deploymentsCarryModuleAbiAndArguments() {
 }
 
 export function run() {
+  argumentsAgreeWithTheCommandLine();
   tokenAmountsAreExact();
   scaleMatchesVectors();
   scaleRejectsMalformedData();

@@ -60,7 +60,7 @@ await accept('governance', { funded: false, room: 1, args: ['--group', 'group0',
     assert(own('vote', 1, both, ...as(1)).status === 'passed', 'both are');
     const told = chain.run('proposal', 'show', folder(1), both, '--group', group);
     for (const part of ['tx_gas_limit = 200000000 (before: 300000000)', 'set the threshold for deployment to 70 %', '3 of 4 agreed',
-      `${people[1].toLowerCase()} agrees for ${owner}`]) assert(told.includes(part), `"${part}" is missing in ${told}`);
+      `${ethers.getAddress(people[1].toLowerCase())} agrees for ${ethers.getAddress(owner)}`]) assert(told.includes(part), `"${part}" is missing in ${told}`);
     assert(!own('signers', 1, owner, ...as(0)).changed, 'one of them alone changes nothing');
     assert(own('signers', 1, owner, ...as(1)).changed, 'both give the vote back');
   }

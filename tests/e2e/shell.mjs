@@ -28,12 +28,30 @@ contract Points {
   function fill(Table table, string[] calldata keys) external {
     for (uint i = 0; i < keys.length; i++) table.insert(Entry(keys[i], new string[](1)));
   }
+}
+contract Vault {
+  error OverLimit(uint limit);
+  event Taken(address indexed to, uint amount, string memo);
+  function take(address to, uint amount, string calldata memo) external {
+    if (amount > 1 ether) revert OverLimit(1 ether);
+    emit Taken(to, amount, memo);
+  }
+}
+contract Desk {
+  struct Order { address to; uint amount; }
+  Order public first;
+  constructor(Order memory order) { first = order; }
+  function place(Vault vault, Order calldata order, string calldata memo) external returns (uint id) {
+    vault.take(order.to, order.amount, memo);
+    return 77;
+  }
+  function time() external view returns (uint) { return block.timestamp; }
 }`;
 
-function compilePoints() {
-  const settings = { outputSelection: { '*': { Points: ['abi', 'evm.bytecode.object'] } } };
+function compileContracts() {
+  const settings = { outputSelection: { '*': { '*': ['abi', 'evm.bytecode.object'] } } };
   const { contracts } = runSolc({ language: 'Solidity', sources: { source: { content: kSource } }, settings });
-  writeFileSync('Points.json', JSON.stringify(contracts.source.Points));
+  for (const name of ['Points', 'Vault', 'Desk']) writeFileSync(`${name}.json`, JSON.stringify(contracts.source[name]));
 }
 
 function runScript(input, ...args) {
@@ -96,6 +114,39 @@ function checkNames(chain) {
   const file = readdirSync('.hanse', { recursive: true, encoding: 'utf8' }).map(name => join('.hanse', name)).find(name => name.endsWith('Old.json'));
   writeFileSync(file, readFileSync(file, 'utf8').replace(address, accounts[1].address));
   expectOutput(1, /if the chain was reset/, 'contract', 'send', 'Old', 'rename', 'X', '--from', 'test0', ...native);
+}
+
+async function checkArgumentsAndEffects(chain) {
+  const payee = accounts[1].address, native = ['--rpc', chain.native(0), '--group', 'group0', '--from', 'test0'];
+  const order = amount => `{"amount": ${amount}, "to": "test1"}`;
+  for (const options of [[], native]) {
+    const script = `deploy Vault.json\ndeploy Desk.json ${order(1)}\nsend Desk place Vault ${order('2 gwei')} "-high priority"`;
+    const { values, events } = lastResult(script, ...options);
+    assert.deepEqual(values, ['77']);
+    assert.deepEqual(events.map(one => [one.name, ...one.arguments.map(({ value }) => value)]), [['Taken', payee.toLowerCase(), '2000000000', '-high priority']]);
+    for (const verb of ['call', 'send'])
+      expectOutput(1, /OverLimit\(1000000000000000000\)/, 'contract', verb, 'Desk', 'place', 'Vault', order('2ether'), '', ...options.slice(0, verb === 'call' ? 4 : 6));
+  }
+  const [{ address: desk }] = chain.json('contract', 'list', 'Desk').contracts;
+  assert.equal(chain.run('contract', 'send', desk, 'place', 'Vault', '(test1,1)', 'a\nb').split('\n').slice(2).join('\n'),
+    `result       id: 77\nevent        Vault: Taken(to: ${payee}, amount: 1, memo: "a\\nb")\n`);
+  assert.match(chain.run('transfer', 'test1', '1'), new RegExp(payee));
+  expectOutput(0, /no contract at/, 'contract', 'send', 'test1', '--data', '0x12345678');
+  expectOutput(0, /no contract at/, 'contract', 'call', 'test1', 'deposit()');
+
+  assert.equal(chain.json('group', 'usage', chain.dir, '--account', 'test0').accounts[0].account, accounts[0].address.toLowerCase());
+  const usageOfDesk = ['group', 'usage', chain.dir, '--account', 'Desk'];
+  expectOutput(1, /Desk is ambiguous/, ...usageOfDesk);  // Each port has its own Desk.
+  chain.run('contract', 'remove', 'Desk', ...native.slice(0, 4));
+  expectOutput(0, new RegExp(`note: Desk is ${desk}`, 'i'), ...usageOfDesk);
+  expectOutput(1, /^note: test1 is 0x\w+\nerror: invalid account status "test3"/, 'proposal', 'new', chain.dir, 'account', 'test1', 'test3');
+  chain.run('contract', 'add', 'test2', 'Vault');
+  for (const args of [['balance', 'test2'], ['contract', 'call', 'Points', 'balanceOf', 'test2'], ['proof', 'make', 'proof.json', '--account', 'test2']])
+    expectOutput(1, /test2 is ambiguous/, ...args);
+  chain.run('contract', 'remove', 'test2');
+
+  const lastTime = Number(chain.json('block', 'latest').timestamp);
+  await until('a call sees a later time than the last block', 30_000, () => Number(chain.run('contract', 'call', 'Desk', 'time')) > lastTime);
 }
 
 function checkSql(profile) {
@@ -186,7 +237,7 @@ async function checkTerminal(chain) {
 await accept('shell', { nodes: 1, args: ['--group', 'group0:standard', '--group', 'sm:sm'] }, async chain => {
   process.env.HOME = join(chain.dir, '..');
   process.chdir(process.env.HOME);
-  compilePoints();
+  compileContracts();
   chain.start();
   checkProfiles(chain);
   await checkPayments(chain);
@@ -195,5 +246,6 @@ await accept('shell', { nodes: 1, args: ['--group', 'group0:standard', '--group'
   checkManyRows(chain);
   checkSuggestions(chain);
   await checkTerminal(chain);
+  await checkArgumentsAndEffects(chain);
   process.chdir(root);
 });

@@ -46,7 +46,7 @@ void print(const sdk::IncomingAmopMessage& incoming, Format format) {
     JsonWriter json;
     json.begin_object().key("topic").text(incoming.message.topic);
     write_data(json, incoming.message.data);
-    fmt::print("{}\n", json.key("is_request").boolean(!incoming.sequence.empty()).end_object().take());
+    print_output(json.key("is_request").boolean(!incoming.sequence.empty()).end_object().take());
   }
   std::fflush(stdout);
 }
@@ -55,7 +55,7 @@ Result<Answer> subscribe(const client::TopicRequest& options, Format format) {
   auto client = TRY(client::connect_amop(options));
   const auto topic = TRY(client::enter_topic(client, options, false, print_notice));
   TRY(client.subscribe({topic}));
-  fmt::print(stderr, "subscribed to {}; press Ctrl-C to stop\n", topic);
+  print_notice(fmt::format("subscribed to {}; press Ctrl-C to stop", topic));
   for (std::uint64_t heard = 0; options.count == 0 || heard < options.count;) {
     const auto incoming = TRY(client.next(kReceiveTimeout));
     if (!incoming) continue;

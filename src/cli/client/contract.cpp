@@ -1,16 +1,20 @@
 // SPDX-License-Identifier: Apache-2.0
 // Copyright the Hanse authors
+#include <unistd.h>
+
 #include "base/hex.hpp"
+#include "base/text_encoding.hpp"
 #include "cli/client/rpc_options.hpp"
 #include "cli/command.hpp"
 #include "cli/projects/project_commands.hpp"
 #include "cli/shell/commands.hpp"
 #include "client/projects/deployment.hpp"
-#include "client/requests/contract_calls.hpp"
+#include "client/requests/contract_effects.hpp"
 #include "client/requests/wasm_contract.hpp"
 #include "client/shell/amount.hpp"
 #include "client/shell/contract_names.hpp"
 #include "codec/json_writer.hpp"
+#include "protocol/checksum_address.hpp"
 
 namespace hanse::cli {
 namespace {
@@ -19,14 +23,50 @@ Answer render_call(const client::CallOutput& output) {
   std::string text = output.values.empty() ? to_hex0x(output.bytes) : "";
   JsonWriter json;
   json.begin_object().key("output").hex(output.bytes).key("values").begin_array();
-  for (const std::string& value : output.values) {
-    text += value + "\n";
-    json.text(value);
+  const bool is_terminal = ::isatty(STDOUT_FILENO) == 1;  // There, a line break must not pass for another value.
+  for (std::size_t i = 0; i < output.values.size(); ++i) {
+    text += (is_terminal ? printable(output.checksummed_values[i]) : output.values[i]) + "\n";
+    json.text(output.values[i]);
   }
   return {text, json.end_array().end_object().take()};
 }
 
-Answer render_outcome(const client::Outcome& outcome) {
+std::string values_text(const std::vector<client::DecodedValue>& values) {
+  std::vector<std::string> texts;
+  texts.reserve(values.size());
+  for (const client::DecodedValue& one : values)
+    texts.push_back(one.name.empty() ? one.shown : one.name + ": " + one.shown);
+  return fmt::format("{}", fmt::join(texts, ", "));
+}
+
+// Adds the effects to an open JSON object, and returns them as text.
+std::string write_effects(JsonWriter& json, const client::TransactionEffects& effects) {
+  const std::string result = effects.result_problem + values_text(effects.results);
+  std::string text = result.empty() ? "" : fmt::format("result       {}\n", result);
+  if (effects.result_problem.empty()) {
+    json.key("values").begin_array();
+    for (const client::DecodedValue& one : effects.results) json.text(one.value);
+    json.end_array();
+  } else {
+    json.key("values").null();
+  }
+  json.key("events").begin_array();
+  for (const auto& [address, contract, name, values] : effects.events) {
+    const std::string emitter = contract.empty() ? checksum_address(Suite::standard, address) : contract;
+    const std::string call = name.empty() ? "not decoded" : fmt::format("{}({})", printable(name), values_text(values));
+    text += fmt::format("event        {}: {}\n", emitter, call);
+    json.begin_object().key("address").hex(address).key("name");
+    name.empty() ? json.null() : json.text(name);
+    json.key("arguments").begin_array();
+    for (const client::DecodedValue& one : values)
+      json.begin_object().key("name").text(one.name).key("value").text(one.value).end_object();
+    json.end_array().end_object();
+  }
+  json.end_array();
+  return text;
+}
+
+Answer render_outcome(const client::Outcome& outcome, const client::TransactionEffects* effects = nullptr) {
   Answer answer;
   if (!outcome.contract_address.empty()) answer.text += fmt::format("contract     {}\n", outcome.contract_address);
   answer.text += fmt::format("transaction  {}\nblock        {}\n", outcome.transaction_hash, outcome.block_number);
@@ -34,6 +74,7 @@ Answer render_outcome(const client::Outcome& outcome) {
   json.begin_object().key("transaction").text(outcome.transaction_hash).key("block_number").number(outcome.block_number);
   json.key("contract");
   outcome.contract_address.empty() ? json.null() : json.text(outcome.contract_address);
+  if (effects != nullptr) answer.text += write_effects(json, *effects);
   answer.json = json.key("receipt").raw(outcome.receipt).end_object().take();
   return answer;
 }
@@ -64,15 +105,22 @@ Result<client::ContractRequest> with_value_in_wei(client::ContractRequest reques
 }
 
 Result<Answer> run_deploy(const client::ContractRequest& options, const projects::DeploymentOptions& deployment) {
-  const client::ContractRequest request = TRY(with_value_in_wei(options));
+  client::ContractRequest request = TRY(with_value_in_wei(options));
+  shell::attach_names(request);
   const auto deployed = TRY(projects::deploy_contract(request, deployment, print_notice));
   Answer answer = render_outcome(deployed.outcome);
   if (!deployed.name.empty()) answer.text += fmt::format("name         {}\n", deployed.name);
   return answer;
 }
 
+void warn_if_no_contract(const client::ContractRequest& request) {
+  if (client::calls_no_contract(request))
+    print_notice(fmt::format("warning: there is no contract at {}, so no function will run", request.address));
+}
+
 Result<Answer> run_call(client::ContractRequest request) {
-  const bool is_read_only = TRY(shell::resolve_names(request));
+  const bool is_read_only = TRY(shell::resolve_names(request, false));
+  warn_if_no_contract(request);
   if (!is_read_only)
     print_notice("note: `call` only simulates this function; use `send` to change the contract's state");
   return render_with(render_call, client::contract_call(request));
@@ -80,10 +128,11 @@ Result<Answer> run_call(client::ContractRequest request) {
 
 Result<Answer> run_send(const client::ContractRequest& options) {
   client::ContractRequest request = TRY(with_value_in_wei(options));
-  TRY(shell::resolve_names(request));
-  if (client::calls_no_contract(request))
-    print_notice(fmt::format("warning: there is no contract at {}, so no function will run", request.address));
-  return render_with(render_outcome, client::contract_send(request));
+  TRY(shell::resolve_names(request, true));
+  warn_if_no_contract(request);
+  const client::Outcome outcome = TRY(client::contract_send(request));
+  const client::TransactionEffects effects = client::query_effects(request, outcome);
+  return render_outcome(outcome, &effects);
 }
 
 void add_signer(Command& app, client::ContractRequest& options) {
@@ -97,7 +146,8 @@ void add_target(Command& app, client::ContractRequest& options) {
   app.add_option(
       "FUNCTION", options.function,
       "function signature, such as \"balanceOf(address)(uint256)\"; for a named contract, the function name is enough");
-  app.add_word_list(kVerbatim, options.arguments, "function arguments; write arrays as [a,b] and tuples as (a,b)");
+  app.add_word_list(kVerbatim, options.arguments,
+                    "function arguments; write arrays as [a,b], and tuples as (a,b) or as JSON");
   app.add_option("--data", options.data, "hex calldata to use instead of FUNCTION");
 }
 
@@ -116,7 +166,7 @@ void add_contract(Commands& commands) {
                   "file containing Solidity source, hex bytecode, a JSON compiler artifact or a WebAssembly module")
       ->required();
   deploying.add_word_list(kVerbatim, options->arguments,
-                          "constructor arguments; write arrays as [a,b] and tuples as (a,b)");
+                          "constructor arguments; write arrays as [a,b], and tuples as (a,b) or as JSON");
   deploying.add_option(
       "--name", deployment->name,
       "local name under which to save the address and ABI (default for a Solidity file: the contract's name)");
@@ -143,7 +193,9 @@ void add_contract(Commands& commands) {
                                   [options](Format) { return run_call(*options); });
   add_target(calling, *options);
   add_endpoint_options(calling, options->endpoint);
-  calling.add_option("--from", options->from, "caller (msg.sender): an address, a key file, or test0 to test9")
+  calling
+      .add_option("--from", options->from,
+                  "caller (msg.sender): an address, a contract name, a key file, or test0 to test9")
       ->excludes("--group");
 
   Command& sending = commands.add(noun, "send", "send a transaction to a contract and wait for the receipt",

@@ -157,7 +157,7 @@ void add_chaincode(cli::Commands& commands) {
     app->add_option("NAME", options->plan.name, "chaincode name")->required();
     app->add_word_list(
         cli::kVerbatim, options->args,
-        "function name and arguments; if an argument starts with a hyphen, put `--` before the arguments");
+        "function name and arguments; if an argument looks like an option, put `--` before the arguments");
     app->get_option(cli::kVerbatim)->required();
     app->add_option("--org", options->organisation,
                     "call as the administrator of this MSP (default: the first organisation)");

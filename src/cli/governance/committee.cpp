@@ -60,7 +60,8 @@ Answer render_committee(const CommitteeState& state) {
 // Asks only if standard input is a terminal.
 bool confirm_signature(const std::string& text) {
   if (::isatty(STDIN_FILENO) == 0) return true;
-  std::fputs((text + "Sign it? [y/N] ").c_str(), stderr);
+  print_notice(text);
+  std::fputs("Sign it? [y/N] ", stderr);
   std::string line;
   std::getline(std::cin, line);
   return line.starts_with('y') || line.starts_with('Y');

@@ -13,6 +13,7 @@
 #include "base/text_encoding.hpp"
 #include "cli/command.hpp"
 #include "cli/parser/command_table.hpp"
+#include "cli/parser/typed_command.hpp"
 #include "protocol/checksum_address.hpp"
 
 namespace hanse::cli {
@@ -116,7 +117,9 @@ std::string unknown_option(const Line& line, const std::string& word) {
   if (const auto near = nearest_word(name, known)) return fmt::format("{}; did you mean {}?", text, in_quotes(*near));
   if (const auto common = find_common_name(line, name))
     return fmt::format("{}; did you mean {}?", text, in_quotes(*common));
-  return fmt::format("{}; see `{} --help`", text, line.path);
+  const auto is_text = [](const OptionEntry& option) { return takes_text(option.names.back()); };
+  const bool may_be_text = line.path != "hanse dev" && std::ranges::any_of(line.command.options, is_text);
+  return fmt::format("{}; see `{} --help`{}", text, line.path, may_be_text ? ", or put it after -- if it is text" : "");
 }
 
 std::string unexpected_argument(const Line& line, const std::string& word) {
@@ -238,6 +241,8 @@ UsageError usage_error(const CLI::App& root, const CLI::ParseError& problem) {
 void check_values(CLI::App& app) {
   for (CLI::Option* option : app.get_options()) {
     const std::string name = option->get_name(), type = option->get_type_name();
+    if (takes_text(name))
+      option->transform([](const std::string& typed) { return typed.substr(typed.starts_with(kTextMark) ? 1 : 0); });
     if (name == kVerbatim || name == kMessage || option->get_items_expected_max() == 0) continue;
     option->transform([is_number = type.starts_with("INT") || type.starts_with("UINT")](std::string typed) {
       return cleaned(std::move(typed), is_number);

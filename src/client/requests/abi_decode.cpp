@@ -7,6 +7,7 @@
 #include "base/uint256.hpp"
 #include "client/requests/abi_text.hpp"
 #include "codec/json_writer.hpp"
+#include "protocol/checksum_address.hpp"
 
 namespace hanse::client {
 namespace {
@@ -19,7 +20,8 @@ constexpr std::size_t kTextPerByteMax = 16, kTextSizeFree = 4096;
 
 class Decoder {
  public:
-  explicit Decoder(BytesView data) : text_size_max_(data.size() * kTextPerByteMax + kTextSizeFree) {}
+  Decoder(BytesView data, AddressCase address_case)
+      : address_case_(address_case), text_size_max_(data.size() * kTextPerByteMax + kTextSizeFree) {}
 
   // Values of `types`, whose heads begin at `data`'s first byte.
   Result<std::vector<std::string>> sequence(const std::vector<const AbiType*>& types, BytesView data) {
@@ -61,7 +63,9 @@ class Decoder {
       case Kind::uint: return U256::from_be(word).to_decimal();
       case Kind::int_: return signed_text(U256::from_be(word));
       case Kind::boolean: return std::string(U256::from_be(word).is_zero() ? "false" : "true");
-      case Kind::address: return to_hex0x(word.last(Address::kSize));
+      case Kind::address:
+        if (address_case_ == AddressCase::lower) return to_hex0x(word.last(Address::kSize));
+        return checksum_address(Suite::standard, Address::of(word.last(Address::kSize)));
       case Kind::fixed_bytes: return to_hex0x(word.first(type.size));
       default: break;
     }
@@ -111,16 +115,18 @@ class Decoder {
     return "-" + magnitude.to_decimal();
   }
 
+  const AddressCase address_case_;
   const std::size_t text_size_max_;
   std::size_t text_size_ = 0;
 };
 
 }  // namespace
 
-Result<std::vector<std::string>> decode_values(const std::vector<AbiType>& types, BytesView data) {
+Result<std::vector<std::string>> decode_values(const std::vector<AbiType>& types, BytesView data,
+                                               AddressCase address_case) {
   std::vector<const AbiType*> pointers;
   for (const AbiType& type : types) pointers.push_back(&type);
-  return Decoder(data).sequence(pointers, data);
+  return Decoder(data, address_case).sequence(pointers, data);
 }
 
 }  // namespace hanse::client

@@ -3,6 +3,8 @@
 // The contract ABI as people write it and as contracts answer it.
 #include "base/fuzz_target.hpp"
 #include "client/requests/abi_text.hpp"
+#include "client/requests/contract_effects.hpp"
+#include "codec/json_depth.hpp"
 
 namespace hanse::client {
 namespace {
@@ -27,6 +29,15 @@ FUZZ_TARGET(abi_decode, .per_byte = 2048, .fixed = 1u << 20) {
   const AbiFunction& function = functions[input[0] % functions.size()];
   const auto values = decode_values(function.inputs, input.subspan(1));
   if (values) CHECK(values->size() == function.inputs.size());
+}
+
+// Any receipt gives a list of events, in which only decoded events have values.
+FUZZ_TARGET(receipt_events, .per_byte = 4096, .fixed = 1u << 20) {
+  if (exceeds_json_depth(as_text(input), 64)) return;
+  const std::vector<KnownContract> known{
+      {"A", "", "event Transfer(address indexed from, address indexed to, uint256 value)"}};
+  for (const DecodedEvent& event : decode_events(as_text(input), known, [](const Address&) { return true; }))
+    CHECK(event.values.size() == (event.name.empty() ? 0u : 3u));
 }
 
 // The first line is a signature, the others its values. What encodes decodes, and what that gives encodes to the same.

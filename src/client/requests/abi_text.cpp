@@ -3,52 +3,23 @@
 #include "client/requests/abi_text.hpp"
 
 #include <algorithm>
-#include <nlohmann/json.hpp>
 
 #include "base/hex.hpp"
+#include "base/lower_case.hpp"
 #include "base/parse_int.hpp"
 #include "base/text_encoding.hpp"
+#include "client/requests/argument_syntax.hpp"
 #include "client/requests/built_in_calls.hpp"
 #include "protocol/checksum_address.hpp"
 
 namespace hanse::client {
 namespace {
 
-using Json = nlohmann::json;
 using Kind = AbiType::Kind;
 
 constexpr std::size_t kWord = 32;
 constexpr std::size_t kDepthMax = 4;  // T[][][][], and likewise tuples in tuples
 constexpr std::size_t kElementCountMax = 100'000;
-
-// The quote that closes the JSON string which opens at `at`; `at` itself where none does.
-std::size_t closing_quote(std::string_view text, std::size_t at) {
-  for (std::size_t i = at + 1; i < text.size(); ++i) {
-    if (text[i] == '\\') ++i;
-    else if (text[i] == '"') return i;
-  }
-  return at;
-}
-
-// Splits at commas outside brackets and JSON strings; no items in an empty text.
-std::vector<std::string_view> split(std::string_view text) {
-  std::vector<std::string_view> items;
-  int depth = 0;
-  std::size_t first = 0;
-  char before = ',';  // the last character that is no blank: a string begins an element
-  for (std::size_t i = 0; i <= text.size(); ++i) {
-    if (i < text.size() && text[i] == '"' && (before == ',' || before == '[' || before == '('))
-      i = closing_quote(text, i);
-    if (i < text.size() && !trimmed(text.substr(i, 1)).empty()) before = text[i];
-    if (i < text.size() && (text[i] == '[' || text[i] == '(')) ++depth;
-    if (i < text.size() && (text[i] == ']' || text[i] == ')')) --depth;
-    if (i < text.size() && (text[i] != ',' || depth != 0)) continue;
-    const std::string_view item = trimmed(text.substr(first, i - first));
-    if (!(item.empty() && items.empty() && i == text.size())) items.push_back(item);
-    first = i + 1;
-  }
-  return items;
-}
 
 // Where the parenthesis that opens at `open` closes.
 std::optional<std::size_t> closing(std::string_view text, std::size_t open) {
@@ -81,7 +52,7 @@ Result<AbiType> parse_type(std::string_view text, std::size_t depth) {
   }
   if (text.starts_with("tuple(")) text.remove_prefix(5);  // as ethers writes it
   if (text.starts_with('(') && text.ends_with(')')) {
-    auto members = TRY(parse_types(text.substr(1, text.size() - 2), depth + 1));
+    auto members = TRY(parse_types(text, depth + 1));
     if (members.empty()) return unknown();
     return AbiType{Kind::tuple, members.size(), false, std::move(members)};
   }
@@ -104,9 +75,37 @@ Result<AbiType> parse_type(std::string_view text, std::size_t depth) {
   return unknown();
 }
 
+// A type is not a name, so that a missing comma is an error.
+bool is_parameter_name(std::string_view name) {
+  return !name.empty() && std::ranges::all_of(name, is_letter) && !parse_type(name, 0);
+}
+
+// Removes a keyword and the whitespace after it from the start of `text`. Returns false if the text has none.
+bool skip_keyword(std::string_view& text, std::initializer_list<std::string_view> keywords) {
+  const std::string_view word(text.begin(), std::ranges::find_if_not(text, is_letter));
+  if (std::ranges::count(keywords, word) == 0) return false;
+  text = trimmed(text.substr(word.size()));
+  return true;
+}
+
+Result<AbiType> parse_parameter(std::string_view text, std::size_t depth) {
+  const std::size_t bracket = text.find_last_of(")]");
+  const std::size_t end = std::min(text.find_first_of(" \t\r\n", bracket == text.npos ? 0 : bracket), text.size());
+  AbiType type = TRY(parse_type(text.substr(0, end), depth));
+  std::string_view name = trimmed(text.substr(end));
+  skip_keyword(name, {"memory", "calldata", "payable"});
+  if (!name.empty() && !is_parameter_name(name))
+    return fail(Code::bad_request, "invalid parameter \"{}\": expected a type and an optional name", text);
+  type.name = name;
+  return type;
+}
+
+// `list` includes its parentheses.
 Result<std::vector<AbiType>> parse_types(std::string_view list, std::size_t depth) {
+  const auto parameters = TRY(split_elements(list));
   std::vector<AbiType> types;
-  for (std::string_view item : split(list)) types.push_back(TRY(parse_type(item, depth)));
+  types.reserve(parameters.size());
+  for (const ListElement& parameter : parameters) types.push_back(TRY(parse_parameter(parameter.text, depth)));
   return types;
 }
 
@@ -155,14 +154,14 @@ U256 negated(U256 value) {
 }
 
 Result<U256> parse_integer(const AbiType& type, std::string_view text) {
-  const bool negative = type.kind == Kind::int_ && text.starts_with('-');
-  const std::string_view digits = text.substr(negative ? 1 : 0);
-  auto value = parse_number(digits);
+  const bool negative = text.starts_with('-');
+  auto value = parse_magnitude(text.substr(negative || text.starts_with('+') ? 1 : 0));
   const auto too_large = [&] {
     return fail(Code::bad_request, "{} is out of range for {}{}", text, type.kind == Kind::int_ ? "int" : "uint",
                 type.size);
   };
   if (!value) return fail(Code::bad_request, "invalid number \"{}\": {}", text, value.error().text);
+  if (type.kind == Kind::uint && negative && !value->is_zero()) return too_large();
   if (type.kind == Kind::uint) return fits(*value, type.size) ? value : Result<U256>(too_large());
   // A negative number may be one larger than a positive one: compare |value| - 1.
   U256 bound = *value;
@@ -179,15 +178,16 @@ void append_padded(Bytes& out, BytesView bytes) {
   out.resize(out.size() + (kWord - bytes.size() % kWord) % kWord);
 }
 
-Result<Bytes> encode_value(const AbiType& type, std::string_view text);
+Result<Bytes> encode_value(const AbiType& type, std::string_view text, const AddressFinder& find_address);
 
 // Heads first, then the tails of those whose size is not fixed; an offset counts from the first head.
-Result<Bytes> encode_sequence(const std::vector<const AbiType*>& types, const std::vector<std::string_view>& values) {
+Result<Bytes> encode_sequence(const std::vector<const AbiType*>& types, const std::vector<std::string>& values,
+                              const AddressFinder& find_address) {
   std::size_t offset = 0;
   for (const AbiType* type : types) offset += type->head_size();
   Bytes heads, tails;
   for (std::size_t i = 0; i < types.size(); ++i) {
-    const auto value = TRY(encode_value(*types[i], values[i]));
+    const auto value = TRY(encode_value(*types[i], values[i], find_address));
     if (types[i]->is_dynamic()) {
       append_word(heads, U256(offset + tails.size()));
       append(tails, value);
@@ -199,60 +199,84 @@ Result<Bytes> encode_sequence(const std::vector<const AbiType*>& types, const st
   return heads;
 }
 
-// Returns true if the quotes or braces that open one element close in a later one, so a comma has cut the text.
-bool is_cut_at_comma(std::span<const std::string_view> elements) {
-  constexpr std::pair<std::string_view, std::string_view> kPairs[] = {{"'", "'"}, {"“", "”"}, {"‘", "’"}, {"{", "}"}};
-  return std::ranges::any_of(kPairs, [&](const auto& pair) {
-    bool is_open = false;
-    for (const std::string_view element : elements) {
-      if (is_open && element.ends_with(pair.second)) return true;
-      is_open = is_open || (element.starts_with(pair.first) && !element.ends_with(pair.second));
-    }
-    return false;
-  });
+bool is_enclosed(std::string_view text, char first, char last) {
+  return text.starts_with(first) && text.ends_with(last);
 }
 
-// Of an array or a tuple with its brackets. A JSON string stands for its text, so that a text may hold a comma.
-Result<std::vector<std::string>> elements_of(std::string_view text) {
-  const auto written = split(text.substr(1, text.size() - 2));
-  const auto invalid = [&](std::string_view fix) { return fail(Code::bad_request, "invalid list {}: {}", text, fix); };
-  if (is_cut_at_comma(written)) return invalid("put text that contains a comma in straight double quotes");
-  const bool is_quoted = !written.empty() && written.front().starts_with('"');
-  if (is_quoted && written.back().empty()) return invalid("remove the last comma, or write an empty text as \"\"");
-  std::vector<std::string> elements;
-  for (const std::string_view element : written) {
-    const Json json = element.starts_with('"') ? Json::parse(element, nullptr, false) : Json();
-    if (json.is_discarded()) return invalid("an element that starts with a double quote must be one JSON string");
-    elements.push_back(json.is_string() ? json.get<std::string>() : std::string(element));
+// Returns the values of an object in the order of the tuple's members.
+Result<std::vector<ListElement>> order_by_member(const AbiType& tuple, const std::vector<ListElement>& given) {
+  std::vector<ListElement> ordered;
+  for (const AbiType& member : tuple.element) {
+    if (member.name.empty())
+      return fail(Code::bad_request, "the members have no names; name them in the signature, or write (a,b,c)");
+    const auto count = std::ranges::count(given, member.name, &ListElement::key);
+    if (count != 1)
+      return fail(Code::bad_request, "the member {} is {}", member.name, count == 0 ? "missing" : "repeated");
+    ordered.push_back(*std::ranges::find(given, member.name, &ListElement::key));
   }
-  return elements;
+  for (const ListElement& element : given)
+    if (std::ranges::count(tuple.element, element.key, &AbiType::name) != 1)
+      return fail(Code::bad_request, "\"{}\" is not the name of one member", element.key);
+  return ordered;
 }
 
-Result<Bytes> encode_array(const AbiType& type, std::string_view text) {
-  if (!text.starts_with('[') || !text.ends_with(']'))
-    return fail(Code::bad_request, "invalid array \"{}\": expected [a,b,c]", text);
-  const auto values = TRY(elements_of(text));
-  if (!type.open && values.size() != type.size)
-    return fail(Code::bad_request, "\"{}\": expected {} element(s), got {}", text, type.size, values.size());
+// Returns true if the two elements look like the halves of "1,000".
+bool is_split_number(const ListElement& left, const ListElement& right) {
+  const auto digit_count = [](const std::string& text) {
+    return std::min(text.find_first_not_of("0123456789"), text.size());
+  };
+  return !left.is_quoted && !right.is_quoted && right.touches_comma && right.text.starts_with('0') &&
+         digit_count(right.text) == 3 && !left.text.starts_with('0') && digit_count(left.text) == left.text.size();
+}
+
+// An array of any length has no count that would reveal a stray comma.
+Result<void> check_commas(const AbiType& item, const std::vector<ListElement>& elements) {
+  const auto is_blank = [](const ListElement& element) { return !element.is_quoted && element.text.empty(); };
+  if (std::ranges::any_of(elements, is_blank) && std::ranges::any_of(elements, &ListElement::is_quoted))
+    return fail(Code::bad_request, "remove the extra comma, or write an empty text as \"\"");
+  const bool has_numbers = item.kind == Kind::uint || item.kind == Kind::int_;
+  if (has_numbers && std::ranges::adjacent_find(elements, is_split_number) != elements.end())
+    return fail(Code::bad_request, "write numbers without thousands separators or leading zeros");
+  return {};
+}
+
+// Returns one text for each item of an array, or for each member of a tuple.
+Result<std::vector<std::string>> parse_composite(const AbiType& type, std::string_view text) {
+  const bool is_tuple = type.kind == Kind::tuple;
+  const bool is_object = is_tuple && is_enclosed(text, '{', '}');
+  if (!is_object && !is_enclosed(text, '[', ']') && !(is_tuple && is_enclosed(text, '(', ')')))
+    return fail(Code::bad_request, "expected {}", is_tuple ? "(a,b,c), [a,b,c] or a JSON object" : "[a,b,c]");
+  auto elements = TRY(split_elements(text));
+  if (is_object) elements = TRY(order_by_member(type, elements));
+  if (type.open) TRY(check_commas(type.element.front(), elements));
+  else if (elements.size() != type.size)
+    return fail(Code::bad_request, "expected {} element(s), got {}", type.size, elements.size());
+  std::vector<std::string> values;
+  for (ListElement& element : elements) {
+    const std::string& value = element.text;
+    const bool is_nested = (value.starts_with('{') && value.find_first_of(",\"") != value.npos) ||
+                           (value.starts_with('[') && value.contains('"'));
+    if (type.element[is_tuple ? values.size() : 0].kind == Kind::string && !element.is_quoted && is_nested)
+      return fail(Code::bad_request, "expected a text instead of {}; write it as one JSON string", value);
+    values.push_back(std::move(element.text));
+  }
+  return values;
+}
+
+Result<Bytes> encode_composite(const AbiType& type, std::string_view text, const AddressFinder& find_address) {
+  const bool is_tuple = type.kind == Kind::tuple;
+  const auto values = parse_composite(type, text);
+  if (!values)
+    return fail(values.error(), "invalid {} {:.200}: {}", is_tuple ? "tuple" : "array", text, values.error().text);
+  const auto types = is_tuple ? pointers_to(type.element) : std::vector(values->size(), &type.element.front());
+  const Bytes elements = TRY(encode_sequence(types, *values, find_address));
   Bytes out;
-  if (type.open) append_word(out, U256(values.size()));
-  const auto elements =
-      TRY(encode_sequence(std::vector(values.size(), &type.element.front()), {values.begin(), values.end()}));
+  if (type.open) append_word(out, U256(values->size()));
   append(out, elements);
   return out;
 }
 
-Result<Bytes> encode_tuple(const AbiType& type, std::string_view text) {
-  const bool is_json_array = text.starts_with('[') && text.ends_with(']');  // as the console's forms take it
-  if (!is_json_array && (!text.starts_with('(') || !text.ends_with(')')))
-    return fail(Code::bad_request, "invalid tuple \"{}\": expected (a,b,c)", text);
-  const auto values = TRY(elements_of(text));
-  if (values.size() != type.size)
-    return fail(Code::bad_request, "\"{}\": expected {} member(s), got {}", text, type.size, values.size());
-  return encode_sequence(pointers_to(type.element), {values.begin(), values.end()});
-}
-
-Result<Bytes> encode_value(const AbiType& type, std::string_view text) {
+Result<Bytes> encode_value(const AbiType& type, std::string_view text, const AddressFinder& find_address) {
   Bytes out;
   if (type.kind != Kind::string) text = trimmed(text);
   switch (type.kind) {
@@ -263,12 +287,12 @@ Result<Bytes> encode_value(const AbiType& type, std::string_view text) {
       return out;
     }
     case Kind::boolean:
-      if (text != "true" && text != "false")
+      if (in_lower_case(text) != "true" && in_lower_case(text) != "false")
         return fail(Code::bad_request, "invalid bool \"{}\": expected true or false", text);
-      append_word(out, U256(text == "true"));
+      append_word(out, U256(in_lower_case(text) == "true"));
       return out;
     case Kind::address: {
-      const Address address = TRY(parse_address(text));
+      const Address address = TRY(find_address ? find_address(std::string(text)) : parse_address(text));
       if (const std::string wrong = wrong_checksum(text); !wrong.empty()) return fail(Code::bad_request, "{}", wrong);
       out.resize(kWord - Address::kSize);
       append(out, address);
@@ -289,9 +313,8 @@ Result<Bytes> encode_value(const AbiType& type, std::string_view text) {
       append_padded(out, as_bytes(text));
       return out;
     case Kind::array:
-      return encode_array(type, text);
     case Kind::tuple:
-      return encode_tuple(type, text);
+      return encode_composite(type, text, find_address);
   }
   return out;
 }
@@ -321,15 +344,23 @@ Result<AbiFunction> parse_signature(std::string_view text) {
   const std::size_t open = text.find('(');
   const auto close = closing(text, open);
   if (!close) return malformed();
-  AbiFunction function{.name = std::string(trimmed(text.substr(0, open)))};
+  std::string_view name = trimmed(text.substr(0, open));
+  if (name != "function") skip_keyword(name, {"function"});
+  AbiFunction function{.name = std::string(name)};
   if (!std::ranges::all_of(function.name, is_letter)) return malformed();
-  function.inputs = TRY(parse_types(text.substr(open + 1, *close - open - 1)));
+  function.inputs = TRY(parse_types(text.substr(open, *close - open + 1)));
   function.canonical = function.name + names_of(function.inputs);
-  const std::string_view rest = trimmed(text.substr(*close + 1));
+  std::string_view rest = trimmed(text.substr(*close + 1));
+  while (skip_keyword(rest, {"external", "public", "view", "pure", "payable", "returns"})) {
+  }
   if (rest.empty()) return function;
   if (closing(rest, 0) != rest.size() - 1) return malformed();
-  function.outputs = TRY(parse_types(rest.substr(1, rest.size() - 2)));
+  function.outputs = TRY(parse_types(rest));
   return function;
+}
+
+std::string parameter_text(std::string_view type, std::string_view name) {
+  return is_parameter_name(name) ? fmt::format("{} {}", type, name) : std::string(type);
 }
 
 Result<U256> parse_number(std::string_view text) {
@@ -342,14 +373,16 @@ Result<Address> parse_address(std::string_view text) {
   return address;
 }
 
-Result<Bytes> encode_values(const std::vector<AbiType>& types, const std::vector<std::string>& values) {
+Result<Bytes> encode_values(const std::vector<AbiType>& types, const std::vector<std::string>& values,
+                            const AddressFinder& find_address) {
   if (types.size() != values.size())
     return fail(Code::bad_request, "expected {} value(s), got {}", types.size(), values.size());
-  return encode_sequence(pointers_to(types), {values.begin(), values.end()});
+  return encode_sequence(pointers_to(types), values, find_address);
 }
 
-Result<Bytes> encode_call(Suite suite, const AbiFunction& function, const std::vector<std::string>& values) {
-  const auto encoded = encode_values(function.inputs, values);
+Result<Bytes> encode_call(Suite suite, const AbiFunction& function, const std::vector<std::string>& values,
+                          const AddressFinder& find_address) {
+  const auto encoded = encode_values(function.inputs, values, find_address);
   if (!encoded) return fail(encoded.error(), "{}: {}", function.canonical, encoded.error().text);
   Bytes call = to_bytes(BytesView(hash_of(suite, as_bytes(function.canonical))).first(4));
   append(call, *encoded);

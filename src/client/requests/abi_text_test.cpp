@@ -4,9 +4,15 @@
 
 #include <gtest/gtest.h>
 
+#include <fstream>
+#include <nlohmann/json.hpp>
+
 #include "base/hex.hpp"
+#include "base/source_dir.hpp"
 #include "base/uint256.hpp"
 #include "client/requests/built_in_calls.hpp"
+#include "client/requests/contract_code.hpp"
+#include "client/requests/contract_effects.hpp"
 
 namespace hanse::client {
 namespace {
@@ -17,15 +23,71 @@ std::string encoded(std::string_view signature, const Values& values) {
   return to_hex(*encode_call(Suite::standard, *parse_signature(signature), values));
 }
 
-TEST(AbiText, EncodesAListAsTypedOrFails) {
-  const std::string expected = encoded("f(string[])", {R"(["Smith, John","Lee, Ann"])"});
-  EXPECT_EQ(encoded("f(string[])", {"[\r\n\t\"Smith, John\",\n  \"Lee, Ann\"\n]"}), expected);
-  EXPECT_EQ(encoded("f((string,uint8))", {R"(["a, b", 1])"}), encoded("f((string,uint8))", {R"(("a, b",1))"}));
-  const auto texts = parse_signature("f(string[])").value().inputs;
-  for (const char* typed : {R"(["Smith, John])", R"(["a" "b"])", R"(["a",])", "['Smith, John']", "[“Smith, John”]",
-                            R"([{"a":1,"b":2}])", R"(["C:\data"])"})
-    EXPECT_FALSE(encode_values(texts, {typed})) << typed;
-  EXPECT_TRUE(encode_values(texts, {"['tis,{a},O'Brien]"}));
+// The console's tests read the same table. A case without a value must be rejected.
+TEST(AbiText, AgreesWithTheConsole) {
+  const auto cases = nlohmann::json::parse(std::ifstream(std::string(kSourceDir) + "/tests/console/arguments.json"));
+  ASSERT_FALSE(cases.empty());
+  for (const auto& one : cases) {
+    const auto types = parse_signature("f(" + one.at("type").get<std::string>() + ")").value().inputs;
+    const auto actual = encode_values(types, {one.at("typed").get<std::string>()});
+    EXPECT_EQ(actual.has_value(), one.contains("value")) << one.dump();
+    if (!actual || !one.contains("value")) continue;
+    const auto& value = one.at("value");
+    EXPECT_EQ(*actual, encode_values(types, {value.is_string() ? value.get<std::string>() : value.dump()}).value())
+        << one.dump();
+  }
+}
+
+TEST(AbiText, KeepsCommasInJsonStrings) {
+  const auto types = parse_signature("f(string[])").value().inputs;
+  const Bytes data = encode_values(types, {"[\n\"a, b\",\n\"c\"]"}).value();
+  EXPECT_EQ(decode_values(types, data).value(), Values{R"(["a, b",c])"});
+}
+
+TEST(AbiText, AcceptsParameterNames) {
+  for (const char* text : {"pay(address to, (uint id, string memo)[] items)(bool ok)",
+                           "function pay(address payable to, (uint id,string)[] calldata) external returns (bool)"}) {
+    const AbiFunction function = parse_signature(text).value();
+    EXPECT_EQ(function.canonical, "pay(address,(uint256,string)[])");
+    EXPECT_EQ(function.inputs[1].element[0].element[0].name, "id");
+    EXPECT_EQ(function.outputs.size(), 1u);
+  }
+  for (const char* text : {"f(address uint256)", "f(address a b)", "f(to)", "f(uint8) uint8", "call f(uint8)"})
+    EXPECT_FALSE(parse_signature(text)) << text;
+}
+
+TEST(ContractErrors, AreFoundInSolidityDeclarations) {
+  const Bytes output = encode_call(Suite::standard, parse_signature("Over(uint8)").value(), {"7"}).value();
+  for (const char* abi :
+       {"function f()\nerror Over(\n  uint8 limit\n);", R"abi(["error Over(uint8)", "error Under()"])abi"})
+    EXPECT_EQ(describe_custom_error(abi, output).value_or(""), "Over(7)") << abi;
+}
+
+TEST(ContractEvents, AreDecodedWithTheEmittersAbiOrAnyOther) {
+  const std::string own = "0x" + std::string(40, '1'), proxy = "0x" + std::string(40, '2');
+  const std::string payer = "0x70997970C51812dc3A010C7d01b50e0d17dc79C8";
+  const std::string topic =
+      to_hex0x(hash_of(Suite::standard, as_bytes(std::string_view("Paid(string,address,string)"))));
+  const auto log = [&](const std::string& emitter, const Values& topics) {
+    const Bytes data = encode_values(parse_signature("(string)").value().inputs, {"a\x1b\n\xc2\x9b"}).value();
+    return nlohmann::json{{"address", emitter}, {"topics", topics}, {"data", to_hex0x(data)}};
+  };
+  const Values topics{topic, topic, "0x" + std::string(24, '0') + payer.substr(2)};
+  const nlohmann::json receipt{
+      {"logs", nlohmann::json::array({log(own, topics), log(proxy, topics), log(own, {topic})})}};
+  const std::vector<KnownContract> known{
+      {"Other", "", "event Paid(string indexed a, address indexed b, string c)"},
+      {"Own", own, "event Paid(string indexed key, address indexed payer, string memo)"}};
+  const auto events = decode_events(receipt.dump(), known, [](const Address&) { return true; });
+  ASSERT_EQ(events.size(), 3u);
+  EXPECT_EQ(events[0].contract, "Own");
+  EXPECT_EQ(events[0].values.at(0).shown, "hash " + topic);
+  EXPECT_EQ(events[0].values.at(1).name, "payer");
+  EXPECT_EQ(events[0].values.at(1).shown, payer);
+  EXPECT_EQ(events[0].values.at(2).shown, R"("a\u001b\n\xc2\x9b")");
+  EXPECT_EQ(events[1].name, "Paid");
+  EXPECT_EQ(events[2].name, "");
+  EXPECT_EQ(decode_events(receipt.dump(), known, [](const Address&) { return false; })[0].name, "");
 }
 
 // The examples of the ABI's specification.
@@ -95,7 +157,6 @@ TEST(AbiText, TakesValuesAsPeopleTypeThem) {
   same("f(address)", "\tF39FD6E51AAD88F6F4CE6AB8827279CFFFB92266 ", "0xf39fd6e51aad88f6f4ce6ab8827279cfffb92266");
   same("f(uint8[])", " [ \"1\", 2 ]", "[1,2]");
   EXPECT_EQ(parse_signature(" transfer (address , uint) (bool) ")->canonical, "transfer(address,uint256)");
-  EXPECT_FALSE(parse_signature("function transfer(address)"));
 
   const auto texts =
       parse_signature("f(string[],string)")->inputs;  // JSON's in a list; elsewhere each character counts

@@ -5,14 +5,13 @@
 #include <fmt/format.h>
 
 #include <algorithm>
-#include <nlohmann/json.hpp>
 
-#include "access/sdk/client.hpp"
 #include "base/hex.hpp"
 #include "base/text_encoding.hpp"
 #include "client/requests/abi_text.hpp"
 #include "client/requests/built_in_calls.hpp"
 #include "client/requests/contract_code.hpp"
+#include "client/requests/node_queries.hpp"
 #include "client/requests/wasm_contract.hpp"
 #include "os/files.hpp"
 #include "protocol/contract_path.hpp"
@@ -20,28 +19,21 @@
 namespace hanse::client {
 namespace {
 
-// An Error has no field for a revert's output, so the call is repeated. Returns no bytes if the node rejects that.
-Bytes query_revert_output(const Endpoint& endpoint, const Order& order) {
-  using Json = nlohmann::json;
-  Json call{{"data", to_hex0x(order.input)}, {"value", order.value.to_quantity()}};
-  if (order.to) call["to"] = to_hex0x(*order.to);
-  if (order.from) call["from"] = to_hex0x(*order.from);
-  const Json tracer{{"tracer", "callTracer"}, {"tracerConfig", {{"onlyTopCall", true}}}};
-  sdk::JsonRpcClient node(server_of(endpoint));
-  const auto response =
-      endpoint.group.empty()
-          ? node.call("debug_traceCall", Json::array({call, "latest", tracer}).dump())
-          : node.call("call", Json::array({endpoint.group, "", call.value("to", ""), call["data"]}).dump());
-  const Json result = Json::parse(response.value_or(""), nullptr, false);
-  if (!result.contains("output") || !result["output"].is_string()) return {};
-  return from_hex(result["output"].get<std::string>()).value_or(Bytes());
+// An inner call's error is passed on unchanged, so any known contract may declare it.
+std::optional<std::string> describe_error(const ContractRequest& options, const Order& order, BytesView output) {
+  if (auto name = describe_custom_error(order.abi, output)) return name;
+  for (const KnownContract& contract : options.known)
+    if (auto name = describe_custom_error(contract.abi, output)) return name;
+  return std::nullopt;
 }
 
-// Replaces the selector of a custom error with its name, if the ABI declares it.
-Error with_error_name(const Error& error, const Endpoint& endpoint, const Order& order, const std::string& abi) {
-  if (error.code != Code::execution_reverted || abi.empty()) return error;
-  const auto name = describe_custom_error(abi, query_revert_output(endpoint, order));
-  return name ? error.with_text("execution reverted: " + *name) : error;
+// Replaces the selector of a custom error with its name, and escapes a contract's own text.
+Error with_error_name(const Error& error, const ContractRequest& options, const Order& order) {
+  if (error.code != Code::execution_reverted) return error;
+  const bool has_abi = !options.known.empty() || !order.abi.empty();
+  const auto name =
+      has_abi ? describe_error(options, order, query_revert_output(options.endpoint, order)) : std::nullopt;
+  return error.with_text(name ? "execution reverted: " + *name : printable(error.text));
 }
 
 Result<Outcome> sign_and_send(GroupClient& group, const ContractRequest& options, Order order) {
@@ -53,13 +45,12 @@ Result<Outcome> sign_and_send(GroupClient& group, const ContractRequest& options
   if (!value) return fail(Code::bad_request, "--value {}: {}", options.value, value.error().text);
   order.value = *value;
   auto outcome = group.send(key, order);
-  const std::string& abi = order.to ? options.abi : order.abi;
   order.from = address_of(key.suite, key.public_key);
-  if (!outcome) return std::unexpected(with_error_name(outcome.error(), options.endpoint, order, abi));
+  if (!outcome) return std::unexpected(with_error_name(outcome.error(), options, order));
   if (outcome->succeeded) return outcome;
-  const auto name = describe_custom_error(abi, outcome->output);
+  const auto name = describe_error(options, order, query_output(options.endpoint, *outcome).value_or(Bytes()));
   return fail(Code::execution_failed, "transaction {} failed in block {}: {}{}", outcome->transaction_hash,
-              outcome->block_number, outcome->message, name ? ": " + *name : "");
+              outcome->block_number, printable(outcome->message), name ? ": " + *name : "");
 }
 
 struct Prepared {
@@ -88,7 +79,7 @@ Result<Prepared> prepare(const ContractRequest& options) {
   Prepared prepared{.group = std::move(group), .order = {.to = address, .input = std::move(*data)}};
   if (options.function.empty()) return prepared;
   const Suite suite = TRY(prepared.group->selector_suite(address));
-  auto input = TRY(encode_call(suite, function, options.arguments));
+  auto input = TRY(encode_call(suite, function, options.arguments, options.find_address));
   prepared.function = std::move(function);
   prepared.order.input = std::move(input);
   return prepared;
@@ -96,6 +87,7 @@ Result<Prepared> prepare(const ContractRequest& options) {
 
 // A call needs no key, so any address will do.
 Result<Address> find_caller(const ContractRequest& options, Suite suite) {
+  if (options.find_address) return options.find_address(options.from);
   if (auto address = parse_address(options.from)) return address;
   const KeyPair key = TRY(find_account(options.accounts, options.from, suite));
   return address_of(key.suite, key.public_key);
@@ -143,8 +135,8 @@ constexpr std::pair<std::int64_t, std::string_view> kReturnCodes[] = {
 Result<ConstructorCall> encode_constructor(const ContractRequest& options, const ContractAbi& abi) {
   std::string types = options.constructor.empty() ? abi.constructor : options.constructor;
   if (types.empty()) types = "()";
-  const auto constructor = TRY(parse_signature(types));
-  const auto arguments = encode_values(constructor.inputs, options.arguments);
+  const auto constructor = TRY(parse_signature(options.constructor.empty() ? named_constructor(abi.json) : types));
+  const auto arguments = encode_values(constructor.inputs, options.arguments, options.find_address);
   const bool knows_types = !options.constructor.empty() || (!abi.json.empty() && !abi.constructor.empty());
   if (!arguments)
     return fail(arguments.error(), "constructor{}: {}{}", types, arguments.error().text,
@@ -230,21 +222,18 @@ Result<Outcome> contract_send(const ContractRequest& options) {
 bool calls_no_contract(const ContractRequest& options) {
   constexpr std::ptrdiff_t kBuiltInZeroCount = 17;  // Built-in contracts have low addresses, and need no code.
   const auto address = parse_address(options.address);
-  if (!address || options.function.empty()) return false;
-  if (std::ranges::count(BytesView(*address).first(kBuiltInZeroCount), 0) == kBuiltInZeroCount) return false;
-  const std::string& group = options.endpoint.group;
-  const auto params = group.empty() ? nlohmann::json::array({to_hex0x(*address), "latest"})
-                                    : nlohmann::json::array({group, "", to_hex0x(*address)});
-  const auto code =
-      sdk::JsonRpcClient(server_of(options.endpoint)).call(group.empty() ? "eth_getCode" : "getCode", params.dump());
-  return code == R"("0x")" || code == R"("")";
+  if (!address || (options.function.empty() && from_hex(options.data).value_or(Bytes()).empty())) return false;
+  const bool is_low = std::ranges::count(BytesView(*address).first(kBuiltInZeroCount), 0) == kBuiltInZeroCount;
+  if (is_low && *address != Address()) return false;
+  const auto code = query_code(options.endpoint, *address);
+  return code && code->empty();
 }
 
 Result<CallOutput> contract_call(const ContractRequest& options) {
   auto prepared = TRY(prepare(options));
   if (!options.from.empty()) prepared.order.from = TRY(find_caller(options, prepared.group->suite()));
-  const auto result = prepared.group->call(prepared.order);
-  if (!result) return std::unexpected(with_error_name(result.error(), options.endpoint, prepared.order, options.abi));
+  const auto result = call_at_current_time(options.endpoint, *prepared.group, prepared.order);
+  if (!result) return std::unexpected(with_error_name(result.error(), options, prepared.order));
   const Bytes& output = *result;
   if (output.empty() && !prepared.function.outputs.empty())
     return fail(Code::not_found, "{} returned no data; is there a contract at that address?", options.address);
@@ -253,7 +242,8 @@ Result<CallOutput> contract_call(const ContractRequest& options) {
   if (!values)
     return fail(values.error(), "cannot decode result {} as the given types: {}", to_hex0x(output),
                 values.error().text);
-  return CallOutput{output, *values};
+  auto checksummed = TRY(decode_values(prepared.function.outputs, output, AddressCase::checksum));
+  return CallOutput{output, *values, std::move(checksummed)};
 }
 
 std::optional<std::string> refusal_in(BytesView output) {

@@ -112,33 +112,56 @@ Result<const Json*> find_contract(const Json& document, std::string_view wanted)
   return &document;
 }
 
-std::string types_in(const Json& parameters);
+std::string types_in(const Json& parameters, bool has_names = false);
 
 // "(uint8,string)[2]" for a struct's "tuple[2]".
-std::string type_of(const Json& parameter) {
+std::string type_of(const Json& parameter, bool has_names) {
   const Json* type = member(&parameter, "type");
   const std::string name = type && type->is_string() ? type->get<std::string>() : "";
   const Json* members = member(&parameter, "components");
-  return members && name.starts_with("tuple") ? types_in(*members) + name.substr(5) : name;
+  return members && name.starts_with("tuple") ? types_in(*members, has_names) + name.substr(5) : name;
 }
 
-std::string types_in(const Json& parameters) {
+std::string types_in(const Json& parameters, bool has_names) {
   std::vector<std::string> types;
-  for (const Json& parameter : parameters) types.push_back(type_of(parameter));
+  for (const Json& parameter : parameters) {
+    const Json* name = has_names ? member(&parameter, "name") : nullptr;
+    types.push_back(
+        parameter_text(type_of(parameter, has_names), name && name->is_string() ? name->get<std::string>() : ""));
+  }
   return fmt::format("({})", fmt::join(types, ","));
 }
 
-std::optional<std::string> constructor_in(std::string_view abi) {
+std::optional<std::string> constructor_in(std::string_view abi, bool has_names = false) {
   const Json entries = Json::parse(abi, nullptr, false);
   for (const Json& entry : entries.is_array() ? entries : Json::array())
     if (const Json* type = member(&entry, "type"); type && *type == "constructor")
-      return entry.contains("inputs") ? types_in(entry["inputs"]) : "()";
+      return entry.contains("inputs") ? types_in(entry["inputs"], has_names) : "()";
   return std::nullopt;
 }
 
 bool is_deeper_than(const Json& value, int depth) {
   if (!value.is_structured()) return false;
   return depth == 0 || std::ranges::any_of(value, [&](const Json& inner) { return is_deeper_than(inner, depth - 1); });
+}
+
+// Returns the signatures of the errors in a JSON ABI, or in Solidity declarations.
+std::vector<std::string> error_signatures(std::string_view abi) {
+  std::vector<std::string> signatures;
+  if (const auto checked = parse_contract_abi(abi)) {  // It limits the depth.
+    for (const Json& entry : Json::parse(checked->json)) {
+      const Json *type = member(&entry, "type"), *name = member(&entry, "name"), *inputs = member(&entry, "inputs");
+      if (type && *type == "error" && name && name->is_string() && inputs)
+        signatures.push_back(name->get<std::string>() + types_in(*inputs));
+    }
+    return signatures;
+  }
+  constexpr std::string_view kKeyword = "error ";
+  for (std::size_t at = abi.find(kKeyword); at != abi.npos; at = abi.find(kKeyword, at + 1)) {
+    const std::string_view rest = abi.substr(at + kKeyword.size());
+    signatures.emplace_back(rest.substr(0, rest.find_first_of(";\"\n", rest.find(')'))));
+  }
+  return signatures;
 }
 
 }  // namespace
@@ -177,20 +200,19 @@ Result<ContractAbi> parse_contract_abi(std::string_view text) {
   return ContractAbi{json, constructor_in(json).value_or("")};
 }
 
+std::string named_constructor(std::string_view abi) { return constructor_in(abi, true).value_or("()"); }
+
 std::optional<std::string> describe_custom_error(std::string_view abi, BytesView output) {
   constexpr std::size_t kSelectorSize = 4;
-  const auto checked = parse_contract_abi(abi);  // It limits the depth.
-  if (!checked || output.size() < kSelectorSize) return std::nullopt;
-  for (const Json& entry : Json::parse(checked->json)) {
-    const Json *type = member(&entry, "type"), *name = member(&entry, "name"), *inputs = member(&entry, "inputs");
-    if (!type || *type != "error" || !name || !name->is_string() || !inputs) continue;
-    const auto error = parse_signature(name->get<std::string>() + types_in(*inputs));
+  if (output.size() < kSelectorSize) return std::nullopt;
+  for (const std::string& signature : error_signatures(abi)) {
+    const auto error = parse_signature(signature);
     const auto has_selector = [&](Suite suite) {
       return equal(BytesView(hash_of(suite, as_bytes(error->canonical))).first(kSelectorSize),
                    output.first(kSelectorSize));
     };
     if (!error || !(has_selector(Suite::standard) || has_selector(Suite::sm))) continue;
-    if (const auto values = decode_values(error->inputs, output.subspan(kSelectorSize)))
+    if (const auto values = decode_values(error->inputs, output.subspan(kSelectorSize), AddressCase::checksum))
       return printable(fmt::format("{}({})", error->name, fmt::join(*values, ", ")));
   }
   return std::nullopt;

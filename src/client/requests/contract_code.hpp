@@ -33,7 +33,10 @@ struct ContractAbi {
 // Accepts a JSON ABI, or an object with the ABI in its member `abi`. Errors: bad_encoding.
 Result<ContractAbi> parse_contract_abi(std::string_view text);
 
-// Returns a text such as "WrongStatus(2)" if the JSON ABI declares the custom error in a revert's output.
+// Returns the constructor's parameters with their names, such as "(string name,uint256 supply)".
+std::string named_constructor(std::string_view abi);
+
+// Returns a text such as "WrongStatus(2)" if the ABI declares the custom error in a revert's output.
 std::optional<std::string> describe_custom_error(std::string_view abi, BytesView output);
 
 }  // namespace hanse::client

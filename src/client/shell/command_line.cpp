@@ -13,7 +13,8 @@ namespace {
 
 // Removes the first word from `rest`, which must not be empty.
 Result<std::string> take_word(std::string_view& rest) {
-  const bool is_verbatim = rest.front() == '[' || rest.front() == '(';
+  const bool is_object = rest.front() == '{';
+  const bool is_verbatim = is_object || rest.front() == '[' || rest.front() == '(';
   std::string word;
   char quote = 0;
   int depth = 0;
@@ -25,8 +26,8 @@ Result<std::string> take_word(std::string_view& rest) {
     if (c == '\\' && can_escape) word += rest[++at];
     else if (c == quote) quote = 0;
     else if (quote == 0 && (c == '"' || (c == '\'' && !is_verbatim))) quote = c;
-    else if (quote == 0 && is_verbatim && (c == '[' || c == '(')) ++depth;
-    else if (quote == 0 && is_verbatim && (c == ']' || c == ')')) --depth;
+    else if (quote == 0 && is_verbatim && (c == '[' || c == '(' || (is_object && c == '{'))) ++depth;
+    else if (quote == 0 && is_verbatim && (c == ']' || c == ')' || (is_object && c == '}'))) --depth;
     else word += c;
   }
   if (quote != 0 || depth > 0) return fail(Code::bad_request, "missing a closing {}", quote != 0 ? "quote" : "bracket");

@@ -6,12 +6,14 @@
 
 #include <nlohmann/json.hpp>
 
-#include "access/sdk/client.hpp"
 #include "base/hex.hpp"
 #include "base/nearest_word.hpp"
 #include "base/text_encoding.hpp"
 #include "client/requests/abi_text.hpp"
 #include "client/requests/contract_code.hpp"
+#include "client/requests/contract_effects.hpp"
+#include "client/requests/node_queries.hpp"
+#include "client/shell/address_book.hpp"
 #include "codec/abi_json.hpp"
 #include "os/files.hpp"
 
@@ -25,12 +27,8 @@ std::string json_text(const Json& value) { return value.dump(-1, ' ', false, Jso
 // Returns "" if the address has no code.
 Result<std::string> query_code_hash(const client::Endpoint& endpoint, const std::string& address) {
   TRY(client::connect(endpoint));  // It explains a wrong URL or port.
-  sdk::JsonRpcClient node(client::server_of(endpoint));
-  const std::string response =
-      TRY(endpoint.group.empty() ? node.call("eth_getCode", json_text(Json::array({address, "latest"})))
-                                 : node.call("getCode", json_text(Json::array({endpoint.group, "", address}))));
-  const Json hex = Json::parse(response, nullptr, false);
-  const Bytes code = TRY(from_hex(hex.is_string() ? hex.get<std::string>() : ""));
+  const Address parsed = TRY(client::parse_address(address));
+  const Bytes code = TRY(client::query_code(endpoint, parsed));
   return code.empty() ? "" : to_hex(sha256(code));
 }
 
@@ -72,10 +70,9 @@ Result<NamedContract> load_contract(const client::Endpoint& endpoint, const std:
                        entry["abi"].get<std::string>()};
 }
 
-Result<NamedContract> find_contract(const client::Endpoint& endpoint, const std::string& name) {
-  NamedContract contract = TRY(load_contract(endpoint, name));
+Result<void> check_code(const client::Endpoint& endpoint, const std::string& name, const NamedContract& contract) {
   const std::string code_hash = TRY(query_code_hash(endpoint, contract.address));
-  if (code_hash == contract.code_hash) return contract;
+  if (code_hash == contract.code_hash) return {};
   return fail(Code::not_found, "{} is no longer at {}; if the chain was reset, deploy the contract again", name,
               contract.address);
 }
@@ -101,15 +98,39 @@ Result<abi::Declaration> find_function(const NamedContract& contract, const std:
   return fail(Code::bad_request, "{} is overloaded; use one of these signatures: {}", text, fmt::join(overloads, ", "));
 }
 
-Result<bool> resolve_names(client::ContractRequest& request) {
-  if (!is_valid_name(request.address)) return true;
-  const NamedContract contract = TRY(find_contract(request.endpoint, request.address));
-  request.address = contract.address;
-  request.abi = contract.abi_text;
+void attach_names(client::ContractRequest& request) {
+  request.find_address = [book = AddressBook{request.endpoint, request.accounts}](const std::string& name) {
+    return book.resolve(name);
+  };
+  for (const std::string& name : contract_files(request.endpoint).names())
+    if (const auto contract = load_contract(request.endpoint, name))
+      request.known.push_back({name, contract->address, contract->abi_text});
+}
+
+Result<bool> resolve_names(client::ContractRequest& request, bool is_transaction) {
+  attach_names(request);
+  const AddressBook book{request.endpoint, request.accounts};
+  std::string name = request.address;
+  if (!name.contains('/') || book.has_name(name)) request.address = to_hex0x(TRY(book.resolve(name)));
+  // A call by address and signature prints hex, whichever names happen to be saved.
+  const bool has_signature = request.function.contains('(');
+  const bool is_named = contract_files(request.endpoint).find(name).has_value();
+  if (!is_named && has_signature && !is_transaction) return true;
+  const auto is_current = [&](const client::KnownContract& one) {
+    if (one.address != request.address) return false;
+    const auto saved = load_contract(request.endpoint, one.name);
+    return saved && check_code(request.endpoint, one.name, *saved);
+  };
+  if (!is_named) {
+    const auto found = std::ranges::find_if(request.known, is_current);
+    if (found == request.known.end()) return true;
+    name = found->name;
+  }
+  const NamedContract contract = TRY(load_contract(request.endpoint, name));
   const auto function = find_function(contract, request.function, request.arguments.size());
-  if (!function && (request.function.empty() || request.function.contains('('))) return true;
+  if (!function && (request.function.empty() || has_signature)) return true;
   if (!function) return pass(function);
-  request.function = function->signature() + function->outputs.text;
+  request.function = function->name + client::named_type(function->inputs) + client::named_type(function->outputs);
   return function->is_read_only;
 }
 

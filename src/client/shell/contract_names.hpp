@@ -24,15 +24,18 @@ Result<void> add_contract(const client::Endpoint& endpoint, const std::string& n
                           const std::string& abi);
 
 Result<NamedContract> load_contract(const client::Endpoint& endpoint, const std::string& name);  // Works offline.
-// Like load_contract(), but fails with not_found if the chain has other code at that address.
-Result<NamedContract> find_contract(const client::Endpoint& endpoint, const std::string& name);
+// Fails with not_found if the chain has other code at the contract's address.
+Result<void> check_code(const client::Endpoint& endpoint, const std::string& name, const NamedContract& contract);
 
 // Finds a function by its name and number of arguments, or by its signature. Errors: not_found, bad_request (several).
 Result<abi::Declaration> find_function(const NamedContract& contract, const std::string& text,
                                        std::size_t argument_count);
 
-// If the request names its contract, replaces the name with the address and the function with its full signature.
-// Returns false if the ABI says that the function changes state.
-Result<bool> resolve_names(client::ContractRequest& request);
+// Lets the request use names in its arguments, and the ABIs of all named contracts.
+void attach_names(client::ContractRequest& request);
+
+// Calls attach_names(), and replaces the target's name with its address. If the target has a saved ABI, it replaces the
+// function with its full signature. Returns false if the ABI says that the function changes state.
+Result<bool> resolve_names(client::ContractRequest& request, bool is_transaction);
 
 }  // namespace hanse::shell

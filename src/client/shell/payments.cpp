@@ -6,6 +6,7 @@
 #include "base/hex.hpp"
 #include "client/requests/abi_text.hpp"
 #include "client/requests/built_in_calls.hpp"
+#include "client/shell/address_book.hpp"
 #include "client/shell/contract_names.hpp"
 #include "protocol/system_contracts.hpp"
 
@@ -14,15 +15,8 @@ namespace {
 
 using client::GroupClient;
 
-Result<Address> resolve_account(const Profile& profile, Suite suite, const std::string& text) {
-  if (auto address = client::parse_address(text)) return address;
-  if (contract_files(profile.endpoint).find(text)) {
-    const NamedContract contract = TRY(find_contract(profile.endpoint, text));
-    return client::parse_address(contract.address);
-  }
-  const KeyPair key = TRY(client::find_account(profile.accounts, text, suite));
-  if (key.suite != suite) return fail(Code::bad_key, "account {} and the group use different crypto suites", text);
-  return address_of(suite, key.public_key);
+Result<Address> resolve_account(const Profile& profile, const std::string& text) {
+  return AddressBook{profile.endpoint, profile.accounts}.resolve(text);
 }
 
 Result<std::string> call_for_value(const Profile& profile, const std::string& contract, const char* function,
@@ -40,7 +34,7 @@ struct TokenContract {
 // Guessing the decimals could send the wrong amount, so they are required although ERC-20 makes them optional.
 Result<TokenContract> find_token(const Profile& profile, const std::string& token) {
   if (token.empty()) return TokenContract();
-  const std::string address = is_valid_name(token) ? TRY(find_contract(profile.endpoint, token)).address : token;
+  const std::string address = to_hex0x(TRY(resolve_account(profile, token)));
   const auto decimals = call_for_value(profile, address, "decimals()(uint8)");
   const auto count = number_in(decimals.value_or(""), 0, 255);
   if (!count)
@@ -66,7 +60,7 @@ Result<U256> query_coins(const Profile& profile, GroupClient& group, const Addre
 
 Result<Balance> query_balance(const Profile& profile, const std::string& account, const std::string& token) {
   const auto group = TRY(client::connect(profile.endpoint));
-  const Address address = TRY(resolve_account(profile, group->suite(), account));
+  const Address address = TRY(resolve_account(profile, account));
   const auto [contract, currency] = TRY(find_token(profile, token));
   if (token.empty()) {
     const U256 coins = TRY(query_coins(profile, *group, address));
@@ -79,11 +73,12 @@ Result<Balance> query_balance(const Profile& profile, const std::string& account
 
 Result<Payment> send_payment(const Profile& profile, const std::string& to, const std::string& amount,
                              const std::string& token) {
-  const auto group = TRY(client::connect(profile.endpoint));
-  const Address recipient = TRY(resolve_account(profile, group->suite(), to));
+  TRY(client::connect(profile.endpoint));  // It explains a wrong URL or port.
+  const Address recipient = TRY(resolve_account(profile, to));
   const auto [contract, currency] = TRY(find_token(profile, token));
   const U256 value = TRY(token.empty() ? parse_coins(amount) : parse_tokens(amount, currency));
   client::ContractRequest request{profile.endpoint, profile.accounts, profile.from};
+  attach_names(request);
   if (token.empty()) {
     request.address = to_hex0x(recipient);
     request.value = value.to_decimal();

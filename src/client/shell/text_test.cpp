@@ -54,6 +54,7 @@ TEST(ShellLines, AreSplitWithoutAnyExpansion) {
       {R"(send A f "a b" 'c"d' e\ f "" $HOME *)", {"send", "A", "f", "a b", "c\"d", "e f", "", "$HOME", "*"}},
       {R"(x "a\"b\n" f(uint8)(bool))", {"x", R"(a"b\n)", "f(uint8)(bool)"}},
       {R"(x [1, 2] (it's,"a, ]b") y)", {"x", "[1, 2]", R"((it's,"a, ]b"))", "y"}},
+      {R"(x {"a": {"b": "c }"}} y)", {"x", R"({"a": {"b": "c }"}})", "y"}},
       {"SELECT * from t where a = 'b  c'\r", {"sql", "SELECT * from t where a = 'b  c'"}}};
   for (const auto& [line, words] : cases) EXPECT_EQ(split_line(line).value(), words) << line;
   expect_error(split_line("x 'a"), {"a quote", "closing quote"});

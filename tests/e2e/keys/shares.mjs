@@ -81,6 +81,6 @@ await scenario('a wrong word or share is named', () => {
 await scenario('shares typed at a prompt are not echoed', () => {
   const shares = ['first/share-3.txt', 'first/share-1.txt'].map(wordsOf);
   const shown = execFileSync(python, ['-c', kTypist, resolve(hanse), 'account', 'recover'], { ...options, input: shares.join('\n') });
-  assert.match(shown, /Share 1: \s*Share 2: [^]*0xf39fd6e51aad88f6f4ce6ab8827279cfffb92266/);
+  assert.match(shown, /Share 1: \s*Share 2: [^]*0xf39Fd6e51aad88F6F4ce6aB8827279cffFb92266/);
   assert(!shown.includes(shares[0]), shown);
 });

@@ -4,6 +4,7 @@
 import { cut, visible } from '../text/format';
 import { t } from '../text/language';
 import { hasWrongChecksum } from './checksum';
+import { splitElements, type ListElement } from './syntax';
 
 export interface Parameter {
   name?: string;
@@ -12,7 +13,7 @@ export interface Parameter {
   components?: Parameter[];
 }
 
-/** What a form holds: a text for each plain value. A list or a tuple may be one text too, of JSON. */
+/** What a form holds: a text for each plain value. A list or a tuple may be one text too; see syntax.ts. */
 export type Typed = string | Typed[];
 export type Value = bigint | boolean | string | Value[];
 
@@ -80,7 +81,8 @@ export function parseAddress(typed: string): string {
 function plainValue(type: string, text: string): Value {
   const [, unsigned, bits] = /^(u?)int(\d+)$/.exec(type) ?? [];
   if (bits) {
-    const number = wholeNumber(text);
+    const negativeHex = /^-(0x[\da-f]+)$/i.exec(text.trim());
+    const number = negativeHex ? -BigInt(negativeHex[1]) : wholeNumber(text.trim().replace(/eth$/i, 'ether'));
     if (number !== (unsigned ? BigInt.asUintN : BigInt.asIntN)(Number(bits), number))
       throw new Error(t(`out of range for ${type}`, `超出 ${type} 的范围`));
     return number;
@@ -93,25 +95,44 @@ function plainValue(type: string, text: string): Value {
   throw new Error(t(`invalid ${type} value`, `无效的 ${type} 值`));
 }
 
-// Numbers are read as texts: JSON.parse would round them.
-function listIn(json: string): Typed[] {
-  const texts = (value: unknown): Typed =>
-    Array.isArray(value) ? value.map(texts) : typeof value === 'object' ? '\0' : String(value);
-  try {
-    const list = texts(
-      JSON.parse(
-        json
-          .trim()
-          .replace(/"(?:\\.|[^"\\])*"|(-?(?:0x[\da-f]+|0|[1-9]\d*)(?:\.\d+)?(?:e\+?\d+)?)/gi, (all, number) =>
-            number ? `"${number}"` : all,
-          ),
-      ),
-    );
-    if (Array.isArray(list) && !JSON.stringify(list).includes('"\\u0000"')) return list;
-  } catch {
-    /* the same is said of all that is no list */
-  }
-  throw new Error(t('enter a JSON array, such as [1, "two"]', '请输入 JSON 数组，如 [1, "two"]'));
+/** Returns the values of an object in the order of the tuple's members. */
+function orderByMember(members: Parameter[], given: ListElement[]): ListElement[] {
+  const names = members.map(one => one.name);
+  if (!names.every(Boolean) || new Set(names).size !== names.length)
+    throw new Error(t('the members have no names; write [a, b, c]', '成员没有名称，请写作 [a, b, c]'));
+  const ordered = names.flatMap(name => given.find(one => one.key === name) ?? []);
+  if (ordered.length === names.length && given.length === names.length) return ordered;
+  throw new Error(
+    t(`expected each of these members once: ${names.join(', ')}`, `以下成员应各出现一次：${names.join(', ')}`),
+  );
+}
+
+/** An array of any length has no count that would reveal a stray comma. */
+function checkCommas(item: Parameter, elements: ListElement[]): void {
+  if (elements.some(one => one.isQuoted) && elements.some(one => !one.isQuoted && !one.text))
+    throw new Error(t('remove the extra comma, or write an empty text as ""', '请删除多余的逗号，或将空文本写作 ""'));
+  const bare = elements.map(one => (one.isQuoted ? '' : one.text));
+  const splitsNumber = (text: string, i: number): boolean =>
+    i > 0 && elements[i].touchesComma && /^0\d\d(?!\d)/.test(text) && /^[1-9]\d*$/.test(bare[i - 1]);
+  if (/^u?int\d*$/.test(item.type) && bare.some(splitsNumber))
+    throw new Error(t('write numbers without thousands separators or leading zeros', '数字不能带千位分隔符或前导零'));
+}
+
+/** Returns one text for each item of an array, or for each member of a tuple. */
+function partsIn(parameter: Parameter, text: string): string[] {
+  const list = itemsOf(parameter);
+  const members = parameter.components ?? [];
+  const brackets = text.slice(0, 1) + text.slice(-1);
+  if (list && brackets !== '[]') throw new Error(t('enter an array, such as [1, 2]', '请输入数组，如 [1, 2]'));
+  if (!['[]', '()', '{}'].includes(brackets))
+    throw new Error(t('enter (a, b), [a, b] or a JSON object', '请输入 (a, b)、[a, b] 或 JSON 对象'));
+  const elements = brackets === '{}' ? orderByMember(members, splitElements(text)) : splitElements(text);
+  if (list && list.length === undefined) checkCommas(list.item, elements);
+  return elements.map((one, i) => {
+    if ((list?.item ?? members[i])?.type === 'string' && !one.isQuoted && /^(\{.*[,"]|\[.*")/s.test(one.text))
+      throw new Error(t('expected a text; write it as one JSON string', '此处应为文本，请写作一个 JSON 字符串'));
+    return one.text;
+  });
 }
 
 /** Throws an error that names the place, like orders[2].price. */
@@ -121,7 +142,7 @@ export function valueOf(parameter: Parameter, typed: Typed, place = parameter.na
   let parts: Typed[];
   try {
     if (!list && !members) return plainValue(typeOf(parameter), typeof typed === 'string' ? typed : '\0');
-    parts = typeof typed === 'string' ? listIn(typed) : typed;
+    parts = typeof typed === 'string' ? partsIn(parameter, typed.trim()) : typed;
     const length = list ? (list.length ?? parts.length) : members?.length;
     if (parts.length !== length)
       throw new Error(
