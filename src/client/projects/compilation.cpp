@@ -4,6 +4,7 @@
 
 #include <fmt/ranges.h>
 
+#include <algorithm>
 #include <cstring>
 #include <ranges>
 
@@ -50,10 +51,13 @@ Result<Json> compiler_settings(const CompilerOptions& options, const Compiler& c
 }
 
 // Messages quote source lines, which must not control the terminal.
-std::string messages_in(const Json& output, std::string_view severity) {
+std::string messages_in(const Json& output, std::string_view severity,
+                        const std::vector<std::string>& skipped_sources = {}) {
   std::string text;
   for (const Json& one : output.value("errors", Json::array())) {
     if (one.value("severity", "") != severity) continue;
+    if (std::ranges::count(skipped_sources, one.value("/sourceLocation/file"_json_pointer, std::string())) > 0)
+      continue;
     const std::string message = one.value("formattedMessage", one.value("message", ""));
     for (const auto line : std::views::split(trimmed(message), '\n'))
       text += printable({line.begin(), line.end()}) + "\n";
@@ -107,11 +111,15 @@ Result<CompilationPlan> plan_compilation(const std::vector<std::filesystem::path
                      "evm.bytecode.linkReferences",
                      "evm.deployedBytecode.object",
                      "evm.deployedBytecode.linkReferences"};
+  std::vector<std::string> package_sources;
   for (const auto& [name, source] : sources) {
+    const bool is_in_package = !solidity::path_below(solidity::bundled_packages(), source.file).empty() ||
+                               source.file.string().contains("/node_modules/");
+    if (source.is_dependency && is_in_package) package_sources.push_back(name);
     input["sources"][name]["content"] = source.content;
     if (source.is_input) settings["outputSelection"][name]["*"] = outputs;
   }
-  return CompilationPlan{compiler, suite, std::move(input)};
+  return CompilationPlan{compiler, suite, std::move(input), std::move(package_sources)};
 }
 
 Result<Compilation> run_compilation(const CompilationPlan& plan) try {
@@ -120,7 +128,7 @@ Result<Compilation> run_compilation(const CompilationPlan& plan) try {
   const Json output = TRY(solidity::run_compiler(plan.compiler, plan.input, plan.suite, limits));
   if (const std::string errors = messages_in(output, "error"); !errors.empty())
     return fail(Code::bad_request, "compilation failed\n{}{}", errors, advice_for(output));
-  Compilation compilation{.warnings = messages_in(output, "warning")};
+  Compilation compilation{.warnings = messages_in(output, "warning", plan.package_sources)};
   const Json sources = output.value("contracts", Json::object());
   for (const auto& [source, contracts] : sources.items())
     for (const auto& [name, contract] : contracts.items())

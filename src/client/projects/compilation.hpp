@@ -20,6 +20,7 @@ struct CompilationPlan {
   solidity::Compiler compiler;
   Suite suite = Suite::standard;
   Json input;  // solc's standard JSON
+  std::vector<std::string> package_sources = {};  // Users cannot fix warnings in these, so none are shown.
 };
 
 struct Compilation {
