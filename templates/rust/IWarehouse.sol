@@ -3,7 +3,8 @@
 pragma solidity ^0.8.27;
 
 /// The contract's public interface. The Rust code takes its events and errors from here, and the tests their calls.
-interface IWarehouse {
+/// It is a contract with empty functions, because the ABI of a Solidity interface cannot declare a constructor.
+contract IWarehouse {
     event Issued(uint64 indexed id, address indexed holder, uint64 quantity);
     event Transferred(uint64 indexed id, address indexed holder);
     event Withdrawn(uint64 indexed id, uint64 quantity);
@@ -13,15 +14,18 @@ interface IWarehouse {
     error InvalidHolder();
     error InvalidQuantity(uint64 quantity);
 
+    /// Makes the deployer the operator. Without this declaration, a deployment would not run the Rust constructor.
+    constructor() {}
+
     /// Issues a receipt for stored goods. Only the account that deployed the contract may call this.
-    function issue(address holder, uint64 quantity) external returns (uint64 id);
+    function issue(address holder, uint64 quantity) external returns (uint64 id) {}
 
     /// Gives the caller's receipt to another holder.
-    function transfer(uint64 id, address holder) external;
+    function transfer(uint64 id, address holder) external {}
 
     /// Takes goods out of the warehouse. Withdrawing the last unit closes the receipt.
-    function withdraw(uint64 id, uint64 quantity) external;
+    function withdraw(uint64 id, uint64 quantity) external {}
 
     /// Returns zeros for an unknown or closed receipt.
-    function receipt(uint64 id) external view returns (address holder, uint64 quantity);
+    function receipt(uint64 id) external view returns (address holder, uint64 quantity) {}
 }

@@ -3,14 +3,13 @@
 # Builds and deploys the contract, then issues and uses a receipt.
 set -eu
 rpc=${HANSE_WEB3_URL:-http://127.0.0.1:8545}
-farmer=0x70997970c51812dc3a010c7d01b50e0d17dc79c8 # The account test1.
+console=${HANSE_CONSOLE_URL:-http://127.0.0.1:8600}
 module=${CARGO_TARGET_DIR:-target}/wasm32-unknown-unknown/release/contract.wasm
 
 cargo build --release --target wasm32-unknown-unknown
 hanse contract compile IWarehouse.sol
-# Without --constructor the constructor does not run, and anyone could call it later to become the operator.
-hanse contract deploy "$module" --constructor '()' --abi artifacts/IWarehouse.abi --name Warehouse --from test0 --rpc "$rpc"
-hanse contract send Warehouse issue "$farmer" 100 --from test0 --rpc "$rpc"
+hanse contract deploy "$module" --abi artifacts/IWarehouse.abi --name Warehouse --from test0 --rpc "$rpc" --console-url "$console"
+hanse contract send Warehouse issue test1 100 --from test0 --rpc "$rpc"
 hanse contract send Warehouse withdraw 1 30 --from test1 --rpc "$rpc"
 echo 'Holder and quantity of receipt 1:'
 hanse contract call Warehouse receipt 1 --rpc "$rpc"

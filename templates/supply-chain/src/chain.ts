@@ -5,6 +5,7 @@ import { readFileSync } from 'node:fs';
 import { createWalletClient, http, parseEther, parseEventLogs, publicActions } from 'viem';
 import type { Abi, Address, Hex, TransactionReceipt } from 'viem';
 import { generatePrivateKey, privateKeyToAccount } from 'viem/accounts';
+import { registerWithConsole } from './console.ts';
 
 export const parties = ['supplier', 'buyer', 'bank'] as const;
 export const contractNames = ['Deposit', 'Invoices', 'Market'] as const;
@@ -37,6 +38,7 @@ export class Chain {
   /** Deploys new contracts as the bank, and creates a supplier and a buyer with coins for gas. */
   static async deploy(url: string, bankKey: Hex): Promise<Chain> {
     const chain = new Chain(url, bankKey);
+    for (const party of parties) await registerWithConsole(party, chain.addresses[party]);
     await chain.deployContract('Deposit', []);
     await chain.deployContract('Invoices', [chain.addresses.Deposit]);
     await chain.deployContract('Market', []);
@@ -81,6 +83,7 @@ export class Chain {
     const { abi, bytecode } = this.artifacts[name];
     const receipt = await this.confirm(await this.client.deployContract({ abi, bytecode, args, account: this.accounts.bank, chain: null }));
     this.addresses[name] = receipt.contractAddress!.toLowerCase() as Address;
+    await registerWithConsole(name, this.addresses[name], abi);
   }
 
   private async confirm(hash: Hex): Promise<TransactionReceipt> {

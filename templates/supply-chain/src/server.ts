@@ -20,6 +20,7 @@ const contractErrors: Record<string, string> = {
   Expired: 'The offer has expired.',
   NothingToRedeem: 'This party holds no part of the invoice.',
   NotOpen: 'The offer is not open.',
+  PastDue: 'The invoice is past its due date.',
   WrongStatus: "The invoice's status does not allow this step.",
 };
 

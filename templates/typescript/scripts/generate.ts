@@ -6,8 +6,8 @@ import { build } from 'esbuild';
 
 const contracts: Record<string, unknown> = {};
 for (const file of readdirSync('artifacts').filter(name => name.endsWith('.json'))) {
-  const { contractName, abi, bytecode, userdoc = {} } = JSON.parse(readFileSync(`artifacts/${file}`, 'utf8'));
-  contracts[contractName] = { abi, bytecode, notice: userdoc.notice ?? '', methods: userdoc.methods ?? {} };
+  const { contractName, sourceName = '', abi, bytecode, linkReferences = {}, userdoc = {} } = JSON.parse(readFileSync(`artifacts/${file}`, 'utf8'));
+  contracts[contractName] = { name: contractName, sourceName, abi, bytecode, linkReferences, notice: userdoc.notice ?? '', methods: userdoc.methods ?? {} };
 }
 
 rmSync('generated', { recursive: true, force: true });

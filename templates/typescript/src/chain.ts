@@ -6,6 +6,8 @@ import { readFileSync } from 'node:fs';
 import { createPublicClient, createWalletClient, defineChain, getAddress, http, publicActions } from 'viem';
 import type { Abi, Address, ContractConstructorArgs, Hash, Hex, TransactionReceipt } from 'viem';
 import { privateKeyToAccount } from 'viem/accounts';
+import { contracts } from '../generated/contracts.ts';
+import { registerWithConsole } from './console.ts';
 
 const { HANSE_WEB3_URL, HANSE_RPC_TOKEN, HANSE_PRIVATE_KEY, HANSE_PRIVATE_KEY_FILE, HANSE_SUITE } = process.env;
 
@@ -41,6 +43,15 @@ export const client = createWalletClient({
 }).extend(publicActions);
 
 export class RevertedInBlock extends Error {}
+export class MissingLibrary extends Error {}
+
+export interface Deployable<A extends Abi = Abi> {
+  name: string;
+  abi: A;
+  bytecode: Hex;
+  /** The byte offsets at which the bytecode needs a library's address, by file and library. */
+  linkReferences: Record<string, Record<string, readonly { start: number }[]>>;
+}
 
 let lastSubmission: Promise<unknown> = Promise.resolve();
 
@@ -53,11 +64,32 @@ export async function transact(submit: () => Promise<Hash>): Promise<Transaction
   return receipt;
 }
 
+const libraryAddresses = new Map<string, Address>();
+
+/** Returns the bytecode with the addresses of its libraries, which it deploys when they are first needed. */
+async function link({ name, bytecode, linkReferences }: Deployable): Promise<Hex> {
+  let code: string = bytecode;
+  for (const [file, libraries] of Object.entries(linkReferences)) {
+    for (const [library, places] of Object.entries(libraries)) {
+      const artifact = Object.values<Deployable & { sourceName: string }>(contracts).find(one => one.name === library && one.sourceName === file);
+      if (!artifact) throw new MissingLibrary(`${name} needs the library ${library}; add ${file} to the paths of \`hanse contract compile\``);
+      const address = libraryAddresses.get(library) ?? (await deploy(artifact));
+      libraryAddresses.set(library, address);
+      for (const { start } of places) code = code.slice(0, 2 + 2 * start) + address.slice(2) + code.slice(42 + 2 * start);
+    }
+  }
+  return code as Hex;
+}
+
+/** Deploys a contract with its libraries, registers it with the console, and returns the receipt. */
+export async function deployForReceipt(contract: Deployable, args?: readonly unknown[], value?: bigint): Promise<TransactionReceipt> {
+  const bytecode = await link(contract);
+  const receipt = await transact(() => client.deployContract({ abi: contract.abi, bytecode, args, value }));
+  await registerWithConsole(contract.name, receipt.contractAddress!, contract.abi);
+  return receipt;
+}
+
 /** Deploys a contract from generated/contracts.ts and returns its address. */
-export async function deploy<const A extends Abi>(
-  { abi, bytecode }: { abi: A; bytecode: Hex },
-  args?: ContractConstructorArgs<A>,
-): Promise<Address> {
-  const receipt = await transact(() => client.deployContract({ abi: abi as Abi, bytecode, args: args as unknown[] }));
-  return getAddress(receipt.contractAddress!);
+export async function deploy<const A extends Abi>(contract: Deployable<A>, args?: ContractConstructorArgs<A>): Promise<Address> {
+  return getAddress((await deployForReceipt(contract, args as unknown[])).contractAddress!);
 }

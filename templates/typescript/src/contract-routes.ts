@@ -3,14 +3,12 @@
 // Derives REST routes and their OpenAPI schemas from a contract's ABI.
 import type { FastifyInstance } from 'fastify';
 import { isAddressEqual, parseEventLogs, toEventSelector, toFunctionSignature } from 'viem';
-import type { Abi, AbiEvent, AbiFunction, Address, Hex, TransactionReceipt } from 'viem';
+import type { Abi, AbiEvent, AbiFunction, Address, TransactionReceipt } from 'viem';
 import { argumentsFromJson, objectSchema, schemaOf, toJson, type Fields } from './abi-json.ts';
-import { client, transact } from './chain.ts';
+import { client, deployForReceipt, transact, type Deployable } from './chain.ts';
 import { ERROR_RESPONSES } from './errors.ts';
 
-export interface Artifact {
-  abi: Abi;
-  bytecode: Hex;
+export interface Artifact extends Deployable {
   notice: string;
   methods: Record<string, { notice: string }>;
 }
@@ -55,7 +53,8 @@ function routeName(abi: Abi, method: AbiFunction): string {
   return [method.name, ...words.split(',').filter(Boolean)].join('_');
 }
 
-function addDeployment(app: FastifyInstance, name: string, { abi, bytecode }: Artifact): void {
+function addDeployment(app: FastifyInstance, name: string, artifact: Artifact): void {
+  const { abi } = artifact;
   const constructor = abi.find(one => one.type === 'constructor');
   const inputs = constructor?.inputs ?? [];
   const schema = {
@@ -68,7 +67,7 @@ function addDeployment(app: FastifyInstance, name: string, { abi, bytecode }: Ar
   };
   app.post<Request>(`/api/${name}`, { schema }, async ({ body, query }) => {
     const args = argumentsFromJson(inputs, body);
-    const receipt = await transact(() => client.deployContract({ abi, bytecode, args, value: BigInt(query.value ?? 0) }));
+    const receipt = await deployForReceipt(artifact, args, BigInt(query.value ?? 0));
     return describeReceipt(abi, receipt.contractAddress!, receipt);
   });
 }

@@ -3,7 +3,7 @@
 // Turns errors into HTTP responses.
 import type { FastifyError } from 'fastify';
 import { BaseError, ContractFunctionRevertedError, ExecutionRevertedError, IntegerOutOfRangeError, InvalidAddressError } from 'viem';
-import { RevertedInBlock } from './chain.ts';
+import { MissingLibrary, RevertedInBlock } from './chain.ts';
 
 const BODY = { type: 'object', properties: { error: { type: 'string' } } };
 
@@ -16,6 +16,7 @@ export const ERROR_RESPONSES = {
 
 export function describeError(error: FastifyError | Error): [status: number, message: string] {
   if (error instanceof RevertedInBlock) return [422, error.message];
+  if (error instanceof MissingLibrary) return [500, error.message];
   for (let cause: unknown = error; cause instanceof BaseError; cause = cause.cause) {
     if (cause instanceof IntegerOutOfRangeError || cause instanceof InvalidAddressError) return [400, cause.shortMessage];
     if (cause instanceof ExecutionRevertedError) return [422, cause.shortMessage];

@@ -78,8 +78,16 @@ async function checkNewProject({ directory, attempt }) {
   assert.equal((await attempt(directory, 'hanse dev --free-ports mychain')).status, 2, 'a command must follow --');
 }
 
+async function checkBundledSources({ directory, attempt, run }) {
+  await run(directory, 'hanse contract library library && hanse new warehouse --template rust');
+  const { output } = await attempt(directory, 'hanse contract compile library/permissions/PermissionGroups.sol warehouse/IWarehouse.sol --out bundled');
+  assert.match(output, /^compiled to bundled: .*\n$/, 'there are no warnings');
+  assert.match(readFileSync(join(directory, 'bundled/IWarehouse.abi'), 'utf8'), /"constructor"/);
+}
+
 export default async function (workspace) {
   await checkArtifacts(workspace);
   await checkDeployment(workspace);
   await checkNewProject(workspace);
+  await checkBundledSources(workspace);
 }

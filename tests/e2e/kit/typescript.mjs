@@ -22,6 +22,19 @@ async function usePage(url) {
   });
 }
 
+const kPriced = `// SPDX-License-Identifier: MIT
+pragma solidity ^0.8.27;
+library Fees { function fee(uint256 amount) external pure returns (uint256) { return amount / 100; } }
+contract Priced { function fee(uint256 amount) external pure returns (uint256) { return Fees.fee(amount); } }
+`;
+
+async function useLinkedContract(url, consoleUrl) {
+  const json = async (target, body) => JSON.parse((await post(target, JSON.stringify(body), 60_000)).text);
+  const { address } = await json(`${url}/api/Priced`, {});
+  assert.deepEqual(await json(`${url}/api/Priced/${address}/fee`, { amount: '700' }), { result: '7' });
+  assert.match((await json(`${consoleUrl}/api/v1/contract`, { address })).abi, /"fee"/);
+}
+
 async function useNotes(url) {
   async function call(path, body) {
     const { status, text } = await post(`${url}/api/${path}`, JSON.stringify(body), 60_000);
@@ -39,10 +52,12 @@ export default async function ({ directory, generate, run, runDocumented, withSe
   const startedAt = now();
   const project = await generate('typescript');
   write(project, 'contracts/Notes.sol', notes);
-  await withServer(project, 'npm install && npm run dev', kStarted, async url => {
+  write(project, 'contracts/Priced.sol', kPriced);
+  await withServer(project, 'npm install && npm run dev', /application +(\S+)\n[^]*console +(\S+)\n/, async (url, consoleUrl) => {
     console.log(`from hanse new to a running page: ${Math.round((now() - startedAt) / 1000)} s`);
     await usePage(url);
     await useNotes(url);
+    await useLinkedContract(url, consoleUrl);
   });
   assert.match(await runDocumented('typescript', 'test', project), /pass [1-9]/);
 

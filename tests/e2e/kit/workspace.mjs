@@ -56,7 +56,7 @@ export function openWorkspace(directory, prefix) {
     return run(project, command, env);
   }
 
-  /** Starts a server, calls `body` with the first group of `ready` in its output, and stops it as Ctrl-C would. */
+  /** Starts a server, calls `body` with the groups of `ready` in its output, and stops it as Ctrl-C would. */
   async function withServer(cwd, command, ready, body, env) {
     // `timeout` passes the signal to the whole process group. It also stops the server if this test is killed.
     const args = ['--signal=INT', String(kTimeoutSeconds), 'sh', '-c', command];
@@ -68,7 +68,7 @@ export function openWorkspace(directory, prefix) {
     try {
       await until(`${command} starts`, kTimeoutSeconds * 1000, () => hasExited || ready.test(output));
       assert(!hasExited, output);
-      await body(output.match(ready)[1]);
+      await body(...output.match(ready).slice(1));
     } finally {
       child.kill('SIGINT');
       await until(`${command} stops`, 30_000, () => hasExited);
