@@ -2,6 +2,8 @@
 // Copyright the Hanse authors
 #include "node/index/index_batch.hpp"
 
+#include "protocol/authority.hpp"
+
 namespace hanse::node::index {
 namespace {
 
@@ -38,6 +40,8 @@ void Batch::add(const Transaction& tx, const Receipt& receipt) {
   const Position position = position_of(receipt.block_number, receipt.transaction_index);
   touch(tx.sender, position, kCalled);
   if (tx.kind == TransactionKind::web3) sent_.push_back({tx.sender, {tx.nonce, position}});
+  for (const Authorization& authorization : tx.authorizations)
+    if (const auto authority = authority_of(authorization)) touch(*authority, position, kCalled);
   if (tx.to) {
     touch(*tx.to, position, kCalled);
   } else if (receipt.status == 0 && receipt.contract_address) {
