@@ -79,6 +79,10 @@ async function useChain(chain) {
   await until('the index has it', 30_000, async () => (await call('transactions', { address, only: 'events' })).items.length);
   await call('save-contract', { address, abi: Bell.abi, source: SOURCE });
   await call('set-label', { address, label: 'Bell' });
+  assert.equal((await call('abi-entries', { type: 'event' })).length, 1);
+  const delegation = await wallet.sendTransaction({ type: 4, to: wallet.address, authorizationList: [await accounts[9].authorize({ address, nonce: 0, chainId: 0 })] });
+  await call('transaction', { hash: delegation.hash });
+  await delegation.wait();
   for (const one of [hash, bell.deploymentTransaction().hash]) for (const method of ['transaction', 'trace']) await call(method, { hash: one });
   for (const one of [address, wallet.address]) for (const method of ['account', 'contract']) await call(method, { address: one });
   for (const count of [1, 1000]) for (const method of ['blocks', 'transactions', 'contracts']) await call(method, { count });

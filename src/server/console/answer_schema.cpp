@@ -35,10 +35,12 @@ constexpr NamedShape kNamedShapes[] = {
               "sealers:[{id:text name:text weight:integer has_signed:flag}]}"},
     {"Event", "{place:integer address:address topics:[hash] data:data data_size:integer}"},
     {"TransactionSummary", "{hash:hash from:address to:address|null path:text value:wei input:data block:integer|null place?:integer "
+                           "authorization_count:integer reported_failures?:integer "
                            "time_ms?:integer status?:integer gas_used?:integer created?:address|null event_count?:integer events?:[Event]}"},
-    {"Transaction", "{...TransactionSummary is_native:flag nonce:text gas_limit:integer output?:data message?:text gas_price?:wei}"},
+    {"Transaction", "{...TransactionSummary is_native:flag nonce:text gas_limit:integer output?:data message?:text gas_price?:wei "
+                    "authorizations:[{authority:address|null delegate:address chain_id:text nonce:text}]}"},
     {"TracedCall", "{place:integer depth:integer type:text from:address to:address|null value:wei gas_used:integer input:data "
-                   "input_size:integer output:data error:text}"},
+                   "input_size:integer output:data error:text is_undone:flag}"},
 
     {"Standard", "'ERC-20'|'ERC-721'|'ERC-1155'"},
     {"Holdings", "{items:[{holder:address token:address standard:Standard id:text|null amount:wei}] older:data|null first_block:integer last_block:integer}"},

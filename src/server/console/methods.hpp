@@ -88,7 +88,7 @@ Handler compilers, compile, verify_contract, verified_source, remove_verificatio
 // user_methods.cpp
 Handler session, log_in, log_out, list_users, save_user, remove_user, change_password;
 // record_methods.cpp
-Handler labels, set_label, contract, save_contract, sources, source, save_source, remove_source;
+Handler labels, set_label, contract, abi_entries, save_contract, sources, source, save_source, remove_source;
 // sign_in_methods.cpp
 Handler log_in_with_ldap, start_oidc_login, finish_oidc_login, list_external_users, end_sessions;
 // audit_methods.cpp

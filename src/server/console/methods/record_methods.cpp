@@ -5,35 +5,53 @@
 
 #include "base/text_encoding.hpp"
 #include "os/files.hpp"
+#include "server/console/contract_patterns.hpp"
 #include "server/console/methods.hpp"
 
 namespace hanse::console {
 namespace {
 
-constexpr std::int64_t kLabelsListedMax = 20'000;
+constexpr std::int64_t kLabelsListedMax = 20'000, kAbiEntriesListedMax = 20'000;
 
 std::optional<Address> address_in_word(BytesView word) {
   if (word.size() != Hash::kSize || Hash::of(word).is_zero()) return std::nullopt;
   return Address::of(word.last(Address::kSize));
 }
 
-// Resolves minimal proxies (ERC-1167), and ERC-1967 proxies with or without a beacon.
-std::optional<Address> implementation_of(const Call& call, const Address& proxy, BytesView code) {
-  constexpr std::size_t kCloneSize = 45, kCloneTarget = 10;
-  if (code.empty()) return std::nullopt;
-  if (code.size() == kCloneSize && to_hex(code).starts_with("363d3d373d3d3d363d73"))
-    return Address::of(code.subspan(kCloneTarget));
-  const auto slot = [&](std::string_view name) {
-    U256 place = U256::from_be(keccak256(as_bytes(name)));
-    static_cast<void>(subtract_from(place, 1));
-    return address_in_word(call.ask(port::GetStorage{proxy, place.to_be()}).value_or(Hash()));
+// Reads the implementation from the storage slots of ERC-1967 and its predecessors, or from the beacon named there.
+Result<std::optional<Address>> stored_implementation(const Call& call, const Address& proxy, const port::BlockRef& at) {
+  const auto read = [&](std::string_view name) -> Result<std::optional<Address>> {
+    U256 slot = U256::from_be(keccak256(as_bytes(name)));
+    if (name.starts_with("eip1967")) static_cast<void>(subtract_from(slot, 1));
+    return address_in_word(TRY(call.ask(port::GetStorage{proxy, slot.to_be(), at})));
   };
-  const auto beacon = slot("eip1967.proxy.beacon");
-  if (!beacon) return slot("eip1967.proxy.implementation");
+  for (const char* name : {"eip1967.proxy.implementation", "org.zeppelinos.proxy.implementation", "PROXIABLE"})
+    if (const auto implementation = TRY(read(name))) return implementation;
+  const auto beacon = TRY(read("eip1967.proxy.beacon"));
+  if (!beacon) return std::nullopt;
   const Hash selector = hash_of(call.ledger.endpoint.suite, as_bytes("implementation()"));
-  const auto asked =
-      call.ask(port::CallContract{.to = beacon, .input = to_bytes(BytesView(selector).first(4)), .gas_limit = 200'000});
+  const auto asked = call.ask(port::CallContract{
+      .to = beacon, .input = to_bytes(BytesView(selector).first(4)), .gas_limit = 200'000, .at = at});
   return asked && asked->status == 0 ? address_in_word(asked->output) : std::nullopt;
+}
+
+// Returns the contracts that a call to `proxy` is delegated to, in order. A delegate or a clone's target can be a proxy
+// itself, and then uses the storage of `proxy`.
+Result<std::vector<Address>> implementations_of(const Call& call, const Address& proxy, Bytes code,
+                                                const port::BlockRef& at) {
+  constexpr std::size_t kHopsMax = 4;
+  std::vector<Address> chain;
+  while (!code.empty() && chain.size() < kHopsMax) {
+    auto next = chain.empty() ? delegate_in(code) : std::nullopt;
+    if (!next) next = clone_target_in(code);
+    if (!next && is_safe_proxy(code)) next = address_in_word(TRY(call.ask(port::GetStorage{proxy, Hash(), at})));
+    // An account keeps the storage that an earlier delegate wrote.
+    if (!next && (chain.empty() || uses_erc1967_slot(code))) next = TRY(stored_implementation(call, proxy, at));
+    if (!next || std::ranges::count(chain, *next) != 0) break;
+    chain.push_back(*next);
+    code = TRY(call.ask(port::GetAccount{*next, at})).code;
+  }
+  return chain;
 }
 
 }  // namespace
@@ -88,15 +106,33 @@ Result<Json> contract(const Call& call) {
       call.database.run("SELECT abi, iif(?3, source, '') AS source FROM contracts WHERE ledger = ?1 AND address = ?2",
                         {call.ledger.id(), call.arguments["address"], call.arguments.flag("with_source") ? 1 : 0}));
   const Address address = Address::of(call.arguments.bytes("address"));
-  const auto deployed = TRY(call.ask(port::GetAccount{address}));
+  port::BlockRef at;
+  if (call.arguments.has("block")) at = call.arguments.number_or("block", 0);
+  const auto deployed = TRY(call.ask(port::GetAccount{address, at}));
   Json answer = saved.empty() ? Json{{"abi", deployed.abi}, {"source", ""}} : saved.front();
-  answer["implementation"] = hex_or_null(implementation_of(call, address, deployed.code));
+  const std::vector<Address> chain = TRY(implementations_of(call, address, deployed.code, at));
+  answer["implementation"] = chain.empty() ? Json() : Json(to_hex0x(chain.back()));
+  answer["implementations"] = Json::array();
+  for (const Address& one : chain) answer["implementations"].push_back(to_hex0x(one));
+  answer["delegate"] = hex_or_null(delegate_in(deployed.code));
   answer["kind"] = contract_kind(deployed.code);
   answer["path"] = deployed.path;
   answer["verified"] = nullptr;
   const Json verified = TRY(select_verified(call, deployed.code, "abi, level AS verified"));
   if (!verified.empty()) answer.update(verified.front());
   return answer;
+}
+
+Result<Json> abi_entries(const Call& call) {
+  const Json rows = TRY(call.database.run(
+      "SELECT DISTINCT entry.value FROM (SELECT abi FROM verified_contracts WHERE ledger = ?1 UNION SELECT abi FROM "
+      "contracts WHERE ledger = ?1), json_each(iif(json_valid(abi), abi, '[]')) AS entry WHERE length(entry.value) <= "
+      "4096 AND (entry.type = 'text' AND entry.value LIKE ?2 || ' %' OR iif(entry.type = 'object', "
+      "coalesce(json_extract(entry.value, '$.type'), 'function'), '') = ?2) LIMIT ?3",
+      {call.ledger.id(), call.arguments["type"], kAbiEntriesListedMax}));
+  Json entries = Json::array();
+  for (const Json& row : rows) entries.push_back(row.at("value"));
+  return entries;
 }
 
 Result<Json> save_contract(const Call& call) {

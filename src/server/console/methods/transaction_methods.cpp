@@ -1,6 +1,8 @@
 // SPDX-License-Identifier: Apache-2.0
 // Copyright the Hanse authors
+#include "protocol/authority.hpp"
 #include "protocol/contract_path.hpp"
+#include "server/console/contract_patterns.hpp"
 #include "server/console/methods.hpp"
 
 namespace hanse::console {
@@ -27,20 +29,44 @@ Json event_json(const LogEntry& log, std::size_t place, std::size_t data_max) {
           {"data_size", log.data.size()}};
 }
 
-Json transaction_summary(const port::TransactionView& view) {
+Json transaction_summary(Suite suite, const port::TransactionView& view) {
   const Transaction& tx = view.transaction;
   Json summary{{"hash", to_hex0x(tx.hash)},      {"from", to_hex0x(tx.sender)},        {"to", hex_or_null(tx.to)},
                {"value", tx.value.to_decimal()}, {"input", hex_of_first(tx.input, 4)}, {"block", nullptr}};
   summary["path"] = canonical_contract_path(tx.path).value_or("");
+  summary["authorization_count"] = tx.authorizations.size();
   if (const auto& receipt = view.receipt)
     summary.update({{"block", receipt->block_number},
                     {"place", receipt->transaction_index},
                     {"time_ms", view.block_time_ms},
                     {"status", receipt->status},
+                    {"reported_failures", count_reported_failures(suite, tx.input, *receipt)},
                     {"gas_used", receipt->gas_used},
                     {"created", receipt->status == 0 ? hex_or_null(receipt->contract_address) : Json()},
                     {"event_count", receipt->logs.size()}});
   return summary;
+}
+
+Json authorizations_json(const Transaction& tx) {
+  Json all = Json::array();
+  for (const Authorization& one : tx.authorizations)
+    all.push_back({{"authority", hex_or_null(authority_of(one))},
+                   {"delegate", to_hex0x(one.address)},
+                   {"chain_id", one.chain_id.to_decimal()},
+                   {"nonce", std::to_string(one.nonce)}});
+  return all;
+}
+
+// Counts the failed calls whose callers all succeeded. Static calls are omitted, because contracts probe with them.
+std::size_t count_caught_failures(const std::vector<rpc::TracedCall>& calls) {
+  std::size_t count = 0;
+  std::optional<std::uint32_t> failed_depth;
+  for (const rpc::TracedCall& one : calls) {
+    if (failed_depth && one.depth > *failed_depth) continue;
+    failed_depth = one.error.empty() ? std::nullopt : std::optional(one.depth);
+    if (failed_depth && one.depth > 0 && one.type != "STATICCALL") ++count;
+  }
+  return count;
 }
 
 // Returns the events that the address emitted or that have it as a topic.
@@ -189,7 +215,7 @@ Result<Json> transactions(const Call& call) {
     if (items.size() == count) return {};
     ++visited;
     if (!passes_filters(call, view)) return {};
-    Json& item = items.emplace_back(transaction_summary(view));
+    Json& item = items.emplace_back(transaction_summary(call.ledger.endpoint.suite, view));
     if (arguments.has("only")) item["events"] = events_about(*view.receipt, Address::of(arguments.bytes("address")));
     return {};
   };
@@ -208,9 +234,10 @@ Result<Json> transaction(const Call& call) {
   const auto view = TRY(call.ask(port::GetTransaction{Hash::of(call.arguments.bytes("hash"))}));
   const Transaction& tx = view.transaction;
   const bool is_native = tx.kind == TransactionKind::native;
-  Json answer = transaction_summary(view);
+  Json answer = transaction_summary(call.ledger.endpoint.suite, view);
   answer.update({{"input", to_hex0x(tx.input)},
                  {"is_native", is_native},
+                 {"authorizations", authorizations_json(tx)},
                  {"nonce", is_native ? tx.nonce_text : std::to_string(tx.nonce)},
                  {"gas_limit", tx.gas_limit}});
   if (!view.receipt) return answer;
@@ -243,9 +270,10 @@ Result<Json> trace(const Call& call) {
                      {"input", hex_of_first(one.input, kDataInListMax)},
                      {"input_size", one.input.size()},
                      {"output", hex_of_first(one.output, kDataInListMax)},
-                     {"error", one.error}});
+                     {"error", one.error},
+                     {"is_undone", one.is_undone}});
   }
-  return Json{{"items", std::move(items)}, {"count", calls.size()}};
+  return Json{{"items", std::move(items)}, {"count", calls.size()}, {"caught_failures", count_caught_failures(calls)}};
 }
 
 Result<Json> contracts(const Call& call) {
