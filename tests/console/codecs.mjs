@@ -1,6 +1,6 @@
 // SPDX-License-Identifier: Apache-2.0
 // Copyright the Hanse authors
-// Unit tests of the page's codecs for arguments, WebAssembly contracts and token amounts. They need neither a node nor a browser.
+// Unit tests of the page's codecs for arguments, WebAssembly contracts, token amounts and inner calls. They need neither a node nor a browser.
 import assert from 'node:assert/strict';
 import { readFileSync } from 'node:fs';
 import { join } from 'node:path';
@@ -8,7 +8,7 @@ import { ethers, root } from '../e2e/harness/chain.mjs';
 import { saved, webPackage } from './nodes.mjs';
 
 const { outputFiles: [bundle] } = webPackage('esbuild').buildSync({
-  stdin: { contents: ['abi/coding', 'abi/scale', 'abi/values', 'api/node', 'keys/native', 'tokens/amounts', 'wasm/deployment'].map(name => `export * from './${name}';`).join(''), resolveDir: join(root, 'web/src') },
+  stdin: { contents: ['abi/coding', 'abi/scale', 'abi/contracts', 'abi/values', 'api/node', 'calls/wrappers', 'keys/native', 'tokens/amounts', 'wasm/deployment'].map(name => `export * from './${name}';`).join(''), resolveDir: join(root, 'web/src') },
   banner: { js: 'const localStorage = { getItem: () => "en" }, document = { documentElement: {}, createElement() {} }, addEventListener = () => {}, location = new URL("http://localhost/");' },
   bundle: true, write: false, format: 'esm', external: ['crypto'],
 });
@@ -90,8 +90,48 @@ function deploymentsCarryModuleAbiAndArguments() {
   assert.deepEqual(pathDeployment(liquid, [7n], 'a'), { to: '/apps/a', input: '0x100061736d0407', abi: json });
 }
 
+function wrappersYieldTheirCalls() {
+  const [a, b] = ['a', 'b'].map(digit => `0x${digit.repeat(40)}`), id = ethers.ZeroHash;
+  const callsOf = (signature, ...values) => codecs.unwrap(new ethers.Interface([`function ${signature}`]).encodeFunctionData(signature, values))
+    .calls?.map(call => [call.to, call.value, call.data, call.isDelegate]);
+  const first = [a, 5n, '0x12', false], second = [b, 0n, '0x', false], unpaid = [a, 0n, '0x12', false];
+  const packed = (operation, to, value, data) => ethers.solidityPacked(['uint8', 'address', 'uint256', 'uint256', 'bytes'], [operation, to, value, ethers.dataLength(data), data]);
+  const batch = ethers.concat([packed(0, a, 5, '0x12'), packed(1, b, 7, '0x')]), mode = prefix => prefix.padEnd(66, '0');
+  const v6 = '(address,uint256,bytes,bytes,uint256,uint256,uint256,uint256,uint256,bytes,bytes)', v7 = '(address,uint256,bytes,bytes,bytes32,uint256,bytes32,bytes,bytes)';
+  const operation = [a, 1, '0x', '0x12', id, 0, id, '0x', '0x'];
+  for (const [expected, ...call] of [
+    [[first, [b, 0n, '0x', true]], 'multiSend(bytes)', batch],
+    [undefined, 'multiSend(bytes)', batch.slice(0, -2)],
+    [undefined, 'multiSend(bytes)', packed(2, a, 0, '0x')],
+    [[first], 'execTransactionFromModule(address,uint256,bytes,uint8)', a, 5, '0x12', 0],
+    [[first, second], 'aggregate3Value((address,bool,uint256,bytes)[])', [[a, true, 5, '0x12'], [b, false, 0, '0x']]],
+    [[[undefined, 0n, '0x12', false]], 'multicall(bytes[])', ['0x12']],
+    [[unpaid], `handleOps(${v6}[],address)`, [[a, 1, '0x', '0x12', 0, 0, 0, 0, 0, '0x', '0x']], b],
+    [[unpaid, unpaid], `handleAggregatedOps((${v7}[],address,bytes)[],address)`, [[[operation], b, '0x'], [[operation], b, '0x']], b],
+    [[first, second], 'scheduleBatch(address[],uint256[],bytes[],bytes32,bytes32,uint256)', [a, b], [5, 0], ['0x12', '0x'], id, id, 1],
+    [undefined, 'executeBatch(address[],bytes[])', [a, b], ['0x12']],
+    [[first], 'execute(bytes32,bytes)', mode('0x00'), ethers.concat([a, ethers.toBeHex(5, 32), '0x12'])],
+    [[first], 'execute(bytes32,bytes)', mode('0x01'), ethers.AbiCoder.defaultAbiCoder().encode(['(address,uint256,bytes)[]'], [[[a, 5, '0x12']]])],
+  ]) assert.deepEqual(callsOf(...call), expected, call[0]);
+}
+
+function valuesShowWhatTheirDigitsHide() {
+  const address = '0x70997970C51812dc3A010C7d01b50e0d17dc79C8';
+  const values = [ethers.MaxUint256, ethers.encodeBytes32String('发票 7'), ethers.id('x'), ethers.ZeroHash, '0x6869', [address.toLowerCase()]];
+  const shown = codecs.shown(parameters('uint256,bytes32,bytes32,bytes32,bytes,address[]'), values);
+  assert.deepEqual(shown.map(one => one.note), ['unlimited', '“发票 7”', '', '', '“hi”', '']);
+  assert.equal(shown[5].text, `[${address}]`);
+  status.value = { is_sm: true };
+  const inSmGroup = codecs.checksummed(address);
+  status.value = undefined;
+  assert.notEqual(inSmGroup, address);
+  assert.equal(codecs.parseAddress(inSmGroup), address.toLowerCase());
+}
+
 export function run() {
   argumentsAgreeWithTheCommandLine();
+  wrappersYieldTheirCalls();
+  valuesShowWhatTheirDigitsHide();
   tokenAmountsAreExact();
   scaleMatchesVectors();
   scaleRejectsMalformedData();

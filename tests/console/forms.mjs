@@ -58,6 +58,8 @@ const servesSite = () => withChain({ nodes: 1, form: 'pro', args: ['--console', 
     assert.match(await shell(await shownFor(page)), /0x[\da-f]{64}/);
     await go(page, 'group0/nodes');
     await see(page.locator('[data-process=gateway0]'), /^ready/);
+    await go(page, 'group0/network');
+    for (const text of ['received – · sent –', 'The gateway services count these']) await see(page, text);
     await go(page, 'group0/logs');
     await choose(page, 'Process', 'rpc0');
     await see(page.locator('[data-log]'), 'serving 1 node(s)');

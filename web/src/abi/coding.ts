@@ -10,7 +10,7 @@ import { status } from '../api/node';
 import type { ContractKind, LogEntry } from '../api/types';
 import { t } from '../text/language';
 import { decodeScale, scaleSizeOf } from './scale';
-import { itemsOf, textOf, typeOf, type Parameter, type Value } from './values';
+import { itemsOf, noteOn, textOf, typeOf, type Parameter, type Value } from './values';
 
 export interface Entry {
   type: string;
@@ -19,11 +19,13 @@ export interface Entry {
   outputs: Parameter[];
   stateMutability: string;
   kind?: ContractKind | null;
+  isGuess?: boolean; // The entry may not belong to the code that ran.
 }
 export interface Shown {
   name: string;
   type: string;
   text: string;
+  note: string;
 }
 export interface Decoded {
   entry: Entry;
@@ -112,7 +114,12 @@ export function decode(parameters: Parameter[], data: string): Value[] {
 }
 
 export function shown(parameters: Parameter[], values: Value[]): Shown[] {
-  return parameters.map((one, i) => ({ name: one.name || String(i), type: typeOf(one), text: textOf(one, values[i]) }));
+  return parameters.map((one, i) => ({
+    name: one.name || String(i),
+    type: typeOf(one),
+    text: textOf(one, values[i]),
+    note: noteOn(one, values[i]),
+  }));
 }
 
 // Several entries may have one selector; the first that the data fits is taken.
@@ -205,10 +212,7 @@ const PANICS: Record<string, [string, string]> = {
   65: ['memory allocation too large', '内存分配过大'],
 };
 
-/** What a contract reverted with; empty where nothing tells. */
-export function reasonOf(abi: Entry[], output: string): string {
-  const { entry, values } = decodeCall(abi, output, { type: 'error' }) ?? {};
-  if (!entry || !values) return '';
+export function describeError({ entry, values }: Decoded): string {
   if (signatureOf(entry) === 'Error(string)') return values[0].text;
   if (signatureOf(entry) === 'Panic(uint256)' && PANICS[values[0].text]) return t(...PANICS[values[0].text]);
   return `${entry.name}(${values.map(one => `${one.name}: ${one.text}`).join(', ')})`;

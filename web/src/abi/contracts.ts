@@ -5,8 +5,20 @@ import { groupCache } from '../api/cache';
 import { ApiError } from '../api/client';
 import { builtIn, callGroup, web3 } from '../api/node';
 import type { ContractKind, Match, TransactionSummary } from '../api/types';
+import { WRAPPER_ENTRIES } from '../calls/wrappers';
 import { t } from '../text/language';
-import { decode, encodeCall, entriesOf, entryOf, reasonOf, withKind, type Entry } from './coding';
+import {
+  decode,
+  decodeCall,
+  describeError,
+  encodeCall,
+  entriesOf,
+  entryOf,
+  selectorOf,
+  withKind,
+  type Entry,
+} from './coding';
+import { WELL_KNOWN } from './well-known';
 
 export const SYSTEM_CONFIG = builtIn(0x1000),
   TABLES = builtIn(0x1002),
@@ -76,7 +88,8 @@ const KNOWN = entriesOf([
   `function createProposal(${CHANGE}[] changes, uint256 blocks)`,
   'function voteProposal(uint256 id, bool agrees)',
   'function revokeProposal(uint256 id)',
-]);
+  ...WELL_KNOWN,
+]).concat(WRAPPER_ENTRIES);
 
 export const known = (name: string): Entry => KNOWN.find(one => one.name === name)!;
 
@@ -84,6 +97,9 @@ export const known = (name: string): Entry => KNOWN.find(one => one.name === nam
 export interface Contract {
   abi: Entry[];
   implementation: string | null;
+  implementations: string[];
+  delegate?: string | null;
+  isUnavailable?: boolean;
   kind: ContractKind | null;
   path: string;
   verified?: Match | null;
@@ -98,38 +114,66 @@ function entriesIn(json: string): Entry[] {
   }
 }
 
-async function readOwnContract(address: string): Promise<Contract> {
-  const found = await callGroup<Omit<Contract, 'abi'> & { abi: string }>('contract', { address });
+async function readOwnContract(address: string, block?: number): Promise<Contract> {
+  const found = await callGroup<Omit<Contract, 'abi'> & { abi: string }>('contract', { address, block });
   return { ...found, abi: withKind(entriesIn(found.abi), found.kind) };
 }
 
-export async function readContract(address: string): Promise<Contract> {
-  const own = await readOwnContract(address);
-  if (!own.implementation) return own;
-  const { abi, verified } = await readOwnContract(own.implementation);
-  return { ...own, abi: [...abi, ...own.abi], implementationVerified: verified };
+export async function readContract(address: string, block?: number): Promise<Contract> {
+  const own = await readOwnContract(address, block),
+    chain = (await Promise.all(own.implementations.map(one => readOwnContract(one)))).reverse();
+  return { ...own, abi: [...chain, own].flatMap(one => one.abi), implementationVerified: chain[0]?.verified };
 }
 
-export const { get: contractAt, clear: forgetAbis } = groupCache<Contract>(address =>
-  readContract(address).catch(() => ({ abi: [], implementation: null, kind: null, path: '' })),
-);
+const contracts = groupCache<Contract>(key => {
+  const [address, block] = key.split(' ');
+  return readContract(address, block ? Number(block) : undefined).catch(() => ({
+    abi: [],
+    implementation: null,
+    implementations: [],
+    kind: null,
+    path: '',
+    isUnavailable: true,
+  }));
+});
+/** Takes an address, or "ADDRESS BLOCK" for the contract as it was after that block. */
+export const contractAt = contracts.get;
 
-export async function abiOf(address: string | null): Promise<Entry[]> {
-  const contract = address ? await contractAt(address) : undefined;
+const entriesBySelector = groupCache(async type => {
+  const found = new Map<string, Entry[]>();
+  for (const text of await callGroup<string[]>('abi-entries', { type }).catch(() => []))
+    for (const entry of entriesIn(`[${text.startsWith('{') ? text : JSON.stringify(text)}]`))
+      found.set(selectorOf(entry), [...(found.get(selectorOf(entry)) ?? []), { ...entry, isGuess: true }]);
+  return found;
+});
+
+/** Returns the entries of all saved and verified ABIs whose selector starts `data`. */
+export async function savedEntries(type: 'function' | 'event' | 'error', data: string): Promise<Entry[]> {
+  return data.length < 10 ? [] : ((await entriesBySelector.get(type)).get(data.slice(0, 10)) ?? []);
+}
+
+export function forgetAbis(): void {
+  contracts.clear();
+  entriesBySelector.clear();
+}
+
+export function withKnown(contract?: Contract): Entry[] {
   return [...(contract?.abi ?? []), ...KNOWN, ...(contract?.kind === 'stylus' ? withKind(KNOWN, 'stylus') : [])];
 }
 
-/** Like abiOf(), but prefers the implementation that an ERC-1967 proxy had before `block`, if the node still has that state. */
-export async function abiAtBlock(address: string | null, block: number | null): Promise<Entry[]> {
-  const IMPLEMENTATION_SLOT = '0x360894a13ba1a3210667c828492db98dca3e2076cc3735a920a3ca505d382bbc';
-  if (!address || !block || !(await contractAt(address)).implementation) return abiOf(address);
-  const slot = await web3<string>(
-    'eth_getStorageAt',
-    address,
-    IMPLEMENTATION_SLOT,
-    `0x${(block - 1).toString(16)}`,
-  ).catch(() => '0x0');
-  return [...(BigInt(slot) ? (await contractAt(`0x${slot.slice(-40)}`)).abi : []), ...(await abiOf(address))];
+export const abiOf = async (address: string | null): Promise<Entry[]> =>
+  withKnown(address ? await contractAt(address) : undefined);
+
+/** Names the error in a reverted call's output, and any errors that it wraps. Returns an empty string if no ABI has it. */
+export async function revertReason(abi: Entry[], output: string, depthLeft = 4): Promise<string> {
+  const decoded =
+    decodeCall([...abi, ...KNOWN], output, { type: 'error' }) ??
+    decodeCall(await savedEntries('error', output), output, { type: 'error' });
+  if (!decoded) return '';
+  for (const [i, value] of decoded.values.entries())
+    if (value.type === 'bytes' && depthLeft)
+      value.text = (await revertReason(abi, decoded.raw[i] as string, depthLeft - 1)) || value.text;
+  return describeError(decoded);
 }
 
 /** Returns the address whose ABI decodes a transaction. For a link, that is its current target, which may not be the contract that ran. */
@@ -144,7 +188,7 @@ export async function explained<Answer>(asked: Promise<Answer>, abi: Entry[]): P
   try {
     return await asked;
   } catch (error) {
-    const reason = error instanceof ApiError && reasonOf([...abi, ...KNOWN], error.data);
+    const reason = error instanceof ApiError && (await revertReason(abi, error.data));
     throw reason ? new Error(reason) : error;
   }
 }

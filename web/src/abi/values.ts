@@ -1,6 +1,8 @@
 // SPDX-License-Identifier: Apache-2.0
 // Copyright the Hanse authors
 // Values of every ABI type, from what people type and for them to read.
+import { getBytes } from 'ethers/utils';
+import { checksummed } from '../api/node';
 import { cut, visible } from '../text/format';
 import { t } from '../text/language';
 import { hasWrongChecksum } from './checksum';
@@ -17,6 +19,7 @@ export interface Parameter {
 export type Typed = string | Typed[];
 export type Value = bigint | boolean | string | Value[];
 
+export const UINT256_MAX = 2n ** 256n - 1n;
 const FIELDS_MAX = 32;
 const UNITS: Record<string, number> = { '': 0, 'wei': 0, 'gwei': 9, 'ether': 18 };
 
@@ -156,12 +159,23 @@ export function valueOf(parameter: Parameter, typed: Typed, place = parameter.na
   );
 }
 
+/** Returns bytes as a quoted text if they are readable UTF-8, and otherwise an empty string. */
+export function textIn(hex: string): string {
+  const text = new TextDecoder().decode(getBytes(hex));
+  return /^[^\p{Cc}\ufffd]{2,}$/u.test(text.replace(/[\t\r\n]/g, ' ')) ? `“${cut(visible(text), 1_000)}”` : '';
+}
+
+/** Returns what a value probably means, if its digits hide that. */
+export function noteOn(parameter: Parameter, value: Value): string {
+  if (value === UINT256_MAX) return t('unlimited', '无限额');
+  const isBytes = typeof value === 'string' && /^bytes(\d\d)?$/.test(parameter.type) && value.startsWith('0x');
+  return isBytes ? textIn(parameter.type === 'bytes' ? value : value.replace(/(00)+$/, '')) : '';
+}
+
 export function textOf(parameter: Parameter, value: Value, isInner = false): string {
-  if (!Array.isArray(value))
-    return cut(
-      parameter.type === 'string' ? visible(isInner ? JSON.stringify(value) : String(value), false) : String(value),
-      10_000,
-    );
+  if (parameter.type === 'address') return checksummed(String(value));
+  if (parameter.type === 'string') return cut(visible(isInner ? JSON.stringify(value) : String(value), false), 10_000);
+  if (!Array.isArray(value)) return `${cut(String(value), 10_000)} ${isInner ? noteOn(parameter, value) : ''}`.trim();
   const list = itemsOf(parameter);
   if (list) return cut(`[${value.map(one => textOf(list.item, one, true)).join(', ')}]`, 10_000);
   const members = parameter.components ?? [];

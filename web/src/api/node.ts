@@ -2,6 +2,7 @@
 // Copyright the Hanse authors
 // What is known of the node at each moment. A tab that is seen asks once a second; a hidden one does not ask.
 import { computed, ref, shallowRef, watch } from 'vue';
+import { withChecksum } from '../abi/checksum';
 import { messageOf, short, visible } from '../text/format';
 import { ApiError, askForLogin, call, generation, type Arguments } from './client';
 import type { Providers, Role, Session, Status } from './types';
@@ -28,7 +29,11 @@ export const may = (role: Role): boolean => ROLES.indexOf(session.value?.role ??
 export const offers = (method: string): boolean => session.value?.more_methods?.includes(method) ?? false;
 export const setting = (key: string): string | undefined => status.value?.settings.find(one => one.key === key)?.value;
 export const link = (path: string, of = group.value): string => `/${encodeURIComponent(of || '-')}/${path}`;
-export const nameOf = (address: string): string => visible(labels.value.get(address.toLowerCase()) ?? short(address));
+/** Writes each address in a text with the group's checksum, so that a typo in a copy is detected. */
+export const checksummed = (text: string): string =>
+  text.replace(/\b0x([\da-f]{40})\b/gi, (_, digits) => `0x${withChecksum(digits, Boolean(status.value?.is_sm))}`);
+export const nameOf = (address: string): string =>
+  visible(labels.value.get(address.toLowerCase()) ?? short(checksummed(address)));
 
 export const callGroup = <Answer>(method: string, given: Arguments = {}): Promise<Answer> =>
   call(method, { group: group.value, ...given });

@@ -124,7 +124,9 @@ export interface TransactionSummary {
   path: string; // If it is not empty, the sender named this path, and the input and output are SCALE-encoded.
   value: string;
   input: string;
+  authorization_count: number;
   block: number | null;
+  reported_failures: number;
   time_ms: number;
   status: number;
   gas_used: number;
@@ -137,6 +139,7 @@ export interface Transaction extends TransactionSummary {
   is_native: boolean;
   nonce: string;
   gas_limit: number;
+  authorizations: { authority: string | null; delegate: string; chain_id: string; nonce: string }[];
   gas_price: string;
   output: string;
   message: string;

@@ -2,11 +2,12 @@
 <!-- Copyright the Hanse authors -->
 <script setup lang="ts">
 import { ref } from 'vue';
-import { decodeCall, decodeOutput, reasonOf, withSelector, type Shown } from '../abi/coding';
-import { abiOf, contractAt } from '../abi/contracts';
-import { callGroup } from '../api/node';
+import { decodeOutput, type Shown } from '../abi/coding';
+import { contractAt, revertReason } from '../abi/contracts';
+import { abiAt, decodeCallAt, methodName } from '../abi/history';
 import { useQuery } from '../api/query';
 import type { ContractKind } from '../api/types';
+import { TRACE_PAGE_SIZE, traceOf, type Frame, type Moment } from '../calls/trace';
 import { bytes, coins, count, cut, visible } from '../text/format';
 import { t } from '../text/language';
 import AddressLink from './AddressLink.vue';
@@ -15,31 +16,16 @@ import ErrorNote from './ErrorNote.vue';
 import PartTurner from './PartTurner.vue';
 import WasmTag from './WasmTag.vue';
 
-interface Call {
-  place: number;
-  depth: number;
-  type: string;
-  from: string;
-  to: string | null;
-  value: string;
-  gas_used: number;
-  input: string;
-  input_size: number;
-  output: string;
-  error: string;
-}
-
-const props = defineProps<{ hash: string; isScale: boolean }>();
+const props = defineProps<{ at: Moment; isScale: boolean }>();
 const SIZE = 50,
   first = ref(0);
 const listed = (values: Shown[]): string => values.map(one => one.text).join(', ');
 
-async function withWords(call: Call): Promise<Call & { text: string; result: string; kind: ContractKind | null }> {
+async function withWords(call: Frame): Promise<Frame & { text: string; result: string; kind: ContractKind | null }> {
   // A frame's input and output are in its caller's encoding.
   const isScale = call.depth === 0 ? props.isScale : (await contractAt(call.from)).kind === 'liquid';
-  const abi = await abiOf(call.to),
-    decoded = decodeCall(abi, call.input, { isScale });
-  const name = withSelector(abi, 'function', call.input)[0]?.name ?? call.input.slice(0, 10);
+  const decoded = await decodeCallAt(call.to, call.input, props.at, isScale),
+    name = decoded?.entry.name ?? (await methodName(call.to, call.input));
   const text = decoded
     ? `${decoded.entry.name}(${listed(decoded.values)})`
     : call.input_size
@@ -47,16 +33,14 @@ async function withWords(call: Call): Promise<Call & { text: string; result: str
       : '';
   const result = decoded && !call.error ? listed(decodeOutput(decoded.entry, call.output, isScale)) : '';
   const kind = call.to ? (await contractAt(call.to)).kind : null;
-  return { ...call, text, result, kind, error: call.error && (reasonOf(abi, call.output) || call.error) };
+  const error = call.error && ((await revertReason(await abiAt(call.to, props.at), call.output)) || call.error);
+  return { ...call, text, result, kind, error };
 }
 
 const trace = useQuery(async () => {
-  const page = await callGroup<{ items: Call[]; count: number }>('trace', {
-    hash: props.hash,
-    from: first.value,
-    count: SIZE,
-  });
-  return { ...page, items: await Promise.all(page.items.map(withWords)) };
+  const offset = first.value % TRACE_PAGE_SIZE,
+    page = await traceOf(props.at, first.value - offset);
+  return { ...page, items: await Promise.all(page.items.slice(offset, offset + SIZE).map(withWords)) };
 }, [first]);
 </script>
 
@@ -71,13 +55,14 @@ const trace = useQuery(async () => {
         <span class="tag">{{ call.depth }} {{ call.type }}</span> <AddressLink v-if="call.to" :address="call.to" />{{
           ' '
         }}<WasmTag :kind="call.kind" />
+        <span v-if="call.is_undone && !call.error" class="tag warning">{{ t('rolled back', '已回滚') }}</span>
       </td>
       <td class="wraps mono">
         {{ cut(visible(call.text), 300) }}
         <span v-if="call.result" class="faint">→ {{ cut(visible(call.result), 300) }} </span>{{ ' '
         }}<span class="bad">{{ cut(visible(call.error), 300) }}</span>
       </td>
-      <td>{{ coins(call.value) }}</td>
+      <td>{{ call.type === 'DELEGATECALL' ? '–' : coins(call.value) }}</td>
       <td>{{ count(call.gas_used) }}</td>
     </tr>
   </DataTable>

@@ -5,6 +5,7 @@ import { RouterLink } from 'vue-router';
 import { link } from '../api/node';
 import { usePages } from '../api/query';
 import type { LogEntry, TransactionSummary } from '../api/types';
+import ProposedCalls from '../calls/ProposedCalls.vue';
 import { short, timeWithZone } from '../text/format';
 import { t } from '../text/language';
 import EventItem from './EventItem.vue';
@@ -22,9 +23,10 @@ const wanted = (one: TransactionSummary): LogEntry[] =>
 
 <template>
   <template v-for="one in pages.query.value?.items" :key="one.hash">
-    <EventItem v-for="event in wanted(one)" :key="event.place" :event="event">
+    <EventItem v-for="event in wanted(one)" :key="event.place" :event="event" :at="one">
       <RouterLink class="mono" :to="link(`transaction/${one.hash}`)">{{ short(one.hash) }}</RouterLink>{{ ' '
       }}<span class="faint">{{ timeWithZone(one.time_ms) }}</span>
+      <template #below><ProposedCalls :to="address" :source="event" :at="one" /></template>
     </EventItem>
   </template>
   <p v-if="pages.query.value?.items.length === 0" class="faint">{{ t('No data.', '暂无数据。') }}</p>

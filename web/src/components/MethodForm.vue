@@ -9,6 +9,7 @@ import { command, consoleCommand, groupOptions, request } from '../api/equivalen
 import { group, web3 } from '../api/node';
 import { useAction, useQuery } from '../api/query';
 import type { Transaction } from '../api/types';
+import ProposedCalls from '../calls/ProposedCalls.vue';
 import { account } from '../keys/accounts';
 import { callWords, orderOf, type Order } from '../keys/send';
 import { t } from '../text/language';
@@ -73,6 +74,14 @@ const amount = computed(() => {
   }
 });
 
+const data = computed(() => {
+  try {
+    return encodeCall(props.entry, values());
+  } catch {
+    return undefined;
+  }
+});
+
 const same = computed(() => {
   try {
     const words = callWords(props.entry, values(), `(${props.entry.outputs.map(typeOf).join(',')})`);
@@ -121,6 +130,7 @@ if (onlyReads(props.entry) && !props.entry.inputs.length) void ask();
       v-model="wei"
       :label="t('Value (wei)', '金额（wei）')"
       hint="1.5 ether" />
+    <ProposedCalls v-if="data" :to="address" :source="data" :from="account?.address" />
     <template v-if="onlyReads(entry)">
       <div>
         <NButton attr-type="submit" :disabled="action.isBusy" @click="ask">{{ t('Call', '调用') }}</NButton>
@@ -140,6 +150,10 @@ if (onlyReads(props.entry) && !props.entry.inputs.length) void ask();
         = <TokenAmount :of="{ token: address, standard: 'ERC-20', amount: BigInt(answer[0].text) }" />
       </p>
     </div>
-    <EventItem v-for="event in last?.events?.slice(0, 10)" :key="`${last?.hash} ${event.place}`" :event="event" />
+    <EventItem
+      v-for="event in last?.events?.slice(0, 10)"
+      :key="`${last?.hash} ${event.place}`"
+      :event="event"
+      :at="last" />
   </form>
 </template>

@@ -4,8 +4,7 @@
 // Signs and sends what a form wants, and shows what became of it. Inside a <form>, Enter presses it unless it is plain.
 import { computed, shallowRef } from 'vue';
 import { RouterLink } from 'vue-router';
-import { reasonOf } from '../abi/coding';
-import { abiOf } from '../abi/contracts';
+import { abiOf, revertReason } from '../abi/contracts';
 import { describeReturnCode } from '../abi/return-codes';
 import { request } from '../api/equivalents';
 import { group, link, may, status } from '../api/node';
@@ -51,7 +50,9 @@ const sameRequest = computed(() => {
 
 async function check(order: Order, found: Transaction): Promise<void> {
   if (found.status !== 0)
-    throw new Error(reasonOf(order.abi ?? (await abiOf(found.to)), found.output) || found.message);
+    throw new Error((await revertReason(order.abi ?? (await abiOf(found.to)), found.output)) || found.message);
+  if (found.reported_failures)
+    throw new Error(t('The transaction ran, but an inner call failed.', '交易已执行，但有内部调用失败。'));
   const rejection = order.answersCode && describeReturnCode(found.output);
   if (rejection) throw new Error(rejection);
 }

@@ -4,7 +4,7 @@
 import { onMounted, ref } from 'vue';
 import { useRoute, useRouter } from 'vue-router';
 import { askForLogin, call, setToken } from '../api/client';
-import { group, link, session } from '../api/node';
+import { checksummed, group, link, session } from '../api/node';
 import { account, accounts, chosenAddress } from '../keys/accounts';
 import { cut, visible } from '../text/format';
 import { switchLanguage, t } from '../text/language';
@@ -60,7 +60,7 @@ onMounted(() =>
       :aria-label="t('Signing account', '签名账户')"
       @change="chosenAddress = chosen($event)">
       <option v-for="one in accounts" :key="one.address" :value="one.address">
-        {{ cut(visible(one.name), 20) }} {{ one.address.slice(0, 8) }}
+        {{ cut(visible(one.name), 20) }} {{ checksummed(one.address).slice(0, 8) }}
       </option>
     </select>
     <NButton quaternary :lang="t('zh-CN', 'en')" @click="switchLanguage">{{ t('中文', 'English') }}</NButton>

@@ -2,8 +2,8 @@
 <!-- Copyright the Hanse authors -->
 <script setup lang="ts">
 import { RouterLink } from 'vue-router';
-import { withSelector } from '../abi/coding';
-import { abiOf, recipientOf } from '../abi/contracts';
+import { recipientOf } from '../abi/contracts';
+import { methodName } from '../abi/history';
 import type { Arguments } from '../api/client';
 import { link } from '../api/node';
 import { usePages, useQuery } from '../api/query';
@@ -17,18 +17,14 @@ import DataTable from './DataTable.vue';
 import ExportButton from './ExportButton.vue';
 import PageTurner from './PageTurner.vue';
 import PathLink from './PathLink.vue';
+import TransactionTags from './TransactionTags.vue';
 
 const props = defineProps<{ of?: Arguments }>();
 const filters = useFilters();
 const pages = usePages<TransactionSummary>('transactions', () => ({ ...filters.value, ...props.of }));
 
 async function methodOf(one: TransactionSummary): Promise<[string, string]> {
-  return [
-    one.hash,
-    one.to && one.input !== '0x'
-      ? (withSelector(await abiOf(await recipientOf(one)), 'function', one.input)[0]?.name ?? one.input)
-      : '',
-  ];
+  return [one.hash, one.to && one.input !== '0x' ? await methodName(await recipientOf(one), one.input) : ''];
 }
 const methods = useQuery(
   async () => new Map(await Promise.all((pages.query.value?.items ?? []).map(methodOf))),
@@ -72,7 +68,7 @@ const rowsOf = async (one: TransactionSummary): Promise<unknown[][]> => [
     <tr v-for="one in pages.query.value?.items" :key="one.hash">
       <td>
         <RouterLink class="mono" :to="link(`transaction/${one.hash}`)">{{ short(one.hash) }}</RouterLink>
-        {{ ' ' }}<span v-if="one.status" class="tag error">{{ t('failed', '失败') }}</span>
+        {{ ' ' }}<TransactionTags :tx="one" />
       </td>
       <td>
         <RouterLink :to="link(`block/${one.block}`)">#{{ count(one.block) }}</RouterLink>

@@ -15,7 +15,12 @@ defineProps<{ values: Shown[] }>();
         {{ one.name === String(i) ? `[${i}]` : cut(visible(one.name), 60) }} <code>{{ cut(one.type, 60) }}</code>
       </dt>
       <dd v-if="one.type === 'address'"><AddressLink :address="one.text" is-whole /></dd>
-      <dd v-else class="mono value">{{ one.text }}</dd>
+      <dd v-else>
+        <span class="mono value">{{ one.text }}</span>{{ ' '
+        }}<strong v-if="one.note" data-note
+          ><bdi>{{ one.note }}</bdi></strong
+        >
+      </dd>
     </template>
   </dl>
 </template>

@@ -10,14 +10,13 @@ import ErrorNote from '../components/ErrorNote.vue';
 import PartTurner from '../components/PartTurner.vue';
 import { coins } from '../text/format';
 import { t } from '../text/language';
-import { changesIn, type StateDiff } from './state-changes';
+import { changesIn, DIFF_OPTIONS, type StateDiff } from './state-changes';
 
-const SIZE = 50,
-  OPTIONS = { tracer: 'prestateTracer', tracerConfig: { diffMode: true, disableCode: true } };
+const SIZE = 50;
 
 const props = defineProps<{ hash: string }>();
 const first = ref(0),
-  changes = useQuery(async () => changesIn(await web3<StateDiff>('debug_traceTransaction', props.hash, OPTIONS)));
+  changes = useQuery(async () => changesIn(await web3<StateDiff>('debug_traceTransaction', props.hash, DIFF_OPTIONS)));
 
 const hex = (value: bigint): string => `0x${value.toString(16)}`;
 const nameOf = (field: string): string =>

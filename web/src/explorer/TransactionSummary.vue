@@ -7,14 +7,15 @@ import { builtInRejection } from '../abi/return-codes';
 import { web3 } from '../api/node';
 import { useQuery } from '../api/query';
 import type { Transaction } from '../api/types';
+import type { Explanation } from '../calls/explain';
 import AddressLink from '../components/AddressLink.vue';
 import PathLink from '../components/PathLink.vue';
-import { coins, cut, visible } from '../text/format';
+import { coinAmount, cut, visible } from '../text/format';
 import { t } from '../text/language';
 import TokenAmount from '../tokens/TokenAmount.vue';
 import { transfersIn } from '../tokens/transfers';
 
-const props = defineProps<{ tx: Transaction; method?: string }>();
+const props = defineProps<{ tx: Transaction; method?: string; inner?: Explanation['inner'] }>();
 
 // A contract can emit any event, so a transfer describes the transaction only if the sender asked that token for one.
 const transfer = computed(() => {
@@ -29,15 +30,27 @@ const transfer = computed(() => {
     : undefined;
 });
 const hasFailed = computed(() => Boolean(props.tx.status || builtInRejection(props.tx)));
-const amount = computed(
-  () => `${coins(props.tx.value)} ${t(coins(props.tx.value) === '1' ? 'coin' : 'coins', '个原生币')}`,
+const amount = computed(() => coinAmount(BigInt(props.tx.value)));
+const level = computed(() => {
+  if (props.tx.block === null) return 'warning';
+  if (hasFailed.value) return 'error';
+  return props.inner && (props.inner === 'succeeded' ? 'good' : 'warning');
+});
+const onlyDelegates = computed(
+  () => props.tx.authorization_count > 0 && props.tx.input === '0x' && props.tx.value === '0',
 );
 
 // Built-in contracts have no code either, but they have low addresses or return a value.
 const hasNoContract = useQuery(async () => {
   const { to, input, output, path, status, event_count: eventCount } = props.tx;
   const hadNoEffect = status === 0 && input !== '0x' && output === '0x' && eventCount === 0 && !path;
-  return hadNoEffect && BigInt(to ?? 0) >= 2n ** 32n && (await web3('eth_getCode', to, 'latest')) === '0x';
+  return (
+    hadNoEffect &&
+    BigInt(to ?? 0) >= 2n ** 32n &&
+    (await web3('eth_getCode', to, `0x${props.tx.block!.toString(16)}`).catch(() =>
+      web3('eth_getCode', to, 'latest'),
+    )) === '0x'
+  );
 }, [() => props.tx.block]);
 
 function verb(base: string, past: string, chinese: string): string {
@@ -47,7 +60,7 @@ function verb(base: string, past: string, chinese: string): string {
 </script>
 
 <template>
-  <p class="note" :class="tx.block === null ? 'warning' : hasFailed ? 'error' : 'good'" data-summary>
+  <p class="note" :class="level" data-summary>
     <AddressLink :address="tx.from" />{{ ' ' }}
     <template v-if="transfer">
       {{ t('sent', '发送了') }} <TokenAmount :of="transfer" /> {{ t('to', '给') }}
@@ -57,6 +70,9 @@ function verb(base: string, past: string, chinese: string): string {
       {{ t('deployed the contract', '部署了合约') }} <AddressLink :address="tx.created" />
     </template>
     <template v-else-if="!tx.to">{{ verb('deploy', 'deployed', '部署') }} {{ t('a contract', '合约') }}</template>
+    <template v-else-if="onlyDelegates">
+      {{ t('submitted the account delegations below', '提交了下列账户委托') }}
+    </template>
     <template v-else-if="tx.input === '0x'">
       {{ verb('send', 'sent', '发送') }} <strong>{{ amount }}</strong> {{ t('to', '给') }}
       <AddressLink :address="tx.to" />
@@ -73,5 +89,9 @@ function verb(base: string, past: string, chinese: string): string {
         {{ t(' with ', '，附带 ') }}<strong>{{ amount }}</strong>
       </template> </template
     >{{ t('.', '。') }}
+    <template v-if="tx.authorization_count && !onlyDelegates">{{
+      t('The transaction also carries account delegations. ', '该交易还包含账户委托。')
+    }}</template>
+    <strong v-if="!hasFailed && inner === 'failed'">{{ t('An inner call failed.', '有内部调用失败。') }}</strong>
   </p>
 </template>

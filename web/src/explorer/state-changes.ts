@@ -1,6 +1,9 @@
 // SPDX-License-Identifier: Apache-2.0
 // Copyright the Hanse authors
 // Turns the output of prestateTracer in diff mode into rows.
+import type { Transaction } from '../api/types';
+
+export const DIFF_OPTIONS = { tracer: 'prestateTracer', tracerConfig: { diffMode: true, disableCode: true } };
 
 interface Account {
   balance?: string;
@@ -37,5 +40,17 @@ export function changesIn({ pre, post }: StateDiff): Change[] {
       change('nonce', before.nonce, after.nonce ?? before.nonce),
       ...keysOf(before.storage, after.storage).map(slot => change(slot, before.storage?.[slot], after.storage?.[slot])),
     ].filter(one => one.before !== one.after);
+  });
+}
+
+/** Returns whether each EIP-7702 authorisation took effect. Each one that does must name, and increments, its account's nonce. */
+export function appliedAuthorizations(tx: Transaction, { pre, post }: StateDiff, chainId: number): boolean[] {
+  const nonces = new Map([[tx.from, Number(tx.nonce) + 1]]);
+  return tx.authorizations.map(({ authority, chain_id: signedFor, nonce }) => {
+    if (!authority || !['0', String(chainId)].includes(signedFor)) return false;
+    const expected = nonces.get(authority) ?? pre[authority]?.nonce ?? 0;
+    if (nonce !== String(expected) || (post[authority]?.nonce ?? 0) <= expected) return false;
+    nonces.set(authority, expected + 1);
+    return true;
   });
 }

@@ -2,7 +2,7 @@
 // Copyright the Hanse authors
 // What a committee can change: as a form, as a transaction, and in words with its effect.
 import { hexOf, valueOf, type Value } from '../abi/values';
-import { setting, status } from '../api/node';
+import { checksummed, setting, status } from '../api/node';
 import type { Member } from '../api/types';
 import type { Order } from '../keys/send';
 import { coins, count } from '../text/format';
@@ -227,14 +227,15 @@ export function newGroupIn(changes: Change[]): Effect | undefined {
 }
 
 export function effectOf(
-  [kind, account, contract, name, value, weight, rate, adds]: Change,
+  [kind, subject, target, name, value, weight, rate, adds]: Change,
   committee: Committee,
 ): Effect {
+  const [account, contract] = [subject, target].map(checksummed);
   switch (Number(kind)) {
     case 11:
       return {
         what: `${t('Weight of governor', '委员权重')} ${account}`,
-        now: String(committee.weights.get(account) ?? 0),
+        now: String(committee.weights.get(subject) ?? 0),
         then: String(weight),
       };
     case 12:

@@ -9,6 +9,7 @@ import AddressLink from '../components/AddressLink.vue';
 import DataTable from '../components/DataTable.vue';
 import ErrorNote from '../components/ErrorNote.vue';
 import PathLink from '../components/PathLink.vue';
+import TransactionTags from '../components/TransactionTags.vue';
 import { short } from '../text/format';
 import { t } from '../text/language';
 
@@ -25,7 +26,7 @@ const { query } = usePages<TransactionSummary>('transactions', () => ({ count: p
     <tr v-for="one in query.value?.items" :key="one.hash">
       <td>
         <RouterLink class="mono" :to="link(`transaction/${one.hash}`)"> {{ short(one.hash) }} </RouterLink>{{ ' '
-        }}<span v-if="one.status" class="tag error">{{ t('failed', '失败') }}</span>
+        }}<TransactionTags :tx="one" />
       </td>
       <td><AddressLink :address="one.from" /></td>
       <td>

@@ -7,7 +7,7 @@ import { withKind } from '../abi/coding';
 import { ACCOUNTS, forgetAbis, read, readContract } from '../abi/contracts';
 import { parseAddress, valueOf } from '../abi/values';
 import { command } from '../api/equivalents';
-import { callGroup, group, head, indexProgress, labels, link, may, readLabels, status } from '../api/node';
+import { callGroup, checksummed, group, head, indexProgress, labels, link, may, readLabels, status } from '../api/node';
 import { useQuery } from '../api/query';
 import AddressLink from '../components/AddressLink.vue';
 import ApiForm from '../components/ApiForm.vue';
@@ -60,7 +60,7 @@ const isProxy = ref(false),
     const found = await readContract(own);
     isProxy.value = Boolean(found.implementation);
     return found;
-  }, [() => isProxy.value && head.value]);
+  }, [() => isProxy.value && head.value, () => account.value?.code_size]);
 const standard = computed(() => token.value?.standard);
 const abi = computed(() =>
   contract.value?.abi.length ? contract.value.abi : withKind(methodsOf(standard.value), contract.value?.kind ?? null),
@@ -122,21 +122,24 @@ function payment(): Order {
         <section class="panel">
           <h2>
             <span class="mono">
-              {{ own }}
+              {{ checksummed(own) }}
             </span>
-            <CopyButton :text="own" /> <bdi v-if="labels.has(own)" data-label>{{ visible(labels.get(own)!) }}</bdi>
+            <CopyButton :text="checksummed(own)" />
+            <bdi v-if="labels.has(own)" data-label>{{ visible(labels.get(own)!) }}</bdi>
           </h2>
           <dl class="facts">
             <dt>{{ t('Type', '类型') }}</dt>
             <dd>
               {{
-                account.value.code_size
-                  ? `${word('contract')}, ${bytes(account.value.code_size)}`
-                  : t('account', '账户')
+                contract.value.delegate
+                  ? t('account with delegated code (EIP-7702)', '已委托代码的账户（EIP-7702）')
+                  : account.value.code_size
+                    ? `${word('contract')}, ${bytes(account.value.code_size)}`
+                    : t('account', '账户')
               }}
               <WasmTag :kind="contract.value.kind" />
               <VerifiedTag
-                v-if="contract.value.kind === 'evm'"
+                v-if="contract.value.kind === 'evm' && !contract.value.delegate"
                 :match="contract.value.verified"
                 :is-only-proxy="isProxy && !contract.value.implementationVerified" />{{ ' '
               }}<span v-if="state.value && state.value !== 'normal'" class="tag error">{{ word(state.value) }}</span>
@@ -151,8 +154,18 @@ function payment(): Order {
             <dd data-balance>{{ coins(account.value.balance) }}</dd>
             <dt>Nonce</dt>
             <dd>{{ count(account.value.nonce) }}</dd>
+            <template v-if="contract.value.delegate && contract.value.delegate !== contract.value.implementation">
+              <dt>{{ t('Delegate', '受托合约') }}</dt>
+              <dd><AddressLink :address="contract.value.delegate" is-whole /></dd>
+            </template>
             <template v-if="contract.value.implementation">
-              <dt>{{ t('Implementation', '实现合约') }}</dt>
+              <dt>
+                {{
+                  contract.value.delegate === contract.value.implementation
+                    ? t('Delegate', '受托合约')
+                    : t('Implementation', '实现合约')
+                }}
+              </dt>
               <dd data-implementation>
                 <AddressLink :address="contract.value.implementation" is-whole />{{ ' '
                 }}<VerifiedTag :match="contract.value.implementationVerified" />
@@ -179,7 +192,10 @@ function payment(): Order {
           </details>
         </section>
         <TokenPanel v-if="account.value.code_size" :address="own" :totals="token.value" />
-        <TokenBalances v-if="status!.indexed !== null" :owner="own" :hides-if-empty="account.value.code_size > 0" />
+        <TokenBalances
+          v-if="status!.indexed !== null"
+          :owner="own"
+          :hides-if-empty="account.value.code_size > 0 && !contract.value.delegate" />
       </div>
       <div class="tabs" role="group" :aria-label="t('Address views', '地址详情')">
         <button v-for="[name, title] in tabs" :key="name" :aria-pressed="tab === name" @click="tab = name">

@@ -3,7 +3,7 @@
 <script setup lang="ts">
 import { computed } from 'vue';
 import { consoleCommand, request } from '../api/equivalents';
-import { callGroup, group } from '../api/node';
+import { callGroup, group, session } from '../api/node';
 import { useQuery } from '../api/query';
 import type { Network } from '../api/types';
 import DataTable from '../components/DataTable.vue';
@@ -13,8 +13,14 @@ import { bytes, count, short, visible } from '../text/format';
 import { t } from '../text/language';
 
 const network = useQuery(() => callGroup<Network>('network'), [], 3_000);
+// The node omits counters that are zero. In a site, the gateway services count, and the node has no figures.
+const isCounted = computed(
+  () =>
+    !session.value?.is_site ||
+    Object.keys(network.value?.counters ?? {}).some(name => name.startsWith('hanse_gateway_')),
+);
 const traffic = (direction: string): string =>
-  bytes(network.value?.counters[`hanse_gateway_bytes_total{direction="${direction}"}`] ?? 0);
+  isCounted.value ? bytes(network.value?.counters[`hanse_gateway_bytes_total{direction="${direction}"}`] ?? 0) : '–';
 const troubles = computed(() =>
   Object.entries(network.value?.counters ?? {}).flatMap(([series, times]) => {
     const [, what, reason] = /^hanse_gateway_(refused|drops)_total\{reason="(.*)"\}$/.exec(series) ?? [];
@@ -83,7 +89,11 @@ const troubles = computed(() =>
             :label="t('Rejections and drops', '拒绝与丢弃')"
             :count="troubles.length"
             :heads="[t('Event', '事件'), t('Reason', '原因'), t('Count', '次数')]"
-            :empty="t('No rejected connections or dropped messages.', '没有被拒绝的连接或被丢弃的消息。')">
+            :empty="
+              isCounted
+                ? t('No rejected connections or dropped messages.', '没有被拒绝的连接或被丢弃的消息。')
+                : t('The gateway services count these. See their metrics.', '此项由网关服务统计，请查看其监控指标。')
+            ">
             <tr v-for="one in troubles" :key="one.series">
               <td>{{ one.what }}</td>
               <td class="mono">{{ one.reason }}</td>

@@ -52,7 +52,7 @@ const daysLeft = (ms: number): number => Math.floor((ms - Date.now()) / 86_400_0
         <span class="faint">
           {{ status!.consensus.toUpperCase() }} · {{ t('epoch', '纪元') }} {{ status!.epoch }} · {{ t('view', '视图') }}
           {{ status!.view }} · {{ t('view changes since startup', '启动以来的视图切换次数') }}:
-          {{ network.value?.counters[`hanse_view_changes_total{group="${group}"}`] ?? 0 }}
+          {{ network.value ? (network.value.counters[`hanse_view_changes_total{group="${group}"}`] ?? 0) : '–' }}
         </span>
       </div>
       <DataTable

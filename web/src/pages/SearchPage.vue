@@ -2,7 +2,7 @@
 <!-- Copyright the Hanse authors -->
 <script setup lang="ts">
 import { RouterLink, useRoute, useRouter } from 'vue-router';
-import { callGroup, group as currentGroup, link } from '../api/node';
+import { callGroup, checksummed, group as currentGroup, link } from '../api/node';
 import { useQuery } from '../api/query';
 import DataTable from '../components/DataTable.vue';
 import ErrorNote from '../components/ErrorNote.vue';
@@ -55,7 +55,10 @@ const hits = useQuery(async () => {
       <tr v-for="hit in hits.value" :key="placeOf(hit) + hit.id">
         <td class="wraps">
           <RouterLink :to="placeOf(hit)">
-            {{ visible(hit.name) }} <span class="mono">{{ visible(String(hit.id)) }}</span>
+            {{ visible(hit.name) }}
+            <span class="mono">{{
+              visible(hit.kind === 'address' ? checksummed(String(hit.id)) : String(hit.id))
+            }}</span>
           </RouterLink>
         </td>
         <td>{{ word(hit.kind) }}</td>

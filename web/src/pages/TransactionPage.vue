@@ -3,14 +3,19 @@
 <script setup lang="ts">
 import { computed, ref } from 'vue';
 import { RouterLink } from 'vue-router';
-import { decodeCall, decodeOutput, reasonOf, signatureOf } from '../abi/coding';
-import { abiAtBlock, recipientOf } from '../abi/contracts';
+import { decodeOutput, signatureOf, type Decoded } from '../abi/coding';
+import { recipientOf } from '../abi/contracts';
+import { decodeCallAt } from '../abi/history';
 import { builtInRejection } from '../abi/return-codes';
+import { textIn } from '../abi/values';
 import { isOffline } from '../api/client';
 import { command, groupOptions, request } from '../api/equivalents';
 import { callGroup, group, head, link, session, web3 } from '../api/node';
 import { useAction, useQuery, type Query } from '../api/query';
 import type { Block, Transaction } from '../api/types';
+import CallValues from '../calls/CallValues.vue';
+import { explainTransaction } from '../calls/explain';
+import InnerCalls from '../calls/InnerCalls.vue';
 import AddressLink from '../components/AddressLink.vue';
 import BlockSigners from '../components/BlockSigners.vue';
 import CallTrace from '../components/CallTrace.vue';
@@ -23,11 +28,12 @@ import PathLink from '../components/PathLink.vue';
 import SameAs from '../components/SameAs.vue';
 import TimeStamp from '../components/TimeStamp.vue';
 import ValueList from '../components/ValueList.vue';
+import AuthorizationList from '../explorer/AuthorizationList.vue';
 import StateChanges from '../explorer/StateChanges.vue';
 import TransactionSummary from '../explorer/TransactionSummary.vue';
 import { download } from '../text/files';
-import { bytes, coins, count, cut, visible } from '../text/format';
-import { t } from '../text/language';
+import { bytes, coins, count, cut, decimal, visible } from '../text/format';
+import { isChinese, t } from '../text/language';
 import TransactionTransfers from '../tokens/TransactionTransfers.vue';
 import { NButton } from '../ui';
 
@@ -38,35 +44,40 @@ const firstEvent = ref(0),
   isDecided = ref(false),
   proving = useAction();
 
-const found: Query<{ tx: Transaction; isLink: boolean; abi: Awaited<ReturnType<typeof abiAtBlock>>; block?: Block }> =
-  useQuery(
-    async () => {
-      const tx = await callGroup<Transaction>('transaction', { hash: props.hash, from: firstEvent.value });
-      const recipient = await recipientOf(tx);
-      isDecided.value = tx.block !== null;
-      return {
-        tx,
-        isLink: recipient !== tx.to,
-        abi: await abiAtBlock(recipient, tx.block),
-        block: isDecided.value ? await callGroup<Block>('block', { number: tx.block }) : undefined,
-      };
-    },
-    [firstEvent, () => isDecided.value || head.value],
-    session.value?.is_development ? 2_000 : 0,
-  );
+const found: Query<{ tx: Transaction; isLink: boolean; input?: Decoded; block?: Block }> = useQuery(
+  async () => {
+    const tx = await callGroup<Transaction>('transaction', { hash: props.hash, from: firstEvent.value });
+    const recipient = await recipientOf(tx);
+    isDecided.value = tx.block !== null;
+    return {
+      tx,
+      isLink: recipient !== tx.to,
+      input: await decodeCallAt(recipient, tx.input, tx, Boolean(tx.path)),
+      block: isDecided.value ? await callGroup<Block>('block', { number: tx.block }) : undefined,
+    };
+  },
+  [firstEvent, () => isDecided.value || head.value],
+  session.value?.is_development ? 2_000 : 0,
+);
 
 // A development chain can take a transaction back.
 const tx = computed(() => (found.error && !isOffline.value ? undefined : found.value?.tx));
 const isScale = computed(() => Boolean(tx.value?.path));
-const input = computed(() =>
-  tx.value?.to ? decodeCall(found.value!.abi, tx.value.input, { isScale: isScale.value }) : undefined,
-);
+const input = computed(() => found.value?.input);
 const output = computed(() =>
   input.value && tx.value?.status === 0 ? decodeOutput(input.value.entry, tx.value.output, isScale.value) : [],
 );
-const reason = computed(() =>
-  tx.value?.status ? reasonOf(found.value!.abi, tx.value.output) || tx.value.message : '',
-);
+const explained = useQuery(async () => {
+  const shown = tx.value;
+  return shown && { block: shown.block, ...(await explainTransaction(shown, await recipientOf(shown))) };
+}, [() => tx.value?.block, isChinese]);
+const explanation = computed(() => (explained.value?.block === tx.value?.block ? explained.value : undefined));
+const inner = computed(() => {
+  if (!explained.error) return explanation.value?.inner;
+  return tx.value?.reported_failures ? 'failed' : 'unknown';
+});
+const reason = computed(() => explanation.value?.root.reason ?? tx.value?.message ?? '');
+const fee = computed(() => String(BigInt(tx.value!.gas_used) * BigInt(tx.value!.gas_price)));
 
 const saveProof = (): Promise<void> =>
   proving.run(async () => {
@@ -81,7 +92,7 @@ const saveProof = (): Promise<void> =>
   <div class="stack">
     <ErrorNote :error="found.error" />
     <template v-if="tx">
-      <TransactionSummary :tx="tx" :method="input?.entry.name" />
+      <TransactionSummary :tx="tx" :method="input?.entry.name" :inner="inner" />
       <section class="panel">
         <h2 class="mono">{{ tx.hash }}<CopyButton :text="tx.hash" /></h2>
         <dl class="facts">
@@ -96,8 +107,26 @@ const saveProof = (): Promise<void> =>
           <dd v-else-if="builtInRejection(tx)" data-reason>
             <span class="tag error">{{ t('rejected', '已拒绝') }}</span> {{ builtInRejection(tx) }}
           </dd>
+          <dd v-else-if="!inner" role="status">{{ t('Checking inner calls…', '正在检查内部调用…') }}</dd>
+          <dd v-else-if="inner === 'failed'" data-reason>
+            <span class="tag warning">{{ t('inner call failed', '内部调用失败') }}</span>
+            {{
+              t(
+                'The transaction ran, but at least one call inside it had no effect.',
+                '交易已执行，但其中至少一个调用未生效。',
+              )
+            }}
+          </dd>
+          <dd v-else-if="inner === 'unknown'" data-reason>
+            <span class="tag warning">{{ t('inner results unknown', '内部调用结果未知') }}</span>
+            {{ explained.error || explanation?.traceError }}
+          </dd>
           <dd v-else>
-            <span class="tag good">{{ t('success', '成功') }}</span>
+            <span class="tag good">{{ t('success', '成功') }}</span>{{ ' ' }}
+            <span v-if="explanation?.traceError" class="faint"
+              >{{ t('according to the receipt; no trace is available:', '依据回执；无法追踪：') }}
+              {{ explanation.traceError }}</span
+            >
           </dd>
           <template v-if="found.value?.block">
             <dt>{{ t('Block', '区块') }}</dt>
@@ -128,6 +157,12 @@ const saveProof = (): Promise<void> =>
           <dd>
             {{ count(tx.gas_used) }}<template v-if="tx.gas_limit"> / {{ count(tx.gas_limit) }}</template>
           </dd>
+          <template v-if="tx.block !== null">
+            <dt>{{ t('Gas price', 'Gas 价格') }}</dt>
+            <dd>{{ decimal(BigInt(tx.gas_price), 9) }} gwei</dd>
+            <dt>{{ t('Fee', '手续费') }}</dt>
+            <dd data-fee>{{ coins(fee) }}</dd>
+          </template>
           <dt>Nonce</dt>
           <dd>
             {{ cut(visible(tx.nonce), 200) }}
@@ -139,13 +174,21 @@ const saveProof = (): Promise<void> =>
           :request="request('transaction', { group, hash: tx.hash })" />
       </section>
       <TransactionTransfers :tx="tx" />
+      <AuthorizationList v-if="tx.authorization_count" :tx="tx" />
+      <section v-if="explanation?.root.steps?.length || explanation?.root.isIncomplete" class="panel" data-inner-calls>
+        <h2>{{ t('Inner calls', '内部调用') }}</h2>
+        <InnerCalls :of="explanation.root" />
+      </section>
       <section v-if="tx.input !== '0x'" class="panel" data-input>
         <h2>
           {{ t('Input data', '输入数据') }}
           <code v-if="input">{{ cut(visible(signatureOf(input.entry)), 200) }}</code>{{ ' '
           }}<span v-if="isScale" class="tag">SCALE</span>
         </h2>
-        <ValueList v-if="input" :values="input.values" />
+        <CallValues v-if="input" :token="tx.to!" :call="input" />
+        <p v-else-if="tx.to && textIn(tx.input)" class="wraps" data-note>
+          <bdi>{{ textIn(tx.input) }}</bdi>
+        </p>
         <p v-else-if="tx.to" class="faint">
           {{
             t(
@@ -165,12 +208,12 @@ const saveProof = (): Promise<void> =>
       </section>
       <section v-if="tx.event_count" class="panel">
         <h2>{{ t('Events', '事件') }}: {{ count(tx.event_count) }}</h2>
-        <EventItem v-for="event in tx.events" :key="event.place" :event="event" />
+        <EventItem v-for="event in tx.events" :key="event.place" :event="event" :at="tx" />
         <PartTurner v-model="firstEvent" :total="tx.event_count" :size="100" />
       </section>
       <section v-if="tx.block !== null" class="panel">
         <h2>{{ t('Call trace', '调用追踪') }}</h2>
-        <CallTrace v-if="isTraced" :hash="tx.hash" :is-scale="isScale" />
+        <CallTrace v-if="isTraced" :at="tx" :is-scale="isScale" />
         <div v-else>
           <NButton @click="isTraced = true">{{ t('Trace transaction', '追踪交易') }}</NButton>
         </div>

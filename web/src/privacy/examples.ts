@@ -2,8 +2,8 @@
 // Copyright the Hanse authors
 // The examples that run in this tab, by group. Their secrets are in memory alone, and outlive a visit to another page.
 import { reactive } from 'vue';
-import { encode, encodeCall, entriesOf, entryOf, reasonOf } from '../abi/coding';
-import { forgetAbis } from '../abi/contracts';
+import { encode, encodeCall, entriesOf, entryOf } from '../abi/coding';
+import { forgetAbis, revertReason } from '../abi/contracts';
 import { callGroup, readLabels, status } from '../api/node';
 import type { Transaction } from '../api/types';
 import { account } from '../keys/accounts';
@@ -23,7 +23,7 @@ export const evaluations = reactive(new Map<string, { address: string; key: Pail
 
 async function run(to: string | undefined, data: string): Promise<Transaction> {
   const found = await decided((await submit(account.value!, { to, data, command: '' })).hash);
-  if (found.status !== 0) throw new Error(reasonOf(entriesOf(['error Error(string)']), found.output) || found.message);
+  if (found.status !== 0) throw new Error((await revertReason([], found.output)) || found.message);
   return found;
 }
 

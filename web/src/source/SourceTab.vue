@@ -3,7 +3,7 @@
 <script setup lang="ts">
 import { RouterLink } from 'vue-router';
 import type { Contract } from '../abi/contracts';
-import { group, link, may, nameOf } from '../api/node';
+import { checksummed, group, link, may, nameOf } from '../api/node';
 import AbiForm from '../components/AbiForm.vue';
 import ApiButton from '../components/ApiButton.vue';
 import { t } from '../text/language';
@@ -33,11 +33,11 @@ defineEmits<{ verified: []; saved: [] }>();
       method="remove-verification"
       :given="{ group, address }"
       :button="t('Remove verification', '删除验证记录')"
-      :subject="address"
+      :subject="checksummed(address)"
       @done="$emit('verified')" />
   </div>
   <VerifyForm
-    v-if="contract.kind === 'evm' && contract.verified !== 'exact' && may('developer')"
+    v-if="contract.kind === 'evm' && !contract.delegate && contract.verified !== 'exact' && may('developer')"
     :address="address"
     @verified="$emit('verified')" />
   <template v-if="!contract.verified">

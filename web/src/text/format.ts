@@ -28,6 +28,8 @@ export function decimal(amount: bigint, decimals: number): string {
 }
 
 export const coins = (wei: string): string => decimal(BigInt(wei), 18);
+export const coinAmount = (wei: bigint): string =>
+  `${decimal(wei, 18)} ${t(wei === 10n ** 18n ? 'coin' : 'coins', '个原生币')}`;
 
 export function bytes(size: number): string {
   const power = Math.min(4, Math.max(0, Math.floor(Math.log2(Math.max(size, 1)) / 10)));

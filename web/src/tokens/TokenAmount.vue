@@ -2,7 +2,7 @@
 <!-- Copyright the Hanse authors -->
 <script setup lang="ts">
 import { RouterLink } from 'vue-router';
-import { link, nameOf } from '../api/node';
+import { checksummed, link, nameOf } from '../api/node';
 import { useQuery } from '../api/query';
 import { count, cut, decimal, visible } from '../text/format';
 import { t } from '../text/language';
@@ -28,7 +28,7 @@ const unit = useQuery(
     <strong v-else>{{ decimal(of.amount, unit.value.decimals) }}</strong>
     {{ ' ' }}<bdi class="tag">{{ cut(visible(unit.value.symbol), 16) || of.standard }}</bdi>
     <template v-if="!isBrief">
-      (<RouterLink :to="link(`address/${of.token}`)" :title="of.token">
+      (<RouterLink :to="link(`address/${of.token}`)" :title="checksummed(of.token)">
         <bdi>{{ cut(nameOf(of.token), 32) }}</bdi> </RouterLink
       >)</template
     >

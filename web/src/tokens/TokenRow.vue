@@ -26,7 +26,7 @@ const name = useQuery(() => tokenNameOf(props.token.address));
       <span class="tag">{{ token.standard }}</span>
     </td>
     <td><AddressLink :address="token.address" /></td>
-    <td>
+    <td class="wraps">
       <span v-if="token.unexplained || token.supply === null" class="tag warning">{{
         t('events do not add up', '事件无法对平')
       }}</span>

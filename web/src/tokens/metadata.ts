@@ -19,7 +19,7 @@ export interface Token extends Unit {
   supply?: bigint;
 }
 
-const CALL_GAS = '0xf4240'; // 1,000,000: opening a page must not let a contract keep the node busy.
+export const CALL_GAS = '0xf4240'; // 1,000,000: opening a page must not let a contract keep the node busy.
 const DECIMALS_MAX = 77n; // A uint256 has at most 78 digits.
 
 /** Calls an optional function, such as `name() returns (string)`. Returns undefined if the contract does not support it. */

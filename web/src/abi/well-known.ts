@@ -1,0 +1,75 @@
+// SPDX-License-Identifier: Apache-2.0
+// Copyright the Hanse authors
+// The declarations of widely used contracts, which the console decodes without a saved ABI.
+
+// Safe indexes these parameters from version 1.4.
+const SAFE_EVENTS = [
+  'ExecutionSuccess(bytes32 txHash, uint256 payment)',
+  'ExecutionFailure(bytes32 txHash, uint256 payment)',
+  'AddedOwner(address owner)',
+  'RemovedOwner(address owner)',
+  'EnabledModule(address module)',
+  'DisabledModule(address module)',
+  'ChangedGuard(address guard)',
+  'ChangedFallbackHandler(address handler)',
+].flatMap(line => [`event ${line}`, `event ${line.replace(' ', ' indexed ')}`]);
+
+export const WELL_KNOWN = [
+  // Tokens, ownership, roles and proxies
+  'function mint(address to, uint256 amount)',
+  'function burn(uint256 amount)',
+  'function safeTransferFrom(address from, address to, uint256 id, uint256 amount, bytes data)',
+  'function pause()',
+  'function unpause()',
+  'function transferOwnership(address newOwner)',
+  'function acceptOwnership()',
+  'function renounceOwnership()',
+  'function grantRole(bytes32 role, address account)',
+  'function revokeRole(bytes32 role, address account)',
+  'function upgradeTo(address newImplementation)',
+  'function upgradeToAndCall(address newImplementation, bytes data)',
+  'function upgradeAndCall(address proxy, address implementation, bytes data)',
+  'event OwnershipTransferred(address indexed previousOwner, address indexed newOwner)',
+  'event Upgraded(address indexed implementation)',
+  'event BeaconUpgraded(address indexed beacon)',
+  // Safe
+  'function addOwnerWithThreshold(address owner, uint256 threshold)',
+  'function removeOwner(address prevOwner, address owner, uint256 threshold)',
+  'function swapOwner(address prevOwner, address oldOwner, address newOwner)',
+  'function changeThreshold(uint256 threshold)',
+  'function enableModule(address module)',
+  'function disableModule(address prevModule, address module)',
+  'function setGuard(address guard)',
+  'function setFallbackHandler(address handler)',
+  'function approveHash(bytes32 hashToApprove)',
+  ...SAFE_EVENTS,
+  'event ChangedThreshold(uint256 threshold)',
+  'event ApproveHash(bytes32 indexed approvedHash, address indexed owner)',
+  'event SafeReceived(address indexed sender, uint256 value)',
+  'event SafeSetup(address indexed initiator, address[] owners, uint256 threshold, address initializer, address fallbackHandler)',
+  'event ExecutionFromModuleSuccess(address indexed module)',
+  'event ExecutionFromModuleFailure(address indexed module)',
+  'event SafeMultiSigTransaction(address to, uint256 value, bytes data, uint8 operation, uint256 safeTxGas, uint256 baseGas, uint256 gasPrice, address gasToken, address refundReceiver, bytes signatures, bytes additionalInfo)',
+  'event SafeModuleTransaction(address module, address to, uint256 value, bytes data, uint8 operation)',
+  // ERC-4337
+  'event BeforeExecution()',
+  'event Deposited(address indexed account, uint256 totalDeposit)',
+  'event AccountDeployed(bytes32 indexed userOpHash, address indexed sender, address factory, address paymaster)',
+  'event PostOpRevertReason(bytes32 indexed userOpHash, address indexed sender, uint256 nonce, bytes revertReason)',
+  'event UserOperationPrefundTooLow(bytes32 indexed userOpHash, address indexed sender, uint256 nonce)',
+  'error FailedOp(uint256 opIndex, string reason)',
+  'error FailedOpWithRevert(uint256 opIndex, string reason, bytes inner)',
+  'error ExecuteError(uint256 index, bytes reason)',
+  // Timelocks and the library's Committee
+  'function updateDelay(uint256 newDelay)',
+  'function configure((address account, uint32 weight)[] members, uint256 threshold, uint32 lifetime)',
+  'event CallExecuted(bytes32 indexed id, uint256 indexed index, address target, uint256 value, bytes data)',
+  'event Configured((address account, uint32 weight)[] members, uint256 threshold, uint32 lifetime)',
+  'event Voted(uint256 indexed id, address indexed member, bool approved)',
+  'event Executed(uint256 indexed id)',
+  'error FailedCall()',
+  'error CallFailed(bytes reason)',
+  'error NotMember(address caller)',
+  'error ProposalNotOpen(uint256 id)',
+  'error ThresholdNotReached(uint256 approvedWeight, uint256 threshold)',
+];
