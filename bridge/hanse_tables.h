@@ -1,6 +1,6 @@
 /* SPDX-License-Identifier: Apache-2.0
  * Copyright the Hanse authors
- * File formats for src/apps/tabular: text encodings, Excel workbooks, ZIP archives and Parquet.
+ * File formats for src/apps/tabular: text encodings, workbooks, ZIP archives, XML and Parquet.
  *
  * Functions that return int return a TABLES_* status, and catch panics. Use a handle from one thread at a time.
  * Returned data belongs to the handle and is valid until the next call with that handle. */
@@ -48,6 +48,7 @@ typedef struct {
 typedef struct {
   const tables_text* names;
   size_t count, selected;
+  uint8_t format; /* 0 for .xlsx, 1 for .xls, 2 for .ods */
 } tables_sheets;
 
 typedef struct HanseWorkbook HanseWorkbook;
@@ -56,6 +57,32 @@ int tables_workbook_open(tables_text path, tables_text sheet, size_t row_size_ma
 int tables_workbook_next(HanseWorkbook* workbook, tables_row* row);
 int tables_workbook_rewind(HanseWorkbook* workbook);
 void tables_workbook_free(HanseWorkbook* workbook);
+
+/* Reads a ZIP archive. `unzip` is null if the file is a document, such as a workbook. The names last until it is freed.
+ */
+typedef struct HanseUnzip HanseUnzip;
+int tables_unzip_open(tables_text path, HanseUnzip** unzip, const tables_text** names, size_t* count);
+int tables_unzip_extract(HanseUnzip* unzip, size_t index, tables_text path);
+void tables_unzip_free(HanseUnzip* unzip);
+
+typedef struct {
+  tables_text name, attributes; /* in the input; the name has no prefix */
+  size_t text_start, text_size; /* the decoded text before the tag, in tables_tags.text */
+  size_t end;                   /* the offset in the input after the tag */
+  bool is_end;                  /* <a/> is a start tag and an end tag */
+} tables_tag;
+
+typedef struct {
+  const tables_tag* tags;
+  size_t count;
+  const char* text;
+} tables_tags;
+
+/* Lists the complete tags at the start of the input, which must be UTF-8. */
+typedef struct HanseXml HanseXml;
+HanseXml* tables_xml_create(void);
+int tables_xml_scan(HanseXml* xml, tables_text input, tables_tags* tags);
+void tables_xml_free(HanseXml* xml);
 
 /* Writes a ZIP archive. Each entry must stay below 4 GiB. */
 typedef struct HanseZip HanseZip;

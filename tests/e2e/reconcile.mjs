@@ -136,9 +136,9 @@ async function checkExport() {
   const exported = await context.newExport('sqlite', { source: chain.source, mapping });
   writeFileSync(path('exported.ini'), `${kRules}[chain]\nexport = ${exported.config}\n`);
   await exported.json('run', '--to-block', '1');
-  const { stderr } = await runHanse(1, 'reconcile', 'exported.ini', 'plain.csv', ...period(statement.day));
-  assert.match(stderr, /not reached/);
   writeFileSync(path('empty.csv'), 'Reference,Payer,Payee,Amount,Booked\n');
+  const { stderr } = await runHanse(1, 'reconcile', 'exported.ini', 'empty.csv', ...period(statement.day));
+  assert.match(stderr, /not reached/);
   const { json: stale } = await runHanse(0, 'reconcile', 'exported.ini', 'empty.csv');
   assert.match(stale.notes.join(), /The export is at block 1 of/);
   await exported.catchUp();
@@ -176,7 +176,13 @@ async function checkReports() {
   assert.deepEqual(csv, cells.map(row => row.map(cell => cell.replace(/^=/, "'="))));
   const filled = table => table.map(row => row.filter(Boolean));
   const sheet = await runPython('read', 'report.xlsx');
-  assert.deepEqual(filled(sheet.slice(1)), filled(cells.slice(0, summary.differences)));
+  // The workbook stores local times as Excel's day numbers.
+  const dayNumber = text => (Date.parse(text.length > 10 ? `${text.slice(0, 19)}Z` : text) / 86400000) + 25569;
+  const asStored = (cell, i) => (cell && summary.columns[i].endsWith('_time') ? dayNumber(cell) : cell);
+  const rounded = cell => (/^4\d{4}\.\d{5,}$/.test(cell) ? Number(cell).toFixed(6) : String(cell));
+  const comparable = table => filled(table).map(row => row.map(rounded));
+  const stored = cells.slice(0, summary.differences).map(row => row.map(asStored));
+  assert.deepEqual(comparable(sheet.slice(1)), comparable(stored));
   assert(!read('report.html').includes('<b>'));
 
   const { json: { fingerprint } } = await runHanse(0, 'proof', 'make', 'block.json', '--rpc', chain.url);

@@ -69,11 +69,19 @@ pub unsafe fn slice<'a, T>(data: *const T, count: usize) -> &'a [T] {
 
 thread_local! {
     static MESSAGE: RefCell<String> = const { RefCell::new(String::new()) };
+    static CAUSE: RefCell<Option<Error>> = const { RefCell::new(None) };
+}
+
+/// Makes the current exported function fail with this error, even if a library wraps or ignores the returned one.
+pub fn abort_read(error: Error) -> std::io::Error {
+    CAUSE.set(Some(error));
+    std::io::Error::other("aborted")
 }
 
 /// Runs the body of an exported function and returns its status.
 pub fn guard(body: impl FnOnce() -> Result<()>) -> c_int {
-    match catch_unwind(AssertUnwindSafe(body)).unwrap_or_else(|_| fail(Status::Invalid, "unexpected data")) {
+    let result = catch_unwind(AssertUnwindSafe(body)).unwrap_or_else(|_| fail(Status::Invalid, "unexpected data"));
+    match CAUSE.take().map_or(result, Err) {
         Ok(()) => 0,
         Err(Error(status, message)) => {
             MESSAGE.set(message);

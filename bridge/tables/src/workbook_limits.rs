@@ -1,18 +1,13 @@
 // SPDX-License-Identifier: Apache-2.0
 // Copyright the Hanse authors
-//! Checks a workbook before calamine opens it. calamine has no limits, keeps shared strings and styles in memory, and
+//! Checks a zipped workbook before calamine opens it. calamine has no limits, keeps shared strings and styles in memory, and
 //! stops reading a sheet before its checksum. This pass unpacks everything, but parses no XML.
 use crate::abi::{fail, Result, Status};
+use crate::container::{Archive, Container, MIB, UNPACKED_SIZE_MAX};
 use memchr::{memchr_iter, memmem};
-use std::fs::File;
 use std::io::{BufRead, BufReader, Read};
-use zip::ZipArchive;
 
-const MIB: u64 = 1 << 20;
-pub const UNPACKED_SIZE_MAX: u64 = 4096 * MIB;
 const COMPRESSION_RATIO_MAX: u64 = 100;
-const SIZE_WITH_ANY_RATIO: u64 = 32 * MIB;
-const ENTRY_COUNT_MAX: usize = 10_000;
 const MERGE_COUNT_MAX: usize = 2_000_000;
 const CHUNK_SIZE: u64 = 64 << 10;
 
@@ -81,40 +76,8 @@ fn check_entry(name: &str, size: u64, mut entry: impl BufRead, merges: &mut Merg
     Ok(())
 }
 
-fn check_format(archive: &ZipArchive<BufReader<&File>>) -> Result<()> {
-    let has = |name| archive.index_for_name(name).is_some();
-    let format = if has("xl/workbook.bin") {
-        "a binary Excel workbook (.xlsb)"
-    } else if has("content.xml") {
-        "an OpenDocument file"
-    } else if has("word/document.xml") {
-        "a Word document"
-    } else if has("Index/Document.iwa") {
-        "an Apple Numbers document"
-    } else if has("[Content_Types].xml") || has("xl/workbook.xml") {
-        return Ok(());
-    } else {
-        return fail(Status::Unsupported, "it is a ZIP archive; unpack it first");
-    };
-    fail(Status::Unsupported, format!("it is {format}; save it as .xlsx or CSV"))
-}
-
-pub fn check_workbook(file: &File) -> Result<Merges> {
-    let mut archive = ZipArchive::new(BufReader::new(file))?;
-    check_format(&archive)?;
-    if archive.len() > ENTRY_COUNT_MAX {
-        return too_large(&format!("the workbook has more than {ENTRY_COUNT_MAX} parts"));
-    }
-    let mut total = 0u64;
-    for index in 0..archive.len() {
-        total = total.saturating_add(archive.by_index_raw(index)?.size());
-    }
-    if total > UNPACKED_SIZE_MAX {
-        return too_large("the workbook unpacks to more than 4 GiB");
-    }
-    if total > SIZE_WITH_ANY_RATIO && total / COMPRESSION_RATIO_MAX > file.metadata()?.len() {
-        return too_large(&format!("the workbook unpacks to more than {COMPRESSION_RATIO_MAX} times its size"));
-    }
+pub fn check_workbook(container: &Container, archive: &mut Archive) -> Result<Merges> {
+    container.check_unpacked_size(archive, COMPRESSION_RATIO_MAX)?;
     let mut merges = Merges::default();
     for index in 0..archive.len() {
         let entry = archive.by_index(index)?;

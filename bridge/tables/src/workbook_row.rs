@@ -78,7 +78,9 @@ fn write_value(out: &mut String, value: &DataRef, is_1904: bool) -> Result<Kind>
         DataRef::DateTime(time) => return write_date_time(out, time, is_1904),
         DataRef::Int(number) => (Kind::Number, &number.to_string()),
         DataRef::SharedString(text) => (Kind::Text, text),
-        DataRef::String(text) | DataRef::DurationIso(text) => (Kind::Text, text),
+        DataRef::String(text) => (Kind::Text, text),
+        // OpenDocument writes a time of day as PT09H30M15S.
+        DataRef::DurationIso(text) => (Kind::Text, &text.trim_matches(['P', 'T', 'S']).replace(['H', 'M'], ":")),
         DataRef::DateTimeIso(text) => (Kind::DateTime, text.trim_end_matches('Z')),
         DataRef::Bool(value) => (Kind::Boolean, if *value { "true" } else { "false" }),
         DataRef::Error(error) => (Kind::Error, &error.to_string()),

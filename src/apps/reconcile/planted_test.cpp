@@ -4,6 +4,7 @@
 #include <fmt/ranges.h>
 
 #include "apps/reconcile/test_ledger.hpp"
+#include "apps/reconcile/test_statements.hpp"
 #include "base/prng.hpp"
 
 namespace hanse::reconcile {
@@ -11,9 +12,8 @@ namespace {
 
 class Soundness : public ReconcileFixture {
  protected:
-  bool has_note(std::string_view part) const {
-    return std::ranges::any_of(summary.notes, [&](const std::string& note) { return note.contains(part); });
-  }
+  void check_planted_table(Prng& random);
+  void check_planted_statement(Prng& random);
   void check_planted_cases(std::uint64_t count);
 };
 
@@ -185,27 +185,100 @@ void plant(Prng& random, const Style& style, TextRow& lines, std::vector<TestPay
   }
 }
 
-void Soundness::check_planted_cases(std::uint64_t count) {
-  for (std::uint64_t seed = 0; seed < count; ++seed) {
-    Prng random(seed);
-    const Style style(random);
-    columns = style.rules();
-    TextRow lines;
-    ledger.payments.clear();
-    for (std::uint64_t left = random.between(2, 8); left > 0; --left) {
-      const auto cents = static_cast<std::int64_t>(random.between(1, 9'999'999)) * (random.chance(1, 2) ? 1 : -1);
-      ledger.payments.push_back({fmt::format("Invoice {}", left), std::to_string(cents)});
-      lines.push_back(style.payment(ledger.payments.back().reference, cents));
+std::vector<TestEntry> draw_entries(Prng& random, std::vector<TestPayment>& payments) {
+  std::vector<TestEntry> entries;
+  payments.clear();
+  for (std::uint64_t left = random.between(2, 8); left > 0; --left) {
+    const auto cents = static_cast<std::int64_t>(random.between(1, 9'999'999)) * (random.chance(1, 2) ? 1 : -1);
+    entries.push_back({fmt::format("Invoice {}", left), cents});
+    payments.push_back({entries.back().reference, std::to_string(cents)});
+  }
+  return entries;
+}
+
+void Soundness::check_planted_table(Prng& random) {
+  const Style style(random);
+  columns = style.rules();
+  TextRow lines;
+  for (const TestEntry& entry : draw_entries(random, ledger.payments))
+    lines.push_back(style.payment(entry.reference, entry.cents));
+  const auto is_clean = [&] { return run(style.file(lines)).contains("matched ") && summary.is_clean(); };
+  ASSERT_TRUE(is_clean()) << run(style.file(lines)) << "\n" << style.file(lines);
+  plant(random, style, lines, ledger.payments);
+  ASSERT_FALSE(is_clean()) << style.file(lines);
+}
+
+// Returns the text of the statement with one difference or one piece of damage. Where a row is lost or repeated, the
+// ledger is changed to agree with the damaged file, so that only the file's own checks can notice.
+std::string plant_in_statement(Prng& random, tabular::Format format, TestStatement statement,
+                               std::vector<TestPayment>& payments) {
+  std::string text = statement.write(format);
+  const bool has_balances = format != tabular::Format::ofx;
+  TestEntry& last = statement.entries.back();
+  switch (random.below(8)) {
+    case 0:
+      last.cents += 1;
+      break;
+    case 1:
+      last.cents = -last.cents;
+      break;
+    case 2:
+      statement.entries.push_back(TestEntry(last));
+      break;
+    case 3:
+      statement.closing_error = last.cents;
+      statement.entries.pop_back();
+      if (has_balances) payments.pop_back();
+      break;
+    case 4:
+      if (format == tabular::Format::mt940 || format == tabular::Format::bai2)
+        return text.replace(text.find("EUR"), 3, "USD");
+      last.currency = "USD";
+      break;
+    case 5: {
+      const std::size_t size = random.below(text.size() - 10);
+      std::erase_if(payments, [&](const TestPayment& payment) { return text.find(payment.reference) >= size; });
+      return text.substr(0, size);
     }
-    const auto is_clean = [&] { return run(style.file(lines)).contains("matched ") && summary.is_clean(); };
-    ASSERT_TRUE(is_clean()) << "seed " << seed << ": " << run(style.file(lines)) << "\n" << style.file(lines);
-    plant(random, style, lines, ledger.payments);
-    ASSERT_FALSE(is_clean()) << "seed " << seed << "\n" << style.file(lines);
+    case 6:
+      if (!tabular::is_statement(format)) return text.substr(0, text.rfind('\n'));
+      for (const TestPayment& payment : std::vector(payments)) payments.push_back(payment);
+      return text + "\n" + text;
+    default:
+      payments.front().is_success = false;
+      break;
+  }
+  return statement.write(format);
+}
+
+void Soundness::check_planted_statement(Prng& random) {
+  const tabular::Format format = kTestStatementFormats[random.below(kTestStatementFormats.size())];
+  const TestStatement statement{.entries = draw_entries(random, ledger.payments),
+                                .is_other_dialect = random.chance(1, 2)};
+  columns = fmt::format("{}currency=EUR\n{}", kStatementRules,
+                        tabular::is_statement(format) ? "" : TestStatement::kFixedWidthRules);
+  const auto is_clean = [&](const std::string& text) {
+    summary.doubt_count = 1;  // An error leaves the summary unchanged.
+    run(text);
+    return summary.is_clean();
+  };
+  std::string text = statement.write(format);
+  ASSERT_TRUE(is_clean(text)) << run(text) << "\n" << text;
+  text = plant_in_statement(random, format, statement, ledger.payments);
+  ASSERT_FALSE(is_clean(text)) << text;
+}
+
+void Soundness::check_planted_cases(std::uint64_t count) {
+  for (std::uint64_t seed = 0; seed < count && !HasFailure(); ++seed) {
+    SCOPED_TRACE(seed);
+    Prng random(seed);
+    if (seed % 2 == 0) check_planted_table(random);
+    else check_planted_statement(random);
   }
 }
 
 TEST_F(Soundness, NoPlantedDifferenceIsReportedAsClean) { check_planted_cases(1000); }
-// It takes minutes, so CI runs only the sample above. docs/internals/testing.md has the command.
+// It takes minutes, so CI runs only the sample above. `./dev accept reconcile-planted` runs it.
 TEST_F(Soundness, DISABLED_NoneOfAHundredThousandIsReportedAsClean) { check_planted_cases(100'000); }
 
 }  // namespace

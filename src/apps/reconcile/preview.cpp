@@ -2,7 +2,9 @@
 // Copyright the Hanse authors
 #include "apps/reconcile/preview.hpp"
 
+#include "apps/reconcile/sides/file_sources.hpp"
 #include "apps/reconcile/sides/header.hpp"
+#include "apps/reconcile/statements/statement_reader.hpp"
 #include "codec/json_writer.hpp"
 
 namespace hanse::reconcile {
@@ -88,9 +90,11 @@ void write_column(JsonWriter& json, const ColumnPreview& column) {
 }  // namespace
 
 Result<Preview> preview_file(const std::string& path, const FileOptions& options) {
-  const auto reader = TRY(tabular::open_reader(path, options.read));
+  const FileSources sources = TRY(FileSources::open({{path, options.read.display_name}}, options));
+  const auto reader = TRY(open_business_file(sources.list().front().path, sources.list().front().options));
   const Header header = TRY(find_header(*reader, options, {}));
   Preview preview{reader->info(), header.row};
+  for (const FileSource& source : sources.list()) preview.sources.push_back(source.name);
   std::vector<ColumnProfile> profiles(header.names.size());
   for (;;) {
     const tabular::Row* row = TRY(reader->next());
@@ -103,7 +107,7 @@ Result<Preview> preview_file(const std::string& path, const FileOptions& options
     }
     if (find_total_label(*row, options) != TotalLabel::none) continue;
     for (std::size_t i = 0; i < row->cells.size(); ++i)
-      profiles[i].add(row->cells[i], row->number, preview.info.format == tabular::Format::xlsx);
+      profiles[i].add(row->cells[i], row->number, tabular::is_workbook(preview.info.format));
   }
   preview.columns = describe_columns(header, profiles);
   for (TextRow& cells : preview.rows) cells.resize(profiles.size());
@@ -112,6 +116,9 @@ Result<Preview> preview_file(const std::string& path, const FileOptions& options
 
 std::string to_text(const Preview& preview) {
   std::vector<TextRow> facts{{"Format", tabular::describe(preview.info)}};
+  if (preview.sources.size() > 1)
+    facts.push_back({"Files", fmt::format("{} (shown), {}", preview.sources[0],
+                                          fmt::join(std::span(preview.sources).subspan(1), ", "))});
   if (preview.info.sheets.size() > 1)
     facts.push_back({"Sheets", fmt::format("{}", fmt::join(preview.info.sheets, ", "))});
   if (preview.header_row > 0u) facts.push_back({"Header", fmt::format("row {}", *preview.header_row)});
@@ -137,7 +144,7 @@ std::string to_json(const Preview& preview) {
   const tabular::FileInfo& info = preview.info;
   JsonWriter json;
   json.begin_object().key("format").text(tabular::name_of(info.format));
-  json.key("encoding").text(tabular::name_of(info.encoding)).key("separator").text({&info.separator, 1});
+  json.key("encoding").text(tabular::name_of(info.encoding)).key("separator").text(info.separator);
   write_strings(json.key("sheet").text(info.sheet).key("sheets"), info.sheets);
   json.key("header_row").raw(preview.header_row ? std::to_string(*preview.header_row) : "null");
   json.key("row_count").number(preview.row_count).key("columns").begin_array();

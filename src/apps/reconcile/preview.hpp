@@ -24,6 +24,7 @@ struct Preview {
   std::uint64_t row_count = 0;  // below the header
   std::vector<ColumnPreview> columns;
   std::vector<TextRow> rows;
+  std::vector<std::string> sources;  // the files of an archive; only the first is shown
 };
 
 // Reads the whole file, because any row can decide a format. Errors: those of tabular::Reader.

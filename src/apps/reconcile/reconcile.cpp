@@ -5,11 +5,12 @@
 #include <filesystem>
 
 #include "apps/reconcile/carry_over.hpp"
+#include "apps/reconcile/matching/accepted_rows.hpp"
 #include "apps/reconcile/matching/matcher.hpp"
 #include "apps/reconcile/report/line_format.hpp"
 #include "apps/reconcile/report/report_file.hpp"
 #include "apps/reconcile/sides/chain_records.hpp"
-#include "apps/reconcile/sides/file_records.hpp"
+#include "apps/reconcile/sides/file_side.hpp"
 #include "apps/reconcile/values/digest.hpp"
 #include "base/hex.hpp"
 #include "base/text_encoding.hpp"
@@ -40,12 +41,14 @@ Result<exporter::TablePtr> find_table(const Ledger& ledger, const std::string& n
 
 class Reconciliation {
  public:
-  Reconciliation(const Rules& rules, Ledger& ledger, const Request& request)
+  Reconciliation(const Rules& rules, Ledger& ledger, const Request& request, const FileSources& sources)
       : rules_(rules),
         ledger_(ledger),
         request_(request),
+        sources_(sources),
         results_(rules.sorter_bytes(),
                  request.reports_only_differences || (request.reports.empty() && request.proof_directory.empty())),
+        accepted_(rules, results_),
         records_(rules.spool_bytes()) {}
 
   Result<Summary> run() {
@@ -60,6 +63,7 @@ class Reconciliation {
       return fail(Code::bad_request,
                   "nothing to compare: the file's rows are all dated outside the period; check --from and --to");
     if (state_) summary_.carried = TRY(state_->merge([&](Record record) { admit(record); }, results_));
+    TRY(accepted_.finish([&](Record record) { add_to_matching(record); }));
     TRY(match_records(rules_, std::exchange(records_, Spool(0)), results_));
     TRY(complete_summary());
     if (!request_.proof_directory.empty()) TRY(write_proofs());
@@ -72,6 +76,9 @@ class Reconciliation {
   Result<void> describe_run() {
     if (rules_.matches.empty())
       return fail(Code::bad_config, "the rules have no match rule; add a section [match.NAME] with keys = …");
+    for (const MatchRule& rule : rules_.matches)
+      if ((rule.has_date_key || rule.time_tolerance_ms) && rules_.time.file_column.empty())
+        return fail(Code::bad_config, "[match.{}] uses times, so it needs a [time] section", rule.name);
     period_.from_ms = TRY(parse_bound(request_.from, rules_.zone, false));
     period_.to_ms = TRY(parse_bound(request_.to, rules_.zone, true));
     const auto& [from_ms, to_ms] = period_;
@@ -82,6 +89,8 @@ class Reconciliation {
     summary_.time_zone = rules_.zone.name();
     summary_.file_name = request_.file_name;
     if (summary_.file_name.empty()) summary_.file_name = std::filesystem::path(request_.file).filename();
+    for (const std::string& path : request_.more_files)
+      summary_.file_name += ", " + std::filesystem::path(path).filename().string();
     summary_.rules_sha256 = request_.rules_sha256;
     summary_.ledger = ledger_.description();
     summary_.table = rules_.table;
@@ -89,8 +98,11 @@ class Reconciliation {
   }
 
   Result<void> create_reports() {
+    std::vector<std::string> inputs = request_.more_files;
+    inputs.insert(inputs.end(), {request_.file, rules_.state_path});
+    for (const Field& field : rules_.fields) inputs.push_back(field.lookup_path);
     for (const std::string& path : request_.reports) {
-      for (const std::string& input : {request_.file, rules_.state_path})
+      for (const std::string& input : inputs)
         if (std::error_code ignored; std::filesystem::equivalent(path, input, ignored))
           return fail(Code::bad_request, "the report would overwrite {}; choose another name", printable(input));
       reports_.push_back(TRY(ReportFile::create(path)));
@@ -119,18 +131,13 @@ class Reconciliation {
     return blocks;
   }
 
-  // The file is surveyed first, so that its errors appear before the slow scan of the ledger.
   Result<void> read_sides(const exporter::TablePtr& table) {
     const std::int64_t end_ms = period_.to_ms.value_or(0);
     auto chain = TRY(ChainRecordReader::create(*table, rules_, end_ms));
-    tabular::ReadOptions read_options = rules_.file.read;
-    read_options.display_name = request_.file_name;
-    auto reader = TRY(tabular::open_reader(request_.file, read_options));
-    const SurveyedFile file = TRY(survey_file(*reader, rules_));
-    reader.reset();
-    summary_.file_format = tabular::describe(file.info);
+    FileSide files(sources_, rules_);
+    TRY(files.prepare());
     summary_.file_sha256 = TRY(sha256_of_file(request_.file));
-    summary_.add(file.caveats);
+    for (const std::string& path : request_.more_files) summary_.file_sha256 += ", " + TRY(sha256_of_file(path));
 
     const RecordVisitor visit = [&](Record record, std::string_view exclusion) { add_record(record, exclusion); };
     const auto visit_rows = [&](const exporter::Rows& rows) {
@@ -139,13 +146,20 @@ class Reconciliation {
     };
     if (const BlockRange blocks = summary_.blocks; blocks.first <= blocks.last)
       TRY(state_ ? state_->scan(ledger_, table, blocks, visit_rows) : ledger_.scan(table, blocks, visit_rows));
-    summary_.add(chain.caveats());
     const auto visit_other = [&](RowClass row_class, Record record, std::string_view detail) {
       ++summary_.read[kFile].rows;
       results_.add(row_class, record, detail);
     };
-    const FieldSet truncated_ids = chain.has_intact_long_ids() & ~file.has_intact_long_ids;
-    return read_file_records(file, rules_, {truncated_ids, end_ms, visit, visit_other});
+    const auto visit_repeated = [&](Record record, std::string_view detail) {
+      summary_.read[kFile] += {1, record.amount()};
+      results_.add(RowClass::excluded, record, detail);
+    };
+    TRY(files.read({chain.has_intact_long_ids(), end_ms, visit, visit_other}, visit_repeated));
+    CHECK(summary_.read[kFile].rows == files.row_count());
+    summary_.file_format = files.describe_formats();
+    summary_.add(files.caveats());
+    summary_.add(chain.caveats());
+    return {};
   }
 
   bool is_outside_period(Record record) const {
@@ -160,6 +174,7 @@ class Reconciliation {
     summary_.read[record.side()] += {1, record.amount()};
     if (record.side() == kFile && exclusion.empty() && record.has(kHasTime)) ++dated_row_count_;
     if (!exclusion.empty()) {
+      if (record.side() == kChain) chain_exclusions_[std::string(exclusion)] += {1, record.amount()};
       results_.add(RowClass::excluded, record, fmt::format("by the filter on {}", exclusion));
     } else if (is_outside_period(record)) {
       ++outside_period_count_;
@@ -172,9 +187,11 @@ class Reconciliation {
   }
 
   void admit(Record record) {
-    const auto accepted = rules_.accepted.empty() ? rules_.accepted.end() : rules_.accepted.find(record.id());
-    if (accepted != rules_.accepted.end()) results_.add(RowClass::accepted, record, accepted->second);
-    else if (record.has(kUnreadable)) results_.add(RowClass::unreadable, record, record.note());
+    if (!accepted_.take(record)) add_to_matching(record);
+  }
+
+  void add_to_matching(Record record) {
+    if (record.has(kUnreadable)) results_.add(RowClass::unreadable, record, record.note());
     else records_.add(record.bytes());
   }
 
@@ -191,6 +208,9 @@ class Reconciliation {
     if (outside_period_count_ > 0)
       summary_.notes.push_back(
           fmt::format("File rows excluded because they are dated outside the period: {}.", outside_period_count_));
+    for (const auto& [column, tally] : chain_exclusions_)
+      summary_.notes.push_back(fmt::format("Chain rows excluded by the filter on {}: {}, with the sum {}.",
+                                           printable(column), tally.rows, tally.sum.to_text()));
     const LineFormat format = line_format();
     summary_.columns = format.columns();
     return results_.for_each([&](const Line& line) {
@@ -246,12 +266,15 @@ class Reconciliation {
   const Rules& rules_;
   Ledger& ledger_;
   const Request& request_;
+  const FileSources& sources_;
   Period period_;
   Summary summary_;
   Results results_;
+  AcceptedRows accepted_;
   Spool records_;  // those that take part in matching
   std::optional<CarryOver> state_;
   std::vector<std::unique_ptr<ReportFile>> reports_;
+  std::map<std::string, Tally> chain_exclusions_;  // by column; reports do not list these rows
   std::uint64_t dated_row_count_ = 0;  // file rows that have a date and pass the filters
   std::uint64_t outside_period_count_ = 0;
 };
@@ -259,7 +282,15 @@ class Reconciliation {
 }  // namespace
 
 Result<Summary> run_reconciliation(const Rules& rules, Ledger& ledger, const Request& request) {
-  return Reconciliation(rules, ledger, request).run();
+  std::vector<NamedFile> files{{request.file, request.file_name}};
+  for (const std::string& path : request.more_files) files.push_back({path});
+  const FileSources sources = TRY(FileSources::open(files, rules.file));
+  // A statement always has dates, so it needs no [time] section.
+  Rules complete = rules;
+  const FileSource& first = sources.list().front();
+  if (rules.time.file_column.empty() && TRY(tabular::is_statement_file(first.path, first.options)))
+    complete.time.file_column = "date";
+  return Reconciliation(complete, ledger, request, sources).run();
 }
 
 }  // namespace hanse::reconcile

@@ -14,6 +14,7 @@ using ProofWriter = std::function<Result<void>(const std::string& transaction, c
 struct Request {
   std::string file;
   std::string file_name;  // for reports; the default is the last part of `file`
+  std::vector<std::string> more_files;
   std::string rules_sha256;
   // ISO 8601 in the rules' time zone, or empty. A date in `to` includes that day, and a time is exclusive.
   std::string from;

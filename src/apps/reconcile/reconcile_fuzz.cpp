@@ -1,8 +1,12 @@
 // SPDX-License-Identifier: Apache-2.0
 // Copyright the Hanse authors
+#include <fstream>
+
 #include "apps/reconcile/rules.hpp"
+#include "apps/reconcile/statements/statement_reader.hpp"
 #include "apps/reconcile/values/format_survey.hpp"
 #include "base/fuzz_target.hpp"
+#include "base/temporary_folder.hpp"
 #include "base/text_encoding.hpp"
 
 namespace hanse::reconcile {
@@ -24,9 +28,21 @@ FUZZ_TARGET(reconcile_cell) {
     const auto again = parse_unambiguous_time(TimeZone().format(span));
     CHECK(!again || (again->in_zone({}).first_ms <= span.first_ms && span.first_ms <= again->in_zone({}).last_ms));
   }
+  if (const std::size_t split = text.find('|'); split != text.npos)
+    static_cast<void>(parse_time_with_pattern(text.substr(split + 1), text.substr(0, split)));
   FormatSurvey survey;
   const bool is_date = survey.add_date(text, 1);
   CHECK(!is_date || parse_time(text, static_cast<DateFormat>(survey.decide().format)));
+}
+
+FUZZ_TARGET(reconcile_statement, .per_byte = 512, .fixed = 64u << 20) {
+  static const TemporaryFolder directory("statement-fuzz");
+  const std::string path = directory.path() / "file";
+  std::ofstream(path, std::ios::binary) << as_text(input);
+  const auto reader = open_business_file(path, {});
+  if (!reader) return;
+  for (auto row = (*reader)->next(); row && *row != nullptr; row = (*reader)->next())
+    for (const tabular::Cell& cell : (*row)->cells) CHECK(is_utf8(cell.text));
 }
 
 FUZZ_TARGET(reconcile_rules, .per_byte = 512, .fixed = 256u << 20) {

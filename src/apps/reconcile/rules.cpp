@@ -62,8 +62,20 @@ FileOptions read_file_options(const ConfigSection& section) {
     if (const auto set = set_file_option(options, key, value); !set) section.reject(key, printable(set.error().text));
   }
   options.footer_rows = section.number("footer_rows", 0, 0, 1000);
-  for (const std::string& label : section.list("total_labels", ListItems::names))
-    options.total_labels.push_back(fold_text(label));
+  const auto folded_list = [&](std::string_view key) {
+    std::vector<std::string> labels = section.list(key, ListItems::names);
+    for (std::string& label : labels) label = fold_text(label);
+    return labels;
+  };
+  options.total_labels = folded_list("total_labels");
+  options.opening_labels = folded_list("opening_labels");
+  options.closing_labels = folded_list("closing_labels");
+  if (options.opening_labels.empty() != options.closing_labels.empty())
+    section.reject("opening_labels", "set both opening_labels and closing_labels");
+  options.sheets = section.list("sheets", ListItems::names);
+  if (!options.sheets.empty() && !options.read.sheet.empty()) section.reject("sheets", "set either sheet or sheets");
+  static constexpr std::string_view kOverlaps[] = {"report", "skip", "keep"};
+  read_choice<FileOptions::Overlap>(section, "overlap", kOverlaps, options.overlap);
   return options;
 }
 
@@ -98,6 +110,7 @@ Field read_field(const ConfigSection& section, const std::string& name) {
   if (field.file_column.empty() && field.chain_column.empty())
     section.reject("file", "a field needs a file column, a chain column or both");
   field.normalization = read_normalization(section);
+  field.lookup_path = section.text("lookup");
   if (field.normalization.is_number) field.number = read_number_options(section);
   field.checks_damage = section.flag("check_damage", true);
   if (const std::string pattern = section.text("file_pattern"); !pattern.empty()) {
@@ -113,6 +126,7 @@ AmountRule read_amount_rule(const ConfigSection& section) {
   if (section.keys().empty()) return {};
   AmountRule rule{section.text("file"), section.text("debit"), section.text("chain")};
   const std::string credit = section.text("credit");
+  if (credit.empty() && rule.file_column.empty()) rule.file_column = "amount";
   if (credit.empty() != rule.debit_column.empty() || credit.empty() == rule.file_column.empty())
     section.reject("file", "set either file, or both credit and debit");
   if (!credit.empty()) rule.file_column = credit;
@@ -122,6 +136,15 @@ AmountRule read_amount_rule(const ConfigSection& section) {
   read_choice<bool>(section, "debit_sign", kDebitSigns, rule.are_debits_negative);
   if (rule.are_debits_negative.has_value() && credit.empty() && section.text("file_negative_if").empty())
     section.reject("debit_sign", "requires credit and debit, or file_negative_if");
+  rule.file_decimals = static_cast<int>(section.number("file_decimals", 0, 0, Amount::kFractionDigitsMax));
+  rule.fee_column = section.text("fee");
+  read_choice<bool>(section, "fee_sign", kDebitSigns, rule.are_fees_negative);
+  rule.balance_column = section.text("balance");
+  rule.currency_column = section.text("file_currency");
+  rule.currency = currencies_in_cell(section.text("currency"));
+  if (rule.currency == currencies_in_cell("RMB")) rule.currency = "CNY";
+  if (rule.currency.contains(' ') || !std::ranges::all_of(rule.currency, is_letter))
+    section.reject("currency", "expected one code, such as EUR");
   return rule;
 }
 
@@ -129,7 +152,10 @@ TimeRule read_time_rule(const ConfigSection& section) {
   static constexpr std::string_view kOutside[] = {"exclude", "include"};
   if (section.keys().empty()) return {};
   TimeRule rule{section.text("file"), section.text("file_time"), section.text("chain")};
-  if (rule.file_column.empty()) section.reject("file", "set it to the file column with the date");
+  if (rule.file_column.empty()) rule.file_column = "date";
+  rule.pattern = section.text("date_pattern");
+  if (!rule.pattern.empty() && !is_valid_time_pattern(rule.pattern))
+    section.reject("date_pattern", "expected a year (%Y or %y), a month (%m or %b), %d, and optionally %H, %M and %S");
   read_choice<DateFormat>(section, "date_format", kDateFormatNames, rule.format);
   read_choice<bool>(section, "outside_period", kOutside, rule.includes_outside_period);
   return rule;
@@ -141,7 +167,31 @@ Condition make_condition(Condition::Effect effect, std::string_view columns, con
   return condition;
 }
 
-std::vector<Condition> read_conditions(const ConfigSection& amount, const std::string& side) {
+// The line COLUMN >= 5 has the key "COLUMN >". A bound on the chain's amount is in whole tokens.
+Condition read_condition(const ConfigSection& section, Condition::Effect effect, const std::string& key,
+                         const AmountRule* chain_amount) {
+  const std::size_t test = std::string_view("><~").find(key.back());
+  if (test == std::string_view::npos) return make_condition(effect, key, section.list(key, ListItems::values));
+  Condition condition = make_condition(effect, std::string_view(key).substr(0, key.size() - 1), {});
+  condition.test = static_cast<Condition::Test>(test + 1);
+  const std::string value = section.required(key);
+  const bool is_scaled =
+      chain_amount != nullptr && in_lower_case(condition.columns[0]) == in_lower_case(chain_amount->chain_column);
+  if (condition.test == Condition::Test::matches) {
+    condition.pattern = std::make_shared<const RE2>("(?i)" + value, RE2::Quiet);
+    if (!condition.pattern->ok()) section.reject(key, printable(condition.pattern->error()));
+  } else if (const auto number = Amount::parse(value, is_scaled ? -chain_amount->number.decimals : 0)) {
+    condition.bound = *number;
+  } else if (const auto date = parse_unambiguous_time(value); date && date->precision_ms == kDayMs) {
+    condition.bound_day = TimeZone().day_of(date->local_ms);
+  } else {
+    section.reject(key, "expected a number such as 1234.5, or a date such as 2026-01-31");
+  }
+  return condition;
+}
+
+std::vector<Condition> read_conditions(const ConfigSection& amount, const std::string& side,
+                                       const AmountRule* chain_amount) {
   std::vector<Condition> conditions;
   for (const auto effect : {Condition::Effect::require, Condition::Effect::exclude}) {
     const ConfigSection section = amount.sibling(side + (effect == Condition::Effect::require ? ".only" : ".except"));
@@ -150,8 +200,7 @@ std::vector<Condition> read_conditions(const ConfigSection& amount, const std::s
       section.reject(keys.back(), fmt::format("exceeds the limit of {} conditions", kConditionCountMax));
       return {};
     }
-    for (const std::string& key : keys)
-      conditions.push_back(make_condition(effect, key, section.list(key, ListItems::values)));
+    for (const std::string& key : keys) conditions.push_back(read_condition(section, effect, key, chain_amount));
   }
   const std::string key = side + "_negative_if";
   if (const std::string text = amount.text(key); !text.empty()) {
@@ -196,18 +245,19 @@ void read_tolerances(const ConfigSection& section, MatchRule& rule) {
 }
 
 std::vector<std::size_t> find_fields(const ConfigSection& section, std::string_view key,
-                                     const std::vector<std::string>& names, const Rules& rules) {
+                                     const std::vector<std::string>& names, Rules& rules) {
   std::set<std::size_t> indexes;
   for (const std::string& name : names) {
     const auto field = std::ranges::find(rules.fields, name, &Field::name);
-    if (field == rules.fields.end() || field->file_column.empty() || field->chain_column.empty())
-      section.reject(key, fmt::format("needs a section [field.{}] with both file and chain", printable(excerpt(name))));
+    if (field != rules.fields.end() && field->file_column.empty()) field->file_column = name;
+    if (field == rules.fields.end() || field->chain_column.empty())
+      section.reject(key, fmt::format("needs a section [field.{}] with a chain column", printable(excerpt(name))));
     else indexes.insert(static_cast<std::size_t>(field - rules.fields.begin()));
   }
   return std::vector(indexes.begin(), indexes.end());
 }
 
-MatchRule read_match_rule(const ConfigSection& section, const std::string& name, const Rules& rules) {
+MatchRule read_match_rule(const ConfigSection& section, const std::string& name, Rules& rules) {
   static constexpr std::string_view kGroupings[] = {"none", "file", "chain", "both"};
   static constexpr std::string_view kAmbiguous[] = {"report", "pair"};
   MatchRule rule{name};
@@ -226,8 +276,6 @@ MatchRule read_match_rule(const ConfigSection& section, const std::string& name,
   const bool uses_amount = rule.has_amount_key || compares_amount || !section.text("amount_tolerance").empty();
   if (uses_amount && rules.amount.file_column.empty())
     section.reject("keys", "this rule uses amounts, so it needs an [amount] section");
-  if ((rule.has_date_key || rule.time_tolerance_ms) && rules.time.file_column.empty())
-    section.reject("keys", "this rule uses times, so it needs a [time] section");
   return rule;
 }
 
@@ -254,7 +302,21 @@ Result<void> set_file_option(FileOptions& options, std::string_view key, const s
   if (key == "format") options.read.format = TRY(tabular::parse_format(value));
   if (key == "encoding") options.read.encoding = TRY(tabular::parse_encoding(value));
   if (key == "separator") options.read.separator = TRY(tabular::parse_separator(value));
-  if (key == "sheet") options.read.sheet = value;
+  if (key == "sheet") {
+    options.read.sheet = value;
+    options.sheets.clear();
+  }
+  if (key == "members") options.members = value;
+  if (key == "widths") {
+    options.read.widths.clear();
+    const auto widths = TRY(parse_list(value));
+    for (const std::string& width : widths) {
+      const auto number = number_in(width, 1, 100'000);
+      if (!number || options.read.widths.size() + 1 == tabular::kColumnCountMax)
+        return fail(Code::bad_config, "expected the width of each column, such as 10, 8, 12");
+      options.read.widths.push_back(*number);
+    }
+  }
   if (key == "header_row") {
     options.has_header = value != "none";
     options.header_row = number_in(value, 0, 10'000);
@@ -278,10 +340,14 @@ Result<Rules> read_rules(ConfigFile& config, const std::string& directory) {
   rules.table = config.text_or("chain", "table", "token_transfers");
   rules.amount = read_amount_rule(amount);
   rules.time = read_time_rule({config, "time", status});
-  rules.file_conditions = read_conditions(amount, "file");
-  rules.chain_conditions = read_conditions(amount, "chain");
+  rules.file_conditions = read_conditions(amount, "file", nullptr);
+  rules.chain_conditions = read_conditions(amount, "chain", &rules.amount);
   TRY(status);
   TRY(read_fields_and_matches(config, rules));
+  for (Field& field : rules.fields) {
+    if (field.lookup_path.empty()) continue;
+    field.lookup_path = std::filesystem::path(directory.empty() ? "." : directory) / field.lookup_path;
+  }
   for (const std::string& id : config.keys("accepted"))
     rules.accepted[in_lower_case(id)] = excerpt(config.text_or("accepted", id, ""), 500);
   return rules;

@@ -20,24 +20,37 @@ namespace hanse::reconcile {
 constexpr std::size_t kFieldCountMax = 16;
 
 struct FileOptions {
+  enum class Overlap : std::uint8_t { report, skip, keep };
+
   tabular::ReadOptions read;
   bool has_header = true;
   std::optional<std::uint64_t> header_row;
   std::uint64_t footer_rows = 0;
-  std::vector<std::string> total_labels;  // folded
+  std::vector<std::string> total_labels;  // folded, like the next two
+  std::vector<std::string> opening_labels;
+  std::vector<std::string> closing_labels;
+  std::vector<std::string> sheets;  // If there are any, they replace read.sheet.
+  std::string members;              // a wildcard pattern for the files in a ZIP archive
+  Overlap overlap = Overlap::report;
 };
 
-constexpr std::array<std::string_view, 5> kFileOptionKeys{"format", "encoding", "separator", "sheet", "header_row"};
+constexpr std::array<std::string_view, 7> kFileOptionKeys{"format",     "encoding", "separator", "sheet",
+                                                          "header_row", "widths",   "members"};
 // Sets one of kFileOptionKeys from the rules or the command line. Errors: bad_config.
 Result<void> set_file_option(FileOptions& options, std::string_view key, const std::string& value);
 
-// True for a row in which any of the columns has any of the values.
+// True for a row in which any of the columns passes the test.
 struct Condition {
   enum class Effect : std::uint8_t { require, exclude, make_negative };
+  enum class Test : std::uint8_t { equals, at_least, at_most, matches };
 
   Effect effect = Effect::require;
   std::vector<std::string> columns;
   std::set<std::string> values;  // folded
+  Test test = Test::equals;
+  Amount bound;                             // a number, unless `bound_day` is set
+  std::optional<std::int64_t> bound_day;    // a local day
+  std::shared_ptr<const re2::RE2> pattern;  // shared by copies of the rules
 };
 
 struct NumberOptions {
@@ -53,6 +66,7 @@ struct Field {
   Normalization normalization;
   NumberOptions number;
   bool checks_damage = true;  // False also for fields that no match rule uses.
+  std::string lookup_path;
 };
 
 struct AmountRule {
@@ -64,6 +78,12 @@ struct AmountRule {
   NumberOptions number;
   Sign sign = Sign::keep;
   std::optional<bool> are_debits_negative;
+  int file_decimals = 0;
+  std::string fee_column;
+  std::optional<bool> are_fees_negative;
+  std::string balance_column;
+  std::string currency_column;
+  std::string currency;  // a code, or empty
 };
 
 struct TimeRule {
@@ -71,7 +91,14 @@ struct TimeRule {
   std::string clock_column;
   std::string chain_column;
   std::optional<DateFormat> format;
+  std::string pattern;
   bool includes_outside_period = false;
+
+  // Parses a file's cell with the pattern, or else with `fallback` as the format.
+  std::optional<WrittenTime> parse(const tabular::Cell& cell, DateFormat fallback) const {
+    if (pattern.empty() || cell.type == tabular::CellType::date_time) return parse_time(cell.text, fallback);
+    return parse_time_with_pattern(cell.text, pattern);
+  }
 };
 
 struct MatchRule {

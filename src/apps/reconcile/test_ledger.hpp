@@ -111,6 +111,10 @@ class ReconcileFixture : public ::testing::Test {
     return fmt::format("{}", fmt::join(parts, ", "));
   }
 
+  bool has_note(std::string_view part) const {
+    return std::ranges::any_of(summary.notes, [&](const std::string& note) { return note.contains(part); });
+  }
+
   std::string first_difference(std::string_view column) const {
     const auto index = std::ranges::find(summary.columns, column) - summary.columns.begin();
     return summary.first_differences.at(0).at(static_cast<std::size_t>(index));

@@ -7,8 +7,12 @@
 namespace hanse::tabular {
 
 std::size_t CsvParser::find_field_end(std::size_t from) const {
-  while (from < text_.size() && text_[from] != separator_ && text_[from] != '\n' && text_[from] != '\r') ++from;
-  return from;
+  const char first = separator_[0];
+  for (;; ++from) {
+    while (from < text_.size() && text_[from] != first && text_[from] != '\n' && text_[from] != '\r') ++from;
+    if (from == text_.size() || text_[from] != first || separator_.size() == 1) return from;
+    if (text_.substr(from).starts_with(separator_)) return from;
+  }
 }
 
 std::string_view CsvParser::unescape(std::string_view content) {
@@ -31,6 +35,8 @@ CsvStatus CsvParser::parse_quoted(std::size_t open, std::string_view& value) {
     value = close == first_quote ? content : unescape(content);
   } else if (line_breaks == 0) {
     value = text_.substr(position_, end - position_);
+  } else if (end == text_.size() && end - close <= separator_.size()) {
+    return CsvStatus::inside_quotes;  // The text may end within the separator.
   } else {
     return CsvStatus::unclosed_quote;
   }
@@ -44,10 +50,10 @@ CsvStatus CsvParser::parse(std::string_view text, bool reaches_end, std::vector<
   line_breaks_ = 0;
   unescaped_.clear();
   cells.clear();
-  for (position_ = 0;; ++position_) {
+  for (position_ = 0;; position_ += separator_.size()) {
     if (cells.size() == kColumnCountMax) return CsvStatus::too_many_columns;
     std::size_t first = position_;
-    while (first < text.size() && text[first] == ' ' && separator_ != ' ') ++first;
+    while (first < text.size() && text[first] == ' ' && separator_[0] != ' ') ++first;
     std::string_view value;
     if (first < text.size() && text[first] == '"') {
       const CsvStatus status = parse_quoted(first, value);
@@ -58,7 +64,7 @@ CsvStatus CsvParser::parse(std::string_view text, bool reaches_end, std::vector<
     }
     cells.push_back({value.empty() ? CellType::empty : CellType::text, value});
     if (position_ == text.size()) return reaches_end ? CsvStatus::complete : CsvStatus::incomplete;
-    if (text[position_] != separator_) break;
+    if (text[position_] != separator_[0]) break;
   }
   position_ += text.substr(position_).starts_with("\r\n") ? 2 : 1;
   ++line_breaks_;

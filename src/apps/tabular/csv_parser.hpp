@@ -18,7 +18,7 @@ enum class CsvStatus : std::uint8_t {
 
 class CsvParser {
  public:
-  explicit CsvParser(char separator) : separator_(separator) {}
+  explicit CsvParser(std::string separator) : separator_(std::move(separator)) {}
 
   // Parses the record at the start of `text`. The cells refer to `text` and to this parser, until the next call.
   CsvStatus parse(std::string_view text, bool reaches_end, std::vector<Cell>& cells);
@@ -32,7 +32,7 @@ class CsvParser {
   CsvStatus parse_quoted(std::size_t open, std::string_view& value);
   std::string_view unescape(std::string_view content);
 
-  char separator_;
+  std::string separator_;  // not empty
   std::string_view text_;
   std::size_t position_ = 0;
   std::size_t line_breaks_ = 0;

@@ -77,9 +77,9 @@ class CsvReader final : public Reader {
 
 }  // namespace
 
-Result<std::unique_ptr<Reader>> open_csv(TextInput input, Encoding encoding, std::optional<char> separator) {
+Result<std::unique_ptr<Reader>> open_csv(TextInput input, Encoding encoding, std::optional<std::string> separator) {
   const std::optional<char> declared = find_declared_separator(input.window());
-  if (!separator) separator = declared ? *declared : detect_separator(input.window(), input.reaches_end());
+  if (!separator) separator.emplace(1, declared ? *declared : detect_separator(input.window(), input.reaches_end()));
   const FileInfo info{.format = Format::csv, .encoding = encoding, .separator = *separator};
   return std::make_unique<CsvReader>(std::move(input), info, declared ? 2 : 1);
 }

@@ -13,5 +13,7 @@ std::optional<Encoding> detect_unicode(std::string_view head);
 Result<Encoding> detect_encoding(InputFile& file);
 // `is_whole_file` tells whether the sample's last line is complete.
 char detect_separator(std::string_view sample, bool is_whole_file);
+// Recognises a bank statement by the start of its decoded text.
+std::optional<Format> detect_statement(std::string_view text);
 
 }  // namespace hanse::tabular

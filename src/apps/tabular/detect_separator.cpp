@@ -44,7 +44,7 @@ bool is_like_prose(std::string_view line) {
 SeparatorScore score_separator(std::string_view sample, bool is_whole_file, char separator) {
   SeparatorScore best;
   SeparatorScore run;
-  CsvParser parser(separator);
+  CsvParser parser(std::string(1, separator));
   std::vector<Cell> cells;
   std::size_t previous_count = 0;
   for (std::size_t row = 0; row < kSampleRowCount && !sample.empty(); ++row) {

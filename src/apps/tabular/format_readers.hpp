@@ -8,9 +8,11 @@
 namespace hanse::tabular {
 
 // The input must be at the start of the file, with the first chunk in its window.
-Result<std::unique_ptr<Reader>> open_csv(TextInput input, Encoding encoding, std::optional<char> separator);
+Result<std::unique_ptr<Reader>> open_csv(TextInput input, Encoding encoding, std::optional<std::string> separator);
+Result<std::unique_ptr<Reader>> open_fixed_width(TextInput input, Encoding encoding, std::vector<std::size_t> widths);
 // Reads the whole file once, to collect the keys.
 Result<std::unique_ptr<Reader>> open_json_lines(TextInput input, Encoding encoding);
-Result<std::unique_ptr<Reader>> open_xlsx(const std::string& path, const std::string& name, const ReadOptions& options);
+Result<std::unique_ptr<Reader>> open_workbook(const std::string& path, const std::string& name,
+                                              const ReadOptions& options);
 
 }  // namespace hanse::tabular

@@ -1,6 +1,7 @@
 // SPDX-License-Identifier: Apache-2.0
 // Copyright the Hanse authors
 #include <array>
+#include <ranges>
 
 #include "apps/tabular/reader.hpp"
 #include "base/lower_case.hpp"
@@ -11,6 +12,20 @@ namespace {
 
 constexpr auto kSeparatorNames = std::to_array<std::pair<char, std::string_view>>(
     {{',', "comma"}, {';', "semicolon"}, {'\t', "tab"}, {'|', "pipe"}, {' ', "space"}});
+
+// The name in options and the name in descriptions, in Format's order.
+constexpr auto kFormatNames =
+    std::to_array<std::pair<std::string_view, std::string_view>>({{"csv", "CSV"},
+                                                                  {"jsonl", "JSON Lines"},
+                                                                  {"fixed", "fixed-width text"},
+                                                                  {"xlsx", "Excel workbook"},
+                                                                  {"xls", "Excel 97-2003 workbook"},
+                                                                  {"ods", "OpenDocument workbook"},
+                                                                  {"camt", "ISO 20022 camt"},
+                                                                  {"mt940", "MT940"},
+                                                                  {"bai2", "BAI2"},
+                                                                  {"ofx", "OFX"}});
+constexpr std::size_t kSeparatorSizeMax = 8;
 
 // The encodings of the WHATWG Encoding Standard, which encoding_rs implements. The first five are in Encoding's order.
 constexpr auto kEncodingNames = std::to_array<std::string_view>(
@@ -46,16 +61,20 @@ std::string normalise_option(std::string_view name) {
 
 }  // namespace
 
-std::string_view name_of(Format format) { return std::array{"csv", "jsonl", "xlsx"}[std::to_underlying(format)]; }
+std::string_view name_of(Format format) { return kFormatNames.at(std::to_underlying(format)).first; }
 
 std::string_view name_of(Encoding encoding) { return kEncodingNames.at(std::to_underlying(encoding)); }
 
 Result<Format> parse_format(std::string_view name) {
   const std::string key = normalise_option(name);
-  if (key == "csv" || key == "tsv") return Format::csv;
-  if (key == "jsonl" || key == "jsonlines" || key == "ndjson") return Format::json_lines;
-  if (key == "xlsx" || key == "excel") return Format::xlsx;
-  return fail(Code::bad_config, "unknown format \"{}\"; use csv, jsonl or xlsx", printable(name));
+  if (key == "tsv") return Format::csv;
+  if (key == "jsonlines" || key == "ndjson") return Format::json_lines;
+  if (key == "excel") return Format::xlsx;
+  if (key == "camt.053" || key == "camt.054") return Format::camt;
+  for (std::size_t i = 0; i < kFormatNames.size(); ++i)
+    if (key == kFormatNames[i].first) return static_cast<Format>(i);
+  return fail(Code::bad_config, "unknown format \"{}\"; use one of: {}", printable(name),
+              fmt::join(std::views::keys(kFormatNames), ", "));
 }
 
 Result<Encoding> parse_encoding(std::string_view name) {
@@ -69,26 +88,27 @@ Result<Encoding> parse_encoding(std::string_view name) {
               fmt::join(kEncodingNames, ", "));
 }
 
-Result<char> parse_separator(std::string_view name) {
-  if (name == "\\t") return '\t';
+Result<std::string> parse_separator(std::string_view name) {
+  if (name == "\\t") return "\t";
   for (const auto& [separator, word] : kSeparatorNames) {
-    if (in_lower_case(name) == word) return separator;
+    if (in_lower_case(name) == word) return std::string(1, separator);
   }
-  const auto is_allowed = [](unsigned char c) {
-    return c < 0x80 && std::isalnum(c) == 0 && c != '"' && c != '\r' && c != '\n';
-  };
-  if (name.size() == 1 && is_allowed(name[0])) return name[0];
-  return fail(Code::bad_config, "invalid separator \"{}\"; use comma, semicolon, tab, pipe or one ASCII symbol",
-              printable(name));
+  const auto is_allowed = [](unsigned char c) { return std::isalnum(c) == 0 && c != '"' && c != '\r' && c != '\n'; };
+  if (!name.empty() && name.size() <= kSeparatorSizeMax && is_utf8(name) && std::ranges::all_of(name, is_allowed))
+    return std::string(name);
+  return fail(Code::bad_config, "invalid separator \"{}\"; use comma, semicolon, tab, pipe or up to {} symbols",
+              printable(name), kSeparatorSizeMax);
 }
 
 std::string describe(const FileInfo& info) {
-  if (info.format == Format::xlsx) return fmt::format("Excel workbook, sheet \"{}\"", printable(info.sheet));
-  if (info.format == Format::json_lines) return fmt::format("JSON Lines, {}", name_of(info.encoding));
+  const std::string_view format = kFormatNames.at(std::to_underlying(info.format)).second;
+  if (is_workbook(info.format)) return fmt::format("{}, sheet \"{}\"", format, printable(info.sheet));
+  if (info.format != Format::csv) return fmt::format("{}, {}", format, name_of(info.encoding));
   for (const auto& [separator, word] : kSeparatorNames) {
-    if (separator == info.separator) return fmt::format("CSV, {}, separated by {}s", name_of(info.encoding), word);
+    if (info.separator == std::string(1, separator))
+      return fmt::format("CSV, {}, separated by {}s", name_of(info.encoding), word);
   }
-  return fmt::format("CSV, {}, separated by \"{}\"", name_of(info.encoding), printable({&info.separator, 1}));
+  return fmt::format("CSV, {}, separated by \"{}\"", name_of(info.encoding), printable(info.separator));
 }
 
 }  // namespace hanse::tabular

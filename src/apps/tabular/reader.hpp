@@ -1,7 +1,7 @@
 // SPDX-License-Identifier: Apache-2.0
 // Copyright the Hanse authors
-// Streams the rows of a business file: CSV, JSON Lines or an Excel workbook. The content decides the format, and the
-// extension is ignored. The reader does not interpret rows: titles, headers and totals are rows like any other.
+// Streams the rows of a business file: CSV, fixed-width text, JSON Lines or a workbook. The content decides the format,
+// and the extension is ignored. The reader does not interpret rows: titles, headers and totals are rows like any other.
 #pragma once
 
 #include <cstdint>
@@ -17,7 +17,11 @@ namespace hanse::tabular {
 
 constexpr std::size_t kColumnCountMax = 16'384;
 
-enum class Format : std::uint8_t { csv, json_lines, xlsx };  // csv includes TSV
+// csv includes TSV.
+enum class Format : std::uint8_t { csv, json_lines, fixed_width, xlsx, xls, ods, camt, mt940, bai2, ofx };
+constexpr bool is_workbook(Format format) { return format >= Format::xlsx && format <= Format::ods; }
+constexpr bool is_statement(Format format) { return format >= Format::camt; }
+
 // Only the encodings that can be detected are named. parse_encoding() also returns higher values.
 enum class Encoding : std::uint8_t { utf8, utf16le, utf16be, gb18030, windows1252 };
 
@@ -27,7 +31,7 @@ std::string_view name_of(Encoding encoding);
 // These ignore case and accept common aliases, such as "tsv", "gbk", "latin1" and "tab". Errors: bad_config.
 Result<Format> parse_format(std::string_view name);
 Result<Encoding> parse_encoding(std::string_view name);
-Result<char> parse_separator(std::string_view name);
+Result<std::string> parse_separator(std::string_view name);
 
 enum class CellType : std::uint8_t {
   empty,
@@ -58,16 +62,17 @@ struct Row {
 struct ReadOptions {
   std::optional<Format> format;
   std::optional<Encoding> encoding;
-  std::optional<char> separator;
+  std::optional<std::string> separator;
   std::string sheet;         // A name, or else a position from 1. The default is the first visible sheet with a value.
   std::string display_name;  // Replaces the path in errors.
   std::size_t row_size_max = std::size_t{1} << 20;  // in bytes
+  std::vector<std::size_t> widths;                  // The columns of fixed-width text, which is never detected.
 };
 
 struct FileInfo {
   Format format = Format::csv;
   Encoding encoding = Encoding::utf8;
-  char separator = ',';
+  std::string separator = ",";
   std::string sheet;
   std::vector<std::string> sheets;
 };
@@ -88,7 +93,14 @@ class Reader {
   virtual Result<void> rewind() = 0;
 };
 
+class TextInput;
+// Bank statements need exact arithmetic, so the caller supplies their reader. The input is at the start of the file.
+using StatementOpener = std::unique_ptr<Reader> (*)(TextInput input, const FileInfo& info);
+
 // Opens a regular file. Errors: io, bad_encoding, too_large, not_supported (another format), not_found (the sheet).
-Result<std::unique_ptr<Reader>> open_reader(const std::string& path, const ReadOptions& options = {});
+Result<std::unique_ptr<Reader>> open_reader(const std::string& path, const ReadOptions& options = {},
+                                            StatementOpener open_statement = nullptr);
+// Tells from the start of the file whether open_reader() will treat it as a bank statement. Errors: io.
+Result<bool> is_statement_file(const std::string& path, const ReadOptions& options);
 
 }  // namespace hanse::tabular

@@ -44,7 +44,7 @@ void check_reader(std::string_view content) {
 void check_csv_round_trip(std::string_view text) {
   std::string field;
   append_csv_text(field, text);
-  CsvParser parser(',');
+  CsvParser parser(",");
   std::vector<Cell> cells;
   CHECK(parser.parse(field, true, cells) == CsvStatus::complete);
   CHECK(cells.size() == 1);

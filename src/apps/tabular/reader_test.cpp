@@ -40,7 +40,7 @@ TEST_F(TextFile, DetectsTheSeparator) {
   };
   for (const auto& [content, separator] : cases) {
     rows_of(content);
-    EXPECT_EQ(info_.separator, separator[0]) << content;
+    EXPECT_EQ(info_.separator, separator) << content;
   }
 }
 
@@ -72,9 +72,23 @@ TEST_F(TextFile, ReadsUtf16WithAndWithoutAMark) {
 TEST_F(TextFile, ReadsARowAcrossAnyChunkBoundary) {
   const std::string tail = "\r\n\"金\"\"\r\n\",b\r\nc";
   for (std::size_t size = kChunkSize - tail.size(); size <= kChunkSize; ++size) {
-    const std::string rows = rows_of(std::string(size, 'x') + tail, {.separator = ','});
+    const std::string rows = rows_of(std::string(size, 'x') + tail, {.separator = ","});
     EXPECT_EQ(rows.substr(size + 3), "2[金\"\r\n][b]4[c]");
   }
+}
+
+TEST_F(TextFile, SplitsAtASeparatorOfSeveralCharacters) {
+  const std::string tail = "#_#\"a\nb\"#_#c#d#_#";
+  for (std::size_t size = kChunkSize - tail.size(); size <= kChunkSize; ++size)
+    EXPECT_EQ(rows_of(std::string(size, 'x') + tail, {.separator = "#_#"}).substr(size + 3), "[a\nb][c#d][]");
+}
+
+TEST_F(TextFile, SplitsFixedWidthLines) {
+  EXPECT_EQ(rows_of("Mü  12\r\n\r\nab\nabcd34x", {.widths = {4, 2}}), "1[Mü][12]3[ab][]4[abcd][34][x]");
+  EXPECT_EQ(rows_of("\xBD\xF0\xB6\xEE"
+                    "12",
+                    {.encoding = Encoding::gb18030, .widths = {4, 2}}),
+            "1[金额][12]");
 }
 
 TEST_F(TextFile, ObeysOptions) {
@@ -117,7 +131,7 @@ TEST_F(TextFile, NamesTheCauseOfAFailure) {
       {"a;b\n1;\"x\n2;\"y\"\n3;z\n", "line 2: a quote is not closed"},
       {"金额\nMüller\nx\xFF\n", "line 3: the text is not valid UTF-8"},
       {"\xFF\xFEx\0\n\0y"sv, "line 2: the text is not valid UTF-16LE"},
-      {"\xD0\xCF\x11\xE0\xA1\xB1", ".xls"},
+      {"\xD0\xCF\x11\xE0\xA1\xB1", "damaged or incomplete"},
       {"\r\n<HTML><table>", "HTML"},
       {"[\n {\"a\":1}]", "JSON array"},
       {"{\n \"a\":1\n}", "indented JSON"},

@@ -97,6 +97,21 @@ Result<void> TextInput::extend() {
   return {};
 }
 
+Result<std::optional<std::string_view>> TextInput::read_line() {
+  for (;;) {
+    const std::string_view text = window();
+    const std::string_view line(text.begin(),
+                                std::ranges::find_if(text, [](char c) { return c == '\n' || c == '\r'; }));
+    TRY(check_row_size(line.size()));
+    if (line.size() < text.size() || reaches_end_) {
+      if (text.empty()) return std::nullopt;
+      consume(std::min(text.size(), line.size() + (text.substr(line.size()).starts_with("\r\n") ? 2 : 1)), 1);
+      return line;
+    }
+    TRY(extend());
+  }
+}
+
 Result<void> TextInput::check_row_size(std::size_t size) const {
   if (size <= row_size_max_) return {};
   return fail(Code::too_large, "{}, line {}: the row is longer than {} bytes", name(), line_, row_size_max_);

@@ -49,6 +49,9 @@ class TextInput {
   // At least doubles the window, so that parsing a long row repeatedly takes linear time. The window stops before an
   // invalid sequence, and the following call fails. Errors: io, bad_encoding.
   Result<void> extend();
+  // Consumes a line and returns it without its line break, or returns nothing at the end. The view is valid until the
+  // next call. Errors: io, bad_encoding, too_large.
+  Result<std::optional<std::string_view>> read_line();
   // Errors: too_large.
   Result<void> check_row_size(std::size_t size) const;
   void rewind();

@@ -2,6 +2,7 @@
 // Copyright the Hanse authors
 #include "apps/tabular/test_files.hpp"
 #include "apps/tabular/test_workbook.hpp"
+#include "base/source_dir.hpp"
 
 namespace hanse::tabular {
 namespace {
@@ -36,12 +37,52 @@ TEST_F(Workbook, RepeatsMergedCellsDownwards) {
 TEST_F(Workbook, RejectsOtherArchivesAndOversizedParts) {
   save_zip(path_, {{"a.csv", "1"}});
   EXPECT_PRED2(contains, read_rows(), "ZIP archive; unpack it");
-  save_zip(path_, {{"content.xml", ""}});
-  EXPECT_PRED2(contains, read_rows(), "OpenDocument");
+  save_zip(path_, {{"word/document.xml", ""}});
+  EXPECT_PRED2(contains, read_rows(), "Word document");
   save_zip(path_, make_test_workbook(std::string(std::size_t{5} << 20, 'x')));
   EXPECT_PRED2(contains, read_rows(), "more than 4 MiB");
   save_zip(path_, make_test_workbook(std::string(std::size_t{33} << 20, 'x')));
   EXPECT_PRED2(contains, read_rows(), "100 times its size");
+}
+
+TEST_F(Workbook, IgnoresDifferentTimesInTheHeadersOfAPart) {
+  save_zip(path_, make_test_workbook("<sheetData><row><c><v>7</v></c></row></sheetData>"));
+  std::string content = (std::ostringstream() << std::ifstream(path_).rdbuf()).str();
+  content[10] ^= 1;
+  EXPECT_EQ(rows_of(content), "1[#7]");
+}
+
+TEST_F(Workbook, ReadsOpenDocumentUnlessRepeatsMakeItHuge) {
+  const auto read = [&](int repeats) {
+    const std::string content = fmt::format(
+        R"(<office:document-content><table:table table:name="S"><table:table-row table:number-rows-repeated="{0}">)"
+        R"(<table:table-cell office:value-type="float" office:value="1.5" table:number-columns-repeated="{0}"/>)"
+        R"(<table:table-cell office:value-type="time" office:time-value="PT09H30M15S"/></table:table-row>)"
+        R"(<table:table-row table:number-rows-repeated="1000000"><table:table-cell table:number-columns-repeated="1024"/>)"
+        R"(</table:table-row></table:table></office:document-content>)",
+        repeats);
+    save_zip(path_, {{"mimetype", "application/vnd.oasis.opendocument.spreadsheet"},
+                     {"META-INF/manifest.xml", "<manifest:manifest/>"},
+                     {"content.xml", content}});
+    return read_rows();
+  };
+  EXPECT_EQ(read(2), "1[#1.5][#1.5][09:30:15]2[#1.5][#1.5][09:30:15]");
+  EXPECT_PRED2(contains, read(9000), "its cells need more than");
+}
+
+TEST_F(Workbook, ReadsExcel97) {
+  std::filesystem::copy_file(std::filesystem::path(kSourceDir) / "fuzz/corpus/tabular_file/payment.xls", path_);
+  EXPECT_EQ(read_rows(), "1[Ref][Day][Amount]2[Müller][@2026-01-20][#-80.5]");
+  EXPECT_EQ(info_.format, Format::xls);
+}
+
+TEST_F(Workbook, WritesDatesAsDates) {
+  auto writer = XlsxWriter::create(path_).value();
+  ASSERT_TRUE(writer.add_sheet("S", std::vector<XlsxColumn>{{.name = "t", .is_time = true}}));
+  for (const char* text : {"2026-01-31", "2026-01-31T14:05:09+01:00", "not a date"})
+    ASSERT_TRUE(writer.add_row(Texts{text}));
+  ASSERT_TRUE(writer.finish());
+  EXPECT_EQ(read_rows(), "1[t]2[@2026-01-31]3[@2026-01-31T14:05:09]4[not a date]");
 }
 
 TEST_F(Workbook, WritesAnyTextAndContinuesAFullSheet) {

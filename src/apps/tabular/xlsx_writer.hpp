@@ -19,6 +19,8 @@ struct XlsxColumn {
   unsigned width = 0;  // In characters. The default fits the name.
   // Stores plain decimals of at most 15 digits as numbers. Other values stay text, so that Excel does not round them.
   bool is_number = false;
+  // Stores 2026-01-31 and 2026-01-31T14:05:00+01:00 as dates. A workbook has no time zones, so the offset is dropped.
+  bool is_time = false;
 };
 
 // All functions may fail with io. After an error, the file is unusable.

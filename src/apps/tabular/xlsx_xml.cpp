@@ -3,9 +3,11 @@
 #include "apps/tabular/xlsx_xml.hpp"
 
 #include <bit>
+#include <chrono>
 
 #include "apps/tabular/plain_decimal.hpp"
 #include "base/lower_case.hpp"
+#include "base/parse_int.hpp"
 #include "base/text_encoding.hpp"
 
 namespace hanse::tabular {
@@ -25,6 +27,8 @@ constexpr std::string_view kRelationSchema = "http://schemas.openxmlformats.org/
 constexpr std::size_t kHeaderStyle = 1;
 constexpr std::size_t kTextStyle = 2;
 constexpr std::size_t kIntegerStyle = 3;
+constexpr std::size_t kDateStyle = kIntegerStyle + kExactDigitsMax;
+constexpr std::size_t kTimeStyle = kDateStyle + 1;
 
 // Returns valid UTF-8 without the two non-characters that XML forbids. Text that is too long ends in an ellipsis.
 std::string fit_text(std::string_view text, std::size_t length_max) {
@@ -92,6 +96,18 @@ std::size_t style_for_number(std::string_view text) {
   return kIntegerStyle + (text.contains('.') ? text.size() - text.find('.') - 1 : 0);
 }
 
+// Returns Excel's day number, or nothing if the text is not a date from March 1900 on.
+std::optional<double> day_number_of(std::string_view text) {
+  if (text.size() != 10 && text.size() < 19) return std::nullopt;
+  const auto part = [&](std::size_t start, std::size_t size) {
+    return start < text.size() ? parse_int<std::uint16_t>(text.substr(start, size)).value_or(0) : 0;
+  };
+  const auto date = std::chrono::year(part(0, 4)) / part(5, 2) / part(8, 2);
+  if (!date.ok() || date < std::chrono::year(1900) / 3 / 1) return std::nullopt;
+  const auto days = static_cast<double>(std::chrono::sys_days(date).time_since_epoch().count() + 25'569);
+  return days + (((part(11, 2) * 3600) + (part(14, 2) * 60) + part(17, 2)) / 86'400.0);
+}
+
 std::string make_styles() {
   constexpr int kTextFormat = 49;  // keeps a cell from becoming a formula when the user edits it
   constexpr int kFirstCustomFormat = 164;
@@ -107,6 +123,11 @@ std::string make_styles() {
         fmt::format(R"(<numFmt numFmtId="{}" formatCode="{:.{}f}"/>)", kFirstCustomFormat + decimals, 0.0, decimals);
     styles += style(kFirstCustomFormat + decimals, 0);
   }
+  int count = kExactDigitsMax;
+  for (const char* code : {R"(yyyy\-mm\-dd)", R"(yyyy\-mm\-dd\ hh:mm:ss)"}) {
+    formats += fmt::format(R"(<numFmt numFmtId="{}" formatCode="{}"/>)", kFirstCustomFormat + count, code);
+    styles += style(kFirstCustomFormat + count++, 0);
+  }
   return fmt::format(
       R"({}<styleSheet xmlns="{}"><numFmts count="{}">{}</numFmts><fonts count="2">)"
       R"(<font><sz val="11"/><name val="Calibri"/></font><font><b/><sz val="11"/><name val="Calibri"/></font></fonts>)"
@@ -115,7 +136,7 @@ std::string make_styles() {
       R"(<cellStyleXfs count="1"><xf numFmtId="0" fontId="0" fillId="0" borderId="0"/></cellStyleXfs>)"
       R"(<cellXfs count="{}">{}</cellXfs><cellStyles count="1"><cellStyle name="Normal" xfId="0" builtinId="0"/>)"
       R"(</cellStyles></styleSheet>)",
-      kXmlDeclaration, kMainSchema, kExactDigitsMax, formats, kIntegerStyle + kExactDigitsMax, styles);
+      kXmlDeclaration, kMainSchema, count, formats, kTimeStyle + 1, styles);
 }
 
 std::string make_relation(std::size_t id, std::string_view type, std::string_view target) {
@@ -167,6 +188,10 @@ void append_sheet_row(std::string& out, std::size_t row, std::span<const XlsxCol
   const std::string number = std::to_string(row);
   out.append(R"(<row r=")").append(number).append(R"(">)");
   for (std::size_t i = 0; i < cells.size(); ++i) {
+    if (const auto day = i < columns.size() && columns[i].is_time ? day_number_of(cells[i]) : std::nullopt) {
+      append_xml_cell(out, number, i, cells[i].size() == 10 ? kDateStyle : kTimeStyle, fmt::to_string(*day));
+      continue;
+    }
     const bool is_number = i < columns.size() && columns[i].is_number;
     append_xml_cell(out, number, i, is_number ? style_for_number(cells[i]) : kTextStyle, cells[i]);
   }

@@ -24,6 +24,7 @@ constexpr ExitCode kHasDifferences{3};
 
 struct ReconcileOptions {
   std::string rules_file;
+  std::vector<std::string> files;
   std::string preview_file;
   bool lists_tables = false;
   std::map<std::string, std::string> file_options;  // by key of [file]
@@ -58,7 +59,7 @@ Result<reconcile::ProofWriter> make_proof_writer(const reconcile::LedgerDescript
 Result<Answer> run_reconcile(const ReconcileOptions& options) {
   if (!options.preview_file.empty()) return preview_business_file(options);
   // The parser cannot require the two arguments, because --preview and --tables work without them.
-  if (!options.lists_tables && options.request.file.empty())
+  if (!options.lists_tables && options.files.empty())
     return usage_error("hanse reconcile", "RULES and FILE are required, except with --preview or --tables");
   const std::string text = options.rules_file.empty() ? "" : TRY(read_small_file(options.rules_file));
   auto config = TRY(ConfigFile::parse(text, options.rules_file));
@@ -69,6 +70,8 @@ Result<Answer> run_reconcile(const ReconcileOptions& options) {
   if (options.lists_tables) return Answer{reconcile::to_text(ledger->tables()), reconcile::to_json(ledger->tables())};
 
   reconcile::Request request = options.request;
+  request.file = options.files.front();
+  request.more_files.assign(options.files.begin() + 1, options.files.end());
   request.rules_sha256 = reconcile::sha256_of_text(text);
   request.now_ms = std::chrono::system_clock::now().time_since_epoch() / std::chrono::milliseconds(1);
   if (!request.proof_directory.empty()) request.write_proof = TRY(make_proof_writer(ledger->description()));
@@ -111,10 +114,13 @@ void add_reconcile(Commands& commands) {
       commands.add(commands.root(), "reconcile",
                    "compare a file of business records with the ledger; exit with status 3 if they differ",
                    "hanse reconcile rules.ini january.csv --from 2026-01-01 --to 2026-01-31 --report january.html\n"
+                   "  hanse reconcile rules.ini statements/*.xml\n"
                    "  hanse reconcile --preview january.csv",
                    [=](Format) { return run_reconcile(*options); });
   Option* rules = command.add_option("RULES", options->rules_file, "rules file");
-  Option* file = command.add_option("FILE", request.file, "CSV, TSV, xlsx or JSON Lines file");
+  Option* file = command.add_option(
+      "FILE", options->files,
+      "bank statements (camt, MT940, BAI2, OFX), tables (CSV, fixed width, workbooks, JSON Lines) or ZIP archives");
   add_period_options(command, request);
   command.add_option("--report", request.reports, "write a .csv, .xlsx, .html, .json or .jsonl report; repeatable")
       ->check(reconcile::check_report_extension)

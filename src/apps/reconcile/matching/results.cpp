@@ -21,7 +21,8 @@ void Results::add(const Line& line) {
   // Within a class come carried rows, new file rows, new chain rows and then groups.
   std::uint64_t section = first.is_carried() ? 0 : 1 + first.side();
   if (line.group != 0) section = 3;
-  const std::uint64_t order = (line.group != 0 ? line.group : first.position()) & ((1ull << 48) - 1);
+  const std::uint64_t source = first.side() == kFile && !first.is_carried() ? std::uint64_t{first.index()} << 32 : 0;
+  const std::uint64_t order = (line.group != 0 ? line.group : source + first.position()) & ((1ull << 48) - 1);
   item_.clear();
   pack(item_, (std::uint64_t{std::to_underlying(line.row_class)} << 56) | (section << 48) | order);
   pack(item_, line.group);

@@ -61,7 +61,7 @@ void LineFormat::format(const Line& line, TextRow& cells) const {
     *cell++ = record ? record.amount_text() : "";
     for (std::size_t i = 0; i < rules.fields.size(); ++i)
       if (!column_on(side, rules.fields[i]).empty()) *cell++ = record ? record.value(i) : "";
-    if (record && side == kFile && !record.is_carried()) *cell++ = file_name;
+    if (record && side == kFile && record.origin().empty()) *cell++ = file_name;
     else *cell++ = record ? record.origin() : "";
     *cell++ = record ? record.id() : "";
   }

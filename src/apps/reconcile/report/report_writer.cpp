@@ -103,7 +103,8 @@ class XlsxReport final : public ReportWriter {
       std::vector<tabular::XlsxColumn> columns;
       for (const std::string& name : summary.columns) {
         const unsigned text_width = name == "detail" ? 50 : 24;
-        columns.push_back({name, is_number_column(name) ? 15 : text_width, is_number_column(name)});
+        columns.push_back({name, is_number_column(name) ? 15 : text_width, is_number_column(name),
+                           name == "file_time" || name == "chain_time"});
       }
       TRY(writer_.add_sheet(sheet, columns));
     }

@@ -155,6 +155,9 @@ struct ChainRecordReader::Impl {
     return buffer;
   }
 
+  // The ledger's numbers are plain, like those in a workbook.
+  tabular::Cell cell_of(const ChainColumn& column) { return {tabular::CellType::number, text_of(column)}; }
+
   std::optional<Amount> read_number(std::string_view text, const NumberOptions& options, std::string_view column) {
     const auto number = Amount::parse(text, options.decimals);
     if (!number) draft.reject(column, text, "a number");
@@ -201,7 +204,8 @@ struct ChainRecordReader::Impl {
 
   void read_row(const RecordVisitor& visit) {
     draft.reset(static_cast<std::uint64_t>(rows->integer(row, rows->table().block_column)));
-    FilterResult filter = apply_filters(rules.chain_conditions, [&](std::size_t i) { return text_of(filters[i]); });
+    FilterResult filter =
+        apply_filters(rules.chain_conditions, rules, [&](std::size_t i) { return cell_of(filters[i]); });
     if (filter.exclusion.empty() && has_failed(success)) {
       filter.exclusion = "success";
       ++failed_count;
@@ -229,7 +233,7 @@ struct ChainRecordReader::Impl {
     }
     draft.note = fmt::format("does not fit the contract's ABI: {}", text_of(column("reason")));
     const ChainColumn address = column("address");
-    FilterResult filter = apply_filters(address_conditions, [&](std::size_t) { return text_of(address); });
+    FilterResult filter = apply_filters(address_conditions, rules, [&](std::size_t) { return cell_of(address); });
     if (success.index && has_failed(column("success"))) filter.exclusion = "success";
     visit(draft.finish(), filter.exclusion);
   }

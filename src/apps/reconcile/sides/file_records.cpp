@@ -7,19 +7,36 @@ namespace {
 
 class FileRecordReader {
  public:
-  FileRecordReader(const SurveyedFile& file, const Rules& rules, const FileRecordOptions& options)
-      : file_(file), rules_(rules), options_(options), draft_(kFile, rules.fields.size(), options.period_end_ms) {}
+  FileRecordReader(const SurveyedFile& file, const Rules& rules, const FileRecordOptions& options,
+                   CurrencyCheck& currencies)
+      : file_(file),
+        rules_(rules),
+        options_(options),
+        currencies_(currencies),
+        draft_(kFile, rules.fields.size(), options.period_end_ms) {}
 
   void read(std::string_view item) {
     using enum SavedRow::Kind;
     row_.load(item);
-    draft_.reset(row_.number);
-    if (row_.number >= file_.footer_start || (row_.kind == remark && row_.number > file_.last_data_row))
+    reset_draft();
+    if (row_.kind == opening_balance || row_.kind == closing_balance) read_balance_line();
+    else if (row_.kind >= note) read_classified();
+    else if (row_.number >= file_.footer_start || (row_.kind == remark && row_.number > file_.last_data_row))
       report_other(RowClass::not_data, "footer");
     else if (row_.kind == title) report_other(RowClass::not_data, "title or header");
     else if (row_.kind == total || (row_.kind == amount_only && is_unlabelled_total())) read_total();
     else if (row_.kind == malformed || row_.kind == joined || row_.kind == remark) read_malformed();
     else read_data();
+  }
+
+  Caveats finish() {
+    report_closing_balance(balances_.explain_lines());
+    Caveats caveats;
+    if (!tabular::is_statement(file_.info.format))
+      balances_.report(!rules_.amount.balance_column.empty(), !rules_.file.opening_labels.empty(), caveats);
+    for (const auto& [path, count] : unknown_value_counts_)
+      caveats.notes.push_back(fmt::format("Values that the lookup table {} lacks: {}.", path, count));
+    return caveats;
   }
 
  private:
@@ -30,8 +47,50 @@ class FileRecordReader {
     Amount credits, debits;  // of the two columns, if the file has them
   };
 
-  void report_other(RowClass row_class, std::string_view what) {
+  void reset_draft() {
     draft_.reset(row_.number);
+    draft_.index = options_.source_index;
+    draft_.origin = options_.source_name;
+  }
+
+  void read_classified() {
+    if (row_.kind == SavedRow::Kind::unreadable) {
+      draft_.note = row_.text;
+      options_.visit_data(draft_.finish(), "");
+      return;
+    }
+    const bool is_wrong = row_.kind == SavedRow::Kind::wrong_total;
+    options_.visit_other(is_wrong ? RowClass::wrong_total : RowClass::not_data, draft_.finish(), row_.text);
+  }
+
+  // The closing balance may precede the movements, so the last one is reported at the end of the file.
+  void read_balance_line() {
+    const bool is_closing = row_.kind == SavedRow::Kind::closing_balance;
+    auto balance = row_.cells[SavedRow::kBalance].text.empty() ? read_amount() : read_money(SavedRow::kBalance, "");
+    if (!balance) {
+      report_other(RowClass::wrong_total, "the balance is not a number");
+      return;
+    }
+    if (row_.filter.is_negative && row_.cells[SavedRow::kBalance].text.empty()) balance = -balance->abs();
+    balances_.add_line(is_closing, *balance);
+    if (!is_closing) {
+      report_other(RowClass::not_data, "opening balance");
+      return;
+    }
+    report_closing_balance("");
+    reset_draft();
+    closing_record_ = draft_.finish().bytes();
+    closing_text_ = row_.text;
+  }
+
+  void report_closing_balance(const std::string& fault) {
+    if (closing_record_.empty()) return;
+    options_.visit_other(fault.empty() ? RowClass::not_data : RowClass::wrong_total, Record(closing_record_),
+                         fmt::format("{}: {}", fault.empty() ? "closing balance" : fault, closing_text_));
+  }
+
+  void report_other(RowClass row_class, std::string_view what) {
+    reset_draft();
     const std::string detail = row_.text.empty() ? std::string(what) : fmt::format("{}: {}", what, row_.text);
     options_.visit_other(row_class, draft_.finish(), detail);
   }
@@ -40,20 +99,55 @@ class FileRecordReader {
     const tabular::Cell& cell = row_.cells[index];
     std::optional<Amount> number;
     if (cell.type != tabular::CellType::number) number = parse_local_number(cell.text, file_.separators[index]);
-    else if (file_.info.format == tabular::Format::xlsx) number = parse_workbook_number(cell.text);
+    else if (tabular::is_workbook(file_.info.format)) number = parse_workbook_number(cell.text);
     else number = Amount::parse(cell.text);
     if (!number) draft_.reject(column, cell.text, "a number");
     return number;
+  }
+
+  std::optional<Amount> read_money(std::size_t index, std::string_view column) {
+    const auto number = read_number(index, column);
+    if (!number || rules_.amount.file_decimals == 0 || tabular::is_statement(file_.info.format)) return number;
+    const std::string text = number->to_text();
+    if (!text.contains('.')) return Amount::parse(text, rules_.amount.file_decimals);
+    draft_.reject(column, text, "a whole number, as file_decimals requires");
+    return std::nullopt;
+  }
+
+  void check_currency(std::string_view currency) {
+    if (!currencies_.is_expected(currency)) draft_.reject("currency", currency, rules_.amount.currency);
+    if (row_.filter.exclusion.empty()) currencies_.add(currency);
+  }
+
+  void check_currencies() {
+    for (std::size_t i = 0; i <= SavedRow::kFee; ++i)
+      if (row_.cells[i].type == tabular::CellType::text) check_currency(currencies_in_amount(row_.cells[i].text));
+    const std::string_view cell = row_.cells[SavedRow::kCurrency].text;
+    if (cell != currency_cell_) {
+      currency_cell_ = cell;
+      cell_currency_ = currencies_in_cell(cell);
+    }
+    check_currency(cell_currency_);
+  }
+
+  // Returns a fee as a positive number, and a refunded fee as a negative one.
+  Amount read_fee() {
+    const AmountRule& rule = rules_.amount;
+    if (row_.cells[SavedRow::kFee].text.empty()) return {};
+    const Amount fee = read_money(SavedRow::kFee, rule.fee_column).value_or(Amount());
+    if (fee.is_negative() && !rule.are_fees_negative.has_value())
+      draft_.reject(rule.fee_column, fee.to_text(), "positive; set [amount] fee_sign");
+    return rule.are_fees_negative.value_or(false) ? -fee : fee;
   }
 
   std::optional<Amount> read_amount() {
     const AmountRule& rule = rules_.amount;
     debit_ = {};
     if (rule.file_column.empty()) return std::nullopt;
-    if (row_.cells[SavedRow::kDebit].text.empty()) return read_number(SavedRow::kAmount, rule.file_column);
+    if (row_.cells[SavedRow::kDebit].text.empty()) return read_money(SavedRow::kAmount, rule.file_column);
     const auto credit =
-        row_.cells[SavedRow::kAmount].text.empty() ? Amount() : read_number(SavedRow::kAmount, rule.file_column);
-    const auto debit = read_number(SavedRow::kDebit, rule.debit_column);
+        row_.cells[SavedRow::kAmount].text.empty() ? Amount() : read_money(SavedRow::kAmount, rule.file_column);
+    const auto debit = read_money(SavedRow::kDebit, rule.debit_column);
     if (!credit || !debit) return std::nullopt;
     debit_ = file_.are_debits_negative ? -*debit : *debit;
     // Parsing checks that the result is still within the limit of digits.
@@ -110,6 +204,8 @@ class FileRecordReader {
     const char* reason = row_.kind == SavedRow::Kind::remark ? "no amount" : "more cells than the header has";
     if (row_.kind == SavedRow::Kind::malformed && file_.info.format == tabular::Format::json_lines)
       reason = "not a JSON object";
+    if (row_.kind == SavedRow::Kind::malformed && file_.info.format == tabular::Format::fixed_width)
+      reason = "longer than the widths";
     if (row_.kind == SavedRow::Kind::joined) reason = "the whole row is in one cell";
     draft_.note = fmt::format("{}: {}", reason, row_.text);
     // The cells of a malformed row cannot be trusted to exclude it.
@@ -124,10 +220,13 @@ class FileRecordReader {
     value = cell.text;
     if (cell.type == tabular::CellType::error && !field.chain_column.empty())
       draft_.reject(field.file_column, cell.text, "a value");
-    const bool is_workbook_number =
-        cell.type == tabular::CellType::number && file_.info.format == tabular::Format::xlsx;
-    if (field.checks_damage &&
-        (is_damaged_id(value, is_workbook_number) || (options_.truncated_ids[index] && is_long_id(value)))) {
+    const bool is_workbook_number = cell.type == tabular::CellType::number && tabular::is_workbook(file_.info.format);
+    if (const auto& lookup = options_.lookups[index]) {
+      if (const std::string* found = lookup->find(value)) value = *found;
+      else if (row_.filter.exclusion.empty()) ++unknown_value_counts_[field.lookup_path];
+      normalize(value, field.normalization);
+    } else if (field.checks_damage &&
+               (is_damaged_id(value, is_workbook_number) || (options_.truncated_ids[index] && is_long_id(value)))) {
       draft_.damaged_fields |= static_cast<std::uint16_t>(1u << index);
       normalize(value, {});
     } else if (field.normalization.is_number) {
@@ -152,6 +251,10 @@ class FileRecordReader {
       sum->written += written;
       sum->with_signs += amount;
     }
+    if (!rules_.amount.fee_column.empty()) amount = amount - read_fee();
+    const bool has_balance = !row_.cells[SavedRow::kBalance].text.empty();
+    balances_.add_movement(row_.number, amount,
+                           has_balance ? read_money(SavedRow::kBalance, rules_.amount.balance_column) : std::nullopt);
     if (rules_.amount.sign == AmountRule::Sign::reverse) amount = -amount;
     if (rules_.amount.sign == AmountRule::Sign::ignore) amount = amount.abs();
     draft_.amount = amount;
@@ -160,10 +263,13 @@ class FileRecordReader {
   void read_data() {
     ++data_rows_;
     if (const auto amount = read_amount()) set_amount(*amount);
+    check_currencies();
     if (!rules_.time.file_column.empty()) {
-      const std::string_view text = row_.cells[SavedRow::kTime].text;
-      if (const auto time = parse_time(text, file_.date_format)) draft_.time = time->in_zone(rules_.zone);
-      else draft_.reject(rules_.time.file_column, text, "a date");
+      const tabular::Cell& cell = row_.cells[SavedRow::kTime];
+      const auto time = tabular::is_statement(file_.info.format) ? parse_unambiguous_time(cell.text)
+                                                                 : rules_.time.parse(cell, file_.date_format);
+      if (time) draft_.time = time->in_zone(rules_.zone);
+      else draft_.reject(rules_.time.file_column, cell.text, "a date");
     }
     for (std::size_t field = 0; field < rules_.fields.size(); ++field) read_field(field);
     const Record record = draft_.finish();
@@ -175,6 +281,11 @@ class FileRecordReader {
   const SurveyedFile& file_;
   const Rules& rules_;
   const FileRecordOptions& options_;
+  CurrencyCheck& currencies_;
+  std::string currency_cell_, cell_currency_;  // the latest cell of the currency column, and what it means
+  BalanceCheck balances_;
+  std::string closing_record_, closing_text_;
+  std::map<std::string, std::uint64_t> unknown_value_counts_;  // by lookup table
   SavedRow row_;
   RecordDraft draft_;
   RunningSum all_;
@@ -187,12 +298,14 @@ class FileRecordReader {
 
 }  // namespace
 
-Result<void> read_file_records(const SurveyedFile& file, const Rules& rules, const FileRecordOptions& options) {
-  FileRecordReader reader(file, rules, options);
-  return file.rows.for_each([&](std::string_view item) {
+Result<Caveats> read_file_records(const SurveyedFile& file, const Rules& rules, const FileRecordOptions& options,
+                                  CurrencyCheck& currencies) {
+  FileRecordReader reader(file, rules, options, currencies);
+  TRY(file.rows.for_each([&](std::string_view item) {
     reader.read(item);
     return Result<void>();
-  });
+  }));
+  return reader.finish();
 }
 
 }  // namespace hanse::reconcile

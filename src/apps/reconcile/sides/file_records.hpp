@@ -1,10 +1,12 @@
 // SPDX-License-Identifier: Apache-2.0
 // Copyright the Hanse authors
-// The second pass over a business file: turns its saved rows into records, and checks its totals.
+// The second pass over a business file: turns its saved rows into records, and checks its totals and balances.
 #pragma once
 
 #include "apps/reconcile/matching/results.hpp"
 #include "apps/reconcile/sides/file_survey.hpp"
+#include "apps/reconcile/sides/lookup_table.hpp"
+#include "apps/reconcile/sides/money_checks.hpp"
 
 namespace hanse::reconcile {
 
@@ -14,9 +16,14 @@ struct FileRecordOptions {
   RecordVisitor visit_data;
   // Receives titles, totals and footers, whose records have no amount.
   std::function<void(RowClass, Record, std::string_view detail)> visit_other;
+  std::vector<std::optional<LookupTable>> lookups;  // by field
+  // In a run with several files or sheets, the records get the position and the name of theirs.
+  std::uint32_t source_index = 0;
+  std::string source_name;
 };
 
 // Passes every row to one of the two visitors. Errors: io.
-Result<void> read_file_records(const SurveyedFile& file, const Rules& rules, const FileRecordOptions& options);
+Result<Caveats> read_file_records(const SurveyedFile& file, const Rules& rules, const FileRecordOptions& options,
+                                  CurrencyCheck& currencies);
 
 }  // namespace hanse::reconcile

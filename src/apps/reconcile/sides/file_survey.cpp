@@ -8,6 +8,7 @@
 #include <ranges>
 
 #include "apps/reconcile/sides/header.hpp"
+#include "apps/reconcile/statements/statement_rows.hpp"
 #include "apps/reconcile/values/format_survey.hpp"
 #include "base/text_encoding.hpp"
 
@@ -55,7 +56,8 @@ bool is_ascii_text(std::string_view text) {
 class FileSurveyor {
  public:
   explicit FileSurveyor(const Rules& rules) : rules_(rules), file_{Spool(rules.spool_bytes())} {
-    references_ = {rules.amount.file_column, rules.amount.debit_column, rules.time.file_column};
+    references_ = {rules.amount.file_column,    rules.amount.debit_column,    rules.amount.fee_column,
+                   rules.amount.balance_column, rules.amount.currency_column, rules.time.file_column};
     for (const Field& field : rules.fields) references_.push_back(field.file_column);
     saved_.cells.resize(references_.size());
     surveys_.resize(references_.size());
@@ -69,6 +71,8 @@ class FileSurveyor {
 
   Result<SurveyedFile> run(tabular::Reader& reader) {
     file_.info = reader.info();
+    is_statement_ = tabular::is_statement(file_.info.format);
+    if (is_statement_) TRY(prepare_statement());
     header_ = TRY(find_header(reader, rules_.file, references_));
     for (const std::string& reference : references_)
       columns_.push_back(reference.empty() ? SIZE_MAX : TRY(header_.find(reference)));
@@ -77,8 +81,9 @@ class FileSurveyor {
       const tabular::Row* row = TRY(reader.next());
       if (row == nullptr) break;
       if (row->number == header_.row || row->number == 0 || std::ranges::none_of(row->cells, has_text)) continue;
+      ++file_.row_count;
       save_row(*row);
-      if (rules_.file.footer_rows > 0) survey_before_footer(footer);
+      if (rules_.file.footer_rows > 0 && !is_statement_) survey_before_footer(footer);
       else survey_row();
     }
     if (!footer.empty()) {
@@ -93,19 +98,53 @@ class FileSurveyor {
   }
 
  private:
+  Result<void> prepare_statement() {
+    if (rules_.amount.file_column.empty())
+      return fail(Code::bad_config, "the rules ignore the statement's amounts; set chain and decimals in [amount]");
+    if (references_[SavedRow::kCurrency].empty()) references_[SavedRow::kCurrency] = "currency";
+    filters_status_ = std::ranges::any_of(filter_columns(rules_.file_conditions),
+                                          [](const std::string& column) { return column_key(column) == "status"; });
+    return {};
+  }
+
+  bool is_date(const tabular::Cell& cell) const {
+    if (!rules_.time.pattern.empty()) return rules_.time.parse(cell, DateFormat::ymd).has_value();
+    return FormatSurvey().add_date(cell.text, 0);
+  }
+
+  // A balance line need not follow the columns. Its value is then the last number in the row.
+  void find_balance(const tabular::Row& row) {
+    auto& cells = saved_.cells;
+    const auto is_number = [](const tabular::Cell& cell) { return FormatSurvey().add_number(cell.text, 0); };
+    if (row.number > header_.row && (is_number(cells[SavedRow::kBalance]) || is_number(cells[SavedRow::kAmount]) ||
+                                     is_number(cells[SavedRow::kDebit])))
+      return;
+    for (tabular::Cell cell : std::views::reverse(row.cells)) {
+      cell.text = clean_cell(cell.text, buffers_[SavedRow::kBalance]);
+      cell.text = trimmed(cell.text.substr(cell.text.rfind(':') + 1));
+      cells[SavedRow::kBalance] = cell;
+      if (is_number(cell)) return;
+    }
+  }
+
   void select_cells(const tabular::Row& row) {
     auto& cells = saved_.cells;
     for (std::size_t i = 0; i < cells.size(); ++i) {
       cells[i] = row.at(columns_[i]);
       cells[i].text = clean_cell(cells[i].text, buffers_[i]);
-      if (i <= SavedRow::kDebit && cells[i].is_merged) cells[i] = {CellType::number, "0"};
+      if (i <= SavedRow::kFee && cells[i].is_merged) cells[i] = {CellType::number, "0"};
       if (i < SavedRow::kFirstField) continue;
       const auto& pattern = rules_.fields[i - SavedRow::kFirstField].file_pattern;
       if (pattern && !is_damaged_id(cells[i].text, false)) cells[i].text = extract(*pattern, cells[i].text);
     }
     const std::string_view clock = clean_cell(row.at(columns_[cells.size()]).text, buffers_[cells.size()]);
     if (clock.empty()) return;
-    date_and_clock_.assign(cells[SavedRow::kTime].text).append(" ").append(clock);
+    std::string_view date = cells[SavedRow::kTime].text;
+    // Databases export a date as a timestamp at midnight.
+    const std::size_t midnight = std::min(date.find(" 00:00"), date.find("T00:00"));
+    if (midnight != date.npos && date.find_first_not_of("0:.", midnight + 1) == date.npos)
+      date = date.substr(0, midnight);
+    date_and_clock_.assign(date).append(" ").append(clock);
     cells[SavedRow::kTime].text = date_and_clock_;
   }
 
@@ -113,7 +152,7 @@ class FileSurveyor {
   bool is_total(const tabular::Row& row) const {
     const TotalLabel label = find_total_label(row, rules_.file);
     if (label == TotalLabel::none) return false;
-    if (!rules_.time.file_column.empty()) return !FormatSurvey().add_date(saved_.cells[SavedRow::kTime].text, 0);
+    if (!rules_.time.file_column.empty()) return !is_date(saved_.cells[SavedRow::kTime]);
     const auto fields = std::span(saved_.cells).subspan(SavedRow::kFirstField);
     const auto value_count = std::ranges::count_if(row.cells, has_text);
     if (label == TotalLabel::exact && value_count <= 2) return true;
@@ -127,6 +166,14 @@ class FileSurveyor {
 
   SavedRow::Kind classify(const tabular::Row& row) const {
     using enum SavedRow::Kind;
+    if (is_statement_) {
+      const std::string_view status = row.at(kStatementStatusColumn).text;
+      if (status == kWrongTotalStatus) return wrong_total;
+      if (status == kUnreadableStatus) return unreadable;
+      return status == kNoteStatus ? note : data;
+    }
+    if (has_label(row, rules_.file.opening_labels)) return opening_balance;
+    if (has_label(row, rules_.file.closing_labels)) return closing_balance;
     if (row.number < header_.row || header_.is_repeated_by(row)) return title;
     if (file_.info.format == tabular::Format::json_lines && row.at(0).type == CellType::error) return malformed;
     if (is_total(row)) return total;
@@ -134,9 +181,11 @@ class FileSurveyor {
     if (file_.info.format == tabular::Format::csv && header_.row && row.cells.size() > header_.names.size() &&
         std::ranges::any_of(std::span(row.cells).subspan(header_.names.size()), has_text))
       return malformed;
+    if (file_.info.format == tabular::Format::fixed_width && row.cells.size() > rules_.file.read.widths.size())
+      return malformed;
     const std::span cells(saved_.cells);
     if (header_.names.size() == 1) return data;
-    if (std::ranges::any_of(cells.first(SavedRow::kTime), has_text))
+    if (std::ranges::any_of(cells.first(SavedRow::kFee), has_text))
       return cells.size() > SavedRow::kFirstField && std::ranges::none_of(cells.subspan(SavedRow::kTime), has_text)
                  ? amount_only
                  : data;
@@ -152,7 +201,7 @@ class FileSurveyor {
   bool looks_like_data() const {
     const std::span cells(saved_.cells);
     const auto is_number = [](const tabular::Cell& cell) { return FormatSurvey().add_number(cell.text, 0); };
-    return std::ranges::any_of(cells.first(SavedRow::kTime), is_number) &&
+    return std::ranges::any_of(cells.first(SavedRow::kFee), is_number) &&
            std::ranges::any_of(cells.subspan(SavedRow::kTime), has_text);
   }
 
@@ -160,7 +209,9 @@ class FileSurveyor {
     if (data_above_header_row_ > 0)
       file_.caveats.notes.push_back(
           fmt::format("Row {} has an amount, but rows above the header are not reconciled.", data_above_header_row_));
-    if (file_.info.sheets.size() > 1)
+    if (unbooked_count_ > 0)
+      file_.caveats.notes.push_back(fmt::format("Entries excluded because they are not booked: {}.", unbooked_count_));
+    if (file_.info.sheets.size() > 1 && rules_.file.sheets.empty() && rules_.file.read.sheet != "*")
       file_.caveats.notes.push_back(
           fmt::format("The workbook has {} sheets, and only \"{}\" was read. [file] sheet selects another.",
                       file_.info.sheets.size(), printable(file_.info.sheet)));
@@ -170,7 +221,7 @@ class FileSurveyor {
   void note_unseen_values() {
     if (unseen_values_.empty() || !has_excluded_rows_) return;
     const std::string values = printable(excerpt(fmt::format("\"{}\"", fmt::join(unseen_values_, "\", \"")), 200));
-    const bool is_guessed = !rules_.file.read.encoding && file_.info.format != tabular::Format::xlsx &&
+    const bool is_guessed = !rules_.file.read.encoding && !tabular::is_workbook(file_.info.format) &&
                             file_.info.encoding >= tabular::Encoding::gb18030;
     if (is_guessed && !has_seen_non_ascii_value_ && !std::ranges::all_of(unseen_values_, is_ascii_text))
       file_.caveats.doubts.push_back(
@@ -182,8 +233,12 @@ class FileSurveyor {
   void filter_row(const tabular::Row& row) {
     const std::size_t first = saved_.cells.size() + 1;
     saved_.filter =
-        apply_filters(rules_.file_conditions, [&](std::size_t i) { return row.at(columns_[first + i]).text; });
+        apply_filters(rules_.file_conditions, rules_, [&](std::size_t i) { return row.at(columns_[first + i]); });
     if (saved_.kind != SavedRow::Kind::data) return;
+    if (is_statement_ && !filters_status_ && row.at(kStatementStatusColumn).text != "booked") {
+      saved_.filter.exclusion = "status";
+      ++unbooked_count_;
+    }
     has_excluded_rows_ |= !saved_.filter.exclusion.empty();
     for (std::size_t i = first; i < columns_.size() && !unseen_values_.empty(); ++i) {
       const std::string value = fold_text(row.at(columns_[i]).text);
@@ -191,14 +246,20 @@ class FileSurveyor {
     }
   }
 
+  bool is_balance_line() const {
+    return saved_.kind == SavedRow::Kind::opening_balance || saved_.kind == SavedRow::Kind::closing_balance;
+  }
+
   void save_row(const tabular::Row& row) {
     select_cells(row);
     saved_.number = row.number;
     saved_.kind = classify(row);
-    if (row.number < header_.row && looks_like_data()) data_above_header_row_ = row.number;
+    if (is_balance_line()) find_balance(row);
+    else if (row.number < header_.row && looks_like_data()) data_above_header_row_ = row.number;
     filter_row(row);
     excerpt_ = saved_.kind == SavedRow::Kind::data ? "" : row_excerpt(row);
-    saved_.text = excerpt_;
+    saved_.text =
+        saved_.kind >= SavedRow::Kind::note ? row.at(kStatementDescriptionColumn).text : std::string_view(excerpt_);
     saved_.save(item_);
     file_.rows.add(item_);
   }
@@ -217,11 +278,11 @@ class FileSurveyor {
   }
 
   void survey_row() {
-    if (saved_.kind != SavedRow::Kind::data && saved_.kind != SavedRow::Kind::amount_only) return;
+    if (saved_.kind != SavedRow::Kind::data && saved_.kind != SavedRow::Kind::amount_only && !is_balance_line()) return;
     const auto& cells = saved_.cells;
+    for (std::size_t i = 0; i <= SavedRow::kBalance; ++i) survey_number(cells[i], surveys_[SavedRow::kAmount]);
+    if (is_balance_line()) return;
     file_.last_data_row = saved_.number;
-    survey_number(cells[SavedRow::kAmount], surveys_[SavedRow::kAmount]);
-    survey_number(cells[SavedRow::kDebit], surveys_[SavedRow::kAmount]);
     const bool is_marked_debit = saved_.filter.is_negative && rules_.amount.debit_column.empty();
     for (const auto separator : {DecimalSeparator::point, DecimalSeparator::comma}) {
       const auto debit =
@@ -229,7 +290,8 @@ class FileSurveyor {
       if (debit && *debit > Amount()) positive_debit_row_ = saved_.number;
       if (debit && *debit < Amount()) negative_debit_row_ = saved_.number;
     }
-    if (const std::string_view time = cells[SavedRow::kTime].text; !time.empty() && !rules_.time.format) {
+    if (const std::string_view time = cells[SavedRow::kTime].text;
+        !time.empty() && !rules_.time.format && rules_.time.pattern.empty() && !is_statement_) {
       has_readable_dates_ |= surveys_[SavedRow::kTime].add_date(time, saved_.number);
       if (first_date_.empty()) first_date_ = excerpt(time);
     }
@@ -275,8 +337,8 @@ class FileSurveyor {
     }
     if (!has_readable_dates_ && !first_date_.empty())
       return fail(Code::bad_config,
-                  "the column \"{}\" has no readable date; its first value is \"{}\". For a spreadsheet's day numbers, "
-                  "set [time] date_format = excel or excel1904",
+                  "the column \"{}\" has no readable date; its first value is \"{}\". Set [time] date_pattern, or, "
+                  "for a spreadsheet's day numbers, set [time] date_format = excel or excel1904",
                   printable(rules_.time.file_column), printable(first_date_));
     file_.date_format = TRY(decide(SavedRow::kTime, rules_.time.format, "[time] date_format"));
     return {};
@@ -294,6 +356,9 @@ class FileSurveyor {
   std::uint64_t positive_debit_row_ = 0;
   std::uint64_t negative_debit_row_ = 0;
   std::set<std::string> unseen_values_;  // of [file.only]
+  bool is_statement_ = false;
+  bool filters_status_ = false;
+  std::uint64_t unbooked_count_ = 0;
   bool has_seen_non_ascii_value_ = false;
   bool has_excluded_rows_ = false;
   bool has_readable_dates_ = false;

@@ -24,12 +24,21 @@ struct SavedRow {
     remark,       // a single cell of text, which is a footer if no data follows
     joined,       // a single cell that contains the cells of a row
     malformed,
+    opening_balance,
+    closing_balance,
+    // The reader of a statement has classified these, and `text` has the reason.
+    note,
+    wrong_total,
+    unreadable,
   };
   // Indexes into `cells`. The fields follow.
   static constexpr std::size_t kAmount = 0;
   static constexpr std::size_t kDebit = 1;
-  static constexpr std::size_t kTime = 2;
-  static constexpr std::size_t kFirstField = 3;
+  static constexpr std::size_t kFee = 2;
+  static constexpr std::size_t kBalance = 3;
+  static constexpr std::size_t kCurrency = 4;
+  static constexpr std::size_t kTime = 5;
+  static constexpr std::size_t kFirstField = 6;
 
   std::uint64_t number = 0;
   Kind kind = Kind::data;
@@ -44,6 +53,7 @@ struct SavedRow {
 struct SurveyedFile {
   Spool rows;
   tabular::FileInfo info;
+  std::uint64_t row_count = 0;              // without the header and empty rows
   std::uint64_t footer_start = UINT64_MAX;  // the number of the first of the footer_rows
   std::uint64_t last_data_row = 0;
   std::vector<DecimalSeparator> separators;  // by cell

@@ -74,9 +74,10 @@ bool Header::is_repeated_by(const tabular::Row& other) const {
 
 Result<Header> find_header(tabular::Reader& reader, const FileOptions& options,
                            const std::vector<std::string>& references) {
-  if (!options.has_header) return {};
+  const bool is_statement = tabular::is_statement(reader.info().format);
+  if (!options.has_header && !is_statement) return {};
   std::optional<std::uint64_t> fixed_row = options.header_row;
-  if (reader.info().format == tabular::Format::json_lines) fixed_row = 0;
+  if (reader.info().format == tabular::Format::json_lines || is_statement) fixed_row = 0;
   std::set<std::string> wanted;
   for (const std::string& reference : references) wanted.insert(column_key(reference));
   Header header;
@@ -114,6 +115,15 @@ TotalLabel find_total_label(const tabular::Row& row, const FileOptions& options)
   for (const std::string& label : options.total_labels)
     if (!label.empty()) best = std::max(best, match_label(text, label));
   return best;
+}
+
+bool has_label(const tabular::Row& row, const std::vector<std::string>& labels) {
+  return !labels.empty() && std::ranges::any_of(row.cells, [&](const tabular::Cell& cell) {
+    const std::string text = fold_text(cell.text);
+    return std::ranges::any_of(labels, [&](const std::string& label) {
+      return !label.empty() && match_label(text, label) != TotalLabel::none;
+    });
+  });
 }
 
 }  // namespace hanse::reconcile

@@ -27,5 +27,7 @@ Result<Header> find_header(tabular::Reader& reader, const FileOptions& options,
 enum class TotalLabel : std::uint8_t { none, prefix, exact };
 // Checks the row's first non-empty cell.
 TotalLabel find_total_label(const tabular::Row& row, const FileOptions& options);
+// Returns true if any cell starts with one of the folded labels.
+bool has_label(const tabular::Row& row, const std::vector<std::string>& labels);
 
 }  // namespace hanse::reconcile

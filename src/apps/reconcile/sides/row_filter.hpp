@@ -24,14 +24,21 @@ inline std::vector<std::string> filter_columns(const std::vector<Condition>& con
   return columns;
 }
 
-// `text_of` takes an index into filter_columns() and returns the row's value.
-FilterResult apply_filters(const std::vector<Condition>& conditions, const auto& text_of) {
+// Applies a range or a pattern. A value that cannot be compared gives the result that keeps the row.
+bool passes_test(const Condition& condition, const tabular::Cell& cell, const Rules& rules);
+
+// `cell_of` takes an index into filter_columns() and returns the row's cell.
+FilterResult apply_filters(const std::vector<Condition>& conditions, const Rules& rules, const auto& cell_of) {
   FilterResult result;
   std::size_t column = 0;
   for (const Condition& condition : conditions) {
     bool is_true = false;
-    for (const std::size_t end = column + condition.columns.size(); column < end; ++column)
-      is_true = is_true || condition.values.contains(fold_text(text_of(column)));
+    for (const std::size_t end = column + condition.columns.size(); column < end; ++column) {
+      if (is_true) continue;
+      const tabular::Cell cell = cell_of(column);
+      is_true = condition.test == Condition::Test::equals ? condition.values.contains(fold_text(cell.text))
+                                                          : passes_test(condition, cell, rules);
+    }
     if (condition.effect == Condition::Effect::make_negative) result.is_negative = is_true;
     else if (is_true == (condition.effect == Condition::Effect::exclude)) result.exclusion = condition.columns[0];
   }

@@ -6,19 +6,36 @@
 #include "apps/reconcile/values/text.hpp"
 
 namespace hanse::reconcile {
+namespace {
+
+// The leading letter keeps a spreadsheet from reading the id as a number.
+std::string format_id(Side side, std::uint64_t hash) {
+  std::string id(15, side == kFile ? 'f' : 'c');
+  for (std::size_t i = 1; i < id.size(); ++i) id[i] = "0123456789abcdef"[(hash >> (4 * i)) & 15];
+  return id;
+}
+
+}  // namespace
 
 std::uint64_t Record::fingerprint() const {
   return stable_hash(content(), has(kHasTime) ? static_cast<std::uint64_t>(time().first_ms) : stable_hash(note()));
 }
 
 std::string Record::id() const {
+  if (side() == kChain) return position_id();
+  std::string id = content_id() + "-" + std::to_string(position());
+  return index() == 0 ? id : id + "-" + std::to_string(index() + 1);
+}
+
+std::string Record::content_id() const {
+  return format_id(side(), stable_hash(note(), stable_hash(content(), static_cast<std::uint64_t>(time().first_ms))));
+}
+
+std::string Record::position_id() const {
   std::uint64_t hash = stable_hash(bytes_.substr(kPositionAt, kFlagsAt - kPositionAt), fingerprint());
   if (side() == kChain) hash = stable_hash(origin(), hash);
   else hash = stable_hash(bytes_.substr(kTimeAt, kDurationAt - kTimeAt), hash);
-  // The leading letter keeps a spreadsheet from reading the id as a number.
-  std::string id(15, side() == kFile ? 'f' : 'c');
-  for (std::size_t i = 1; i < id.size(); ++i) id[i] = "0123456789abcdef"[(hash >> (4 * i)) & 15];
-  return id;
+  return format_id(side(), hash);
 }
 
 std::string Record::with_flag(RecordFlag flag) const {
@@ -38,7 +55,7 @@ std::string Record::as_carried(std::string_view file_name) const {
   std::string copy(bytes_.substr(0, kTextsAt));
   copy[kIsNewAt] = 0;
   copy[kFlagsAt] = static_cast<char>(copy[kFlagsAt] & ~kAmbiguous);
-  pack_text(copy, side() == kFile && !is_carried() ? file_name : origin());
+  pack_text(copy, side() == kFile && origin().empty() ? file_name : origin());
   copy += texts_from(1);
   return copy;
 }

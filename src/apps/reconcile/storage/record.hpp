@@ -52,8 +52,11 @@ class Record {
 
   // Identifies the row's content and time, wherever it appears in a file.
   std::uint64_t fingerprint() const;
-  // Returns the id for reports and [accepted], which also depends on the position.
+  // Returns the id for reports and [accepted]. That of a file row is content_id(), a dash and its position.
   std::string id() const;
+  std::string content_id() const;
+  // Returns a digest of the content and the position. [accepted] also takes this for a file row.
+  std::string position_id() const;
 
   std::string with_flag(RecordFlag flag) const;
   std::string with_damage(std::size_t field) const;
@@ -102,7 +105,7 @@ struct RecordDraft {
   std::uint16_t damaged_fields = 0;
   std::optional<TimeSpan> time;
   std::optional<Amount> amount;
-  std::string origin;  // the transaction's hash, or the name of the file that a carried row came from
+  std::string origin;  // the transaction's hash, or the name of a carried row's file or of one of several files
   std::string note;    // why the row is unreadable
   std::vector<std::string> values;
   std::string packed;

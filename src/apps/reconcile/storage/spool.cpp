@@ -14,6 +14,8 @@ namespace {
 
 constexpr std::size_t kReadAheadBytes = std::size_t{32} << 10;
 
+}  // namespace
+
 std::string temporary_directory() {
   const char* directory = std::getenv("TMPDIR");
   return directory != nullptr && *directory != '\0' ? directory : "/tmp";
@@ -24,8 +26,6 @@ std::unexpected<Error> temporary_file_error(std::string_view action) {
   return fail(Code::io, "cannot {} a temporary file in {}: {}; set TMPDIR to a directory with free space", action,
               temporary_directory(), reason);
 }
-
-}  // namespace
 
 void Spool::add(std::string_view item) {
   pack(tail_, static_cast<std::uint32_t>(item.size()));

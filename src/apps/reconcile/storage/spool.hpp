@@ -12,6 +12,10 @@
 
 namespace hanse::reconcile {
 
+std::string temporary_directory();
+// Describes errno. `action` is a verb such as "create".
+std::unexpected<Error> temporary_file_error(std::string_view action);
+
 // The item is valid only during the call.
 using ItemVisitor = std::function<Result<void>(std::string_view item)>;
 

@@ -24,6 +24,10 @@ struct WrittenTime {
 
 // Parses cleaned text. A form that has only one reading, such as ISO 8601, is accepted with any `format`.
 std::optional<WrittenTime> parse_time(std::string_view text, DateFormat format);
+// Parses text that has exactly the form of a pattern such as %d%m%Y. An offset or a zone may follow a time.
+std::optional<WrittenTime> parse_time_with_pattern(std::string_view text, std::string_view pattern);
+// Returns true if the pattern has a year, a month and a day, and only known directives.
+bool is_valid_time_pattern(std::string_view pattern);
 // Accepts only the forms that have one reading.
 std::optional<WrittenTime> parse_unambiguous_time(std::string_view text);
 

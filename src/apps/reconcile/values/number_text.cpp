@@ -33,13 +33,30 @@ bool consume_either_end(std::string_view& text, std::string_view affix) {
   return consume(text, affix) || consume_suffix(text, affix);
 }
 
-bool consume_currency(std::string_view& text) {
-  for (const std::string_view symbol : {"US$", "HK$", "R$", "$", "€", "£", "¥", "￥", "₹", "₩", "₽", "元", "円"})
-    if (consume_either_end(text, symbol)) return true;
-  if (text.size() <= 3) return false;
-  if (is_currency_code(text.substr(0, 3))) return consume(text, text.substr(0, 3));
-  const std::string_view end = text.substr(text.size() - 3);
-  return is_currency_code(end) && consume_suffix(text, end);
+constexpr std::string_view kDollars =
+    "ARS AUD BBD BMD BND BSD BZD CAD CLP COP DOP FJD HKD JMD MXN NZD SGD TTD TWD USD UYU";
+// A symbol comes before any shorter one that it starts or ends with.
+// clang-format off: a table
+constexpr std::pair<std::string_view, std::string_view> kCurrencySymbols[] = {
+    {"US$", "USD"}, {"HK$", "HKD"}, {"NZ$", "NZD"}, {"NT$", "TWD"}, {"MX$", "MXN"}, {"CA$", "CAD"}, {"AU$", "AUD"},
+    {"R$", "BRL"}, {"S$", "SGD"}, {"A$", "AUD"}, {"C$", "CAD"}, {"$", kDollars}, {"€", "EUR"}, {"£", "EGP GBP GIP"},
+    {"CN¥", "CNH CNY"}, {"JP¥", "JPY"}, {"¥", "CNH CNY JPY"}, {"￥", "CNH CNY JPY"}, {"₹", "INR"}, {"₩", "KRW"},
+    {"₽", "RUB"}, {"₺", "TRY"}, {"₴", "UAH"}, {"₪", "ILS"}, {"฿", "THB"}, {"₫", "VND"}, {"₱", "PHP"}, {"₦", "NGN"},
+    {"人民币", "CNH CNY"}, {"元", "CNH CNY HKD TWD"}, {"円", "JPY"}, {"원", "KRW"}, {"kr.", "DKK ISK NOK SEK"},
+    {"kr", "DKK ISK NOK SEK"}, {"zł", "PLN"}, {"Kč", "CZK"}, {"Ft", "HUF"}, {"lei", "RON"}, {"SFr.", "CHF"},
+    {"Fr.", "CHF"}, {"Rs.", "INR LKR NPR PKR"}, {"Rp", "IDR"}, {"руб.", "RUB"}, {"RMB", "CNH CNY"},
+};
+// clang-format on
+
+// Returns the codes that the currency can stand for, or nothing if the text has none.
+std::string_view consume_currency(std::string_view& text) {
+  if (text.empty() || ((is_digit(text.front()) || text.front() == '-') && is_digit(text.back()))) return {};
+  for (const auto& [symbol, codes] : kCurrencySymbols)
+    if (consume_either_end(text, symbol)) return codes;
+  if (text.size() <= 3) return {};
+  for (const std::string_view code : {text.substr(0, 3), text.substr(text.size() - 3)})
+    if (is_currency_code(code) && consume_either_end(text, code)) return code;
+  return {};
 }
 
 // In German and Swiss usage, a dash after the decimal separator replaces the cents: "300,-" is 300.
@@ -55,8 +72,34 @@ int consume_sign(std::string_view& text) {
     text = text.substr(1, text.size() - 2);
     return -1;
   }
-  if (consume_either_end(text, "-") || consume_suffix(text, "DR") || consume_suffix(text, "Dr")) return -1;
-  return consume_either_end(text, "+") || consume_suffix(text, "CR") || consume_suffix(text, "Cr") ? 1 : 0;
+  if (consume_either_end(text, "-") || consume_either_end(text, "DR") || consume_either_end(text, "Dr")) return -1;
+  if (consume_either_end(text, "+") || consume_either_end(text, "CR") || consume_either_end(text, "Cr")) return 1;
+  // Debit and credit, or Soll and Haben. Without a space or decimals, 12D is more likely an id.
+  if (text.size() < 2 || !std::string_view("DCSH").contains(text.back()) || text.find_first_of(" .,") == text.npos)
+    return 0;
+  const int sign = text.back() == 'D' || text.back() == 'S' ? -1 : 1;
+  text.remove_suffix(1);
+  return sign;
+}
+
+struct NumberAffixes {
+  bool is_negative = false;
+  std::string_view currencies;
+};
+
+// The currency may be inside or outside the sign.
+NumberAffixes consume_affixes(std::string_view& text) {
+  NumberAffixes affixes;
+  if (text.empty() || (is_digit(text.front()) && is_digit(text.back()))) return affixes;
+  affixes.currencies = consume_currency(text);
+  text = trimmed(text);
+  if (text == "-" || text == "--") text = "0";
+  consume_dash_for_cents(text);
+  affixes.is_negative = consume_sign(text) < 0;
+  text = trimmed(text);
+  if (affixes.currencies.empty()) affixes.currencies = consume_currency(text);
+  text = trimmed(text);
+  return affixes;
 }
 
 // Moves the integer digits to `plain`. Inner groups may have two digits, as in India.
@@ -78,23 +121,26 @@ bool consume_grouped_digits(std::string_view& text, char group_mark, std::string
 
 std::optional<Amount> parse_local_number(std::string_view text, DecimalSeparator separator) {
   if (text.empty() || text.size() > kNumberSizeMax) return std::nullopt;
-  std::string plain;
-  if (!is_digit(text.front()) || !is_digit(text.back())) {
-    const bool has_outer_currency = consume_currency(text);
-    text = trimmed(text);
-    if (text == "-") return Amount();
-    consume_dash_for_cents(text);
-    if (consume_sign(text) < 0) plain = "-";
-    text = trimmed(text);
-    if (!has_outer_currency) consume_currency(text);
-    text = trimmed(text);
-  }
+  std::string plain = consume_affixes(text).is_negative ? "-" : "";
   const bool is_point = separator == DecimalSeparator::point;
   if (!consume_grouped_digits(text, is_point ? ',' : '.', plain)) return std::nullopt;
   consume(text, is_point ? "." : ",");
   plain += '.';
   plain += text;
   return Amount::parse(plain);
+}
+
+std::string_view currencies_in_amount(std::string_view text) { return consume_affixes(text).currencies; }
+
+std::string currencies_in_cell(std::string_view text) {
+  std::string code(text);
+  for (char& c : code)
+    if (c >= 'a' && c <= 'z') c = static_cast<char>(c - 'a' + 'A');
+  if (is_currency_code(code) && code != "RMB") return code;
+  for (const auto& [symbol, codes] : kCurrencySymbols)
+    if (text == symbol) return std::string(codes);
+  std::erase(code, ' ');
+  return code;
 }
 
 std::optional<Amount> parse_workbook_number(std::string_view text) {

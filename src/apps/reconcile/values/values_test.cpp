@@ -45,6 +45,16 @@ TEST(LocalNumber, IsReadWithEitherSeparator) {
                                               {"-300,-- €", "invalid", "-300"},
                                               {"CHF 300.-", "300", "invalid"},
                                               {"12 DR", "-12", "-12"},
+                                              {"DR 80.00", "-80", "invalid"},
+                                              {"80,00 S", "invalid", "-80"},
+                                              {"80.00C", "80", "invalid"},
+                                              {"12D", "invalid", "invalid"},
+                                              {"-80.00 D", "invalid", "invalid"},
+                                              {"-80,00 zł", "invalid", "-80"},
+                                              {"Fr. -80.00", "-80", "invalid"},
+                                              {"-S$80.00", "-80", "invalid"},
+                                              {"-CN¥80.00", "-80", "invalid"},
+                                              {"--", "0", "0"},
                                               {"100 DBT", "invalid", "invalid"},
                                               {"12-JAN", "invalid", "invalid"},
                                               {"INV123", "invalid", "invalid"},
@@ -72,16 +82,30 @@ TEST(WrittenTime, IsReadInCommonForms) {
     const auto time = parse_time(text, format);
     return time ? TimeZone().format(time->in_zone({})) : "invalid";
   };
-  for (const char* text :
-       {"31.01.2026", "31/1/26", "31-Jan-26", "Saturday, January 31st, 2026", "2026年1月31日", "20260131"})
+  for (const char* text : {"31.01.2026", "31/1/26", "31-Jan-26", "Saturday, January 31st, 2026", "2026年1月31日",
+                           "20260131", "310126", "31012026", "2026. 1. 31.", "31 janv. 2026", "31 de enero de 2026"})
     EXPECT_EQ(read(text), "2026-01-31") << text;
-  for (const char* text : {"2026-01-31T22:05:00.123456+08:00", "31/01/2026 2:05 PM", "20260131140500", "1769868300"})
+  for (const char* text : {"2026-01-31T22:05:00.123456+08:00", "31/01/2026 2:05 PM", "20260131140500", "1769868300",
+                           "2026-01-31-14.05.00.000000", "2026-01-31 15:05:00 CET", "2026-01-31 90500 EST"})
     EXPECT_EQ(read(text), "2026-01-31T14:05:00+00:00") << text;
-  for (const char* text : {"", "29.02.2026", "03/04", "2026-01-31 25:00", "2026-01-31 10:00 CST", "46053"})
+  for (const char* text : {"", "29.02.2026", "03/04", "2026-01-31 25:00", "2026-01-31 10:00 CST", "46053", "1 jui 2026",
+                           "2026-01-31-05:00"})
     EXPECT_EQ(read(text), "invalid") << text;
   for (const char* text : {"26-Jan-31", "31-Jan-2026"}) EXPECT_EQ(read(text, DateFormat::ymd), "2026-01-31") << text;
   EXPECT_EQ(read("46053", DateFormat::excel), "2026-01-31");
   EXPECT_EQ(read("44591.5", DateFormat::excel1904), "2026-01-31T12:00:00+00:00");
+}
+
+TEST(WrittenTime, FollowsAPattern) {
+  const auto read = [](const char* text, const char* pattern) {
+    const auto time = parse_time_with_pattern(text, pattern);
+    return time ? TimeZone().format(time->in_zone({})) : "invalid";
+  };
+  EXPECT_EQ(read("2026-02-01", "%Y-%d-%m"), "2026-01-02");
+  EXPECT_EQ(read("Mo 05MÄR26", "%* %d%b%y"), "2026-03-05");
+  EXPECT_EQ(read("1405/31012026 CET", "%H%M/%d%m%Y"), "2026-01-31T13:05:00+00:00");
+  for (const char* text : {"1012026", "310120261", "31132026"}) EXPECT_EQ(read(text, "%d%m%Y"), "invalid") << text;
+  for (const char* pattern : {"%d%m", "%d%m%Y%", "%d%m%Y%q", "%d%m%Y %H"}) EXPECT_FALSE(is_valid_time_pattern(pattern));
 }
 
 TEST(TimeZone, HandlesClockChanges) {

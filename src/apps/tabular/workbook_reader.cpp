@@ -7,11 +7,12 @@
 namespace hanse::tabular {
 namespace {
 
-class XlsxReader final : public Reader {
+class WorkbookReader final : public Reader {
  public:
-  XlsxReader(HanseWorkbook* workbook, std::string name, const tables_sheets& sheets)
+  WorkbookReader(HanseWorkbook* workbook, std::string name, const tables_sheets& sheets)
       : workbook_(workbook, tables_workbook_free), name_(std::move(name)) {
     for (const tables_text sheet : std::span(sheets.names, sheets.count)) info_.sheets.emplace_back(from_bridge(sheet));
+    info_.format = std::array{Format::xlsx, Format::xls, Format::ods}.at(sheets.format);
     info_.sheet = info_.sheets[sheets.selected];
   }
 
@@ -36,20 +37,20 @@ class XlsxReader final : public Reader {
  private:
   std::unique_ptr<HanseWorkbook, void (*)(HanseWorkbook*)> workbook_;
   std::string name_;
-  FileInfo info_{.format = Format::xlsx};
+  FileInfo info_;
   Row row_;
 };
 
 }  // namespace
 
-Result<std::unique_ptr<Reader>> open_xlsx(const std::string& path, const std::string& name,
-                                          const ReadOptions& options) {
+Result<std::unique_ptr<Reader>> open_workbook(const std::string& path, const std::string& name,
+                                              const ReadOptions& options) {
   HanseWorkbook* workbook = nullptr;
   tables_sheets sheets{};
   const int status =
       tables_workbook_open(to_bridge(path), to_bridge(options.sheet), options.row_size_max, &workbook, &sheets);
   TRY(check_read(status, name, Code::bad_encoding));
-  return std::make_unique<XlsxReader>(workbook, name, sheets);
+  return std::make_unique<WorkbookReader>(workbook, name, sheets);
 }
 
 }  // namespace hanse::tabular

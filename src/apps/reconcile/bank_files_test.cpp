@@ -1,0 +1,215 @@
+// SPDX-License-Identifier: Apache-2.0
+// Copyright the Hanse authors
+#include "apps/reconcile/preview.hpp"
+#include "apps/reconcile/test_ledger.hpp"
+#include "apps/reconcile/test_statements.hpp"
+#include "apps/tabular/test_workbook.hpp"
+
+namespace hanse::reconcile {
+namespace {
+
+class BankFiles : public ReconcileFixture {
+ protected:
+  BankFiles() { ledger.payments = {{"A", "100"}, {"B", "-250"}}; }
+
+  std::string save(const std::string& name, const std::string& content) const {
+    std::ofstream(path(name)) << content;
+    return path(name);
+  }
+  // Returns the first row without its empty cells, or the error.
+  std::string first_row(const std::string& content) const {
+    auto preview = preview_file(save("preview", content), {});
+    if (!preview) return preview.error().text;
+    std::erase(preview->rows.at(0), "");
+    return fmt::format("{}", fmt::join(preview->rows[0], "|"));
+  }
+  static std::string replaced(std::string text, std::string_view from, std::string_view to) {
+    return text.replace(text.find(from), from.size(), to);
+  }
+
+  TestStatement statement{{{"A", 100}, {"B", -250}}};
+};
+
+class Statements : public BankFiles {
+ protected:
+  Statements() { columns = kStatementRules; }
+};
+
+TEST_F(Statements, NeedNoColumnMapping) {
+  columns = "[field.reference]\nchain=reference\n[amount]\nchain=cents\ndecimals=2\n";
+  match = "[match.all]\nkeys=reference,date\n";
+  for (const std::string& text : {statement.camt(), statement.mt940(), statement.bai2(), statement.ofx()}) {
+    expect_text(run(text), "matched 2:2");
+    EXPECT_TRUE(summary.is_clean()) << text;
+  }
+}
+
+TEST_F(Statements, AreNeverCleanWhenCutAnywhere) {
+  statement.closing_error = 1;
+  statement.opening += 6;  // The last digit of the closing balance matters.
+  for (const std::string& text : {statement.camt(), statement.mt940(), statement.bai2()})
+    expect_text(run(text), "wrong_total 1:0");
+  statement.closing_error = 0;
+  for (const std::string& text : {statement.camt(), statement.mt940(), statement.bai2(), statement.ofx()}) {
+    for (std::size_t cut = 1; cut < 40; ++cut) {
+      if (text.starts_with("01,") && cut < 7) continue;  // BAI2 ends with counts.
+      EXPECT_FALSE(run(text.substr(0, text.size() - cut)).contains("matched") && summary.is_clean()) << cut << text;
+    }
+  }
+}
+
+TEST_F(Statements, ReadCamtWithPrefixesReversalsAndDeclaredEncodings) {
+  EXPECT_EQ(
+      first_row("<?xml version='1.0' encoding='ISO-8859-2'?><c:Document xmlns:c='u'><c:BkToCstmrDbtCdtNtfctn><c:Ntfctn>"
+                "<c:Ntry><c:Amt Ccy='PLN'>1.50</c:Amt><c:CdtDbtInd>CRDT</c:CdtDbtInd><c:RvslInd>true</c:RvslInd>"
+                "<c:Sts><c:Cd>BOOK</c:Cd></c:Sts><c:BookgDt><c:Dt>2026-01-02+01:00</c:Dt></c:BookgDt><c:NtryDtls>"
+                "<c:TxDtls><c:RltdPties><c:Cdtr><c:Pty><c:Nm>Pawe\xB3 &amp; <![CDATA[<Co>]]></c:Nm></c:Pty></c:Cdtr>"
+                "</c:RltdPties></c:TxDtls></c:NtryDtls></c:Ntry></c:Ntfctn></c:BkToCstmrDbtCdtNtfctn></c:Document>"),
+      "2026-01-02|1.5|PLN|Paweł & <Co>|booked|true");
+}
+
+TEST_F(Statements, ExcludePendingEntriesUnlessTheRulesFilterTheStatus) {
+  const std::string text = statement.camt("<Ntry>" + TestStatement::camt_amount(7) +
+                                          "<Sts>PDNG</Sts><ValDt><Dt>2026-01-01</Dt></ValDt></Ntry>");
+  EXPECT_EQ(run(text), "matched 2:2, excluded 1:0, not_data 1:0");
+  EXPECT_EQ(run(text, "[file.only]\nstatus=booked,pending"), "only_in_file 1:0, matched 2:2, not_data 1:0");
+}
+
+TEST_F(Statements, SplitABatchOnlyIfItsDetailsAddUp) {
+  statement.is_other_dialect = true;
+  EXPECT_EQ(run(statement.camt()), "matched 2:2, not_data 1:0");
+  EXPECT_EQ(run(replaced(statement.camt(), ">2.50<", ">2.51<")), "only_in_file 1:0, only_on_chain 0:2, not_data 1:0");
+  EXPECT_TRUE(has_note("kept as one row"));
+}
+
+TEST_F(Statements, ReadTheDialectsOfMt940AndBai2) {
+  const auto mt940 = [&](std::string_view entry) {
+    return first_row(fmt::format(":20:1\n:25:K\n:60F:C260101EUR1,\n:61:{}\n:62F:C260101EUR0,\n-", entry));
+  };
+  EXPECT_EQ(mt940("2601011231RCR1,NTRFNONREF//B\n:86:166?20EREF+E?21SVWZ+Re  \n?22nt?31DE1?32Ann"),
+            "2025-12-31|2026-01-01|-1|EUR|E|B|Ann|DE1|Rent|NTRF|booked|true|K|1");
+  expect_text(mt940("260101D1,NTRFEREF\n:86:/EREF/E//CNTP/NL1/INGBNL2A/A\nnn//"), "|-1|EUR|E|Ann|NL1|");
+  expect_text(mt940("260101X1,NTRF"), "is not an entry|unreadable");
+  expect_text(first_row(replaced(statement.bai2(), "EUR", "JPY")), "|100|JPY|A|B1|Rent, May|");
+  expect_text(run(replaced(statement.bai2(), "\n99,", "\n99,1")), "wrong_total 1:0");
+}
+
+TEST_F(Statements, MustFollowEachOther) {
+  const TestStatement first{{{"A", 100}}}, second{{{"B", -250}}, first.closing()}, later{{{"B", -250}}, 5};
+  request.more_files = {save("first.xml", first.camt())};
+  EXPECT_EQ(run(second.camt()), "matched 2:2, not_data 2:0");
+  EXPECT_TRUE(summary.is_clean());
+  EXPECT_EQ(run(later.camt()), "matched 2:2, not_data 2:0");
+  EXPECT_TRUE(has_note("In doubt: the balances"));
+  request.more_files.clear();
+  run(replaced(statement.mt940(), ":62F:", ":62M:"));
+  EXPECT_TRUE(has_note("In doubt: a page"));
+  run(replaced(statement.camt(), "<Acct>", "<StmtPgntn><PgNb>1</PgNb><LastPgInd>false</LastPgInd></StmtPgntn><Acct>"));
+  EXPECT_TRUE(has_note("In doubt: a page"));
+}
+
+TEST_F(Statements, StayWithinTheLimitsOfXml) {
+  std::string nested;
+  for (int i = 0; i < 70; ++i) nested += "<a>";
+  expect_text(run(statement.camt(nested)), "limit of 64 levels");
+  expect_text(run(statement.camt("<a>" + std::string(std::size_t{3} << 20, 'x') + "</a>")), "longer than 1 MiB");
+}
+
+TEST_F(BankFiles, CountARowOfSeveralFilesOnce) {
+  request.more_files = {save("second.csv", "Amount;Ref\n1;A\n-2,50;B\n")};
+  EXPECT_EQ(run("Ref,Amount\nA,1\n"), "matched 2:2, excluded 1:0");
+  EXPECT_FALSE(summary.is_clean());
+  EXPECT_EQ(run("Ref,Amount\nA,1\n", "[file]\noverlap=skip"), "matched 2:2, excluded 1:0");
+  EXPECT_TRUE(summary.is_clean());
+  EXPECT_EQ(run("Ref,Amount\nA,1\n", "[file]\noverlap=keep"), "duplicate 1:0, matched 2:2");
+  EXPECT_EQ(run("Ref,Amount\nA,1\nA,1\n"), "duplicate 1:0, matched 2:2, excluded 1:0");
+}
+
+TEST_F(BankFiles, MayBeZippedOrHaveSeveralSheets) {
+  auto writer = tabular::XlsxWriter::create(path("book.xlsx")).value();
+  for (const TextRow& row : {TextRow{"A", "1"}, TextRow{"X", "9"}}) {
+    ASSERT_TRUE(writer.add_sheet(row[0], std::vector<tabular::XlsxColumn>{{"Ref"}, {"Amount"}}));
+    ASSERT_TRUE(writer.add_row(row));
+  }
+  ASSERT_TRUE(writer.finish());
+  tabular::save_zip(path("all.zip"),
+                    {{"../b.csv", "Ref,Amount\nB,-2.5\n"}, {"a.xlsx", read("book.xlsx")}, {"z.pdf", "%PDF-1"}});
+  expect_text(run(read("all.zip")), "z.pdf: it is a PDF");
+  EXPECT_EQ(run(read("all.zip"), "[file]\nmembers=*.[cx]*\nsheets=*"), "only_in_file 1:0, matched 2:2");
+  EXPECT_EQ(first_difference("file_name"), "file.csv/a.xlsx [X]");
+  EXPECT_TRUE(has_note("leaves out: z.pdf"));
+  EXPECT_EQ(run(read("book.xlsx"), "[file]\nsheets=X,A"), "only_in_file 1:0, only_on_chain 0:1, matched 1:1");
+}
+
+TEST_F(BankFiles, AreInOneCurrency) {
+  const std::string mixed = "Ref,Amount\nA,1.00 JPY\nB,-€2.50\n";
+  EXPECT_EQ(run(mixed), "matched 2:2");
+  EXPECT_FALSE(summary.is_clean());
+  EXPECT_EQ(run(mixed, "[amount]\ncurrency=eur"), "only_on_chain 0:1, unreadable 1:0, matched 1:1");
+  EXPECT_EQ(run("Ref,Amount\nA,$1\nB,-2.50 CAD\n"), "matched 2:2");
+  EXPECT_TRUE(has_note("amounts are in CAD."));
+  EXPECT_EQ(run("Ref,Amount,Ccy\nA,1,usd\nB,-2.50,CAD\n", "[amount]\ncurrency=USD\nfile_currency=Ccy"),
+            "only_on_chain 0:1, unreadable 1:0, matched 1:1");
+}
+
+TEST_F(BankFiles, MayHaveSeveralCurrenciesIfEachHasItsToken) {
+  ledger.payments[1].token = "0x02";
+  save("tokens.csv", "EUR,0x01\nUSD,0x02\n");
+  const std::string rules =
+      "compare=token\n[amount]\nfile_currency=Ccy\n[field.token]\nfile=Ccy\nchain=token_address\nlookup=tokens.csv";
+  EXPECT_EQ(run("Ref,Amount,Ccy\nA,1,EUR\nB,-2.5,USD\n", rules), "matched 2:2");
+  EXPECT_TRUE(summary.is_clean());
+}
+
+TEST_F(BankFiles, ExplainTheirBalances) {
+  for (const auto& [rows, is_clean] :
+       std::initializer_list<std::pair<std::string, bool>>{{"A,1,11\nB,-2.5,8.5\n", true},
+                                                           {"B,-2.5,8.5\nA,1,11\n", true},
+                                                           {"A,1,11\nB,-2.5,8\n", false},
+                                                           {"A,1,\nB,-2.5,\n", false}}) {
+    EXPECT_EQ(run("Ref,Amount,Saldo\n" + rows, "[amount]\nbalance=Saldo"), "matched 2:2");
+    EXPECT_EQ(summary.is_clean(), is_clean) << rows;
+  }
+  const std::string rules = "[file]\nopening_labels=Old balance\nclosing_labels=New balance",
+                    rows = "Ref,Amount\nA,1\nB,-2.5\n";
+  EXPECT_EQ(run("New balance: 8.50\n" + rows + "Old balance,10\n", rules), "matched 2:2, not_data 2:0");
+  EXPECT_TRUE(summary.is_clean());
+  EXPECT_EQ(run("Old balance,10\n" + rows + "New balance,9\n", rules), "wrong_total 1:0, matched 2:2, not_data 1:0");
+}
+
+TEST_F(BankFiles, MayHaveFeesAndAccountsThatATableTranslates) {
+  save("accounts.csv", "IBAN;Address\nDE02 1234;A\nde03;B\n");
+  const std::string rules = "[field.ref]\nlookup=accounts.csv\n[amount]\nfee=Fee\n";
+  EXPECT_EQ(run("Ref,Amount,Fee\nde021234,1.25,0.25\nDE03,-2.5,\nDE04,1,\n", rules), "only_in_file 1:0, matched 2:2");
+  EXPECT_TRUE(has_note("lacks: 1"));
+  const std::string negative = "Ref,Amount,Fee\nDE021234,1.25,-0.25\nDE03,-2,-0.5\n";
+  EXPECT_EQ(run(negative, rules), "only_on_chain 0:2, unreadable 2:0");
+  EXPECT_EQ(run(negative, rules + "fee_sign=negative"), "matched 2:2");
+  save("accounts.csv", "DE03,A\nDE03,B\n");
+  expect_text(run(negative, rules), "row 2: \"DE03\" already has another value");
+}
+
+TEST_F(BankFiles, AreFilteredByRangesPatternsAndQuotedValues) {
+  const std::string csv = "Ref,Amount,Day,Memo\nA,1,31.01.2026,\"Doe, J\"\nB,-2.50,01.02.2026,Fee 7\n";
+  const std::string only_a = "only_on_chain 0:1, matched 1:1, excluded 1:0";
+  for (const char* rules : {"[file.only]\nAmount >= 0", "[file.only]\nDay <= 2026-01-31",
+                            "[file.except]\nMemo ~= ^fee \\d", "[file.only]\nMemo = \"Doe, J\""})
+    EXPECT_EQ(run(csv, rules), only_a) << rules;
+  EXPECT_EQ(run(csv, "[file.only]\nMemo >= 5"), "matched 2:2");
+  EXPECT_EQ(run(csv, "[chain.except]\ncents >= 1.01\ncents <= -2.5"), "only_in_file 1:0, matched 1:1, excluded 0:1");
+  EXPECT_TRUE(has_note("by the filter on cents: 1, with the sum -2.5."));
+}
+
+TEST_F(BankFiles, KeepAnAcceptedRowWhenItMoves) {
+  const std::string header = "Ref,Amount\n", rows = "A,1\nB,-2.5\n", fee = "FEE,-1\n";
+  run(header + fee + rows);
+  const std::string id = first_difference("file_row_id"), accepted = fmt::format("[accepted]\n{}=fee\n", id);
+  EXPECT_EQ(run(header + rows + fee, accepted), "matched 2:2, accepted 1:0");
+  EXPECT_EQ(run(header + rows + fee + fee, accepted), "only_in_file 1:0, matched 2:2, accepted 1:0");
+  EXPECT_EQ(run(header + fee + fee + rows, accepted + first_difference("file_row_id") + "=again"),
+            "matched 2:2, accepted 2:0");
+  EXPECT_EQ(run(header + fee + rows, "[accepted]\nff94706bc0cae1e=an id without a dash"), "matched 2:2, accepted 1:0");
+}
+
+}  // namespace
+}  // namespace hanse::reconcile

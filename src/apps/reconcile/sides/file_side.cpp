@@ -1,0 +1,134 @@
+// SPDX-License-Identifier: Apache-2.0
+// Copyright the Hanse authors
+#include "apps/reconcile/sides/file_side.hpp"
+
+#include "apps/reconcile/sides/header.hpp"
+#include "apps/reconcile/statements/statement_reader.hpp"
+#include "apps/reconcile/values/digest.hpp"
+#include "base/text_encoding.hpp"
+
+namespace hanse::reconcile {
+namespace {
+
+// Several currencies are in order if no row can match without its currency, such as through a table of tokens.
+bool compares_currencies(const Rules& rules) {
+  const std::string column =
+      column_key(rules.amount.currency_column.empty() ? "currency" : rules.amount.currency_column);
+  const auto is_currency = [&](std::size_t field) { return column_key(rules.fields[field].file_column) == column; };
+  return std::ranges::all_of(rules.matches, [&](const MatchRule& rule) {
+    return std::ranges::any_of(rule.keys, is_currency) || std::ranges::any_of(rule.compared, is_currency);
+  });
+}
+
+}  // namespace
+
+Result<void> FileSide::prepare() {
+  for (const Field& field : rules_.fields) {
+    auto& lookup = lookups_.emplace_back();
+    if (field.lookup_path.empty()) continue;
+    lookup = TRY(LookupTable::load(field.lookup_path));
+    const std::string digest = TRY(sha256_of_file(field.lookup_path));
+    caveats_.notes.push_back(fmt::format("The lookup table of {} has the SHA-256 {}.", field.name, digest));
+  }
+  return survey(sources_.front());
+}
+
+Result<void> FileSide::survey(const FileSource& source) {
+  surveyed_.reset();
+  const auto reader = TRY(open_business_file(source.path, source.options));
+  if (source.may_be_empty) {
+    if (TRY(reader->next()) == nullptr) return {};
+    TRY(reader->rewind());
+  }
+  auto file = survey_file(*reader, rules_);
+  if (!file && sources_.size() > 1 && file.error().code == Code::bad_config)
+    return fail(file.error(), "{}: {}", printable(source.name), file.error().text);
+  if (!file) return pass(file);
+  surveyed_ = *std::move(file);
+  row_count_ += surveyed_->row_count;
+  formats_.insert(tabular::describe(surveyed_->info));
+  statements_.add(statement_findings(*reader));
+  add_caveats(source, surveyed_->caveats);
+  return {};
+}
+
+void FileSide::add_caveats(const FileSource& source, const Caveats& caveats) {
+  const std::string prefix = sources_.size() > 1 ? printable(source.name) + ": " : "";
+  for (const std::string& note : caveats.notes) caveats_.notes.push_back(prefix + note);
+  for (const std::string& doubt : caveats.doubts) caveats_.doubts.push_back(prefix + doubt);
+}
+
+Result<void> FileSide::read(FileRecordOptions options, const RecordVisitor& visit_repeated) {
+  const RecordVisitor visit = options.visit_data;
+  const FieldSet intact_on_chain = options.truncated_ids;
+  Sorter records(rules_.sorter_bytes());
+  std::string item;
+  if (sources_.size() > 1 && rules_.file.overlap != FileOptions::Overlap::keep) {
+    options.visit_data = [&](Record record, std::string_view exclusion) {
+      if (!exclusion.empty() || record.has(kUnreadable)) {
+        visit(record, exclusion);
+        return;
+      }
+      item.clear();
+      pack(item, record.fingerprint());
+      pack(item, record.index());
+      records.add(item.append(record.bytes()));
+    };
+  }
+  options.lookups = std::move(lookups_);
+  for (std::uint32_t index = 0; index < sources_.size(); ++index) {
+    if (index > 0) TRY(survey(sources_[index]));
+    if (!surveyed_) continue;
+    options.source_index = index;
+    if (sources_.size() > 1) options.source_name = sources_[index].name;
+    options.truncated_ids = intact_on_chain & ~surveyed_->has_intact_long_ids;
+    add_caveats(sources_[index], TRY(read_file_records(*surveyed_, rules_, options, currencies_)));
+  }
+  surveyed_.reset();
+  if (formats_.empty()) return fail(Code::bad_request, "all sheets are empty; a file needs at least a header");
+  const Caveats of_statements = statements_.caveats(rules_.file.overlap == FileOptions::Overlap::skip);
+  std::ranges::copy(of_statements.notes, std::back_inserter(caveats_.notes));
+  std::ranges::copy(of_statements.doubts, std::back_inserter(caveats_.doubts));
+  if (!compares_currencies(rules_)) currencies_.report(caveats_);
+  return visit_once(records, visit, visit_repeated);
+}
+
+// Identical rows count as often as they occur in the one source that has most of them.
+Result<void> FileSide::visit_once(Sorter& records, const RecordVisitor& visit, const RecordVisitor& visit_repeated) {
+  std::optional<std::uint64_t> fingerprint;
+  std::uint32_t first_source = 0;
+  std::uint32_t source = 0;
+  std::uint64_t counted = 0;
+  std::uint64_t in_source = 0;
+  std::uint64_t repeated_count = 0;
+  TRY(records.for_each([&](std::string_view item) {
+    const auto next_fingerprint = unpack<std::uint64_t>(item);
+    const auto next_source = unpack<std::uint32_t>(item);
+    if (next_fingerprint != fingerprint) {
+      counted = 0;
+      first_source = next_source;
+    }
+    in_source = next_fingerprint == fingerprint && next_source == source ? in_source + 1 : 1;
+    fingerprint = next_fingerprint;
+    source = next_source;
+    if (in_source > counted) {
+      counted = in_source;
+      visit(Record(item), "");
+    } else {
+      ++repeated_count;
+      visit_repeated(Record(item), fmt::format("repeats a row of {}", sources_[first_source].name));
+    }
+    return Result<void>();
+  }));
+  if (repeated_count == 0) return {};
+  if (rules_.file.overlap == FileOptions::Overlap::skip)
+    caveats_.notes.push_back(fmt::format("Rows excluded because an earlier file has them: {}.", repeated_count));
+  else
+    caveats_.doubts.push_back(
+        fmt::format("rows were excluded because an earlier file has identical rows: {}. Set [file] overlap = skip if "
+                    "the files overlap, or keep if these are separate payments.",
+                    repeated_count));
+  return {};
+}
+
+}  // namespace hanse::reconcile

@@ -1,0 +1,47 @@
+// SPDX-License-Identifier: Apache-2.0
+// Copyright the Hanse authors
+// Reads all the files and sheets of a run, one after another, and keeps a row that several of them list from counting
+// twice.
+#pragma once
+
+#include "apps/reconcile/sides/file_records.hpp"
+#include "apps/reconcile/sides/file_sources.hpp"
+#include "apps/reconcile/statements/statement_rows.hpp"
+
+namespace hanse::reconcile {
+
+class FileSide {
+ public:
+  // The arguments must outlive this object.
+  FileSide(const FileSources& sources, const Rules& rules)
+      : sources_(sources.list()), rules_(rules), currencies_(rules.amount.currency), caveats_{sources.notes()} {}
+
+  // Loads the lookup tables and surveys the first source, so that most errors appear before the slow scan of the
+  // ledger.
+  Result<void> prepare();
+  // Passes every row to one of the visitors in `options`, or to `visit_repeated`. `options.truncated_ids` are the
+  // fields in which the ledger has intact long ids.
+  Result<void> read(FileRecordOptions options, const RecordVisitor& visit_repeated);
+
+  // These describe the files that have been read.
+  std::uint64_t row_count() const { return row_count_; }
+  const Caveats& caveats() const { return caveats_; }
+  std::string describe_formats() const { return fmt::format("{}", fmt::join(formats_, "; ")); }
+
+ private:
+  Result<void> survey(const FileSource& source);
+  void add_caveats(const FileSource& source, const Caveats& caveats);
+  Result<void> visit_once(Sorter& records, const RecordVisitor& visit, const RecordVisitor& visit_repeated);
+
+  const std::vector<FileSource>& sources_;
+  const Rules& rules_;
+  std::vector<std::optional<LookupTable>> lookups_;
+  std::optional<SurveyedFile> surveyed_;  // none for an empty sheet
+  std::uint64_t row_count_ = 0;
+  std::set<std::string> formats_;
+  StatementFindings statements_;
+  CurrencyCheck currencies_;
+  Caveats caveats_;
+};
+
+}  // namespace hanse::reconcile
