@@ -54,8 +54,8 @@ const open = (file: File): Promise<void> =>
     <p class="faint">
       {{
         t(
-          'CSV, TSV, xlsx or JSON Lines, up to 4 MiB. The node does not keep the file.',
-          '支持 CSV、TSV、xlsx 和 JSON Lines，最大 4 MiB。节点不会保留文件。',
+          'A bank statement, CSV, a workbook or JSON Lines, up to 4 MiB. The node does not keep the file.',
+          '支持银行对账单、CSV、工作簿和 JSON Lines，最大 4 MiB。节点不会保留文件。',
         )
       }}
     </p>
