@@ -2,6 +2,7 @@
 // Copyright the Hanse authors
 #include "node/queries/export_queries.hpp"
 
+#include "node/queries/assets/block_assets.hpp"
 #include "node/queries/node_service.hpp"
 
 namespace hanse::node {
@@ -16,15 +17,19 @@ BlockNumber oldest_exportable(const ledger::LedgerView& view) {
   return view.first_whole() > 1 ? view.first_whole() : 0;
 }
 
-Result<port::ExportedBlock> exported_block(const ledger::LedgerView& view, BlockNumber number) {
-  auto header = TRY(view.header(number));
-  auto stored = TRY(stored_that_ran(view, header.header));
-  auto receipts = TRY(view.receipts(number));
-  const auto hashes = TRY(view.run_hashes(number));
+Result<port::ExportedBlock> exported_block(const ViewPtr& view, BlockNumber number, const port::ExportBlocks& query,
+                                           TokenReader& tokens) {
+  auto header = TRY(view->header(number));
+  auto receipts = TRY(view->receipts(number));
+  port::ExportedBlock block{std::move(header.header), header.hash, {}};
+  if (query.coins_from && number >= *query.coins_from) block.coins = TRY(block_coins(view, block.header, receipts));
+  if (query.with_tokens) block.tokens = TRY(tokens.read(number, receipts));
+  if (query.omits_transactions) return block;
+  auto stored = TRY(stored_that_ran(*view, block.header));
+  const auto hashes = TRY(view->run_hashes(number));
   if (receipts.size() != stored.size() || hashes.size() != stored.size())
     return fail(Code::corrupt, "ledger: block {} has {} receipts and {} hashes for {} transactions", number,
                 receipts.size(), hashes.size(), stored.size());
-  port::ExportedBlock block{std::move(header.header), header.hash, {}};
   block.transactions.reserve(stored.size());
   for (std::size_t i = 0; i < stored.size(); ++i)
     block.transactions.push_back(
@@ -60,8 +65,9 @@ Result<port::ExportBlocks::Page> export_page(const ViewPtr& view, const port::Ex
                 query.first, oldest);
   port::ExportBlocks::Page page;
   ExportBudget budget(limits);
+  TokenReader tokens(view);
   for (BlockNumber number = query.first; number <= std::min(query.last, view->head().number); ++number) {
-    page.blocks.push_back(TRY(exported_block(*view, number)));
+    page.blocks.push_back(TRY(exported_block(view, number, query, tokens)));
     tars::ByteCount count;
     tars::Encoder(count).top(page.blocks.back());
     budget.add(count.size);
@@ -123,9 +129,11 @@ void NodeService::handle(port::ReadExport request, port::ReplyTo<port::ReadExpor
     reply(fail(Code::bad_request, "the export query is malformed or needs a newer node: {}", decoded.error().text));
     return;
   }
-  // An exporter that follows the head must not queue behind other clients' calls and traces.
+  // An exporter that follows the head must not queue behind other clients' calls and traces. Executing blocks again,
+  // however, must not delay subscriptions.
   const auto* blocks = std::get_if<port::ExportBlocks>(&decoded->query);
-  const bool is_following = blocks != nullptr && blocks->first >= host_.view()->head().number - kFollowerLagMax;
+  const bool is_following = blocks != nullptr && !blocks->coins_from && !blocks->with_tokens &&
+                            blocks->first >= host_.view()->head().number - kFollowerLagMax;
   Jobs& jobs = is_following ? host_.news_jobs() : host_.client_jobs();
   jobs.post([view = host_.view(), query = std::move(*decoded), cache = export_cache_,
              reply = std::move(reply)]() mutable { reply(export_chunk(view, query, *cache)); });

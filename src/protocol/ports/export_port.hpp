@@ -8,7 +8,8 @@
 
 #include <variant>
 
-#include "protocol/block.hpp"
+#include "protocol/assets/coin_movement.hpp"
+#include "protocol/assets/token_events.hpp"
 
 namespace hanse::port {
 
@@ -43,8 +44,11 @@ struct ExportedBlock {
   BlockHeader header;
   Hash header_hash;
   std::vector<ExportedTransaction> transactions;  // those that ran
+  std::optional<BlockCoins> coins;  // This and `tokens` are absent unless requested, and an older node omits them.
+  std::optional<BlockTokens> tokens;
   static void fields(auto& self, auto&& field) {
-    field(1, self.header), field(2, self.header_hash), field(3, self.transactions);
+    field(1, self.header), field(2, self.header_hash), field(3, self.transactions), field(4, self.coins);
+    field(5, self.tokens);
   }
 };
 
@@ -56,7 +60,13 @@ struct ExportBlocks {
   };
   BlockNumber first = 0;
   BlockNumber last = 0;
-  static void fields(auto& self, auto&& field) { field(1, self.first), field(2, self.last); }
+  std::optional<BlockNumber> coins_from;  // The node executes the blocks from this one on again.
+  bool with_tokens = false;
+  bool omits_transactions = false;
+  static void fields(auto& self, auto&& field) {
+    field(1, self.first), field(2, self.last), field(3, self.coins_from), field(4, self.with_tokens);
+    field(5, self.omits_transactions);
+  }
 };
 
 // A row of a user table after a block.
