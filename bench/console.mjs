@@ -15,7 +15,10 @@ import { median, summary, table } from './figures.mjs';
 
 // Of all its threads, in ticks of 10 ms.
 const cpuMs = pid => 10 * readFileSync(`/proc/${pid}/stat`, 'utf8').split(') ')[1].split(' ').slice(11, 13).reduce((sum, ticks) => sum + Number(ticks), 0);
-const caughtUp = url => until('the index has every block', 600_000, async () => (await ask(url, 'contracts')).status === 200);
+const caughtUp = url => until('the index has every block and its coin movements', 600_000, async () => {
+  const { status, answer } = await ask(url, 'transactions', { address: `0x${'5a'.repeat(20)}` });
+  return status === 200 && answer.coin_gaps.length === 0;
+});
 
 // Microseconds of the node's CPU for a transaction, until the index has it too.
 async function load(chain, workload, txs, hasIndex, receivers = 100_000) {

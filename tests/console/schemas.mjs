@@ -77,6 +77,9 @@ async function useChain(chain) {
   const { Bell } = compile(SOURCE), wallet = walletAt(chain.web3(0)), bell = await deploy(wallet, Bell), address = bell.at;
   const { hash } = await (await bell.ring()).wait();
   await until('the index has it', 30_000, async () => (await call('transactions', { address, only: 'events' })).items.length);
+  const payment = await (await wallet.sendTransaction({ to: `0x${'5a'.repeat(20)}`, value: 1 })).wait();
+  await call('transaction', { hash: payment.hash });
+  await call('transactions', { address: wallet.address });
   await call('save-contract', { address, abi: Bell.abi, source: SOURCE });
   await call('set-label', { address, label: 'Bell' });
   assert.equal((await call('abi-entries', { type: 'event' })).length, 1);

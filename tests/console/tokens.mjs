@@ -132,7 +132,8 @@ async function filterLists(page, dev, rye) {
       before = older;
     }
     assert(found.length > 2);
-    assert.deepEqual(found, all.filter(one => !one.status && one.time_ms >= filters.since_ms && one.time_ms < filters.until_ms));
+    const expected = all.filter(one => !one.status && one.time_ms >= filters.since_ms && one.time_ms < filters.until_ms);
+    assert.deepEqual(found, expected.map(one => (subject.address ? { ...one, coins: { received: '0', paid: one.value, fee: '0' } } : one)));
   }
 }
 

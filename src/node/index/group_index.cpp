@@ -18,6 +18,7 @@ constexpr std::chrono::seconds kFollowEvery{1}, kRetryAfter{10};
 constexpr std::chrono::milliseconds kBatchWithin{250};  // bounds a query's wait for the thread
 constexpr std::chrono::seconds kCatchUpWithin{3};       // bounds its wait for missing blocks
 constexpr std::size_t kBatchSizeMax = 100'000, kBalancesPerBatchMax = 20'000, kJobsMax = 1'024;
+constexpr BlockNumber kCoinLagAwaitedMax = 1'000;  // Queries do not wait for a longer backfill.
 constexpr std::size_t kAnswerBytesMax = 64u << 20;
 constexpr kv::StoreMemory kStoreMemory{8u << 20, 16u << 20};
 
@@ -40,15 +41,42 @@ Result<void> add_calls(const Node& node, const port::BlockView& block, const Log
   return {};
 }
 
-Result<void> add_block(const Node& node, const port::BlockView& block, IndexDepth depth, const Log& log,
+Result<bool> reports_decimals(const Node& node, Suite suite, const Address& contract) {
+  const Hash hash = hash_of(suite, as_bytes("decimals()"));
+  const port::CallContract call{
+      .to = contract, .input = to_bytes(BytesView(hash).first(4)), .gas_limit = kTokenInfoGas};
+  const auto result = port::ask(node, call);
+  if (!result && result.error().code != Code::execution_failed) return pass(result);
+  return result && result->status == 0 && decode_token_decimals(result->output).has_value();
+}
+
+Result<void> add_nonstandard_transfers(const Node& node, Suite suite, std::span<const Receipt> receipts,
+                                       index::TokenBatch& tokens) {
+  const TokenEvents events(suite);
+  std::map<Address, bool> is_wrapped_coin;
+  for (const Receipt& receipt : receipts) {
+    for (const NonstandardTransfer& transfer : events.nonstandard_transfers(receipt)) {
+      const Address& contract = receipt.logs[transfer.log].address;
+      const bool is_wrap = transfer.form == NonstandardTransfer::Form::wrapped;
+      if (is_wrap && !is_wrapped_coin.contains(contract))
+        is_wrapped_coin[contract] = TRY(reports_decimals(node, suite, contract));
+      if (!is_wrap || is_wrapped_coin[contract]) tokens.add(contract, transfer);
+    }
+  }
+  return {};
+}
+
+Result<void> add_block(const Node& node, const port::BlockView& block, const IndexConfig& config, const Log& log,
                        index::Batch& batch, index::TokenBatch* tokens) {
   if (block.transactions.empty()) return {};
   const auto receipts = TRY(port::ask(node, port::GetBlockReceipts{block.hash}));
   for (std::size_t i = 0; i < std::min(block.transactions.size(), receipts.size()); ++i)
     batch.add(block.transactions[i], receipts[i]);
-  if (tokens != nullptr)
+  if (tokens != nullptr) {
     for (const Receipt& receipt : receipts) tokens->add(receipt);
-  return depth == IndexDepth::calls ? add_calls(node, block, log, batch) : Result<void>();
+    TRY(add_nonstandard_transfers(node, config.suite, receipts, *tokens));
+  }
+  return config.depth == IndexDepth::calls ? add_calls(node, block, log, batch) : Result<void>();
 }
 
 // Returns the first complete block in (missing, last], or last + 1 if there is none.
@@ -194,7 +222,7 @@ void GroupIndex::run() {
   std::unique_lock lock(mutex_);
   for (;;) {
     const auto has_work = [this] { return !is_open_ || must_rebuild_ || !jobs_.empty(); };
-    const bool is_idle = !is_current || (*is_current && !needs_backfill());
+    const bool is_idle = !is_current || (*is_current && !needs_backfill() && coin_lag() == 0);
     if (is_idle && config_.is_on_demand) wakes_.wait(lock, has_work);
     else if (is_idle) wakes_.wait_for(lock, is_current ? kFollowEvery : kRetryAfter, has_work);
     if (!is_open_) break;
@@ -202,15 +230,21 @@ void GroupIndex::run() {
     if (std::exchange(must_rebuild_, false)) head_.reset();
     lock.unlock();
     const auto until = std::chrono::steady_clock::now() + kCatchUpWithin;
-    do is_current = follow();
-    while (is_current == false && !jobs.empty() && std::chrono::steady_clock::now() < until);
+    const auto must_wait = [&] {
+      return is_current == false || (is_current && coin_lag() > 0 && coin_lag() <= kCoinLagAwaitedMax);
+    };
+    do {
+      is_current = follow();
+      if (is_current) add_coins();
+    } while (must_wait() && !jobs.empty() && std::chrono::steady_clock::now() < until);
     lock.lock();
     const std::string stall_reason = is_current ? "" : is_current.error().text;
     if (!stall_reason.empty() && stall_reason != progress_.stall_reason && is_open_)
       log_.warn("indexing has stalled: {}", stall_reason);
     if (is_open_) {
       progress_.number = head_ ? head_->number : 0;
-      progress_.token_number = tokens_.last;
+      progress_.token_number = tokens_.complete_last();
+      progress_.coin_number = coins_.last;
       progress_.stall_reason = stall_reason;
     }
     lock.unlock();
@@ -238,6 +272,7 @@ Result<void> GroupIndex::open_store() {
   head_.reset();
   store_ = TRY(config_.folder.empty() ? kv::open_memory() : kv::open_rocksdb(config_.folder, kStoreMemory));
   tokens_ = TRY(index::read_token_range(*store_->snapshot()));
+  coins_ = TRY(index::read_coin_coverage(*store_->snapshot()));
   head_ = TRY(index::read_head(*store_->snapshot()));
   return {};
 }
@@ -277,17 +312,22 @@ Result<void> GroupIndex::backfill_tokens() {
   const auto until = std::chrono::steady_clock::now() + kBatchWithin;
   index::TokenBatch batch(config_.suite);
   index::TokenRange range = tokens_;
-  while (range.last < head_->number && batch.size() < kBalancesPerBatchMax &&
+  while (range.complete_last() < head_->number && batch.size() < kBalancesPerBatchMax &&
          std::chrono::steady_clock::now() < until) {
-    const auto receipts = port::ask(node_, port::GetBlockReceipts{range.last + 1});
+    const BlockNumber number = range.complete_last() + 1;
+    const auto receipts = port::ask(node_, port::GetBlockReceipts{number});
     if (!receipts && receipts.error().code == Code::not_supported) {
-      range.first = TRY(first_whole_above(node_, range.last + 1, head_->number));
-      range.last = range.first - 1;
+      range.nonstandard_last = TRY(first_whole_above(node_, number, head_->number)) - 1;
+      if (range.nonstandard_last > range.last) range.first = range.nonstandard_last + 1;
+      range.last = std::max(range.last, range.nonstandard_last);
       continue;
     }
     if (!receipts) return pass(receipts);
-    for (const Receipt& receipt : *receipts) batch.add(receipt);
-    ++range.last;
+    if (number > range.last)
+      for (const Receipt& receipt : *receipts) batch.add(receipt);
+    if (number >= range.first) TRY(add_nonstandard_transfers(node_, config_.suite, *receipts, batch));
+    range.last = std::max(range.last, number);
+    range.nonstandard_last = number;
   }
   const kv::WriteBatch rows = TRY(std::move(batch).rows(*store_->snapshot(), range));
   TRY(store_->write(rows, false));
@@ -314,11 +354,11 @@ Result<void> GroupIndex::add_blocks(BlockNumber last) {
     }
     if (!block) return pass(block);
     if (block->header.parent_hash != head.hash) break;  // the next pass rebuilds the index
-    TRY(add_block(node_, *block, config_.depth, log_, batch, needs_backfill() ? nullptr : &tokens));
+    TRY(add_block(node_, *block, config_, log_, batch, needs_backfill() ? nullptr : &tokens));
     head.number = block->header.number;
     head.hash = block->hash;
   }
-  if (!needs_backfill()) range.last = head.number;
+  if (!needs_backfill()) range = {range.first, head.number, head.number};
   kv::WriteBatch rows = TRY(std::move(tokens).rows(*store_->snapshot(), range));
   rows.append(std::move(batch).rows(head));
   // Not synced: blocks lost in a power cut are indexed again.
@@ -326,6 +366,16 @@ Result<void> GroupIndex::add_blocks(BlockNumber last) {
   head_ = head;
   tokens_ = range;
   return {};
+}
+
+void GroupIndex::add_coins() {
+  if (coins_.last >= head_->number) return;
+  index::CoinCoverage coverage = coins_;
+  const auto rows = index::index_coins(node_, head_->number, coverage);
+  const Result<void> written = rows ? store_->write(*rows, false) : pass(rows);
+  if (written) coins_ = std::move(coverage);
+  else if (written.error().text != coin_error_) log_.warn("cannot index coin movements: {}", written.error().text);
+  coin_error_ = written ? "" : written.error().text;
 }
 
 template <class Request, class Answer>
@@ -351,7 +401,7 @@ Result<void> GroupIndex::read_tokens(const Read& read) {
   TRY(this->read([&](const kv::Snapshot& rows) {
     if (needs_backfill())
       is_ready = fail(Code::unreachable, "token balances are being indexed and have reached block {} of {}",
-                      tokens_.last, head_->number);
+                      tokens_.complete_last(), head_->number);
     else read(rows);
   }));
   return is_ready;

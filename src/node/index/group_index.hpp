@@ -5,7 +5,7 @@
 // the last indexed block differs from the ledger's, as after a revert or a restore, the index is rebuilt.
 //
 // Token balances record their own last block. If it is behind, because a release without them wrote the index, they
-// are backfilled between queries, and the address entries stay available.
+// are backfilled between queries, and the address entries stay available. Coin movements follow in the same way.
 #pragma once
 
 #include <condition_variable>
@@ -15,6 +15,7 @@
 
 #include "access/port/caller.hpp"
 #include "base/log.hpp"
+#include "node/index/coin_index.hpp"
 #include "node/index/index_rows.hpp"
 #include "node/index/token_balances.hpp"
 #include "protocol/ports/index_port.hpp"
@@ -30,7 +31,7 @@ struct IndexConfig {
 
 struct IndexProgress {
   IndexDepth depth = IndexDepth::off;
-  BlockNumber number = 0, token_number = 0;
+  BlockNumber number = 0, token_number = 0, coin_number = -1;
   std::string stall_reason;  // Empty unless indexing has stalled.
 };
 
@@ -66,8 +67,11 @@ class GroupIndex {
   Result<void> open_store();
   Result<void> reset_index();
   Result<void> add_blocks(BlockNumber last);
-  bool needs_backfill() const { return head_ && tokens_.last < head_->number; }
+  bool needs_backfill() const { return head_ && tokens_.complete_last() < head_->number; }
   Result<void> backfill_tokens();  // Indexes one batch.
+  // Returns how many blocks lack their coin movements, or 0 while adding them fails.
+  BlockNumber coin_lag() const { return head_ && coin_error_.empty() ? head_->number - coins_.last : 0; }
+  void add_coins();  // Indexes one batch. A failure does not stall the other entries.
 
   // Used only by the index thread.
   IndexConfig config_;
@@ -76,6 +80,8 @@ class GroupIndex {
   std::unique_ptr<kv::KvStore> store_;
   std::optional<index::Head> head_;
   index::TokenRange tokens_;
+  index::CoinCoverage coins_;
+  std::string coin_error_;
 
   mutable std::mutex mutex_;  // Guards the members below.
   std::condition_variable wakes_;

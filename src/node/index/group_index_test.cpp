@@ -5,14 +5,16 @@
 #include <gtest/gtest.h>
 
 #include "base/temporary_folder.hpp"
+#include "codec/abi.hpp"
 #include "node/index/token_balances.hpp"
 
 namespace hanse::node {
 namespace {
 
 const Address kHolder = Address::of(Bytes(Address::kSize, 7));
+const Address kOtherHolder = Address::of(Bytes(Address::kSize, 8));
 
-// Each block mints one token. A block's hash is its number.
+// Each block mints one token with a standard event, and one with an unindexed event. A block's hash is its number.
 struct MintingChain {
   static Hash hash_at(BlockNumber number) { return U256(static_cast<std::uint64_t>(number)).to_be(); }
   Result<BlockNumber> find(const port::BlockRef& block) const {
@@ -37,6 +39,8 @@ struct MintingChain {
     receipt.block_number = TRY(find(request.block));
     const Hash topic = keccak256(as_bytes("Transfer(address,address,uint256)"));
     receipt.logs.push_back({Address(), {topic, Hash(), U256::from_be(kHolder).to_be()}, to_bytes(U256(1).to_be())});
+    const Bytes unindexed = abi::encode({U256(), U256::from_be(kOtherHolder), U256(1)});
+    receipt.logs.push_back({Address(), {topic}, unindexed});
     return std::vector{receipt};
   }
   template <class Request>
@@ -62,6 +66,7 @@ struct TokenBackfill : testing::Test {
     group.open({.depth = IndexDepth::transactions, .folder = path}, port::local<port::NodePort>(chain), {});
     const auto read = [&](const kv::Snapshot& rows) {
       balance = index::list_holdings(rows, kHolder, {}, 9).value().items.at(0).amount.limbs[0];
+      other_balance = index::list_holdings(rows, kOtherHolder, {}, 9).value().items.at(0).amount.limbs[0];
       range = index::read_token_range(rows).value();
       old_entries =
           index::newest_before(rows, kHolder, index::kCalled, index::kPositionEnd, 9).value().positions.size();
@@ -72,7 +77,7 @@ struct TokenBackfill : testing::Test {
 
   TemporaryFolder directory{"index"};
   std::string path = directory.path() / "index";
-  std::uint64_t balance = 0, old_entries = 0;
+  std::uint64_t balance = 0, other_balance = 0, old_entries = 0;
   index::TokenRange range;
 };
 
@@ -85,6 +90,19 @@ TEST_F(TokenBackfill, CountsEachBlockOnceAcrossUpgradesAndADowngrade) {
   EXPECT_EQ(balance, 20u);
   EXPECT_EQ(range.first, 1);
   EXPECT_EQ(old_entries, 2u);
+}
+
+TEST_F(TokenBackfill, AddsOnlyNonstandardEventsToTheBalancesOfAnOlderRelease) {
+  index_with_older_release(10);
+  {
+    const auto store = kv::open_rocksdb(path).value();
+    index::TokenBatch batch(Suite::standard);
+    batch.add(index::Transfer{{Address(), kHolder}, {}, std::nullopt, 10});
+    ASSERT_TRUE(store->write(std::move(batch).rows(*store->snapshot(), {1, 10}).value(), true));
+  }
+  index_chain({.head = 12});
+  EXPECT_EQ(balance, 12u);
+  EXPECT_EQ(other_balance, 12u);
 }
 
 TEST_F(TokenBackfill, ReportsPrunedBlocks) {

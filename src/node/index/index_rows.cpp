@@ -14,8 +14,10 @@ enum Tag : std::uint8_t {
   kCreationTag = 0x02,
   kEntriesTag = 0xa0,
   kNoncesTag = 0xa1,
-  kCreationsTag = 0xa2
+  kCreationsTag = 0xa2,
+  kCoinEntriesTag = 0xa7
 };
+Tag tag_of(EntryList list) { return list == EntryList::coins ? kCoinEntriesTag : kEntriesTag; }
 constexpr std::size_t kNumberSize = sizeof(std::uint64_t);
 constexpr std::size_t kRunMax = 512;              // numbers in a row
 constexpr std::size_t kRowsLookedAtMax = 20'000;  // for one answer
@@ -62,22 +64,22 @@ Result<std::optional<Head>> read_head(const kv::Snapshot& rows) {
               Hash::of(bytes.subspan(2 + kNumberSize))};
 }
 
-void put_entries(kv::WriteBatch& rows, const Address& address, std::span<const Entry> entries) {
+void put_entries(kv::WriteBatch& rows, const Address& address, std::span<const Entry> entries, EntryList list) {
   for (Bytes row; !entries.empty(); row.clear()) {
     const auto run = entries.first(std::min(entries.size(), kRunMax));
     row.reserve(run.size() * kNumberSize);
     for (const Entry entry : std::views::reverse(run)) append_be(row, entry);
-    rows.put(key_of(kEntriesTag, address, run.front() >> kPartBits), row);
+    rows.put(key_of(tag_of(list), address, run.front() >> kPartBits), row);
     entries = entries.subspan(run.size());
   }
 }
 
 Result<Found> newest_before(const kv::Snapshot& rows, const Address& address, unsigned parts, Position before,
-                            std::size_t count, Position first) {
+                            std::size_t count, Position first, EntryList list) {
   Found found;
   if (before == 0) return found;
   std::size_t looked_at = 0;
-  const auto read = scan_down(rows, kEntriesTag, address, before - 1, [&](BytesView, BytesView row) {
+  const auto read = scan_down(rows, tag_of(list), address, before - 1, [&](BytesView, BytesView row) {
     const bool has_looked_enough = ++looked_at > kRowsLookedAtMax && parts != kAnyPart;
     for (std::size_t i = 0; i < row.size() / kNumberSize; ++i) {
       const Entry entry = number_at(row, i);
@@ -93,6 +95,19 @@ Result<Found> newest_before(const kv::Snapshot& rows, const Address& address, un
     return true;
   });
   return read ? Result<Found>(std::move(found)) : pass(read);
+}
+
+Result<Found> history_before(const kv::Snapshot& rows, const Address& address, Position before, std::size_t count,
+                             Position first) {
+  const Found main = TRY(newest_before(rows, address, kAnyPart, before, count, first));
+  const Found coins = TRY(newest_before(rows, address, kAnyPart, before, count, first, EntryList::coins));
+  Found found{.older = std::max(main.older, coins.older)};
+  std::ranges::set_union(main.positions, coins.positions, std::back_inserter(found.positions), std::greater());
+  if (found.positions.size() > count) {
+    found.older = std::max(found.older.value_or(0), found.positions[count] + 1);
+    found.positions.resize(count);
+  }
+  return found;
 }
 
 // Bisects for the highest end that has at most `count` positions below it.

@@ -31,6 +31,9 @@ enum Part : std::uint8_t { kCalled = 1, kInTransfer = 2, kEmitted = 4, kAnyPart 
 using Entry = std::uint64_t;
 constexpr Entry entry_of(Position position, unsigned parts) { return position << kPartBits | parts; }
 
+// The transactions that moved an address's coins are listed separately, because they are indexed later.
+enum class EntryList : std::uint8_t { main, coins };
+
 struct Head {
   IndexDepth depth = IndexDepth::off;
   BlockNumber number = 0;
@@ -51,7 +54,8 @@ struct NonceAt {
 
 // The lists passed to these functions must be ascending and non-empty.
 void put_head(kv::WriteBatch& rows, const Head& head);
-void put_entries(kv::WriteBatch& rows, const Address& address, std::span<const Entry> entries);
+void put_entries(kv::WriteBatch& rows, const Address& address, std::span<const Entry> entries,
+                 EntryList list = EntryList::main);
 void put_nonces(kv::WriteBatch& rows, const Address& sender, std::span<const NonceAt> nonces);
 void put_creation(kv::WriteBatch& rows, const Creation& creation);  // under its address, and in the list of all
 
@@ -64,7 +68,10 @@ struct Found {
 Result<std::optional<Head>> read_head(const kv::Snapshot& rows);  // Also returns nothing for another format version.
 // Returns the newest matches from `first` up to `before`. If matches are sparse, it may stop early and set `older`.
 Result<Found> newest_before(const kv::Snapshot& rows, const Address& address, unsigned parts, Position before,
-                            std::size_t count, Position first = 0);
+                            std::size_t count, Position first = 0, EntryList list = EntryList::main);
+// Returns the newest transactions of both lists.
+Result<Found> history_before(const kv::Snapshot& rows, const Address& address, Position before, std::size_t count,
+                             Position first = 0);
 // Returns the `count` oldest positions starting at `first`, sorted newest first.
 Result<std::vector<Position>> oldest_from(const kv::Snapshot& rows, const Address& address, Position first,
                                           Position end, std::size_t count);

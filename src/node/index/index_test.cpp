@@ -98,6 +98,28 @@ TEST(IndexRows, AnswerWhatAListOfAllTransactionsWould) {
   }
 }
 
+TEST(IndexRows, AHistoryMergesBothListsAcrossPages) {
+  const auto store = kv::open_memory();
+  kv::WriteBatch batch;
+  std::vector<Position> expected;
+  for (Position position = 30; position > 0; --position) {
+    const std::array entries{entry_of(position, kCalled)};
+    if (position % 2 == 0) put_entries(batch, numbered(1), entries);
+    if (position % 3 == 0) put_entries(batch, numbered(1), entries, EntryList::coins);
+    if (position % 2 == 0 || position % 3 == 0) expected.push_back(position);
+  }
+  ASSERT_TRUE(store->write(batch, false));
+  for (std::size_t count = 1; count < 25; ++count) {
+    std::vector<Position> seen;
+    for (std::optional<Position> before = kPositionEnd; before;) {
+      const Found page = history_before(*store->snapshot(), numbered(1), *before, count).value();
+      seen.insert(seen.end(), page.positions.begin(), page.positions.end());
+      before = page.older;
+    }
+    ASSERT_EQ(seen, expected) << count;
+  }
+}
+
 TEST(IndexRows, ASearchForRareEntriesEndsEarlyAndCanGoOn) {
   const auto store = kv::open_memory();
   kv::WriteBatch batch;

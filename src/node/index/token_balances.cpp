@@ -8,6 +8,7 @@ namespace {
 // index_rows.cpp has the database's other tags.
 enum TokenTag : std::uint8_t {
   kRangeTag = 0x03,
+  kNonstandardLastTag = 0x04,
   kBalanceTag = 0xa3,
   kRankTag = 0xa4,
   kItemTag = 0xa5,
@@ -146,13 +147,32 @@ void TokenBatch::add(const Transfer& transfer) {
   ++totals.transfers;
   if (transfer.from.is_zero()) totals.supply.add({transfer.amount});
   if (transfer.to.is_zero()) totals.supply.subtract(transfer.amount);
-  const auto change = [&](const std::optional<U256>& id) {
-    if (!transfer.from.is_zero()) changes_[balance_key(transfer.from, transfer.token, id)].subtract(transfer.amount);
-    if (!transfer.to.is_zero()) changes_[balance_key(transfer.to, transfer.token, id)].add({transfer.amount});
-  };
-  change(std::nullopt);
+  change(transfer, std::nullopt);
   if (transfer.token.standard == TokenStandard::erc1155 && size() >= kIdChangesMax) ++totals.skipped_ids;
-  else if (transfer.id) change(transfer.id);
+  else if (transfer.id) change(transfer, transfer.id);
+}
+
+void TokenBatch::add(const Address& contract, const NonstandardTransfer& transfer) {
+  const bool is_range = transfer.form == NonstandardTransfer::Form::consecutive;
+  const Token token{contract, is_range ? TokenStandard::erc721 : TokenStandard::erc20};
+  add(Transfer{{transfer.from, transfer.to}, token, std::nullopt, transfer.amount});
+  if (!is_range) return;
+  if (transfer.amount > U256(kIdChangesMax - range_id_count_)) {
+    ++totals_[token].skipped_ids;
+    return;
+  }
+  range_id_count_ += transfer.amount.limbs[0];
+  const Transfer item{{transfer.from, transfer.to}, token, std::nullopt, 1};
+  U256 id = transfer.first_id;
+  for (std::uint64_t i = 0; i < transfer.amount.limbs[0]; ++i) {
+    change(item, id);
+    std::ignore = add_to(id, 1);
+  }
+}
+
+void TokenBatch::change(const Transfer& transfer, const std::optional<U256>& id) {
+  if (!transfer.from.is_zero()) changes_[balance_key(transfer.from, transfer.token, id)].subtract(transfer.amount);
+  if (!transfer.to.is_zero()) changes_[balance_key(transfer.to, transfer.token, id)].add({transfer.amount});
 }
 
 Result<kv::WriteBatch> TokenBatch::rows(const kv::Snapshot& stored, const TokenRange& range) && {
@@ -179,14 +199,17 @@ Result<kv::WriteBatch> TokenBatch::rows(const kv::Snapshot& stored, const TokenR
                     totals.unexplained + change.unexplained, totals.supply, totals.skipped_ids + change.skipped_ids));
   }
   rows.put(joined(kRangeTag), joined(range.first, range.last));
+  rows.put(joined(kNonstandardLastTag), joined(range.nonstandard_last));
   return rows;
 }
 
 Result<TokenRange> read_token_range(const kv::Snapshot& rows) {
   const auto value = TRY(rows.get(joined(kRangeTag)));
   if (!value) return TokenRange();
+  const Bytes nonstandard_last = TRY(rows.get(joined(kNonstandardLastTag))).value_or(Bytes());
   FieldReader fields{*value};
-  return TokenRange{static_cast<BlockNumber>(fields.number()), static_cast<BlockNumber>(fields.number())};
+  return TokenRange{static_cast<BlockNumber>(fields.number()), static_cast<BlockNumber>(fields.number()),
+                    static_cast<BlockNumber>(FieldReader{nonstandard_last}.number())};
 }
 
 Result<std::vector<TokenTotals>> list_tokens(const kv::Snapshot& rows, const std::optional<Address>& contract,

@@ -8,6 +8,7 @@
 #include <map>
 
 #include "node/index/token_transfers.hpp"
+#include "protocol/assets/token_events.hpp"
 #include "storage/kv/kv_store.hpp"
 
 namespace hanse::node::index {
@@ -15,6 +16,9 @@ namespace hanse::node::index {
 // The blocks whose events the balances include.
 struct TokenRange {
   BlockNumber first = 1, last = 0;
+  BlockNumber nonstandard_last = 0;  // It is behind `last` after an older release has extended the balances.
+
+  BlockNumber complete_last() const { return std::min(last, nonstandard_last); }
 };
 
 // The signed number high × 2^256 + low. No chain has enough events to overflow it.
@@ -55,11 +59,15 @@ class TokenBatch {
 
   void add(const Receipt& receipt);
   void add(const Transfer& transfer);
+  void add(const Address& contract, const NonstandardTransfer& transfer);
   std::size_t size() const { return changes_.size(); }
   // Returns the writes that apply the changes to `stored` and record `range`.
   Result<kv::WriteBatch> rows(const kv::Snapshot& stored, const TokenRange& range) &&;
 
  private:
+  void change(const Transfer& transfer, const std::optional<U256>& id);
+
+  std::uint64_t range_id_count_ = 0;  // of the ERC-2309 events so far
   TransferDecoder decoder_;
   std::map<Bytes, Sum> changes_;  // by the balance's key
   std::map<Token, TokenTotals> totals_;

@@ -36,8 +36,10 @@ constexpr NamedShape kNamedShapes[] = {
     {"Event", "{place:integer address:address topics:[hash] data:data data_size:integer}"},
     {"TransactionSummary", "{hash:hash from:address to:address|null path:text value:wei input:data block:integer|null place?:integer "
                            "authorization_count:integer reported_failures?:integer "
-                           "time_ms?:integer status?:integer gas_used?:integer created?:address|null event_count?:integer events?:[Event]}"},
-    {"Transaction", "{...TransactionSummary is_native:flag nonce:text gas_limit:integer output?:data message?:text gas_price?:wei "
+                           "time_ms?:integer status?:integer gas_used?:integer created?:address|null event_count?:integer events?:[Event] "
+                           "coins?:{received:wei paid:wei fee:wei}|null}"},
+    {"CoinMovements", "{items:[{kind:text from:address|null to:address|null amount:wei}] count:integer}"},
+    {"Transaction", "{...TransactionSummary coin_movements?:CoinMovements|null is_native:flag nonce:text gas_limit:integer output?:data message?:text gas_price?:wei "
                     "authorizations:[{authority:address|null delegate:address chain_id:text nonce:text}]}"},
     {"TracedCall", "{place:integer depth:integer type:text from:address to:address|null value:wei gas_used:integer input:data "
                    "input_size:integer output:data error:text is_undone:flag}"},

@@ -13,6 +13,7 @@ using node::index::Position;
 constexpr BlockNumber kBlocksScannedMax = 2'000;  // for one page: most blocks of a quiet chain may be empty
 constexpr std::size_t kFilteredPerPage = 300;
 constexpr std::size_t kEventsOfPage = 100, kEventsInList = 20;
+constexpr std::size_t kMovementsShownMax = 1'000;
 constexpr std::size_t kDataShownMax = 64u << 10, kDataInListMax = 2'048;
 
 std::string hex_of_first(BytesView bytes, std::size_t count) {
@@ -112,11 +113,12 @@ Result<node::index::Found> newest_in_chain(const Call& call, BlockNumber first, 
 Result<node::index::Found> newest_of_address(const Call& call, BlockNumber lowest, Position before, std::size_t count) {
   using namespace node::index;
   const std::string only = call.arguments.text("only");
-  const unsigned parts = only == "transfers" ? kInTransfer : only == "events" ? kEmitted : kAnyPart;
+  const Address address = Address::of(call.arguments.bytes("address"));
+  const unsigned parts = only == "transfers" ? kInTransfer : kEmitted;
   Result<Found> found;
   TRY(call.ledger.index->read([&](const kv::Snapshot& rows) {
-    found =
-        newest_before(rows, Address::of(call.arguments.bytes("address")), parts, before, count, position_of(lowest));
+    found = only.empty() ? history_before(rows, address, before, count, position_of(lowest))
+                         : newest_before(rows, address, parts, before, count, position_of(lowest));
   }));
   if (!found || found->older) return found;
   // The index starts at the first unpruned block. Its last page links to one that reports the pruning.
@@ -199,6 +201,62 @@ Result<std::shared_ptr<const std::vector<rpc::TracedCall>>> traced_calls(const C
   return call.kept.calls = std::make_shared<const std::vector<rpc::TracedCall>>(std::move(calls));
 }
 
+// `paid` excludes `fee`. A sum wraps around only if one transaction moves more than 2^256 wei.
+Json account_amounts(std::span<const CoinMovement> movements, const Address& account) {
+  U256 received, paid, fee;
+  for (const CoinMovement& one : movements) {
+    if (one.to == account) std::ignore = add_to(received, one.amount);
+    if (one.from == account) std::ignore = add_to(one.kind == MovementKind::fee ? fee : paid, one.amount);
+  }
+  return {{"received", received.to_decimal()}, {"paid", paid.to_decimal()}, {"fee", fee.to_decimal()}};
+}
+
+// Adds to each transaction what the account received and paid, and to the page which blocks are unknown.
+Result<void> add_account_coins(const kv::Snapshot& rows, const Address& account, Json& page) {
+  using namespace node::index;
+  const CoinCoverage coverage = TRY(read_coin_coverage(rows));
+  for (Json& item : page["items"]) {
+    const auto block = item["block"].get<BlockNumber>();
+    const auto movements = TRY(read_movements(rows, position_of(block, item["place"].get<std::uint32_t>())));
+    item["coins"] = coverage.covers(block) ? account_amounts(movements, account) : Json();
+  }
+  Json gaps = Json::array();
+  for (const auto& [first, last] : coverage.gaps) gaps.push_back(Json::array({first, last}));
+  if (const auto head = TRY(read_head(rows)); head && head->number > coverage.last)
+    gaps.push_back(Json::array({coverage.last + 1, head->number}));
+  page["coin_gaps"] = std::move(gaps);
+  page["genesis_balance"] = TRY(read_genesis_balance(rows, account)).to_decimal();
+  return {};
+}
+
+// Returns nothing if the index lacks the block and the node cannot execute it again.
+std::optional<std::vector<CoinMovement>> find_movements(const Call& call, const Receipt& receipt) {
+  using namespace node::index;
+  const BlockNumber block = receipt.block_number;
+  std::optional<std::vector<CoinMovement>> found;
+  const auto read = [&](const kv::Snapshot& rows) {
+    auto stored = read_movements(rows, position_of(block, receipt.transaction_index));
+    if (stored && read_coin_coverage(rows).value_or(CoinCoverage()).covers(block)) found = std::move(*stored);
+  };
+  if (call.ledger.index->progress().coin_number >= block && call.ledger.index->read(read) && found) return found;
+  auto blocks = request_coins(call.ledger.endpoint.node, block, block);
+  if (!blocks || !blocks->front().gap.empty()) return std::nullopt;
+  found = std::move(blocks->front().movements);
+  std::erase_if(*found, [&](const CoinMovement& one) { return one.transaction != receipt.transaction_index; });
+  return found;
+}
+
+Json movements_json(const std::optional<std::vector<CoinMovement>>& movements) {
+  if (!movements) return {};
+  Json items = Json::array();
+  for (const CoinMovement& one : std::span(*movements).first(std::min(movements->size(), kMovementsShownMax)))
+    items.push_back({{"kind", std::string(movement_name(one.kind))},
+                     {"from", hex_or_null(one.from)},
+                     {"to", hex_or_null(one.to)},
+                     {"amount", one.amount.to_decimal()}});
+  return {{"items", std::move(items)}, {"count", movements->size()}};
+}
+
 }  // namespace
 
 Result<Json> transactions(const Call& call) {
@@ -227,7 +285,14 @@ Result<Json> transactions(const Call& call) {
     if (!read) return pass(read);
   }
   if (visited < found.positions.size()) found.older = found.positions[visited - 1];
-  return Json{{"items", std::move(items)}, {"older", found.older ? Json(*found.older) : Json()}};
+  Json page{{"items", std::move(items)}, {"older", found.older ? Json(*found.older) : Json()}};
+  if (!arguments.has("address") || arguments.has("only")) return page;
+  Result<void> added;
+  TRY(call.ledger.index->read([&](const kv::Snapshot& rows) {
+    added = add_account_coins(rows, Address::of(arguments.bytes("address")), page);
+  }));
+  if (!added) return pass(added);
+  return page;
 }
 
 Result<Json> transaction(const Call& call) {
@@ -250,6 +315,9 @@ Result<Json> transaction(const Call& call) {
                  {"message", receipt.message},
                  {"gas_price", receipt.effective_gas_price.to_decimal()},
                  {"events", std::move(events)}});
+  const auto movements = find_movements(call, receipt);
+  answer["coin_movements"] = movements_json(movements);
+  answer["coins"] = movements ? account_amounts(*movements, tx.sender) : Json();
   return answer;
 }
 
