@@ -134,6 +134,7 @@ async function checkSite(context, chain) {
   const plain = await context.newExport('sqlite', { source: [`url = ${url}`, 'group = group0'], mapping: kMirrorAll });
   await plain.catchUp();
   same((await plain.rows('logs')).map(log => log.transaction_hash), [receipt.transactionHash]);
+  same(await plain.rows('coin_gaps'), []);
   same((await plain.rows('user_table_rows')).map(row => [row.key_text, JSON.parse(row.fields)]), [['a', { v: 'b' }]]);
   await plain.json('init', 'known.ini', ...target);
   match(readFileSync(join(plain.directory, 'known.ini'), 'utf8'), new RegExp(`address = ${receipt.contractAddress}`, 'i'));
@@ -171,6 +172,7 @@ async function checkArchive(context, chain) {
   run.configure({ source: [`archive = ${archive}`, `genesis = ${genesis}`] });
   await run.json('run');
   same((await run.rows('blocks')).length, 12);
+  same((await run.rows('coin_gaps')).map(row => row.reason), Array(11).fill('not_served'));
   run.configure({ source });
   await run.catchUp();
   await assertSameHistory(run, clean);

@@ -8,7 +8,13 @@ namespace hanse::exporter {
 namespace {
 
 Result<SourceBlock> decode_exported_block(Suite suite, port::ExportedBlock exported) {
-  GroupBlock block{.header = std::move(exported.header)};
+  GroupBlock block{
+      .header = std::move(exported.header), .coins = std::move(exported.coins), .tokens = std::move(exported.tokens)};
+  const auto is_stray = [&](const CoinMovement& movement) {
+    return block.header.number > 0 && movement.transaction >= exported.transactions.size();
+  };
+  if (block.coins && std::ranges::any_of(block.coins->movements, is_stray))
+    return fail(Code::bad_encoding, "a coin movement of block {} belongs to no transaction", block.header.number);
   block.transactions.reserve(exported.transactions.size());
   block.receipts.reserve(exported.transactions.size());
   for (port::ExportedTransaction& entry : exported.transactions) {
@@ -40,7 +46,8 @@ class NodeSource final : public Source {
   }
 
   Result<BlockPage> read(const ReadOptions& options) override {
-    auto exported = TRY(client_->fetch(port::ExportBlocks{options.first, options.last}, {options.first, options.wait}));
+    const port::ExportBlocks query{options.first, options.last, options.extras.coins_from, options.extras.with_tokens};
+    auto exported = TRY(client_->fetch(query, {options.first, options.wait}));
     BlockPage page{.head = client_->head()};
     page.blocks.reserve(exported.blocks.size());
     for (port::ExportedBlock& block : exported.blocks) {

@@ -12,7 +12,7 @@ namespace {
 
 std::vector<TablePtr> define_fixed_tables() {
   using enum ColumnType;
-  std::vector<TablePtr> tables(kFixedTableNames.size());
+  std::vector<TablePtr> tables(kCoinTransfers);
   const auto define = [&](FixedTable index, std::size_t key_size, std::vector<Column> columns,
                           const std::vector<Column>& more, const std::set<std::string_view>& indexed) {
     columns.insert(columns.end(), more.begin(), more.end());

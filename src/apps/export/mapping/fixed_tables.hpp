@@ -23,6 +23,9 @@ enum FixedTable : std::uint8_t {
   kProxyUpgrades,
   kUndecodedLogs,
   kUndecodedCalls,
+  kCoinTransfers,  // AssetTables writes this and the following ones.
+  kTokens,
+  kNonstandardTransfers,
 };
 using FixedTableSet = std::bitset<kFixedTableNames.size()>;
 
@@ -33,6 +36,7 @@ class FixedTables {
  public:
   explicit FixedTables(Suite suite);
 
+  // Requires an index below kCoinTransfers.
   const TablePtr& table(std::size_t index) const { return tables_[index]; }
 
   void add_block(const SourceBlock& block, Batch& batch) const;

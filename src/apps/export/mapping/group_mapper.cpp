@@ -2,6 +2,7 @@
 // Copyright the Hanse authors
 #include "apps/export/mapping/group_mapper.hpp"
 
+#include "apps/export/mapping/asset_tables.hpp"
 #include "apps/export/mapping/plan.hpp"
 #include "apps/export/mapping/typed_table.hpp"
 #include "base/check.hpp"
@@ -15,29 +16,46 @@ using Routes = std::unordered_map<std::uint32_t, std::set<std::size_t>>;
 
 std::uint32_t route_key(BytesView bytes) { return read_be<std::uint32_t>(bytes.data()); }
 
+// Returns the configured tables, followed by the others of the catalogue.
+std::vector<CatalogueEntry> all_typed_tables(const Plan& plan, const StoredState& stored) {
+  std::vector<CatalogueEntry> entries = plan.tables;
+  for (const CatalogueEntry& entry : stored.catalogue)
+    if (std::ranges::find(plan.tables, entry.table, &CatalogueEntry::table) == plan.tables.end())
+      entries.push_back(entry);
+  return entries;
+}
+
 class GroupMapper final : public Mapper {
  public:
   GroupMapper(Plan plan, const StoredState& stored, Suite suite, BlockNumber next_block)
       : fixed_(suite),
-        current_(plan.selection, suite, table_names(plan), stored.announcements),
+        assets_(suite, fixed_.table(kTokenTransfers), stored.tokens),
+        entries_(all_typed_tables(plan, stored)),
+        configured_count_(plan.tables.size()),
+        current_(plan.selection, suite, table_names(), stored.announcements),
         cursor_key_(cursor_key(plan.selection)),
         changes_(std::move(plan.catalogue_changes)),
         next_block_(next_block) {
-    for (const CatalogueEntry& entry : plan.tables) add_table(entry, suite);
+    for (const CatalogueEntry& entry : entries_) add_table(entry, suite);
     bool is_new = true;
     for (const auto& [selection, end] : stored.cursors) {
       if (selection == plan.selection) is_new = false;
       else if (includes(plan.selection, selection)) erase_selection(selection, erasures_[end]);
-      if (end > next_block_) earlier_.emplace(end, Matcher(selection, suite, table_names(plan), stored.announcements));
+      const auto matcher = [&] { return Matcher(selection, suite, table_names(), stored.announcements); };
+      if (end > next_block_) earlier_.emplace(end, matcher());
+      if (selection != plan.selection) replaced_.emplace(end, matcher());
+      if (const auto first = find_first_gap(selection, {}))
+        first_stored_block_ = std::min(first->block, first_stored_block_.value_or(first->block));
     }
     if (is_new) store_selection(plan.selection, changes_);
   }
 
   std::vector<TablePtr> tables() const override {
     std::vector<TablePtr> tables;
-    for (std::size_t i = 0; i < kFixedTableNames.size(); ++i)
+    for (std::size_t i = 0; i < kCoinTransfers; ++i)
       if (current_.has_table(static_cast<FixedTable>(i))) tables.push_back(fixed_.table(i));
-    std::ranges::transform(typed_, std::back_inserter(tables), &TypedTable::table);
+    std::ranges::copy(assets_.tables(current_.fixed_tables()), std::back_inserter(tables));
+    std::ranges::transform(std::span(typed_).first(configured_count_), std::back_inserter(tables), &TypedTable::table);
     return tables;
   }
 
@@ -48,15 +66,22 @@ class GroupMapper final : public Mapper {
     CHECK(block.number == next_block_ && content.receipts.size() == content.transactions.size());
     FixedTableSet wanted = current_.fixed_tables_at(block.number);
     for (const auto& [end, matcher] : earlier_) wanted &= ~matcher.fixed_tables_at(block.number);
+    std::erase_if(kept_, [&](const auto& entry) { return entry.first <= block.number; });
+    for (const auto& [end, matcher] : kept_) wanted |= matcher->fixed_tables_at(block.number);
+    tolerance_ = {};
     const auto children = discover_children(block);
     auto child = children.begin();
     if (wanted[kBlocks]) fixed_.add_block(block, batch);
+    if (wanted[kCoinTransfers]) assets_.add_coins(block, batch, tolerance_);
+    if (wanted[kTokens] && is_replay_) assets_.replay_tokens(block, batch, tolerance_);
+    else if (wanted[kTokens]) assets_.add_new_tokens(block, batch, changes_);
     std::int64_t log_index = 0;
     for (std::size_t i = 0; i < content.transactions.size(); ++i) {
       const TransactionContext tx{block.number, block_time_of(block), static_cast<std::int64_t>(i),
                                   content.transactions[i], content.receipts[i]};
       fixed_.add_transaction(tx, wanted, batch);
       route_call(tx, batch);
+      if (wanted[kNonstandardTransfers]) assets_.add_nonstandard_transfers(content, tx, log_index, batch, tolerance_);
       for (const LogEntry& entry : tx.receipt.logs) {
         const LogContext log{tx, log_index++, entry};
         fixed_.add_log(log, wanted, batch);
@@ -79,13 +104,43 @@ class GroupMapper final : public Mapper {
 
   void replay_from(BlockNumber block) override {
     earlier_.clear();
+    kept_.clear();
+    for (auto& [end, matcher] : replaced_) kept_.emplace_back(end, &matcher);
+    is_replay_ = true;
     next_block_ = block;
   }
 
+  Tolerance take_tolerance() override { return std::exchange(tolerance_, {}); }
+  std::optional<BlockNumber> first_stored_block() const override { return first_stored_block_; }
+
+  ReadExtras extras() const override {
+    ReadExtras extras{.with_tokens = current_.has_table(kTokens) || current_.has_table(kNonstandardTransfers)};
+    if (!current_.has_table(kCoinTransfers)) return extras;
+    // The backfill of another table must not make the node execute blocks again.
+    extras.coins_from = next_block_;
+    for (const auto& [end, matcher] : earlier_)
+      if (matcher.fixed_tables_at(*extras.coins_from)[kCoinTransfers]) extras.coins_from = end;
+    return extras;
+  }
+
+  std::vector<TablePtr> other_versions(const Table& table) const override {
+    const auto own = std::ranges::find(entries_, table.name, &CatalogueEntry::table);
+    std::vector<TablePtr> versions;
+    for (std::size_t i = 0; own != entries_.end() && i < entries_.size(); ++i)
+      if (is_other_version(*own, entries_[i])) versions.push_back(typed_[i].table());
+    return versions;
+  }
+
  private:
-  static std::vector<std::string> table_names(const Plan& plan) {
+  static bool is_other_version(const CatalogueEntry& one, const CatalogueEntry& other) {
+    const auto has_topic = [](const abi::Declaration& event) { return event.is_event && !event.is_anonymous; };
+    return one.table != other.table && one.contract == other.contract && has_topic(one.declaration) &&
+           has_topic(other.declaration) && one.declaration.signature() == other.declaration.signature();
+  }
+
+  std::vector<std::string> table_names() const {
     std::vector<std::string> names;
-    std::ranges::transform(plan.tables, std::back_inserter(names), &CatalogueEntry::table);
+    std::ranges::transform(entries_, std::back_inserter(names), &CatalogueEntry::table);
     return names;
   }
 
@@ -102,11 +157,23 @@ class GroupMapper final : public Mapper {
     Discovery discovery = current_.discover(block);
     for (const Announcement& announcement : discovery.additions) store_announcement(announcement, changes_);
     if (!current_.has_table(kContracts)) return {};
+    for (auto& [end, matcher] : kept_)
+      if (matcher->has_table(kContracts)) discovery.children.merge(matcher->discover(block).children);
     for (auto& [end, matcher] : earlier_) {
       if (discovery.children.empty() || !matcher.has_table(kContracts)) continue;
       for (const auto& child : matcher.discover(block).children) discovery.children.erase(child);
     }
     return std::move(discovery.children);
+  }
+
+  // Returns true if the current selection, or in a replay a replaced one, satisfies the predicate.
+  bool is_selected(const auto& selects) const {
+    return selects(current_) || std::ranges::any_of(kept_, [&](const auto& entry) { return selects(*entry.second); });
+  }
+
+  bool is_matched(std::size_t table, const Address& address) const {
+    return is_selected(
+        [&](const Matcher& matcher) { return matcher.match(table, address, next_block_) != Match::none; });
   }
 
   // Returns true if the outcome's row in the current block is selected and not yet stored.
@@ -117,7 +184,7 @@ class GroupMapper final : public Mapper {
       if (outcome != Outcome::decoded && !matcher.has_table(undecoded)) return false;
       return matcher.match(table, address, next_block_) >= required;
     };
-    return selects(current_) &&
+    return is_selected(selects) &&
            std::ranges::none_of(earlier_, [&](const auto& entry) { return selects(entry.second); });
   }
 
@@ -126,7 +193,7 @@ class GroupMapper final : public Mapper {
     const auto route = methods_.find(route_key(tx.transaction.input));
     if (route == methods_.end()) return;
     for (const std::size_t index : route->second) {
-      if (current_.match(index, *tx.transaction.to, next_block_) == Match::none) continue;
+      if (!is_matched(index, *tx.transaction.to)) continue;
       TypedTable& table = typed_[index];
       const Outcome outcome = table.decoder().decode_input(tx.transaction);
       if (!is_missing(index, *tx.transaction.to, outcome, kUndecodedCalls)) continue;
@@ -142,17 +209,39 @@ class GroupMapper final : public Mapper {
     for (const std::size_t index : route->second) add_event(index, log, batch);
   }
 
+  // Returns the other versions of the table's event that decode the log.
+  std::vector<std::size_t> versions_decoding(std::size_t table, const LogEntry& log) {
+    std::vector<std::size_t> versions;
+    for (const std::size_t other : events_.at(route_key(log.topics[0])))
+      if (is_other_version(entries_[table], entries_[other]) &&
+          typed_[other].decoder().decode_log(log) == Outcome::decoded)
+        versions.push_back(other);
+    return versions;
+  }
+
+  // The row may also have been stored before the other version was configured.
+  void add_undecoded(std::size_t index, const LogContext& log, Outcome outcome, Batch& batch) {
+    const Table& table = *typed_[index].table();
+    const std::vector<std::size_t> versions = versions_decoding(index, log.entry);
+    if (!versions.empty()) fixed_.add_undecoded(log, table, outcome, tolerance_.optional_rows);
+    if (std::ranges::none_of(versions, [&](std::size_t other) { return is_matched(other, log.entry.address); }))
+      fixed_.add_undecoded(log, table, outcome, batch);
+  }
+
   void add_event(std::size_t index, const LogContext& log, Batch& batch) {
-    if (current_.match(index, log.entry.address, next_block_) == Match::none) return;
+    if (!is_matched(index, log.entry.address)) return;
     TypedTable& table = typed_[index];
     const Outcome outcome = table.decoder().decode_log(log.entry);
     if (outcome == Outcome::unrelated || !is_missing(index, log.entry.address, outcome, kUndecodedLogs)) return;
     if (outcome == Outcome::decoded) table.add_event(log, batch);
-    else fixed_.add_undecoded(log, *table.table(), outcome, batch);
+    else add_undecoded(index, log, outcome, batch);
   }
 
   FixedTables fixed_;
-  std::vector<TypedTable> typed_;
+  AssetTables assets_;
+  std::vector<CatalogueEntry> entries_;
+  std::size_t configured_count_;   // of `entries_`
+  std::vector<TypedTable> typed_;  // one per entry
   Routes events_;
   Routes methods_;
   std::vector<std::size_t> anonymous_events_;
@@ -163,7 +252,26 @@ class GroupMapper final : public Mapper {
   std::string cursor_key_;
   State changes_;
   BlockNumber next_block_;
+
+  // These serve a replay.
+  bool is_replay_ = false;
+  std::multimap<BlockNumber, Matcher> replaced_;        // the other stored selections, by their cursors
+  std::vector<std::pair<BlockNumber, Matcher*>> kept_;  // those of `replaced_` that passed the current block
+  std::optional<BlockNumber> first_stored_block_;
+  Tolerance tolerance_;
 };
+
+// An export that exists without one of these tables gets it only on request. A backfill would pause the export and
+// might need archived blocks, and an older release could no longer resume it.
+MappingOptions without_unrequested_tables(MappingOptions options, std::span<const Cursor> cursors) {
+  for (const FixedTable table : {kCoinTransfers, kTokens, kNonstandardTransfers}) {
+    const std::string name(kFixedTableNames[table]);
+    const auto has_table = [&](const Cursor& cursor) -> bool { return cursor.selection.fixed_tables[table]; };
+    if (options.implied_tables.contains(name) && !cursors.empty() && std::ranges::none_of(cursors, has_table))
+      options.fixed_tables.erase(name);
+  }
+  return options;
+}
 
 Result<BlockNumber> find_next_block(const Selection& selection, std::span<const Cursor> cursors,
                                     const LedgerInfo& ledger) {
@@ -187,7 +295,8 @@ Result<BlockNumber> find_next_block(const Selection& selection, std::span<const 
 Result<std::unique_ptr<Mapper>> make_group_mapper(const MappingOptions& options, const LedgerInfo& ledger,
                                                   BlockNumber from_block, const State& state) {
   const mapping::StoredState stored = TRY(mapping::load_state(state));
-  mapping::Plan plan = TRY(mapping::make_plan(options, ledger.suite, from_block, stored.catalogue));
+  const MappingOptions effective = mapping::without_unrequested_tables(options, stored.cursors);
+  mapping::Plan plan = TRY(mapping::make_plan(effective, ledger.suite, from_block, stored.catalogue));
   const BlockNumber next_block = TRY(mapping::find_next_block(plan.selection, stored.cursors, ledger));
   return std::make_unique<mapping::GroupMapper>(std::move(plan), stored, ledger.suite, next_block);
 }

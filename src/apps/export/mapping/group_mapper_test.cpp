@@ -64,6 +64,56 @@ TEST(GroupMapper, ReportsAnotherTopicCountOnlyAtKnownAddresses) {
             "0 c_evt_transfer wrong_topic_count; 2 c_evt_transfer truncated");
 }
 
+TEST(GroupMapper, RecognisesTokensThatBendTheStandard) {
+  constexpr std::string_view kDeposit = "Deposit(address,uint256)";
+  constexpr std::string_view kRange = "ConsecutiveTransfer(uint256,uint256,address,address)";
+  const Bytes five = abi::encode({U256(5)});
+  SourceBlock block = test_block({
+      test_log(1, kDeposit, {7}, five),
+      test_log(1, "Withdrawal(address,uint256)", {7}, five),
+      test_log(2, kDeposit, {7}, five),  // a vault
+      test_log(3, kDeposit, {7}, five),
+      test_log(3, kTransfer, {0, 7}, five),  // one mint with two events
+      test_log(4, kTransfer, {}, abi::encode({U256(7), U256(8), U256(6)})),
+      test_log(5, kRange, {2, 0, 7}, five),
+      test_log(5, kRange, {6, 0, 7}, five),
+  });
+  const auto transfers = [&] {
+    return query(map_block({}, block), "token_transfers", {"log_index", "standard", "token_id", "amount"});
+  };
+  EXPECT_TRUE(transfers().contains("2 erc20"));
+  std::get<GroupBlock>(block.content).tokens = BlockTokens{
+      {{.address = test_address(1), .decimals = 18}, {test_address(2)}, {.address = test_address(3), .decimals = 0}}};
+  EXPECT_EQ(transfers(), "0 erc20 null 5; 1 erc20 null 5; 5 erc20 null 6; 6 erc2309 2 4; 4 erc20 null 5");
+}
+
+TEST(GroupMapper, ListsOnlyLogsThatNoVersionOfTheEventDecodes) {
+  const SourceBlock block = test_block(
+      {test_log(1, "E(uint8)", {1}), test_log(1, "E(uint8)", {}, Bytes(32)), test_log(1, "E(uint8)", {1, 2})});
+  const Batch batch = map_block(test_options("event E(uint8 indexed a); event E(uint8 a)"), block);
+  EXPECT_EQ(query(batch, "undecoded_logs", {"log_index"}), "2; 2");
+}
+
+TEST(GroupMapper, AddsNewerTablesToAnExistingExportOnlyOnRequest) {
+  MappingOptions options;
+  options.fixed_tables.erase("coin_transfers");
+  const State state = map_block(options, test_block({})).state_changes;
+  EXPECT_EQ(make_group_mapper({}, {}, 0, state).value()->next_block(), 0);
+  options = {.implied_tables = {"coin_transfers"}};
+  EXPECT_EQ(make_group_mapper(options, {}, 0, state).value()->next_block(), 1);
+  EXPECT_EQ(make_group_mapper(options, {}, 0, state).value()->extras().coins_from, std::nullopt);
+  EXPECT_EQ(make_group_mapper(options, {}, 0, {}).value()->extras().coins_from, 0);
+}
+
+TEST(GroupMapper, ReplaysTheRowsThatEarlierConfigurationsLeft) {
+  const SourceBlock block = test_block({test_log(1, "E()", {}), test_log(2, "E()", {}), test_log(3, "E()", {})});
+  MappingOptions options = test_options("event E()");
+  options.contracts[0].addresses.push_back(to_hex0x(test_address(2)));
+  const State state = map_block(options, block).state_changes;
+  options.contracts[0].from_block = 1;
+  EXPECT_EQ(query(map_block(options, block, Suite::standard, state), "c_evt_e", {"_log_index"}), "0; 1");
+}
+
 TEST(GroupMapper, AcceptsBothHashesOnlyInSmGroups) {
   const MappingOptions options = test_options("event E(uint8 indexed n); function f()");
   const SourceBlock block =

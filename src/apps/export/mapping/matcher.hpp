@@ -34,6 +34,7 @@ class Matcher {
           std::span<const Announcement> announcements);
 
   bool has_table(FixedTable table) const { return fixed_tables_[table]; }
+  FixedTableSet fixed_tables() const { return fixed_tables_; }
   FixedTableSet fixed_tables_at(BlockNumber block) const {
     return block < from_block_ ? FixedTableSet() : fixed_tables_;
   }

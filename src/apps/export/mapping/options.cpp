@@ -91,6 +91,7 @@ Result<MappingOptions> read_mapping_options(ConfigFile& file, const std::string&
   for (const std::string_view table : kFixedTableNames) {
     const bool is_enabled = TRY(file.flag_or("tables", table, true));
     if (!is_enabled) options.fixed_tables.erase(std::string(table));
+    if (!file.find("tables", table)) options.implied_tables.emplace(table);
   }
   for (const std::string& section : std::set(file.sections().begin(), file.sections().end()))
     if (section.starts_with(kContractPrefix)) options.contracts.push_back(TRY(read_contract(file, section, directory)));

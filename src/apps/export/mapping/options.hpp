@@ -11,9 +11,12 @@
 
 namespace hanse::exporter {
 
-constexpr std::array<std::string_view, 9> kFixedTableNames{"blocks",         "transactions",    "receipts",
-                                                           "logs",           "token_transfers", "contracts",
-                                                           "proxy_upgrades", "undecoded_logs",  "undecoded_calls"};
+// The keys of [tables]. nonstandard_transfers is not a table: it adds rows to token_transfers.
+constexpr std::array<std::string_view, 12> kFixedTableNames{
+    "blocks",          "transactions",   "receipts",       "logs",
+    "token_transfers", "contracts",      "proxy_upgrades", "undecoded_logs",
+    "undecoded_calls", "coin_transfers", "tokens",         "nonstandard_transfers"};
+constexpr std::string_view kCoinGapsTable = "coin_gaps";  // accompanies coin_transfers
 
 // An event that announces new contracts.
 struct FactoryOptions {
@@ -38,6 +41,7 @@ struct ContractOptions {
 struct MappingOptions {
   std::set<std::string> fixed_tables{kFixedTableNames.begin(), kFixedTableNames.end()};
   std::vector<ContractOptions> contracts;
+  std::set<std::string> implied_tables;  // the fixed tables that the file does not mention
 };
 
 // Reads the sections and the ABI files, whose paths are relative to `directory`. In [tables] it reads only the keys of

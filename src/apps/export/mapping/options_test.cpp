@@ -38,7 +38,7 @@ TEST(MappingOptions, SelectsTablesAndExplainsMistakes) {
   const std::vector<std::pair<std::string, std::string>> cases{
       {"address = any\nmethods = get", "my_token_call_get"},
       {"address = /token\nevents = New(address, uint)", "my_token_evt_new"},
-      {"address = any\nevents = none\n[tables]\nundecoded_calls = false", "undecoded_logs"},
+      {"address = any\nevents = none\n[tables]\ntokens = false", "coin_gaps"},
       {"", "has no address"},
       {"adress = any", "unknown key"},
       {"address = 0x12", "expected 0x and 40 hex digits"},

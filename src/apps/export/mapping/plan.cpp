@@ -178,6 +178,7 @@ Result<Plan> make_plan(const MappingOptions& options, Suite suite, BlockNumber f
   plan.selection.from_block = from_block;
   for (std::size_t i = 0; i < kFixedTableNames.size(); ++i)
     plan.selection.fixed_tables[i] = options.fixed_tables.contains(std::string(kFixedTableNames[i]));
+  if (!plan.selection.fixed_tables[kTokenTransfers]) plan.selection.fixed_tables.reset(kNonstandardTransfers);
   DeclarationsByContract abis;
   for (const ContractOptions& contract : options.contracts)
     if (const auto added = add_abis(contract, abis); !added) return contract_error(contract, added.error());

@@ -113,12 +113,20 @@ bool load_announcement(std::string_view fields, StoredState& stored) {
   return true;
 }
 
+bool load_token(std::string_view address, std::string_view value, StoredState& stored) {
+  const auto token = fixed_from_hex<Address::kSize>(address);
+  const auto block = parse_int<BlockNumber>(value);
+  if (token && block) stored.tokens.emplace(*token, *block);
+  return token && block;
+}
+
 bool load_entry(const State& state, std::string_view key, std::string_view value, StoredState& stored) {
   if (next_field(key, '/') != "mapping") return true;
   const std::string_view kind = next_field(key, '/');
   if (kind == "table") return load_table(key, value, stored);
   if (kind == "cursor") return load_cursor(state, key, value, stored);
   if (kind == "child") return load_announcement(key, stored);
+  if (kind == "token") return load_token(key, value, stored);
   if (kind == "selection") return state.contains(fmt::format("mapping/cursor/{}", next_field(key, '/')));
   return kind == "version";
 }
@@ -170,6 +178,10 @@ void store_announcement(const Announcement& announcement, State& changes) {
   changes.emplace(fmt::format("mapping/child/{}/{:016x}/{}/{}", announcement.block, announcement.rule_id,
                               to_hex(announcement.parent), to_hex(announcement.child)),
                   "1");
+}
+
+void store_token(const Address& token, BlockNumber block, State& changes) {
+  changes["mapping/token/" + to_hex(token)] = std::to_string(block);
 }
 
 std::string cursor_key(const Selection& selection) {

@@ -7,6 +7,7 @@
 //   selection/ID/PART                 a selection, one item per line; ID is the hash of all parts
 //   cursor/ID                         the selection's next block
 //   child/BLOCK/RULE/PARENT/CHILD     1
+//   token/ADDRESS                     the block of the token's row in `tokens`
 //
 // A batch normally changes one cursor, and adds one key for each new child.
 #pragma once
@@ -26,6 +27,7 @@ struct StoredState {
   std::vector<CatalogueEntry> catalogue;
   std::vector<Cursor> cursors;
   std::vector<Announcement> announcements;  // sorted by block
+  std::map<Address, BlockNumber> tokens;
 };
 
 // Errors: bad_config if the state is damaged or has another version.
@@ -36,6 +38,7 @@ void store_table(const CatalogueEntry& entry, State& changes);
 void store_selection(const Selection& selection, State& changes);
 void erase_selection(const Selection& selection, State& changes);
 void store_announcement(const Announcement& announcement, State& changes);
+void store_token(const Address& token, BlockNumber block, State& changes);
 std::string cursor_key(const Selection& selection);
 
 }  // namespace hanse::exporter::mapping

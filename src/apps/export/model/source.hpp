@@ -7,7 +7,8 @@
 #include <chrono>
 #include <variant>
 
-#include "protocol/block.hpp"
+#include "protocol/assets/coin_movement.hpp"
+#include "protocol/assets/token_events.hpp"
 
 namespace hanse::exporter {
 
@@ -27,6 +28,8 @@ struct GroupBlock {
   BlockHeader header;
   std::vector<Transaction> transactions;  // those that ran; `encoded` and `identity` may be empty
   std::vector<Receipt> receipts;          // one per transaction
+  std::optional<BlockCoins> coins;        // This and `tokens` are absent unless the source serves ReadExtras.
+  std::optional<BlockTokens> tokens;
 };
 
 struct ChannelBlock {
@@ -42,10 +45,17 @@ struct SourceBlock {
   std::variant<GroupBlock, ChannelBlock> content;
 };
 
+// What a node derives from its state on request. Archives and older releases ignore the request.
+struct ReadExtras {
+  std::optional<BlockNumber> coins_from;
+  bool with_tokens = false;
+};
+
 struct ReadOptions {
   BlockNumber first = 0;
   BlockNumber last = 0;
   std::chrono::milliseconds wait{0};  // how long to wait if block `first` does not exist yet
+  ReadExtras extras;
 };
 
 struct BlockPage {

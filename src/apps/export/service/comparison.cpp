@@ -3,6 +3,7 @@
 #include "apps/export/service/comparison.hpp"
 
 #include <nlohmann/json.hpp>
+#include <utility>
 
 #include "base/seeded_hash.hpp"
 
@@ -57,30 +58,40 @@ std::vector<std::uint64_t> TableComparison::digest_row(const Rows& rows, std::si
   return digests;
 }
 
-void TableComparison::add_expected(const Rows& rows) {
+void TableComparison::add_expected(const Rows& rows, bool is_optional) {
   for (std::size_t row = 0; row < rows.size(); ++row) {
     if (rows.is_deletion(row)) expected_.erase(describe_key(rows, row));
-    else expected_[describe_key(rows, row)] = digest_row(rows, row);
+    else
+      expected_[describe_key(rows, row)] = {digest_row(rows, row), rows.integer(row, table_->block_column),
+                                            is_optional};
   }
 }
 
 void TableComparison::add_stored(const Rows& rows, std::size_t row, Differences& differences) {
+  if (skipped_blocks_.contains(rows.integer(row, table_->block_column))) return;
   const std::string key = describe_key(rows, row);
   const auto expected = expected_.extract(key);
   if (!expected) {
     differences.add({DifferenceKind::extra, table_->name, key, {}});
     return;
   }
+  ++checked_count_;
   const std::vector<std::uint64_t> stored = digest_row(rows, row);
   std::vector<std::string> columns;
   for (std::size_t column = 0; column < stored.size(); ++column)
-    if (stored[column] != expected.mapped()[column]) columns.push_back(table_->columns[column].name);
+    if (stored[column] != expected.mapped().digests[column]) columns.push_back(table_->columns[column].name);
   if (!columns.empty()) differences.add({DifferenceKind::changed, table_->name, key, std::move(columns)});
 }
 
-void TableComparison::finish(Differences& differences) {
-  for (const auto& entry : expected_) differences.add({DifferenceKind::missing, table_->name, entry.first, {}});
+std::size_t TableComparison::finish(Differences& differences) {
+  for (const auto& [key, row] : expected_) {
+    if (row.is_optional || skipped_blocks_.contains(row.block)) continue;
+    differences.add({DifferenceKind::missing, table_->name, key, {}});
+    ++checked_count_;
+  }
   expected_.clear();
+  skipped_blocks_.clear();
+  return std::exchange(checked_count_, 0);
 }
 
 std::size_t TableComparison::memory_bytes() const {

@@ -3,6 +3,7 @@
 // Compares the rows that a mapper produces with those that a sink returns.
 #pragma once
 
+#include <set>
 #include <unordered_map>
 
 #include "apps/export/model/rows.hpp"
@@ -35,21 +36,32 @@ class TableComparison {
       : table_(std::move(table)), ignores_block_(ignores_block) {}
 
   // A later row replaces or deletes an earlier row with the same key.
-  void add_expected(const Rows& rows);
+  // An optional row is not reported if it is missing.
+  void add_expected(const Rows& rows, bool is_optional = false);
+  // Leaves the block's rows out of the comparison. Returns false if they already were.
+  bool skip_block(std::int64_t block) { return skipped_blocks_.insert(block).second; }
   void add_stored(const Rows& rows, std::size_t row, Differences& differences);
-  // Reports the expected rows that were not stored, and empties the comparison.
-  void finish(Differences& differences);
+  // Reports the expected rows that were not stored, and empties the comparison. Returns how many it checked.
+  std::size_t finish(Differences& differences);
 
   const TablePtr& table() const { return table_; }
   std::size_t size() const { return expected_.size(); }
   std::size_t memory_bytes() const;
 
  private:
+  struct Expected {
+    std::vector<std::uint64_t> digests;
+    std::int64_t block = 0;
+    bool is_optional = false;
+  };
+
   std::vector<std::uint64_t> digest_row(const Rows& rows, std::size_t row) const;
 
   TablePtr table_;
   bool ignores_block_;
-  std::unordered_map<std::string, std::vector<std::uint64_t>> expected_;
+  std::unordered_map<std::string, Expected> expected_;
+  std::set<std::int64_t> skipped_blocks_;
+  std::size_t checked_count_ = 0;
 };
 
 }  // namespace hanse::exporter

@@ -150,10 +150,10 @@ Result<BlockMark> read_mark(Source& source, BlockNumber number) {
 }
 
 Result<void> for_each_block(Source& source, BlockNumber first, BlockNumber last,
-                            const std::function<Result<void>(const SourceBlock&)>& visit) {
+                            const std::function<Result<void>(const SourceBlock&)>& visit, const ReadExtras& extras) {
   while (first <= last) {
     // An RPC service may pass this request to a node that is slightly behind.
-    const BlockPage page = TRY(source.read({.first = first, .last = last, .wait = std::chrono::seconds(2)}));
+    const BlockPage page = TRY(source.read({first, last, std::chrono::seconds(2), extras}));
     if (page.blocks.empty()) return fail(Code::timeout, "the source does not have block {} yet", first);
     for (const SourceBlock& block : page.blocks) TRY(visit(block));
     first += std::ssize(page.blocks);

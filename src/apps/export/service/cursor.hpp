@@ -15,6 +15,15 @@ struct BlockMark {
   bool exists() const { return number >= 0; }
 };
 
+// Summarises a set of blocks for a message.
+struct BlockTally {
+  std::uint64_t count = 0;
+  BlockNumber first = INT64_MAX;
+  BlockNumber last = 0;
+
+  void add(BlockNumber block) { *this = {count + 1, std::min(first, block), std::max(last, block)}; }
+};
+
 struct Cursor {
   std::optional<LedgerInfo> ledger;  // Only its identity is stored. It is not set before the first commit.
   BlockMark last;                    // Every table is complete up to this block.
@@ -42,7 +51,8 @@ Result<void> check_node_is_current(const Cursor& cursor, BlockNumber head);
 Result<BlockMark> read_mark(Source& source, BlockNumber number);
 // Passes each block of a range that the source is known to have to `visit`.
 Result<void> for_each_block(Source& source, BlockNumber first, BlockNumber last,
-                            const std::function<Result<void>(const SourceBlock&)>& visit);
+                            const std::function<Result<void>(const SourceBlock&)>& visit,
+                            const ReadExtras& extras = {});
 
 inline bool is_temporary(const Error& error) { return error.code == Code::unreachable || error.code == Code::timeout; }
 

@@ -52,7 +52,7 @@ type = {}
 {}
 
 [tables]
-# Blocks, transactions, receipts, logs and token transfers are exported by default. To omit a table:
+# Blocks, transactions, receipts, logs, and coin and token transfers are exported by default. To omit a table:
 # logs = false
 
 # Each contract gets a table per event and method. A contract that you add later is backfilled.

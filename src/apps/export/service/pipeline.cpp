@@ -70,7 +70,7 @@ Result<void> Pipeline::map_next_page(BlockNumber last_block) {
 }
 
 void Pipeline::start_read(BlockNumber first, BlockNumber last) {
-  ReadOptions options{.first = first, .last = last};
+  ReadOptions options{.first = first, .last = last, .extras = mapper_->extras()};
   if (is_mirror_current_) options.wait = kReadWait;
   if (const auto interval = context_.config.commit_interval; interval.count() > 0)
     options.wait = std::min(options.wait, std::max(interval, kReadWait / 10));

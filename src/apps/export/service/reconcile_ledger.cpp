@@ -51,6 +51,28 @@ RowVisitor only_of_table(const Table& table, const RowVisitor& visit) {
   };
 }
 
+// Presents the rows of another version of an event as logs that do not fit the reconciled table.
+Rows as_undecoded_logs(const Rows& rows, const std::set<std::pair<std::int64_t, std::int64_t>>& known_logs) {
+  using enum ColumnType;
+  Rows logs(std::make_shared<const Table>(Table{.name = "undecoded_logs",
+                                                .columns = {{"block_number", integer},
+                                                            {"log_index", integer},
+                                                            {"block_time", timestamp},
+                                                            {"transaction_index", integer},
+                                                            {"transaction_hash", hex},
+                                                            {"address", hex},
+                                                            {"reason", text}},
+                                                .key_size = 2}));
+  for (std::size_t row = 0; row < rows.size(); ++row) {
+    if (known_logs.contains({rows.integer(row, 0), rows.integer(row, 1)})) continue;
+    for (const std::size_t column : {0U, 1U, 2U, 3U}) logs.add_integer(rows.integer(row, column));
+    for (const std::size_t column : {4U, 5U}) logs.add_text(rows.text(row, column));
+    logs.add_text("another version of the event, in " + rows.table().name);
+    logs.end_row();
+  }
+  return logs;
+}
+
 class ExportLedger final : public reconcile::Ledger {
  public:
   explicit ExportLedger(ExportConfig config) : config_(std::move(config)) {}
@@ -58,7 +80,8 @@ class ExportLedger final : public reconcile::Ledger {
   Result<void> open() {
     if (config_.sink.open) return open_export();
     TRY(open_source({}));
-    tables_ = TRY(config_.source.make_mapper(ledger_, config_.from_block, {}))->tables();
+    mapper_ = TRY(config_.source.make_mapper(ledger_, config_.from_block, {}));
+    tables_ = mapper_->tables();
     last_block_ = ledger_.head;
     return {};
   }
@@ -78,7 +101,7 @@ class ExportLedger final : public reconcile::Ledger {
 
   Result<reconcile::BlockRange> find_blocks(const TablePtr& table, const reconcile::Period& period) override {
     if (table->kind == TableKind::mirror && sink_) TRY(wait_for_mirror());
-    if (ledger_.kind == LedgerKind::channel) return find_channel_blocks(*table, period);
+    if (ledger_.kind == LedgerKind::channel) return find_channel_blocks(table, period);
     reconcile::BlockRange range{first_block_of(*table), last_block_};
     // The block before the table's first block shows whether the period starts too early.
     BlockNumber earliest = std::max({range.first - 1, ledger_.oldest_block, BlockNumber{0}});
@@ -94,17 +117,12 @@ class ExportLedger final : public reconcile::Ledger {
       range.first = std::max(range.first, start);
     }
     range.last = std::max(range.last, range.first - 1);
+    if (table->name == "coin_transfers") coin_gaps_ = TRY(find_coin_gaps(range));
     return range;
   }
 
   Result<void> scan(const TablePtr& table, reconcile::BlockRange blocks, const RowVisitor& visit) override {
-    if (table->kind == TableKind::history) {
-      const RowVisitor filter = only_of_table(*table, only_within(channel_period_, visit));
-      if (!sink_) return scan_source(*table, blocks, filter);
-      if (const TablePtr undecoded = find_table(undecoded_table_of(*table)))
-        TRY(sink_->scan(undecoded, blocks.first, blocks.last, filter));
-      return sink_->scan(table, blocks.first, blocks.last, filter);
-    }
+    if (table->kind == TableKind::history) return scan_history(table, blocks, only_within(channel_period_, visit));
     if (!sink_ || config_.sink.family != SinkFamily::sql)
       return fail(Code::not_supported,
                   "the table {} mirrors current state; export it to an SQL database and set [chain] export",
@@ -117,6 +135,14 @@ class ExportLedger final : public reconcile::Ledger {
     if (const std::string_view name = undecoded_table_of(table); !name.empty() && !find_table(name))
       found.doubts.push_back(
           fmt::format("payments that do not fit the ABI would go unnoticed. Set {} = true in [tables].", name));
+    if (table.name == "coin_transfers" && coin_gaps_.count > 0)
+      found.doubts.push_back(fmt::format(
+          "the coin payments of {} block(s) between {} and {} are unknown; the table coin_gaps lists them. Use an "
+          "export "
+          "that followed the chain, or an up-to-date node whose [storage] history_blocks covers these blocks.",
+          coin_gaps_.count, coin_gaps_.first, coin_gaps_.last));
+    if (table.name == "transactions" && ledger_.kind == LedgerKind::group)
+      found.notes.emplace_back("The table transactions omits fees and payments by contracts; coin_transfers has them.");
     if (!sink_ || period.to_ms || table.kind == TableKind::mirror) return found;
     if (source_error_) found.notes.emplace_back("The node is unreachable, so the export may lack later blocks.");
     else if (ledger_.head > last_block_)
@@ -129,6 +155,45 @@ class ExportLedger final : public reconcile::Ledger {
   TablePtr find_table(std::string_view name) const {
     const auto found = std::ranges::find(tables_, name, &Table::name);
     return found == tables_.end() ? nullptr : *found;
+  }
+
+  // Passes the rows of the tables to `visit`. A sink yields one table after the other.
+  Result<void> scan_tables(const std::vector<TablePtr>& tables, reconcile::BlockRange blocks, const RowVisitor& visit) {
+    if (!sink_) return scan_source(tables, blocks, visit);
+    for (const TablePtr& table : tables) TRY(sink_->scan(table, blocks.first, blocks.last, visit));
+    return {};
+  }
+
+  Result<BlockTally> find_coin_gaps(reconcile::BlockRange blocks) {
+    BlockTally gaps;
+    const auto add = [&](const Rows& rows) -> Result<void> {
+      for (std::size_t row = 0; row < rows.size(); ++row) gaps.add(rows.integer(row, 0));
+      return {};
+    };
+    if (blocks.first <= blocks.last) TRY(scan_tables({find_table(kCoinGapsTable)}, blocks, add));
+    return gaps;
+  }
+
+  Result<void> scan_history(const TablePtr& table, reconcile::BlockRange blocks, const RowVisitor& visit) {
+    std::vector<TablePtr> tables{table};
+    if (const TablePtr undecoded = find_table(undecoded_table_of(*table))) tables.push_back(undecoded);
+    if (table->name == "coin_transfers" && coin_gaps_.count == 0) tables.push_back(find_table(kCoinGapsTable));
+    const std::vector<TablePtr> versions = mapper_->other_versions(*table);
+    tables.insert(tables.end(), versions.begin(), versions.end());
+    std::set<std::pair<std::int64_t, std::int64_t>> undecoded_logs;  // An export may list a log in both tables.
+    const RowVisitor visit_own = only_of_table(*table, [&](const Rows& rows) {
+      for (std::size_t row = 0; !versions.empty() && rows.table().name != table->name && row < rows.size(); ++row)
+        undecoded_logs.emplace(rows.integer(row, 0), rows.integer(row, 1));
+      return visit(rows);
+    });
+    return scan_tables(tables, blocks, [&](const Rows& rows) -> Result<void> {
+      const std::string& name = rows.table().name;
+      if (rows.size() == 0) return {};
+      if (name == kCoinGapsTable && name != table->name)
+        return fail(Code::not_found, "the coin payments of block {} are unknown; see coin_gaps", rows.integer(0, 0));
+      if (std::ranges::find(versions, name, &Table::name) == versions.end()) return visit_own(rows);
+      return visit(as_undecoded_logs(rows, undecoded_logs));
+    });
   }
 
   // Returns null for a fixed table. One section's name may start with another's, so the longest name wins.
@@ -165,13 +230,13 @@ class ExportLedger final : public reconcile::Ledger {
       ledger_ = *cursor.ledger;
       ledger_.oldest_block = kBlockNumberMax;
     }
-    const auto mapper = TRY(config_.source.make_mapper(ledger_, config_.from_block, state));
+    mapper_ = TRY(config_.source.make_mapper(ledger_, config_.from_block, state));
     last_block_ = cursor.highest.number;
-    if (mapper->next_block() <= last_block_)
+    if (mapper_->next_block() <= last_block_)
       return fail(Code::not_found,
                   "the export has backfilled new tables only up to block {} of {}; let `hanse export run` finish",
-                  mapper->next_block(), last_block_);
-    tables_ = mapper->tables();
+                  mapper_->next_block(), last_block_);
+    tables_ = mapper_->tables();
     if (const auto mirror = TRY(config_.source.open_mirror(state))) tables_.push_back(mirror->table());
     blocks_table_ = find_table("blocks");
     return {};
@@ -228,13 +293,13 @@ class ExportLedger final : public reconcile::Ledger {
   }
 
   // The times in a channel are not in order, so any block may have rows of the period.
-  Result<reconcile::BlockRange> find_channel_blocks(const Table& table, const reconcile::Period& period) {
+  Result<reconcile::BlockRange> find_channel_blocks(const TablePtr& table, const reconcile::Period& period) {
     channel_period_ = period;
     if (period.from_ms && config_.from_block > 1 && TRY(block_time(config_.from_block - 1)) >= *period.from_ms)
       return starts_too_early(config_.from_block);
     if (period.to_ms && ledger_.head > last_block_) {
       const RowVisitor reject = [this](const Rows&) -> Result<void> { return export_is_behind(); };
-      TRY(scan_source(table, {last_block_ + 1, ledger_.head}, only_within(period, reject)));
+      TRY(scan_source({table}, {last_block_ + 1, ledger_.head}, only_within(period, reject)));
     } else if (period.to_ms) {
       TRY(check_no_later_blocks(*period.to_ms));
     }
@@ -271,21 +336,25 @@ class ExportLedger final : public reconcile::Ledger {
     return {};
   }
 
-  Result<void> scan_source(const Table& table, reconcile::BlockRange blocks, const RowVisitor& visit) {
+  Result<void> scan_source(const std::vector<TablePtr>& tables, reconcile::BlockRange blocks, const RowVisitor& visit) {
     SourceConfig& source = config_.source;
     const auto mapper = TRY(source.make_mapper(ledger_, config_.from_block, {}));
     // The children of factories are known only from the earlier blocks.
     const auto has_factories = [](const ContractOptions& contract) { return !contract.factories.empty(); };
     if (std::ranges::none_of(source.mapping.contracts, has_factories)) mapper->replay_from(blocks.first);
-    const std::string_view undecoded = undecoded_table_of(table);
-    return for_each_block(*source_, mapper->next_block(), blocks.last, [&](const SourceBlock& block) -> Result<void> {
+    const std::string& name = tables.front()->name;
+    ReadExtras extras{.with_tokens = name == "token_transfers"};
+    if (name == "coin_transfers" || name == kCoinGapsTable) extras.coins_from = blocks.first;
+    const auto visit_block = [&](const SourceBlock& block) -> Result<void> {
       Batch batch;
       mapper->add_block(block, batch);
-      for (const Rows& rows : batch.tables)
-        if (block.number >= blocks.first && (rows.table().name == table.name || rows.table().name == undecoded))
-          TRY(visit(rows));
+      for (const Rows& rows : batch.tables) {
+        const bool is_wanted = std::ranges::find(tables, rows.table().name, &Table::name) != tables.end();
+        if (block.number >= blocks.first && is_wanted) TRY(visit(rows));
+      }
       return {};
-    });
+    };
+    return for_each_block(*source_, mapper->next_block(), blocks.last, visit_block, extras);
   }
 
   ExportConfig config_;
@@ -293,7 +362,9 @@ class ExportLedger final : public reconcile::Ledger {
   std::optional<Error> source_error_;  // set if the node is down
   std::unique_ptr<Sink> sink_;         // null if rows come directly from the source
   LedgerInfo ledger_;
+  std::unique_ptr<Mapper> mapper_;  // describes the tables
   std::vector<TablePtr> tables_;
+  BlockTally coin_gaps_;   // of the last call to find_blocks()
   TablePtr blocks_table_;  // null unless the sink has it
   BlockNumber last_block_ = -1;
   reconcile::Period channel_period_;  // of the last call to find_blocks(); unbounded for a group

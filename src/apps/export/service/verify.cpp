@@ -38,18 +38,28 @@ class Verifier {
 
   Result<VerifyReport> run() {
     const BlockRanges ranges = TRY(open());
-    for (const TablePtr& table : mapper_->tables()) add_table(table, is_complete_);
+    for (const TablePtr& table : mapper_->tables()) {
+      if (table->name == kCoinGapsTable) coin_gaps_ = table;  // It describes the source, not the chain.
+      else add_table(table, is_complete_);
+    }
     for (const auto& range : ranges) {
       mapper_->replay_from(range.first);
-      TRY(for_each_block(*source_, range.first, range.second, std::bind_front(&Verifier::add_block, this)));
+      TRY(for_each_block(*source_, range.first, range.second, std::bind_front(&Verifier::add_block, this),
+                         mapper_->extras()));
     }
     TRY(compare_window());
-    if (wants_all() && config_.sink.family == SinkFamily::sql) TRY(find_rows_after_head());
+    const bool is_sql = config_.sink.family == SinkFamily::sql;
+    if (wants_all() && (is_sql || exported_start_ > 0)) TRY(find_rows_in(-kBlockNumberMax, exported_start_ - 1));
+    if (wants_all() && is_sql) TRY(find_rows_in(exported_head_ + 1, INT64_MAX));
     TRY(read_user_tables());
     for (auto& [name, comparison] : tables_)
       if (is_checked(name) && comparison.table()->kind == TableKind::mirror) TRY(compare_mirror(comparison));
     if (!tables_.empty() && report_.unchecked_tables.size() == tables_.size())
       return fail(Code::not_supported, "no table can be verified: {}", report_.unchecked_tables.begin()->second);
+    for (const auto& [name, blocks] : skipped_blocks_)
+      report_.unchecked_tables.try_emplace(
+          name, fmt::format("{} block(s) between {} and {}, because the export or the source lacks their rows",
+                            blocks.count, blocks.first, blocks.last));
     return std::move(report_);
   }
 
@@ -64,7 +74,8 @@ class Verifier {
     TRY(check_same_chain(cursor, ledger, *source_));
     if (!ledger.is_finite && !options_.last_block) TRY(check_node_is_current(cursor, ledger.head));
     mapper_ = TRY(config_.source.make_mapper(ledger, config_.from_block, checkpoint_.state));
-    const BlockNumber start = TRY(config_.source.make_mapper(ledger, config_.from_block, {}))->next_block();
+    const BlockNumber configured = TRY(config_.source.make_mapper(ledger, config_.from_block, {}))->next_block();
+    const BlockNumber start = std::min(configured, mapper_->first_stored_block().value_or(configured));
     const BlockNumber end = std::min(mapper_->next_block() - 1, cursor.highest.number);
     if (end < start)
       return fail(Code::not_found, "{} does not have all configured tables yet; run `hanse export run` first",
@@ -75,6 +86,7 @@ class Verifier {
       return fail(Code::bad_request,
                   "cannot verify blocks {} to {}: the export has blocks {} to {}, and the source has blocks {} to {}",
                   first, last, start, end, ledger.oldest_block, ledger.head);
+    exported_start_ = start;
     exported_head_ = cursor.highest.number;
     report_.first_block = first;
     report_.last_block = last;
@@ -97,13 +109,17 @@ class Verifier {
       report_.unchecked_tables[table->name] = "a mirror is checked only when all blocks are checked (--all)";
   }
 
-  void add_expected(const Batch& batch) {
+  void skip_block(const std::string& table, BlockNumber block) {
+    if (tables_.contains(table) && tables_.at(table).skip_block(block)) skipped_blocks_[table].add(block);
+  }
+
+  void add_expected(const Batch& batch, bool is_optional = false) {
     for (const Rows& rows : batch.tables) {
       const Table& table = rows.table();
-      if (!is_checked(table.name)) continue;
+      if (!tables_.contains(table.name) || !is_checked(table.name)) continue;
       TableComparison& comparison = tables_.at(table.name);
       const std::size_t bytes_before = comparison.memory_bytes();
-      comparison.add_expected(rows);
+      comparison.add_expected(rows, is_optional);
       if (table.kind == TableKind::history) window_bytes_ += comparison.memory_bytes() - bytes_before;
       else if (comparison.size() > kMirrorRowCountMax)
         report_.unchecked_tables[table.name] = fmt::format("the mirror has more than {} rows", kMirrorRowCountMax);
@@ -114,14 +130,29 @@ class Verifier {
     Batch batch;
     mapper_->add_block(block, batch);
     add_expected(batch);
+    const Tolerance tolerance = mapper_->take_tolerance();
+    add_expected(tolerance.optional_rows, true);
+    for (const std::string& table : tolerance.unknown_tables) skip_block(table, block.number);
     ++report_.block_count;
     if (contains_block(window_, block.number - 1)) window_.rbegin()->second = block.number;
     else window_[block.number] = block.number;
     return window_bytes_ >= options_.window_bytes ? compare_window() : Result<void>();
   }
 
+  Result<void> skip_stored_coin_gaps() {
+    const auto skip = [&](const Rows& rows) -> Result<void> {
+      for (std::size_t row = 0; row < rows.size(); ++row)
+        if (contains_block(window_, rows.integer(row, 0))) skip_block("coin_transfers", rows.integer(row, 0));
+      return {};
+    };
+    const BlockNumber first = std::max(window_.begin()->first, report_.first_block);
+    const BlockNumber last = std::min(window_.rbegin()->second, report_.last_block);
+    return coin_gaps_ && first <= last ? sink_->scan(coin_gaps_, first, last, skip) : Result<void>();
+  }
+
   Result<void> compare_window() {
     if (window_.empty()) return {};
+    TRY(skip_stored_coin_gaps());
     for (auto& [name, comparison] : tables_)
       if (is_checked(name) && comparison.table()->kind == TableKind::history) TRY(compare(comparison, window_));
     window_.clear();
@@ -131,7 +162,6 @@ class Verifier {
 
   Result<void> compare(TableComparison& comparison, const BlockRanges& ranges) {
     const TablePtr& table = comparison.table();
-    const std::size_t expected_count = comparison.size();
     const auto visit = [&](const Rows& rows) -> Result<void> {
       for (std::size_t row = 0; row < rows.size(); ++row)
         if (contains_block(ranges, rows.integer(row, table->block_column)))
@@ -147,15 +177,15 @@ class Verifier {
       report_.unchecked_tables[table->name] = scanned.error().text;
       return {};
     }
-    comparison.finish(report_.differences);
-    report_.row_count += expected_count;
+    report_.row_count += comparison.finish(report_.differences);
     return {};
   }
 
-  // Such rows are legitimate if an exporter has committed since the checkpoint was loaded.
-  Result<void> find_rows_after_head() {
+  // Finds rows outside the exported blocks. They are legitimate if an exporter has committed since the checkpoint was
+  // loaded.
+  Result<void> find_rows_in(BlockNumber first, BlockNumber last) {
     VerifyReport before = report_;
-    window_ = {{exported_head_ + 1, INT64_MAX}};
+    window_ = {{first, last}};
     TRY(compare_window());
     if (TRY(config_.sink.read_checkpoint()).revision != checkpoint_.revision) report_ = std::move(before);
     return {};
@@ -195,6 +225,9 @@ class Verifier {
   std::unique_ptr<Sink> sink_;
   std::unique_ptr<Mapper> mapper_;
   Checkpoint checkpoint_;
+  TablePtr coin_gaps_;
+  std::map<std::string, BlockTally> skipped_blocks_;  // by table
+  BlockNumber exported_start_ = 0;
   BlockNumber exported_head_ = 0;
   bool is_complete_ = false;  // True if every exported block is compared.
   std::map<std::string, TableComparison> tables_;

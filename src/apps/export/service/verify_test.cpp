@@ -39,6 +39,14 @@ TEST_F(ExportVerify, FindsARowAfterTheHeadUnlessTheExporterCommits) {
   EXPECT_EQ(verify_export(config, {}).value().differences.count, 0u);
 }
 
+TEST_F(ExportVerify, FindsARowBeforeTheFirstBlock) {
+  store = {};
+  config.from_block = 5;
+  ASSERT_TRUE(run());
+  store.tables["blocks"].emplace(4, 0);
+  EXPECT_EQ(verify_export(config, {}).value().differences.examples.at(0).key, "block_number=4");
+}
+
 TEST_F(ExportVerify, SamplesBlocksAndNamesTheUncheckedMirror) {
   for (const SinkFamily family : {SinkFamily::sql, SinkFamily::kafka}) {
     config.sink.family = family;

@@ -96,6 +96,7 @@ class FileSink final : public Sink {
                     directory, revision_max);
       }
       TRY(create_synced_directory(directory));
+      if (files.empty() && options_.format == FileFormat::parquet) TRY(write_schema_file(table));
     }
     return manifest_.define_tables(tables);
   }
@@ -200,6 +201,17 @@ class FileSink final : public Sink {
     for (const DataFile& file : files)
       if (file.table == table && file.revision <= revision) committed.emplace(file.stem(), file);
     return committed;
+  }
+
+  // Query engines fail on a directory without files. The name is not that of a data file, so scans ignore it.
+  Result<void> write_schema_file(const TablePtr& table) const {
+    const std::string staged = staging_ + "/schema";
+    const std::string path = directory_of(table->name) + "/schema.parquet";
+    if (std::error_code ignored; std::filesystem::exists(path, ignored)) return {};
+    TRY(write_file(staged, table->kind == TableKind::mirror ? to_change_log(Rows(table), 0) : Rows(table)));
+    TRY(sync_path(staged));
+    if (std::rename(staged.c_str(), path.c_str()) != 0) return io_failure("publish", path);
+    return {};
   }
 
   Result<void> write_file(const std::string& path, const Rows& rows) const {

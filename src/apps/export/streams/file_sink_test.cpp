@@ -15,7 +15,8 @@ namespace {
 
 struct FileSinkTest : testing::TestWithParam<FileFormat> {
   std::ptrdiff_t file_count(const char* directory) const {
-    return std::distance(std::filesystem::directory_iterator(root / directory), {});
+    return std::ranges::count_if(std::filesystem::directory_iterator(root / directory),
+                                 [](const auto& entry) { return entry.path().filename() != "schema.parquet"; });
   }
 
   TemporaryFolder folder{"file-sink"};
@@ -40,6 +41,16 @@ TEST_P(FileSinkTest, AReaderCreatesNothing) {
   EXPECT_FALSE(exists(root));
 }
 
+TEST_P(FileSinkTest, DescribesAnEmptyParquetTable) {
+  open_writer(open, {notes});
+  const auto no_rows = [](const Rows& rows) {
+    EXPECT_EQ(rows.size(), 0U);
+    return Result<void>();
+  };
+  EXPECT_EQ(read_parquet_table(root / "notes/schema.parquet", notes, no_rows).has_value(),
+            GetParam() == FileFormat::parquet);
+}
+
 TEST_P(FileSinkTest, RejectsASecondWriter) {
   const auto first = open_writer(open, {});
   EXPECT_EQ(error_code(open(SinkAccess::write)), Code::in_use);
@@ -47,7 +58,7 @@ TEST_P(FileSinkTest, RejectsASecondWriter) {
 
 TEST_P(FileSinkTest, PublishesACommittedFileOnReopening) {
   auto sink = open_writer(open, {notes});
-  remove(root / "notes");
+  remove_all(root / "notes");
   write_small_file(root / "notes", "blocks the rename", kPublicMode).value();
   EXPECT_EQ(error_code(sink->commit(batch_of(notes, 1, {"a"}), 0)), Code::io);
   sink.reset();
