@@ -16,6 +16,7 @@ const props = defineProps<{
   name: string;
   heads: string[];
   rowsOf: (item: Item, page: Page<Item>) => Promise<unknown[][]>;
+  rowsAfter?: (page: Page<Item>) => unknown[][];
 }>();
 const ROWS_MAX = 10_000,
   action = useAction(),
@@ -35,6 +36,7 @@ async function collect(rows: unknown[][]): Promise<void> {
       );
     const page: Page<Item> = await props.pages.read({ before, count: 1_000 });
     for (const item of page.items) rows.push(...(await props.rowsOf(item, page)));
+    rows.push(...(props.rowsAfter?.(page) ?? []));
     rowCount.value = rows.length;
     blocks.add(page.last_block);
     before = page.older;

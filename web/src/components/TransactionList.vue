@@ -1,6 +1,7 @@
 <!-- SPDX-License-Identifier: Apache-2.0 -->
 <!-- Copyright the Hanse authors -->
 <script setup lang="ts">
+import { computed } from 'vue';
 import { RouterLink } from 'vue-router';
 import { recipientOf } from '../abi/contracts';
 import { methodName } from '../abi/history';
@@ -8,6 +9,7 @@ import type { Arguments } from '../api/client';
 import { link } from '../api/node';
 import { usePages, useQuery } from '../api/query';
 import type { TransactionSummary } from '../api/types';
+import { changeOf, signedCoins, type HistoryItem, type HistoryPage } from '../explorer/coins';
 import { useFilters } from '../explorer/filters';
 import ListFilters from '../explorer/ListFilters.vue';
 import { coins, count, cut, short, time, timeHeading, visible } from '../text/format';
@@ -21,7 +23,17 @@ import TransactionTags from './TransactionTags.vue';
 
 const props = defineProps<{ of?: Arguments }>();
 const filters = useFilters();
-const pages = usePages<TransactionSummary>('transactions', () => ({ ...filters.value, ...props.of }));
+const pages = usePages<HistoryItem>('transactions', () => ({ ...filters.value, ...props.of }));
+const page = computed<HistoryPage | undefined>(() => pages.query.value);
+const gaps = computed(() =>
+  page.value?.coin_gaps?.map(([first, last]) => (first === last ? `#${first}` : `#${first}–#${last}`)).join(', '),
+);
+
+/** Returns the genesis balance, if there is one, on the last page of an unfiltered history. */
+function openingOf({ older, genesis_balance: wei }: HistoryPage): string | undefined {
+  const isFiltered = Object.values(filters.value).some(value => value !== undefined && value !== '');
+  return older === null && wei !== '0' && !isFiltered ? wei : undefined;
+}
 
 async function methodOf(one: TransactionSummary): Promise<[string, string]> {
   return [one.hash, one.to && one.input !== '0x' ? await methodName(await recipientOf(one), one.input) : ''];
@@ -32,7 +44,42 @@ const methods = useQuery(
 );
 
 const HEADS = ['hash', 'block', 'time', 'from', 'to', 'method', 'wei', 'status'];
-const rowsOf = async (one: TransactionSummary): Promise<unknown[][]> => [
+const ACCOUNT_HEADS = ['received_wei', 'paid_wei', 'fee_wei'];
+const heads = computed(() => (props.of?.address ? [...HEADS, ...ACCOUNT_HEADS] : HEADS));
+
+function amountCells({ coins: amounts }: HistoryItem): string[] {
+  if (amounts === undefined) return [];
+  return amounts ? [amounts.received, amounts.paid, amounts.fee] : ACCOUNT_HEADS.map(() => 'unknown');
+}
+
+/** The rows that follow the oldest transaction, so that the amounts add up to the balance or say why they do not. */
+function closingRows(last: HistoryPage): unknown[][] {
+  if (last.older !== null) return [];
+  const wei = openingOf(last);
+  const row = (block: unknown, method: string, amounts: string[]): unknown[] => [
+    '',
+    block,
+    '',
+    '',
+    '',
+    method,
+    '',
+    '',
+    ...amounts,
+  ];
+  return [
+    ...(wei ? [row(0, 'genesis', [wei, '0', '0'])] : []),
+    ...(last.coin_gaps ?? []).map(gap =>
+      row(
+        gap.join(' to '),
+        'not indexed',
+        ACCOUNT_HEADS.map(() => 'unknown'),
+      ),
+    ),
+  ];
+}
+
+const rowsOf = async (one: HistoryItem): Promise<unknown[][]> => [
   [
     one.hash,
     one.block,
@@ -42,12 +89,21 @@ const rowsOf = async (one: TransactionSummary): Promise<unknown[][]> => [
     (await methodOf(one))[1],
     one.value,
     one.status,
+    ...amountCells(one),
   ],
 ];
 </script>
 
 <template>
   <ListFilters v-if="of?.block === undefined" :has-direction="Boolean(of?.address)" has-status />
+  <p v-if="gaps" class="note warning" data-coin-gaps>
+    {{
+      t(
+        `Coin movements are not indexed for blocks ${cut(gaps, 500)}, so this history may not add up to the balance.`,
+        `区块 ${cut(gaps, 500)} 的原生币流动尚未索引，因此历史记录之和可能与余额不符。`,
+      )
+    }}
+  </p>
   <DataTable
     :label="t('Transactions', '交易')"
     :count="pages.query.value?.items.length"
@@ -63,7 +119,7 @@ const rowsOf = async (one: TransactionSummary): Promise<unknown[][]> => [
       t('From', '发送方'),
       t('To', '接收方'),
       t('Method', '方法'),
-      t('Coins', '原生币'),
+      of?.address ? t('Balance change', '余额变动') : t('Coins', '原生币'),
     ]">
     <tr v-for="one in pages.query.value?.items" :key="one.hash">
       <td>
@@ -88,10 +144,28 @@ const rowsOf = async (one: TransactionSummary): Promise<unknown[][]> => [
               : cut(visible(methods.value?.get(one.hash) ?? '…'), 32)
         }}</span>
       </td>
-      <td>{{ coins(one.value) }}</td>
+      <td v-if="one.coins" data-change>
+        {{ signedCoins(changeOf(one.coins)) }}
+        <span v-if="one.coins.fee !== '0'" class="faint"
+          >({{ t('including a fee of', '含手续费') }} {{ coins(one.coins.fee) }})</span
+        >
+      </td>
+      <td v-else-if="one.coins === null">
+        <span class="tag warning">{{ t('unknown', '未知') }}</span>
+      </td>
+      <td v-else>{{ coins(one.value) }}</td>
     </tr>
   </DataTable>
+  <p v-if="page && openingOf(page)" class="faint" data-genesis>
+    {{ t('Balance at genesis:', '创世余额：') }} {{ coins(openingOf(page)!) }}
+  </p>
   <PageTurner :pages="pages">
-    <ExportButton :key="JSON.stringify(filters)" :pages="pages" name="transactions" :heads="HEADS" :rows-of="rowsOf" />
+    <ExportButton
+      :key="JSON.stringify(filters)"
+      :pages="pages"
+      name="transactions"
+      :heads="heads"
+      :rows-of="rowsOf"
+      :rows-after="closingRows" />
   </PageTurner>
 </template>

@@ -29,6 +29,7 @@ import SameAs from '../components/SameAs.vue';
 import TimeStamp from '../components/TimeStamp.vue';
 import ValueList from '../components/ValueList.vue';
 import AuthorizationList from '../explorer/AuthorizationList.vue';
+import CoinMovements from '../explorer/CoinMovements.vue';
 import StateChanges from '../explorer/StateChanges.vue';
 import TransactionSummary from '../explorer/TransactionSummary.vue';
 import { download } from '../text/files';
@@ -173,6 +174,7 @@ const saveProof = (): Promise<void> =>
           :command="command('receipt', tx.hash, ...groupOptions())"
           :request="request('transaction', { group, hash: tx.hash })" />
       </section>
+      <CoinMovements :tx="tx" />
       <TransactionTransfers :tx="tx" />
       <AuthorizationList v-if="tx.authorization_count" :tx="tx" />
       <section v-if="explanation?.root.steps?.length || explanation?.root.isIncomplete" class="panel" data-inner-calls>

@@ -42,17 +42,24 @@ export async function readOptionalAt<Value>(
     });
 }
 
+/** Some early tokens return bytes32 instead of a string. */
+async function readText(address: string, method: string): Promise<string> {
+  const text = await readOptional<string>(address, `${method}() returns (string)`);
+  if (text !== undefined) return text;
+  const word = (await readOptional<string>(address, `${method}() returns (bytes32)`)) ?? '';
+  const codes = (word.slice(2).match(/../g) ?? []).map(pair => parseInt(pair, 16));
+  return new TextDecoder().decode(Uint8Array.from(codes)).split('\0')[0];
+}
+
 export const { get: unitOf } = groupCache(async (address): Promise<Unit> => {
-  const [symbol = '', decimals] = await Promise.all([
-    readOptional<string>(address, 'symbol() returns (string)'),
+  const [symbol, decimals] = await Promise.all([
+    readText(address, 'symbol'),
     readOptional<bigint>(address, 'decimals() returns (uint256)'),
   ]);
   return { symbol, decimals: decimals !== undefined && decimals <= DECIMALS_MAX ? Number(decimals) : undefined };
 });
 
-export const { get: tokenNameOf } = groupCache(
-  async address => (await readOptional<string>(address, 'name() returns (string)')) ?? '',
-);
+export const { get: tokenNameOf } = groupCache(address => readText(address, 'name'));
 
 /** Returns null if the contract is not a token. `emitted` is the standard of its events, if that is known. */
 export async function tokenAt(address: string, emitted?: Standard): Promise<Token | null> {
