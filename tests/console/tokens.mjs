@@ -117,6 +117,11 @@ async function filterLists(page, dev, rye) {
   await seeRows(page, ['Alice Bob 2 × #4 ERC-1155 (Crates)', 'Alice Bob 1,000 × #3 ERC-1155 (Crates)', 'minted Bob #1 DEED (Deeds)', 'Alice Bob 1,250.5 RYE (Grain)']);
   await type(page, 'Token contract address', rye.target);
   await seeRows(page, ['Alice Bob 1,250.5 RYE (Grain)']);
+  await go(page, `group0/address/${bob}`);
+  await page.locator('[data-change]', { hasText: '+1.5' }).waitFor();
+  const history = readFileSync(await downloaded(page, 'Export as CSV'), 'utf8').trim().split('\r\n').slice(1);
+  const amounts = history.map(line => line.split(',').slice(-3).map(cell => BigInt(cell.replace(/["']/g, ''))));
+  assert.equal(amounts.reduce((sum, [received, paid, fee]) => sum + received - paid - fee, 0n), BigInt(await rpc(dev.web3, 'eth_getBalance', bob, 'latest')));
   await go(page, 'group0/transactions');
   await choose(page, 'Result', 'failed');
   await seeRows(page, ['Alice Grain transfer 0']);

@@ -6,6 +6,7 @@
 #include <set>
 
 #include "node/index/index_batch.hpp"
+#include "node/index/token_balances.hpp"
 
 namespace hanse::node::index {
 namespace {
@@ -118,6 +119,19 @@ TEST(IndexRows, AHistoryMergesBothListsAcrossPages) {
     }
     ASSERT_EQ(seen, expected) << count;
   }
+}
+
+TEST(IndexRows, ARangeOfItemsCountsInFullEvenIfItsIdsAreSkipped) {
+  const auto store = kv::open_memory();
+  TokenBatch batch(Suite::standard);
+  for (const std::uint64_t count : {3, 1'000'000})
+    batch.add(numbered(9), {0, NonstandardTransfer::Form::consecutive, Address(), numbered(1), count, count});
+  ASSERT_TRUE(store->write(std::move(batch).rows(*store->snapshot(), {}).value(), false));
+  const auto rows = store->snapshot();
+  const Token token{numbered(9), TokenStandard::erc721};
+  EXPECT_EQ(list_holders(*rows, token, {}, 9).value().items.at(0).amount, U256(1'000'003));
+  EXPECT_EQ(list_items(*rows, token, {}, 9).value().items.back().id, U256(5));
+  EXPECT_EQ(list_tokens(*rows, {}, 9).value().at(0).skipped_ids, 1U);
 }
 
 TEST(IndexRows, ASearchForRareEntriesEndsEarlyAndCanGoOn) {
