@@ -275,7 +275,7 @@ class Reconciliation {
   std::optional<CarryOver> state_;
   std::vector<std::unique_ptr<ReportFile>> reports_;
   std::map<std::string, Tally> chain_exclusions_;  // by column; reports do not list these rows
-  std::uint64_t dated_row_count_ = 0;  // file rows that have a date and pass the filters
+  std::uint64_t dated_row_count_ = 0;              // file rows that have a date and pass the filters
   std::uint64_t outside_period_count_ = 0;
 };
 

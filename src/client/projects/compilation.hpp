@@ -19,7 +19,7 @@ struct CompilerOptions {
 struct CompilationPlan {
   solidity::Compiler compiler;
   Suite suite = Suite::standard;
-  Json input;  // solc's standard JSON
+  Json input;                                     // solc's standard JSON
   std::vector<std::string> package_sources = {};  // Users cannot fix warnings in these, so none are shown.
 };
 
