@@ -126,6 +126,7 @@ class Bai2Parser final : public StatementParser {
     std::array<std::string_view, 6> fields;  // receiver, originator, status, date, time, currency
     for (std::string_view& field : fields) field = consume_bai_field(record);
     date_ = to_iso_date(fields[3]);
+    rows_.findings().add_day(date_);
     group_currency_ = fields[5].empty() ? "USD" : fields[5];
     if (fields[2] != "1" && !fields[2].empty())
       rows_.add_remark(kUnreadableStatus,

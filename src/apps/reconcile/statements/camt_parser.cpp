@@ -21,7 +21,7 @@ constexpr std::size_t kCamtValueSizeMax = 64 << 10;
 // clang-format off: tables
 enum CamtValue : std::uint8_t {
   kCamtId, kCamtAccount, kCamtCurrency, kStatedCount, kStatedCredits, kStatedDebits,
-  kBalanceType, kBalanceAmount, kBalanceCurrency, kBalanceSign,
+  kBalanceType, kBalanceAmount, kBalanceCurrency, kBalanceSign, kBalanceDate,
   kEntryAmount, kEntryCurrency, kEntrySign, kEntryReversal, kEntryStatus, kEntryDate, kEntryValueDate,
   kEntryReference, kEntryBankReference, kEntryType, kEntryOwnType, kEntryText, kBatchReference,
   kDetailAmount, kDetailCurrency, kTransactionAmount, kTransactionCurrency, kCounterAmount, kCounterCurrency,
@@ -46,7 +46,8 @@ CamtPaths make_statement_paths() {
       {"/Ntry/AcctSvcrRef", kEntryBankReference}, {"/Ntry/BkTxCd/Domn/Cd", kEntryType},
       {"/Ntry/BkTxCd/Domn/Fmly/Cd", kEntryType}, {"/Ntry/BkTxCd/Domn/Fmly/SubFmlyCd", kEntryType},
       {"/Ntry/BkTxCd/Prtry/Cd", kEntryOwnType}, {"/Ntry/AddtlNtryInf", kEntryText},
-      {"/Ntry/NtryDtls/Btch/PmtInfId", kBatchReference},
+      {"/Ntry/NtryDtls/Btch/PmtInfId", kBatchReference}, {"/Ntry/Sts/Prtry", kEntryStatus},
+      {"/Bal/Dt/Dt", kBalanceDate}, {"/Bal/Dt/DtTm", kBalanceDate},
   };
 }
 
@@ -113,6 +114,7 @@ class CamtParser final : public StatementParser {
                               (tag.name == "Stmt" || tag.name == "Ntfctn" || tag.name == "Rpt");
     if (!tag.text_before.empty() && tag.text_before != "\uFEFF")
       return damaged_statement(input_, xml_.line_of(tag), fmt::format("text precedes <{}>", tag.name));
+    has_children_ = false;
     starts_.push_back(path_.size());
     (path_ += '/') += tag.name;
     if (is_statement) statement_at_ = path_.size();
@@ -126,6 +128,8 @@ class CamtParser final : public StatementParser {
   Result<void> end_element(const tabular::XmlTag& tag) {
     if (starts_.empty() || innermost() != tag.name)
       return damaged_statement(input_, xml_.line_of(tag), fmt::format("</{}> has no start tag", excerpt(tag.name)));
+    if (std::exchange(has_children_, true) && !tag.text_before.empty())
+      return damaged_statement(input_, xml_.line_of(tag), fmt::format("text precedes </{}>", tag.name));
     if (!tag.text_before.empty()) store_value(tag);
     if (path_.size() == detail_at_) end_detail();
     else if (tag.name == "Ntry") TRY(end_entry());
@@ -176,6 +180,7 @@ class CamtParser final : public StatementParser {
       else if (is_opening && (!statement.opening || (type == "OPBD" && !has_booked_opening_)))
         statement.opening = amount;
       else if (type == "CLBD" || (!is_opening && !has_booked_closing_)) statement.closing = amount;
+      rows_.findings().add_day(values_[kBalanceDate].substr(0, 10));
       has_booked_opening_ |= type == "OPBD";
       has_booked_closing_ |= type == "CLBD";
     }
@@ -240,9 +245,17 @@ class CamtParser final : public StatementParser {
     entry.description = values_[kEntryText];
     entry.type = either(kEntryType, kEntryOwnType);
     entry.is_reversal = is_xml_true(values_[kEntryReversal]);
-    if (values_[kEntryStatus] == "PDNG" || values_[kEntryStatus] == "FUTR") entry.status = "pending";
-    if (values_[kEntryStatus] == "INFO") entry.status = "information";
     (amount.is_negative() ? totals_.debits : totals_.credits) += amount.abs();
+    const std::string& status = values_[kEntryStatus];
+    if (status == "PDNG" || status == "FUTR") {
+      entry.status = "pending";
+    } else if (status == "INFO") {
+      entry.status = "information";
+    } else if (status != "BOOK" && !status.empty()) {
+      rows_.add_remark(kUnreadableStatus,
+                       fmt::format(R"(an entry of {} has the unknown status "{}")", amount.to_text(), excerpt(status)));
+      return {};
+    }
     if (detail_count_ == 1 || (detail_count_ > 1 && has_all_amounts_ && detail_sum_ == amount))
       return add_details(entry);
     if (detail_count_ > 1) ++rows_.findings().unsplit_count;
@@ -298,6 +311,7 @@ class CamtParser final : public StatementParser {
   std::size_t statement_at_ = 0;     // These two are the size of path_ at the open element, or 0.
   std::size_t detail_at_ = 0;
   std::array<std::string, kCamtValueCount> values_;
+  bool has_children_ = false;  // of the innermost open element
   std::string currency_;  // of the latest <Amt>
   std::int64_t page_ = 1;
   bool is_last_page_ = true, is_paginated_ = false;

@@ -181,11 +181,12 @@ class Mt940Parser final : public StatementParser {
     Statement& statement = rows_.statement();
     std::string_view text = field;
     const std::string_view sign = consume_bytes(text, 1);
-    const bool has_date = is_all_digits(consume_bytes(text, 6));
+    const std::string_view date = consume_bytes(text, 6);
     const std::string_view currency = consume_bytes(text, !text.empty() && is_letter(text[0]) ? 3 : 0);
     const auto amount = consume_swift_amount(text);
-    if ((sign != "C" && sign != "D") || !has_date || !amount || !(text.empty() || text.starts_with('-')))
+    if ((sign != "C" && sign != "D") || !is_all_digits(date) || !amount || !(text.empty() || text.starts_with('-')))
       return damaged_statement(input_, line_, fmt::format("\"{}\" is not a balance", excerpt(field)));
+    rows_.findings().add_day(to_iso_date(date));
     has_opening_ = tag.starts_with(":60");
     (has_opening_ ? statement.opening : statement.closing) = sign == "C" ? *amount : -*amount;
     if (tag.ends_with("M:")) rows_.findings().open_pages += has_opening_ ? -1 : 1;

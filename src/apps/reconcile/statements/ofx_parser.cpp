@@ -65,11 +65,12 @@ class OfxParser final : public StatementParser {
       if (tag == std::end(kOfxEntryTags) || is_original_currency_) return {};
       if (!values_.emplace(*tag, text).second && *tag == "TRNAMT")
         return damaged_statement(input_, xml_.line_of(next), "a transaction has two amounts");
-    } else if (open_tag_ == "TRNAMT" && depth_ == kStatement) {
-      return damaged_statement(input_, xml_.line_of(next), "<TRNAMT> is outside a transaction");
+    } else if (open_tag_ == "TRNAMT") {
+      return damaged_statement(input_, xml_.line_of(next), "<TRNAMT> is outside a bank or credit card transaction");
     } else if (depth_ == kStatement) {
       if (open_tag_ == "CURDEF") rows_.statement().currency = text;
       if (open_tag_ == "ACCTID") rows_.statement().account = text;
+      if (open_tag_ == "DTSTART" || open_tag_ == "DTEND") rows_.findings().add_day(ofx_date(text));
       if (open_tag_ == "DTEND") rows_.statement().id = ofx_date(text);
     }
     return {};

@@ -3,6 +3,7 @@
 #include "apps/reconcile/statements/statement_rows.hpp"
 
 #include "apps/reconcile/storage/packing.hpp"
+#include "apps/reconcile/values/date_text.hpp"
 #include "apps/reconcile/values/digest.hpp"
 #include "apps/reconcile/values/text.hpp"
 #include "base/text_encoding.hpp"
@@ -27,7 +28,15 @@ bool are_consecutive(const std::set<std::pair<Amount, Amount>>& balances) {
 
 }  // namespace
 
+void StatementFindings::add_day(std::string_view day) {
+  if (!parse_unambiguous_time(day)) return;
+  if (first_day.empty() || day < first_day) first_day = day;
+  if (day > last_day) last_day = day;
+}
+
 void StatementFindings::add(const StatementFindings& other) {
+  add_day(other.first_day);
+  add_day(other.last_day);
   for (const auto& [account, pairs] : other.balances) balances[account].insert(pairs.begin(), pairs.end());
   open_pages += other.open_pages;
   unchecked_count += other.unchecked_count;

@@ -19,6 +19,7 @@ constexpr std::array<std::string_view, 14> kStatementColumns{
 constexpr std::size_t kStatementAmountColumn = 2;
 constexpr std::size_t kStatementDescriptionColumn = 8;
 constexpr std::size_t kStatementStatusColumn = 10;
+constexpr std::size_t kStatementReversalColumn = 11;
 // A row with one of these statuses is not an entry, and has only a description.
 constexpr std::string_view kNoteStatus = "not_data";
 constexpr std::string_view kWrongTotalStatus = "wrong_total";
@@ -49,7 +50,9 @@ struct StatementFindings {
   std::uint64_t unchecked_count = 0;  // statements whose format does not require both balances
   std::uint64_t unsplit_count = 0;    // batch entries whose details do not add up
   std::vector<std::string> doubts;
+  std::string first_day, last_day;  // that the statements cover, in ISO 8601; empty if they name none
 
+  void add_day(std::string_view day);  // Ignores an invalid date.
   void add(const StatementFindings& other);
   // Call this after adding all files. Statements that may overlap cannot be expected to follow each other.
   Caveats caveats(bool may_overlap) const;
