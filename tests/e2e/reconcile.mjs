@@ -139,8 +139,9 @@ async function checkExport() {
   writeFileSync(path('empty.csv'), 'Reference,Payer,Payee,Amount,Booked\n');
   const { stderr } = await runHanse(1, 'reconcile', 'exported.ini', 'empty.csv', ...period(statement.day));
   assert.match(stderr, /not reached/);
-  const { json: stale } = await runHanse(0, 'reconcile', 'exported.ini', 'empty.csv');
-  assert.match(stale.notes.join(), /The export is at block 1 of/);
+  const { json: stale } = await runHanse(3, 'reconcile', 'exported.ini', 'empty.csv');
+  assert.match(stale.notes.join(), /In doubt: the export is at block 1 of/);
+  await runHanse(0, 'reconcile', 'exported.ini', 'empty.csv', '--to-block', '1');
   await exported.catchUp();
   await checkPlanted('exported.ini', 'plain.csv', statement);
 

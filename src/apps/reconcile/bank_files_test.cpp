@@ -73,6 +73,43 @@ TEST_F(Statements, ExcludePendingEntriesUnlessTheRulesFilterTheStatus) {
                                           "<Sts>PDNG</Sts><ValDt><Dt>2026-01-01</Dt></ValDt></Ntry>");
   EXPECT_EQ(run(text), "matched 2:2, excluded 1:0, not_data 1:0");
   EXPECT_EQ(run(text, "[file.only]\nstatus=booked,pending"), "only_in_file 1:0, matched 2:2, not_data 1:0");
+  EXPECT_EQ(run(text, "[file.except]\nstatus=information"), "matched 2:2, excluded 1:0, not_data 1:0");
+}
+
+TEST_F(Statements, DoNotTakeAnUnknownStatusForBooked) {
+  for (const char* status : {">RJCT<", "><Prtry>HELD</Prtry><"})
+    expect_text(run(replaced(statement.camt(), ">BOOK<", status)), "unreadable 1:0");
+}
+
+TEST_F(Statements, KeepAReversalThatARangeOfAmountsWouldExclude) {
+  ledger.payments.pop_back();
+  EXPECT_EQ(run(statement.mt940(), "[file.only]\namount >= 0"), "matched 1:1, excluded 1:0, not_data 1:0");
+  EXPECT_EQ(run(replaced(statement.mt940(), "D2,50", "RC2,50"), "[file.only]\namount >= 0"),
+            "only_in_file 1:0, matched 1:1, not_data 1:0");
+}
+
+TEST_F(Statements, HideNoEntryInTextOrInAnUnknownElement) {
+  for (const char* text : {"&entry;", "<![CDATA[<Ntry/>]]>"}) expect_text(run(statement.camt(text)), "text precedes");
+  expect_text(run(replaced(statement.ofx(), "</OFX>", "<LOANSTMTTRN><TRNAMT>5</LOANSTMTTRN></OFX>")),
+              "<TRNAMT> is outside");
+}
+
+TEST_F(Statements, AreComparedWithThePeriod) {
+  statement.entries.clear();
+  ledger.payments.clear();
+  for (const std::string& text :
+       {replaced(statement.camt(), "</Bal>", "<Dt><Dt>2026-01-01</Dt></Dt></Bal>"), statement.mt940(), statement.bai2(),
+        replaced(statement.ofx(), "</BANKTRANLIST>", "<DTEND>20260101</BANKTRANLIST>")}) {
+    request.from = request.to = "2026-01-01";
+    run(text);
+    EXPECT_FALSE(has_note("statements cover")) << text;
+    request.to = "2026-01-02";
+    run(text);
+    EXPECT_TRUE(has_note("The statements cover only 2026-01-01 to 2026-01-01")) << text;
+    request.from = "2026-01-02";
+    run(text);
+    EXPECT_FALSE(summary.is_clean()) << text;
+  }
 }
 
 TEST_F(Statements, SplitABatchOnlyIfItsDetailsAddUp) {
@@ -101,6 +138,10 @@ TEST_F(Statements, MustFollowEachOther) {
   EXPECT_TRUE(summary.is_clean());
   EXPECT_EQ(run(later.camt()), "matched 2:2, not_data 2:0");
   EXPECT_TRUE(has_note("In doubt: the balances"));
+  run(later.camt(), "[file]\noverlap=skip");
+  EXPECT_FALSE(summary.is_clean());
+  run(statement.camt(), "[file]\noverlap=skip");
+  EXPECT_TRUE(summary.is_clean());
   request.more_files.clear();
   run(replaced(statement.mt940(), ":62F:", ":62M:"));
   EXPECT_TRUE(has_note("In doubt: a page"));
@@ -139,6 +180,40 @@ TEST_F(BankFiles, MayBeZippedOrHaveSeveralSheets) {
   EXPECT_EQ(first_difference("file_name"), "file.csv/a.xlsx [X]");
   EXPECT_TRUE(has_note("leaves out: z.pdf"));
   EXPECT_EQ(run(read("book.xlsx"), "[file]\nsheets=X,A"), "only_in_file 1:0, only_on_chain 0:1, matched 1:1");
+}
+
+TEST_F(BankFiles, AreInDoubtIfAnUnreadSheetHasPayments) {
+  const auto run_with = [&](const std::vector<TextRow>& second, const std::string& rules = "") {
+    auto writer = tabular::XlsxWriter::create(path("book.xlsx")).value();
+    for (const auto& rows : {std::vector<TextRow>{{"Ref", "Amount"}, {"A", "1"}, {"B", "-2.5"}}, second}) {
+      EXPECT_TRUE(writer.add_sheet("Data", std::vector<tabular::XlsxColumn>{{"Acme Bank"}}));
+      for (const TextRow& row : rows) EXPECT_TRUE(writer.add_row(row));
+    }
+    EXPECT_TRUE(writer.finish());
+    EXPECT_EQ(run(read("book.xlsx"), rules), "matched 2:2, not_data 1:0");
+    return summary.is_clean();
+  };
+  EXPECT_FALSE(run_with({{"X", "9"}}));
+  EXPECT_FALSE(run_with({{"Amount", "Ref"}, {"9", "X"}}));
+  EXPECT_FALSE(run_with({{"2026-01-02", "Rent", "9.50"}}));
+  EXPECT_TRUE(run_with({{"X", "9"}}, "[file]\nsheet=Data"));
+  EXPECT_TRUE(run_with({{"Ref", "Amount"}, {"Total", "0"}}));
+  EXPECT_TRUE(run_with({{"Customer", "4711"}, {"Created", "2026-02-01"}, {"Closing balance", "8.50"}}));
+}
+
+TEST_F(BankFiles, MayHaveOverpunchedSigns) {
+  columns = "[field.ref]\nfile=$1\nchain=reference\n[amount]\nfile=$2\nchain=cents\ndecimals=2\n";
+  EXPECT_EQ(run("A0010{\nB0025}\n", "[file]\nwidths=1,5\nheader_row=none\n[amount]\noverpunch=true\nfile_decimals=2"),
+            "matched 2:2");
+}
+
+TEST_F(BankFiles, HaveTheirCurrencyColumnCheckedByDefault) {
+  const std::string csv = "Ref,Amount,Währung\nA,1,EUR\nB,-2.50,USD\n";
+  EXPECT_EQ(run(csv, "[amount]\ncurrency=EUR"), "only_on_chain 0:1, unreadable 1:0, matched 1:1");
+  run(csv);
+  EXPECT_FALSE(summary.is_clean());
+  run(csv, "[amount]\nfile_currency=none");
+  EXPECT_TRUE(summary.is_clean());
 }
 
 TEST_F(BankFiles, AreInOneCurrency) {

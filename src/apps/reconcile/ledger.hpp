@@ -53,7 +53,10 @@ class Ledger {
   // lies within one that find_blocks() returned. A mirror yields its current rows, or fails with not_supported.
   // For a contract's table, it also passes that table's rows in undecoded_logs or undecoded_calls.
   virtual Result<void> scan(const exporter::TablePtr& table, BlockRange blocks, const exporter::RowVisitor& visit) = 0;
-  virtual Caveats caveats(const exporter::Table& /*table*/, const Period& /*period*/) const { return {}; }
+  // Call this after the scans. `has_end` is false if the run claims to reach the chain's newest block.
+  virtual Caveats caveats(const exporter::Table& /*table*/, bool /*has_end*/) const { return {}; }
+  // Returns the decimals of a token that has a transfer in `block`, or nothing if they are unknown.
+  virtual Result<std::optional<int>> token_decimals(const std::string& address, std::int64_t block) = 0;
 };
 
 }  // namespace hanse::reconcile

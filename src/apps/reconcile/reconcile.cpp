@@ -57,8 +57,8 @@ class Reconciliation {
     const exporter::TablePtr table = TRY(find_table(ledger_, rules_.table));
     if (!rules_.state_path.empty()) TRY(open_state());
     summary_.blocks = TRY(state_ ? state_->find_blocks(ledger_, table) : find_blocks(table));
-    summary_.add(ledger_.caveats(*table, period_));
     TRY(read_sides(table));
+    summary_.add(ledger_.caveats(*table, period_.to_ms || request_.to_block));
     if (outside_period_count_ > 0 && outside_period_count_ == dated_row_count_)
       return fail(Code::bad_request,
                   "nothing to compare: the file's rows are all dated outside the period; check --from and --to");
@@ -159,7 +159,45 @@ class Reconciliation {
     summary_.file_format = files.describe_formats();
     summary_.add(files.caveats());
     summary_.add(chain.caveats());
+    check_statement_days(files.statements());
+    if (rules_.amount.chain_column.empty())
+      summary_.notes.emplace_back("The rules have no [amount], so amounts are not compared.");
+    else if (rules_.amount.checks_decimals) TRY(check_decimals(chain));
     return {};
+  }
+
+  // With the wrong decimals, amounts match that differ by a power of ten.
+  Result<void> check_decimals(const ChainRecordReader& chain) {
+    std::size_t unknown_count = 0;
+    for (const auto& [token, block] : chain.tokens()) {
+      const std::optional<int> decimals = TRY(ledger_.token_decimals(token, block));
+      if (!decimals) ++unknown_count;
+      if (!decimals || decimals == rules_.amount.number.decimals) continue;
+      summary_.add(
+          {.doubts = {fmt::format("the token {} has {} decimals, but [amount] decimals is {}. Correct it, or set "
+                                  "check_decimals = false if the file does not count whole tokens.",
+                                  token, *decimals, rules_.amount.number.decimals)}});
+      return {};
+    }
+    if (unknown_count > 0)
+      summary_.notes.push_back(
+          fmt::format("Tokens whose decimals are unknown, and so not checked: {}.", unknown_count));
+    return {};
+  }
+
+  // Many banks send no statement for a day without entries, so statements may cover only a part of the period.
+  void check_statement_days(const StatementFindings& statements) {
+    if (statements.first_day.empty()) return;
+    const std::int64_t start_ms = parse_unambiguous_time(statements.first_day)->in_zone(rules_.zone).first_ms;
+    const std::int64_t end_ms = parse_unambiguous_time(statements.last_day)->in_zone(rules_.zone).last_ms + 1;
+    const std::int64_t from_ms = period_.from_ms.value_or(start_ms), to_ms = period_.to_ms.value_or(end_ms);
+    const std::string days = fmt::format("{} to {}", statements.first_day, statements.last_day);
+    if ((end_ms <= from_ms || start_ms >= to_ms) && dated_row_count_ == 0)
+      summary_.add(
+          {.doubts = {"the statements cover " + days + ", which is outside the period. Check --from and --to."}});
+    else if (start_ms > from_ms || end_ms < to_ms)
+      summary_.notes.push_back("The statements cover only " + days +
+                               ", so the bank's entries on other days are unknown.");
   }
 
   bool is_outside_period(Record record) const {

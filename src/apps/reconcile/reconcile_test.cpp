@@ -32,10 +32,67 @@ TEST_F(Reconcile, ChecksTotalsAndSubtotals) {
   EXPECT_EQ(run("Ref,Amount\nA,1\nB,2\nBalance,1.234\n", "[file]\nfooter_rows=1"), "matched 2:2, not_data 1:0");
 }
 
-TEST_F(Reconcile, NotesAPaymentAboveTheHeader) {
+TEST_F(Reconcile, DoubtsAPaymentAboveTheHeader) {
   ledger.payments = {{"A", "100"}};
-  EXPECT_EQ(run("B,2\nRef,Amount\nA,1\n"), "matched 1:1, not_data 1:0");
-  EXPECT_TRUE(std::ranges::any_of(summary.notes, [](const std::string& note) { return note.starts_with("Row 1 "); }));
+  const std::string table = "\nRef,Day,Amount\nA,2026-01-01,1\n";
+  for (const std::string rules : {"", "[time]\nfile=Day\n"}) {
+    for (const char* row : {"B,2026-01-02,2", "B,,2.50", "02.01.2026,Rent,Acme,2.50"}) {
+      EXPECT_EQ(run(row + table, rules), "matched 1:1, not_data 1:0");
+      EXPECT_TRUE(has_note("In doubt: row 1 ")) << row;
+      run(row + table, rules + "[file]\nheader_row=2");
+      EXPECT_TRUE(summary.is_clean()) << row;
+    }
+    for (const char* title :
+         {"Acme Bank", "Account no.,DE02,4711", "Period,20260101,20260131", "Total,,1.00",
+          "2026-01-01,Opening balance,5.00", "Stand:,31.01.2026,5.00", "Konto,Datum,Saldo\nDE02,31.01.2026,5.00"}) {
+      expect_text(run(title + table, rules), "matched 1:1");
+      EXPECT_TRUE(summary.is_clean()) << title;
+    }
+  }
+  columns = "[field.ref]\nfile=$1\nchain=reference\n[amount]\nfile=$2\nchain=cents\ndecimals=2\n";
+  EXPECT_EQ(run("B,2\nA,1\n", "[file]\nheader_row=1"), "matched 1:1");
+  EXPECT_TRUE(has_note("In doubt: the header"));
+}
+
+TEST_F(Reconcile, DoubtsAPaymentInTheFooter) {
+  ledger.payments = {{"A", "100"}};
+  const std::string csv = "Ref,Day,Amount\nA,2026-01-01,1\nEND,2026-01-02,2\n";
+  const std::string rules = "[time]\nfile=Day\n[file]\nfooter_rows=1\n";
+  EXPECT_EQ(run(csv, rules), "matched 1:1, not_data 1:0");
+  EXPECT_FALSE(summary.is_clean());
+  run(csv, rules + "total_labels=End");
+  EXPECT_TRUE(summary.is_clean());
+}
+
+TEST_F(Reconcile, DoubtsAnExclusionByADamagedCell) {
+  ledger.payments = {{"A", "100"}};
+  for (const auto& [rows, is_clean] : std::initializer_list<std::pair<std::string, bool>>{
+           {"B,2,#N/A\n", false}, {"B,2", false}, {"B,2,\n", true}, {"B,2\nC,3\n", true}}) {
+    expect_text(run("Ref,Amount,State\nA,1,ok\n" + rows, "[file.only]\nState=ok"), "matched 1:1, excluded");
+    EXPECT_EQ(summary.is_clean(), is_clean) << rows;
+  }
+}
+
+TEST_F(Reconcile, DoubtsDecimalsThatTheTokenDoesNotHave) {
+  ledger.payments = {{"A", "100"}};
+  const std::string csv = "Ref,Amount\nA,1\n";
+  ledger.decimals = 6;
+  request.reports = {path("r.csv")};
+  EXPECT_EQ(run(csv), "matched 1:1");
+  EXPECT_TRUE(has_note("In doubt: the token 0x01 has 6 decimals"));
+  expect_text(read("r.csv"), describe_outcome(summary));
+  run(csv, "[amount]\ncheck_decimals=false");
+  EXPECT_TRUE(summary.is_clean());
+  ledger.decimals = 2;
+  run(csv);
+  EXPECT_TRUE(summary.is_clean());
+}
+
+TEST_F(Reconcile, GivesAnUndatedRowTheSameIdInEveryPeriod) {
+  request.to = "2026-01-05";
+  run("Ref,Amount\nFEE,1\n");
+  request.to = "2026-01-06";
+  EXPECT_EQ(run("Ref,Amount\nFEE,1\n", "[accepted]\n" + first_difference("file_row_id") + "=fee"), "accepted 1:0");
 }
 
 TEST_F(Reconcile, DecidesFormatsFromTheWholeColumn) {

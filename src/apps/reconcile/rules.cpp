@@ -137,10 +137,14 @@ AmountRule read_amount_rule(const ConfigSection& section) {
   if (rule.are_debits_negative.has_value() && credit.empty() && section.text("file_negative_if").empty())
     section.reject("debit_sign", "requires credit and debit, or file_negative_if");
   rule.file_decimals = static_cast<int>(section.number("file_decimals", 0, 0, Amount::kFractionDigitsMax));
+  rule.has_overpunch = section.flag("overpunch", false);
+  rule.checks_decimals = section.flag("check_decimals", true);
   rule.fee_column = section.text("fee");
   read_choice<bool>(section, "fee_sign", kDebitSigns, rule.are_fees_negative);
   rule.balance_column = section.text("balance");
   rule.currency_column = section.text("file_currency");
+  rule.detects_currency_column = rule.currency_column.empty();
+  if (rule.currency_column == "none") rule.currency_column.clear();
   rule.currency = currencies_in_cell(section.text("currency"));
   if (rule.currency == currencies_in_cell("RMB")) rule.currency = "CNY";
   if (rule.currency.contains(' ') || !std::ranges::all_of(rule.currency, is_letter))

@@ -78,11 +78,14 @@ struct AmountRule {
   NumberOptions number;
   Sign sign = Sign::keep;
   std::optional<bool> are_debits_negative;
+  bool checks_decimals = true;
   int file_decimals = 0;
+  bool has_overpunch = false;
   std::string fee_column;
   std::optional<bool> are_fees_negative;
   std::string balance_column;
   std::string currency_column;
+  bool detects_currency_column = false;
   std::string currency;  // a code, or empty
 };
 

@@ -30,6 +30,7 @@ class TestLedger final : public Ledger {
   std::vector<TestPayment> payments;
   std::string genesis = "0x01";
   bool is_channel = false;
+  std::optional<int> decimals;  // of every token
 
   LedgerDescription description() const override { return {"test", genesis}; }
 
@@ -42,6 +43,8 @@ class TestLedger final : public Ledger {
                      {"token_address", hex},    {"success", boolean}};
     return {std::make_shared<exporter::Table>(table)};
   }
+
+  Result<std::optional<int>> token_decimals(const std::string&, std::int64_t) override { return decimals; }
 
   Result<BlockRange> find_blocks(const exporter::TablePtr&, const Period& period) override {
     from_ms_ = period.from_ms.value_or(0);

@@ -44,12 +44,12 @@ async function consoleApi(url, method, args) {
 }
 
 // Reconciles one payment of 2,500 wei, from the export and directly from the node.
-async function reconcileBoth(target, source) {
+async function reconcileBoth(target, source, rules = kRules, ...args) {
   target.write('bank.csv', 'Amount,Text\n2500,salary\n');
   const results = [];
   for (const head of ['[chain]\nexport = export.ini\n', `[source]\n${source}\n[chain]\n`]) {
-    target.write('rules.ini', head + kRules);
-    results.push(await new HanseProcess(['reconcile', 'rules.ini', 'bank.csv'], target.directory).exited);
+    target.write('rules.ini', head + rules);
+    results.push(await new HanseProcess(['reconcile', 'rules.ini', 'bank.csv', ...args], target.directory).exited);
   }
   return results;
 }
@@ -81,6 +81,7 @@ async function checkAgreement(context, code) {
   const verified = await target.json('verify', '--all');
   assert.deepEqual([verified.rows, verified.unchecked_tables], [rows, []]);
   for (const { status, stdout, stderr } of await reconcileBoth(target, source)) assert.equal(status, 0, stdout + stderr);
+  for (const { stdout } of await reconcileBoth(target, source, kMatch)) assert.match(stdout, /In doubt: the token .* has 18 decimals/);
 
   for (const address of [sender, wrapped, payroll, kPayee]) {
     /** @type {any} */ let page;
@@ -134,6 +135,10 @@ async function checkPrunedState(context, chain, code) {
   const [complete, direct] = await reconcileBoth(follower, source);
   assert.equal(complete.status, 0, complete.stdout + complete.stderr);
   for (const { stdout } of [direct, ...await reconcileBoth(late, source)]) assert.match(stdout, /2 block\(s\) between 1 and 2 are unknown/);
+  for (const { stdout } of await reconcileBoth(late, source, kRules, '--from-block', '3')) {
+    assert.match(stdout, /1 difference/);
+    assert.doesNotMatch(stdout, /In doubt/);
+  };
 
   chain.stop();
   chain.configure(0, 'console', 'index', 'transactions');

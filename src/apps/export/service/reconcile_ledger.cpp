@@ -117,7 +117,6 @@ class ExportLedger final : public reconcile::Ledger {
       range.first = std::max(range.first, start);
     }
     range.last = std::max(range.last, range.first - 1);
-    if (table->name == "coin_transfers") coin_gaps_ = TRY(find_coin_gaps(range));
     return range;
   }
 
@@ -130,7 +129,7 @@ class ExportLedger final : public reconcile::Ledger {
     return sink_->scan(table, 0, kBlockNumberMax, visit);
   }
 
-  reconcile::Caveats caveats(const Table& table, const reconcile::Period& period) const override {
+  reconcile::Caveats caveats(const Table& table, bool has_end) const override {
     reconcile::Caveats found;
     if (const std::string_view name = undecoded_table_of(table); !name.empty() && !find_table(name))
       found.doubts.push_back(
@@ -138,17 +137,45 @@ class ExportLedger final : public reconcile::Ledger {
     if (table.name == "coin_transfers" && coin_gaps_.count > 0)
       found.doubts.push_back(fmt::format(
           "the coin payments of {} block(s) between {} and {} are unknown; the table coin_gaps lists them. Use an "
-          "export "
-          "that followed the chain, or an up-to-date node whose [storage] history_blocks covers these blocks.",
+          "export that followed the chain, or an up-to-date node whose [storage] history_blocks covers these blocks.",
           coin_gaps_.count, coin_gaps_.first, coin_gaps_.last));
     if (table.name == "transactions" && ledger_.kind == LedgerKind::group)
       found.notes.emplace_back("The table transactions omits fees and payments by contracts; coin_transfers has them.");
-    if (!sink_ || period.to_ms || table.kind == TableKind::mirror) return found;
-    if (source_error_) found.notes.emplace_back("The node is unreachable, so the export may lack later blocks.");
+    if (has_end || table.kind == TableKind::mirror) return found;
+    if (source_error_)
+      found.doubts.emplace_back(
+          "the node is unreachable, so the export may lack later blocks. Set --to or --to-block.");
     else if (ledger_.head > last_block_)
-      found.notes.push_back(fmt::format("The export is at block {} of {}, so later payments are not compared.",
-                                        last_block_, ledger_.head));
+      found.doubts.push_back(
+          fmt::format("the export is at block {} of {}, so later payments are not compared. Let it "
+                      "catch up, or set --to or --to-block.",
+                      last_block_, ledger_.head));
+    else if (!ledger_.is_finite && config_.source.is_syncing().value_or(true))
+      found.doubts.emplace_back(
+          "the node may lack later blocks. Use a node that is in sync, or set --to or --to-block.");
     return found;
+  }
+
+  Result<std::optional<int>> token_decimals(const std::string& address, BlockNumber block) override {
+    std::optional<int> decimals;
+    const auto read_rows = [&](const Rows& rows) -> Result<void> {
+      constexpr std::size_t kAddress = 1, kDecimals = 5;
+      for (std::size_t row = 0; row < rows.size(); ++row)
+        if (rows.text(row, kAddress) == address && !rows.is_null(row, kDecimals))
+          decimals = static_cast<int>(rows.integer(row, kDecimals));
+      return {};
+    };
+    if (const TablePtr tokens = find_table("tokens"); tokens && sink_) TRY(sink_->scan(tokens, 0, block, read_rows));
+    if (decimals || block < ledger_.oldest_block || block > ledger_.head) return decimals;
+    const auto read_block = [&](const SourceBlock& read) -> Result<void> {
+      const auto* content = std::get_if<GroupBlock>(&read.content);
+      if (content == nullptr || !content->tokens) return {};
+      for (const TokenInfo& token : content->tokens->tokens)
+        if (to_hex0x(token.address) == address) decimals = token.decimals;
+      return {};
+    };
+    TRY(for_each_block(*source_, block, block, read_block, {.with_tokens = true}));
+    return decimals;
   }
 
  private:
@@ -164,20 +191,10 @@ class ExportLedger final : public reconcile::Ledger {
     return {};
   }
 
-  Result<BlockTally> find_coin_gaps(reconcile::BlockRange blocks) {
-    BlockTally gaps;
-    const auto add = [&](const Rows& rows) -> Result<void> {
-      for (std::size_t row = 0; row < rows.size(); ++row) gaps.add(rows.integer(row, 0));
-      return {};
-    };
-    if (blocks.first <= blocks.last) TRY(scan_tables({find_table(kCoinGapsTable)}, blocks, add));
-    return gaps;
-  }
-
   Result<void> scan_history(const TablePtr& table, reconcile::BlockRange blocks, const RowVisitor& visit) {
     std::vector<TablePtr> tables{table};
     if (const TablePtr undecoded = find_table(undecoded_table_of(*table))) tables.push_back(undecoded);
-    if (table->name == "coin_transfers" && coin_gaps_.count == 0) tables.push_back(find_table(kCoinGapsTable));
+    if (table->name == "coin_transfers") tables.push_back(find_table(kCoinGapsTable));
     const std::vector<TablePtr> versions = mapper_->other_versions(*table);
     tables.insert(tables.end(), versions.begin(), versions.end());
     std::set<std::pair<std::int64_t, std::int64_t>> undecoded_logs;  // An export may list a log in both tables.
@@ -189,8 +206,10 @@ class ExportLedger final : public reconcile::Ledger {
     return scan_tables(tables, blocks, [&](const Rows& rows) -> Result<void> {
       const std::string& name = rows.table().name;
       if (rows.size() == 0) return {};
-      if (name == kCoinGapsTable && name != table->name)
-        return fail(Code::not_found, "the coin payments of block {} are unknown; see coin_gaps", rows.integer(0, 0));
+      if (name == kCoinGapsTable && name != table->name) {
+        for (std::size_t row = 0; row < rows.size(); ++row) coin_gaps_.add(rows.integer(row, 0));
+        return {};
+      }
       if (std::ranges::find(versions, name, &Table::name) == versions.end()) return visit_own(rows);
       return visit(as_undecoded_logs(rows, undecoded_logs));
     });
@@ -364,7 +383,7 @@ class ExportLedger final : public reconcile::Ledger {
   LedgerInfo ledger_;
   std::unique_ptr<Mapper> mapper_;  // describes the tables
   std::vector<TablePtr> tables_;
-  BlockTally coin_gaps_;   // of the last call to find_blocks()
+  BlockTally coin_gaps_;   // in the scanned blocks
   TablePtr blocks_table_;  // null unless the sink has it
   BlockNumber last_block_ = -1;
   reconcile::Period channel_period_;  // of the last call to find_blocks(); unbounded for a group

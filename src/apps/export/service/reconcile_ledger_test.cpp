@@ -46,6 +46,22 @@ TEST_F(LedgerPeriod, MayEndAfterTheLastBlockOnlyIfNoBlockIsMissing) {
   EXPECT_EQ(blocks_in(19'000, 21'000), "19 20");
 }
 
+TEST_F(LedgerPeriod, WithoutAnEndIsInDoubtUnlessItReachesTheNewestBlock) {
+  ASSERT_TRUE(run());
+  const auto doubt_count = [&](bool has_end) {
+    return open_ledger(config).value()->caveats({}, has_end).doubts.size();
+  };
+  EXPECT_EQ(doubt_count(false), 0u);
+  config.source.is_syncing = [] { return true; };
+  EXPECT_EQ(doubt_count(false), 1u);
+  config.source.is_syncing = [] { return false; };
+  chain.info.head = 21;
+  EXPECT_EQ(doubt_count(false), 1u);
+  EXPECT_EQ(doubt_count(true), 0u);
+  chain.is_down = true;
+  EXPECT_EQ(doubt_count(false), 1u);
+}
+
 TEST_F(LedgerPeriod, OfAMirrorMustReachTheHead) {
   ASSERT_TRUE(run());
   const auto mirror = std::make_shared<Table>();

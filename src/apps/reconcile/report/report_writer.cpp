@@ -34,6 +34,7 @@ class CsvReport final : public ReportWriter {
       cells[static_cast<std::size_t>(std::ranges::find(summary.columns, "detail") - summary.columns.begin())] = value;
       write_row(cells);
     };
+    write_fact("Result", describe_outcome(summary));
     for (const TextRow& fact : fact_rows(summary)) write_fact(fact[0], fact[1]);
     const auto totals = total_rows(summary);
     for (const TextRow& row : std::span(totals).subspan(1))

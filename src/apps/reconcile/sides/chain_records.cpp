@@ -90,16 +90,14 @@ ChainColumn find_success_column(const exporter::Table& table, const Rules& rules
   return is_filtered || column.type != ColumnType::boolean ? ChainColumn() : column;
 }
 
-// Returns the column of the token, unless the rules choose the tokens or compare them.
-ChainColumn find_unchecked_token_column(const exporter::Table& table, const Rules& rules) {
+// Returns true if the rules choose the tokens or compare them.
+bool distinguishes_tokens(const Rules& rules) {
   constexpr std::string_view kName = "token_address";
   const auto is_token = [&](std::size_t field) { return in_lower_case(rules.fields[field].chain_column) == kName; };
   const bool is_compared = std::ranges::all_of(rules.matches, [&](const MatchRule& rule) {
     return std::ranges::any_of(rule.keys, is_token) || std::ranges::any_of(rule.compared, is_token);
   });
-  if (table.name != "token_transfers" || is_compared || has_condition_on(rules, Condition::Effect::require, kName))
-    return {};
-  return find_any_column(table, {kName});
+  return is_compared || has_condition_on(rules, Condition::Effect::require, kName);
 }
 
 // Leaves the value in hex if it is not text.
@@ -214,7 +212,8 @@ struct ChainRecordReader::Impl {
     if (filter.exclusion.empty()) {
       if (has_value(index)) draft.index = static_cast<std::uint32_t>(rows->integer(row, *index.index));
       draft.origin = text_of(transaction);
-      if (has_value(token) && tokens.size() < 2) tokens.emplace(text_of(token));
+      if (has_value(token) && !tokens.contains(text_of(token)))
+        tokens.emplace(text_of(token), static_cast<std::int64_t>(draft.position));
       read_time();
       for (std::size_t i = 0; i < fields.size(); ++i) read_field(i);
     }
@@ -244,7 +243,7 @@ struct ChainRecordReader::Impl {
   ChainColumn amount, time, transaction, index, success, token;
   std::vector<Condition> address_conditions;  // those on the column _address alone
   std::uint64_t failed_count = 0;
-  std::set<std::string> tokens;  // the first two
+  std::map<std::string, std::int64_t, std::less<>> tokens;
   bool has_positive_debit = false, has_negative_debit = false;
   std::vector<ChainColumn> fields, filters;
   FieldSet has_intact_long_ids;
@@ -279,7 +278,8 @@ Result<ChainRecordReader> ChainRecordReader::create(const exporter::Table& table
   }
   impl->table_name = table.name;
   impl->success = find_success_column(table, rules);
-  impl->token = find_unchecked_token_column(table, rules);
+  if (table.name == "token_transfers") impl->token = find_any_column(table, {"token_address"});
+  if (table.name.ends_with("_evt_transfer")) impl->token = find_any_column(table, {"_address"});
   return ChainRecordReader(std::move(impl));
 }
 
@@ -297,16 +297,18 @@ Caveats ChainRecordReader::caveats() const {
   if (impl_->failed_count > 0)
     found.notes.push_back(
         fmt::format("Chain rows excluded because their transaction failed: {}.", impl_->failed_count));
-  if (impl_->tokens.size() > 1)
-    found.doubts.push_back(
-        fmt::format("the chain rows are transfers of several tokens, including {}. Set token_address in [chain.only].",
-                    fmt::join(impl_->tokens, " and ")));
+  if (impl_->tokens.size() > 1 && impl_->table_name == "token_transfers" && !distinguishes_tokens(impl_->rules))
+    found.doubts.push_back(fmt::format(
+        "the chain rows are transfers of several tokens, including {} and {}. Set token_address in [chain.only].",
+        impl_->tokens.begin()->first, impl_->tokens.rbegin()->first));
   if (impl_->has_positive_debit && impl_->has_negative_debit)
     found.doubts.emplace_back(
         "the rows that chain_negative_if selects have both signs, so a reversal may count as a payment. Filter the "
         "reversals, or remove the key.");
   return found;
 }
+
+const std::map<std::string, std::int64_t, std::less<>>& ChainRecordReader::tokens() const { return impl_->tokens; }
 
 FieldSet ChainRecordReader::has_intact_long_ids() const { return impl_->has_intact_long_ids; }
 

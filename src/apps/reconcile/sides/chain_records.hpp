@@ -18,6 +18,8 @@ class ChainRecordReader {
   // Rows of another table stand for data that could not be decoded (see Ledger::scan), and are unreadable.
   void read(const exporter::Rows& rows, const RecordVisitor& visit);
   Caveats caveats() const;  // of the rows that have been read
+  // Returns each token whose amounts are compared, with the block of one of its transfers.
+  const std::map<std::string, std::int64_t, std::less<>>& tokens() const;
   FieldSet has_intact_long_ids() const;
 
  private:

@@ -2,7 +2,7 @@
 // Copyright the Hanse authors
 #include "apps/reconcile/sides/file_side.hpp"
 
-#include "apps/reconcile/sides/header.hpp"
+#include "apps/reconcile/sides/stray_payments.hpp"
 #include "apps/reconcile/statements/statement_reader.hpp"
 #include "apps/reconcile/values/digest.hpp"
 #include "base/text_encoding.hpp"
@@ -10,11 +10,15 @@
 namespace hanse::reconcile {
 namespace {
 
+constexpr std::size_t kInspectedSheetCountMax = 16;
+
 // Several currencies are in order if no row can match without its currency, such as through a table of tokens.
 bool compares_currencies(const Rules& rules) {
-  const std::string column =
-      column_key(rules.amount.currency_column.empty() ? "currency" : rules.amount.currency_column);
-  const auto is_currency = [&](std::size_t field) { return column_key(rules.fields[field].file_column) == column; };
+  const auto is_currency = [&](std::size_t field) {
+    const std::string column = column_key(rules.fields[field].file_column);
+    if (rules.amount.currency_column.empty()) return std::ranges::count(kCurrencyColumns, column) > 0;
+    return column == column_key(rules.amount.currency_column);
+  };
   return std::ranges::all_of(rules.matches, [&](const MatchRule& rule) {
     return std::ranges::any_of(rule.keys, is_currency) || std::ranges::any_of(rule.compared, is_currency);
   });
@@ -35,7 +39,7 @@ Result<void> FileSide::prepare() {
 
 Result<void> FileSide::survey(const FileSource& source) {
   surveyed_.reset();
-  const auto reader = TRY(open_business_file(source.path, source.options));
+  auto reader = TRY(open_business_file(source.path, source.options));
   if (source.may_be_empty) {
     if (TRY(reader->next()) == nullptr) return {};
     TRY(reader->rewind());
@@ -48,8 +52,28 @@ Result<void> FileSide::survey(const FileSource& source) {
   row_count_ += surveyed_->row_count;
   formats_.insert(tabular::describe(surveyed_->info));
   statements_.add(statement_findings(*reader));
+  reader.reset();  // A workbook may need much memory.
+  if (source.options.sheet.empty()) check_other_sheets(source);
   add_caveats(source, surveyed_->caveats);
   return {};
+}
+
+// Each sheet costs another pass over the workbook's shared strings, so only the first sheets are inspected.
+void FileSide::check_other_sheets(const FileSource& source) {
+  const tabular::FileInfo& info = surveyed_->info;
+  tabular::ReadOptions options = source.options;
+  for (std::size_t i = 0; i < info.sheets.size(); ++i) {
+    options.sheet = info.sheets[i];
+    if (options.sheet == info.sheet) continue;
+    if (i < kInspectedSheetCountMax &&
+        !may_have_payments(source.path, options, surveyed_->header, rules_).value_or(true))
+      continue;
+    surveyed_->caveats.doubts.push_back(
+        fmt::format(R"(the sheet "{}" may have payments, but was not read. List the sheets to read in [file] sheets, )"
+                    R"(or set sheet = {} to read only that sheet.)",
+                    printable(options.sheet), printable(info.sheet)));
+    return;
+  }
 }
 
 void FileSide::add_caveats(const FileSource& source, const Caveats& caveats) {
@@ -86,15 +110,18 @@ Result<void> FileSide::read(FileRecordOptions options, const RecordVisitor& visi
   }
   surveyed_.reset();
   if (formats_.empty()) return fail(Code::bad_request, "all sheets are empty; a file needs at least a header");
-  const Caveats of_statements = statements_.caveats(rules_.file.overlap == FileOptions::Overlap::skip);
+  const bool has_repeats = TRY(visit_once(records, visit, visit_repeated));
+  // If no row is repeated, the statements do not overlap, so balances that do not continue show a gap.
+  const Caveats of_statements = statements_.caveats(has_repeats && rules_.file.overlap == FileOptions::Overlap::skip);
   std::ranges::copy(of_statements.notes, std::back_inserter(caveats_.notes));
   std::ranges::copy(of_statements.doubts, std::back_inserter(caveats_.doubts));
   if (!compares_currencies(rules_)) currencies_.report(caveats_);
-  return visit_once(records, visit, visit_repeated);
+  return {};
 }
 
-// Identical rows count as often as they occur in the one source that has most of them.
-Result<void> FileSide::visit_once(Sorter& records, const RecordVisitor& visit, const RecordVisitor& visit_repeated) {
+// Identical rows count as often as they occur in the one source that has most of them. Returns whether any row
+// was repeated.
+Result<bool> FileSide::visit_once(Sorter& records, const RecordVisitor& visit, const RecordVisitor& visit_repeated) {
   std::optional<std::uint64_t> fingerprint;
   std::uint32_t first_source = 0;
   std::uint32_t source = 0;
@@ -120,7 +147,7 @@ Result<void> FileSide::visit_once(Sorter& records, const RecordVisitor& visit, c
     }
     return Result<void>();
   }));
-  if (repeated_count == 0) return {};
+  if (repeated_count == 0) return false;
   if (rules_.file.overlap == FileOptions::Overlap::skip)
     caveats_.notes.push_back(fmt::format("Rows excluded because an earlier file has them: {}.", repeated_count));
   else
@@ -128,7 +155,7 @@ Result<void> FileSide::visit_once(Sorter& records, const RecordVisitor& visit, c
         fmt::format("rows were excluded because an earlier file has identical rows: {}. Set [file] overlap = skip if "
                     "the files overlap, or keep if these are separate payments.",
                     repeated_count));
-  return {};
+  return true;
 }
 
 }  // namespace hanse::reconcile

@@ -26,12 +26,14 @@ class FileSide {
   // These describe the files that have been read.
   std::uint64_t row_count() const { return row_count_; }
   const Caveats& caveats() const { return caveats_; }
+  const StatementFindings& statements() const { return statements_; }
   std::string describe_formats() const { return fmt::format("{}", fmt::join(formats_, "; ")); }
 
  private:
   Result<void> survey(const FileSource& source);
+  void check_other_sheets(const FileSource& source);
   void add_caveats(const FileSource& source, const Caveats& caveats);
-  Result<void> visit_once(Sorter& records, const RecordVisitor& visit, const RecordVisitor& visit_repeated);
+  Result<bool> visit_once(Sorter& records, const RecordVisitor& visit, const RecordVisitor& visit_repeated);
 
   const std::vector<FileSource>& sources_;
   const Rules& rules_;

@@ -7,7 +7,7 @@
 #include <deque>
 #include <ranges>
 
-#include "apps/reconcile/sides/header.hpp"
+#include "apps/reconcile/sides/stray_payments.hpp"
 #include "apps/reconcile/statements/statement_rows.hpp"
 #include "apps/reconcile/values/format_survey.hpp"
 #include "base/text_encoding.hpp"
@@ -53,6 +53,14 @@ bool is_ascii_text(std::string_view text) {
   return std::ranges::all_of(text, [](unsigned char c) { return c < 0x80; });
 }
 
+// In COBOL's signed numbers, the last character stands for a digit and the sign.
+std::string_view decode_overpunch(std::string_view text, std::string& buffer) {
+  const std::size_t code = text.empty() ? text.npos : std::string_view("{ABCDEFGHI}JKLMNOPQR").find(text.back());
+  if (code == text.npos) return text;
+  buffer = fmt::format("{}{}{}", code < 10 ? "" : "-", text.substr(0, text.size() - 1), code % 10);
+  return buffer;
+}
+
 class FileSurveyor {
  public:
   explicit FileSurveyor(const Rules& rules) : rules_(rules), file_{Spool(rules.spool_bytes())} {
@@ -76,10 +84,13 @@ class FileSurveyor {
     header_ = TRY(find_header(reader, rules_.file, references_));
     for (const std::string& reference : references_)
       columns_.push_back(reference.empty() ? SIZE_MAX : TRY(header_.find(reference)));
+    if (!is_statement_) find_currency_column();
+    detector_.emplace(header_, rules_);
     std::deque<std::string> footer;
     for (;;) {
       const tabular::Row* row = TRY(reader.next());
       if (row == nullptr) break;
+      if (row->number <= header_.row && !is_statement_) check_title(*row);
       if (row->number == header_.row || row->number == 0 || std::ranges::none_of(row->cells, has_text)) continue;
       ++file_.row_count;
       save_row(*row);
@@ -90,6 +101,7 @@ class FileSurveyor {
       saved_.load(footer.front());
       file_.footer_start = saved_.number;
     }
+    file_.header = header_;
     note_unread_data();
     note_unseen_values();
     TRY(decide_formats());
@@ -102,9 +114,25 @@ class FileSurveyor {
     if (rules_.amount.file_column.empty())
       return fail(Code::bad_config, "the rules ignore the statement's amounts; set chain and decimals in [amount]");
     if (references_[SavedRow::kCurrency].empty()) references_[SavedRow::kCurrency] = "currency";
-    filters_status_ = std::ranges::any_of(filter_columns(rules_.file_conditions),
-                                          [](const std::string& column) { return column_key(column) == "status"; });
+    for (const Condition& condition : rules_.file_conditions)
+      for (const std::string& column : condition.columns)
+        selects_status_ |= condition.effect == Condition::Effect::require && column_key(column) == "status";
     return {};
+  }
+
+  void find_currency_column() {
+    std::size_t& column = columns_[SavedRow::kCurrency];
+    for (const std::string_view name : kCurrencyColumns)
+      if (rules_.amount.detects_currency_column && column == SIZE_MAX) column = header_.find(name).value_or(SIZE_MAX);
+  }
+
+  // header_row confirms that the rows above it are not payments, unless the header itself is one.
+  void check_title(const tabular::Row& row) {
+    const bool is_header = row.number == header_.row;
+    if ((is_header || !rules_.file.header_row) && !has_label(row, rules_.file.opening_labels) &&
+        !has_label(row, rules_.file.closing_labels) && detector_->check(row) != PaymentLikeness::none)
+      payment_in_title_row_ = row.number;
+    detector_->set_previous_row(is_header ? tabular::Row() : row);
   }
 
   bool is_date(const tabular::Cell& cell) const {
@@ -132,6 +160,8 @@ class FileSurveyor {
     for (std::size_t i = 0; i < cells.size(); ++i) {
       cells[i] = row.at(columns_[i]);
       cells[i].text = clean_cell(cells[i].text, buffers_[i]);
+      if (i <= SavedRow::kBalance && rules_.amount.has_overpunch)
+        cells[i].text = decode_overpunch(cells[i].text, buffers_[i]);
       if (i <= SavedRow::kFee && cells[i].is_merged) cells[i] = {CellType::number, "0"};
       if (i < SavedRow::kFirstField) continue;
       const auto& pattern = rules_.fields[i - SavedRow::kFirstField].file_pattern;
@@ -198,17 +228,30 @@ class FileSurveyor {
     return is_prose ? remark : data;
   }
 
-  bool looks_like_data() const {
-    const std::span cells(saved_.cells);
-    const auto is_number = [](const tabular::Cell& cell) { return FormatSurvey().add_number(cell.text, 0); };
-    return std::ranges::any_of(cells.first(SavedRow::kFee), is_number) &&
-           std::ranges::any_of(cells.subspan(SavedRow::kTime), has_text);
-  }
-
   void note_unread_data() {
-    if (data_above_header_row_ > 0)
-      file_.caveats.notes.push_back(
-          fmt::format("Row {} has an amount, but rows above the header are not reconciled.", data_above_header_row_));
+    std::vector<std::string>& doubts = file_.caveats.doubts;
+    if (payment_in_title_row_ > 0 && payment_in_title_row_ == header_.row)
+      doubts.push_back(
+          fmt::format("the header in row {} looks like a payment. Correct [file] header_row, or set it to none.",
+                      payment_in_title_row_));
+    else if (payment_in_title_row_ > 0)
+      doubts.push_back(
+          fmt::format("row {} looks like a payment, but is above the header. Move it below the header, or "
+                      "set [file] header_row = {} if it is not a payment.",
+                      payment_in_title_row_, *header_.row));
+    if (last_payment_row_ >= file_.footer_start)
+      doubts.push_back(
+          fmt::format("row {} looks like a payment, but is in the footer. Lower [file] footer_rows, or add "
+                      "the row's label to total_labels.",
+                      last_payment_row_));
+    if (filter_error_row_ > 0)
+      doubts.push_back(
+          fmt::format("a filter excludes row {} because of an error cell. Correct the cell.", filter_error_row_));
+    if (cut_row_ > 0 && cut_row_ == file_.last_data_row && short_row_count_ == 1)
+      doubts.push_back(
+          fmt::format("a filter excludes row {} because the row ends before the filter's column, so the "
+                      "file may be cut short. Get a complete file.",
+                      cut_row_));
     if (unbooked_count_ > 0)
       file_.caveats.notes.push_back(fmt::format("Entries excluded because they are not booked: {}.", unbooked_count_));
     if (file_.info.sheets.size() > 1 && rules_.file.sheets.empty() && rules_.file.read.sheet != "*")
@@ -230,12 +273,36 @@ class FileSurveyor {
     else file_.caveats.notes.push_back(fmt::format("Rows were excluded, and no row has {} from [file.only].", values));
   }
 
+  // A filter cannot tell whether a payment belongs to the run if the cell that excludes the payment is damaged.
+  void check_exclusion(const tabular::Row& row) {
+    for (std::size_t i = saved_.cells.size() + 1; i < columns_.size(); ++i) {
+      if (references_[i] != saved_.filter.exclusion) continue;
+      const tabular::Cell cell = row.at(columns_[i]);
+      const auto names_cell = [&](const Condition& condition) {
+        return condition.values.contains(fold_text(cell.text));
+      };
+      const bool is_error = cell.type == CellType::error || cell.text == "#N/A" || cell.text == "#REF!";
+      if (is_error && std::ranges::none_of(rules_.file_conditions, names_cell)) filter_error_row_ = row.number;
+      if (columns_[i] >= row.cells.size() && file_.info.format == tabular::Format::csv && short_row_count_ == 1 &&
+          detector_->check(row) != PaymentLikeness::none)
+        cut_row_ = row.number;
+    }
+  }
+
   void filter_row(const tabular::Row& row) {
     const std::size_t first = saved_.cells.size() + 1;
-    saved_.filter =
-        apply_filters(rules_.file_conditions, rules_, [&](std::size_t i) { return row.at(columns_[first + i]); });
+    // A reversal has the opposite sign of its payment, so a range of amounts would keep only one of the two.
+    const bool is_reversal = is_statement_ && row.at(kStatementReversalColumn).text == "true";
+    saved_.filter = apply_filters(rules_.file_conditions, rules_, [&](std::size_t i) {
+      const std::size_t column = columns_[first + i];
+      return is_reversal && column == kStatementAmountColumn ? tabular::Cell() : row.at(column);
+    });
     if (saved_.kind != SavedRow::Kind::data) return;
-    if (is_statement_ && !filters_status_ && row.at(kStatementStatusColumn).text != "booked") {
+    if (row.cells.size() < header_.names.size()) ++short_row_count_;
+    if (!saved_.filter.exclusion.empty()) check_exclusion(row);
+    else if (rules_.file.footer_rows > 0 && detector_->check(row) == PaymentLikeness::dated)
+      last_payment_row_ = row.number;
+    if (is_statement_ && !selects_status_ && row.at(kStatementStatusColumn).text != "booked") {
       saved_.filter.exclusion = "status";
       ++unbooked_count_;
     }
@@ -255,7 +322,6 @@ class FileSurveyor {
     saved_.number = row.number;
     saved_.kind = classify(row);
     if (is_balance_line()) find_balance(row);
-    else if (row.number < header_.row && looks_like_data()) data_above_header_row_ = row.number;
     filter_row(row);
     excerpt_ = saved_.kind == SavedRow::Kind::data ? "" : row_excerpt(row);
     saved_.text =
@@ -352,12 +418,17 @@ class FileSurveyor {
   std::vector<std::size_t> columns_;
   std::vector<std::string> buffers_;
   std::vector<FormatSurvey> surveys_;  // by saved cell
-  std::uint64_t data_above_header_row_ = 0;
+  std::optional<PaymentDetector> detector_;
+  std::uint64_t payment_in_title_row_ = 0;  // These four are the last such row, or 0.
+  std::uint64_t last_payment_row_ = 0;
+  std::uint64_t filter_error_row_ = 0;
+  std::uint64_t cut_row_ = 0;
+  std::uint64_t short_row_count_ = 0;  // Some programs omit empty cells at the end of each row.
   std::uint64_t positive_debit_row_ = 0;
   std::uint64_t negative_debit_row_ = 0;
   std::set<std::string> unseen_values_;  // of [file.only]
   bool is_statement_ = false;
-  bool filters_status_ = false;
+  bool selects_status_ = false;
   std::uint64_t unbooked_count_ = 0;
   bool has_seen_non_ascii_value_ = false;
   bool has_excluded_rows_ = false;

@@ -7,6 +7,7 @@
 #include <bitset>
 
 #include "apps/reconcile/ledger.hpp"
+#include "apps/reconcile/sides/header.hpp"
 #include "apps/reconcile/sides/row_filter.hpp"
 #include "apps/reconcile/storage/spool.hpp"
 
@@ -53,6 +54,7 @@ struct SavedRow {
 struct SurveyedFile {
   Spool rows;
   tabular::FileInfo info;
+  Header header;
   std::uint64_t row_count = 0;              // without the header and empty rows
   std::uint64_t footer_start = UINT64_MAX;  // the number of the first of the footer_rows
   std::uint64_t last_data_row = 0;

@@ -16,6 +16,10 @@ struct Header {
   bool is_repeated_by(const tabular::Row& other) const;
 };
 
+// The usual names of a currency column, as column_key() returns them.
+constexpr std::string_view kCurrencyColumns[] = {"currency", "currencycode", "ccy", "währung",
+                                                 "waehrung", "devise",       "币种"};
+
 // Returns the form in which column names are compared.
 std::string column_key(std::string_view name);
 

@@ -28,7 +28,8 @@ std::string Record::id() const {
 }
 
 std::string Record::content_id() const {
-  return format_id(side(), stable_hash(note(), stable_hash(content(), static_cast<std::uint64_t>(time().first_ms))));
+  const std::uint64_t seed = has(kHasTime) ? static_cast<std::uint64_t>(time().first_ms) : UINT64_MAX;
+  return format_id(side(), stable_hash(note(), stable_hash(content(), seed)));
 }
 
 std::string Record::position_id() const {
