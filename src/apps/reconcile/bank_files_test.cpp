@@ -119,6 +119,31 @@ TEST_F(Statements, SplitABatchOnlyIfItsDetailsAddUp) {
   EXPECT_TRUE(has_note("kept as one row"));
 }
 
+TEST_F(Statements, AttributeAnEntryToItsOnlyDetailUnlessThatIsPartOfABatch) {
+  const auto has_reference = [&](std::string_view batch, std::string_view detail) {
+    const std::string text = replaced(TestStatement{{{"INV", 100}}}.camt(), "<TxDtls>", "<Other>");
+    const auto details =
+        fmt::format("</Other>{}<TxDtls><Refs><EndToEndId>INV</EndToEndId></Refs>{}</TxDtls>", batch, detail);
+    return first_row(replaced(text, "</TxDtls>", details)).contains("|INV|");
+  };
+  const std::string half = "<Amt Ccy='EUR'>0.50</Amt>";
+  EXPECT_TRUE(has_reference("", ""));
+  EXPECT_TRUE(has_reference("", half + "<Chrgs></Chrgs>"));
+  EXPECT_FALSE(has_reference("", half));
+  EXPECT_FALSE(has_reference("<Btch><NbOfTxs>3</NbOfTxs></Btch>", ""));
+}
+
+TEST_F(Statements, AreInDoubtIfATransferBypassesTheAccountThatSetsTheSign) {
+  const std::string own = "0x" + std::string(40, 'a'), rules = "[amount]\nchain_negative_if = from_address = " + own;
+  ledger.payments = {{.reference = "A", .cents = "100", .from = "0xbb", .to = own},
+                     {.reference = "B", .cents = "250", .from = own, .to = "0xbb"}};
+  expect_text(run(statement.camt(), rules), "matched 2:2");
+  EXPECT_TRUE(summary.is_clean());
+  ledger.payments[0].to = "0xcc";
+  expect_text(run(statement.camt(), rules), "matched 2:2");
+  EXPECT_FALSE(summary.is_clean());
+}
+
 TEST_F(Statements, ReadTheDialectsOfMt940AndBai2) {
   const auto mt940 = [&](std::string_view entry) {
     return first_row(fmt::format(":20:1\n:25:K\n:60F:C260101EUR1,\n:61:{}\n:62F:C260101EUR0,\n-", entry));

@@ -78,7 +78,10 @@ class Reconciliation {
       return fail(Code::bad_config, "the rules have no match rule; add a section [match.NAME] with keys = …");
     for (const MatchRule& rule : rules_.matches)
       if ((rule.has_date_key || rule.time_tolerance_ms) && rules_.time.file_column.empty())
-        return fail(Code::bad_config, "[match.{}] uses times, so it needs a [time] section", rule.name);
+        return fail(Code::bad_config,
+                    "[match.{}] uses times, but the file is not a recognised bank statement and the rules have no "
+                    "[time] section; check the file with --preview, or add the section",
+                    rule.name);
     period_.from_ms = TRY(parse_bound(request_.from, rules_.zone, false));
     period_.to_ms = TRY(parse_bound(request_.to, rules_.zone, true));
     const auto& [from_ms, to_ms] = period_;

@@ -20,6 +20,7 @@ struct TestPayment {
   std::string token = "0x01";
   bool is_success = true;
   bool is_decoded = true;
+  std::string from = "0x0a", to = "0x0b";
 
   std::int64_t time_ms() const { return parse_unambiguous_time(time)->in_zone({}).first_ms; }
 };
@@ -40,7 +41,8 @@ class TestLedger final : public Ledger {
     table.columns = {{"block_number", integer}, {is_channel ? "transaction_time" : "block_time", timestamp},
                      {"transaction_hash", hex}, {"reference", text},
                      {"cents", big_integer},    {"details", json},
-                     {"token_address", hex},    {"success", boolean}};
+                     {"token_address", hex},    {"success", boolean},
+                     {"from_address", hex},     {"to_address", hex}};
     return {std::make_shared<exporter::Table>(table)};
   }
 
@@ -77,6 +79,8 @@ class TestLedger final : public Ledger {
       for (const std::string& value : {payment.reference, payment.cents, payment.details, payment.token})
         rows.add_text(value);
       rows.add_integer(payment.is_success ? 1 : 0);
+      rows.add_text(payment.from);
+      rows.add_text(payment.to);
       rows.end_row();
     }
     TRY(visit(undecoded));

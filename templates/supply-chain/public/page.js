@@ -75,8 +75,9 @@ function renderInvoices(invoices) {
 }
 
 /** @param {State['reconciliations'][number]} result */
-function reconciliation({ day, closed, matched, differences, lines }) {
-  const verdict = badge(differences ? 'different' : 'balanced', `${differences || 'No'} difference${differences === 1 ? '' : 's'}`);
+function reconciliation({ day, closed, matched, differences, doubts, lines }) {
+  const text = doubts && !differences ? 'In doubt' : `${differences || 'No'} difference${differences === 1 ? '' : 's'}`;
+  const verdict = badge(differences || doubts ? 'different' : 'balanced', text);
   return [
     element('h3', {}, `${day} (${closed ? 'closed' : 'preview'}): ${matched} matched `, verdict),
     table(lines.map(line => ({

@@ -16,12 +16,15 @@ export interface Reconciliation {
   closed: boolean;
   matched: number;
   differences: number;
+  /** The number of reasons why the result cannot be trusted. The report lists them. */
+  doubts: number;
   /** The report's first 20 differences. */
   lines: Record<string, string>[];
 }
 
 interface Summary {
   differences: number;
+  doubts: number;
   classes: { class: string; lines: number }[];
   first_differences: Record<string, string>[];
 }
@@ -65,6 +68,7 @@ export class Reconciler {
     const summary: Summary = JSON.parse(readFileSync(`${report}.json`, 'utf8'));
     const matches = summary.classes.filter(entry => ['matched', 'within_tolerance'].includes(entry.class));
     const matched = matches.reduce((sum, entry) => sum + entry.lines, 0);
-    this.byDay.set(day, { day, closed, matched, differences: summary.differences, lines: summary.first_differences });
+    const { differences, doubts, first_differences: lines } = summary;
+    this.byDay.set(day, { day, closed, matched, differences, doubts, lines });
   }
 }

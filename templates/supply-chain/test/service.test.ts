@@ -111,7 +111,7 @@ test('a foreign Host or Origin header is rejected', async () => {
 
 test('the statement matches the ledger until one cent is changed', async () => {
   const clean = await reconcile();
-  assert.deepEqual([clean.matched, clean.differences], [6, 0]);
+  assert.deepEqual([clean.matched, clean.differences, clean.doubts], [6, 0, 0]);
   const path = join(directory, 'statements', `${clean.day}.csv`);
   const original = readFileSync(path, 'utf8');
   writeFileSync(path, original.replace('59400.05', '59400.06'));

@@ -214,6 +214,8 @@ struct ChainRecordReader::Impl {
       draft.origin = text_of(transaction);
       if (has_value(token) && !tokens.contains(text_of(token)))
         tokens.emplace(text_of(token), static_cast<std::int64_t>(draft.position));
+      const auto is_own = [&](const ChainColumn& party) { return own_accounts.contains(fold_text(text_of(party))); };
+      if (!own_accounts.empty() && std::ranges::none_of(parties, is_own)) ++third_party_count;
       read_time();
       for (std::size_t i = 0; i < fields.size(); ++i) read_field(i);
     }
@@ -242,7 +244,9 @@ struct ChainRecordReader::Impl {
   std::string table_name;
   ChainColumn amount, time, transaction, index, success, token;
   std::vector<Condition> address_conditions;  // those on the column _address alone
-  std::uint64_t failed_count = 0;
+  std::uint64_t failed_count = 0, third_party_count = 0;
+  std::set<std::string> own_accounts;  // Set if chain_negative_if takes the sign from one of the `parties`.
+  std::array<ChainColumn, 2> parties;
   std::map<std::string, std::int64_t, std::less<>> tokens;
   bool has_positive_debit = false, has_negative_debit = false;
   std::vector<ChainColumn> fields, filters;
@@ -271,10 +275,13 @@ Result<ChainRecordReader> ChainRecordReader::create(const exporter::Table& table
   for (const Field& field : rules.fields) impl->fields.push_back(TRY(resolve_column(table, field.chain_column)));
   for (const std::string& name : filter_columns(rules.chain_conditions))
     impl->filters.push_back(TRY(resolve_column(table, name)));
+  impl->parties = {find_any_column(table, {"from_address"}), find_any_column(table, {"to_address"})};
   for (const Condition& condition : rules.chain_conditions) {
     TRY(check_filter_values(table, condition));
-    if (condition.columns.size() == 1 && in_lower_case(condition.columns[0]) == "_address")
-      impl->address_conditions.push_back(condition);
+    const std::string column = in_lower_case(condition.columns[0]);
+    if (condition.effect == Condition::Effect::make_negative && (column == "from_address" || column == "to_address"))
+      impl->own_accounts = condition.values;
+    if (condition.columns.size() == 1 && column == "_address") impl->address_conditions.push_back(condition);
   }
   impl->table_name = table.name;
   impl->success = find_success_column(table, rules);
@@ -301,6 +308,11 @@ Caveats ChainRecordReader::caveats() const {
     found.doubts.push_back(fmt::format(
         "the chain rows are transfers of several tokens, including {} and {}. Set token_address in [chain.only].",
         impl_->tokens.begin()->first, impl_->tokens.rbegin()->first));
+  if (impl_->third_party_count > 0)
+    found.doubts.push_back(fmt::format(
+        "{} chain row(s) neither come from nor go to the account in chain_negative_if, so they have no direction. Add "
+        "from_address | to_address = ACCOUNT to [chain.only].",
+        impl_->third_party_count));
   if (impl_->has_positive_debit && impl_->has_negative_debit)
     found.doubts.emplace_back(
         "the rows that chain_negative_if selects have both signs, so a reversal may count as a payment. Filter the "

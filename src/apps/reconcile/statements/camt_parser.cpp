@@ -121,6 +121,7 @@ class CamtParser final : public StatementParser {
     if (tag.name == "Amt") currency_ = currency_attribute(tag.attributes);
     if (tag.name == "Ntry" && (statement_at_ == 0 || path_from(statement_at_) != "/Ntry"))
       return damaged_statement(input_, xml_.line_of(tag), "<Ntry> is not directly within a statement");
+    has_charges_ |= tag.name == "Chrgs";
     if (tag.name == "TxDtls" && statement_at_ != 0 && detail_at_ == 0) detail_at_ = path_.size();
     return {};
   }
@@ -147,6 +148,7 @@ class CamtParser final : public StatementParser {
     if (tag.name == "PgNb") page_ = parse_int<std::int32_t>(tag.text_before).value_or(1);
     if (tag.name == "LastPgInd") is_last_page_ = is_xml_true(tag.text_before);
     if (statement_at_ == 0) return;
+    if (tag.name == "NbOfTxs") batch_size_ += parse_int<std::uint32_t>(tag.text_before).value_or(0);
     const CamtPaths& paths = detail_at_ != 0 ? detail_paths_ : statement_paths_;
     const auto found = paths.find(path_from(std::max(detail_at_, statement_at_)));
     if (found == paths.end()) return;
@@ -256,9 +258,10 @@ class CamtParser final : public StatementParser {
                        fmt::format(R"(an entry of {} has the unknown status "{}")", amount.to_text(), excerpt(status)));
       return {};
     }
-    if (detail_count_ == 1 || (detail_count_ > 1 && has_all_amounts_ && detail_sum_ == amount))
-      return add_details(entry);
-    if (detail_count_ > 1) ++rows_.findings().unsplit_count;
+    // A payment's only detail may omit its amount, or state it before charges.
+    const bool is_one_payment = detail_count_ == 1 && batch_size_ <= 1 && (!has_all_amounts_ || has_charges_);
+    if (is_one_payment || (detail_count_ > 0 && has_all_amounts_ && detail_sum_ == amount)) return add_details(entry);
+    if (detail_count_ > 0) ++rows_.findings().unsplit_count;
     rows_.add_entry(entry);
     return {};
   }
@@ -274,7 +277,9 @@ class CamtParser final : public StatementParser {
     details_.clear();
     detail_count_ = 0;
     detail_sum_ = {};
+    batch_size_ = 0;
     has_all_amounts_ = true;
+    has_charges_ = false;
     return {};
   }
 
@@ -320,7 +325,8 @@ class CamtParser final : public StatementParser {
   Spool details_{std::size_t{4} << 20};
   std::uint64_t detail_count_ = 0;
   Amount detail_sum_;
-  bool has_all_amounts_ = true;
+  std::uint64_t batch_size_ = 0;  // as the entry states it
+  bool has_all_amounts_ = true, has_charges_ = false;
   std::string item_;
 };
 
