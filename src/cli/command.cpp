@@ -190,6 +190,7 @@ int Commands::run(int argc, const char* const* argv) {
   }
   Words words = std::move(*completed);
   mark_text(command, words);
+  separate_empty_values(command, words);
   std::ranges::reverse(words);  // as CLI11 takes them
   try {
     check_no_terminator(typed);

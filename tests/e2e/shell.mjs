@@ -94,6 +94,7 @@ async function checkPayments(chain) {
   expectOutput(1, /only 2 decimal places/, 'transfer', 'test1', '0.001', '--token', 'Points');
   expectOutput(1, /not an ERC-20 token/, 'transfer', 'test1', '1', '--token', recipient);
   expectOutput(2, /must not be empty/, 'transfer', 'test1', '1', '--token', '');
+  expectOutput(2, /--rpc: the value is empty/, 'transfer', 'test1', '1', '--from', 'test0', '--rpc', '');
   chain.run('contract', 'send', 'Points', 'rename', '\x1b[2J');
   assert.equal(chain.run('balance', 'test1', '--token', 'Points'), '12.5 \\x1b[2J\n');
   expectOutput(0, /only simulates/, 'contract', 'call', 'Points', 'rename', 'X');

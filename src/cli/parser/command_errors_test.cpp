@@ -16,8 +16,8 @@ struct Ran {
 };
 
 struct Values {
-  std::string folder, address, data, suite;
-  unsigned nodes = 4;
+  std::string folder, address, data, suite, rpc, reason;
+  unsigned nodes = 4, weight = 1;
   std::vector<std::string> groups;
 };
 
@@ -36,6 +36,10 @@ Ran run(std::vector<const char*> words) {
   Command& call = commands.add(node, "call", "asks it", "hanse node call 0x", done);
   call.add_option("ADDRESS", values.address);
   call.add_option("--data", values.data);
+  call.add_option("--rpc", values.rpc);
+  call.add_option("--reason", values.reason);
+  call.add_option("--weight", values.weight);
+  call.add_option("--group", values.groups)->delimiter(',');
   commands.add(commands.noun("tx", "a transaction"), "show", "shows it", "hanse tx show 0x88df", done)
       .add_option("HASH", values.address, "its hash")
       ->required();
@@ -104,6 +108,17 @@ TEST(CommandErrors, AWrongValueIsNamedWithWhatIsTaken) {
   const std::string file = (folder.path() / "file").string();
   std::ofstream(file) << "text";
   expect_error({"chain", "status", file.c_str()}, "hanse chain status: DIR: " + file + " is a file, not a directory");
+}
+
+TEST(CommandErrors, AnEmptyValueDoesNotSelectTheDefault) {
+  const std::string empty = ": the value is empty; check for an unset shell variable";
+  expect_error({"node", "call", "--rpc", ""}, "hanse node call: --rpc" + empty);
+  expect_error({"node", "call", "--reason=", "--rpc=", "0x1"}, "hanse node call: --rpc" + empty);
+  expect_error({"node", "call", "--group", " "}, "hanse node call: --group" + empty);
+  expect_error({"chain", "status", ""}, "hanse chain status: DIR" + empty);
+  EXPECT_EQ(run({"node", "call", "--weight", ""}).code, kUsage);
+  EXPECT_EQ(run({"node", "call", "--reason", "", "--data="}).code, kDone);
+  EXPECT_EQ(run({"node", "call", "--reason=", "-ojson"}).out, "{}\n");
 }
 
 TEST(CommandErrors, AMistypedAddressIsRefusedAndCallDataIsNot) {

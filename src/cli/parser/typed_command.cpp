@@ -5,6 +5,7 @@
 #include <CLI/CLI.hpp>
 #include <algorithm>
 #include <cctype>
+#include <ranges>
 
 #include "base/lower_case.hpp"
 #include "cli/command.hpp"
@@ -78,6 +79,14 @@ void mark_text(const TypedCommand& command, std::vector<std::string>& words) {
   if (command.path == "dev") return;  // Its arguments are a command line, which must follow --.
   for (const TypedValue& value : command.values)
     if (takes_text(value.option) && words[value.index].starts_with('-')) words[value.index].insert(0, 1, kTextMark);
+}
+
+void separate_empty_values(const TypedCommand& command, std::vector<std::string>& words) {
+  for (const TypedValue& value : std::views::reverse(command.values)) {
+    if (value.offset == 0 || value.offset < words[value.index].size()) continue;
+    words[value.index].pop_back();
+    words.emplace(words.begin() + static_cast<std::ptrdiff_t>(value.index) + 1);
+  }
 }
 
 }  // namespace hanse::cli

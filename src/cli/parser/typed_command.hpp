@@ -36,4 +36,8 @@ bool takes_text(const std::string& option);
 // Prefixes kTextMark to each text that starts with a dash. check_values() removes it during parsing.
 void mark_text(const TypedCommand& command, std::vector<std::string>& words);
 
+// Turns --name= into --name and an empty word, because CLI11 would take the next word for the value. The indexes in
+// `command` are invalid afterwards.
+void separate_empty_values(const TypedCommand& command, std::vector<std::string>& words);
+
 }  // namespace hanse::cli
