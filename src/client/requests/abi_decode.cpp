@@ -2,10 +2,13 @@
 // Copyright the Hanse authors
 // The other direction of abi_text.hpp: bytes that a contract answered. They are not trusted: every offset, length and
 // count is held against the data, and a text bounds what small data may claim to hold.
+#include <algorithm>
+
 #include "base/hex.hpp"
 #include "base/text_encoding.hpp"
 #include "base/uint256.hpp"
 #include "client/requests/abi_text.hpp"
+#include "client/requests/argument_syntax.hpp"
 #include "codec/json_writer.hpp"
 #include "protocol/checksum_address.hpp"
 
@@ -81,7 +84,7 @@ class Decoder {
     std::vector<const AbiType*> members;
     for (const AbiType& member : type.element) members.push_back(&member);
     auto values = TRY(sequence(members, data.subspan(at)));
-    return fmt::format("({})", joined(members, std::move(values)));
+    return fmt::format("({})", joined(members, std::move(values), false));
   }
 
   Result<std::string> array(const AbiType& type, BytesView data, std::size_t at) {
@@ -95,16 +98,33 @@ class Decoder {
     if (count > rest.size() / kWordSize) return short_data();  // each element has a head of a word or more
     const std::vector elements(count, &type.element.front());
     auto values = TRY(sequence(elements, rest));
-    return fmt::format("[{}]", joined(elements, std::move(values)));
+    return fmt::format("[{}]", joined(elements, std::move(values), type.open));
   }
 
-  // A text that encode_values() would split or shorten is a JSON string, as there.
-  static std::string joined(const std::vector<const AbiType*>& types, std::vector<std::string> values) {
+  // A text that encode_values() would split or shorten is a JSON string, as there. If the list would still not read
+  // back, all of its texts are.
+  static std::string joined(const std::vector<const AbiType*>& types, std::vector<std::string> values, bool is_open) {
+    std::vector<std::string*> unquoted;
+    bool has_quoted = false;
     for (std::size_t i = 0; i < values.size(); ++i) {
-      const std::string& text = values[i];
+      if (types[i]->kind != Kind::string) continue;
+      std::string& text = values[i];
       const bool is_plain = text.find_first_of(",()[]") == text.npos && !text.starts_with('"') && trimmed(text) == text;
-      if (types[i]->kind == Kind::string && !is_plain) values[i] = JsonWriter().text(text).take();
+      if (is_plain) unquoted.push_back(&text);
+      else text = JsonWriter().text(text).take();
+      has_quoted |= !is_plain;
     }
+    const auto is_misread = [&](const std::string* text) {
+      if (text->empty()) return values.size() == 1 || (is_open && has_quoted);
+      return text->starts_with('{') && text->contains('"');
+    };
+    // The extra element reveals an open brace, which would swallow the commas of an enclosing list.
+    const auto splits_correctly = [&] {
+      const auto elements = split_elements(fmt::format("[{},0]", fmt::join(values, ",")));
+      return elements && elements->size() == values.size() + 1;
+    };
+    if (!unquoted.empty() && (std::ranges::any_of(unquoted, is_misread) || !splits_correctly()))
+      for (std::string* text : unquoted) *text = JsonWriter().text(*text).take();
     return fmt::format("{}", fmt::join(values, ","));
   }
 

@@ -44,6 +44,23 @@ TEST(AbiText, KeepsCommasInJsonStrings) {
   EXPECT_EQ(decode_values(types, data).value(), Values{R"(["a, b",c])"});
 }
 
+TEST(AbiText, PrintsListsOfTextsSoThatTheyReadBack) {
+  const Values texts = {R"("")",   R"("a")",  R"("a,b")", R"("null")", R"("'a")",    R"("a'")", R"("'")",
+                        R"("{a")", R"("a}")", R"("{a}")", R"(" ")",    R"("a:\"b")", R"("\"")", R"("{\"a\":1}")"};
+  const auto types = parse_signature("f(string[],(string),string[],(string[],string),(string,string)[])")->inputs;
+  for (const std::string& a : texts) {
+    for (const std::string& b : texts) {
+      const Values typed = {fmt::format("[{}]", a), fmt::format("({})", a), fmt::format("[{},{}]", a, b),
+                            fmt::format("([{}],{})", a, b), fmt::format("[({0},{1}),({1},{0})]", a, b)};
+      const Bytes data = encode_values(types, typed).value();
+      const Values printed = decode_values(types, data).value();
+      EXPECT_TRUE(encode_values(types, printed).value_or(Bytes()) == data) << testing::PrintToString(printed);
+    }
+  }
+  const Values unambiguous = {"[{a}]", "(it's)", "[a,]", R"((["a,b"],))", "[(,)]"};
+  EXPECT_EQ(decode_values(types, encode_values(types, unambiguous).value()).value(), unambiguous);
+}
+
 TEST(AbiText, AcceptsParameterNames) {
   for (const char* text : {"pay(address to, (uint id, string memo)[] items)(bool ok)",
                            "function pay(address payable to, (uint id,string)[] calldata) external returns (bool)"}) {
