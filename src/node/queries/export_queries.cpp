@@ -23,7 +23,7 @@ Result<port::ExportedBlock> exported_block(const ViewPtr& view, BlockNumber numb
   auto receipts = TRY(view->receipts(number));
   port::ExportedBlock block{std::move(header.header), header.hash, {}};
   if (query.coins_from && number >= *query.coins_from) block.coins = TRY(block_coins(view, block.header, receipts));
-  if (query.with_tokens) block.tokens = TRY(tokens.read(number, receipts));
+  if (query.with_tokens) block.tokens = TRY(tokens.read(block.header, receipts));
   if (query.omits_transactions) return block;
   auto stored = TRY(stored_that_ran(*view, block.header));
   const auto hashes = TRY(view->run_hashes(number));

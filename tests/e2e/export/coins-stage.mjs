@@ -13,7 +13,8 @@ contract Wrapped {
   event Withdrawal(address indexed from, uint256 amount);
   string public name = "Wrapped coin";
   bytes32 public symbol = "WCOIN";
-  uint8 public decimals = 18;
+  uint8 public decimals;
+  function initialise() external { decimals = 18; }
   function deposit() external payable { emit Deposit(msg.sender, msg.value); }
   function withdraw(uint256 amount) external { payable(msg.sender).transfer(amount); emit Withdrawal(msg.sender, amount); }
 }
@@ -24,7 +25,7 @@ contract Payroll {
 const kPayee = `0x${'5a'.repeat(20)}`;
 const kMatch = '[amount]\nfile = Amount\nchain = amount\n[match.any]\nkeys = amount\n';
 const kRules = `table = coin_transfers\n[chain.only]\nto_address = ${kPayee}\n${kMatch}`;
-const kCalls = new ethers.Interface(['function deposit()', 'function withdraw(uint256)', 'function split(address)', 'function setValueByKey(string, string)']);
+const kCalls = new ethers.Interface(['function deposit()', 'function initialise()', 'function withdraw(uint256)', 'function split(address)', 'function setValueByKey(string, string)']);
 const sender = accounts[0].address.toLowerCase();
 const total = amounts => amounts.reduce((sum, amount) => sum + BigInt(amount), 0n);
 
@@ -71,13 +72,14 @@ async function checkAgreement(context, code) {
   await call(url, ethers.toBeHex(0x1000, 20), 0, 'setValueByKey', 'tx_gas_price', '0x7');
   await call(url, wrapped, 900, 'deposit');
   await call(url, wrapped, 0, 'withdraw', 200);
+  await call(url, wrapped, 0, 'initialise');
   const { transactionHash: hash } = await call(url, payroll, 5000, 'split', kPayee);
 
   const target = await context.newExport('sqlite', { source });
   const { rows } = await target.catchUp();
   await assertRowsAddUp(url, await target.rows('coin_transfers'));
   assert.deepEqual((await target.rows('token_transfers')).map(row => [row.to_address, row.amount]), [[sender, '900'], [ethers.ZeroAddress, '200']]);
-  assert.deepEqual((await target.rows('tokens')).map(row => [row.token_address, row.name, row.symbol, row.decimals]), [[wrapped, 'Wrapped coin', 'WCOIN', '18']]);
+  assert.deepEqual((await target.rows('tokens')).map(row => [row.token_address, row.name, row.symbol, row.decimals]), ['0', '18'].map(decimals => [wrapped, 'Wrapped coin', 'WCOIN', decimals]));
   const verified = await target.json('verify', '--all');
   assert.deepEqual([verified.rows, verified.unchecked_tables], [rows, []]);
   for (const { status, stdout, stderr } of await reconcileBoth(target, source)) assert.equal(status, 0, stdout + stderr);

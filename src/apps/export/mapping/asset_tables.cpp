@@ -2,7 +2,7 @@
 // Copyright the Hanse authors
 #include "apps/export/mapping/asset_tables.hpp"
 
-#include "apps/export/mapping/stored_state.hpp"
+#include "apps/export/mapping/names.hpp"
 
 namespace hanse::exporter::mapping {
 namespace {
@@ -28,11 +28,18 @@ std::optional<bool> has_decimals(const GroupBlock& block, const Address& contrac
   return found != tokens.end() && found->address == contract && found->decimals.has_value();
 }
 
+std::string hash_token_values(const TokenInfo& token) {
+  const std::string name = token.name.value_or("");
+  const int decimals = token.decimals ? *token.decimals : -1;
+  return short_hash(fmt::format("{} {} {}{}", decimals, name.size(), name, token.symbol.value_or("")), 16);
+}
+
 }  // namespace
 
-AssetTables::AssetTables(Suite suite, TablePtr token_transfers, std::map<Address, BlockNumber> first_blocks)
-    : events_(suite), token_transfers_(std::move(token_transfers)), first_blocks_(std::move(first_blocks)) {
-  for (const auto& [token, block] : first_blocks_) blocks_with_tokens_.insert(block);
+AssetTables::AssetTables(Suite suite, TablePtr token_transfers, TokenRows token_rows)
+    : events_(suite), token_transfers_(std::move(token_transfers)), token_rows_(std::move(token_rows)) {
+  for (const auto& [token, rows] : token_rows_)
+    for (const auto& [block, hash] : rows) blocks_with_tokens_.insert(block);
   using enum ColumnType;
   // clang-format off
   coin_transfers_ = define_asset_table(kFixedTableNames[kCoinTransfers], 2,
@@ -89,8 +96,12 @@ void AssetTables::add_new_tokens(const SourceBlock& block, Batch& batch, State& 
   for (const TokenInfo& token : described->tokens) {
     // A proxy may report nothing until it is initialised.
     if (!token.name && !token.symbol && !token.decimals) continue;
-    if (!first_blocks_.emplace(token.address, block.number).second) continue;
-    store_token(token.address, block.number, changes);
+    const std::string hash = hash_token_values(token);
+    auto& rows = token_rows_[token.address];
+    const auto later = rows.lower_bound(block.number);  // A backfill finds rows of later blocks.
+    if (later != rows.begin() && std::prev(later)->second == hash) continue;
+    if (!rows.emplace(block.number, hash).second) continue;
+    store_token(token.address, block.number, hash, changes);
     write_token(block, token, batch);
   }
 }
@@ -103,8 +114,8 @@ void AssetTables::replay_tokens(const SourceBlock& block, Batch& batch, Toleranc
     return;
   }
   for (const TokenInfo& token : described->tokens)
-    if (const auto entry = first_blocks_.find(token.address);
-        entry != first_blocks_.end() && entry->second == block.number)
+    if (const auto entry = token_rows_.find(token.address);
+        entry != token_rows_.end() && entry->second.contains(block.number))
       write_token(block, token, batch);
 }
 

@@ -5,20 +5,20 @@
 #pragma once
 
 #include "apps/export/mapping/fixed_tables.hpp"
+#include "apps/export/mapping/stored_state.hpp"
 #include "apps/export/model/mapper.hpp"
 
 namespace hanse::exporter::mapping {
 
 class AssetTables {
  public:
-  // `first_blocks` has the block of each stored row of `tokens`.
-  AssetTables(Suite suite, TablePtr token_transfers, std::map<Address, BlockNumber> first_blocks);
+  AssetTables(Suite suite, TablePtr token_transfers, TokenRows token_rows);
 
   std::vector<TablePtr> tables(FixedTableSet wanted) const;
 
   // Adds the block's rows to coin_transfers, or else one row to coin_gaps.
   void add_coins(const SourceBlock& block, Batch& batch, Tolerance& tolerance) const;
-  // Adds a row for each token that has none yet, and records it in `changes`.
+  // Adds a row for each token that is new or whose values have changed, and records it in `changes`.
   void add_new_tokens(const SourceBlock& block, Batch& batch, State& changes);
   // Adds the rows of the tokens that were stored with this block.
   void replay_tokens(const SourceBlock& block, Batch& batch, Tolerance& tolerance) const;
@@ -35,8 +35,8 @@ class AssetTables {
   TablePtr coin_transfers_;
   TablePtr coin_gaps_;
   TablePtr tokens_;
-  std::map<Address, BlockNumber> first_blocks_;
-  std::set<BlockNumber> blocks_with_tokens_;  // the values that `first_blocks_` started with
+  TokenRows token_rows_;
+  std::set<BlockNumber> blocks_with_tokens_;  // the blocks that `token_rows_` started with
 };
 
 }  // namespace hanse::exporter::mapping

@@ -87,6 +87,34 @@ TEST(GroupMapper, RecognisesTokensThatBendTheStandard) {
   EXPECT_EQ(transfers(), "0 erc20 null 5; 1 erc20 null 5; 5 erc20 null 6; 6 erc2309 2 4; 4 erc20 null 5");
 }
 
+TEST(GroupMapper, AddsATokenRowWheneverItsValuesChange) {
+  const std::vector<std::uint8_t> decimals{0, 0, 6, 6, 0};
+  const auto block_at = [&](std::size_t number) {
+    SourceBlock block = test_block({});
+    block.number = static_cast<BlockNumber>(number);
+    std::get<GroupBlock>(block.content).tokens =
+        BlockTokens{{{.address = test_address(1), .decimals = decimals[number]}}};
+    return block;
+  };
+  State state;
+  std::vector<std::string> rows;
+  for (std::size_t number = 0; number < decimals.size(); ++number) {
+    const auto restarted = make_group_mapper({}, {}, 0, state).value();
+    Batch batch;
+    restarted->add_block(block_at(number), batch);
+    restarted->finish_batch(batch);
+    apply_state_changes(state, batch.state_changes);
+    rows.push_back(query(batch, "tokens", {"decimals"}));
+  }
+  EXPECT_EQ(rows, (std::vector<std::string>{"0", "no table", "6", "no table", "0"}));
+
+  const auto verifier = make_group_mapper({}, {}, 0, state).value();
+  verifier->replay_from(1);
+  Batch replayed;
+  for (std::size_t number = 1; number < decimals.size(); ++number) verifier->add_block(block_at(number), replayed);
+  EXPECT_EQ(query(replayed, "tokens", {"block_number", "decimals"}), "2 6; 4 0");
+}
+
 TEST(GroupMapper, ListsOnlyLogsThatNoVersionOfTheEventDecodes) {
   const SourceBlock block = test_block(
       {test_log(1, "E(uint8)", {1}), test_log(1, "E(uint8)", {}, Bytes(32)), test_log(1, "E(uint8)", {1, 2})});

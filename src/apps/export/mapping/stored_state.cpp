@@ -113,10 +113,10 @@ bool load_announcement(std::string_view fields, StoredState& stored) {
   return true;
 }
 
-bool load_token(std::string_view address, std::string_view value, StoredState& stored) {
-  const auto token = fixed_from_hex<Address::kSize>(address);
-  const auto block = parse_int<BlockNumber>(value);
-  if (token && block) stored.tokens.emplace(*token, *block);
+bool load_token(std::string_view fields, std::string_view value, StoredState& stored) {
+  const auto token = fixed_from_hex<Address::kSize>(next_field(fields, '/'));
+  const auto block = parse_int<BlockNumber>(fields);
+  if (token && block) stored.tokens[*token].emplace(*block, value);
   return token && block;
 }
 
@@ -180,8 +180,8 @@ void store_announcement(const Announcement& announcement, State& changes) {
                   "1");
 }
 
-void store_token(const Address& token, BlockNumber block, State& changes) {
-  changes["mapping/token/" + to_hex(token)] = std::to_string(block);
+void store_token(const Address& token, BlockNumber block, const std::string& hash, State& changes) {
+  changes[fmt::format("mapping/token/{}/{}", to_hex(token), block)] = hash;
 }
 
 std::string cursor_key(const Selection& selection) {

@@ -7,7 +7,7 @@
 //   selection/ID/PART                 a selection, one item per line; ID is the hash of all parts
 //   cursor/ID                         the selection's next block
 //   child/BLOCK/RULE/PARENT/CHILD     1
-//   token/ADDRESS                     the block of the token's row in `tokens`
+//   token/ADDRESS/BLOCK               the hash of the values in that row of `tokens`
 //
 // A batch normally changes one cursor, and adds one key for each new child.
 #pragma once
@@ -23,11 +23,14 @@ struct CatalogueEntry {
   abi::Declaration declaration;
 };
 
+// The hash of the values in each row of `tokens`.
+using TokenRows = std::map<Address, std::map<BlockNumber, std::string>>;
+
 struct StoredState {
   std::vector<CatalogueEntry> catalogue;
   std::vector<Cursor> cursors;
   std::vector<Announcement> announcements;  // sorted by block
-  std::map<Address, BlockNumber> tokens;
+  TokenRows tokens;
 };
 
 // Errors: bad_config if the state is damaged or has another version.
@@ -38,7 +41,7 @@ void store_table(const CatalogueEntry& entry, State& changes);
 void store_selection(const Selection& selection, State& changes);
 void erase_selection(const Selection& selection, State& changes);
 void store_announcement(const Announcement& announcement, State& changes);
-void store_token(const Address& token, BlockNumber block, State& changes);
+void store_token(const Address& token, BlockNumber block, const std::string& hash, State& changes);
 std::string cursor_key(const Selection& selection);
 
 }  // namespace hanse::exporter::mapping

@@ -2,7 +2,7 @@
 // Copyright the Hanse authors
 #include "node/queries/assets/block_assets.hpp"
 
-#include <set>
+#include <algorithm>
 
 #include "computing/executor/calls/call.hpp"
 #include "computing/executor/coins/replay_coins.hpp"
@@ -31,12 +31,29 @@ Result<Bytes> call_token(const StatePoint& point, const Address& token, std::str
   return Bytes();
 }
 
-Result<TokenInfo> read_token(const ViewPtr& view, BlockNumber block, const Address& token) {
+// A contract without a transfer event counts as a token only if it has decimals and a symbol.
+Result<TokenInfo> read_token(const ViewPtr& view, BlockNumber block, const Address& token, bool has_transfer) {
   const auto point = TRY(StatePoint::at(view, block));
+  const auto decimals = decode_token_decimals(TRY(call_token(*point, token, "decimals()")));
+  if (!has_transfer && !decimals) return TokenInfo{token};
   const Bytes name = TRY(call_token(*point, token, "name()"));
-  const Bytes symbol = TRY(call_token(*point, token, "symbol()"));
-  const Bytes decimals = TRY(call_token(*point, token, "decimals()"));
-  return TokenInfo{token, decode_token_text(name), decode_token_text(symbol), decode_token_decimals(decimals)};
+  const auto symbol = decode_token_text(TRY(call_token(*point, token, "symbol()")));
+  if (!has_transfer && !symbol) return TokenInfo{token};
+  return TokenInfo{token, decode_token_text(name), symbol, decimals};
+}
+
+// Returns the emitters of events and the recipients of calls without events, and whether each emitted a transfer.
+Result<std::map<Address, bool>> find_active_contracts(const ViewPtr& view, const BlockHeader& header,
+                                                      std::span<const Receipt> receipts, const TokenEvents& events) {
+  std::map<Address, bool> contracts;
+  for (const Receipt& receipt : receipts)
+    for (const LogEntry& log : receipt.logs) contracts[log.address] |= events.may_be_transfer(log);
+  const auto has_no_events = [](const Receipt& receipt) { return receipt.status == 0 && receipt.logs.empty(); };
+  if (std::ranges::none_of(receipts, has_no_events)) return contracts;
+  const auto ran = TRY(transactions_that_ran(*view, header));
+  for (std::size_t i = 0; i < std::min(ran.size(), receipts.size()); ++i)
+    if (has_no_events(receipts[i]) && ran[i].to && !ran[i].input.empty()) contracts.emplace(*ran[i].to, false);
+  return contracts;
 }
 
 }  // namespace
@@ -49,21 +66,19 @@ Result<BlockCoins> block_coins(const ViewPtr& view, const BlockHeader& header, s
   return coins;
 }
 
-Result<BlockTokens> TokenReader::read(BlockNumber block, std::span<const Receipt> receipts) {
-  std::set<Address> emitters;
-  for (const Receipt& receipt : receipts)
-    for (const LogEntry& log : receipt.logs)
-      if (events_.may_be_transfer(log)) emitters.insert(log.address);
+Result<BlockTokens> TokenReader::read(const BlockHeader& header, std::span<const Receipt> receipts) {
+  const auto contracts = TRY(find_active_contracts(view_, header, receipts, events_));
   BlockTokens found;
-  for (const Address& token : emitters) {
-    auto info = read_token(view_, block, token);
+  for (const auto& [token, has_transfer] : contracts) {
+    auto info = read_token(view_, header.number, token, has_transfer);
     if (!info && info.error().code == Code::not_supported) {
       found.is_from_latest_state = true;
-      info = latest_.contains(token) ? latest_.at(token) : read_token(view_, view_->head().number, token);
+      if (!has_transfer) continue;
+      info = latest_.contains(token) ? latest_.at(token) : read_token(view_, view_->head().number, token, true);
       if (info) latest_.emplace(token, *info);
     }
     if (!info) return pass(info);
-    found.tokens.push_back(std::move(*info));
+    if (has_transfer || info->decimals) found.tokens.push_back(std::move(*info));
   }
   return found;
 }

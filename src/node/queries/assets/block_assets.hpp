@@ -19,7 +19,8 @@ class TokenReader {
  public:
   explicit TokenReader(ViewPtr view) : view_(std::move(view)), events_(view_->config().suite) {}
 
-  Result<BlockTokens> read(BlockNumber block, std::span<const Receipt> receipts);
+  // Describes the emitters of transfer events, and the other tokens that the block may have initialised or renamed.
+  Result<BlockTokens> read(const BlockHeader& header, std::span<const Receipt> receipts);
 
  private:
   ViewPtr view_;
