@@ -67,13 +67,16 @@ async function lookInsideWallet(page, { dev, make, wallet, take }) {
   const pack = ([to, value, data]) => ethers.solidityPacked(['uint8', 'address', 'uint256', 'uint256', 'bytes'], [0, to, value, ethers.dataLength(data), data]);
   const batch = (...calls) => [code.at, 0, code.interface.encodeFunctionData('multiSend', [ethers.concat(calls.map(pack))]), 1];
   const payment = [payee, 25n * 10n ** 17n, '0x'];
-  await expectResult(page, safe.execTransactionFromModule(...batch(payment, take(1)), kGas), 'success', 'succeeded succeeded succeeded');
+  const paid = await expectResult(page, safe.execTransactionFromModule(...batch(payment, take(1)), kGas), 'success', 'succeeded succeeded succeeded');
   assert((await page.locator('[data-step]').nth(1).innerText()).includes(`sends 2.5 coins to ${payee}`));
   const failed = await expectResult(page, safe.execTransactionFromModule(...batch(payment, take(11), payment), kGas), 'inner call failed', 'failed undone failed skipped');
   await see(page.locator('[data-inner-calls]'), 'OverLimit(asked: 11)');
   await look(page, 'inner-calls');
   await go(page, `group0/address/${safe.target}`);
   await see(page.getByRole('table'), 'inner call failed');
+  const listed = async direction => (await api(dev.url, 'transactions', { address: safe.target, direction })).items.map(one => one.hash);
+  assert.deepEqual([await listed('out'), await listed('in')], [[paid.hash], [failed.hash, creation.hash]]);
+  await expectResult(page, safe.execTransactionFromModule(...batch(payment, [payee, 1, take(1)[2]]), kGas), 'no contract called', 'succeeded succeeded no-code');
 
   const operation = (nonce, amount) => [safe.target, nonce, '0x', code.interface.encodeFunctionData('execTransactionFromModule', [...take(amount), 0]), ethers.ZeroHash, 0, ethers.ZeroHash, '0x', '0x'];
   const operations = [operation(0, 1), operation(1, 11), [take(11)[0], 0, '0x', take(11)[2], ...operation(0, 0).slice(4)]];
@@ -86,6 +89,9 @@ async function nameInnerErrors(page, { make, wallet, vault, take }) {
   await expectResult(page, desk.order(vault.at, 12, kGas), 'failed', '');
   await see(page.locator('[data-reason]'), 'OverLimit(asked: 12)');
   await expectResult(page, desk.attempt(vault.at, 12, kGas), 'inner call failed', 'failed');
+  await expectResult(page, desk.pay(payee, { value: 1 }), 'no contract called', 'no-code');
+  await expectResult(page, vault.attach(payee).take(1), 'no contract called', '');
+  await expectResult(page, wallet.sendTransaction({ to: payee, value: 1, data: ethers.hexlify(Buffer.from('invoice 7')) }), 'success', '');
   const multicall = new ethers.Contract(kMulticall, ['function aggregate3((address,bool,bytes)[])'], wallet);
   return expectResult(page, multicall.aggregate3([1, 11].map(amount => [vault.at, true, take(amount)[2]]), kGas), 'inner call failed', 'succeeded failed');
 }
@@ -130,11 +136,22 @@ async function explainWithoutHistory(page, { old, failed, bundle, aggregate }) {
   await page.route('**/api/v1/trace', refuse);
   await page.route('**/api/v1/contract', route => (route.request().postDataJSON().block === undefined ? route.continue() : refuse(route)));
   await page.reload();
+  await page.locator('h2').first().waitFor(); // The router ignores a new address until it has loaded its first page.
   await expectResult(page, failed, 'inner call failed', 'failed undone undone undone');
   await expectResult(page, bundle, 'inner call failed', 'succeeded unknown succeeded unknown failed');
   await expectResult(page, aggregate, 'inner call failed', 'succeeded failed');
   await open(page, old);
   await see(page.locator('[data-event]'), 'Matched by signature only');
+}
+
+async function showOnlyMeasuredRate(page, { dev }) {
+  const rate = page.locator('.figures .panel', { hasText: 'TPS' }).locator('dd');
+  await page.goto(`${dev.url}/#/group0`);
+  await rate.filter({ hasText: /\d/ }).waitFor();
+  const status = { ...await api(dev.url, 'status'), rate: 0, is_rate_measured: false };
+  await page.route('**/api/v1/status', route => route.fulfill({ json: status }));
+  await page.reload();
+  await see(rate, '–');
 }
 
 export const run = () => withDev(dev => withBrowser(async newTab => {
@@ -143,8 +160,10 @@ export const run = () => withDev(dev => withBrowser(async newTab => {
   const context = { dev, wallet, make, vault, take: amount => [vault.at, 0, vault.interface.encodeFunctionData('take', [amount])] };
   await api(dev.url, 'save-contract', { address: vault.at, abi: mocks.Vault.abi });
   await page.goto(`${dev.url}/#/group0/blocks`);
+  await page.getByRole('table').waitFor();
   const old = await followUpgrades(page, context), wrapped = await lookInsideWallet(page, context), aggregate = await nameInnerErrors(page, context);
   await readProposal(page, context);
   await showDelegations(page, context);
   await explainWithoutHistory(page, { old, ...wrapped, aggregate });
+  await showOnlyMeasuredRate(page, context);
 }));

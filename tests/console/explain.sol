@@ -26,6 +26,10 @@ contract VaultV2 {
 contract Desk {
     function order(Vault vault, uint256 amount) external { vault.take(amount); }
     function attempt(Vault vault, uint256 amount) external { try vault.take(amount) {} catch {} }
+    function pay(address token) external payable {
+        (bool success, ) = token.call{value: msg.value}(abi.encodeWithSignature("transfer(address,uint256)", msg.sender, 1));
+        require(success);
+    }
 }
 
 contract Wallet {

@@ -117,6 +117,8 @@ async function filterLists(page, dev, rye) {
   await seeRows(page, ['Alice Bob 2 × #4 ERC-1155 (Crates)', 'Alice Bob 1,000 × #3 ERC-1155 (Crates)', 'minted Bob #1 DEED (Deeds)', 'Alice Bob 1,250.5 RYE (Grain)']);
   await type(page, 'Token contract address', rye.target);
   await seeRows(page, ['Alice Bob 1,250.5 RYE (Grain)']);
+  const { items: incoming } = await api(dev.url, 'transactions', { address: alice, direction: 'in' });
+  assert(incoming.some(one => one.hash === rye.deploymentTransaction().hash), 'a mint to the sender is incoming');
   await go(page, `group0/address/${bob}`);
   await page.locator('[data-change]', { hasText: '+1.5' }).waitFor();
   const history = readFileSync(await downloaded(page, 'Export as CSV'), 'utf8').trim().split('\r\n').slice(1);

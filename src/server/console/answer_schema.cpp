@@ -28,7 +28,7 @@ constexpr NamedShape kNamedShapes[] = {
     {"Member", "{id:text name:text role:'sealer'|'candidate'|'observer' weight:integer is_self:flag is_leader:flag number:integer|null}"},
     {"Status", "{group:text chain:text started_ms:integer chain_id:integer is_sm:flag consensus:text is_governed:flag "
                "number:integer hash:hash epoch:integer view:integer pending:integer transaction_count:integer failed_count:integer "
-               "rate:number latency_ms:number|null quorum:integer members:[Member] settings:[{key:text value:text since:integer}] "
+               "rate:number is_rate_measured:flag latency_ms:number|null quorum:integer members:[Member] settings:[{key:text value:text since:integer}] "
                "alerts:[Alert] indexed:integer|null tokens_indexed:integer|null}"},
     {"BlockSummary", "{number:integer hash:hash time_ms:integer transaction_count:integer gas_used:integer proposer:text}"},
     {"Block", "{...BlockSummary web3_hash:hash parent_hash:hash state_root:hash transactions_root:hash receipts_root:hash epoch:integer view:integer "

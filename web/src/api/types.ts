@@ -65,6 +65,7 @@ export interface Status {
   pending: number;
   transaction_count: number;
   rate: number;
+  is_rate_measured: boolean;
   latency_ms: number | null;
   quorum: number;
   members: Member[];

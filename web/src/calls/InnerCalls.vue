@@ -7,25 +7,28 @@ import AddressLink from '../components/AddressLink.vue';
 import { coinAmount, cut, visible } from '../text/format';
 import { t } from '../text/language';
 import CallValues from './CallValues.vue';
-import type { Outcome, Step } from './explain';
+import { missesContract, type Outcome, type Step } from './explain';
 
 defineProps<{ of: Step }>();
 
-const OUTCOMES: Record<Outcome, [string, string, string]> = {
+const OUTCOMES: Record<Outcome | 'no-code', [string, string, string]> = {
   succeeded: ['good', 'succeeded', '成功'],
   failed: ['error', 'failed', '失败'],
+  'no-code': ['warning', 'no contract', '无合约'],
   undone: ['warning', 'rolled back', '已回滚'],
   skipped: ['warning', 'not executed', '未执行'],
   unknown: ['warning', 'result unknown', '结果未知'],
   proposed: ['', 'proposed', '提议'],
 };
+const resultOf = (step: Step): keyof typeof OUTCOMES =>
+  step.outcome === 'succeeded' && missesContract(step) ? 'no-code' : step.outcome;
 </script>
 
 <template>
-  <div v-for="(step, i) in of.steps" :key="i" class="stack step" :data-outcome="step.outcome">
+  <div v-for="(step, i) in of.steps" :key="i" class="stack step" :data-outcome="resultOf(step)">
     <p class="wraps" data-step>
-      <span class="tag" :class="OUTCOMES[step.outcome][0]">{{
-        t(OUTCOMES[step.outcome][1], OUTCOMES[step.outcome][2])
+      <span class="tag" :class="OUTCOMES[resultOf(step)][0]">{{
+        t(OUTCOMES[resultOf(step)][1], OUTCOMES[resultOf(step)][2])
       }}</span>{{ ' ' }} <AddressLink :address="step.from" />{{ ' ' }}
       <template v-if="step.data === '0x'">
         {{ t('sends', '发送') }} <strong>{{ coinAmount(step.value) }}</strong> {{ t('to', '给') }}
@@ -44,6 +47,14 @@ const OUTCOMES: Record<Outcome, [string, string, string]> = {
     <p v-if="step.self !== step.to" class="faint">
       <span class="tag warning">delegatecall</span>
       {{ t('This code runs with full control of the calling account.', '该代码运行时可完全控制发起调用的账户。') }}
+    </p>
+    <p v-if="missesContract(step)" class="note warning">
+      {{
+        t(
+          'This address has no code, so the call runs no function and moves no tokens.',
+          '该地址没有代码，因此该调用不会执行任何函数，也不会转移代币。',
+        )
+      }}
     </p>
     <p v-if="step.reason" class="bad wraps">{{ cut(visible(step.reason), 2_000) }}</p>
     <details v-if="step.decoded && step.steps?.length">

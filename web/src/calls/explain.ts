@@ -5,7 +5,7 @@
 import { decode, encode, encodeCall, signatureOf, type Decoded, type Entry } from '../abi/coding';
 import { contractAt, revertReason } from '../abi/contracts';
 import { abiAt, decodeCallAt } from '../abi/history';
-import { typeOf } from '../abi/values';
+import { textIn, typeOf } from '../abi/values';
 import { ApiError } from '../api/client';
 import { web3 } from '../api/node';
 import type { LogEntry, Transaction } from '../api/types';
@@ -39,13 +39,14 @@ export interface Step {
   decoded?: Decoded;
   reason?: string;
   steps?: Step[];
+  hasNoCode?: boolean; // The call has data, but its recipient is not a contract.
   isIncomplete?: boolean; // Some of the calls inside are malformed or beyond the limits.
 }
 
 export interface Explanation {
   root: Step;
-  /** The worst result among the inner calls of a successful transaction. */
-  inner: 'succeeded' | 'failed' | 'unknown';
+  /** The worst result among the calls of a successful transaction. */
+  inner: 'succeeded' | 'failed' | 'no-code' | 'unknown';
   traceError: string;
 }
 
@@ -59,6 +60,7 @@ interface Run {
 const STEPS_MAX = 200,
   DEPTH_MAX = 8,
   TRANSFER_GAS = 21_000,
+  BUILT_IN_END = 2n ** 32n,
   FALSE = `0x${'0'.repeat(64)}`;
 const RETURN_SUCCESS = [
   'transfer(address,uint256)',
@@ -142,7 +144,26 @@ function requestedSteps(parent: Step, wrapped: Wrapped, run: Run): Step[] {
   });
 }
 
-// Finds the wrappers, such as the Safe behind a module, and the caught failures inside a call that is no wrapper.
+// Built-in contracts have no code either, but they have low addresses or return a value.
+const mayLackCode = (to: string, data: string, output = '0x'): boolean =>
+  data !== '0x' && output === '0x' && BigInt(to) >= BUILT_IN_END;
+
+// Code can come and go within a block. A call that used no gas found none; otherwise both ends of the block must agree.
+async function lacksCode({ to, data, output, outcome, frame }: Step, { at, events }: Run): Promise<boolean> {
+  if (!['succeeded', 'proposed'].includes(outcome) || !mayLackCode(to, data, output)) return false;
+  if ((frame?.depth && frame.gas_used) || events.some(event => event.address === to)) return false;
+  const codeAt = (block: string): Promise<string> => web3<string>('eth_getCode', to, block),
+    blocks =
+      at?.block && outcome === 'succeeded' ? [at.block - 1, at.block].map(n => `0x${n.toString(16)}`) : ['latest'],
+    codes = await Promise.all(blocks.map(block => codeAt(block).catch(() => codeAt('latest').catch(() => undefined))));
+  return frame?.depth ? codes.includes('0x') : codes.every(code => code === '0x');
+}
+
+/** Returns true if the step names a function at an address without code. Plain text is a payment's memo instead. */
+export const missesContract = (step: Step): boolean => Boolean(step.hasNoCode && (step.decoded || !textIn(step.data)));
+
+// Inside a call that is no wrapper, finds the wrappers, such as the Safe behind a module, the caught failures and the
+// calls that ran no code.
 function tracedSteps(parent: Step, { trace }: Run): Step[] {
   const steps: Step[] = [];
   let next = 0;
@@ -151,7 +172,9 @@ function tracedSteps(parent: Step, { trace }: Run): Step[] {
       isProxyHop = isDelegate && frame.input.startsWith(parent.frame!.input),
       isCaught = Boolean(frame.error) && parent.outcome === 'succeeded';
     if (frame.place < next || !frame.to || frame.type === 'STATICCALL') continue;
-    if (!isCaught && (isProxyHop || !isWrapper(frame.input))) continue;
+    const ranNoCode =
+      outcomeOfFrame(frame) === 'succeeded' && !frame.gas_used && mayLackCode(frame.to, frame.input, frame.output);
+    if (!isCaught && !ranNoCode && (isProxyHop || !isWrapper(frame.input))) continue;
     next = frame.place + 1 + framesInside(trace!, frame).length;
     steps.push({
       from: frame.from,
@@ -188,6 +211,7 @@ async function reasonOf(step: Step, { at, trace }: Run, message = ''): Promise<s
 
 async function describe(step: Step, run: Run): Promise<void> {
   step.decoded = await decodeCallAt(step.to, step.data, run.at);
+  step.hasNoCode = await lacksCode(step, run);
   if (step.outcome === 'failed') step.reason = await reasonOf(step, run, step.frame?.error);
   const returnsSuccess = step.decoded && RETURN_SUCCESS.includes(signatureOf(step.decoded.entry));
   if (step.outcome === 'succeeded' && returnsSuccess && step.output === FALSE)
@@ -203,7 +227,7 @@ async function expand(parent: Step, run: Run, wrapped = unwrap(parent.data), dep
   await Promise.all(
     parent.steps.map(async step => {
       await describe(step, run);
-      await expand(step, run, unwrap(step.data), depth + 1);
+      if (!step.hasNoCode || step.outcome === 'proposed') await expand(step, run, unwrap(step.data), depth + 1);
     }),
   );
   return parent;
@@ -232,14 +256,20 @@ export async function explainTransaction(tx: Transaction, recipient: string | nu
     output: tx.output,
     frame: run.trace?.items[0],
   };
-  await expand(root, run);
+  root.hasNoCode = await lacksCode(root, run);
+  // The calls that such data requests are not shown, because nothing made them.
+  if (root.hasNoCode) root.decoded = await decodeCallAt(to, root.data, tx);
+  else await expand(root, run);
   if (tx.status) root.reason = await reasonOf(root, run, tx.message);
   const hasFailure =
     tx.reported_failures ||
     run.trace?.caught_failures ||
     someStep(root, one => ['failed', 'skipped'].includes(one.outcome));
   const isInDoubt = someStep(root, one => one.outcome === 'unknown' || (one.isIncomplete && traceError));
-  return { root, traceError, inner: hasFailure ? 'failed' : isInDoubt ? 'unknown' : 'succeeded' };
+  if (hasFailure) return { root, traceError, inner: 'failed' };
+  if (someStep(root, one => one.outcome === 'succeeded' && missesContract(one)))
+    return { root, traceError, inner: 'no-code' };
+  return { root, traceError, inner: isInDoubt ? 'unknown' : 'succeeded' };
 }
 
 /** Explains a call that has not been sent yet, or the call that a proposal event announces. */

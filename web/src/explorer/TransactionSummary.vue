@@ -4,8 +4,6 @@
 // One sentence on what a transaction did.
 import { computed } from 'vue';
 import { builtInRejection } from '../abi/return-codes';
-import { web3 } from '../api/node';
-import { useQuery } from '../api/query';
 import type { Transaction } from '../api/types';
 import type { Explanation } from '../calls/explain';
 import AddressLink from '../components/AddressLink.vue';
@@ -15,7 +13,7 @@ import { t } from '../text/language';
 import TokenAmount from '../tokens/TokenAmount.vue';
 import { transfersIn } from '../tokens/transfers';
 
-const props = defineProps<{ tx: Transaction; method?: string; inner?: Explanation['inner'] }>();
+const props = defineProps<{ tx: Transaction; method?: string; inner?: Explanation['inner']; hasNoCode?: boolean }>();
 
 // A contract can emit any event, so a transfer describes the transaction only if the sender asked that token for one.
 const transfer = computed(() => {
@@ -39,19 +37,6 @@ const level = computed(() => {
 const onlyDelegates = computed(
   () => props.tx.authorization_count > 0 && props.tx.input === '0x' && props.tx.value === '0',
 );
-
-// Built-in contracts have no code either, but they have low addresses or return a value.
-const hasNoContract = useQuery(async () => {
-  const { to, input, output, path, status, event_count: eventCount } = props.tx;
-  const hadNoEffect = status === 0 && input !== '0x' && output === '0x' && eventCount === 0 && !path;
-  return (
-    hadNoEffect &&
-    BigInt(to ?? 0) >= 2n ** 32n &&
-    (await web3('eth_getCode', to, `0x${props.tx.block!.toString(16)}`).catch(() =>
-      web3('eth_getCode', to, 'latest'),
-    )) === '0x'
-  );
-}, [() => props.tx.block]);
 
 function verb(base: string, past: string, chinese: string): string {
   if (props.tx.block === null) return t(`is waiting to ${base}`, `正在等待${chinese}`);
@@ -77,7 +62,7 @@ function verb(base: string, past: string, chinese: string): string {
       {{ verb('send', 'sent', '发送') }} <strong>{{ amount }}</strong> {{ t('to', '给') }}
       <AddressLink :address="tx.to" />
     </template>
-    <template v-else-if="hasNoContract.value">
+    <template v-else-if="hasNoCode">
       {{ t('sent data and', '发送了数据和') }} <strong>{{ amount }}</strong> {{ t('to', '给') }}
       <AddressLink :address="tx.to" />{{ t(', which is not a contract', '，该地址不是合约') }}
     </template>
@@ -93,5 +78,8 @@ function verb(base: string, past: string, chinese: string): string {
       t('The transaction also carries account delegations. ', '该交易还包含账户委托。')
     }}</template>
     <strong v-if="!hasFailed && inner === 'failed'">{{ t('An inner call failed.', '有内部调用失败。') }}</strong>
+    <strong v-else-if="inner === 'no-code' && !hasNoCode">{{
+      t('An inner call went to an address without code.', '有内部调用发往了没有代码的地址。')
+    }}</strong>
   </p>
 </template>

@@ -23,7 +23,7 @@ const figures = computed(() => {
   return [
     [t('Block height', '块高'), count(now.number)],
     [t('Transactions', '交易总数'), count(now.transaction_count)],
-    [t('TPS', '每秒交易数'), count(now.rate, 1)],
+    [t('TPS', '每秒交易数'), now.is_rate_measured ? count(now.rate, 1) : '–'],
     [t('Block latency', '出块耗时'), now.latency_ms === null ? '–' : `${count(now.latency_ms, 1)} ms`],
     [t('Pending', '待处理交易'), count(now.pending)],
   ];

@@ -93,7 +93,11 @@ const saveProof = (): Promise<void> =>
   <div class="stack">
     <ErrorNote :error="found.error" />
     <template v-if="tx">
-      <TransactionSummary :tx="tx" :method="input?.entry.name" :inner="inner" />
+      <TransactionSummary
+        :tx="tx"
+        :method="input?.entry.name"
+        :inner="inner"
+        :has-no-code="explanation?.root.hasNoCode" />
       <section class="panel">
         <h2 class="mono">{{ tx.hash }}<CopyButton :text="tx.hash" /></h2>
         <dl class="facts">
@@ -115,6 +119,15 @@ const saveProof = (): Promise<void> =>
               t(
                 'The transaction ran, but at least one call inside it had no effect.',
                 '交易已执行，但其中至少一个调用未生效。',
+              )
+            }}
+          </dd>
+          <dd v-else-if="inner === 'no-code'" data-reason>
+            <span class="tag warning">{{ t('no contract called', '目标不是合约') }}</span>
+            {{
+              t(
+                'A call went to an address without code, so its function did not run. Any attached coins were paid.',
+                '有调用发往了没有代码的地址，因此其函数未执行；附带的原生币已支付。',
               )
             }}
           </dd>

@@ -112,7 +112,7 @@ void Watch::poll_node() {
   const std::vector<Alert> changes = alerts_.update(found, wall_ms());
   for (const Ledger& ledger : ledgers) {
     Pace& pace = paces_[ledger.id()];
-    pace.rate = sum_of(rates, of_group("hanse_transactions_total", ledger.id())).value_or(0);
+    pace.rate = sum_of(rates, of_group("hanse_transactions_total", ledger.id()));
     if (const auto latency_ms = latency_ms_of(rates, ledger.id())) pace.latency_ms = latency_ms;
   }
   lock.unlock();

@@ -21,7 +21,7 @@ inline constexpr std::string_view kSampleAggregates =
     "min(disk_free_bytes) AS disk_free_bytes, avg(peer_bytes) AS peer_bytes";
 
 struct Pace {
-  double rate = 0;                   // tx/s
+  std::optional<double> rate;        // In tx/s. It takes two polls to measure.
   std::optional<double> latency_ms;  // The latest measured time from proposal to block.
 };
 

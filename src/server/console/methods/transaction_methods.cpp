@@ -167,19 +167,57 @@ Result<node::index::Found> find_candidates(const Call& call, std::size_t count) 
                                   : newest_in_chain(call, first, before, count);
 }
 
-// In a list of transfers, the direction is that of the tokens. Otherwise, "out" means that the address is the sender.
-bool passes_filters(const Call& call, const port::TransactionView& view) {
+struct Flow {
+  bool is_in = false;
+  bool is_out = false;
+};
+using CoinFlows = std::map<Position, Flow>;
+
+// Returns the transactions in which the address received coins, or paid any besides its fee.
+Result<CoinFlows> read_coin_flows(const Call& call, std::span<const Position> positions) {
+  const Address address = Address::of(call.arguments.bytes("address"));
+  CoinFlows flows;
+  const auto read_flows = [&](const kv::Snapshot& rows) -> Result<void> {
+    for (const Position position : positions) {
+      const auto movements = TRY(node::index::read_movements(rows, position));
+      for (const CoinMovement& one : movements) {
+        if (one.to == address) flows[position].is_in = true;
+        if (one.from == address && one.kind != MovementKind::fee) flows[position].is_out = true;
+      }
+    }
+    return {};
+  };
+  Result<void> read;
+  TRY(call.ledger.index->read([&](const kv::Snapshot& rows) { read = read_flows(rows); }));
+  if (!read) return pass(read);
+  return flows;
+}
+
+// In a list of transfers, the direction is that of the tokens. Elsewhere it is that of the address's coins. If none
+// moved, the tokens and the sender decide.
+Flow flow_of(const Call& call, const port::TransactionView& view, const CoinFlows& coin_flows) {
+  const Receipt& receipt = *view.receipt;
+  const auto coins = coin_flows.find(node::index::position_of(receipt.block_number, receipt.transaction_index));
+  if (coins != coin_flows.end()) return coins->second;
+  const Address address = Address::of(call.arguments.bytes("address"));
+  const node::index::TransferDecoder decoder(call.ledger.endpoint.suite);
+  Flow tokens;
+  for (const LogEntry& log : receipt.logs) {
+    const auto parties = decoder.parties_of(log);
+    if (parties && parties->to == address) tokens.is_in = true;
+    if (parties && parties->from == address) tokens.is_out = true;
+  }
+  if (call.arguments.text("only") == "transfers") return tokens;
+  const bool is_out = tokens.is_out || view.transaction.sender == address;
+  return {.is_in = tokens.is_in || !is_out, .is_out = is_out};
+}
+
+bool passes_filters(const Call& call, const port::TransactionView& view, const CoinFlows& coin_flows) {
   const Arguments& arguments = call.arguments;
   if (arguments.has("status") && (view.receipt->status == 0) != (arguments["status"] == "success")) return false;
   if (!arguments.has("direction")) return true;
-  const Address address = Address::of(arguments.bytes("address"));
-  const bool is_out = arguments["direction"] == "out";
-  if (arguments["only"] != "transfers") return is_out == (view.transaction.sender == address);
-  const node::index::TransferDecoder decoder(call.ledger.endpoint.suite);
-  return std::ranges::any_of(view.receipt->logs, [&](const LogEntry& log) {
-    const auto parties = decoder.parties_of(log);
-    return parties && (is_out ? parties->from : parties->to) == address;
-  });
+  const Flow flow = flow_of(call, view, coin_flows);
+  return arguments["direction"] == "out" ? flow.is_out : flow.is_in;
 }
 
 Result<std::shared_ptr<const std::vector<rpc::TracedCall>>> traced_calls(const Call& call) {
@@ -267,12 +305,14 @@ Result<Json> transactions(const Call& call) {
     return fail(Code::bad_request, "`direction` requires `address`");
   const auto count = static_cast<std::size_t>(page_count(call));
   auto found = TRY(find_candidates(call, count));
+  CoinFlows coin_flows;
+  if (arguments.has("direction") && !arguments.has("only")) coin_flows = TRY(read_coin_flows(call, found.positions));
   Json items = Json::array();
   std::size_t visited = 0;
   const auto add = [&](const port::TransactionView& view) -> Result<void> {
     if (items.size() == count) return {};
     ++visited;
-    if (!passes_filters(call, view)) return {};
+    if (!passes_filters(call, view, coin_flows)) return {};
     Json& item = items.emplace_back(transaction_summary(call.ledger.endpoint.suite, view));
     if (arguments.has("only")) item["events"] = events_about(*view.receipt, Address::of(arguments.bytes("address")));
     return {};
