@@ -21,30 +21,8 @@ namespace {
 
 constexpr std::string_view kFolders[] = {"DIR", "--dir", "SITE"};
 constexpr std::string_view kCallData = "--data";  // may look like an address
-// An empty value of these options selects nothing: they are credentials, free text, filters and file formats.
-constexpr std::string_view kMayBeEmpty[] = {"--rpc-token-file",
-                                            "--rpc-ca",
-                                            "--rpc-server-name",
-                                            "--rpc-certificate",
-                                            "--rpc-key",
-                                            "--rpc-sdk",
-                                            "--rpc-tls-protocol",
-                                            "--certificates",
-                                            "--console-token-file",
-                                            "--allowed-hosts",
-                                            "--allowed-origins",
-                                            "--answer",
-                                            "--reason",
-                                            "--version",
-                                            "--text",
-                                            "--since",
-                                            "--until",
-                                            "--encoding",
-                                            "--format",
-                                            "--header-row",
-                                            "--separator",
-                                            "--sheet",
-                                            "--widths"};
+// With these options, an unset shell variable would send a payment to another node, or send no coins.
+constexpr std::string_view kNeverEmpty[] = {"--rpc", "--value"};
 
 using Words = std::vector<std::string>;
 
@@ -273,9 +251,8 @@ void check_values(CLI::App& app) {
     });
     if (name == kCallData) continue;
     const bool is_folder = std::ranges::find(kFolders, name) != std::end(kFolders);
-    const bool is_argument_list = option->get_positional() && option->get_items_expected_max() > 1;
     const bool may_be_empty =
-        is_argument_list || (!option->get_required() && std::ranges::count(kMayBeEmpty, name) > 0);
+        (!option->get_required() || option->get_items_expected_max() > 1) && std::ranges::count(kNeverEmpty, name) == 0;
     option->check([=](const std::string& value) { return problem_of(value, is_folder, may_be_empty); });
   }
   for (CLI::App* inner : app.get_subcommands({})) check_values(*inner);

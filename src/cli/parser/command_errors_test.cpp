@@ -16,8 +16,8 @@ struct Ran {
 };
 
 struct Values {
-  std::string folder, address, data, suite, rpc, reason;
-  unsigned nodes = 4, weight = 1;
+  std::string folder, address, data, suite, rpc, reason, value;
+  unsigned nodes = 4;
   std::vector<std::string> groups;
 };
 
@@ -38,8 +38,7 @@ Ran run(std::vector<const char*> words) {
   call.add_option("--data", values.data);
   call.add_option("--rpc", values.rpc);
   call.add_option("--reason", values.reason);
-  call.add_option("--weight", values.weight);
-  call.add_option("--group", values.groups)->delimiter(',');
+  call.add_option("--value", values.value);
   commands.add(commands.noun("tx", "a transaction"), "show", "shows it", "hanse tx show 0x88df", done)
       .add_option("HASH", values.address, "its hash")
       ->required();
@@ -114,9 +113,7 @@ TEST(CommandErrors, AnEmptyValueDoesNotSelectTheDefault) {
   const std::string empty = ": the value is empty; check for an unset shell variable";
   expect_error({"node", "call", "--rpc", ""}, "hanse node call: --rpc" + empty);
   expect_error({"node", "call", "--reason=", "--rpc=", "0x1"}, "hanse node call: --rpc" + empty);
-  expect_error({"node", "call", "--group", " "}, "hanse node call: --group" + empty);
-  expect_error({"chain", "status", ""}, "hanse chain status: DIR" + empty);
-  EXPECT_EQ(run({"node", "call", "--weight", ""}).code, kUsage);
+  EXPECT_EQ(run({"node", "call", "--value", ""}).code, kUsage);
   EXPECT_EQ(run({"node", "call", "--reason", "", "--data="}).code, kDone);
   EXPECT_EQ(run({"node", "call", "--reason=", "-ojson"}).out, "{}\n");
 }

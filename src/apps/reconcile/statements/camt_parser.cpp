@@ -317,7 +317,7 @@ class CamtParser final : public StatementParser {
   std::size_t detail_at_ = 0;
   std::array<std::string, kCamtValueCount> values_;
   bool has_children_ = false;  // of the innermost open element
-  std::string currency_;  // of the latest <Amt>
+  std::string currency_;       // of the latest <Amt>
   std::int64_t page_ = 1;
   bool is_last_page_ = true, is_paginated_ = false;
   bool has_booked_opening_ = false, has_booked_closing_ = false;
