@@ -156,29 +156,38 @@ class ExportLedger final : public reconcile::Ledger {
     return found;
   }
 
+  // A token may be initialised after its first transfer, so the newest known value counts.
   Result<std::optional<int>> token_decimals(const std::string& address, BlockNumber block) override {
-    std::optional<int> decimals;
     const auto read_rows = [&](const Rows& rows) -> Result<void> {
       constexpr std::size_t kAddress = 1, kDecimals = 5;
       for (std::size_t row = 0; row < rows.size(); ++row)
-        if (rows.text(row, kAddress) == address && !rows.is_null(row, kDecimals))
-          decimals = static_cast<int>(rows.integer(row, kDecimals));
+        if (!rows.is_null(row, kDecimals))
+          note_decimals(std::string(rows.text(row, kAddress)), rows.integer(row, 0), rows.integer(row, kDecimals));
       return {};
     };
-    if (const TablePtr tokens = find_table("tokens"); tokens && sink_) TRY(sink_->scan(tokens, 0, block, read_rows));
-    if (decimals || block < ledger_.oldest_block || block > ledger_.head) return decimals;
-    const auto read_block = [&](const SourceBlock& read) -> Result<void> {
-      const auto* content = std::get_if<GroupBlock>(&read.content);
-      if (content == nullptr || !content->tokens) return {};
-      for (const TokenInfo& token : content->tokens->tokens)
-        if (to_hex0x(token.address) == address) decimals = token.decimals;
-      return {};
-    };
-    TRY(for_each_block(*source_, block, block, read_block, {.with_tokens = true}));
-    return decimals;
+    if (const TablePtr tokens = find_table("tokens"); tokens && sink_ && decimals_.empty())
+      TRY(sink_->scan(tokens, 0, last_block_, read_rows));
+    if (!decimals_.contains(address) && block >= ledger_.oldest_block && block <= ledger_.head)
+      TRY(for_each_block(*source_, block, block, std::bind_front(&ExportLedger::note_tokens, this),
+                         {.with_tokens = true}));
+    const auto found = decimals_.find(address);
+    return found == decimals_.end() ? std::nullopt : std::optional(found->second.second);
   }
 
  private:
+  void note_decimals(const std::string& token, BlockNumber block, std::int64_t decimals) {
+    auto& known = decimals_[token];
+    if (block >= known.first) known = {block, static_cast<int>(decimals)};
+  }
+
+  Result<void> note_tokens(const SourceBlock& block) {
+    const auto* content = std::get_if<GroupBlock>(&block.content);
+    if (content == nullptr || !content->tokens) return {};
+    for (const TokenInfo& token : content->tokens->tokens)
+      if (token.decimals) note_decimals(to_hex0x(token.address), block.number, *token.decimals);
+    return {};
+  }
+
   TablePtr find_table(std::string_view name) const {
     const auto found = std::ranges::find(tables_, name, &Table::name);
     return found == tables_.end() ? nullptr : *found;
@@ -365,6 +374,7 @@ class ExportLedger final : public reconcile::Ledger {
     ReadExtras extras{.with_tokens = name == "token_transfers"};
     if (name == "coin_transfers" || name == kCoinGapsTable) extras.coins_from = blocks.first;
     const auto visit_block = [&](const SourceBlock& block) -> Result<void> {
+      TRY(note_tokens(block));
       Batch batch;
       mapper->add_block(block, batch);
       for (const Rows& rows : batch.tables) {
@@ -386,6 +396,7 @@ class ExportLedger final : public reconcile::Ledger {
   BlockTally coin_gaps_;   // in the scanned blocks
   TablePtr blocks_table_;  // null unless the sink has it
   BlockNumber last_block_ = -1;
+  std::map<std::string, std::pair<BlockNumber, int>> decimals_;  // by token, with the block that reported them
   reconcile::Period channel_period_;  // of the last call to find_blocks(); unbounded for a group
 };
 
