@@ -51,7 +51,9 @@ function questions(chain, node, { transactionHash: hash, blockNumber: block, fro
       () => api(chain, node, `transactions?address=${from}`), () => api(chain, node, `transactions?block=${Number(block)}`)],
   };
 }
-const ask = list => Promise.all(list.map(question => question()));
+// Coin movements need the state of their block, which no archive has, so the test checks them separately.
+const withoutCoins = (key, value) => (['coins', 'coin_gaps', 'coin_movements'].includes(key) ? undefined : value);
+const ask = async list => JSON.parse(JSON.stringify(await Promise.all(list.map(question => question())), withoutCoins));
 async function expectNotKept(list) {
   for (const [i, question] of list.entries()) {
     const answer = await question().then(JSON.stringify, error => error.message);
@@ -239,6 +241,9 @@ await accept('archive', { nodes: 1, room: 1, consensus: 'raft' }, async chain =>
   const [trace] = joined.byHash.splice(2, 1);  // it needs the state of that block, which no archive has
   assert((await trace().catch(error => error.message)).includes('no longer kept'), 'a trace without its state');
   same({ byHash: await ask(joined.byHash), byBlock: await ask(joined.byBlock) }, { ...answers, byHash: answers.byHash.filter((_, i) => i !== 2) });
+  const movementsAt = async node => (await api(chain, node, `transaction?hash=${last.transactionHash}`)).coin_movements;
+  same([await movementsAt(0), await movementsAt(1)], [{ items: [], count: 0 }, null]);
+  same((await api(chain, 1, `transactions?address=${last.from}`)).coin_gaps[0][0], 1);
   chain.stop();
 
   // The fewest blocks that may stay are enough for a restart, and for a snapshot.
