@@ -32,11 +32,22 @@ TEST_F(Reconcile, ChecksTotalsAndSubtotals) {
   EXPECT_EQ(run("Ref,Amount\nA,1\nB,2\nBalance,1.234\n", "[file]\nfooter_rows=1"), "matched 2:2, not_data 1:0");
 }
 
+TEST_F(Reconcile, DoubtsARowThatStrayQuotesHaveSwallowed) {
+  ledger.payments = {{"A", "100"}};
+  for (const char* csv :
+       {"Ref,Text,Amount\nA,\"pipe,9.00\nB,12\",1.00\n", "Ref,Amount,Text\r\nA,1.00,\"pipe\r\nB,9.00,12\"\r\n"}) {
+    EXPECT_EQ(run(csv), "matched 1:1");
+    EXPECT_TRUE(has_note("In doubt: a quoted cell in row 2 ")) << csv;
+  }
+  EXPECT_EQ(run("Ref,Text,Amount\nA,\"Acme, Main St\n8000, Zurich\",1.00\n"), "matched 1:1");
+  EXPECT_TRUE(summary.is_clean());
+}
+
 TEST_F(Reconcile, DoubtsAPaymentAboveTheHeader) {
   ledger.payments = {{"A", "100"}};
   const std::string table = "\nRef,Day,Amount\nA,2026-01-01,1\n";
   for (const std::string rules : {"", "[time]\nfile=Day\n"}) {
-    for (const char* row : {"B,2026-01-02,2", "B,,2.50", "02.01.2026,Rent,Acme,2.50"}) {
+    for (const char* row : {"B,2026-01-02,2", "B,,2.50", "Account fee,,2.50", "02.01.2026,Rent,Acme,2.50"}) {
       EXPECT_EQ(run(row + table, rules), "matched 1:1, not_data 1:0");
       EXPECT_TRUE(has_note("In doubt: row 1 ")) << row;
       run(row + table, rules + "[file]\nheader_row=2");

@@ -93,6 +93,7 @@ class FileSurveyor {
       if (row->number <= header_.row && !is_statement_) check_title(*row);
       if (row->number == header_.row || row->number == 0 || std::ranges::none_of(row->cells, has_text)) continue;
       ++file_.row_count;
+      check_quotes(*row);
       save_row(*row);
       if (rules_.file.footer_rows > 0 && !is_statement_) survey_before_footer(footer);
       else survey_row();
@@ -133,6 +134,14 @@ class FileSurveyor {
         !has_label(row, rules_.file.closing_labels) && detector_->check(row) != PaymentLikeness::none)
       payment_in_title_row_ = row.number;
     detector_->set_previous_row(is_header ? tabular::Row() : row);
+  }
+
+  void check_quotes(const tabular::Row& row) {
+    if (file_.info.format != tabular::Format::csv || has_swallowed_rows_) return;
+    has_swallowed_rows_ = detector_->has_swallowed_rows(row, file_.info.separator);
+    if (has_swallowed_rows_)
+      file_.caveats.doubts.push_back(
+          fmt::format("a quoted cell in row {} appears to contain other rows. Remove its stray quotes.", row.number));
   }
 
   bool is_date(const tabular::Cell& cell) const {
@@ -419,6 +428,7 @@ class FileSurveyor {
   std::vector<std::string> buffers_;
   std::vector<FormatSurvey> surveys_;  // by saved cell
   std::optional<PaymentDetector> detector_;
+  bool has_swallowed_rows_ = false;
   std::uint64_t payment_in_title_row_ = 0;  // These four are the last such row, or 0.
   std::uint64_t last_payment_row_ = 0;
   std::uint64_t filter_error_row_ = 0;

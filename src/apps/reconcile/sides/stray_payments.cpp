@@ -4,7 +4,10 @@
 
 #include <re2/re2.h>
 
+#include <ranges>
+
 #include "apps/reconcile/values/format_survey.hpp"
+#include "base/text_encoding.hpp"
 
 namespace hanse::reconcile {
 namespace {
@@ -72,10 +75,31 @@ PaymentLikeness PaymentDetector::check(const tabular::Row& row) const {
   }
   const TotalLabel label = find_title_label(row, first, rules_.file);
   if (has_amount && has_date && label != TotalLabel::exact) return PaymentLikeness::dated;
-  if (label != TotalLabel::none || value_count < 2) return PaymentLikeness::none;
+  const bool may_describe_payment = label == TotalLabel::prefix && has_amount && has_any_cents &&
+                                    find_total_label(row, rules_.file) == TotalLabel::none;
+  if ((label != TotalLabel::none && !may_describe_payment) || value_count < 2) return PaymentLikeness::none;
   if (has_any_cents && has_any_date && value_count > 2) return PaymentLikeness::dated;
   const bool fits_columns = 2 * value_count > column_count_ && (date_column_ == SIZE_MAX || has_any_cents);
   return has_amount && fits_columns ? PaymentLikeness::undated : PaymentLikeness::none;
+}
+
+// Such a cell has the rest of one row and the start of another, and so a row's separators for each line break.
+bool PaymentDetector::has_swallowed_rows(const tabular::Row& row, std::string_view separator) const {
+  const std::size_t amount_column = std::min(amount_column_, debit_column_);
+  if (column_count_ < 2 || amount_column == SIZE_MAX) return false;
+  for (std::size_t i = 0; i < row.cells.size(); ++i) {
+    const std::string_view text = row.cells[i].text;
+    if (!text.contains('\n')) continue;
+    std::vector<std::string_view> values;
+    for (const auto line : std::views::split(text, '\n'))
+      for (const auto value : std::views::split(line, separator)) values.emplace_back(value.begin(), value.end());
+    const auto line_breaks = static_cast<std::size_t>(std::ranges::count(text, '\n'));
+    if (values.size() != line_breaks * column_count_ + 1) continue;
+    const std::string_view amount =
+        trimmed(values[(amount_column + column_count_ - i % column_count_) % column_count_]);
+    if (amount.empty() ? debit_column_ != SIZE_MAX : FormatSurvey().add_number(amount, 0)) return true;
+  }
+  return false;
 }
 
 Result<bool> may_have_payments(const std::string& path, const tabular::ReadOptions& sheet, const Header& header,

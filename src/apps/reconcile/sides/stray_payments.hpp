@@ -16,6 +16,8 @@ class PaymentDetector {
   PaymentDetector(const Header& header, const Rules& rules);
 
   PaymentLikeness check(const tabular::Row& row) const;
+  // Returns true if two stray quotes appear to have joined several rows of a CSV file into this one.
+  bool has_swallowed_rows(const tabular::Row& row, std::string_view separator) const;
   // Remembers which of the next row's cells this row labels as balances.
   void set_previous_row(const tabular::Row& row);
 
