@@ -47,7 +47,8 @@ TEST_F(Reconcile, DoubtsAPaymentAboveTheHeader) {
   ledger.payments = {{"A", "100"}};
   const std::string table = "\nRef,Day,Amount\nA,2026-01-01,1\n";
   for (const std::string rules : {"", "[time]\nfile=Day\n"}) {
-    for (const char* row : {"B,2026-01-02,2", "B,,2.50", "Account fee,,2.50", "02.01.2026,Rent,Acme,2.50"}) {
+    for (const char* row : {"B,2026-01-02,2", "B,,2.50", "Account fee,,2.50", "Account fee,,50", "B,,2", ",,2",
+                            "02.01.2026,Rent,Acme,2.50"}) {
       EXPECT_EQ(run(row + table, rules), "matched 1:1, not_data 1:0");
       EXPECT_TRUE(has_note("In doubt: row 1 ")) << row;
       run(row + table, rules + "[file]\nheader_row=2");

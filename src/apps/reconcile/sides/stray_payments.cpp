@@ -75,12 +75,9 @@ PaymentLikeness PaymentDetector::check(const tabular::Row& row) const {
   }
   const TotalLabel label = find_title_label(row, first, rules_.file);
   if (has_amount && has_date && label != TotalLabel::exact) return PaymentLikeness::dated;
-  const bool may_describe_payment = label == TotalLabel::prefix && has_amount && has_any_cents &&
-                                    find_total_label(row, rules_.file) == TotalLabel::none;
-  if ((label != TotalLabel::none && !may_describe_payment) || value_count < 2) return PaymentLikeness::none;
-  if (has_any_cents && has_any_date && value_count > 2) return PaymentLikeness::dated;
-  const bool fits_columns = 2 * value_count > column_count_ && (date_column_ == SIZE_MAX || has_any_cents);
-  return has_amount && fits_columns ? PaymentLikeness::undated : PaymentLikeness::none;
+  if (label == TotalLabel::none && has_any_cents && has_any_date && value_count > 2) return PaymentLikeness::dated;
+  const bool is_labelled = label == TotalLabel::exact || find_total_label(row, rules_.file) != TotalLabel::none;
+  return has_amount && !is_labelled ? PaymentLikeness::undated : PaymentLikeness::none;
 }
 
 // Such a cell has the rest of one row and the start of another, and so a row's separators for each line break.
