@@ -283,7 +283,7 @@ Result<Json> send(const Call& call) {
   const auto decoded = decode_transaction(call.ledger.endpoint.suite, kind, encoded);
   if (decoded) call.note.sender = to_hex0x(decoded->sender);
   if (call.node.gate != nullptr) TRY(call.node.gate->check_sending());
-  auth::AuditLog* log = call.node.audit ? call.node.audit() : nullptr;
+  auth::AuditLog* log = call.node.audit();
   if (decoded && log != nullptr && log->writes_ahead()) TRY(record_received(*log, call, decoded->hash));
   const auto hash = TRY(call.ask(port::SubmitTransaction{{kind, std::move(encoded)}}));
   return Json{{"hash", to_hex0x(hash)}};
