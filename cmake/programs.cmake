@@ -8,7 +8,7 @@ list(REMOVE_ITEM hot_objects hot_sim)
 list(TRANSFORM hot_objects REPLACE ".+" "$<TARGET_OBJECTS:\\0>")
 add_library(hanse_main OBJECT EXCLUDE_FROM_ALL src/program/hanse_main.cpp)
 compile_as(hanse_main cold admin)
-add_executable(hanse ${hot_objects} $<TARGET_OBJECTS:hanse_main>)
+add_executable(hanse $<TARGET_OBJECTS:shared_templates> ${hot_objects} $<TARGET_OBJECTS:hanse_main>)
 add_dependencies(hanse kit)
 # glibc's malloc takes longer the longer a node runs; the sanitizers bring their own.
 target_link_libraries(hanse PRIVATE $<$<CONFIG:Release>:PkgConfig::jemalloc> module_program)
