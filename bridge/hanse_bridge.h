@@ -108,6 +108,8 @@ typedef struct {
   int32_t (*create)(void*, const bridge_address* caller, const bridge_address* created, const bridge_word* value,
                     uint64_t* checkpoint);
   void (*set_balance)(void*, const bridge_address*, const bridge_word*);
+  /* Adds a transaction's fee to the proposer's balance, unless the sum would overflow. */
+  void (*pay_fee)(void*, const bridge_address*, const bridge_word*);
   void (*set_nonce)(void*, const bridge_address*, uint64_t);
   /* Gives the code object to the host, which frees it. */
   void (*set_code)(void*, const bridge_address*, const bridge_code*, const uint8_t* bytes, size_t size);

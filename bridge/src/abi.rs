@@ -103,6 +103,7 @@ pub struct HostTable {
     pub transfer: extern "C" fn(Host, Addr, Addr, Word) -> i32,
     pub create: extern "C" fn(Host, Addr, Addr, Word, *mut u64) -> i32,
     pub set_balance: extern "C" fn(Host, Addr, Word),
+    pub pay_fee: extern "C" fn(Host, Addr, Word),
     pub set_nonce: extern "C" fn(Host, Addr, u64),
     pub set_code: extern "C" fn(Host, Addr, *const Bytecode, *const u8, usize),
     pub warm: extern "C" fn(Host, Addr, Word, usize),

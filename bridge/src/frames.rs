@@ -9,7 +9,7 @@ use crate::machine::*;
 use crate::trace;
 use crate::wasm;
 use core::ptr::null;
-use revm::context::{ContextTr, JournalTr, LocalContextTr};
+use revm::context::{ContextTr, JournalTr, LocalContextTr, Transaction};
 use revm::context_interface::journaled_state::account::JournaledAccountTr;
 use revm::context_interface::result::{EVMError, HaltReason};
 use revm::context_interface::CreateScheme;
@@ -18,13 +18,25 @@ use revm::interpreter::{
     interpreter::EthInterpreter, interpreter_action::FrameInit, CallInput, CallInputs, CallOutcome, CallScheme,
     CallValue, CreateInputs, CreateOutcome, FrameInput, Gas, InstructionResult, InterpreterResult, SharedMemory,
 };
-use revm::primitives::{Address, Bytes, B256, U256};
+use revm::primitives::{hardfork::SpecId, Address, Bytes, B256, U256};
 
 struct Steps;
 impl Handler for Steps {
     type Evm = Engine;
     type Error = Fault;
     type HaltReason = HaltReason;
+
+    /// Pays what revm's own step pays, but without reading the balance, so that fees cause no conflicts.
+    fn reward_beneficiary(&self, engine: &mut Engine, result: &mut FrameResult) -> Result<(), Fault> {
+        let ctx = &engine.ctx;
+        let base_fee = u128::from(ctx.block.basefee);
+        let burnt = if ctx.cfg.spec.is_enabled_in(SpecId::LONDON) { base_fee } else { 0 };
+        let price = ctx.tx.effective_gas_price(base_fee).saturating_sub(burnt);
+        let used = result.gas().used().saturating_sub(result.gas().reservoir());
+        let at = ctx.journal_ref().at;
+        (at.table.pay_fee)(at.host, &ctx.block.beneficiary, &U256::from(price.wrapping_mul(used.into())));
+        Ok(())
+    }
 }
 
 /// What the frame loop does next.

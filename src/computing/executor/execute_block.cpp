@@ -4,7 +4,9 @@
 
 #include <algorithm>
 #include <numeric>
+#include <ranges>
 
+#include "codec/tars.hpp"
 #include "computing/executor/begin_block.hpp"
 #include "computing/executor/make_header.hpp"
 #include "computing/executor/prefetch.hpp"
@@ -40,8 +42,36 @@ Result<ExecutedBlock> execute_serially(const BlockContext& context, std::span<co
   return block;
 }
 
-// Takes the diffs and merges them by halves: with sixteen parts a change is copied four times. Two parts have a key in
-// common only with the same value, as when both deployed the same code.
+// Returns the recipient's account with the fees of all parts, or an empty diff if at most one part changed it. Parts
+// without conflicts can have changed it only by paying fees. The arithmetic wraps, because a remote part may be wrong.
+state::StateDiff summed_fees(const Address& recipient, std::span<const PartResult> results) {
+  const auto decode = [](const std::optional<BytesView>& row) {
+    return row ? tars::decode<state::Account>(*row).value_or(state::Account()) : state::Account();
+  };
+  const auto key = state::account_key(recipient);
+  state::StateDiff::Before before;
+  U256 fees;
+  std::size_t count = 0;
+  for (const PartResult& result : results) {
+    const auto places = std::views::iota(std::size_t{0}, result.diff.size());
+    const auto at =
+        std::ranges::lower_bound(places, as_text(key), {}, [&](std::size_t i) { return as_text(result.diff[i].key); });
+    if (at == places.end() || !equal(result.diff[*at].key, key)) continue;
+    ++count;
+    before = result.diff.before(*at);
+    std::ignore = add_to(fees, decode(result.diff[*at].value).balance);
+    std::ignore = subtract_from(fees, decode(before).balance);
+  }
+  state::StateDiff sum;
+  if (count < 2 || fees.is_zero()) return sum;
+  state::Account account = decode(before);
+  std::ignore = add_to(account.balance, fees);
+  sum.put(key, tars::encode(account), before);
+  return sum;
+}
+
+// Takes the diffs and merges them by halves: with sixteen parts a change is copied four times. Apart from the fees, two
+// parts have a key in common only with the same value, as when both deployed the same code.
 state::StateDiff joined_diff(std::span<PartResult> results) {
   if (results.size() == 1) return std::move(results.front().diff);
   const std::size_t half = results.size() / 2;
@@ -149,7 +179,11 @@ Result<ExecutedBlock> join_parts(const BlockContext& context, std::span<const Tr
   }
   CHECK(!results.empty() && count <= transactions.size());
   block.receipts = joined_receipts(results, count);
-  TRY(make_header(context, transactions, [&] { return joined_diff(results); }, parallel, block));
+  const auto take_diff = [&] {
+    const state::StateDiff fees = summed_fees(fee_recipient(context), results);
+    return fees.empty() ? joined_diff(results) : state::StateDiff::merged(fees, joined_diff(results));
+  };
+  TRY(make_header(context, transactions, take_diff, parallel, block));
   return block;
 }
 

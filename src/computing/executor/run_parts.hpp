@@ -7,6 +7,7 @@
 // then reads there what it read in its part, because every earlier write to those keys was made by its own part. So it
 // has the same receipt and makes the same writes. This holds up to the first transaction that no part ran, and it shows
 // where the block's limits cut. A merged part may touch new keys, so each round compares all parts.
+// Paying a fee does not read the proposer's balance, and fees add up in any order, so join_parts sums them.
 //
 // What it costs at worst: conflicts get two more rounds, which together repeat no more transactions than the block has.
 // Then comes either one round for the cut or the caller's serial run. So n transactions take at most 3n runs, and none

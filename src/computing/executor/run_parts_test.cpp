@@ -9,6 +9,7 @@
 
 #include "codec/abi.hpp"
 #include "computing/executor/mixed_load.hpp"
+#include "computing/executor/run_transaction.hpp"
 #include "computing/vm/assembler.hpp"
 
 namespace hanse::executor {
@@ -32,7 +33,7 @@ TEST(RunParts, RandomBlocksInRandomPartsAreBitEqualToSerialOrder) {
   for (std::uint64_t seed = 1; seed <= 1000; ++seed) {
     MixedLoad chain(seed);
     if (seed % 3 == 0) chain.config.block_gas_limit = chain.config.tx_gas_limit = 300'000;
-    if (seed % 11 == 0) chain.config.gas_price = 1;
+    if (seed % 4 == 0) chain.config.gas_price = 1;
     for (int block = 0; block < 3; ++block) {
       std::vector<Transaction> transactions(chain.prng.between(1, 20));
       Indices parts(1 + seed % 8);
@@ -128,6 +129,47 @@ TEST_F(CountedRuns, OnlyConflictingPartsRunAgain) {
   add_independent(4);
   EXPECT_EQ(execute_in({{1, 2}, {3}, {0}, {4, 5}}).parts, 3u);
   EXPECT_EQ(runs, (std::vector{2, 2, 2, 1, 1, 1}));
+}
+
+struct PaidRuns : CountedRuns {
+  const Address proposer = fee_recipient(chain.context());
+  PaidRuns() {
+    chain.config.gas_price = 7;
+    add_independent(6);
+    for (Transaction& tx : transactions) {
+      tx.gas_price = 7;
+      chain.state.put(tx.sender, {.balance = 10'000'000});
+    }
+  }
+};
+
+TEST_F(PaidRuns, FeesCauseNoConflict) {
+  for (const U256& balance : {U256(), U256(5)}) {
+    chain.state.put(proposer, {.balance = balance, .nonce = 3});
+    const ExecutedBlock block = execute_in({{0, 1}, {2}, {3, 4, 5}});
+    EXPECT_EQ(block.parts, 3u);
+    const auto account = block.diff->find(state::account_key(proposer)).value().value.value();
+    EXPECT_EQ(tars::decode<state::Account>(account)->balance, U256(balance.limbs[0] + 7 * block.header.gas_used));
+  }
+}
+
+TEST_F(PaidRuns, AReaderOfTheProposersBalanceConflictsWithEveryPayer) {
+  chain.state.put_code(chain.config.suite, address(901), Assembly().op({COINBASE, BALANCE}).push(0).op({SSTORE}).bytes);
+  transactions[4].to = address(901);
+  EXPECT_EQ(execute_in({{0, 1}, {2}, {3, 4, 5}}).parts, 1u);
+}
+
+TEST_F(PaidRuns, APaymentToTheProposerConflictsWithFees) {
+  transactions[2].to = proposer;
+  transactions[2].value = 9;
+  EXPECT_EQ(execute_in({{0, 1}, {2}, {3, 4, 5}}).parts, 1u);
+}
+
+TEST_F(PaidRuns, FeesThatMayOverflowArePaidInOrder) {
+  U256 balance;
+  std::ignore = subtract_from(balance, 1'000'000);
+  chain.state.put(proposer, {.balance = balance});
+  EXPECT_EQ(execute_in({{0, 1}, {2}, {3, 4, 5}}).parts, 1u);
 }
 
 TEST_F(CountedRuns, AMergedPartIsComparedWithThoseThatStayed) {

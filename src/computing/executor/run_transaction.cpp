@@ -170,6 +170,8 @@ Workspace::Workspace(const BlockContext& context, const state::StateReader& pare
       journal(context.config->suite, parent, code_cache()),
       evm(block, journal, contracts) {}
 
+Address fee_recipient(const BlockContext& context) { return block_info(context).beneficiary; }
+
 void put_instead(const GroupConfig& config, const port::BlockOverride& instead, vm::BlockInfo& block) {
   constexpr std::uint64_t kMost = std::numeric_limits<std::uint64_t>::max();
   if (instead.number) block.number = *instead.number;

@@ -19,6 +19,8 @@ struct Workspace {
   Workspace(const BlockContext& context, const state::StateReader& parent);
 };
 
+Address fee_recipient(const BlockContext& context);
+
 // What a call wants to find instead. Base fee and prices are for looking at: it pays nothing that it does not name.
 void put_instead(const GroupConfig& config, const port::BlockOverride& instead, vm::BlockInfo& block);
 

@@ -115,6 +115,10 @@ void set_balance(void* host, const bridge_address* at, const bridge_word* balanc
   journal(host).set_balance(address_at(at), word_at(balance));
 }
 
+void pay_fee(void* host, const bridge_address* at, const bridge_word* fee) {
+  journal(host).pay_fee(address_at(at), word_at(fee));
+}
+
 void set_nonce(void* host, const bridge_address* at, std::uint64_t nonce) {
   journal(host).set_nonce(address_at(at), nonce);
 }
@@ -126,9 +130,8 @@ void set_code(void* host, const bridge_address* at, const bridge_code* code, con
 }
 
 void warm(void* host, const bridge_address* at, const bridge_word* keys, std::size_t key_count) {
-  const Journal::AccountState* found = nullptr;
   U256 value;
-  journal(host).load(address_at(at), false, false, found);
+  journal(host).warm(address_at(at));
   for (std::size_t i = 0; i < key_count; ++i) journal(host).load_slot(address_at(at), word_at(keys + i), false, value);
 }
 
@@ -212,6 +215,7 @@ const bridge_host& HostTable::callbacks() {
         return static_cast<std::int32_t>(move);
       },
       .set_balance = set_balance,
+      .pay_fee = pay_fee,
       .set_nonce = set_nonce,
       .set_code = set_code,
       .warm = warm,

@@ -2,6 +2,8 @@
 // Copyright the Hanse authors
 #include "storage/state/journal.hpp"
 
+#include <limits>
+
 #include "base/check.hpp"
 #include "codec/tars.hpp"
 
@@ -99,6 +101,12 @@ Journal::AccountState* Journal::find_known(const Address& address) {
 }
 
 Journal::AccountState* Journal::find(const Address& address) {
+  AccountState* account = find_unobserved(address);
+  if (account != nullptr) account->is_observed = true;
+  return account;
+}
+
+Journal::AccountState* Journal::find_unobserved(const Address& address) {
   AccountState* known = find_known(address);
   return known != nullptr ? known : read_account(address);
 }
@@ -174,6 +182,10 @@ void Journal::warm(AccountState& account) {
   if (account.warm_in != transaction_) stamp(Change::warmed_account, account.index, account.warm_in);
 }
 
+void Journal::warm(const Address& address) {
+  if (AccountState* account = error_ ? nullptr : find_unobserved(address)) warm(*account);
+}
+
 Load Journal::load(const Address& address, bool skip_if_cold, bool with_code, const AccountState*& found) {
   found = nullptr;
   if (error_) return Load::fault;
@@ -183,6 +195,7 @@ Load Journal::load(const Address& address, bool skip_if_cold, bool with_code, co
     account = read_account(address);
     if (account == nullptr) return Load::fault;
   }
+  account->is_observed = true;
   const bool is_cold = account->warm_in != transaction_ && !account->is_precompile;
   if (is_cold && skip_if_cold) return Load::skipped;
   if (with_code && !read_code(*account)) return Load::fault;
@@ -294,6 +307,14 @@ void Journal::change_nonce(AccountState& account, std::uint64_t nonce) {
 
 void Journal::set_balance(const Address& address, const U256& balance) {
   if (AccountState* account = find(address)) change_balance(*account, balance);
+}
+
+// A fee is below 2^128, so the order of fees matters only for a balance that is close to overflowing.
+void Journal::pay_fee(const Address& proposer, const U256& fee) {
+  AccountState* account = find_unobserved(proposer);
+  if (account == nullptr) return;
+  account->is_observed |= account->balance.limbs[3] == std::numeric_limits<std::uint64_t>::max();
+  if (U256 sum = account->balance; add_to(sum, fee)) change_balance(*account, sum);
 }
 
 void Journal::set_nonce(const Address& address, std::uint64_t nonce) {

@@ -51,6 +51,7 @@ class Journal {
     bool is_precompile = false;              // always warm
     bool is_restricted = false;              // as in Account; an account may have this alone
     bool changed = false;                    // by any transaction, also one that was undone
+    bool is_observed = false;                // Execution may depend on it. Warming it and paying it fees do not count.
     bool is_empty() const { return balance.is_zero() && nonce == 0 && code_hash.is_zero(); }
     Account as_stored() const {
       return {balance, nonce, code_hash.is_zero() ? std::nullopt : std::optional(code_hash), is_restricted};
@@ -90,6 +91,9 @@ class Journal {
   // Makes `created` a contract with `value` from `caller`; `checkpoint` is before that.
   TransferResult create(const Address& caller, const Address& created, const U256& value, Checkpoint& checkpoint);
   void set_balance(const Address& address, const U256& balance);
+  // Neither of these two reveals anything about the account, so they cause no conflict with each other.
+  void warm(const Address& address);
+  void pay_fee(const Address& proposer, const U256& fee);  // Does nothing if the balance would overflow.
   void set_nonce(const Address& address, std::uint64_t nonce);
   void set_code(const Address& address, BytesView code, std::shared_ptr<const void> analysed);
   void set_precompiles(std::span<const Address> sorted);
@@ -158,6 +162,7 @@ class Journal {
 
   AccountState* find_known(const Address& address);      // null: not met in this block yet
   AccountState* find(const Address& address);            // null after a fault
+  AccountState* find_unobserved(const Address& address);  // the same
   AccountState* read_account(const Address& address);    // the same
   AccountState* take_account(const Address& address, const std::optional<Bytes>& encoded);  // the same
   bool is_precompile(const Address& address) const;

@@ -25,7 +25,7 @@ ReadWriteSet Journal::read_write_set(std::uint64_t salt) const {
   set.keys.reserve(accounts_.size() + slots_.size() + rows_.size());
   for (const AccountState& account : accounts_) {
     set.accounts.push_back(account.address);
-    set.keys.push_back({hash(account.address), account.index, account.changed});
+    set.keys.push_back({hash(account.address), account.index, account.changed, !account.is_observed});
   }
   for (const auto& [place, slot] : slots_.entries()) {
     // An account's index differs between journals, so the hash of its address stands in for it.

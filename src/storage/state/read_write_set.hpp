@@ -14,14 +14,15 @@
 
 namespace hanse::state {
 
-// An account, a slot or a row that was read, whether it exists or not. Every write is also a read.
+// An account, a slot or a row that was read, whether it exists or not. A write is also a read, unless it is blind.
 struct KeyAccess {
   std::uint64_t key_hash = 0;
   std::uint32_t owner = 0;  // index into ReadWriteSet::accounts; beyond its end for a row without an owner
   bool is_written = false;  // also when the write was undone, or the value was changed back
+  bool is_blind = false;    // The run did not depend on the value. If it wrote, it only added fees to a balance.
   bool operator==(const KeyAccess&) const = default;
   static void fields(auto& self, auto&& field) {
-    field(1, self.key_hash), field(2, self.owner), field(3, self.is_written);
+    field(1, self.key_hash), field(2, self.owner), field(3, self.is_written), field(4, self.is_blind);
   }
 };
 
