@@ -49,6 +49,7 @@ struct ParallelExecution {
   Contention contention;
   ConflictFields conflict_fields;
   GasHistory gas_history;
+  ForEach for_each_job = {};  // Runs the few jobs that compute a block's roots. If unset, `for_each` does.
 
   bool pays_off(std::size_t count) const { return threads > 1 && count > few_transactions; }
 };

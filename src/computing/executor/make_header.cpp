@@ -68,8 +68,10 @@ Hash root_of_receipts(Suite suite, std::span<const Receipt> receipts) {
 // Runs the jobs, in parallel if that pays off for `count` transactions.
 void run_jobs(ParallelExecution* parallel, std::size_t count, std::initializer_list<std::function<void()>> jobs) {
   const auto do_one = [&](std::size_t i) { jobs.begin()[i](); };
-  if (parallel != nullptr && parallel->pays_off(count)) return parallel->for_each(jobs.size(), do_one);
-  for (std::size_t i = 0; i < jobs.size(); ++i) do_one(i);
+  if (parallel != nullptr && parallel->pays_off(count))
+    (parallel->for_each_job ? parallel->for_each_job : parallel->for_each)(jobs.size(), do_one);
+  else
+    for (std::size_t i = 0; i < jobs.size(); ++i) do_one(i);
 }
 
 Result<void> add_roots(const BlockContext& context, std::span<const Transaction* const> run,
@@ -82,8 +84,8 @@ Result<void> add_roots(const BlockContext& context, std::span<const Transaction*
     if (context.commit) tries = context.commit(*block.diff);
     else block.header.state_root = state::write_set_root(suite, *block.diff);
   };
-  const auto of_receipts = [&] {
-    block.header.receipts_root = root_of_receipts(suite, block.receipts);
+  const auto of_receipts = [&] { block.header.receipts_root = root_of_receipts(suite, block.receipts); };
+  const auto of_receipts_trie = [&] {
     if (context.commit)
       extra.receipts_trie = commitment::list_root(suite, commitment::receipt_leaves(run, block.receipts, bloom));
   };
@@ -93,7 +95,7 @@ Result<void> add_roots(const BlockContext& context, std::span<const Transaction*
     for (const Transaction* tx : run) prefetch(tx->encoded.data(), tx->encoded.size());
     extra.transactions_trie = commitment::list_root(suite, commitment::transaction_leaves(run));
   };
-  run_jobs(parallel, run.size(), {of_state, of_receipts, of_transactions});
+  run_jobs(parallel, run.size(), {of_state, of_receipts_trie, of_transactions, of_receipts});
   if (!tries) return pass(tries);
   block.tries = std::move(*tries);
   if (block.tries) {

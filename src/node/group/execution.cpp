@@ -12,6 +12,7 @@
 #include "codec/tars.hpp"
 #include "computing/precompiled/permissions/sender_rules.hpp"
 #include "node/executors/remote_blocks.hpp"
+#include "node/runtime/serial_time.hpp"
 #include "storage/ledger/rows.hpp"
 #include "storage/ledger/trie_rows.hpp"
 #include "storage/state/overlay_stack.hpp"
@@ -37,7 +38,8 @@ class Unread {
 };
 
 // A hash that cannot be read is `unread`: the result would be this node's alone.
-executor::BlockContext context_of(const ExecutionJob& job, Unread& unread) {
+executor::BlockContext context_of(const ExecutionJob& job, const executor::ParallelExecution& parallel,
+                                  Unread& unread) {
   executor::BlockContext context;
   context.config = job.config.get();
   context.head = job.proposal.head;
@@ -54,11 +56,11 @@ executor::BlockContext context_of(const ExecutionJob& job, Unread& unread) {
   };
   context.discarded = job.discarded.get();
   if (!job.config->features.has(Feature::state_trie)) return context;
-  context.commit = [&job](const state::StateDiff& diff) {
+  context.commit = [&job, &parallel](const state::StateDiff& diff) {
     std::vector<ledger::Undecided> ancestors;
     for (const ExecutedPtr& one : job.ancestors | std::views::reverse)
       ancestors.push_back({one->block.diff.get(), one->block.tries});
-    return ledger::commit_after(*job.view, ancestors, diff);
+    return ledger::commit_after(*job.view, ancestors, diff, {parallel.threads, parallel.for_each});
   };
   return context;
 }
@@ -121,7 +123,12 @@ Execution::Execution(Runtime& runtime, std::function<void(ExecutedPtr)> done, Lo
     : done_(std::move(done)), log_(std::move(log)), rows_jobs_(runtime.jobs()), jobs_(kJobsMax) {
   const auto [threads, few] = runtime.worker_limits();
   parallel_ = {.threads = threads, .few_transactions = few};
-  parallel_.for_each = [&runtime](std::size_t count, const auto& each) { runtime.at_once(count, each); };
+  parallel_.for_each = [&runtime](std::size_t count, const Job& each) {
+    run_divisible([&] { runtime.at_once(count, each); });
+  };
+  parallel_.for_each_job = [&runtime](std::size_t count, const Job& job) {
+    run_fixed_jobs(job, [&](const Job& timed) { runtime.at_once(count, timed); });
+  };
   if (executors != nullptr) remote_ = std::make_unique<executors::RemoteBlocks>(*executors, stopping_);
   jobs_.start(runtime, StrandKind::execution, [this] { return turn(); });
 }
@@ -144,10 +151,11 @@ std::chrono::milliseconds Execution::turn() {
 }
 
 bool Execution::execute(ExecutionJob& job) {
+  const auto start = serial_time();
   const auto transactions = plain(job.bodies);
   const auto state = parent_state(job);
   Unread unread;
-  const executor::BlockContext context = context_of(job, unread);
+  const executor::BlockContext context = context_of(job, parallel_, unread);
   auto block = remote_ ? remote_->execute(context, transactions, state, parallel_)
                        : executor::execute_block(context, transactions, state, &parallel_);
   if (*job.discarded || (!block && stopping_)) return true;
@@ -158,6 +166,7 @@ bool Execution::execute(ExecutionJob& job) {
   }
   const auto executed = std::make_shared<const ExecutedProposal>(ExecutedProposal{
       std::move(job.proposal), job.hash, std::move(job.config), std::move(job.bodies), std::move(*block)});
+  serial_ns_ += (serial_time() - start).count();
   done_(executed);
   if (executed->block.run.size() >= parallel_.few_transactions)
     rows_jobs_->post([executed] { executed->rows->make(*executed); });

@@ -57,6 +57,8 @@ class Execution {
 
   void start(ExecutionJob job);
   std::size_t size() const { return jobs_.size(); }
+  // Returns the critical path of all executions so far (node/runtime/serial_time.hpp). Any thread may call it.
+  std::chrono::nanoseconds serial_total() const { return std::chrono::nanoseconds(serial_ns_); }
 
  private:
   std::chrono::milliseconds turn();
@@ -69,6 +71,7 @@ class Execution {
   std::unique_ptr<Jobs> rows_jobs_;
   std::deque<ExecutionJob> in_hand_;
   std::atomic<bool> stopping_{false};
+  std::atomic<std::int64_t> serial_ns_{0};
   StrandQueue<ExecutionJob> jobs_;
 };
 

@@ -253,6 +253,8 @@ void GroupHost::Impl::publish_status() {
   metrics.inbox_size.set(static_cast<double>(inbox.size()));
   metrics.writer_size.set(static_cast<double>(writer->size()));
   metrics.execution_size.set(static_cast<double>(execution->size()));
+  const auto serial_us = static_cast<std::uint64_t>(execution->serial_total() / std::chrono::microseconds(1));
+  metrics.execution_serial_us.add(serial_us - metrics.execution_serial_us.value());
   // A founder that is back at a block where it was the only sealer knows nobody who has the later blocks.
   is_behind = status.syncing || (config.may_be_copy && status.startup_target) ||
               (status.condition == group::Condition::votes_lost && ledger->view()->config().sealers.size() == 1);

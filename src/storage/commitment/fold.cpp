@@ -12,6 +12,7 @@ namespace hanse::commitment {
 namespace {
 
 constexpr std::size_t kPrefetchedMax = 128;  // The nodes of this many changes fit easily into the L2 cache.
+constexpr std::size_t kChangesPerThreadMin = 64;
 
 std::uint8_t change_nibble(const LeafChange& change, std::size_t at) { return nibble_at(change.path.bytes.data(), at); }
 
@@ -70,9 +71,19 @@ void sort_by_path(Suite suite, const Owner& owner, std::vector<LeafChange>& chan
   changes = std::move(sorted);
 }
 
-TrieUpdate::TrieUpdate(const Trie& trie, TrieDiff& diff) : trie_(trie), diff_(diff), plan_(trie.suite) {
+TrieUpdate::TrieUpdate(const Trie& trie, TrieDiff& diff)
+    : trie_(trie), diff_(diff), plan_(trie.suite), thread_count_(trie.threads.count) {
   if (trie_.cache != nullptr) spare_ = trie_.cache->take_spare();
 }
+
+TrieUpdate::TrieUpdate(const TrieUpdate& parent, TrieDiff& diff, SpareNodes spare)
+    : trie_(parent.trie_),
+      diff_(diff),
+      plan_(trie_.suite),
+      spare_(std::move(spare)),
+      owner_(parent.owner_),
+      merge_(parent.merge_),
+      nibbles_(parent.nibbles_) {}
 
 TrieUpdate::~TrieUpdate() {
   if (trie_.cache != nullptr) trie_.cache->add_spare(std::move(spare_));
@@ -172,7 +183,7 @@ void TrieUpdate::fold(Child& at, std::size_t depth, Changes changes) {
 }
 
 void TrieUpdate::fold_leaf(Child& at, const LeafChange& change) {
-  at.value = merge_ ? merge_(change, at.value) : change.value;
+  at.value = merge_ ? merge_(change, at.value, plan_) : change.value;
   if (at.value.empty()) at = {};
   else {
     at.kind = Child::leaf;
@@ -184,18 +195,60 @@ void TrieUpdate::fold_leaf(Child& at, const LeafChange& change) {
 
 // `pushed_down` stood where the branch is put, and becomes its child.
 void TrieUpdate::fold_children(std::size_t fork, Draft& draft, const Draft::Placed* pushed_down, Changes changes) {
-  const bool are_many = changes.size() > kPrefetchedMax && draft.was;
+  const bool prefetches = changes.size() > kPrefetchedMax && draft.was;
+  const std::size_t threads_max = std::min(thread_count_, changes.size() / kChangesPerThreadMin);
+  boost::container::static_vector<Subtrie, 16> subtries;
   while (!changes.empty()) {
-    const std::uint8_t x = nibbles_[fork] = change_nibble(changes.front(), fork);
+    const std::uint8_t x = change_nibble(changes.front(), fork);
     std::size_t count = 1;
     while (count < changes.size() && change_nibble(changes[count], fork) == x) ++count;
-    if (are_many && count <= kPrefetchedMax) prefetch(fork + 1, changes.first(count));
     if (pushed_down != nullptr && pushed_down->x <= x) draft.placed.push_back(*std::exchange(pushed_down, nullptr));
     if (draft.placed.empty() || draft.placed.back().x != x) draft.placed.emplace_back(x, draft.layout);
-    fold(draft.placed.back().child, fork + 1, changes.first(count));
+    subtries.push_back({&draft.placed.back(), changes.first(count)});
     changes = changes.subspan(count);
   }
   if (pushed_down != nullptr) draft.placed.push_back(*pushed_down);
+  const Subtries all(subtries.data(), subtries.size());
+  if (const std::size_t threads = std::min(threads_max, all.size()); threads > 1)
+    fold_in_parallel(fork, all, threads, prefetches);
+  else fold_subtries(fork, all, prefetches);
+}
+
+void TrieUpdate::fold_subtries(std::size_t fork, Subtries subtries, bool prefetches) {
+  for (const auto& [placed, changes] : subtries) {
+    nibbles_[fork] = placed->x;
+    if (prefetches && changes.size() <= kPrefetchedMax) prefetch(fork + 1, changes);
+    fold(placed->child, fork + 1, changes);
+  }
+}
+
+// Each thread takes several neighbouring subtries, so that its hashes still fill the SIMD lanes.
+void TrieUpdate::fold_in_parallel(std::size_t fork, Subtries subtries, std::size_t thread_count, bool prefetches) {
+  constexpr std::size_t kNodesPerChange = 4;
+  std::vector<TrieDiff> diffs(thread_count);
+  std::vector<std::unique_ptr<TrieUpdate>> updates;
+  const auto share = [&](std::size_t i) {
+    const std::size_t first = subtries.size() * i / thread_count;
+    return subtries.subspan(first, subtries.size() * (i + 1) / thread_count - first);
+  };
+  for (std::size_t i = 0; i < thread_count; ++i) {
+    std::size_t node_count = 0;
+    for (const Subtrie& subtrie : share(i)) node_count += kNodesPerChange * subtrie.changes.size();
+    diffs[i].nodes.reserve(node_count);
+    updates.emplace_back(new TrieUpdate(*this, diffs[i], spare_.take(thread_count - i, node_count)));
+  }
+  trie_.threads.for_each(thread_count, [&](std::size_t i) {
+    updates[i]->fold_subtries(fork, share(i), prefetches);
+    if (!updates[i]->error_) updates[i]->plan_.run();
+  });
+  for (const Subtrie& subtrie : subtries) subtrie.placed->child.height = -1;
+  for (std::size_t i = 0; i < thread_count; ++i) {
+    if (!error_) error_ = updates[i]->error_;
+    std::ranges::move(diffs[i].nodes, std::back_inserter(diff_.nodes));
+    diffs[i].nodes.clear();
+    spare_.add(std::exchange(updates[i]->spare_, {}));
+    finished_.push_back(std::move(updates[i]));
+  }
 }
 
 void TrieUpdate::close_branch(Child& at, std::size_t depth, std::size_t fork, Draft& draft) {

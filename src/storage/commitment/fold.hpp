@@ -2,6 +2,7 @@
 // Copyright the Hanse authors
 // Applies changed leaves to tries. On the way down, the changes are divided among each branch's children. On the way
 // up, the branch is rewritten, or collapsed if one child is left. finish() computes the hashes of all tries together.
+// If a trie has many changes, the subtries below its first branch are updated and hashed on several threads.
 //
 // Only a leaf can be shorter than a hash: a branch that short would need two paths that share 56 nibbles.
 #pragma once
@@ -27,7 +28,8 @@ void sort_by_path(Suite suite, const Owner& owner, std::vector<LeafChange>& chan
 class TrieUpdate {
  public:
   // Computes a leaf's new value from a change and the current value. An empty value means that there is no leaf.
-  using Merge = std::function<BytesView(const LeafChange& change, BytesView found)>;
+  // A new value must be kept in `memory`. Several threads may call the function at once.
+  using Merge = std::function<BytesView(const LeafChange& change, BytesView found, HashPlan& memory)>;
 
   TrieUpdate(const Trie& trie, TrieDiff& diff);
   ~TrieUpdate();
@@ -55,6 +57,16 @@ class TrieUpdate {
     boost::container::static_vector<Placed, 16> placed;
   };
 
+  // The changes below one child of a branch.
+  struct Subtrie {
+    Draft::Placed* placed;
+    Changes changes;
+  };
+  using Subtries = std::span<const Subtrie>;
+
+  TrieUpdate(const TrieUpdate& parent, TrieDiff& diff, SpareNodes spare);  // Updates subtries for `parent`.
+  void fold_subtries(std::size_t fork, Subtries subtries, bool prefetches);
+  void fold_in_parallel(std::size_t fork, Subtries subtries, std::size_t thread_count, bool prefetches);
   void fold(Child& at, std::size_t depth, Changes changes);
   void fold_leaf(Child& at, const LeafChange& change);
   void fold_children(std::size_t fork, Draft& draft, const Draft::Placed* pushed_down, Changes changes);
@@ -79,6 +91,8 @@ class TrieUpdate {
   Bytes value_;
   std::vector<std::uint64_t> key_hashes_;
   std::optional<Error> error_;
+  std::size_t thread_count_ = 1;
+  std::vector<std::unique_ptr<TrieUpdate>> finished_;  // Only their plans are still used: subtries borrow from them.
 };
 
 }  // namespace hanse::commitment

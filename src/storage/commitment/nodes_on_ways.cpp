@@ -4,6 +4,7 @@
 
 #include <algorithm>
 #include <map>
+#include <mutex>
 
 #include "storage/commitment/hash_plan.hpp"
 #include "storage/commitment/node_cache.hpp"
@@ -11,6 +12,9 @@
 
 namespace hanse::commitment {
 namespace {
+
+constexpr std::size_t kReadsPerThreadMin = 32;
+constexpr std::size_t kReadsTogetherMax = 8'192;  // Bounds the memory for rows that have not been parsed yet.
 
 class Ways {
  public:
@@ -30,17 +34,14 @@ class Ways {
     FoundNodes found;
     while (!missing_.empty()) {
       const std::vector<Step> steps = std::exchange(missing_, {});
-      std::vector<Bytes> keys;
-      keys.reserve(steps.size());
-      for (const Step& step : steps) keys.push_back(to_bytes(step.key));
-      const auto rows = read(keys);
-      if (!rows) break;
+      std::vector<NodePtr> nodes(steps.size());
+      trie_.threads.for_each_range(steps.size(), kReadsPerThreadMin, [&](std::size_t first, std::size_t end) {
+        read_nodes(read, std::span(steps).subspan(first, end - first), std::span(nodes).subspan(first));
+      });
       for (std::size_t i = 0; i < steps.size(); ++i) {
-        const std::optional<Bytes>& row = (*rows)[i];
-        const NodePtr node = row ? Node::parse(trie_.suite, keys[i], *row) : nullptr;
-        if (!node || node->hash != steps[i].hash) continue;
-        found.emplace(HashedKey(node->key()), node);
-        go_below(steps[i], *node);
+        if (!nodes[i]) continue;
+        found.emplace(HashedKey(nodes[i]->key()), nodes[i]);
+        go_below(steps[i], *nodes[i]);
       }
     }
     return found;
@@ -55,6 +56,22 @@ class Ways {
     Bytes nibbles;
     Paths paths;  // that lead through it
   };
+
+  // Leaves a node null if it cannot be read or has another hash.
+  void read_nodes(const ReadRows& read, std::span<const Step> steps, std::span<NodePtr> nodes) const {
+    for (std::size_t first = 0; first < steps.size(); first += kReadsTogetherMax) {
+      std::vector<Bytes> keys;
+      for (std::size_t i = first; i < std::min(steps.size(), first + kReadsTogetherMax); ++i)
+        keys.push_back(to_bytes(steps[i].key));
+      const auto rows = read(keys);
+      if (!rows) return;
+      for (std::size_t i = 0; i < keys.size(); ++i) {
+        const std::optional<Bytes>& row = (*rows)[i];
+        NodePtr node = row ? Node::parse(trie_.suite, keys[i], *row) : nullptr;
+        if (node && node->hash == steps[first + i].hash) nodes[first + i] = std::move(node);
+      }
+    }
+  }
 
   void add(const Owner& owner, BytesView key) {
     std::vector<Hash>& paths = paths_[owner];
@@ -115,13 +132,19 @@ FoundNodes nodes_on_ways(const Trie& trie, std::span<const BytesView> rows, cons
 }
 
 Trie with_read_ahead(const Trie& trie, std::function<std::vector<BytesView>()> rows, ReadRows read) {
+  struct ReadAhead {
+    std::once_flag once;
+    FoundNodes nodes;
+  };
   Trie together = trie;
-  together.find = [&trie, rows = std::move(rows), read = std::move(read), found = std::optional<FoundNodes>()](
-                      BytesView key, const Hash& hash) mutable -> Result<NodePtr> {
+  // The copies of the function share what has been read.
+  together.find = [&trie, rows = std::move(rows), read = std::move(read), ahead = std::make_shared<ReadAhead>()](
+                      BytesView key, const Hash& hash) -> Result<NodePtr> {
     if (trie.cache != nullptr)
       if (NodePtr node = trie.cache->find(key, hash)) return node;
-    if (!found) found = nodes_on_ways(trie, rows(), read);
-    if (const auto at = found->find(HashedKey(key)); at != found->end() && at->second->hash == hash) return at->second;
+    std::call_once(ahead->once, [&] { ahead->nodes = nodes_on_ways(trie, rows(), read); });
+    const auto found = ahead->nodes.find(HashedKey(key));
+    if (found != ahead->nodes.end() && found->second->hash == hash) return found->second;
     return trie.find ? trie.find(key, hash) : NodePtr();
   };
   return together;

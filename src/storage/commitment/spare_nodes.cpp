@@ -16,6 +16,17 @@ void SpareNodes::add(SpareNodes more) {
   }
 }
 
+SpareNodes SpareNodes::take(std::size_t parts, std::size_t count_max) {
+  SpareNodes taken;
+  for (std::size_t lines = 0; lines < by_lines_.size(); ++lines) {
+    std::vector<NodePtr>& nodes = by_lines_[lines];
+    const auto first = nodes.end() - static_cast<std::ptrdiff_t>(std::min(nodes.size() / parts, count_max));
+    taken.by_lines_[lines].assign(std::move_iterator(first), std::move_iterator(nodes.end()));
+    nodes.erase(first, nodes.end());
+  }
+  return taken;
+}
+
 boost::intrusive_ptr<Node> SpareNodes::make(BytesView key, std::size_t row_size) {
   constexpr std::size_t kAhead = 3;
   const std::size_t lines = Node::lines_for(key.size(), row_size);

@@ -3,6 +3,7 @@
 #include "storage/commitment/state_trie.hpp"
 
 #include <map>
+#include <mutex>
 
 #include "codec/tars.hpp"
 #include "storage/commitment/fold.hpp"
@@ -25,6 +26,22 @@ Bytes mark_key(BytesView account_key) {
   return key;
 }
 
+Result<std::vector<std::optional<Bytes>>> read_values(const Threads& threads, std::span<const Bytes> keys,
+                                                      const state::StateReader& state) {
+  constexpr std::size_t kReadsPerThreadMin = 256;
+  std::vector<std::optional<Bytes>> values(keys.size());
+  std::mutex mutex;
+  std::optional<Error> error;
+  threads.for_each_range(keys.size(), kReadsPerThreadMin, [&](std::size_t first, std::size_t end) {
+    auto some = state.get_all(keys.subspan(first, end - first));
+    const std::lock_guard lock(mutex);
+    if (some) std::ranges::move(*some, values.begin() + static_cast<std::ptrdiff_t>(first));
+    else error = some.error();
+  });
+  if (error) return std::unexpected(*error);
+  return values;
+}
+
 // Gathers the changes of one block, then folds the tries of slots and with their roots that of the accounts.
 class Commit {
  public:
@@ -38,7 +55,8 @@ class Commit {
   void add_account(BytesView key, const state::Account& account) {
     note(key);
     const auto code_hash = account.code_hash == hash_of_nothing(parent_.suite) ? std::nullopt : account.code_hash;
-    accounts_.push_back({{}, key.subspan(1), value_of({account.nonce, account.balance, {}, code_hash})});
+    accounts_.push_back(
+        {{}, key.subspan(1), keep({account.nonce, account.balance, {}, code_hash}, value_, fold_.plan())});
   }
   void add_other(BytesView key, const std::optional<BytesView>& value) {
     if (key[0] == 's') {
@@ -73,10 +91,10 @@ class Commit {
     ++diff_->key_count;
   }
 
-  BytesView value_of(const AccountLeaf& leaf) {
-    value_.clear();
-    leaf.append_to(value_);
-    return fold_.plan().keep(value_);
+  static BytesView keep(const AccountLeaf& leaf, Bytes& buffer, HashPlan& memory) {
+    buffer.clear();
+    leaf.append_to(buffer);
+    return memory.keep(buffer);
   }
 
   // An account whose slots alone changed is a change of the accounts too.
@@ -95,13 +113,14 @@ class Commit {
     return fold_.finish();
   }
 
-  BytesView merge(const LeafChange& change, BytesView found) {
+  BytesView merge(const LeafChange& change, BytesView found, HashPlan& memory) const {
     const auto changed = storage_roots_.find(Address::of(change.key));
     if (changed == storage_roots_.end() && found.size() <= Hash::kSize) return change.value;  // too short for a root
     AccountLeaf leaf = AccountLeaf::of(change.value);
     leaf.storage_root = changed == storage_roots_.end() ? AccountLeaf::of(found).storage_root : *changed->second;
     if (leaf.storage_root == proof::empty_root(parent_.suite)) leaf.storage_root.reset();
-    return value_of(leaf);
+    Bytes buffer;
+    return keep(leaf, buffer, memory);
   }
 
   const Trie& parent_;
@@ -132,12 +151,12 @@ Result<TrieDiffPtr> commit(const Trie& parent, const state::StateDiff& diff) {
 }
 
 Result<TrieDiffPtr> commit_keys(const Trie& base, std::vector<Bytes> keys, const state::StateReader& state) {
-  std::ranges::sort(keys, {}, as_text);
+  if (!std::ranges::is_sorted(keys, {}, as_text)) std::ranges::sort(keys, {}, as_text);
   keys.erase(std::ranges::unique(keys).begin(), keys.end());
   std::vector<Bytes> rows = keys;
   for (Bytes& key : rows)
     if (key[0] == kMarkTag) key[0] = 'a';
-  const auto values = TRY(state.get_all(rows));
+  const auto values = TRY(read_values(base.threads, rows, state));
   Commit changes(base, keys.size());
   for (std::size_t i = 0; i < keys.size(); ++i) {
     const auto value = values[i] ? std::optional<BytesView>(*values[i]) : std::nullopt;

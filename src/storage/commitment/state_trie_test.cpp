@@ -68,6 +68,28 @@ TEST(StateTrie, HasTheRootOfItsContentAfterEachBlockAndNoNodeTooMany) {
   }
 }
 
+TEST(StateTrie, HasTheSameNodesOnAnyNumberOfThreads) {
+  for (const std::size_t count : {2, 3, 16, 40}) {
+    RandomState random(count, 1'500);
+    StoredTries serial, parallel;
+    std::size_t loop_count = 0;
+    parallel.trie.threads = {count, [&](std::size_t calls, const auto& each) {
+                               ++loop_count;
+                               temporary_threads().for_each(calls, each);
+                             }};
+    for (int block = 0; block < 6; ++block) {
+      const state::StateDiff changes = random.next_block(block % 2 == 0 ? 4'000 : 600);
+      serial.add(changes);
+      parallel.add(changes);
+      ASSERT_EQ(parallel.trie.root, random.root()) << count << " " << block;
+      ASSERT_TRUE(parallel.rows == serial.rows) << count << " " << block;
+    }
+    EXPECT_GT(loop_count, 6u);
+    std::erase_if(parallel.rows, [](const auto& row) { return row.first.back() == 2; });
+    EXPECT_FALSE(commit(parallel.trie, random.next_block(4'000)));
+  }
+}
+
 TEST(StateTrie, ReadsTheNodesOfAChangeLevelByLevel) {
   RandomState random(1, 3'000);
   StoredTries tries;

@@ -1,11 +1,12 @@
 // SPDX-License-Identifier: Apache-2.0
 // Copyright the Hanse authors
-// A read handle on the tries of one state: a root and the sources of its nodes. Use it from one thread at a time.
+// A read handle on the tries of one state: a root and the sources of its nodes. Several threads may read at once.
 #pragma once
 
 #include <functional>
 
 #include "storage/commitment/leaf.hpp"
+#include "storage/commitment/threads.hpp"
 #include "storage/commitment/trie_diff.hpp"
 
 namespace hanse::commitment {
@@ -21,6 +22,7 @@ struct Trie {
   FindNode find;                     // If unset, all nodes are in `diffs`.
   std::vector<TrieDiffPtr> diffs;    // These take precedence over `find`.
   const NodeCache* cache = nullptr;  // The cache behind `find`, if any. It receives prefetch hints.
+  Threads threads = {};              // An update of this trie runs on these.
 
   Trie after(TrieDiffPtr diff) const;
   // Loads a node. Fails with not_found if it has since been replaced, or with an error of `find`.

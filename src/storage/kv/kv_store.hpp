@@ -28,20 +28,40 @@ class WriteBatch {
   void erase(BytesView key) { add(key, {}, kErased); }
   void append(WriteBatch later) {  // nothing is copied when it is moved here
     std::ranges::move(later.buffers_, std::back_inserter(buffers_));
+    std::ranges::move(later.losable_, std::back_inserter(losable_));
     count_ += later.count_;
+  }
+  // Adds rows that need not be durable, so that a store can leave them out of its log. Unless the store has settled, a
+  // crash or closing it may lose them, but only together with the losable rows of all later batches. They never outlive
+  // the other rows of this batch or of earlier ones, and are applied after those.
+  void append_losable(WriteBatch rows) {
+    rows.losable_.insert(rows.losable_.begin(), std::move_iterator(rows.buffers_.begin()),
+                         std::move_iterator(rows.buffers_.end()));
+    rows.buffers_.clear();
+    append(std::move(rows));
   }
   bool empty() const { return count_ == 0; }
   std::size_t count() const { return count_; }
   std::size_t bytes() const {
     std::size_t sum = 0;
     for (const Bytes& rows : buffers_) sum += rows.size();
+    for (const Bytes& rows : losable_) sum += rows.size();
     return sum;
   }
 
   // Calls visit(key, value) for each; no value: it is erased.
   template <class Visit>
   void for_each(const Visit& visit) const {
+    for_each_durable(visit);
+    for_each_losable(visit);
+  }
+  template <class Visit>
+  void for_each_durable(const Visit& visit) const {
     for (const Bytes& rows : buffers_) for_each_in(rows, visit);
+  }
+  template <class Visit>
+  void for_each_losable(const Visit& visit) const {
+    for (const Bytes& rows : losable_) for_each_in(rows, visit);
   }
 
  private:
@@ -80,6 +100,7 @@ class WriteBatch {
   }
 
   std::vector<Bytes> buffers_;  // of each row its sizes, key and value
+  std::vector<Bytes> losable_;
   std::size_t count_ = 0;
 };
 
@@ -128,8 +149,8 @@ class KvStore {
   // from it. io: a write failed half-way, and no other is taken before the store is opened again.
   virtual std::optional<Error> broken() const { return std::nullopt; }
   virtual std::optional<Error> away() const { return std::nullopt; }  // set while its server does not answer
-  // The writer's, at an orderly end: what only a log holds goes to where the next opening need not read it again. Nothing
-  // depends on it.
+  // The writer's, at an orderly end: what only a log holds goes to where the next opening need not read it again, and
+  // losable rows become durable. Nothing depends on it.
   virtual void settle() {}
   virtual StoreMemory memory() const { return {0, 0}; }
   virtual std::optional<DiskRoom> disk_room() const { return std::nullopt; }  // none: it is on no disk

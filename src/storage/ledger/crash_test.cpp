@@ -144,9 +144,9 @@ bool logs_that_follow_one_another(Process& process, BlockNumber length) {
   return true;
 }
 
-// The second block is the first with tries.
+// The second block is the first with tries. Until the ledger is reopened, frequent flushes save parts of checkpoints.
 bool blocks_with_tries(Process& process, BlockNumber length) {
-  if (!process.open()) return false;
+  if (!process.open({8u << 20, 1u << 20})) return false;
   TestBlock vote(1);
   vote.next_config = process.ledger().view()->config();
   vote.next_config->features.set(Feature::state_trie);
@@ -164,10 +164,12 @@ bool blocks_with_tries(Process& process, BlockNumber length) {
 
 using Rows = std::vector<std::pair<Bytes, Bytes>>;
 
+// Omits trie checkpoints, which a crash may undo. expect_the_tries_of_the_state() checks what is left of them.
 Rows rows_of(const kv::KvStore& store) {
   Rows rows;
   const auto done = store.snapshot()->scan({}, Bytes{0xff}, [&](BytesView key, BytesView value) {
-    rows.emplace_back(to_bytes(key), to_bytes(value));
+    const bool is_checkpoint = key[0] == commitment::kNodeTag || equal(key, key_of(Tag::saved_tries));
+    if (!is_checkpoint) rows.emplace_back(to_bytes(key), to_bytes(value));
     return true;
   });
   EXPECT_TRUE(done) << done.error().text;

@@ -17,6 +17,7 @@ static_assert(static_cast<std::uint8_t>(Tag::trie_node) == commitment::kNodeTag 
               commitment::kNodeTag == kv::kHashesTag);
 
 constexpr std::size_t kChangesForABlock = 64;  // Reading a block's entry counts as this many changed keys.
+constexpr std::size_t kManyKeys = 20'000;      // Rebuilding fewer is not worth starting threads.
 constexpr std::size_t kStepBytesMin = 256u << 10;
 constexpr std::size_t kAllBytes = std::numeric_limits<std::size_t>::max();
 
@@ -89,7 +90,7 @@ TrieRows::TrieRows(std::size_t bytes_max)
 Result<void> TrieRows::restore(const LedgerView& view) {
   const auto saved = TRY(saved_in(view));
   if (!saved) return {};
-  const auto tries = TRY(rebuilt_tries(view, view.head().number, view));
+  const auto tries = TRY(rebuilt_tries(view, view.head().number, view, commitment::temporary_threads()));
   saved_ = saved;
   root_ = tries.root;
   for (const commitment::TrieDiffPtr& diff : tries.diffs) {
@@ -133,6 +134,7 @@ bool TrieRows::is_checkpoint_due(BlockNumber number) const {
 
 void TrieRows::add_to_first(kv::WriteBatch& batch, BlockNumber number, const commitment::TrieDiff& diff) {
   root_ = diff.root;
+  is_initial_state_ = true;
   ++unsaved_changes_;
   cache_->add(diff);
   if (cache_->must_save()) save(batch, number);
@@ -150,8 +152,17 @@ void TrieRows::start_checkpoint(BlockNumber number) {
   unsaved_changes_ = 0;
 }
 
+// The recorded keys lead from any earlier step of any earlier checkpoint to the last block, so a step may be lost.
 void TrieRows::continue_checkpoint(kv::WriteBatch& batch, std::size_t bytes_max) {
   if (!checkpoint_) return;
+  const bool is_losable = saved_ && !is_initial_state_;
+  kv::WriteBatch step;
+  add_checkpoint_step(step, bytes_max);
+  if (is_losable) batch.append_losable(std::move(step));
+  else batch.append(std::move(step));
+}
+
+void TrieRows::add_checkpoint_step(kv::WriteBatch& batch, std::size_t bytes_max) {
   constexpr std::size_t kAhead = 8, kLinesAhead = 6;
   auto& [number, root, version, nodes, next] = *checkpoint_;
   for (std::size_t bytes = 0; next < nodes.size() && !nodes[next]->is_gone(); ++next) {
@@ -201,7 +212,8 @@ Result<Hash> trie_root_at(const LedgerView& view, BlockNumber number) {
               saved->first_changes);
 }
 
-Result<commitment::Trie> rebuilt_tries(const LedgerView& view, BlockNumber number, const state::StateReader& state) {
+Result<commitment::Trie> rebuilt_tries(const LedgerView& view, BlockNumber number, const state::StateReader& state,
+                                       commitment::Threads threads) {
   const auto root = TRY(trie_root_at(view, number));
   const auto saved = TRY(saved_in(view));
   if (!saved) return fail(Code::corrupt, "ledger: the state trie checkpoint is missing");
@@ -215,6 +227,7 @@ Result<commitment::Trie> rebuilt_tries(const LedgerView& view, BlockNumber numbe
   const BlockNumber last = latest ? head : std::max(number, saved->partial.value_or(saved->number));
   const auto keys = TRY(keys_changed(view, first, last));
   commitment::Trie source = base;
+  if (keys.size() >= kManyKeys) source.threads = std::move(threads);
   if (is_partial) source.find = unchecked_nodes(view);
   const auto rows = [&] { return std::vector<BytesView>(keys.begin(), keys.end()); };
   const auto diff = commitment::commit_keys(commitment::with_read_ahead(source, rows, rows_in(view)), keys, state);
@@ -225,8 +238,9 @@ Result<commitment::Trie> rebuilt_tries(const LedgerView& view, BlockNumber numbe
 }
 
 Result<commitment::TrieDiffPtr> commit_after(const LedgerView& view, std::span<const Undecided> ancestors,
-                                             const state::StateDiff& diff) {
+                                             const state::StateDiff& diff, commitment::Threads threads) {
   commitment::Trie parent = view.tries().value_or(commitment::Trie{view.config().suite});
+  parent.threads = std::move(threads);
   for (const Undecided& ancestor : ancestors)
     if (ancestor.tries) parent = parent.after(ancestor.tries);
   const auto rows = [&] {

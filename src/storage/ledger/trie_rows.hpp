@@ -6,7 +6,8 @@
 //
 // A large checkpoint is spread over the batches of several blocks. It writes children before their parents and deletes
 // nodes last, so the stored nodes always lead to every leaf that has not changed. Meanwhile a stored hash can be stale,
-// but only on the path of a changed key, where rebuilding computes it again.
+// but only on the path of a changed key, where rebuilding computes it again. Checkpoints bypass the write-ahead log, so
+// a crash can also undo their last steps.
 #pragma once
 
 #include <stop_token>
@@ -74,6 +75,7 @@ class TrieRows {
   bool is_checkpoint_due(BlockNumber number) const;
   void start_checkpoint(BlockNumber number);
   void continue_checkpoint(kv::WriteBatch& batch, std::size_t bytes_max);
+  void add_checkpoint_step(kv::WriteBatch& batch, std::size_t bytes_max);
   void put_saved(kv::WriteBatch& batch, const SavedTries& saved);
 
   const std::shared_ptr<commitment::NodeCache> cache_;  // views share it
@@ -86,6 +88,7 @@ class TrieRows {
   std::optional<Checkpoint> checkpoint_;                    // The checkpoint in progress.
   std::optional<commitment::NodeCache::Version> finished_;  // The checkpoint that the unwritten batch completes.
   std::size_t unsaved_changes_ = 0;
+  bool is_initial_state_ = false;  // add_to_first() has added changes, whose keys are not recorded.
 };
 
 // Returns the trie root after a block. Fails with not_supported if the ledger has no tries for that block.
@@ -93,7 +96,8 @@ Result<Hash> trie_root_at(const LedgerView& view, BlockNumber number);
 // Rebuilds a block's tries from the view alone, so that they stay readable as the chain advances. `state` must be the
 // block's state. It takes a few microseconds per key changed between the block and either the last checkpoint or
 // the last block, whichever is nearer.
-Result<commitment::Trie> rebuilt_tries(const LedgerView& view, BlockNumber number, const state::StateReader& state);
+Result<commitment::Trie> rebuilt_tries(const LedgerView& view, BlockNumber number, const state::StateReader& state,
+                                       commitment::Threads threads = {});
 
 // A block that was executed on the view's state, and may never be decided.
 struct Undecided {
@@ -102,6 +106,6 @@ struct Undecided {
 };
 // Computes the trie changes of `diff` on top of `ancestors` (oldest first). The first block with tries reads all state.
 Result<commitment::TrieDiffPtr> commit_after(const LedgerView& view, std::span<const Undecided> ancestors,
-                                             const state::StateDiff& diff);
+                                             const state::StateDiff& diff, commitment::Threads threads = {});
 
 }  // namespace hanse::ledger

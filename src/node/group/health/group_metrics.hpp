@@ -70,7 +70,9 @@ struct GroupMetrics {
         gas(registry.counter("hanse_gas_used_total", "Gas used by executed transactions.", labels)),
         peer_bytes_in(peer_bytes(registry, "in")),
         peer_bytes_out(peer_bytes(registry, "out")),
-        store_bytes(registry.gauge("hanse_store_bytes", "Size of the database on disk.", labels)) {
+        store_bytes(registry.gauge("hanse_store_bytes", "Size of the database on disk.", labels)),
+        execution_serial_us(registry.counter("hanse_execution_serial_microseconds_total",
+                                             "CPU time of block execution that more cores would not remove.", labels)) {
     for (std::size_t i = 0; i < problems.size(); ++i)
       problems[i] =
           &registry.gauge("hanse_problem", "1 if the node has this problem (docs/operate/troubleshooting.md).",
@@ -97,6 +99,7 @@ struct GroupMetrics {
   Gauge &ready, &sealers_voting, &quorum_margin, &undecided_seconds, &last_block_time, &clock_ahead;
   Counter &gas, &peer_bytes_in, &peer_bytes_out;
   Gauge& store_bytes;
+  Counter& execution_serial_us;
   std::array<Gauge*, port::kProblemNames.size()> problems;
   // In the order of executor::SerialReason.
   static constexpr std::array kSerialReasons{"one_thread", "few", "one_party", "conflicts", "backing_off"};

@@ -13,7 +13,7 @@ using Clock = std::chrono::steady_clock;
 using OptionTexts = std::unordered_map<std::string, std::string>;
 
 constexpr std::chrono::milliseconds kLookEvery{20}, kFitEvery{1'000};
-constexpr int kYoungTablesMax = 24;                                    // of rows that change
+constexpr int kYoungTablesMax = 32;                                    // of rows that change
 constexpr std::uint64_t kLeveledCompactionBytes = 25 * (64ull << 20);  // RocksDB's own bound for one between levels
 
 // Options for universal compaction. Unbounded, it rewrites a whole column family when new SST files outgrow the old

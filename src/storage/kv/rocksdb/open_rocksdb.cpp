@@ -17,6 +17,7 @@
 
 #include "storage/kv/erase_ranges.hpp"
 #include "storage/kv/format.hpp"
+#include "storage/kv/rocksdb/batch_writer.hpp"
 #include "storage/kv/rocksdb/compaction_pace.hpp"
 #include "storage/kv/rocksdb/compaction_room.hpp"
 #include "storage/kv/rocksdb/diagnosis.hpp"
@@ -183,7 +184,8 @@ class RocksStore final : public KvStore {
         opened_(std::move(opened)),
         db_(*opened_->db),
         families_(*opened_->families),
-        pace_(db_, families_, *opened_->room, *diagnosis_) {}
+        pace_(db_, families_, *opened_->room, *diagnosis_),
+        writer_(db_, families_) {}
 
   Result<void> write(const WriteBatch& batch, bool sync) override {
     if (const auto failed = diagnosis_->failed_write()) return std::unexpected(*failed);
@@ -191,7 +193,7 @@ class RocksStore final : public KvStore {
       TRY(check_room());
       pace_.wait();
     }
-    const rocksdb::Status status = !batch.empty() ? put(batch, sync)
+    const rocksdb::Status status = !batch.empty() ? writer_.write(batch, sync)
                                    : sync         ? opened_->logs->sync()
                                                   : rocksdb::Status::OK();
     if (status.ok()) return {};
@@ -283,31 +285,15 @@ class RocksStore final : public KvStore {
                 "{}: the disk has {} MiB left and writes are paused until it has {} MiB; free some disk space",
                 db_.GetName(), free >> 20, kSpareBytes >> 20);
   }
-  rocksdb::Status put(const WriteBatch& batch, bool sync) {
-    if (rows_.GetDataSize() > kRowsKeptMax) rows_ = rocksdb::WriteBatch(batch.bytes());
-    rows_.Clear();
-    mark_ordered(rows_);
-    rocksdb::Status status;
-    batch.for_each([&](BytesView key, const std::optional<BytesView>& value) {
-      if (!status.ok()) return;
-      rocksdb::ColumnFamilyHandle* family = families_.of(key);
-      status = value ? rows_.Put(family, slice(key), slice(*value)) : rows_.Delete(family, slice(key));
-    });
-    if (!status.ok()) return status;
-    rocksdb::WriteOptions options;
-    options.sync = sync;
-    return db_.Write(options, &rows_);
-  }
 
   static constexpr std::chrono::milliseconds kRoomSeenFor{20};
-  static constexpr std::size_t kRowsKeptMax = 4u << 20;
   mutable std::atomic<std::chrono::steady_clock::duration> room_seen_{std::chrono::steady_clock::duration(0)};
   std::shared_ptr<Diagnosis> diagnosis_;   // RocksDB's listener holds it too
   const std::unique_ptr<Opened> opened_;
   rocksdb::DB& db_;
   Families& families_;
   CompactionPace pace_;
-  rocksdb::WriteBatch rows_;  // of the last write: its memory serves the next one
+  BatchWriter writer_;
   std::jthread thread_;
 };
 
@@ -335,6 +321,8 @@ rocksdb::Options options_with(rocksdb::Env& env, const std::shared_ptr<Diagnosis
   options.write_buffer_size = most.write_buffer_bytes / 2;
   options.max_write_buffer_number = kWriteBuffers;
   options.arena_block_size = kArenaBlockBytes;
+  options.atomic_flush = true;  // Losable rows of different families then survive in the order of their batches.
+  options.avoid_flush_during_shutdown = true;       // That is left to settle(), which checks the disk first.
   options.allow_concurrent_memtable_write = false;  // one thread writes
   options.memtable_factory = hashed_rows({.first_ordered = kFirstOrderedTag});
   options.max_total_wal_size = std::clamp(most.write_buffer_bytes / 2, kLogBytesMin, kLogBytesMax);
@@ -364,7 +352,11 @@ rocksdb::ColumnFamilyOptions options_of(const std::string& name, const rocksdb::
                                         const std::shared_ptr<const std::atomic<std::uint64_t>>& forgotten_below) {
   const Rows rows = Families::rows_in(name);
   rocksdb::ColumnFamilyOptions family(options);
+  const bool has_large_budget = options.max_total_wal_size > kLogBytesMin;  // Then more filters stay cached.
   if (Families::holds_hashes(name)) {
+    // A checkpoint replaces most trie nodes. Compacting after each one would write them all twice.
+    family.max_bytes_for_level_base = std::max(family.max_bytes_for_level_base, 8 * options.max_total_wal_size);
+    if (has_large_budget) family.level0_file_num_compaction_trigger = 2 * kYoungTables;
     family.compression = rocksdb::kNoCompression;
     family.memtable_factory = hashed_rows({});
   }
@@ -386,7 +378,6 @@ rocksdb::ColumnFamilyOptions options_of(const std::string& name, const rocksdb::
     family.compaction_filter_factory = std::make_shared<ForgetDatedNow>(forgotten_below);
     family.prefix_extractor = std::make_shared<const WithoutDate>();
     family.memtable_factory = hashed_rows({.are_versioned = true});
-    const bool has_large_budget = options.max_total_wal_size > kLogBytesMin;  // Then more filters stay cached.
     family.level0_file_num_compaction_trigger = has_large_budget ? 2 * kDatedTables : kDatedTables;
     table.whole_key_filtering = false;
   }

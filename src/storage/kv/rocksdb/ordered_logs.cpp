@@ -31,6 +31,20 @@ const std::string& mark() {
   return mark;
 }
 
+// Returns the count that mark_ordered() stored in this batch. It is the only data that can follow the mark.
+std::uint64_t unlogged_before(std::string_view batch) {
+  static const std::string prefix = [] {
+    rocksdb::WriteBatch marked;
+    mark_ordered(marked, 1);
+    return marked.Data().substr(kBatchHeaderSize, marked.Data().size() - kBatchHeaderSize - sizeof(std::uint64_t));
+  }();
+  std::uint64_t count = 0;
+  batch.remove_prefix(kBatchHeaderSize);
+  if (batch.starts_with(prefix) && batch.size() >= prefix.size() + sizeof count)
+    std::memcpy(&count, batch.data() + prefix.size(), sizeof count);
+  return count;
+}
+
 }  // namespace
 
 struct OrderedLogs::LogFile {
@@ -111,14 +125,18 @@ IOStatus OrderedLogs::sync() {
   return synced.ok() ? newest->sync_name(*target()) : synced;
 }
 
-void mark_ordered(rocksdb::WriteBatch& batch) { static_cast<void>(batch.PutLogData("o")); }
+void mark_ordered(rocksdb::WriteBatch& batch, std::uint64_t unlogged_count) {
+  static_cast<void>(batch.PutLogData("o"));
+  if (unlogged_count > 0)
+    static_cast<void>(batch.PutLogData({reinterpret_cast<const char*>(&unlogged_count), sizeof unlogged_count}));
+}
 
 rocksdb::WalFilter::WalProcessingOption SequenceCheck::LogRecordFound(unsigned long long, const std::string& log_name,
                                                                       const rocksdb::WriteBatch& batch,
                                                                       rocksdb::WriteBatch*, bool*) {
   std::uint64_t first = 0;
   std::memcpy(&first, batch.Data().data(), sizeof first);
-  const bool connects = next_ == 0 || first == next_;
+  const bool connects = next_ == 0 || first == next_ + unlogged_before(batch.Data());
   next_ = first + batch.Count();
   if (connects) return WalProcessingOption::kContinueProcessing;
   if (!std::string_view(batch.Data()).substr(kBatchHeaderSize).starts_with(mark()))

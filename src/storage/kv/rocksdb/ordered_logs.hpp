@@ -9,7 +9,7 @@
 //   abort the process.)
 // - Recovery stops at a gap between two logs. For logs written under the first rule, a gap is corruption. Release
 //   44a8218 lacked that rule: there a power cut caused the gap, nothing after it was acknowledged, and the database
-//   ends before it.
+//   ends before it. Losable rows use up sequence numbers outside the log, so the next batch says how many.
 #pragma once
 
 #include <rocksdb/file_system.h>
@@ -43,7 +43,8 @@ class OrderedLogs final : public rocksdb::FileSystemWrapper {
 };
 
 // Marks a batch as written under the first rule. The mark must be its first entry, and is invisible to readers.
-void mark_ordered(rocksdb::WriteBatch& batch);
+// `unlogged_count` rows were written without the log since the previous marked batch.
+void mark_ordered(rocksdb::WriteBatch& batch, std::uint64_t unlogged_count = 0);
 
 // Enforces the second rule while a database is opened.
 class SequenceCheck final : public rocksdb::WalFilter {

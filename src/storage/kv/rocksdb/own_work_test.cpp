@@ -127,6 +127,47 @@ void ARefusedOperation::refuse_each(TestCipher cipher) {
   std::printf("%llu boundaries\n", static_cast<unsigned long long>(operation - 1));
 }
 
+// Batch n has a durable row n, and losable rows n in two families. Only every third batch is large enough for a flush.
+TEST(LosableRows, SurviveAPowerCutOnlyInOrderAndWithTheirBatch) {
+  constexpr std::uint8_t kDurable = 0x85, kLosable[] = {0x96, 0x98};
+  std::size_t lost_count = 0, kept_count = 0;
+  for (std::uint64_t operation = 1, reached = 1; reached >= operation - 1 && !testing::Test::HasFailure();
+       ++operation) {
+    SCOPED_TRACE(operation);
+    const auto disk = std::make_shared<FailingDisk>();
+    FailingEnv env(disk);
+    Node node(*disk, env);
+    ASSERT_TRUE(node.open());
+    const std::uint64_t start = disk->operations();
+    disk->fail_at(start + operation);
+    for (std::uint32_t number = 0; number < 8; ++number) {
+      WriteBatch batch, losable;
+      put(batch, kDurable, number, 10);
+      for (const std::uint8_t tag : kLosable) put(losable, tag, number, tag == 0x96 && number % 3 == 2 ? 300'000 : 10);
+      batch.append_losable(std::move(losable));
+      if (!node.store->write(batch, number % 2 == 0)) break;
+      if (number % 2 == 0) node.synced = number + 1;
+      EXPECT_TRUE(node.has(kLosable[1], number));
+      env.run_own_work();
+    }
+    reached = disk->operations() - start;
+    node.store.reset();
+    Prng prng(operation);
+    disk->restart(kLosses[operation % std::size(kLosses)], prng);
+    ASSERT_TRUE(node.open()) << node.error.text;
+    for (std::uint32_t number = 0; number < 8; ++number) {
+      const bool is_kept = node.has(kLosable[0], number);
+      EXPECT_EQ(node.has(kLosable[1], number), is_kept);
+      EXPECT_TRUE(node.has(kDurable, number) || (!is_kept && number >= node.synced));
+      EXPECT_TRUE(!is_kept || number == 0 || node.has(kLosable[0], number - 1));
+      kept_count += is_kept;
+      lost_count += !is_kept && node.has(kDurable, number);
+    }
+  }
+  EXPECT_GT(kept_count, 20u);
+  EXPECT_GT(lost_count, 20u);
+}
+
 struct ACompaction : testing::Test {
   std::shared_ptr<FailingDisk> disk = std::make_shared<FailingDisk>();
   FailingEnv env{disk};
