@@ -57,7 +57,7 @@ async function compare(contracts, measure) {
 async function compareTransfers(chain, module) {
   const tokens = [
     deploy(chain, compileSolidity(chain, 'examples/contracts/BenchToken.sol'), `[${accounts[0].address}]`, kSupply),
-    deploy(chain, module, 'Bench', 'BENCH', kSupply, '--constructor', '(string,string,uint256)'),
+    deploy(chain, module, kSupply, '--constructor', '(uint256)'),
   ];
   const urls = await chain.all(i => chain.web3(i));
   const load = ['--rpc', urls.join(), '--pids', chain.allPids().join(), '--txs', option('txs', '10000'), '--batch', '10'];
@@ -80,7 +80,10 @@ async function compareAlgorithm(chain, contracts, args) {
 }
 
 await requireRustForWasm('bench wasm');
-const token = buildContract(join(root, 'examples/rust-token'), 'token');
+const tokenModules = {
+  'Token transfer, with stylus-sdk': buildContract(join(root, 'examples/rust-token'), 'token'),
+  'Token transfer, without the SDK': buildContract(join(root, 'examples/rust-token/lean'), 'lean_token'),
+};
 const compute = buildContract(join(root, 'bench/wasm'), 'compute');
 const chain = await Chain.make({ nodes: option('nodes', 4) });
 try {
@@ -89,7 +92,8 @@ try {
   const contracts = [deploy(chain, compileSolidity(chain, 'bench/wasm/Compute.sol')), deploy(chain, compute)];
   for (const [index, { title, count }] of kAlgorithms.entries())
     if (isSelected(title)) rows.push([title, ...await compareAlgorithm(chain, contracts, [index, count])]);
-  if (isSelected('Token transfer')) rows.unshift(['Token transfer', ...await compareTransfers(chain, token)]);
+  for (const [title, module] of Object.entries(tokenModules))
+    if (isSelected(title)) rows.push([title, ...await compareTransfers(chain, module)]);
   const titles = ['Workload', 'Solidity CPU (µs)', 'Rust CPU (µs)', 'Rust / Solidity', 'Solidity gas', 'Rust gas'];
   console.log(table(titles, rows.map(row => row.map(cell => cell.toLocaleString('en')))));
 } finally {

@@ -25,8 +25,6 @@ pub enum TokenError {
 sol_storage! {
     #[entrypoint]
     pub struct Token {
-        string name;
-        string symbol;
         uint256 total_supply;
         mapping(address => uint256) balances;
         mapping(address => mapping(address => uint256)) allowances;
@@ -36,21 +34,20 @@ sol_storage! {
 #[public]
 impl Token {
     #[constructor]
-    pub fn constructor(&mut self, name: String, symbol: String, supply: U256) {
+    pub fn constructor(&mut self, supply: U256) {
         let owner = self.vm().msg_sender();
-        self.name.set_str(name);
-        self.symbol.set_str(symbol);
         self.total_supply.set(supply);
         self.balances.insert(owner, supply);
         self.vm().log(Transfer { from: Address::ZERO, to: owner, value: supply });
     }
 
+    /// Keeping the name and symbol in storage would almost double the module's size, which every transaction pays for.
     pub fn name(&self) -> String {
-        self.name.get_string()
+        "Coin".into()
     }
 
     pub fn symbol(&self) -> String {
-        self.symbol.get_string()
+        "COIN".into()
     }
 
     pub fn decimals(&self) -> u8 {

@@ -3,6 +3,11 @@
 //! Prints the contract's ABI as JSON: `cargo run --features export-abi > token.abi`.
 //!
 //! The SDK generates Solidity declarations of the constructor, the functions and their errors, but not of events.
+#[path = "lib.rs"]
+mod token;
+
+extern crate alloc;
+
 use std::{error::Error, fmt};
 
 use alloy_json_abi::JsonAbi;
