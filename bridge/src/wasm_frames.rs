@@ -79,7 +79,11 @@ impl Vm {
             }
             exit => match (exit, contract.deployed_code) {
                 (Exit::Return(_), Some(code)) => self.finish_creation(code),
-                (exit, _) => self.exit_frame(exit),
+                (exit, Some(_)) => self.exit_frame(exit),
+                (exit, None) => {
+                    contract.guest.instance.recycle();
+                    self.exit_frame(exit)
+                }
             },
         }
     }

@@ -4,7 +4,7 @@
 //! contracts use no native stack. A failure of the host, such as a failed allocation, panics and never becomes a trap.
 
 use crate::buffer::Buffer;
-use crate::{limits, rewrite, Import, Module};
+use crate::{idle, limits, rewrite, Import, Module};
 use std::sync::Arc;
 use wasmi::{Caller, Func, Global, Memory, MemoryType, ResumableCall, ResumableCallHostTrap, Store, TrapCode, Val};
 
@@ -47,7 +47,7 @@ pub struct Instance {
     store: Store<HostCall>,
     /// Declared after `store`, which points into it and must be dropped first.
     buffer: Buffer,
-    module: Arc<Module>,
+    pub(crate) module: Arc<Module>,
     exports: wasmi::Instance,
     memory: Memory,
     ink: Global,
@@ -56,8 +56,35 @@ pub struct Instance {
 }
 
 impl Instance {
-    /// Creates an instance with its initial memory and no ink.
+    /// Returns an instance with its initial memory and globals, and no ink.
     pub fn new(module: &Arc<Module>) -> Instance {
+        let Some(mut instance) = idle::take(module) else { return Self::instantiate(module) };
+        instance.reset();
+        instance
+    }
+
+    /// Ends the instance in any state, and lets `new` reuse it on this thread.
+    pub fn recycle(mut self) {
+        self.suspended = None;
+        // A memory cannot shrink.
+        if self.pages() == self.module.initial_pages {
+            idle::keep(self);
+        }
+    }
+
+    /// Restores everything that a module can change. No allowed instruction changes a table or a segment.
+    fn reset(&mut self) {
+        let memory = self.memory.data_mut(&mut self.store);
+        memory.fill(0);
+        for (offset, bytes) in &self.module.data_segments {
+            memory[*offset..][..bytes.len()].copy_from_slice(bytes);
+        }
+        let reset_globals = self.exports.get_func(&self.store, "reset_globals").expect("every module exports it");
+        reset_globals.call(&mut self.store, &[], &mut []).expect("cannot allocate a WebAssembly stack");
+        self.set_ink(0);
+    }
+
+    fn instantiate(module: &Arc<Module>) -> Instance {
         let mut buffer = Buffer::new(module.initial_pages);
         let mut store = Store::new(module.compiled.engine(), HostCall::default());
         let memory_type = MemoryType::new(module.initial_pages, Some(module.pages_max));

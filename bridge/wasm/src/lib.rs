@@ -8,6 +8,7 @@
 
 mod buffer;
 mod cache;
+mod idle;
 mod imports;
 mod instance;
 mod limits;
@@ -43,6 +44,8 @@ pub struct Module {
     pages_max: u32,
     imports: Vec<Import>,
     compiled: wasmi::Module,
+    /// The memory offset and the bytes of each data segment.
+    data_segments: Vec<(usize, Box<[u8]>)>,
     /// An upper estimate of the heap memory that this value keeps.
     heap_bytes: usize,
 }
@@ -59,6 +62,7 @@ pub fn load(module: &[u8]) -> Result<Arc<Module>, String> {
         instance_ink: prices::instance_ink(&sections),
         pages_max: sections.pages_max,
         compiled: compile(&metered)?,
+        data_segments: sections.data_segments.iter().map(|&(offset, bytes)| (offset, bytes.into())).collect(),
         heap_bytes: estimate_heap_bytes(&sections, metered.len()),
         imports: sections.imports,
     }))
@@ -75,7 +79,7 @@ pub fn metered_module(module: &[u8]) -> Result<Vec<u8>, String> {
 /// function. The factors cover the modules of bench/wasm-gas.mjs; ordinary contracts use under half of the result.
 fn estimate_heap_bytes(module: &sections::Sections, metered_size: usize) -> usize {
     let largest_body = module.bodies.iter().map(Vec::len).max().unwrap_or(0);
-    (96 << 10) + 4 * metered_size + 10 * module.code_bytes + 40 * largest_body - 2 * module.data_bytes
+    (96 << 10) + 4 * metered_size + 10 * module.code_bytes + 40 * largest_body - module.data_bytes
 }
 
 fn compile(metered: &[u8]) -> Result<wasmi::Module, String> {

@@ -50,7 +50,7 @@ pub fn instruction_ink(code: &[u8]) -> Option<u64> {
 
 pub fn instance_ink(module: &Sections) -> u64 {
     let entities = module.function_types.len() + module.globals.len();
-    let segments = module.elements.len() as u64 + u64::from(module.data_segments);
+    let segments = (module.elements.len() + module.data_segments.len()) as u64;
     300 * INK_PER_GAS
         + 10_000 * entities as u64
         + 30_000 * segments

@@ -9,7 +9,7 @@ use crate::sections::{
     CODE, CUSTOM, DATA, DATA_COUNT, ELEMENT, EXPORT, FUNCTION, GLOBAL, HEADER, IMPORT, MEMORY, START, TABLE, TYPE,
 };
 use crate::{meter, Import};
-use wasm_encoder::{ConstExpr, FuncType, ValType};
+use wasm_encoder::{FuncType, ValType};
 use wasmparser::{
     BinaryReader, ExternalKind, FuncValidatorAllocations, FunctionBody, SectionLimited, TypeRef, Validator,
     WasmFeatures,
@@ -118,7 +118,7 @@ impl<'a> Sections<'a> {
                     return reject("the import bcos.gas must be a mutable i64 global");
                 }
                 self.imports_gas = true;
-                self.globals.push((global_type(ValType::I64, true), ConstExpr::i64_const(i64::MAX)));
+                self.globals.push((global_type(ValType::I64, true), i64::MAX));
             }
             _ => return reject(format!("the import {}.{} is not a host function", printable(module), printable(name))),
         }
@@ -153,11 +153,7 @@ impl<'a> Sections<'a> {
 
     fn read_global(&mut self, reader: &mut BinaryReader<'a>) -> Result<(), Error> {
         let ty = global_type(read_value_type(reader)?, reader.read_u8()? == 1);
-        let value = match (ty.val_type, read_constant(reader)?) {
-            (ValType::I32, value) => ConstExpr::i32_const(value as i32),
-            (_, value) => ConstExpr::i64_const(value),
-        };
-        self.globals.push((ty, value));
+        self.globals.push((ty, read_constant(reader)?));
         Ok(())
     }
 
@@ -191,12 +187,13 @@ impl<'a> Sections<'a> {
 
     fn read_data_segment(&mut self, reader: &mut BinaryReader<'a>) -> Result<(), Error> {
         let (offset, _) = read_segment_header(reader, "a data segment must be active, not passive")?;
-        let size = reader.read_reader()?.bytes_remaining();
+        let mut bytes = reader.read_reader()?;
+        let size = bytes.bytes_remaining();
         limits::DATA_SEGMENT_SIZE.check(size as u64)?;
         if offset as usize + size > self.initial_pages as usize * PAGE_SIZE {
             return reject("a data segment does not fit in the initial memory");
         }
-        self.data_segments += 1;
+        self.data_segments.push((offset as usize, bytes.read_bytes(size)?));
         self.data_bytes += size;
         Ok(())
     }

@@ -1,8 +1,8 @@
 // SPDX-License-Identifier: Apache-2.0
 // Copyright the Hanse authors
 //! Assembles the metered module. It imports only `hanse.host` and `hanse.memory`, which keeps instantiation cheap, and
-//! exports the entry points and the counters `ink` and `stack`. Each original import becomes a function that passes
-//! its own index and its arguments to `hanse.host`.
+//! exports the entry points, the counters `ink` and `stack`, and `reset_globals`. Each original import becomes a
+//! function that passes its own index and its arguments to `hanse.host`.
 
 use crate::prices::BULK_BYTE_INK;
 use crate::sections::{self, global_type, Sections};
@@ -25,13 +25,15 @@ pub struct Indices {
     pub memory_grow: u32,
     pub memory_copy: u32,
     pub memory_fill: u32,
+    reset_globals: u32,
 }
 
 impl Indices {
     pub fn of(module: &Sections) -> Self {
         let ink = module.globals.len() as u32;
         let memory_grow = function_index(module.function_types.len() as u32);
-        Indices { ink, stack: ink + 1, memory_grow, memory_copy: memory_grow + 1, memory_fill: memory_grow + 2 }
+        let [memory_copy, memory_fill, reset_globals] = [1, 2, 3].map(|offset| memory_grow + offset);
+        Indices { ink, stack: ink + 1, memory_grow, memory_copy, memory_fill, reset_globals }
     }
 }
 
@@ -50,12 +52,14 @@ pub fn encode(module: &Sections) -> Vec<u8> {
     }
 
     let mut globals = GlobalSection::new();
-    let counter = (global_type(I64, true), ConstExpr::i64_const(0));
-    for (ty, value) in module.globals.iter().chain([&counter, &counter]) {
-        globals.global(*ty, value);
+    let counter = (global_type(I64, true), 0);
+    for &(ty, value) in module.globals.iter().chain([&counter, &counter]) {
+        let value = if ty.val_type == I32 { ConstExpr::i32_const(value as i32) } else { ConstExpr::i64_const(value) };
+        globals.global(ty, &value);
     }
     let mut exports = ExportSection::new();
     exports.export("ink", ExportKind::Global, indices.ink).export("stack", ExportKind::Global, indices.stack);
+    exports.export("reset_globals", ExportKind::Func, indices.reset_globals);
     for &(name, function) in &module.entry_points {
         exports.export(name, ExportKind::Func, function_index(function));
     }
@@ -77,10 +81,11 @@ fn declare_functions(module: &Sections, out: &mut wasm_encoder::Module) {
     for ty in &module.types {
         types.ty().func_type(ty);
     }
-    let [host_type, grow_type, bulk_type] = [0, 1, 2].map(|index| types.len() + index);
+    let [host_type, grow_type, bulk_type, reset_type] = [0, 1, 2, 3].map(|index| types.len() + index);
     types.ty().function([&[I32][..], &[I64; HOST_ARGUMENTS]].concat(), [I64]);
     types.ty().function([I32], [I32]);
     types.ty().function([I32; 3], []);
+    types.ty().function([], []);
 
     let minimum = module.initial_pages.into();
     let memory = MemoryType { minimum, maximum: None, memory64: false, shared: false, page_size_log2: None };
@@ -88,7 +93,7 @@ fn declare_functions(module: &Sections, out: &mut wasm_encoder::Module) {
     imports.import("hanse", "host", EntityType::Function(host_type)).import("hanse", "memory", memory);
 
     let mut functions = FunctionSection::new();
-    for &ty in module.function_types.iter().chain(&[grow_type, bulk_type, bulk_type]) {
+    for &ty in module.function_types.iter().chain(&[grow_type, bulk_type, bulk_type, reset_type]) {
         functions.function(ty);
     }
     out.section(&types).section(&imports).section(&functions);
@@ -107,7 +112,22 @@ fn code_section(module: &Sections, indices: &Indices) -> CodeSection {
     let mut fill = bulk_prologue(indices.ink);
     fill.instructions().memory_fill(0).end();
     code.function(&host_call(GROW, &FuncType::new([I32], [I32]))).function(&copy).function(&fill);
+    code.function(&reset_globals(module));
     code
+}
+
+/// Returns a function that restores the initial values of the module's own globals.
+fn reset_globals(module: &Sections) -> Function {
+    let mut function = Function::new([]);
+    let mut sink = function.instructions();
+    for (index, &(ty, value)) in (0..).zip(&module.globals).filter(|(_, global)| global.0.mutable) {
+        match ty.val_type {
+            I32 => sink.i32_const(value as i32).global_set(index),
+            _ => sink.i64_const(value).global_set(index),
+        };
+    }
+    sink.end();
+    function
 }
 
 fn host_call(import: i32, ty: &FuncType) -> Function {

@@ -3,7 +3,7 @@
 //! The contents of a valid module, and the reasons for rejecting one. `reader` produces both.
 
 use crate::{Import, Interface};
-use wasm_encoder::{ConstExpr, FuncType, GlobalType, ValType};
+use wasm_encoder::{FuncType, GlobalType, ValType};
 use wasmparser::{BinaryReader, BinaryReaderError};
 
 pub const HEADER: &[u8] = b"\0asm\x01\0\0\0";
@@ -53,7 +53,8 @@ pub struct Sections<'a> {
     pub table_size: Option<u64>,
     pub initial_pages: u32,
     pub pages_max: u32,
-    pub globals: Vec<(GlobalType, ConstExpr)>,
+    /// The type and the initial value of each global.
+    pub globals: Vec<(GlobalType, i64)>,
     pub entry_points: Vec<(&'a str, u32)>,
     /// The table offset and the functions of each element segment.
     pub elements: Vec<(u32, Vec<u32>)>,
@@ -62,7 +63,8 @@ pub struct Sections<'a> {
     pub bodies: Vec<Vec<u8>>,
     pub code_bytes: usize,
     pub data_section: Option<&'a [u8]>,
-    pub data_segments: u32,
+    /// The memory offset and the bytes of each data segment.
+    pub data_segments: Vec<(usize, &'a [u8])>,
     pub data_bytes: usize,
     pub exports_memory: bool,
     pub imports_gas: bool,

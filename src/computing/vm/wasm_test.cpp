@@ -102,6 +102,30 @@ TEST_F(WasmContracts, PayForLoadingOncePerTransactionWhateverTheCacheHolds) {
   set_wasm_cache_limit(32 << 20);
 }
 
+TEST_F(WasmContracts, StartAfreshHoweverTheLastCallEnded) {
+  const std::string declarations = R"((data (i32.const 20) "\07")
+      (global $small (mut i32) (i32.const -3)) (global $large (mut i64) (i64.const 0x500000000)))";
+  const std::string report_and_overwrite = R"(
+      (i32.store (i32.const 0) (global.get $small)) (i64.store (i32.const 4) (global.get $large))
+      (i32.store (i32.const 12) (memory.size)) (i32.store (i32.const 16) (i32.load (i32.const 65532)))
+      (call $write_result (i32.const 0) (i32.const 21))
+      (global.set $small (i32.const 1)) (global.set $large (i64.const 1))
+      (memory.fill (i32.const 0) (i32.const 255) (i32.const 65536)))";
+  const Bytes initial = {0xfd, 0xff, 0xff, 0xff, 0, 0, 0, 0, 5, 0, 0, 0, 1, 0, 0, 0, 0, 0, 0, 0, 7};
+  for (const std::string_view ending : {"nop", "unreachable", "(loop (br 0))", "(call $exit_early (i32.const 1))",
+                                        "(drop (memory.grow (i32.const 1)))"}) {
+    SCOPED_TRACE(ending);
+    const std::string body = fmt::format("{} (if (local.get $size) (then {}))", report_and_overwrite, ending);
+    put_module(outer, stylus_module(body, declarations));
+    const Outcome first = run(message(outer));
+    EXPECT_EQ(first.output, initial);
+    run(message(outer, Bytes{1}));
+    const Outcome later = run(message(outer));
+    EXPECT_EQ(later.output, initial);
+    EXPECT_EQ(later.gas_used, first.gas_used);
+  }
+}
+
 TEST_F(WasmContracts, StayLoadedBetweenTheCallsOfABuiltInContract) {
   const Bytes module = stylus_module("");
   put_module(inner, module);

@@ -51,7 +51,16 @@ fn trace(index: usize, module: &[u8], ink: u64) -> String {
     }
     let words = instance.memory().as_chunks().0.iter().map(|word| i32::from_le_bytes(*word));
     let checksum = words.fold(1i32, |sum, word| sum.wrapping_mul(31).wrapping_add(word));
-    format!("{}; memory {} {checksum}", events.join("; "), instance.pages())
+    let pages = instance.pages();
+    instance.recycle();
+    format!("{}; memory {pages} {checksum}", events.join("; "))
+}
+
+/// The second trace usually reuses the instance of the first.
+fn trace_twice(index: usize, module: &[u8], ink: u64) -> String {
+    let first = trace(index, module, ink);
+    assert_eq!(first, trace(index, module, ink), "module {index} behaves differently on a reused instance");
+    first
 }
 
 fn main() {
@@ -63,7 +72,8 @@ fn main() {
         std::fs::write(format!("{index}.metered"), hanse_wasm::metered_module(module).unwrap_or_default()).unwrap();
     }
     hanse_wasm::set_cache_limit(CACHE_LIMIT);
-    let trace_all = || modules.iter().enumerate().map(|(index, module)| trace(index, module, ink)).collect::<Vec<_>>();
+    let trace_all =
+        || modules.iter().enumerate().map(|(index, module)| trace_twice(index, module, ink)).collect::<Vec<_>>();
     std::thread::scope(|scope| {
         // A loop overflows this small stack if one of wasmi's handlers does not end in a tail call.
         let spawn = |_| std::thread::Builder::new().stack_size(128 << 10).spawn_scoped(scope, trace_all).unwrap();
