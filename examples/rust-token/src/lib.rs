@@ -41,7 +41,7 @@ impl Token {
         self.vm().log(Transfer { from: Address::ZERO, to: owner, value: supply });
     }
 
-    /// Keeping the name and symbol in storage would almost double the module's size, which every transaction pays for.
+    /// Keeping the name and symbol in storage would make the module much larger, which every transaction pays for.
     pub fn name(&self) -> String {
         "Coin".into()
     }
