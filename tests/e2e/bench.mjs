@@ -33,7 +33,7 @@ function compileHeader() {
 async function changeSetting(url, key, value) {
   const data = new ethers.Interface(['function setValueByKey(string,string)']).encodeFunctionData('setValueByKey', [key, value]);
   const nonce = Number(await rpc(url, 'eth_getTransactionCount', accounts[1].address, 'pending'));
-  const raw = await accounts[1].signTransaction({ chainId: 20200, nonce, to: ethers.toBeHex(0x1000, 20), data, gasLimit: 1e6, gasPrice: 0 });
+  const raw = await accounts[1].signTransaction({ chainId: 20200, nonce, to: ethers.toBeHex(0x1000, 20), data, gasLimit: 1e6, gasPrice: await rpc(url, 'eth_gasPrice') });
   assert.equal((await rpc(url, 'eth_sendRawTransactionSync', raw)).status, '0x1');
 }
 
@@ -68,6 +68,14 @@ await accept('every workload runs with new senders on one population', { nodes: 
   await changeSetting(url, 'tx_gas_price', '0x7');
   const report = bench('--accounts', '400', '--workload', 'transfer', '--rate', '500');
   assert.deepEqual(report.population, { token, accounts: 400, senders: 310, unused_senders: 0 });
+  assert.throws(() => bench('--accounts', '400', '--senders', '7'), /coins for only one transaction/);
+
+  await changeSetting(url, 'tx_gas_price', '0x0');
+  const repeated = bench('--accounts', '400', '--senders', '7', '--batch', '4');
+  assert.deepEqual([repeated.committed, repeated.distinct_senders, repeated.population.senders], [60, 7, 317]);
+  const timed = bench('--accounts', '400', '--senders', '3', '--rate', '20', '--seconds', '0.2', '--skip-receipts');
+  assert(timed.committed < 60, 'the time limit drops transactions');
+  assert.deepEqual(timed.verified, { receipts: 0, balances: 100 });
 });
 
 const cache = mkdtempSync(join(tmpdir(), 'hanse-cache-'));

@@ -22,6 +22,7 @@ using bench::LoadRequest;
 using bench::Workload;
 
 constexpr std::size_t kTransactionsMax = 1'000'000;   // they are signed into memory, about 600 bytes each
+constexpr std::size_t kRawTransactionsMax = 20'000'000;  // `bench run` keeps about 270 bytes of each
 constexpr std::uint64_t kReceiversMax = 10'000'000;
 constexpr std::uint64_t kAccountsMax = 100'000'000;
 constexpr std::size_t kBatchMax = 1'000;
@@ -31,6 +32,8 @@ nlohmann::ordered_json report_json(const LoadReport& report) {
                               {"seconds", report.seconds},
                               {"tps", static_cast<double>(report.committed) / report.seconds},
                               {"latency_ms", {{"mean", report.latency_ms_mean}, {"p50", report.latency_ms_p50}, {"p99", report.latency_ms_p99}}}};
+  json["latency_ms"]["max"] = report.latency_ms_max;
+  json["longest_pause_ms"] = report.longest_pause_ms;
   if (report.refused > 0) json["refused"] = report.refused;
   if (report.rate_limited > 0) json["rate_limited"] = report.rate_limited;
   json["cpu_us_per_tx"] = report.cpu_us_per_tx ? nlohmann::ordered_json(*report.cpu_us_per_tx) : nullptr;
@@ -39,9 +42,11 @@ nlohmann::ordered_json report_json(const LoadReport& report) {
 }
 
 std::string report_text(const LoadReport& report) {
-  std::string text = fmt::format("committed   {} in {:.2f} s, {:.0f} tx/s\nlatency     p50 {:.1f} ms, p99 {:.1f} ms\n", report.committed,
-                                 report.seconds, static_cast<double>(report.committed) / report.seconds, report.latency_ms_p50,
-                                 report.latency_ms_p99);
+  std::string text =
+      fmt::format("committed   {} in {:.2f} s, {:.0f} tx/s\nlatency     p50 {:.1f} ms, p99 {:.1f} ms, max {:.1f} ms\n",
+                  report.committed, report.seconds, static_cast<double>(report.committed) / report.seconds,
+                  report.latency_ms_p50, report.latency_ms_p99, report.latency_ms_max);
+  text += fmt::format("pause       {:.1f} ms, the longest wait for the next commit\n", report.longest_pause_ms);
   if (report.refused > 0) text += fmt::format("rejected    {}\n", report.refused);
   if (report.rate_limited > 0)
     text += fmt::format("throttled   {} requests hit a node's rate limit, so these figures do not measure the chain\n",
@@ -85,9 +90,13 @@ Answer render_population(const bench::PopulationStatus& status) {
 }
 
 Answer render_run(const bench::PopulationReport& report) {
-  std::string text = fmt::format("workload    {}; each transaction has a new sender\n", report.description);
+  const std::string senders = report.distinct_senders < report.load.committed
+                                  ? fmt::format("{} senders take turns", report.distinct_senders)
+                                  : "each transaction has a new sender";
+  std::string text = fmt::format("workload    {}; {}\n", report.description, senders);
   text += population_text(report.population) + report_text(report.load);
   auto json = report_json(report.load);
+  json["distinct_senders"] = report.distinct_senders;
   json["population"] = population_json(report.population);
   if (const auto& usage = report.usage) {
     const auto count = static_cast<double>(report.load.committed);
@@ -123,13 +132,13 @@ struct LoadOptions : LoadRequest {
   }
 };
 
-void add_load_options(Command& app, LoadOptions& options) {
+void add_load_options(Command& app, LoadOptions& options, std::size_t count_max = kTransactionsMax) {
   app.add_option("--rpc", options.url_texts, "node URLs, used round-robin; ws:// or wss:// selects WebSocket")
       ->delimiter(',')
       ->capture_default_str();
   add_credential_options(app, options.credentials);
   app.add_option("--txs", options.count, "number of transactions; all are signed before timing starts")
-      ->check(Range(std::size_t{1}, kTransactionsMax))
+      ->check(Range(std::size_t{1}, count_max))
       ->capture_default_str();
   app.add_option("--rate", options.rate, "transactions per second (default: as fast as the chain can commit them)")
       ->check(Range(0.1, 1e6));
@@ -172,12 +181,14 @@ void add_bench_run(Commands& commands, Command& noun) {
   struct Options {
     LoadOptions load;
     bench::PopulationRequest population;
+    bench::TrafficRequest traffic;
     std::string workload = "erc20";
   };
   const auto options = std::make_shared<Options>();
   const auto action = [options](Format format) -> Result<Answer> {
     ProgressBar bar(format);
-    const auto traffic = TRY(bench::parse_traffic(options->workload));
+    bench::TrafficRequest traffic = options->traffic;
+    traffic.kind = TRY(bench::parse_traffic(options->workload));
     return render_with(render_run, bench::run_population_load(traffic, with_progress_bar(options->population, bar),
                                                               options->load.request(bar)));
   };
@@ -191,8 +202,15 @@ void add_bench_run(Commands& commands, Command& noun) {
       ->one_of({"erc20", "transfer", "zipf", "swap"})
       ->capture_default_str();
   add_accounts_option(app, options->population);
-  add_load_options(app, options->load);
+  add_load_options(app, options->load, kRawTransactionsMax);
   add_batch_option(app, options->load);
+  app.add_option("--seconds", options->traffic.seconds_max, "stop sending after this time, even if transactions remain")
+      ->check(Range(0.01, 86'400.0));
+  app.add_option("--senders", options->traffic.senders_max,
+                 "maximum number of senders, which then take turns (default: one for each transaction)")
+      ->check(Range(std::uint64_t{1}, kAccountsMax));
+  app.add_flag("--skip-receipts", options->traffic.skips_receipts,
+               "verify only the sampled balances, which saves time after a long run");
   app.get_option("--pids")->description(
       "process IDs of the nodes, used to report CPU time, disk writes, network traffic and memory");
 }

@@ -41,11 +41,15 @@ Result<void> wait_for_block(const net::ServerUrl& url, BlockNumber number) {
   return fail(Code::timeout, "{} did not reach block {} within {} ms", url, number, kDecidedWithinMs);
 }
 
+std::string wrap_transaction(BytesView transaction, std::string_view method) {
+  JsonWriter params(16 + 2 * transaction.size());
+  params.begin_array().hex(transaction).end_array();
+  return sdk::request_text(method, params.take());
+}
+
 SignedTransaction sign_request(const sdk::Account& from, const sdk::Web3Order& order, std::string_view method) {
   const Bytes bytes = sdk::sign_web3(from, order);
-  JsonWriter params(16 + 2 * bytes.size());
-  params.begin_array().hex(bytes).end_array();
-  return {sdk::request_text(method, params.take()), sdk::web3_transaction_hash(bytes)};
+  return {wrap_transaction(bytes, method), sdk::web3_transaction_hash(bytes)};
 }
 
 void for_each_in_parallel(std::size_t count, const std::function<void(std::size_t)>& work) {

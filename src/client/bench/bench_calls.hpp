@@ -27,6 +27,9 @@ Result<sdk::Web3Receipt> send_and_wait(sdk::Web3Client& client, const sdk::Accou
 // Waits until a node has the block, because it may lag behind the node that returned a receipt. Errors: timeout.
 Result<void> wait_for_block(const net::ServerUrl& url, BlockNumber number);
 
+// Returns the JSON-RPC request that passes a signed transaction to `method`.
+std::string wrap_transaction(BytesView transaction, std::string_view method);
+
 // Signs a transaction and wraps it in a JSON-RPC request for `method`.
 SignedTransaction sign_request(const sdk::Account& from, const sdk::Web3Order& order, std::string_view method);
 

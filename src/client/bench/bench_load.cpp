@@ -18,12 +18,15 @@
 #include "access/sdk/rejection.hpp"
 #include "base/cores.hpp"
 #include "base/hex.hpp"
+#include "base/uint256.hpp"
+#include "client/bench/bench_calls.hpp"
 #include "net/http/http_client.hpp"
 
 namespace hanse::bench {
 namespace {
 
 using Clock = std::chrono::steady_clock;
+using Places = std::vector<std::size_t>;
 
 constexpr std::size_t kWindow = 5'000;                        // undecided transactions without a rate; the pool takes 15,000
 constexpr std::size_t kBatchWindow = 3'000;  // all of them wait at a node's door at once, which lets 4,000 wait
@@ -37,20 +40,25 @@ constexpr std::size_t kWaitingConnections = 48;  // to a node: an answer that wa
 // What the sender, the answers and the watchers of all nodes share.
 class Run {
  public:
-  explicit Run(const LoadPlan& plan) : plan_(plan), sent_at_(plan.transactions.size()) {
-    places_.reserve(plan.transactions.size());
-    for (std::size_t i = 0; i < plan.transactions.size(); ++i) places_.emplace(plan.transactions[i].hash, i);
-  }
+  explicit Run(const LoadPlan& plan) : plan_(plan) { latencies_ms_.reserve(plan.transactions.size()); }
 
   void start() { started_at_ = Clock::now(); }
-  void sent(std::size_t place) { sent_at_[place].store(Clock::now(), std::memory_order_relaxed); }
+  void sent(const Places& places, std::size_t node) {
+    const auto now = Clock::now();
+    const std::lock_guard lock(mutex_);
+    for (const std::size_t place : places) pending_.emplace(key_of(place), Pending{node, now});
+  }
 
-  // A node answered with a block that holds `hash`.
-  void committed(const Hash& hash, std::size_t node, Clock::time_point now, std::vector<double>& latencies_ms) {
-    const auto place = places_.find(hash);
-    if (place == places_.end() || place->second % plan_.urls.size() != node) return;
-    const auto sent = sent_at_[place->second].load(std::memory_order_relaxed);
-    latencies_ms.push_back(std::chrono::duration<double, std::milli>(now - sent).count());
+  // A node reported at `now` that `hash` is committed. `previous` is the time of the commit before.
+  void committed(const Hash& hash, std::size_t node, Clock::time_point now, Clock::time_point previous) {
+    using Milliseconds = std::chrono::duration<double, std::milli>;
+    const std::lock_guard lock(mutex_);
+    const auto found = pending_.find(hash);
+    if (found == pending_.end() || found->second.node != node) return;
+    const auto sent_at = found->second.sent_at;
+    pending_.erase(found);
+    latencies_ms_.push_back(Milliseconds(now - sent_at).count());
+    longest_pause_ms_ = std::max(longest_pause_ms_, Milliseconds(now - std::max(sent_at, previous)).count());
     last_commit_.store(now, std::memory_order_relaxed);
     committed_.fetch_add(1);
   }
@@ -60,12 +68,7 @@ class Run {
     const bool is_good = receipt.find("\"status\":0,") != std::string::npos        // of FISCO BCOS
                          || receipt.find("\"status\":\"0x1\"") != std::string::npos;   // of Ethereum
     if (!is_good) return failed({Code::execution_failed, "a transaction failed: " + receipt});
-    const auto now = Clock::now();
-    const auto sent = sent_at_[place].load(std::memory_order_relaxed);
-    const std::lock_guard lock(mutex_);
-    received_ms_.push_back(std::chrono::duration<double, std::milli>(now - sent).count());
-    last_commit_.store(now, std::memory_order_relaxed);
-    committed_.fetch_add(1);
+    committed(key_of(place), place % plan_.urls.size(), Clock::now(), last_commit_.load());
   }
 
   void failed(Error error) {
@@ -99,22 +102,31 @@ class Run {
     return error_;
   }
   const LoadPlan& plan() const { return plan_; }
-  std::vector<double> received_ms() const {
-    const std::lock_guard lock(mutex_);
-    return received_ms_;
-  }
+  // Call these when the run is over.
+  std::vector<double>& latencies_ms() { return latencies_ms_; }
+  double longest_pause_ms() const { return longest_pause_ms_; }
 
  private:
+  struct Pending {
+    std::size_t node = 0;
+    Clock::time_point sent_at;
+  };
+
+  // Transactions whose responses are receipts need not have a hash.
+  Hash key_of(std::size_t place) const {
+    return plan_.answers_are_receipts ? U256(place).to_be() : plan_.transactions[place].hash;
+  }
+
   const LoadPlan& plan_;
-  std::unordered_map<Hash, std::size_t> places_;
-  std::vector<std::atomic<Clock::time_point>> sent_at_;
   Clock::time_point started_at_;
   std::atomic<Clock::time_point> last_commit_{Clock::time_point{}};
   std::atomic<std::size_t> committed_ = 0, refused_ = 0, accepted_ = 0, rate_limited_ = 0;
   std::atomic<bool> over_ = false;
   mutable std::mutex mutex_;
   std::optional<Error> error_;
-  std::vector<double> received_ms_;
+  std::unordered_map<Hash, Pending> pending_;
+  std::vector<double> latencies_ms_;
+  double longest_pause_ms_ = 0;
 };
 
 Error rejection_at(const net::Endpoint& endpoint, const net::HttpResponse& response) {
@@ -138,7 +150,6 @@ class Watcher {
                    if (!handled) run_.failed(handled.error());
                  });
   }
-  const std::vector<double>& latencies_ms() const { return latencies_ms_; }   // when the run is over
 
  private:
   void ask_after(std::chrono::milliseconds delay) {
@@ -168,8 +179,9 @@ class Watcher {
     for (const auto item : hashes) {
       std::string_view text;
       if (item.get(text) != simdjson::SUCCESS) continue;
-      if (const auto hash = fixed_from_hex<Hash::kSize>(text)) run_.committed(*hash, node_, now, latencies_ms_);
+      if (const auto hash = fixed_from_hex<Hash::kSize>(text)) run_.committed(*hash, node_, now, previous_block_at_);
     }
+    previous_block_at_ = now;
     ++next_;
     ask();
   }
@@ -181,15 +193,18 @@ class Watcher {
   const std::size_t node_;
   std::uint64_t next_;
   simdjson::dom::parser parser_;
-  std::vector<double> latencies_ms_;
+  Clock::time_point previous_block_at_;
 };
 
-using Places = std::vector<std::size_t>;
+std::string request_of(const LoadPlan& plan, std::size_t place) {
+  const std::string& request = plan.transactions[place].request;
+  return plan.raw_method.empty() ? request : wrap_transaction(as_bytes(request), plan.raw_method);
+}
 
 std::string request_of(const LoadPlan& plan, const Places& places) {
-  if (places.size() == 1) return plan.transactions[places.front()].request;
+  if (places.size() == 1) return request_of(plan, places.front());
   std::string text;
-  for (const std::size_t place : places) text += (text.empty() ? '[' : ',') + plan.transactions[place].request;
+  for (const std::size_t place : places) text += (text.empty() ? '[' : ',') + request_of(plan, place);
   return text + ']';
 }
 
@@ -276,25 +291,31 @@ class NodeSender {
 void send_all(Run& run, std::deque<NodeSender>& senders) {
   const LoadPlan& plan = run.plan();
   std::vector<Places> batches(senders.size());
-  const std::size_t count = plan.transactions.size();
+  std::size_t count = plan.transactions.size();
   ProgressStage stage(plan.on_progress, "running", ProgressUnit::transactions, count);
   const auto start = Clock::now();
   std::size_t sent = 0, seen = 0;
+  bool is_ending = false;
   auto progress_at = start;
   while (!run.over() && run.settled_count() < count) {
     const auto now = Clock::now();
     const std::size_t settled = run.settled_count();
     stage.set_done(settled);
     const double elapsed = std::chrono::duration<double>(now - start).count();
+    // One more transaction for each node completes the open batches.
+    if (plan.seconds_max > 0 && elapsed > plan.seconds_max && !is_ending) {
+      is_ending = true;
+      count = std::min(count, sent + senders.size());
+    }
     std::size_t due = plan.rate > 0 ? static_cast<std::size_t>(elapsed * plan.rate) + 1
                                     : settled + (plan.batch > 1 ? kBatchWindow : kWindow);
     due = std::min(due, count);
     for (; sent < due; ++sent) {
-      run.sent(sent);
       const std::size_t node = sent % senders.size();
       batches[node].push_back(sent);
-      if (batches[node].size() == plan.batch || sent + senders.size() >= count)
-        senders[node].send(std::exchange(batches[node], {}));
+      if (batches[node].size() < plan.batch && sent + senders.size() < count) continue;
+      run.sent(batches[node], node);
+      senders[node].send(std::exchange(batches[node], {}));
     }
     if (const std::size_t progress = run.progress(); progress > seen) {
       seen = progress;
@@ -375,15 +396,16 @@ Result<LoadReport> run_load(const LoadPlan& plan) {
   if (!cpu_after) return pass(cpu_after);
   if (!own_after) return pass(own_after);
 
-  std::vector<double> latencies_ms = run.received_ms();
-  for (const auto& watcher : watchers) latencies_ms.insert(latencies_ms.end(), watcher->latencies_ms().begin(), watcher->latencies_ms().end());
+  std::vector<double>& latencies_ms = run.latencies_ms();
   LoadReport report{.committed = run.committed_count(),
                     .refused = run.refused_count(),
                     .rate_limited = run.rate_limited_count(),
-                    .seconds = run.seconds()};
+                    .seconds = run.seconds(),
+                    .longest_pause_ms = run.longest_pause_ms()};
   if (!latencies_ms.empty()) report.latency_ms_mean = std::reduce(latencies_ms.begin(), latencies_ms.end()) / static_cast<double>(latencies_ms.size());
   report.latency_ms_p50 = percentile(latencies_ms, 0.5);
   report.latency_ms_p99 = percentile(latencies_ms, 0.99);
+  report.latency_ms_max = percentile(latencies_ms, 1);
   const double committed = static_cast<double>(report.committed);
   if (!plan.pids.empty()) report.cpu_us_per_tx = (*cpu_after - cpu_before) / committed;
   report.generator_cpu_us_per_tx = (*own_after - own_before) / committed;

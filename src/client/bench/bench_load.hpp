@@ -19,7 +19,7 @@
 namespace hanse::bench {
 
 struct SignedTransaction {
-  std::string request;               // the whole JSON-RPC text
+  std::string request;  // The whole JSON-RPC text, or the raw transaction if the plan has a `raw_method`.
   Hash hash;
 };
 
@@ -33,13 +33,18 @@ struct LoadPlan {
   Way way = Way::http;
   std::size_t batch = 1;        // transactions in one request; they leave together
   OnProgress on_progress = {};  // Counts the committed and the rejected transactions.
+  // If set, the transactions are raw, which halves their memory, and are sent with this method.
+  std::string raw_method = {};
+  double seconds_max = 0;  // If positive, the transactions that have not been sent by then are dropped.
 };
 
 struct LoadReport {
   std::size_t committed = 0, refused = 0;
   std::size_t rate_limited = 0;      // Rejections by a node's rate limit. Without `may_refuse`, each was sent again.
   double seconds = 0;                // from the first send to the last commit
-  double latency_ms_mean = 0, latency_ms_p50 = 0, latency_ms_p99 = 0;
+  double latency_ms_mean = 0, latency_ms_p50 = 0, latency_ms_p99 = 0, latency_ms_max = 0;
+  // The longest time without a commit while a transaction was waiting for one, on any of the nodes.
+  double longest_pause_ms = 0;
   std::optional<double> cpu_us_per_tx;             // of the nodes
   double generator_cpu_us_per_tx = 0;              // of this process while it sent and looked
 };

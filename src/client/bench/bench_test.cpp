@@ -64,6 +64,7 @@ class InstantNode {
   }
   Json answer(const std::string& method, const Json& params) {
     if (method == "eth_blockNumber") return fmt::format("{:#x}", number_);
+    if (method == "eth_sendRawTransactionSync") return {{"status", "0x1"}};
     if (method == "eth_sendRawTransaction") {
       waiting_.push_back(params[0]);
       return params[0];
@@ -101,8 +102,18 @@ TEST(Bench, CountsEveryTransactionOnceAtItsEntryNode) {
   EXPECT_GT(report->seconds, 0);
   EXPECT_GT(report->latency_ms_p50, 0);
   EXPECT_GE(report->latency_ms_p99, report->latency_ms_p50);
+  EXPECT_GE(report->latency_ms_max, report->latency_ms_p99);
   EXPECT_TRUE(report->cpu_us_per_tx);
   EXPECT_NEAR(report->generator_cpu_us_per_tx, *report->cpu_us_per_tx, 2 * 10'000.0 / 501);   // the same process; the kernel counts 10 ms
+}
+
+TEST(Bench, CountsReceiptsOfTransactionsWithoutAHash) {
+  InstantNode node;
+  LoadPlan plan{.urls = {node.url()}, .answers_are_receipts = true, .raw_method = "eth_sendRawTransactionSync"};
+  plan.transactions.resize(20);
+  const auto report = run_load(plan);
+  ASSERT_TRUE(report) << report.error().text;
+  EXPECT_EQ(report->committed, 20u);
 }
 
 TEST(Bench, KeepsToItsRate) {
@@ -141,6 +152,27 @@ TEST(Bench, WaitsForARateLimitAndReportsIt) {
   EXPECT_EQ(report->committed, 20u);
   EXPECT_EQ(report->rate_limited, 5u);
   EXPECT_GE(report->seconds, 1);
+}
+
+TEST(Bench, ReportsTheLongestPause) {
+  InstantNode node;
+  node.refusals = 1;  // The transaction is sent again after 200 ms.
+  const auto report = run_load(plan_for({node.url()}, 1));
+  ASSERT_TRUE(report) << report.error().text;
+  EXPECT_GE(report->longest_pause_ms, 200);
+  EXPECT_EQ(report->longest_pause_ms, report->latency_ms_max);
+}
+
+TEST(Bench, SendsOpenBatchesAndStopsAtItsTimeLimit) {
+  InstantNode first, second;
+  LoadPlan plan = plan_for({first.url(), second.url()}, 1'000);
+  plan.rate = 100;
+  plan.batch = 20;
+  plan.seconds_max = 0.05;
+  const auto report = run_load(plan);
+  ASSERT_TRUE(report) << report.error().text;
+  EXPECT_GE(report->committed, 2u);
+  EXPECT_LT(report->committed, 1'000u);
 }
 
 TEST(Bench, SendsManyInOneRequest) {

@@ -10,10 +10,18 @@
 
 namespace hanse::bench {
 
+struct TrafficRequest {
+  Traffic kind = Traffic::erc20;
+  std::uint64_t senders_max = 0;  // If positive, at most this many senders take turns.
+  double seconds_max = 0;         // See LoadPlan.
+  bool skips_receipts = false;    // Only the sampled balances are verified.
+};
+
 struct PopulationReport {
   std::string description;
   PopulationStatus population;
   LoadReport load;
+  std::uint64_t distinct_senders = 0;
   // Present if the request has pids. Like load.cpu_us_per_tx, it lasts until the nodes are idle again.
   std::optional<ProcessUsage> usage;
   std::size_t verified_receipts = 0;
@@ -21,7 +29,9 @@ struct PopulationReport {
 };
 
 // Completes the population, signs the load, measures it and verifies its results. `population.senders` is ignored,
-// because the load needs one sender per transaction. Errors: those of prepare_population(), run_load() and verify.hpp.
-Result<PopulationReport> run_population_load(Traffic traffic, PopulationRequest population, LoadRequest load);
+// because the load determines it. Errors: bad_request (senders cannot pay for a second transaction), and those of
+// prepare_population(), run_load() and verify.hpp.
+Result<PopulationReport> run_population_load(const TrafficRequest& traffic, PopulationRequest population,
+                                             LoadRequest load);
 
 }  // namespace hanse::bench

@@ -26,6 +26,12 @@ std::uint64_t draw_zipf(Prng& prng, std::uint64_t count) {
   }
 }
 
+sdk::Account account_of(const SecretKey& secret) {
+  const auto account = sdk::Account::from_secret(Suite::standard, secret);
+  CHECK(account);
+  return *account;
+}
+
 }  // namespace
 
 Result<Traffic> parse_traffic(std::string_view name) {
@@ -47,14 +53,14 @@ Address account_address(std::uint64_t index) {
   return Address::of(BytesView(hash).first(Address::kSize));
 }
 
-sdk::Account derive_account(std::string_view name) {
-  const auto account = sdk::Account::from_secret(Suite::standard, keccak256(as_bytes(name)));
-  CHECK(account);
-  return *account;
+sdk::Account derive_account(std::string_view name) { return account_of(keccak256(as_bytes(name))); }
+
+SecretKey derive_sender_secret(const Address& token, std::uint64_t index) {
+  return keccak256(as_bytes(fmt::format("sender {} of {}", index, to_hex0x(token))));
 }
 
 sdk::Account derive_sender(const Address& token, std::uint64_t index) {
-  return derive_account(fmt::format("sender {} of {}", index, to_hex0x(token)));
+  return account_of(derive_sender_secret(token, index));
 }
 
 std::vector<std::uint64_t> choose_targets(Traffic traffic, std::uint64_t accounts, std::size_t count,

@@ -26,6 +26,8 @@ Address account_address(std::uint64_t index);
 // Returns an account whose key anyone can derive from `name`.
 sdk::Account derive_account(std::string_view name);
 sdk::Account derive_sender(const Address& token, std::uint64_t index);
+// Returns the secret key of derive_sender(), without the cost of computing its public key.
+SecretKey derive_sender_secret(const Address& token, std::uint64_t index);
 
 // Returns the index of the recipient, or of the pool, for each of `count` transactions. Under Traffic::zipf, account i
 // is chosen with a probability proportional to 1 / (i + 1). All other choices are uniform.
