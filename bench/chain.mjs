@@ -1,20 +1,23 @@
 #!/usr/bin/env node
 // SPDX-License-Identifier: Apache-2.0
 // Copyright the Hanse authors
-// Hanse with the default configuration, distinct senders and a million accounts, in rounds that alternate with CometBFT
-// (four validators, unsigned key-value pairs) and anvil. The best case, with 16 senders and a small state, follows.
+// Hanse with distinct senders and a million accounts. The steady-state runs come first (sustained.mjs, which lists further
+// options). Short rounds with the default configuration follow, alternating with CometBFT (four validators, unsigned
+// key-value pairs) and anvil, and then the best case, with 16 senders and a small state.
 // Prints medians with the range of the rounds. Everything listens on loopback only.
 //   --rounds 5 --txs 20000 --seconds 8      a comparison is skipped without its tools (go, ../shared/yardsticks)
 //   --accounts 1000000 --batch 10           the state is prepared once and cached (state-cache.mjs)
 //   --only 'TEXT|TEXT'                      only the workloads whose names contain one of these
 //   --form pro                              instead: that form beside Air (forms.mjs)
-import { execFileSync, spawnSync } from 'node:child_process';
+import { execFileSync } from 'node:child_process';
 import { cpus, loadavg } from 'node:os';
-import { existsSync, mkdirSync, readFileSync, writeFileSync } from 'node:fs';
+import { existsSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { hanse as program, option, root } from '../tests/e2e/harness/chain.mjs';
-import { columns, isSelected, measureChain, summary, table, total } from './figures.mjs';
+import { kCometBftSkipped, measureCometBft, yardsticks } from './cometbft.mjs';
+import { columns, isSelected, measureChain, networkBytes, outputDirectory, summary, table } from './figures.mjs';
 import { conditions, withSession } from './session.mjs';
+import { runSustained } from './sustained.mjs';
 
 if (option('form', 'air') !== 'air') {
   await import('./forms.mjs');
@@ -22,10 +25,6 @@ if (option('form', 'air') !== 'air') {
 }
 
 const rounds = option('rounds', 5), txs = option('txs', 20_000), seconds = option('seconds', 8);
-const yardsticks = process.env.HANSE_YARDSTICKS ?? join(root, '../shared/yardsticks');
-const folder = join(root, 'build/bench');
-const kCometBft = 'github.com/cometbft/cometbft/cmd/cometbft@v0.38.17';
-mkdirSync(folder, { recursive: true });
 
 const results = new Map();   // what → figures of each round
 function note(what, figures) {
@@ -51,8 +50,6 @@ async function bestCase(what, workload) {
   for (let round = 0; round < rounds && isSelected(what); ++round) note(what, await measureChain(4, workload, '--txs', String(txs)));
 }
 
-// The bytes sent on all interfaces, as `hanse bench run` counts them.
-const networkBytes = () => total([...readFileSync('/proc/net/dev', 'utf8').matchAll(/:\s*(?:\d+\s+){8}(\d+)/g)], match => Number(match[1]));
 const skipped = new Set();
 
 function signatures() {
@@ -62,22 +59,9 @@ function signatures() {
 }
 
 function cometbft(what, rate, connections, batch) {
-  const bin = join(folder, 'bin');
-  if (!existsSync(yardsticks) || spawnSync('go', ['version']).status !== 0) {
-    skipped.add('CometBFT skipped: requires go and ../shared/yardsticks');
-    return;
-  }
-  if (!existsSync(join(bin, 'bftload'))) {
-    execFileSync('go', ['install', kCometBft], { env: { ...process.env, GOBIN: bin }, stdio: 'inherit' });
-    execFileSync('go', ['build', '-o', join(bin, 'bftload'), '.'], { cwd: join(yardsticks, 'cometbft/loader'), stdio: 'inherit' });
-  }
-  const before = networkBytes();
-  const report = JSON.parse(execFileSync('bash', [join(yardsticks, 'cometbft/run'), 'bench', 'fast', String(seconds), String(rate), '250', 'broadcast_tx_sync', String(connections), String(batch)],
-    { env: { ...process.env, BIN: bin }, encoding: 'utf8' }));
-  note(what, {
-    cpu: report.cpu_us_per_tx_all4, rate: report.committed_per_s_over_commit_span, p50: report.latency_ms.p50, p99: report.latency_ms.p99,
-    written: report.write_bytes_per_tx_per_node, network: (networkBytes() - before) / report.committed, rss: report.max_rss_mib,
-  });
+  const figures = measureCometBft({ seconds, rate, connections, batch });
+  if (figures) note(what, figures);
+  else skipped.add(kCometBftSkipped);
 }
 
 function anvil() {
@@ -92,6 +76,7 @@ function anvil() {
   note('anvil, one node, in memory', { cpu: report.cpu_us_per_tx, rate: report.tx_per_s, network: (networkBytes() - before) / report.mined });
 }
 
+await runSustained();
 await realistic('Hanse ×4, ERC-20', { workload: 'erc20' }, () => {
   cometbft('CometBFT ×4, unsigned', 0, 2, 10);
   signatures();
@@ -104,6 +89,7 @@ await realistic('Hanse ×1, transfers', { nodes: 1, workload: 'transfer' }, anvi
 await bestCase('Hanse ×4, best case, transfers', 'transfer');
 await bestCase('Hanse ×4, best case, ERC-20', 'erc20');
 await bestCase('Hanse ×4, best case, built-in contract', 'precompiled');
+if (results.size === 0) process.exit();
 
 const ratio = (a, b, key) => results.has(a) && results.has(b)
   ? summary(results.get(a).map((figures, i) => figures[key] / results.get(b)[i]?.[key]), 2) : '';
@@ -118,7 +104,7 @@ const ratios = [
   ['CPU of anvil ÷ one node', 'anvil, one node, in memory', 'Hanse ×1, transfers', 'cpu'],
 ].map(([title, a, b, key]) => [title, ratio(a, b, key)]).filter(([, text]) => text !== '');
 const report = `${table(['', ...Object.values(columns).map(([title]) => title)], rows)}\n\n${table(['per-round ratio', 'median (min–max)'], ratios)}`;
-writeFileSync(join(folder, 'chain.json'), JSON.stringify({ at: new Date().toISOString(), load: loadavg(), conditions, results: Object.fromEntries(results) }, null, 1));
+writeFileSync(join(outputDirectory(), 'chain.json'), JSON.stringify({ at: new Date().toISOString(), load: loadavg(), conditions, results: Object.fromEntries(results) }, null, 1));
 console.log(`${report}
 
 ${conditions}

@@ -2,7 +2,7 @@
 // Copyright the Hanse authors
 // What the benchmarks of whole chains share: figures of a process, medians with their spread, tables.
 import { execFileSync } from 'node:child_process';
-import { readFileSync } from 'node:fs';
+import { mkdirSync, readFileSync, readdirSync } from 'node:fs';
 import { join } from 'node:path';
 import { Chain, option, root } from '../tests/e2e/harness/chain.mjs';
 
@@ -11,6 +11,30 @@ export const rssMiB = pid => status(pid, 'VmRSS') / 1024;
 export const peakRssMiB = pid => status(pid, 'VmHWM') / 1024;
 export const bytesWritten = pid => Number(readFileSync(`/proc/${pid}/io`, 'utf8').match(/^write_bytes: (\d+)/m)[1]);
 export const total = (pids, of) => pids.reduce((sum, pid) => sum + of(pid), 0);
+// The bytes sent on all interfaces, as `hanse bench run` counts them.
+export const networkBytes = () => total([...readFileSync('/proc/net/dev', 'utf8').matchAll(/:\s*(?:\d+\s+){8}(\d+)/g)], match => Number(match[1]));
+// The CPU time of a process, including threads that have exited. The kernel reports hundredths of a second.
+export const cpuUs = pid => 10_000 * total(readFileSync(`/proc/${pid}/stat`, 'utf8').match(/.*\) (.*)/)[1].split(' ').slice(11, 13), Number);
+
+// Returns the CPU time of the running threads, summed by name.
+export function threadCpuUs(pid) {
+  const times = {};
+  for (const thread of readdirSync(`/proc/${pid}/task`)) {
+    try {
+      const [name, schedstat] = ['comm', 'schedstat'].map(file => readFileSync(`/proc/${pid}/task/${thread}/${file}`, 'utf8').trim());
+      times[name] = (times[name] ?? 0) + parseInt(schedstat) / 1000;
+    } catch (error) {
+      if (error.code !== 'ENOENT' && error.code !== 'ESRCH') throw error; // The thread has just exited.
+    }
+  }
+  return times;
+}
+
+export function outputDirectory() {
+  const directory = join(root, 'build/bench');
+  mkdirSync(directory, { recursive: true });
+  return directory;
+}
 
 export function median(values) {
   const sorted = values.filter(Number.isFinite).sort((a, b) => a - b);

@@ -2,55 +2,74 @@
 // Copyright the Hanse authors
 // The nodes of a chain as children of this process, so that the disk writes of their shutdown can be counted.
 import { once } from 'node:events';
-import { readFileSync, readdirSync } from 'node:fs';
-import { assert, rpc, sleep, until } from '../tests/e2e/harness/chain.mjs';
-import { bytesWritten, total } from './figures.mjs';
+import { readFileSync, writeFileSync } from 'node:fs';
+import { join } from 'node:path';
+import { assert, now, post, rpc, sleep, until } from '../tests/e2e/harness/chain.mjs';
+import { bytesWritten, threadCpuUs, total } from './figures.mjs';
 
 const kTimeoutMs = 600_000;
 const kIntervalMs = 400;
-const kIdleTicksPerNode = 4; // A tenth of a core.
+const kIdleUsPerProcess = 40_000; // A tenth of a core.
+const kPollMs = 10;
 
-// User and system time of the threads whose names start with `prefix`, in hundredths of a second.
-function cpuTicks(pid, prefix) {
-  return total(readdirSync(`/proc/${pid}/task`), thread => {
-    const [, name, rest] = readFileSync(`/proc/${pid}/task/${thread}/stat`, 'utf8').match(/\((.*)\) (.*)/);
-    return name.startsWith(prefix) ? total(rest.split(' ').slice(11, 13), Number) : 0;
+// Waits until the processes stop writing and the threads whose names start with `prefix` are idle. Returns the bytes that
+// the processes have written since they started.
+export async function settle(pids, prefix = '') {
+  const written = () => total(pids, bytesWritten);
+  const used = () => total(pids.flatMap(pid => Object.entries(threadCpuUs(pid))), ([name, us]) => (name.startsWith(prefix) ? us : 0));
+  await until('the nodes are idle', kTimeoutMs, async () => {
+    const us = used();
+    const bytes = written();
+    await sleep(kIntervalMs);
+    // The sum falls when a thread exits.
+    return Math.abs(used() - us) <= kIdleUsPerProcess * pids.length && written() === bytes;
+  });
+  return written();
+}
+
+export function waitForIndex(chain) {
+  return until('the index of node 0 has every block and its coin movements', 3 * kTimeoutMs, async () => {
+    const { status, text } = await post(`${chain.console(0)}/api/v1/transactions`, JSON.stringify({ address: `0x${'5a'.repeat(20)}` }));
+    assert(status === 200, text);
+    return !JSON.parse(text).coin_gaps?.length; // The index of 88210deb has no coin movements.
   });
 }
 
+// Returns the numbers of the CPUs that this process may use.
+export function allowedCores() {
+  const ranges = readFileSync('/proc/self/status', 'utf8').match(/^Cpus_allowed_list:\s+(\S+)/m)[1].split(',');
+  return ranges.map(range => range.split('-').map(Number)).flatMap(([first, last = first]) => Array.from({ length: last - first + 1 }, (_, i) => first + i));
+}
+
+// Returns a script that runs the chain's binary on `cores` CPUs. A node sizes its thread pools when it starts.
+function pinnedProgram(chain, cores) {
+  const script = join(chain.dir, '../pinned');
+  writeFileSync(script, `#!/bin/sh\nexec taskset -c ${allowedCores().slice(0, cores)} '${chain.program}' "$@"\n`, { mode: 0o755 });
+  return script;
+}
+
 export class NodeProcesses {
-  // Controls the first `count` nodes of the chain.
-  constructor(chain, count) {
+  // Controls the first `count` nodes of the chain. With `cores`, they share that many CPUs.
+  constructor(chain, count, cores = 0) {
     this.chain = chain;
+    this.program = cores ? pinnedProgram(chain, cores) : chain.program;
     this.urls = Array.from({ length: count }, (_, i) => chain.web3(i));
     this.children = [];
   }
 
   get pids() { return this.children.map(child => child.pid); }
 
+  // Returns within kPollMs of the nodes' first responses.
   async start() {
-    this.children = this.urls.map((_, i) => this.chain.startNode(i));
+    this.children = this.urls.map((_, i) => this.chain.startNode(i, this.program));
     this.exits = this.children.map(child => once(child, 'exit'));
+    const deadline = now() + kTimeoutMs;
     for (const [i, child] of this.children.entries()) {
-      const hasExited = () => child.exitCode !== null || child.signalCode !== null;
-      await until(`node ${i} responds`, kTimeoutMs, () => hasExited() || rpc(this.urls[i], 'eth_blockNumber'));
-      assert(!hasExited(), `node ${i} did not start:\n${this.chain.lastLines(i)}`);
+      while (!await rpc(this.urls[i], 'eth_blockNumber').catch(() => false)) {
+        if (child.exitCode !== null || child.signalCode !== null || now() > deadline) throw new Error(`node ${i} did not start:\n${this.chain.lastLines(i)}`);
+        await sleep(kPollMs);
+      }
     }
-  }
-
-  // Waits until the nodes stop writing and the threads whose names start with `prefix` are idle. Returns the bytes that
-  // the nodes have written since they started.
-  async settle(prefix = '') {
-    const written = () => total(this.pids, bytesWritten);
-    const used = () => total(this.pids, pid => cpuTicks(pid, prefix));
-    await until('the nodes are idle', kTimeoutMs, async () => {
-      const ticks = used();
-      const bytes = written();
-      await sleep(kIntervalMs);
-      // The sum falls when a thread exits.
-      return Math.abs(used() - ticks) <= kIdleTicksPerNode * this.pids.length && written() === bytes;
-    });
-    return written();
   }
 
   // Shuts the nodes down cleanly, which flushes their tries and write buffers. Returns all bytes that they wrote: the
@@ -68,13 +87,17 @@ export class NodeProcesses {
   async flush() {
     const written = await this.stop();
     await this.start();
-    return written + await this.settle('rocksdb');
+    return written + await settle(this.pids, 'rocksdb');
+  }
+
+  async kill() {
+    for (const child of this.children) child.kill('SIGKILL');
+    await Promise.all(this.exits ?? []);
   }
 
   // Kills the nodes and removes the chain.
   async discard() {
-    for (const child of this.children) child.kill('SIGKILL');
-    await Promise.all(this.exits ?? []);
+    await this.kill();
     this.chain.end();
   }
 }

@@ -5,9 +5,15 @@
 // again, while a client of another node keeps one transfer pending. "No restart" is the same measurement over an
 // undisturbed period, so it shows the noise of the machine. With --baseline, the two binaries run in alternating order.
 //   --baseline PATH   --only pbft|raft|rpbft   --form air|pro   --rounds 3   --down-ms 500
+//   --only kill: instead, the time to restart after SIGKILL (kill.mjs)
 import { readFile } from 'node:fs/promises';
 import { Chain, accounts, hanse, now, option, rpc, sleep, transfer, until } from '../tests/e2e/harness/chain.mjs';
 import { summary, table } from './figures.mjs';
+
+if (option('only', '') === 'kill') {
+  await import('./kill.mjs');
+  process.exit();
+}
 
 const [rounds, downMs, baseline] = [option('rounds', 3), option('down-ms', 500), option('baseline', '')];
 const programs = baseline ? { baseline, 'this build': hanse } : { 'this build': hanse };

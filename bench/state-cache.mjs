@@ -5,17 +5,22 @@
 // Node 0 prepares a state as the only sealer, with the other nodes demoted to observers and stopped. That takes a quarter
 // of the CPU time and disk space. A benchmark copies the database to the other nodes and promotes them again. No vote is
 // lost or duplicated, because the observers have none and node 0 stopped with all its blocks decided.
-import { execFileSync } from 'node:child_process';
+//
+// A build opens the databases of earlier releases, so in a comparison both start from the state that the release
+// prepared. With `--state own`, each binary prepares its own.
+import { spawn } from 'node:child_process';
 import { createHash } from 'node:crypto';
+import { once } from 'node:events';
 import { copyFileSync, existsSync, linkSync, mkdirSync, readFileSync, readdirSync, renameSync, rmSync, statSync, utimesSync } from 'node:fs';
 import { homedir } from 'node:os';
 import { dirname, join } from 'node:path';
-import { Chain, hanse, root } from '../tests/e2e/harness/chain.mjs';
+import { text } from 'node:stream/consumers';
+import { Chain, assert, hanse, option, root } from '../tests/e2e/harness/chain.mjs';
 import { total } from './figures.mjs';
-import { NodeProcesses } from './node-processes.mjs';
+import { NodeProcesses, waitForIndex } from './node-processes.mjs';
 
 const kCacheBytesMax = 8 * 2 ** 30;
-const kSendersMax = 120_000;
+const kSendersMax = 750_000; // Enough for the default runs of all benchmarks.
 const cache = process.env.HANSE_BENCH_CACHE ?? join(process.env.XDG_CACHE_HOME ?? join(homedir(), '.cache'), 'hanse/bench');
 
 const groupDirectory = (chain, i) => join(chain.dir, `node${i}/groups/group0`);
@@ -24,8 +29,10 @@ const filesIn = directory => readdirSync(directory).sort().flatMap(name =>
   (statSync(join(directory, name)).isDirectory() ? filesIn(join(directory, name)).map(file => join(name, file)) : [name]));
 
 // Runs `hanse bench` of this build, whichever binary the nodes run, and returns its report.
-export function generate(...args) {
-  const output = execFileSync(hanse, ['bench', ...args.map(String), '-o', 'json'], { encoding: 'utf8', stdio: ['ignore', 'pipe', 'inherit'] });
+export async function generate(args, env = {}) {
+  const child = spawn(hanse, ['bench', ...args.map(String), '-o', 'json'], { env: { ...process.env, ...env }, stdio: ['ignore', 'pipe', 'inherit'] });
+  const [output, [status]] = await Promise.all([text(child.stdout), once(child, 'exit')]);
+  assert(status === 0, `hanse bench ${args.join(' ')} failed: ${output}`);
   return JSON.parse(output);
 }
 
@@ -46,11 +53,12 @@ function filesThatDefineTheFormat(program) {
     .filter(file => /(?<!_test|_bench|_fuzz)\.[ch]pp$/.test(file));
 }
 
-function entryFor(chain, accounts) {
-  const settings = readFileSync(join(groupDirectory(chain, 0), 'genesis'), 'utf8').replace(/^(node\.\d+|timestamp_ms) =.*/gm, '');
-  const hash = createHash('sha256').update(settings);
+const settingsOf = chain => readFileSync(join(groupDirectory(chain, 0), 'genesis'), 'utf8').replace(/^(node\.\d+|timestamp_ms) =.*\n/gm, '');
+
+function entryFor(settings, accounts, preparer) {
+  const hash = createHash('sha256').update(`${kSendersMax} ${settings}`);
   const contract = join(root, 'src/client/bench/population/contract_code.hpp');
-  for (const file of [contract, ...filesThatDefineTheFormat(chain.program)]) hash.update(readFileSync(file));
+  for (const file of [contract, ...filesThatDefineTheFormat(preparer)]) hash.update(readFileSync(file));
   return join(cache, `state-${accounts}-${hash.digest('hex').slice(0, 16)}`);
 }
 
@@ -65,9 +73,8 @@ export function trimCache(bytesMax) {
   }
 }
 
-async function prepareEntry(entry, program, accounts) {
+async function prepareEntry(entry, chain, accounts) {
   console.error(`Preparing ${entry}`);
-  const chain = await Chain.make({ program, form: 'air' });
   const sealer = new NodeProcesses(chain, 1);
   try {
     chain.start();
@@ -75,7 +82,7 @@ async function prepareEntry(entry, program, accounts) {
     await chain.agree();
     chain.stop();
     await sealer.start();
-    generate('prepare', '--rpc', chain.web3(0), '--accounts', accounts, '--senders', Math.min(accounts, kSendersMax));
+    await generate(['prepare', '--rpc', chain.web3(0), '--accounts', accounts, '--senders', Math.min(accounts, kSendersMax)]);
     await sealer.flush();
     await sealer.stop();
     const partial = `${entry}.${process.pid}`;
@@ -90,16 +97,58 @@ async function prepareEntry(entry, program, accounts) {
   }
 }
 
-// Gives the first `count` nodes of a new four-node chain a state with this many accounts, and prepares that state if it
-// is not cached. The nodes keep their config.ini. Only node 0 is a sealer.
-export async function restoreState(chain, count, accounts) {
-  const entry = entryFor(chain, accounts);
-  if (!existsSync(entry)) await prepareEntry(entry, chain.program, accounts);
-  utimesSync(entry, new Date(), new Date());
-  trimCache(kCacheBytesMax);
+// Returns the state's directory, and prepares the state if it is not cached.
+async function findState({ chain, accounts }, preparer) {
+  const entry = entryFor(settingsOf(chain), accounts, preparer);
+  if (!existsSync(entry)) {
+    const scratch = await Chain.make({ program: preparer, form: 'air' });
+    if (preparer !== chain.program && settingsOf(scratch) !== settingsOf(chain)) {
+      console.error(`The binaries create different genesis files, so ${chain.program} uses a state of its own.`);
+      scratch.remove();
+      return findState({ chain, accounts }, chain.program);
+    }
+    await prepareEntry(entry, scratch, accounts);
+  }
+  return entry;
+}
+
+function copyState(entry, chain, count) {
   for (let i = 0; i < count; ++i) {
     rmSync(groupDirectory(chain, i), { recursive: true });
     cloneDirectory(join(entry, `node${i}`), groupDirectory(chain, i));
     cloneDirectory(join(entry, 'data'), databaseOf(chain, i));
   }
+}
+
+// Gives the first `count` nodes of a session's new chain a state. The nodes keep their config.ini. Only node 0 is a
+// sealer. Returns the state's directory, for restoreIndex().
+export async function restoreState(session, count) {
+  const entry = await findState(session, option('state', 'shared') === 'own' ? session.chain.program : session.preparer);
+  utimesSync(entry, new Date(), new Date());
+  trimCache(kCacheBytesMax);
+  copyState(entry, session.chain, count);
+  return entry;
+}
+
+async function prepareIndex(index, entry, program) {
+  console.error(`Indexing ${entry}`);
+  const node = new NodeProcesses(await Chain.make({ program, nodes: 1, form: 'air', args: ['--console', 'viewer'] }), 1);
+  try {
+    copyState(entry, node.chain, 1);
+    await node.start();
+    await waitForIndex(node.chain);
+    await node.stop();
+    const partial = `${index}.${process.pid}`;
+    cloneDirectory(join(groupDirectory(node.chain, 0), 'index'), partial);
+    renameSync(partial, index);
+  } finally {
+    await node.discard();
+  }
+}
+
+// Gives node 0 the console's index of its state. Binaries index different things, so each one's index is cached.
+export async function restoreIndex(chain, entry) {
+  const index = join(entry, `index-${createHash('sha256').update(chain.program).digest('hex').slice(0, 16)}`);
+  if (!existsSync(index)) await prepareIndex(index, entry, chain.program);
+  cloneDirectory(index, join(groupDirectory(chain, 0), 'index'));
 }

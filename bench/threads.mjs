@@ -1,29 +1,31 @@
 #!/usr/bin/env node
 // SPDX-License-Identifier: Apache-2.0
 // Copyright the Hanse authors
-// What each thread of one node takes for a transaction, this build beside an earlier one, in turn. The slowest thread whose work
-// cannot be shared out bounds the node on any number of cores. Then what a node of four takes while nothing happens.
-//   --release 1303555a   --rounds 6   --txs 60000   --accounts 1000000   --batch 10
+// The CPU time that each thread of one node spends on a transaction, for this build and an earlier one in alternating order.
+// The critical path is the largest serial time of any pipeline stage, and limits the node on any number of cores. It
+// should not depend on the cores that the node has, so it is measured with each of --cores. The CPU time of an idle node
+// follows.
+//   --release 88210deb   --rounds 6   --txs 60000   --accounts 1000000   --batch 10   --cores 1,2
 //   --release none: measure only this build, which saves building the release
 //   --only 'TEXT|TEXT': the workloads whose names contain one of these
-import { readdirSync, readFileSync } from 'node:fs';
-import { Chain, hanse, now, option, sleep } from '../tests/e2e/harness/chain.mjs';
-import { inProcessOf, isSelected, median, releasedProgram, table, total, withInterval } from './figures.mjs';
+import { writeFileSync } from 'node:fs';
+import { join } from 'node:path';
+import { Chain, assert, hanse, now, option, sleep } from '../tests/e2e/harness/chain.mjs';
+import { inProcessOf, isSelected, median, outputDirectory, releasedProgram, table, threadCpuUs, total, withInterval } from './figures.mjs';
+import { allowedCores } from './node-processes.mjs';
 import { alternatingOrder, compareBuilds, conditions } from './session.mjs';
 
-const [release, rounds, txs] = [option('release', '1303555a'), option('rounds', 6), option('txs', 60_000)];
+const [release, rounds, txs] = [option('release', '88210deb'), option('rounds', 6), option('txs', 60_000)];
 const single = ['writer', 'sync', 'group'], columns = [...single, 'execution', 'admission', 'work', 'network', 'rocksdb:high', 'rocksdb:low', 'all'];
 
-// Microseconds so far, by the name of the threads.
+const coreCounts = option('cores', allowedCores().length > 1 ? '1,2' : '1').split(',').map(Number);
+assert(coreCounts.every(count => count >= 1 && count <= allowedCores().length), `--cores: expected numbers from 1 to ${allowedCores().length}`);
+
+const inColumns = (threads, all) => ({ ...Object.fromEntries(columns.map(name => [name, threads[name] ?? 0])), all });
+
 function timesOf(pid) {
-  const times = Object.fromEntries(columns.map(name => [name, 0]));
-  for (const thread of readdirSync(`/proc/${pid}/task`)) {
-    const read = file => readFileSync(`/proc/${pid}/task/${thread}/${file}`, 'utf8').trim();
-    const name = read('comm'), us = parseInt(read('schedstat')) / 1000;
-    if (name in times) times[name] += us;
-    times.all += us;
-  }
-  return times;
+  const threads = threadCpuUs(pid);
+  return inColumns(threads, total(Object.values(threads), us => us));
 }
 
 function underLoad(chain, workload, count) {
@@ -53,22 +55,39 @@ if (process.argv[2] === 'one') {
 
 const builds = [['this build', hanse]];
 if (release !== 'none') builds.unshift([release, releasedProgram(release)]);
-const ceiling = times => 1e6 / Math.max(...single.map(name => times[name]));
-const rows = [], lines = [];
+const rows = [], lines = [], saved = {};
+
+// Without the node's counter of serial execution time, the execution thread's whole time is an upper bound.
+const stagesOf = times => ({ ...Object.fromEntries(single.map(name => [name, times[name]])), execution: Number.isFinite(times.serial) ? times.serial : times.execution });
+const criticalPath = times => Math.max(...Object.values(stagesOf(times)));
+
+function describePath(times) {
+  const us = criticalPath(times);
+  const [stage] = Object.entries(stagesOf(times)).find(([, one]) => one === us);
+  const isUpperBound = stage === 'execution' && !Number.isFinite(times.serial);
+  return [`${isUpperBound ? '≤ ' : ''}${us.toFixed(1)} (${stage})`, `${isUpperBound ? '≥ ' : ''}${(1e6 / us).toFixed(0)}`];
+}
 
 // `runs` has the times of each round, for each build.
 function addRows(workload, runs) {
-  for (const [i, all] of runs.entries())
-    rows.push([`${workload}, ${builds[i][0]}`, ...columns.map(name => median(all.map(one => one[name])).toFixed(1)), median(all.map(ceiling)).toFixed(0)]);
+  for (const [i, all] of runs.entries()) {
+    const times = Object.fromEntries([...columns, 'serial', 'rate'].map(name => [name, median(all.map(one => one[name]))]));
+    const cell = (name, digits) => (Number.isFinite(times[name]) ? times[name].toFixed(digits) : '');
+    rows.push([`${workload}, ${builds[i][0]}`, ...[...columns, 'serial'].map(name => cell(name, 1)), ...describePath(times), cell('rate', 0)]);
+    saved[rows.at(-1)[0]] = { ...times, criticalPath: criticalPath(times) };
+  }
+  writeFileSync(join(outputDirectory(), 'threads.json'), JSON.stringify({ at: new Date().toISOString(), results: saved }, null, 1));
   if (runs.length < 2) return;
-  lines.push(`${workload} throughput ceiling, this build ÷ ${release}: ${withInterval(runs[1].map((one, round) => ceiling(one) / ceiling(runs[0][round])))}`);
+  lines.push(`${workload}: critical path, this build ÷ ${release}: ${withInterval(runs[1].map((one, round) => criticalPath(one) / criticalPath(runs[0][round])))}`);
 }
 
 for (const workload of ['erc20', 'transfer', 'zipf', 'swap']) {
-  if (!isSelected(`distinct senders, ${workload}`)) continue;
-  const results = await compareBuilds(builds.map(([, program]) => program), { nodes: 1, workload, txs, rounds });
-  const timesIn = ({ threads, cpu }) => ({ ...Object.fromEntries(columns.map(name => [name, threads[name] ?? 0])), all: cpu });
-  addRows(`distinct senders, ${workload}`, results.map(result => result.map(timesIn)));
+  for (const cores of coreCounts) {
+    const name = `distinct senders, ${workload}, ${cores} ${cores === 1 ? 'core' : 'cores'}`;
+    if (!isSelected(name)) continue;
+    const results = await compareBuilds(builds.map(([, program]) => program), { nodes: 1, cores, workload, txs, rounds });
+    addRows(name, results.map(result => result.map(({ threads, cpu, serial, rate }) => ({ ...inColumns(threads, cpu), serial, rate }))));
+  }
 }
 for (const workload of ['transfer', 'erc20']) {
   if (!isSelected(`best case, ${workload}`)) continue;
@@ -78,4 +97,9 @@ for (const workload of ['transfer', 'erc20']) {
   addRows(`best case, ${workload}`, runs);
 }
 for (const [name, program] of isSelected('idle node') ? builds : []) lines.push(`idle node, ${name}: ${inProcessOf(program, []).toFixed(1)} ms of CPU per second`);
-console.log(`${table(['CPU µs/tx by thread', ...columns, 'ceiling, tx/s'], rows)}\n\n${lines.join('\n')}\n\n${conditions}`);
+console.log(`${table(['CPU µs/tx by thread', ...columns, 'serial execution', 'critical path', 'ceiling, tx/s', 'measured tx/s'], rows)}
+
+${lines.join('\n')}
+
+Where serial execution is not reported, the critical path uses the execution thread's whole time, which is an upper bound (≤).
+${conditions}`);
