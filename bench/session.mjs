@@ -102,7 +102,7 @@ export class Session {
   // Sends `txs` transactions at `rate` tx/s, or at full speed. Returns the figures of this run. `serial` is the execution
   // thread's CPU time outside its parallel sections, or NaN if the node does not report it.
   async run(workload, txs, rate = 0) {
-    const readSerialUs = async () => 1e6 * await this.metric(0, 'hanse_execution_serial_seconds_total');
+    const readSerialUs = () => this.metric(0, 'hanse_execution_serial_microseconds_total');
     const serialBefore = await readSerialUs();
     const report = await this.send('--workload', workload, '--txs', txs, '--pids', this.nodes.pids.join(','), ...(rate ? ['--rate', rate] : ['--batch', batch]));
     return {
