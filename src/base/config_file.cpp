@@ -48,10 +48,13 @@ std::string_view trim_invisible(std::string_view text) {
 Result<ConfigFile> ConfigFile::load(const std::string& path) {
   std::ifstream file(path, std::ios::binary);
   if (!file) return fail(Code::io, "cannot open {}", path);
-  std::string text(kSizeMax + 1, '\0');
-  file.read(text.data(), static_cast<std::streamsize>(text.size()));
+  std::string text;
+  std::array<char, 4096> chunk{};
+  while (file && text.size() <= kSizeMax) {
+    file.read(chunk.data(), static_cast<std::streamsize>(chunk.size()));
+    text.append(chunk.data(), static_cast<std::size_t>(file.gcount()));
+  }
   if (file.bad()) return fail(Code::io, "cannot read {}", path);
-  text.resize(static_cast<std::size_t>(file.gcount()));
   return parse(text, path);
 }
 

@@ -4,6 +4,10 @@
 
 #include <gtest/gtest.h>
 
+#include <fstream>
+
+#include "base/temporary_folder.hpp"
+
 namespace hanse {
 namespace {
 
@@ -88,6 +92,20 @@ TEST(ConfigFile, FindsKeysThatNobodyRead) {
             "node.ini:3: [rpc] lissten is an unknown key; check its spelling and section");
   EXPECT_EQ(file.text_or("rpc", "lissten", ""), "2");
   EXPECT_TRUE(file.check_all_read());
+}
+
+TEST(ConfigFile, LoadsAFileUpToTheSizeLimit) {
+  const TemporaryFolder folder("config");
+  const std::string path = std::string(folder.path()) + "/node.ini";
+  const std::string last_line = "\nname = n0";
+  std::ofstream(path) << std::string(ConfigFile::kSizeMax - last_line.size(), '#') << last_line;
+  auto largest = ConfigFile::load(path);
+  std::ofstream(path, std::ios::app) << '1';
+  const auto too_large = ConfigFile::load(path);
+  ASSERT_TRUE(largest);
+  EXPECT_EQ(largest->text_or("", "name", ""), "n0");
+  ASSERT_FALSE(too_large);
+  EXPECT_EQ(too_large.error().code, Code::too_large);
 }
 
 TEST(ConfigFile, SaysWhichFileCannotBeOpened) {
