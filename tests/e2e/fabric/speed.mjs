@@ -57,18 +57,19 @@ async function measure(network, pids) {
   console.log(`full load: ${Math.round(many.length / (now() - began) * 1000)} tx/s in ${blocks.size} blocks, ${cpu.all} µs of CPU per transaction (by step ${steps.join(' + ')}) ${JSON.stringify(cpu.threads)}`);
 
   const paced = proposals(option('seconds', 10) * kRate), start = now();
+  const pacedBlocks = new Set();
   let times;
   const pacedCpu = await cpuForEach(paced.length, pids, async () => {
     times = await Promise.all(paced.map(async (one, i) => {
       await sleep(start + i * 1000 / kRate - now());
       const sent = now();
-      valid(await network.send(i % 4, one));
+      pacedBlocks.add(valid(await network.send(i % 4, one)));
       return now() - sent;
     }));
   });
   times.sort((a, b) => a - b);
   const [p50, p99] = [0.5, 0.99].map(part => times[Math.floor(times.length * part)]);
-  console.log(`${kRate} tx/s: p50 ${p50.toFixed(1)} ms, p99 ${p99.toFixed(1)} ms, ${pacedCpu.all} µs of CPU per transaction ${JSON.stringify(pacedCpu.threads)}`);
+  console.log(`${kRate} tx/s in ${pacedBlocks.size} blocks: p50 ${p50.toFixed(1)} ms, p99 ${p99.toFixed(1)} ms, ${pacedCpu.all} µs of CPU per transaction ${JSON.stringify(pacedCpu.threads)}`);
   return { cpu, p50 };
 }
 
