@@ -8,6 +8,8 @@
 #include "codec/abi.hpp"
 #include "codec/tars.hpp"
 #include "computing/executor/chain_fixture.hpp"
+#include "computing/executor/coins/direct_coins.hpp"
+#include "computing/executor/token.hpp"
 #include "computing/vm/wasm_fixture.hpp"
 #include "protocol/committee.hpp"
 
@@ -25,7 +27,7 @@ struct CoinChain : Chain {
     return balances;
   }
 
-  // Appends a block, and returns its movements.
+  // Appends a block, and returns its movements. They must be the same without execution, wherever that is possible.
   Movements replay(const std::vector<Transaction>& transactions) {
     last = execute(transactions).value();
     std::vector<Transaction> ran;
@@ -33,6 +35,9 @@ struct CoinChain : Chain {
     for (const std::uint32_t place : last.run) ran.push_back(transactions[place]);
     const BlockCoins coins = replay_coins(context(), state, ran, last.receipts).value();
     EXPECT_EQ(coins.gap, "");
+    const auto direct = direct_coins(context(), state, ran, last.receipts).value();
+    is_direct = direct.has_value();
+    if (direct) EXPECT_EQ(direct->movements, coins.movements);
     append(transactions);
     return coins.movements;
   }
@@ -44,6 +49,7 @@ struct CoinChain : Chain {
   }
 
   ExecutedBlock last;
+  bool is_direct = false;  // The last block needed no execution.
 };
 
 constexpr std::uint32_t kSenderCount = 3, kAccountCount = 10;
@@ -170,6 +176,68 @@ TEST_F(CoinMovementKinds, IncludeWhatBuiltInContractsDo) {
                        {1, MovementKind::mint, {}, address(2), 5},
                        {2, MovementKind::built_in, address(2), address(1), 5},
                        {4, MovementKind::burn, address(1), {}, 14}}));
+}
+
+TEST(DirectCoins, CoverTransfersOfCoinsAndTokensWithTheirFees) {
+  for (const bool has_native_rules : {false, true}) {
+    CoinChain chain;
+    chain.config.gas_price = 1;
+    if (has_native_rules) chain.config.features.set(Feature::native_rules);
+    const Address sender = address(0);
+    chain.fund(sender, 1'000'000'000);
+    const auto priced = [](Transaction tx) {
+      tx.gas_price = 3;
+      return tx;
+    };
+    chain.replay({priced(chain.web3(sender, {}, 0, token::deployment(10)))});
+    EXPECT_FALSE(chain.is_direct);
+    const Address token = chain.last.receipts.at(0).contract_address.value();
+    const Movements movements =
+        chain.replay({priced(chain.web3(sender, address(1), 1, {}, 9)), priced(chain.web3(sender, sender, 2, {}, 9)),
+                      priced(chain.web3(sender, built_in(4), 3, {1}, 9)),
+                      priced(chain.web3(sender, token, 4, token::transfer(address(1), 4))),
+                      priced(chain.web3(sender, token, 5, token::transfer(address(1), 4), 9)),
+                      priced(chain.native(sender, token, token::transfer(address(1), 4)))});
+    EXPECT_TRUE(chain.is_direct);
+    EXPECT_EQ(movements.size(), 8U);
+  }
+}
+
+TEST_F(CoinMovementKinds, NeedExecutionOnlyForTheFunctionThatPays) {
+  using namespace vm;
+  Assembly code;
+  code.push(0).op({CALLDATALOAD}).push(224).raw(Bytes{0x1c}).push(0x01020300).op({EQ}).push(15).op({JUMPI, STOP});
+  state.put_code(config.suite, address(1), code.op({JUMPDEST}).call(address(2), 1).bytes);
+  EXPECT_EQ(replay({web3(address(0), address(1), 0, {1, 2, 3, 4}, 9)}).size(), 1U);
+  EXPECT_TRUE(is_direct);
+  EXPECT_EQ(replay({web3(address(0), address(1), 1, {1, 2, 3, 0})}).size(), 1U);
+  EXPECT_EQ(replay({web3(address(0), address(1), 2, {1, 2, 3})}).size(), 1U);  // The EVM pads the input with zeros.
+}
+
+// A jump follows each instruction, and only one word of the stack leads to a payment. The analysis misses that payment
+// if it is wrong about how the instruction moves the stack.
+TEST(DirectCoins, FollowTheStackThroughEveryInstruction) {
+  using namespace vm;
+  constexpr std::uint64_t kStopsAt = 3, kPaysAt = 5, kDepth = 9;
+  std::size_t direct_count = 0;
+  std::size_t payment_count = 0;
+  for (unsigned opcode = 0; opcode < 256; ++opcode) {
+    for (std::uint64_t paying = 0; paying < kDepth; ++paying) {
+      SCOPED_TRACE(opcode * 100 + paying);
+      Assembly code;
+      code.push(60).op({JUMP, JUMPDEST, STOP, JUMPDEST}).call(address(2), 1).op({STOP}).bytes.resize(60);
+      code.op({JUMPDEST});
+      for (std::uint64_t depth = kDepth; depth-- > 0;) code.push(depth == paying ? kPaysAt : kStopsAt);
+      code.raw(Bytes{static_cast<std::uint8_t>(opcode)}).op({POP, JUMP});
+      CoinChain chain;
+      chain.fund(address(0), 9);
+      chain.state.put_code(Suite::standard, address(1), code.bytes);
+      payment_count += chain.replay({chain.web3(address(0), address(1), 0, {}, 9)}).size() == 2;
+      direct_count += chain.is_direct;
+    }
+  }
+  EXPECT_GT(direct_count, 500U);
+  EXPECT_GT(payment_count, 80U);
 }
 
 TEST_F(CoinMovementKinds, AreUnknownIfAReceiptDiffers) {

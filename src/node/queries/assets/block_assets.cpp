@@ -5,6 +5,7 @@
 #include <algorithm>
 
 #include "computing/executor/calls/call.hpp"
+#include "computing/executor/coins/direct_coins.hpp"
 #include "computing/executor/coins/replay_coins.hpp"
 #include "node/queries/node_service.hpp"
 
@@ -14,6 +15,8 @@ namespace {
 Result<BlockCoins> replay_block(const ViewPtr& view, const BlockHeader& header, std::span<const Receipt> receipts) {
   const auto before = TRY(StatePoint::before(view, header.number));
   const auto ran = TRY(transactions_that_ran(*view, header));
+  auto direct = TRY(before->unless_unread(executor::direct_coins(before->context(), before->state(), ran, receipts)));
+  if (direct) return std::move(*direct);
   return before->unless_unread(executor::replay_coins(before->context(), before->state(), ran, receipts));
 }
 
