@@ -142,8 +142,18 @@ Result<std::vector<ledger::StoredTransaction>> stored_that_ran(const LedgerView&
 
 Result<std::vector<Transaction>> transactions_that_ran(const LedgerView& view, const BlockHeader& header) {
   auto stored = TRY(stored_that_ran(view, header));
+  const Suite suite = view.config().suite;
+  std::vector<UnverifiedTransaction> parsed;
+  parsed.reserve(stored.size());
+  for (ledger::StoredTransaction& one : stored)
+    parsed.push_back(TRY(parse_transaction(suite, {one.kind, std::move(one.encoded)})));
+  put_hashes(suite, parsed);  // Hashing many transactions together is several times faster.
   std::vector<Transaction> out;
-  for (ledger::StoredTransaction& one : stored) out.push_back(TRY(decoded(view.config().suite, std::move(one))));
+  out.reserve(parsed.size());
+  for (std::size_t i = 0; i < parsed.size(); ++i) {
+    put_sender(suite, parsed[i].tx, stored[i].sender);
+    out.push_back(std::move(parsed[i].tx));
+  }
   return out;
 }
 
