@@ -186,6 +186,8 @@ void World::watch_votes(Computer& sender, NodeNumber from, const node::SharedByt
     votes_.check_successor(from, vote->message, node.disk().durable(), node.host().view()->config().epoch);
   } else if (const auto* peer = std::get_if<group::PeerMessage>(&*envelope)) {
     if (std::holds_alternative<group::BlockReply>(*peer)) probes_.hit(Probe::served_blocks);
+  } else if (std::holds_alternative<node::HintedBlocks>(*envelope)) {
+    probes_.hit(Probe::served_blocks);
   }
 }
 

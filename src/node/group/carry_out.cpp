@@ -93,7 +93,7 @@ void GroupHost::Impl::transmit(Outgoing outgoing) {
 }
 
 // Bodies need not wait for the disk: they promise nothing.
-void GroupHost::Impl::on(const group::Gossip& effect) { peers.gossip(effect, admission->outgoing_hints()); }
+void GroupHost::Impl::on(const group::Gossip& effect) { peers.gossip(effect); }
 void GroupHost::Impl::on(const group::ServeBlocks& effect) { peers.serve_blocks(effect); }
 
 // The payload is written apart from the record, once for all records and the block that may come of it.

@@ -5,6 +5,7 @@
 
 #include <algorithm>
 
+#include "access/port/sender_scope.hpp"
 #include "base/check.hpp"
 #include "base/hex.hpp"
 #include "base/plant.hpp"
@@ -33,6 +34,14 @@ bool confirms_rest(const group::PeerMessage& message, const group::GroupStatus& 
   const auto* theirs = std::get_if<group::SyncStatus>(&message);
   return theirs && theirs->number <= own.appended && own.in_view && own.pending == own.queued &&
          config.empty_blocks == 0;
+}
+
+ClientWaiters::SubmitReply with_sender(const Transaction& tx, ClientWaiters::SubmitReply reply) {
+  return [key = port::SenderScope::key_of(tx.encoded), sender = tx.sender,
+          reply = std::move(reply)](Result<Hash> hash) mutable {
+    const port::SenderScope scope(key, sender);
+    reply(std::move(hash));
+  };
 }
 
 Result<std::unique_ptr<ledger::Ledger>> open_ledger(const GroupHostConfig& config, std::unique_ptr<kv::KvStore> store,
@@ -70,7 +79,7 @@ GroupHost::Impl::Impl(GroupHostConfig given, std::unique_ptr<ledger::Ledger> ope
       jobs(runtime.jobs()),
       client_jobs(runtime.client_jobs()),
       news_jobs(runtime.client_jobs()),
-      peers(self, *ledger, bodies, *jobs, metrics.peer_bytes_out, this->log),
+      peers(self, *ledger, bodies, hints, *jobs, metrics.peer_bytes_out, this->log),
       headers(config.key, device_requests, *ledger, peers, *jobs, metrics.dropped_messages,
               [this](CheckedHeaders checked) { inbox.push_answer(std::move(checked)); }),
       monitor(config.key, *ledger, bodies, peers, runtime, metrics, this->log) {
@@ -107,7 +116,7 @@ void GroupHost::Impl::start_incoming() {
   const auto core_is_behind = [this] { return inbox.full() || peer_bytes > kPeerBytesMax; };
   const auto pool_full = [this] { return pool_is_full.load(); };
   const auto to_core = [this](group::Event event) { tell_core(std::move(event)); };
-  admission = std::make_unique<Admission>(name.suite, *ledger, bodies, runtime, metrics,
+  admission = std::make_unique<Admission>(name.suite, *ledger, bodies, hints, runtime, metrics,
                                           AdmissionRoutes{core_is_behind, pool_full, to_core}, log, config.executors);
   incoming = std::make_unique<Incoming>(
       name,
@@ -316,7 +325,8 @@ void GroupHost::submit(EncodedTransaction transaction, ClientWaiters::SubmitRepl
   auto shared = std::make_shared<ClientWaiters::SubmitReply>(std::move(reply));
   auto decoded = [this, until_ms, shared](Result<Body> body) {
     if (!body) (*shared)(std::unexpected(body.error()));
-    else impl_->waiters.wait_for_pool((*body)->identity, (*body)->hash, until_ms, std::move(*shared));
+    else
+      impl_->waiters.wait_for_pool((*body)->identity, (*body)->hash, until_ms, with_sender(**body, std::move(*shared)));
   };
   AdmissionJob job = AdmitFromClient{std::move(transaction), now_ms + kRoomPatienceMs, std::move(decoded)};
   if (!impl_->admission->push(std::move(job))) (*shared)(std::unexpected(node_is_busy()));

@@ -111,6 +111,7 @@ struct GroupHost::Impl final : CoreHost {
   // ---- shared with other threads
   std::unique_ptr<ledger::Ledger> ledger;
   BodyStore bodies;
+  RecentHints hints;
   ClientWaiters waiters;
   Subscribers subscribers;
   TtlCache<txpool::Waiting> all_that_waits{100};

@@ -9,6 +9,7 @@
 #include <shared_mutex>
 #include <thread>
 
+#include "access/port/sender_scope.hpp"
 #include "base/hex.hpp"
 #include "base/temporary_folder.hpp"
 #include "codec/abi.hpp"
@@ -289,6 +290,23 @@ TEST(GroupHost, AfterItStoppedReadsAreAnswered) {
   const auto block = cluster.ask(0, port::GetBlock{BlockNumber{1}, true});
   ASSERT_TRUE(block) << block.error().text;
   EXPECT_EQ(block->transactions.size(), 1u);
+}
+
+TEST(GroupHost, NamesTheSenderWhenItAcceptsOrRejectsATransaction) {
+  Cluster cluster(1);
+  cluster.start();
+  const EncodedTransaction transaction = cluster.transfer(0);
+  for (const bool is_new : {true, false}) {
+    std::promise<std::pair<bool, std::optional<Address>>> seen;
+    auto future = seen.get_future();
+    cluster.service(0).handle(
+        port::SubmitTransaction{transaction}, [&, seen = std::move(seen)](const Result<Hash>& hash) mutable {
+          seen.set_value({hash.has_value(), port::SenderScope::find(port::SenderScope::key_of(transaction.bytes))});
+        });
+    const auto [is_accepted, sender] = future.get();
+    EXPECT_EQ(is_accepted, is_new);
+    EXPECT_EQ(sender, cluster.sender());
+  }
 }
 
 TEST(GroupHost, RefusalsReachTheClient) {

@@ -21,10 +21,10 @@ namespace {
 constexpr std::size_t kPeerJobsMax = 20'000;
 constexpr std::size_t kClientJobsMax = 4'000;     // beyond, a client waits longer than it would for another try
 constexpr std::size_t kBytesMax = 128u << 20;     // of what waits
-// Transactions that are taken together for each thread: the first must not wait long for the last.
-constexpr std::size_t kBatchPerThread = 128;
-// One in so many is a client's, also where peers bring enough: clients would else wait half a minute under overload.
-constexpr std::size_t kClientPart = 4;
+// Transactions that are taken together for each thread, if that many wait: the first must not wait long for the last.
+// Those of peers mostly have hints, and cost less in larger batches. Clients always get their share, because they would
+// otherwise wait half a minute under overload.
+constexpr std::size_t kFromPeersPerThread = 384, kFromClientsPerThread = 128;
 constexpr std::size_t kLanes = 8, kTogetherMax = 64;  // signers that are checked at once share their inversions
 // Hinted signatures cost less in larger batches, so they are spread over threads only in pieces of these sizes.
 constexpr std::size_t kHintedPieceMin = 96, kHintedPieceMax = 512;
@@ -58,9 +58,15 @@ std::size_t bytes_in(const AdmissionJob& job) {
     for (const TxHistory& history : peer->bodies.histories)
       bytes += sizeof(history) + history.replaced.size() * Hash::kSize;
   }
-  if (const auto* blocks = std::get_if<AdmitBlocks>(&job))
+  if (const auto* blocks = std::get_if<AdmitBlocks>(&job)) {
+    bytes += blocks->hints.size() * sizeof(TransactionHint);
     for (const CertifiedBlock& block : blocks->reply.blocks) bytes += block.proposal.payload.size();
+  }
   return bytes;
+}
+
+bool has_several_members(const GroupConfig& config) {
+  return config.sealers.size() + config.candidates.size() + config.observers.size() > 1;
 }
 
 // Returns zero if the payload is too short.
@@ -98,11 +104,12 @@ Error node_is_busy() {
   return {Code::pool_full, fmt::format("this node is busy: try again in {} ms", kRoomPatienceMs)};
 }
 
-Admission::Admission(Suite suite, const ledger::Ledger& ledger, BodyStore& bodies, Runtime& runtime,
+Admission::Admission(Suite suite, const ledger::Ledger& ledger, BodyStore& bodies, RecentHints& hints, Runtime& runtime,
                      GroupMetrics& metrics, AdmissionRoutes routes, Log log, Executors* executors)
     : suite_(suite),
       ledger_(ledger),
       bodies_(bodies),
+      hints_(hints),
       runtime_(runtime),
       metrics_(metrics),
       routes_(std::move(routes)),
@@ -149,12 +156,11 @@ std::chrono::milliseconds Admission::turn() {
     }
   };
   const std::size_t threads = runtime_.worker_limits().threads + executors::RemoteSigners::threads(executors_);
-  const std::size_t batch_max = kBatchPerThread * std::clamp<std::size_t>(threads, 2, 16);
-  const std::size_t client_share = batch_max / kClientPart;
-  take_from(from_peers_waiting_, batch_max - client_share);
+  const std::size_t shares = std::clamp<std::size_t>(threads, 2, 16);
+  take_from(from_peers_waiting_, shares * kFromPeersPerThread);
   peer_jobs_ -= jobs.size();
   const std::size_t peer_count = jobs.size();
-  if (has_room) take_from(from_clients_waiting_, std::max(batch_max, count + client_share));
+  if (has_room) take_from(from_clients_waiting_, count + shares * kFromClientsPerThread);
   client_jobs_ -= jobs.size() - peer_count;
   if (jobs.empty()) return kLookForRoom;
   take(jobs);
@@ -184,24 +190,26 @@ void Admission::take(std::vector<AdmissionJob>& jobs) {
       for (CertifiedBlock& block : blocks->reply.blocks)
         for (std::size_t i = 0; EncodedTransaction & tx : block.transactions)
           items.push_back({.encoded = &tx, .in_block = true, .listed_identity = identity_at(block.proposal, i++)});
+      offer_hints(blocks->from, blocks->hints, std::span(items).last(count_in(job)), begin_ms);
     } else {
       for_each_list(job, [&](auto list) {
         for (EncodedTransaction& tx : list) items.push_back({.encoded = &tx});
       });
     }
     if (const auto* peer = std::get_if<AdmitFromPeer>(&job))
-      offer_hints(*peer, std::span(items).last(count_in(job)), begin_ms);
+      offer_hints(peer->from, peer->hints, std::span(items).last(count_in(job)), begin_ms);
     ends.push_back(items.size());
   }
   const auto view = ledger_.view();
   // While this node sees only a few transactions at a time, so do its peers, and they could not use hints.
-  if (items.size() >= kHintedBatchMin && view->config().sealers.size() > 1)
-    for (std::size_t i = 0; i < jobs.size(); ++i)
-      if (std::holds_alternative<AdmitFromClient>(jobs[i])) items[ends[i] - 1].hint.is_wanted = true;
+  if (items.size() >= kHintedBatchMin && has_several_members(view->config()))
+    for (Item& item : items) item.hint.is_wanted = true;
   if (executors::RemoteSigners::pay_off(executors_, items.size(), saturation_.is_saturated()))
     admit_with_executors(items, *view);
   else admit(items, *view);
   saturation_.note_batch(items.size(), begin_ms, runtime_.steady_ms());
+  for (const Item& item : items)
+    if (item.body && item.hint.found) hints_.add((*item.body)->encoded, *item.hint.found);
   std::size_t first = 0;
   for (std::size_t i = 0; i < jobs.size(); ++i) {
     const std::span<Item> own(items.data() + first, ends[i] - first);
@@ -214,12 +222,13 @@ void Admission::take(std::vector<AdmissionJob>& jobs) {
         group::TransactionsAdmitted{std::exchange(from_clients_, {}), {}, false, saturation_.is_saturated()});
 }
 
-void Admission::offer_hints(const AdmitFromPeer& job, std::span<Item> items, TimeMs now_ms) const {
-  if (hint_bans_.contains(job.from, now_ms)) {
-    metrics_.hints_ignored.add(job.hints.size());
+void Admission::offer_hints(const NodeId& peer, std::span<const TransactionHint> hints, std::span<Item> items,
+                            TimeMs now_ms) const {
+  if (hint_bans_.contains(peer, now_ms)) {
+    metrics_.hints_ignored.add(hints.size());
     return;
   }
-  for (const TransactionHint& one : job.hints) items[one.index].hint.offered = &one.hint;
+  for (const TransactionHint& one : hints) items[one.index].hint.offered = &one.hint;
 }
 
 void Admission::record_hint_outcomes(const NodeId& peer, std::span<const Item> items) {
@@ -358,7 +367,6 @@ void Admission::check(std::span<Item> items, const ledger::LedgerView& view) con
 
 void Admission::finish(AdmitFromClient& job, std::span<Item> items) {
   Item& item = items.front();
-  if (item.body && item.hint.found) outgoing_hints_.add(**item.body, *item.hint.found);
   if (!item.body) metrics_.refused_transactions.add();
   else bodies_.add({&*item.body, 1});
   const bool good = item.body.has_value();
@@ -390,6 +398,7 @@ void Admission::finish(AdmitFromPeer& job, std::span<Item> items) {
 }
 
 void Admission::finish(AdmitBlocks& job, std::span<Item> items) {
+  record_hint_outcomes(job.from, items);
   std::vector<Body> bodies;
   for (Item& item : items)
     if (item.body) bodies.push_back(std::move(*item.body));

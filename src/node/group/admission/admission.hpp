@@ -15,7 +15,7 @@
 #include "base/log.hpp"
 #include "node/group/admission/hint_bans.hpp"
 #include "node/group/admission/likely_sender.hpp"
-#include "node/group/admission/outgoing_hints.hpp"
+#include "node/group/admission/recent_hints.hpp"
 #include "node/group/admission/saturation.hpp"
 #include "node/group/body_store.hpp"
 #include "node/group/health/group_metrics.hpp"
@@ -40,6 +40,7 @@ struct AdmitFromPeer {
 struct AdmitBlocks {
   NodeId from;
   group::BlockReply reply;
+  std::vector<TransactionHint> hints = {};  // Each index is that of a transaction among those of all blocks.
 };
 struct AfterAdmission {                      // called when all that peers brought before is admitted
   std::move_only_function<void()> then;
@@ -58,14 +59,13 @@ struct AdmissionRoutes {                                   // on the admission s
 
 class Admission {
  public:
-  Admission(Suite suite, const ledger::Ledger& ledger, BodyStore& bodies, Runtime& runtime, GroupMetrics& metrics,
-            AdmissionRoutes routes, Log log, Executors* executors = nullptr);
+  Admission(Suite suite, const ledger::Ledger& ledger, BodyStore& bodies, RecentHints& hints, Runtime& runtime,
+            GroupMetrics& metrics, AdmissionRoutes routes, Log log, Executors* executors = nullptr);
   ~Admission();
 
   void stop();                             // what waits and has room is still admitted; nothing more is taken
   // Takes it, unless too many jobs or bytes wait already.
   [[nodiscard]] bool push(AdmissionJob&& job);
-  OutgoingHints& outgoing_hints() { return outgoing_hints_; }
 
  private:
   struct Item {
@@ -80,7 +80,8 @@ class Admission {
   std::chrono::milliseconds turn();
   void refuse_clients(TimeMs now_ms, const Error& error);   // who wait for room no longer than until then
   void take(std::vector<AdmissionJob>& jobs);
-  void offer_hints(const AdmitFromPeer& job, std::span<Item> items, TimeMs now_ms) const;
+  void offer_hints(const NodeId& peer, std::span<const TransactionHint> hints, std::span<Item> items,
+                   TimeMs now_ms) const;
   void record_hint_outcomes(const NodeId& peer, std::span<const Item> items);
   static std::size_t count_hinted_prefix(std::span<const Item> items);
   void admit(std::span<Item> items, const ledger::LedgerView& view) const;
@@ -96,13 +97,13 @@ class Admission {
   const Suite suite_;
   const ledger::Ledger& ledger_;
   BodyStore& bodies_;
+  RecentHints& hints_;
   Runtime& runtime_;
   GroupMetrics& metrics_;
   AdmissionRoutes routes_;
   Log log_;
   Executors* const executors_;  // outlive this; null: the process has none
   LikelySender likely_sender_;
-  OutgoingHints outgoing_hints_;
   HintBans hint_bans_;
   Saturation saturation_;
   std::vector<TxSummary> from_clients_;  // of the batch, not yet told to the core

@@ -16,9 +16,10 @@ TEST(Admission, WhatCameWhileItsBlockWasWrittenMayBeDropped) {
   Registry registry;
   GroupMetrics metrics(registry, "group0");
   BodyStore bodies(1 << 20);
+  RecentHints hints;
   const auto ledger = *ledger::Ledger::open(kv::open_memory(), ledger::genesis_of());
   const auto no = [] { return false; };
-  Admission admission(Suite::standard, *ledger, bodies, threads, metrics, {no, no, [](group::Event) {}}, Log());
+  Admission admission(Suite::standard, *ledger, bodies, hints, threads, metrics, {no, no, [](group::Event) {}}, Log());
 
   Transaction tx;
   tx.kind = TransactionKind::web3;
@@ -46,9 +47,11 @@ TEST(Admission, KeepsFetchedBodiesOfALaterEpochUnderTheListedIdentities) {
   Registry registry;
   GroupMetrics metrics(registry, "group0");
   BodyStore bodies(1 << 20);
+  RecentHints hints;
   const auto ledger = *ledger::Ledger::open(kv::open_memory(), ledger::genesis_of());
   const auto no = [] { return false; };
-  Admission admission(Suite::standard, *ledger, bodies, threads, metrics, {no, no, [](const group::Event&) {}}, Log());
+  Admission admission(Suite::standard, *ledger, bodies, hints, threads, metrics, {no, no, [](const group::Event&) {}},
+                      Log());
 
   const KeyPair account = *KeyPair::from_secret(Suite::standard, ledger::hash(5));
   CertifiedBlock block;

@@ -9,6 +9,7 @@
 #include "crypto/simd/engine.hpp"
 #include "node/group/admission/admission.hpp"
 #include "node/group/peers/envelope.hpp"
+#include "node/group/peers/peers.hpp"
 #include "node/runtime/threads.hpp"
 #include "storage/ledger/test_block.hpp"
 
@@ -42,10 +43,12 @@ struct HintingNode {
   Registry registry;
   GroupMetrics metrics{registry, "group0"};
   BodyStore bodies{1 << 20};
+  RecentHints hints;
   std::unique_ptr<ledger::Ledger> chain = ledger::Ledger::open(kv::open_memory(), two_sealers()).value();
   Admission admission{Suite::standard,
                       *chain,
                       bodies,
+                      hints,
                       threads,
                       metrics,
                       {[] { return false; }, [] { return false; }, [](const group::Event&) {}},
@@ -74,11 +77,30 @@ class SignatureHints : public testing::Test {
     return bodies;
   }
   AdmitFromPeer gossip(std::uint8_t peer, std::span<const Body> bodies) {
-    const Bytes bytes = encode_bodies(bodies, false, 0, {}, first_.admission.outgoing_hints().take(bodies));
+    const Bytes bytes = encode_bodies(bodies, false, 0, {}, first_.hints.find(bodies));
     auto message = std::get<HintedBodies>(decode_envelope(bytes).value());
     return {NodeId{{peer}}, std::move(message.bodies), std::move(message.hints)};
   }
   void receive(const std::vector<AdmitFromPeer>& messages) { second_.admit({messages.begin(), messages.end()}); }
+  // Stores the transactions as the first two blocks of `server`, and returns its response to a request for them.
+  static AdmitBlocks serve(HintingNode& server, std::span<const Body> bodies) {
+    for (const BlockNumber number : {1, 2}) {
+      ledger::TestBlock block(number);
+      block.transactions = plain(number == 1 ? bodies.first(5) : bodies.subspan(5));
+      block.proposal.payload.clear();
+      for (const Transaction* tx : block.transactions) append(block.proposal.payload, tx->identity);
+      block.append_to(*server.chain);
+    }
+    const auto jobs = server.threads.jobs();
+    Peers peers(NodeId(), *server.chain, server.bodies, server.hints, *jobs, server.metrics.peer_bytes_out, Log());
+    SharedBytes sent;
+    peers.connect({.send = [&](std::span<const NodeId>, SharedBytes bytes) { sent = std::move(bytes); }});
+    peers.serve_blocks({server.chain->view()->config().sealers[0].node, 1, 2});
+    jobs->wait();
+    auto message = std::get<HintedBlocks>(decode_envelope(*sent).value());
+    return {NodeId{{1}}, std::move(message.reply), std::move(message.hints)};
+  }
+  void receive_blocks(const AdmitBlocks& message) { second_.admit({&message, &message + 1}); }
   void expect_received(std::span<const Body> bodies) const {
     for (const Body& body : bodies) {
       const Body received = second_.bodies.find(body->identity);
@@ -100,7 +122,7 @@ TEST_F(SignatureHints, OfWaitingMessagesShareABatch) {
   EXPECT_EQ(second_.metrics.hints_accepted.value(), 40u);
 }
 
-TEST_F(SignatureHints, AreNotSentAtLowLoad) { EXPECT_TRUE(first_.admission.outgoing_hints().take(submit(1)).empty()); }
+TEST_F(SignatureHints, AreNotSentAtLowLoad) { EXPECT_TRUE(first_.hints.find(submit(1)).empty()); }
 
 TEST_F(SignatureHints, AreIgnoredOnlyFromThePeerThatSentAWrongOne) {
   const auto bodies = submit(40);
@@ -117,6 +139,68 @@ TEST_F(SignatureHints, AreIgnoredOnlyFromThePeerThatSentAWrongOne) {
   EXPECT_EQ(second_.metrics.hints_ignored.value(), 40u);
   EXPECT_EQ(second_.metrics.hints_accepted.value(), 50u);
   EXPECT_EQ(second_.bodies.size(), 180u);
+}
+
+TEST_F(SignatureHints, OfServedBlocksShareABatchAndArePassedOn) {
+  const auto bodies = submit(40);
+  receive_blocks(serve(first_, bodies));
+  expect_received(bodies);
+  EXPECT_EQ(second_.metrics.hints_accepted.value(), 40u);
+  EXPECT_EQ(serve(second_, bodies).hints, first_.hints.find(bodies));
+}
+
+TEST_F(SignatureHints, OfGossipAreServedWithItsBlocks) {
+  const auto bodies = submit(40);
+  receive({gossip(1, bodies)});
+  EXPECT_EQ(serve(second_, bodies).hints, first_.hints.find(bodies));
+}
+
+TEST_F(SignatureHints, OfABlockCannotChangeASenderAndAreNotPassedOnIfWrong) {
+  const auto bodies = submit(40);
+  AdmitBlocks faulty = serve(first_, bodies);
+  faulty.hints[3].hint.key = faulty.hints[4].hint.key;
+  faulty.reply.blocks[0].transactions[3].named_sender = bodies[4]->sender;
+  receive_blocks(faulty);
+  expect_received(bodies);
+  EXPECT_EQ(second_.metrics.hints_wrong.value(), 1u);
+  EXPECT_EQ(second_.hints.find(bodies), first_.hints.find(bodies));
+
+  receive_blocks(faulty);
+  EXPECT_EQ(second_.metrics.hints_ignored.value(), 40u);
+}
+
+TEST_F(SignatureHints, OfABlockDoNotValidateAnInvalidSignature) {
+  const auto bodies = submit(40);
+  AdmitBlocks faulty = serve(first_, bodies);
+  Bytes& forged = faulty.reply.blocks[0].transactions[3].bytes;
+  forged.back() ^= 1;  // The signature now belongs to another key.
+  Bytes& invalid = faulty.reply.blocks[0].transactions[4].bytes;
+  invalid[invalid.size() - 32] = 0xfe;  // Its s is too high.
+  receive_blocks(faulty);
+  const Body stored = second_.bodies.find(keccak256(forged));
+  ASSERT_TRUE(stored);
+  EXPECT_NE(stored->sender, bodies[3]->sender);
+  EXPECT_FALSE(second_.bodies.find(bodies[3]->identity));
+  EXPECT_FALSE(second_.bodies.find(keccak256(invalid)));
+  EXPECT_EQ(second_.bodies.size(), 39u);
+  EXPECT_EQ(second_.metrics.hints_accepted.value(), 0u);
+}
+
+TEST(HintedBlocks, AreOrdinaryBlocksToADecoderWithoutHints) {
+  const group::BlockReply reply{{{.transactions = {{TransactionKind::web3, {1, 2}}}}}};
+  const Bytes hinted = encode_blocks({reply, {{0, {Hash{{1}}, PublicKey{{2}}}}}});
+  EXPECT_EQ(encode_peer(tars::decode<group::BlockReply>(BytesView(hinted).subspan(1)).value()), encode_peer(reply));
+  EXPECT_EQ(encode_blocks({reply, {}}), encode_peer(reply));
+}
+
+TEST(HintedBlocks, MustContainTheTransactionsOfTheirHints) {
+  const CertifiedBlock block{.transactions = {{TransactionKind::web3, {1}}}};
+  const auto decode = [&](std::vector<TransactionHint> hints) {
+    return decode_envelope(encode_blocks({{{block, block}}, std::move(hints)}));
+  };
+  EXPECT_TRUE(decode({{1, {}}}));
+  EXPECT_EQ(decode({{2, {}}}).error().code, Code::bad_encoding);
+  EXPECT_EQ(decode(std::vector<TransactionHint>(3)).error().code, Code::too_large);
 }
 
 TEST(HintedBodies, AreOrdinaryBodiesToADecoderWithoutHints) {
@@ -137,19 +221,20 @@ Body with_encoding(std::size_t number) {
   return std::make_shared<const Transaction>(Transaction{.encoded = to_bytes(ledger::hash(number))});
 }
 
-TEST(OutgoingHints, AreNotSentWithAnotherSignatureOfTheSameTransaction) {
-  OutgoingHints hints;
-  hints.add(*with_encoding(1), {});
+TEST(RecentHints, AreNotSentWithAnotherSignatureOfTheSameTransaction) {
+  RecentHints hints;
+  hints.add(with_encoding(1)->encoded, {});
   const Body other[] = {with_encoding(2)};
-  EXPECT_TRUE(hints.take(other).empty());
+  EXPECT_TRUE(hints.find(other).empty());
 }
 
-TEST(OutgoingHints, AreTakenOnceAndBounded) {
-  OutgoingHints hints;
-  for (std::size_t i = 0; i <= OutgoingHints::kCountMax; ++i) hints.add(*with_encoding(i), {});
-  const Body bodies[] = {with_encoding(0), with_encoding(OutgoingHints::kCountMax)};
-  EXPECT_EQ(hints.take(bodies), (std::vector<TransactionHint>{{1, {}}}));
-  EXPECT_TRUE(hints.take(bodies).empty());
+TEST(RecentHints, ForgetTheOldest) {
+  RecentHints hints;
+  for (std::size_t i = 0; i <= RecentHints::kCountMax; ++i) hints.add(ledger::hash(i), {ledger::hash(i)});
+  hints.add(ledger::hash(1), {});
+  const Body bodies[] = {with_encoding(0), with_encoding(1), with_encoding(RecentHints::kCountMax)};
+  EXPECT_EQ(hints.find(bodies),
+            (std::vector<TransactionHint>{{1, {ledger::hash(1)}}, {2, {ledger::hash(RecentHints::kCountMax)}}}));
 }
 
 TEST(HintBans, ExpireAndApplyToAllPeersWhenTooMany) {

@@ -75,6 +75,15 @@ Result<void> check_bounds(const group::BlockReply& message) {
 template <class Message>
 Result<void> check_bounds(const Message&) { return {}; }
 
+Result<void> check_hints(std::span<const TransactionHint> hints, std::size_t transaction_count) {
+  TRY(check_count(hints.size(), transaction_count, "hints"));
+  for (const TransactionHint& hint : hints)
+    if (hint.index >= transaction_count)
+      return fail(Code::bad_encoding, "the message has {} transactions, but a hint refers to index {}",
+                  transaction_count, hint.index);
+  return {};
+}
+
 template <class Message>
 Result<Envelope> decode_vote(BytesView body) {
   auto vote = TRY(tars::decode<VoteBody<Message>>(body, kItemsBytesMax));
@@ -92,12 +101,17 @@ Result<Envelope> decode_peer<group::Bodies>(BytesView body) {
   auto message = TRY(tars::decode<HintedBodies>(body, kItemsBytesMax));
   TRY(check_bounds(message.bodies));
   if (message.hints.empty()) return group::PeerMessage(std::move(message.bodies));
-  const std::size_t count = message.bodies.transactions.size();
-  TRY(check_count(message.hints.size(), count, "hints"));
-  for (const TransactionHint& hint : message.hints)
-    if (hint.index >= count)
-      return fail(Code::bad_encoding, "the message has {} transactions, but a hint refers to index {}", count,
-                  hint.index);
+  TRY(check_hints(message.hints, message.bodies.transactions.size()));
+  return message;
+}
+template <>
+Result<Envelope> decode_peer<group::BlockReply>(BytesView body) {
+  auto message = TRY(tars::decode<HintedBlocks>(body, kItemsBytesMax));
+  TRY(check_bounds(message.reply));
+  if (message.hints.empty()) return group::PeerMessage(std::move(message.reply));
+  std::size_t count = 0;
+  for (const CertifiedBlock& block : message.reply.blocks) count += block.transactions.size();
+  TRY(check_hints(message.hints, count));
   return message;
 }
 
@@ -124,6 +138,10 @@ Bytes encode_vote(const ordering::Message& message, BytesView signature) {
 Bytes encode_peer(const group::PeerMessage& message) {
   const auto kind = static_cast<std::uint8_t>(kFirstPeer + message.index());
   return std::visit([&](const auto& one) { return framed(kind, one); }, message);
+}
+
+Bytes encode_blocks(const HintedBlocks& blocks) {
+  return framed(static_cast<std::uint8_t>(kFirstPeer + group::PeerMessage(group::BlockReply{}).index()), blocks);
 }
 
 Bytes encode_signed_headers(const SignedHeaders& headers) { return framed(kSignedHeaders, headers); }

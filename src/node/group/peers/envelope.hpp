@@ -41,7 +41,17 @@ struct HintedBodies {
   }
 };
 
-using Envelope = std::variant<SignedVote, group::PeerMessage, SignedHeaders, HintedBodies>;
+// The same for a BlockReply. A hint's index counts the transactions of all blocks.
+struct HintedBlocks {
+  group::BlockReply reply;
+  std::vector<TransactionHint> hints;
+  static void fields(auto& self, auto&& field) {
+    group::BlockReply::fields(self.reply, field);
+    field(2, self.hints);
+  }
+};
+
+using Envelope = std::variant<SignedVote, group::PeerMessage, SignedHeaders, HintedBodies, HintedBlocks>;
 
 constexpr std::size_t kEnvelopeBytesMax = 32u << 20;
 constexpr std::size_t kBodiesCountMax = 10'000;         // hashes of a BodyRequest, transactions of Bodies
@@ -54,6 +64,7 @@ constexpr std::size_t kItemsBytesMax = 32u << 20;
 
 Bytes encode_vote(const ordering::Message& message, BytesView signature);
 Bytes encode_peer(const group::PeerMessage& message);
+Bytes encode_blocks(const HintedBlocks& blocks);  // Without hints, the result is that of encode_peer.
 Bytes encode_signed_headers(const SignedHeaders& headers);
 
 // Bodies without the copies that a Bodies value would need.

@@ -16,6 +16,12 @@ Bytes encoded(const Envelope& envelope) {
     tars::encode_to(bytes, *hinted);
     return bytes;
   }
+  if (const auto* blocks = std::get_if<HintedBlocks>(&envelope)) {
+    std::size_t count = 0;
+    for (const CertifiedBlock& block : blocks->reply.blocks) count += block.transactions.size();
+    for (const TransactionHint& hint : blocks->hints) CHECK(hint.index < count);
+    return encode_blocks(*blocks);
+  }
   return encode_signed_headers(std::get<SignedHeaders>(envelope));
 }
 

@@ -94,6 +94,8 @@ void Incoming::route(Decoded& message) {
     routes_.signed_headers(message.from, std::move(*headers));
   } else if (auto* hinted = std::get_if<HintedBodies>(&envelope)) {
     routes_.to_admission(AdmitFromPeer{message.from, std::move(hinted->bodies), std::move(hinted->hints)});
+  } else if (auto* served = std::get_if<HintedBlocks>(&envelope)) {
+    routes_.to_admission(AdmitBlocks{message.from, std::move(served->reply), std::move(served->hints)});
   } else {
     auto& peer = std::get<group::PeerMessage>(envelope);
     if (auto* bodies = std::get_if<group::Bodies>(&peer)) routes_.to_admission(AdmitFromPeer{message.from, std::move(*bodies)});

@@ -4,7 +4,7 @@
 
 #include <algorithm>
 
-#include "node/group/admission/outgoing_hints.hpp"
+#include "node/group/admission/recent_hints.hpp"
 #include "node/group/peers/envelope.hpp"
 #include "protocol/rotation.hpp"
 #include "scheduling/sync/sources.hpp"
@@ -14,6 +14,7 @@ namespace {
 
 constexpr std::size_t kGossipBytesMax = 1u << 20;  // of one message
 constexpr std::size_t kServedBytesMax = 8u << 20;  // blocks of one reply; the first always goes
+constexpr std::size_t kServedHintsMax = 50'000;    // 5.5 MB, which fit in a message with that many bytes of blocks
 constexpr int kServingMax = 4;                     // replies being read at once; a request beyond is dropped
 constexpr std::size_t kBodiesBytesMax = 8u << 20;  // per response; the peer requests the rest again
 constexpr std::size_t kFewBytes = 64u << 10;       // faster to encode inline than to wake a thread
@@ -34,6 +35,16 @@ std::vector<TxHistory> histories_of(std::span<const Body> bodies, std::span<cons
     histories = {found + 1, histories.end()};
   }
   return out;
+}
+
+// A larger block may leave no room for hints in the message.
+SharedBytes encode_with_hints(group::BlockReply reply, const RecentHints& recent) {
+  std::size_t first_bytes = 0;
+  for (const EncodedTransaction& tx : reply.blocks.front().transactions) first_bytes += tx.bytes.size();
+  std::vector<TransactionHint> hints;
+  if (first_bytes <= kServedBytesMax) hints = recent.find(reply.blocks);
+  hints.resize(std::min(hints.size(), kServedHintsMax));
+  return std::make_shared<const Bytes>(encode_blocks({std::move(reply), std::move(hints)}));
 }
 
 }  // namespace
@@ -74,7 +85,7 @@ void Peers::send_to_listeners(SharedBytes bytes) const {
     send_to(listeners, std::move(bytes));
 }
 
-void Peers::gossip(const group::Gossip& gossip, OutgoingHints& hints) const {
+void Peers::gossip(const group::Gossip& gossip) const {
   const std::vector<Body> found = bodies_.find_all(gossip.hashes);
   const auto entrant = imminent_entrant(*ledger_.view());
   for (std::size_t first = 0; first < found.size();) {
@@ -83,7 +94,7 @@ void Peers::gossip(const group::Gossip& gossip, OutgoingHints& hints) const {
       bytes += found[last++]->encoded.size();
     const auto batch = std::span(found).subspan(first, last - first);
     const auto message = std::make_shared<const Bytes>(
-        encode_bodies(batch, false, gossip.submitted_ms, histories_of(batch, gossip.histories), hints.take(batch)));
+        encode_bodies(batch, false, gossip.submitted_ms, histories_of(batch, gossip.histories), hints_.find(batch)));
     send_to_sealers(message);
     if (entrant && *entrant != self_) send(*entrant, message);
     first = last;
@@ -110,8 +121,7 @@ void Peers::serve_blocks(const group::ServeBlocks& request) {
       if (!reply.blocks.empty() && bytes > kServedBytesMax) break;
       reply.blocks.push_back(std::move(*block));
     }
-    if (!reply.blocks.empty())
-      send(request.to, std::make_shared<const Bytes>(encode_peer(group::PeerMessage(std::move(reply)))));
+    if (!reply.blocks.empty()) send(request.to, encode_with_hints(std::move(reply), hints_));
     --serving_blocks_;
   });
 }

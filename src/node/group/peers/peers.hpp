@@ -20,14 +20,20 @@
 
 namespace hanse::node {
 
-class OutgoingHints;
+class RecentHints;
 
 class Peers {
  public:
   // The referenced objects must outlive this one, and its jobs must end before it is destroyed.
-  Peers(const NodeId& self, const ledger::Ledger& ledger, const BodyStore& bodies, Jobs& jobs, Counter& bytes_out,
-        Log log)
-      : self_(self), ledger_(ledger), bodies_(bodies), jobs_(jobs), bytes_out_(bytes_out), log_(std::move(log)) {}
+  Peers(const NodeId& self, const ledger::Ledger& ledger, const BodyStore& bodies, const RecentHints& hints, Jobs& jobs,
+        Counter& bytes_out, Log log)
+      : self_(self),
+        ledger_(ledger),
+        bodies_(bodies),
+        hints_(hints),
+        jobs_(jobs),
+        bytes_out_(bytes_out),
+        log_(std::move(log)) {}
   void connect(Network network) { network_ = std::move(network); }
   void set_connected(const NodeId& peer, bool connected);
 
@@ -40,7 +46,7 @@ class Peers {
   void broadcast(SharedBytes bytes) const;
   void send_to_sealers(SharedBytes bytes) const;
   void send_to_listeners(SharedBytes bytes) const;  // Sends to the observers that this node serves.
-  void gossip(const group::Gossip& gossip, OutgoingHints& hints) const;
+  void gossip(const group::Gossip& gossip) const;
 
   // Both drop a request that exceeds the limits. Its sender retries.
   void serve_bodies(const NodeId& from, const group::BodyRequest& request);
@@ -52,6 +58,7 @@ class Peers {
   const NodeId self_;
   const ledger::Ledger& ledger_;
   const BodyStore& bodies_;
+  const RecentHints& hints_;
   Jobs& jobs_;
   Counter& bytes_out_;  // a message counts once for each receiver that is connected
   const Log log_;
