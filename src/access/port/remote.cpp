@@ -2,6 +2,8 @@
 // Copyright the Hanse authors
 #include "access/port/remote.hpp"
 
+#include "access/port/sender_scope.hpp"
+
 namespace hanse::port {
 namespace {
 
@@ -57,16 +59,40 @@ Head without_extension(Head head) {
   return head;
 }
 
+// Carry a SenderScope between processes. Older nodes skip `wants_sender` and reply with the hash alone, which has tag
+// 0. Older RPC services reject anything after the hash, so the node sends the sender only on request.
+struct SubmitForSender {
+  SubmitTransaction request;
+  bool wants_sender = false;
+  static void fields(auto& self, auto&& field) {
+    SubmitTransaction::fields(self.request, field);
+    field(2, self.wants_sender);
+  }
+};
+struct HashAndSender {
+  Hash hash;
+  std::optional<Address> sender;
+  static void fields(auto& self, auto&& field) { field(0, self.hash), field(1, self.sender); }
+};
+
 template <class PortWire>
 struct Encoder {
   template <class Request>
   void handle(const Request& request, ReplyTo<Request> reply) {
     EncodedCall call{PortWire::template head_of<Request>(), PortWire::body_of(request), kAnswerWithinMs};
     if constexpr (requires { request.timeout_ms; }) call.timeout_ms = request.timeout_ms + kAfterWaitMs;
-    if constexpr (std::same_as<Request, SubmitTransaction>) call.timeout_ms = kSubmitWithinMs;
     if (is_confined(request)) call.head.request += kConfinedRequest;
     else if (is_extended(request)) call.head.request += kExtendedRequest;
     transport(std::move(call), decoding(std::move(reply)));
+  }
+  void handle(SubmitTransaction request, ReplyTo<SubmitTransaction> reply) {
+    const std::uint64_t key = SenderScope::key_of(request.transaction.bytes);
+    const SubmitForSender submit{std::move(request), true};
+    transport({PortWire::template head_of<SubmitTransaction>(), PortWire::body_of(submit), kSubmitWithinMs},
+              decoding<HashAndSender>([key, reply = std::move(reply)](const Result<HashAndSender>& result) mutable {
+                const SenderScope scope(key, result ? result->sender : std::nullopt);
+                reply(result ? Result<Hash>(result->hash) : pass(result));
+              }));
   }
   Transport transport;
 };
@@ -109,6 +135,15 @@ struct Checker {
   bool runs_scripts = false;
 };
 
+void submit_for_sender(Checker& checker, SubmitTransaction request, RawReply reply) {
+  const std::uint64_t key = SenderScope::key_of(request.transaction.bytes);
+  checker.handle(std::move(request),
+                 [key, reply = encoding<HashAndSender>(std::move(reply))](const Result<Hash>& hash) mutable {
+                   if (hash) reply(HashAndSender{*hash, SenderScope::find(key)});
+                   else reply(pass(hash));
+                 });
+}
+
 }  // namespace
 
 GroupPorts remote(const Transport& transport) {
@@ -117,6 +152,12 @@ GroupPorts remote(const Transport& transport) {
 
 void serve(const GroupPorts& group, bool runs_scripts, const Head& head, BytesView body, RawReply reply) {
   Checker checker{group, runs_scripts};
+  if (reply && head.port == PortId::node && head.request == NodeWire::index_of<SubmitTransaction>()) {
+    if (auto submit = tars::decode<SubmitForSender>(body); submit && submit->wants_sender) {
+      submit_for_sender(checker, std::move(submit->request), std::move(reply));
+      return;
+    }
+  }
   if (head.port == PortId::health) HealthWire::serve(checker, head, body, std::move(reply));
   else NodeWire::serve(checker, without_extension(head), body, std::move(reply));
 }

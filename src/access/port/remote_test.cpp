@@ -4,6 +4,7 @@
 
 #include <gtest/gtest.h>
 
+#include "access/port/sender_scope.hpp"
 #include "access/port/test_link.hpp"
 
 namespace hanse::port {
@@ -63,6 +64,52 @@ TEST_F(Served, AConfinedCallTravelsUnderANumberThatNodesWithTheFirstExtensionRej
   service.node->send(EstimateGas{{.path = "/apps/a", .is_confined = true}}, [](const auto&) {});
   EXPECT_GE(sent.request, kFirstExtension + std::tuple_size_v<NodePort>);
   EXPECT_EQ(request_name(sent), "EstimateGas");
+}
+
+// Accepts each submission like a node, and finds the sender 7 for the transaction {1}.
+struct SenderFinder {
+  template <class Request>
+  void handle(const Request&, ReplyTo<Request> reply) const {
+    const SenderScope scope(SenderScope::key_of(Bytes{1}), Address{{7}});
+    if constexpr (std::same_as<Request, SubmitTransaction>) reply(Hash{{9}});
+  }
+};
+
+struct SubmittedSender : testing::Test {
+  static std::optional<Address> submit(const GroupPorts& service, const Bytes& bytes) {
+    Result<Hash> replied;
+    std::optional<Address> sender;
+    service.node->send(SubmitTransaction{{TransactionKind::web3, bytes}}, [&](Result<Hash> hash) {
+      replied = std::move(hash);
+      sender = SenderScope::find(SenderScope::key_of(bytes));
+    });
+    EXPECT_EQ(replied.value(), Hash{{9}});
+    return sender;
+  }
+
+  SenderFinder finder;
+  GroupPorts node{local<NodePort>(finder), nullptr};
+};
+
+TEST_F(SubmittedSender, ReachesTheServiceOnlyForItsOwnTransaction) {
+  EXPECT_EQ(submit(encoded(node), {1}), Address{{7}});
+  EXPECT_EQ(submit(encoded(node), {2}), std::nullopt);
+  EXPECT_EQ(submit(node, {2}), std::nullopt);
+}
+
+TEST_F(SubmittedSender, IsUnknownIfTheNodeIsOlder) {
+  const GroupPorts service = remote([&](const EncodedCall& call, RawReply reply) {
+    EXPECT_EQ(tars::decode<SubmitTransaction>(*call.body).value().transaction.bytes, Bytes{1});
+    reply(EncodedReply{tars::encode(Hash{{9}})});
+  });
+  EXPECT_EQ(submit(service, {1}), std::nullopt);
+}
+
+TEST_F(SubmittedSender, IsNotSentToAnOlderService) {
+  Answers<EncodedReply> answers;
+  serve(node, false, NodeWire::head_of<SubmitTransaction>(),
+        tars::encode(SubmitTransaction{{TransactionKind::web3, {1}}}), answers.reply());
+  EXPECT_EQ(answers.at(0).value().body, tars::encode(Hash{{9}}));
 }
 
 TEST_F(Served, OnlyWhatAFacadeWouldAskReachesTheNode) {

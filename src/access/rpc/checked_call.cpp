@@ -3,6 +3,7 @@
 #include "access/rpc/checked_call.hpp"
 
 #include "access/auth/audit/audit_record.hpp"
+#include "access/port/sender_scope.hpp"
 #include "access/rpc/confined/confined_view.hpp"
 
 namespace hanse::rpc {
@@ -21,6 +22,24 @@ std::uint64_t base_cost(MethodClass method_class, bool runs_long) {
   const bool is_heavy = runs_long || method_class == MethodClass::send;
   if (method_class == MethodClass::trace) return kTraceCost;
   return is_heavy ? kHeavyCost : 1;
+}
+
+// Runs within the node's reply. If the node was too busy to check the signature, its thread must not check it here.
+std::optional<Address> find_sender(Suite suite, EncodedTransaction transaction, const Result<Hash>& outcome) {
+  if (const auto sender = port::SenderScope::find(port::SenderScope::key_of(transaction.bytes))) return sender;
+  if (!outcome && (outcome.error().code == Code::pool_full || outcome.error().code == Code::invalid_signature))
+    return std::nullopt;
+  const auto decoded = decode_transaction(suite, std::move(transaction));
+  return decoded ? std::optional(decoded->sender) : std::nullopt;
+}
+
+// A rejected transaction changes nothing and costs its sender nothing, so a flood of them must be aggregated.
+void record_submission(const auth::Client& client, auth::AuditEvent event, const Result<Hash>& hash) {
+  event.kind = hash ? AuditKind::change : AuditKind::denial;
+  event.outcome = hash ? "ok" : "failed";
+  if (hash) event.transaction = to_hex0x(*hash);
+  else event.detail = hash.error().text;
+  client.record(std::move(event));
 }
 
 }  // namespace
@@ -42,17 +61,18 @@ struct CheckedCall::View {
   }
 
   void handle(port::SubmitTransaction request, port::ReplyTo<port::SubmitTransaction> reply) const {
-    // The node recovers the sender again, but does not return it.
+    auth::AuditLog& audit = call->client_->audit_log();
+    if (!call->checks_senders() && !audit.writes_ahead()) {
+      submit_unverified(std::move(request), std::move(reply));
+      return;
+    }
     const auto decoded = decode_transaction(suite, request.transaction);
     if (const auto allowed = call->check_sender(decoded); !allowed) {
       reply(pass(allowed));
       return;
     }
-    auth::AuditEvent event{.action = std::string(call->method_),
-                           .group = call->group_.value_or(""),
-                           .target = decoded && decoded->to ? to_hex0x(*decoded->to) : "",
-                           .sender = decoded ? to_hex0x(decoded->sender) : ""};
-    auth::AuditLog& audit = call->client_->audit_log();
+    auth::AuditEvent event = event_for(decoded ? decoded->to : std::nullopt);
+    if (decoded) event.sender = to_hex0x(decoded->sender);
     if (!decoded || !audit.writes_ahead()) {
       submit(std::move(request), std::move(event), std::move(reply));
       return;
@@ -68,18 +88,34 @@ struct CheckedCall::View {
     });
   }
 
-  // A rejected transaction changes nothing and costs its sender nothing, so a flood of them must be aggregated.
+  auth::AuditEvent event_for(const std::optional<Address>& to) const {
+    return {
+        .action = std::string(call->method_), .group = call->group_.value_or(""), .target = to ? to_hex0x(*to) : ""};
+  }
+
   void submit(port::SubmitTransaction request, auth::AuditEvent event,
               port::ReplyTo<port::SubmitTransaction> reply) const {
     node->send(std::move(request),
                [call = call, event = std::move(event), reply = std::move(reply)](Result<Hash> hash) mutable {
-                 event.kind = hash ? AuditKind::change : AuditKind::denial;
-                 event.outcome = hash ? "ok" : "failed";
-                 if (hash) event.transaction = to_hex0x(*hash);
-                 else event.detail = hash.error().text;
-                 call->client_->record(std::move(event));
+                 record_submission(*call->client_, std::move(event), hash);
                  reply(std::move(hash));
                });
+  }
+
+  // Leaves the recovery of the sender to the node.
+  void submit_unverified(port::SubmitTransaction request, port::ReplyTo<port::SubmitTransaction> reply) const {
+    auto parsed = parse_transaction(suite, request.transaction);
+    if (!parsed) {
+      submit(std::move(request), event_for(std::nullopt), std::move(reply));
+      return;
+    }
+    node->send(std::move(request), [call = call, suite = suite, event = event_for(parsed->tx.to),
+                                    transaction = EncodedTransaction{parsed->tx.kind, std::move(parsed->tx.encoded)},
+                                    reply = std::move(reply)](Result<Hash> hash) mutable {
+      if (const auto sender = find_sender(suite, std::move(transaction), hash)) event.sender = to_hex0x(*sender);
+      record_submission(*call->client_, std::move(event), hash);
+      reply(std::move(hash));
+    });
   }
 
   void handle(port::CallContract request, port::ReplyTo<port::CallContract> reply) const {
@@ -166,9 +202,13 @@ port::Caller<port::NodePort> CheckedCall::view_of(port::Caller<port::NodePort> n
   });
 }
 
-Result<void> CheckedCall::check_sender(const Result<Transaction>& transaction) {
+bool CheckedCall::checks_senders() const {
   const auth::Role& role = *client_->caller().role;
-  if (client_->is_confined() || (!role.senders && !role.is_confined)) return {};  // A confined view checks it itself.
+  return !client_->is_confined() && (role.senders || role.is_confined);  // A confined view checks them itself.
+}
+
+Result<void> CheckedCall::check_sender(const Result<Transaction>& transaction) {
+  if (!checks_senders()) return {};
   if (!transaction) return pass(transaction);
   auth::Action with_sender = action();
   with_sender.sender = transaction->sender;

@@ -35,6 +35,7 @@ class CheckedCall : public std::enable_shared_from_this<CheckedCall> {
  private:
   struct View;
   auth::Action action() const;
+  bool checks_senders() const;
   Result<void> check_sender(const Result<Transaction>& transaction);
   void finish();
 

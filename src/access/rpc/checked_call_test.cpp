@@ -9,6 +9,7 @@
 
 #include "access/auth/audit/audit_search.hpp"
 #include "access/auth/gate.hpp"
+#include "access/port/sender_scope.hpp"
 #include "access/rpc/ask_test_node.hpp"
 #include "base/temporary_folder.hpp"
 
@@ -111,6 +112,32 @@ TEST_F(CheckedCallTest, RecordsTheSenderAndWhatWasRead) {
   ASSERT_EQ(call(), 0);
   EXPECT_EQ(recorded("sendTransaction").sender, to_hex0x(asked_.node.transaction(1).sender));
   EXPECT_EQ(recorded("eth_call").detail, R"([{"to":")" + to_hex0x(test_address(1)) + R"("}])");
+}
+
+// The test node replies on the calling thread, so the reply runs within the scope.
+TEST_F(CheckedCallTest, RecordsTheSenderThatTheNodeFound) {
+  set_role("classes = send");
+  const Transaction transaction = asked_.node.transaction(1);
+  const port::SenderScope scope(port::SenderScope::key_of(transaction.encoded), test_address(7));
+  ASSERT_EQ(code_of(native_, "sendTransaction", {"group0", "", to_hex0x(transaction.encoded)}), 0);
+  EXPECT_EQ(recorded("sendTransaction").sender, to_hex0x(test_address(7)));
+}
+
+TEST_F(CheckedCallTest, RecordsTheSenderOfARejectedTransactionWithoutTheNode) {
+  set_role("classes = send");
+  asked_.node.submit_error = Error{Code::wrong_chain_id, "wrong chain"};
+  const port::SenderScope of_another(port::SenderScope::key_of(Bytes{1}), test_address(7));
+  ASSERT_NE(send_native(), 0);
+  EXPECT_EQ(recorded("sendTransaction").sender, to_hex0x(asked_.node.transaction(1).sender));
+}
+
+TEST_F(CheckedCallTest, RecoversNoSenderWhileTheNodeIsBusy) {
+  set_role("classes = send");
+  asked_.node.submit_error = Error{Code::pool_full, "busy"};
+  ASSERT_NE(send_native(), 0);
+  const auth::AuditEvent event = recorded("sendTransaction");
+  EXPECT_EQ(event.outcome, "failed");
+  EXPECT_EQ(event.sender, "");
 }
 
 TEST_F(CheckedCallTest, RecordsATransactionBeforeTheNodeGetsItIfThePolicySaysSo) {
