@@ -39,7 +39,8 @@ void Computer::open_pair() {
                               .founds = place_ == 0,
                               .silence_ms = world_.plan().pair_silence_ms,
                               .seed = world_.prng().next(),
-                              .range_bytes = world_.prng().chance(1, 2) ? 2'000u : 50'000u};
+                              .range_bytes = world_.prng().chance(1, 2) ? 2'000u : 50'000u,
+                              .trie_bytes = {{"group", world_.plan().nodes[node_.number()].trie_bytes}}};
   auto pair = failover::Pair::open(std::move(config), {{"group", disk_.open()}}, node_.pairing()->etcd_for(*this),
                                    life_->machine, world_.metrics(), Log());
   if (!is_on()) return;  // the power failed: somebody buries it
@@ -66,8 +67,10 @@ void Computer::follow_role() {
 void Computer::open_host(std::unique_ptr<kv::KvStore> store) {
   node::GroupHostConfig config{world_.keys()[node_.number()], world_.genesis(), world_.plan().limits};
   config.trie_bytes_max = world_.plan().nodes[node_.number()].trie_bytes;
-  config.has_standby = world_.plan().nodes[node_.number()].has_standby;
-  auto host = node::GroupHost::open(std::move(config), std::move(store), life_->machine, world_.metrics(), Log());
+  failover::Pair* const pair = life_->pair.get();
+  if (pair) config.has_warm_standby = [pair] { return pair->has_warm_standby(); };
+  auto host = node::GroupHost::open(std::move(config), std::move(store), life_->machine, world_.metrics(), Log(),
+                                    pair ? pair->take_tries("group") : nullptr);
   if (!is_on()) return;
   if (!host) return fails_to_start(host.error());
   life_->host = std::move(*host);

@@ -3,6 +3,7 @@
 #include "sim/whole/pairing.hpp"
 
 #include "sim/whole/world.hpp"
+#include "storage/ledger/trie_follower.hpp"
 
 namespace hanse::whole {
 namespace {
@@ -10,12 +11,30 @@ namespace {
 std::vector<std::pair<Bytes, Bytes>> replicated_rows(const kv::KvStore& store) {
   std::vector<std::pair<Bytes, Bytes>> rows;
   const auto scanned = store.snapshot()->scan({}, Bytes{kv::kFormatTag}, [&](BytesView key, BytesView value) {
-    rows.emplace_back(to_bytes(key), to_bytes(value));
+    if (!ledger::is_checkpoint_row(key, false)) rows.emplace_back(to_bytes(key), to_bytes(value));
     return true;
   });
   CHECK(scanned);
   return rows;
 }
+
+// A paused machine is a frozen process: its link's thread does not send signs of life either.
+class PausableEnd final : public site::Endpoint {
+ public:
+  PausableEnd(Computer& computer, std::shared_ptr<port::Channel> channel, bool is_dialed)
+      : computer_(computer), end_(computer.pair()->join(std::move(channel), is_dialed)) {}
+
+  void serve(const port::Head& head, BytesView body, port::RawReply reply) override {
+    end_->serve(head, body, std::move(reply));
+  }
+  void tick() override {
+    if (computer_.is_on() && !computer_.machine().is_paused()) end_->tick();
+  }
+
+ private:
+  Computer& computer_;
+  const std::unique_ptr<site::Endpoint> end_;
+};
 
 }  // namespace
 
@@ -33,15 +52,15 @@ void Pairing::dial_for_ever(std::size_t dialer) {
   std::erase_if(links_, [](const Link& one) {
     return !one.link->is_open(SiteLink::kNode) && !one.link->is_open(SiteLink::kService);
   });
-  failover::Pair *from = node_.computers()[dialer]->pair(), *to = node_.computers()[1 - dialer]->pair();
+  Computer &from = *node_.computers()[dialer], &to = *node_.computers()[1 - dialer];
   const auto is_its = [dialer](const Link& one) {
     return one.dialer == dialer && one.link->is_open(SiteLink::kService);
   };
-  if (from == nullptr || to == nullptr || is_cut(kBetween) || std::ranges::any_of(links_, is_its)) return;
+  if (!from.pair() || !to.pair() || is_cut(kBetween) || std::ranges::any_of(links_, is_its)) return;
   const TimeUs delay_max = world_.prng().chance(1, 3) ? silence() / 4 : 400;
   const auto link = std::make_shared<SiteLink>(world_.schedule(), world_.prng(), delay_max);
-  link->open(SiteLink::kNode, to->join(link->channel(SiteLink::kNode), false));
-  link->open(SiteLink::kService, from->join(link->channel(SiteLink::kService), true));
+  link->open(SiteLink::kNode, std::make_unique<PausableEnd>(to, link->channel(SiteLink::kNode), false));
+  link->open(SiteLink::kService, std::make_unique<PausableEnd>(from, link->channel(SiteLink::kService), true));
   links_.push_back({link, dialer});
 }
 

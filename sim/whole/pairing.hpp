@@ -22,7 +22,7 @@ class Pairing {
   void process_ends(const Computer& computer);
   void cut_links();   // Closes the open links. New links can still be opened.
   void cut_lines();   // Cuts some of the three lines temporarily.
-  bool is_in_sync();  // Also requires both disks to hold the same entries.
+  bool is_in_sync();  // Also requires both disks to hold the same entries, apart from trie checkpoints.
 
  private:
   static constexpr std::size_t kBetween = 2;  // the other lines are from each computer to etcd

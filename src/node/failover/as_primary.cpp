@@ -7,7 +7,6 @@
 namespace hanse::failover {
 namespace {
 
-constexpr std::size_t kLagBytesMax = 128u << 20;
 constexpr TimeMs kSilencesUntilResigning = 3;
 // etcd keeps every revision unless its operator compacts them.
 constexpr TimeMs kRecordProgressEveryMs = TimeMs{10} * 60 * 1000;
@@ -31,16 +30,17 @@ bool Pair::Impl::lead() {
   return has_more;
 }
 
+// A standby may be any distance behind, because writes wait for it. Only silence ends its copy.
 void Pair::Impl::watch_standby() {
   const Replicator::Status status = replicator->status();
-  if (status.unacknowledged_bytes > kLagBytesMax) return lose_standby("the standby is too slow");
-  if (now_ms - standby->since_ms < tick_ms()) return;
-  if (status.acknowledged < standby->awaited) {
-    if (now_ms - standby->since_ms > peer_timeout_ms(status.counts)) lose_standby("the standby timed out");
+  if (status.acknowledged > standby->acknowledged || status.acknowledged == status.sent) standby->heard_ms = now_ms;
+  standby->acknowledged = status.acknowledged;
+  if (now_ms - standby->heard_ms > peer_timeout_ms(status.counts || status.is_window_full)) {
+    lose_standby("the standby timed out");
     return;
   }
+  if (now_ms - standby->since_ms < tick_ms()) return;
   replicator->send_heartbeat();
-  standby->awaited = replicator->status().sent;
   standby->since_ms = now_ms;
 }
 
@@ -93,8 +93,9 @@ void Pair::Impl::handle_input(Asked& asked) {
   if (standby) lose_standby("the standby restarted replication");
   if (standby || follow.copy == 0) return refuse("still removing the previous standby from etcd");
   log.info("started replicating to the standby");
-  replicator->begin(asked.channel, follow.copy);
-  standby = {.channel = std::move(asked.channel), .copy = follow.copy, .since_ms = now_ms};
+  has_older_standby = !follow.keeps_tries.has_value();
+  replicator->begin(asked.channel, follow.copy, follow.keeps_tries.value_or(false));
+  standby = {.channel = std::move(asked.channel), .copy = follow.copy, .heard_ms = now_ms, .since_ms = now_ms};
 }
 
 void Pair::Impl::lose_standby(const std::string& why) {

@@ -10,8 +10,7 @@ void Pair::Impl::stand_by() {
   if (following && now_ms - following->heard_ms > peer_timeout_ms(following->is_complete || following->sequence == 0))
     lose_primary("the primary timed out", true);
   if (following) {
-    if (std::exchange(following->acknowledged, following->sequence) < following->sequence)
-      ReplicationWire::notify(*dialed, Stored{{following->copy}, following->sequence});
+    acknowledge();
     const bool is_named = known.row && known.row->standby == following->copy;
     if (may_query_etcd(is_named || !following->is_complete ? config.silence_ms : tick_ms())) poll_etcd();
     return;
@@ -22,6 +21,11 @@ void Pair::Impl::stand_by() {
     return act_on(noted ? decide(candidate, known.row) : Decision{.failure_reason = noted.error().text});
   }
   if (may_query_etcd(tick_ms())) query_etcd(std::nullopt);
+}
+
+void Pair::Impl::acknowledge() {
+  if (std::exchange(following->acknowledged, following->sequence) < following->sequence)
+    ReplicationWire::notify(*dialed, Stored{{following->copy}, following->sequence});
 }
 
 // A term has one primary. If etcd assigns this database's term to another database, etcd was restored and the two have
@@ -36,6 +40,7 @@ Result<void> Pair::Impl::record_divergence() {
               row->term);
     StoreMark parted = mark;
     parted.pair = candidate.life;
+    const auto paused = replicator->pause_writes(group);
     TRY(write_mark(*stores.at(group), parted));
     mark = parted;
   }
@@ -61,7 +66,9 @@ void Pair::Impl::act_on(Decision decision) {
         return static_cast<void>(failure_reason = fmt::format("no link to {}, the last primary", known.row->primary));
       following = {.copy = prng.next() | 1, .heard_ms = now_ms};
       testify();
-      return ReplicationWire::notify(*dialed, Follow{{following->copy}, known.row->life, config.identity});
+      const bool keeps_tries = !config.trie_bytes.empty();
+      ReplicationWire::notify(*dialed, Follow{{following->copy}, known.row->life, config.identity, keeps_tries});
+      break;
     }
     case Decision::Kind::put:
       claim(std::move(decision.row));
@@ -100,6 +107,7 @@ void Pair::Impl::claim(PairRow row) {
 }
 
 Result<void> Pair::Impl::become_primary() {
+  tries.finish();  // Its writes are not replicated, so they must end before a standby can follow.
   Lineage lineage = replicator->lineage();
   if (promoted_generation) lineage.generation = *promoted_generation;
   for (auto& [name, history] : lineage.databases) begin_timeline(history, candidate.life, known.row->term);
@@ -119,10 +127,24 @@ void Pair::Impl::handle_input(ReceivedRows& received) {
       ReplicationWire::notify(*dialed, Stored{{received.head.copy}, received.head.sequence});
     return;
   }
-  const auto applied = apply(received);
-  if (applied) return static_cast<void>(following->heard_ms = now_ms);
-  ReplicationWire::notify(*dialed, End{{following->copy}, applied.error().text});
-  lose_primary(applied.error().text, false);
+  if (const auto applied = apply(received); !applied) {
+    end_copy(applied.error());
+    return;
+  }
+  following->heard_ms = now_ms;
+  if (runtime.steady_ms() == now_ms) return;
+  // In a long turn, the first batches must not wait for the last ones.
+  acknowledge();
+  renew_pulse();
+}
+
+void Pair::Impl::handle_input(TriesFailed& failed) {
+  if (following && failed.copy == following->copy) end_copy(failed.error);
+}
+
+void Pair::Impl::end_copy(const Error& error) {
+  ReplicationWire::notify(*dialed, End{{following->copy}, error.text});
+  lose_primary(error.text, false);
 }
 
 Result<void> Pair::Impl::apply(const ReceivedRows& received) {
@@ -132,6 +154,7 @@ Result<void> Pair::Impl::apply(const ReceivedRows& received) {
   if (head.sequence == 1) TRY(begin_copy(head));
   if (head.store >= following->stores.size()) return fail(Code::bad_frame, "the primary sent an unknown database");
   const auto& [name, store] = following->stores[head.store];
+  auto paused = replicator->pause_writes(name);
   TRY(apply_rows(*store, received));
   const bool has_new_count = head.count && replicator->set_count(name, *head.count);
   if (has_new_count && (head.range || received.rows.empty())) {
@@ -139,6 +162,7 @@ Result<void> Pair::Impl::apply(const ReceivedRows& received) {
     put_write_count(batch, *head.count);
     TRY(store->write(batch, false));
   }
+  paused.unlock();
   following->sequence = head.sequence;
   if (!head.completes) return {};
   TRY(sync_attachments());  // The marks of the groups declare these complete too.
@@ -148,11 +172,13 @@ Result<void> Pair::Impl::apply(const ReceivedRows& received) {
     mark.state = StoreMark::State::copy;
     TRY(write_mark(*stores.at(group), mark));
   }
+  if (head.omits_checkpoints.value_or(false)) tries.start(following->copy);
   return {};
 }
 
 // The groups' marks are written first, because they also say that the attached databases are incomplete.
 Result<void> Pair::Impl::begin_copy(const Rows& first) {
+  tries.discard();
   const Lineage primary = first.lineage.value_or(Lineage());
   const auto attached = first.attached.value_or(std::vector<std::string>());
   TRY(set_aside(primary, attached));
@@ -189,6 +215,7 @@ void Pair::Impl::lose_primary(const std::string& why, bool may_take_over) {
     asked_ms = now_ms - tick_ms();
   }
   following.reset();
+  renew_pulse();
   freshness = Freshness::stale;
 }
 

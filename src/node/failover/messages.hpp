@@ -18,7 +18,11 @@ struct CopyMessage {
 struct Follow : CopyMessage {  // from the standby
   std::uint64_t primary = 0;   // The PairRow::life that the standby read from etcd.
   std::string identity;        // The storage format, groups and node keys. Both sides must match.
-  static void fields(auto& self, auto&& field) { field(1, self.copy), field(2, self.primary), field(3, self.identity); }
+  std::optional<bool> keeps_tries = {};  // The standby can write its own checkpoints. Older releases omit this.
+  static void fields(auto& self, auto&& field) {
+    field(1, self.copy), field(2, self.primary), field(3, self.identity);
+    field(4, self.keeps_tries);
+  }
 };
 
 struct Row {
@@ -38,11 +42,14 @@ struct Rows : CopyMessage {
   std::optional<std::vector<std::string>> attached;  // Only in the first message, and only if there are any.
   std::optional<WriteCount> count;                   // The database's. Older releases omit this and the next.
   std::optional<Lineage> lineage;                    // Only in the first message.
+  // Only with `completes`. If true, later batches lack the checkpoints of tries that the standby has by then.
+  std::optional<bool> omits_checkpoints;
   static void fields(auto& self, auto&& field) {
     field(1, self.copy), field(2, self.sequence), field(3, self.store), field(4, self.rows), field(5, self.range);
     field(6, self.completes), field(7, self.forgotten_below), field(8, self.attached);
     field(9, self.count);
     field(10, self.lineage);
+    field(11, self.omits_checkpoints);
   }
 };
 
@@ -99,7 +106,14 @@ struct Testify : Testimony {
   static constexpr port::Delivery kDelivery{.is_ordered = true};
 };
 
+// From either side: the sender is still working on this copy (pulse.hpp). It overtakes queued rows. Older releases
+// ignore this message.
+struct Alive {
+  std::uint64_t copy = 0;
+  static void fields(auto& self, auto&& field) { field(1, self.copy); }
+};
+
 using ReplicationWire =
-    port::Wire<port::PortId::replication, std::tuple<Follow, Rows, Stored, End, SettingsOffer, Testify>>;
+    port::Wire<port::PortId::replication, std::tuple<Follow, Rows, Stored, End, SettingsOffer, Testify, Alive>>;
 
 }  // namespace hanse::failover

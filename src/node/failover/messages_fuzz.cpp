@@ -12,6 +12,7 @@ namespace {
 FUZZ_TARGET(replication, .per_byte = 512) {
   static_cast<void>(tars::decode<Follow>(input));
   static_cast<void>(tars::decode<End>(input));
+  static_cast<void>(tars::decode<Alive>(input));
   Lineage own{.databases = {{"g", unknown_history(1)}}};
   begin_timeline(own.databases[0].second, 5, 2);
   if (const auto told = tars::decode<Testify>(input)) static_cast<void>(find_missing(own, abridged(told->report)));

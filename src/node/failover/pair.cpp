@@ -6,19 +6,26 @@
 namespace hanse::failover {
 namespace {
 
-constexpr std::size_t kInboxMax = 100'000;  // a primary drops its standby long before this
+constexpr std::size_t kInboxMax = 100'000;  // A primary waits for its standby long before this.
+constexpr TimeMs kSilencesPerStall = 10;    // See Pulse.
 // Each write probe costs etcd a round of consensus and a disk write.
 constexpr TimeMs kSilencesPerWriteProbe = 5;
 
 class PairEnd final : public site::Endpoint {
  public:
-  PairEnd(std::shared_ptr<Inbox> inbox, std::shared_ptr<Replicator> replicator, ChannelPtr channel)
-      : inbox_(std::move(inbox)), replicator_(std::move(replicator)), channel_(std::move(channel)) {}
+  PairEnd(std::shared_ptr<Inbox> inbox, std::shared_ptr<Replicator> replicator, std::shared_ptr<Pulse> pulse,
+          ChannelPtr channel)
+      : inbox_(std::move(inbox)),
+        replicator_(std::move(replicator)),
+        pulse_(std::move(pulse)),
+        channel_(std::move(channel)) {}
   ~PairEnd() override { inbox_->push_answer(Unlinked{channel_}); }
 
   void serve(const port::Head& head, BytesView body, port::RawReply reply) override {
     ReplicationWire::serve(*this, head, body, std::move(reply));
   }
+  void tick() override { pulse_->tick(*channel_); }
+  void handle(Alive alive) { push(alive); }
   void handle(Follow follow) { push(Asked{channel_, std::move(follow)}); }
   void handle(End end) { push(std::move(end)); }
   void handle(Testify told) { push(Testimony{std::move(told.witness), std::move(told.report)}); }
@@ -39,6 +46,7 @@ class PairEnd final : public site::Endpoint {
 
   const std::shared_ptr<Inbox> inbox_;
   const std::shared_ptr<Replicator> replicator_;
+  const std::shared_ptr<Pulse> pulse_;
   const ChannelPtr channel_;
 };
 
@@ -63,6 +71,9 @@ Pair::Impl::Impl(PairConfig given, Stores opened, Etcd client, node::Runtime& th
       lag_metric(metrics.gauge("hanse_standby_lag_bytes", "Replicated bytes that the standby has not acknowledged.")),
       replicator(std::make_shared<Replicator>(stores, config.range_bytes)),
       inbox(std::make_shared<Inbox>(kInboxMax)),
+      pulse(std::make_shared<Pulse>(kSilencesPerStall * config.silence_ms, config.disk_bytes)),
+      tries(runtime, *replicator, stores, config.trie_bytes,
+            [this](std::uint64_t copy, const Error& error) { inbox->push_answer(TriesFailed{copy, error}); }),
       prng(config.seed),
       candidate{
           .name = config.name, .life = prng.next() | 1, .founds = config.founds, .promoted_over = config.promoted_over},
@@ -80,6 +91,7 @@ std::chrono::milliseconds Pair::Impl::turn() {
   for (Input& input : inputs) std::visit([this](auto& one) { handle_input(one); }, input);
   if (role < Role::primary) stand_by();
   const bool has_more = role == Role::primary && lead();
+  renew_pulse();
   publish();
   return has_more ? node::kAtOnce : std::chrono::milliseconds(tick_ms());
 }
@@ -101,6 +113,17 @@ void Pair::Impl::handle_input(End& end) {
   const std::string why = "the other process reports: " + end.reason.substr(0, 500);
   if (standby && end.copy == standby->copy) lose_standby(why);
   if (following && end.copy == following->copy) lose_primary(why, false);
+}
+
+void Pair::Impl::handle_input(Alive& alive) {
+  if (standby && alive.copy == standby->copy) standby->heard_ms = now_ms;
+  if (following && alive.copy == following->copy) following->heard_ms = now_ms;
+}
+
+void Pair::Impl::renew_pulse() {
+  if (role == Role::primary && standby && !standby->is_lost) pulse->renew(standby->channel, standby->copy);
+  else if (role < Role::primary && following) pulse->renew(dialed, following->copy);
+  else pulse->renew(nullptr, 0);
 }
 
 void Pair::Impl::query_etcd(std::optional<PairRow> put) {
@@ -207,6 +230,8 @@ Pair::~Pair() { stop(); }
 void Pair::stop() {
   impl_->role = Role::resigned;
   impl_->inbox->stop();
+  impl_->renew_pulse();
+  impl_->tries.discard();
   impl_->replicator->end();
 }
 
@@ -236,7 +261,7 @@ Result<std::unique_ptr<Pair>> Pair::open(PairConfig config, Stores stores, Etcd 
 
 std::unique_ptr<site::Endpoint> Pair::join(std::shared_ptr<port::Channel> channel, bool is_dialed) {
   if (is_dialed) impl_->inbox->push_answer(Dialed{channel});
-  return std::make_unique<PairEnd>(impl_->inbox, impl_->replicator, std::move(channel));
+  return std::make_unique<PairEnd>(impl_->inbox, impl_->replicator, impl_->pulse, std::move(channel));
 }
 
 Pair::Role Pair::role() const { return impl_->role; }
@@ -245,6 +270,15 @@ std::unique_ptr<kv::KvStore> Pair::store(const std::string& group) {
   const auto& all = impl_->candidate.stores;
   CHECK(role() >= Role::primary && all.contains(group));
   return impl_->replicator->store(static_cast<std::size_t>(std::distance(all.begin(), all.find(group))));
+}
+
+std::unique_ptr<ledger::TrieRows> Pair::take_tries(const std::string& group) { return impl_->tries.take(group); }
+
+bool Pair::has_older_standby() const { return impl_->has_older_standby; }
+
+bool Pair::has_warm_standby() const {
+  const Replicator::Status status = impl_->replicator->status();
+  return status.is_in_sync && status.omits_checkpoints;
 }
 
 Result<std::unique_ptr<kv::KvStore>> Pair::attach(const std::string& name) {

@@ -17,6 +17,10 @@
 #include "node/runtime/runtime.hpp"
 #include "protocol/ports/health_port.hpp"
 
+namespace hanse::ledger {
+class TrieRows;
+}
+
 namespace hanse::failover {
 
 // Databases other than the groups', which the primary may create and remove while it runs. They have no IDs and take
@@ -41,6 +45,9 @@ struct PairConfig {
   TimeMs inquiry_ms = 0;  // How long a process that has just started listens for witnesses before it may lead.
   // Keeps a copy of a standby's database, of a group or attached, before it is overwritten. An error prevents that.
   std::function<Result<void>(const std::string& name, const kv::KvStore& store, Loss loss)> set_aside = {};
+  // The size of each group's trie cache, if the process keeps its own tries as a standby. Otherwise it is empty.
+  std::map<std::string, std::size_t> trie_bytes = {};
+  std::function<std::uint64_t()> disk_bytes = {};  // See Pulse.
 };
 
 using Stores = std::map<std::string, std::shared_ptr<kv::KvStore>>;  // by group or name; see SharedStore
@@ -60,6 +67,10 @@ class Pair {
   std::unique_ptr<site::Endpoint> join(std::shared_ptr<port::Channel> channel, bool is_dialed);
   Role role() const;
   std::unique_ptr<kv::KvStore> store(const std::string& group);  // Requires the primary role.
+  // Returns the tries that the process kept as a standby, or null. Call it once, when the group's ledger is opened.
+  std::unique_ptr<ledger::TrieRows> take_tries(const std::string& group);
+  bool has_older_standby() const;  // True if the last standby to follow runs a release that needs whole checkpoints.
+  bool has_warm_standby() const;   // True if a standby is in sync and keeps its own tries.
   // These two require the primary role and PairConfig::attachments, and must be called from one thread at a time. If
   // they change the set of databases, the standby copies all databases again. Errors: those of Attachments::open.
   Result<std::unique_ptr<kv::KvStore>> attach(const std::string& name);

@@ -7,7 +7,9 @@
 #include "base/prng.hpp"
 #include "node/failover/apply_rows.hpp"
 #include "node/failover/pair.hpp"
+#include "node/failover/pulse.hpp"
 #include "node/failover/replicator.hpp"
+#include "node/failover/standby_tries.hpp"
 #include "node/runtime/strand_queue.hpp"
 
 namespace hanse::failover {
@@ -25,7 +27,12 @@ struct Asked {
   Follow follow;
 };
 struct Acknowledged {};  // Only wakes the strand.
-using Input = std::variant<Dialed, Unlinked, Asked, Acknowledged, ReceivedRows, End, Testimony, Result<Revision>>;
+struct TriesFailed {
+  std::uint64_t copy = 0;
+  Error error;
+};
+using Input = std::variant<Dialed, Unlinked, Asked, Acknowledged, ReceivedRows, End, Alive, TriesFailed, Testimony,
+                           Result<Revision>>;
 using Inbox = node::StrandQueue<Input>;
 
 // Returns the reason if the witness has seen a write that `own` lacks.
@@ -40,6 +47,8 @@ struct Pair::Impl {
   void handle_input(Unlinked& unlinked);
   void handle_input(Acknowledged&) {}
   void handle_input(End& end);
+  void handle_input(Alive& alive);
+  void renew_pulse();
   void handle_input(Result<Revision>& answer);
   void query_etcd(std::optional<PairRow> put);
   void poll_etcd();  // Reads the key, and now and then also checks that etcd accepts writes.
@@ -62,6 +71,9 @@ struct Pair::Impl {
   Result<void> become_primary();
   Result<void> begin_copy(const Rows& first);
   void handle_input(ReceivedRows& received);
+  void handle_input(TriesFailed& failed);
+  void acknowledge();
+  void end_copy(const Error& error);
   Result<void> apply(const ReceivedRows& received);
   Result<void> adopt_attachments(const std::vector<std::string>& names);
   Result<void> sync_attachments();
@@ -96,6 +108,8 @@ struct Pair::Impl {
   Gauge &term_metric, &primary_metric, &in_sync_metric, &lag_metric;
   const std::shared_ptr<Replicator> replicator;
   const std::shared_ptr<Inbox> inbox;  // Shared with link endpoints and etcd callbacks.
+  const std::shared_ptr<Pulse> pulse;  // Shared with link endpoints.
+  StandbyTries tries;
 
   // ---- Used only on the strand.
   Prng prng;
@@ -132,15 +146,16 @@ struct Pair::Impl {
   struct Standby {
     ChannelPtr channel;
     std::uint64_t copy = 0;
-    std::uint64_t awaited = 0;  // The sequence number to be acknowledged, sent by `since_ms`.
-    TimeMs since_ms = 0;
+    std::uint64_t acknowledged = 0;
+    TimeMs heard_ms = 0;   // When it last showed signs of life, or had nothing left to acknowledge.
+    TimeMs since_ms = 0;   // The time of the last heartbeat.
     bool is_lost = false;  // If true, `since_ms` is the time of the loss.
   };
   std::optional<Standby> standby;  // Kept until etcd is known not to name this standby.
 
   // ---- for other threads
   std::atomic<Role> role = Role::starting;
-  std::atomic<bool> must_record = false;
+  std::atomic<bool> must_record = false, has_older_standby = false;
   std::atomic<std::uint64_t> led_term = 0, timeline_id = 0;  // Set when the process becomes primary.
   mutable std::mutex mutex;
   std::vector<port::Problem> problems;

@@ -7,36 +7,10 @@
 #include "access/port/test_link.hpp"
 #include "node/failover/replicator.hpp"
 #include "node/failover/settings_link.hpp"
+#include "node/failover/test_runtime.hpp"
 
 namespace hanse::failover {
 namespace {
-
-// Runs one strand under a virtual clock.
-class SteppedRuntime final : public node::Runtime {
- public:
-  void run_for(TimeMs duration_ms) {
-    for (const TimeMs end_ms = now_ms_ + duration_ms; now_ms_ < end_ms; now_ms_ += 50) turn_();
-  }
-
-  std::unique_ptr<node::Strand> strand(node::StrandKind, node::Turn turn) override {
-    turn_ = std::move(turn);
-    return std::make_unique<IdleStrand>();
-  }
-  std::unique_ptr<node::Jobs> jobs() override { return nullptr; }
-  WorkerLimits worker_limits() const override { return {}; }
-  TimeMs steady_ms() const override { return now_ms_; }
-  TimeMs wall_ms() const override { return now_ms_; }
-
- private:
-  struct IdleStrand final : node::Strand {
-    void wake() override {}
-    void stop() override {}
-  };
-  void spread(std::size_t, const std::function<void(std::size_t)>&) override {}
-
-  node::Turn turn_;
-  TimeMs now_ms_ = 1'000'000;
-};
 
 class LonePrimary : public testing::Test {
  protected:

@@ -5,6 +5,7 @@
 #include "base/plant.hpp"
 #include "node/failover/mark.hpp"
 #include "storage/kv/format.hpp"
+#include "storage/ledger/trie_follower.hpp"
 
 namespace hanse::failover {
 
@@ -33,7 +34,8 @@ class Replicator::Store final : public kv::KvStore {
   kv::KvStore& local_;
 };
 
-Replicator::Replicator(const Stores& groups, std::size_t range_bytes) : range_bytes_(range_bytes) {
+Replicator::Replicator(const Stores& groups, std::size_t range_bytes, std::size_t window_bytes)
+    : range_bytes_(range_bytes), window_bytes_(window_bytes) {
   for (const auto& [group, store] : groups) databases_.push_back(std::make_shared<Database>("", store, group));
 }
 
@@ -113,17 +115,20 @@ bool Replicator::set_count(const std::string& database, const WriteCount& count)
   return std::exchange(find(database).history.count, count) != count;
 }
 
-std::unique_lock<std::mutex> Replicator::pause_writes(const std::string& group) {
+std::unique_lock<std::mutex> Replicator::pause_writes(const std::string& database) {
   std::unique_lock lock(mutex_);
-  std::mutex& writing = find(group).writing;
+  std::mutex& writing = find(database).writing;
   lock.unlock();
   return std::unique_lock(writing);
 }
 
 Result<void> Replicator::write(const DatabasePtr& database, const kv::WriteBatch& batch, bool sync) {
   if (!batch.empty()) {
-    const std::lock_guard writing(database->writing);
     std::unique_lock lock(mutex_);
+    window_opened_.wait(lock, [this] { return !status_.is_window_full; });
+    lock.unlock();
+    const std::lock_guard writing(database->writing);
+    lock.lock();
     const WriteCount count{database->history.count.written + 1, database->history.count.confirmed};
     lock.unlock();
     kv::WriteBatch counted = batch;
@@ -174,23 +179,31 @@ void Replicator::send(const DatabasePtr& database, const kv::WriteBatch& batch, 
       if (!one->name.empty()) message.attached->push_back(one->name);
   }
   message.rows.reserve(batch.count());
+  const bool is_transferred = complete_at_ && message.sequence > *complete_at_;
+  const bool omits_checkpoints = status_.omits_checkpoints && is_transferred && database->has_sent_tries;
+  std::size_t bytes = 0;
   batch.for_each([&](BytesView key, const std::optional<BytesView>& value) {
-    // Each process sets the format of an attached database when it opens it.
-    if (database->name.empty() || key.front() != kv::kFormatTag) message.rows.push_back({key, value});
+    if (key.front() == kv::kFormatTag) return;  // Each process sets the format of its own databases.
+    if (omits_checkpoints && ledger::is_checkpoint_row(key, !value)) return;
+    if (database->name.empty() && ledger::is_checkpoint_record(key)) database->has_sent_tries = true;
+    message.rows.push_back({key, value});
+    bytes += key.size() + (value ? value->size() : 0);
   });
-  unacknowledged_.push_back({batch.bytes(), database, number});
-  status_.unacknowledged_bytes += unacknowledged_.back().bytes;
+  unacknowledged_.push_back({bytes, database, number});
+  status_.unacknowledged_bytes += bytes;
+  status_.is_window_full = status_.unacknowledged_bytes > window_bytes_;
   ReplicationWire::notify(*channel_, message);
 }
 
-void Replicator::begin(std::shared_ptr<port::Channel> channel, std::uint64_t copy) {
+void Replicator::begin(std::shared_ptr<port::Channel> channel, std::uint64_t copy, bool omits_checkpoints) {
   next_store_ = 0;
   next_key_.clear();
   last_ranges_ = {};
   const std::lock_guard lock(mutex_);
   CHECK(!status_.counts);
   channel_ = std::move(channel);
-  status_ = {.copy = copy};
+  status_ = {.copy = copy, .omits_checkpoints = omits_checkpoints};
+  for (const DatabasePtr& database : databases_) database->has_sent_tries = false;
   unacknowledged_.clear();
   complete_at_.reset();
 }
@@ -241,19 +254,20 @@ Result<bool> Replicator::send_range() {
   message.completes = next_store_ == databases_.size();
   // A batch that was written before the snapshot has been sent, so the stores are whole with this message.
   if (message.completes) complete_at_ = status_.sent + 1;
+  if (message.completes) message.omits_checkpoints = status_.omits_checkpoints;
   send(database, rows, number, std::move(message));
   last_ranges_ = {last_ranges_.back(), status_.sent};
   for (const Held& one : newer) send(one.database, one.batch, one.number);
   return true;
 }
 
-// It also tells the standby of batches that were confirmed after they were sent.
+// It also tells the standby of batches that were confirmed after they were sent, and shows it that a message was lost.
 void Replicator::send_heartbeat() {
   const std::lock_guard lock(mutex_);
   for (const DatabasePtr& database : databases_)
     if (status_.counts && database->sent.confirmed != database->history.count.confirmed)
       send(database, {}, database->history.count.written);
-  if (unacknowledged_.empty()) send(databases_.front(), {}, databases_.front()->history.count.written);
+  send(databases_.front(), {}, databases_.front()->history.count.written);
 }
 
 void Replicator::acknowledge(const Stored& stored) {
@@ -269,6 +283,8 @@ void Replicator::acknowledge(const Stored& stored) {
       }
       unacknowledged_.pop_front();
     }
+    status_.is_window_full = status_.unacknowledged_bytes > window_bytes_;
+    window_opened_.notify_all();
     if (!status_.counts && complete_at_ && status_.acknowledged >= *complete_at_) {
       status_.counts = true;
       in_sync_at_ = status_.sent;
@@ -307,6 +323,8 @@ void Replicator::end() {
   status_.copy = 0;
   status_.is_in_sync = false;
   status_.unacknowledged_bytes = 0;
+  status_.is_window_full = false;
+  window_opened_.notify_all();
 }
 
 void Replicator::release() {

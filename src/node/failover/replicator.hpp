@@ -6,12 +6,18 @@
 // Once the transfer is complete, the standby "counts": when_replicated() waits for it, even after it is lost, until
 // release(). Thread-safe, but one thread must make all calls to begin, send_range, send_heartbeat, end and release.
 //
+// A write waits while too much is unacknowledged, so a slow standby slows the primary down instead of falling behind.
+//
+// A standby that keeps its own tries gets the checkpoints only until the transfer is complete. Its databases are then
+// what the primary's would be after a crash, and it goes on from there (standby_tries.hpp).
+//
 // Besides the groups' databases, which are fixed, it replicates named ones that can be attached and detached at any
 // time. Such a change ends the current copy, like a lost link, and the next copy covers the new set.
 //
 // It also keeps each database's history (history.hpp), in either role, and counts the writes that it replicates.
 #pragma once
 
+#include <condition_variable>
 #include <deque>
 #include <map>
 #include <mutex>
@@ -27,7 +33,7 @@ using Stores = std::map<std::string, SharedStore>;
 // Shared by its pair, its stores and its link.
 class Replicator : public std::enable_shared_from_this<Replicator> {
  public:
-  Replicator(const Stores& groups, std::size_t range_bytes);
+  Replicator(const Stores& groups, std::size_t range_bytes, std::size_t window_bytes = 64U << 20);
 
   std::unique_ptr<kv::KvStore> store(std::size_t index);        // Returns a wrapper that replicates the group's writes.
   std::unique_ptr<kv::KvStore> store(const std::string& name);  // The same for an attached database, or null.
@@ -42,9 +48,10 @@ class Replicator : public std::enable_shared_from_this<Replicator> {
   void set_generation(std::uint64_t generation);
   void set_history(const std::string& database, History history);
   bool set_count(const std::string& database, const WriteCount& count);  // Returns true if that is a change.
-  std::unique_lock<std::mutex> pause_writes(const std::string& group);
+  std::unique_lock<std::mutex> pause_writes(const std::string& database);
 
-  void begin(std::shared_ptr<port::Channel> channel, std::uint64_t copy);  // Requires that no standby counts.
+  // Requires that no standby counts.
+  void begin(std::shared_ptr<port::Channel> channel, std::uint64_t copy, bool omits_checkpoints = false);
   // Sends the next range. Returns false if there is no standby, the transfer is complete, or the window is full.
   Result<bool> send_range();
   void send_heartbeat();
@@ -59,6 +66,8 @@ class Replicator : public std::enable_shared_from_this<Replicator> {
     bool counts = false;
     bool is_in_sync = false;   // The standby has every write on which a message sent by this node depends.
     bool is_outdated = false;  // A database was attached or detached during this copy. The owner must call end().
+    bool is_window_full = false;  // Writes wait for an acknowledgement, or for end().
+    bool omits_checkpoints = false;
   };
   Status status() const;
 
@@ -73,6 +82,7 @@ class Replicator : public std::enable_shared_from_this<Replicator> {
     History history = unknown_history(kEveryTerm);
     std::uint64_t synced = 0, replicated = 0;  // The last such batches. The lower one is confirmed.
     WriteCount sent = {};
+    bool has_sent_tries = false;  // In this copy.
 
     const std::string& label() const { return name.empty() ? group : name; }
     void confirm() { history.count.confirmed = std::max(history.count.confirmed, std::min(synced, replicated)); }
@@ -101,7 +111,7 @@ class Replicator : public std::enable_shared_from_this<Replicator> {
   Lineage copy_lineage() const;
   Database& find(const std::string& label) const;
 
-  const std::size_t range_bytes_;
+  const std::size_t range_bytes_, window_bytes_;
   std::size_t next_store_ = 0;  // With next_key_, the position of the transfer.
   Bytes next_key_;
   std::array<std::uint64_t, 2> last_ranges_{};  // The sequence numbers of the ranges that may be in flight.
@@ -109,6 +119,7 @@ class Replicator : public std::enable_shared_from_this<Replicator> {
 
   mutable std::mutex mutex_;            // Guards the members below.
   std::vector<DatabasePtr> databases_;  // The groups, then the attached databases.
+  std::condition_variable window_opened_;
   std::shared_ptr<port::Channel> channel_;
   Status status_;
   std::uint64_t generation_ = 0;

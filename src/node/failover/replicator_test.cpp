@@ -107,6 +107,25 @@ TEST_F(Replicated, AStandbyThatCountsIsWaitedForUntilItIsReleased) {
   EXPECT_EQ(done, 3);
 }
 
+TEST_F(Replicated, WritesWaitWhileTheWindowIsFull) {
+  constexpr std::size_t kWindowBytes = 1'000, kBatchBytes = 400, kBatchCount = 200;
+  replicator = std::make_shared<Replicator>(Stores{{"a", stores[0]}, {"b", stores[1]}}, 200, kWindowBytes);
+  copy_all();
+  const std::uint64_t last_acknowledged = sequence + kBatchCount / 2;
+  const std::jthread writer([&] {
+    kv::WriteBatch batch;
+    batch.put(Bytes{1}, Bytes(kBatchBytes - 1));
+    for (std::size_t count = 0; count < kBatchCount; ++count) EXPECT_TRUE(replicator->store(0)->write(batch, false));
+  });
+  while (replicator->status().acknowledged < last_acknowledged) {
+    while (!replicator->status().is_window_full) std::this_thread::yield();
+    const Replicator::Status status = replicator->status();
+    EXPECT_LE(status.unacknowledged_bytes, kWindowBytes + kBatchBytes);
+    replicator->acknowledge({{1}, status.acknowledged + 1});
+  }
+  replicator->end();  // The writer can finish only if this opens the window.
+}
+
 TEST_F(Replicated, ABatchIsConfirmedOnlyOnceItIsSyncedAndAcknowledged) {
   Prng prng(5);
   const auto store = replicator->store(0);

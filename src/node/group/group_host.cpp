@@ -44,18 +44,32 @@ ClientWaiters::SubmitReply with_sender(const Transaction& tx, ClientWaiters::Sub
   };
 }
 
+// Rebuilding the tries from a remote store is slow, and so is a takeover by a standby that does not keep its own tries.
+// Checkpoints are frequent in both cases. An older standby cannot be told that a checkpoint is partial.
+std::function<ledger::CheckpointPolicy()> checkpoint_policy(const GroupHostConfig& config,
+                                                            const ledger::Ledger& ledger) {
+  // Half of a remote store's buffer is left to the blocks. A buffered entry takes up to twice its size.
+  return [&ledger, has_older_standby = config.has_older_standby, is_remote = config.has_remote_store,
+          unsaved_bytes_max = config.trie_bytes_max, half = config.write_buffer_bytes / 2] {
+    constexpr BlockNumber kBlocksRedoneByStandby = 64;  // The node does not vote meanwhile.
+    ledger::CheckpointPolicy policy{.is_atomic = has_older_standby && has_older_standby()};
+    if (!policy.is_atomic && !is_remote) return policy;
+    policy.unsaved_bytes_max = unsaved_bytes_max;
+    if (has_older_standby) policy.blocks_max = kBlocksRedoneByStandby;  // The function is set in every pair.
+    if (!policy.is_atomic) policy.batch_bytes_max = (half - std::min(half, ledger.memory().write_buffer_bytes)) / 2;
+    return policy;
+  };
+}
+
 Result<std::unique_ptr<ledger::Ledger>> open_ledger(const GroupHostConfig& config, std::unique_ptr<kv::KvStore> store,
-                                                    TimeMs now_ms) {
+                                                    TimeMs now_ms, std::unique_ptr<ledger::TrieRows> warm_tries) {
   const auto checkpoint = TRY(store->get(key_of(ledger::Tag::saved_tries)));
   const bool has_tries = checkpoint || config.genesis.config.features.has(Feature::state_trie);
   const std::size_t for_tries = has_tries ? config.state_cache_bytes : 0;
   auto opened = TRY(ledger::Ledger::open(std::move(store), config.genesis, config.history_blocks,
                                          config.latest_rows_bytes_max + config.state_cache_bytes - for_tries, now_ms,
-                                         config.trie_bytes_max + for_tries));
-  constexpr BlockNumber kBlocksRedoneByStandby = 64;  // The node does not vote meanwhile.
-  if (config.has_standby) opened->save_tries_every(kBlocksRedoneByStandby);
-  // A partial checkpoint changes the format version, which describes only the local copy of a database.
-  if (config.has_standby || config.has_remote_store) opened->save_tries_atomically(config.trie_bytes_max);
+                                         config.trie_bytes_max + for_tries, std::move(warm_tries)));
+  opened->set_checkpoint_policy(checkpoint_policy(config, *opened));
   if (checkpoint && for_tries > 0 && !config.has_remote_store) opened->preload_tries();
   return opened;
 }
@@ -149,7 +163,8 @@ void GroupHost::Impl::stop() {
   admission.reset();
   execution.reset();
   writer.reset();
-  ledger->settle();
+  // A standby that has its own tries takes over next. A last checkpoint would only keep it waiting.
+  if (!config.has_warm_standby || !config.has_warm_standby()) ledger->settle();
   jobs->wait();
   client_jobs->wait();
   news_jobs->wait();
@@ -279,8 +294,9 @@ GroupHost::GroupHost(std::unique_ptr<Impl> impl) : impl_(std::move(impl)) {}
 GroupHost::~GroupHost() { stop(); }
 
 Result<std::unique_ptr<GroupHost>> GroupHost::open(GroupHostConfig config, std::unique_ptr<kv::KvStore> store,
-                                                   Runtime& runtime, Registry& metrics, const Log& log) {
-  auto opened = TRY(open_ledger(config, std::move(store), runtime.wall_ms()));
+                                                   Runtime& runtime, Registry& metrics, const Log& log,
+                                                   std::unique_ptr<ledger::TrieRows> warm_tries) {
+  auto opened = TRY(open_ledger(config, std::move(store), runtime.wall_ms(), std::move(warm_tries)));
   auto impl = std::make_unique<Impl>(std::move(config), std::move(opened), runtime, metrics, log);
   impl->share_memory(impl->ledger->view()->config());
   auto restored = TRY(restore(*impl->ledger, impl->self, impl->bodies));

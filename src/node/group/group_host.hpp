@@ -41,16 +41,25 @@ struct GroupHostConfig {
   // Further memory for the state. It goes to the trie cache, or to `latest_rows_bytes_max` in a group without tries.
   std::size_t state_cache_bytes = 0;
   bool has_remote_store = false;
-  bool has_standby = false;
+  std::size_t write_buffer_bytes = 0;  // The limit of KvStore::memory().write_buffer_bytes in a remote store.
+  // Both are set in a failover pair, and are called on any thread. See failover::Pair.
+  std::function<bool()> has_older_standby = {};
+  std::function<bool()> has_warm_standby = {};
   bool may_be_copy = false;        // As in group::Restored.
   Executors* executors = nullptr;  // of the process, which outlive the host; null: it has none
 };
+
+// Returns the size of the trie cache in a group that has tries.
+inline std::size_t trie_cache_bytes(const GroupHostConfig& config) {
+  return config.trie_bytes_max + config.state_cache_bytes;
+}
 
 class GroupHost {
  public:
   // Restores what the store holds. Errors: wrong_genesis, corrupt, io. Nothing runs before start().
   static Result<std::unique_ptr<GroupHost>> open(GroupHostConfig config, std::unique_ptr<kv::KvStore> store,
-                                                 Runtime& runtime, Registry& metrics, const Log& log);
+                                                 Runtime& runtime, Registry& metrics, const Log& log,
+                                                 std::unique_ptr<ledger::TrieRows> warm_tries = {});
   ~GroupHost();
 
   void start(Network network);

@@ -51,7 +51,7 @@ TEST(Proofs, HoldForEachEarlierBlockWhateverWasSavedAndWhenTheNodeCrashed) {
 
 TEST(Proofs, ACrashLeavesFewBlocksToRedoWhereTriesAreSavedByBlocks) {
   TestChain chain;
-  chain.ledger->save_tries_every(4);
+  chain.ledger->set_checkpoint_policy([] { return ledger::CheckpointPolicy{.blocks_max = 4}; });
   for (BlockNumber number = 1; number <= 14; ++number) {
     chain.append(5);
     const auto row = chain.ledger->written()->get(key_of(ledger::Tag::saved_tries)).value();

@@ -2,6 +2,8 @@
 // Copyright the Hanse authors
 #include "server/process/failover.hpp"
 
+#include <sys/resource.h>
+
 #include <random>
 
 #include "access/rpc/monitoring.hpp"
@@ -29,6 +31,13 @@ void wait_for(TimeMs limit_ms, const std::function<bool()>& holds) {
   poll_until(std::chrono::milliseconds(limit_ms), holds, std::chrono::milliseconds(1));
 }
 
+std::uint64_t bytes_written_to_disk() {
+  constexpr std::uint64_t kBlockBytes = 512;
+  rusage usage{};
+  getrusage(RUSAGE_SELF, &usage);
+  return static_cast<std::uint64_t>(usage.ru_oublock) * kBlockBytes;
+}
+
 }  // namespace
 
 struct Failover::Impl {
@@ -46,6 +55,7 @@ struct Failover::Impl {
   const Log log;
   failover::Stores stores = {};
   std::map<std::string, std::string> folders = {};  // of the stores
+  std::map<std::string, std::size_t> trie_bytes = {};
   std::string identity = {};
   std::optional<failover::Attachments> attachments = {};
   bool is_peer = false;
@@ -78,6 +88,7 @@ Result<void> Failover::Impl::open_stores(const MemoryShare& memory) {
     if (!store) return pass(store);
     stores[group.id] = std::move(*store);
     folders[group.id] = place.folder;
+    if (!place.tikv) trie_bytes[group.id] = trie_cache_bytes(host);
     groups.insert(fmt::format("{} {} {}", group.id, to_hex(place.self), to_hex(config_hash(host.genesis.config))));
   }
   if (stores.empty()) return fail(Code::bad_config, "[failover] requires at least one running group");
@@ -185,7 +196,9 @@ Result<std::unique_ptr<Failover>> Failover::start(const NodeConfig& config, cons
                                .seed = std::uint64_t{entropy()} << 32 | entropy(),
                                .attachments = impl->attachments,
                                .inquiry_ms = silence_ms,
-                               .set_aside = std::bind_front(keep_replaced_store, config, impl->log)},
+                               .set_aside = std::bind_front(keep_replaced_store, config, impl->log),
+                               .trie_bytes = impl->trie_bytes,
+                               .disk_bytes = bytes_written_to_disk},
                               impl->stores, std::bind_front(&failover::EtcdClient::exchange, &etcd), runtime, metrics,
                               impl->log));
   TRY(impl->open_links());

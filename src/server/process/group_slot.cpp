@@ -68,7 +68,7 @@ Result<GroupHostConfig> read_host_config(const NodeConfig& config, const GroupFo
                          .trie_bytes_max = memory.spare_bodies / 3 * 2,
                          .state_cache_bytes = memory.state,
                          .has_remote_store = config.storage == StorageEngine::tikv,
-                         .has_standby = config.failover.port.has_value()};
+                         .write_buffer_bytes = memory.store.write_buffer_bytes};
 }
 
 struct GroupSlot::Running {
@@ -135,7 +135,9 @@ Result<std::unique_ptr<GroupHost>> GroupSlot::open_host(const StorePlace& place,
     if (!store) return pass(store);
     store = served_store(place, std::move(*store), log_);
     const bool is_opened = store.has_value();
-    auto host = store ? GroupHost::open(config, std::move(*store), runtime_, metrics_, log_) : pass(store);
+    auto tries = pair ? pair->take_tries(name_.id) : nullptr;
+    auto host =
+        store ? GroupHost::open(config, std::move(*store), runtime_, metrics_, log_, std::move(tries)) : pass(store);
     if (host || again || host.error().code != Code::corrupt || !can_fetch_again(place)) return host;
     log_.error("{}: {}", place.folder, host.error().text);
     const bool is_damaged_in_tikv = place.tikv && (is_opened || host.error().cause == Cause::tikv_failure);
@@ -152,6 +154,10 @@ Result<void> GroupSlot::start(const NodeConfig& config, const GroupFolder& group
   memory_ = memory;
   const std::string data_folder = config.storage == StorageEngine::memory ? "" : group.data_folder;
   of_host.executors = executors;
+  if (pair) {
+    of_host.has_older_standby = [pair] { return pair->has_older_standby(); };
+    of_host.has_warm_standby = [pair] { return pair->has_warm_standby(); };
+  }
   of_host.may_be_copy = pair == nullptr && !data_folder.empty() && may_be_copy(data_folder);
   const StorePlace place = place_of(config, group, of_host.genesis, of_host.key.public_key, memory.store);
   auto host = TRY(data_folder.empty() ? GroupHost::open(of_host, kv::open_memory(), runtime_, metrics_, log_)

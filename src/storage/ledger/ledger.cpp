@@ -49,11 +49,10 @@ Result<std::optional<BlockNumber>> number_in_row(const kv::KvStore& store, Tag t
 }  // namespace
 
 Ledger::Ledger(std::unique_ptr<kv::KvStore> store, Head head, std::shared_ptr<const GroupConfig> config,
-               ConsensusLog log, ProposedRows proposed, History history, std::size_t latest_bytes_max,
-               std::size_t trie_bytes_max)
+               ConsensusLog log, ProposedRows proposed, History history, std::size_t latest_bytes_max, TrieRows tries)
     : store_(std::move(store)),
       latest_(std::make_shared<LatestRows>(latest_bytes_max)),
-      tries_(trie_bytes_max),
+      tries_(std::move(tries)),
       head_(head),
       config_(std::move(config)),
       log_(std::move(log)),
@@ -84,7 +83,7 @@ Result<Ledger::History> Ledger::open_history(kv::KvStore& store, BlockNumber hea
 
 Result<std::unique_ptr<Ledger>> Ledger::open(std::unique_ptr<kv::KvStore> store, const Genesis& genesis,
                                              BlockNumber history_blocks, std::size_t latest_bytes_max, TimeMs now_ms,
-                                             std::size_t trie_bytes_max) {
+                                             std::size_t trie_bytes_max, std::unique_ptr<TrieRows> warm_tries) {
   const GenesisBlock first = make_genesis_block(genesis);
   auto row = TRY(store->get(key_of(Tag::head)));
   if (!row) {
@@ -99,10 +98,16 @@ Result<std::unique_ptr<Ledger>> Ledger::open(std::unique_ptr<kv::KvStore> store,
   auto log = TRY(ConsensusLog::load(*store->snapshot()));
   auto proposed = TRY(ProposedRows::load(*store->snapshot(), head->number));
 
+  if (warm_tries) {
+    const auto changes = TRY(store->get(key_of(Tag::trie_changes, head->number)));
+    if (!changes || changes->size() < Hash::kSize || warm_tries->root() != Hash::of(*changes)) warm_tries.reset();
+  }
+  TrieRows tries = warm_tries ? std::move(*warm_tries) : TrieRows(trie_bytes_max);
+
   auto config = std::make_shared<GroupConfig>();
-  std::unique_ptr<Ledger> ledger(new Ledger(std::move(store), *head, config, std::move(log), std::move(proposed),
-                                            {.blocks = kWholeHistory}, latest_bytes_max,
-                                            trie_bytes_max));  // forgets nothing of a ledger that may be another one's
+  std::unique_ptr<Ledger> ledger(new Ledger(
+      std::move(store), *head, config, std::move(log), std::move(proposed), {.blocks = kWholeHistory}, latest_bytes_max,
+      std::move(tries)));  // forgets nothing of a ledger that may be another one's
   TRY(check_genesis(*ledger->view_, first));
   ledger->history_ = TRY(open_history(*ledger->store_, head->number, history_blocks));
   const auto begun = TRY(number_in_row(*ledger->store_, Tag::begun));
@@ -112,7 +117,7 @@ Result<std::unique_ptr<Ledger>> Ledger::open(std::unique_ptr<kv::KvStore> store,
   const auto first_whole = TRY(number_in_row(*ledger->store_, Tag::first_whole));
   ledger->first_whole_ = first_whole.value_or(0);
   *config = TRY(ledger->view_->config_at(head->number + 1));
-  TRY(ledger->tries_.restore(*ledger->view_));
+  if (!warm_tries) TRY(ledger->tries_.restore(*ledger->view_));
   ledger->publish();
   return ledger;
 }
@@ -186,10 +191,13 @@ Result<void> Ledger::amend(const state::StateDiff& diff, const std::optional<Gro
 // A block that was added and never written must not have its tries saved.
 void Ledger::settle() {
   preloader_ = {};
-  kv::WriteBatch batch;
-  if (view()->head().number == head_.number) tries_.save(batch, head_.number);
-  if (!batch.empty() && !write(batch, true)) return;
-  store_->settle();
+  for (bool is_saved = false; !is_saved;) {
+    kv::WriteBatch batch;
+    is_saved = view()->head().number != head_.number || tries_.save_part(batch, head_.number);
+    if (!batch.empty() && !write(batch, true)) return;
+    store_->settle();
+    if (store_->away()) return;
+  }
 }
 
 void Ledger::publish() {

@@ -41,10 +41,11 @@ class Ledger {
   // Writes block 0 into an empty store. The state can be asked for `history_blocks` back from the last block, as far as
   // it was kept. `latest_bytes_max`: of memory, for rows of the latest state; `trie_bytes_max`: for nodes of its tries.
   // `now_ms`: by the wall clock; 0: nobody asks when the ledger was begun. Errors: wrong_genesis (names the first
-  // difference), corrupt, io.
+  // difference), corrupt, io. `warm_tries` are those that a TrieFollower kept for this store; they spare the rebuild.
   static Result<std::unique_ptr<Ledger>> open(std::unique_ptr<kv::KvStore> store, const Genesis& genesis,
                                               BlockNumber history_blocks = 0, std::size_t latest_bytes_max = 16u << 20,
-                                              TimeMs now_ms = 0, std::size_t trie_bytes_max = 32u << 20);
+                                              TimeMs now_ms = 0, std::size_t trie_bytes_max = 32u << 20,
+                                              std::unique_ptr<TrieRows> warm_tries = {});
 
   std::shared_ptr<const LedgerView> view() const;     // any thread
   std::optional<Error> broken() const { return store_->broken(); }   // any thread; see kv/kv_store.hpp
@@ -57,8 +58,7 @@ class Ledger {
   Result<void> copy_to(const std::string& folder) const { return store_->copy_to(folder); }  // the same
 
   // The writer's.
-  void save_tries_every(BlockNumber blocks) { tries_.save_every(blocks); }  // at least; a start redoes those since
-  void save_tries_atomically(std::size_t bytes_max) { tries_.save_atomically(bytes_max); }
+  void set_checkpoint_policy(std::function<CheckpointPolicy()> policy) { tries_.set_policy(std::move(policy)); }
   void preload_tries();  // Starts a thread that fills the trie cache from the database.
   void add(kv::WriteBatch& batch, const BlockRows& block, RunRows of_run);  // block.header.number = last added + 1
   void add(kv::WriteBatch& batch, const BlockRows& block);                  // makes the rows of the run itself
@@ -81,7 +81,7 @@ class Ledger {
   static Result<History> open_history(kv::KvStore& store, BlockNumber head, BlockNumber blocks);
 
   Ledger(std::unique_ptr<kv::KvStore> store, Head head, std::shared_ptr<const GroupConfig> config, ConsensusLog log,
-         ProposedRows proposed, History history, std::size_t latest_bytes_max, std::size_t trie_bytes_max);
+         ProposedRows proposed, History history, std::size_t latest_bytes_max, TrieRows tries);
 
   std::shared_ptr<kv::KvStore> store_;                // views share it
   std::shared_ptr<LatestRows> latest_;                // the same

@@ -85,7 +85,8 @@ commitment::FindNode unchecked_nodes(const LedgerView& view) {
 TrieRows::TrieRows(std::size_t bytes_max)
     : cache_(std::make_shared<commitment::NodeCache>(bytes_max)),
       changes_max_(changes_max_for(bytes_max)),
-      step_bytes_min_(std::min(bytes_max / 64, kStepBytesMin)) {}
+      step_bytes_min_(std::min(bytes_max / 64, kStepBytesMin)),
+      urgent_bytes_(bytes_max / 3) {}
 
 Result<void> TrieRows::restore(const LedgerView& view) {
   const auto saved = TRY(saved_in(view));
@@ -114,21 +115,52 @@ void TrieRows::add(kv::WriteBatch& batch, BlockNumber number, const commitment::
     append(row, diff.keys);
   }  // the first tries are saved at once
   batch.put(key_of(Tag::trie_changes, number), row);
+  add_nodes(batch, number, diff);
+}
+
+Result<void> TrieRows::follow(kv::WriteBatch& batch, const LedgerView& view, BlockNumber last) {
+  if (!root_) {
+    TRY(restore(view));
+    if (saved_) put_saved(batch, *saved_);  // A copied checkpoint comes without its format version.
+    return {};
+  }
+  const BlockNumber number = view.head().number;
+  const Suite suite = view.config().suite;
+  const auto keys = TRY(keys_changed(view, last + 1, number));
+  const commitment::Trie base{suite, *root_, stored_nodes(suite, view.snapshot()), {}, cache_.get()};
+  const auto rows = [&] { return std::vector<BytesView>(keys.begin(), keys.end()); };
+  const auto diff = TRY(commitment::commit_keys(commitment::with_read_ahead(base, rows, rows_in(view)), keys, view));
+  const Hash root = TRY(trie_root_at(view, number));
+  if (diff->root != root)
+    return fail(Code::corrupt, "ledger: the state of block {} does not match its stored state root", number);
+  unsaved_changes_ += kChangesForABlock * static_cast<std::size_t>(number - last - 1);
+  add_nodes(batch, number, *diff);
+  return {};
+}
+
+void TrieRows::add_nodes(kv::WriteBatch& batch, BlockNumber number, const commitment::TrieDiff& diff) {
+  const CheckpointPolicy policy = policy_();
   root_ = diff.root;
   unsaved_changes_ += diff.key_count + kChangesForABlock;
   cache_->add(diff);
-  if (!checkpoint_ && is_checkpoint_due(number)) start_checkpoint(number);
+  if (!checkpoint_ && is_checkpoint_due(number, policy)) start_checkpoint(number);
   if (!checkpoint_) return;
   // A checkpoint advances twice as fast as blocks change nodes, so it ends before the cache fills up with dirty nodes.
   std::size_t step_bytes = step_bytes_min_;
   for (const auto& written : diff.nodes) step_bytes += 2 * written.node->lines() * commitment::kLineBytes;
-  continue_checkpoint(batch, !saved_ || atomic_bytes_max_ ? kAllBytes : step_bytes);
+  if (policy.is_atomic) {
+    step_bytes += policy.unsaved_bytes_max.value_or(0);
+  } else if (policy.batch_bytes_max && cache_->unsaved_bytes() <= urgent_bytes_) {
+    const std::size_t room = *policy.batch_bytes_max - std::min(*policy.batch_bytes_max, batch.bytes());
+    step_bytes = std::clamp(room, step_bytes_min_, step_bytes);
+  }
+  continue_checkpoint(batch, saved_ ? step_bytes : kAllBytes);
 }
 
-bool TrieRows::is_checkpoint_due(BlockNumber number) const {
+bool TrieRows::is_checkpoint_due(BlockNumber number, const CheckpointPolicy& policy) const {
   if (!saved_ || saved_->partial) return true;
-  if (blocks_max_ && number - saved_->number >= *blocks_max_) return true;
-  if (atomic_bytes_max_ && cache_->unsaved_bytes() > *atomic_bytes_max_) return true;
+  if (policy.blocks_max && number - saved_->number >= *policy.blocks_max) return true;
+  if (policy.unsaved_bytes_max && cache_->unsaved_bytes() > *policy.unsaved_bytes_max) return true;
   return cache_->must_save() || unsaved_changes_ > changes_max_;
 }
 
@@ -145,6 +177,18 @@ void TrieRows::save(kv::WriteBatch& batch, BlockNumber number) {
   if (unsaved_changes_ == 0) return;
   start_checkpoint(number);
   continue_checkpoint(batch, kAllBytes);
+}
+
+bool TrieRows::save_part(kv::WriteBatch& batch, BlockNumber number) {
+  const CheckpointPolicy policy = policy_();
+  const auto bytes_max = policy.is_atomic ? policy.unsaved_bytes_max : policy.batch_bytes_max;
+  if (!bytes_max) {
+    save(batch, number);
+    return true;
+  }
+  if (!checkpoint_ && unsaved_changes_ > 0) start_checkpoint(number);
+  continue_checkpoint(batch, std::max({*bytes_max, step_bytes_min_, commitment::kLineBytes}));
+  return !checkpoint_ && unsaved_changes_ == 0;
 }
 
 void TrieRows::start_checkpoint(BlockNumber number) {
@@ -185,8 +229,7 @@ void TrieRows::add_checkpoint_step(kv::WriteBatch& batch, std::size_t bytes_max)
 
 // Releases without partial checkpoints would mistake one for corruption. The format version makes them reject it.
 void TrieRows::put_saved(kv::WriteBatch& batch, const SavedTries& saved) {
-  if (saved_ && !atomic_bytes_max_)
-    kv::put_format(batch, saved.partial ? kv::kPartialCheckpointFormatVersion : kv::kFormatVersion);
+  if (saved_) kv::put_format(batch, saved.partial ? kv::kPartialCheckpointFormatVersion : kv::kFormatVersion);
   saved_ = saved;
   batch.put(key_of(Tag::saved_tries), tars::encode(saved));
 }

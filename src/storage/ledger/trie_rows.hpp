@@ -42,6 +42,16 @@ commitment::FindNode stored_nodes(Suite suite, const Rows& rows) {
   };
 }
 
+// Adds to the usual rules for checkpoints, which depend only on the size of the cache.
+struct CheckpointPolicy {
+  std::optional<BlockNumber> blocks_max = {};         // A checkpoint starts after this many blocks.
+  std::optional<std::size_t> unsaved_bytes_max = {};  // A checkpoint starts once more than this is unsaved.
+  // Writes a checkpoint in one batch, unless more than `unsaved_bytes_max` piled up under an earlier policy.
+  bool is_atomic = false;
+  // How much the database can take now. A checkpoint then slows down, for as long as the cache has room.
+  std::optional<std::size_t> batch_bytes_max = {};
+};
+
 // The writer's side.
 class TrieRows {
  public:
@@ -59,9 +69,12 @@ class TrieRows {
   // Adds part of the initial state. That state is never rebuilt, so its keys are not recorded.
   void add_to_first(kv::WriteBatch& batch, BlockNumber number, const commitment::TrieDiff& diff);
   void save(kv::WriteBatch& batch, BlockNumber number);  // Adds everything that is unsaved to this one batch.
-  void save_every(BlockNumber blocks) { blocks_max_ = blocks; }
-  // Writes each checkpoint in one batch, and starts one whenever this many bytes are unsaved.
-  void save_atomically(std::size_t bytes_max) { atomic_bytes_max_ = bytes_max; }
+  // Like save(), but adds only as much as the policy allows for one batch. Returns true once nothing is unsaved.
+  bool save_part(kv::WriteBatch& batch, BlockNumber number);
+  // Takes the place of restore() and add() where another process writes the blocks. It brings the tries from block
+  // `last` to the view's last block, or restores them if there are none yet. The view must have no tries of its own.
+  Result<void> follow(kv::WriteBatch& batch, const LedgerView& view, BlockNumber last);
+  void set_policy(std::function<CheckpointPolicy()> policy) { policy_ = std::move(policy); }  // Called for each block.
   void written();  // Call this once everything added has been written.
 
  private:
@@ -72,7 +85,8 @@ class TrieRows {
     std::vector<commitment::NodePtr> nodes;
     std::size_t written_count = 0;
   };
-  bool is_checkpoint_due(BlockNumber number) const;
+  void add_nodes(kv::WriteBatch& batch, BlockNumber number, const commitment::TrieDiff& diff);
+  bool is_checkpoint_due(BlockNumber number, const CheckpointPolicy& policy) const;
   void start_checkpoint(BlockNumber number);
   void continue_checkpoint(kv::WriteBatch& batch, std::size_t bytes_max);
   void add_checkpoint_step(kv::WriteBatch& batch, std::size_t bytes_max);
@@ -81,8 +95,8 @@ class TrieRows {
   const std::shared_ptr<commitment::NodeCache> cache_;  // views share it
   const std::size_t changes_max_;
   const std::size_t step_bytes_min_;  // Each block writes at least this much of a checkpoint.
-  std::optional<BlockNumber> blocks_max_;
-  std::optional<std::size_t> atomic_bytes_max_;
+  const std::size_t urgent_bytes_;    // With more than this unsaved, a checkpoint no longer slows down.
+  std::function<CheckpointPolicy()> policy_ = [] { return CheckpointPolicy(); };
   std::optional<Hash> root_;
   std::optional<SavedTries> saved_;
   std::optional<Checkpoint> checkpoint_;                    // The checkpoint in progress.

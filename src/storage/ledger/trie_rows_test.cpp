@@ -104,12 +104,38 @@ TEST(TrieCheckpoint, IsCompletedByACleanShutdown) {
 
 TEST(TrieCheckpoint, IsNeverPartialWhenItMustBeAtomic) {
   TrieLedger chain(1, 300, 1u << 20);
-  chain.ledger->save_tries_atomically(64u << 10);
+  chain.ledger->set_checkpoint_policy(
+      [] { return CheckpointPolicy{.unsaved_bytes_max = 64U << 10, .is_atomic = true}; });
   for (int block = 0; block < 150; ++block) {
     chain.append(10);
     ASSERT_FALSE(chain.saved().partial);
   }
   EXPECT_GT(chain.saved().number, 0);
+}
+
+TEST(TrieCheckpoint, WritesNoMoreThanTheDatabaseCanTake) {
+  constexpr std::size_t kCacheBytes = 4U << 20, kStepBytes = kCacheBytes / 64;
+  TrieLedger chain(4, 1'000, kCacheBytes);
+  chain.ledger->set_checkpoint_policy(
+      [] { return CheckpointPolicy{.unsaved_bytes_max = 200U << 10, .batch_bytes_max = 0}; });
+  for (int block = 0; block < 30; ++block) {
+    TestBlock next(block + 1);
+    next.diff = chain.random.next_block(300);
+    next.tries = commit_after(*chain.ledger->view(), {}, next.diff).value();
+    kv::WriteBatch batch;
+    next.add_to(*chain.ledger, batch);
+    std::size_t node_bytes = 0;
+    batch.for_each([&](BytesView key, const std::optional<BytesView>& value) {
+      if (value && key[0] == commitment::kNodeTag) node_bytes += value->size();
+    });
+    ASSERT_LE(node_bytes, kStepBytes + 2'000);
+    ASSERT_TRUE(chain.ledger->write(batch, false));
+    chain.ledger->publish();
+  }
+  EXPECT_GT(chain.saved().number, 0);
+  chain.ledger->settle();
+  EXPECT_FALSE(chain.saved().partial);
+  EXPECT_EQ(chain.saved().root, chain.random.root());
 }
 
 TEST(PinnedTries, StayReadableAfterCheckpointsAndEvictions) {
