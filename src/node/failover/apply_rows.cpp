@@ -5,6 +5,7 @@
 #include "base/plant.hpp"
 #include "node/failover/mark.hpp"
 #include "storage/kv/format.hpp"
+#include "storage/ledger/trie_follower.hpp"
 
 namespace hanse::failover {
 namespace {
@@ -22,7 +23,8 @@ Result<void> replace_range(kv::KvStore& store, BytesView first, BytesView last, 
   const auto scanned = store.snapshot()->scan(first, last, [&](BytesView key, BytesView value) {
     for (; next != wanted.end() && is_below(next->key, key); ++next) changes.put(next->key, *next->value);
     if (next != wanted.end() && equal(next->key, key)) {
-      if (!equal(*next->value, value)) changes.put(key, *next->value);
+      // The local row of a checkpoint may be losable, so an equal one is written too.
+      if (!equal(*next->value, value) || ledger::is_checkpoint_row(key, false)) changes.put(key, *next->value);
       ++next;
     } else if (!PLANTED(copy_keeps_stale_rows)) {
       changes.erase(key);
