@@ -353,10 +353,10 @@ rocksdb::ColumnFamilyOptions options_of(const std::string& name, const rocksdb::
   const Rows rows = Families::rows_in(name);
   rocksdb::ColumnFamilyOptions family(options);
   const bool has_large_budget = options.max_total_wal_size > kLogBytesMin;  // Then more filters stay cached.
+  if (rows == Rows::changing && has_large_budget) family.level0_file_num_compaction_trigger = 2 * kYoungTables;
   if (Families::holds_hashes(name)) {
     // A checkpoint replaces most trie nodes. Compacting after each one would write them all twice.
     family.max_bytes_for_level_base = std::max(family.max_bytes_for_level_base, 8 * options.max_total_wal_size);
-    if (has_large_budget) family.level0_file_num_compaction_trigger = 2 * kYoungTables;
     family.compression = rocksdb::kNoCompression;
     family.memtable_factory = hashed_rows({});
   }
