@@ -27,6 +27,7 @@
 #include "storage/kv/rocksdb/live_copy.hpp"
 #include "storage/kv/rocksdb/log_check.hpp"
 #include "storage/kv/rocksdb/ordered_logs.hpp"
+#include "storage/kv/rocksdb/reclaimer.hpp"
 #include "storage/kv/rocksdb/rocks_store.hpp"
 #include "storage/kv/rocksdb/store_env.hpp"
 #include "storage/kv/rocksdb/table_check.hpp"
@@ -196,8 +197,9 @@ class RocksStore final : public KvStore {
     const rocksdb::Status status = !batch.empty() ? writer_.write(batch, sync)
                                    : sync         ? opened_->logs->sync()
                                                   : rocksdb::Status::OK();
-    if (status.ok()) return {};
-    return std::unexpected(diagnosis_->failed_write(status));
+    if (!status.ok()) return std::unexpected(diagnosis_->failed_write(status));
+    reclaimer_.on_written(batch);
+    return {};
   }
 
   Result<std::optional<Bytes>> get(BytesView key) const override { return read(db_, families_, {}, key, *diagnosis_); }
@@ -295,6 +297,7 @@ class RocksStore final : public KvStore {
   CompactionPace pace_;
   BatchWriter writer_;
   std::jthread thread_;
+  Reclaimer reclaimer_{db_, families_, [this] { return RocksStore::write({}, true).has_value(); }};
 };
 
 rocksdb::BlockBasedTableOptions table_with(const StoreMemory& most) {
@@ -369,6 +372,7 @@ rocksdb::ColumnFamilyOptions options_of(const std::string& name, const rocksdb::
     family.compression = rocksdb::kZSTD;  // These entries are most of the database, and are compressed only once.
     family.compression_opts.level = 1;
     table.filter_policy.reset();
+    family.compaction_filter_factory = discard_filter();
     family.memtable_factory = std::make_shared<rocksdb::SkipListFactory>();
     // Each row of a batch is looked for from the one before it on.
     family.memtable_insert_with_hint_prefix_extractor.reset(rocksdb::NewFixedPrefixTransform(1));
