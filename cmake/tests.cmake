@@ -117,6 +117,7 @@ if(TARGET hanse)
   hanse_acceptance_test(privacy --sample)
   hanse_acceptance_test(snapshot --accounts 5000 ${light_load})
   hanse_acceptance_test(archive)
+  hanse_acceptance_test(retention)
   hanse_split_test(export PARTS faults)
   hanse_acceptance_test(encryption --quick 1 ${light_load})
   hanse_acceptance_test(lifecycle --groups 3 ${light_load})
@@ -160,7 +161,7 @@ if(TARGET hanse)
   hanse_acceptance_test(couchdb --seeds 3 --queries 200)
   hanse_split_test(fabric SKIP timeouts,upgrade
                    PARTS facts,replay developer,queries,administrator,abuse faults,roles operator,renewal,stored
-                         proofs,console,sm,tokens standby,processes,builders collections,discovery,snapshots,leaders updates,rollback,interrupted
+                         proofs,console,sm,tokens standby,processes,builders collections,discovery,snapshots,retention,leaders updates,rollback,interrupted
                    ARGS --kills 2 --rounds 1 --ready-ms 60000 --device $<TARGET_FILE:test-device> ${light_load})
   hanse_acceptance_test(fabric-migration)
   hanse_acceptance_test(fabric-ca --stages server,keys,channel)

@@ -20,6 +20,7 @@ import { memberProcedures } from './operations/members.mjs';
 import { Network } from './operations/network.mjs';
 import { ordererProcedures } from './operations/orderers.mjs';
 import { Random } from './operations/random.mjs';
+import { retentionProcedures } from './operations/retention.mjs';
 import { rollbackProcedures } from './operations/rollbacks.mjs';
 import { siteProcedures } from './operations/sites.mjs';
 import { storageProcedures } from './operations/storage.mjs';
@@ -29,6 +30,7 @@ import { scenario } from './harness/runner.mjs';
 // network and leaves every process running.
 const procedures = {
   ...siteProcedures, ...certificateProcedures, ...memberProcedures, ...storageProcedures, ...ordererProcedures, ...rollbackProcedures,
+  ...retentionProcedures,
 };
 const names = option('only', Object.keys(procedures).join(',')).split(',');
 for (const name of names) assert(procedures[name], `there is no procedure ${name}; choose from ${Object.keys(procedures).join(', ')}`);

@@ -38,6 +38,7 @@ Bytes Consenter::serialize_vote(const ordering::Message& message, const Bytes& s
 void Consenter::on(group::SendPeer& effect) {
   if (effect.to && std::holds_alternative<group::BlockRequest>(effect.message))
     open_block_requests_[*effect.to] = std::min(open_block_requests_[*effect.to] + 1, kOpenRequestsMax);
+  if (auto* status = std::get_if<group::SyncStatus>(&effect.message)) status->first_whole = blocks_.first_block();
   send(effect.to, encode_message(std::move(effect.message)));
 }
 

@@ -91,6 +91,7 @@ class Consenter final : private node::CoreHost {
     return blocks_.base().number > 0 || config.has_capability(kFabricPeersCapability);
   }
   const OrderedBlocks& blocks() const { return blocks_; }
+  OrderedBlocks& blocks() { return blocks_; }  // Only for archiving.
   Result<Block> opened_block(std::uint64_t number) const {
     return blocks_.opened_block(number, [this](const Proposal& proposal) { return envelopes_of(proposal); });
   }

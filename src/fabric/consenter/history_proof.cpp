@@ -95,8 +95,13 @@ Result<bool> Consenter::has_block(const BlockSeal& seal) const {
 // Returns the configuration that follows one of this ledger's blocks.
 Result<ConfigPtr> Consenter::config_after(std::uint64_t number) const {
   if (number >= head_.last_config) return config_;
-  const auto block = TRY(blocks_.opened_block(number));
-  const auto last_config = TRY(number == 0 ? Result<std::uint64_t>(0) : last_config_of(block));
+  std::uint64_t last_config = 0;
+  if (number > blocks_.base().number) {  // The block's envelopes may have been archived.
+    last_config = TRY(blocks_.ordered(static_cast<BlockNumber>(number))).seal.last_config;
+  } else if (number > 0) {
+    const auto block = TRY(blocks_.opened_block(number));
+    last_config = TRY(last_config_of(block));
+  }
   const auto config_block = TRY(blocks_.opened_block(last_config));
   return ChannelConfig::from(config_block, config_->origin);
 }

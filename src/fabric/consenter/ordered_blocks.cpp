@@ -50,6 +50,7 @@ Result<std::optional<OrderedBlocks::Tip>> OrderedBlocks::load_tip() {
   const auto head = TRY(find_row<BlockSeal>(store_, {kHeadTag}));
   if (!import && !head) return std::nullopt;
   has_import_ = import.has_value();
+  first_block_ = TRY(find_row<FirstBlock>(store_, {kFirstBlockTag})).value_or(FirstBlock()).number;
   if (import) {
     base_ = {import->last.number, import->last.block_hash()};
     begun_ms_ = import->time_ms;
@@ -160,7 +161,12 @@ Result<OrderedBlock> OrderedBlocks::ordered(BlockNumber number) const {
 }
 
 Result<std::vector<std::string>> OrderedBlocks::envelopes(const ProposalKey& key) const {
-  return read_row<std::vector<std::string>>(store_, numbered(kEnvelopesTag, key.first, key.second));
+  if (key.first >= first_block_)
+    return read_row<std::vector<std::string>>(store_, numbered(kEnvelopesTag, key.first, key.second));
+  auto kept = TRY(find_row<std::vector<std::string>>(store_, numbered(kKeptEnvelopesTag, key.first)));
+  if (kept) return std::move(*kept);
+  return fail(Code::not_found, "block {} has been archived; this orderer's oldest block is {}", key.first,
+              first_block_);
 }
 
 // Returns a block that is stored verbatim. Below the base there can also be blocks that this store ordered earlier.

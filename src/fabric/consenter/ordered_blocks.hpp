@@ -93,6 +93,18 @@ class OrderedBlocks {
   // Returns what the consenters decided for a block above the base, without its envelopes.
   Result<OrderedBlock> ordered(BlockNumber number) const;
 
+  // The functions below archive and restore envelopes (archived_blocks.cpp). Reading an archived block fails with
+  // not_found. Block 0, configuration blocks and imported blocks stay available.
+  BlockNumber first_block() const { return first_block_; }
+  // Returns true if `bytes` encode this ledger's block, which may have been archived.
+  Result<bool> is_own_block(std::uint64_t number, const std::string& bytes) const;
+  // Must be called for each block before discard_below() passes it.
+  Result<void> prepare_discard(BlockNumber number);
+  Result<void> discard_below(BlockNumber number);
+  // Stores a block for which is_own_block() holds. Blocks are served again once serve_from() has passed them.
+  Result<void> restore_block(BlockNumber number, const std::string& bytes);
+  Result<void> serve_from(BlockNumber number);
+
  private:
   Result<std::vector<std::string>> envelopes(const ProposalKey& key) const;
   Result<std::optional<std::string>> unordered_block(std::uint64_t number) const;
@@ -105,6 +117,7 @@ class OrderedBlocks {
   ChannelBase base_;
   bool has_import_ = false;
   TimeMs begun_ms_ = 0;
+  BlockNumber first_block_ = 0;
   ledger::ConsensusLog log_;
   std::set<ProposalKey> undecided_;  // The undecided proposals whose envelopes have been written.
 };

@@ -13,7 +13,15 @@ namespace hanse::fabric::orderer_rows {
 inline constexpr std::uint8_t kEnvelopesTag = 0x85, kOrderedTag = 0x86, kImportedBlockTag = 0x8e;
 // The database has at most one of each of these entries.
 inline constexpr std::uint8_t kBeginningTag = 0xa0, kHeadTag = 0xa1, kJoinedWithTag = 0xa2, kStoresTag = 0xa3;
-inline constexpr std::uint8_t kImportTag = 0xa4, kIdentityTag = 0xa5;
+inline constexpr std::uint8_t kImportTag = 0xa4, kIdentityTag = 0xa5, kFirstBlockTag = 0xa6;
+// Followed by a block number: a copy of the envelopes of an archived block that the orderer still needs.
+inline constexpr std::uint8_t kKeptEnvelopesTag = 0xa7;
+
+// The envelopes of earlier blocks have been archived.
+struct FirstBlock {
+  BlockNumber number = 0;
+  static void fields(auto& self, auto&& field) { field(1, self.number); }
+};
 
 // A database has either this entry or an Import.
 struct Beginning {
@@ -49,7 +57,8 @@ template <class T>
 Result<std::optional<T>> find_row(const kv::KvStore& store, const Bytes& key) {
   auto row = TRY(store.get(key));
   if (!row) return std::nullopt;
-  const auto plain = key[0] == kEnvelopesTag ? kv::unpacked(std::move(*row)) : std::move(*row);
+  const auto plain =
+      key[0] == kEnvelopesTag || key[0] == kKeptEnvelopesTag ? kv::unpacked(std::move(*row)) : std::move(*row);
   auto value = plain ? tars::decode<T>(*plain) : pass(plain);
   if (!value) return fail(Code::corrupt, "the orderer database is corrupt: {}", value.error().text);
   return std::move(*value);

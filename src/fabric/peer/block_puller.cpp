@@ -17,6 +17,12 @@ constexpr TimeMs kAvoidLeaderMs = 5'000;
 constexpr TimeMs kProbeOrdererEveryMs = 5'000;
 constexpr std::uint64_t kLeaderLagMax = 4 * kAhead;  // In blocks, behind those that this peer has received.
 
+// Returns the node's own orderer, unless it has archived the block.
+SourcePtr own_orderer_with(const PeerContext& context, const std::string& channel_id, std::uint64_t number) {
+  SourcePtr own = context.own_orderer(channel_id);
+  return own && (number >= own->height() || own->opened_block(number)) ? own : nullptr;
+}
+
 }  // namespace
 
 Counter& BlockPuller::received_counter(const char* source) const {
@@ -81,7 +87,8 @@ void BlockPuller::check_for_withholding() {
 void BlockPuller::tick(std::uint64_t recent_height) {
   recent_height_ = recent_height;
   const TimeMs now_ms = context_.runtime.steady_ms();
-  const SourcePtr own = context_.own_orderer(state_.config->id);
+  const SourcePtr own =
+      own_ ? context_.own_orderer(state_.config->id) : own_orderer_with(context_, state_.config->id, next_);
   const bool is_waiting = next_ < state_.view->head.height + kAhead;
   const auto is_ahead = [this](const RemotePeer& one) { return one.status.height > next_; };
   if (!is_waiting || (own_ && std::ranges::none_of(discovery_.alive(), is_ahead))) heard_ms_ = now_ms;
@@ -105,7 +112,7 @@ void BlockPuller::tick(std::uint64_t recent_height) {
 void BlockPuller::choose_source() {
   const ChannelConfig& config = *state_.config;
   heard_ms_ = context_.runtime.steady_ms();
-  if (SourcePtr own = context_.own_orderer(config.id); own && (rotation_ == 0 || own->height() > next_)) {
+  if (SourcePtr own = own_orderer_with(context_, config.id, next_); own && (rotation_ == 0 || own->height() > next_)) {
     own_ = std::move(own);
     source_ = "the local orderer";
     if (std::exchange(followed_, own_) != own_)

@@ -231,7 +231,8 @@ std::unexpected<Error> PeerChannel::no_such_block(std::uint64_t number) const {
 
 Result<std::string> PeerChannel::block(std::uint64_t number) const {
   RowReader reader(*state_.view);
-  auto bytes = number < height() ? reader.block(number) : std::nullopt;
+  const bool is_stored = number == 0 || (number >= first_block() && number < height());
+  auto bytes = is_stored ? reader.block(number) : std::nullopt;
   TRY(reader.status());
   if (!bytes) return no_such_block(number);
   return std::move(*bytes);

@@ -46,6 +46,7 @@ class PeerChannel final : public BlockSource {
   const PeerDiscovery& discovery() const { return discovery_; }
   PrivateData& private_data() { return private_data_; }
   SnapshotRequests& snapshots() { return snapshots_; }
+  void write_old_blocks(Committer::OldBlocks job) { committer_.push(std::move(job)); }
 
  private:
   struct Waiting {

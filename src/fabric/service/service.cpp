@@ -12,6 +12,7 @@
 #include "fabric/gateway/gateway.hpp"
 #include "fabric/peer/snapshot_service.hpp"
 #include "fabric/service/backup.hpp"
+#include "fabric/service/channel_archivers.hpp"
 #include "fabric/service/client_trust.hpp"
 #include "fabric/service/credentials.hpp"
 #include "fabric/service/diagnose.hpp"
@@ -20,6 +21,7 @@
 #include "fabric/service/problems.hpp"
 #include "fabric/service/waiting_packages.hpp"
 #include "net/http/http_server.hpp"
+#include "node/folder/encrypted_node.hpp"
 #include "node/folder/store_directory.hpp"
 #include "os/files.hpp"
 
@@ -51,6 +53,9 @@ struct Service::Impl {
 
   // Once the loop has stopped, this thread can safely destroy the remaining members.
   ~Impl() {
+    std::unique_ptr<ChannelArchivers> stopping;  // Their threads need the loop until they have ended.
+    loop.run_and_wait([&] { stopping = std::move(archivers); });
+    stopping.reset();
     admin_server.reset();
     io.stop();
     queries_stop.request_stop();
@@ -97,6 +102,7 @@ struct Service::Impl {
   std::optional<WaitingPackages> waiting_packages;
   std::optional<Endorser> endorser;
   std::optional<Gateway> gateway;
+  std::unique_ptr<ChannelArchivers> archivers;  // Null unless [archive] is enabled.
   std::map<GrpcPort, std::unique_ptr<net::GrpcServer>> servers;
   struct BusyPort {
     std::function<Result<void>()> open;
@@ -304,6 +310,7 @@ OpenStores Service::Impl::open_stores() const {
 
 ChannelProblems Service::Impl::find_problems() const {
   ChannelProblems all = problems_of(roles());
+  if (archivers) archivers->add_problems(all);
   for (auto& [id, problems] : all) {
     if (!id.empty() && !busy_ports.empty())
       problems.push_back({port::ProblemKind::halted, port::Severity::error, "listener: " + busy_ports.front().error,
@@ -335,6 +342,7 @@ void Service::Impl::poll() {
   join_waiting();
   update_marks();
   update_client_trust();
+  if (archivers) archivers->update();
   report.update_memory(open_stores(), databases.memory());
   if (orderer) report.update_quorum_margins(*orderer);
   const ChannelProblems by_channel = find_problems();
@@ -350,15 +358,21 @@ void Service::Impl::poll() {
 
 Result<std::unique_ptr<Service>> Service::start(const std::string& node_folder, ChannelMemory memory,
                                                 std::optional<Replication> replication, node::Runtime& runtime,
-                                                Registry& metrics, const Log& log) {
+                                                Registry& metrics, const Log& log, const node::ArchiveConfig& archive) {
   if (!has_settings(node_folder)) return nullptr;
   auto settings = TRY(load_settings(node_folder));
   auto impl = std::make_unique<Impl>(std::move(settings), memory, std::move(replication), runtime, metrics, log);
+  std::error_code error;
+  const bool is_encrypted = fs::exists(node::keys_file_in(node_folder), error) || error;
+  const node::archive::ArchiverContext archiving{archive, is_encrypted ? node::keys_file_in(node_folder) : "", metrics,
+                                                 log.with("archive")};
   Result<void> started;
   impl->loop.run_and_wait([&] {
     ::pthread_setname_np(::pthread_self(), "fabric");
     if (impl->settings.orderer) started = impl->start_orderer();
     if (started && impl->settings.peer) started = impl->start_peer();
+    if (started && archive.is_enabled())
+      impl->archivers = std::make_unique<ChannelArchivers>(impl->service, impl->roles(), archiving);
     if (started) impl->poll();
   });
   if (!started) return pass(started);

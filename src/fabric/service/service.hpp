@@ -9,6 +9,7 @@
 #include "base/log.hpp"
 #include "base/metrics.hpp"
 #include "fabric/transport/stores.hpp"
+#include "node/folder/archive_config.hpp"
 #include "node/runtime/runtime.hpp"
 #include "protocol/ports/health_port.hpp"
 
@@ -22,7 +23,8 @@ class Service {
   // use). With `replication`, a busy port is reported as a problem and opened later.
   static Result<std::unique_ptr<Service>> start(const std::string& node_folder, ChannelMemory memory,
                                                 std::optional<Replication> replication, node::Runtime& runtime,
-                                                Registry& metrics, const Log& log);
+                                                Registry& metrics, const Log& log,
+                                                const node::ArchiveConfig& archive = {});
   ~Service();
 
   // The peer and the orderer live as long as the service. Access them only on Roles::loop.

@@ -153,6 +153,10 @@ class Delivery : public std::enable_shared_from_this<Delivery> {
       return false;
     }
     const auto response = rules_.render ? rules_.render(*source_, next_, signer_) : whole_block();
+    if (!response && response.error().code == Code::not_found) {  // The block has been archived.
+      end(Status::not_found);
+      return false;
+    }
     if (!response) {
       service_.log.error("cannot deliver block {} of {}: {}", next_, authorised_by_->id, response.error().text);
       end(Status::internal_server_error);

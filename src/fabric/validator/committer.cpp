@@ -175,6 +175,8 @@ void Committer::handle_jobs(std::vector<Job>& jobs) {
       }
     } else if (const auto* after = std::get_if<PublishAfter>(&job)) {
       publish_after_.insert(after->number);
+    } else if (auto* old = std::get_if<OldBlocks>(&job)) {
+      old->done(write_old_blocks(old->rows));
     } else {
       std::ranges::move(std::get<WantedIndexes>(job).indexes, std::back_inserter(unbuilt_));
     }
@@ -298,6 +300,12 @@ Result<void> Committer::write(LedgerWriter writer) {
   TRY(state_.view->store->write(batch, false));
   is_unsynced_ = has_old_view_ = true;
   return {};
+}
+
+Result<void> Committer::write_old_blocks(const kv::WriteBatch& rows) {
+  TRY(state_.view->store->write(rows, false));
+  is_unsynced_ = has_old_view_ = has_old_indexes_ = true;  // A view reads its first block together with the indexes.
+  return publish();
 }
 
 Result<void> Committer::refresh() {

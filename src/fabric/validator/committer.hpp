@@ -52,7 +52,12 @@ class Committer {
   struct PublishAfter {
     std::uint64_t number = 0;
   };
-  using Job = std::variant<NextBlock, Transient, Fetched, Reconciled, WantedIndexes, PublishAfter>;
+  // Entries that archive or restore old blocks. `done` is called after the resulting state has been published.
+  struct OldBlocks {
+    kv::WriteBatch rows;
+    std::move_only_function<void(Result<void>)> done;
+  };
+  using Job = std::variant<NextBlock, Transient, Fetched, Reconciled, WantedIndexes, PublishAfter, OldBlocks>;
 
   // Returns the state of the ledger. Writes `genesis` first if the database is empty. Errors: corrupt, io, bad_config,
   // not_found (the database is empty and `genesis` is null).
@@ -79,6 +84,7 @@ class Committer {
   Result<void> build_indexes();
   std::vector<PrivateRef> missing_private_data() const;
   Result<void> write(LedgerWriter writer);
+  Result<void> write_old_blocks(const kv::WriteBatch& rows);
   Result<void> refresh();  // Reloads the parts of state_ that a write has made stale.
   Result<void> publish();
 

@@ -7,6 +7,7 @@
 
 #include "base/progress.hpp"
 #include "node/archive/check.hpp"
+#include "node/archive/directory.hpp"
 #include "storage/ledger/ledger.hpp"
 
 namespace hanse::node::archive {
@@ -56,12 +57,16 @@ inline BlockNumber first_whole_of(const ledger::LedgerView& view) {
   return std::max<BlockNumber>(view.first_whole(), 1);
 }
 
+inline void put_first_whole(kv::WriteBatch& batch, BlockNumber number) {
+  if (number > 1) batch.put(ledger::key_of(ledger::Tag::first_whole), ledger::number_value(number));
+  else batch.erase(ledger::key_of(ledger::Tag::first_whole));
+}
+
 // Sets first_whole. This write and all earlier ones are durable on return.
 inline Result<void> write_first_whole(ledger::Ledger& ledger, BlockNumber number, const BeforeMove& before_move) {
   if (before_move) TRY(before_move());
   kv::WriteBatch batch;
-  if (number > 1) batch.put(ledger::key_of(ledger::Tag::first_whole), ledger::number_value(number));
-  else batch.erase(ledger::key_of(ledger::Tag::first_whole));
+  put_first_whole(batch, number);
   return ledger.write(batch, true);
 }
 

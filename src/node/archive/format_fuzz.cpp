@@ -5,6 +5,7 @@
 #include "base/fuzz_target.hpp"
 #include "codec/tars.hpp"
 #include "node/archive/check.hpp"
+#include "node/archive/running_group.hpp"
 
 namespace hanse::node::archive {
 namespace {
@@ -60,6 +61,18 @@ FUZZ_TARGET(archive_block, .per_byte = 512, .fixed = 8u << 20) {
   if (const auto checked = check_contents(config, proven, *block)) CHECK(checked->run.size() == block->receipts.size());
   proven.extra.receipts_trie = Hash();
   CHECK(!check_contents(config, proven, *block));
+}
+
+FUZZ_TARGET(old_blocks_messages, .per_byte = 512, .fixed = 8u << 20) {
+  if (input.empty()) return;
+  Genesis genesis;
+  genesis.config.sealers.push_back({KeyPair::from_secret(Suite::standard, U256(1).to_be())->public_key});
+  const auto chain = ledger::Ledger::open(kv::open_memory(), genesis).value();
+  if (const auto response = serve_old_blocks(*chain->view(), input)) CHECK(response->size() < 16);
+  chain->set_first_whole(2);
+  chain->publish();
+  RunningGroup group(*chain, genesis, "", {.request = [&](auto, const auto&) { return to_bytes(input); }});
+  CHECK(!group.backfill("", {}));
 }
 
 }  // namespace

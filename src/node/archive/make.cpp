@@ -10,9 +10,9 @@
 #include <cstring>
 #include <filesystem>
 
+#include "node/archive/directory.hpp"
 #include "node/folder/encrypted_node.hpp"
 #include "node/snapshot/recent_block.hpp"
-#include "os/file_lock.hpp"
 #include "os/files.hpp"
 #include "storage/kv/erase_ranges.hpp"
 #include "storage/ledger/make_proof.hpp"
@@ -24,8 +24,6 @@ namespace fs = std::filesystem;
 using ledger::key_of;
 using ledger::LedgerView;
 using ledger::Tag;
-
-constexpr char kUnfinished[] = "unfinished", kLock[] = "lock";
 
 struct CloseFile {
   void operator()(std::FILE* file) const { std::fclose(file); }  // what matters was synced before
@@ -42,33 +40,6 @@ Result<void> sync_file(const std::string& path) {
   if (!file || ::fsync(::fileno(file.get())) != 0) return write_error(path);
   ::posix_fadvise(::fileno(file.get()), 0, 0, POSIX_FADV_DONTNEED);
   return {};
-}
-
-// Syncs the parent directories too, because an interrupted run may have created them without syncing.
-Result<FileDescriptor> make_and_lock(const std::string& folder) {
-  std::error_code error;
-  fs::create_directories(folder, error);
-  const fs::path whole = error ? fs::path() : fs::canonical(folder, error);
-  if (error) return fail(Code::io, "cannot create {}: {}", folder, error.message());
-  for (fs::path at = whole; at != at.root_path() && ::access(at.parent_path().c_str(), R_OK | W_OK) == 0;
-       at = at.parent_path())
-    TRY(sync_path(at.parent_path().string()));
-  const std::string path = (whole / kLock).string();
-  auto lock = FileDescriptor::open(path, O_WRONLY | O_CREAT | O_APPEND, 0666);
-  if (!lock) return write_error(path);
-  if (try_lock_file(lock) == LockStatus::locked) return lock;
-  if (errno == EWOULDBLOCK) return fail(Code::in_use, "another `hanse archive make` is writing to {}", folder);
-  return fail(Code::io, "cannot lock {}: {}", path, std::strerror(errno));
-}
-
-Result<Block> read_block(const LedgerView& view, BlockNumber number) {
-  auto signed_header = TRY(ledger::signed_header(view, number));
-  auto certified = TRY(view.certified_block(number));
-  auto receipts = TRY(view.receipts(number));
-  const auto next_config = TRY(view.snapshot().get(key_of(Tag::config, number + 1)));
-  for (EncodedTransaction& tx : certified.transactions) tx.named_sender.reset();
-  return Block{std::move(signed_header), std::move(certified.proposal), std::move(certified.transactions),
-               std::move(receipts), next_config.value_or(Bytes())};
 }
 
 // Streams the epoch ends. ledger::epoch_ends() would load them all and is limited to the size of a response.
@@ -112,6 +83,7 @@ Result<BlockNumber> write_file(const LedgerView& view, const Origin& origin, con
   TRY(each_epoch_end_before(view, file.first, add));
   BlockNumber last = file.first - 1;
   while (last < file.last && bytes < request.file_bytes) {
+    TRY(check_running(request.stop));
     auto block = TRY(read_block(view, ++last));
     TRY(add(std::move(block)));
   }
@@ -122,10 +94,11 @@ Result<BlockNumber> write_file(const LedgerView& view, const Origin& origin, con
 
 // Verifies that the file on disk matches the ledger from `first` to `last`, and counts those transactions.
 Result<Summary> read_back(const LedgerView& view, const Origin& origin, const ListedFile& file, BlockNumber first,
-                          BlockNumber last, ProgressStage& stage) {
+                          BlockNumber last, const std::stop_token& stop, ProgressStage& stage) {
   TRY(sync_file(file.path));
   std::uint64_t transaction_count = 0;
   const auto compare = [&](const Block& block, const CheckedBlock& checked) -> Result<void> {
+    TRY(check_running(stop));
     if (block.number() < first || block.number() > last) return {};
     const auto own = TRY(view.header_hash(block.number()));
     if (own != checked.proven.hash)
@@ -145,7 +118,8 @@ Result<Summary> add_file(const LedgerView& view, const Origin& origin, const Mak
   const fs::path folder = request.folder;
   const std::string unfinished = (folder / kUnfinished).string();
   const auto last = write_file(view, origin, {unfinished, first, last_max}, request);
-  auto summary = last ? read_back(view, origin, {unfinished, first, *last}, first, *last, stage) : pass(last);
+  auto summary =
+      last ? read_back(view, origin, {unfinished, first, *last}, first, *last, request.stop, stage) : pass(last);
   std::error_code error, ignored;
   if (summary) fs::rename(unfinished, folder / file_name(first, *last), error);
   if (!summary || error) fs::remove(unfinished, ignored);
@@ -153,22 +127,54 @@ Result<Summary> add_file(const LedgerView& view, const Origin& origin, const Mak
   return summary;
 }
 
+Result<void> check_file_origin(const Origin& origin, const ListedFile& file) {
+  return read_file(file.path, [&](const Record& head) -> Result<bool> {
+    TRY(check_origin(origin, std::get<FileHead>(head)));
+    return false;
+  });
+}
+
 // Checks that the archive belongs to this group and that adding blocks [first, below) leaves no gap.
 Result<void> check_folder(const Origin& origin, std::span<const ListedFile> files, BlockNumber first,
                           BlockNumber below) {
-  for (const ListedFile& file : files) {
-    TRY(read_file(file.path, [&](const Record& head) -> Result<bool> {
-      TRY(check_origin(origin, std::get<FileHead>(head)));
-      return false;
-    }));
-  }
+  for (const ListedFile& file : files) TRY(check_file_origin(origin, file));
   if (files.empty() || (files.back().last >= first - 1 && files.front().first <= below)) return {};
   return fail(Code::bad_request,
               "the archive has blocks {} to {}, so adding {} to {} would leave a gap; use another directory",
               files.front().first, files.back().last, first, below - 1);
 }
 
+// Verifies the file that has block `first`, or writes one. The file's name is durable on return.
+Result<Summary> secure_file(const LedgerView& view, const Origin& origin, const MakeRequest& request,
+                            std::span<const ListedFile> files, BlockNumber first, ProgressStage& stage) {
+  const BlockNumber last = request.below - 1;
+  const auto next = std::ranges::lower_bound(files, first, {}, &ListedFile::last);
+  const auto file = TRY(next == files.end() ? add_file(view, origin, request, first, last, stage)
+                        : next->first > first
+                            ? add_file(view, origin, request, first, std::min(last, next->first - 1), stage)
+                            : read_back(view, origin, *next, first, std::min(last, next->last), request.stop, stage));
+  TRY(sync_path(request.folder));
+  return file;
+}
+
 }  // namespace
+
+Result<Block> read_block(const LedgerView& view, BlockNumber number) {
+  auto signed_header = TRY(ledger::signed_header(view, number));
+  auto certified = TRY(view.certified_block(number));
+  auto receipts = TRY(view.receipts(number));
+  const auto next_config = TRY(view.snapshot().get(key_of(Tag::config, number + 1)));
+  for (EncodedTransaction& tx : certified.transactions) tx.named_sender.reset();
+  return Block{std::move(signed_header), std::move(certified.proposal), std::move(certified.transactions),
+               std::move(receipts), next_config.value_or(Bytes())};
+}
+
+Result<BlockNumber> archive_next_file(const LedgerView& view, const Origin& origin, const MakeRequest& request) {
+  const auto files = TRY(list_files(request.folder));
+  if (!files.empty()) TRY(check_file_origin(origin, files.back()));
+  ProgressStage stage;
+  return TRY(secure_file(view, origin, request, files, first_whole_of(view), stage)).last;
+}
 
 // Adds one because snapshots are taken at the block before the latest.
 BlockNumber kept_count_min(const GroupConfig& config) { return snapshot::recent_block_count(config) + 1; }
@@ -184,23 +190,14 @@ Result<Moved> write_archive(ledger::Ledger& ledger, const Origin& origin, const 
                 "the last {} blocks must be kept for restarts and joining nodes (latest: {}); use --keep {} or more, "
                 "or --below {} or less",
                 kept, head, kept, below_max);
-  const auto lock = TRY(make_and_lock(request.folder));
-  if (std::error_code ignored;
-      request.keys_file.empty() && std::filesystem::exists(keys_file_in(request.folder), ignored))
-    return fail(Code::bad_config, "{} is encrypted but this node is not; use another directory", request.folder);
-  if (!request.keys_file.empty()) TRY(copy_keys_file(request.keys_file, request.folder));
+  const auto lock = TRY(lock_directory(request.folder, request.keys_file));
   const auto files = TRY(list_files(request.folder));
   TRY(check_folder(origin, files, moved.first_whole, request.below));
   ProgressStage stage(on_progress, "archiving", ProgressUnit::blocks,
                       static_cast<std::uint64_t>(request.below - moved.first_whole));
   while (moved.first_whole < request.below) {
-    const BlockNumber first = moved.first_whole, last = request.below - 1;
-    const auto next = std::ranges::lower_bound(files, first, {}, &ListedFile::last);
-    const auto file =
-        TRY(next == files.end()   ? add_file(*view, origin, request, first, last, stage)
-            : next->first > first ? add_file(*view, origin, request, first, std::min(last, next->first - 1), stage)
-                                  : read_back(*view, origin, *next, first, std::min(last, next->last), stage));
-    TRY(sync_path(request.folder));
+    const BlockNumber first = moved.first_whole;
+    const auto file = TRY(secure_file(*view, origin, request, files, first, stage));
     TRY(write_first_whole(ledger, file.last + 1, before_move));
     moved.first_whole = file.last + 1;
     moved.block_count += file.last + 1 - first;

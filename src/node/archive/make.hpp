@@ -16,7 +16,14 @@ struct MakeRequest {
   BlockNumber below = 0;                 // the first block that stays
   std::uint64_t file_bytes = 64u << 20;  // a file ends with the block that brings its blocks to this size
   std::string keys_file = {};            // If set, it is copied to the archive, whose files are encrypted.
+  std::stop_token stop = {};
 };
+
+Result<Block> read_block(const ledger::LedgerView& view, BlockNumber number);
+
+// Writes or finds the file with the view's first complete block, and verifies it. Returns the last block below
+// `request.below` that the file covers. The caller must hold lock_directory(). Errors: wrong_genesis, corrupt, io.
+Result<BlockNumber> archive_next_file(const ledger::LedgerView& view, const Origin& origin, const MakeRequest& request);
 
 // Returns how many recent blocks a ledger must keep for a restart and for nodes that join by snapshot.
 BlockNumber kept_count_min(const GroupConfig& config);

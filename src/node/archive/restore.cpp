@@ -6,6 +6,7 @@
 
 #include "codec/tars.hpp"
 #include "storage/kv/copy_store.hpp"
+#include "storage/kv/discard_mark.hpp"
 #include "storage/ledger/log_index.hpp"
 
 namespace hanse::node::archive {
@@ -40,19 +41,9 @@ Result<void> erase_keys(const kv::Snapshot& stored, Tag tag, BlockNumber number,
   });
 }
 
-// First deletes the bodies that an interrupted erasure may have left, including those of undecided payloads.
-Result<void> write_block(ledger::Ledger& ledger, const kv::WriteBatch& rows, BlockNumber number) {
-  const auto stored = ledger.written();
+Result<void> write_block(ledger::Ledger& ledger, Suite suite, const Block& block, const CheckedBlock& checked) {
   kv::WriteBatch batch;
-  Result<void> good = erase_keys(*stored, Tag::body, number, batch);
-  rows.for_each([&](BytesView key, const std::optional<BytesView>& value) {
-    const Tag tag = static_cast<Tag>(key[0]);
-    if (tag == Tag::body || tag == Tag::receipt) return batch.put(key, *value);
-    const auto own = stored->get(key);
-    if (!own) good = pass(own);
-    else if (!*own) batch.put(key, *value);
-  });
-  TRY(good);
+  TRY(add_restored_block(*ledger.written(), suite, block, checked, batch));
   auto written = ledger.write(batch, false);
   if (written || !kv::is_write_buffer_full(written.error())) return written;
   ledger.settle();
@@ -83,6 +74,23 @@ Result<void> invalidate_log_index(ledger::Ledger& ledger, const Block& block) {
   return scanned && is_passed_over ? reopen_log_index(ledger, block.number()) : scanned;
 }
 
+// Restores the blocks up to `last`.
+Result<Summary> restore_file(ledger::Ledger& ledger, const Origin& origin, const ListedFile& file, BlockNumber last,
+                             const Hash& last_hash, ProgressStage& stage) {
+  std::uint64_t transaction_count = 0;
+  const auto restore = [&](const Block& block, const CheckedBlock& checked) -> Result<void> {
+    transaction_count += block.receipts.size();
+    stage.advance();
+    TRY(invalidate_log_index(ledger, block));
+    return write_block(ledger, origin.config.suite, block, checked);
+  };
+  auto summary = read_own_blocks(origin, file, last, last_hash, restore);
+  if (summary) summary->transaction_count = transaction_count;
+  return summary;
+}
+
+}  // namespace
+
 // A ledger that started from a snapshot may have no complete block yet, or no header before the first one.
 Result<Hash> hash_before_first_whole(const ledger::LedgerView& view) {
   if (view.first_whole() > view.head().number) return view.head().header;
@@ -90,29 +98,41 @@ Result<Hash> hash_before_first_whole(const ledger::LedgerView& view) {
   return first.header.parent_hash;
 }
 
-// Restores the blocks up to `last`. Verifies that the headers lead to `last_hash` before it writes anything, so that
-// certified blocks from another history never reach the database.
-Result<Summary> restore_file(ledger::Ledger& ledger, const Origin& origin, const ListedFile& file, BlockNumber last,
-                             const Hash& last_hash, ProgressStage& stage) {
+Result<Summary> read_own_blocks(const Origin& origin, const ListedFile& file, BlockNumber last, const Hash& last_hash,
+                                const BlockVisitor& visit, const std::stop_token& stop) {
   const auto compare = [&](const Block& block, const CheckedBlock& checked) -> Result<void> {
-    if (block.number() != last || checked.proven.hash == last_hash) return {};
+    if (block.number() != last || checked.proven.hash == last_hash) return check_running(stop);
     return fail(Code::corrupt, "block {} belongs to a different history than this node's", last);
   };
   TRY(check_file(origin, file, Depth::headers, compare));
-  std::uint64_t transaction_count = 0;
-  auto summary = check_file(origin, file, Depth::contents, [&](const Block& block, const CheckedBlock& checked) {
-    Result<void> good = compare(block, checked);
-    if (!good || block.number() > last) return good;
-    transaction_count += block.receipts.size();
-    stage.advance();
-    good = invalidate_log_index(ledger, block);
-    return good ? write_block(ledger, rows_of_block(origin.config.suite, block, checked), block.number()) : good;
+  return check_file(origin, file, Depth::contents, [&](const Block& block, const CheckedBlock& checked) {
+    const Result<void> good = compare(block, checked);
+    return good && block.number() <= last ? visit(block, checked) : good;
   });
-  if (summary) summary->transaction_count = transaction_count;
-  return summary;
 }
 
-}  // namespace
+// First deletes the bodies that an interrupted erasure may have left, including those of undecided payloads.
+Result<void> add_restored_block(const kv::Snapshot& stored, Suite suite, const Block& block,
+                                const CheckedBlock& checked, kv::WriteBatch& batch) {
+  Result<void> good = erase_keys(stored, Tag::body, block.number(), batch);
+  rows_of_block(suite, block, checked).for_each([&](BytesView key, const std::optional<BytesView>& value) {
+    const Tag tag = static_cast<Tag>(key[0]);
+    if (tag == Tag::body || tag == Tag::receipt) return batch.put(key, *value);
+    const auto own = stored.get(key);
+    if (!own) good = pass(own);
+    else if (!*own) batch.put(key, *value);
+  });
+  return good;
+}
+
+Result<kv::WriteBatch> erase_discard_marks(const kv::Snapshot& stored) {
+  kv::WriteBatch batch;
+  for (const Tag tag : kArchivedTags) {
+    const Bytes key = kv::discard_mark_key(std::to_underlying(tag));
+    if (TRY(stored.get(key))) batch.erase(key);
+  }
+  return batch;
+}
 
 Result<Moved> restore_archive(ledger::Ledger& ledger, const Origin& origin, const std::string& folder,
                               const BeforeMove& before_move, const OnProgress& on_progress) {
@@ -120,6 +140,7 @@ Result<Moved> restore_archive(ledger::Ledger& ledger, const Origin& origin, cons
   Moved moved{.first_whole = first_whole_of(*ledger.view())};
   if (moved.first_whole == 1) return moved;
   auto last_hash = TRY(hash_before_first_whole(*ledger.view()));
+  if (const auto marks = TRY(erase_discard_marks(*ledger.written())); !marks.empty()) TRY(ledger.write(marks, false));
   const auto stopped_by = [&](const Error& error) {
     return fail(error, "{}; the node's oldest complete block is now {}", error.text, moved.first_whole);
   };

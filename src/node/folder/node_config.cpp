@@ -43,6 +43,9 @@ struct FlagUnlessYes : Choice {
   std::optional<std::string> write(bool value) const { return value ? std::nullopt : Choice::write(value); }
   std::string shown(bool value) const { return value ? "yes" : "no"; }
 };
+struct FlagUnlessNo : FlagUnlessYes {
+  std::optional<std::string> write(bool value) const { return value ? Choice::write(value) : std::nullopt; }
+};
 
 constexpr char kEncryptionPage[] = R"(
 # encryption.ini
@@ -129,6 +132,11 @@ void for_each_key(auto& config, auto&& key) {
   key("storage", "history_blocks", config.history_blocks, Number{.min = 0, .max = kNoMax, .unit = "blocks", .max_name = "all"}, "Number of past blocks whose state clients can query. 0 keeps only the latest state.");
   key("storage", "join", config.joining, Choice{"replay, snapshot"}, "How a node with an empty ledger catches up. `replay` executes every block; `snapshot` downloads a recent state from other members.");
 
+  key("archive", "keep_blocks", config.archive.keep_blocks, Number{1, 1'000'000'000'000, "blocks"}, "Number of recent blocks that each group and channel keeps. The running node [moves older blocks](../operate/retention.md) to `directory`. If unset, it keeps all blocks.");
+  key("archive", "directory", config.archive.directory, path, "Required with `keep_blocks`. An existing directory for the archive files. A primary and its standby must see the same files.");
+  key("archive", "exporters", config.archive.exporters, kRareAddresses, "The `monitoring` addresses of exporters. A block stays until they have exported it.");
+  key("archive", "backfill", config.archive.backfill, FlagUnlessNo(), "Whether the running node fetches the old blocks that it lacks, from `directory` or from other members.");
+
   key("tikv", "endpoints", config.tikv.endpoints, kAddresses, "Required with `engine = tikv`. The cluster's Placement Driver (PD) endpoints.");
   key("tikv", "keyspace", config.tikv.keyspace, TextUnlessEmpty(), "The [keyspace](../operate/tikv.md#share-a-cluster), such as `DEFAULT`. Required if the cluster uses API V2, and not allowed otherwise.");
   key("tikv", "timeout_ms", config.tikv.timeout_ms, NumberUnlessDefault{{100, 600'000, "ms"}, TikvSettings().timeout_ms}, "How long a read or flush may retry without progress before the node reports a failure. Keep it above TiKV's election time.");
@@ -187,6 +195,16 @@ void check_storage(const NodeConfig& config, Reader& reader) {
     reader.refuse("storage", "join", "= snapshot is not supported with failover");
 }
 
+void check_archive_keys(const NodeConfig& config, Reader& reader) {
+  const ArchiveConfig& archive = config.archive;
+  if (archive.keep_blocks && archive.directory.empty()) reader.refuse("archive", "keep_blocks", "requires directory");
+  if (archive.keep_blocks && archive.backfill)
+    reader.refuse("archive", "backfill", "would fetch the blocks that keep_blocks removes; set only one of them");
+  if (archive.is_enabled() && config.storage != StorageEngine::rocksdb)
+    reader.refuse("archive", archive.backfill ? "backfill" : "keep_blocks",
+                  "requires [storage] engine = rocksdb; on TiKV, stop the node and use `hanse archive`");
+}
+
 Result<NodeConfig> read_config(ConfigFile& file, const std::string& folder) {
   NodeConfig config{.folder = folder};
   if (const auto role = file.find("service", "role")) {
@@ -210,6 +228,7 @@ Result<NodeConfig> read_config(ConfigFile& file, const std::string& folder) {
   reader.check_web3_tls(config.rpc);
   check_failover(config, reader);
   check_storage(config, reader);
+  check_archive_keys(config, reader);
   if (config.storage == StorageEngine::tikv)
     for (GroupFolder& group : config.groups) group.data_folder = folder_of(group) + "/journal";
   if (config.console.enabled && !config.rpc.console_port)
@@ -255,6 +274,7 @@ std::string to_text(NodeConfig config) {
   if (config.executors == site::ExecutorSettings()) writer.left_out.insert("executors");
   if (!config.failover.port) writer.left_out.insert("failover");
   if (config.storage != StorageEngine::tikv) writer.left_out.insert("tikv");
+  if (config.archive == ArchiveConfig()) writer.left_out.insert("archive");
   if (config.console == ConsoleConfig()) writer.left_out.insert("console");
   for_each_key(config, writer);
   return writer.text;

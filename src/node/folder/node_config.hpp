@@ -13,6 +13,7 @@
 #include "access/rpc/rpc_config.hpp"
 #include "access/site/config.hpp"
 #include "base/log.hpp"
+#include "node/folder/archive_config.hpp"
 #include "node/folder/console_config.hpp"
 #include "scheduling/group/group_limits.hpp"
 
@@ -73,6 +74,7 @@ struct NodeConfig {
   TikvSettings tikv;
   BlockNumber history_blocks = 10'000;
   Joining joining = Joining::replay;
+  ArchiveConfig archive;
   LogConfig log;
   std::optional<std::size_t> memory_budget_mb;  // none: memory_budget_mb_default()
   group::GroupLimits limits;

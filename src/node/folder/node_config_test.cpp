@@ -33,6 +33,20 @@ TEST(NodeConfig, HasDefaultsForAllButGroupsAndCertificates) {
   EXPECT_FALSE(config->memory_budget_mb);
 }
 
+TEST(NodeConfig, RejectsArchiveSettingsThatCannotWork) {
+  const auto parse = [](std::string_view keys) {
+    return parse_node_config(fmt::format("{}{}", kSmallest, keys), "/n");
+  };
+  EXPECT_FALSE(to_text(parse("").value()).contains("[archive]"));
+  const NodeConfig config = parse("[archive]\nkeep_blocks = 5\ndirectory = old\n").value();
+  EXPECT_TRUE(to_text(config).contains("[archive]\nkeep_blocks = 5\ndirectory = old\n\n"));
+  const std::pair<const char*, const char*> cases[] = {
+      {"[archive]\nkeep_blocks = 5\n", "requires directory"},
+      {"[archive]\nkeep_blocks = 5\ndirectory = old\nbackfill = yes\n", "set only one"},
+      {"[archive]\nbackfill = yes\n[storage]\nengine = memory\n", "requires [storage] engine = rocksdb"}};
+  for (const auto& [keys, cause] : cases) EXPECT_TRUE(parse(keys).error().text.contains(cause)) << keys;
+}
+
 TEST(NodeConfig, AsksForAMemoryBudgetThatItsGroupsCanLiveWith) {
   std::string text = kSmallest;
   for (int i = 1; i < 10; ++i) text.insert(text.find("[p2p]"), fmt::format("group{} = groups/group{}\n", i, i));

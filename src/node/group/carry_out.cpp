@@ -58,8 +58,10 @@ Bytes GroupHost::Impl::serialize_vote(const ordering::Message& message, const By
 void GroupHost::Impl::on(group::SendPeer& effect) {
   if (auto* request = std::get_if<group::BodyRequest>(&effect.message); request && effect.to)
     return ask_for_missing(*effect.to, std::move(*request));
-  if (auto* status = std::get_if<group::SyncStatus>(&effect.message); status && device_votes)
-    status->silent |= device_votes->is_device_failing();
+  if (auto* status = std::get_if<group::SyncStatus>(&effect.message)) {
+    if (device_votes) status->silent |= device_votes->is_device_failing();
+    status->first_whole = ledger->view()->first_whole();  // The core knows only its value at start-up.
+  }
   send(effect.to, encode_peer(effect.message));
 }
 

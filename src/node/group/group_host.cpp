@@ -398,6 +398,11 @@ void GroupHost::waiting(const std::optional<Address>& sender, WaitingReply reply
       }));
 }
 
+void GroupHost::write_old_blocks(kv::WriteBatch rows, std::optional<BlockNumber> first_whole,
+                                 std::function<void()> on_written) {
+  impl_->writer->write(WriteOldBlocks{std::move(rows), first_whole, std::move(on_written)});
+}
+
 std::shared_ptr<const ledger::LedgerView> GroupHost::view() const { return impl_->ledger->view(); }
 TimeMs GroupHost::wall_ms() const { return impl_->runtime.wall_ms(); }
 const BodyStore& GroupHost::bodies() const { return impl_->bodies; }

@@ -86,6 +86,12 @@ class GroupHost {
   void waiting(const std::optional<Address>& sender, WaitingReply reply);
   void pending_nonce(const Address& sender, std::uint64_t account_nonce, std::move_only_function<void(std::uint64_t)> reply);
 
+  // Queues entries of archived or restored blocks for the writer; any thread, between start() and stop(). If `rows`
+  // change Tag::first_whole, pass its new value, or 0 if they erase it. `on_written` runs once the change is visible
+  // and a standby has it, which may be never. Wait for it before the next call, so that votes queue behind one batch at
+  // most.
+  void write_old_blocks(kv::WriteBatch rows, std::optional<BlockNumber> first_whole, std::function<void()> on_written);
+
   // What readers see; any thread.
   std::shared_ptr<const ledger::LedgerView> view() const;
   TimeMs wall_ms() const;

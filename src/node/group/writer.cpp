@@ -58,10 +58,10 @@ std::chrono::milliseconds Writer::turn() {
   const bool shows = !batch_->blocks.empty();
   if (PLANTED(shown_before_written) && shows) ledger_.publish();
   if (!write_rows(batch_->rows, false)) return kWriteRetryDelay;
-  if (shows) {
-    ledger_.publish();
-    callbacks_.published(batch_->blocks);
-  }
+  if (batch_->first_whole) ledger_.set_first_whole(*batch_->first_whole);
+  if (shows || batch_->first_whole) ledger_.publish();
+  if (shows) callbacks_.published(batch_->blocks);
+  for (auto& on_written : batch_->on_written) ledger_.when_replicated(std::move(on_written));
   const Unsynced unsynced = note_written(*batch_);  // from here on the other strand may tell that it is durable
   const bool is_large = batch_->rows.bytes() >= kLargeBytes;
   batch_.reset();
@@ -137,6 +137,12 @@ void Writer::add(const WriteHeaderSignatures& job, Batch& batch) {
 }
 
 void Writer::add(const WriteLogSection& job, Batch& batch) { batch.rows.append(job.rows); }
+
+void Writer::add(const WriteOldBlocks& job, Batch& batch) {
+  batch.rows.append(job.rows);
+  if (job.first_whole) batch.first_whole = job.first_whole;
+  batch.on_written.push_back(job.on_written);
+}
 
 bool Writer::write_rows(const kv::WriteBatch& rows, bool sync) {
   const auto written = ledger_.write(rows, sync);

@@ -40,7 +40,12 @@ struct WriteHeaderSignatures {       // not synced by itself
 struct WriteLogSection {  // the same
   kv::WriteBatch rows;
 };
-using WriteJob = std::variant<WriteRecord, WriteBlock, WriteHeaderSignatures, WriteLogSection>;
+struct WriteOldBlocks {  // Archives or restores blocks; see GroupHost::write_old_blocks().
+  kv::WriteBatch rows;
+  std::optional<BlockNumber> first_whole;
+  std::function<void()> on_written;
+};
+using WriteJob = std::variant<WriteRecord, WriteBlock, WriteHeaderSignatures, WriteLogSection, WriteOldBlocks>;
 
 // The rows of a decided block.
 void add_block(ledger::Ledger& ledger, kv::WriteBatch& batch, const ExecutedProposal& executed,
@@ -66,6 +71,8 @@ class Writer {
     std::vector<ExecutedPtr> blocks;
     std::uint64_t ticket = 0;
     bool sync = false;               // somebody waits for it
+    std::optional<BlockNumber> first_whole;
+    std::vector<std::function<void()>> on_written;
   };
   struct Unsynced {                  // what the next sync makes durable
     std::uint64_t ticket = 0;
@@ -81,6 +88,7 @@ class Writer {
   void add(const WriteBlock& job, Batch& batch);
   void add(const WriteHeaderSignatures& job, Batch& batch);
   void add(const WriteLogSection& job, Batch& batch);
+  void add(const WriteOldBlocks& job, Batch& batch);
   Unsynced note_written(const Batch& batch);                // with what was written before it
   bool sync(std::unique_lock<std::mutex> one);              // either strand; false: it still has to be done
   bool write_rows(const kv::WriteBatch& rows, bool sync);   // false: the disk refuses

@@ -298,6 +298,10 @@ Result<bool> GroupIndex::follow() {
     };
     if (!opened && !can_replace(opened.error().code)) return pass(opened);
   }
+  if (tokens_.first > 1) {  // The index lacks old blocks, which the node may have fetched since.
+    const auto kept = port::ask(node_, port::GetRetention{});
+    if (kept && kept->oldest_body < tokens_.first) head_.reset();
+  }
   const auto chain = TRY(port::ask(node_, port::GetHead{}));
   if (head_ && head_->depth == config_.depth && head_->hash == chain.hash && !needs_backfill()) return true;
   const auto known = head_ ? port::ask(node_, port::GetBlock{head_->number}) : port::BlockView();
@@ -410,7 +414,10 @@ Result<void> GroupIndex::read_tokens(const Read& read) {
 void GroupIndex::handle(port::SearchTransactions request, port::ReplyTo<port::SearchTransactions> reply) {
   using Page = port::SearchTransactions::Reply;
   answer<port::SearchTransactions>(std::move(reply), [this, request](const kv::Snapshot& rows) -> Result<Page> {
-    const auto found = TRY(search(rows, request, head_->number));
+    auto found = TRY(search(rows, request, head_->number));
+    const BlockNumber oldest = TRY(port::ask(node_, port::GetRetention{})).oldest_body;
+    const auto is_archived = [&](index::Position position) { return index::block_of(position) < oldest; };
+    if (std::erase_if(found.first, is_archived) > 0) found.second = false;
     // When paging backwards into missing blocks, the last page reports more results and the next returns the error.
     const auto is_whole = request.is_after ? check_indexed_from(node_, std::min(request.block, head_->number) + 1)
                           : found.second   ? Result<void>()

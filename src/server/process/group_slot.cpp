@@ -3,7 +3,9 @@
 #include "server/process/group_slot.hpp"
 
 #include "keys/key_file.hpp"
+#include "node/archive/group_archiver.hpp"
 #include "node/folder/closed_group.hpp"
+#include "node/folder/encrypted_node.hpp"
 #include "node/folder/group_status.hpp"
 #include "node/folder/recovery/backup.hpp"
 #include "node/folder/store_identity.hpp"
@@ -107,6 +109,7 @@ struct GroupSlot::Running {
   Snapshots snapshots;
   GenesisCheck genesis;
   NodeService service;
+  std::optional<archive::GroupArchiver> archiver;  // Set before the host starts.
   std::optional<Epoch> kept_epoch;                 // the epoch that save_config() last saved
   std::atomic<std::size_t> remote_read_count = 0;  // Waiting or running.
   // Set on TiKV, where a read can take seconds. On a link's thread, that would stop the heartbeats and drop the link.
@@ -172,10 +175,14 @@ Result<void> GroupSlot::start(const NodeConfig& config, const GroupFolder& group
     running_->tikv.emplace(cluster_of(*place.tikv), metrics_, name_.id);
     running_->remote_reads.emplace(kRemoteReadThreads);
   }
+  const std::string keys_file = is_encrypted(config) ? keys_file_in(config.folder) : "";
+  running_->archiver.emplace(*running_->host, index_, network.send,
+                             archive::ArchiverContext{config.archive, keys_file, metrics_, log_.with("archive")});
   network.facts = [of_process = std::move(network.facts), &group = *running_] {
     NetworkFacts facts = of_process();
     facts.other_genesis = group.genesis.differences();
     if (group.tikv) std::ranges::move(group.tikv->problems(), std::back_inserter(facts.of_site));
+    if (auto problem = group.archiver->problem()) facts.of_site.push_back(std::move(*problem));
     return facts;
   };
   running_->save_identity();
@@ -185,6 +192,7 @@ Result<void> GroupSlot::start(const NodeConfig& config, const GroupFolder& group
   const std::string index_folder = data_folder.empty() ? "" : folder_of(group) + "/index";
   index_.open({config.console.index, name_.suite, index_folder, data_folder.empty()}, endpoint_.node,
               log_.with("index"));
+  running_->archiver->start();
   return {};
 }
 
@@ -199,6 +207,7 @@ void GroupSlot::begin_handover() {
 bool GroupSlot::has_handed_over() const { return !running_ || running_->host->status().core.has_handed_over; }
 
 void GroupSlot::close() {
+  if (running_) running_->archiver->stop();  // A closed index holds no blocks.
   index_.close();
   guard_.close();
   if (!running_) return;
@@ -294,6 +303,7 @@ site::RelayedGroup GroupSlot::for_gateway() {
   membership.on_message = [this](const NodeId& from, Bytes message) {
     guard_.use([&](Running& group) {
       if (!group.genesis.passes(from, message) || !group.snapshots.passes(from, message)) return;
+      if (!group.archiver->passes(from, message)) return;
       constexpr std::size_t kInlineBytesMax = 2u << 10;  // more work would hold up the other peers' messages
       std::optional<RunInline> here;
       if (message.size() <= kInlineBytesMax && !group.remote_reads) here.emplace();

@@ -337,8 +337,8 @@ Result<void> NodeProcess::Impl::start_channels() {
   std::optional<fabric::Replication> replication;
   if (failover) replication = channel_replication(failover->pair());
   fabric_values = read_fabric_values(settings.folder);
-  fabric =
-      TRY(fabric::Service::start(settings.folder, channel_memory, replication, threads, metrics, log.with("fabric")));
+  fabric = TRY(fabric::Service::start(settings.folder, channel_memory, replication, threads, metrics,
+                                      log.with("fabric"), settings.archive));
   return {};
 }
 

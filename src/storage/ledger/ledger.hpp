@@ -63,6 +63,7 @@ class Ledger {
   void add(kv::WriteBatch& batch, const BlockRows& block, RunRows of_run);  // block.header.number = last added + 1
   void add(kv::WriteBatch& batch, const BlockRows& block);                  // makes the rows of the run itself
   TimeMs begun_ms() const { return begun_ms_; }                             // 0: unknown
+  void set_first_whole(BlockNumber number) { first_whole_ = number; }       // The value of a written Tag::first_whole.
   ConsensusLog& log() { return log_; }
   ProposedRows& proposed() { return proposed_; }
   Result<void> write(const kv::WriteBatch& batch, bool sync) { return store_->write(batch, sync); }

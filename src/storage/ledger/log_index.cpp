@@ -115,6 +115,13 @@ Result<void> LogIndexer::count(const LedgerView& view) {
 Result<std::optional<kv::WriteBatch>> LogIndexer::next(const LedgerView& view) {
   if (!is_full_) TRY(count(view));
   if (!is_full_) return std::nullopt;
+  if (blocks_.front() < view.first_whole()) {  // Blocks were archived after they had been counted.
+    counted_ = view.first_whole() - 1;
+    blocks_.clear();
+    bytes_ = 0;
+    is_full_ = false;
+    return next(view);
+  }
   const LogSection section{blocks_.front(), blocks_.back()};
   std::vector<std::uint64_t> words;
   for (const BlockNumber number : blocks_) {

@@ -42,7 +42,10 @@ Result<void> check_each_block(const LedgerView& view, Tag tag, std::string_view 
 Result<void> verify_headers(const LedgerView& view, const OnProgress& on_progress) {
   ProgressStage stage(on_progress, "verifying headers", ProgressUnit::blocks,
                       static_cast<std::uint64_t>(view.head().number + 1 - first_kept(view)));
-  auto parent = TRY(view.header(first_kept(view) - 1));
+  auto before = view.header(first_kept(view) - 1);
+  if (!before && before.error().code == Code::not_supported)  // Older blocks are still being fetched after a snapshot.
+    before = LedgerView::HashedHeader{{}, TRY(view.header(first_kept(view))).header.parent_hash};
+  auto parent = TRY(std::move(before));
   TRY(check_each_block(view, Tag::header, "header", [&](BytesView key, BytesView value) -> Result<void> {
     auto header = tars::decode<BlockHeader>(value.subspan(std::min(value.size(), Hash::kSize)));
     const bool is_intact =

@@ -1,0 +1,96 @@
+#!/usr/bin/env node
+// SPDX-License-Identifier: Apache-2.0
+// Copyright the Hanse authors
+// A running, encrypted node archives and prunes its group, and fetches the blocks again. A node that joined by snapshot
+// fetches them from that node. fabric/retention.mjs does the same for a channel.
+import { deepStrictEqual as same, rejects } from 'node:assert';
+import { randomBytes } from 'node:crypto';
+import { once } from 'node:events';
+import { mkdirSync, readFileSync, readdirSync, statSync, writeFileSync } from 'node:fs';
+import { createServer } from 'node:http';
+import { join } from 'node:path';
+import { accept, accounts, assert, get, rpc, setKey, until } from './harness/chain.mjs';
+import { archiveMetric, setArchive } from './harness/retention.mjs';
+
+const kHeavyBytes = 100_000, kHeavyCount = 12, kKept = 257, kHeld = 70, kHead = kKept + 2 * kHeld;
+const kLogs = '0x600760286000a1'; // Init code that logs one topic and 40 bytes.
+const [sender, other] = accounts;
+const tableBytes = directory => readdirSync(directory).filter(name => name.includes('.sst'))
+  .reduce((sum, name) => sum + statSync(join(directory, name)).size, 0);
+
+let nonce = 0;
+const send = async (url, fields = { to: other.address }) =>
+  rpc(url, 'eth_sendRawTransactionSync', await sender.signTransaction({ type: 0, chainId: 20200, nonce: nonce++, gasLimit: 5_000_000, ...fields }));
+
+const history = (url, { transactionHash, blockNumber }) => Promise.all([
+  rpc(url, 'eth_getTransactionReceipt', transactionHash), rpc(url, 'eth_getBlockByNumber', blockNumber, true),
+  rpc(url, 'eth_getLogs', { fromBlock: '0x0', toBlock: 'latest' }), rpc(url, 'ots_getTransactionBySenderAndNonce', sender.address, 0)]);
+
+await accept('retention', { nodes: 1, room: 1, consensus: 'raft' }, async chain => {
+  const [node0, node1, directory, password] = ['node0', 'node1', 'old', 'password'].map(name => join(chain.dir, name));
+  const [genesis, data] = ['genesis', 'data'].map(name => join(node0, 'groups/group0', name));
+  const url = chain.web3(0), page = async (i, name) => (await get(`${chain.console(i)}/${name}`)).text;
+  const reach = (i, first) => until(`node ${i} starts at block ${first}`, 60_000, async () =>
+    archiveMetric(await page(i, 'metrics'), 'first_block')[0] === first);
+  const restart = (node, keys) => {
+    chain.run('chain', 'stop', node);
+    setArchive(join(node, 'config.ini'), keys);
+    chain.run('chain', 'start', node);
+  };
+  const enableIndex = node => {
+    const file = join(node, 'config.ini'), text = readFileSync(file, 'utf8');
+    if (!text.includes('[console]')) writeFileSync(file, `${text}\n[console]\nindex = transactions\n`);
+  };
+  writeFileSync(genesis, setKey('block_limit', 100)(readFileSync(genesis, 'utf8')));
+  enableIndex(node0);
+  writeFileSync(password, randomBytes(16).toString('hex'), { mode: 0o600 });
+  chain.run('encryption', 'on', node0, '--encrypt-password-file', password);
+  chain.start();
+  const oldest = await send(url, { data: kLogs });
+  for (let i = 0; i < kHeavyCount; i++) await send(url, { to: other.address, data: `0x${randomBytes(kHeavyBytes).toString('hex')}` });
+  while (Number((await send(url)).blockNumber) < kHead);
+  const expected = await history(url, oldest);
+
+  let exported = kHeld;
+  const exporter = createServer((request, response) => response.end(JSON.stringify({ ledger: 'group0', exported_block: exported })));
+  await once(exporter.listen(0, '127.0.0.1').unref(), 'listening');
+  restart(node0, { keep_blocks: 1, directory, exporters: `127.0.0.1:${exporter.address().port}` });
+  const before = tableBytes(data);
+  await until('the missing directory is reported', 20_000, async () => (await page(0, 'problems')).includes('is not a directory'));
+  same(archiveMetric(await page(0, 'metrics'), 'failing'), [1]);
+  mkdirSync(directory);
+  await reach(0, kHeld);
+  exported = kHead;
+  await reach(0, kHead - kKept + 1);
+  await until('the disk space is freed', 60_000, () => before - tableBytes(data) > 0.9 * kHeavyCount * kHeavyBytes);
+  await rejects(rpc(url, 'eth_getTransactionReceipt', oldest.transactionHash), /is not kept/);
+  const found = await rpc(url, 'ots_searchTransactionsBefore', sender.address, kHead - kKept + 3, 25);
+  same([found.txs.length, found.lastPage], [2, false]);
+  const files = join(directory, 'group/group0');
+  same(chain.json('archive', 'check', files, '--genesis', genesis).last, kHead - kKept);
+  for (const name of readdirSync(files).filter(one => one.endsWith('.hanse-archive')))
+    assert(readFileSync(join(files, name), 'latin1').startsWith('HANSEENC'), `${name} is not encrypted`);
+  console.log(`pruned while running: ${before} bytes of SST files became ${tableBytes(data)}`);
+
+  process.kill(chain.pids()[0], 'SIGKILL');
+  await until('the node is gone', 20_000, () => !chain.pids()[0]);
+  restart(node0, { backfill: 'yes', directory });
+  await reach(0, 1);
+  same(await history(url, oldest), expected);
+
+  chain.json('node', 'add', chain.dir, '--snapshot');
+  chain.count = 2;
+  enableIndex(node1);
+  restart(node1, {});
+  await send(url);
+  await until('node 1 catches up', 60_000, async () => await rpc(chain.web3(1), 'eth_blockNumber') === await rpc(url, 'eth_blockNumber'));
+  await rejects(rpc(chain.web3(1), 'eth_getBlockReceipts', '0x1'), /is not kept/);
+  await until('the index starts after the snapshot', 30_000, () =>
+    rejects(rpc(chain.web3(1), 'ots_getTransactionBySenderAndNonce', sender.address, 0), /does not cover/).then(() => true));
+  restart(node1, { backfill: 'yes' });
+  await reach(1, 1);
+  await until('the index covers the old blocks', 30_000, () => history(chain.web3(1), oldest));
+  same(await history(chain.web3(1), oldest), await history(url, oldest));
+  chain.stop();
+  chain.run('storage', 'verify', node1);
+});
