@@ -50,16 +50,8 @@ std::string table_name_in(const std::string& path) { return path.substr(path.rfi
 
 std::shared_ptr<rocksdb::CompactionFilterFactory> discard_filter() { return std::make_shared<SkipDiscardedFactory>(); }
 
-// A mark that cannot be read only keeps its entries on the disk.
 Reclaimer::Reclaimer(rocksdb::DB& db, const Families& families, std::function<bool()> sync)
-    : db_(db), families_(families), sync_(std::move(sync)) {
-  for (const auto& [tag, rows] : kApart) {
-    const Bytes key = discard_mark_key(tag);
-    std::string range;
-    if (rows == Rows::rising && db_.Get({}, families_.of(key), as_text(key), &range).ok())
-      set_mark(tag, as_bytes(range), 0);
-  }
-}
+    : db_(db), families_(families), sync_(std::move(sync)) {}
 
 void Reclaimer::on_written(const WriteBatch& batch) {
   batch.for_each([this](BytesView key, const std::optional<BytesView>& value) {
@@ -89,13 +81,10 @@ void Reclaimer::set_mark(std::uint8_t tag, BytesView range, rocksdb::SequenceNum
   const std::lock_guard wait(rewriting_);
 }
 
-// The first pass after opening is late, so that a command that opens the database briefly changes no file.
 void Reclaimer::run(const std::stop_token& stop) {
   ::pthread_setname_np(::pthread_self(), "hanse-reclaim");
   std::uint64_t version = 0;
-  const auto has_new_mark = [&] {
-    return version != version_ && std::ranges::any_of(marks_, [](const auto& one) { return one.second.sequence > 0; });
-  };
+  const auto has_new_mark = [&] { return version != version_; };
   for (bool is_finished = true;;) {
     std::unique_lock lock(mutex_);
     changed_.wait_for(lock, stop, is_finished ? kReclaimInterval : kReclaimRetryInterval, has_new_mark);

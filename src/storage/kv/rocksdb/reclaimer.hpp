@@ -3,6 +3,9 @@
 // Frees the disk space of the entries that discard marks cover (discard_mark.hpp). A thread, which starts with the
 // first mark, rewrites one SST file at a time in place, without those entries. A file that is covered completely is
 // dropped almost unread. The thread acts on a mark only once the mark is durable and no older snapshot exists.
+//
+// It ignores the marks that the database had when it was opened, because an older release may have restored their
+// entries without erasing them. The next mark covers whatever was left.
 #pragma once
 
 #include <rocksdb/compaction_filter.h>

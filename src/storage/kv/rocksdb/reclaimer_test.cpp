@@ -93,5 +93,14 @@ TEST_F(DiscardMarks, HaveNoEffectOnceErased) {
   EXPECT_EQ(count_in(*store->snapshot(), 0, kCount), kPerFile);
 }
 
+TEST_F(DiscardMarks, HaveNoEffectAfterReopening) {
+  mark(kCount, kCount + kPerFile);
+  store.reset();
+  store = open_rocksdb(folder.path() / "data").value();
+  put_entries(kCount, kCount + kPerFile);
+  await_pass();
+  EXPECT_EQ(count_in(*store->snapshot(), kCount, kCount + kPerFile), kPerFile);
+}
+
 }  // namespace
 }  // namespace hanse::kv
