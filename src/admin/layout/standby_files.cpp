@@ -8,6 +8,7 @@
 #include "admin/layout/policy_holders.hpp"
 #include "admin/layout/standby_channels.hpp"
 #include "net/tls/tls.hpp"
+#include "node/folder/backup_settings.hpp"
 #include "node/folder/channel_stores.hpp"
 #include "node/folder/encrypted_node.hpp"
 #include "node/folder/group_status.hpp"
@@ -16,6 +17,16 @@
 namespace hanse::admin {
 
 namespace fs = std::filesystem;
+
+namespace {
+
+// Loading `config` has validated the section.
+std::string backup_section_of(const node::NodeConfig& config) {
+  const std::string text = read_small_file(config.folder + "/config.ini").value_or("");
+  return node::backup_section(node::parse_backup_settings(text, config.folder).value_or(node::BackupSettings()));
+}
+
+}  // namespace
 
 Result<node::FileWrites> files_for(const node::NodeConfig& home, const node::NodeConfig& own) {
   node::NodeConfig config = home;
@@ -73,7 +84,7 @@ Result<node::FileWrites> files_for(const node::NodeConfig& home, const node::Nod
     files.push_back({to, text, static_cast<unsigned>(status.permissions() & fs::perms::all)});
   }
   files.push_back({node::ChannelFiles{own.folder}.settings_file(), channels.settings, kPublicMode});
-  files.push_back({own.folder + "/config.ini", to_text(std::move(config)), kPublicMode});
+  files.push_back({own.folder + "/config.ini", to_text(std::move(config)) + backup_section_of(home), kPublicMode});
   return files;
 }
 
@@ -93,7 +104,7 @@ Result<node::NodeConfig> load_paired_standby(const node::NodeConfig& home) {
 
 bool is_stale_copy(const node::FileWrite& file, const node::NodeConfig& own) {
   const bool is_config = file.path == own.folder + "/config.ini";
-  return file.text != (is_config ? to_text(own) : read_small_file(file.path).value_or(""));
+  return file.text != (is_config ? to_text(own) + backup_section_of(own) : read_small_file(file.path).value_or(""));
 }
 
 std::vector<std::string> stale_files(const LocalProcess& standby) {

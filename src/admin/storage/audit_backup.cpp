@@ -14,7 +14,6 @@
 #include "admin/layout/site_folder.hpp"
 #include "node/folder/paths.hpp"
 #include "node/folder/store_directory.hpp"
-#include "os/directories.hpp"
 #include "os/files.hpp"
 
 namespace hanse::admin {
@@ -42,10 +41,7 @@ std::string path_of_audit_file(const std::string& log, std::uint64_t file) {
 
 Result<void> create_log_directory(const std::string& log) {
   if (node::path_exists(log)) return {};
-  TRY(make_directories(log));
-  std::error_code error;
-  fs::permissions(log, fs::perms::owner_all, error);
-  if (error) return fail(Code::io, "cannot set the permissions of {}: {}", log, error.message());
+  TRY(make_private_directory(log));
   return sync_path(fs::path(log).parent_path());
 }
 
@@ -127,15 +123,13 @@ Result<void> copy_lost_audit_files(const std::string& source, const std::string&
 }  // namespace
 
 // Files only grow, so the copy of the newest one ends at worst in a partial line, as after a crash.
-Result<std::vector<std::string>> back_up_audit_logs(const std::string& folder, const std::string& backup) {
+Result<std::vector<std::string>> back_up_audit_logs(const std::string& folder, const BackupWriter& writer) {
   std::vector<std::string> names;
   for (const auto& [name, log] : local_audit_logs(folder)) {
     const AuditFiles files = TRY(auth::list_audit_files(log));
     if (files.empty()) continue;
-    const std::string copy = log_in_backup(backup, name);
-    TRY(create_log_directory(copy));
     for (const std::uint64_t file : files)
-      TRY(node::copy_file_atomically(path_of_audit_file(log, file), path_of_audit_file(copy, file)));
+      TRY(writer.copy(path_of_audit_file(log, file), path_of_audit_file("audit-logs/" + name, file)));
     names.push_back(name);
   }
   return names;

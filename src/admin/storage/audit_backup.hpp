@@ -9,16 +9,16 @@
 
 #include <vector>
 
+#include "admin/storage/backup_files.hpp"
 #include "base/notify.hpp"
-#include "base/result.hpp"
 
 namespace hanse::admin {
 
 // `folder` is the directory of a node or of its standby. The processes may be running. Returns the names of the logs.
 // Errors: io.
-Result<std::vector<std::string>> back_up_audit_logs(const std::string& folder, const std::string& backup);
+Result<std::vector<std::string>> back_up_audit_logs(const std::string& folder, const BackupWriter& writer);
 
-// Returns true if restore_audit_logs() would copy a file.
+// Returns true if restore_audit_logs() would copy a file. For both, `backup` is from open_backup_parts().
 bool lacks_audit_logs_of(const std::string& backup, const std::string& folder);
 // Returns the names of the logs that got files. It also records a loss in a log that contradicts the backup. It is safe
 // to repeat after an interruption. Errors: io, bad_encoding.

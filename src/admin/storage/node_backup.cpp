@@ -6,7 +6,9 @@
 
 #include "admin/process/node_pair.hpp"
 #include "admin/storage/audit_backup.hpp"
+#include "admin/storage/config_backup.hpp"
 #include "admin/storage/policy_backup.hpp"
+#include "admin/storage/sqlite_backup.hpp"
 #include "node/folder/closed_group.hpp"
 #include "node/folder/group_status.hpp"
 #include "node/folder/open_store.hpp"
@@ -17,8 +19,28 @@
 namespace hanse::admin {
 namespace {
 
+// A part that is lost or unreadable must not keep the ledgers from being backed up. The backup records it instead.
+Result<void> back_up_rest(const node::NodeConfig& config, const std::string& to, bool with_keys, node::BackedUp& out,
+                          const Notify& notify) {
+  BackupWriter writer = TRY(BackupWriter::open(config, to));
+  const std::string home = TRY(back_up_configuration(config, with_keys, writer));
+  out.parts.emplace_back("configuration");
+  if (with_keys || writer.is_encrypted()) out.parts.emplace_back("private keys");
+  out.has_policy = TRY(back_up_policy(config, writer));
+  out.audit_logs = TRY(back_up_audit_logs(config.folder, writer));
+  if (TRY(back_up_console(config, writer))) out.parts.emplace_back("console data");
+  if (TRY(back_up_ca(home, writer))) out.parts.emplace_back("Fabric CA");
+  const node::ChannelFiles channels{config.folder};
+  for (const node::ChannelStore& store : channels.lost())
+    writer.leave_out(LeftOutFile::Reason::failed, channels.folder_of(store) + " is missing and was not backed up");
+  for (const auto& [reason, text] : writer.left_out())
+    if (reason == LeftOutFile::Reason::failed) notify("warning: " + text);
+    else out.left_out.push_back(text);
+  return writer.finish();
+}
+
 Result<node::BackedUp> back_up_process(const std::string& node_folder, const std::string& to, const Notify& notify,
-                                       const OnProgress& on_progress) {
+                                       const BackupOptions& options) {
   const auto config = TRY(node::load_node_config(node_folder));
   if (config.failover.port && TRY(query_is_standby(process_at(node_folder, Role::node))))
     return fail(Code::refused, "{} is currently the standby; run the backup on the primary's machine", node_folder);
@@ -27,23 +49,15 @@ Result<node::BackedUp> back_up_process(const std::string& node_folder, const std
   std::optional<node::NodeLock> lock;  // keeps a stopped node from starting during the backup
   const bool is_running = node::running_process(node_folder).has_value();
   if (!is_running) lock.emplace(TRY(node::NodeLock::take(node_folder)));
-  bool has_policy = false;
-  std::vector<std::string> audit_logs;
-  const auto copy_access_files = [&]() -> Result<void> {
-    has_policy = TRY(back_up_policy(config, to, notify));
-    audit_logs = TRY(back_up_audit_logs(node_folder, to));
-    return {};
-  };
-  auto written = TRY(node::back_up_node(config, to, is_running, copy_access_files, on_progress));
-  written.has_policy = has_policy;
-  written.audit_logs = std::move(audit_logs);
+  node::BackedUp written;
+  const auto copy_rest = [&] { return back_up_rest(config, to, options.with_keys, written, notify); };
+  auto ledgers = TRY(node::back_up_node(config, to, is_running, copy_rest, options.on_progress));
+  written.groups = std::move(ledgers.groups);
+  written.channels = std::move(ledgers.channels);
   for (const node::GroupFolder& group : config.groups)
     if (group.status == node::GroupStatus::running &&
         std::ranges::count(written.groups, group.id, &node::BackedUpGroup::id) == 0)
       notify(fmt::format("warning: group {} has no database yet and was not backed up", group.id));
-  const node::ChannelFiles channels{node_folder};
-  for (const node::ChannelStore& store : channels.lost())
-    notify(fmt::format("warning: {} is missing and was not backed up", channels.folder_of(store)));
   return written;
 }
 
@@ -116,34 +130,70 @@ void warn_of_channels(const node::ChannelFiles& files, const node::BackedUpChann
                       one.store.id));
 }
 
+// Restores the parts other than ledgers and configuration.
+struct RestOfNode {
+  const std::string& source;
+  const node::NodeConfig& named;     // The directory that the operator gave.
+  const std::string& leader_folder;  // The pair member that gets the databases.
+  bool trusts_credentials = false;
+
+  bool is_lacking() const {
+    return lacks_policy_of(source, named) || lacks_audit_logs_of(source, named.folder) ||
+           lacks_console_of(source, named.folder) || lacks_ca_of(source, named.folder, trusts_credentials);
+  }
+
+  Result<void> restore(node::BackedUp& out, const Notify& notify) const {
+    out.audit_logs = TRY(restore_audit_logs(source, named.folder, notify));
+    if (out.audit_logs.empty() && node::path_exists(source + "/audit-logs")) out.kept_parts.emplace_back("audit log");
+    out.has_policy = TRY(restore_policy(source, named, trusts_credentials, notify));
+    if (!out.has_policy && node::path_exists(source + "/policy") && node::path_exists(named.rpc.access_policy_file))
+      out.kept_parts.emplace_back("access policy");
+    const bool lacks_console = lacks_console_of(source, named.folder);
+    if (lacks_console) TRY(restore_console(source, leader_folder, trusts_credentials, notify));
+    if (has_console_in(source)) (lacks_console ? out.parts : out.kept_parts).emplace_back("console data");
+    const bool lacks_ca = lacks_ca_of(source, named.folder, trusts_credentials);
+    if (lacks_ca) TRY(restore_ca(source, named.folder, trusts_credentials, notify));
+    if (!has_ca_in(source)) return {};
+    if (const std::string ca = std::filesystem::path(named.folder) / kCaInNode; !node::path_exists(ca))
+      notify(fmt::format("warning: the Fabric CA was not restored; if it is lost, create the directory {}", ca));
+    else (lacks_ca ? out.parts : out.kept_parts).emplace_back("Fabric CA");
+    return {};
+  }
+};
+
 // `config` is that of the pair member that gets the databases. The policy is restored in `node_folder` itself.
 Result<node::BackedUp> restore_contents(const std::string& from, const std::string& node_folder,
                                         const node::NodeConfig& config, const node::RestoreOptions& options,
-                                        const Notify& notify) {
-  if (!options.group.empty()) return node::restore_node(from, config, options, nullptr);
+                                        bool has_restored_files, const Notify& notify) {
+  if (!options.group.empty()) return node::restore_node(from, config, options, nullptr, false);
   const auto named = TRY(node::load_node_config(node_folder));
-  bool has_policy = false;
-  std::vector<std::string> audit_logs;
-  const node::CopyMore copy_access_files = [&]() -> Result<void> {
-    audit_logs = TRY(restore_audit_logs(from, node_folder, notify));
-    has_policy = TRY(restore_policy(from, named, notify));
+  const ScratchDirectory scratch(node_folder + "/restore.files");
+  // An error waits until the backup has been checked, which names a damaged file or another node's backup better.
+  const auto opened = open_backup_parts(from, kBackupParts, node_folder, scratch);
+  const std::string source = opened.value_or("");
+  const RestOfNode rest{source, named, config.folder, options.trusts_credentials};
+  node::BackedUp restored;
+  const node::CopyMore restore_rest = [&]() -> Result<void> {
+    TRY(opened ? rest.restore(restored, notify) : pass(opened));
+    scratch.clear();
     return {};
   };
-  const bool lacks_files = lacks_policy_of(from, named) || lacks_audit_logs_of(from, node_folder);
-  auto restored = TRY(node::restore_node(from, config, options, lacks_files ? copy_access_files : nullptr));
-  if (!lacks_files) TRY(copy_access_files());  // It copies nothing, but reports what differs.
-  restored.has_policy = has_policy;
-  restored.audit_logs = std::move(audit_logs);
+  const bool has_work = has_restored_files || !opened || rest.is_lacking();
+  auto ledgers = TRY(node::restore_node(from, config, options, restore_rest, has_work));
+  restored.groups = std::move(ledgers.groups);
+  restored.channels = std::move(ledgers.channels);
+  restored.kept = std::move(ledgers.kept);
+  restored.missing = std::move(ledgers.missing);
   return restored;
 }
 
 }  // namespace
 
 Result<node::BackedUp> back_up(const std::string& node_folder, const std::string& to, const Notify& notify,
-                               const OnProgress& on_progress) {
+                               const BackupOptions& options) {
   const auto current = TRY(current_member(node_folder));
   if (!current.warning.empty()) notify(fmt::format("warning: {}", current.warning));
-  return back_up_process(current.node.folder, to, notify, on_progress);
+  return back_up_process(current.node.folder, to, notify, options);
 }
 
 Result<RestoreReport> restore_backup(const std::string& from, const std::string& node_folder,
@@ -151,13 +201,17 @@ Result<RestoreReport> restore_backup(const std::string& from, const std::string&
   if (node::path_exists(node_folder + "/backup.ini"))
     return fail(Code::bad_request, "{} is a backup; give the backup first and the node's directory second",
                 node_folder);
+  const bool lacks_configuration = options.group.empty() && lacks_configuration_of(from, node_folder);
+  if (lacks_configuration) TRY(restore_configuration(from, node_folder, notify));
   const auto config = TRY(restore_target(node_folder));
   if (config.storage == node::StorageEngine::memory)
     return fail(Code::not_supported, "{} stores its blocks in memory; set [storage] engine = rocksdb first",
                 node_folder);
   const auto locks = TRY(lock_pair(node_folder));
   if (options.group.empty()) TRY(protect_other_members_channels(from, config, notify));
-  const auto restored = TRY(restore_contents(from, node_folder, config, options, notify));
+  auto restored = TRY(restore_contents(from, node_folder, config, options, lacks_configuration, notify));
+  if (options.group.empty() && node::path_exists(from + "/files"))
+    (lacks_configuration ? restored.parts : restored.kept_parts).emplace_back("configuration");
   for (const std::string& id : restored.missing)
     notify(
         fmt::format("warning: group {} has no database and is not in this backup: restore another backup, or see "

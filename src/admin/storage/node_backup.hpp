@@ -1,13 +1,18 @@
 // SPDX-License-Identifier: Apache-2.0
 // Copyright the Hanse authors
-// Backs up and restores the databases, the access policy and the audit logs of a node. For a node with a standby, it
-// picks the member that led last.
+// Backs up and restores a whole node: its ledgers, configuration, access policy, audit logs, console data and Fabric
+// CA. For a node with a standby, it picks the member that led last.
 #pragma once
 
 #include "base/notify.hpp"
 #include "server/process/channels.hpp"
 
 namespace hanse::admin {
+
+struct BackupOptions {
+  bool with_keys = false;  // Includes private keys even if the backup is not encrypted.
+  OnProgress on_progress = {};
+};
 
 struct RestoreReport {
   node::BackedUp contents;
@@ -16,8 +21,8 @@ struct RestoreReport {
 
 // Copies the data of a running or stopped node to the directory `to`, and verifies the copy.
 Result<node::BackedUp> back_up(const std::string& node_folder, const std::string& to, const Notify& notify,
-                               const OnProgress& on_progress = {});
-// Restores what a stopped node has lost.
+                               const BackupOptions& options = {});
+// Restores what a stopped node has lost. The directory may be missing.
 Result<RestoreReport> restore_backup(const std::string& from, const std::string& node_folder,
                                      const node::RestoreOptions& options, const Notify& notify);
 

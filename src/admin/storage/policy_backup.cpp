@@ -28,12 +28,11 @@ Result<void> write_private_file(const fs::path& path, std::string_view text) {
 
 // The wallet secret is left out like the private keys, because it can sign sessions.
 Result<void> back_up_named_files(const LoadedPolicy& loaded, const node::NodeConfig& config,
-                                 const std::string& backup) {
+                                 const BackupWriter& writer) {
   for (const auto& [name, text] : loaded.files.named_files) {
     if (loaded.policy.wallet && trimmed(text) == loaded.policy.wallet->settings.secret) continue;
     const std::string inside = path_inside(fs::path(loaded.files.path).parent_path() / name, config.folder);
-    if (!inside.empty() && !text.contains("PRIVATE KEY-----"))
-      TRY(write_private_file(fs::path(backup) / "policy/files" / inside, text));
+    if (!inside.empty() && !text.contains("PRIVATE KEY-----")) TRY(writer.write("policy/files/" + inside, text));
   }
   return {};
 }
@@ -60,17 +59,19 @@ Result<std::string> without_credentials(const std::string& saved, const std::str
 
 }  // namespace
 
-Result<bool> back_up_policy(const node::NodeConfig& config, const std::string& backup, const Notify& notify) {
+Result<bool> back_up_policy(const node::NodeConfig& config, BackupWriter& writer) {
   const std::string& path = config.rpc.access_policy_file;
   if (path.empty()) return false;
   const auto saved = read_small_file(path);
   if (!saved) {
-    notify("warning: the access policy was not backed up: " + saved.error().text);
+    writer.leave_out(LeftOutFile::Reason::failed, "the access policy was not backed up: " + saved.error().text);
     return false;
   }
-  TRY(write_private_file(policy_in_backup(backup), *saved));
-  if (const auto loaded = load_policy(path, *saved)) TRY(back_up_named_files(*loaded, config, backup));
-  else notify("warning: the access policy was backed up, but is invalid: " + loaded.error().text);
+  TRY(writer.write("policy/access.ini", *saved));
+  if (const auto loaded = load_policy(path, *saved)) TRY(back_up_named_files(*loaded, config, writer));
+  else
+    writer.leave_out(LeftOutFile::Reason::failed,
+                     "the access policy was backed up, but is invalid: " + loaded.error().text);
   return true;
 }
 
@@ -81,7 +82,8 @@ bool lacks_policy_of(const std::string& backup, const node::NodeConfig& config) 
          fs::symlink_status(path, ignored).type() == fs::file_type::not_found;
 }
 
-Result<bool> restore_policy(const std::string& backup, const node::NodeConfig& config, const Notify& notify) {
+Result<bool> restore_policy(const std::string& backup, const node::NodeConfig& config, bool trusts_credentials,
+                            const Notify& notify) {
   const std::string& path = config.rpc.access_policy_file;
   const std::string source = policy_in_backup(backup);
   if (!lacks_policy_of(backup, config)) {
@@ -96,6 +98,10 @@ Result<bool> restore_policy(const std::string& backup, const node::NodeConfig& c
     return false;
   }
   const auto saved = TRY(read_small_file(source));
+  if (trusts_credentials && !config.failover.port) {
+    TRY(write_private_file(path, saved));
+    return true;
+  }
   std::string review = copy_for_review(config);
   for (int number = 2; read_small_file(review).value_or(saved) != saved; ++number)
     review = fmt::format("{}-{}", copy_for_review(config), number);

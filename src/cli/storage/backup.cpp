@@ -1,10 +1,12 @@
 // SPDX-License-Identifier: Apache-2.0
 // Copyright the Hanse authors
-#include "admin/storage/node_backup.hpp"
+#include "admin/storage/backup_drill.hpp"
+#include "admin/storage/backup_rotation.hpp"
 #include "base/hex.hpp"
 #include "cli/command.hpp"
 #include "cli/progress/progress_bar.hpp"
 #include "codec/json_writer.hpp"
+#include "server/process/backup_schedule.hpp"
 
 namespace hanse::cli {
 namespace {
@@ -17,7 +19,8 @@ std::string line_of(const std::string& name, std::string_view verb, std::uint64_
   return line + "\n";
 }
 
-Answer render_backup(const node::BackedUp& all, std::string_view folder, std::string_view verb) {
+Answer render_backup(const node::BackedUp& all, std::string_view folder, std::string_view verb,
+                     const std::vector<std::string>& deleted = {}) {
   Answer answer;
   JsonWriter json;
   json.begin_object().key("folder").text(folder).key("groups").begin_array();
@@ -42,14 +45,59 @@ Answer render_backup(const node::BackedUp& all, std::string_view folder, std::st
     answer.text += fmt::format("audit log ({})  {}\n", name, verb);
     json.text(name);
   }
+  const auto list = [&](std::string_view key, const std::vector<std::string>& names, std::string_view outcome) {
+    json.end_array().key(key).begin_array();
+    for (const std::string& name : names) {
+      answer.text += fmt::format("{}  {}\n", name, outcome);
+      json.text(name);
+    }
+  };
+  list("parts", all.parts, verb);
+  list("kept_parts", all.kept_parts, "was left unchanged, because the node's own may be newer");
+  list("left_out", all.left_out, "is not in the backup; keep a copy elsewhere");
+  list("deleted", deleted, "deleted");
   answer.json = json.end_array().end_object().take();
   return answer;
 }
 
-Result<Answer> run_backup(const std::string& node_folder, const std::string& to, Format format) {
+Result<Answer> run_backup(const std::string& node_folder, const std::string& to, std::optional<std::uint32_t> keep,
+                          BackupOptions options, Format format) {
+  TRY(node::attach_to_schedule());
   ProgressBar bar(format);
-  const node::BackedUp written = TRY(back_up(node_folder, to, bar.notify(), bar.on_progress()));
-  return render_backup(written, to, "backed up");
+  options.on_progress = bar.on_progress();
+  if (!keep) return render_backup(TRY(back_up(node_folder, to, bar.notify(), options)), to, "backed up");
+  const RotatedBackup rotated = TRY(rotate_backups(node_folder, to, *keep, options, bar.notify()));
+  Answer answer = render_backup(rotated.contents, rotated.path, "backed up", rotated.deleted);
+  answer.text += rotated.path + "  passed its drill\n";
+  return answer;
+}
+
+Result<Answer> run_drill(const DrillRequest& request, Format format) {
+  ProgressBar bar(format);
+  const auto checks = TRY(drill_backup(request, bar.on_progress()));
+  const bool has_passed = std::ranges::all_of(checks, &DrillCheck::is_good);
+  Answer answer{.exit_code = has_passed ? kDone : kFailed};
+  JsonWriter json;
+  json.begin_object().key("passed").boolean(has_passed).key("checks").begin_array();
+  for (const auto& [subject, is_good, detail] : checks) {
+    answer.text += fmt::format("{:<6}  {}: {}\n", is_good ? "ok" : "FAILED", subject, detail);
+    json.begin_object().key("subject").text(subject).key("passed").boolean(is_good);
+    json.key("detail").text(detail).end_object();
+  }
+  answer.json = json.end_array().end_object().take();
+  return answer;
+}
+
+void add_drill(Commands& commands) {
+  auto request = std::make_shared<DrillRequest>();
+  Command& drill = commands.add(
+      commands.root(), "drill",
+      "restore a backup into a temporary directory and verify it, without contacting the chain",
+      "hanse drill /mnt/backups/node0-monday", [request](Format format) { return run_drill(*request, format); });
+  drill.add_option("BACKUP", request->backup, "backup directory written by `hanse backup`")->required();
+  drill.add_option("--into", request->into, "use this new or empty directory, and keep the restored files");
+  drill.add_option("--encryption-file", request->keys_file,
+                   "the node's current encryption.ini, if the password or key service has changed since the backup");
 }
 
 Result<Answer> run_restore(const std::string& from, const std::string& node_folder, node::RestoreOptions options,
@@ -67,22 +115,30 @@ Result<Answer> run_restore(const std::string& from, const std::string& node_fold
 void add_backup(Commands& commands) {
   struct Options {
     std::string node, backup;
+    std::optional<std::uint32_t> keep;
+    BackupOptions written;
     node::RestoreOptions restore;
   };
   auto options = std::make_shared<Options>();
   Command& backup =
-      commands.add(commands.root(), "backup",
-                   "back up a running or stopped node's databases, access policy and audit logs, and verify the backup",
-                   "hanse backup /tmp/chain/node0 /mnt/backups/node0-monday",
-                   [options](Format format) { return run_backup(options->node, options->backup, format); });
+      commands.add(commands.root(), "backup", "back up a whole running or stopped node, and verify the backup",
+                   "hanse backup /tmp/chain/node0 /mnt/backups/node0-monday", [options](Format format) {
+                     return run_backup(options->node, options->backup, options->keep, options->written, format);
+                   });
   backup.add_option("DIR", options->node, "node directory")->required();
   backup.add_option("TO", options->backup, "new or empty directory on another disk")->required();
+  backup
+      .add_option("--keep", options->keep,
+                  "add a numbered backup to TO, drill it, and keep only this many of the node's verified backups there")
+      ->check(Range(1U, 100'000U));
+  backup.add_flag("--with-keys", options->written.with_keys,
+                  "include private keys in plaintext; an encrypted node's backup always has them, encrypted");
   Command& restored = commands.add(
-      commands.root(), "restore", "restore a node's missing databases, access policy and audit logs from a backup",
+      commands.root(), "restore", "restore a whole node, or the parts that it has lost, from a backup",
       "hanse restore /mnt/backups/node0-monday /tmp/chain/node0",
       [options](Format format) { return run_restore(options->backup, options->node, options->restore, format); });
   restored.add_option("FROM", options->backup, "backup directory written by `hanse backup`")->required();
-  restored.add_option("DIR", options->node, "directory of a stopped node; it must contain the node's keys")->required();
+  restored.add_option("DIR", options->node, "directory of a stopped node, or a new directory")->required();
   restored.add_option("--group", options->restore.group, "restore only this group, instead of all missing databases");
   restored.add_flag(
       "--votes", options->restore.votes,
@@ -92,6 +148,10 @@ void add_backup(Commands& commands) {
   restored.add_flag(
       "--skip-absent", options->restore.skips_absent,
       "do not wait for members that are permanently offline; any blocks stored only on those members are lost");
+  restored.add_flag("--trust-credentials", options->restore.trusts_credentials,
+                    "put the backup's API keys, console passwords and Fabric CA into force; use only if nothing was "
+                    "revoked after the backup");
+  add_drill(commands);
 }
 
 }  // namespace hanse::cli

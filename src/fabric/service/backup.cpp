@@ -85,6 +85,40 @@ Result<BackedUpChannel> last_block_of(const ChannelStore& name, const std::strin
   return BackedUpChannel{name, loaded.head.number, Hash::of(as_bytes(hash_of(loaded.head.header())))};
 }
 
+// `read` returns a block. It fails with not_found if the block has been archived, and with corrupt if it is lost.
+Result<void> verify_hash_chain(const BackedUpChannel& last, std::uint64_t first,
+                               const std::function<Result<Block>(std::uint64_t)>& read) {
+  std::string expected(as_text(last.block.bytes));
+  for (std::uint64_t next = last.number + 1; next > first; --next) {
+    auto found = read(next - 1);
+    if (!found && found.error().code == Code::not_found) break;
+    Block block = TRY(std::move(found));
+    if (hash_of(block.header) != expected || !block.data || hash_of(*block.data) != block.header.data_hash)
+      return fail(Code::corrupt, "block {} does not match its hash", next - 1);
+    expected = std::move(block.header.previous_hash);
+  }
+  return {};
+}
+
+Result<void> verify_peer_blocks(const BackedUpChannel& last, std::shared_ptr<kv::KvStore> store) {
+  const auto view = TRY(LedgerView::of(std::move(store)));
+  RowReader reader(*view);
+  return verify_hash_chain(last, view->first_block, [&](std::uint64_t number) -> Result<Block> {
+    const auto bytes = reader.block(number);
+    TRY(reader.status());
+    if (!bytes) return fail(Code::corrupt, "block {} is missing", number);
+    return decode<Block>(*bytes);
+  });
+}
+
+// An orderer that took over a channel from Fabric need not have the blocks up to its base.
+Result<void> verify_orderer_blocks(const BackedUpChannel& last, kv::KvStore& store) {
+  OrderedBlocks blocks(store);
+  TRY(blocks.load());
+  const std::uint64_t first = blocks.base().number == 0 ? 0 : blocks.base().number + 1;
+  return verify_hash_chain(last, first, [&](std::uint64_t number) { return blocks.opened_block(number); });
+}
+
 Result<BackedUpChannel> back_up(const node::NodeConfig& config, const ChannelStore& store, const ChannelFiles& backup,
                                 const OnProgress& on_progress) {
   const ChannelFiles files{config.folder};
@@ -221,6 +255,17 @@ Result<BackedUpChannels> back_up_channels(const node::NodeConfig& config, const 
     facts +=
         fmt::format("\n[{}]\nblock_number = {}\nblock_hash = {}\n", one.store.name(), one.number, to_hex(one.block));
   return all;
+}
+
+Result<BackedUpChannel> verify_channel_copy(const ChannelFiles& copy, const ChannelStore& store) {
+  const std::string folder = copy.folder_of(store);
+  TRY(kv::verify_rocksdb(folder));
+  auto last = TRY(last_block_of(store, folder));
+  if (last.block == Hash()) return last;
+  auto opened = TRY(kv::open_rocksdb(folder));
+  if (store.role == node::kPeerRole) TRY(verify_peer_blocks(last, std::move(opened)));
+  else TRY(verify_orderer_blocks(last, *opened));
+  return last;
 }
 
 bool lacks_any_of(const ChannelFiles& backup, const ChannelFiles& files) {

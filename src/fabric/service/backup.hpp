@@ -23,6 +23,10 @@ Result<node::BackedUpChannels> back_up_channels(const node::NodeConfig& config, 
                                                 const std::function<Result<void>()>& copy, std::string& facts,
                                                 const OnProgress& on_progress = {});
 
+// Checks every table, and the hash chain and data hashes of all stored blocks, in a disposable copy of a backup.
+// Returns the last block. Errors: corrupt, io, and key errors.
+Result<node::BackedUpChannel> verify_channel_copy(const node::ChannelFiles& copy, const node::ChannelStore& store);
+
 bool lacks_any_of(const node::ChannelFiles& backup, const node::ChannelFiles& files);
 
 // Restores only what the node lacks. An orderer returns to voting as a group's sealer does (restore_backup.hpp). No

@@ -2,7 +2,10 @@
 // Copyright the Hanse authors
 #include "node/folder/node_config.hpp"
 
+#include "base/lower_case.hpp"
+#include "base/text_encoding.hpp"
 #include "base/url_parts.hpp"
+#include "node/folder/backup_settings.hpp"
 #include "node/folder/config_keys.hpp"
 #include "node/folder/group_status.hpp"
 #include "node/folder/memory_budget.hpp"
@@ -46,6 +49,43 @@ struct FlagUnlessYes : Choice {
 struct FlagUnlessNo : FlagUnlessYes {
   std::optional<std::string> write(bool value) const { return value ? Choice::write(value) : std::nullopt; }
 };
+
+struct BackupInterval {
+  static constexpr std::pair<char, std::int64_t> kUnits[] = {{'d', 86'400}, {'h', 3'600}, {'m', 60}, {'s', 1}};
+
+  Wrong read(const std::string& text, std::int64_t& out_s) const {
+    const std::string lower = in_lower_case(text);
+    for (const auto& [unit, size_s] : kUnits) {
+      if (!lower.ends_with(unit)) continue;
+      const auto count = number_in(trimmed(std::string_view(lower).substr(0, lower.size() - 1)), 1, 1'000'000);
+      if (!count) break;
+      out_s = static_cast<std::int64_t>(*count) * size_s;
+      return std::nullopt;
+    }
+    return text;
+  }
+  std::optional<std::string> write(std::int64_t value_s) const {
+    const auto* const unit = std::ranges::find_if(kUnits, [&](const auto& one) { return value_s % one.second == 0; });
+    return fmt::format("{}{}", value_s / unit->second, unit->first);
+  }
+  std::string values() const { return "a whole number with `s`, `m`, `h` or `d`, such as `24h`"; }
+};
+
+// clang-format off: a table
+void backup_keys(BackupSettings& backup, const Path& path, auto&& key) {
+  key("backup", "directory", backup.directory, path, "Directory for [scheduled backups](../operate/backup-and-archive.md#schedule-backups). If unset, the node takes none. Changes to this section apply without a restart.");
+  key("backup", "every", backup.every_s, BackupInterval(), "Time from the start of one backup to the start of the next.");
+  key("backup", "keep", backup.keep, Number{1, 100'000, "backups"}, "How many verified backups to keep.");
+}
+// clang-format on
+
+BackupSettings read_backup_keys(const std::string& folder, Reader& reader) {
+  BackupSettings backup;
+  backup_keys(backup, Path{folder}, reader);
+  if (backup.directory.empty() && (reader.file.find("backup", "every") || reader.file.find("backup", "keep")))
+    reader.refuse("backup", "directory", "is missing");
+  return backup;
+}
 
 constexpr char kEncryptionPage[] = R"(
 # encryption.ini
@@ -220,6 +260,7 @@ Result<NodeConfig> read_config(ConfigFile& file, const std::string& folder) {
   }
   const std::size_t count = kept_group_count(config);
   for_each_key(config, reader);
+  read_backup_keys(folder, reader);
   reader.refuse_unknown_keys();
   if (config.groups.empty())
     reader.refuse("groups", "", "no group is listed; add a line `<id> = <directory>` for each group");
@@ -280,6 +321,22 @@ std::string to_text(NodeConfig config) {
   return writer.text;
 }
 
+Result<BackupSettings> parse_backup_settings(std::string_view text, const std::string& folder) {
+  auto file = TRY(ConfigFile::parse(text, folder + "/config.ini"));
+  Reader reader{file};
+  BackupSettings backup = read_backup_keys(folder, reader);
+  if (reader.error) return std::unexpected(*reader.error);
+  return backup;
+}
+
+std::string backup_section(BackupSettings settings) {
+  if (settings.directory.empty()) return "";
+  const std::string no_folder;
+  keys::Writer writer;
+  backup_keys(settings, Path{no_folder}, writer);
+  return "\n" + writer.text;
+}
+
 SettingValues shared_config_keys(NodeConfig config) {
   SettingValues values;
   for_each_key(config, [&]<class Form>(std::string_view section, std::string_view key, auto& member, const Form& form,
@@ -327,6 +384,8 @@ std::string config_page() {
       "database (`data`).\n";
   Describer describer{std::move(text)};
   for_each_key(config, describer);
+  BackupSettings backup;
+  backup_keys(backup, Path{config.folder}, describer);
   return describer.text + service_config_page() + kEncryptionPage;
 }
 

@@ -75,7 +75,7 @@ Result<BackedUp> back_up_node(const NodeConfig& config, const std::string& to, b
 }
 
 Result<BackedUp> restore_node(const std::string& from, const NodeConfig& config, const RestoreOptions& options,
-                              const CopyMore& more) {
+                              const CopyMore& more, bool lacks_more) {
   if (options.group.empty()) TRY(check_channels_can_be_kept(config));
   const bool has_channels = options.group.empty() && fabric::lacks_any_of({from}, {config.folder});
   Result<BackedUpChannels> channels;
@@ -84,8 +84,12 @@ Result<BackedUp> restore_node(const std::string& from, const NodeConfig& config,
     if (!channels) return pass(channels);
     return more ? more() : Result<void>();
   };
-  const auto groups = TRY(restore_backup(from, config, options, has_channels || more ? restore_rest : nullptr));
+  const auto groups = TRY(restore_backup(from, config, options, restore_rest, has_channels || lacks_more));
   return BackedUp{groups.restored, *channels, groups.kept, groups.missing};
+}
+
+Result<BackedUpChannel> verify_channel(const ChannelFiles& copy, const ChannelStore& store) {
+  return fabric::verify_channel_copy(copy, store);
 }
 
 }  // namespace hanse::node

@@ -27,6 +27,9 @@ struct BackedUp {
   std::vector<std::string> kept = {}, missing = {};  // as in RestoredGroups
   bool has_policy = false;
   std::vector<std::string> audit_logs = {};  // The names of their processes.
+  std::vector<std::string> parts = {};       // Further parts, such as "console data".
+  std::vector<std::string> kept_parts = {};  // Parts that a restore left alone, because the node has its own.
+  std::vector<std::string> left_out = {};    // Files that the operator must copy separately.
 };
 
 // Copies further files. It runs after the channels, while the backup or the restore is still marked as incomplete.
@@ -35,8 +38,11 @@ using CopyMore = std::function<Result<void>()>;
 // These extend write_backup() and restore_backup() to channels. A running node copies its databases on request.
 Result<BackedUp> back_up_node(const NodeConfig& config, const std::string& to, bool is_running, const CopyMore& more,
                               const OnProgress& on_progress);
-// If `more` is set, the restore succeeds even if no database is missing.
+// With `lacks_more`, the restore succeeds even if no database is missing.
 Result<BackedUp> restore_node(const std::string& from, const NodeConfig& config, const RestoreOptions& options,
-                              const CopyMore& more);
+                              const CopyMore& more, bool lacks_more);
+
+// See fabric::verify_channel_copy().
+Result<BackedUpChannel> verify_channel(const ChannelFiles& copy, const ChannelStore& store);
 
 }  // namespace hanse::node

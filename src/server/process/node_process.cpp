@@ -178,6 +178,7 @@ std::vector<port::Problem> NodeProcess::Impl::site_problems() {
   std::vector<port::Problem> found;
   if (executors) found = executors->problems();
   if (key_service) std::ranges::move(key_service->problems(), std::back_inserter(found));
+  if (backups) std::ranges::move(backups->problems(), std::back_inserter(found));
   std::ranges::move(access->gate().problems(), std::back_inserter(found));
   if (failover) std::ranges::move(failover->problems(), std::back_inserter(found));
   return found;
@@ -302,6 +303,7 @@ Result<void> NodeProcess::Impl::open_all(const NodeConfig& config) {
   if (!development) certificates.refresh(settings, metrics);
   if (config.site.executor_port && !development) executors.emplace(config.executors, metrics, log.with("executors"));
   if (development) return serve(config);
+  backups.emplace(config.folder, metrics, log.with("backup"));
   if (!config.failover.port) {
     TRY(leave_pair_if_promoted(config, log));
     return serve(config);
@@ -369,6 +371,7 @@ Result<void> NodeProcess::Impl::serve(const NodeConfig& config) {
            std::ranges::count(config.groups, GroupStatus::running, &GroupFolder::status), config.rpc.client_version,
            rpc->web3_port(), rpc->native_port(), rpc->console_port());
   if (rpc->wasm_port() != 0) log.info("serving clients of Liquid contracts on port {}", rpc->wasm_port());
+  if (backups) backups->start();
   return {};
 }
 

@@ -15,6 +15,7 @@
 #include "node/runtime/threads.hpp"
 #include "server/console/console.hpp"
 #include "server/console/methods.hpp"
+#include "server/process/backup_schedule.hpp"
 #include "server/process/certificates_in_use.hpp"
 #include "server/process/failover.hpp"
 #include "server/process/group_slot.hpp"
@@ -70,6 +71,7 @@ struct NodeProcess::Impl {
   TakeoverCheck takeover_check;                  // Used only on standby.
   std::optional<KeyServiceMonitor> key_service;  // none: the node is not encrypted
   Registry metrics;
+  std::optional<BackupSchedule> backups;  // none: it is a development node
   std::optional<NodeAccess> access;  // It outlives every reply to a client.
   std::optional<Executors> executors;
   std::optional<SitePorts> site_ports;

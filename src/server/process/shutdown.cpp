@@ -10,6 +10,7 @@
 namespace hanse::node {
 
 NodeProcess::Impl::~Impl() {
+  if (backups) backups->request_stop();
   if (rpc)
     rpc->drain([this] {
       for (GroupSlot& group : groups) group.dismiss_clients();

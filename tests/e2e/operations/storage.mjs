@@ -1,9 +1,10 @@
 // SPDX-License-Identifier: Apache-2.0
 // Copyright the Hanse authors
 // Procedures for backups, lost disks and encryption (docs/operate/run-a-node.md, docs/operate/encryption.md).
-import { readFileSync, rmSync, writeFileSync } from 'node:fs';
-import { setKey } from '../harness/chain.mjs';
-import { checkNothingIsLost, checkProgress, checkRecovered } from './invariants.mjs';
+import { readFileSync, readdirSync, rmSync, writeFileSync } from 'node:fs';
+import { join } from 'node:path';
+import { assert, setKey } from '../harness/chain.mjs';
+import { checkNothingIsLost, checkProgress, checkRecovered, eventually } from './invariants.mjs';
 
 const hasOneStore = node => !node.standby;
 const stores = groups => groups.flatMap(group => group.nodes.filter(hasOneStore).map(node => ({ group, node, dir: `${node.dir} in ${group.id}` })));
@@ -46,6 +47,25 @@ export const storageProcedures = {
       const backup = await backUp(network, node);
       await checkProgress(network.loads);
       await network.crash(node);
+      node.deleteStore(group);
+      await network.runWithKill('restore', backup, node.dir, '--replace-tikv');
+      await network.start(node);
+    },
+  },
+  // The node is killed while its schedule writes a backup. The next backup passes a drill, and restores a lost database.
+  restoreScheduledBackup: {
+    targets: redundantStores,
+    async run(network, { group, node }) {
+      const directory = network.newPath('backups'), config = readFileSync(node.configFile, 'utf8');
+      writeFileSync(node.configFile, `${config}\n[backup]\ndirectory = ${directory}\nevery = 24h\nkeep = 1\n`);
+      await eventually(`${node.dir} starts no backup`, () => assert(readdirSync(directory).length > 0, 'the directory is empty'));
+      await network.crash(node);
+      await network.start(node);
+      await eventually(`${node.dir} finishes no backup`, () => assert(/^[^,]+Z$/.test(String(readdirSync(directory))), String(readdirSync(directory))));
+      const backup = join(directory, readdirSync(directory)[0]);
+      await network.run('drill', backup);
+      await network.crash(node);
+      writeFileSync(node.configFile, config);
       node.deleteStore(group);
       await network.runWithKill('restore', backup, node.dir, '--replace-tikv');
       await network.start(node);

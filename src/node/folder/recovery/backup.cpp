@@ -12,6 +12,7 @@
 #include <map>
 
 #include "base/hex.hpp"
+#include "base/utc_time.hpp"
 #include "node/folder/closed_group.hpp"
 #include "node/folder/encrypted_node.hpp"
 #include "node/folder/ledger_copy.hpp"
@@ -173,6 +174,7 @@ Result<BackedUpGroups> write_backup(const NodeConfig& config, const std::string&
     BackedUpGroups out;
     std::string facts = fmt::format("# Made by `hanse backup`. Check with `sha256sum -c {}`.\n[backup]\nchain = {}\n",
                                     kSums, config.chain_id);
+    facts += fmt::format("time = {}\n", utc_text(wall_clock_ms()));
     for (const GroupFolder& group : config.groups) {
       if (group.status == GroupStatus::removed) continue;
       const bool may_omit = group.status == GroupStatus::stopped || std::ranges::any_of(config.groups, has_ever_run);
@@ -234,6 +236,12 @@ Result<void> request_copy(const std::string& data, std::chrono::seconds within) 
       Code::timeout,
       "the node did not copy {} within {} s; it may be hung or too old for online backups, so stop it and try again",
       data, within.count());
+}
+
+void withdraw_copy_request(const std::string& data) {
+  std::error_code ignored;
+  for (const std::string& path : {wanted_file(data), copy_folder(data) + ".unfinished", copy_folder(data)})
+    fs::remove_all(path, ignored);
 }
 
 }  // namespace hanse::node

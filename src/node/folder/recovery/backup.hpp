@@ -1,12 +1,13 @@
 // SPDX-License-Identifier: Apache-2.0
 // Copyright the Hanse authors
-// A node's backup contains a point-in-time copy of each group's database, checksums, and the node's identity. It
-// contains no private keys. The directory layout is:
+// A node's backup contains a point-in-time copy of each group's database, checksums, and the node's identity.
+// The directory layout is:
 //
-//   backup.ini              chain, node id and last block of each group
+//   backup.ini              chain, time, node id and last block of each group
 //   SHA256SUMS              of all files, as sha256sum(1) reads it; written last
 //   groups/<id>/genesis, groups/<id>/data/…
 //   fabric.ini, fabric/…, fabric.joined/…   of a node with channels (fabric/service/backup.hpp)
+//   files/…, keys/…, and more               the rest of the node (admin/storage/backup_files.hpp)
 #pragma once
 
 #include <chrono>
@@ -60,5 +61,7 @@ Result<void> answer_copy_request(const std::string& data_folder,
 
 // Requests a copy and waits until copy_folder() exists. Errors: timeout, or the failure that the node reports.
 Result<void> request_copy(const std::string& data_folder, std::chrono::seconds within);
+// Removes an unanswered request and any copy.
+void withdraw_copy_request(const std::string& data_folder);
 
 }  // namespace hanse::node

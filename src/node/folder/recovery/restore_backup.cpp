@@ -208,7 +208,7 @@ Error nothing_to_restore(const std::string& from, const NodeConfig& config, cons
 }  // namespace
 
 Result<RestoredGroups> restore_backup(const std::string& from, const NodeConfig& config, const RestoreOptions& options,
-                                      const RestoreMore& more) {
+                                      const RestoreMore& more, bool lacks_more) {
   auto facts = TRY(verify_backup(from, options.on_progress));
   TRY(check_belongs(facts, from, config));
   TRY(check_named_group(facts, from, config, options.group));
@@ -222,7 +222,7 @@ Result<RestoredGroups> restore_backup(const std::string& from, const NodeConfig&
   }
   auto operation =
       TRY(PendingOperation::begin(config.folder, kRestoreOperation, restore_command(from, config, options)));
-  if (lacking.empty() && !more && !operation.is_resumed())
+  if (lacking.empty() && !lacks_more && !operation.is_resumed())
     return std::unexpected(nothing_to_restore(from, config, out));
   if (config.storage == StorageEngine::tikv && !options.replaces_tikv && !operation.is_resumed())
     for (const GroupFolder& group : lacking) TRY(check_tikv_has_no_ledger(config, group));

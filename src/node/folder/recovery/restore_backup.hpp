@@ -17,6 +17,7 @@ struct RestoreOptions {
   bool skips_absent = false;  // as in ordering::RestoredBackup
   OnProgress on_progress = {};
   bool replaces_tikv = false;  // The backup replaces a ledger that TiKV still has.
+  bool trusts_credentials = false;  // The operator knows that nothing was revoked after the backup.
 };
 
 struct RestoredGroups {
@@ -30,9 +31,9 @@ using RestoreMore = std::function<Result<void>(ConfigFile& facts)>;
 
 // After an interruption the node does not start until this has been repeated. Errors: corrupt (names the file),
 // group_not_found, bad_config (the backup is of another chain or node, or nothing is missing), and those of opening a
-// database.
+// database. `lacks_more` means that `more` has work to do even if no database is missing.
 Result<RestoredGroups> restore_backup(const std::string& from, const NodeConfig& config, const RestoreOptions& options,
-                                      const RestoreMore& more = {});
+                                      const RestoreMore& more = {}, bool lacks_more = false);
 
 // Returns true if the journal is missing, or is the empty one that a node creates before it finds its ledger in TiKV.
 bool lacks_journal(const GroupFolder& group);
