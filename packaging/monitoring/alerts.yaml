@@ -79,6 +79,13 @@ groups:
         annotations:
           summary: "{{ $labels.instance }} rejected a new access policy, cannot write its audit log, has lost audit records or cannot reach an identity provider"
           runbook: "docs/operate/runbooks/access.md#access-control-problem"
+      - alert: HanseBackup
+        expr: max by (instance) (hanse_problem{problem="backup"}) == 1
+        for: 15m
+        labels: {severity: warning}
+        annotations:
+          summary: "The scheduled backups of {{ $labels.instance }} are failing or overdue"
+          runbook: "docs/operate/runbooks/node.md#failing-backups"
       - alert: HanseDown
         expr: up{job="hanse"} == 0
         for: 1m

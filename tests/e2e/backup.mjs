@@ -53,7 +53,7 @@ async function schedule(chain) {
 
   writeFileSync(directory, 'a file is in the way');
   appendFileSync(join(node, 'config.ini'), `\n[backup]\ndirectory = ${directory}\nevery = 1s\nkeep = 2\n`);
-  await until('the node reports the failure', 60_000, async () => /"disk_room".*backup failed/s.test(await page(chain, 'problems')));
+  await until('the node reports the failure', 60_000, async () => /"backup".*backup failed/s.test(await page(chain, 'problems')));
   rmSync(directory);
   const [pid] = chain.pids();
   await until('a backup is being written', 60_000, () => readdirSync(directory).some(name => name.endsWith('.partial')));

@@ -34,12 +34,13 @@ enum class ProblemKind : std::uint8_t {
   failover,
   key_service,
   access_control,
+  backup,
 };
 // The names used in metrics and JSON.
-inline constexpr std::array<std::string_view, 19> kProblemNames{
-    "halted",        "disk_failing",  "not_member", "behind",      "no_peers",      "no_quorum", "stalled",
-    "votes_lost",    "duplicate_key", "clock_off",  "certificate", "disk_room",     "site_link", "misconduct",
-    "other_genesis", "executor",      "failover",   "key_service", "access_control"};
+inline constexpr std::array<std::string_view, 20> kProblemNames{
+    "halted",        "disk_failing",  "not_member", "behind",      "no_peers",       "no_quorum", "stalled",
+    "votes_lost",    "duplicate_key", "clock_off",  "certificate", "disk_room",      "site_link", "misconduct",
+    "other_genesis", "executor",      "failover",   "key_service", "access_control", "backup"};
 // Returns "unknown" for an unknown kind, which a newer node may send to older services.
 constexpr std::string_view name_of(ProblemKind kind) {
   const auto index = static_cast<std::size_t>(kind);

@@ -47,7 +47,7 @@ std::vector<port::Problem> BackupSchedule::problems() const {
   std::string text = published_.describe_problem(wall_clock_ms());
   if (text.empty()) return {};
   return {
-      {port::ProblemKind::disk_room, port::Severity::warning, std::move(text),
+      {port::ProblemKind::backup, port::Severity::warning, std::move(text),
        "check the free space and permissions of [backup] directory, and the node's log; the node retries by itself"}};
 }
 

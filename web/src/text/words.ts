@@ -64,6 +64,7 @@ const WORDS: Record<string, [string, string]> = {
   failover: ['Failover problem', '主备切换异常'],
   key_service: ['Key service unavailable', '密钥服务不可用'],
   access_control: ['Access control problem', '访问控制异常'],
+  backup: ['Backups are failing', '定时备份异常'],
   other_genesis: ['Genesis mismatch', '创世块不一致'],
   member_away: ['Member offline', '成员节点离线'],
   member_behind: ['Member is lagging', '成员节点块高落后'],

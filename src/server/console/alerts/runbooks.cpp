@@ -28,6 +28,7 @@ constexpr std::pair<std::string_view, const char*> kRunbookBySubject[] = {
     {"disk", "docs/operate/runbooks/node.md#low-disk-space"},
     {"disk_room", "docs/operate/runbooks/node.md#low-disk-space"},
     {"disk_failing", "docs/operate/runbooks/node.md#low-disk-space"},
+    {"backup", "docs/operate/runbooks/node.md#failing-backups"},
     {"change", "docs/operate/runbooks/node.md#interrupted-command"},
     {"interrupted", "docs/operate/runbooks/node.md#interrupted-command"},
     {"origins", "docs/operate/runbooks/node.md#exposed-port"},
