@@ -74,12 +74,6 @@ Result<Founders> all_founders(const FoundingRequest& request, const std::vector<
   return founders;
 }
 
-// The id is hashed because organisations do not know all of each other's groups. It fits the 31 bits of older tools.
-std::uint64_t web3_chain_id_for(const std::string& chain_id, const std::string& group_id) {
-  constexpr std::uint64_t kFirst = 1'000'000'000;
-  return kFirst + read_be<std::uint64_t>(sha256(as_bytes(chain_id + "/" + group_id)).bytes.data()) % kFirst;
-}
-
 Result<void> set_in_genesis(Genesis& genesis, const std::string& setting) {
   const std::size_t equals = setting.find('=');
   if (equals == std::string::npos) return fail(Code::bad_config, "--set {}: expected KEY=VALUE", setting);
@@ -263,6 +257,12 @@ Features unsupported_features(const FoundingRequest& request) {
 }
 
 }  // namespace
+
+// The id is hashed because organisations do not know all of each other's groups. It fits the 31 bits of older tools.
+std::uint64_t web3_chain_id_for(const std::string& chain_id, const std::string& group_id) {
+  constexpr std::uint64_t kFirst = 1'000'000'000;
+  return kFirst + read_be<std::uint64_t>(sha256(as_bytes(chain_id + "/" + group_id)).bytes.data()) % kFirst;
+}
 
 Result<Founders> group_key(const FoundingRequest& request, const Notify& notify) {
   auto [locks, nodes] = TRY(lock_target_nodes(request, notify));
