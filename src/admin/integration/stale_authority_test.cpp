@@ -138,12 +138,13 @@ TEST(IssuingClock, ACertificateThatIsNotValidYetIsNotInstalled) {
   EXPECT_PRED_FORMAT2(IsSubstring, "is not valid before", error_text_of(installed));
 }
 
-TEST(DeploymentDirectory, KeepsItsCaAndRemembersItsPolicies) {
+TEST(DeploymentDirectory, LeavesANewCaToApplyAndRemembersItsPolicies) {
   const TestAccessChain chain;
   for (const char* name : {"node0", "node1"}) std::filesystem::remove_all(chain.at(name));
   chain.write(kDeploymentFile, "");
   for (const char* name : {"", "ca"})
-    EXPECT_PRED_FORMAT2(IsSubstring, "hanse deploy", error_text_of(rotate_authority({.folder = chain.at(name)})));
+    EXPECT_PRED_FORMAT2(IsSubstring, "hanse deploy apply",
+                        rotate_authority({.folder = chain.at(name)}).value().next.at(0));
   chain.init();
   const std::string earlier = chain.read(kDeploymentPolicyFile);
   chain.add("payments");

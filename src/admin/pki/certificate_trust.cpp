@@ -202,6 +202,11 @@ Result<void> plan_new_authority(const TrustRequest& options, const Nodes& nodes,
   report.done.push_back(fmt::format("{} now issues certificates instead of {}{}",
                                     x509::parse_certificate(next.certificate)->name, authority.name(),
                                     nodes.empty() ? "" : "; the local nodes trust both"));
+  if (is_deployment_directory(fs::path(authority.file("..")).lexically_normal())) {
+    report.next.push_back(
+        fmt::format("add [ca {}] with stage = trust to deploy.ini, and run: hanse deploy apply", authority.name()));
+    return {};
+  }
   const std::string renewal = nodes.empty() ? "hanse certificate request, issue and install for each node"
                                             : "hanse certificate renew " + options.folder;
   report.next.push_back(
@@ -354,11 +359,6 @@ Result<CertificateReport> distrust_authority(const TrustRequest& options) {
 }
 
 Result<CertificateReport> rotate_authority(const TrustRequest& options) {
-  const fs::path authority =
-      options.authority.folder.empty() ? authority_folder(options.folder) : options.authority.folder;
-  if (is_deployment_directory((authority / "..").lexically_normal()))
-    return fail(Code::not_supported,
-                "hanse deploy manages the nodes of this CA and cannot install another one, so nothing was changed");
   const PkiChange command{
       .folder = options.folder, .operation = "certificate new-authority", .needs_nodes = false, .runs_once = true};
   return run_pki_change(command, std::bind_front(plan_new_authority, options));

@@ -2,6 +2,7 @@
 // Copyright the Hanse authors
 #include "apps/deploy/agent/messages.hpp"
 #include "apps/deploy/file/deployment_file.hpp"
+#include "apps/deploy/plan/authority_steps.hpp"
 #include "apps/deploy/run/organisation_directory.hpp"
 #include "base/fuzz_target.hpp"
 
@@ -38,6 +39,8 @@ FUZZ_TARGET(deployment_message, .per_byte = 4096, .fixed = 256u << 10) {
 FUZZ_TARGET(deployment_requests, .per_byte = 512, .fixed = 256u << 10) {
   const auto requests = read_requests(as_text(input), "requests");
   CHECK(!requests || !requests->empty());
+  const auto former = read_former_authorities(as_text(input), "bank-a");
+  CHECK(!former || read_former_authorities(former_authority_lines(*former), "bank-a").has_value());
 }
 
 }  // namespace

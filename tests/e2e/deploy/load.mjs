@@ -14,7 +14,9 @@ const kResendMs = 1000;
  */
 export async function commitTransfer(url, account = accounts[0]) {
   const nonce = Number(await rpc(url, 'eth_getTransactionCount', account.address, 'pending'));
-  const hash = await rpc(url, 'eth_sendRawTransaction', await transfer(account, nonce, accounts[9].address));
+  const chainId = await rpc(url, 'eth_chainId');
+  const signed = await account.signTransaction({ type: 2, chainId, nonce, to: accounts[9].address, value: 1n, gasLimit: 21000, maxFeePerGas: 0, maxPriorityFeePerGas: 0 });
+  const hash = await rpc(url, 'eth_sendRawTransaction', signed);
   let receipt;
   await until(`a receipt from ${url}`, kReceiptMs, async () => {
     receipt = await rpc(url, 'eth_getTransactionReceipt', hash);

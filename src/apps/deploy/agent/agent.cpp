@@ -11,7 +11,10 @@
 
 #include "admin/chain/node_enrolment.hpp"
 #include "apps/deploy/agent/channel_state.hpp"
+#include "apps/deploy/agent/group_start.hpp"
 #include "apps/deploy/agent/installation.hpp"
+#include "apps/deploy/agent/key_protection.hpp"
+#include "apps/deploy/agent/key_transfer.hpp"
 #include "apps/deploy/agent/line_stream.hpp"
 #include "apps/deploy/agent/node_queries.hpp"
 #include "apps/deploy/agent/observation.hpp"
@@ -40,7 +43,8 @@ class Agent {
     const auto response =
         dispatch<ObserveRequest, LockRequest, RevisionRequest, EnrolRequest, CertifyRequest, InstallRequest,
                  UninstallRequest, JoinRequest, CallRequest, ClockRequest, InspectRequest, ListenRequest, ProbeRequest,
-                 LogRequest>(line.substr(0, space), line.substr(space));
+                 LogRequest, AddGroupRequest, RecipientRequest, SealKeyRequest, StoreKeyRequest>(line.substr(0, space),
+                                                                                                 line.substr(space));
     return response_line(response);
   }
 
@@ -107,7 +111,11 @@ class Agent {
     }
     TRY(create_process_directory(layout_, request.process));
     const std::string directory = layout_.directory(request.process);
-    return Text{TRY(run_as_owner(directory, kTaskSeconds, [&] { return admin::enrol_node(directory, draft); }))};
+    const auto enrol = [&]() -> Result<std::string> {
+      TRY(prepare_enrolment(directory, request));
+      return admin::enrol_node(directory, draft);
+    };
+    return Text{TRY(run_as_owner(directory, kTaskSeconds, enrol))};
   }
 
   Result<Text> handle(const CertifyRequest& request) {
@@ -145,6 +153,36 @@ class Agent {
     return Done{TRY(run_as_owner(directory, kTaskSeconds, join))};
   }
 
+  Result<Done> handle(const AddGroupRequest& request) {
+    TRY(check_may_change(request.process));
+    const std::string directory = layout_.directory(request.process);
+    TRY(change_as_owner(directory, 2 * kTaskSeconds, [&] { return start_added_group(directory, request); }));
+    return Done();
+  }
+
+  Result<Text> handle(const RecipientRequest& request) {
+    TRY(check_may_change(request.process));
+    recipient_ = TRY(create_key_recipient());
+    return Text{recipient_.certificate};
+  }
+
+  Result<Text> handle(const SealKeyRequest& request) {
+    TRY(check_may_change(request.process));
+    if (!is_plain_name(request.group)) return fail(Code::bad_request, "invalid group ID");
+    const std::string directory = layout_.directory(request.process);
+    return Text{TRY(run_as_owner(directory, kTaskSeconds, [&] { return seal_node_key(directory, request); }))};
+  }
+
+  Result<Done> handle(const StoreKeyRequest& request) {
+    TRY(check_may_change(request.process));
+    if (!is_plain_name(request.group)) return fail(Code::bad_request, "invalid group ID");
+    TRY(create_process_directory(layout_, request.process));
+    const std::string directory = layout_.directory(request.process);
+    const x509::Identity recipient = std::exchange(recipient_, {});
+    TRY(change_as_owner(directory, kTaskSeconds, [&] { return store_node_key(directory, request, recipient); }));
+    return Done();
+  }
+
   Result<Text> handle(const CallRequest& request) {
     if (!is_plain_name(request.process)) return fail(Code::bad_request, "invalid process name");
     const std::string directory = layout_.directory(request.process);
@@ -159,6 +197,7 @@ class Agent {
 
   HostLayout layout_;
   TemporaryListeners listeners_;
+  x509::Identity recipient_;  // It decrypts one key, and is then discarded.
   int lock_ = -1;  // It is released when the process exits.
 };
 

@@ -5,6 +5,7 @@
 #include <fcntl.h>
 #include <fmt/ranges.h>
 #include <grp.h>
+#include <pwd.h>
 #include <sys/fsuid.h>
 #include <sys/stat.h>
 #include <unistd.h>
@@ -17,9 +18,16 @@
 #include "os/directories.hpp"
 #include "os/files.hpp"
 #include "os/process.hpp"
+#include "server/lock/node_lock.hpp"
 
 namespace hanse::deploy {
 namespace {
+
+// Access to a key device often depends on a supplementary group, which systemd also gives to the process.
+bool set_groups_of(const struct stat& owner) {
+  const passwd* user = ::getpwuid(owner.st_uid);
+  return (user != nullptr ? ::initgroups(user->pw_name, owner.st_gid) : ::setgroups(0, nullptr)) == 0;
+}
 
 // The child must keep neither the ssh connection nor the lock.
 [[noreturn]] void run_owner_child(const std::string& directory, int output,
@@ -30,8 +38,7 @@ namespace {
   for (int descriptor = STDERR_FILENO + 1; descriptor < 256; ++descriptor) ::close(descriptor);
   struct stat status{};
   const bool must_drop = ::geteuid() == 0 && ::stat(directory.c_str(), &status) == 0 && status.st_uid != 0;
-  if (must_drop && (::setgroups(0, nullptr) != 0 || ::setgid(status.st_gid) != 0 || ::setuid(status.st_uid) != 0))
-    ::_exit(1);
+  if (must_drop && (!set_groups_of(status) || ::setgid(status.st_gid) != 0 || ::setuid(status.st_uid) != 0)) ::_exit(1);
   const auto result = work();
   const std::string line = response_line(result ? Result<std::string>(encode(Text{*result})) : pass(result));
   ::_exit(LineStream(-1, STDOUT_FILENO).write(line + "\n", std::chrono::seconds(10)) ? 0 : 1);
@@ -57,17 +64,52 @@ Result<std::string> run_as_owner(const std::string& directory, unsigned timeout_
   return TRY(decode<Text>(TRY(*response))).text;
 }
 
+Result<void> change_as_owner(const std::string& directory, unsigned timeout_s,
+                             const std::function<Result<void>()>& work) {
+  const auto without_text = [&]() -> Result<std::string> {
+    TRY(work());
+    return "";
+  };
+  TRY(run_as_owner(directory, timeout_s, without_text));
+  return {};
+}
+
+Result<void> give_to_service_user(const HostLayout& layout, const std::string& directory) {
+  if (layout.has_user_units) return {};
+  if (!run_tool({"id", kServiceUser}))
+    TRY(run_tool({"useradd", "--system", "--user-group", "--no-create-home", "--home-dir", layout.data_directory,
+                  "--shell", "/sbin/nologin", kServiceUser}));
+  TRY(run_tool({"chown", "-R", "-h", fmt::format("{}:", kServiceUser), directory}));
+  return {};
+}
+
+// The directory gets its name last, so that an interruption cannot leave it with the wrong owner.
+Result<void> create_writable_directory(const HostLayout& layout, const std::string& process, const std::string& path) {
+  const std::string directory = layout.directory(process), staged = path + ".new";
+  if (::access(path.c_str(), F_OK) != 0) {
+    TRY(make_directories(std::filesystem::path(path).parent_path()));
+    ::rmdir(staged.c_str());
+    struct stat owner{};
+    if (::stat(directory.c_str(), &owner) != 0 || ::mkdir(staged.c_str(), S_IRWXU) != 0 ||
+        ::lchown(staged.c_str(), owner.st_uid, owner.st_gid) != 0)
+      return fail(Code::io, "cannot create {}: {}", path, std::generic_category().message(errno));
+    TRY(publish_path(staged, path));
+  }
+  return change_as_owner(directory, 60, [&]() -> Result<void> {
+    if (::access((path + "/.").c_str(), W_OK) == 0) return {};
+    return fail(Code::io, "{} cannot write to {}: {}; make the owner of {} the owner of that directory", process, path,
+                std::generic_category().message(errno), directory);
+  });
+}
+
 Result<void> create_process_directory(const HostLayout& layout, const std::string& process) {
   namespace fs = std::filesystem;
   const std::string directory = layout.directory(process);
   TRY(make_directories(directory));
   struct stat status{};
-  if (!layout.has_user_units && ::stat(directory.c_str(), &status) == 0 && status.st_uid == 0) {
-    if (!run_tool({"id", kServiceUser}))
-      TRY(run_tool({"useradd", "--system", "--user-group", "--no-create-home", "--home-dir", layout.data_directory,
-                    "--shell", "/sbin/nologin", kServiceUser}));
-    TRY(run_tool({"chown", "-R", "-h", fmt::format("{}:", kServiceUser), directory}));
-  }
+  // A node that root started by hand keeps its directory until it has been stopped.
+  if (::stat(directory.c_str(), &status) == 0 && status.st_uid == 0 && !node::running_process(directory))
+    TRY(give_to_service_user(layout, directory));
   std::error_code failed;
   fs::permissions(directory, fs::perms::owner_all, failed);
   if (failed) return fail(Code::io, "cannot restrict the permissions of {}: {}", directory, failed.message());

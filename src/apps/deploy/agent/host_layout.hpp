@@ -39,6 +39,13 @@ struct HostLayout {
 // Creates the service user and the process's directory if they are missing. Errors: io.
 Result<void> create_process_directory(const HostLayout& layout, const std::string& process);
 
+// Creates the service user if it is missing, and makes it the owner of the directory and its contents. Errors: io.
+Result<void> give_to_service_user(const HostLayout& layout, const std::string& directory);
+
+// Creates `path` for the owner of the process's directory. An existing directory is not changed. Errors: io, also if
+// that user cannot write to it.
+Result<void> create_writable_directory(const HostLayout& layout, const std::string& process, const std::string& path);
+
 // While it exists, this thread accesses files as the owner of `directory`. Root must not follow links that a
 // compromised node has placed in its own directory. It does nothing for other users, or if the directory is absent.
 // If an access blocks, for example on a named pipe, the agent ends after two minutes, which releases its lock.
@@ -57,6 +64,10 @@ class AsOwnerOf {
 // anything that loads a key, because a key file can name a library to load. The child is killed after `timeout_s`.
 Result<std::string> run_as_owner(const std::string& directory, unsigned timeout_s,
                                  const std::function<Result<std::string>()>& work);
+
+// Does the same for work that returns no text.
+Result<void> change_as_owner(const std::string& directory, unsigned timeout_s,
+                             const std::function<Result<void>()>& work);
 
 // Runs a system program and returns its output. Errors: io, with the program's own message; not_found; timeout.
 Result<std::string> run_tool(const std::vector<std::string>& argv, int timeout_s = 120);

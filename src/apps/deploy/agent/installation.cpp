@@ -5,6 +5,8 @@
 #include <filesystem>
 #include <thread>
 
+#include "admin/process/process_control.hpp"
+#include "apps/deploy/agent/key_protection.hpp"
 #include "apps/deploy/agent/observation.hpp"
 #include "apps/deploy/agent/reload_check.hpp"
 #include "apps/deploy/agent/systemd.hpp"
@@ -13,6 +15,7 @@
 #include "base/base64.hpp"
 #include "base/utc_time.hpp"
 #include "node/folder/paths.hpp"
+#include "node/folder/promotion.hpp"
 #include "node/journal/staged_files.hpp"
 #include "os/files.hpp"
 
@@ -24,6 +27,7 @@ using Clock = std::chrono::steady_clock;
 
 constexpr auto kPollInterval = std::chrono::milliseconds(50);
 constexpr auto kReloadTimeout = std::chrono::seconds(15);
+constexpr unsigned kOwnerTaskSeconds = 90;
 
 std::string record_file(const HostLayout& layout, const std::string& process) {
   return layout.state(process) + "/record.json";
@@ -57,8 +61,10 @@ class Installation {
   Result<Done> run() {
     TRY(create_process_directory(layout_, request_.process));
     if (layout_.has_user_units) TRY(enable_lingering());
+    TRY(prepare_host());
     TRY(begin());
     const bool were_in_force = check_reload(std::chrono::seconds(0)).has_value();
+    if (!restarts_) earlier_mark_ = reload_mark(directory_);
     if (const auto applied = apply(); !applied) return std::unexpected(roll_back(applied.error()));
     // If the old files were rejected too, a rollback would repair nothing, and could undo a revocation.
     const auto reloaded = check_reload(kReloadTimeout);
@@ -71,12 +77,24 @@ class Installation {
   }
 
  private:
-  // A process that starts exits if it cannot load its files.
+  // These fail before the process is interrupted.
+  Result<void> prepare_host() const {
+    for (const std::string& path : request_.writable_directories) {
+      if (!is_plain_path(path) || !path.starts_with('/')) return fail(Code::bad_request, "invalid directory {}", path);
+      TRY(create_writable_directory(layout_, request_.process, path));
+    }
+    if (!request_.encryption.is_set()) return {};
+    return change_as_owner(directory_, kOwnerTaskSeconds, [&] { return check_key_service(request_.encryption); });
+  }
+
+  // A process that starts exits if it cannot load a file that it needs.
   Result<void> check_reload(std::chrono::seconds timeout) const {
     const std::string& kind = request_.record.kind;
     const bool reloads_files = kind == name_of(Kind::node) || kind == name_of(Kind::rpc) ||
-                               kind == name_of(Kind::gateway) || kind == name_of(Kind::executor);
-    return restarts_ || !reloads_files ? Result<void>() : check_files_in_force(directory_, timeout);
+                               kind == name_of(Kind::gateway) || kind == name_of(Kind::executor) ||
+                               kind == name_of(Kind::standby);
+    if (!reloads_files) return {};
+    return restarts_ ? check_optional_files(directory_) : check_files_in_force(directory_, timeout, earlier_mark_);
   }
 
   Result<void> begin() {
@@ -86,10 +104,12 @@ class Installation {
     if (interrupted) {
       pending_ = *interrupted;
     } else {
-      pending_ = {.unit = TRY(unit_.text()), .was_running = status.is_active};
+      pending_ = {.unit = TRY(unit_.text()), .takes_over = request_.takes_over, .was_enabled = status.is_enabled};
+      pending_.ran_outside_unit = request_.takes_over && status.pid == 0 && serves_from(directory_);
+      pending_.was_running = status.is_active || pending_.ran_outside_unit;
       const Record& running = previous_.release.empty() ? request_.record : previous_;
       for (const std::string& path : request_.record.ready_paths)
-        if (status.is_active && probe(running.monitoring, path).empty()) pending_.ready_paths.push_back(path);
+        if (pending_.was_running && probe(running.monitoring, path).empty()) pending_.ready_paths.push_back(path);
     }
     restarts_ = request_.restarts || !status.is_active;
     if (restarts_) pending_.invocation = status.invocation;
@@ -154,13 +174,36 @@ class Installation {
     return {};
   }
 
+  Result<void> stop_outside_unit() const {
+    if (!pending_.ran_outside_unit || TRY(unit_.status()).pid != 0) return {};
+    return change_as_owner(directory_, kOwnerTaskSeconds, [&]() -> Result<void> {
+      const admin::Processes processes{admin::process_at(directory_, admin::Role::node)};
+      TRY(admin::stop_all(processes));
+      return {};
+    });
+  }
+
+  Result<void> change_stopped_process() const {
+    if (pending_.takes_over) TRY(give_to_service_user(layout_, directory_));
+    if (!request_.encryption.is_set()) return {};
+    return change_as_owner(directory_, kEncryptionSecondsMax,
+                           [&] { return encrypt_stopped_node(directory_, request_.encryption); });
+  }
+
   Result<void> apply() {
+    if (request_.leaves_pair) {
+      // Without this record, a node that has been in a pair does not start alone.
+      const AsOwnerOf owner(directory_);
+      TRY(save_file(node::promotion_file(directory_), "0\n", kPublicMode));
+    }
     TRY(write_files(request_.files));
     if (restarts_ || TRY(unit_.text()) != request_.unit || !TRY(unit_.status()).is_enabled)
       TRY(unit_.install(request_.unit));
+    TRY(stop_outside_unit());
     is_activated_ = true;
     if (restarts_) {
       TRY(unit_.stop());
+      TRY(change_stopped_process());
       for (const std::string& process : request_.displaced) TRY(Unit(layout_, process).stop());
       TRY(unit_.start());
       for (const InstallRequest& companion : request_.companions)
@@ -206,7 +249,9 @@ class Installation {
     if (!pending_.unit.empty() && TRY(unit_.text()) != pending_.unit) TRY(unit_.install(pending_.unit));
     if (restarts) TRY(unit_.stop());
     for (const InstallRequest& companion : request_.companions) TRY(uninstall_process(layout_, {companion.process}));
-    if (pending_.unit.empty()) TRY(unit_.install(""));
+    // A node that was started by hand has no other unit to return to.
+    if (pending_.unit.empty() && !pending_.ran_outside_unit) TRY(unit_.install(""));
+    if (pending_.unit.empty() && pending_.takes_over && pending_.was_enabled) TRY(unit_.enable());
     if (should_run() && (restarts || is_activated_)) TRY(restarts ? unit_.start() : unit_.reload());
     for (const std::string& process : request_.displaced) TRY(Unit(layout_, process).start());
     return remove_file(pending_file(layout_, request_.process));
@@ -247,7 +292,7 @@ class Installation {
   Record previous_;
   PendingChange pending_;
   bool restarts_ = false, is_activated_ = false;
-  std::string note_;
+  std::string note_, earlier_mark_;
 };
 
 // The key's certificate is about to be revoked, so a process that returns to this directory needs a new key.

@@ -3,13 +3,14 @@
 // Changes one process on its host, as a transaction that needs no further contact with the operator:
 //
 //   1. Save the old files and unit in pending.json, and set aside a copy of each file that is about to change.
-//   2. Write the new ones, and start, restart or reload the process.
+//   2. Write the new ones, and start, restart or reload the process. Encrypt its data, if asked to, while it is
+//   stopped.
 //   3. Wait until it runs and every health check that passed in step 1 passes again. After a reload, check that
 //      the new files are in force.
 //   4. Write record.json and remove pending.json. After a failure, restore what step 1 saved instead.
 //
 // If the host reboots in between, pending.json remains. The next installation keeps the old files from it, so it can
-// still return to the last state that worked. The process's data is never touched, because it records votes.
+// still return to the last state that worked. A rollback never touches the data, because it records votes.
 #pragma once
 
 #include "apps/deploy/agent/host_layout.hpp"
@@ -25,6 +26,7 @@ struct PendingChange {
   bool was_running = false, restarts = false;
   std::string invocation;
   std::vector<std::string> ready_paths;  // those that passed
+  bool takes_over = false, was_enabled = false, ran_outside_unit = false;
 };
 
 // These return an empty value if the file is absent. Errors: io, bad_encoding.

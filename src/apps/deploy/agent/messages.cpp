@@ -8,8 +8,13 @@
 #include "base/hex.hpp"
 #include "crypto/suite.hpp"
 
+namespace hanse::encryption {
+DEPLOY_FIELDS(KeyService, password_file, vault_url, vault_token_file, vault_ca, pkcs11)
+}  // namespace hanse::encryption
+
 namespace hanse::deploy {
 
+DEPLOY_FIELDS(EncryptionSpec, service, cipher)
 DEPLOY_MESSAGE(Done, note)
 DEPLOY_MESSAGE(Failure, code, text)
 DEPLOY_MESSAGE(Text, text)
@@ -18,25 +23,31 @@ DEPLOY_MESSAGE(Record, organisation, kind, release, previous_release, digests, u
                node, ports, p2p_addresses)
 DEPLOY_FIELDS(ProposalState, id, key, text, voters)
 DEPLOY_FIELDS(GroupState, node_id, error, block, leads, consensus, sealers, working, observers, answering, governors,
-              peer_blocks, open_proposals)
+              peer_blocks, open_proposals, key_uri)
 DEPLOY_FIELDS(ChannelState, has_peer, has_orderer, has_first_config, genesis, not_ready)
 DEPLOY_MESSAGE(ProcessState, record, is_interrupted, awaits_restart, files, certified_keys, unit, is_running,
                is_starting, crashes, is_enabled, running_release, not_ready, problems, groups, connected_peers,
-               site_links, channel_margins, unavailable_consenters, channels)
-DEPLOY_MESSAGE(HostState, install_directory, data_directory, releases, processes, revision)
-DEPLOY_FIELDS(ProcessQuery, files, certificates, groups, monitoring)
+               site_links, channel_margins, unavailable_consenters, channels, unapplied_settings, encryption,
+               is_partly_encrypted, runs_outside_unit, version, is_primary, stands_by, is_in_sync)
+DEPLOY_MESSAGE(HostState, install_directory, data_directory, releases, processes, revision, agent_level)
+DEPLOY_FIELDS(ProcessQuery, files, certificates, groups, monitoring, checks_encryption)
 DEPLOY_MESSAGE(ObserveRequest, processes, verifies_releases, organisation)
 DEPLOY_MESSAGE(LockRequest, owner)
 DEPLOY_MESSAGE(RevisionRequest, organisation, revision)
-DEPLOY_FIELDS(EnrolledGroup, id, governor, is_sm)
-DEPLOY_MESSAGE(EnrolRequest, process, chain_id, organisation, address, authority, time_ms, groups)
+DEPLOY_FIELDS(EnrolledGroup, id, governor, is_sm, key_uri)
+DEPLOY_MESSAGE(EnrolRequest, process, chain_id, organisation, address, authority, time_ms, groups, encryption)
 DEPLOY_MESSAGE(CertifyRequest, process, key_file, name, is_sm)
 DEPLOY_MESSAGE(InstallRequest, process, record, files, unit, restarts, is_rollback, watch_seconds, ready_seconds,
-               displaced, companions)
+               displaced, companions, encryption, writable_directories, takes_over, leaves_pair)
 DEPLOY_MESSAGE(UninstallRequest, process)
 DEPLOY_MESSAGE(JoinRequest, process, genesis)
+DEPLOY_MESSAGE(AddGroupRequest, process, genesis, key_group)
+DEPLOY_MESSAGE(RecipientRequest, process)
+DEPLOY_MESSAGE(SealKeyRequest, process, group, recipient)
+DEPLOY_MESSAGE(StoreKeyRequest, process, group, node_id, envelope, key_uri, encryption)
 DEPLOY_MESSAGE(CallRequest, process, method, params)
-DEPLOY_MESSAGE(PendingChange, target, files, absent_files, unit, was_running, restarts, invocation, ready_paths)
+DEPLOY_MESSAGE(PendingChange, target, files, absent_files, unit, was_running, restarts, invocation, ready_paths,
+               takes_over, was_enabled, ran_outside_unit)
 
 std::string response_line(const Result<std::string>& json) {
   return json ? "ok " + *json : "error " + encode(Failure{std::to_underlying(json.error().code), json.error().text});

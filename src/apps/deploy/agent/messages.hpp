@@ -1,8 +1,8 @@
 // SPDX-License-Identifier: Apache-2.0
 // Copyright the Hanse authors
 // The requests that the operator's machine sends to the agent on a host, and their responses. A request is one line,
-// `NAME JSON`, and a response is `ok JSON` or `error JSON`. An empty line is a heartbeat. No message holds a private
-// key.
+// `NAME JSON`, and a response is `ok JSON` or `error JSON`. An empty line is a heartbeat. No message holds a readable
+// private key.
 //
 // A host keeps its agent until it is upgraded, so fields may only be added, and a missing field takes its default. An
 // incompatible change needs a new kProtocol, which makes hosts install the agent again.
@@ -16,12 +16,16 @@
 #include <vector>
 
 #include "base/result.hpp"
+#include "keys/encryption/key_service.hpp"
 
 namespace hanse::deploy {
 
 constexpr int kProtocol = 1;
+// An older agent would ignore the fields for key protection, takeovers, added groups and standbys.
+constexpr int kAgentLevel = 1;
 constexpr std::string_view kGreeting = "hanse-deploy agent";
 constexpr std::size_t kMessageBytesMax = 64u << 20;
+constexpr unsigned kEncryptionSecondsMax = 7 * 86'400;  // Encrypting a ledger rewrites all of it.
 constexpr int kSilenceSecondsMax = 20;  // An agent that hears nothing for this long exits, which releases its lock.
 // This is followed by a Fabric channel's name. Such a check decides a rollback, but not whether the node serves its
 // groups.
@@ -50,6 +54,15 @@ struct ReleaseInfo {
   int protocol = 0;             // 0 for a release without an agent
   std::set<int> store_formats;  // empty if the release does not report them
   bool is_damaged = false;      // Set only if ObserveRequest::verifies_releases is.
+};
+
+// How a node's data is encrypted. Its paths are on the node's host.
+struct EncryptionSpec {
+  encryption::KeyService service;
+  std::string cipher;
+
+  bool is_set() const { return !cipher.empty(); }
+  bool operator==(const EncryptionSpec&) const = default;
 };
 
 // What was last applied to a process. Its host stores it, so the operator's machine needs no state.
@@ -83,6 +96,7 @@ struct GroupState {
   std::set<std::string> working, observers, answering, governors;
   std::map<std::string, std::int64_t> peer_blocks;
   std::vector<ProposalState> open_proposals;
+  std::string key_uri = {};  // set if a device has the node's key, even if `error` is set
 };
 
 // A Fabric channel that a node has joined.
@@ -111,6 +125,12 @@ struct ProcessState {
   std::map<std::string, std::int64_t> channel_margins;  // how many more orderers may fail
   std::map<std::string, std::int64_t> unavailable_consenters;  // by channel
   std::map<std::string, ChannelState> channels;
+  std::vector<std::string> unapplied_settings;  // the keys of config.ini that the running process does not use
+  EncryptionSpec encryption;                    // These two are set only if ProcessQuery::checks_encryption is.
+  bool is_partly_encrypted = false;
+  bool runs_outside_unit = false;  // It was started by hand, and nothing has been applied to it yet.
+  std::string version;             // as the running process reports it
+  bool is_primary = false, stands_by = false, is_in_sync = false;  // All are false outside a running pair.
 
   bool is_installed() const { return !record.release.empty(); }
   bool is_ready() const { return is_running && not_ready.empty(); }
@@ -121,6 +141,7 @@ struct HostState {
   std::map<std::string, ReleaseInfo> releases;
   std::map<std::string, ProcessState> processes;  // those that were asked for, and all that have a record
   std::string revision;                           // that of the organisation's last RevisionRequest; may be empty
+  int agent_level = 0;
 };
 
 struct ProcessQuery {
@@ -128,6 +149,7 @@ struct ProcessQuery {
   std::map<std::string, std::string> certificates;  // the key file of each certificate file
   std::vector<std::string> groups;
   std::string monitoring;  // used if the process has no record
+  bool checks_encryption = false;
 };
 
 struct ObserveRequest {
@@ -159,6 +181,7 @@ struct Text {
 struct EnrolledGroup {
   std::string id, governor;
   bool is_sm = false;
+  std::string key_uri = {};  // If set, a missing key is created in this device.
 };
 
 // Creates a node's missing consensus keys, and returns its enrolment (admin/chain/node_enrolment.hpp).
@@ -168,6 +191,7 @@ struct EnrolRequest {
   std::string process, chain_id, organisation, address, authority;
   std::int64_t time_ms = 0;
   std::vector<EnrolledGroup> groups;
+  EncryptionSpec encryption = {};  // It applies only to a new directory.
 };
 
 // Creates a TLS key if it is missing, and returns a PKCS#10 request for it.
@@ -193,6 +217,10 @@ struct InstallRequest {
   // These hand over ports during a restart. A rollback starts the displaced processes and uninstalls the companions.
   std::vector<std::string> displaced;      // processes to stop before this one starts
   std::vector<InstallRequest> companions;  // new processes to start once this one has released their ports
+  EncryptionSpec encryption = {};          // If set, the data is encrypted while the process is stopped.
+  std::vector<std::string> writable_directories = {};  // Missing ones are created.
+  bool takes_over = false;                             // The node was installed by hand, and may run outside its unit.
+  bool leaves_pair = false;                            // The node is the primary, and its standby has been removed.
 };
 
 // Stops a process and removes its unit and record. Its directory is kept, except for the key of its site link.
@@ -207,6 +235,37 @@ struct JoinRequest {
   static constexpr std::string_view kName = "join";
   using Response = Done;
   std::string process, genesis;  // The block is in base64.
+};
+
+// Starts another group on a running node, with the key that the node has in `key_group`. Repeating it changes nothing.
+struct AddGroupRequest {
+  static constexpr std::string_view kName = "add-group";
+  using Response = Done;
+  std::string process, genesis, key_group;
+};
+
+// The next three requests give a standby its node's keys (key_transfer.hpp).
+
+// Returns a certificate for a new key that exists only in the memory of the standby's agent.
+struct RecipientRequest {
+  static constexpr std::string_view kName = "recipient";
+  using Response = Text;
+  std::string process;
+};
+
+// Returns the node's key in one group, encrypted for the recipient.
+struct SealKeyRequest {
+  static constexpr std::string_view kName = "seal-key";
+  using Response = Text;
+  std::string process, group, recipient;
+};
+
+// Stores the key if it has this node ID. It comes from the envelope, or stays in the device at `key_uri`.
+struct StoreKeyRequest {
+  static constexpr std::string_view kName = "store-key";
+  using Response = Done;
+  std::string process, group, node_id, envelope, key_uri;
+  EncryptionSpec encryption;
 };
 
 // Calls a JSON-RPC method on a node's native port, and returns the result.

@@ -10,6 +10,7 @@
 #include "admin/process/node_problems.hpp"
 #include "base/hex.hpp"
 #include "codec/tars.hpp"
+#include "keys/device/device_key.hpp"
 #include "keys/key_file.hpp"
 #include "node/folder/paths.hpp"
 
@@ -25,10 +26,12 @@ Result<net::ServerUrl> find_native_url(const Result<node::NodeConfig>& config) {
   return std::move(*url);
 }
 
-Result<std::string> read_node_id(const std::string& directory, const std::string& group) {
+// Sets only `node_id` and `key_uri`.
+Result<GroupState> read_node_key(const std::string& directory, const std::string& group) {
   const std::string file = node::group_in(group, directory + "/groups/" + group).key_file;
-  if (!node::path_exists(file)) return std::string();
-  return to_hex(TRY(load_key_file(file)).public_key);
+  if (!node::path_exists(file)) return GroupState();
+  const auto key = TRY(load_key_file(file));
+  return GroupState{.node_id = to_hex(key.public_key), .key_uri = key.device ? key.device->reference().uri_text() : ""};
 }
 
 Result<void> query_committee(const net::ServerUrl& url, const std::string& id, GroupState& group) {
@@ -82,9 +85,10 @@ Result<void> observe_node(const std::string& directory, const std::vector<std::s
       state.is_running ? node::load_node_config(directory) : fail(Code::unreachable, "the node is not running");
   const auto url = find_native_url(config);
   for (const std::string& id : groups) {
-    const auto node_id = TRY(read_node_id(directory, id));
-    auto group = url ? query_group(*url, id, node_id) : pass(url);
-    state.groups[id] = group ? std::move(*group) : GroupState{.node_id = node_id, .error = group.error().text};
+    const auto key = TRY(read_node_key(directory, id));
+    auto group = url ? query_group(*url, id, key.node_id) : pass(url);
+    state.groups[id] = group ? std::move(*group) : GroupState{.node_id = key.node_id, .error = group.error().text};
+    state.groups[id].key_uri = key.key_uri;
   }
   if (!config) return {};
   for (const admin::NodeProblem& problem : admin::ask_problems(config->rpc).value_or(std::vector<admin::NodeProblem>()))

@@ -9,7 +9,9 @@
 #include "admin/process/monitoring_client.hpp"
 #include "apps/deploy/agent/channel_state.hpp"
 #include "apps/deploy/agent/installation.hpp"
+#include "apps/deploy/agent/key_protection.hpp"
 #include "apps/deploy/agent/node_queries.hpp"
+#include "apps/deploy/agent/reload_check.hpp"
 #include "apps/deploy/agent/systemd.hpp"
 #include "apps/deploy/file/section.hpp"
 #include "base/text_encoding.hpp"
@@ -18,6 +20,7 @@
 #include "node/folder/paths.hpp"
 #include "os/files.hpp"
 #include "os/transfer.hpp"
+#include "server/lock/node_lock.hpp"
 #include "storage/kv/format.hpp"
 #include "storage/kv/rocksdb/encrypted_folder.hpp"
 
@@ -85,6 +88,10 @@ void observe_health(const std::string& monitoring, ProcessState& state) {
     return net::HttpResponse{.status = page.status, .body = std::move(page.body)};
   });
   if (!status) return;
+  state.version = status->build.substr(status->build.rfind(' ') + 1);
+  state.is_primary = status->is_primary == true;
+  state.stands_by = status->is_primary == false;
+  state.is_in_sync = status->is_standby_in_sync;
   state.connected_peers.insert(status->connected_peers.begin(), status->connected_peers.end());
   state.site_links.insert(status->site_links.begin(), status->site_links.end());
   for (const rpc::ProcessStatus::Channel& channel : status->channels) {
@@ -97,6 +104,8 @@ Result<ProcessState> observe_directory(const std::string& directory, const Proce
   TRY(observe_files(directory, query, state));
   const std::string monitoring = state.is_installed() ? state.record.monitoring : query.monitoring;
   if (state.is_running) observe_health(monitoring, state);
+  if (state.is_running) state.unapplied_settings = find_unapplied_keys(directory);
+  if (query.checks_encryption) TRY(observe_encryption(directory, state));
   TRY(observe_channels(directory, monitoring, state));
   if (!query.groups.empty()) TRY(observe_node(directory, query.groups, state));
   return state;
@@ -107,6 +116,7 @@ Result<ProcessState> observe_process(const HostLayout& layout, const std::string
   const Unit unit(layout, name);
   const UnitStatus status = TRY(unit.status());
   state.record = TRY(load_record(layout, name));
+  state.runs_outside_unit = !state.is_installed() && status.pid == 0 && serves_from(layout.directory(name));
   if (const auto pending = TRY(load_pending_change(layout, name))) {
     const Record previous = std::exchange(state.record, pending->target);
     state.record.digests.insert(previous.digests.begin(), previous.digests.end());
@@ -118,11 +128,11 @@ Result<ProcessState> observe_process(const HostLayout& layout, const std::string
     }
   }
   state.unit = TRY(unit.text());
-  state.is_running = status.is_active;
+  state.is_running = status.is_active || state.runs_outside_unit;
   state.is_starting = status.is_starting;
   state.crashes = status.crashes;
   state.is_enabled = status.is_enabled;
-  if (state.is_running) state.running_release = release_of_process(layout, status.pid);
+  if (status.is_active) state.running_release = release_of_process(layout, status.pid);
   const std::string directory = layout.directory(name);
   const auto inspect = [&]() -> Result<std::string> { return encode(TRY(observe_directory(directory, query, state))); };
   auto inspected = TRY(decode<ProcessState>(TRY(run_as_owner(directory, kObserveSeconds, inspect))));
@@ -132,6 +142,11 @@ Result<ProcessState> observe_process(const HostLayout& layout, const std::string
 }
 
 }  // namespace
+
+bool serves_from(const std::string& directory) {
+  const AsOwnerOf owner(directory);
+  return node::is_serving(directory);
+}
 
 std::string probe(const std::string& monitoring, const std::string& path) {
   if (monitoring.empty()) return "";
@@ -158,6 +173,7 @@ ReleaseInfo describe_this_release() {
 
 Result<HostState> observe_host(const HostLayout& layout, const ObserveRequest& request) {
   HostState host{.install_directory = layout.install_directory, .data_directory = layout.data_directory};
+  host.agent_level = kAgentLevel;
   for (const std::string& digest : subdirectories_of(layout.release(""))) {
     ReleaseInfo& info = host.releases[digest] = describe_release(layout, digest);
     info.is_damaged = request.verifies_releases &&

@@ -10,6 +10,9 @@ namespace hanse::deploy {
 
 Result<HostState> observe_host(const HostLayout& layout, const ObserveRequest& request);
 
+// Returns true if a process serves from the directory, however it was started.
+bool serves_from(const std::string& directory);
+
 // Returns why the health check at http://MONITORING/PATH fails, or an empty string. Without `monitoring` it passes.
 std::string probe(const std::string& monitoring, const std::string& path);
 

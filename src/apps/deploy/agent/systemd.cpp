@@ -56,6 +56,11 @@ Result<void> Unit::install(const std::string& text) const {
   return sync_path(directory);
 }
 
+Result<void> Unit::enable() const {
+  TRY(systemctl({"enable", name_}));
+  return {};
+}
+
 Result<void> Unit::start() const {
   (void)systemctl({"reset-failed", name_});  // It fails for a unit that is not loaded, which is harmless.
   TRY(systemctl({"start", "--no-block", name_}));

@@ -26,6 +26,8 @@ class Unit {
   Result<std::string> text() const;
   // Writes the unit file and enables it. An empty text disables the unit and removes the file.
   Result<void> install(const std::string& text) const;
+  // Enables the unit without a file of its own, which suits the template that a package has installed.
+  Result<void> enable() const;
   Result<void> start() const;  // It does not wait for the process.
   Result<void> stop() const;
   Result<void> reload() const;

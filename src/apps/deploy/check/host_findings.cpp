@@ -94,7 +94,7 @@ void check_open_files(const Deployment& deployment, const Process& process, cons
 void check_memory(const std::vector<const Process*>& processes, const HostFacts& facts, HostReport& report) {
   std::uint64_t minimum_mb = 0, budget_mb = 0;
   for (const Process* process : processes) {
-    if (process->kind != Kind::node) continue;
+    if (!process->runs_groups()) continue;
     const auto config = node::parse_node_config(process->files.at(kConfigFile), process->name);
     if (!config) continue;
     const std::size_t group_count = std::max<std::size_t>(config->groups.size(), 1);

@@ -28,7 +28,8 @@ bool connects_to(const Process& source, const Process& target, const Port& port)
   if (port.purpose == "rpc.native_port") return source.source == target.name;
   if (port.purpose == "fabric.orderer.port") return source.has_orderer() || source.has_peer();
   if (port.purpose == "fabric.peer.port") return source.has_peer();
-  return source.node == target.name && port.purpose == fmt::format("site.{}_port", name_of(source.kind));
+  if (section_of(port) == "failover") return source.node == target.node && source.runs_groups();
+  return source.node == target.node && port.purpose == fmt::format("site.{}_port", name_of(source.kind));
 }
 
 // Peers always use the host's address. Other processes use the address that the port listens on, unless it is a

@@ -18,8 +18,21 @@ const Process* Deployment::find_process(std::string_view name) const {
   return found == processes.end() ? nullptr : &*found;
 }
 
+const AddedGroup* Deployment::find_added_group(std::string_view id) const {
+  const auto found = std::ranges::find(added_groups, id, &AddedGroup::id);
+  return found == added_groups.end() ? nullptr : &*found;
+}
+
+const Process* Deployment::find_partner(const Process& process) const {
+  const auto found = std::ranges::find_if(processes, [&](const Process& other) {
+    return process.runs_groups() && other.runs_groups() && other.node == process.node && other.name != process.name;
+  });
+  return found == processes.end() ? nullptr : &*found;
+}
+
 std::string_view name_of(Kind kind) {
-  constexpr std::array<std::string_view, 6> kNames{"node", "executor", "gateway", "rpc", "signer", "exporter"};
+  constexpr std::array<std::string_view, 7> kNames{"node",   "executor", "gateway", "rpc",
+                                                   "signer", "exporter", "standby"};
   return kNames.at(std::to_underlying(kind));
 }
 

@@ -12,12 +12,14 @@
 
 #include "admin/channels/provisioning.hpp"
 #include "admin/layout/chain_files.hpp"
+#include "apps/deploy/agent/messages.hpp"
 
 namespace hanse::deploy {
 
 using Files = std::map<std::string, std::string>;  // contents by relative path
 
 constexpr const char* kConfigFile = "config.ini";
+constexpr std::string_view kConfigHeader = "# Written by `hanse deploy`. Edit deploy.ini instead.\n";
 constexpr const char* kPolicyFile = "conf/access.ini";
 constexpr const char* kOrganisationCa = "ca";
 constexpr const char* kSiteAuthorities = "sites/";  // It contains the CA of each node that has services.
@@ -56,7 +58,7 @@ struct Port {
 };
 
 // The order is that of a rolling restart.
-enum class Kind : std::uint8_t { node, executor, gateway, rpc, signer, exporter };
+enum class Kind : std::uint8_t { node, executor, gateway, rpc, signer, exporter, standby };
 enum class Role : std::uint8_t { sealer, observer, removed };
 
 // One systemd unit and its directory.
@@ -73,12 +75,19 @@ struct Process {
   std::vector<std::string> ready_paths = {"/readyz"};
   std::string source;  // the process that an exporter reads from, if the file lists it
 
+  // These apply to nodes and standbys.
+  EncryptionSpec encryption;
+  std::map<Suite, std::string> key_uris;          // of the consensus keys that are in devices
+  std::vector<std::string> writable_directories;  // outside the process's own
+
   // These apply to nodes.
+  bool must_exist = false;  // It was installed by hand, so it must not get new keys.
   Role role = Role::sealer;
   Weight weight = 1;
   std::vector<std::string> p2p_addresses;  // Other organisations are given the first one.
   fabric::SettingsSummary fabric_settings;
 
+  bool runs_groups() const { return kind == Kind::node || kind == Kind::standby; }
   bool has_peer() const { return fabric_settings.peer_port != 0; }
   bool has_orderer() const { return fabric_settings.orderer_port != 0; }
 };
@@ -93,6 +102,19 @@ struct Channel {
 
   bool is_shared() const { return !block_file.empty(); }
 };
+
+// A group that is added to the running chain.
+struct AddedGroup {
+  std::string id;
+  Suite suite = Suite::standard;
+  std::string key_group;  // the group of [chain] whose node keys and governors it uses
+  std::string genesis;    // If set, another organisation created the group, and the settings below do not apply.
+  ConsensusKind consensus = ConsensusKind::pbft;
+  std::vector<std::string> members = {};  // the other organisations
+};
+
+// How far the replacement of one of the organisation's CAs should go. Each stage includes the earlier ones.
+enum class AuthorityStage : std::uint8_t { trust, renew, retire };
 
 // Another organisation whose membership this organisation votes on.
 struct Member {
@@ -118,6 +140,8 @@ struct Deployment {
   std::vector<std::string> founders;  // the other founding organisations
   std::string invitation;             // If set, the organisation joins an existing chain.
   std::vector<Member> members;
+  std::vector<AddedGroup> added_groups;
+  std::map<std::string, AuthorityStage> replaced_authorities;  // by the CA's name
 
   std::string peer_msp_id, orderer_msp_id;
   std::vector<Channel> channels;
@@ -128,6 +152,9 @@ struct Deployment {
   // These return null if there is no such name.
   const Host* find_host(std::string_view name) const;
   const Process* find_process(std::string_view name) const;
+  const AddedGroup* find_added_group(std::string_view id) const;
+  // Returns a node's standby or a standby's node, or null.
+  const Process* find_partner(const Process& process) const;
 };
 
 // Returns the name of the kind's section, such as "node".

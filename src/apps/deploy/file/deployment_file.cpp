@@ -15,6 +15,7 @@
 #include "apps/deploy/file/node_section.hpp"
 #include "apps/deploy/file/service_section.hpp"
 #include "apps/deploy/file/signer_section.hpp"
+#include "apps/deploy/file/standby_section.hpp"
 #include "base/hex.hpp"
 #include "base/lower_case.hpp"
 #include "base/text_encoding.hpp"
@@ -24,8 +25,9 @@ namespace hanse::deploy {
 namespace {
 
 constexpr std::array<std::string_view, 4> kSingleSections{"deployment", "chain", "settings", "fabric"};
-constexpr std::array<std::string_view, 9> kNamedSections{"host",   "node",     "rpc",          "gateway", "executor",
-                                                         "signer", "exporter", "organisation", "channel"};
+constexpr std::array<std::string_view, 12> kNamedSections{"host",     "node",    "rpc",      "gateway",
+                                                          "executor", "signer",  "exporter", "organisation",
+                                                          "channel",  "standby", "group",    "ca"};
 constexpr std::size_t kCertificateNameSizeMax = 64;
 
 void check_headers(SectionList& sections) {
@@ -36,7 +38,7 @@ void check_headers(SectionList& sections) {
                                      fmt::join(kSingleSections, "], ["), fmt::join(kNamedSections, " NAME], [")));
     else if (is_single && !section.name().empty())
       section.reject("", fmt::format("takes no name; write [{}]", section.kind()));
-    else if (!is_single && section.kind() != "organisation" && section.kind() != "channel" &&
+    else if (!is_single && section.kind() != "organisation" && section.kind() != "channel" && section.kind() != "ca" &&
              !is_plain_name(section.name()))
       section.reject("", "needs a name of 1 to 32 letters, digits, dashes and underscores");
   }
@@ -82,10 +84,10 @@ Host read_host_defaults(Section& section, Host host, Deployment& deployment) {
   host.data_directory = read_directory(section, "data_directory", host.data_directory);
   for (const auto& [key, directory] :
        {std::pair("install_directory", host.install_directory), {"data_directory", host.data_directory}})
-    for (const char* hidden : {"/home/", "/root/", "/tmp/", "/var/tmp/"})
-      if (host.uses_sudo && (directory + "/").starts_with(hidden))
-        section.reject(
-            key, fmt::format("must not be in {}, which the unit's sandbox hides; choose another directory", hidden));
+    if (host.uses_sudo && is_hidden_by_sandbox(directory))
+      section.reject(key,
+                     "must not be in /home, /root, /tmp or /var/tmp, which the unit's sandbox hides; choose another "
+                     "directory");
   return host;
 }
 
@@ -146,13 +148,17 @@ void read_groups(Section& section, admin::ChainPlan& chain) {
     section.reject("groups", "is invalid: " + valid.error().text);
 }
 
+ConsensusKind read_consensus(Section& section) {
+  constexpr std::array kKinds{ConsensusKind::pbft, ConsensusKind::rpbft, ConsensusKind::raft};
+  return kKinds.at(section.choice("consensus", {"pbft", "rpbft", "raft"}));
+}
+
 void read_chain(Section section, Deployment& deployment) {
   admin::ChainPlan& chain = deployment.chain;
   chain.chain_id = section.text("id", chain.chain_id);
   if (!is_plain_name(chain.chain_id)) section.reject("id", "must have 1 to 32 letters, digits, dashes and underscores");
   read_groups(section, chain);
-  constexpr std::array kKinds{ConsensusKind::pbft, ConsensusKind::rpbft, ConsensusKind::raft};
-  chain.consensus.kind = kKinds.at(section.choice("consensus", {"pbft", "rpbft", "raft"}));
+  chain.consensus.kind = read_consensus(section);
   chain.has_execution_v2 = section.choice("execution", {"v2", "v1"}) == 0;
   chain.native_rules = section.flag("native_rules", false);
   chain.fund_test_accounts = section.flag("fund_test_accounts", false);
@@ -181,6 +187,42 @@ void read_members(SectionList& sections, Deployment& deployment) {
   }
 }
 
+AddedGroup read_added_group(Section& section, const Deployment& deployment) {
+  const std::vector<admin::GroupPlan>& founded = deployment.chain.groups;
+  AddedGroup group{.id = section.name(), .suite = founded.empty() ? Suite::standard : founded.front().suite};
+  if (std::ranges::count(founded, group.id, &admin::GroupPlan::id) > 0)
+    section.reject("", "is also in [chain] groups, which lists only the groups that the chain was founded with");
+  if (!section.text("suite").empty())
+    group.suite = section.choice("suite", {"standard", "sm"}) == 0 ? Suite::standard : Suite::sm;
+  const auto with_keys = std::ranges::find(founded, group.suite, &admin::GroupPlan::suite);
+  if (with_keys == founded.end())
+    section.reject("suite", "must be that of a group in [chain], whose keys the nodes reuse");
+  else group.key_group = with_keys->id;
+  group.consensus = section.text("consensus").empty() ? deployment.chain.consensus.kind : read_consensus(section);
+  group.members = section.list("members");
+  std::erase(group.members, deployment.organisation);
+  for (const std::string& name : group.members)
+    if (std::ranges::count(deployment.founders, name) + std::ranges::count(deployment.members, name, &Member::name) ==
+        0)
+      section.reject("members", fmt::format("lists {0}, which is neither a founder nor an [organisation {0}]", name));
+  if (section.text("genesis").empty()) return group;
+  group.genesis = section.public_file("genesis");
+  if (group.genesis.empty()) section.reject("genesis", "names an empty file");
+  if (!group.members.empty() || !section.text("consensus").empty())
+    section.reject("genesis", "cannot be combined with members or consensus, which that file already contains");
+  return group;
+}
+
+void read_chain_changes(SectionList& sections, Deployment& deployment) {
+  for (Section& section : sections.named("group"))
+    deployment.added_groups.push_back(read_added_group(section, deployment));
+  for (Section& section : sections.named("ca")) {
+    section.required("stage", "trust, renew or retire");
+    deployment.replaced_authorities[section.name()] =
+        static_cast<AuthorityStage>(section.choice("stage", {"trust", "renew", "retire"}));
+  }
+}
+
 void add_process(Section section, Process process, Deployment& deployment) {
   if (deployment.find_process(process.name) != nullptr) section.reject("", "has the same name as another process");
   for (const CertificateSpec& certificate : process.certificates)
@@ -205,10 +247,15 @@ void read_processes(SectionList& sections, Deployment& deployment) {
   std::vector<ProcessDraft> nodes;
   for (const Section& section : sections.named("node")) nodes.push_back(draft_node(section, deployment));
   std::vector<ProcessDraft> services = draft_services(sections, nodes, deployment);
+  std::vector<ProcessDraft> standbys = draft_standbys(sections, nodes, services, deployment);
   for (const ProcessDraft& node : nodes) {
     Process process = finish_node(node, sections.single("settings"), deployment);
+    const auto standby = std::ranges::find(standbys, process.name, [](const auto& one) { return one.process.node; });
+    if (standby != standbys.end()) direct_services(*standby, process, services, deployment);
     finish_site(node, process, services, deployment);
-    add_process(node.section, std::move(process), deployment);
+    add_process(node.section, process, deployment);
+    if (standby != standbys.end())
+      add_process(standby->section, finish_standby(*standby, process, deployment), deployment);
   }
   for (ProcessDraft& service : services) add_process(service.section, std::move(service.process), deployment);
   for (const Section& section : sections.named("signer"))
@@ -234,6 +281,7 @@ Result<Deployment> parse_deployment(std::string_view saved, const std::string& p
   read_deployment_and_hosts(sections, deployment);
   read_chain(sections.single("chain"), deployment);
   read_members(sections, deployment);
+  read_chain_changes(sections, deployment);
   read_fabric(sections.single("fabric"), deployment);
   TRY(sections.check());
   read_processes(sections, deployment);

@@ -9,6 +9,7 @@
 #include "admin/layout/deployment_directory.hpp"
 #include "admin/pki/identity_files.hpp"
 #include "apps/deploy/file/fabric_section.hpp"
+#include "apps/deploy/file/protection_keys.hpp"
 #include "net/address.hpp"
 #include "node/folder/node_config.hpp"
 
@@ -71,6 +72,7 @@ ProcessDraft draft_node(const Section& section, const Deployment& deployment) {
   process.node = process.name;
   process.command = {"node", "run", "--dir", std::string(kDirectoryPlaceholder)};
   process.role = static_cast<Role>(draft.section.choice("role", {"sealer", "observer", "removed"}));
+  process.must_exist = draft.section.flag("existing", false);
   process.weight = draft.section.number("weight", 1, 1, 1'000'000);
   process.authority_files[admin::kClientAuthority] = kOrganisationCa;
   process.certificates.push_back(
@@ -89,6 +91,7 @@ Process finish_node(ProcessDraft draft, const Section& settings, const Deploymen
   const std::string text = build_config(draft, {settings}, validate_node_config);
   Process process = std::move(draft.process);
   process.files[kConfigFile] = text;
+  read_protection(draft.section, settings, deployment, process);
   const auto config = node::parse_node_config(text, "node");
   const Host* host = deployment.find_host(process.host);
   if (!config || host == nullptr) return process;

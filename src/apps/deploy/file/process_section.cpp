@@ -52,7 +52,7 @@ std::string config_text(std::vector<node::ConfigEdit> edits, const std::vector<S
                         const Setting* omitted = nullptr) {
   for (const Setting& setting : settings)
     if (&setting != omitted) edits.push_back(setting.edit);
-  return node::edit_config("# Written by `hanse deploy`. Edit deploy.ini instead.\n", "", edits).value_or("");
+  return node::edit_config(kConfigHeader, "", edits).value_or("");
 }
 
 // Removes "DIR/config.ini:12: " from the start of an error, because that file does not exist yet.

@@ -5,6 +5,7 @@
 #include <fmt/ranges.h>
 
 #include <algorithm>
+#include <array>
 #include <filesystem>
 #include <ranges>
 
@@ -139,6 +140,11 @@ Result<void> SectionList::finish() const {
 bool is_plain_name(std::string_view name) {
   return !name.empty() && name.size() <= 32 && is_letter_or_digit(name.front()) &&
          std::ranges::all_of(name, [](char c) { return is_letter_or_digit(c) || c == '-' || c == '_'; });
+}
+
+bool is_hidden_by_sandbox(const std::string& path) {
+  constexpr std::array kHidden{"/home/", "/root/", "/tmp/", "/var/tmp/"};
+  return std::ranges::any_of(kHidden, [&](const char* hidden) { return (path + "/").starts_with(hidden); });
 }
 
 bool is_plain_path(std::string_view path) {

@@ -79,5 +79,7 @@ bool is_plain_name(std::string_view name);
 // Returns true for a path of letters, digits and ._-/ without empty, "." or ".." components. Such a path needs no
 // quoting in a shell script or a systemd unit.
 bool is_plain_path(std::string_view path);
+// Returns true if a process in a system unit cannot see this absolute path.
+bool is_hidden_by_sandbox(const std::string& path);
 
 }  // namespace hanse::deploy

@@ -55,9 +55,7 @@ void reject_site_settings(Section section) {
                                                      "site.standbys"};
   for (const std::string& key : section.keys())
     if (key.starts_with("failover."))
-      section.reject(key,
-                     "is not supported, because a standby needs a copy of the node's key and hanse deploy never copies "
-                     "keys; remove this line, and add a node on another host instead");
+      section.reject(key, "is managed by hanse deploy; remove this line, and add a [standby NAME] section");
     else if (key.starts_with("service.") || key.starts_with("groups.") || std::ranges::count(kManaged, key) > 0)
       section.reject(key, "is managed by hanse deploy; remove this line");
 }

@@ -35,13 +35,17 @@ std::size_t spare_sealers(const GroupState& view, std::set<std::string> availabl
 
 // Returns the node that cannot vote while the process is down, or null.
 const Process* interrupted_node(const Context& context, const Process& process) {
+  const ProcessState& state = context.state_of(process);
+  const Process* partner = context.deployment.find_partner(process);
+  if (partner != nullptr && (state.stands_by || (state.is_in_sync && context.state_of(*partner).is_ready())))
+    return nullptr;
   const auto is_other_gateway = [&](const Process& other) {
     return other.kind == Kind::gateway && other.node == process.node && other.name != process.name &&
            context.state_of(other).is_ready();
   };
   const bool is_last_gateway =
       process.kind == Kind::gateway && std::ranges::none_of(context.deployment.processes, is_other_gateway);
-  return process.kind == Kind::node || is_last_gateway ? context.deployment.find_process(process.node) : nullptr;
+  return process.runs_groups() || is_last_gateway ? context.deployment.find_process(process.node) : nullptr;
 }
 
 // Returns true if the revocation lists that the step installs cover the node's certificate.
@@ -80,9 +84,12 @@ void guard_group(const Context& context, const Process& node, const std::string&
 
 std::set<std::string> available_nodes(const Context& context, const std::string& group, const GroupState& view) {
   std::set<std::string> available = view.answering;
-  for (const Process& process : context.deployment.processes)
-    if (process.kind == Kind::node && !context.state_of(process).is_ready())
-      available.erase(context.node_id(process, group));
+  for (const Process& process : context.deployment.processes) {
+    if (process.kind != Kind::node) continue;
+    const Process* standby = context.deployment.find_partner(process);
+    const Process& active = standby != nullptr && context.state_of(*standby).is_primary ? *standby : process;
+    if (!context.state_of(active).is_ready()) available.erase(context.node_id(process, group));
+  }
   return available;
 }
 

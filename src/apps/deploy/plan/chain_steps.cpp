@@ -5,7 +5,9 @@
 #include <algorithm>
 
 #include "admin/layout/trust_bundle.hpp"
+#include "apps/deploy/plan/authority_steps.hpp"
 #include "apps/deploy/plan/genesis_steps.hpp"
+#include "apps/deploy/plan/protection_steps.hpp"
 #include "apps/deploy/plan/revocations.hpp"
 #include "base/hex.hpp"
 #include "base/split.hpp"
@@ -52,10 +54,15 @@ const StoredRequest* plan_enrolment(const Context& context, const Process& node,
           plan);
     if (is_current(stored->second.request, node, context.local.draft)) return &stored->second;
   }
-  if (context.is_known(node.host))
-    plan.steps.push_back(
-        {Action::create_keys, node.host, node.name,
-         stored == context.local.own_requests.end() ? "create the consensus keys" : "sign a new request"});
+  if (!context.is_known(node.host)) return nullptr;
+  Step step{Action::create_keys, node.host, node.name, "sign a new request"};
+  if (stored == context.local.own_requests.end()) {
+    const bool has_keys = node.must_exist || context.state_of(node).files.contains(kConfigFile);
+    step.summary = has_keys ? "record the existing consensus keys" : "create the consensus keys";
+    if (!has_keys) step.details = describe_protection(node);
+    if (!step.details.empty()) require_current_agent(context, node.host, step);
+  }
+  plan.steps.push_back(std::move(step));
   return nullptr;
 }
 
@@ -88,7 +95,8 @@ std::optional<std::vector<NodeRequest>> plan_own_requests(const Context& context
   if (!is_complete || requests.empty()) return std::nullopt;
   if (!context.deployment.founders.empty() || !context.deployment.invitation.empty() ||
       !context.deployment.members.empty())
-    share_file(context, request_file(context.deployment.organisation), lost_node_lines(context) + text, plan);
+    share_file(context, request_file(context.deployment.organisation),
+               lost_node_lines(context) + former_authority_lines(own_former_authorities(context)) + text, plan);
   return requests;
 }
 
@@ -107,12 +115,23 @@ bool has_left(const Context& context, const std::string& organisation) {
     for (const admin::RequestedGroup& group : request.groups)
       if (const auto view = context.view_of(group.id); view ? view->has_member(to_hex(group.node)) : is_trusted)
         return false;
+  for (const AddedGroup& added : context.deployment.added_groups)
+    for (const NodeRequest& request : requests)
+      for (const admin::RequestedGroup& group : request.groups)
+        if (const auto view = context.view_of(added.id); view && view->has_member(to_hex(group.node))) return false;
   return true;
+}
+
+bool is_retired_by_partner(const Context& context, const std::string& name) {
+  const auto former = context.local.former_authorities.find(admin::organisation_of(name));
+  return former != context.local.former_authorities.end() && former->second.retired.contains(name);
 }
 
 Result<void> add_trust_and_peers(const Context& context, Invitation& chain) {
   const LocalState& local = context.local;
-  std::string authorities = local.draft.authority + (local.invitation ? local.invitation->authorities : "");
+  const FormerAuthorities own = own_former_authorities(context);
+  std::string authorities =
+      local.draft.authority + own.trusted + (local.invitation ? local.invitation->authorities : "");
   std::set<std::string> peers;
   if (local.invitation) peers.insert(local.invitation->peers.begin(), local.invitation->peers.end());
   for (const Process* node : context.active_nodes())
@@ -123,9 +142,13 @@ Result<void> add_trust_and_peers(const Context& context, Invitation& chain) {
       if (has_left(context, organisation)) peers.erase(request.address);
       else peers.insert(request.address);
     }
-  for (const std::string& authority : admin::split_certificates(authorities))
-    if (!has_left(context, admin::organisation_of(TRY(x509::parse_certificate(authority)).name)))
+  for (const auto& [organisation, former] : local.former_authorities) authorities += former.trusted;
+  for (const std::string& authority : admin::split_certificates(authorities)) {
+    const std::string name = TRY(x509::parse_certificate(authority)).name;
+    if (!has_left(context, admin::organisation_of(name)) && !own.retired.contains(name) &&
+        !is_retired_by_partner(context, name))
       chain.authorities = TRY(admin::add_authority(chain.authorities, authority));
+  }
   chain.peers.assign(peers.begin(), peers.end());
   const std::string invited = local.invitation ? local.invitation->revocation_lists : "";
   // Signatures are checked first, or a forged list could displace the real one.
@@ -147,10 +170,16 @@ Result<void> check_no_authority_dropped(const Context& context, const Invitation
     for (const std::string& authority : admin::split_certificates(state.files.at(kTrustFile))) {
       const std::string name = TRY(x509::parse_certificate(authority)).name;
       if (TRY(admin::add_authority(chain.authorities, authority)) == chain.authorities) continue;
-      if (admin::organisation_of(name) == context.deployment.organisation)
+      const bool is_predecessor = context.local.predecessors.contains(name);
+      if ((is_predecessor && context.deployment.replaced_authorities.contains(name)) ||
+          is_retired_by_partner(context, name))
+        continue;
+      if (is_predecessor)
         return fail(Code::refused,
-                    "{0} trusts your CA {1}, but ca/ca.crt is another one, and hanse deploy cannot replace a CA. Copy "
-                    "ca/{1}.crt and ca/{1}.key back to ca/ca.crt and ca/ca.key, or restore ca/ from a backup",
+                    "{0} still trusts your earlier CA {1}. To replace it, add [ca {1}] with stage = trust", node->name,
+                    name);
+      if (admin::organisation_of(name) == context.deployment.organisation)
+        return fail(Code::refused, "{} trusts your CA {}, but ca/ does not have it; restore ca/ from a backup",
                     node->name, name);
       if (!has_left(context, admin::organisation_of(name)))
         return fail(Code::refused,

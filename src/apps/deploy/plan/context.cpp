@@ -24,7 +24,7 @@ const ProcessState& Context::state_of(const Process& process) const {
 std::optional<GroupView> Context::view_of(const std::string& group) const {
   std::optional<GroupView> best;
   const auto rank = [&](const GroupView& view) {
-    return std::tuple(state_of(*view.node).is_ready(), view.node->role != Role::removed, view.state->block);
+    return std::tuple(state_of(*view.node).is_ready(), !is_removed(*view.node), view.state->block);
   };
   for (const Process& process : deployment.processes) {
     const auto& groups = state_of(process).groups;
@@ -36,6 +36,7 @@ std::optional<GroupView> Context::view_of(const std::string& group) const {
 }
 
 std::string Context::node_id(const Process& node, const std::string& group) const {
+  if (const AddedGroup* added = deployment.find_added_group(group)) return node_id(node, added->key_group);
   if (local.own_requests.contains(node.name))
     for (const admin::RequestedGroup& requested : local.own_requests.at(node.name).request.groups)
       if (requested.id == group) return to_hex(requested.node);
@@ -43,10 +44,11 @@ std::string Context::node_id(const Process& node, const std::string& group) cons
   return groups.contains(group) ? groups.at(group).node_id : "";
 }
 
-const Process* Context::witness_for(const GroupView& view) const {
+const Process* Context::witness_for(const GroupView& view, const std::string& group) const {
   const auto found = std::ranges::find_if(deployment.processes, [&](const Process& other) {
-    return other.kind == Kind::node && other.role != Role::removed && other.host != view.node->host &&
-           state_of(other).is_ready();
+    return other.runs_groups() && !is_removed(other) && other.host != view.node->host && state_of(other).is_ready() &&
+           !state_of(other).stands_by &&
+           (deployment.find_added_group(group) == nullptr || lists_group(state_of(other), group));
   });
   return found == deployment.processes.end() ? nullptr : &*found;
 }
@@ -87,6 +89,23 @@ void refuse(const Context& context, Step& step, const std::string& reason) {
   }
 }
 
+std::string agent_obstacle(const Context& context, const std::string& host) {
+  const HostObservation& observed = context.hosts.at(host);
+  if (!observed.has_agent || !observed.error.empty() || observed.state.agent_level >= kAgentLevel) return "";
+  return fmt::format("the release on {} is too old for this change; run `hanse deploy upgrade` first", host);
+}
+
+void require_current_agent(const Context& context, const std::string& host, Step& step) {
+  std::string obstacle = agent_obstacle(context, host);
+  if (obstacle.empty()) return;
+  step.obstacle = std::move(obstacle);
+  step.is_refused = true;
+}
+
+bool lists_group(const ProcessState& state, const std::string& group) {
+  return settings_among(state.files).contains("groups." + group);
+}
+
 Settings settings_in(const std::string& config) {
   Settings settings;
   auto file = ConfigFile::parse(config, kConfigFile);
@@ -102,6 +121,8 @@ Settings settings_among(const Files& files) {
 }
 
 std::string genesis_file(const std::string& group) { return "groups/" + group + "/genesis"; }
+
+std::string group_status_file(const std::string& group) { return "groups/" + group + "/status"; }
 
 admin::Sealers sealers_of(const GroupState& group) {
   admin::Sealers sealers;

@@ -32,8 +32,9 @@ struct Context {
   const ProcessState& state_of(const Process& process) const;
   // Returns the view of a ready node if there is one, and otherwise that of the node with the most blocks.
   std::optional<GroupView> view_of(const std::string& group) const;
-  // Returns a ready node on another host that can confirm what the view's node reports, or null.
-  const Process* witness_for(const GroupView& view) const;
+  // Returns a ready node on another host that can confirm what the view's node reports, or null. It has joined
+  // `group`, if that is an added group.
+  const Process* witness_for(const GroupView& view, const std::string& group = {}) const;
   // Returns the node's ID from its request, which a compromised host cannot change, or else from its host. It is empty
   // if the node has no key yet.
   std::string node_id(const Process& node, const std::string& group) const;
@@ -54,12 +55,22 @@ void block_process(const std::string& process, std::string error, Plan& plan);
 // Refuses the step, or notes the reason in its details if the plan is forced.
 void refuse(const Context& context, Step& step, const std::string& reason);
 
+// Returns why the host's agent cannot carry out requests of kAgentLevel, or an empty string.
+std::string agent_obstacle(const Context& context, const std::string& host);
+// Refuses the step for that reason, even if the plan is forced.
+void require_current_agent(const Context& context, const std::string& host, Step& step);
+
+// Returns true if the process's config.ini on its host lists the group.
+bool lists_group(const ProcessState& state, const std::string& group);
+
 using Settings = std::map<std::string, std::string>;  // by "section.key"
 // These return no settings if config.ini is invalid or absent.
 Settings settings_in(const std::string& config);
 Settings settings_among(const Files& files);
 
 std::string genesis_file(const std::string& group);
+// The file exists only while the group is stopped or removed.
+std::string group_status_file(const std::string& group);
 
 // These convert a view for the functions of member_change.hpp.
 admin::Sealers sealers_of(const GroupState& group);

@@ -78,8 +78,9 @@ Result<std::vector<Genesis>> choose_geneses(const Context& context,
     return process.kind == Kind::node && context.state_of(process).is_installed();
   };
   if (std::ranges::any_of(deployment.processes, is_installed))
-    return fail(Code::bad_config, "[chain] groups: the chain has no group {}, and hanse deploy cannot add one",
-                missing);
+    return fail(Code::bad_config,
+                "[chain] groups: the chain has no group {0}; to add it, write a [group {0}] section instead", missing);
+  if (std::ranges::any_of(deployment.processes, &Process::must_exist)) return std::vector<Genesis>();
   return own ? found_chain(context, *own) : std::vector<Genesis>();
 }
 
@@ -112,6 +113,12 @@ Result<std::vector<Genesis>> plan_geneses(const Context& context,
       share_file(context, saved_genesis_file(group.id), geneses[i].to_text(), plan);
   }
   return geneses;
+}
+
+Result<std::optional<Genesis>> find_known_genesis(const Context& context, const std::string& group) {
+  const std::vector<GenesisCopy> copies = known_copies(context, group);
+  if (copies.empty()) return std::nullopt;
+  return TRY(agreed_genesis(copies, group));
 }
 
 std::string saved_genesis_file(const std::string& group) { return "genesis/" + group; }

@@ -14,6 +14,9 @@ namespace hanse::deploy {
 Result<std::vector<Genesis>> plan_geneses(const Context& context,
                                           const std::optional<std::vector<admin::NodeRequest>>& own, Plan& plan);
 
+// Returns the genesis that the directory, a host or the invitation has, if any. Errors: bad_config, wrong_genesis.
+Result<std::optional<Genesis>> find_known_genesis(const Context& context, const std::string& group);
+
 std::string saved_genesis_file(const std::string& group);
 
 }  // namespace hanse::deploy

@@ -125,7 +125,7 @@ class MemberPlanner {
               .obstacle = obstacle,
               .group = group_,
               .proposal = std::move(proposal)};
-    if (const Process* witness = context_.witness_for(view_)) step.witness = witness->name;
+    if (const Process* witness = context_.witness_for(view_, group_)) step.witness = witness->name;
     if (obstacle.empty() && !context_.state_of(*view_.node).is_ready())
       step.obstacle = "no node is ready to send the vote";
     if (change) guard_quorum(*change, step);
@@ -184,9 +184,32 @@ void sponsor_nodes(const Context& context, const std::string& organisation, cons
         planner.plan_node({fmt::format("{} of {}", request.node, organisation), id, Role::observer, {}});
 }
 
+// Returns the groups of [chain], and then the added ones.
+std::vector<admin::RequestedGroup> managed_groups(const Context& context) {
+  const std::vector<admin::RequestedGroup>& founded = context.local.draft.groups;
+  std::vector<admin::RequestedGroup> groups = founded;
+  for (const AddedGroup& added : context.deployment.added_groups) {
+    groups.push_back(*std::ranges::find(founded, added.key_group, &admin::RequestedGroup::id));
+    groups.back().id = added.id;
+  }
+  return groups;
+}
+
+// An added group admits only the organisations that its section lists, and loses those that leave the chain.
+void plan_added_group_members(const Context& context, const AddedGroup& group, const GroupView& view,
+                              MemberPlanner& planner) {
+  for (const auto& [name, requests] : context.local.requests) {
+    const auto& members = context.deployment.members;
+    const auto listed = std::ranges::find(members, name, &Member::name);
+    const Member member = listed != members.end() ? *listed : Member{name, Role::sealer};
+    if (member.role == Role::removed || std::ranges::count(group.members, name) > 0)
+      plan_organisation(context, member, group.key_group, view, planner);
+  }
+}
+
 // Returns what other organisations have to do before the node can be ready, or an empty string.
 std::string outside_dependency(const Context& context, const Process& node) {
-  for (const admin::GroupPlan& group : context.deployment.chain.groups) {
+  for (const admin::RequestedGroup& group : managed_groups(context)) {
     const auto view = context.view_of(group.id);
     if (!view) continue;
     if (!view->has_member(context.node_id(node, group.id))) return "it has not been admitted to " + group.id;
@@ -203,7 +226,7 @@ std::string outside_dependency(const Context& context, const Process& node) {
 }  // namespace
 
 void plan_membership(const Context& context, Plan& plan) {
-  for (const admin::RequestedGroup& group : context.local.draft.groups) {
+  for (const admin::RequestedGroup& group : managed_groups(context)) {
     const auto view = context.view_of(group.id);
     if (!view) continue;
     MemberPlanner planner(context, group, *view, plan);
@@ -211,6 +234,10 @@ void plan_membership(const Context& context, Plan& plan) {
       for (const Process& node : context.deployment.processes)
         if (node.kind == Kind::node && (node.role == Role::removed) == removes)
           planner.plan_node({node.name, context.node_id(node, group.id), node.role, node.weight});
+    if (const AddedGroup* added = context.deployment.find_added_group(group.id)) {
+      plan_added_group_members(context, *added, *view, planner);
+      continue;
+    }
     for (const Member& member : context.deployment.members)
       plan_organisation(context, member, group.id, *view, planner);
     for (const auto& [organisation, ids] : context.local.lost_nodes)

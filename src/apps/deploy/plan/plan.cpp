@@ -7,14 +7,20 @@
 #include <algorithm>
 
 #include "admin/pki/clock_check.hpp"
+#include "apps/deploy/agent/group_start.hpp"
+#include "apps/deploy/plan/authority_steps.hpp"
 #include "apps/deploy/plan/availability.hpp"
 #include "apps/deploy/plan/chain_steps.hpp"
 #include "apps/deploy/plan/fabric_steps.hpp"
+#include "apps/deploy/plan/group_steps.hpp"
 #include "apps/deploy/plan/member_steps.hpp"
 #include "apps/deploy/plan/process_steps.hpp"
+#include "apps/deploy/plan/protection_steps.hpp"
 #include "apps/deploy/plan/releases.hpp"
 #include "apps/deploy/plan/revisions.hpp"
 #include "apps/deploy/plan/site_steps.hpp"
+#include "apps/deploy/plan/standby_steps.hpp"
+#include "apps/deploy/plan/takeover.hpp"
 #include "base/hex.hpp"
 
 namespace hanse::deploy {
@@ -126,9 +132,14 @@ Plan make_plan(const Deployment& deployment, const LocalState& local, const Obse
   check_revisions(context, plan);
   plan_uploads(context, plan);
   plan_authorities(context, plan);
+  check_takeovers(context, plan);
+  check_protection(context, plan);
   const auto chain = plan_chain(context, plan);
   plan_processes(context, chain, plan);
+  plan_standbys(context, plan);
   coordinate_sites(context, plan);
+  plan_authority_changes(context, plan);
+  if (options.goal == Goal::apply) plan_added_groups(context, chain, plan);
   if (chain && options.goal == Goal::apply) plan_membership(context, plan);
   plan_fabric(context, plan);
   report_readiness(context, plan);
@@ -157,11 +168,16 @@ ObserveRequest observe_request(const Deployment& deployment, const Host& host) {
       query.files.push_back(certificate.file);
       query.certificates[certificate.file] = certificate.key_file;
     }
-    if (process.kind != Kind::node) continue;
+    if (!process.runs_groups()) continue;
+    query.checks_encryption = process.encryption.is_set();
     query.files.insert(query.files.end(), {kTrustFile, kRevocationFile, kSiteRevocationFile, kPolicyFile});
     for (const admin::GroupPlan& group : deployment.chain.groups) {
       query.groups.push_back(group.id);
       query.files.push_back(genesis_file(group.id));
+    }
+    for (const AddedGroup& group : deployment.added_groups) {
+      query.groups.push_back(group.id);
+      query.files.insert(query.files.end(), {genesis_file(group.id), group_status_file(group.id), kSiteJournalFile});
     }
   }
   return request;

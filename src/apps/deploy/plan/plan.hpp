@@ -22,6 +22,12 @@ struct SiteAuthorityState {
   std::set<std::string> certified_names;  // of its certificates that are neither expired nor revoked
 };
 
+// What a request file says about the earlier CAs of its organisation.
+struct FormerAuthorities {
+  std::string trusted;            // PEM
+  std::set<std::string> retired;  // by name
+};
+
 // The public contents of the organisation's directory.
 struct LocalState {
   admin::NodeRequest draft;                           // from draft_request()
@@ -37,6 +43,8 @@ struct LocalState {
   Files genesis_blocks;       // by channel
   std::map<std::string, std::set<std::string>> lost_nodes;  // by other organisation; see lost_nodes_in()
   std::vector<std::string> history;                         // see admin/layout/deployment_directory.hpp
+  std::map<std::string, std::string> predecessors;  // the certificates of the CAs that ca/ has replaced, by name
+  std::map<std::string, FormerAuthorities> former_authorities;  // by other organisation
 };
 
 struct HostObservation {
@@ -100,6 +108,8 @@ struct Step {
   std::vector<std::string> proposal = {};  // the arguments of `hanse proposal new`
   std::vector<std::string> revoked_names = {};
   std::vector<std::string> history = {};  // lines to add to the directory's history before the step runs
+  std::map<std::string, std::string> node_ids = {};  // by group, the keys that a standby needs
+  bool runs_alone = false;                           // It closes sessions, so other hosts must not run one meanwhile.
 };
 
 struct Plan {

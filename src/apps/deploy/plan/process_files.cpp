@@ -8,6 +8,7 @@
 
 #include "admin/pki/certificate_files.hpp"
 #include "apps/deploy/file/fabric_layout.hpp"
+#include "apps/deploy/plan/authority_steps.hpp"
 #include "apps/deploy/plan/revocations.hpp"
 #include "apps/deploy/plan/site_steps.hpp"
 #include "apps/deploy/plan/unlisted_work.hpp"
@@ -33,7 +34,7 @@ std::set<std::string> peers_in(const std::string& config) {
 
 std::string site_revocation_lists(const Context& context, const Process& node) {
   const LocalState& local = context.local;
-  const std::string directory = kSiteAuthorities + node.name;
+  const std::string directory = kSiteAuthorities + node.node;
   if (!node.authority_files.contains(kSiteCaFile) || !local.authorities.contains(directory)) return "";
   std::string own = local.sites.contains(directory) ? local.sites.at(directory).revocation_lists : "";
   const std::string installed =
@@ -54,6 +55,7 @@ void add_unlisted_group_files(const Context& context, const Process& process, Wa
     wanted.earlier_configs.insert(content_digest(earlier.at(kConfigFile)));
   }
   keep_groups(state, groups, wanted.files);
+  inherit_added_groups(context, process, wanted.files);
 }
 
 void add_chain_files(const Context& context, const Process& node, const admin::Invitation& chain, Files& files) {
@@ -69,7 +71,7 @@ void add_chain_files(const Context& context, const Process& node, const admin::I
   peers.insert(chain.peers.begin(), chain.peers.end());
   peers.merge(
       transitional_peers(context, node, peers_in(current.contains(kConfigFile) ? current.at(kConfigFile) : "")));
-  for (const std::string& own : node.p2p_addresses) peers.erase(own);
+  for (const std::string& own : context.deployment.find_process(node.node)->p2p_addresses) peers.erase(own);
   files[kConfigFile] = node::set_value(files[kConfigFile], "p2p", "peers", fmt::format("{}", fmt::join(peers, ", ")));
 }
 
@@ -119,7 +121,9 @@ std::string reason_to_issue(const Context& context, const ProcessState& state, c
   const auto certificate = x509::parse_certificate(text);
   const auto authority = x509::parse_certificate(context.local.authorities.at(spec.authority));
   if (!certificate || !authority || !state.certified_keys.contains(spec.file)) return "it does not match the key";
-  if (certificate->issuer != authority->name) return "another CA issued it";
+  if (certificate->issuer != authority->name &&
+      (spec.authority != kOrganisationCa || !may_keep_certificates_of(context, certificate->issuer)))
+    return "another CA issued it";
   if (!spec.hosts.empty() && x509::hosts_of(text) != spec.hosts) return "its host names differ";
   if (certificate->valid_from_s > context.options.now_ms / 1000)
     return "it is not valid before " + date_of(certificate->valid_from_s);
@@ -129,21 +133,20 @@ std::string reason_to_issue(const Context& context, const ProcessState& state, c
       certificate->valid_until_s + kSecondsPerDay < authority->valid_until_s)
     return "its expiry date is " + date_of(certificate->valid_until_s);
   // Renewing would certify the revoked key again, so the operator has to delete the key first.
-  const auto lists = x509::keep_lists_of(context.local.authorities.at(spec.authority), context.local.revocation_lists);
+  const auto lists = x509::keep_lists_of(trusted_authorities(context, spec.authority), context.local.revocation_lists);
   return is_revoked(*certificate, lists.value_or("")) ? "it is revoked" : "";
 }
 
 WantedFiles wanted_files(const Context& context, const Process& process, const admin::Invitation& chain,
                          const ReleaseInfo& release) {
-  const auto& authorities = context.local.authorities;
   const ProcessState& state = context.state_of(process);
   WantedFiles wanted{.files = process.files};
-  if (process.kind == Kind::node) add_chain_files(context, process, chain, wanted.files);
+  if (process.runs_groups()) add_chain_files(context, process, chain, wanted.files);
   if (release.protocol == 0 && wanted.files.contains(kConfigFile))
     wanted.files[kConfigFile] = without_newer_keys(wanted.files[kConfigFile]);
   add_unlisted_group_files(context, process, wanted);
   for (const auto& [path, authority] : process.authority_files)
-    wanted.files[path] = authorities.contains(authority) ? authorities.at(authority) : "";
+    wanted.files[path] = trusted_authorities(context, authority);
   for (const CertificateSpec& spec : process.certificates) {
     const std::string reason = reason_to_issue(context, state, spec);
     if (reason.empty()) {

@@ -6,12 +6,15 @@
 
 #include <algorithm>
 
+#include "apps/deploy/plan/authority_steps.hpp"
 #include "apps/deploy/plan/availability.hpp"
 #include "apps/deploy/plan/channel_quorum.hpp"
 #include "apps/deploy/plan/process_files.hpp"
+#include "apps/deploy/plan/protection_steps.hpp"
 #include "apps/deploy/plan/releases.hpp"
 #include "apps/deploy/plan/revocations.hpp"
 #include "apps/deploy/plan/site_steps.hpp"
+#include "apps/deploy/plan/takeover.hpp"
 #include "apps/deploy/plan/unit_file.hpp"
 #include "apps/deploy/plan/unlisted_work.hpp"
 
@@ -59,7 +62,8 @@ InstallRequest install_request(const Context& context, const Process& process, c
           .files = std::move(files),
           .unit = unit_file_text(process, is_system_unit, host.install_directory + "/releases/" + release,
                                  host.data_directory + "/" + process.name),
-          .ready_seconds = context.deployment.ready_seconds};
+          .ready_seconds = context.deployment.ready_seconds,
+          .writable_directories = process.writable_directories};
 }
 
 // Adds the differences outside the process's files.
@@ -76,6 +80,12 @@ void compare_unit(const ProcessState& state, const InstallRequest& wanted, FileC
   note(!state.is_enabled, "enable the unit", false);
   if (const std::string rejection = rejection_among(state.problems); !rejection.empty())
     changes.details.push_back("load its files again, because it reports: " + rejection);
+  // Otherwise, the difference is explained by the edit or the interruption that this step repairs.
+  if (!state.unapplied_settings.empty() && !state.is_interrupted && !changes.needs_restart &&
+      settings_among(state.files) == settings_among(wanted.files)) {
+    changes.details.push_back(fmt::format("put {} into force", fmt::join(state.unapplied_settings, ", ")));
+    changes.needs_restart = true;
+  }
   const bool is_recorded = std::ranges::all_of(wanted.files, [&](const auto& file) {
     const auto digest = state.record.digests.find(file.first);
     return digest != state.record.digests.end() && digest->second == content_digest(file.second);
@@ -111,6 +121,7 @@ std::optional<Step> plan_process(const Context& context, const Process& process,
   FileChanges changes = compare_files(process, state, *wanted);
   step.certificates = wanted->certificates;
   step.install = install_request(context, process, release, std::move(wanted->files));
+  plan_encryption(context, process, step.install, changes);
   // A node may need many minutes to recover, which a restart would only prolong.
   if (state.is_starting && !state.is_interrupted && changes.details.empty() && state.unit == step.install.unit) {
     plan.unhealthy.push_back(process.name + " is still starting");
@@ -130,8 +141,10 @@ std::optional<Step> plan_process(const Context& context, const Process& process,
   step.install.restarts = step.action != Action::reload;
   if (!step.install.restarts && state.is_installed()) step.install.record.p2p_addresses = state.record.p2p_addresses;
   if (state.is_installed() || state.is_running) step.details = std::move(changes.details);
+  plan_takeover(context, process, step);
+  step.runs_alone = step.action == Action::reload && retires_authority(state, step.install.files);
   guard_revocations(context, process, step, plan);
-  if (process.kind == Kind::node) guard_unlisted_work(context, process, step);
+  if (process.runs_groups()) guard_unlisted_work(context, process, step);
   if (step.action == Action::restart) guard_interruption(context, process, step);
   if (state.is_running && process.kind == Kind::node) guard_peer_rules(context, process, step);
   guard_release_change(context, process, step);
@@ -150,6 +163,10 @@ std::optional<Step> plan_removal(const Context& context, const Process& process)
     if (!context.options.force && (!view || view->has_member(context.node_id(node, group.id))))
       step.obstacle = fmt::format("{} must leave {} first", node.name, group.id);
   }
+  for (const AddedGroup& group : context.deployment.added_groups)
+    if (const auto view = context.view_of(group.id);
+        !context.options.force && view && view->has_member(context.node_id(node, group.id)))
+      step.obstacle = fmt::format("{} must leave {} first", node.name, group.id);
   if (step.obstacle.empty()) guard_interruption(context, process, step);
   return step;
 }
@@ -196,7 +213,9 @@ void plan_processes(const Context& context, const std::optional<admin::Invitatio
   for (const Process* process : processes) {
     const bool is_removed = context.is_removed(*process);
     if (!is_removed) report_drift(context, *process, plan);
-    if (const auto groups = unlisted_groups(context, *process); !is_removed && !groups.empty())
+    std::vector<std::string> groups = unlisted_groups(context, *process);
+    std::erase_if(groups, [&](const std::string& id) { return context.deployment.find_added_group(id) != nullptr; });
+    if (!is_removed && !groups.empty())
       plan.notes.push_back(
           fmt::format("{} keeps the groups that only its host lists: {}", process->name, fmt::join(groups, ", ")));
     if (auto step = is_removed ? plan_removal(context, *process) : plan_process(context, *process, chain, plan))

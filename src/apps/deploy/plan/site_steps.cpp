@@ -148,7 +148,8 @@ std::string reason_to_keep(const Context& context, const std::string& node_name,
 
 void guard_service_stop(const Context& context, Step& step, Plan& plan) {
   const ProcessState& state = context.hosts.at(step.host).state.processes.at(step.process);
-  const bool is_service = state.record.kind != name_of(Kind::node) && state.record.kind != name_of(Kind::exporter);
+  const bool is_service = state.record.kind != name_of(Kind::node) && state.record.kind != name_of(Kind::exporter) &&
+                          state.record.kind != name_of(Kind::standby);
   if (is_service && state.is_running && step.obstacle.empty())
     step.obstacle = reason_to_keep(context, state.record.node, state.record.kind, plan);
 }

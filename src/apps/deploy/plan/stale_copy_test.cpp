@@ -230,7 +230,7 @@ TEST_F(TwoHosts, RefuseToEndWhatWasSetUpOnAHost) {
 
 TEST_F(TwoHosts, NameAReplacedCaAsTheCause) {
   local.draft.authority = x509::create_authority("bank-a-ca-2", x509::Validity::days(9)).value().certificate;
-  EXPECT_PRED_FORMAT2(IsSubstring, "Copy ca/bank-a-ca.crt and ca/bank-a-ca.key back", errors());
+  EXPECT_PRED_FORMAT2(IsSubstring, "trusts your CA bank-a-ca, but ca/ does not have it", errors());
 }
 
 }  // namespace

@@ -8,6 +8,7 @@
 
 #include "admin/chain/node_enrolment.hpp"
 #include "admin/chain/organisation.hpp"
+#include "admin/pki/certificate_trust.hpp"
 #include "apps/deploy/file/deployment_file.hpp"
 #include "apps/deploy/file/test_files.hpp"
 #include "apps/deploy/plan/context.hpp"
@@ -103,7 +104,12 @@ class TestHosts {
     if (step.action == Action::upload) {
       const char* version = step.path == "old.tar.gz" ? "0.1.0" : "0.2.0";
       hosts[step.host].has_agent = true;
+      hosts[step.host].state.agent_level = kAgentLevel;
       hosts[step.host].state.releases[release_id_of(local.archives.at(step.path))] = {version, kProtocol};
+    } else if (step.action == Action::create_authority) {
+      replace_authority();
+    } else if (!step.node_ids.empty()) {
+      for (const auto& [name, node_id] : step.node_ids) state(step.process).groups[name].node_id = node_id;
     } else if (step.action == Action::create_keys) {
       enrol(step.process);
     } else if (step.action == Action::write_file) {
@@ -111,11 +117,20 @@ class TestHosts {
     } else if (step.action == Action::vote) {
       pass_proposal(step.proposal);
     } else if (step.action == Action::stop) {
-      state(step.process).record = {};
-      state(step.process).is_running = false;
+      ProcessState& stopped = hosts[step.host].state.processes[step.process];
+      stopped.record = {};
+      stopped.is_running = false;
     } else {
       install(step);
     }
+  }
+
+  void replace_authority() {
+    local.predecessors[x509::parse_certificate(authority_.certificate).value().name] = authority_.certificate;
+    admin::rotate_authority({.folder = directory_}).value();
+    authority_ = admin::load_organisation(directory_).value().authority;
+    local.authorities[kOrganisationCa] = authority_.certificate;
+    local.draft = admin::draft_request(directory_, deployment.chain).value();
   }
 
   void enrol(const std::string& name) {
@@ -158,6 +173,7 @@ class TestHosts {
     process.running_release = process.record.release;
     process.is_running = process.is_enabled = true;
     process.is_interrupted = false;
+    if (step.install.encryption.is_set()) process.encryption = step.install.encryption;
     if (!group.sealers.empty()) return;
     const Genesis genesis = Genesis::parse(process.files.at(genesis_file("group0"))).value();
     for (const Sealer& sealer : genesis.config.sealers) group.sealers[to_hex(sealer.node)] = sealer.weight;

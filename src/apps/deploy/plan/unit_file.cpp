@@ -33,14 +33,14 @@ WantedBy={target}
 )";
 
 // A user's systemd instance lacks the privileges for these settings.
-constexpr std::string_view kSandbox = R"(User={}
-ReadWritePaths={}
+constexpr std::string_view kSandbox = R"(User={0}
+ReadWritePaths={1}
 CapabilityBoundingSet=
 LockPersonality=yes
-{}
-PrivateDevices=yes
+{2}
+PrivateDevices={3}
 PrivateTmp=yes
-ProtectClock=yes
+ProtectClock={3}
 ProtectControlGroups=yes
 ProtectHome=yes
 ProtectHostname=yes
@@ -71,13 +71,19 @@ std::string unit_file_text(const Process& process, bool is_system_unit, const st
   }
   const bool is_exporter = process.kind == Kind::exporter;
   // A node's chaincode may need a just-in-time compiler, and must not stop the node by running out of memory.
-  const char* const memory = process.kind == Kind::node ? "OOMPolicy=continue" : "MemoryDenyWriteExecute=yes";
+  const char* const memory = process.runs_groups() ? "OOMPolicy=continue" : "MemoryDenyWriteExecute=yes";
+  // With the dash, a volume that is not mounted does not keep the process from starting.
+  std::string writable = process_directory;
+  for (const std::string& path : process.writable_directories) writable += " -" + path;
+  // ProtectClock also restricts devices.
+  const char* const hides_devices =
+      process.key_uris.empty() && process.encryption.service.pkcs11.empty() ? "yes" : "no";
   return fmt::format(
       kUnit, fmt::arg("kind", name_of(process.kind)), fmt::arg("name", process.name),
       fmt::arg("directory", process_directory), fmt::arg("command", command),
       fmt::arg("reload", is_exporter ? "" : "ExecReload=/bin/sh -c \"kill -HUP $MAINPID\"\n"),
       fmt::arg("permanent_failures", is_exporter ? "1 2" : "78"), fmt::arg("umask", is_exporter ? "0027" : "0077"),
-      fmt::arg("sandbox", is_system_unit ? fmt::format(kSandbox, kServiceUser, process_directory, memory) : ""),
+      fmt::arg("sandbox", is_system_unit ? fmt::format(kSandbox, kServiceUser, writable, memory, hides_devices) : ""),
       fmt::arg("target", is_system_unit ? "multi-user.target" : "default.target"));
 }
 

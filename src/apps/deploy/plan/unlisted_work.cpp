@@ -23,8 +23,13 @@ std::vector<std::string> groups_among(const Files& files) {
   return ids;
 }
 
-// The file exists only while the group is stopped or removed.
-std::string group_status_file(const std::string& group) { return "groups/" + group + "/status"; }
+void add_web3_group(const std::string& id, std::string& config) {
+  std::vector<std::string> ids =
+      parse_list(settings_in(config)["rpc.web3_groups"]).value_or(std::vector<std::string>());
+  if (std::ranges::count(ids, id) > 0) return;
+  ids.push_back(id);
+  config = node::set_value(config, "rpc", "web3_groups", fmt::format("{}", fmt::join(ids, ", ")));
+}
 
 }  // namespace
 
@@ -72,12 +77,26 @@ void keep_groups(const ProcessState& state, const std::vector<std::string>& grou
     if (const std::string path = genesis_file(id); state.record.digests.contains(path) && state.files.contains(path))
       files[path] = state.files.at(path);
   }
-  for (const std::string& id : with_web3) {
-    std::vector<std::string> ids =
-        parse_list(settings_in(config)["rpc.web3_groups"]).value_or(std::vector<std::string>());
-    if (std::ranges::count(groups, id) == 0 || std::ranges::count(ids, id) > 0) continue;
-    ids.push_back(id);
-    config = node::set_value(config, "rpc", "web3_groups", fmt::format("{}", fmt::join(ids, ", ")));
+  for (const std::string& id : with_web3)
+    if (std::ranges::count(groups, id) > 0) add_web3_group(id, config);
+}
+
+void inherit_added_groups(const Context& context, const Process& process, Files& files) {
+  if (process.kind != Kind::rpc && process.kind != Kind::standby) return;
+  const ProcessState& of_node = context.state_of(*context.deployment.find_process(process.node));
+  for (const AddedGroup& group : context.deployment.added_groups) {
+    const std::vector<std::string> listed = groups_among(files);
+    const std::string path = genesis_file(group.id);
+    if (!lists_group(of_node, group.id) || !of_node.files.contains(path) || std::ranges::count(listed, group.id) > 0)
+      continue;
+    std::string value = group.suite == Suite::sm ? "sm" : "standard";
+    if (process.kind == Kind::standby) {
+      value = "groups/" + group.id;
+      files[path] = of_node.files.at(path);
+    }
+    std::string& config = files.at(kConfigFile);
+    config = node::set_value(config, "groups", group.id, value, listed.empty() ? "" : listed.back());
+    if (group.suite == Suite::standard) add_web3_group(group.id, config);
   }
 }
 
@@ -90,8 +109,6 @@ void guard_unlisted_work(const Context& context, const Process& node, Step& step
     refuse(context, step,
            fmt::format("{} would leave its database behind; set storage.engine and tikv.keyspace as in its config.ini",
                        node.name));
-  if (!before["failover.port"].empty())
-    refuse(context, step, fmt::format("{} would lose its standby, which hanse deploy cannot run", node.name));
   for (const char* key : {"site.rpc_port", "site.gateway_port", "site.executor_port"})
     if (!before[key].empty() && after[key].empty() && !state.record.digests.contains(kSiteCaFile))
       refuse(context, step, fmt::format("{} would lose the services that were added by hand at {}", node.name, key));

@@ -174,7 +174,8 @@ std::vector<const Step*> next_steps(const Plan& plan) {
     if (!steps.empty() && step.action != steps.front()->action) break;
     // Restarts keep their order, so that the leader stays last.
     if (step.action == Action::restart && step.is_refused) break;
-    const bool is_sequential = step.action >= Action::vote;
+    const bool is_sequential = step.action >= Action::vote || step.runs_alone;
+    if (step.runs_alone && !steps.empty()) continue;
     if (!step.obstacle.empty() || !hosts.insert(step.host).second) continue;
     steps.push_back(&step);
     if (is_sequential) break;

@@ -11,8 +11,10 @@
 #include "admin/layout/trust_bundle.hpp"
 #include "admin/pki/certificate_files.hpp"
 #include "apps/deploy/file/deployment_file.hpp"
+#include "apps/deploy/plan/authority_steps.hpp"
 #include "apps/deploy/plan/chain_steps.hpp"
 #include "apps/deploy/plan/genesis_steps.hpp"
+#include "apps/deploy/plan/group_steps.hpp"
 #include "apps/deploy/run/fabric_files.hpp"
 #include "apps/deploy/run/site_authorities.hpp"
 #include "base/lower_case.hpp"
@@ -57,7 +59,11 @@ Result<void> load_requests_of(const Deployment& deployment, const std::string& o
       return fail(Code::bad_config, "{} is for chain {}, not {}", path, request.chain_id, deployment.chain.chain_id);
   }
   local.requests[organisation] = std::move(requests);
-  local.lost_nodes[organisation] = lost_nodes_in(TRY(decode_text(saved, path)));
+  const auto text = TRY(decode_text(saved, path));
+  local.lost_nodes[organisation] = lost_nodes_in(text);
+  auto former = read_former_authorities(text, organisation);
+  if (!former) return fail(former.error(), "{} has an invalid line about an earlier CA: {}", path, former.error().text);
+  local.former_authorities[organisation] = std::move(*former);
   return {};
 }
 
@@ -71,6 +77,8 @@ Result<void> load_exchanged_files(const Deployment& deployment, LocalState& loca
     shared.push_back(invitation_file(member.name));
   }
   for (const admin::GroupPlan& group : deployment.chain.groups) shared.push_back(saved_genesis_file(group.id));
+  for (const AddedGroup& group : deployment.added_groups)
+    shared.insert(shared.end(), {saved_genesis_file(group.id), proposed_genesis_file(group.id)});
   for (const std::string& name : shared)
     if (auto text = read_small_file(deployment.directory + "/" + name)) local.shared_files[name] = std::move(*text);
   if (deployment.invitation.empty() || !node::path_exists(deployment.invitation)) return {};
@@ -93,6 +101,24 @@ Result<std::string> load_revocation_lists(const Deployment& deployment) {
     lists += "\n" + text;
   }
   return lists;
+}
+
+// An interrupted replacement may have copied the CA that is still the current one.
+Result<void> load_predecessors(const Deployment& deployment, LocalState& local) {
+  const std::string current = TRY(x509::parse_certificate(local.draft.authority)).name;
+  std::error_code failed;
+  for (fs::directory_iterator one(deployment.directory + "/" + kOrganisationCa, failed), end; one != end;
+       one.increment(failed)) {
+    const std::string name = one->path().stem();
+    if (one->path().extension() != ".crt" || name == current || name == "ca" ||
+        admin::organisation_of(name) != deployment.organisation)
+      continue;
+    const auto text = TRY(read_text_file(one->path()));
+    auto certificates = admin::own_certificates(text);
+    if (!certificates) return fail(certificates.error(), "{}: {}", one->path().string(), certificates.error().text);
+    local.predecessors[name] = std::move(*certificates);
+  }
+  return {};
 }
 
 // draft_request() would replace a missing key with one that the committee does not know.
@@ -165,6 +191,7 @@ Result<LocalState> load_local_state(const Deployment& deployment, std::map<std::
   for (const Process& process : deployment.processes) TRY(load_process_files(deployment, process, local));
   TRY(check_voting_keys(deployment, local));
   local.draft = TRY(admin::draft_request(deployment.directory, deployment.chain));
+  TRY(load_predecessors(deployment, local));
   TRY(load_exchanged_files(deployment, local));
   TRY(load_fabric_files(deployment, local));
   return local;

@@ -7,6 +7,7 @@
 //   genesis/GROUP             each group's genesis, saved before the first node starts
 //   NAME.request              the requests of one organisation, its own or another's
 //   NAME.invitation           the reply to an organisation that joins
+//   GROUP.genesis             the genesis that this organisation proposes for a new group
 //   NAME.crl                  another organisation's revocation list
 //   history                   what has been applied from this directory (plan/revisions.hpp, plan/revocations.hpp)
 #pragma once

@@ -83,6 +83,9 @@ Result<Status> deployment_status(const Deployment& deployment, bool verifies_rel
   for (const admin::GroupPlan& group : deployment.chain.groups)
     if (const auto view = context.view_of(group.id))
       status.groups.push_back(group_status(context, group.id, *view->state));
+  for (const AddedGroup& group : deployment.added_groups)
+    if (const auto view = context.view_of(group.id))
+      status.groups.push_back(group_status(context, group.id, *view->state));
   return status;
 }
 

@@ -7,7 +7,9 @@
 #include "admin/chain/node_enrolment.hpp"
 #include "admin/chain/organisation.hpp"
 #include "admin/governance/governance.hpp"
+#include "admin/governance/group_proposal.hpp"
 #include "admin/governance/proposal_changes.hpp"
+#include "admin/pki/certificate_trust.hpp"
 #include "admin/pki/identity_files.hpp"
 #include "admin/pki/web3_certificates.hpp"
 #include "apps/deploy/file/fabric_layout.hpp"
@@ -28,6 +30,30 @@ Result<void> save_public_file(const std::string& path, const std::string& text) 
   return write_small_file(path, text, kPublicMode);
 }
 
+std::string key_uri_for(const Process& process, Suite suite) {
+  return process.key_uris.contains(suite) ? process.key_uris.at(suite) : "";
+}
+
+// Votes for the genesis in the step's text, and saves it once it has been approved.
+Result<std::string> approve_group(client::GroupClient& client, const KeyPair& key, const Step& step,
+                                  const std::string& directory) {
+  const auto genesis = TRY(Genesis::parse(step.text, step.path));
+  std::string remark = step.group + " has no committee to ask";
+  if (TRY(admin::is_governed(client))) {
+    const auto committee = TRY(admin::ask_committee(client));
+    if (committee.rules == 0)
+      return fail(Code::not_supported,
+                  "the committee uses older rules; upgrade it with `hanse proposal new DIR committee-rules 1`");
+    auto found = TRY(admin::find_founding(client, committee, genesis));
+    if (!found || found->proposal.status != admin::ProposalStatus::passed)
+      found = TRY(admin::propose(client, committee, std::span(&key, 1), {admin::founding_changes(genesis)}));
+    remark = fmt::format("proposal {}: {}", found->id, text_of(found->proposal.status));
+    if (found->proposal.status != admin::ProposalStatus::passed) return remark;
+  }
+  TRY(save_public_file(directory + "/" + step.path, step.text));
+  return remark;
+}
+
 }  // namespace
 
 Result<std::string> StepRunner::run(const Step& step, const LocalState& local) {
@@ -35,15 +61,19 @@ Result<std::string> StepRunner::run(const Step& step, const LocalState& local) {
     case Action::upload:
       return upload(step, local);
     case Action::create_authority:
-      return create_authority(step, local);
+      return step.path == kOrganisationCa ? replace_authority() : create_authority(step, local);
     case Action::create_identity:
       return create_identity(deployment_, step, std::bind_front(&StepRunner::issue, this));
     case Action::create_channel:
       return create_channel(deployment_, step);
     case Action::join:
+      if (!step.group.empty())
+        return TRY(TRY(fleet_.agent(step.host))
+                       ->call(AddGroupRequest{step.process, step.text, step.group}, std::chrono::minutes(4)))
+            .note;
       return TRY(TRY(fleet_.agent(step.host))->call(JoinRequest{step.process, step.text})).note;
     case Action::create_keys:
-      return create_keys(step, local);
+      return step.node_ids.empty() ? create_keys(step, local) : transfer_keys(step);
     case Action::write_file:
       TRY(save_public_files(deployment_, step.files.empty() ? Files{{step.path, step.text}} : step.files));
       return step.files.empty() ? "it contains no secrets" : "";
@@ -89,15 +119,44 @@ Result<std::string> StepRunner::create_authority(const Step& step, const LocalSt
   return "";
 }
 
+Result<std::string> StepRunner::replace_authority() {
+  const std::scoped_lock lock(authorities_mutex_);
+  authorities_.erase(kOrganisationCa);
+  TRY(admin::rotate_authority({.folder = deployment_.directory}));
+  return "back up ca/, and give your clients sdk/ca.crt, which has both CAs";
+}
+
+Result<std::string> StepRunner::transfer_keys(const Step& step) const {
+  const Process& standby = *deployment_.find_process(step.process);
+  Connection* receiver = TRY(fleet_.agent(step.host));
+  Connection* sender = TRY(fleet_.agent(deployment_.find_process(standby.node)->host));
+  for (const auto& [group, id] : step.node_ids) {
+    const AddedGroup* added = deployment_.find_added_group(group);
+    const Suite suite = added != nullptr
+                            ? added->suite
+                            : std::ranges::find(deployment_.chain.groups, group, &admin::GroupPlan::id)->suite;
+    StoreKeyRequest request{standby.name, group, id, "", key_uri_for(standby, suite), standby.encryption};
+    if (request.key_uri.empty()) {
+      const Text recipient = TRY(receiver->call(RecipientRequest{standby.name}));
+      request.envelope = TRY(sender->call(SealKeyRequest{standby.node, group, recipient.text})).text;
+    }
+    TRY(receiver->call(request));
+  }
+  return "";
+}
+
 Result<std::string> StepRunner::create_keys(const Step& step, const LocalState& local) const {
+  const Process& process = *deployment_.find_process(step.process);
   EnrolRequest request{.process = step.process,
                        .chain_id = local.draft.chain_id,
                        .organisation = local.draft.organisation,
-                       .address = deployment_.find_process(step.process)->p2p_addresses.front(),
+                       .address = process.p2p_addresses.front(),
                        .authority = local.draft.authority,
-                       .time_ms = wall_clock_ms()};
+                       .time_ms = wall_clock_ms(),
+                       .encryption = process.encryption};
   for (const admin::RequestedGroup& group : local.draft.groups)
-    request.groups.push_back({group.id, to_hex(group.governor), group.suite == Suite::sm});
+    request.groups.push_back(
+        {group.id, to_hex(group.governor), group.suite == Suite::sm, key_uri_for(process, group.suite)});
   Connection* agent = TRY(fleet_.agent(step.host));
   const std::string enrolment = TRY(agent->call(request)).text;
   const std::string name = "the enrolment of " + step.process;
@@ -153,7 +212,8 @@ Result<std::string> StepRunner::install(const Step& step, const LocalState& loca
   for (InstallRequest& companion : request.companions)
     TRY(add_certificates(*agent, local, deployment_.find_process(companion.process)->certificates, companion));
   // The agent may stop the process and wait for it twice: once for the change, and once for the rollback.
-  return TRY(agent->call(request, 2 * std::chrono::seconds(request.ready_seconds + 150))).note;
+  const std::chrono::seconds encrypting(request.encryption.is_set() ? kEncryptionSecondsMax : 0);
+  return TRY(agent->call(request, 2 * std::chrono::seconds(request.ready_seconds + 150) + encrypting)).note;
 }
 
 Result<std::string> StepRunner::vote(const Step& step) const {
@@ -161,6 +221,7 @@ Result<std::string> StepRunner::vote(const Step& step) const {
       TRY(connect_through_agents(fleet_, deployment_, step.group, *deployment_.find_process(step.process),
                                  deployment_.find_process(step.witness)));
   const auto key = TRY(admin::load_governor(deployment_.directory, client->suite()));
+  if (step.proposal.empty()) return approve_group(*client, key, step, deployment_.directory);
   const auto committee = TRY(admin::ask_committee(*client));
   const auto changes = TRY(admin::read_changes(step.proposal));
   const auto proposal = TRY(admin::propose(*client, committee, std::span(&key, 1), {changes}));

@@ -19,6 +19,8 @@ class StepRunner {
  private:
   Result<std::string> upload(const Step& step, const LocalState& local) const;
   Result<std::string> create_authority(const Step& step, const LocalState& local) const;
+  Result<std::string> replace_authority();
+  Result<std::string> transfer_keys(const Step& step) const;
   Result<std::string> create_keys(const Step& step, const LocalState& local) const;
   // Issues those of the certificates that the request does not contain yet.
   Result<void> add_certificates(Connection& agent, const LocalState& local,

@@ -39,7 +39,8 @@ Result<std::string> vote_on_proposal(const Deployment& deployment, const VoteReq
   const Context context{deployment, local, hosts, options};
   const auto view = context.view_of(group);
   if (!view) return fail(Code::unreachable, "no node serves group {}; run `hanse deploy status`", group);
-  const auto client = TRY(connect_through_agents(fleet, deployment, group, *view->node, context.witness_for(*view)));
+  const auto client =
+      TRY(connect_through_agents(fleet, deployment, group, *view->node, context.witness_for(*view, group)));
   const auto key = TRY(admin::load_governor(deployment.directory, client->suite()));
   const auto committee = TRY(admin::ask_committee(*client));
   const auto before = TRY(admin::ask_proposal(*client, committee, request.proposal)).proposal;

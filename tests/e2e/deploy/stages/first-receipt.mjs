@@ -1,10 +1,11 @@
 // SPDX-License-Identifier: Apache-2.0
 // Copyright the Hanse authors
 // Four bare hosts reach their first receipt with `init`, one edit and `apply`, and the chain survives a power cut.
-// An old copy of the directory, and a reload that a node rejects, fail the command.
+// An old copy of the directory, and a reload that a node rejects, fail the command. The running chain gets a group and
+// a new CA.
 //   --short   only the first scenario, on two hosts
 import assert from 'node:assert/strict';
-import { cpSync, readFileSync, writeFileSync } from 'node:fs';
+import { appendFileSync, cpSync, readFileSync, writeFileSync } from 'node:fs';
 import { rpc, until } from '../../harness/chain.mjs';
 import { scenario } from '../../harness/runner.mjs';
 import { reachFirstReceipt } from '../first-receipt.mjs';
@@ -35,6 +36,9 @@ async function deployAndCutPower(hosts, sudo) {
   await assertReceiptsAt(urls, [receipt]);
   for (const node of await nodesOf(hosts.all)) assert.equal(node.user, sudo ? 'hanse' : 'plain');
   if (sudo) await revokeDespiteRejectionAndOldCopy(operator);
+  appendFileSync(operator.file, `\n[group audit]\n\n[ca ${operator.name}-ca]\nstage = retire\n`);
+  await operator.expect(0, 'apply');
+  await commitTransfer(`${urls[0]}/groups/audit`);
   await operator.assertIdempotent();
 
   // Nobody logs in before the receipts are checked, so the units must start by themselves.

@@ -11,8 +11,8 @@ import { scenario } from '../../harness/runner.mjs';
 import { start } from '../hosts.mjs';
 import { assertReceiptsAt, commitTransfer, underLoad } from '../load.mjs';
 import { nodeOf, scenariosOnChain } from '../operator.mjs';
+import { addGroup, encryptNode, kInstalled, replaceAuthority } from '../production-steps.mjs';
 
-const kInstalled = '/opt/hanse/current/bin/hanse';
 const kWithinMs = 120_000;
 
 // Runs another command than `deploy` in the organisation's directory, and returns its output.
@@ -103,6 +103,9 @@ export default function () {
     'two hosts fail and return': loseQuorum,
     'all hosts lose power under load': cutAllPower,
     'a damaged database is restored from a backup': restoreBackup,
+    'a group is added': addGroup,
+    'the CA is replaced': replaceAuthority,
+    'a node is encrypted': encryptNode,
     'the exporter has followed all of this': assertExported,
   };
   return scenariosOnChain('operations', { prepare }, async operator => {
