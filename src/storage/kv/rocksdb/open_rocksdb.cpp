@@ -31,6 +31,7 @@
 #include "storage/kv/rocksdb/rocks_store.hpp"
 #include "storage/kv/rocksdb/store_env.hpp"
 #include "storage/kv/rocksdb/table_check.hpp"
+#include "storage/kv/write_claim.hpp"
 
 namespace hanse::kv {
 namespace {
@@ -189,6 +190,7 @@ class RocksStore final : public KvStore {
         writer_(db_, families_) {}
 
   Result<void> write(const WriteBatch& batch, bool sync) override {
+    TRY(claim_.check(*this, batch));
     if (const auto failed = diagnosis_->failed_write()) return std::unexpected(*failed);
     if (!batch.empty()) {
       TRY(check_room());
@@ -294,6 +296,7 @@ class RocksStore final : public KvStore {
   const std::unique_ptr<Opened> opened_;
   rocksdb::DB& db_;
   Families& families_;
+  WriteClaim claim_;
   CompactionPace pace_;
   BatchWriter writer_;
   std::jthread thread_;
