@@ -7,6 +7,7 @@
 #include <cstdio>
 #include <cstring>
 
+#include "base/catch_up_plant.hpp"
 #include "base/committee_plant.hpp"
 #include "base/rotation_plant.hpp"
 #include "sim/whole/runner.hpp"
@@ -28,6 +29,7 @@ int list_plants() {
     if (std::ranges::count(kModelToo, plant.name) > 0) list(plant);
   std::ranges::for_each(plant::kHostPlants, list);
   std::ranges::for_each(plant::kFailoverPlants, list);
+  std::ranges::for_each(plant::kCatchUpPlants, list);
   std::ranges::for_each(plant::kCommitteePlants, list);
   std::ranges::for_each(plant::kRotationPlants, list);
   return 0;
@@ -77,6 +79,8 @@ int command(int argc, char** argv) {
   if (plants) return list_plants();
   if (plant::select_in_rotation(plant)) {
     consensus = "rpbft";
+  } else if (plant::select_from(plant::kCatchUpPlants, plant, plant::selected_in_catch_up)) {
+    options.kind.has_standbys = true;
   } else if (!plant.empty() && !plant::select(plant) && !plant::select_in_committee(plant)) {
     std::fprintf(stderr, "no planted bug is called %s; --plants lists them\n", plant.c_str());
     return 2;

@@ -40,7 +40,8 @@ void Computer::open_pair() {
                               .silence_ms = world_.plan().pair_silence_ms,
                               .seed = world_.prng().next(),
                               .range_bytes = world_.prng().chance(1, 2) ? 2'000u : 50'000u,
-                              .trie_bytes = {{"group", world_.plan().nodes[node_.number()].trie_bytes}}};
+                              .trie_bytes = {{"group", world_.plan().nodes[node_.number()].trie_bytes}},
+                              .log_bytes = world_.prng().chance(1, 2) ? world_.prng().below(50'000) : 4'000'000};
   auto pair = failover::Pair::open(std::move(config), {{"group", disk_.open()}}, node_.pairing()->etcd_for(*this),
                                    life_->machine, world_.metrics(), Log());
   if (!is_on()) return;  // the power failed: somebody buries it
@@ -116,6 +117,10 @@ void Computer::stop_in_order() {
   world_.trace("{} is stopped", name_);
   node_.host_ends(*this);
   if (life_->host) life_->host->stop();
+  if (is_on() && life_->pair) {
+    life_->pair->stop();
+    std::ignore = life_->pair->save_log();
+  }
   if (!is_on()) return;  // the power failed meanwhile
   observe_view();
   end_life();

@@ -2,6 +2,7 @@
 // Copyright the Hanse authors
 #include "sim/whole/pairing.hpp"
 
+#include "node/failover/messages.hpp"
 #include "sim/whole/world.hpp"
 #include "storage/ledger/trie_follower.hpp"
 
@@ -21,10 +22,15 @@ std::vector<std::pair<Bytes, Bytes>> replicated_rows(const kv::KvStore& store) {
 // A paused machine is a frozen process: its link's thread does not send signs of life either.
 class PausableEnd final : public site::Endpoint {
  public:
-  PausableEnd(Computer& computer, std::shared_ptr<port::Channel> channel, bool is_dialed)
-      : computer_(computer), end_(computer.pair()->join(std::move(channel), is_dialed)) {}
+  PausableEnd(Probes& probes, Computer& computer, std::shared_ptr<port::Channel> channel, bool is_dialed)
+      : probes_(probes), computer_(computer), end_(computer.pair()->join(std::move(channel), is_dialed)) {}
 
   void serve(const port::Head& head, BytesView body, port::RawReply reply) override {
+    if (head.request == failover::ReplicationWire::index_of<failover::Rows>()) {
+      const auto rows = tars::decode<failover::Rows>(body).value();
+      probes_.hit(Probe::standby_caught_up, rows.catches_up);
+      probes_.hit(Probe::standby_diverged, rows.copy_reason.contains("the primary lacks"));
+    }
     end_->serve(head, body, std::move(reply));
   }
   void tick() override {
@@ -32,6 +38,7 @@ class PausableEnd final : public site::Endpoint {
   }
 
  private:
+  Probes& probes_;
   Computer& computer_;
   const std::unique_ptr<site::Endpoint> end_;
 };
@@ -59,8 +66,10 @@ void Pairing::dial_for_ever(std::size_t dialer) {
   if (!from.pair() || !to.pair() || is_cut(kBetween) || std::ranges::any_of(links_, is_its)) return;
   const TimeUs delay_max = world_.prng().chance(1, 3) ? silence() / 4 : 400;
   const auto link = std::make_shared<SiteLink>(world_.schedule(), world_.prng(), delay_max);
-  link->open(SiteLink::kNode, std::make_unique<PausableEnd>(to, link->channel(SiteLink::kNode), false));
-  link->open(SiteLink::kService, std::make_unique<PausableEnd>(from, link->channel(SiteLink::kService), true));
+  link->open(SiteLink::kNode,
+             std::make_unique<PausableEnd>(world_.probes(), to, link->channel(SiteLink::kNode), false));
+  link->open(SiteLink::kService,
+             std::make_unique<PausableEnd>(world_.probes(), from, link->channel(SiteLink::kService), true));
   links_.push_back({link, dialer});
 }
 
@@ -130,8 +139,11 @@ bool Pairing::names_primary(const Computer& computer) const {
 
 bool Pairing::is_in_sync() {
   const auto& both = node_.computers();
-  return revision_.row && revision_.row->standby != 0 && both[0]->has_host() != both[1]->has_host() &&
-         replicated_rows(both[0]->disk().rows()) == replicated_rows(both[1]->disk().rows());
+  if (!revision_.row || revision_.row->standby == 0 || both[0]->has_host() == both[1]->has_host()) return false;
+  if (world_.schedule().now() < next_comparison_) return false;
+  if (replicated_rows(both[0]->disk().rows()) == replicated_rows(both[1]->disk().rows())) return true;
+  next_comparison_ = world_.schedule().now() + 200'000;
+  return false;
 }
 
 }  // namespace hanse::whole

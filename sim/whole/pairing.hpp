@@ -43,6 +43,7 @@ class Pairing {
   failover::Revision revision_;
   std::vector<Link> links_;
   std::array<TimeUs, 3> cut_until_{};
+  TimeUs next_comparison_ = 0;  // Comparing the disks is slow, and a difference may be permanent.
 };
 
 }  // namespace hanse::whole

@@ -52,6 +52,8 @@ enum class Probe : std::uint8_t {
   deposed_voted,
   primary_resigned,
   late_put,
+  standby_caught_up,
+  standby_diverged,
   count
 };
 constexpr auto kProbes = static_cast<std::size_t>(Probe::count);
@@ -98,6 +100,8 @@ inline constexpr std::string_view kProbeTexts[kProbes] = {
     "a primary sent a vote after it was replaced",
     "a primary resigned",
     "a put landed in etcd after its sender had given up",
+    "a standby began to catch up",
+    "a standby was copied because it had writes that the primary lacked",
 };
 
 struct Probes {

@@ -92,9 +92,15 @@ void Pair::Impl::handle_input(Asked& asked) {
   }
   if (standby) lose_standby("the standby restarted replication");
   if (standby || follow.copy == 0) return refuse("still removing the previous standby from etcd");
-  log.info("started replicating to the standby");
   has_older_standby = !follow.keeps_tries.has_value();
-  replicator->begin(asked.channel, follow.copy, follow.keeps_tries.value_or(false));
+  replicator->begin(asked.channel, follow.copy, follow.keeps_tries.value_or(false), follow.holdings);
+  copy_reason = replicator->copy_reason();
+  if (copy_reason.empty()) {
+    log.info("sending the standby the writes that it has missed");
+  } else {
+    log.info("copying all databases to the standby, because {}", copy_reason);
+    full_copy_metric.add();
+  }
   standby = {.channel = std::move(asked.channel), .copy = follow.copy, .heard_ms = now_ms, .since_ms = now_ms};
 }
 

@@ -2,6 +2,7 @@
 // Copyright the Hanse authors
 // The standby's role: it copies the primary's databases, stays in sync, and takes over.
 #include "base/plant.hpp"
+#include "base/text_encoding.hpp"
 #include "node/failover/pair_private.hpp"
 
 namespace hanse::failover {
@@ -64,10 +65,11 @@ void Pair::Impl::act_on(Decision decision) {
       role.compare_exchange_strong(starting, Role::standby);
       if (!dialed)
         return static_cast<void>(failure_reason = fmt::format("no link to {}, the last primary", known.row->primary));
-      following = {.copy = prng.next() | 1, .heard_ms = now_ms};
+      following = {.copy = prng.next() | 1, .heard_ms = now_ms, .offered = holdings()};
       testify();
       const bool keeps_tries = !config.trie_bytes.empty();
-      ReplicationWire::notify(*dialed, Follow{{following->copy}, known.row->life, config.identity, keeps_tries});
+      ReplicationWire::notify(
+          *dialed, Follow{{following->copy}, known.row->life, config.identity, keeps_tries, following->offered});
       break;
     }
     case Decision::Kind::put:
@@ -108,12 +110,15 @@ void Pair::Impl::claim(PairRow row) {
 
 Result<void> Pair::Impl::become_primary() {
   tries.finish();  // Its writes are not replicated, so they must end before a standby can follow.
+  tries_copy = 0;
   Lineage lineage = replicator->lineage();
   if (promoted_generation) lineage.generation = *promoted_generation;
-  for (auto& [name, history] : lineage.databases) begin_timeline(history, candidate.life, known.row->term);
+  for (auto& [name, history] : lineage.databases) {
+    auto restarted = TRY(begin_leading(*store_of(name), history, timeline_id += 2, known.row->term));
+    if (restarted) TRY(replicator->restart_log(name, std::move(*restarted)));
+  }
   TRY(write_group_histories(lineage, StoreMark::State::own));
   TRY(write_attached_histories(lineage));
-  timeline_id = candidate.life;
   led_term = known.row->term;
   log.info("became primary in term {}", known.row->term);
   failure_reason.clear();
@@ -139,7 +144,10 @@ void Pair::Impl::handle_input(ReceivedRows& received) {
 }
 
 void Pair::Impl::handle_input(TriesFailed& failed) {
-  if (following && failed.copy == following->copy) end_copy(failed.error);
+  if (failed.copy != tries_copy) return;
+  tries_copy = 0;
+  if (failed.error.code != Code::io) trie_damage = "the standby " + failed.error.text;
+  if (following) end_copy(failed.error);
 }
 
 void Pair::Impl::end_copy(const Error& error) {
@@ -151,11 +159,13 @@ Result<void> Pair::Impl::apply(const ReceivedRows& received) {
   const Rows& head = received.head;
   if (head.sequence != following->sequence + 1)
     return fail(Code::bad_frame, "a replication message was lost or too large");
-  if (head.sequence == 1) TRY(begin_copy(head));
+  if (head.sequence == 1) TRY(head.catches_up ? begin_catch_up(head) : begin_copy(head));
   if (head.store >= following->stores.size()) return fail(Code::bad_frame, "the primary sent an unknown database");
   const auto& [name, store] = following->stores[head.store];
   auto paused = replicator->pause_writes(name);
   TRY(apply_rows(*store, received));
+  if (head.count && (following->is_complete || copy_reason.empty()))
+    replicator->log_received(name, received.rows, head.count->written);
   const bool has_new_count = head.count && replicator->set_count(name, *head.count);
   if (has_new_count && (head.range || received.rows.empty())) {
     kv::WriteBatch batch;
@@ -164,27 +174,49 @@ Result<void> Pair::Impl::apply(const ReceivedRows& received) {
   }
   paused.unlock();
   following->sequence = head.sequence;
-  if (!head.completes) return {};
+  return head.completes ? complete_copy(head) : Result<void>();
+}
+
+Result<void> Pair::Impl::complete_copy(const Rows& last) {
+  if (copy_reason.empty()) {
+    log.info("caught up");
+    following->is_complete = true;
+    return {};
+  }
   TRY(sync_attachments());  // The marks of the groups declare these complete too.
+  const Lineage own = replicator->lineage();
+  for (const auto& [name, history] : own.databases) TRY(replicator->restart_log(name, {history.count.written}));
   log.info("finished copying databases");
   following->is_complete = true;
   for (auto& [group, mark] : candidate.stores) {
     mark.state = StoreMark::State::copy;
     TRY(write_mark(*stores.at(group), mark));
   }
-  if (head.omits_checkpoints.value_or(false)) tries.start(following->copy);
+  if (last.omits_checkpoints.value_or(false)) start_tries();
   return {};
+}
+
+// Tries that are still running from an earlier copy simply continue.
+void Pair::Impl::start_tries() {
+  if (tries_copy != 0) return;
+  tries.discard();
+  tries_copy = following->copy;
+  tries.start(tries_copy);
 }
 
 // The groups' marks are written first, because they also say that the attached databases are incomplete.
 Result<void> Pair::Impl::begin_copy(const Rows& first) {
   tries.discard();
+  tries_copy = 0;
   const Lineage primary = first.lineage.value_or(Lineage());
   const auto attached = first.attached.value_or(std::vector<std::string>());
   TRY(set_aside(primary, attached));
-  log.info("copying databases from {}", known.row->primary);
+  copy_reason =
+      first.copy_reason.empty() ? "the primary runs an older release" : printable(first.copy_reason.substr(0, 500));
+  log.info("copying all databases from {}, because {}", known.row->primary, copy_reason);
   testimonies.clear();
   TRY(write_group_histories(primary, StoreMark::State::incomplete));
+  trie_damage.clear();
   following->stores.assign(stores.begin(), stores.end());
   if (config.attachments) TRY(adopt_attachments(attached));
   return write_attached_histories(primary);

@@ -22,7 +22,7 @@ std::optional<bool> has_position(const History& history, const Position& positio
   const auto found = std::ranges::find(history.timelines, position.timeline, &Timeline::id);
   if (found == history.timelines.end()) return std::nullopt;
   const auto next = std::next(found);
-  return next == history.timelines.end() ? position.batch <= history.count.written : position.batch < next->first;
+  return position.batch <= history.count.written && (next == history.timelines.end() || position.batch < next->first);
 }
 
 }  // namespace
@@ -31,7 +31,7 @@ History unknown_history(std::uint64_t term) { return {{Timeline{.term = term}}};
 
 void begin_timeline(History& history, std::uint64_t id, std::uint64_t term) {
   std::vector<Timeline>& all = history.timelines;
-  if (history.is_known() && all.back().first > history.count.written) all.pop_back();  // It has no batch.
+  while (history.is_known() && all.back().first > history.count.written) all.pop_back();
   if (all.size() >= kTimelinesMax) {
     all.front().term = all[1].term;
     all.erase(all.begin() + 1);
@@ -44,6 +44,14 @@ const History* Lineage::find(const std::string& database) const {
   for (const auto& [name, history] : databases)
     if (name == database) return &history;
   return nullptr;
+}
+
+std::optional<Position> last_position(const std::string& database, const History& history) {
+  return position_of(database, history, history.count.written);
+}
+
+bool has_reached(const History& history, const Position& position) {
+  return has_position(history, position).value_or(false);
 }
 
 ProgressReport report_of(const Lineage& lineage) {
@@ -82,7 +90,7 @@ Loss loss_of(const std::string& database, const Lineage& standby, const Lineage&
   if (other == nullptr) return Loss::confirmed;  // The primary has gone back to an older release.
   const auto is_kept = [&](std::uint64_t batch) {
     const auto position = position_of(database, *own, batch);
-    return !position || has_position(*other, *position).value_or(false);
+    return !position || has_reached(*other, *position);
   };
   if (is_kept(own->count.written)) return Loss::none;
   return is_kept(own->count.confirmed) && !is_promoted ? Loss::unconfirmed : Loss::confirmed;

@@ -37,7 +37,8 @@ struct WriteCount {
 };
 
 struct History {
-  std::vector<Timeline> timelines;  // Oldest first. The first one, and no other, has the ID 0.
+  // Oldest first. The first one, and no other, has the ID 0. A standby that is catching up has yet to reach the last.
+  std::vector<Timeline> timelines;
   WriteCount count = {};
   bool is_known() const { return timelines.size() > 1; }
   static void fields(auto& self, auto&& field) {
@@ -50,7 +51,8 @@ inline constexpr std::uint64_t kEveryTerm = ~std::uint64_t{0};
 
 // Returns the history of a database that is taken to have everything up to and including `term`.
 History unknown_history(std::uint64_t term);
-void begin_timeline(History& history, std::uint64_t id, std::uint64_t term);  // Also forgets the oldest timelines.
+// Also forgets the oldest timelines, and those of which the database has no batch.
+void begin_timeline(History& history, std::uint64_t id, std::uint64_t term);
 
 // The histories of all databases of a process.
 struct Lineage {
@@ -94,6 +96,10 @@ struct Testimony {
     field(2, self.report);
   }
 };
+
+// Returns the position of the last batch, if it is known. Databases at the same position have the same entries.
+std::optional<Position> last_position(const std::string& database, const History& history);
+bool has_reached(const History& history, const Position& position);  // False if its timeline has been forgotten.
 
 ProgressReport report_of(const Lineage& lineage);
 ProgressReport abridged(ProgressReport report);  // Keeps the first positions, so that it fits a hello or etcd's value.

@@ -64,6 +64,15 @@ TEST(History, APromotionVoidsOnlyEarlierReports) {
   EXPECT_TRUE(lacks(promoted(first_term(4)), promoted(first_term(5))));
 }
 
+TEST(History, AStandbyThatIsCatchingUpHasOnlyWhatItHasWritten) {
+  Lineage behind = led(led(first_term(5), 2, 5), 3, 5);
+  behind.databases.front().second.count = {3, 3};
+  EXPECT_TRUE(lacks(behind, first_term(4)));
+  EXPECT_FALSE(lacks(behind, first_term(3)));
+  EXPECT_TRUE(lacks(led(behind, 4, 100), first_term(4)));
+  EXPECT_TRUE(lacks(led(behind, 4, 100), led(first_term(5), 2, 1)));
+}
+
 TEST(History, TellsWhatACopyWouldDestroy) {
   const Lineage primary = led(first_term(5), 2, 9);
   EXPECT_EQ(loss_of("g", first_term(5), primary), Loss::none);

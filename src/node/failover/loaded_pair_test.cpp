@@ -4,6 +4,7 @@
 #include <gtest/gtest.h>
 
 #include "access/port/test_link.hpp"
+#include "node/failover/mark.hpp"
 #include "node/failover/messages.hpp"
 #include "node/failover/pair.hpp"
 #include "node/failover/test_runtime.hpp"
@@ -49,7 +50,8 @@ struct LoadedPair {
                       .seed = prng.next(),
                       .range_bytes = 4'000,
                       .trie_bytes = {{"g", cache_bytes}, {"h", cache_bytes}},
-                      .disk_bytes = [this] { return disk_bytes; }};
+                      .disk_bytes = [this] { return disk_bytes; },
+                      .log_bytes = log_bytes};
     const Etcd exchange = [this](std::optional<Revision> swap, port::OneReply<Revision> reply) {
       if (swap && swap->number == etcd.number) etcd = {etcd.number + 1, swap->row};
       reply(etcd);
@@ -65,18 +67,20 @@ struct LoadedPair {
       link.frames.service.serve = std::bind_front(&LoadedPair::deliver, this, link.dialed.get());
     }
   }
-  // An older release neither sends nor reads `keeps_tries` and Alive.
+  // An older release neither sends nor reads `keeps_tries`, `holdings` and Alive.
   void deliver(site::Endpoint* to, const port::Head& head, BytesView body, port::RawReply reply) {
     Bytes message = to_bytes(body);
     if (has_older_release && head.request == ReplicationWire::index_of<Alive>()) return;
     if (has_older_release && head.request == ReplicationWire::index_of<Follow>()) {
       Follow follow = tars::decode<Follow>(body).value();
       follow.keeps_tries.reset();
+      follow.holdings.reset();
       message = tars::encode(follow);
     }
     if (head.request == ReplicationWire::index_of<Rows>()) {
       const Rows rows = tars::decode<Rows>(body).value();
       for (const Row& row : rows.rows) checkpoint_row_count += ledger::is_checkpoint_row(row.key, !row.value) ? 1 : 0;
+      range_count += rows.range ? 1 : 0;
       if (!rows.rows.empty() && std::exchange(loses_next_batch, false)) return;
       if (holds_rows) return;
     }
@@ -158,8 +162,9 @@ struct LoadedPair {
   std::array<Stores, 2> disks;
   Revision etcd;
   std::uint64_t disk_bytes = 0;
+  std::size_t log_bytes = 0;
   bool has_older_release = false, loses_next_batch = false, holds_rows = false;
-  int checkpoint_row_count = 0, warm_start_count = 0;
+  int checkpoint_row_count = 0, warm_start_count = 0, range_count = 0;
   std::array<std::optional<LoadedProcess>, 2> processes;
   std::array<std::optional<Link>, 2> links;
 };
@@ -271,6 +276,46 @@ TEST(OwnTries, SurviveCrashesTakeoversAndCopiesDuringCheckpoints) {
   EXPECT_GT(partial_standby_count, 10);
 }
 
+// In the first round, the standby also misses the groups' first checkpoints.
+TEST(OwnTries, ContinueThroughCatchUps) {
+  for (std::uint64_t seed = 0; seed < 4; ++seed) {
+    SCOPED_TRACE(seed);
+    LoadedPair pair(seed);
+    pair.log_bytes = 16U << 20;
+    pair.start_both();
+    pair.range_count = 0;
+    std::size_t primary = 0;
+    const auto load = [&](int block_count) {
+      for (; block_count > 0; --block_count)
+        for (const char* group : LoadedPair::kGroups) pair.append(primary, group, 1 + pair.prng.below(40));
+    };
+    for (std::uint64_t round = 0; round < 6; ++round) {
+      const std::uint64_t fault = (seed % 2 + round) % 3;
+      if (fault == 2) primary = 1 - primary;
+      if (fault == 0) pair.processes[1 - primary]->is_frozen = true;
+      else pair.crash(1 - primary);
+      pair.run(1'500);
+      ASSERT_EQ(pair.etcd.row->standby, 0U);
+      load(6);
+      if (fault == 0) pair.processes[1 - primary]->is_frozen = false;
+      else pair.start(1 - primary);
+      for (int step = 0; pair.etcd.row->standby == 0; ++step) {
+        ASSERT_LT(step, 1'000);
+        load(step % 4 == 0 ? 1 : 0);
+        pair.run(site::kTickMs);
+        ASSERT_NE(read_mark(*pair.disks[1 - primary]["g"]).value().state, StoreMark::State::incomplete);
+      }
+      pair.checkpoint_row_count = 0;
+      load(3);
+      pair.run(2 * site::kTickMs);
+      EXPECT_EQ(pair.checkpoint_row_count, 0);
+      for (const char* group : LoadedPair::kGroups) pair.expect_recoverable(1 - primary, group);
+    }
+    EXPECT_EQ(pair.range_count, 0);
+    EXPECT_EQ(pair.warm_start_count, 4);
+  }
+}
+
 TEST(OwnTries, AreNotKeptWithAnOlderRelease) {
   LoadedPair pair;
   pair.has_older_release = true;
@@ -289,6 +334,7 @@ TEST(OwnTries, AreNotKeptWithAnOlderRelease) {
 
 TEST(OwnTries, EndTheCopyIfTheStateDoesNotMatchItsRoot) {
   LoadedPair pair;
+  pair.log_bytes = 1U << 20;
   pair.start_both();
   pair.append(0, "g", 30);
   pair.run(200);

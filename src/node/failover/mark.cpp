@@ -3,12 +3,13 @@
 #include "node/failover/mark.hpp"
 
 #include "codec/tars.hpp"
-#include "storage/kv/format.hpp"
+#include "storage/kv/write_claim.hpp"
 
 namespace hanse::failover {
 namespace {
 
 constexpr std::array<std::uint8_t, 2> kMarkKey{kv::kFormatTag, 'p'}, kWriteCountKey{kv::kFormatTag, 'q'};
+constexpr std::array<std::uint8_t, 2> kSavedLogKey{kv::kFormatTag, 'r'};
 
 }  // namespace
 
@@ -32,17 +33,39 @@ Result<History> read_history(const kv::KvStore& store, std::uint64_t term) {
 
 void put_write_count(kv::WriteBatch& batch, const WriteCount& count) { batch.put(kWriteCountKey, tars::encode(count)); }
 
+Result<void> record_outside_changes(kv::KvStore& store, std::uint64_t timeline_id) {
+  const auto claim = TRY(store.get(kv::kClaimKey));
+  StoreMark mark = TRY(read_mark(store));
+  History history = TRY(read_history(store, mark.term));
+  if (claim || !history.is_known()) return {};
+  begin_timeline(history, timeline_id, history.timelines.back().term);
+  ++history.count.written;
+  mark.timelines = history.timelines;
+  return write_mark(store, mark, history.count);
+}
+
 Result<void> write_mark(kv::KvStore& store, const StoreMark& mark, const std::optional<WriteCount>& count) {
   kv::WriteBatch batch;
   if (count) put_write_count(batch, *count);
   batch.put(kMarkKey, tars::encode(mark));
+  batch.put(kv::kClaimKey, {});
+  batch.erase(kSavedLogKey);
   return store.write(batch, true);
 }
+
+Result<void> write_saved_log(kv::KvStore& store, BytesView saved) {
+  kv::WriteBatch batch;
+  batch.put(kSavedLogKey, saved);
+  return store.write(batch, true);
+}
+
+Result<std::optional<Bytes>> read_saved_log(const kv::KvStore& store) { return store.get(kSavedLogKey); }
 
 Result<void> erase_mark(kv::KvStore& store) {
   kv::WriteBatch batch;
   batch.erase(kMarkKey);
   batch.erase(kWriteCountKey);
+  batch.erase(kSavedLogKey);
   return store.write(batch, true);
 }
 

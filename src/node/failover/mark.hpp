@@ -31,9 +31,15 @@ struct StoreMark {
 Result<StoreMark> read_mark(const kv::KvStore& store);  // errors: io, corrupt
 // Returns unknown_history(term) if the database has none. Errors: io, corrupt.
 Result<History> read_history(const kv::KvStore& store, std::uint64_t term);
-// Also makes all earlier writes durable.
+// Starts a timeline with one batch if a command has changed the database since write_mark() was last called. Neither
+// process can then catch up across that change. Call it before any other write. Errors: io, corrupt.
+Result<void> record_outside_changes(kv::KvStore& store, std::uint64_t timeline_id);
+// Also claims the database (write_claim.hpp), discards a saved log, and makes all earlier writes durable.
 Result<void> write_mark(kv::KvStore& store, const StoreMark& mark, const std::optional<WriteCount>& count = {});
 void put_write_count(kv::WriteBatch& batch, const WriteCount& count);
+// These keep the end of the catch-up log across a restart. The bytes have no meaning here.
+Result<void> write_saved_log(kv::KvStore& store, BytesView saved);
+Result<std::optional<Bytes>> read_saved_log(const kv::KvStore& store);
 Result<void> erase_mark(kv::KvStore& store);  // Also erases the history. The change is durable on return.
 
 }  // namespace hanse::failover

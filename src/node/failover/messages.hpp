@@ -1,8 +1,8 @@
 // SPDX-License-Identifier: Apache-2.0
 // Copyright the Hanse authors
 // The messages between a primary and its standby (docs/internals/wire.md §9). The first four name a "copy":
-// one replication session, which starts with a full transfer, then stays in sync, and ends permanently at its first
-// error.
+// one replication session, which starts with a catch-up or a full transfer, then stays in sync, and ends permanently at
+// its first error.
 #pragma once
 
 #include "access/port/wire.hpp"
@@ -15,13 +15,32 @@ struct CopyMessage {
   std::uint64_t copy = 0;
 };
 
+// What a standby already has.
+struct Holdings {
+  std::uint64_t generation = 0;
+  std::vector<Position> written = {};  // The last batch of each database. Empty databases are left out.
+  std::string copy_reason = {};        // If it is set, the standby cannot catch up.
+
+  std::uint64_t batch_of(const std::string& database) const {
+    const auto found = std::ranges::find(written, database, &Position::database);
+    return found == written.end() ? 0 : found->batch;
+  }
+  static void fields(auto& self, auto&& field) {
+    field(1, self.generation);
+    field(2, self.written);
+    field(3, self.copy_reason);
+  }
+};
+
 struct Follow : CopyMessage {  // from the standby
   std::uint64_t primary = 0;   // The PairRow::life that the standby read from etcd.
   std::string identity;        // The storage format, groups and node keys. Both sides must match.
   std::optional<bool> keeps_tries = {};  // The standby can write its own checkpoints. Older releases omit this.
+  std::optional<Holdings> holdings = {};  // Older releases omit and ignore this.
   static void fields(auto& self, auto&& field) {
     field(1, self.copy), field(2, self.primary), field(3, self.identity);
     field(4, self.keeps_tries);
+    field(5, self.holdings);
   }
 };
 
@@ -37,19 +56,23 @@ struct Rows : CopyMessage {
   std::uint16_t store = 0;     // The database's index: first the groups by ID, then `attached`.
   std::vector<Row> rows;
   std::optional<std::pair<Bytes, Bytes>> range;      // first <= key < second
-  bool completes = false;                            // True for the last range of the last database.
+  bool completes = false;                            // True for the last message of a transfer or catch-up.
   std::uint64_t forgotten_below = 0;                 // See KvStore::forgotten_below().
   std::optional<std::vector<std::string>> attached;  // Only in the first message, and only if there are any.
   std::optional<WriteCount> count;                   // The database's. Older releases omit this and the next.
   std::optional<Lineage> lineage;                    // Only in the first message.
   // Only with `completes`. If true, later batches lack the checkpoints of tries that the standby has by then.
   std::optional<bool> omits_checkpoints;
+  bool catches_up = false;  // Only in the first message: the batches after Follow::holdings come instead of ranges.
+  std::string copy_reason;  // Only in the first message of a full transfer. Older releases omit this.
   static void fields(auto& self, auto&& field) {
     field(1, self.copy), field(2, self.sequence), field(3, self.store), field(4, self.rows), field(5, self.range);
     field(6, self.completes), field(7, self.forgotten_below), field(8, self.attached);
     field(9, self.count);
     field(10, self.lineage);
     field(11, self.omits_checkpoints);
+    field(12, self.catches_up);
+    field(13, self.copy_reason);
   }
 };
 
@@ -87,17 +110,21 @@ struct OfferedSetting {
   }
 };
 
+using Fingerprints = std::vector<std::pair<std::string, std::string>>;  // The description and digest of each file.
+
 // All shared settings of the sender, which may have either role. Older releases ignore this message.
 struct SettingsOffer {
   static constexpr port::Delivery kDelivery{.is_ordered = true};  // It arrives before the rows that are sent after it.
   bool is_primary = false;
   std::vector<OfferedSetting> settings = {};
   std::vector<std::string> revocation_lists = {};  // The text of each crl.pem.
+  Fingerprints fingerprints = {};                  // Of the files that a takeover needs, whether shared or not.
   bool operator==(const SettingsOffer&) const = default;
   static void fields(auto& self, auto&& field) {
     field(1, self.is_primary);
     field(2, self.settings);
     field(3, self.revocation_lists);
+    field(4, self.fingerprints);
   }
 };
 

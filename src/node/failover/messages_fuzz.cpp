@@ -2,6 +2,7 @@
 // Copyright the Hanse authors
 #include "base/fuzz_target.hpp"
 #include "node/failover/apply_rows.hpp"
+#include "node/failover/catch_up_log.hpp"
 #include "node/failover/etcd_messages.hpp"
 #include "node/failover/setting_versions.hpp"
 
@@ -10,11 +11,14 @@ namespace {
 
 // No message reaches the store's mark, and after one with a range the store has exactly its rows there.
 FUZZ_TARGET(replication, .per_byte = 512) {
-  static_cast<void>(tars::decode<Follow>(input));
   static_cast<void>(tars::decode<End>(input));
   static_cast<void>(tars::decode<Alive>(input));
   Lineage own{.databases = {{"g", unknown_history(1)}}};
   begin_timeline(own.databases[0].second, 5, 2);
+  CatchUpLog log(1'000);
+  log.restart("g", decode_saved_log(input).value_or(SavedLog()).tail);
+  if (const auto follow = tars::decode<Follow>(input); follow && follow->holdings)
+    static_cast<void>(log.find_obstacle(own, *follow->holdings));
   if (const auto told = tars::decode<Testify>(input)) static_cast<void>(find_missing(own, abridged(told->report)));
   auto rows = tars::decode<Rows>(input);
   const auto received = rows ? receive_rows(std::move(*rows)) : pass(rows);

@@ -69,7 +69,10 @@ Pair::Impl::Impl(PairConfig given, Stores opened, Etcd client, node::Runtime& th
       primary_metric(metrics.gauge("hanse_failover_primary", "1 if this process is the primary.")),
       in_sync_metric(metrics.gauge("hanse_standby_in_step", "1 if the standby is in sync and can take over.")),
       lag_metric(metrics.gauge("hanse_standby_lag_bytes", "Replicated bytes that the standby has not acknowledged.")),
-      replicator(std::make_shared<Replicator>(stores, config.range_bytes)),
+      sent_metric(metrics.counter("hanse_standby_sent_bytes_total", "Bytes of keys and values sent to the standby.")),
+      full_copy_metric(metrics.counter("hanse_standby_full_copies_total",
+                                       "Times that the standby could not catch up, and was sent all databases.")),
+      replicator(std::make_shared<Replicator>(stores, config.range_bytes, kWindowBytes, config.log_bytes)),
       inbox(std::make_shared<Inbox>(kInboxMax)),
       pulse(std::make_shared<Pulse>(kSilencesPerStall * config.silence_ms, config.disk_bytes)),
       tries(runtime, *replicator, stores, config.trie_bytes,
@@ -171,12 +174,15 @@ void Pair::Impl::handle_input(Result<Revision>& answer) {
 Result<void> Pair::Impl::attach(const std::string& name) {
   if (replicator->store(name)) return {};
   auto store = TRY(config.attachments->open(name));
+  TRY(record_outside_changes(*store, timeline_id += 2));
   History history = TRY(read_history(*store, kEveryTerm));
+  LogTail tail = TRY(load_log_tail(*store, name, history));
   if (led_term != 0) {
-    begin_timeline(history, timeline_id += 2, led_term);
+    auto restarted = TRY(begin_leading(*store, history, timeline_id += 2, led_term));
+    if (restarted) tail = std::move(*restarted);
     TRY(write_mark(*store, {.timelines = history.timelines}, history.count));
   }
-  replicator->attach(name, std::move(store), std::move(history));
+  replicator->attach(name, std::move(store), std::move(history), std::move(tail));
   return {};
 }
 
@@ -200,6 +206,8 @@ void Pair::Impl::publish() {
   primary_metric.set(leads ? 1 : 0);
   in_sync_metric.set(is_in_sync ? 1 : 0);
   lag_metric.set(static_cast<double>(sent.unacknowledged_bytes));
+  const std::uint64_t sent_bytes = replicator->sent_bytes();
+  sent_metric.add(sent_bytes - std::exchange(published_sent_bytes, sent_bytes));
 
   using port::Severity;
   std::vector<port::Problem> found;
@@ -209,7 +217,9 @@ void Pair::Impl::publish() {
                      "a disk or etcd was rolled back; see docs/operate/runbooks/sites.md#stale-process"});
   } else if (!is_in_sync) {
     const bool copies = following ? following->sequence > 0 : copy != 0;
-    const std::string why = copies                   ? "it is still copying, or etcd does not list it as in sync yet"
+    const std::string progress = copy_reason.empty() ? "it is catching up, or etcd does not list it as in sync yet"
+                                                     : "it is still copying all databases, because " + copy_reason;
+    const std::string why = copies                   ? progress
                             : failure_reason.empty() ? "it is not replicating from the primary"
                                                      : failure_reason;
     found.push_back({port::ProblemKind::failover, leads ? Severity::warning : Severity::not_ready,
@@ -239,7 +249,9 @@ Result<std::unique_ptr<Pair>> Pair::open(PairConfig config, Stores stores, Etcd 
                                          Registry& metrics, Log log) {
   CHECK(!stores.empty());
   auto impl = std::make_unique<Impl>(std::move(config), stores, std::move(etcd), runtime, metrics, std::move(log));
+  impl->timeline_id = impl->prng.next() | 1;
   for (const auto& [group, store] : std::exchange(stores, {})) {
+    TRY(record_outside_changes(*store, impl->timeline_id += 2));
     auto mark = TRY(read_mark(*store));
     if (mark.id == 0 || mark.is_founders != impl->config.founds) {
       mark.id = impl->prng.next() | 1;

@@ -48,6 +48,7 @@ struct PairConfig {
   // The size of each group's trie cache, if the process keeps its own tries as a standby. Otherwise it is empty.
   std::map<std::string, std::size_t> trie_bytes = {};
   std::function<std::uint64_t()> disk_bytes = {};  // See Pulse.
+  std::size_t log_bytes = 0;                       // The size of the catch-up log.
 };
 
 using Stores = std::map<std::string, std::shared_ptr<kv::KvStore>>;  // by group or name; see SharedStore
@@ -61,6 +62,9 @@ class Pair {
                                             Registry& metrics, Log log);
   ~Pair();
   void stop();  // Resigns, and stops all messages, writes and etcd requests.
+  // Stores the batches that the standby lacks, so that it can still catch up after this process has restarted. Call it
+  // after stop(), once nothing writes. Errors: io.
+  Result<void> save_log();
 
   // The remaining functions are thread-safe. join() registers a link: each process dials the other, and follows over
   // the link that it dialed. The returned endpoint may outlive the pair.
@@ -72,7 +76,7 @@ class Pair {
   bool has_older_standby() const;  // True if the last standby to follow runs a release that needs whole checkpoints.
   bool has_warm_standby() const;   // True if a standby is in sync and keeps its own tries.
   // These two require the primary role and PairConfig::attachments, and must be called from one thread at a time. If
-  // they change the set of databases, the standby copies all databases again. Errors: those of Attachments::open.
+  // they change the set of databases, the standby must reconnect. Errors: those of Attachments::open.
   Result<std::unique_ptr<kv::KvStore>> attach(const std::string& name);
   void detach(const std::string& name);
   Stores attached() const;  // Writes to the returned databases are not replicated.

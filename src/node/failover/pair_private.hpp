@@ -1,7 +1,7 @@
 // SPDX-License-Identifier: Apache-2.0
 // Copyright the Hanse authors
 // The state of a Pair. pair.cpp implements its strand and etcd requests; as_standby.cpp and as_primary.cpp implement
-// the two roles, and stale_copies.cpp the checks against rolled-back databases.
+// the two roles, catch_up.cpp the return of a standby, and stale_copies.cpp the checks against rolled-back databases.
 #pragma once
 
 #include "base/prng.hpp"
@@ -37,6 +37,14 @@ using Inbox = node::StrandQueue<Input>;
 
 // Returns the reason if the witness has seen a write that `own` lacks.
 std::optional<std::string> why_stale(const Lineage& own, const Testimony& testimony);
+
+Result<bool> has_replicated_rows(const kv::KvStore& store);
+// Returns the batches that Pair::save_log() stored, or an empty tail if the database has changed since.
+Result<LogTail> load_log_tail(const kv::KvStore& store, const std::string& database, const History& history);
+// Starts a primary's timeline. In a database without a history, what is already there becomes batch 1, and the result
+// is the tail with which its log must restart.
+Result<std::optional<LogTail>> begin_leading(const kv::KvStore& store, History& history, std::uint64_t timeline_id,
+                                             std::uint64_t term);
 
 struct Pair::Impl {
   Impl(PairConfig given, Stores opened, Etcd client, node::Runtime& threads, Registry& metrics, Log lines);
@@ -75,9 +83,16 @@ struct Pair::Impl {
   void acknowledge();
   void end_copy(const Error& error);
   Result<void> apply(const ReceivedRows& received);
+  Result<void> complete_copy(const Rows& last);
+  void start_tries();
   Result<void> adopt_attachments(const std::vector<std::string>& names);
   Result<void> sync_attachments();
   void lose_primary(const std::string& why, bool may_take_over);
+
+  // ---- catch_up.cpp
+  Holdings holdings() const;
+  Result<void> begin_catch_up(const Rows& first);
+  SharedStore store_of(const std::string& database) const;  // Of a group, or attached.
 
   // ---- as_primary.cpp
   bool lead();  // Returns true if more work is ready immediately.
@@ -106,6 +121,7 @@ struct Pair::Impl {
   node::Runtime& runtime;
   const Log log;
   Gauge &term_metric, &primary_metric, &in_sync_metric, &lag_metric;
+  Counter &sent_metric, &full_copy_metric;
   const std::shared_ptr<Replicator> replicator;
   const std::shared_ptr<Inbox> inbox;  // Shared with link endpoints and etcd callbacks.
   const std::shared_ptr<Pulse> pulse;  // Shared with link endpoints.
@@ -124,6 +140,10 @@ struct Pair::Impl {
   std::optional<Error> etcd_error;
   std::string write_error;  // Why etcd rejected the last write. Reads do not clear it.
   std::string failure_reason;
+  std::string copy_reason;  // Why the current copy is a full transfer. Empty for a catch-up.
+  std::uint64_t published_sent_bytes = 0;
+  std::uint64_t tries_copy = 0;  // The copy that started the tries, or 0 if they are not running.
+  std::string trie_damage;       // An error that only a full transfer can repair.
   bool etcd_went_back = false;  // etcd's last response had a lower revision than this primary knew.
   bool is_stale = false;        // Only a witness keeps this process from leading.
   const TimeMs opened_ms;
@@ -137,6 +157,7 @@ struct Pair::Impl {
     bool is_complete = false;
     TimeMs heard_ms = 0;
     std::vector<std::pair<std::string, SharedStore>> stores = {};  // In the primary's order, with the attached ones.
+    Holdings offered = {};
   };
   ChannelPtr dialed;
   std::optional<Following> following;
@@ -156,7 +177,8 @@ struct Pair::Impl {
   // ---- for other threads
   std::atomic<Role> role = Role::starting;
   std::atomic<bool> must_record = false, has_older_standby = false;
-  std::atomic<std::uint64_t> led_term = 0, timeline_id = 0;  // Set when the process becomes primary.
+  std::atomic<std::uint64_t> led_term = 0;     // Set when the process becomes primary.
+  std::atomic<std::uint64_t> timeline_id = 0;  // Adding 2 gives an unused one.
   mutable std::mutex mutex;
   std::vector<port::Problem> problems;
 };

@@ -8,6 +8,7 @@
 #include "node/failover/replicator.hpp"
 #include "node/failover/settings_link.hpp"
 #include "node/failover/test_runtime.hpp"
+#include "storage/kv/write_claim.hpp"
 
 namespace hanse::failover {
 namespace {
@@ -134,9 +135,12 @@ class Rollback : public testing::TestWithParam<std::string> {
                       .founds = index == 0,
                       .promoted_over = promoted_over,
                       .seed = ++starts_,
-                      .inquiry_ms = 800};
+                      .inquiry_ms = 800,
+                      .log_bytes = 10'000};
     config.attachments = {[] { return std::vector<std::string>{kChannel}; },
-                          [channel](const std::string&) -> Result<SharedStore> { return channel; },
+                          [this, channel, index](const std::string& name) -> Result<SharedStore> {
+                            return name == kChannel ? channel : joined_[index];
+                          },
                           {}};
     config.set_aside = [this](const std::string& name, const kv::KvStore& store, Loss loss) {
       set_aside_.emplace_back(name, loss, store.get(Bytes{written_}).value().has_value());
@@ -194,7 +198,12 @@ class Rollback : public testing::TestWithParam<std::string> {
     });
   }
 
+  std::uint64_t full_copies(std::size_t index) {
+    return processes_[index]->metrics.counter("hanse_standby_full_copies_total", "").value();
+  }
+
   std::array<Stores, 2> disks_;
+  std::array<SharedStore, 2> joined_{kv::open_memory(), kv::open_memory()};  // A channel that a test joins.
   Revision etcd_;
   std::uint64_t starts_ = 0;
   std::uint8_t written_ = 0;
@@ -218,6 +227,7 @@ TEST_P(Rollback, RestartsAndTakeoversAreNotMistakenForIt) {
     run();
     write(1 - primary);
     EXPECT_TRUE(has_last_write(primary));
+    EXPECT_EQ(full_copies(1 - primary), 0U);
   }
   EXPECT_TRUE(set_aside_.empty());
 }
@@ -232,6 +242,90 @@ TEST_P(Rollback, AStandbyFollowsAgain) {
   run();
   EXPECT_TRUE(leads(0));
   EXPECT_TRUE(has_last_write(1));
+}
+
+TEST_P(Rollback, AStandbyCatchesUpOnlyWhileTheLogReachesBack) {
+  for (const auto& [missed_count, copy_count] : {std::pair(5, 1U), std::pair(100, 2U)}) {
+    crash({1});
+    for (int count = 0; count < missed_count; ++count) write(0);
+    start(1);
+    run();
+    EXPECT_NE(etcd_.row->standby, 0U);
+    EXPECT_TRUE(has_last_write(1));
+    EXPECT_EQ(full_copies(0), copy_count);
+  }
+}
+
+TEST_P(Rollback, APrimaryThatStopsInOrderKeepsWhatItsStandbyLacks) {
+  for (const bool is_orderly : {true, false}) {
+    crash({1});
+    write(0);
+    pair(0).stop();
+    if (is_orderly) ASSERT_TRUE(pair(0).save_log());
+    crash({0});
+    start(0);
+    start(1);
+    run();
+    EXPECT_TRUE(has_last_write(1));
+    EXPECT_EQ(full_copies(0), is_orderly ? 0U : 1U);
+  }
+}
+
+TEST_P(Rollback, AFormerPrimaryGetsBackTheBatchesThatItsDiskLost) {
+  const Stores synced = copy_of(disks_[0]);
+  write(0);
+  crash({0});
+  disks_[0] = synced;
+  run();
+  start(0);
+  run();
+  EXPECT_TRUE(has_last_write(0));
+  EXPECT_EQ(full_copies(1), 0U);
+}
+
+TEST_P(Rollback, AFormerPrimaryWithABatchOfItsOwnIsCopied) {
+  kv::WriteBatch batch;
+  batch.put(Bytes{0xf0}, Bytes{1});
+  const auto store = GetParam() == kChannel ? pair(0).attach(kChannel).value() : pair(0).store(GetParam());
+  ASSERT_TRUE(store->write(batch, true));
+  crash({0});
+  run();
+  write(1);
+  start(0);
+  run();
+  EXPECT_FALSE(disks_[0][GetParam()]->get(Bytes{0xf0}).value());
+  EXPECT_EQ(full_copies(1), 1U);
+}
+
+TEST_P(Rollback, AChangeToAStoppedDatabaseLeadsToAFullCopy) {
+  for (const std::uint8_t changed : {std::uint8_t{0}, std::uint8_t{1}}) {
+    crash({0, 1});
+    kv::KvStore& store = *disks_[changed][GetParam()];
+    kv::WriteBatch batch;
+    batch.put(Bytes{0xf0, changed}, Bytes{1});
+    ASSERT_TRUE(kv::WriteClaim().check(store, batch));
+    ASSERT_TRUE(store.write(batch, true));
+    start(0);
+    start(1);
+    run();
+    write(0);
+    EXPECT_EQ(disks_[1][GetParam()]->get(Bytes{0xf0, changed}).value().has_value(), changed == 0);
+    EXPECT_EQ(full_copies(0), 1U);
+  }
+}
+
+TEST_P(Rollback, ANewDatabaseNeedsAFullCopyOnlyIfItStartsWithEntries) {
+  const bool starts_empty = GetParam() == kChannel;
+  kv::WriteBatch before, after;
+  if (!starts_empty) before.put(Bytes{1}, Bytes{1});
+  after.put(Bytes{2}, Bytes{2});
+  ASSERT_TRUE(joined_[0]->write(before, true));
+  ASSERT_TRUE(pair(0).attach("peer/joined").value()->write(after, true));
+  run();
+  EXPECT_NE(etcd_.row->standby, 0U);
+  EXPECT_EQ(joined_[1]->get(Bytes{1}).value().has_value(), !starts_empty);
+  EXPECT_TRUE(joined_[1]->get(Bytes{2}).value());
+  EXPECT_EQ(full_copies(0), starts_empty ? 1U : 2U);
 }
 
 TEST_P(Rollback, APrimaryWaitsUntilItsStandbyIsPromoted) {

@@ -34,9 +34,12 @@ class Replicator::Store final : public kv::KvStore {
   kv::KvStore& local_;
 };
 
-Replicator::Replicator(const Stores& groups, std::size_t range_bytes, std::size_t window_bytes)
-    : range_bytes_(range_bytes), window_bytes_(window_bytes) {
-  for (const auto& [group, store] : groups) databases_.push_back(std::make_shared<Database>("", store, group));
+Replicator::Replicator(const Stores& groups, std::size_t range_bytes, std::size_t window_bytes, std::size_t log_bytes)
+    : range_bytes_(range_bytes), window_bytes_(window_bytes), log_(log_bytes) {
+  for (const auto& [group, store] : groups) {
+    databases_.push_back(std::make_shared<Database>("", store, group));
+    log_.restart(group, {});
+  }
 }
 
 std::unique_ptr<kv::KvStore> Replicator::store(std::size_t index) {
@@ -51,11 +54,12 @@ std::unique_ptr<kv::KvStore> Replicator::store(const std::string& name) {
   return std::make_unique<Store>(shared_from_this(), *found);
 }
 
-void Replicator::attach(const std::string& name, SharedStore store, History history) {
+void Replicator::attach(const std::string& name, SharedStore store, History history, LogTail tail) {
   const std::lock_guard lock(mutex_);
   CHECK(std::ranges::count(databases_, name, &Database::name) == 0);
   databases_.push_back(std::make_shared<Database>(name, std::move(store)));
   databases_.back()->history = std::move(history);
+  log_.restart(name, std::move(tail));
   invalidate_copy();
 }
 
@@ -66,12 +70,14 @@ void Replicator::detach(const std::string& name) {
   if (name.empty() || found == databases_.end()) return;
   detached = std::move(*found);
   databases_.erase(found);
+  log_.restart(name, {});
   invalidate_copy();
 }
 
 // A standby that counts keeps counting, so nothing that depends on a later write is sent before release().
 void Replicator::invalidate_copy() {
   channel_.reset();
+  next_missed_.reset();
   status_.is_outdated = true;
 }
 
@@ -83,10 +89,10 @@ Stores Replicator::attached() const {
   return all;
 }
 
-Replicator::Database& Replicator::find(const std::string& label) const {
+const Replicator::DatabasePtr& Replicator::find(const std::string& label) const {
   const auto found = std::ranges::find(databases_, label, &Database::label);
   CHECK(found != databases_.end());
-  return **found;
+  return *found;
 }
 
 Lineage Replicator::copy_lineage() const {
@@ -107,17 +113,17 @@ void Replicator::set_generation(std::uint64_t generation) {
 
 void Replicator::set_history(const std::string& database, History history) {
   const std::lock_guard lock(mutex_);
-  find(database).history = std::move(history);
+  find(database)->history = std::move(history);
 }
 
 bool Replicator::set_count(const std::string& database, const WriteCount& count) {
   const std::lock_guard lock(mutex_);
-  return std::exchange(find(database).history.count, count) != count;
+  return std::exchange(find(database)->history.count, count) != count;
 }
 
 std::unique_lock<std::mutex> Replicator::pause_writes(const std::string& database) {
   std::unique_lock lock(mutex_);
-  std::mutex& writing = find(database).writing;
+  std::mutex& writing = find(database)->writing;
   lock.unlock();
   return std::unique_lock(writing);
 }
@@ -129,16 +135,21 @@ Result<void> Replicator::write(const DatabasePtr& database, const kv::WriteBatch
     lock.unlock();
     const std::lock_guard writing(database->writing);
     lock.lock();
-    const WriteCount count{database->history.count.written + 1, database->history.count.confirmed};
+    // A batch whose write has failed may still reappear after a crash, so its number is not used again.
+    const WriteCount count{std::max(database->history.count.written, database->attempted) + 1,
+                           database->history.count.confirmed};
+    database->attempted = count.written;
     lock.unlock();
     kv::WriteBatch counted = batch;
     put_write_count(counted, count);
     TRY(database->store->write(counted, false));
+    LogEntry entry = log_entry_for(*database, batch, count.written);
     lock.lock();
     database->history.count.written = count.written;
     if (!status_.counts) database->replicated = count.written;
     if (held_) held_->push_back({database, batch, count.written});
-    else send(database, batch, count.written);
+    else if (!next_missed_) send(database, batch, count.written);
+    add_to_log(database, std::move(entry));
   }
   return sync ? sync_database(database) : Result<void>();
 }
@@ -164,38 +175,46 @@ Result<void> Replicator::sync_database(const DatabasePtr& database) {
 }
 
 void Replicator::send(const DatabasePtr& database, const kv::WriteBatch& batch, std::uint64_t number, Rows message) {
-  const auto position = std::ranges::find(databases_, database);
-  if (!channel_ || position == databases_.end()) return;
-  message.copy = status_.copy;
-  message.sequence = ++status_.sent;
-  message.store = static_cast<std::uint16_t>(position - databases_.begin());
+  if (!channel_) return;
   message.forgotten_below = database->store->forgotten_below();
-  database->sent = {number, std::min(number, database->history.count.confirmed)};
-  message.count = database->sent;
-  if (message.sequence == 1) message.lineage = copy_lineage();
-  if (message.sequence == 1 && !databases_.back()->name.empty()) {
-    message.attached.emplace();
-    for (const DatabasePtr& one : databases_)
-      if (!one->name.empty()) message.attached->push_back(one->name);
-  }
   message.rows.reserve(batch.count());
-  const bool is_transferred = complete_at_ && message.sequence > *complete_at_;
+  const bool is_transferred = complete_at_ && status_.sent >= *complete_at_;
   const bool omits_checkpoints = status_.omits_checkpoints && is_transferred && database->has_sent_tries;
-  std::size_t bytes = 0;
   batch.for_each([&](BytesView key, const std::optional<BytesView>& value) {
     if (key.front() == kv::kFormatTag) return;  // Each process sets the format of its own databases.
     if (omits_checkpoints && ledger::is_checkpoint_row(key, !value)) return;
     if (database->name.empty() && ledger::is_checkpoint_record(key)) database->has_sent_tries = true;
     message.rows.push_back({key, value});
-    bytes += key.size() + (value ? value->size() : 0);
   });
+  transmit(database, number, std::move(message));
+}
+
+void Replicator::transmit(const DatabasePtr& database, std::uint64_t number, Rows message) {
+  const auto position = std::ranges::find(databases_, database);
+  if (position == databases_.end()) return;
+  message.copy = status_.copy;
+  message.sequence = ++status_.sent;
+  message.store = static_cast<std::uint16_t>(position - databases_.begin());
+  database->sent = {number, std::min(number, database->history.count.confirmed)};
+  message.count = database->sent;
+  if (message.sequence == 1) message.lineage = copy_lineage();
+  if (message.sequence == 1) message.copy_reason = copy_reason_;
+  if (message.sequence == 1 && !databases_.back()->name.empty()) {
+    message.attached.emplace();
+    for (const DatabasePtr& one : databases_)
+      if (!one->name.empty()) message.attached->push_back(one->name);
+  }
+  std::size_t bytes = 0;
+  for (const auto& [key, value] : message.rows) bytes += key.size() + (value ? value->size() : 0);
+  sent_bytes_ += bytes;
   unacknowledged_.push_back({bytes, database, number});
   status_.unacknowledged_bytes += bytes;
   status_.is_window_full = status_.unacknowledged_bytes > window_bytes_;
   ReplicationWire::notify(*channel_, message);
 }
 
-void Replicator::begin(std::shared_ptr<port::Channel> channel, std::uint64_t copy, bool omits_checkpoints) {
+void Replicator::begin(std::shared_ptr<port::Channel> channel, std::uint64_t copy, bool omits_checkpoints,
+                       const std::optional<Holdings>& holdings) {
   next_store_ = 0;
   next_key_.clear();
   last_ranges_ = {};
@@ -206,12 +225,19 @@ void Replicator::begin(std::shared_ptr<port::Channel> channel, std::uint64_t cop
   for (const DatabasePtr& database : databases_) database->has_sent_tries = false;
   unacknowledged_.clear();
   complete_at_.reset();
+  next_missed_.reset();
+  copy_reason_ = find_obstacle(holdings).value_or("");
+  if (!copy_reason_.empty()) return;
+  next_missed_ = log_.first_index();
+  for (const DatabasePtr& database : databases_) database->sent = {holdings->batch_of(database->label())};
+  transmit(databases_.front(), databases_.front()->sent.written, {.catches_up = true});
 }
 
 Result<bool> Replicator::send_range() {
   DatabasePtr database;
   {
     const std::lock_guard lock(mutex_);
+    if (channel_ && copy_reason_.empty()) return continue_catch_up();
     if (!channel_ || next_store_ == databases_.size() || status_.acknowledged < last_ranges_.front()) return false;
     database = databases_[next_store_];
   }
@@ -267,7 +293,8 @@ void Replicator::send_heartbeat() {
   for (const DatabasePtr& database : databases_)
     if (status_.counts && database->sent.confirmed != database->history.count.confirmed)
       send(database, {}, database->history.count.written);
-  send(databases_.front(), {}, databases_.front()->history.count.written);
+  const DatabasePtr& first = databases_.front();
+  send(first, {}, next_missed_ ? first->sent.written : first->history.count.written);
 }
 
 void Replicator::acknowledge(const Stored& stored) {
@@ -279,6 +306,7 @@ void Replicator::acknowledge(const Stored& stored) {
       status_.unacknowledged_bytes -= message.bytes;
       if (const DatabasePtr database = message.database.lock()) {
         database->replicated = std::max(database->replicated, message.number);
+        database->acknowledged = message.number;
         database->confirm();
       }
       unacknowledged_.pop_front();
@@ -320,6 +348,7 @@ void Replicator::call_waiters() {
 void Replicator::end() {
   const std::lock_guard lock(mutex_);
   channel_.reset();
+  next_missed_.reset();
   status_.copy = 0;
   status_.is_in_sync = false;
   status_.unacknowledged_bytes = 0;
@@ -343,6 +372,16 @@ void Replicator::release() {
 Replicator::Status Replicator::status() const {
   const std::lock_guard lock(mutex_);
   return status_;
+}
+
+std::string Replicator::copy_reason() const {
+  const std::lock_guard lock(mutex_);
+  return copy_reason_;
+}
+
+std::uint64_t Replicator::sent_bytes() const {
+  const std::lock_guard lock(mutex_);
+  return sent_bytes_;
 }
 
 }  // namespace hanse::failover

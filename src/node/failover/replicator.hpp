@@ -1,10 +1,12 @@
 // SPDX-License-Identifier: Apache-2.0
 // Copyright the Hanse authors
 // The primary's side of replication. Each write batch is sent to the standby while the local disk syncs. A standby
-// starts with a full transfer of key ranges. New batches are interleaved with the ranges, so no backlog builds up.
+// starts with the batches that it has missed, if the log still has them (catch_up_log.hpp). New batches queue behind
+// those, and each makes room by sending twice its size. Otherwise the standby starts with a full transfer of key
+// ranges. New batches are interleaved with the ranges, so no backlog builds up.
 //
-// Once the transfer is complete, the standby "counts": when_replicated() waits for it, even after it is lost, until
-// release(). Thread-safe, but one thread must make all calls to begin, send_range, send_heartbeat, end and release.
+// Once either is complete, the standby "counts": when_replicated() waits for it, even after it is lost, until
+// release(). Thread-safe, but one thread must make all calls from begin() to release().
 //
 // A write waits while too much is unacknowledged, so a slow standby slows the primary down instead of falling behind.
 //
@@ -22,7 +24,7 @@
 #include <map>
 #include <mutex>
 
-#include "node/failover/messages.hpp"
+#include "node/failover/catch_up_log.hpp"
 #include "storage/kv/kv_store.hpp"
 
 namespace hanse::failover {
@@ -30,15 +32,19 @@ namespace hanse::failover {
 using SharedStore = std::shared_ptr<kv::KvStore>;  // Shared with a group's ledger, whose readers may outlive the pair.
 using Stores = std::map<std::string, SharedStore>;
 
+inline constexpr std::size_t kWindowBytes = 64U << 20;
+
 // Shared by its pair, its stores and its link.
 class Replicator : public std::enable_shared_from_this<Replicator> {
  public:
-  Replicator(const Stores& groups, std::size_t range_bytes, std::size_t window_bytes = 64U << 20);
+  Replicator(const Stores& groups, std::size_t range_bytes, std::size_t window_bytes = kWindowBytes,
+             std::size_t log_bytes = 0);
 
   std::unique_ptr<kv::KvStore> store(std::size_t index);        // Returns a wrapper that replicates the group's writes.
   std::unique_ptr<kv::KvStore> store(const std::string& name);  // The same for an attached database, or null.
   // The name must be new and not empty.
-  void attach(const std::string& name, SharedStore store, History history = unknown_history(kEveryTerm));
+  void attach(const std::string& name, SharedStore store, History history = unknown_history(kEveryTerm),
+              LogTail tail = {});
   void detach(const std::string& name);
   Stores attached() const;
   void when_replicated(std::move_only_function<void()> then);  // See KvStore::when_replicated().
@@ -50,9 +56,17 @@ class Replicator : public std::enable_shared_from_this<Replicator> {
   bool set_count(const std::string& database, const WriteCount& count);  // Returns true if that is a change.
   std::unique_lock<std::mutex> pause_writes(const std::string& database);
 
-  // Requires that no standby counts.
-  void begin(std::shared_ptr<port::Channel> channel, std::uint64_t copy, bool omits_checkpoints = false);
-  // Sends the next range. Returns false if there is no standby, the transfer is complete, or the window is full.
+  // Replaces what the log has of a database, while nothing is written or sent. Errors: io, corrupt.
+  Result<void> restart_log(const std::string& database, LogTail tail);
+  // Logs a batch that this process has received as a standby. The caller holds pause_writes().
+  void log_received(const std::string& database, const kv::WriteBatch& batch, std::uint64_t number);
+  LogTail unacknowledged_tail(const std::string& database, std::size_t bytes_max) const;
+
+  // Starts a catch-up if that is possible, and otherwise a full transfer. Requires that no standby counts.
+  void begin(std::shared_ptr<port::Channel> channel, std::uint64_t copy, bool omits_checkpoints = false,
+             const std::optional<Holdings>& holdings = {});
+  // Sends the next range, or as many missed batches. Returns false if there is no standby, the transfer is complete, or
+  // enough is in flight.
   Result<bool> send_range();
   void send_heartbeat();
   void acknowledge(const Stored& stored);
@@ -70,6 +84,8 @@ class Replicator : public std::enable_shared_from_this<Replicator> {
     bool omits_checkpoints = false;
   };
   Status status() const;
+  std::string copy_reason() const;   // Why the last copy began with a full transfer. Empty after a catch-up.
+  std::uint64_t sent_bytes() const;  // The keys and values of all copies.
 
  private:
   class Store;
@@ -82,7 +98,10 @@ class Replicator : public std::enable_shared_from_this<Replicator> {
     History history = unknown_history(kEveryTerm);
     std::uint64_t synced = 0, replicated = 0;  // The last such batches. The lower one is confirmed.
     WriteCount sent = {};
+    std::uint64_t acknowledged = 0;  // The last batch that any standby has stored.
+    std::uint64_t attempted = 0;     // The last batch that was written, or could not be.
     bool has_sent_tries = false;  // In this copy.
+    bool has_tries = false;       // It changes only under both mutexes.
 
     const std::string& label() const { return name.empty() ? group : name; }
     void confirm() { history.count.confirmed = std::max(history.count.confirmed, std::min(synced, replicated)); }
@@ -105,11 +124,22 @@ class Replicator : public std::enable_shared_from_this<Replicator> {
   Result<void> write(const DatabasePtr& database, const kv::WriteBatch& batch, bool sync);
   Result<void> sync_database(const DatabasePtr& database);
   void call_waiters();
-  // The caller of the next four holds mutex_. `number` is that of the last batch whose effects the message has.
+  struct LogEntry {
+    std::optional<LoggedBatch> batch;  // Absent if nothing in it is replicated.
+    bool has_tries = false;            // Whether the database has them afterwards.
+  };
+  // The caller holds the database's `writing`.
+  static LogEntry log_entry_for(const Database& database, const kv::WriteBatch& batch, std::uint64_t number);
+  // The caller of the remaining functions holds mutex_. `number` is that of the last batch whose effects a message has.
+  void add_to_log(const DatabasePtr& database, LogEntry entry);
+  std::optional<std::string> find_obstacle(const std::optional<Holdings>& holdings) const;
+  void send_missed(std::size_t bytes_min);
+  bool continue_catch_up();
+  void transmit(const DatabasePtr& database, std::uint64_t number, Rows message);
   void send(const DatabasePtr& database, const kv::WriteBatch& batch, std::uint64_t number, Rows message = {});
   void invalidate_copy();
   Lineage copy_lineage() const;
-  Database& find(const std::string& label) const;
+  const DatabasePtr& find(const std::string& label) const;
 
   const std::size_t range_bytes_, window_bytes_;
   std::size_t next_store_ = 0;  // With next_key_, the position of the transfer.
@@ -122,7 +152,10 @@ class Replicator : public std::enable_shared_from_this<Replicator> {
   std::condition_variable window_opened_;
   std::shared_ptr<port::Channel> channel_;
   Status status_;
-  std::uint64_t generation_ = 0;
+  std::uint64_t generation_ = 0, sent_bytes_ = 0;
+  CatchUpLog log_;
+  std::optional<std::uint64_t> next_missed_;  // The index in the log at which a catch-up continues.
+  std::string copy_reason_;
   std::deque<Unacknowledged> unacknowledged_;
   // Batches newer than the range being read. They are sent after the range, which would otherwise overwrite them.
   std::optional<std::vector<Held>> held_;

@@ -7,7 +7,9 @@
 #include <thread>
 
 #include "base/prng.hpp"
+#include "base/temporary_folder.hpp"
 #include "node/failover/apply_rows.hpp"
+#include "node/failover/mark.hpp"
 #include "storage/kv/packed_rows.hpp"
 
 namespace hanse::failover {
@@ -21,10 +23,10 @@ std::map<Bytes, Bytes> rows_in(const kv::KvStore& store) {
   return rows;
 }
 
-kv::WriteBatch random_batch(Prng& prng) {
+kv::WriteBatch random_batch(Prng& prng, std::uint64_t tag_count = 255) {
   kv::WriteBatch batch;
   for (int count = 0; count < 8; ++count) {
-    const Bytes key{static_cast<std::uint8_t>(prng.below(255)), static_cast<std::uint8_t>(prng.below(3))};
+    const Bytes key{static_cast<std::uint8_t>(prng.below(tag_count)), static_cast<std::uint8_t>(prng.below(3))};
     if (prng.chance(1, 4)) batch.erase(key);
     else batch.put(key, Bytes(prng.below(20), static_cast<std::uint8_t>(prng.next())));
   }
@@ -80,6 +82,38 @@ TEST_F(Replicated, ACopyBesideWritersEndsWithTheSameRows) {
     replicator->end();
     replicator->release();
   }
+}
+
+TEST_F(Replicated, ACatchUpKeepsItsPlaceInAFullLogAndEndsUnderLoad) {
+  Prng prng(6);
+  replicator = std::make_shared<Replicator>(Stores{{"a", stores[0]}, {"b", stores[1]}}, 200, kWindowBytes, 20'000);
+  const auto write = [&](int count) {
+    for (; count > 0; --count) EXPECT_TRUE(replicator->store(prng.below(2))->write(random_batch(prng, 0x80), false));
+  };
+  write(60);
+  replicator->begin(channel, 1, false, Holdings());
+  ASSERT_EQ(replicator->copy_reason(), "");
+  write(1'000);
+  EXPECT_EQ(rows_in(*copies[0]), rows_in(*stores[0]));
+  ASSERT_TRUE(replicator->send_range().value());
+  acknowledge();
+  EXPECT_TRUE(replicator->status().is_in_sync);
+  EXPECT_EQ(rows_in(*copies[1]), rows_in(*stores[1]));
+}
+
+TEST(CatchUpLog, ATailIsCompleteFromItsStart) {
+  CatchUpLog log(10'000);
+  for (const char* name : {"a", "b"}) log.restart(name, {});
+  for (std::uint64_t number = 1; number <= 20; ++number)
+    for (const char* name : {"a", "b"}) log.add(name, {number, 0, Bytes(872)});
+  log.trim();
+  const auto range_of = [&](std::uint64_t after, std::size_t bytes_max) {
+    const LogTail tail = log.tail_of("a", after, bytes_max);
+    return std::pair<int, int>(tail.after, tail.batches.size());
+  };
+  EXPECT_EQ(range_of(0, 100'000), std::pair(15, 5));
+  EXPECT_EQ(range_of(17, 100'000), std::pair(17, 3));
+  EXPECT_EQ(range_of(0, 2'500), std::pair(18, 2));
 }
 
 TEST_F(Replicated, AStandbyThatCountsIsWaitedForUntilItIsReleased) {
@@ -176,6 +210,29 @@ TEST_F(Replicated, ACopyCoversTheAttachedDatabasesAndNoDetachedOne) {
   ASSERT_TRUE(kept->write(raises_format, false));
   ASSERT_TRUE(removed->write(random_batch(prng), false));
   EXPECT_EQ(rows_in(*copies[2]), rows_in(*kept));
+}
+
+TEST(OutsideChanges, AreOnlyWritesOfAnOpenerThatHasNotClaimedTheDatabase) {
+  const TemporaryFolder folder("claim");
+  const auto open = [&] { return kv::open_rocksdb(folder.path()).value(); };
+  const auto last_batch = [&] {
+    const auto store = open();
+    EXPECT_TRUE(record_outside_changes(*store, 9));
+    return read_history(*store, 0).value().count.written;
+  };
+  kv::WriteBatch batch;
+  batch.put(Bytes{1}, Bytes{1});
+  History history = unknown_history(0);
+  begin_timeline(history, 7, 1);
+  {
+    const auto store = open();
+    ASSERT_TRUE(write_mark(*store, {.timelines = history.timelines}, WriteCount{5}));
+    ASSERT_TRUE(store->write(batch, true));
+  }
+  EXPECT_EQ(last_batch(), 5U);
+  ASSERT_TRUE(open()->write(batch, true));
+  EXPECT_EQ(last_batch(), 6U);
+  EXPECT_EQ(last_batch(), 6U);
 }
 
 TEST(ReceiveRows, RefusesRowsOutOfPlace) {

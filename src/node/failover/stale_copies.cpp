@@ -7,7 +7,6 @@
 #include "storage/kv/format.hpp"
 
 namespace hanse::failover {
-namespace {
 
 Result<bool> has_replicated_rows(const kv::KvStore& store) {
   bool has_rows = false;
@@ -17,8 +16,6 @@ Result<bool> has_replicated_rows(const kv::KvStore& store) {
   }));
   return has_rows;
 }
-
-}  // namespace
 
 std::optional<std::string> why_stale(const Lineage& own, const Testimony& testimony) {
   const auto missing = find_missing(own, testimony.report);
@@ -38,11 +35,14 @@ Result<void> Pair::Impl::load_histories() {
     generation = std::max(generation, mark.generation);
     if (mark.objection) objection = mark.objection;
     replicator->set_history(group, history);
+    LogTail tail = TRY(load_log_tail(*store, group, history));
+    TRY(replicator->restart_log(group, std::move(tail)));
   }
   replicator->set_generation(generation);
   for (const auto& [name, store] : are_outdated ? replicator->attached() : Stores()) {
     TRY(erase_mark(*store));
     replicator->set_history(name, unknown_history(kEveryTerm));
+    TRY(replicator->restart_log(name, {}));
   }
   return {};
 }
@@ -59,6 +59,7 @@ Result<void> Pair::Impl::write_group_histories(const Lineage& lineage, StoreMark
     mark.generation = lineage.generation;
     mark.timelines = history.timelines;
     mark.objection.reset();
+    const auto paused = replicator->pause_writes(group);
     TRY(write_mark(*store, mark, history.count));
     replicator->set_history(group, history);
   }

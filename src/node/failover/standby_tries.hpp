@@ -1,8 +1,8 @@
 // SPDX-License-Identifier: Apache-2.0
 // Copyright the Hanse authors
 // Keeps a standby's state tries up to date (storage/ledger/trie_follower.hpp). It has a strand of its own, so no
-// acknowledgement waits for a trie. The tries belong to one copy: they start when its transfer is complete, and end
-// when the next copy overwrites the databases or the process becomes primary.
+// acknowledgement waits for a trie. The tries start with a catch-up or after a full transfer, and end when a full
+// transfer overwrites the databases or the process becomes primary.
 //
 // take() is thread-safe. Call the other functions on the pair's strand, or after that has stopped.
 #pragma once
