@@ -214,6 +214,8 @@ Result<std::unique_ptr<Console>> Console::start(NodeContext node) {
   return std::unique_ptr<Console>(new Console(std::make_unique<Impl>(std::move(node), std::move(tls))));
 }
 
+Database& Console::database() { return *impl_->database; }
+
 rpc::Pages Console::pages() { return {std::bind_front(&Impl::handle, impl_.get()), kRequestBytesMax, impl_->tls}; }
 
 void Console::reload() {

@@ -9,6 +9,8 @@
 
 namespace hanse::console {
 
+class Database;
+
 class Console {
  public:
   // Fails if the certificate cannot be loaded. If the database cannot be opened, the console raises an alert and uses
@@ -16,6 +18,7 @@ class Console {
   static Result<std::unique_ptr<Console>> start(NodeContext node);
   ~Console();
 
+  Database& database();
   rpc::Pages pages();  // The server that uses the result must stop before the console.
   // Reloads the certificate for browsers. Returns null if none is configured.
   Result<std::shared_ptr<const net::TlsContext>> read_tls() const;

@@ -69,6 +69,23 @@ TEST(LoginThrottle, AnOwnLoginDoesNotForgiveGuessesAtOthers) {
   EXPECT_EQ(guesses, 5);
 }
 
+TEST(SharedTables, AreReplacedCompletelyOrNotAtAll) {
+  const auto from = Database::open("").value(), to = Database::open("").value();
+  EXPECT_EQ(from->export_shared().value(), std::nullopt);
+  ASSERT_TRUE(from->run("INSERT INTO rules VALUES ('slow', 'latency_ms', '>', 0.1, NULL)"));
+  ASSERT_TRUE(to->run("INSERT INTO users VALUES ('old', 'admin', 'hash')"));
+  const std::string text = from->export_shared().value().value(), before = to->export_shared().value().value();
+  for (const char* damaged : {"", "[]", R"({"users":[]})", R"({"users":[],"rules":[{"name":[]}]})"}) {
+    EXPECT_FALSE(to->import_shared(damaged, true));
+    EXPECT_EQ(to->export_shared().value(), before);
+  }
+  ASSERT_TRUE(to->import_shared(text, true));
+  EXPECT_EQ(to->export_shared().value(), text);
+  EXPECT_EQ(to->run("SELECT group_concat(data) AS data FROM replaced_data").value().at(0).at("data"), before);
+  ASSERT_TRUE(from->run("DELETE FROM rules"));
+  EXPECT_FALSE(from->export_shared().value().value().contains("slow"));
+}
+
 TEST(Users, ASessionEndsWithItsTimeAndItsUser) {
   const auto database = Database::open("").value();
   Users users(*database);

@@ -9,6 +9,7 @@
 #include "base/hex.hpp"
 #include "keys/encryption/file_stream.hpp"
 #include "os/files.hpp"
+#include "server/console/shared_tables.hpp"
 #include "sqlite/statements.hpp"
 
 namespace hanse::console {
@@ -149,10 +150,27 @@ Result<Json> Database::run(std::string_view statement, std::initializer_list<Jso
   bool is_read_only = false;
   auto rows = sqlite::run_statement(handle_, statement, {values.begin(), values.size()}, &is_read_only);
   if (!rows) return fail(Code::io, "{}: {}", path_, rows.error().text);
+  if (!is_read_only && names_shared_table(statement)) is_export_current_ = false;
   if (!is_encrypted_ || is_read_only) return rows;
   const bool is_due = sqlite3_total_changes64(handle_) != changes_before && !statement.contains(" samples ");
   TRY(save_encrypted(is_due));
   return rows;
+}
+
+// A standby runs no other statement, so this is also where it follows a key rotation.
+Result<std::optional<std::string>> Database::export_shared() {
+  const std::lock_guard lock(mutex_);
+  if (!is_export_current_) exported_ = TRY(export_shared_tables(handle_));
+  is_export_current_ = true;
+  if (is_encrypted_) std::ignore = save_encrypted(false);  // `hanse encryption status` shows an unfinished rotation.
+  return exported_;
+}
+
+Result<void> Database::import_shared(const std::string& text, bool keeps_old) {
+  const std::lock_guard lock(mutex_);
+  is_export_current_ = false;
+  TRY(import_shared_tables(handle_, text, keeps_old));
+  return is_encrypted_ ? save_encrypted(true) : Result<void>();
 }
 
 }  // namespace hanse::console

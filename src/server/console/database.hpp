@@ -8,6 +8,7 @@
 #include <chrono>
 #include <memory>
 #include <mutex>
+#include <optional>
 
 #include "server/console/json.hpp"
 
@@ -24,6 +25,13 @@ class Database {
   // Runs one statement with `values` bound to ?1, ?2, … Returns an array with one object per row. Errors: io.
   Result<Json> run(std::string_view statement, std::initializer_list<Json> values = {});
 
+  // Returns the tables that a failover pair shares (shared_data.hpp) as one text, or nothing if they have never had a
+  // row. Errors: io, too_large.
+  Result<std::optional<std::string>> export_shared();
+  // Replaces those tables, all or nothing, and ends the sessions of local users. With `keeps_old`, it saves their old
+  // text in the table replaced_data. Errors: io, bad_encoding, corrupt, not_supported.
+  Result<void> import_shared(const std::string& text, bool keeps_old);
+
  private:
   Database() = default;
   Error last_error() const;
@@ -36,6 +44,8 @@ class Database {
   bool is_encrypted_ = false;
   std::string saved_under_;  // the id of the key
   std::int64_t saved_changes_ = 0;
+  std::optional<std::string> exported_;
+  bool is_export_current_ = false;
   std::chrono::steady_clock::time_point saved_at_;
 };
 
