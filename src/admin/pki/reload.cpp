@@ -46,8 +46,8 @@ void sync_standby(const std::string& node_folder, CertificateReport& report) {
   if (config->failover.sync_config && has_remote_member(*config)) {
     report.next.push_back(fmt::format(
         "the other process of {} is on another machine. Unless it runs an older release, it receives CAs, revocation "
-        "lists, settings and the access policy automatically. It STILL USES THE OLD FILES for certificates, keys and "
-        "groups: if these changed, copy them there and send it SIGHUP",
+        "lists, settings, the access policy and a renewed node certificate automatically. It STILL USES THE OLD FILES "
+        "for other certificates, keys and groups: copy those that `hanse site status` lists, and send it SIGHUP",
         config->name));
     return;
   }

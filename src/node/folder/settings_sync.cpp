@@ -12,6 +12,8 @@ namespace {
 
 namespace fs = std::filesystem;
 
+constexpr const char* kConsoleData = "console data";
+
 Result<void> write_with_directories(const fs::path& path, std::string_view text, unsigned mode) {
   std::error_code ignored;  // The write reports it.
   if (fs::create_directories(path.parent_path(), ignored)) TRY(sync_path(path.parent_path().parent_path()));
@@ -32,8 +34,11 @@ Result<void> carry_out(const PlannedWrite& write) {
 
 }  // namespace
 
-SettingsSync::SettingsSync(NodeConfig config, Log log)
-    : config_(std::move(config)), log_(std::move(log)), directory_(fs::path(config_.folder) / "config-sync") {
+SettingsSync::SettingsSync(NodeConfig config, Log log, std::optional<ConsoleData> console)
+    : config_(std::move(config)),
+      log_(std::move(log)),
+      directory_(fs::path(config_.folder) / "config-sync"),
+      console_(std::move(console)) {
   const std::string path = directory_ + "/versions";
   if (!path_exists(path)) return;
   const auto saved = read_small_file(path);
@@ -72,12 +77,17 @@ bool SettingsSync::update(TimeMs now_ms, bool is_primary, bool is_forced) {
   Errors errors;
   const bool has_changed = apply_offer(is_primary, errors);
   for (const auto& [name, value] : snapshot_.values) versions_.observe(name, value, is_node_directory);
+  auto console_data = exchange_console_data(is_primary);
+  if (!console_data)
+    errors[kConsoleData] = "cannot exchange the console's data with the other process: " + console_data.error().text;
   if (const auto saved = save_versions(); !saved)
     errors[""] = "cannot save the versions of the shared settings: " + saved.error().text;
   report(std::move(errors));
   offer_ = {.is_primary = is_primary, .revocation_lists = snapshot_.revocation_lists};
   for (const auto& [name, value] : snapshot_.values)
     offer_.settings.push_back({name, value, versions_.version_of(name)});
+  if (console_data && *console_data)
+    offer_.settings.push_back({kConsoleData, std::move(*console_data), versions_.version_of(kConsoleData)});
   return has_changed;
 }
 
@@ -124,6 +134,26 @@ Result<bool> SettingsSync::merge_revocation_lists() {
   }
   if (!writes.empty()) snapshot_.revocation_lists = read_shared_revocation_lists(config_);
   return !writes.empty();
+}
+
+// A new or lost database offers nothing, so it never empties the other one.
+Result<failover::SettingValue> SettingsSync::exchange_console_data(bool is_primary) {
+  if (!console_) return failover::SettingValue();
+  auto own = TRY(console_->read());
+  if (own) versions_.observe(kConsoleData, own, !config_.failover.begins_as_standby);
+  const auto offered = std::ranges::find(received_.settings, kConsoleData, &failover::OfferedSetting::name);
+  if (offered == received_.settings.end() || !offered->value) return own;
+  if (own != offered->value) {
+    if (own && !versions_.should_take(*offered, received_.is_primary && !is_primary)) return own;
+    const bool loses_edits = own && !versions_.is_shared(kConsoleData);
+    TRY(console_->write(*offered->value, loses_edits));
+    if (loses_edits)
+      log_.warn(
+          "the other process's console data replaces changes that only this process had; they are saved in the "
+          "table replaced_data of the console's database");
+  }
+  versions_.agree(*offered);
+  return offered->value;
 }
 
 // The copy is named after its content, so a write that keeps failing does not fill the disk with copies.

@@ -16,12 +16,18 @@
 
 namespace hanse::node {
 
+// The console's users, labels, contracts and alert settings, which are exchanged like one setting.
+struct ConsoleData {
+  std::function<Result<failover::SettingValue>()> read;  // Returns nothing if the console has never had any.
+  std::function<Result<void>(const std::string& value, bool keeps_old)> write;
+};
+
 class SettingsSync {
  public:
   // Files count as edited once they have been unchanged for this long, so that half of a change is not sent.
   static constexpr TimeMs kSettleMs = 500;
 
-  SettingsSync(NodeConfig config, Log log);
+  SettingsSync(NodeConfig config, Log log, std::optional<ConsoleData> console = {});
 
   void receive(failover::SettingsOffer offer) { received_ = std::move(offer); }
   // Reads the files, applies the last received offer and refreshes offer(). With `is_forced` it does not wait for edits
@@ -43,6 +49,7 @@ class SettingsSync {
   bool apply_offer(bool is_primary, Errors& errors);
   Result<void> take_setting(const failover::OfferedSetting& offered);
   Result<bool> merge_revocation_lists();
+  Result<failover::SettingValue> exchange_console_data(bool is_primary);  // Returns what this process has afterwards.
   Result<void> keep_copy(const PlannedWrite& write, const std::string& name) const;
   Result<void> save_versions();
   void report(Errors errors);
@@ -50,6 +57,7 @@ class SettingsSync {
   NodeConfig config_;  // The last valid config.ini.
   const Log log_;
   const std::string directory_;
+  const std::optional<ConsoleData> console_;
   failover::SettingVersions versions_;
   Bytes saved_versions_;
   Snapshot snapshot_;

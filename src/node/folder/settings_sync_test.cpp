@@ -43,7 +43,14 @@ struct SyncedProcess {
   }
   void set(const ConfigEdit& edit) const { write("config.ini", edit_config(read("config.ini"), "", {edit}).value()); }
   NodeConfig config() const { return load_node_config(folder.path()).value(); }
-  void restart() { sync.emplace(config(), Log()); }
+  void restart() {
+    const auto store = [this](const std::string& value, bool keeps_old) {
+      if (keeps_old) replaced_console_data = console_data;
+      console_data = value;
+      return Result<void>();
+    };
+    sync.emplace(config(), Log(), ConsoleData{[this] { return Result<failover::SettingValue>(console_data); }, store});
+  }
   std::string problems() const {
     std::string text;
     for (const port::Problem& problem : sync->problems()) text += problem.text + '\n';
@@ -58,6 +65,7 @@ struct SyncedProcess {
   }
 
   TemporaryFolder folder{"sync"};
+  failover::SettingValue console_data, replaced_console_data;
   std::optional<SettingsSync> sync;
 };
 
@@ -118,6 +126,39 @@ TEST_F(SyncedPair, AnEditSpreadsFromEitherProcessInEitherRole) {
     }
   EXPECT_EQ(node_.replaced_texts() + standby_.replaced_texts(), "");
   EXPECT_PRED_FORMAT2(IsSubstring, "# An operator's comment.", node_.read("config.ini"));
+}
+
+TEST_F(SyncedPair, ConsoleDataSurvivesANewDatabaseAndAConflictKeepsTheLoser) {
+  primary_ = &standby_;
+  standby_.console_data = "first";
+  exchange();
+  EXPECT_EQ(node_.console_data, "first");
+  standby_.console_data.reset();
+  exchange();
+  EXPECT_EQ(standby_.console_data, "first");
+  EXPECT_EQ(node_.replaced_console_data, std::nullopt);
+  node_.console_data = "unsent";
+  standby_.console_data = "second";
+  exchange();
+  EXPECT_EQ(node_.console_data, "second");
+  EXPECT_EQ(node_.replaced_console_data, "unsent");
+}
+
+TEST_F(SyncedPair, ANodeCertificateSpreadsOnlyIfItIsUsable) {
+  exchange();
+  const std::string request = x509::make_request("node0", node_.read("conf/tls.key")).value();
+  const auto renew = [&](const x509::Identity& authority) {
+    return x509::answer_request(authority, request, "node0", x509::Usage::node, kSyncTestValidity).value();
+  };
+  const std::string renewed = renew(ca_);
+  const std::string of_other_key = x509::issue(ca_, "node0", x509::Usage::node, kSyncTestValidity).value().certificate;
+  for (const auto& [text, problem] :
+       {std::pair(renewed, ""), {renew(other_ca_), "no CA in"}, {of_other_key, "another key"}}) {
+    node_.write("conf/tls.crt", text);
+    exchange();
+    EXPECT_EQ(standby_.read("conf/tls.crt"), renewed);
+    EXPECT_PRED_FORMAT2(IsSubstring, problem, standby_.problems());
+  }
 }
 
 TEST_F(SyncedPair, AProcessThatWasAwayUndoesNothing) {

@@ -10,6 +10,7 @@
 #include "access/rpc/facades.hpp"
 #include "base/config_file.hpp"
 #include "base/text_encoding.hpp"
+#include "crypto/x509/x509_keys.hpp"
 #include "keys/certificate_files.hpp"
 #include "keys/encryption/encrypted_pem.hpp"
 #include "keys/pem_file.hpp"
@@ -25,6 +26,7 @@ namespace fs = std::filesystem;
 using failover::SettingValue;
 
 constexpr std::string_view kPolicyFilePrefix = "policy file ";
+constexpr const char* kNodeCertificate = "[p2p] certificate";
 constexpr std::string_view kSameFilePrefix = "same file as ";  // The value of a key that names an earlier key's file.
 
 struct SharedFile {
@@ -181,6 +183,21 @@ Result<void> check_bundle(const NodeConfig& config, const SharedFile& file, cons
               config.gateway.cert_file);
 }
 
+// A renewal keeps the key. The certificate must be usable here, or it would take this process off the network.
+Result<void> plan_node_certificate(const NodeConfig& config, const std::string& saved, PlannedWrites& writes) {
+  const gateway::GatewayConfig& p2p = config.gateway;
+  net::TlsFiles files{.authorities = {p2p.ca_file}, .certificate = {p2p.cert_file}, .key = {p2p.key_file}};
+  files.authorities.text = TRY(read_pem_file(p2p.ca_file));
+  files.certificate.text = TRY(decode_text(saved, p2p.cert_file));
+  files.key.text = TRY(read_open_key_file(p2p.key_file));
+  if (!x509::certifies_key(files.certificate.text, files.key.text))
+    return fail(Code::bad_certificate, "it is for another key than {}; copy both files", p2p.key_file);
+  const auto tls = TRY(net::TlsContext::from(std::move(files), net::TlsPeers::nodes));
+  if (!tls->is_own_authority_known()) return fail(Code::bad_certificate, "no CA in {} has issued it", p2p.ca_file);
+  writes.push_back({p2p.cert_file, saved, kPublicMode});
+  return {};
+}
+
 Result<void> check_client_ports(const NodeConfig& config) {
   return rpc::check_clients_secured(config.rpc, !config.rpc.access_policy_file.empty(),
                                     !config.rpc.web3_cert_file.empty());
@@ -313,6 +330,9 @@ SettingValues read_shared_files(const NodeConfig& config) {
       values[file.name()] = std::move(text);
     }
   }
+  if (auto text = read_shareable(config, config.gateway.cert_file);
+      text && x509::load_certificate(config.gateway.cert_file))
+    values[kNodeCertificate] = std::move(text);
   return values;
 }
 
@@ -331,6 +351,7 @@ Result<PlannedWrites> plan_shared_setting(const NodeConfig& config, const std::s
   PlannedWrites writes;
   if (const auto file = std::ranges::find(files, name, &SharedFile::name); file != files.end())
     TRY(plan_shared_file(config, *file, value, writes));
+  else if (name == kNodeCertificate) TRY(plan_node_certificate(config, value.value_or(""), writes));
   else if (name.starts_with(kPolicyFilePrefix))
     TRY(plan_policy_file(config, name.substr(kPolicyFilePrefix.size()), value.value_or(""), writes));
   else TRY(plan_shared_key(config, name, value, writes));

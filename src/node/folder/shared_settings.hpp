@@ -4,6 +4,7 @@
 //
 // - the keys of config.ini, except paths and those that belong to one process, under names such as "[p2p] deny";
 // - the CA bundles and the access policy, under the names of their keys, such as "[p2p] ca";
+// - the node's certificate, as long as both processes have the key for it;
 // - the public files that the policy names in its own directory;
 // - the revocation lists, which are merged instead of replaced.
 //
