@@ -172,6 +172,7 @@ if(TARGET hanse)
   hanse_acceptance_test(tikv-cluster)
   set_tests_properties(system/tikv-cluster PROPERTIES TIMEOUT 3600)   # It is skipped without real servers.
   hanse_acceptance_test(standby)
+  hanse_acceptance_test(standby-catch-up)
   hanse_acceptance_test(etcd)
   hanse_acceptance_test(interrupted-sites --stages forms,standby --stride 11)
   hanse_acceptance_test(rotation --rounds 8 --gap-ms 60000)

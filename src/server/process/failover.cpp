@@ -17,7 +17,9 @@
 #include "node/folder/replaced_stores.hpp"
 #include "node/folder/settings_sync.hpp"
 #include "os/poll_until.hpp"
+#include "server/console/shared_data.hpp"
 #include "server/process/channel_replicas.hpp"
+#include "server/process/file_comparison.hpp"
 #include "server/process/group_slot.hpp"
 
 namespace hanse::node {
@@ -36,6 +38,12 @@ std::uint64_t bytes_written_to_disk() {
   rusage usage{};
   getrusage(RUSAGE_SELF, &usage);
   return static_cast<std::uint64_t>(usage.ru_oublock) * kBlockBytes;
+}
+
+std::optional<ConsoleData> console_data_of(const NodeConfig& config, console::SharedData& data) {
+  if (!config.console.enabled || config.storage == StorageEngine::memory) return std::nullopt;
+  return ConsoleData{std::bind_front(&console::SharedData::read, &data),
+                     std::bind_front(&console::SharedData::write, &data)};
 }
 
 }  // namespace
@@ -62,7 +70,9 @@ struct Failover::Impl {
   std::optional<PackageReplica> packages = {};
   std::string package_error = {};
   bool is_leading = false;  // start_leading() has been called.
-  SettingsSync settings{config, log};
+  console::SharedData console_data{console_folder(config.folder)};
+  SettingsSync settings{config, log, console_data_of(config, console_data)};
+  FileComparison files{config.folder};
   failover::SettingsLink settings_link = {};
   TimeMs settings_synced_ms = 0, expiry_checked_ms = 0;
   std::unique_ptr<failover::EtcdClient> etcd = {};
@@ -121,9 +131,15 @@ bool Failover::Impl::sync_settings(bool is_forced) {
   auto received = settings_link.take_received();
   if (!received && !is_forced && now_ms - settings_synced_ms < SettingsSync::kSettleMs) return false;
   settings_synced_ms = now_ms;
-  if (received) settings.receive(std::move(*received));
+  if (received) {
+    files.receive(std::move(received->fingerprints));
+    settings.receive(std::move(*received));
+  }
   const bool has_changed = settings.update(now_ms, is_leading && pair->role() == Pair::Role::primary, is_forced);
-  settings_link.publish(settings.offer());
+  files.update(now_ms);
+  failover::SettingsOffer offer = settings.offer();
+  offer.fingerprints = files.own();
+  settings_link.publish(offer);
   return has_changed;
 }
 
@@ -175,8 +191,8 @@ void Failover::Impl::expire_copies() {
 Failover::Failover(std::unique_ptr<Impl> impl) : impl_(std::move(impl)) {}
 
 Result<std::unique_ptr<Failover>> Failover::start(const NodeConfig& config, const MemoryShare& memory,
-                                                  const kv::StoreMemory& channel_memory, Runtime& runtime,
-                                                  Registry& metrics, const Log& log) {
+                                                  const kv::StoreMemory& channel_memory, std::size_t log_bytes,
+                                                  Runtime& runtime, Registry& metrics, const Log& log) {
   std::unique_ptr<Impl> impl(new Impl{config, runtime, metrics, log.with("failover")});
   const auto promotion = TRY(read_promotion(config.folder));
   TRY(impl->open_stores(memory));
@@ -198,7 +214,8 @@ Result<std::unique_ptr<Failover>> Failover::start(const NodeConfig& config, cons
                                .inquiry_ms = silence_ms,
                                .set_aside = std::bind_front(keep_replaced_store, config, impl->log),
                                .trie_bytes = impl->trie_bytes,
-                               .disk_bytes = bytes_written_to_disk},
+                               .disk_bytes = bytes_written_to_disk,
+                               .log_bytes = log_bytes},
                               impl->stores, std::bind_front(&failover::EtcdClient::exchange, &etcd), runtime, metrics,
                               impl->log));
   TRY(impl->open_links());
@@ -216,6 +233,8 @@ Failover::~Failover() {
   pair().stop();
   impl_->listener.reset();
   impl_->dialer->stop();
+  if (const auto saved = pair().save_log(); !saved)
+    impl_->log.warn("cannot save the catch-up log, so the standby may need a full copy: {}", saved.error().text);
   for (const auto& [group, store] : impl_->stores) store->settle();
   for (const auto& [name, store] : pair().attached()) store->settle();
 }
@@ -237,6 +256,7 @@ Result<void> Failover::serve_console(std::function<std::vector<port::Problem>()>
 std::vector<port::Problem> Failover::problems() const {
   auto found = impl_->pair->problems();
   std::ranges::move(impl_->settings.problems(), std::back_inserter(found));
+  std::ranges::move(impl_->files.problems(), std::back_inserter(found));
   return found;
 }
 
@@ -244,6 +264,7 @@ bool Failover::sync_settings(bool is_forced) { return impl_->sync_settings(is_fo
 
 Result<void> Failover::start_leading() {
   impl_->is_leading = true;
+  impl_->console_data.use(nullptr);
   impl_->console.close();
   if (impl_->is_peer) {
     auto packages = PackageReplica::open({impl_->config.folder}, pair());
@@ -252,6 +273,8 @@ Result<void> Failover::start_leading() {
   }
   return remove_promotion(impl_->config.folder);
 }
+
+void Failover::use_console(console::Database* database) { impl_->console_data.use(database); }
 
 void Failover::expire_copies() { impl_->expire_copies(); }
 

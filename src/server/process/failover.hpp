@@ -9,21 +9,27 @@
 #include "node/folder/memory_budget.hpp"
 #include "node/folder/node_config.hpp"
 
+namespace hanse::console {
+class Database;
+}
+
 namespace hanse::node {
 
 class Failover {
  public:
   // Returns once the first role is known or the wait for etcd ends. `config`, `runtime` and `metrics` must outlive the
-  // object. Errors: those of open_store(), bad_certificate, io (names a port that is in use).
+  // object. `log_bytes` is the size of the catch-up log. Errors: those of open_store(), bad_certificate, io (names a
+  // port that is in use).
   static Result<std::unique_ptr<Failover>> start(const NodeConfig& config, const MemoryShare& memory,
-                                                 const kv::StoreMemory& channel_memory, Runtime& runtime,
-                                                 Registry& metrics, const Log& log);
+                                                 const kv::StoreMemory& channel_memory, std::size_t log_bytes,
+                                                 Runtime& runtime, Registry& metrics, const Log& log);
   ~Failover();  // Stop the groups first: the standby takes over when the link closes.
 
   failover::Pair& pair();
   site::ProgressExchange progress_exchange();  // It must not be used after this object is destroyed.
   Result<void> serve_console(std::function<std::vector<port::Problem>()> other_problems);
   Result<void> start_leading();  // Releases the console port, and queues replicated packages for installation.
+  void use_console(console::Database* database);  // Call it after the console starts, and with null before it stops.
   void replicate_packages();     // Call it periodically after start_leading().
   void expire_copies();          // Call it periodically; see expire_previous_stores().
   bool must_restart();           // Returns true if the process has resigned or a database has failed.

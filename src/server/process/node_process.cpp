@@ -28,7 +28,11 @@ Result<void> NodeProcess::Impl::divide_memory(const NodeConfig& config) {
     channels_mb = files.has_settings() ? std::min(total_mb / 3, spare_mb) : 0;
     channel_memory = fabric::ChannelMemory::divide(*channels_mb << 20, count_channels(files));
   }
-  memory = MemoryBudget::divide(total_mb - std::min(*channels_mb, spare_mb), count);
+  const std::size_t of_channels_mb = std::min(*channels_mb, spare_mb);
+  constexpr std::size_t kLogMbMin = 128, kLogMbMax = 512;  // A group writes about 10 MB/s under full load.
+  if (config.failover.port)
+    catch_up_log_mb = std::min(std::clamp(total_mb / 8, kLogMbMin, kLogMbMax), (spare_mb - of_channels_mb) / 2);
+  memory = MemoryBudget::divide(total_mb - of_channels_mb - catch_up_log_mb, count);
   log.info("memory budget: {} MiB", total_mb);
   if (total_mb << 20 > memory_limit_bytes())
     log.warn("the memory budget exceeds the {} MiB available to this process; lower [limits] memory_budget_mb",
@@ -259,6 +263,7 @@ Result<void> NodeProcess::Impl::start_console(const NodeConfig& config) {
   console = TRY(console::Console::start({config, [this] { return ledgers(); }, [this] { return neighbours(); }, *amop,
                                          metrics, log.with("console"), fabric_methods,
                                          fabric ? fabric->health() : nullptr, audit_log, &access->gate()}));
+  if (failover) failover->use_console(&console->database());
   return {};
 }
 
@@ -308,7 +313,8 @@ Result<void> NodeProcess::Impl::open_all(const NodeConfig& config) {
     TRY(leave_pair_if_promoted(config, log));
     return serve(config);
   }
-  failover = TRY(Failover::start(settings, memory.of_group, channel_memory.database, threads, metrics, log));
+  failover = TRY(Failover::start(settings, memory.of_group, channel_memory.database, catch_up_log_mb << 20, threads,
+                                 metrics, log));
   site_ports->exchange_progress(failover->progress_exchange());
   if (failover->pair().role() == failover::Pair::Role::primary) return lead();
   log.info("{} is on standby, running {}", config.name, config.rpc.client_version);

@@ -67,6 +67,7 @@ struct NodeProcess::Impl {
   MemoryBudget memory;                     // without the channels' part
   std::optional<std::size_t> channels_mb;  // Fixed at startup.
   fabric::ChannelMemory channel_memory;
+  std::size_t catch_up_log_mb = 0;  // A failover pair's part.
   CertificatesInUse certificates;
   TakeoverCheck takeover_check;                  // Used only on standby.
   std::optional<KeyServiceMonitor> key_service;  // none: the node is not encrypted

@@ -15,6 +15,7 @@ NodeProcess::Impl::~Impl() {
     rpc->drain([this] {
       for (GroupSlot& group : groups) group.dismiss_clients();
     });
+  if (failover) failover->use_console(nullptr);
   console.reset();  // its answers go to the server's threads, which take no requests any more
   rpc.reset();
   development_index.close();
