@@ -18,13 +18,21 @@ constexpr std::uint8_t kRows = 6;
 
 Bytes key(std::uint8_t number) { return {0x61, number}; }
 
+std::vector<std::string> logs_in(const std::map<std::string, std::string>& files) {
+  std::vector<std::string> logs;
+  for (const auto& [name, data] : files)
+    if (name.ends_with(".log") && !data.empty()) logs.push_back(name);
+  return logs;
+}
+
 // What stands in logs alone, of which there are several: RocksDB's own work waits.
 std::map<std::string, std::string> logs_of_ours() {
   const auto disk = std::make_shared<FailingDisk>();
   FailingEnv env(disk);
   env.hold_own_work();
   const auto store = open_rocksdb_on(env, "/data", {8u << 20, 1u << 20});
-  for (std::uint8_t number = 0; number < kRows; ++number) {
+  // Each log has its own write buffers, and RocksDB stops writes once four of them wait for a flush.
+  for (std::uint8_t number = 0; number < kRows && logs_in(disk->files()).size() < 3; ++number) {
     WriteBatch batch;
     batch.put(key(number), Bytes(300'000, number));
     EXPECT_TRUE((*store)->write(batch, true));
@@ -50,13 +58,6 @@ std::map<std::string, std::string> logs_of_old() {
   for (std::uint8_t number = 0; number < kRows; ++number)
     EXPECT_TRUE(db->Put({}, std::string(as_text(key(number))), std::string(100'000, 'x')).ok());
   return disk->files();
-}
-
-std::vector<std::string> logs_in(const std::map<std::string, std::string>& files) {
-  std::vector<std::string> logs;
-  for (const auto& [name, data] : files)
-    if (name.ends_with(".log") && !data.empty()) logs.push_back(name);
-  return logs;
 }
 
 TEST(OrderedLogs, ALogThatTheDiskLostIsDamage) {
