@@ -1,6 +1,7 @@
 // SPDX-License-Identifier: Apache-2.0
 // Copyright the Hanse authors
 // Whole groups in one process: real cores, threads and execution; messages go from host to host in memory.
+// long: all tests share the Cluster fixture.
 #include "node/group/group_host.hpp"
 
 #include <gtest/gtest.h>
@@ -16,6 +17,7 @@
 #include "node/queries/node_service.hpp"
 #include "node/runtime/threads.hpp"
 #include "protocol/system_contracts.hpp"
+#include "storage/kv/rocksdb/held_compactions.hpp"
 
 namespace hanse::node {
 namespace {
@@ -43,6 +45,7 @@ class Cluster {
     for (std::size_t i = 0; i < keys_.size(); ++i) {
       auto store = on_disk ? kv::open_rocksdb((folder_.path() / std::to_string(i)).string())
                            : Result<std::unique_ptr<kv::KvStore>>(kv::open_memory());
+      if (i < stores.size()) store = std::move(stores[i]);
       ASSERT_TRUE(store) << store.error().text;
       const GroupHostConfig config{.key = keys_[i], .genesis = genesis_, .limits = limits, .spare_bodies_bytes_max = spare_bodies_bytes_max};
       auto host = GroupHost::open(config, std::move(*store), threads_, registry_, Log());
@@ -122,6 +125,7 @@ class Cluster {
   GroupConfig& config() { return genesis_.config; }   // before start()
   group::GroupLimits limits;                     // the same
   std::size_t spare_bodies_bytes_max = 1u << 20; // the same
+  std::vector<std::unique_ptr<kv::KvStore>> stores;  // If set, the next start() uses these.
   Address sender() const { return address_of(suite_, account_.public_key); }
 
  private:
@@ -172,6 +176,28 @@ TEST(GroupHost, ASingleNodeDecidesATransfer) {
   const auto account = cluster.ask(0, port::GetAccount{Address::of(Bytes(20, 0x77))});
   ASSERT_TRUE(account) << account.error().text;
   EXPECT_EQ(account->balance, U256(5));
+}
+
+// Tag 7f is unused, and shares its column family with the state and the consensus log.
+TEST(GroupHost, KeepsCommittingWhileACompactionIsHeldOnEverySealer) {
+  std::array<kv::HeldCompactions, 4> disks;
+  Cluster cluster(disks.size());
+  for (kv::HeldCompactions& disk : disks) {
+    cluster.stores.push_back(disk.open_store());
+    disk.hold(100);
+    kv::HeldCompactions::add_tables(*cluster.stores.back(), 0x7f, 8);
+    EXPECT_TRUE(disk.wait_until_held());
+  }
+  for (const auto& store : cluster.stores) kv::HeldCompactions::add_tables(*store, 0x7f, 32);
+  cluster.start();
+  for (std::uint64_t nonce = 0; nonce < 20 && !HasFailure(); ++nonce) {
+    const auto decided = cluster.send_and_wait(nonce % 4, nonce);
+    EXPECT_TRUE(decided && decided->receipt) << nonce;
+  }
+  for (kv::HeldCompactions& disk : disks) {
+    EXPECT_GE(disk.table_count(), 40);
+    disk.release();
+  }
 }
 
 TEST(GroupHost, FourNodesAgreeOnEveryTransfer) {

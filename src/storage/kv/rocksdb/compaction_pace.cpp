@@ -6,6 +6,8 @@
 #include <charconv>
 #include <thread>
 
+#include "storage/kv/rocksdb/table_merger.hpp"
+
 namespace hanse::kv {
 namespace {
 
@@ -16,26 +18,49 @@ constexpr std::chrono::milliseconds kLookEvery{20}, kFitEvery{1'000};
 constexpr int kYoungTablesMax = 32;                                    // of rows that change
 constexpr std::uint64_t kLeveledCompactionBytes = 25 * (64ull << 20);  // RocksDB's own bound for one between levels
 
+// A delayed write waits in proportion to its size, so a vote hardly waits. The limit is far below a view timeout.
+constexpr std::size_t kDelayedBytesPerUs = 8;
+constexpr std::chrono::microseconds kWriteDelayMax{50'000};
+
+// Opening a ledger raises the number below which history is forgotten up to twice, even if all history is kept.
+constexpr std::uint64_t kForgettingCountMin = 8;
+constexpr const char* kHistoryRewriteSeconds = "2592000";  // 30 days
+
 // Options for universal compaction. Unbounded, it rewrites a whole column family when new SST files outgrow the old
-// ones, and rewrites some families monthly.
+// ones.
 const OptionTexts kAnyCompaction{
-    {"compaction_options_universal", "{max_merge_width=4294967295;max_size_amplification_percent=200;}"},
-    {"periodic_compaction_seconds", "18446744073709551614"}};
+    {"compaction_options_universal", "{max_merge_width=4294967295;max_size_amplification_percent=200;}"}};
 const OptionTexts kSmallCompactions{
-    {"compaction_options_universal", "{max_merge_width=4;max_size_amplification_percent=1000000;}"},
-    {"periodic_compaction_seconds", "0"}};
+    {"compaction_options_universal", "{max_merge_width=4;max_size_amplification_percent=1000000;}"}};
+
+// Returns the size of the largest compaction that the family's current files allow.
+std::uint64_t estimate_compaction_bytes(const rocksdb::ColumnFamilyMetaData& family) {
+  const Rows rows = Families::rows_in(family.name);
+  const std::uint64_t young_bytes = family.levels.front().size;
+  if (rows == Rows::rising && !plan_merge(family).has_wide_overlap)
+    return std::min(family.size, young_bytes + kMergedBytesMax);
+  if (rows != Rows::changing) return family.size;
+  // Level 0 is merged with the whole next level, whatever their size.
+  const auto next = std::ranges::find_if(family.levels, [](const auto& one) { return one.level > 0 && one.size > 0; });
+  const std::uint64_t next_bytes = next == family.levels.end() ? 0 : next->size;
+  return std::min(family.size, std::max(kLeveledCompactionBytes, young_bytes + next_bytes));
+}
 
 }  // namespace
 
-void CompactionPace::wait() {
+void CompactionPace::wait(std::size_t bytes) {
   const auto now = Clock::now();
-  if (now - looked_at_ < kLookEvery) return;
-  looked_at_ = now;
   if (now - fitted_at_ >= kFitEvery) {
     fitted_at_ = now;
     fit_to_disk();
   }
-  while (is_behind() && !diagnosis_.broken()) std::this_thread::sleep_for(kLookEvery);
+  fit_to_history();
+  if (now - looked_at_ >= kLookEvery) {
+    looked_at_ = now;
+    is_behind_ = is_behind() && !diagnosis_.broken();
+  }
+  if (is_behind_)
+    std::this_thread::sleep_for(std::min(kWriteDelayMax, std::chrono::microseconds(bytes / kDelayedBytesPerUs)));
 }
 
 bool CompactionPace::is_behind() const {
@@ -45,21 +70,27 @@ bool CompactionPace::is_behind() const {
     if (Families::rows_in(family->GetName()) != Rows::changing) return false;
     if (!db_.GetProperty(family, "rocksdb.num-files-at-level0", &count)) return false;
     std::from_chars(count.data(), count.data() + count.size(), tables);
-    return tables >= kYoungTablesMax && room_.succeeds(family->GetName());
+    return tables >= kYoungTablesMax && room_.is_compacting(family->GetName());
   });
+}
+
+std::uint64_t CompactionPace::largest_compaction_bytes(rocksdb::ColumnFamilyHandle* family) const {
+  std::uint64_t version = 0;
+  const bool has_version = db_.GetIntProperty(family, "rocksdb.current-super-version-number", &version);
+  const std::lock_guard lock(mutex_);
+  Estimate& estimate = estimates_[family];
+  if (has_version && estimate.version == version) return estimate.bytes;
+  rocksdb::ColumnFamilyMetaData listed;
+  db_.GetColumnFamilyMetaData(family, &listed);
+  estimate = {version, estimate_compaction_bytes(listed)};
+  return estimate.bytes;
 }
 
 std::optional<DiskRoom> CompactionPace::disk_room() const {
   DiskRoom room;
   if (!db_.GetEnv()->GetFreeSpace(db_.GetName(), &room.free_bytes).ok()) return std::nullopt;
-  for (rocksdb::ColumnFamilyHandle* family : families_.all()) {
-    const Rows rows = Families::rows_in(family->GetName());
-    std::uint64_t bytes = 0;
-    if (rows == Rows::rising || !db_.GetIntProperty(family, "rocksdb.live-sst-files-size", &bytes))
-      continue;  // Files with ascending keys are moved, not rewritten.
-    if (rows == Rows::changing) bytes = std::min(bytes, kLeveledCompactionBytes);
-    room.needed_bytes = std::max(room.needed_bytes, bytes);
-  }
+  for (rocksdb::ColumnFamilyHandle* family : families_.all())
+    room.needed_bytes = std::max(room.needed_bytes, largest_compaction_bytes(family));
   room.needed_bytes += kSpareBytes;
   return room;
 }
@@ -71,6 +102,17 @@ void CompactionPace::fit_to_disk() {
   for (rocksdb::ColumnFamilyHandle* family : families_.all())
     if (Families::rows_in(family->GetName()) != Rows::changing)
       static_cast<void>(db_.SetOptions(family, only_small_ ? kSmallCompactions : kAnyCompaction));
+}
+
+// Ordinary compactions keep the history within a multiple of its live size. After its depth has been lowered, they
+// would not reach the old files for a long time, so history that is being forgotten is also rewritten monthly.
+void CompactionPace::fit_to_history() {
+  const bool rewrites = forgetting_count_ >= kForgettingCountMin && !only_small_;
+  if (std::exchange(rewrites_history_, rewrites) == rewrites) return;
+  for (rocksdb::ColumnFamilyHandle* family : families_.all())
+    if (Families::rows_in(family->GetName()) == Rows::dated)
+      static_cast<void>(
+          db_.SetOptions(family, {{"periodic_compaction_seconds", rewrites ? kHistoryRewriteSeconds : "0"}}));
 }
 
 }  // namespace hanse::kv

@@ -3,8 +3,12 @@
 #include "storage/kv/rocksdb/compaction_room.hpp"
 
 #include <fmt/format.h>
+#include <sys/stat.h>
 
 #include <algorithm>
+#include <map>
+#include <mutex>
+#include <thread>
 
 #include "storage/kv/kv_store.hpp"
 
@@ -26,20 +30,44 @@ IOStatus ends_this_compaction(const IOStatus& status) {
   return ends_this_compaction(status.ToString());
 }
 
+struct RunningCompaction {
+  const CompactionRoom* room = nullptr;
+  std::string family;
+  std::uint64_t bytes_left = 0;  // What it may still write.
+  std::optional<dev_t> disk;     // Set once space is reserved there. A compaction that only moves files reserves none.
+};
+
+struct RunningCompactions {
+  std::mutex mutex;
+  std::map<std::thread::id, RunningCompaction> by_thread;
+};
+
+// Like RocksDB's threads, this list belongs to the process. Those threads may outlive static objects.
+RunningCompactions& running_compactions() {
+  static auto* const running = new RunningCompactions;
+  return *running;
+}
+
+void note_written(std::uint64_t bytes) {
+  auto& [mutex, by_thread] = running_compactions();
+  const std::lock_guard lock(mutex);
+  const auto own = by_thread.find(std::this_thread::get_id());
+  if (own != by_thread.end()) own->second.bytes_left -= std::min(own->second.bytes_left, bytes);
+}
+
 }  // namespace
 
 class CompactionRoom::NewTable final : public rocksdb::FSWritableFileOwnerWrapper {
  public:
-  NewTable(std::unique_ptr<rocksdb::FSWritableFile> file, CompactionRoom& room)
-      : FSWritableFileOwnerWrapper(std::move(file)), room_(room) {}
+  explicit NewTable(std::unique_ptr<rocksdb::FSWritableFile> file) : FSWritableFileOwnerWrapper(std::move(file)) {}
 
   IOStatus Append(const rocksdb::Slice& data, const IOOptions& options, IODebugContext* context) override {
-    room_.wrote(data.size());
+    note_written(data.size());
     return ends_this_compaction(target()->Append(data, options, context));
   }
   IOStatus Append(const rocksdb::Slice& data, const IOOptions& options, const rocksdb::DataVerificationInfo& sums,
                   IODebugContext* context) override {
-    room_.wrote(data.size());
+    note_written(data.size());
     return ends_this_compaction(target()->Append(data, options, sums, context));
   }
   IOStatus Sync(const IOOptions& options, IODebugContext* context) override {
@@ -55,49 +83,67 @@ class CompactionRoom::NewTable final : public rocksdb::FSWritableFileOwnerWrappe
   IOStatus Close(const IOOptions& options, IODebugContext* context) override {
     return ends_this_compaction(target()->Close(options, context));
   }
-
- private:
-  CompactionRoom& room_;
 };
 
-void CompactionRoom::begin(std::uint64_t bytes) {
-  const std::lock_guard lock(mutex_);
-  to_write_[std::this_thread::get_id()] = bytes;
+// RocksDB does not report the end of a compaction while the database closes.
+CompactionRoom::~CompactionRoom() {
+  auto& [mutex, by_thread] = running_compactions();
+  const std::lock_guard lock(mutex);
+  std::erase_if(by_thread, [this](const auto& one) { return one.second.room == this; });
 }
 
-void CompactionRoom::end(const std::string& family, bool succeeded) {
-  const std::lock_guard lock(mutex_);
-  to_write_.erase(std::this_thread::get_id());
-  if (succeeded) failing_.erase(family);
-  else failing_.insert(family);
+void CompactionRoom::begin(const std::string& family, std::uint64_t bytes) {
+  auto& [mutex, by_thread] = running_compactions();
+  const std::lock_guard lock(mutex);
+  by_thread[std::this_thread::get_id()] = {this, family, bytes, std::nullopt};
 }
 
-bool CompactionRoom::succeeds(const std::string& family) const {
-  const std::lock_guard lock(mutex_);
-  return !failing_.contains(family);
+void CompactionRoom::end() {
+  auto& [mutex, by_thread] = running_compactions();
+  const std::lock_guard lock(mutex);
+  by_thread.erase(std::this_thread::get_id());
 }
 
-void CompactionRoom::wrote(std::uint64_t bytes) {
-  const std::lock_guard lock(mutex_);
-  const auto compaction = to_write_.find(std::this_thread::get_id());
-  if (compaction != to_write_.end()) compaction->second -= std::min(compaction->second, bytes);
+bool CompactionRoom::is_compacting(const std::string& family) const {
+  auto& [mutex, by_thread] = running_compactions();
+  const std::lock_guard lock(mutex);
+  return std::ranges::any_of(by_thread,
+                             [&](const auto& one) { return one.second.room == this && one.second.family == family; });
+}
+
+bool CompactionRoom::is_compaction_thread() const {
+  auto& [mutex, by_thread] = running_compactions();
+  const std::lock_guard lock(mutex);
+  const auto own = by_thread.find(std::this_thread::get_id());
+  return own != by_thread.end() && own->second.room == this;
+}
+
+IOStatus CompactionRoom::reserve(const std::string& folder, IODebugContext* context) {
+  std::uint64_t free = 0;
+  if (!GetFreeSpace(folder, {}, &free, context).ok()) return IOStatus::OK();
+  struct stat status{};
+  const dev_t disk = ::stat(folder.c_str(), &status) == 0 ? status.st_dev : 0;
+  auto& [mutex, by_thread] = running_compactions();
+  const std::lock_guard lock(mutex);
+  RunningCompaction& own = by_thread.at(std::this_thread::get_id());
+  own.disk = disk;
+  std::uint64_t needed = kSpareBytes;
+  for (const auto& [thread, compaction] : by_thread)
+    if (compaction.disk == disk) needed += compaction.bytes_left;
+  if (free >= needed) return IOStatus::OK();
+  own.disk.reset();
+  return ends_this_compaction(
+      fmt::format("compaction temporarily needs {} MiB, but only {} MiB is available; free some disk space",
+                  needed >> 20, free >> 20));
 }
 
 IOStatus CompactionRoom::NewWritableFile(const std::string& name, const rocksdb::FileOptions& options,
                                          std::unique_ptr<rocksdb::FSWritableFile>* file, IODebugContext* context) {
-  std::unique_lock lock(mutex_);
-  const auto compaction = to_write_.find(std::this_thread::get_id());
-  const bool is_of_compaction = compaction != to_write_.end() && name.ends_with(".sst");
-  const std::uint64_t needed = is_of_compaction ? compaction->second + kSpareBytes : 0;
-  lock.unlock();
-  if (!is_of_compaction) return FileSystemWrapper::NewWritableFile(name, options, file, context);
-  std::uint64_t free = 0;
-  if (GetFreeSpace(name.substr(0, name.rfind('/')), {}, &free, context).ok() && free < needed)
-    return ends_this_compaction(
-        fmt::format("compaction temporarily needs {} MiB, but only {} MiB is available; free some disk space",
-                    needed >> 20, free >> 20));
+  if (!name.ends_with(".sst") || !is_compaction_thread())
+    return FileSystemWrapper::NewWritableFile(name, options, file, context);
+  if (IOStatus reserved = reserve(name.substr(0, name.rfind('/')), context); !reserved.ok()) return reserved;
   IOStatus made = FileSystemWrapper::NewWritableFile(name, options, file, context);
-  if (made.ok()) *file = std::make_unique<NewTable>(std::move(*file), *this);
+  if (made.ok()) *file = std::make_unique<NewTable>(std::move(*file));
   return ends_this_compaction(made);
 }
 
@@ -107,7 +153,7 @@ void WatchCompactions::OnCompactionBegin(rocksdb::DB*, const rocksdb::Compaction
     std::uint64_t size = 0;
     if (room_->GetFileSize(table, {}, &size, nullptr).ok()) bytes += size;
   }
-  room_->begin(bytes);
+  room_->begin(job.cf_name, bytes);
 }
 
 }  // namespace hanse::kv

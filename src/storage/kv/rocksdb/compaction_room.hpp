@@ -5,30 +5,28 @@
 // the next stall as fatal.
 //
 // Here a compaction does not start without enough space, and an error in its output fails only that compaction. The
-// input files remain, and RocksDB retries after a second.
+// input files remain, and RocksDB retries after a second. Space that running compactions still need counts as used,
+// whichever database of the process they belong to.
 #pragma once
 
 #include <rocksdb/file_system.h>
 #include <rocksdb/listener.h>
 
-#include <map>
 #include <memory>
-#include <mutex>
-#include <set>
 #include <string>
-#include <thread>
 
 namespace hanse::kv {
 
 class CompactionRoom final : public rocksdb::FileSystemWrapper {
  public:
   explicit CompactionRoom(const std::shared_ptr<rocksdb::FileSystem>& below) : FileSystemWrapper(below) {}
+  ~CompactionRoom() override;
   const char* Name() const override { return "CompactionRoom"; }
 
   // The compaction's thread calls both. `bytes` is the size of the input files.
-  void begin(std::uint64_t bytes);
-  void end(const std::string& family, bool succeeded);
-  bool succeeds(const std::string& family) const;  // Returns false if the family's last compaction failed.
+  void begin(const std::string& family, std::uint64_t bytes);
+  void end();
+  bool is_compacting(const std::string& family) const;
 
   rocksdb::IOStatus NewWritableFile(const std::string& name, const rocksdb::FileOptions& options,
                                     std::unique_ptr<rocksdb::FSWritableFile>* file,
@@ -36,11 +34,8 @@ class CompactionRoom final : public rocksdb::FileSystemWrapper {
 
  private:
   class NewTable;
-  void wrote(std::uint64_t bytes);
-
-  mutable std::mutex mutex_;
-  std::map<std::thread::id, std::uint64_t> to_write_;  // bytes that each running compaction may still write
-  std::set<std::string> failing_;                      // families
+  bool is_compaction_thread() const;
+  rocksdb::IOStatus reserve(const std::string& folder, rocksdb::IODebugContext* context);
 };
 
 // Reports the start and end of each compaction to the space check above.
@@ -48,9 +43,7 @@ class WatchCompactions final : public rocksdb::EventListener {
  public:
   explicit WatchCompactions(std::shared_ptr<CompactionRoom> room) : room_(std::move(room)) {}
   void OnCompactionBegin(rocksdb::DB*, const rocksdb::CompactionJobInfo& job) override;
-  void OnCompactionCompleted(rocksdb::DB*, const rocksdb::CompactionJobInfo& job) override {
-    room_->end(job.cf_name, job.status.ok());
-  }
+  void OnCompactionCompleted(rocksdb::DB*, const rocksdb::CompactionJobInfo&) override { room_->end(); }
 
  private:
   const std::shared_ptr<CompactionRoom> room_;  // the store's Env holds it too

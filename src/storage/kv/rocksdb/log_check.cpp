@@ -147,4 +147,15 @@ Result<void> check_logs(rocksdb::Env& env, const std::string& folder, bool mend)
   return {};
 }
 
+void remove_empty_logs(rocksdb::Env& env, const std::string& folder) {
+  std::vector<std::string> logs;
+  if (!env.GetChildren(folder, &logs).ok()) return;
+  std::erase_if(logs, [](const std::string& file) { return !file.ends_with(".log"); });
+  if (logs.empty()) return;
+  logs.erase(std::ranges::max_element(logs, {}, [](const std::string& log) { return std::pair(log.size(), log); }));
+  for (const std::string& log : logs)
+    if (std::uint64_t size = 0; env.GetFileSize(folder + "/" + log, &size).ok() && size == 0)
+      static_cast<void>(env.DeleteFile(folder + "/" + log));
+}
+
 }  // namespace hanse::kv

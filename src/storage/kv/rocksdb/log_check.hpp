@@ -36,4 +36,8 @@ std::optional<LogDamage> check_log(std::string_view log, LogEnd& end);
 // RocksDB would take it for damage. Errors: corrupt (names the file), io.
 Result<void> check_logs(rocksdb::Env& env, const std::string& folder, bool mend);
 
+// Deletes the empty logs of a database that has just been opened, except the newest. Each opening starts a log, and
+// RocksDB deletes none until the next flush. A failure only leaves a file behind.
+void remove_empty_logs(rocksdb::Env& env, const std::string& folder);
+
 }  // namespace hanse::kv

@@ -31,6 +31,7 @@
 #include "storage/kv/rocksdb/rocks_store.hpp"
 #include "storage/kv/rocksdb/store_env.hpp"
 #include "storage/kv/rocksdb/table_check.hpp"
+#include "storage/kv/rocksdb/table_merger.hpp"
 #include "storage/kv/write_claim.hpp"
 
 namespace hanse::kv {
@@ -47,6 +48,9 @@ constexpr std::size_t kArenaBlockBytes = 256u << 10;      // of write buffers; s
 constexpr std::size_t kBlockBytes = 8u << 10;             // of tables
 constexpr std::size_t kSmallBlockBytes = 4u << 10;        // where a read wants one row of a block
 constexpr std::size_t kSyncEveryBytes = 1u << 20;         // so that no single sync has much to write
+// A store runs one flush and three compactions at a time. It does not wait for write pressure to use all three, because
+// it has no soft limit on pending compaction bytes. All stores of a process share the threads.
+constexpr int kBackgroundJobs = 4, kFlushThreads = 4, kCompactionThreads = 8;
 
 rocksdb::Slice slice(BytesView bytes) { return {reinterpret_cast<const char*>(bytes.data()), bytes.size()}; }
 BytesView view(const rocksdb::Slice& slice) { return {reinterpret_cast<const std::uint8_t*>(slice.data()), slice.size()}; }
@@ -163,14 +167,17 @@ std::shared_ptr<rocksdb::FileSystem> files_of(rocksdb::Env& disk, const std::sha
 
 // A store as RocksDB opened it; closed from the last member to the first.
 struct Opened {
-  Opened(rocksdb::Env& below, const std::shared_ptr<EncryptedFiles>& files)
+  Opened(rocksdb::Env& below, const std::shared_ptr<EncryptedFiles>& files, const Diagnosis& diagnosis)
       : encrypted(files.get()),
         logs(std::make_shared<OrderedLogs>(files_of(below, files))),
         room(std::make_shared<CompactionRoom>(logs)),
-        env(below, room) {}
+        merger(*room, diagnosis),
+        env(below, room, [this] { merger.run(); }) {}
+  ~Opened() { merger.stop(); }
   EncryptedFiles* const encrypted;  // null: it is plain; the next member owns it
   const std::shared_ptr<OrderedLogs> logs;
   const std::shared_ptr<CompactionRoom> room;  // RocksDB's listener holds it too
+  TableMerger merger;
   StoreEnv env;
   SequenceCheck sequence_check;
   std::shared_ptr<std::atomic<std::uint64_t>> forgotten_below = std::make_shared<std::atomic<std::uint64_t>>(0);
@@ -194,7 +201,7 @@ class RocksStore final : public KvStore {
     if (const auto failed = diagnosis_->failed_write()) return std::unexpected(*failed);
     if (!batch.empty()) {
       TRY(check_room());
-      pace_.wait();
+      pace_.wait(batch.bytes());
     }
     const rocksdb::Status status = !batch.empty() ? writer_.write(batch, sync)
                                    : sync         ? opened_->logs->sync()
@@ -226,7 +233,9 @@ class RocksStore final : public KvStore {
     if (room) room->used_bytes = used_bytes();
     return room;
   }
-  void forget_below(std::uint64_t number) override { *opened_->forgotten_below = number; }
+  void forget_below(std::uint64_t number) override {
+    if (opened_->forgotten_below->exchange(number) < number) pace_.note_forgetting();
+  }
   std::uint64_t forgotten_below() const override { return *opened_->forgotten_below; }
   Result<void> copy_to(const std::string& folder) const override {
     return copy_live_files(db_, opened_->encrypted, folder);
@@ -342,7 +351,8 @@ rocksdb::Options options_with(rocksdb::Env& env, const std::shared_ptr<Diagnosis
   options.compression = rocksdb::kLZ4Compression;
   options.bytes_per_sync = kSyncEveryBytes;
   options.wal_bytes_per_sync = kSyncEveryBytes;
-  options.max_background_jobs = 2;
+  options.max_background_jobs = kBackgroundJobs;
+  options.ttl = options.periodic_compaction_seconds = 0;  // By default, files are rewritten after 30 days.
   options.max_open_files = 512;
   options.stats_dump_period_sec = 0;
   options.env = &env;
@@ -402,7 +412,7 @@ rocksdb::ColumnFamilyOptions options_of(const std::string& name, const rocksdb::
 Result<std::unique_ptr<Opened>> open_with(rocksdb::Env& env, const std::shared_ptr<EncryptedFiles>& encrypted,
                                           const std::string& folder, const std::shared_ptr<Diagnosis>& diagnosis,
                                           const StoreMemory& most, bool read_only) {
-  auto out = std::make_unique<Opened>(env, encrypted);
+  auto out = std::make_unique<Opened>(env, encrypted, *diagnosis);
   const rocksdb::BlockBasedTableOptions table = table_with(most);
   rocksdb::Options options = options_with(out->env, diagnosis, most);
   options.wal_filter = &out->sequence_check;
@@ -436,6 +446,8 @@ Result<std::unique_ptr<KvStore>> open_rocksdb_on(rocksdb::Env& disk, const std::
   const auto diagnosis = std::make_shared<Diagnosis>(folder);
   TRY(with_lock(env, folder, [&] { return check_logs(env, folder, true); }));
   auto aside = TRY(TablesAside::put(env, folder));
+  disk.IncBackgroundThreadsIfNeeded(kFlushThreads, rocksdb::Env::HIGH);
+  disk.IncBackgroundThreadsIfNeeded(kCompactionThreads, rocksdb::Env::LOW);
   auto opened = open_with(disk, encrypted, folder, diagnosis, most, false);
   if (!opened) {
     TRY(aside.back());
@@ -443,11 +455,13 @@ Result<std::unique_ptr<KvStore>> open_rocksdb_on(rocksdb::Env& disk, const std::
     return pass(opened);
   }
   aside.remove();
+  remove_empty_logs(env, folder);
   if (encrypted && !encrypted->folder().has("/CURRENT")) TRY(encrypted->folder().write_format_mark());
   const auto row = TRY(read(*(*opened)->db, *(*opened)->families, {}, Bytes{kFormatTag}, *diagnosis));
   if (!row)  // nothing else was written either
     if (const auto made = (*opened)->families->add_missing((*opened)->options_of); !made.ok())
       return std::unexpected(diagnosis->error_of(made));
+  (*opened)->merger.start(*(*opened)->db, *(*opened)->families);
   auto store = std::make_unique<RocksStore>(std::move(*opened), diagnosis);
   TRY(check_format(*store, folder));
   return store;
