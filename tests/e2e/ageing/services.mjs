@@ -1,0 +1,66 @@
+// SPDX-License-Identifier: Apache-2.0
+// Copyright the Hanse authors
+// What runs alongside the group for ten years. A service may have `configure`, which runs before the nodes start,
+// `start`, `step`, which runs in every step that is not idle, and `check`, which runs at the end. To age another feature,
+// such as scheduled backups, add it to listServices().
+import assert from 'node:assert/strict';
+import { mkdirSync } from 'node:fs';
+import { join } from 'node:path';
+import { Export } from '../export/context.mjs';
+import { accounts, rpc, transfer, until } from '../harness/chain.mjs';
+
+function channel({ chain, clock }) {
+  const assets = [];
+  const call = (verb, ...args) => chain.run('chaincode', verb, 'basic', ...args, '--dir', chain.dir);
+  return {
+    start: () => chain.run('chaincode', 'deploy', 'sample', '--name', 'basic', '--dir', chain.dir),
+    step() {
+      assets.push(`day-${clock.day}-asset`);
+      call('invoke', 'CreateAsset', assets.at(-1), 'red', '1', 'Riga', '1');
+    },
+    check() {
+      const all = call('query', 'GetAllAssets');
+      for (const asset of assets) assert(all.includes(asset), `${asset} is missing`);
+    },
+  };
+}
+
+function addressIndex({ chain, web3Url }) {
+  const sender = accounts[8], hashes = [];
+  return {
+    configure: () => [0, 1].forEach(i => chain.configure(i, 'console', 'index', 'transactions')),
+    async step() {
+      const nonce = Number(await rpc(web3Url(0), 'eth_getTransactionCount', sender.address, 'pending'));
+      hashes.push([nonce, await rpc(web3Url(0), 'eth_sendRawTransaction', await transfer(sender, nonce, accounts[9].address))]);
+    },
+    async check() {
+      for (const [nonce, hash] of hashes)
+        await until(`${hash} is indexed`, 600_000, async () => await rpc(web3Url(0), 'ots_getTransactionBySenderAndNonce', sender.address, nonce) === hash);
+    },
+  };
+}
+
+function exporter({ chain, keyFile, web3Url }) {
+  const target = new Export(join(chain.dir, '../export'));
+  let running;
+  return {
+    start() {
+      mkdirSync(target.directory);
+      const source = [`url = ${chain.web3(0)}`, `token_file = ${keyFile}`];
+      target.configure({ source, sink: ['type = csv', 'path = csv'], options: 'commit_interval_ms = 500' });
+      running = target.start();
+    },
+    async check() {
+      const head = Number(await rpc(web3Url(0), 'eth_blockNumber'));
+      await until('the export catches up', 600_000, async () => running.status !== undefined || (await target.json('status')).exported_block >= head);
+      assert.equal(running.status, undefined, `the exporter stopped: ${running.stderr}`);
+      await running.stop();
+      await target.json('verify');
+    },
+  };
+}
+
+const auditLog = ({ chain }) => ({ check: () => chain.run('audit', 'verify', join(chain.dir, 'node0')) });
+
+/** @returns {{ configure?: Function, start?: Function, step?: Function, check?: Function }[]} */
+export const listServices = context => [channel, addressIndex, exporter, auditLog].map(create => create(context));
