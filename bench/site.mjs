@@ -14,7 +14,7 @@ import { restoreIndex, restoreState } from './state-cache.mjs';
 const kTimeoutMs = 1_800_000;
 const kSampleEveryMs = 500;
 const kEtcdDefaults = ['--heartbeat-interval', '100', '--election-timeout', '1000'];
-const kCopyLine = /started replicating to the standby/g;
+const kCopyLine = /started replicating to the standby|copying all databases to the standby/g;
 const kLossLine = /(?:lost the standby|stepping down as primary).*/g;
 
 export class DefaultSite extends Session {

@@ -100,8 +100,8 @@ class Replicator : public std::enable_shared_from_this<Replicator> {
     WriteCount sent = {};
     std::uint64_t acknowledged = 0;  // The last batch that any standby has stored.
     std::uint64_t attempted = 0;     // The last batch that was written, or could not be.
-    bool has_sent_tries = false;  // In this copy.
-    bool has_tries = false;       // It changes only under both mutexes.
+    bool has_sent_tries = false;     // In this copy.
+    bool has_tries = false;          // It changes only under both mutexes.
 
     const std::string& label() const { return name.empty() ? group : name; }
     void confirm() { history.count.confirmed = std::max(history.count.confirmed, std::min(synced, replicated)); }
