@@ -4,7 +4,6 @@
 // is damaged anywhere but in its torn last record is an error, never silently shortened (a shortened one would forget
 // votes).
 #include <rocksdb/cache.h>
-#include <rocksdb/compaction_filter.h>
 #include <rocksdb/convenience.h>
 #include <rocksdb/db.h>
 #include <rocksdb/filter_policy.h>
@@ -20,6 +19,7 @@
 #include "storage/kv/rocksdb/batch_writer.hpp"
 #include "storage/kv/rocksdb/compaction_pace.hpp"
 #include "storage/kv/rocksdb/compaction_room.hpp"
+#include "storage/kv/rocksdb/dated_rows.hpp"
 #include "storage/kv/rocksdb/diagnosis.hpp"
 #include "storage/kv/rocksdb/encrypted_files.hpp"
 #include "storage/kv/rocksdb/families.hpp"
@@ -63,40 +63,6 @@ Result<std::optional<Bytes>> read(rocksdb::DB& db, const Families& families, con
   if (!status.ok()) return std::unexpected(diagnosis.error_of_read(status));
   return to_bytes(view(value));
 }
-
-// Drops dated rows below a number whenever RocksDB writes a table again.
-class ForgetDated final : public rocksdb::CompactionFilter {
- public:
-  explicit ForgetDated(std::uint64_t below) : below_(below) {}
-  const char* Name() const override { return "hanse.forget_dated"; }
-  bool Filter(int, const rocksdb::Slice& key, const rocksdb::Slice&, std::string*, bool*) const override {
-    const BytesView row = view(key), rest = without_version(row);
-    return rest.size() < row.size() && read_be<std::uint64_t>(row.data() + rest.size()) < below_;
-  }
-
- private:
-  const std::uint64_t below_;
-};
-class ForgetDatedNow final : public rocksdb::CompactionFilterFactory {
- public:
-  explicit ForgetDatedNow(std::shared_ptr<const std::atomic<std::uint64_t>> below) : below_(std::move(below)) {}
-  const char* Name() const override { return "hanse.forget_dated"; }
-  std::unique_ptr<rocksdb::CompactionFilter> CreateCompactionFilter(
-      const rocksdb::CompactionFilter::Context&) override {
-    return std::make_unique<ForgetDated>(*below_);
-  }
-
- private:
-  const std::shared_ptr<const std::atomic<std::uint64_t>> below_;
-};
-
-// A dated row's key without its number: what the filters of tables know.
-class WithoutDate final : public rocksdb::SliceTransform {
- public:
-  const char* Name() const override { return "hanse.without_date"; }
-  rocksdb::Slice Transform(const rocksdb::Slice& key) const override { return slice(without_version(view(key))); }
-  bool InDomain(const rocksdb::Slice& key) const override { return without_version(view(key)).size() < key.size(); }
-};
 
 class RocksSnapshot final : public Snapshot {
  public:
