@@ -6,7 +6,7 @@
 import assert from 'node:assert/strict';
 import { execFileSync, spawnSync } from 'node:child_process';
 import { once } from 'node:events';
-import { readFileSync, readdirSync } from 'node:fs';
+import { cpSync, existsSync, readFileSync, readdirSync, rmSync } from 'node:fs';
 import { join } from 'node:path';
 import { accept, accounts, hanse, option, root, rpc, until } from './harness/chain.mjs';
 
@@ -14,11 +14,18 @@ const release = option('release', '');
 const older = release && execFileSync(join(root, 'tests/released/build'), [release], { encoding: 'utf8' }).trim().split(' ')[1];
 const state = ['--accounts', '30000'];
 
-// Looks for the last write of the format key in the write-ahead log of node 0.
-function hasPartialCheckpoint(chain) {
-  const data = join(chain.dir, 'node0/groups/group0/data');
-  const log = readFileSync(join(data, readdirSync(data).filter(name => name.endsWith('.log')).sort().at(-1)));
-  return log.lastIndexOf('0101ff0400000007', undefined, 'hex') > log.lastIndexOf('0101ff0400000004', undefined, 'hex');
+// Checkpoints bypass the write-ahead log, so a crash leaves as much of one as the last flush wrote. A flush starts a log.
+const newestLog = chain => readdirSync(join(chain.dir, 'node0/groups/group0/data')).filter(name => name.endsWith('.log')).sort().at(-1);
+const wasPartial = chain => ['node.log', 'node.out'].map(name => join(chain.dir, 'node0/log', name))
+  .some(file => existsSync(file) && readFileSync(file, 'utf8').includes('partly written checkpoint'));
+
+// Runs the release on a copy of node 0, because it may open the database and change it. Returns its output.
+function rejectionBy(program, chain) {
+  const copy = join(chain.dir, 'copy');
+  cpSync(join(chain.dir, 'node0'), copy, { recursive: true, filter: path => !path.endsWith('.sock') });
+  const { stdout, stderr } = spawnSync(program, ['node', 'run', '--dir', copy], { encoding: 'utf8', timeout: 10_000 });
+  rmSync(copy, { recursive: true });
+  return stdout + stderr;
 }
 
 // Checks the receipts, and balances on both nodes.
@@ -37,27 +44,26 @@ await accept('large-state', { nodes: 2, program: older || hanse }, async chain =
     return once(child, 'exit');
   };
   chain.startNode(1);
-  const first = await start();
+  let node = await start();
   await chain.jsonLater('bench', 'prepare', '--rpc', chain.web3(0), ...state, '--senders', '10000');
-  let rounds = 0;
-  do {
-    assert.ok(++rounds < 100, 'no checkpoint was left partly written');
+  let head;
+  for (let kills = 0; !wasPartial(chain); ++kills) {
+    assert.ok(kills < 20, 'no checkpoint was left partly written');
+    for (const before = newestLog(chain); newestLog(chain) === before;) await load(chain);
     await load(chain);
-  } while (!hasPartialCheckpoint(chain));
-  const head = Number(await rpc(chain.web3(0), 'eth_blockNumber'));
-  await stop(first, 'SIGKILL');
-  if (older) {
-    const { stdout, stderr } = spawnSync(older, ['node', 'run', '--dir', join(chain.dir, 'node0')], { encoding: 'utf8', timeout: 20_000 });
-    assert.match(stdout + stderr, /format 7/);
+    head = Number(await rpc(chain.web3(0), 'eth_blockNumber'));
+    await stop(node, 'SIGKILL');
+    const rejection = older && rejectionBy(older, chain);
+    node = await start();
+    if (older && wasPartial(chain)) assert.match(rejection, /format 7|batches are missing/);
   }
 
-  const second = await start();
   for (const number of [head, head - 2, head >> 1]) {
     const proofs = await chain.all(i => rpc(chain.web3(i), 'eth_getProof', accounts[0].address, [], `0x${number.toString(16)}`));
     assert.ok(proofs[0].accountProof.length > 1);
     assert.deepEqual(proofs[0], proofs[1]);
   }
-  await stop(second, 'SIGTERM');
+  await stop(node, 'SIGTERM');
   await start(older || hanse);
   await load(chain);
   await chain.agree();

@@ -298,6 +298,9 @@ Result<std::unique_ptr<GroupHost>> GroupHost::open(GroupHostConfig config, std::
                                                    std::unique_ptr<ledger::TrieRows> warm_tries) {
   auto opened = TRY(open_ledger(config, std::move(store), runtime.wall_ms(), std::move(warm_tries)));
   auto impl = std::make_unique<Impl>(std::move(config), std::move(opened), runtime, metrics, log);
+  const auto saved = TRY(impl->ledger->view()->snapshot().get(key_of(ledger::Tag::saved_tries)));
+  if (saved && tars::decode<ledger::SavedTries>(*saved).value_or(ledger::SavedTries()).partial)
+    impl->log.info("recovered the state trie from a partly written checkpoint");
   impl->share_memory(impl->ledger->view()->config());
   auto restored = TRY(restore(*impl->ledger, impl->self, impl->bodies));
   restored.may_be_copy = impl->config.may_be_copy;
