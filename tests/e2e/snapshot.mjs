@@ -50,7 +50,10 @@ async function checkJoined(chain, old) {
   // An idle group makes empty blocks until a sealer that lost its disk may vote again.
   await until('node4 has recovered', 60_000, async () => !(await (await fetch(`${chain.console(4)}/problems`)).text()).includes('votes_lost'));
   await chain.agree(60_000);
-  for (const call of [['eth_getBlockByNumber', 'latest', true], ['eth_getProof', accounts[0].address, [], 'latest'], ['eth_getBlockByNumber', '0x0', false]])
+  // One more empty block may still be decided, so both nodes are asked about the same number.
+  const head = await rpc(url, 'eth_blockNumber');
+  await until('node0 has that block', 60_000, () => rpc(chain.web3(0), 'eth_getBlockByNumber', head, false));
+  for (const call of [['eth_getBlockByNumber', head, true], ['eth_getProof', accounts[0].address, [], head], ['eth_getBlockByNumber', '0x0', false]])
     same(await rpc(url, ...call), await rpc(chain.web3(0), ...call));
   await rejects(rpc(url, 'eth_getBlockByNumber', '0x1', true), /not kept on this node/);
   await rejects(rpc(url, 'eth_getLogs', { fromBlock: '0x0' }), /not kept on this node/);
