@@ -223,7 +223,7 @@ TEST(DirectCoins, FollowTheStackThroughEveryInstruction) {
   std::size_t payment_count = 0;
   for (unsigned opcode = 0; opcode < 256; ++opcode) {
     for (std::uint64_t paying = 0; paying < kDepth; ++paying) {
-      SCOPED_TRACE(opcode * 100 + paying);
+      SCOPED_TRACE(std::uint64_t{opcode} * 100 + paying);
       Assembly code;
       code.push(60).op({JUMP, JUMPDEST, STOP, JUMPDEST}).call(address(2), 1).op({STOP}).bytes.resize(60);
       code.op({JUMPDEST});
