@@ -171,6 +171,7 @@ async function rolledBack(site) {
   chain.run('site', 'promote', node, '--accept-data-loss', '--votes');
   chain.run('chain', 'start', node);
   await site.ready();
+  await chain.agree(60_000); // The node fetches the discarded blocks from its peer, and may be ready shortly before that.
   assert(readdirSync(join(standby, 'groups/group0')).some(name => name.startsWith('data.replaced-')), 'the newer database is gone');
 }
 
