@@ -68,7 +68,7 @@ class OrderedChannel final : public BlockSource, public std::enable_shared_from_
   std::vector<std::string> outdated_nodes(const ChannelConfig& next, std::uint32_t version) const;
   // Returns the configuration that the orderer joined with while it is still fetching the blocks before it, else null.
   const ConfigPtr& onboarding_config() const { return joined_config_; }
-  const Consenter* consenter() const { return consenter_.get(); }       // Returns null unless it is running.
+  const Consenter* consenter() const { return consenter_.get(); }  // Returns null unless it is running.
   Consenter* consenter() { return consenter_.get(); }
   const std::shared_ptr<kv::KvStore>& store() const { return store_; }  // Returns null unless it is open.
   std::size_t waiting_count() const { return consenter_ ? consenter_->status().pending : 0; }

@@ -32,9 +32,9 @@ struct Holdings {
   }
 };
 
-struct Follow : CopyMessage {  // from the standby
-  std::uint64_t primary = 0;   // The PairRow::life that the standby read from etcd.
-  std::string identity;        // The storage format, groups and node keys. Both sides must match.
+struct Follow : CopyMessage {             // from the standby
+  std::uint64_t primary = 0;              // The PairRow::life that the standby read from etcd.
+  std::string identity;                   // The storage format, groups and node keys. Both sides must match.
   std::optional<bool> keeps_tries = {};   // The standby can write its own checkpoints. Older releases omit this.
   std::optional<Holdings> holdings = {};  // Older releases omit and ignore this.
   static void fields(auto& self, auto&& field) {

@@ -144,8 +144,8 @@ struct Pair::Impl {
   std::uint64_t published_sent_bytes = 0;
   std::uint64_t tries_copy = 0;  // The copy that started the tries, or 0 if they are not running.
   std::string trie_damage;       // An error that only a full transfer can repair.
-  bool etcd_went_back = false;  // etcd's last response had a lower revision than this primary knew.
-  bool is_stale = false;        // Only a witness keeps this process from leading.
+  bool etcd_went_back = false;   // etcd's last response had a lower revision than this primary knew.
+  bool is_stale = false;         // Only a witness keeps this process from leading.
   const TimeMs opened_ms;
   TimeMs recorded_ms;                                 // When the progress in etcd was last brought up to date.
   std::map<std::string, ProgressReport> testimonies;  // The latest of each witness.

@@ -11,7 +11,7 @@
 // A write waits while too much is unacknowledged, so a slow standby slows the primary down instead of falling behind.
 //
 // A standby that keeps its own tries gets the checkpoints only until the transfer is complete. Its databases are then
-// what the primary's would be after a crash, and it goes on from there (standby_tries.hpp).
+// what the primary's would be after a crash, and it continues from that state (standby_tries.hpp).
 //
 // Besides the groups' databases, which are fixed, it replicates named ones that can be attached and detached at any
 // time. Such a change ends the current copy, like a lost link, and the next copy covers the new set.
@@ -78,8 +78,8 @@ class Replicator : public std::enable_shared_from_this<Replicator> {
     std::uint64_t sent = 0, acknowledged = 0;
     std::size_t unacknowledged_bytes = 0;
     bool counts = false;
-    bool is_in_sync = false;   // The standby has every write on which a message sent by this node depends.
-    bool is_outdated = false;  // A database was attached or detached during this copy. The owner must call end().
+    bool is_in_sync = false;      // The standby has every write on which a message sent by this node depends.
+    bool is_outdated = false;     // A database was attached or detached during this copy. The owner must call end().
     bool is_window_full = false;  // Writes wait for an acknowledgement, or for end().
     bool omits_checkpoints = false;
   };

@@ -30,9 +30,9 @@ class Failover {
   Result<void> serve_console(std::function<std::vector<port::Problem>()> other_problems);
   Result<void> start_leading();  // Releases the console port, and queues replicated packages for installation.
   void use_console(console::Database* database);  // Call it after the console starts, and with null before it stops.
-  void replicate_packages();     // Call it periodically after start_leading().
-  void expire_copies();          // Call it periodically; see expire_previous_stores().
-  bool must_restart();           // Returns true if the process has resigned or a database has failed.
+  void replicate_packages();                      // Call it periodically after start_leading().
+  void expire_copies();                           // Call it periodically; see expire_previous_stores().
+  bool must_restart();                            // Returns true if the process has resigned or a database has failed.
   Result<void> reload_certificates();
   std::vector<port::Problem> problems() const;  // Thread-safe.
 

@@ -73,7 +73,7 @@ struct NodeProcess::Impl {
   std::optional<KeyServiceMonitor> key_service;  // none: the node is not encrypted
   Registry metrics;
   std::optional<BackupSchedule> backups;  // none: it is a development node
-  std::optional<NodeAccess> access;  // It outlives every reply to a client.
+  std::optional<NodeAccess> access;       // It outlives every reply to a client.
   std::optional<Executors> executors;
   std::optional<SitePorts> site_ports;
   site::Hello hello{.build = kVersion, .handles_access = true};  // to its services

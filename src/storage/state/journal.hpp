@@ -162,9 +162,9 @@ class Journal {
 
   AccountState* find_known(const Address& address);      // null: not met in this block yet
   AccountState* find(const Address& address);            // null after a fault
-  AccountState* find_unobserved(const Address& address);  // the same
   AccountState* read_account(const Address& address);    // the same
   AccountState* take_account(const Address& address, const std::optional<Bytes>& encoded);  // the same
+  AccountState* find_unobserved(const Address& address);  // Like find(), but leaves `is_observed` unchanged.
   bool is_precompile(const Address& address) const;
   bool read_code(AccountState& account);
   std::uint32_t find_slot(AccountState& account, const U256& key);   // kAbsent after a fault

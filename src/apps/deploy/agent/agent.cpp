@@ -198,7 +198,7 @@ class Agent {
   HostLayout layout_;
   TemporaryListeners listeners_;
   x509::Identity recipient_;  // It decrypts one key, and is then discarded.
-  int lock_ = -1;  // It is released when the process exits.
+  int lock_ = -1;             // It is released when the process exits.
 };
 
 // sshd and sudo may pass a minimal environment.

@@ -215,9 +215,9 @@ struct InstallRequest {
   std::uint32_t watch_seconds = 1;  // A process that was running must stay ready for this long.
   bool is_rollback = false;         // The record gets no previous release, so a second rollback does nothing.
   // These hand over ports during a restart. A rollback starts the displaced processes and uninstalls the companions.
-  std::vector<std::string> displaced;      // processes to stop before this one starts
-  std::vector<InstallRequest> companions;  // new processes to start once this one has released their ports
-  EncryptionSpec encryption = {};          // If set, the data is encrypted while the process is stopped.
+  std::vector<std::string> displaced;                  // processes to stop before this one starts
+  std::vector<InstallRequest> companions;              // new processes to start once this one has released their ports
+  EncryptionSpec encryption = {};                      // If set, the data is encrypted while the process is stopped.
   std::vector<std::string> writable_directories = {};  // Missing ones are created.
   bool takes_over = false;                             // The node was installed by hand, and may run outside its unit.
   bool leaves_pair = false;                            // The node is the primary, and its standby has been removed.

@@ -107,7 +107,7 @@ struct Step {
   std::string witness = {};                // a node on another host that must confirm what a vote is about
   std::vector<std::string> proposal = {};  // the arguments of `hanse proposal new`
   std::vector<std::string> revoked_names = {};
-  std::vector<std::string> history = {};  // lines to add to the directory's history before the step runs
+  std::vector<std::string> history = {};             // lines to add to the directory's history before the step runs
   std::map<std::string, std::string> node_ids = {};  // by group, the keys that a standby needs
   bool runs_alone = false;                           // It closes sessions, so other hosts must not run one meanwhile.
 };

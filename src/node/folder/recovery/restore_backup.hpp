@@ -16,7 +16,7 @@ struct RestoreOptions {
   bool votes = false;         // every member is being restored
   bool skips_absent = false;  // as in ordering::RestoredBackup
   OnProgress on_progress = {};
-  bool replaces_tikv = false;  // The backup replaces a ledger that TiKV still has.
+  bool replaces_tikv = false;       // The backup replaces a ledger that TiKV still has.
   bool trusts_credentials = false;  // The operator knows that nothing was revoked after the backup.
 };
 
