@@ -88,9 +88,10 @@ async function schedule(chain) {
   assert.match((await post(`${chain.console(0)}/api/v1/login`, JSON.stringify(kLogin), 30_000)).text, /incorrect username or password/);
   chain.stop();
   rmSync(beside(chain, 'password'));
-  expectOutput(1, /cannot use the password/, 'drill', newest);
-  appendFileSync(join(newest, 'backup.ini'), '\n');
-  expectOutput(1, /backup\.ini does not match/, 'drill', newest);
+  const latest = verifiedIn(directory).at(-1); // The restored node's schedule may have replaced `newest`.
+  expectOutput(1, /cannot use the password/, 'drill', latest);
+  appendFileSync(join(latest, 'backup.ini'), '\n');
+  expectOutput(1, /backup\.ini does not match/, 'drill', latest);
 }
 
 async function kills(chain) {
