@@ -104,6 +104,7 @@ async function checkPage(page, url, network) {
 
   await page.getByLabel('Invalid only').check();
   await row(won).waitFor({ state: 'detached' });
+  await row(lost).waitFor();  // The table is empty while it loads.
   assert.equal(await page.locator('[data-transaction]').count(), 2);
   await type(page, 'Transaction ID', won.toUpperCase());
   await press(page, 'Find');
