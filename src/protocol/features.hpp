@@ -30,9 +30,10 @@ enum class Feature : std::uint8_t {
       15,  // group and ring signatures, Paillier sums, zero-knowledge proofs (docs/reference/privacy-formats.md)
   execution_v2 =
       16,  // blocks skip invalid transactions, governance is free, coins can be minted (docs/develop/transactions.md)
-  messages_v2 = 17,     // built-in contracts revert with the current wording of their errors
-  wasm = 18,            // WebAssembly contracts (docs/reference/wasm.md)
-  tx_identity_v2 = 19,  // native identities cover field boundaries (protocol/transactions/identity.hpp)
+  messages_v2 = 17,            // built-in contracts revert with the current wording of their errors
+  wasm = 18,                   // WebAssembly contracts (docs/reference/wasm.md)
+  tx_identity_v2 = 19,         // native identities cover field boundaries (protocol/transactions/identity.hpp)
+  confidential_payments = 20,  // the verifier of encrypted transfers (docs/reference/confidential-formats.md)
 };
 
 struct NamedFeature {
@@ -61,6 +62,7 @@ constexpr NamedFeature kFeatures[] = {
     {Feature::messages_v2, "messages_v2"},
     {Feature::wasm, "wasm"},
     {Feature::tx_identity_v2, "tx_identity_v2"},
+    {Feature::confidential_payments, "confidential_payments"},
 };
 
 struct Features {

@@ -155,6 +155,7 @@ Contract file_system();      // 0x100e
 Contract cast_tools();       // 0x100f
 Contract sharding();         // 0x1010
 Contract balance();          // 0x1011
+Contract confidential();     // 0x5101
 Contract account_manager();  // 0x10003
 Contract committee_manager();  // 0x10001
 Contract committee_info();     // 0x10011
