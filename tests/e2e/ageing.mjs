@@ -1,7 +1,7 @@
 #!/usr/bin/env node
 // SPDX-License-Identifier: Apache-2.0
 // Copyright the Hanse authors
-// Four nodes run for ten years on an accelerated clock, with a Fabric channel, an index, an exporter and an audit log.
+// Four nodes run for ten years on an accelerated clock, with a Fabric channel, an index, an exporter, backups and an audit log.
 // node1 is restarted in every step, and node0 only to renew Fabric's certificates.
 //   --steps 120        the number of clock steps; every fourth one is idle
 //   --blocks 2000000   the number of transfers that are sent slowly enough to get a block each, more or less
@@ -67,6 +67,7 @@ await accept('ageing', { args: ['--console', 'admin'] }, async chain => {
     const day = Math.round(kFirstDay + (kLastDay - kFirstDay) * step / (stepCount - 1));
     for (const name of await advanceAndRenew(clock, renewals, day)) renewed.add(name);
     await checkNothingExpires(chain);
+    await runServices('settle');
     const latencyMs = isIdle(step) ? undefined : await sendTransactions(context);
     if (!isIdle(step)) await runServices('step');
     const startUpMs = await restartNode(chain, 1);

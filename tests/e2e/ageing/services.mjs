@@ -1,10 +1,10 @@
 // SPDX-License-Identifier: Apache-2.0
 // Copyright the Hanse authors
 // What runs alongside the group for ten years. A service may have `configure`, which runs before the nodes start,
-// `start`, `step`, which runs in every step that is not idle, and `check`, which runs at the end. To age another feature,
-// such as scheduled backups, add it to listServices().
+// `start`, `settle`, which runs whenever the clock has advanced, `step`, which runs in every step that is not idle, and
+// `check`, which runs at the end. To age another feature, add it to listServices().
 import assert from 'node:assert/strict';
-import { mkdirSync } from 'node:fs';
+import { appendFileSync, mkdirSync, readdirSync } from 'node:fs';
 import { join } from 'node:path';
 import { Export } from '../export/context.mjs';
 import { accounts, rpc, transfer, until } from '../harness/chain.mjs';
@@ -60,7 +60,26 @@ function exporter({ chain, keyFile, web3Url }) {
   };
 }
 
+// Each backup ends before the step's latency is measured.
+function backups({ chain, clock }) {
+  const kEveryDays = 400, kKeep = 2, directory = join(chain.dir, '../backups');
+  const listVerified = () => readdirSync(directory).filter(name => name.endsWith('Z')).sort();
+  const startOf = name => Date.parse(name.replace(/.*-(\d{4})(\d\d)(\d\dT\d\d)(\d\d)/, '$1-$2-$3:$4:'));
+  const isCurrent = name => clock.nowMs - startOf(name) < kEveryDays * 86_400_000;
+  return {
+    configure() {
+      mkdirSync(directory);
+      appendFileSync(join(chain.dir, 'node2/config.ini'), `\n[backup]\ndirectory = ${directory}\nevery = ${kEveryDays}d\nkeep = ${kKeep}\n`);
+    },
+    settle: () => until(`a backup is current on day ${clock.day}`, 600_000, () => listVerified().some(isCurrent)),
+    async check() {
+      await until('only the newest backups remain', 600_000, () => readdirSync(directory).length === kKeep);
+      chain.run('drill', join(directory, listVerified().at(-1)));
+    },
+  };
+}
+
 const auditLog = ({ chain }) => ({ check: () => chain.run('audit', 'verify', join(chain.dir, 'node0')) });
 
-/** @returns {{ configure?: Function, start?: Function, step?: Function, check?: Function }[]} */
-export const listServices = context => [channel, addressIndex, exporter, auditLog].map(create => create(context));
+/** @returns {{ configure?: Function, start?: Function, settle?: Function, step?: Function, check?: Function }[]} */
+export const listServices = context => [channel, addressIndex, exporter, backups, auditLog].map(create => create(context));
