@@ -5,6 +5,7 @@ pragma solidity ^0.8.27;
 import {ICpuHeavy} from "./benchmarks/ICpuHeavy.sol";
 import {IDagTransfer} from "./benchmarks/IDagTransfer.sol";
 import {ISmallBank} from "./benchmarks/ISmallBank.sol";
+import {IConfidential} from "./crypto/IConfidential.sol";
 import {ICrypto} from "./crypto/ICrypto.sol";
 import {IGroupSig} from "./crypto/IGroupSig.sol";
 import {IPaillier} from "./crypto/IPaillier.sol";
@@ -43,6 +44,7 @@ library BuiltIn {
     IGroupSig internal constant GROUP_SIG = IGroupSig(address(0x5004));
     IRingSig internal constant RING_SIG = IRingSig(address(0x5005));
     IZkp internal constant ZKP = IZkp(address(0x5100));
+    IConfidential internal constant CONFIDENTIAL = IConfidential(address(0x5101));
     ICpuHeavy internal constant CPU_HEAVY = ICpuHeavy(address(0x5200));
     ISmallBank internal constant SMALL_BANK = ISmallBank(address(0x6200));
     ICommitteeManager internal constant COMMITTEE_MANAGER = ICommitteeManager(address(0x10001));

@@ -13,13 +13,14 @@ const [, otherGovernor, user, caller] = accounts.map(account => account.address)
 const observer = accounts[4].signingKey.publicKey.slice(4);
 const governorChange = (account, weight) => [11, account, ethers.ZeroAddress, '', '', weight, 0, false];
 
-// Functions without results that cannot succeed here. The message shows that the node recognised the selector.
+// Functions that cannot succeed here. The message shows that the node recognised the selector.
 const kRejections = [
   [/^ICommittee\.set|^IProposalManager\.(create|vote|revoke|set)/, /requires a committee proposal/],
   [/\.initAuth$/, /already exist/],
   [/\.carryOutAct$/, /not enough signatures/],
   [/\.rotateWorkingSealer$/, /only the first candidate/],
   [/\.voteProposal$/, /already voted/],
+  [/^IConfidential\.verify/, /must have \d+ bytes/], // confidential-model.mjs sends valid proofs.
 ];
 
 // Fills the lists that the functions return, so that their element types are checked too.
@@ -53,6 +54,11 @@ async function createSamples(node, probe) {
     'voteProposal.id': kOpenProposal,
     'createSetConsensusWeightProposal.weight': 0,
     'createRmNodeProposal.nodeId': observer,
+    'verifyKey.key': ethers.ZeroHash,
+    'verifyDisclosure.key': ethers.ZeroHash,
+    bucket: '0x',
+    'add.other': '0x',
+    buckets: new Uint8Array(384),
     act: act.replace('number = 1', 'number = 2'),
     changes: [governorChange(user, 1)],
     computer: probe,

@@ -40,6 +40,7 @@ library BuiltInMocks {
         VM.etch(address(BuiltIn.GROUP_SIG), programmable);
         VM.etch(address(BuiltIn.RING_SIG), programmable);
         VM.etch(address(BuiltIn.ZKP), programmable);
+        VM.etch(address(BuiltIn.CONFIDENTIAL), programmable);
         VM.etch(address(BuiltIn.CPU_HEAVY), programmable);
         VM.etch(address(BuiltIn.SMALL_BANK), programmable);
         VM.etch(address(BuiltIn.COMMITTEE_MANAGER), programmable);

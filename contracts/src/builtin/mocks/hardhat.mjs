@@ -24,6 +24,7 @@ export const addresses = Object.freeze({
   GROUP_SIG: toAddress(0x5004),
   RING_SIG: toAddress(0x5005),
   ZKP: toAddress(0x5100),
+  CONFIDENTIAL: toAddress(0x5101),
   CPU_HEAVY: toAddress(0x5200),
   SMALL_BANK: toAddress(0x6200),
   COMMITTEE_MANAGER: toAddress(0x10001),

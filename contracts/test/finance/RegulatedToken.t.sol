@@ -1,0 +1,168 @@
+// SPDX-License-Identifier: Apache-2.0
+// Copyright the Hanse authors
+pragma solidity ^0.8.27;
+
+import {IAccessControl} from "@openzeppelin/contracts/access/IAccessControl.sol";
+import {Ownable} from "@openzeppelin/contracts/access/Ownable.sol";
+import {IERC20Errors} from "@openzeppelin/contracts/interfaces/draft-IERC6093.sol";
+import {IERC20} from "@openzeppelin/contracts/token/ERC20/IERC20.sol";
+import {Pausable} from "@openzeppelin/contracts/utils/Pausable.sol";
+import {HolderList, RegulatedToken as Token} from "../../src/finance/RegulatedToken.sol";
+import {Test} from "../Test.sol";
+
+contract RegulatedTokenTest is Test {
+    address private constant ISSUER = address(0x15);
+    address private constant OFFICER = address(0xC0);
+    address private constant ALICE = address(0xA1);
+    address private constant BOB = address(0xB0);
+    address private constant SPENDER = address(0x59);
+    bytes4 private constant NO_ROLE = IAccessControl.AccessControlUnauthorizedAccount.selector;
+    HolderList private list;
+    Token private token;
+
+    function setUp() public {
+        list = new HolderList(address(this));
+        token = new Token("Euro", "EUR", 2, address(this), list);
+        token.grantRole(token.ISSUER_ROLE(), ISSUER);
+        token.grantRole(token.COMPLIANCE_ROLE(), OFFICER);
+        admit(ALICE, true);
+        admit(BOB, true);
+        send(ISSUER, abi.encodeCall(token.mint, (ALICE, 100, "")));
+        send(ALICE, abi.encodeCall(token.approve, (SPENDER, 50)));
+        send(ALICE, abi.encodeCall(token.approve, (ISSUER, 50)));
+    }
+
+    function test_TheConstructorNeedsAnAdministratorAndAList() public {
+        vm.expectRevert(Token.AdminRequired.selector);
+        new Token("", "", 0, address(0), list);
+        vm.expectPartialRevert(Token.InvalidHolderList.selector);
+        new Token("", "", 0, ALICE, HolderList(BOB));
+        vm.assertEq(token.decimals(), 2);
+    }
+
+    function test_OnlyItsPermanentOwnerChangesTheList() public {
+        vm.expectRevert(HolderList.OwnerRequired.selector);
+        list.renounceOwnership();
+        vm.prank(ALICE);
+        vm.expectPartialRevert(Ownable.OwnableUnauthorizedAccount.selector);
+        list.setAdmitted(new address[](1), true);
+    }
+
+    function test_EachRoleHasOnlyItsOwnPowers() public {
+        address[2] memory notIssuers = [address(this), OFFICER];
+        address[2] memory notOfficers = [address(this), ISSUER];
+        for (uint256 i = 0; i < 2; i++) {
+            rejects(notIssuers[i], abi.encodeCall(token.mint, (ALICE, 1, "")), NO_ROLE);
+            rejects(notIssuers[i], abi.encodeCall(token.redeem, (ALICE, 0, "")), NO_ROLE);
+            rejects(notOfficers[i], abi.encodeCall(token.setFrozen, (ALICE, true, "")), NO_ROLE);
+            rejects(notOfficers[i], abi.encodeCall(token.pause, ()), NO_ROLE);
+            rejects(notOfficers[i], abi.encodeCall(token.unpause, ()), NO_ROLE);
+            rejects(notOfficers[i], abi.encodeCall(token.forceTransfer, (ALICE, BOB, 1, "order")), NO_ROLE);
+        }
+    }
+
+    function test_AReferenceFollowsItsTransfer() public {
+        expectPayment(address(0), BOB);
+        send(ISSUER, abi.encodeCall(token.mint, (BOB, 5, "INV-1")));
+        expectPayment(ALICE, BOB);
+        send(ALICE, abi.encodeCall(token.transferWithReference, (BOB, 5, "INV-1")));
+        expectPayment(ALICE, BOB);
+        send(SPENDER, abi.encodeCall(token.transferFromWithReference, (ALICE, BOB, 5, "INV-1")));
+        expectPayment(ALICE, address(0));
+        send(ISSUER, abi.encodeCall(token.redeem, (ALICE, 5, "INV-1")));
+    }
+
+    function test_TextsHaveAtMost140Bytes() public {
+        string memory long = string(new bytes(141));
+        rejects(ALICE, abi.encodeCall(token.transferWithReference, (BOB, 1, long)), Token.TextTooLong.selector);
+        rejects(OFFICER, abi.encodeCall(token.setFrozen, (BOB, true, long)), Token.TextTooLong.selector);
+        rejects(OFFICER, abi.encodeCall(token.forceTransfer, (ALICE, BOB, 1, long)), Token.TextTooLong.selector);
+        send(ALICE, abi.encodeCall(token.transferWithReference, (BOB, 1, string(new bytes(140)))));
+    }
+
+    function test_AnIssuerRedeemsOnlyItsOwnOrApprovedTokens() public {
+        bytes4 expected = IERC20Errors.ERC20InsufficientAllowance.selector;
+        rejects(ISSUER, abi.encodeCall(token.redeem, (ALICE, 51, "")), expected);
+        admit(ISSUER, true);
+        send(ALICE, abi.encodeCall(token.transfer, (ISSUER, 60)));
+        send(ISSUER, abi.encodeCall(token.redeem, (ISSUER, 60, "")));
+        vm.assertEq(token.totalSupply(), 40);
+    }
+
+    function test_ARemovedAccountCannotSendOrReceive() public {
+        admit(ALICE, false);
+        checkAliceIsBlocked(Token.NotAdmitted.selector);
+    }
+
+    function test_AFrozenAccountCannotSendOrReceiveUntilItIsUnfrozen() public {
+        send(OFFICER, abi.encodeCall(token.setFrozen, (ALICE, true, "order")));
+        checkAliceIsBlocked(Token.AccountFrozen.selector);
+        send(OFFICER, abi.encodeCall(token.setFrozen, (ALICE, false, "")));
+        send(ALICE, abi.encodeCall(token.transfer, (BOB, 1)));
+    }
+
+    function test_AFrozenSpenderCannotUseItsAllowance() public {
+        send(OFFICER, abi.encodeCall(token.setFrozen, (SPENDER, true, "")));
+        rejects(SPENDER, abi.encodeCall(token.transferFrom, (ALICE, BOB, 1)), Token.AccountFrozen.selector);
+    }
+
+    function test_APauseStopsPaymentsUntilItEnds() public {
+        send(OFFICER, abi.encodeCall(token.pause, ()));
+        checkAliceIsBlocked(Pausable.EnforcedPause.selector);
+        send(OFFICER, abi.encodeCall(token.unpause, ()));
+        send(ALICE, abi.encodeCall(token.transfer, (BOB, 1)));
+    }
+
+    function test_AForcedTransferOverridesRemovalFreezingAndPausing() public {
+        admit(ALICE, false);
+        send(OFFICER, abi.encodeCall(token.setFrozen, (ALICE, true, "")));
+        send(OFFICER, abi.encodeCall(token.pause, ()));
+        vm.expectEmit(address(token));
+        emit Token.ForcedTransfer(ALICE, BOB, 70, "order");
+        send(OFFICER, abi.encodeCall(token.forceTransfer, (ALICE, BOB, 70, "order")));
+        vm.assertEq(token.balanceOf(BOB), 70);
+    }
+
+    function test_AForcedTransferNeedsAReasonAndCannotMintOrBurn() public {
+        admit(address(0), true);
+        bytes4 invalidSender = IERC20Errors.ERC20InvalidSender.selector;
+        rejects(OFFICER, abi.encodeCall(token.forceTransfer, (address(0), BOB, 1, "order")), invalidSender);
+        rejects(OFFICER, abi.encodeCall(token.forceTransfer, (ALICE, address(0), 1, "x")), Token.NotAdmitted.selector);
+        rejects(OFFICER, abi.encodeCall(token.forceTransfer, (ALICE, SPENDER, 1, "x")), Token.NotAdmitted.selector);
+        rejects(OFFICER, abi.encodeCall(token.forceTransfer, (ALICE, BOB, 1, "")), Token.ReasonRequired.selector);
+    }
+
+    function checkAliceIsBlocked(bytes4 expected) private {
+        rejects(ALICE, abi.encodeCall(token.transfer, (BOB, 1)), expected);
+        rejects(BOB, abi.encodeCall(token.transfer, (ALICE, 0)), expected);
+        rejects(SPENDER, abi.encodeCall(token.transferFrom, (ALICE, BOB, 1)), expected);
+        rejects(ISSUER, abi.encodeCall(token.mint, (ALICE, 1, "")), expected);
+        rejects(ISSUER, abi.encodeCall(token.redeem, (ALICE, 1, "")), expected);
+    }
+
+    function expectPayment(address from, address to) private {
+        vm.expectEmit(address(token));
+        emit IERC20.Transfer(from, to, 5);
+        vm.expectEmit(address(token));
+        emit Token.PaymentReference("INV-1");
+    }
+
+    function admit(address account, bool admitted) private {
+        address[] memory accounts = new address[](1);
+        accounts[0] = account;
+        list.setAdmitted(accounts, admitted);
+    }
+
+    function send(address caller, bytes memory data) private {
+        vm.prank(caller);
+        (bool succeeded,) = address(token).call(data);
+        vm.assertTrue(succeeded);
+    }
+
+    function rejects(address caller, bytes memory data, bytes4 expected) private {
+        vm.prank(caller);
+        (bool succeeded, bytes memory result) = address(token).call(data);
+        vm.assertFalse(succeeded);
+        vm.assertEq(bytes32(bytes4(result)), bytes32(expected));
+    }
+}
