@@ -7,7 +7,7 @@ import { demand } from './errors.js';
 
 /** `id` is the node id: 128 lower-case hex digits. */
 export interface Sealer { readonly id: string; readonly weight: number }
-export interface Genesis { text: string; isSm: boolean; isRaft: boolean; chain: string; group: string; sealers: Sealer[] }
+export interface Genesis { text: string; isSm: boolean; isRaft: boolean; chain: string; group: string; web3ChainId: bigint; sealers: Sealer[] }
 
 type Line = [key: string, value: string | bigint | boolean];
 
@@ -135,9 +135,10 @@ export function readGenesis(saved: string): Genesis {
   demand(smCrypto === 'true' || smCrypto === 'false', 'genesis', 'sm_crypto must be true or false');
   const chain = file.text('chain.chain_id', 'chain0'), group = file.text('chain.group_id', 'group0');
   const { lines, sealers, isRaft } = readConsensus(file), governance = readGovernance(file);
+  const web3ChainId = file.number('web3.chain_id', 20200n);
   const sections: Record<string, Line[]> = {
     chain: [['sm_crypto', smCrypto], ['chain_id', chain], ['group_id', group], ...file.numbers('chain', { timestamp_ms: 0n })],
-    web3: file.numbers('web3', { chain_id: 20200n }),
+    web3: [['chain_id', web3ChainId]],
     consensus: lines,
     tx: readTx(file),
     features: readFeatures(file),
@@ -148,7 +149,7 @@ export function readGenesis(saved: string): Genesis {
   demand(unknown === undefined, 'genesis', `unknown key ${unknown?.slice(0, 80)}`);
   demand(areSealers(sealers), 'genesis', 'the sealer list is empty, or has a duplicate or an invalid weight');
   const text = Object.entries(sections).map(([name, entries]) => `[${name}]\n${entries.map(([key, value]) => `${key} = ${value}\n`).join('')}`).join('\n');
-  return { text, isSm: smCrypto === 'true', isRaft, chain, group, sealers };
+  return { text, isSm: smCrypto === 'true', isRaft, chain, group, web3ChainId, sealers };
 }
 
 export const fingerprintOf = (canonical: string): string => digitsOf(sha256(utf8(canonical))).slice(0, 40);

@@ -12,7 +12,7 @@ import { parseHeader, type Header } from './header.js';
 import { sm, standard, type Suite } from './suite.js';
 import * as tars from './tars.js';
 
-interface Epoch { number: number; firstBlock: number; sealers: Sealer[]; isRaft: boolean }
+interface Epoch { number: number; firstBlock: number; sealers: Sealer[]; isRaft: boolean; web3ChainId: bigint }
 
 const kRaftBit = 1n << 11n;
 
@@ -25,7 +25,8 @@ export class Members {
   constructor(genesis: string) {
     this.#genesis = readGenesis(genesis);
     this.#suite = this.#genesis.isSm ? sm : standard;
-    this.#epoch = { number: 0, firstBlock: 1, sealers: this.#genesis.sealers, isRaft: this.#genesis.isRaft };
+    const { sealers, isRaft, web3ChainId } = this.#genesis;
+    this.#epoch = { number: 0, firstBlock: 1, sealers, isRaft, web3ChainId };
   }
 
   /** The `firstEpoch` to ask a node for. */
@@ -34,6 +35,11 @@ export class Members {
   /** Under Raft a proof rests on no sealer lying. */
   get isRaft(): boolean { return this.#epoch.isRaft; }
   get fingerprint(): string { return fingerprintOf(this.#genesis.text); }
+  /** The EIP-155 chain ID in the present epoch. */
+  get web3ChainId(): bigint { return this.#epoch.web3ChainId; }
+
+  /** Hashes with the group's function, which is Keccak-256 or SM3. */
+  hash(bytes: Uint8Array): Uint8Array { return this.#suite.hash(bytes); }
 
   /** Checks the `block` of a proof against the present epoch. */
   check(signedHeader: unknown): BlockFacts {
@@ -88,6 +94,7 @@ export class Members {
     const config = tars.decode(end.nextConfig, 'epoch');
     const sealers = config.structs(6).map(sealer => ({ id: digitsOf(sealer.bytes(1, 64)), weight: sealer.number(2) }));
     demand(config.number(5) === epoch.number + 1 && areSealers(sealers), 'epoch', `block ${number} does not end an epoch`);
-    return { number: epoch.number + 1, firstBlock: number + 1, sealers, isRaft: (config.struct(14).bits(1) & kRaftBit) !== 0n };
+    const isRaft = (config.struct(14).bits(1) & kRaftBit) !== 0n;
+    return { number: epoch.number + 1, firstBlock: number + 1, sealers, isRaft, web3ChainId: config.bits(3) };
   }
 }

@@ -75,6 +75,7 @@ test('Members follows epochs one by one, and then needs only the later ones', ()
   refuses(() => members.verify(proof), 'header');
   assert.deepEqual(members.verify({ ...proof, epochs: proof.epochs.slice(1) }), facts);
   assert.equal(members.epoch, facts.epoch);
+  assert.equal(members.web3ChainId, 20200n);
   assert.deepEqual(members.sealers.map(sealer => sealer.weight).sort(), [1, 1, 1, 4]);
   assert.deepEqual(members.check(proof.block), facts.block);
 });
