@@ -1,0 +1,204 @@
+// SPDX-License-Identifier: Apache-2.0
+// Copyright the Hanse authors
+// Reads the public state of a ConfidentialToken. Nothing here needs a key.
+import { bytesToNumberBE } from '@noble/curves/abstract/utils';
+import { ENCRYPTED_AMOUNT_SIZE, ensure, fromHex, toHex, type Hex } from './formats.ts';
+
+export interface Log {
+  address: Hex;
+  topics: readonly Hex[];
+  data: Hex;
+}
+
+export interface SentTransaction {
+  hash: Hex;
+  logs: readonly Log[];
+}
+
+/**
+ * The link to one token on a node, which the application implements with its Ethereum library.
+ * A signature is a human-readable ABI line without the word `function`. Results are arrays, also for structs.
+ */
+export interface Connection {
+  token: Hex;
+  /** Sends a read-only Ethereum JSON-RPC request. */
+  request(method: string, params: unknown[]): Promise<unknown>;
+  call(signature: string, values: unknown[], block: string): Promise<unknown[]>;
+  /** Signs and sends a transaction, and waits until it is final. Throws if it reverts. */
+  send(signature: string, values: unknown[]): Promise<SentTransaction>;
+  /** Hashes an event's signature with the group's hash function. */
+  topicOf(signature: string): Hex;
+}
+
+export interface Bucket {
+  id: bigint;
+  epoch: number;
+  credits: number;
+  isOpen: boolean;
+  data: Uint8Array;
+}
+
+export interface Account {
+  /** The public encryption key, or undefined if the account has not registered. */
+  key?: Uint8Array;
+  counter: bigint;
+  bucketCount: bigint;
+}
+
+/** A payment or a hold. `epoch` identifies the auditor's key that can decrypt it. */
+export interface EncryptedPayment {
+  from: Hex;
+  to: Hex;
+  epoch: number;
+  ciphertext: Uint8Array;
+  reference: string;
+}
+
+export interface Hold extends EncryptedPayment {
+  id: bigint;
+  settler: Hex;
+  /** In Unix seconds. */
+  deadline: bigint;
+}
+
+export interface Payment extends EncryptedPayment {
+  transaction: Hex;
+  block: bigint;
+}
+
+export type Decrypted<Item> = Item & { amount: bigint };
+
+export const PAYMENT_EVENT = 'ConfidentialTransfer(address,address,uint32,bytes,string)';
+
+const PAGE_SIZE = 32n;
+const WORD_SIZE = 32;
+
+type Integer = bigint | number;
+type MinedLog = Log & { transactionHash: Hex; blockNumber: Hex };
+
+const addressIn = (topic: Hex): Hex => toHex(fromHex(topic, WORD_SIZE).subarray(12));
+
+/** Decodes a ConfidentialTransfer event. The caller has checked its address and its first topic. */
+export function decodePayment({ topics, data }: Log): EncryptedPayment {
+  const bytes = fromHex(data);
+  const slice = (start: number, size: number): Uint8Array => {
+    ensure(start + size <= bytes.length, 'invalid_input', 'the payment event is truncated');
+    return bytes.subarray(start, start + size);
+  };
+  const word = (start: number): number => Number(bytesToNumberBE(slice(start, WORD_SIZE)));
+  const dynamic = (index: number): Uint8Array => {
+    const start = word(index * WORD_SIZE);
+    return slice(start + WORD_SIZE, word(start));
+  };
+  const ciphertext = dynamic(1);
+  const isPayment = topics.length === 3 && ciphertext.length === ENCRYPTED_AMOUNT_SIZE;
+  ensure(isPayment, 'invalid_input', 'the event is not a confidential payment');
+  const reference = new TextDecoder('utf-8', { ignoreBOM: true }).decode(dynamic(2));
+  return { from: addressIn(topics[1]), to: addressIn(topics[2]), epoch: word(0), ciphertext, reference };
+}
+
+/** The token's state at one block, so that several reads are consistent. Addresses are returned in lower case. */
+export class TokenState {
+  readonly block: Hex;
+  readonly #connection: Connection;
+
+  constructor(connection: Connection, block: Hex) {
+    this.#connection = connection;
+    this.block = block;
+  }
+
+  static async latest(connection: Connection): Promise<TokenState> {
+    return new TokenState(connection, (await connection.request('eth_blockNumber', [])) as Hex);
+  }
+
+  async domain(): Promise<Uint8Array> {
+    return fromHex(await this.#read('domain() returns (bytes32)'));
+  }
+
+  /** Returns 0 until an auditor is appointed. */
+  async auditorEpoch(): Promise<number> {
+    return Number(await this.#read('auditorEpoch() returns (uint32)'));
+  }
+
+  async auditorKey(epoch: number): Promise<Uint8Array> {
+    return fromHex(await this.#read('auditorKey(uint32) returns (bytes32)', epoch));
+  }
+
+  /** The token's own public balance is the pool, which backs all encrypted balances and holds. */
+  publicBalance(address: Hex): Promise<bigint> {
+    return this.#read('balanceOf(address) returns (uint256)', address);
+  }
+
+  async account(address: Hex): Promise<Account> {
+    const signature = 'accountOf(address) returns (bytes32, uint64, uint256)';
+    const results = await this.#connection.call(signature, [address], this.block);
+    const [key, counter, bucketCount] = results as [Hex, bigint, bigint];
+    return { key: BigInt(key) ? fromHex(key) : undefined, counter, bucketCount };
+  }
+
+  async buckets(address: Hex): Promise<Bucket[]> {
+    const signature = 'bucketsOf(address, uint256, uint256) returns ((uint64, uint32, uint32, bool, bytes)[])';
+    const rows = await this.#readPages<[bigint, Integer, Integer, boolean, Hex]>(signature, address);
+    return rows.map(([id, epoch, credits, isOpen, data]) => {
+      return { id, epoch: Number(epoch), credits: Number(credits), isOpen, data: fromHex(data) };
+    });
+  }
+
+  async registeredAccounts(): Promise<Hex[]> {
+    const addresses = await this.#readPages<Hex>('registeredAccounts(uint256, uint256) returns (address[])');
+    return addresses.map(address => address.toLowerCase());
+  }
+
+  /** Returns undefined if the hold has ended or never existed. */
+  async hold(id: bigint): Promise<Hold | undefined> {
+    // The reference is read as bytes, because another account can store text that is not UTF-8.
+    const signature = 'holdOf(uint256) returns ((address, address, address, uint64, uint32, bytes, bytes))';
+    const row = await this.#read<[Hex, Hex, Hex, bigint, Integer, Hex, Hex]>(signature, id);
+    const [from, to, settler, deadline, epoch, amount, reference] = row;
+    if (!BigInt(from)) return undefined;
+    return {
+      id,
+      from: from.toLowerCase(),
+      to: to.toLowerCase(),
+      settler: settler.toLowerCase(),
+      deadline,
+      epoch: Number(epoch),
+      ciphertext: fromHex(amount),
+      reference: new TextDecoder('utf-8', { ignoreBOM: true }).decode(fromHex(reference)),
+    };
+  }
+
+  async activeHolds(): Promise<Hold[]> {
+    const holds: Hold[] = [];
+    for (const id of await this.#readPages<bigint>('activeHolds(uint256, uint256) returns (uint256[])'))
+      holds.push((await this.hold(id))!);
+    return holds;
+  }
+
+  /** Returns the payments since `fromBlock`, oldest first. With `account`, returns only that account's payments. */
+  async payments(fromBlock: bigint, account?: Hex): Promise<Payment[]> {
+    const { token: address } = this.#connection;
+    const event = this.#connection.topicOf(PAYMENT_EVENT);
+    const party = account && `0x${account.slice(2).toLowerCase().padStart(64, '0')}`;
+    const range = { address, fromBlock: `0x${fromBlock.toString(16)}`, toBlock: this.block };
+    const query = async (...topics: (Hex | null)[]): Promise<MinedLog[]> =>
+      (await this.#connection.request('eth_getLogs', [{ ...range, topics: [event, ...topics] }])) as MinedLog[];
+    const logs = party
+      ? [...(await query(party)), ...(await query(null, party)).filter(log => log.topics[1] !== party)]
+      : await query();
+    return logs
+      .map(log => ({ ...decodePayment(log), transaction: log.transactionHash, block: BigInt(log.blockNumber) }))
+      .sort((a, b) => Number(a.block - b.block));
+  }
+
+  async #read<Result>(signature: string, ...values: unknown[]): Promise<Result> {
+    return (await this.#connection.call(signature, values, this.block))[0] as Result;
+  }
+
+  async #readPages<Row>(signature: string, ...values: unknown[]): Promise<Row[]> {
+    const rows: Row[] = [];
+    for (let start = 0n; BigInt(rows.length) === start; start += PAGE_SIZE)
+      rows.push(...(await this.#read<Row[]>(signature, ...values, start, PAGE_SIZE)));
+    return rows;
+  }
+}
