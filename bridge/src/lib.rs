@@ -3,6 +3,7 @@
 //! The Rust half of Hanse: revm behind the C ABI of `hanse_bridge.h`. State, addresses, hashes and every decision about a
 //! block stay in C++; what is here translates. See README.md.
 mod abi;
+mod confidential;
 mod fast_path;
 mod frames;
 mod javascript;
