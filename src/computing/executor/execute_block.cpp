@@ -9,6 +9,7 @@
 #include "codec/tars.hpp"
 #include "computing/executor/begin_block.hpp"
 #include "computing/executor/make_header.hpp"
+#include "computing/executor/parallel_proofs.hpp"
 #include "computing/executor/prefetch.hpp"
 #include "computing/executor/run_parts.hpp"
 #include "computing/executor/run_transaction.hpp"
@@ -18,13 +19,13 @@ namespace hanse::executor {
 namespace {
 
 // Runs transactions in order until one would bring the block above a limit; that one is undone and ends the block.
-// This function defines the result of a block.
-Result<ExecutedBlock> execute_serially(const BlockContext& context, std::span<const Transaction* const> transactions,
-                                       const state::StateReader& parent, ParallelExecution* parallel) {
+// This function defines the result of a block. It sets only the receipts and the diff.
+Result<PartResult> run_serially(const BlockContext& context, std::span<const Transaction* const> transactions,
+                                const state::StateReader& parent) {
   Workspace workspace(context, parent);
   begin_block(context, workspace.journal);
   read_ahead(workspace.journal, transactions);
-  ExecutedBlock block;
+  PartResult block;
   block.receipts.reserve(transactions.size());
   BlockBudget budget(*context.config);
   for (const Transaction* transaction : transactions) {
@@ -37,8 +38,19 @@ Result<ExecutedBlock> execute_serially(const BlockContext& context, std::span<co
     if (!fits) break;
     block.receipts.push_back(std::move(*receipt));
   }
-  auto diff = TRY(workspace.journal.diff());
-  TRY(make_header(context, transactions, [&] { return std::move(diff); }, parallel, block));
+  block.diff = TRY(workspace.journal.diff());
+  return block;
+}
+
+Result<ExecutedBlock> execute_serially(const BlockContext& context, std::span<const Transaction* const> transactions,
+                                       const state::StateReader& parent, ParallelExecution* parallel) {
+  // A tracer must not see a run that is discarded.
+  const bool has_threads = parallel != nullptr && parallel->threads >= 2 && context.tracer == nullptr;
+  auto result = TRY(run_with_parallel_proofs(context, has_threads ? &parallel->for_each : nullptr,
+                                             [&] { return run_serially(context, transactions, parent); }));
+  ExecutedBlock block;
+  block.receipts = std::move(result.receipts);
+  TRY(make_header(context, transactions, [&] { return std::move(result.diff); }, parallel, block));
   return block;
 }
 

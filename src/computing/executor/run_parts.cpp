@@ -4,6 +4,8 @@
 
 #include <algorithm>
 
+#include "computing/executor/parallel_proofs.hpp"
+
 namespace hanse::executor {
 namespace {
 
@@ -102,7 +104,10 @@ Result<PartsOutcome> run_parts(const BlockContext& context, std::span<const Tran
                                const ForEach& for_each) {
   const auto run = [&](std::span<const Part* const> parts, SharedBudget* shared) -> Result<std::vector<PartResult>> {
     std::vector<Result<PartResult>> ran(parts.size());
-    for_each(parts.size(), [&](std::size_t i) { ran[i] = run_part(context, transactions, parent, *parts[i], shared); });
+    for_each(parts.size(), [&](std::size_t i) {
+      ran[i] = run_with_parallel_proofs(context, &for_each,
+                                        [&] { return run_part(context, transactions, parent, *parts[i], shared); });
+    });
     std::vector<PartResult> results;
     results.reserve(ran.size());
     for (auto& one : ran) {

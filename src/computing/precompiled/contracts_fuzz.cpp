@@ -110,6 +110,8 @@ const std::vector<Callable>& callables() {
     for (const auto* table : {"/tables/t", "/tables/n", "/tables/kv"})
       for (const Function& function : tables().functions)
         list.push_back({table_address(Suite::standard, table), function.signature});
+    for (const Function& function : confidential().functions)
+      list.push_back({confidential().address, function.signature});
     return list;
   }();
   return all;

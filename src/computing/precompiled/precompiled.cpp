@@ -41,11 +41,11 @@ std::uint32_t selector_of(Suite suite, std::string_view signature) {
 BuiltIns all(Suite suite) {
   BuiltIns contracts;
   for (const Contract& contract :
-       {system_config(),    tables(),           table_manager(),   consensus(),          contract_auth(),
-        key_value_tables(), crypto_tools(),     dag_transfer(),    file_system(),        cast_tools(),
-        sharding(),         balance(),          account_manager(), committee_manager(),  committee_info(),
-        proposal_manager(), cpu_heavy(),        small_bank(),      sealers_acts(),       working_sealer_manager(),
-        paillier(),         group_signatures(), ring_signatures(), discrete_log_proofs()}) {
+       {system_config(),    tables(),           table_manager(),   consensus(),           contract_auth(),
+        key_value_tables(), crypto_tools(),     dag_transfer(),    file_system(),         cast_tools(),
+        sharding(),         balance(),          account_manager(), committee_manager(),   committee_info(),
+        proposal_manager(), cpu_heavy(),        small_bank(),      sealers_acts(),        working_sealer_manager(),
+        paillier(),         group_signatures(), ring_signatures(), discrete_log_proofs(), confidential()}) {
     BuiltIn& one =
         contracts.emplace(contract.address, BuiltIn{contract.feature, contract.conflict_key, {}}).first->second;
     for (const Function& function : contract.functions) {

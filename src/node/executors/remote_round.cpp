@@ -2,6 +2,7 @@
 // Copyright the Hanse authors
 #include "node/executors/remote_round.hpp"
 
+#include "computing/executor/parallel_proofs.hpp"
 #include "node/executors/check_result.hpp"
 #include "node/executors/remote_job.hpp"
 
@@ -187,8 +188,11 @@ class Round {
     const auto began = Clock::now();
     const bool is_disputed = task.job && task.job->state() == RemoteJob::State::disputed;
     executor::SharedBudget* const shared = is_disputed ? nullptr : shared_;
-    auto result = TRY(executor::run_part(block_.context, block_.transactions, block_.parent, *task.part, shared,
-                                         task.job ? &task.job->is_agreed() : nullptr));
+    const executor::ForEach* const for_each = block_.parallel.threads >= 2 ? &block_.parallel.for_each : nullptr;
+    auto result = TRY(executor::run_with_parallel_proofs(block_.context, for_each, [&] {
+      return executor::run_part(block_.context, block_.transactions, block_.parent, *task.part, shared,
+                                task.job ? &task.job->is_agreed() : nullptr);
+    }));
     if (task.job && task.job->is_agreed()) return {};
     if (const auto job = std::exchange(task.job, nullptr)) {
       if (shared != nullptr && shared->is_exceeded()) job->abandon();

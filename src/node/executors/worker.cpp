@@ -9,6 +9,7 @@
 #include <condition_variable>
 #include <thread>
 
+#include "computing/executor/parallel_proofs.hpp"
 #include "node/executors/run_job.hpp"
 
 namespace hanse::node::executors {
@@ -160,8 +161,11 @@ class Worker::Session : public std::enable_shared_from_this<Session> {
     RemoteState state(*node_, request.token, worker_.row_metrics_);
     TRY(state.open(*cache_of(request.context), request.context.state, true));
     const auto context = block_context(request.context, state, is_cancelled);
+    const executor::ForEach for_each = std::bind_front(&WorkerPool::for_each, &worker_.proof_threads_);
+    const auto run_part = [&] { return executor::run_part(context, transactions, state, request.part); };
     return state.run(worker_.config_.guessing, request.expected_gas, [&]() -> Result<Bytes> {
-      const auto result = TRY(executor::run_part(context, transactions, state, request.part));
+      const auto result = TRY(
+          executor::run_with_parallel_proofs(context, worker_.config_.threads >= 2 ? &for_each : nullptr, run_part));
       return tars::encode(result);
     });
   }
@@ -209,7 +213,7 @@ class Worker::End final : public site::Endpoint {
 };
 
 Worker::Worker(WorkerConfig config, Registry& metrics)
-    : config_(std::move(config)), metrics_(metrics), row_metrics_(metrics) {
+    : config_(std::move(config)), metrics_(metrics), row_metrics_(metrics), proof_threads_(config_.threads, [] {}) {
   for (const JobKind kind : {JobKind::part, JobKind::query, JobKind::signers})
     pools_[kind] = std::make_unique<Pool>(kind, config_.threads);
   metrics_.threads.set(static_cast<double>(config_.threads));

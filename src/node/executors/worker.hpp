@@ -9,6 +9,7 @@
 #include "access/site/endpoint.hpp"
 #include "node/executors/metrics.hpp"
 #include "node/executors/remote_state.hpp"
+#include "node/runtime/worker_pool.hpp"
 
 namespace hanse::node::executors {
 
@@ -35,6 +36,7 @@ class Worker {
   const WorkerConfig config_;
   const JobMetrics metrics_;
   const RowMetrics row_metrics_;
+  mutable WorkerPool proof_threads_;  // Partitions share them. They start with the first confidential payments.
   ByKind<std::unique_ptr<Pool>> pools_;
 };
 

@@ -183,7 +183,8 @@ function effectOnNode(id: string, weight?: number): Effect {
 
 function effectOnSetting(key: string, value: string): Effect {
   const effect = { what: key, now: setting(key) || '–', then: value };
-  if (['feature_execution_v2', 'feature_messages_v2', 'feature_wasm', 'feature_tx_identity_v2'].includes(key))
+  const newFeatures = ['execution_v2', 'messages_v2', 'wasm', 'tx_identity_v2', 'confidential_payments'];
+  if (newFeatures.some(name => key === `feature_${name}`))
     return {
       ...effect,
       warning: t(

@@ -1,0 +1,28 @@
+// SPDX-License-Identifier: Apache-2.0
+// Copyright the Hanse authors
+// Creates the proofs that the built-in contract 0x5101 verifies (docs/reference/confidential-formats.md). Each function
+// draws randomness from the operating system, is thread-safe, and returns the contract's last argument.
+//
+// They fail with bad_key for an invalid public key, with insufficient_funds if `amount` exceeds `balance`, with
+// bad_request if the buckets do not have the stated value under `key`, and with the errors of check_sizes().
+#pragma once
+
+#include "client/prover/secret_key.hpp"
+
+namespace hanse::confidential {
+
+Result<Bytes> prove_key(const Hash& domain, const SecretKey& key, BytesView context);
+
+// `balance` is the sum of `buckets`.
+Result<Bytes> prove_transfer(const Hash& domain, const SecretKey& key, const Point& recipient, const Point& auditor,
+                             std::span<const Bucket> buckets, std::uint64_t balance, std::uint64_t amount,
+                             BytesView context);
+Result<Bytes> prove_withdrawal(const Hash& domain, const SecretKey& key, const Point& auditor,
+                               std::span<const Bucket> buckets, std::uint64_t balance, std::uint64_t amount,
+                               BytesView context);
+
+// `amount` is the sum of `buckets`.
+Result<Bytes> prove_disclosure(const Hash& domain, const SecretKey& key, Reader reader, std::span<const Bucket> buckets,
+                               std::uint64_t amount, BytesView context);
+
+}  // namespace hanse::confidential
