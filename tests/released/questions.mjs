@@ -46,7 +46,7 @@ async function explorerAndProofRequests(chain) {
     ...['trace_transaction', 'ots_getTransactionError', 'ots_getInternalOperations', 'ots_traceTransaction'].map(method => [method, hash]),
     ...['trace_block', 'erigon_getHeaderByNumber', 'ots_getBlockDetails'].map(method => [method, '0x2']),
     ...subjects.flatMap(subject => [['hanse_getProof', subject], ['getProof', 'group0', subject]]),
-    ['hanse_readExport', exportQuery], ['readExport', 'group0', exportQuery],
+    ['hanse_readExport', exportQuery], ['readExport', 'group0', exportQuery], ['callAtBlock', 'group0', { to: probeOf() }, '0x2'],
     ['eth_getProof', probeOf(), [ethers.ZeroHash], 'latest'], ['getGroupUsage', 'group0', '', 0, 20]];
 }
 

@@ -114,6 +114,9 @@ constexpr Method<Groups> kMethods[] = {
     {"getFilterLogs", kOwnSubscribe, {{kGroup, kFilter}}, logs, of_group<as_web3<web3::get_filter_logs>>, "Returns all logs that match an installed filter",
      kTooMuch, true},
     {"uninstallFilter", kOwnSubscribe, {{kGroup, kFilter}}, boolean, of_group<as_web3<web3::uninstall_filter>>, "Removes a filter"},
+
+    {"callAtBlock", kOwnRead, {{kGroup, {"call", Type::call}, {"block", Type::block, false}}}, data,
+     of_group<as_web3<web3::call>>, "Same as `eth_call` on the Web3 port", kNotKept | kReverts, true},
     // clang-format on
 };
 
