@@ -3,6 +3,7 @@
 #include "cli/access/audit.hpp"
 #include "cli/chain/node_enrolment.hpp"
 #include "cli/command.hpp"
+#include "cli/confidential/confidential_command.hpp"
 #include "cli/deploy/deploy_command.hpp"
 #include "cli/export/export_command.hpp"
 #include "cli/fabric/ca_command.hpp"
@@ -46,6 +47,7 @@ void add_all_commands(Commands& commands) {
   add_profile(commands);
   add_account(commands);
   add_payments(commands);
+  add_confidential(commands);
   add_key(commands);
   add_contract(commands);
   add_sql(commands);

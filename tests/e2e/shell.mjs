@@ -230,8 +230,10 @@ async function checkTerminal(chain) {
     ['use acc\ttest1\n', /test1@[^]*> $/],
     ['bal\t--tok\t\t\n', /12.5 积分[^]*> $/],
     [' block 0\n', /parentHash[^]*> $/],
+    ['confidential transfer test1 12.34\n', /--token[^]*> $/],
   ]);
   await onTerminal([['\x1b[A\n', /87.5 积分[^]*> $/]]);
+  assert.doesNotMatch(readFileSync('.hanse/history', 'utf8'), /12\.34/);
   assert.equal(statSync('.hanse/history').mode & 0o777, 0o600);
 }
 

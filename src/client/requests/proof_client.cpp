@@ -129,16 +129,30 @@ Result<std::string> read_proof_file(const std::string& path) {
 
 }  // namespace
 
-Result<VerifiedProof> make_proof_file(ProofRequest request) {
-  if (std::error_code ignored; std::filesystem::exists(request.file, ignored))
-    return fail(Code::io, "{} already exists; remove it or choose another file", request.file);
+Result<VerifiedProof> fetch_proof(ProofRequest request, std::string& text) {
   ProofQuery query;
   query.subject = TRY(subject_of(request));
   query.block = TRY(block_param(request.block));
-  const auto text = TRY(request_proof(request, query));
+  text = TRY(request_proof(request, query));
   const auto proof = TRY(proof::parse_proof(text));
   request.fingerprint = proof::fingerprint_of(proof.genesis);
-  auto verified = TRY(verify_trusted(request, proof, &query));
+  return verify_trusted(request, proof, &query);
+}
+
+Result<VerifiedProof> check_proof_text(const ProofRequest& request, std::string_view text) {
+  const auto proof = TRY(proof::parse_proof(text));
+  if (request.genesis_file.empty() && request.fingerprint.empty())
+    return fail(Code::bad_request,
+                "--genesis FILE or --fingerprint DIGITS is required, because anyone can forge a proof for a group of "
+                "their own; get it from the group's members, not from the sender of the proof");
+  return verify_trusted(request, proof);
+}
+
+Result<VerifiedProof> make_proof_file(const ProofRequest& request) {
+  if (std::error_code ignored; std::filesystem::exists(request.file, ignored))
+    return fail(Code::io, "{} already exists; remove it or choose another file", request.file);
+  std::string text;
+  auto verified = TRY(fetch_proof(request, text));
   const std::string indented = nlohmann::ordered_json::parse(text, nullptr, false).dump(1) + "\n";
   TRY(write_small_file(request.file, indented, kPublicMode));
   return verified;
@@ -146,12 +160,7 @@ Result<VerifiedProof> make_proof_file(ProofRequest request) {
 
 Result<VerifiedProof> check_proof_file(const ProofRequest& request) {
   const auto saved = TRY(read_proof_file(request.file));
-  const auto proof = TRY(proof::parse_proof(saved));
-  if (request.genesis_file.empty() && request.fingerprint.empty())
-    return fail(Code::bad_request,
-                "--genesis FILE or --fingerprint DIGITS is required, because anyone can forge a proof for a group of "
-                "their own; get it from the group's members, not from the sender of the proof");
-  return verify_trusted(request, proof);
+  return check_proof_text(request, saved);
 }
 
 }  // namespace hanse::client

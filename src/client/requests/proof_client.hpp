@@ -22,9 +22,14 @@ struct VerifiedProof {
   std::string fingerprint;  // of the genesis
 };
 
-// Requests a proof, verifies that it proves what was requested, and writes it to the new file `file`.
-Result<VerifiedProof> make_proof_file(ProofRequest request);
-// Verifies `file` against `genesis_file` or `fingerprint`. One of the two is required.
+// Requests a proof and verifies that it proves what was requested. `text` receives the proof as JSON.
+Result<VerifiedProof> fetch_proof(ProofRequest request, std::string& text);
+// Verifies a proof's JSON against `genesis_file` or `fingerprint`. One of the two is required.
+Result<VerifiedProof> check_proof_text(const ProofRequest& request, std::string_view text);
+
+// Calls fetch_proof(), and writes the proof to the new file `file`.
+Result<VerifiedProof> make_proof_file(const ProofRequest& request);
+// Calls check_proof_text() with the content of `file`.
 Result<VerifiedProof> check_proof_file(const ProofRequest& request);
 
 }  // namespace hanse::client

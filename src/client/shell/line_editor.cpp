@@ -11,6 +11,7 @@
 #include <filesystem>
 
 #include "base/check.hpp"
+#include "base/lower_case.hpp"
 #include "os/shared_library.hpp"
 
 namespace hanse::shell {
@@ -119,7 +120,9 @@ std::optional<std::string> LineEditor::read_line(std::string prompt) {
     return is_interrupted ? std::optional<std::string>("") : std::nullopt;
   }
   std::string line(trimmed(text));
-  if (!line.empty() && *text != ' ') {
+  // Such a line may contain a confidential amount. Matching a prefix also covers most misspellings of the command.
+  const bool is_confidential = in_lower_case(line).contains("confid");
+  if (!line.empty() && *text != ' ' && !is_confidential) {
     libedit().history(impl_->history, &impl_->event, H_ENTER, line.c_str());
     libedit().history(impl_->history, &impl_->event, H_SAVE, impl_->history_file.c_str());  // It sets mode 0600.
   }

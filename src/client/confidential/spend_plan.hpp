@@ -1,0 +1,55 @@
+// SPDX-License-Identifier: Apache-2.0
+// Copyright the Hanse authors
+// The pure parts of a payment: which buckets it spends, and the context that its proof is bound to.
+#pragma once
+
+#include <span>
+#include <string>
+#include <vector>
+
+#include "computing/confidential/formats.hpp"
+
+namespace hanse::wallet {
+
+constexpr std::size_t kReferenceSizeMax = 140;
+
+struct StoredBucket {
+  std::uint64_t id = 0;
+  std::uint32_t epoch = 0, credits = 0;
+  bool is_open = false;
+  confidential::Bucket data;
+  std::uint64_t amount = 0;  // Zero until the bucket is decrypted.
+};
+
+// The pool stays below 2^64, so the sum of a token's buckets cannot overflow.
+std::uint64_t sum_of(std::span<const StoredBucket> buckets);
+std::vector<confidential::Bucket> ciphertexts_of(std::span<const StoredBucket> buckets);
+
+enum class Step : std::uint8_t { insufficient_funds, seal, merge, spend };
+
+struct SpendPlan {
+  Step step = Step::insufficient_funds;
+  std::vector<StoredBucket> buckets;  // The buckets to merge or spend, ordered by ID.
+};
+
+// Returns the next step towards paying `amount`. The chosen buckets are public, so they are always the largest closed
+// ones, whatever the amount.
+SpendPlan plan_spend(std::span<const StoredBucket> buckets, std::uint64_t amount);
+
+enum class Operation : std::uint8_t { register_key = 1, set_auditor, transfer, hold, withdraw, seize, receipt };
+
+// Members that do not apply to the operation stay zero.
+struct ProofContext {
+  Operation operation = Operation::transfer;
+  Address account, counterparty;
+  std::uint64_t counter = 0;
+  std::uint32_t epoch = 0;
+  Address settler;
+  std::uint64_t deadline_s = 0;
+  std::string reference;
+};
+
+// Encodes the context as the token does.
+Bytes encode_context(const ProofContext& context, std::span<const StoredBucket> buckets = {});
+
+}  // namespace hanse::wallet

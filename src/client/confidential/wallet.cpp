@@ -1,0 +1,217 @@
+// SPDX-License-Identifier: Apache-2.0
+// Copyright the Hanse authors
+#include "client/confidential/wallet.hpp"
+
+#include "base/hex.hpp"
+#include "client/confidential/key_file.hpp"
+#include "client/prover/prover.hpp"
+#include "client/shell/named_files.hpp"
+
+namespace hanse::wallet {
+namespace {
+
+using confidential::Reader;
+
+// After any other error, the transaction may have reached the pool.
+bool is_final_failure(const Error& error) {
+  return error.code == Code::execution_reverted || error.code == Code::execution_failed ||
+         error.code == Code::insufficient_funds;
+}
+
+std::string describe_payment(const Payment& payment, BlockNumber block) {
+  std::string what = payment.amount == 0 ? "refresh" : "withdrawal";
+  if (payment.operation == Operation::transfer) what = "transfer to " + to_hex0x(payment.to);
+  if (payment.operation == Operation::hold) what = "hold for " + to_hex0x(payment.to);
+  return fmt::format("{} (sent after block {})", what, block);
+}
+
+Bytes encode_spend(const Token& token, const Payment& payment, const abi::Tail& ids, std::string_view payload) {
+  const std::string_view reference = payment.reference;
+  if (payment.operation == Operation::withdraw)
+    return token.encode("withdraw(uint64,uint64[],bytes)", {U256(payment.amount), ids, payload});
+  if (payment.operation == Operation::transfer)
+    return token.encode("confidentialTransfer(address,uint64[],bytes,string)",
+                        {word_of(payment.to), ids, payload, reference});
+  return token.encode(
+      "hold(address,address,uint64,uint64[],bytes,string)",
+      {word_of(payment.to), word_of(payment.settler), U256(payment.deadline_s), ids, payload, reference});
+}
+
+}  // namespace
+
+Wallet::Wallet(Token& token, const Address& account, confidential::SecretKey key, Notify notify)
+    : token_(token), account_(account), key_(std::move(key)), notify_(std::move(notify)) {}
+
+PendingSpends Wallet::pending_file() const {
+  return PendingSpends(
+      fmt::format("{}/confidential/{}-{}", shell::user_directory(), to_hex(token_.domain()), to_hex(account_)));
+}
+
+Result<void> Wallet::check_registered_key(const confidential::Point& registered) const {
+  if (registered == key_.public_key()) return {};
+  return fail(Code::bad_key, "this is not the encryption key that {} has registered", to_hex0x(account_));
+}
+
+Result<AccountState> Wallet::read_account() {
+  AccountState state = TRY(token_.read_account(account_));
+  TRY(check_registered_key(state.key));
+  for (StoredBucket& bucket : state.buckets)
+    bucket.amount = TRY(confidential::decrypt(key_, Reader::owner, bucket.data, bucket.credits));
+  return state;
+}
+
+Result<std::vector<StoredHold>> Wallet::read_holds() {
+  const confidential::Point registered = TRY(token_.read_key(account_));
+  TRY(check_registered_key(registered));
+  auto holds = TRY(token_.read_holds());
+  std::erase_if(holds, [this](const StoredHold& hold) { return hold.from != account_ && hold.to != account_; });
+  for (StoredHold& hold : holds) {
+    const auto leg = hold.to == account_ ? confidential::credit_of : confidential::refund_of;
+    hold.amount = TRY(confidential::decrypt(key_, Reader::owner, leg(hold.encrypted), 1));
+  }
+  return holds;
+}
+
+Result<client::Outcome> Wallet::register_key() {
+  const KeyPair signer = TRY(token_.load_signer());
+  TRY(check_keys_differ(key_, signer));
+  const Bytes context = encode_context({Operation::register_key, account_});
+  const Bytes proof = TRY(confidential::prove_key(token_.domain(), key_, context));
+  return token_.send(token_.encode("register(bytes32,bytes)", {word_of(key_.public_key()), as_text(proof)}));
+}
+
+Result<PendingSpends> Wallet::begin_spending(bool acknowledges_interruption) {
+  const KeyPair signer = TRY(token_.load_signer());
+  TRY(check_keys_differ(key_, signer));
+  PendingSpends file = pending_file();
+  TRY(file.lock());
+  if (!acknowledges_interruption) return file;
+  // The user cannot know the outcome of a spend that is still waiting, so that one is kept.
+  TRY(token_.pin_latest_block());
+  const AccountState state = TRY(token_.read_account(account_));
+  auto spends = TRY(file.load());
+  std::erase_if(spends, [&](const PendingSpend& spend) { return status_of(spend, state) != SpendStatus::waiting; });
+  TRY(file.save(spends));
+  return file;
+}
+
+Result<AccountState> Wallet::read_spendable() {
+  TRY(token_.pin_latest_block());
+  AccountState state = TRY(read_account());
+  const auto spends = TRY(read_pending());
+  std::string finding;
+  for (const PendingSpend& spend : spends) {
+    const SpendStatus status = status_of(spend, state);
+    if (status == SpendStatus::executed || (status == SpendStatus::unknown && finding.empty()))
+      finding = describe(spend, status);
+  }
+  if (finding.empty()) return state;
+  return fail(Code::refused, "{}. This command has paid nothing. To make a further payment, add --acknowledge",
+              finding);
+}
+
+Result<void> Wallet::seal() {
+  const client::Outcome outcome = TRY(token_.send(token_.encode("seal()")));
+  notify_(fmt::format("sealed the open bucket in block {}", outcome.block_number));
+  return {};
+}
+
+Result<client::Outcome> Wallet::merge(std::uint64_t counter, std::span<const StoredBucket> buckets) {
+  client::Outcome outcome = TRY(spend({Operation::withdraw}, counter, buckets));
+  TRY(pending_file().save({}));
+  notify_(fmt::format("merged {} buckets in block {}", buckets.size(), outcome.block_number));
+  return outcome;
+}
+
+Result<void> Wallet::pay(const Payment& payment, const Report& report) {
+  TRY(check_reference(payment.reference));
+  if (payment.operation != Operation::withdraw) TRY(token_.read_key(payment.to));
+  const PendingSpends file = TRY(begin_spending(payment.acknowledges_interruption));
+  while (true) {
+    const AccountState state = TRY(read_spendable());
+    const SpendPlan plan = plan_spend(state.buckets, payment.amount);
+    if (plan.step == Step::insufficient_funds)
+      return fail(Code::insufficient_funds, "insufficient funds: the confidential balance is {}",
+                  token_.format_amount(sum_of(state.buckets)));
+    if (plan.step == Step::seal) {
+      TRY(seal());
+    } else if (plan.step == Step::merge) {
+      TRY(merge(state.counter, plan.buckets));
+    } else {
+      const client::Outcome outcome = TRY(spend(payment, state.counter, plan.buckets));
+      TRY(report(outcome));
+      if (const auto saved = file.save({}); !saved) notify_("warning: " + saved.error().text);
+      return {};
+    }
+  }
+}
+
+Result<std::optional<client::Outcome>> Wallet::refresh(bool acknowledges_interruption) {
+  const PendingSpends file = TRY(begin_spending(acknowledges_interruption));
+  AccountState state = TRY(read_spendable());
+  if (std::ranges::any_of(state.buckets, &StoredBucket::is_open)) TRY(seal());
+  std::optional<client::Outcome> last;
+  while (true) {
+    state = TRY(read_spendable());
+    std::erase_if(state.buckets, [](const StoredBucket& bucket) { return bucket.is_open; });
+    if (state.buckets.size() <= (last ? 1U : 0U)) return last;
+    state.buckets.resize(std::min(state.buckets.size(), confidential::kBucketCountMax));
+    last = TRY(merge(state.counter, state.buckets));
+  }
+}
+
+// All attempts use the same counter, so at most one of them can be executed, whatever the node reports.
+Result<client::Outcome> Wallet::spend(const Payment& payment, std::uint64_t counter,
+                                      std::span<const StoredBucket> buckets) {
+  Auditor auditor = TRY(token_.read_auditor());
+  while (true) {
+    const ProofContext context{payment.operation, account_,        payment.to,         counter,
+                               auditor.epoch,     payment.settler, payment.deadline_s, payment.reference};
+    const Bytes payload = TRY(prove(payment, context, auditor, buckets));
+    auto outcome = submit(payment, counter, buckets, payload);
+    if (outcome || !is_final_failure(outcome.error())) return outcome;
+    const AccountState state = TRY(read_spendable());
+    if (state.counter != counter)
+      return fail(outcome.error(), "another client spent from the account first, so this {} was rejected",
+                  describe_payment(payment, token_.block()));
+    const Auditor current = TRY(token_.read_auditor());
+    if (current.epoch <= auditor.epoch) return outcome;
+    notify_("the auditor's key has changed; proving again");
+    auditor = current;
+  }
+}
+
+Result<Bytes> Wallet::prove(const Payment& payment, const ProofContext& context, const Auditor& auditor,
+                            std::span<const StoredBucket> buckets) {
+  const Bytes encoded = encode_context(context, buckets);
+  const auto ciphertexts = ciphertexts_of(buckets);
+  if (payment.operation == Operation::withdraw)
+    return confidential::prove_withdrawal(token_.domain(), key_, auditor.key, ciphertexts, sum_of(buckets),
+                                          payment.amount, encoded);
+  const confidential::Point recipient = TRY(token_.read_key(payment.to));
+  return confidential::prove_transfer(token_.domain(), key_, recipient, auditor.key, ciphertexts, sum_of(buckets),
+                                      payment.amount, encoded);
+}
+
+Result<client::Outcome> Wallet::submit(const Payment& payment, std::uint64_t counter,
+                                       std::span<const StoredBucket> buckets, BytesView payload) {
+  const PendingSpends file = pending_file();
+  const std::size_t remainder_offset =
+      payment.operation == Operation::withdraw ? 0 : confidential::EncryptedAmount::kSize;
+  auto spends = TRY(file.load());
+  spends.push_back(
+      {counter, confidential::Point::of(payload.subspan(remainder_offset)), describe_payment(payment, token_.block())});
+  TRY(file.save(spends));
+  auto outcome = token_.send(encode_spend(token_, payment, id_list_of(buckets), as_text(payload)));
+  if (outcome) return outcome;
+  if (!is_final_failure(outcome.error()))
+    return fail(outcome.error(),
+                "{}. The {} may still be executed. `hanse confidential balance` shows its outcome, and repeating this "
+                "command does not pay twice",
+                outcome.error().text, spends.back().description);
+  spends.pop_back();
+  TRY(file.save(spends));
+  return outcome;
+}
+
+}  // namespace hanse::wallet
