@@ -53,7 +53,8 @@ library EncryptedBalances {
             if (++open.credits == CREDITS_MAX) seal(self);
         } else {
             seal(self);
-            self.openId = insert(self, epoch, data);
+            insert(self, epoch, data);
+            self.openId = self.lastId;
             self.buckets[self.openId].isOpen = true;
         }
     }
@@ -65,13 +66,12 @@ library EncryptedBalances {
         self.openId = 0;
     }
 
-    /// @notice Adds a closed bucket.
+    /// @notice Adds a closed bucket, whose ID becomes `lastId`.
     /// @param self The balance.
     /// @param epoch The epoch of the auditor that can read the bucket.
     /// @param data A bucket whose chunks are below 2^16.
-    /// @return id The new bucket.
-    function insert(Balance storage self, uint32 epoch, bytes memory data) internal returns (uint64 id) {
-        id = ++self.lastId;
+    function insert(Balance storage self, uint32 epoch, bytes memory data) internal {
+        uint64 id = ++self.lastId;
         self.buckets[id] = Bucket(id, epoch, 1, false, data);
         assert(self.ids.add(id));
     }

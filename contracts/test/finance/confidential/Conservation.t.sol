@@ -141,8 +141,7 @@ contract ConservationHandler is RandomWalk {
         if (attempt("seize", address(this), client.encodeCall(spend, client.prove(spend)), isValid)) {
             holder.hiddenBalance -= sum;
             holders[spend.to].publicBalance += sum;
-            // Both start with the account's first closed bucket, because only spends and seizures reorder buckets.
-            holder.isPendingValid = false;
+            if (overlaps(ids, holder.spend.ids)) holder.isPendingValid = false;
             check(account);
         }
         if (pick(4) != 0) setFrozen(account, false);
@@ -180,6 +179,13 @@ contract ConservationHandler is RandomWalk {
         return !isPaused && !holders[to].isFrozen && !holders[to].isRemoved;
     }
 
+    function overlaps(uint64[] memory first, uint64[] memory second) private pure returns (bool) {
+        for (uint256 i = 0; i < first.length * second.length; i++) {
+            if (first[i % first.length] == second[i / first.length]) return true;
+        }
+        return false;
+    }
+
     function check(address account) private view {
         vm.assertEq(client.balanceOf(account), holders[account].hiddenBalance);
         vm.assertEq(token.balanceOf(account), holders[account].publicBalance);
@@ -209,8 +215,8 @@ contract ConservationTest is Test {
 
     /// forge-config: default.fuzz.runs = 1
     /// forge-config: long.fuzz.runs = 400
-    function testFuzz_BalancesMatchTheModel(uint256 seed) public {
-        handler.step(seed);
+    function testFuzz_BalancesMatchTheModel(uint256[8] memory seed) public {
+        handler.step(uint256(keccak256(abi.encode(seed)))); // The fuzzer often repeats a single number.
         walk(handler, 249);
         handler.checkAll();
     }
