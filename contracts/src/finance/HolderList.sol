@@ -12,7 +12,7 @@ contract HolderList is Ownable2Step {
 
     /// @notice The owner admitted or removed an account.
     /// @param account The account.
-    /// @param admitted Whether it is now admitted.
+    /// @param admitted True if it was admitted.
     event AdmissionSet(address indexed account, bool admitted);
 
     /// @notice The list cannot be left without an owner.

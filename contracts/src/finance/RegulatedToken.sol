@@ -34,7 +34,7 @@ contract RegulatedToken is ERC20, AccessControl, Pausable {
 
     /// @notice An account was frozen or unfrozen.
     /// @param account The account.
-    /// @param frozen Whether it is now frozen.
+    /// @param frozen True if it was frozen.
     /// @param reason The reason.
     event FrozenSet(address indexed account, bool frozen, string reason);
 

@@ -94,7 +94,8 @@ export async function checkResults(chain, node) {
       if (!expected.test(reverted)) failures.push(`${name}: ${reverted}`);
       if (!values || !fragment.constant) continue;
       const fromContract = await node.call('Probe', probe, 'read', [address, abi.encodeFunctionData(fragment, args)]);
-      assert.deepEqual(fromContract, { values: [abi.encodeFunctionResult(fragment, values)] }, `${name} in a static call`);
+      if (name === 'IConfidential.domain') assert.notEqual(fromContract.values[0], values[0], 'each caller has its own domain');
+      else assert.deepEqual(fromContract, { values: [abi.encodeFunctionResult(fragment, values)] }, `${name} in a static call`);
     }
   }
   assert.deepEqual(failures, []);
