@@ -1,0 +1,242 @@
+#!/usr/bin/env node
+// SPDX-License-Identifier: Apache-2.0
+// Copyright the Hanse authors
+// Random operations on a ConfidentialToken, with real proofs, compared with a plaintext model. The owners and the
+// auditor must decrypt the model's balances, and balances plus holds must equal the pool.
+//   --operations 300   how many; the first ones are one of each kind
+//   --seed 1           selects the operations and amounts
+import assert from 'node:assert/strict';
+import { readFileSync } from 'node:fs';
+import { join } from 'node:path';
+import { client } from '../confidential/client.mjs';
+import { accept, accounts, ethers, option, root, rpc, until } from './harness/chain.mjs';
+
+const kOperations = option('operations', 300), kSeed = option('seed', 1);
+const kNever = 2n ** 64n - 1n, kFunds = 2n ** 62n;
+
+let draws = 0;
+const draw = () => ethers.id(`${kSeed} ${draws++}`);
+/** @type {(bound: bigint) => bigint} */
+const below = bound => BigInt(draw()) % bound;
+/** @type {<Item>(items: Item[]) => Item} */
+const oneOf = items => items[Number(below(BigInt(items.length)))];
+/** @type {(available: bigint) => bigint} Includes zero, the whole balance and amounts of every length. */
+const partOf = available => oneOf([0n, available, below(available + 1n), below(available + 1n) >> below(62n), available / 3n]);
+const newKey = () => new client.SecretKey(ethers.getBytes(draw()));
+
+/** The client's link to the node. Every transaction's gas limit is exactly the node's estimate. */
+class Connection {
+  /** @type {(() => Promise<void>) | undefined} Runs once, after the next spend is proven and its gas is estimated. */
+  beforeSpend;
+
+  /** @param {string} url @param {(typeof accounts)[0]} signer @param {string} token */
+  constructor(url, signer, token) {
+    this.url = url;
+    this.signer = signer;
+    this.token = token;
+  }
+
+  /** @param {string} method @param {unknown[]} params */
+  request(method, params) { return rpc(this.url, method, ...params); }
+  /** @param {string} signature */
+  topicOf(signature) { return ethers.id(signature); }
+
+  /** @param {string} signature @param {unknown[]} values @param {string} block */
+  async call(signature, values, block = 'latest') {
+    const abi = new ethers.Interface([`function ${signature}`]);
+    const output = await rpc(this.url, 'eth_call', { to: this.token, data: abi.encodeFunctionData(abi.fragments[0], values) }, block);
+    return abi.decodeFunctionResult(abi.fragments[0], output).toArray(true);
+  }
+
+  /** @param {string} signature @param {unknown[]} values */
+  send(signature, values, to = this.token) {
+    const abi = new ethers.Interface([`function ${signature}`]);
+    return this.submit(to, abi.encodeFunctionData(abi.fragments[0], values), signature.includes('uint64[]'));
+  }
+
+  /** @param {string | null} to @param {string} data */
+  async submit(to, data, isSpend = false) {
+    const from = this.signer.address, gasLimit = await rpc(this.url, 'eth_estimateGas', { from, to, data });
+    if (isSpend) {
+      const { beforeSpend } = this;
+      this.beforeSpend = undefined;
+      await beforeSpend?.();
+    }
+    const nonce = Number(await rpc(this.url, 'eth_getTransactionCount', from, 'latest'));
+    const signed = await this.signer.signTransaction({ type: 0, chainId: 20200, gasPrice: 0, gasLimit, nonce, to, data });
+    const hash = await rpc(this.url, 'eth_sendRawTransaction', signed);
+    await until('a receipt', 30_000, () => rpc(this.url, 'eth_getTransactionReceipt', hash));
+    const receipt = await rpc(this.url, 'eth_getTransactionReceipt', hash);
+    if (receipt.status !== '0x1') throw Object.assign(new Error(`${data.slice(0, 10)} failed in ${hash}`), { code: 'failed_in_block' });
+    return { hash, ...receipt };
+  }
+}
+
+/** @typedef {{address: string, connection: Connection, wallet: any, hidden: bigint, open: bigint}} Holder */
+
+/** Runs each operation on the chain and in the model. `admin` has all roles and is the settler of every hold. */
+class Model {
+  /** @type {Holder[]} */ holders = [];
+  /** @type {{id: bigint, from: Holder, to: Holder, amount: bigint}[]} */ holds = [];
+  auditorKeys = [];
+
+  /** @param {Connection} admin */
+  constructor(admin) {
+    this.admin = admin;
+    this.auditor = new client.Auditor(admin, this.auditorKeys);
+  }
+
+  /** @param {(typeof accounts)[0]} signer */
+  async addHolder(signer) {
+    const connection = new Connection(this.admin.url, signer, this.admin.token);
+    const wallet = new client.Wallet(connection, signer.address, newKey());
+    const holder = { address: wallet.account, connection, wallet, hidden: 0n, open: kFunds };
+    await this.admin.send('mint(address, uint256, string)', [holder.address, kFunds, '']);
+    await wallet.register();
+    await this.deposit(holder, kFunds / 2n);
+    this.holders.push(holder);
+  }
+
+  async appointAuditor() {
+    this.auditorKeys.push(newKey());
+    await this.admin.send('setAuditor(bytes32, bytes)', await this.auditor.proveAppointment(this.auditorKeys.at(-1)));
+  }
+
+  /** @param {Holder} holder */
+  async deposit(holder, amount = partOf(holder.open)) {
+    await holder.connection.send('deposit(uint64)', [amount]);
+    holder.open -= amount;
+    holder.hidden += amount;
+  }
+
+  /** @param {Holder} from @param {Holder} to */
+  async transfer(from, to, amount = partOf(from.hidden)) {
+    await from.wallet.transfer(to.address, amount, 'INV-1');
+    from.hidden -= amount;
+    to.hidden += amount;
+  }
+
+  /** @param {Holder} holder */
+  async withdraw(holder) {
+    const amount = partOf(holder.hidden);
+    await holder.wallet.withdraw(amount);
+    holder.hidden -= amount;
+    holder.open += amount;
+  }
+
+  /** @param {Holder} from @param {Holder} to */
+  async hold(from, to) {
+    const amount = partOf(from.hidden);
+    const id = await from.wallet.hold(amount, { to: to.address, settler: this.admin.signer.address, deadline: kNever });
+    from.hidden -= amount;
+    this.holds.push({ id, from, to, amount });
+  }
+
+  /** @param {'release' | 'cancel'} verb @param {Holder} from @param {Holder} to */
+  async endHold(verb, from, to) {
+    if (this.holds.length === 0) await this.hold(from, to);
+    const held = oneOf(this.holds);
+    await this.admin.send(`${verb}(uint256)`, [held.id]);
+    (verb === 'release' ? held.to : held.from).hidden += held.amount;
+    this.holds = this.holds.filter(other => other !== held);
+  }
+
+  /** The pending transfer fails and is proven again. The hold keeps its epoch. @param {Holder} from @param {Holder} to */
+  async rotate(from, to) {
+    await this.hold(from, to);
+    from.connection.beforeSpend = () => this.appointAuditor();
+    await assert.rejects(this.transfer(from, to), { code: 'failed_in_block' });
+    await this.transfer(from, to);
+  }
+
+  /**
+   * A transfer succeeds with its earlier proof and gas estimate, although the sender has received payments and gained
+   * more buckets than one spend can name, and the recipient no longer has an open bucket.
+   * @param {Holder} from @param {Holder} to
+   */
+  async flood(from, to) {
+    await this.deposit(to);
+    from.connection.beforeSpend = async () => {
+      for (const payer of this.holders.filter(holder => holder !== from)) await this.transfer(payer, from);
+      for (let i = 0; i < client.BUCKETS_PER_SPEND; i++) {
+        await this.deposit(from, from.open >> 8n);
+        await from.connection.send('seal()', []);
+      }
+      await to.connection.send('seal()', []);
+    };
+    await this.transfer(from, to);
+    await this.withdraw(from);
+  }
+
+  /** @param {Holder} holder @param {Holder} to */
+  async seize(holder, to) {
+    await this.admin.send('setFrozen(address, bool, string)', [holder.address, true, 'order']);
+    await this.admin.send('sealFrozen(address)', [holder.address]);
+    for (let seizure; (seizure = await this.auditor.proveSeizure(holder.address, to.address, 'order'));) {
+      const values = [holder.address, to.address, seizure.amount, seizure.bucketIds, seizure.proof, 'order'];
+      await this.admin.send('seize(address, address, uint64, uint64[], bytes, string)', values);
+    }
+    to.open += holder.hidden;
+    holder.hidden = 0n;
+    await this.admin.send('setFrozen(address, bool, string)', [holder.address, false, '']);
+    await this.deposit(holder);
+  }
+
+  async check() {
+    const state = await client.TokenState.latest(this.admin), audit = await this.auditor.audit(state);
+    for (const [i, { address, wallet, hidden, open }] of this.holders.entries()) {
+      assert.equal(await wallet.balance(state), hidden);
+      assert.equal(audit.accounts[i].balance, hidden);
+      assert.equal(await state.publicBalance(address), open);
+    }
+    const amountsOf = holds => new Map(holds.map(({ id, amount }) => [id, amount]));
+    assert.deepEqual(amountsOf(audit.holds), amountsOf(this.holds));
+    assert.equal(audit.total, audit.pool);
+  }
+}
+
+/** Compiles with the command's defaults, so the node also checks the code size. @param {import('./harness/chain.mjs').Chain} chain */
+async function deploy(chain) {
+  const out = join(chain.dir, '../artifacts'), admin = new Connection(chain.web3(0), accounts[0], '');
+  chain.run('contract', 'compile', ...['HolderList', 'ConfidentialToken'].map(name => join(root, `contracts/src/finance/${name}.sol`)), '--out', out);
+  const create = async (name, ...values) => {
+    const { abi, bytecode } = JSON.parse(readFileSync(join(out, `${name}.json`), 'utf8'));
+    return (await admin.submit(null, ethers.concat([bytecode, new ethers.Interface(abi).encodeDeploy(values)]))).contractAddress;
+  };
+  const { address } = admin.signer, list = await create('HolderList', address), signers = accounts.slice(1, 4);
+  admin.token = await create('ConfidentialToken', 'Cash', 'CASH', 2, address, list);
+  for (const role of ['ISSUER_ROLE', 'COMPLIANCE_ROLE']) await admin.send('grantRole(bytes32, address)', [ethers.id(role), address]);
+  await admin.send('setAdmitted(address[], bool)', [signers.map(signer => signer.address), true], list);
+  const model = new Model(admin);
+  await model.appointAuditor();
+  for (const signer of signers) await model.addHolder(signer);
+  return model;
+}
+
+await accept(`${kOperations} confidential operations with seed ${kSeed} match the model`, { nodes: 1 }, async chain => {
+  chain.start();
+  const model = await deploy(chain);
+  /** @type {Record<string, (from: Holder, to: Holder) => Promise<void>>} */
+  const operations = {
+    deposit: from => model.deposit(from),
+    transfer: (from, to) => model.transfer(from, to),
+    selfTransfer: from => model.transfer(from, from),
+    hold: (from, to) => model.hold(from, to),
+    rotate: (from, to) => model.rotate(from, to),
+    release: (from, to) => model.endHold('release', from, to),
+    cancel: (from, to) => model.endHold('cancel', from, to),
+    seize: (from, to) => model.seize(from, to),
+    flood: (from, to) => model.flood(from, to),
+    withdraw: from => model.withdraw(from),
+  };
+  const kinds = Object.keys(operations), common = ['deposit', 'transfer', 'transfer', 'hold', 'release', 'cancel', 'withdraw'];
+  const counts = Object.fromEntries(kinds.map(kind => [kind, 0]));
+  for (let i = 0; i < kOperations; i++) {
+    const kind = kinds[i] ?? oneOf(below(5n) === 0n ? kinds : common), from = oneOf(model.holders);
+    await operations[kind](from, oneOf(model.holders.filter(holder => holder !== from)));
+    counts[kind]++;
+    if (i % 8 === 7) await model.check();
+  }
+  await model.check();
+  console.log(counts);
+});
