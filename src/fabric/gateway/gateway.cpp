@@ -13,7 +13,7 @@ struct EventFeed {
   bool send_next() {
     if (next >= channel.height()) return false;
     const auto outcome = channel.outcome(next++);
-    const auto may = channel.config() == config ? Result<void>() : authorise_again();
+    const auto may = authorise_again();
     if (!outcome || !may) {
       stream.finish(
           {may ? GrpcCode::aborted : GrpcCode::permission_denied, may ? outcome.error().text : may.error().text});
@@ -32,10 +32,13 @@ struct EventFeed {
     return true;
   }
 
+  // Fabric does not check expiry here, so its users keep access with expired certificates, which CRLs often omit.
   Result<void> authorise_again() {
+    const IdentityPtr signer = channel.config()->msps->identify(request.identity).value_or(nullptr);
+    if (signer && signer->has_expired(wall_ms())) return fail(Code::refused, "client identity expired");
+    if (channel.config() == config) return {};
     config = channel.config();
-    return config->check_access("gateway/ChaincodeEvents", kReaders,
-                                config->msps->identify(request.identity).value_or(nullptr));
+    return config->check_access("gateway/ChaincodeEvents", kReaders, signer);
   }
 
   const PeerChannel& channel;
