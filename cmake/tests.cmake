@@ -167,7 +167,7 @@ if(TARGET hanse)
                          proofs,console,sm,tokens standby,processes,builders collections,discovery,snapshots,retention,leaders updates,rollback,interrupted
                    ARGS --kills 2 --rounds 1 --ready-ms 60000 --device $<TARGET_FILE:test-device> ${light_load})
   hanse_acceptance_test(fabric-migration)
-  hanse_acceptance_test(fabric-ca --stages server,keys,channel)
+  hanse_acceptance_test(fabric-ca --stages server,keys,channel,real-peer)
   hanse_acceptance_test(services --stages sessions,nodes,mistakes,mixed --txs 6000 --wait-ms 60000 ${light_load})
   hanse_split_test(max SKIP takeover PARTS kills,growing ARGS --rounds 12 --txs 1000 ${light_load})
   hanse_acceptance_test(tikv ${light_load})

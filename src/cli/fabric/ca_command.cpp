@@ -1,14 +1,17 @@
 // SPDX-License-Identifier: Apache-2.0
 // Copyright the Hanse authors
-// hanse ca new, import, run, password, trace
+// hanse ca new, import, run, password, pseudonyms, trace
 #include "cli/fabric/ca_command.hpp"
 
 #include <cstdio>
 
 #include "admin/channels/ca/ca_folder.hpp"
 #include "admin/channels/ca/ca_operations.hpp"
+#include "admin/channels/ca/pseudonym_store.hpp"
+#include "admin/channels/ca/tracing.hpp"
 #include "admin/pki/clock_check.hpp"
 #include "base/text_encoding.hpp"
+#include "base/utc_time.hpp"
 #include "codec/json_writer.hpp"
 #include "keys/password.hpp"
 
@@ -30,7 +33,7 @@ struct NewCaOptions {
 };
 
 struct CaOptions {
-  std::string folder, id, password_file, certificate_file, auditor_key_file;
+  std::string folder, id, password_file;
 };
 
 Result<std::string> ask_password(const std::string& file, const std::string& owner, bool is_new) {
@@ -91,8 +94,19 @@ Result<cli::Answer> ca_password(const CaOptions& options) {
                      JsonWriter().begin_object().key("id").text(options.id).end_object().take()};
 }
 
-Result<cli::Answer> ca_trace(const CaOptions& options) {
-  const auto owner = TRY(ca::trace_certificate(options.certificate_file, options.folder, options.auditor_key_file));
+Result<cli::Answer> ca_pseudonyms(const ca::PseudonymOrder& order) {
+  const std::string expires = utc_text(TRY(ca::fetch_pseudonyms(order)) * 1000);
+  JsonWriter json;
+  json.begin_object().key("count").number(std::uint64_t{order.count}).key("expires").text(expires).end_object();
+  return cli::Answer{
+      fmt::format("added {} pseudonyms to {}/unused, valid until {}", order.count, order.store_folder, expires),
+      json.take()};
+}
+
+Result<cli::Answer> ca_trace(const ca::TraceOptions& options) {
+  const auto owner = TRY(ca::trace_certificate(options));
+  if (options.folder.empty() && options.issuer_file.empty())
+    cli::print_notice("warning: anyone can forge a certificate that traces to this ID; verify it with --ca-cert");
   return cli::Answer{printable(owner),
                      JsonWriter().begin_object().key("id").text(printable(owner)).end_object().take()};
 }
@@ -158,6 +172,37 @@ void add_ca_import(cli::Commands& commands, cli::Command& noun) {
   app.add_option("--key", options->key, "path or PKCS#11 URI of the CA's key (default: search the server's keystore)");
 }
 
+void add_ca_pseudonyms(cli::Commands& commands, cli::Command& noun) {
+  const auto order = std::make_shared<ca::PseudonymOrder>();
+  cli::Command& app =
+      commands.add(noun, "pseudonyms", "generate keys, and get an unlinkable transaction certificate for each",
+                   "hanse ca pseudonyms https://localhost:7054 --msp ann/msp --out ann/pseudonyms --attribute desk",
+                   [order](cli::Format) { return ca_pseudonyms(*order); });
+  app.add_option("URL", order->url, "the CA's URL")->required();
+  app.add_option("--msp", order->msp_folder, "MSP directory of the enrolled user")->required();
+  app.add_option("--out", order->store_folder, "directory of pseudonyms to create or add to")->required();
+  app.add_option("--count", order->count, "number of pseudonyms")->check(cli::Range(1, 100))->capture_default_str();
+  app.add_option("--attribute", order->attributes, "attribute of the user to show in each pseudonym; repeatable")
+      ->allow_extra_args(false);
+  app.add_option("--name", order->ca_name, "CA name that the server must have");
+  app.add_option("--tls-ca", order->tls_ca_file,
+                 "CA certificate used to verify the server (default: the CAs in the MSP directory)");
+}
+
+void add_ca_trace(cli::Commands& commands, cli::Command& noun) {
+  const auto options = std::make_shared<ca::TraceOptions>();
+  cli::Command& app = commands.add(noun, "trace", "show who owns a pseudonymous certificate",
+                                   "hanse ca trace creator.pem --auditor-key auditor.key --ca-cert ca-cert.pem",
+                                   [options](cli::Format) { return ca_trace(*options); });
+  app.add_option("CERTIFICATE", options->file, "PEM certificate, or with --tx a block")->required();
+  app.add_option("--tx", options->tx_id, "trace the creator of the block's transaction with this ID");
+  cli::Option* folder = app.add_option("--dir", options->folder, "look up the owner in this CA directory");
+  app.add_option("--auditor-key", options->auditor_key_file, "auditor's private key, used to decrypt the owner's ID")
+      ->excludes(folder);
+  app.add_option("--ca-cert", options->issuer_file, "certificate of the CA that must have issued the pseudonym")
+      ->excludes(folder);
+}
+
 }  // namespace
 
 void add_ca(cli::Commands& commands) {
@@ -173,13 +218,8 @@ void add_ca(cli::Commands& commands) {
   for (cli::Command* app : {&run, &password}) app->add_option("DIR", options->folder, "CA directory")->required();
   password.add_option("ID", options->id, "enrolment ID")->required();
   password.add_option("--password-file", options->password_file, kPasswordHelp);
-  cli::Command& trace = commands.add(noun, "trace", "show who owns a pseudonymous certificate",
-                                     "hanse ca trace creator.pem --auditor-key auditor.key",
-                                     [options](cli::Format) { return ca_trace(*options); });
-  trace.add_option("CERTIFICATE", options->certificate_file, "PEM certificate")->required();
-  cli::Option* folder = trace.add_option("--dir", options->folder, "look up the owner in this CA directory");
-  trace.add_option("--auditor-key", options->auditor_key_file, "auditor's private key, used to decrypt the owner's ID")
-      ->excludes(folder);
+  add_ca_pseudonyms(commands, noun);
+  add_ca_trace(commands, noun);
 }
 
 }  // namespace hanse::fabric

@@ -4,10 +4,12 @@
 #include <unistd.h>
 
 #include "admin/channels/ca/development_cas.hpp"
+#include "admin/channels/ca/pseudonym_store.hpp"
 #include "admin/channels/deployment.hpp"
 #include "admin/dev/dev_options.hpp"
 #include "base/hex.hpp"
 #include "base/text_encoding.hpp"
+#include "base/utc_time.hpp"
 #include "cli/fabric/commands.hpp"
 #include "fabric/query/collation.hpp"
 
@@ -16,6 +18,7 @@ namespace {
 
 struct ChaincodeOptions : Deployment {
   std::string organisation;
+  std::optional<std::string> pseudonyms;  // An empty value must not fall back to the administrator's certificate.
   std::vector<std::string> args;
   bool is_init = false;
 };
@@ -42,7 +45,19 @@ std::unexpected<Error> with_hint(Error error) {
   return std::unexpected(std::move(error));
 }
 
-Result<cli::Answer> chaincode_call(const ChaincodeOptions& options, bool submits) {
+// Selects the organisation, and makes an unused pseudonym its signer.
+Result<void> sign_with_pseudonym(ChaincodeOptions& options) {
+  if (options.pseudonyms->empty()) return fail(Code::bad_request, "--pseudonyms must name a directory");
+  const auto network = TRY(LocalNetwork::open(options.folder));
+  const auto peers = network->peers();
+  if (options.organisation.empty() && !peers.empty()) options.organisation = peers.front()->settings.peer->msp_id;
+  const auto msp_folder = TRY(ca::take_pseudonym(*options.pseudonyms, wall_clock_ms() / 1000));
+  options.signers = {options.organisation + "=" + msp_folder};
+  return {};
+}
+
+Result<cli::Answer> chaincode_call(ChaincodeOptions options, bool submits) {
+  if (options.pseudonyms) TRY(sign_with_pseudonym(options));
   const auto network = TRY(LocalNetwork::open(options.folder, options.signers));
   const auto peer = TRY(network->peer_of(options.organisation, options.plan.channel_id));
   const Call call{options.plan.channel_id, options.plan.name, options.args, options.is_init};
@@ -167,6 +182,11 @@ void add_chaincode(cli::Commands& commands) {
     add_sign_option(*app, options->signers);
     app->add_option("--channel", options->plan.channel_id, "channel name")->capture_default_str();
   }
+  const auto set_pseudonyms = [options](const std::string& folder) { options->pseudonyms = folder; };
+  for (cli::Command* app : {&invoke, &query})
+    app->add_option_function("--pseudonyms", set_pseudonyms,
+                             "sign with an unused pseudonym from this directory, which `hanse ca pseudonyms` fills")
+        ->excludes("--sign");
 }
 
 cli::DevExtension dev_extension() {

@@ -57,5 +57,8 @@ Handler issue_pseudonyms;
 
 // Removes an identity and revokes its certificates.
 Result<void> delete_identity(Call& call, const std::string& id, std::string_view reason);
+// Revokes an identity's pseudonyms. Expired ones stay off the revocation list, which would link them to their owner,
+// unless the settings ask for them.
+Result<void> revoke_pseudonyms(Call& call, const std::string& owner, std::int64_t reason);
 
 }  // namespace hanse::fabric::ca

@@ -29,7 +29,10 @@ Result<CertificateIds> revoke_one(Call& call, const CertificateId& id, const std
   const Identity identity = TRY(find_identity_to_revoke(call, record->owner));
   if (!is_own) TRY(check_manages(call.caller, identity));
   TRY(call.registry.revoke_certificate(id, reason, call.now_s));
-  if (!record->is_pseudonym) call.subject = id.serial;
+  if (record->is_pseudonym) return CertificateIds{id};
+  // A thief may have used the key to get pseudonyms, which would be traced to the victim.
+  if (reason == revocation_reason("keycompromise")) TRY(revoke_pseudonyms(call, record->owner, reason));
+  call.subject = id.serial;
   return CertificateIds{id};
 }
 
@@ -40,11 +43,15 @@ Result<CertificateIds> revoke_identity(Call& call, const std::string& id, std::i
   identity.is_revoked = true;
   TRY(call.registry.save_identity(identity));
   call.subject = id;
+  TRY(revoke_pseudonyms(call, id, reason));
   return call.registry.revoke_certificates_of(id, reason, call.now_s);
 }
 
 Result<std::string> encoded_revocation_list(Call& call, const TimeRange& expires, const TimeRange& revoked) {
-  const auto revocations = TRY(call.registry.list_revocations(expires, revoked));
+  auto revocations = TRY(call.registry.list_revocations(expires, revoked));
+  // The true time would link a pseudonym to its owner's other certificates. Fabric ignores this field.
+  for (Revocation& one : revocations)
+    if (one.is_pseudonym) one.revoked_s = call.now_s;
   const std::int64_t next_s = call.now_s + call.settings.crl_hours * kHourS;
   return to_base64(TRY(call.issuer.create_revocation_list(revocations, call.now_s, next_s)));
 }
@@ -103,7 +110,9 @@ Result<Json> revoke(Call& call) {
   Json response{{"RevokedCerts", nullptr}, {"CRL", ""}};
   for (const CertificateId& one : revoked)
     response["RevokedCerts"].push_back({{"Serial", one.serial}, {"AKI", one.authority_key_id}});
-  if (TRY(call.body.flag("gencrl")) && !revoked.empty()) {
+  // `revoked` omits an identity's pseudonyms, so the list may have changed although `revoked` is empty.
+  const bool may_have_changed = !revoked.empty() || TRY(call.registry.has_pseudonyms(owner));
+  if (TRY(call.body.flag("gencrl")) && may_have_changed) {
     const std::string list = TRY(encoded_revocation_list(call, {}, {}));
     response["CRL"] = list;
   }

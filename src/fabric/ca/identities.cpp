@@ -52,6 +52,10 @@ Result<IdentityRequest> create_identity(Call& call) {
   TRY(check_identity_fields(identity, kBadNewIdentity));
   if (TRY(call.registry.find_identity(identity.id)))
     return reject(kIdentityExists, "Identity '{}' is already registered", identity.id);
+  if (TRY(call.registry.has_pseudonyms(identity.id)))
+    return reject(kBadNewIdentity,
+                  "The pseudonyms of a removed identity trace to the ID '{}', so it cannot be registered again",
+                  identity.id);
   secret = TRY(call.set_secret(identity, secret, kBadNewIdentity));
   TRY(call.registry.save_identity(identity));
   call.subject = identity.id;
@@ -130,6 +134,7 @@ Result<Json> remove_identity(Call& call) {
 
 Result<void> delete_identity(Call& call, const std::string& id, std::string_view reason) {
   TRY(call.registry.revoke_certificates_of(id, revocation_reason(reason), call.now_s));
+  TRY(revoke_pseudonyms(call, id, revocation_reason(reason)));
   return call.registry.remove_identity(id);
 }
 

@@ -1,12 +1,16 @@
 // SPDX-License-Identifier: Apache-2.0
 // Copyright the Hanse authors
 // The route pseudonyms. Nothing in a pseudonym may tell which others have the same owner: the name and serial number
-// are random, and all pseudonyms of one period have the same validity.
+// are random, the key is new, and all pseudonyms of one period have the same validity.
 #include "fabric/ca/pseudonyms.hpp"
 
 #include <openssl/rsa.h>
 
+#include <set>
+
 #include "base/base64.hpp"
+#include "base/check.hpp"
+#include "base/hex.hpp"
 #include "fabric/ca/call.hpp"
 #include "fabric/ca/passwords.hpp"
 #include "keys/pem_file.hpp"
@@ -45,7 +49,8 @@ Result<x509::CertificateTemplate> shared_fields(const Call& call) {
     if (std::ranges::count(call.settings.pseudonym_attributes, request.name) == 0)
       return reject(kBadRequestField, "This CA does not allow the attribute '{:.255}' in pseudonyms", request.name);
   const auto attributes = TRY(select_attributes(call.caller, requests));
-  fields.raw_extensions.push_back(attribute_extension(*attributes));
+  // An empty extension would distinguish the clients that send an empty list from those that send none.
+  if (!attributes->empty()) fields.raw_extensions.push_back(attribute_extension(*attributes));
   return fields;
 }
 
@@ -67,6 +72,34 @@ Result<x509::X509Handle> first_certificate(std::string_view pem) {
   return std::move(all->front());
 }
 
+std::string key_digest(const EVP_PKEY* key) {
+  unsigned char* der = nullptr;
+  const int size = i2d_PUBKEY(key, &der);
+  CHECK(size > 0);
+  const Hash digest = sha256({der, static_cast<std::size_t>(size)});
+  OPENSSL_free(der);
+  return to_hex(digest);
+}
+
+// Returns the digests of the keys in the certificates that name the caller.
+Result<std::set<std::string>> enrolled_keys(Call& call) {
+  const auto certificates = TRY(call.registry.list_certificates({.owner = call.caller.id}, INT64_MAX));
+  std::set<std::string> digests;
+  for (const std::string& pem : certificates) {
+    const auto certificate = TRY(first_certificate(pem));
+    if (const EVP_PKEY* const key = X509_get0_pubkey(certificate.get())) digests.insert(key_digest(key));
+  }
+  return digests;
+}
+
+Result<void> check_issued_by(X509* certificate, std::string_view issuer_pem) {
+  const auto issuer = TRY(first_certificate(issuer_pem));
+  const bool is_signed = X509_verify(certificate, X509_get0_pubkey(issuer.get())) == 1;
+  ERR_clear_error();
+  if (is_signed) return {};
+  return fail(Code::bad_certificate, "this CA did not issue the certificate, so the owner in it cannot be trusted");
+}
+
 }  // namespace
 
 Result<Json> issue_pseudonyms(Call& call) {
@@ -75,9 +108,14 @@ Result<Json> issue_pseudonyms(Call& call) {
   const x509::CertificateTemplate shared = TRY(shared_fields(call));
   const std::string& auditor_file = call.settings.auditor_key;
   const x509::Pkey auditor = auditor_file.empty() ? nullptr : TRY(load_auditor_key(call.settings.path(auditor_file)));
+  const auto named_keys = TRY(enrolled_keys(call));
   Json certificates = Json::array();
   for (const std::string& pem : requests) {
     const SigningRequest request = TRY(parse_signing_request(pem));
+    const std::string digest = key_digest(request.key.get());
+    if (named_keys.contains(digest) || !TRY(call.registry.claim_pseudonym_key(digest)))
+      return reject(kBadRequestField, "The key of CSR {} is in another certificate; generate a key for each pseudonym",
+                    certificates.size() + 1);
     x509::CertificateTemplate fields = shared;
     fields.subject = subject_of({}, random_letters(kNameLetters), {"client"});
     if (auditor) {
@@ -92,6 +130,11 @@ Result<Json> issue_pseudonyms(Call& call) {
     certificates.push_back(to_base64(record.pem));
   }
   return Json{{"Certs", std::move(certificates)}};
+}
+
+Result<void> revoke_pseudonyms(Call& call, const std::string& owner, std::int64_t reason) {
+  const std::int64_t expires_from_s = call.settings.revokes_expired_pseudonyms ? 0 : call.now_s;
+  return call.registry.revoke_pseudonyms_of(owner, expires_from_s, reason, call.now_s);
 }
 
 Result<x509::Pkey> load_auditor_key(const std::string& file) {
@@ -114,8 +157,10 @@ Result<std::string> trace_as_authority(std::string_view certificate, Authority& 
   return record->owner;
 }
 
-Result<std::string> trace_as_auditor(std::string_view certificate, std::string_view private_key) {
+Result<std::string> trace_as_auditor(std::string_view certificate, std::string_view private_key,
+                                     std::optional<std::string_view> issuer) {
   const auto parsed = TRY(first_certificate(certificate));
+  if (issuer) TRY(check_issued_by(parsed.get(), *issuer));
   const auto keys = x509::read_keys(private_key);
   if (!keys) return fail(Code::bad_key, "no PEM private key found: {}", keys.error().text);
   const OpensslHandle<ASN1_OBJECT, ASN1_OBJECT_free> oid(OBJ_txt2obj(kOwnerOid, 1));

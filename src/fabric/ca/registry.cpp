@@ -196,32 +196,48 @@ Result<std::int64_t> Registry::count_pseudonyms(const std::string& owner, std::i
   return rows[0]["count"].get<std::int64_t>();
 }
 
+Result<bool> Registry::has_pseudonyms(const std::string& owner) {
+  return !TRY(run("SELECT 1 FROM certificates WHERE owner = ?1 AND is_pseudonym LIMIT 1", {owner})).empty();
+}
+
+// The table is not part of the schema's version, so releases that do not know it can still open the file.
+Result<bool> Registry::claim_pseudonym_key(const std::string& digest) {
+  TRY(run_script("CREATE TABLE IF NOT EXISTS pseudonym_keys (digest TEXT PRIMARY KEY) STRICT, WITHOUT ROWID"));
+  return !TRY(run("INSERT OR IGNORE INTO pseudonym_keys VALUES (?1) RETURNING digest", {digest})).empty();
+}
+
+Result<void> Registry::revoke_pseudonyms_of(const std::string& owner, std::int64_t expires_from_s, std::int64_t reason,
+                                            std::int64_t now_s) {
+  return change(
+      "UPDATE certificates SET revoked_s = ?3, reason = ?4 WHERE owner = ?1 AND expires_s >= ?2 AND is_pseudonym"
+      " AND revoked_s IS NULL",
+      {owner, expires_from_s, now_s, reason});
+}
+
 Result<void> Registry::revoke_certificate(const CertificateId& id, std::int64_t reason, std::int64_t now_s) {
   return change("UPDATE certificates SET revoked_s = ?3, reason = ?4 WHERE serial = ?1 AND aki = ?2",
                 {id.serial, id.authority_key_id, now_s, reason});
 }
 
-// Expired pseudonyms stay off the revocation list, where the time of revocation would link them to their owner.
 Result<std::vector<CertificateId>> Registry::revoke_certificates_of(const std::string& owner, std::int64_t reason,
                                                                     std::int64_t now_s) {
   const Json rows =
       TRY(run("UPDATE certificates SET revoked_s = ?2, reason = ?3 WHERE owner = ?1 AND revoked_s IS NULL"
-              " AND (NOT is_pseudonym OR expires_s >= ?2) RETURNING serial, aki, is_pseudonym",
+              " AND NOT is_pseudonym RETURNING serial, aki",
               {owner, now_s, reason}));
   std::vector<CertificateId> revoked;
-  for (const Json& row : rows)
-    if (row["is_pseudonym"] == 0) revoked.push_back({row["serial"], row["aki"]});
+  for (const Json& row : rows) revoked.push_back({row["serial"], row["aki"]});
   return revoked;
 }
 
 Result<std::vector<Revocation>> Registry::list_revocations(const TimeRange& expires, const TimeRange& revoked) {
   const Json rows =
-      TRY(run("SELECT serial, revoked_s FROM certificates WHERE revoked_s IS NOT NULL AND revoked_s BETWEEN ?1 AND ?2"
-              " AND expires_s BETWEEN ?3 AND ?4",
+      TRY(run("SELECT serial, revoked_s, is_pseudonym FROM certificates WHERE revoked_s IS NOT NULL"
+              " AND (is_pseudonym OR revoked_s BETWEEN ?1 AND ?2) AND expires_s BETWEEN ?3 AND ?4",
               {revoked.from_s.value_or(INT64_MIN), revoked.until_s.value_or(INT64_MAX),
                expires.from_s.value_or(INT64_MIN), expires.until_s.value_or(INT64_MAX)}));
   std::vector<Revocation> revocations;
-  for (const Json& row : rows) revocations.push_back({row["serial"], row["revoked_s"]});
+  for (const Json& row : rows) revocations.push_back({row["serial"], row["revoked_s"], row["is_pseudonym"] != 0});
   return revocations;
 }
 

@@ -21,6 +21,7 @@ struct CertificateFilter {
 struct Revocation {
   std::string serial;
   std::int64_t revoked_s = 0;
+  bool is_pseudonym = false;
 };
 
 class Registry {
@@ -52,12 +53,20 @@ class Registry {
   Result<std::optional<CertificateRecord>> find_certificate(const CertificateId& id);
   // Returns at most `limit` PEM certificates, in the order of issue. Pseudonyms are never listed.
   Result<std::vector<std::string>> list_certificates(const CertificateFilter& filter, std::int64_t limit);
-  Result<std::int64_t> count_pseudonyms(const std::string& owner, std::int64_t now_s);  // only unexpired ones
   Result<void> revoke_certificate(const CertificateId& id, std::int64_t reason, std::int64_t now_s);
-  // Returns the certificates that this call revoked, except for pseudonyms.
+  // Revokes the owner's certificates other than pseudonyms, and returns those that were not revoked yet.
   Result<std::vector<CertificateId>> revoke_certificates_of(const std::string& owner, std::int64_t reason,
                                                             std::int64_t now_s);
+  // `revoked` does not filter pseudonyms, because narrowing the range would show which were revoked together.
   Result<std::vector<Revocation>> list_revocations(const TimeRange& expires, const TimeRange& revoked);
+
+  Result<std::int64_t> count_pseudonyms(const std::string& owner, std::int64_t now_s);  // only unexpired ones
+  Result<bool> has_pseudonyms(const std::string& owner);                                // also expired ones
+  // Records that a pseudonym has the key with this digest. Returns false if an earlier pseudonym has it.
+  Result<bool> claim_pseudonym_key(const std::string& digest);
+  // Revokes the owner's pseudonyms that expire at or after `expires_from_s`.
+  Result<void> revoke_pseudonyms_of(const std::string& owner, std::int64_t expires_from_s, std::int64_t reason,
+                                    std::int64_t now_s);
 
  private:
   static Result<Registry> connect(const std::string& path);

@@ -48,7 +48,8 @@ std::vector<Key> keys_of(Settings& of) {
           {"pseudonyms", "count_max", &of.pseudonyms_max, 0, 1'000'000},
           {"pseudonyms", "period_hours", &of.pseudonym_period_hours, 1, 8760},
           {"pseudonyms", "attributes", &of.pseudonym_attributes},
-          {"pseudonyms", "auditor_key", &of.auditor_key}};
+          {"pseudonyms", "auditor_key", &of.auditor_key},
+          {"pseudonyms", "revoke_expired", &of.revokes_expired_pseudonyms}};
 }
 
 Result<void> read_key(ConfigFile& file, const Key& key) {

@@ -44,6 +44,7 @@ struct Settings {
   std::int64_t pseudonym_period_hours = 24;
   std::vector<std::string> pseudonym_attributes;
   std::string auditor_key;
+  bool revokes_expired_pseudonyms = false;
 
   std::string path(const std::string& file) const;
   bool operator==(const Settings&) const = default;

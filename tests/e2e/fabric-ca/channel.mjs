@@ -2,41 +2,13 @@
 // Copyright the Hanse authors
 // Identities from the CAs of `hanse dev --fabric` on its channel: attributes in chaincode, pseudonyms, and revocation.
 import assert from 'node:assert/strict';
-import { createPrivateKey } from 'node:crypto';
 import { once } from 'node:events';
-import { cpSync, symlinkSync } from 'node:fs';
-import { createRequire } from 'node:module';
+import { readdirSync } from 'node:fs';
 import { createServer } from 'node:net';
-import { join } from 'node:path';
-import { fabricTests } from '../fabric/channel.mjs';
-import { until } from '../harness/chain.mjs';
-import { caTests, clientOf, createRequest, enroll, inWorkplace, openssl, read, require, userOf } from './clients.mjs';
-
-const requireGateway = createRequire(join(fabricTests, 'package.json'));
-const grpc = requireGateway('@grpc/grpc-js'), sdk = requireGateway('@hyperledger/fabric-gateway');
-process.env.no_grpc_proxy = 'localhost';
-const kWriter = { name: 'vault.writer', value: 'true', ecert: true };
-const detailsOf = error => `${error.message} ${error.details?.[0]?.message}`;
-
-// Reads an organisation's connection profile and wallet.
-async function openOrganisation(place, name) {
-  const stem = `dev/organizations/peerOrganizations/${name}.example.com/connection-${name}`, profile = JSON.parse(read(place.dir, `${stem}.json`));
-  assert.deepEqual(require('yaml').parse(read(place.dir, `${stem}.yaml`)), profile);
-  const { mspid, peers, certificateAuthorities } = profile.organizations[profile.client.organization];
-  const wallet = await require('fabric-network').Wallets.newFileSystemWallet(place.path(`dev/wallet/${name}`));
-  const client = clientOf(profile.certificateAuthorities[certificateAuthorities[0]]), admin = await userOf(await wallet.get('admin'));
-  const peer = profile.peers[peers[0]];
-  return {
-    client, admin, wallet, profile,
-    async add(id, attrs) { return enroll(client, id, await client.register({ enrollmentID: id, affiliation: `${name}.department1`, attrs }, admin)); },
-    async submit({ certificate, privateKey }, chaincode, ...args) {
-      const connection = new grpc.Client(new URL(peer.url).host, grpc.credentials.createSsl(Buffer.from(peer.tlsCACerts.pem)), { 'grpc.enable_http_proxy': 0 });
-      const identity = { mspId: mspid, credentials: Buffer.from(certificate) }, signer = sdk.signers.newPrivateKeySigner(createPrivateKey(privateKey));
-      const contract = sdk.connect({ client: connection, identity, signer, hash: sdk.hash.sha256 }).getNetwork('mychannel').getContract(chaincode);
-      return Buffer.from(await contract.submitTransaction(...args).finally(() => connection.close())).toString();
-    },
-  };
-}
+import { takePseudonym } from '../../../examples/fabric/pseudonyms.js';
+import { enroll, inWorkplace, openssl, read, require } from './clients.mjs';
+import { copyVault, detailsOf, kWriter, openOrganisation } from './organisation.mjs';
+import { appointAuditor, kAsAuditor, orderOf, readWhenExpired, revokeAndReject, submitAndTrace } from './pseudonyms.mjs';
 
 async function submitFromWallet({ profile, wallet }) {
   const gateway = new (require('fabric-network').Gateway)();
@@ -46,35 +18,41 @@ async function submitFromWallet({ profile, wallet }) {
   } finally { gateway.disconnect(); }
 }
 
-async function requestPseudonyms(org, owner) {
-  const requests = [createRequest('ann'), createRequest('ann')];
-  const body = { certificate_requests: requests.map(one => one.csr), attr_reqs: [{ name: kWriter.name }] };
-  const { result } = await org.client._fabricCAClient.post('pseudonyms', body, owner.user.getSigningIdentity());
-  return result.Certs.map((encoded, i) => ({ certificate: Buffer.from(encoded, 'base64').toString(), privateKey: requests[i].privateKey }));
+// `hanse chaincode` uses each pseudonym once, and never falls back to the administrator's certificate.
+function invokeWithPseudonyms(place, org2, eve) {
+  const invoke = ['chaincode', 'invoke', 'vault', 'Put', 'c', '--dir', 'dev', '--pseudonyms', 'ann/pseudonyms', '-o', 'json'];
+  const { id } = JSON.parse(place.run(invoke));
+  const query = ['chaincode', 'query', 'qscc', 'GetBlockByTxID', 'mychannel', id, '--dir', 'dev'];
+  place.write('block.pb', place.attempt(query, Buffer.alloc(0), 'buffer').stdout);
+  assert.equal(place.run(['ca', 'trace', 'block.pb', '--tx', id, ...kAsAuditor]), 'ann\n');
+
+  const order = orderOf(place, org2, 'eve', eve), writer = ['chaincode', 'query', 'vault', 'Writer', 'p0', '--dir', 'dev', '--pseudonyms'];
+  place.fails(/cannot reach .*certificate/, [...order, '--tls-ca', 'dev/organizations/fabric-ca/org1/ca-cert.pem']);
+  place.run([...order, '--count', '1']);
+  place.run([...writer, 'eve/pseudonyms', '--org', 'Org2MSP']);
+  place.fails(/no unexpired pseudonym left/, [...writer, 'eve/pseudonyms', '--org', 'Org2MSP']);
+  place.fails(/must name a directory/, [...writer, '']);
+  const [used] = readdirSync(place.path('eve/pseudonyms/used'));
+  place.fails(/status 401/, ['ca', 'pseudonyms', org2.caUrl, '--msp', `eve/pseudonyms/used/${used}`, '--out', 'more']);
 }
 
-async function usePseudonyms(place, org, owner) {
-  const pseudonyms = await requestPseudonyms(org, owner), writers = [];
-  for (const [i, pseudonym] of pseudonyms.entries()) {
-    await org.submit(pseudonym, 'vault', 'Put', `p${i}`);
-    writers.push(await org.submit(pseudonym, 'vault', 'Writer', `p${i}`));
-    assert.match(writers[i], /^x509::\/OU=client\/CN=[a-zA-Z]{24}::/);
-  }
-  assert.notEqual(writers[0], writers[1]);
-  const trace = ['ca', 'trace', place.write('pseudonym.pem', pseudonyms[0].certificate)];
-  assert.equal(place.run([...trace, '--dir', 'dev/organizations/fabric-ca/org1']), 'ann\n');
-  assert.equal(place.run([...trace, '--auditor-key', 'auditor.key']), 'ann\n');
+function traceFiles(place) {
+  const { certificate } = takePseudonym(place.path('ann/pseudonyms')), trace = ['ca', 'trace', place.write('ann.pem', certificate)];
+  const unverified = place.attempt([...trace, '--auditor-key', 'auditor.key']);
+  assert.equal(unverified.stdout, 'ann\n');
+  assert.match(unverified.stderr, /^warning: anyone can forge/);
+  place.fails(/did not issue/, [...trace, '--auditor-key', 'auditor.key', '--ca-cert', 'dev/organizations/fabric-ca/org2/ca-cert.pem']);
   openssl('genrsa', '-out', place.path('other.key'), '2048');
   place.fails(/another auditor's key/, [...trace, '--auditor-key', 'other.key']);
-  return pseudonyms[0];
+  // A peer takes the first PEM block, whatever its label, and OpenSSL takes the first that is labelled CERTIFICATE.
+  place.write('both.pem', read(place.dir, 'bob.pem').replaceAll('CERTIFICATE', 'NOTE') + certificate);
+  place.fails(/more than one certificate/, ['ca', 'trace', 'both.pem', ...kAsAuditor]);
 }
 
 // Restarts after kill -9, with an auditor at org1's CA, while another program has the port of the orderers' CA.
 async function restart(place, dev) {
   await dev.stop('SIGKILL');
-  openssl('genrsa', '-out', place.path('auditor.key'), '2048');
-  const auditor = place.write('auditor.pem', openssl('pkey', '-in', place.path('auditor.key'), '-pubout'));
-  place.configure('dev/organizations/fabric-ca/org1', { auditor_key: auditor, attributes: kWriter.name });
+  appointAuditor(place);
   const occupant = createServer().listen(Number(new URL(dev.fabric.cas[2].url).port), '127.0.0.1');
   await once(occupant, 'listening');
   const restarted = await place.startDev().finally(() => occupant.close());
@@ -90,21 +68,18 @@ export const run = () => inWorkplace('channel', async place => {
   await submitFromWallet(org1);
   await restart(place, dev);
 
-  cpSync(join(caTests, 'chaincode'), place.path('vault'), { recursive: true });
-  symlinkSync(join(fabricTests, 'node_modules'), place.path('vault/node_modules'));
+  copyVault(place);
   await place.start('vault is running', 'chaincode', 'run', 'vault', '--name', 'vault', '--dir', 'dev');
   await org1.submit(ann, 'vault', 'Put', 'a');
   await org2.submit(eve, 'vault', 'Put', 'e');
   await assert.rejects(org1.submit(bob, 'vault', 'Put', 'b'), error => /not a vault\.writer/.test(detailsOf(error)));
   assert.match(await org1.submit(bob, 'vault', 'Writer', 'a'), /^x509::\/OU=org1[/+]OU=client[/+]OU=department1\/CN=ann::/);
-  const pseudonym = await usePseudonyms(place, org1, ann);
-
-  await org1.client.revoke({ enrollmentID: 'ann', reason: 'keycompromise' }, org1.admin);
-  await org1.submit(ann, 'vault', 'Put', 'until the channel has the list');
-  place.write('crl.pem', Buffer.from(await org1.client.generateCRL({}, org1.admin), 'base64'));
-  place.run(['channel', 'update', 'mychannel', '--dir', 'dev', '--revoke', 'Org1MSP=crl.pem']);
-  const isRejected = identity => org1.submit(identity, 'vault', 'Put', 'late').then(() => false, error => /access denied|revoked/.test(detailsOf(error)));
-  await until('the revoked identity is rejected', 10_000, () => isRejected(ann));
-  assert(await isRejected(pseudonym));
+  await submitAndTrace(place, org1, ann, bob);
+  invokeWithPseudonyms(place, org2, eve);
+  traceFiles(place);
+  await revokeAndReject(place, org1, ann);
   await org1.submit(bob, 'vault', 'Writer', 'a');
+  const { query, event } = await readWhenExpired(org1);
+  assert.match(query, /identity expired/);
+  assert.match(event, /identity expired/);
 });

@@ -36,7 +36,7 @@ class Workplace {
     return this.path(name);
   }
 
-  attempt(args, input = '') { return spawnSync(hanse, args, { cwd: this.dir, input, encoding: 'utf8', timeout: 60_000 }); }
+  attempt(args, input = '', encoding = 'utf8') { return spawnSync(hanse, args, { cwd: this.dir, input, encoding, timeout: 60_000 }); }
   run(args, input) {
     const { status, stdout, stderr } = this.attempt(args, input);
     assert.equal(status, 0, `hanse ${args.join(' ')}: ${stdout}${stderr}`);

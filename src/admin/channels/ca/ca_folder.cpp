@@ -4,6 +4,7 @@
 
 #include <nlohmann/json.hpp>
 
+#include "admin/channels/ca/ca_replies.hpp"
 #include "admin/pki/clock_check.hpp"
 #include "base/base64.hpp"
 #include "base/text_encoding.hpp"
@@ -68,12 +69,6 @@ Result<AuthorityKey> create_authority_key(FolderWriter& files, const Settings& s
   const PublicKey point = TRY(pkcs11_p256_public_key(uri));
   auto key = TRY(x509::p256_public_key(point));
   return AuthorityKey{std::move(key), pkcs11_digest_signer(uri)};
-}
-
-// Returns the string at a JSON pointer, or an empty one.
-std::string text_at(const nlohmann::json& value, const char* pointer) {
-  const nlohmann::json::json_pointer path(pointer);
-  return value.contains(path) && value[path].is_string() ? value[path].get<std::string>() : "";
 }
 
 Result<void> enroll_with_parent(FolderWriter& files, const NewAuthority& plan, const AuthorityKey& key) {

@@ -9,7 +9,6 @@
 #include "base/percent_coding.hpp"
 #include "base/text_encoding.hpp"
 #include "base/utc_time.hpp"
-#include "fabric/ca/pseudonyms.hpp"
 #include "fabric/ca/server.hpp"
 #include "keys/pem_file.hpp"
 #include "os/sd_notify.hpp"
@@ -45,19 +44,6 @@ Result<void> reset_password(const std::string& folder, const std::string& id, co
   Authority authority = TRY(Authority::open(settings));
   TRY(authority.call_as_operator("PUT", "/identities/" + percent_encode(id), {{"secret", password}}));
   return {};
-}
-
-Result<std::string> trace_certificate(const std::string& certificate_file, const std::string& folder,
-                                      const std::string& auditor_key_file) {
-  if (folder.empty() == auditor_key_file.empty()) return fail(Code::bad_request, "give either --dir or --auditor-key");
-  const auto certificate = TRY(read_pem_file(certificate_file));
-  if (folder.empty()) {
-    const auto key = TRY(read_open_key_file(auditor_key_file));
-    return trace_as_auditor(certificate, key);
-  }
-  const Settings settings = TRY(load_settings(folder));
-  Authority authority = TRY(Authority::open(settings));
-  return trace_as_authority(certificate, authority);
 }
 
 }  // namespace hanse::fabric::ca

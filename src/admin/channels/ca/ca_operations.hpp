@@ -18,8 +18,4 @@ Result<void> run_authority(const std::string& folder,
 // Replaces an identity's password, which also unlocks the identity.
 Result<void> reset_password(const std::string& folder, const std::string& id, const std::string& password);
 
-// Returns the owner of a certificate, from the CA in `folder` or else with the auditor's private key.
-Result<std::string> trace_certificate(const std::string& certificate_file, const std::string& folder,
-                                      const std::string& auditor_key_file);
-
 }  // namespace hanse::fabric::ca

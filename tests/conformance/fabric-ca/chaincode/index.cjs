@@ -7,6 +7,7 @@ class Vault extends Contract {
   async Put(ctx, key) {
     if (!ctx.clientIdentity.assertAttributeValue('vault.writer', 'true')) throw new Error('the caller is not a vault.writer');
     await ctx.stub.putState(key, Buffer.from(ctx.clientIdentity.getID()));
+    ctx.stub.setEvent('put', Buffer.from(key));
   }
 
   async Writer(ctx, key) { return Buffer.from(await ctx.stub.getState(key)).toString(); }
