@@ -73,6 +73,14 @@ test('the prover refuses what the verifier would reject, and its errors contain 
     assert.throws(() => client.proveTransfer(spend, key), error => error.code === code && !error.message.includes('777'));
 });
 
+test('buckets add up even if a partial sum equals the next bucket', () => {
+  for (let value = 1n; value <= 8n; value++) {
+    const buckets = [value, 1n, value + 1n].map(chunk => publicBucket([chunk, 0n, 0n, 0n]));
+    const claim = { domain, reader: 'owner', buckets, amount: 2n * value + 2n, context: utf8('') };
+    assert(client.isValidDisclosure(claim, sender.publicKey, client.proveDisclosure(claim, sender)));
+  }
+});
+
 test('a disclosure is valid only for its amount and context', () => {
   const claim = { domain, reader: 'owner', buckets: [publicBucket([5n, 0n, 0n, 0n])], amount: 5n, context: utf8('a') };
   const proof = client.proveDisclosure(claim, sender);
@@ -80,4 +88,51 @@ test('a disclosure is valid only for its amount and context', () => {
   assert(!client.isValidDisclosure({ ...claim, amount: 6n }, sender.publicKey, proof));
   assert(!client.isValidDisclosure({ ...claim, context: utf8('b') }, sender.publicKey, proof));
   assert(!client.isValidDisclosure(claim, recipient.publicKey, proof));
+});
+
+test('a receipt file may not have duplicate or unknown members', () => {
+  const texts = Object.fromEntries(['domain', 'token', 'transaction', 'from', 'to', 'key', 'proof'].map(name => [name, '0x']));
+  const text = JSON.stringify({ version: 1, amount: '7', ...texts, log_index: 0, inclusion: { list: [{ text: 'a:"b\\' }] } });
+  assert.equal(client.parseReceipt(`\ufeff${text}\r\n`).amount, '7');
+  assert.throws(() => client.parseReceipt(text.replace('{', '{"\\u0061mount":"9999",')), /duplicate member/);
+  assert.throws(() => client.parseReceipt(text.replace('{', '{"Amount":"9999",')), /unknown member/);
+  assert.throws(() => client.parseReceipt(text.slice(0, -1)), /not valid JSON/);
+});
+
+/** A node with these events, which rejects a query that covers several blocks and has more than 50 results. */
+function mockNode(logs, call) {
+  const matches = ({ fromBlock, toBlock, topics }) => log =>
+    log.blockNumber >= Number(fromBlock) && log.blockNumber <= Number(toBlock) && topics.every((topic, i) => !topic || topic === log.topics[i]);
+  const request = async (_, [filter]) => {
+    const found = logs.filter(matches(filter));
+    if (found.length > 50 && filter.fromBlock !== filter.toBlock) throw new Error('too many results');
+    return found;
+  };
+  return new client.TokenState({ token: address('11'), topicOf: signature => signature, request, call }, '0xfffff');
+}
+
+const word = value => BigInt(value).toString(16).padStart(64, '0');
+const [alice, bob] = [address('aa'), address('bb')];
+
+test('the latest payments are found although the node limits its results', async () => {
+  const data = `0x${[1, 96, 640, 512].map(word).join('')}${'00'.repeat(512)}${word(0)}`;
+  const payment = (blockNumber, from, to) => ({ blockNumber, logIndex: 0, data, topics: [client.PAYMENT_EVENT, `0x${word(from)}`, `0x${word(to)}`] });
+  const logs = [...Array.from({ length: 300 }, (_, i) => payment(i, bob, alice)), payment(900, alice, alice), payment(901, bob, bob)];
+  const state = mockNode(logs);
+  assert.deepEqual((await state.latestPayments(3, alice)).map(one => one.block), [900n, 299n, 298n]);
+  assert.equal((await state.latestPayments(1000)).length, 302);
+});
+
+test('an account does not read the many holds of other accounts', async () => {
+  const ids = Array.from({ length: 600 }, (_, i) => BigInt(i + 1));
+  const recipientOf = id => (id === 550n ? alice : bob);
+  const logs = ids.map(id => ({ blockNumber: Number(id), logIndex: 0, topics: [client.HOLD_EVENT, ...[id, bob, recipientOf(id)].map(value => `0x${word(value)}`)] }));
+  const read = [];
+  const state = mockNode(logs, async (signature, [first, count]) => {
+    if (signature.startsWith('activeHolds')) return [ids.slice(first, first + count)];
+    read.push(first);
+    return [[bob, recipientOf(first), bob, 0n, 1n, '0x', '0x']];
+  });
+  assert.deepEqual((await state.activeHolds(alice)).map(hold => hold.id), [550n]);
+  assert.deepEqual(read, [550n]);
 });

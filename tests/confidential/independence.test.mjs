@@ -20,7 +20,7 @@ test('the transcript matches the known answer of Merlin', () => {
   assert.equal(Buffer.from(transcript.challenge('challenge', 32)).toString('hex'), 'd5a21972d0d5fe320c0d263fac7fffb8145aa640af6e9bca177c03c7efcf0615');
 });
 
-for (const [source, read] of [['new vectors', () => fresh], ['vectors-js.json', readVectors]]) {
+for (const [source, read] of [['new vectors', () => fresh], ['vectors-js.json', readVectors], ['vectors-rust.json', readVectors]]) {
   test(`the package and the separate verifier agree with ${source}`, () => {
     const vectors = read(source);
     assert.equal(new Set(vectors.filter(vector => vector.valid).map(vector => vector.function)).size, 4);

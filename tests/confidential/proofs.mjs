@@ -2,9 +2,10 @@
 // Copyright the Hanse authors
 // The proofs of solana-zk-sdk, verified without that library. The library folds each proof's equations into one with
 // weights from the transcript; this file checks every equation separately, so a badly derived weight cannot fool both.
-import { Field } from '@noble/curves/abstract/modular';
-import { bytesToNumberLE, numberToBytesLE } from '@noble/curves/abstract/utils';
-import { ed25519, RistrettoPoint } from '@noble/curves/ed25519';
+// It needs a newer @noble/curves than the client's, whose point addition is incomplete.
+import { Field } from 'newer-noble-curves/abstract/modular';
+import { bytesToNumberLE, numberToBytesLE } from 'newer-noble-curves/abstract/utils';
+import { ed25519, RistrettoPoint } from 'newer-noble-curves/ed25519';
 import { sha3_512, shake256 } from '@noble/hashes/sha3';
 import { Transcript } from './merlin.mjs';
 

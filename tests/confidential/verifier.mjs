@@ -49,6 +49,7 @@ function verifyBalance(proofs, key, chunks, amount, t, proof) {
 
 /** Checks a value's validity proofs, and returns its commitments. */
 function verifyChunks(proofs, keys, ciphertext, pair) {
+  keys.forEach(key => nonZeroPoint(key));
   const chunks = split(ciphertext, ciphertext.length / 4);
   split(pair, pair.length / 2).forEach((proof, i) => proofs.verifyValidity(keys, chunks[2 * i], chunks[2 * i + 1], proof));
   return chunks.map(chunk => chunk.subarray(0, 32));

@@ -9,7 +9,7 @@ import { proveDisclosure, proveKey } from './prover.ts';
 import { TokenState, type Bucket, type Connection, type Decrypted, type EncryptedPayment, type Hold } from './token.ts';
 
 export interface Audit {
-  /** `isLagging` means that the account still has buckets that only an earlier auditor can read. */
+  /** `isLagging` means that the account still has buckets or outgoing holds that only an earlier auditor can read. */
   accounts: { address: Hex; balance: bigint; isLagging: boolean }[];
   holds: Decrypted<Hold>[];
   /** The sum of all balances and holds. It must equal `pool`, the token's own public balance. */
@@ -50,13 +50,15 @@ export class Auditor {
   /** Decrypts every balance and active hold. */
   async audit(state: TokenState): Promise<Audit> {
     const epoch = await state.auditorEpoch();
+    const holds = await Promise.all((await state.activeHolds()).map(hold => this.decrypt(state, hold)));
     const accounts: Audit['accounts'] = [];
     for (const address of await state.registeredAccounts()) {
       const buckets = await state.buckets(address);
-      const isLagging = buckets.some(bucket => bucket.epoch !== epoch);
+      const isLagging = [...buckets, ...holds.filter(hold => hold.from === address)].some(
+        funds => funds.epoch !== epoch,
+      );
       accounts.push({ address, balance: await this.#total(state, buckets), isLagging });
     }
-    const holds = await Promise.all((await state.activeHolds()).map(hold => this.decrypt(state, hold)));
     const total = sum(accounts.map(account => account.balance)) + sum(holds.map(hold => hold.amount));
     return { accounts, holds, total, pool: await state.publicBalance(this.#connection.token) };
   }

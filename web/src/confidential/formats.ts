@@ -72,6 +72,16 @@ export function readPoint(bytes: Uint8Array, index = 0): Point {
   }
 }
 
+/**
+ * Use this instead of `Point.add`. In @noble/curves 1.2.0, which ethers pins, that returns a wrong result for two
+ * different internal representations of one point, such as a sum of public amounts and the same amount decoded.
+ */
+export const addPoints = (a: Point, b: Point): Point => a.add(a.equals(b) ? a : b);
+
+export function subtractPoints(a: Point, b: Point): Point {
+  return b.equals(RistrettoPoint.ZERO) ? a : addPoints(a, RistrettoPoint.ZERO.subtract(b));
+}
+
 export interface Ciphertext {
   commitment: Point;
   handle: Point;

@@ -2,7 +2,7 @@
 // Copyright the Hanse authors
 import { invert } from '@noble/curves/abstract/modular';
 import { concatBytes, numberToBytesLE } from '@noble/curves/abstract/utils';
-import { ensure, H, hashToScalar, ORDER, utf8, type Ciphertext, type Point } from './formats.ts';
+import { ensure, H, hashToScalar, ORDER, subtractPoints, utf8, type Ciphertext, type Point } from './formats.ts';
 
 /** An encryption key. It is separate from the account's signing key, and spending needs both. */
 export class SecretKey {
@@ -19,7 +19,7 @@ export class SecretKey {
 
   /** Returns value * G, if the ciphertext is for this key. */
   unmask({ commitment, handle }: Ciphertext): Point {
-    return commitment.subtract(handle.multiply(this.#scalar));
+    return subtractPoints(commitment, handle.multiply(this.#scalar));
   }
 
   /** Returns the secret scalar in the prover's encoding. */

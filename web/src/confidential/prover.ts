@@ -5,8 +5,8 @@
 import { concatBytes } from '@noble/curves/abstract/utils';
 import { RistrettoPoint } from '@noble/curves/ed25519';
 import init, * as zk from '@solana/zk-sdk/web';
-import { bindingOf, BUCKETS_PER_SPEND, CHUNK_BASE, chunksOf, ensure, G, H } from './formats.ts';
-import { readBucket, readPoint, refundOf, uint64, type Ciphertext, type Reader } from './formats.ts';
+import { addPoints, bindingOf, BUCKETS_PER_SPEND, CHUNK_BASE, chunksOf, ensure, G, H } from './formats.ts';
+import { readBucket, readPoint, refundOf, subtractPoints, uint64, type Ciphertext, type Reader } from './formats.ts';
 import type { SecretKey } from './keys.ts';
 
 /** Compiles the prover. In a browser, omit `wasm` to fetch it from next to the script. */
@@ -113,15 +113,15 @@ function addBuckets(buckets: Uint8Array[], reader: Reader): Ciphertext {
   let { commitment, handle } = ZERO;
   for (const bucket of buckets) {
     for (const [i, chunk] of readBucket(bucket, reader).entries()) {
-      commitment = commitment.add(chunk.commitment.multiplyUnsafe(CHUNK_BASE ** BigInt(i)));
-      handle = handle.add(chunk.handle.multiplyUnsafe(CHUNK_BASE ** BigInt(i)));
+      commitment = addPoints(commitment, chunk.commitment.multiplyUnsafe(CHUNK_BASE ** BigInt(i)));
+      handle = addPoints(handle, chunk.handle.multiplyUnsafe(CHUNK_BASE ** BigInt(i)));
     }
   }
   return { commitment, handle };
 }
 
 function subtract(a: Ciphertext, b: Ciphertext): Ciphertext {
-  return { commitment: a.commitment.subtract(b.commitment), handle: a.handle.subtract(b.handle) };
+  return { commitment: subtractPoints(a.commitment, b.commitment), handle: subtractPoints(a.handle, b.handle) };
 }
 
 const inPublic = (amount: bigint): Ciphertext => ({ ...ZERO, commitment: G.multiplyUnsafe(amount) });
@@ -129,8 +129,8 @@ const inPublic = (amount: bigint): Ciphertext => ({ ...ZERO, commitment: G.multi
 /** Adds (t * H, t * P), which encrypts zero, so that the zero proof is valid only for this t. */
 function bind({ commitment, handle }: Ciphertext, publicKey: Uint8Array, t: bigint): Uint8Array {
   return concatBytes(
-    commitment.add(H.multiplyUnsafe(t)).toRawBytes(),
-    handle.add(readPoint(publicKey).multiplyUnsafe(t)).toRawBytes(),
+    addPoints(commitment, H.multiplyUnsafe(t)).toRawBytes(),
+    addPoints(handle, readPoint(publicKey).multiplyUnsafe(t)).toRawBytes(),
   );
 }
 

@@ -33,7 +33,8 @@ export interface ProvenPayment extends Payment {
   timeMs: number;
 }
 
-function readProvenPayments(genesis: string, inclusion: unknown): ProvenPayment[] {
+// Another contract in the same transaction can emit anything, so only the token's events are decoded.
+function readProvenPayments(genesis: string, token: Hex, inclusion: unknown): ProvenPayment[] {
   let members: Members;
   let facts: Facts;
   try {
@@ -47,7 +48,7 @@ function readProvenPayments(genesis: string, inclusion: unknown): ProvenPayment[
   ensure('logs' in fact && fact.succeeded, 'invalid_receipt', 'the proof does not show a successful transaction');
   const topic = toHex(members.hash(utf8(PAYMENT_EVENT)));
   return fact.logs.flatMap((log, logIndex) => {
-    if (log.topics[0] !== topic) return [];
+    if (log.address !== token.toLowerCase() || log.topics[0] !== topic) return [];
     const domain = domainOf(chain, group, members.web3ChainId, log.address);
     const location = { transaction: fact.hash, block: BigInt(block.number), timeMs: block.time_ms, logIndex };
     return [{ ...decodePayment(log), ...location, token: log.address, domain }];
@@ -64,8 +65,8 @@ export function createReceipt(
   inclusion: unknown,
   wanted: { token: Hex; from: Hex; logIndex?: number },
 ): Receipt {
-  const payments = readProvenPayments((inclusion as { genesis: string }).genesis, inclusion)
-    .filter(({ token, from }) => token === wanted.token.toLowerCase() && from === wanted.from.toLowerCase())
+  const payments = readProvenPayments((inclusion as { genesis: string }).genesis, wanted.token, inclusion)
+    .filter(({ from }) => from === wanted.from.toLowerCase())
     .filter(({ logIndex }) => logIndex === (wanted.logIndex ?? logIndex));
   ensure(payments.length > 0, 'invalid_input', `the transaction has no such payment from ${wanted.from}`);
   const indexes = payments.map(payment => payment.logIndex).join(', ');
@@ -91,15 +92,36 @@ export function createReceipt(
   };
 }
 
+const TEXT_MEMBERS = ['domain', 'token', 'transaction', 'from', 'to', 'amount', 'key', 'proof'];
+const MEMBERS = ['version', 'log_index', 'inclusion', ...TEXT_MEMBERS];
+
+const countMembers = (value: unknown): number =>
+  typeof value === 'object' && value
+    ? Object.values(value).reduce(
+        (count: number, item) => count + countMembers(item),
+        Array.isArray(value) ? 0 : Object.keys(value).length,
+      )
+    : 0;
+
+/** Rejects duplicate and unknown members, with which a file could show its reader an amount that is not checked. */
 export function parseReceipt(text: string): Receipt {
   let receipt;
+  let memberCount;
   try {
     receipt = JSON.parse(text.replace(/^\ufeff/, ''));
+    memberCount = countMembers(receipt);
   } catch {
     throw new ConfidentialError('invalid_receipt', 'the receipt is not valid JSON');
   }
   ensure(receipt?.version === 1, 'invalid_receipt', 'the file is not a payment receipt of version 1');
-  for (const name of ['domain', 'token', 'transaction', 'from', 'to', 'amount', 'key', 'proof'])
+  const colonCount = text.replace(/"[^"\\]*(?:\\.[^"\\]*)*"/g, '').split(':').length - 1;
+  ensure(colonCount === memberCount, 'invalid_receipt', 'the receipt has a duplicate member');
+  ensure(
+    Object.keys(receipt).every(name => MEMBERS.includes(name)),
+    'invalid_receipt',
+    'the receipt has an unknown member',
+  );
+  for (const name of TEXT_MEMBERS)
     ensure(typeof receipt[name] === 'string', 'invalid_receipt', `the receipt's "${name}" must be a string`);
   ensure(/^\d{1,20}$/.test(receipt.amount), 'invalid_receipt', 'the receipt\'s "amount" must be in base units');
   return receipt;
@@ -110,9 +132,10 @@ export function parseReceipt(text: string): Receipt {
  * start a chain, and any contract can emit a payment event.
  */
 export function checkReceipt(genesis: string, token: Hex, receipt: Receipt): Decrypted<ProvenPayment> {
-  const payment = readProvenPayments(genesis, receipt.inclusion).find(({ logIndex }) => logIndex === receipt.log_index);
-  ensure(payment, 'invalid_receipt', 'the event that the receipt names is not a confidential payment');
-  ensure(payment.token === token.toLowerCase(), 'invalid_receipt', `the payment is in another token, ${payment.token}`);
+  ensure(receipt.token.toLowerCase() === token.toLowerCase(), 'invalid_receipt', 'the receipt is for another token');
+  const payments = readProvenPayments(genesis, token, receipt.inclusion);
+  const payment = payments.find(({ logIndex }) => logIndex === receipt.log_index);
+  ensure(payment, 'invalid_receipt', 'the event that the receipt names is not a confidential payment in this token');
   const proven = { ...payment, domain: toHex(payment.domain) };
   for (const name of ['domain', 'token', 'transaction', 'from', 'to'] as const) {
     const isProven = receipt[name].toLowerCase() === proven[name];

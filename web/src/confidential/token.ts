@@ -69,12 +69,19 @@ export interface Payment extends EncryptedPayment {
 export type Decrypted<Item> = Item & { amount: bigint };
 
 export const PAYMENT_EVENT = 'ConfidentialTransfer(address,address,uint32,bytes,string)';
+export const HOLD_EVENT = 'HoldCreated(uint256,address,address)';
 
-const PAGE_SIZE = 32n;
+const BUCKET_PAGE_SIZE = 32;
+const ID_PAGE_SIZE = 500;
+const HOLDS_SCANNED_MAX = 16;
+const SPAN_FACTOR = 16;
 const WORD_SIZE = 32;
 
 type Integer = bigint | number;
-type MinedLog = Log & { transactionHash: Hex; blockNumber: Hex };
+type MinedLog = Log & { transactionHash: Hex; blockNumber: Hex; logIndex: Hex };
+
+const newestFirst = (a: MinedLog, b: MinedLog): number =>
+  Number(b.blockNumber) - Number(a.blockNumber) || Number(b.logIndex) - Number(a.logIndex);
 
 const addressIn = (topic: Hex): Hex => toHex(fromHex(topic, WORD_SIZE).subarray(12));
 
@@ -138,14 +145,17 @@ export class TokenState {
 
   async buckets(address: Hex): Promise<Bucket[]> {
     const signature = 'bucketsOf(address, uint256, uint256) returns ((uint64, uint32, uint32, bool, bytes)[])';
-    const rows = await this.#readPages<[bigint, Integer, Integer, boolean, Hex]>(signature, address);
+    const rows = await this.#readPages<[bigint, Integer, Integer, boolean, Hex]>(signature, BUCKET_PAGE_SIZE, address);
     return rows.map(([id, epoch, credits, isOpen, data]) => {
       return { id, epoch: Number(epoch), credits: Number(credits), isOpen, data: fromHex(data) };
     });
   }
 
   async registeredAccounts(): Promise<Hex[]> {
-    const addresses = await this.#readPages<Hex>('registeredAccounts(uint256, uint256) returns (address[])');
+    const addresses = await this.#readPages<Hex>(
+      'registeredAccounts(uint256, uint256) returns (address[])',
+      ID_PAGE_SIZE,
+    );
     return addresses.map(address => address.toLowerCase());
   }
 
@@ -168,37 +178,66 @@ export class TokenState {
     };
   }
 
-  async activeHolds(): Promise<Hold[]> {
+  /** With `account`, returns only the holds from and to that account. */
+  async activeHolds(account?: Hex): Promise<Hold[]> {
+    let ids = await this.#readPages<bigint>('activeHolds(uint256, uint256) returns (uint256[])', ID_PAGE_SIZE);
+    // Each hold takes a request, and any holder can create many. Events narrow the list, but need the chain's history.
+    if (account && ids.length > HOLDS_SCANNED_MAX) {
+      const own = new Set<bigint>();
+      for await (const log of this.#readEvents(HOLD_EVENT, 2, account)) own.add(BigInt(log.topics[1]));
+      ids = ids.filter(id => own.has(id));
+    }
     const holds: Hold[] = [];
-    for (const id of await this.#readPages<bigint>('activeHolds(uint256, uint256) returns (uint256[])'))
-      holds.push((await this.hold(id))!);
-    return holds;
+    for (const id of ids) holds.push((await this.hold(id))!);
+    return holds.filter(({ from, to }) => !account || [from, to].includes(account.toLowerCase()));
   }
 
-  /** Returns the payments since `fromBlock`, oldest first. With `account`, returns only that account's payments. */
-  async payments(fromBlock: bigint, account?: Hex): Promise<Payment[]> {
+  /** Returns up to `count` payments, newest first. With `account`, returns only that account's payments. */
+  async latestPayments(count: number, account?: Hex): Promise<Payment[]> {
+    const payments: Payment[] = [];
+    for await (const log of this.#readEvents(PAYMENT_EVENT, 1, account)) {
+      payments.push({ ...decodePayment(log), transaction: log.transactionHash, block: BigInt(log.blockNumber) });
+      if (payments.length >= count) break;
+    }
+    return payments;
+  }
+
+  // Yields events, newest first. The sender is the topic at `senderIndex`, and the recipient is the next one.
+  // A node limits the results of a query, so the range of blocks grows after a success and shrinks after a failure.
+  async *#readEvents(signature: string, senderIndex: number, account?: Hex): AsyncGenerator<MinedLog> {
     const { token: address } = this.#connection;
-    const event = this.#connection.topicOf(PAYMENT_EVENT);
+    const prefix = [this.#connection.topicOf(signature), ...Array<null>(senderIndex - 1).fill(null)];
     const party = account && `0x${account.slice(2).toLowerCase().padStart(64, '0')}`;
-    const range = { address, fromBlock: `0x${fromBlock.toString(16)}`, toBlock: this.block };
-    const query = async (...topics: (Hex | null)[]): Promise<MinedLog[]> =>
-      (await this.#connection.request('eth_getLogs', [{ ...range, topics: [event, ...topics] }])) as MinedLog[];
-    const logs = party
-      ? [...(await query(party)), ...(await query(null, party)).filter(log => log.topics[1] !== party)]
-      : await query();
-    return logs
-      .map(log => ({ ...decodePayment(log), transaction: log.transactionHash, block: BigInt(log.blockNumber) }))
-      .sort((a, b) => Number(a.block - b.block));
+    const filters = party
+      ? [
+          [...prefix, party],
+          [...prefix, null, party],
+        ]
+      : [prefix];
+    for (let last = Number(this.block), span = SPAN_FACTOR ** 2; last >= 0;) {
+      const first = Math.max(0, last - span + 1);
+      const range = { address, fromBlock: `0x${first.toString(16)}`, toBlock: `0x${last.toString(16)}` };
+      const queries = filters.map(topics => this.#connection.request('eth_getLogs', [{ ...range, topics }]));
+      const results = await Promise.all(queries).catch(error => (first === last ? Promise.reject(error) : undefined));
+      if (!results) {
+        span = Math.ceil((last - first + 1) / SPAN_FACTOR);
+        continue;
+      }
+      const [sent, received = []] = results as MinedLog[][];
+      yield* [...sent, ...received.filter(log => log.topics[senderIndex] !== party)].sort(newestFirst);
+      last = first - 1;
+      span *= SPAN_FACTOR;
+    }
   }
 
   async #read<Result>(signature: string, ...values: unknown[]): Promise<Result> {
     return (await this.#connection.call(signature, values, this.block))[0] as Result;
   }
 
-  async #readPages<Row>(signature: string, ...values: unknown[]): Promise<Row[]> {
+  async #readPages<Row>(signature: string, pageSize: number, ...values: unknown[]): Promise<Row[]> {
     const rows: Row[] = [];
-    for (let start = 0n; BigInt(rows.length) === start; start += PAGE_SIZE)
-      rows.push(...(await this.#read<Row[]>(signature, ...values, start, PAGE_SIZE)));
+    for (let start = 0; rows.length === start; start += pageSize)
+      rows.push(...(await this.#read<Row[]>(signature, ...values, start, pageSize)));
     return rows;
   }
 }

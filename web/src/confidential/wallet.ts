@@ -8,8 +8,8 @@ import type { Context, Hex } from './formats.ts';
 import type { SecretKey } from './keys.ts';
 import { proveKey, proveTransfer, proveWithdrawal, type Spend } from './prover.ts';
 import { createReceipt, type Receipt } from './receipts.ts';
-import { TokenState, type Bucket, type Connection, type Decrypted, type EncryptedPayment } from './token.ts';
-import type { Hold, SentTransaction } from './token.ts';
+import { HOLD_EVENT, TokenState } from './token.ts';
+import type { Bucket, Connection, Decrypted, EncryptedPayment, Hold, SentTransaction } from './token.ts';
 
 export interface HoldTerms {
   to: Hex;
@@ -54,8 +54,8 @@ export class Wallet {
 
   /** Returns this account's active holds, both incoming and outgoing. */
   async holds(state?: TokenState): Promise<Decrypted<Hold>[]> {
-    const all = await (state ?? (await TokenState.latest(this.#connection))).activeHolds();
-    return all.filter(hold => [hold.from, hold.to].includes(this.account)).map(hold => this.decrypt(hold));
+    const holds = await (state ?? (await TokenState.latest(this.#connection))).activeHolds(this.account);
+    return holds.map(hold => this.decrypt(hold));
   }
 
   /** Adds the amount to a payment or hold that this account sent or receives. */
@@ -87,7 +87,7 @@ export class Wallet {
       const { bucketIds, payload } = await this.#provePayment(to, amount, terms);
       const signature = 'hold(address, address, uint64, uint64[], bytes, string)';
       const { logs } = await this.#connection.send(signature, [to, settler, deadline, bucketIds, payload, reference]);
-      const topic = this.#connection.topicOf('HoldCreated(uint256,address,address)');
+      const topic = this.#connection.topicOf(HOLD_EVENT);
       return BigInt(logs.find(log => log.topics[0] === topic)!.topics[1]);
     });
   }
@@ -119,6 +119,13 @@ export class Wallet {
     return sum(buckets.map(bucket => decrypt(this.#key, 'owner', bucket.data, bucket.credits)));
   }
 
+  // The result is sorted by ID, so that its order reveals nothing.
+  #largest(buckets: Bucket[]): Bucket[] {
+    const values = new Map(buckets.map(bucket => [bucket, this.#total([bucket])]));
+    const byValue = [...buckets].sort((a, b) => Number(values.get(b)! - values.get(a)!));
+    return byValue.slice(0, BUCKETS_PER_SPEND).sort((a, b) => Number(a.id - b.id));
+  }
+
   async #buckets(state: TokenState): Promise<Bucket[]> {
     const { key } = await state.account(this.account);
     ensure(key, 'not_registered', `${this.account} has not registered an encryption key with this token`);
@@ -133,8 +140,9 @@ export class Wallet {
     return { bucketIds, payload: toHex(proveTransfer(spend, key)) };
   }
 
-  // Seals the open bucket, merges buckets until one spend can name them all, and prepares that spend. These public
-  // steps must not depend on the amount: using only the buckets that suffice would reveal a bound on it.
+  // Seals the open bucket and prepares a spend of all closed ones, because using only those that suffice would reveal
+  // a bound on the amount. Other accounts can cause more buckets than a spend can name. Then it takes the largest, and
+  // merges them first only if they do not suffice, so that nobody can delay a payment indefinitely.
   async #gather(amount: bigint, terms: Terms): Promise<PreparedSpend> {
     // Reject invalid input before any transaction is sent.
     uint64(amount);
@@ -148,7 +156,10 @@ export class Wallet {
       state = await TokenState.latest(this.#connection);
       const closed = (await state.buckets(this.account)).filter(bucket => !bucket.isOpen);
       if (closed.length <= BUCKETS_PER_SPEND) return this.#prepare(state, closed, amount, terms);
-      const batch = closed.slice(0, BUCKETS_PER_SPEND);
+      const batch = this.#largest(closed);
+      // Zero is a refresh, which must reach every bucket.
+      const isRefresh = amount === 0n && terms.operation === 'withdraw';
+      if (!isRefresh && amount <= this.#total(batch)) return this.#prepare(state, batch, amount, terms);
       await this.#sendWithdrawal(await this.#prepare(state, batch, 0n, { operation: 'withdraw' }));
     }
   }
