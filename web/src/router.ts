@@ -60,6 +60,12 @@ export const pages: Page[] = [
     component: () => import('./pages/ChannelTransactionPage.vue'),
   },
   {
+    path: 'wallet',
+    title: ['Confidential wallet', '保密钱包'],
+    section: 'chain',
+    component: () => import('./pages/WalletPage.vue'),
+  },
+  {
     path: 'proofs',
     title: ['Proofs', '证明'],
     section: 'chain',

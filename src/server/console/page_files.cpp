@@ -54,6 +54,7 @@ std::string unpacked(const PackedFile& file) {
 const char* media_type(std::string_view name) {
   if (name.ends_with(".js")) return "text/javascript; charset=utf-8";
   if (name.ends_with(".css")) return "text/css; charset=utf-8";
+  if (name.ends_with(".wasm")) return "application/wasm";
   if (name.ends_with(".html")) return "text/html; charset=utf-8";
   return name.ends_with(".svg") ? "image/svg+xml" : "text/plain; charset=utf-8";
 }

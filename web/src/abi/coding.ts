@@ -40,7 +40,7 @@ export const signatureOf = (entry: Entry): string => `${entry.name}(${entry.inpu
 export const onlyReads = (entry: Entry): boolean =>
   entry.stateMutability === 'view' || entry.stateMutability === 'pure';
 
-function topicOf(entry: Entry, signature = signatureOf(entry)): string {
+export function topicOf(entry: Entry, signature = signatureOf(entry)): string {
   const isSm = status.value?.is_sm && entry.kind !== 'stylus',
     key = `${isSm} ${signature}`;
   if (!hashes.has(key)) hashes.set(key, isSm ? `0x${sm3(toUtf8Bytes(signature))}` : keccak256(toUtf8Bytes(signature)));

@@ -1,0 +1,103 @@
+// SPDX-License-Identifier: Apache-2.0
+// Copyright the Hanse authors
+// The wallets that are open in this tab. Their keys are only in memory, and outlive a visit to another page.
+import { computed, shallowReactive } from 'vue';
+import { parseAddress } from '../abi/values';
+import { group } from '../api/node';
+import { AMOUNT_MAX, ConfidentialError, fromHex, loadProver, SecretKey, TokenState } from '../confidential/index.ts';
+import { Wallet, type Connection, type ErrorCode } from '../confidential/index.ts';
+import { account } from '../keys/accounts';
+import { addressOf, secretIn } from '../keys/secrets';
+import { decimal, visible } from '../text/format';
+import { isChinese, t } from '../text/language';
+import { readOptional, unitOf } from '../tokens/metadata';
+import { connect } from './connection';
+
+export interface Token {
+  address: string;
+  symbol: string;
+  decimals: number;
+}
+
+export interface OpenWallet {
+  wallet: Wallet;
+  connection: Connection;
+  token: Token;
+}
+
+const CHINESE_ERRORS: Record<ErrorCode, string> = {
+  invalid_input: '输入无效',
+  wrong_key: '加密密钥不匹配',
+  not_registered: '账户尚未注册加密密钥',
+  insufficient_balance: '保密余额不足',
+  invalid_receipt: '付款凭证无效',
+};
+
+const wallets = shallowReactive(new Map<string, OpenWallet>());
+export const walletId = computed(() => `${group.value} ${account.value?.address}`);
+export const currentWallet = computed(() => wallets.get(walletId.value));
+
+/** Starts the client's errors with a summary in the page's language. */
+export async function translated<Result>(work: () => Promise<Result>): Promise<Result> {
+  try {
+    return await work();
+  } catch (error) {
+    if (!(error instanceof ConfidentialError) || !isChinese.value) throw error;
+    throw new Error(`${CHINESE_ERRORS[error.code]}（${error.message}）`, { cause: error });
+  }
+}
+
+export async function readToken(typed: string): Promise<Token> {
+  const address = parseAddress(typed);
+  const [{ symbol, decimals }, epoch] = await Promise.all([
+    unitOf(address),
+    readOptional(address, 'auditorEpoch() returns (uint32)'),
+  ]);
+  if (decimals === undefined || epoch === undefined)
+    throw new Error(t('This address is not a confidential token.', '该地址不是保密代币合约。'));
+  return { address, symbol, decimals };
+}
+
+/** Opens the signing account's wallet. Throws if the account has registered another key. */
+export async function openWallet(tokenAddress: string, keyFile: string, password: string): Promise<void> {
+  const id = walletId.value;
+  const owner = account.value!.address;
+  const connection = connect(parseAddress(tokenAddress), owner);
+  const token = await readToken(tokenAddress);
+  if (!keyFile.trim().startsWith('{'))
+    throw new Error(t('Choose an encrypted key file in JSON format.', '请选择 JSON 格式的加密密钥文件。'));
+  const seed = await secretIn(keyFile, password);
+  if (addressOf(seed) === owner)
+    throw new Error(
+      t(
+        "This is the account's signing key. Use a separate key file for encryption.",
+        '这是该账户的签名私钥，请使用单独的加密密钥文件。',
+      ),
+    );
+  await loadProver();
+  const wallet = new Wallet(connection, owner, new SecretKey(fromHex(seed)));
+  const state = await TokenState.latest(connection);
+  if ((await state.account(owner)).key) await wallet.balance(state);
+  wallets.set(id, { wallet, connection, token });
+}
+
+export function lockWallet(): void {
+  wallets.delete(walletId.value);
+}
+
+/** Converts whole tokens, such as "12.50", to base units. */
+export function parseAmount(typed: string, { decimals }: Token): bigint {
+  const [, whole, fraction = ''] = /^(\d+)(?:\.(\d+))?$/.exec(typed.normalize('NFKC').trim()) ?? [];
+  const amount = whole && fraction.length <= decimals ? BigInt(whole + fraction.padEnd(decimals, '0')) : 0n;
+  if (amount > 0n && amount <= AMOUNT_MAX) return amount;
+  const most = decimal(AMOUNT_MAX, decimals).replaceAll(',', '');
+  throw new Error(
+    t(
+      `Enter an amount above 0 and up to ${most}, without commas and with at most ${decimals} decimal places.`,
+      `请输入大于 0 且不超过 ${most} 的金额，不能含逗号，且最多 ${decimals} 位小数。`,
+    ),
+  );
+}
+
+export const formatAmount = (amount: bigint, { symbol, decimals }: Token): string =>
+  `${decimal(amount, decimals)} ${visible(symbol).slice(0, 16)}`;
