@@ -14,7 +14,7 @@ import { option, root, selectStages } from './harness/chain.mjs';
 import { scenario } from './harness/runner.mjs';
 import { openWorkspace } from './kit/workspace.mjs';
 
-const kStages = ['compile', 'library', 'typescript', 'fabric', 'supply-chain', 'java', 'gradle', 'rust'];
+const kStages = ['compile', 'library', 'typescript', 'fabric', 'supply-chain', 'confidential', 'java', 'gradle', 'rust'];
 const kInstall = 'import pathlib, sys, staging; staging.stage_program(pathlib.Path(sys.argv[1]), staging.THIS)';
 
 const stages = selectStages(kStages);

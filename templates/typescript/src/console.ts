@@ -1,10 +1,9 @@
 // SPDX-License-Identifier: Apache-2.0
 // Copyright the Hanse authors
 // Gives ABIs and names to the console that HANSE_CONSOLE_URL names, so that it can decode this application's transactions.
-import type { Abi, Address } from 'viem';
 
 /** Labels an account, or labels a contract and saves its ABI. A failure causes only a warning. */
-export async function registerWithConsole(label: string, address: Address, abi?: Abi): Promise<void> {
+export async function registerWithConsole(label: string, address: string, abi?: readonly unknown[]): Promise<void> {
   const { HANSE_CONSOLE_URL: url, HANSE_CONSOLE_TOKEN: token } = process.env;
   if (!url) return;
   try {
