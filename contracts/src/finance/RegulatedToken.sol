@@ -168,6 +168,8 @@ contract RegulatedToken is ERC20, AccessControl, Pausable {
     // A spender need not be admitted, because it never holds the tokens.
     function _spendAllowance(address owner, address spender, uint256 amount) internal virtual override {
         _requireNotFrozen(spender);
+        // Otherwise anyone could record a payment of zero, with any reference, in another account's name.
+        if (allowance(owner, spender) == 0) revert ERC20InsufficientAllowance(spender, 0, amount);
         super._spendAllowance(owner, spender, amount);
     }
 

@@ -89,6 +89,14 @@ contract RegulatedTokenTest is Test {
         vm.assertEq(token.totalSupply(), 40);
     }
 
+    function test_EvenAPaymentOfZeroNeedsAnAllowance() public {
+        bytes4 expected = IERC20Errors.ERC20InsufficientAllowance.selector;
+        rejects(SPENDER, abi.encodeCall(token.transferFromWithReference, (BOB, ALICE, 0, "INV-1")), expected);
+        rejects(SPENDER, abi.encodeCall(token.transferFrom, (BOB, ALICE, 0)), expected);
+        rejects(ISSUER, abi.encodeCall(token.redeem, (BOB, 0, "INV-1")), expected);
+        send(SPENDER, abi.encodeCall(token.transferFrom, (ALICE, BOB, 0)));
+    }
+
     function test_ARemovedAccountCannotSendOrReceive() public {
         admit(ALICE, false);
         checkAliceIsBlocked(Token.NotAdmitted.selector);

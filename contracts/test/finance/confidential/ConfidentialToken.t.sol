@@ -138,9 +138,10 @@ contract ConfidentialTokenTest is Fixture {
         admit(pool, true);
         token.mint(bob, 1, "");
         rejects(bob, abi.encodeCall(token.transfer, (pool, 1)), NOT_ADMITTED);
-        rejects(bob, abi.encodeCall(token.transferFrom, (pool, bob, 0)), NOT_ADMITTED);
+        bytes4 noAllowance = IERC20Errors.ERC20InsufficientAllowance.selector;
+        rejects(bob, abi.encodeCall(token.transferFrom, (pool, bob, 0)), noAllowance);
         rejects(address(this), abi.encodeCall(token.mint, (pool, 1, "")), NOT_ADMITTED);
-        rejects(address(this), abi.encodeCall(token.redeem, (pool, 0, "")), NOT_ADMITTED);
+        rejects(address(this), abi.encodeCall(token.redeem, (pool, 0, "")), noAllowance);
         rejects(address(this), abi.encodeCall(token.forceTransfer, (bob, pool, 1, "order")), NOT_ADMITTED);
         bytes memory drain = abi.encodeCall(token.forceTransfer, (pool, bob, 1, "order"));
         rejects(address(this), drain, IERC20Errors.ERC20InvalidSender.selector);
