@@ -5,6 +5,7 @@
 #include <pthread.h>
 
 #include "storage/kv/discard_mark.hpp"
+#include "storage/kv/rocksdb/rewrite_tables.hpp"
 
 namespace hanse::kv {
 namespace {
@@ -105,8 +106,6 @@ bool Reclaimer::reclaim(const Mark& mark, std::uint64_t version, const std::stop
   rocksdb::ColumnFamilyHandle* const family = families_.of(as_bytes(mark.first));
   rocksdb::ColumnFamilyMetaData tables;
   db_.GetColumnFamilyMetaData(family, &tables);
-  rocksdb::CompactionOptions options;
-  options.compression = rocksdb::kDisableCompressionOption;  // Selects the family's compression.
   const DiscardedKeys keys{mark.first, mark.end};
   bool is_finished = true;
   for (const rocksdb::LevelMetaData& level : tables.levels) {
@@ -114,16 +113,12 @@ bool Reclaimer::reclaim(const Mark& mark, std::uint64_t version, const std::stop
       if (!is_worth_rewriting(mark, file)) continue;
       const std::lock_guard rewriting(rewriting_);
       if (const std::lock_guard lock(mutex_); version != version_ || stop.stop_requested()) return false;
-      // If CompactFiles() cannot sync the MANIFEST, it deletes its output, to which the MANIFEST may refer. That error
-      // breaks the database, and deletions then stay disabled.
-      if (!db_.DisableFileDeletions().ok()) return false;
-      std::vector<std::string> outputs;
       discarded_by_this_thread = &keys;
-      const bool is_rewritten = db_.CompactFiles(options, family, {file.name}, level.level, -1, &outputs).ok();
+      const auto outputs = rewrite_tables(db_, {family, {file.name}, level.level}, sync_);
       discarded_by_this_thread = nullptr;
-      if (is_rewritten || sync_()) static_cast<void>(db_.EnableFileDeletions(false));
-      is_finished &= is_rewritten;
-      for (const std::string& path : outputs) rewritten_.insert(table_name_in(path));
+      is_finished &= outputs.has_value();
+      if (!outputs) continue;
+      for (const std::string& path : *outputs) rewritten_.insert(table_name_in(path));
     }
   }
   return is_finished;

@@ -7,6 +7,8 @@
 #include <algorithm>
 #include <span>
 
+#include "storage/kv/rocksdb/rewrite_tables.hpp"
+
 namespace hanse::kv {
 namespace {
 
@@ -133,17 +135,13 @@ bool TableMerger::merge_next(rocksdb::ColumnFamilyHandle* family) {
   rocksdb::ColumnFamilyMetaData listed;
   db_->GetColumnFamilyMetaData(family, &listed);
   const MergePlan plan = plan_merge(listed);
-  // If CompactFiles() cannot sync the MANIFEST, it deletes its output, although the MANIFEST may refer to it. That
-  // error breaks the store, so deletions then stay disabled until it is opened again.
-  if (plan.tables.empty() || diagnosis_.broken() || !db_->DisableFileDeletions().ok()) return false;
-  rocksdb::CompactionOptions options;
-  options.compression = rocksdb::kDisableCompressionOption;  // This selects the family's own compression.
-  options.output_file_size_limit = kMergedTableBytes;
+  const auto is_intact = [this] { return !diagnosis_.broken(); };
+  if (plan.tables.empty() || !is_intact()) return false;
   room_.begin(family->GetName(), plan.bytes);
-  const rocksdb::Status merged = db_->CompactFiles(options, family, plan.tables, listed.levels.back().level);
+  const auto merged =
+      rewrite_tables(*db_, {family, plan.tables, listed.levels.back().level, kMergedTableBytes}, is_intact);
   room_.end();
-  if (!diagnosis_.broken()) static_cast<void>(db_->EnableFileDeletions(false));
-  return merged.ok();
+  return merged.has_value();
 }
 
 }  // namespace hanse::kv
