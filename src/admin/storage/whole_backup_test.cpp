@@ -28,7 +28,7 @@ class WholeBackup : public testing::Test {
   explicit WholeBackup(SitePlan site = {}) : chain_(std::move(site)) {
     kv::open_rocksdb(at("node0/groups/group0/data")).value();
     chain_.init();
-    chain_.add("payments");
+    chain_.add("payroll");
     fs::create_directory(at("node0/console"));
     query_console("INSERT INTO users VALUES ('annabelle', 'admin', 'abcd')");
     query_console("INSERT INTO sessions VALUES ('token', 'annabelle', 0)");
@@ -106,19 +106,19 @@ TEST_F(WholeBackup, AnOperatorCanVouchForTheCredentials) {
   save();
   lose_node();
   ASSERT_EQ(error_text_of(restore(true)), "");
-  EXPECT_TRUE(chain_.policy().clients.contains("payments"));
+  EXPECT_TRUE(chain_.policy().clients.contains("payroll"));
   EXPECT_EQ(query_console("SELECT password FROM users").dump(), R"([{"password":"abcd"}])");
   EXPECT_TRUE(chain_.has("node0/fabric-ca/ca.db"));
 }
 
 TEST_F(WholeBackup, NewerDataIsKeptEvenIfTheOperatorVouches) {
   save();
-  revoke_policy_client(chain_.request("payments"), kTestNowMs).value();
+  revoke_policy_client(chain_.request("payroll"), kTestNowMs).value();
   query_console("DELETE FROM users");
   fs::remove(at("node0/config.ini"));
   EXPECT_EQ(restore(true).value().contents.kept_parts,
             (std::vector<std::string>{"audit log", "access policy", "console data", "Fabric CA"}));
-  EXPECT_TRUE(chain_.policy().clients.at("payments").is_revoked);
+  EXPECT_TRUE(chain_.policy().clients.at("payroll").is_revoked);
   EXPECT_TRUE(query_console("SELECT * FROM users").empty());
 }
 
@@ -149,7 +149,7 @@ TEST_F(WholeBackup, AnEncryptedNodeRevealsNothingAndReturnsWithItsKeys) {
   const encryption::EncryptionPlan plan{.service = {.password_file = at("password")}};
   encryption_on({.folder = at("node0"), .plan = plan}, notify_).value();
   save(false);
-  for (const char* word : {"PRIVATE KEY", "payments", "annabelle", "registrar", "listen_port"})
+  for (const char* word : {"PRIVATE KEY", "payroll", "annabelle", "registrar", "listen_port"})
     EXPECT_FALSE(backup_contents().contains(word)) << word;
   EXPECT_EQ(drill(), "");
   lose_node();
@@ -168,7 +168,7 @@ TEST_F(WholeBackup, ADrillNamesEachDamagedPart) {
   save();
   const std::string audit = "audit-logs/node/" + auth::audit_file_name(1);
   std::string records = chain_.read("backup/" + audit), facts = chain_.read("backup/backup.ini");
-  replace_in_backup(audit, records.replace(records.find("payments"), 1, "P"));
+  replace_in_backup(audit, records.replace(records.find("payroll"), 1, "P"));
   replace_in_backup("backup.ini", facts.insert(facts.find("block_hash = ") + 13, "00"));
   replace_in_backup("keys/groups/group0/node.key", chain_.read("node1/groups/group0/node.key"));
   for (const std::string name : {"sqlite/ca.db", "sqlite/console.db"})
