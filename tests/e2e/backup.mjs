@@ -9,12 +9,13 @@
 import assert from 'node:assert/strict';
 import { execFileSync } from 'node:child_process';
 import { appendFileSync, cpSync, existsSync, readFileSync, readdirSync, renameSync, rmSync, symlinkSync, writeFileSync } from 'node:fs';
-import { join } from 'node:path';
+import { basename, join } from 'node:path';
 import { writePolicy } from './harness/access.mjs';
 import { accept, accounts, get, hanse, option, post, rpc, selectStages, transfer, until } from './harness/chain.mjs';
 import { attempt, expectOutput } from './harness/commands.mjs';
 import { atEveryKillPoint, requireStrace } from './harness/interrupt.mjs';
 import { freePortsAt } from './harness/ports.mjs';
+import { Process } from './operations/node.mjs';
 
 const kLogin = { name: 'ann', password: 'correct horse battery' };
 const kPolicy = '[access]\nlocal = admin\nanonymous = admin\n[role admin]\nclasses = *\n';
@@ -52,12 +53,13 @@ async function schedule(chain) {
   const hash = await commit(chain, 0);
 
   writeFileSync(directory, 'a file is in the way');
-  appendFileSync(join(node, 'config.ini'), `\n[backup]\ndirectory = ${directory}\nevery = 1s\nkeep = 2\n`);
+  appendFileSync(join(node, 'config.ini'), `\n[backup]\ndirectory = ${directory}\nevery = 1 day\nkeep = 2\n`);
+  await until('the node reports the mistake', 60_000, async () => /"backup".*cannot run.*every = 1 day/s.test(await page(chain, 'problems')));
+  chain.configure(0, 'backup', 'every', '1s');
   await until('the node reports the failure', 60_000, async () => /"backup".*backup failed/s.test(await page(chain, 'problems')));
   rmSync(directory);
-  const [pid] = chain.pids();
   await until('a backup is being written', 60_000, () => readdirSync(directory).some(name => name.endsWith('.partial')));
-  process.kill(pid, 'SIGKILL');
+  await new Process(node).stop('SIGKILL');
   chain.start();
   await until('a backup is verified', 120_000, () => verifiedIn(directory).length > 0);
   const [oldest] = verifiedIn(directory);
@@ -72,6 +74,10 @@ async function schedule(chain) {
   const newest = verifiedIn(directory).at(-1), subjects = chain.json('drill', newest).checks.map(check => check.subject);
   for (const subject of ['encryption key', 'group group0', 'channel mychannel (peer)', 'channel mychannel (orderer)', 'configuration',
     'private keys', 'access policy', 'audit log (node)', 'console data', 'Fabric CA']) assert.ok(subjects.includes(subject), `${subject}: ${subjects}`);
+  const namesNewest = new RegExp(`directory of backups.*${basename(newest)}$`, 'm');
+  expectOutput(1, namesNewest, 'drill', directory);
+  expectOutput(1, namesNewest, 'restore', directory, beside(chain, 'new'));
+  expectOutput(1, /mistyped is not a complete backup/, 'restore', beside(chain, 'mistyped'), beside(chain, 'new'));
   remove(node);
   remove(beside(chain, 'ca'));
   expectOutput(0, /passwords of 1 console user\(s\) are disabled[^]*CA does not start yet/, 'restore', newest, node);

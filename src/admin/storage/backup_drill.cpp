@@ -176,6 +176,7 @@ Result<std::vector<DrillCheck>> drill_backup(const DrillRequest& request, const 
   const fs::path inside = fs::relative(fs::absolute(request.into, ignored), request.backup, ignored);
   if (!request.into.empty() && !inside.empty() && *inside.begin() != "..")
     return fail(Code::bad_config, "{} is inside the backup; use another directory", request.into);
+  TRY(check_is_one_backup(request.backup));
   auto facts = TRY(node::verify_backup(request.backup, on_progress));
   const std::string ledgers = TRY(request.into.empty() ? make_drill_directory() : Result<std::string>(request.into));
   std::optional<ScratchDirectory> temporary;

@@ -108,20 +108,42 @@ Result<void> BackupWriter::finish() const {
   return write_small_file(backup_ + kLeftOutList, text, kPublicMode, false);
 }
 
-Result<std::optional<LeftOutFiles>> read_left_out(const std::string& backup) {
-  const std::string path = backup + kLeftOutList;
-  if (!node::path_exists(path)) return std::optional<LeftOutFiles>();
-  const std::string text = TRY(read_small_file(path));
+Result<LeftOutFiles> parse_left_out(std::string_view text, const std::string& path) {
   LeftOutFiles files;
   for (const auto part : std::views::split(text, '\n')) {
     const std::string_view line(part.begin(), part.end()), word = line.substr(0, line.find(' '));
     if (line.empty()) continue;
     const auto* const reason = std::ranges::find(kLeftOutReasons, word);
-    if (reason == std::end(kLeftOutReasons)) return fail(Code::corrupt, "{} has the unknown line `{}`", path, line);
+    if (reason == std::end(kLeftOutReasons))
+      return fail(Code::corrupt, "{} has the unknown line `{}`", path, printable(line));
     files.push_back({static_cast<LeftOutFile::Reason>(reason - std::begin(kLeftOutReasons)),
-                     std::string(trimmed(line.substr(word.size())))});
+                     printable(trimmed(line.substr(word.size())))});
   }
+  return files;
+}
+
+Result<std::optional<LeftOutFiles>> read_left_out(const std::string& backup) {
+  const std::string path = backup + kLeftOutList;
+  if (!node::path_exists(path)) return std::optional<LeftOutFiles>();
+  const std::string text = TRY(read_small_file(path));
+  auto files = TRY(parse_left_out(text, path));
   return std::optional(std::move(files));
+}
+
+Result<void> check_is_one_backup(const std::string& path) {
+  if (!node::path_exists(path)) return fail(Code::corrupt, "{} is not a complete backup: it does not exist", path);
+  if (node::path_exists(path + "/backup.ini")) return {};
+  std::string newest;  // The names of a schedule's verified backups end with their time.
+  const auto time_in = [](const std::string& name) { return name.substr(name.rfind('-') + 1); };
+  std::error_code error;
+  for (fs::directory_iterator at(path, error), end; !error && at != end; at.increment(error)) {
+    const std::string inner = at->path();
+    if (inner.ends_with('Z') && node::path_exists(inner + "/backup.ini") && time_in(inner) > time_in(newest))
+      newest = inner;
+  }
+  if (newest.empty()) return {};
+  return fail(Code::bad_request, "{} is a directory of backups; give one of them, such as the newest: {}", path,
+              printable(newest));
 }
 
 Result<std::vector<std::string>> list_files_below(const std::string& directory) {

@@ -51,8 +51,13 @@ class BackupWriter {
   LeftOutFiles left_out_;
 };
 
+// Parses the content of left-out.txt. `path` is for the error. Errors: corrupt.
+Result<LeftOutFiles> parse_left_out(std::string_view text, const std::string& path);
 // Returns nothing for a backup that has only ledgers. Errors: io, corrupt.
 Result<std::optional<LeftOutFiles>> read_left_out(const std::string& backup);
+
+// Rejects a missing path, and the directory of a schedule. It verifies nothing. Errors: corrupt, bad_request.
+Result<void> check_is_one_backup(const std::string& path);
 
 // Returns the paths of all files below a directory, relative to it. A missing directory has none. Errors: io.
 Result<std::vector<std::string>> list_files_below(const std::string& directory);

@@ -201,6 +201,8 @@ Result<RestoreReport> restore_backup(const std::string& from, const std::string&
   if (node::path_exists(node_folder + "/backup.ini"))
     return fail(Code::bad_request, "{} is a backup; give the backup first and the node's directory second",
                 node_folder);
+  // Otherwise a mistyped backup would be reported as a node without config.ini.
+  if (node::path_exists(from) || !node::entry_exists(node_folder + "/config.ini")) TRY(check_is_one_backup(from));
   const bool lacks_configuration = options.group.empty() && lacks_configuration_of(from, node_folder);
   if (lacks_configuration) TRY(restore_configuration(from, node_folder, notify));
   const auto config = TRY(restore_target(node_folder));

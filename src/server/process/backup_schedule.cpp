@@ -11,6 +11,7 @@
 
 #include "base/text_encoding.hpp"
 #include "base/utc_time.hpp"
+#include "node/folder/node_config.hpp"
 #include "os/files.hpp"
 #include "os/memory_file.hpp"
 #include "os/own_program.hpp"
@@ -44,6 +45,9 @@ void BackupSchedule::start() {
 
 std::vector<port::Problem> BackupSchedule::problems() const {
   const std::lock_guard lock(mutex_);
+  if (!config_error_.empty())
+    return {{port::ProblemKind::backup, port::Severity::warning,
+             "scheduled backups cannot run while config.ini is invalid: " + config_error_, "correct the file"}};
   std::string text = published_.describe_problem(wall_clock_ms());
   if (text.empty()) return {};
   return {
@@ -51,11 +55,22 @@ std::vector<port::Problem> BackupSchedule::problems() const {
        "check the free space and permissions of [backup] directory, and the node's log; the node retries by itself"}};
 }
 
+// No restart follows an edit of [backup], so nothing else would reveal a mistake in it.
+void BackupSchedule::check_config() {
+  const bool wants_backups = decode_text(config_text_, "config.ini").value_or("").contains("[backup]");
+  const auto config = parse_node_config(config_text_, folder_);
+  const std::string error = wants_backups && !config ? config.error().text : "";
+  if (!error.empty()) log_.error("scheduled backups cannot run: {}", error);
+  const std::lock_guard lock(mutex_);
+  config_error_ = error;
+}
+
 // While config.ini is invalid, the previous settings apply and each backup fails with the cause.
 void BackupSchedule::read_settings() {
   const auto text = read_small_file(folder_ + "/config.ini");
   if (!text || *text == config_text_) return;
   config_text_ = *text;
+  check_config();
   const auto settings = parse_backup_settings(*text, folder_);
   if (!settings || *settings == state_.settings) return;
   if (settings->directory != state_.settings.directory) {

@@ -27,6 +27,7 @@ class BackupSchedule {
 
  private:
   void run(const std::stop_token& stop);
+  void check_config();
   void read_settings();
   void read_series();
   Result<void> run_backup(const std::stop_token& stop);
@@ -42,6 +43,7 @@ class BackupSchedule {
   std::size_t good_count_ = 0;
   mutable std::mutex mutex_;
   ScheduleState published_;
+  std::string config_error_;
   std::jthread thread_;
 };
 

@@ -25,8 +25,15 @@ Result<std::string> series_prefix(const std::string& node_folder) {
   return fmt::format("hanse-{}-", trimmed(id));
 }
 
-// `name` is the part after the series' prefix, such as 000012-20270101T020000Z.partial.
-std::optional<SeriesEntry> parse_series_entry(const fs::path& path, std::string_view name) {
+std::string series_entry_name(std::uint64_t number, std::int64_t started_ms) {
+  std::string time = utc_text(started_ms);
+  std::erase_if(time, [](char c) { return c == '-' || c == ':'; });
+  return fmt::format("{:06}-{}", number, time);
+}
+
+}  // namespace
+
+std::optional<SeriesEntry> parse_series_entry(const std::string& path, std::string_view name) {
   constexpr std::size_t kTimeSize = 16;
   const std::size_t dash = name.find('-');
   if (dash == name.npos || name.size() - dash - 1 < kTimeSize) return std::nullopt;
@@ -34,15 +41,13 @@ std::optional<SeriesEntry> parse_series_entry(const fs::path& path, std::string_
   const auto number = number_in(name.substr(0, dash), 1, UINT32_MAX);
   const auto started_ms = parse_rfc3339(fmt::format("{}-{}-{}:{}:{}", time.substr(0, 4), time.substr(4, 2),
                                                     time.substr(6, 5), time.substr(11, 2), time.substr(13)));
-  if (!number || !started_ms) return std::nullopt;
+  if (!number || !started_ms || !name.starts_with(series_entry_name(*number, *started_ms))) return std::nullopt;
   SeriesEntry entry{path, *number, *started_ms};
   if (extension == kPartialBackup) entry.state = SeriesEntry::State::partial;
   else if (!extension.empty() && extension != kUnverifiedBackup) return std::nullopt;
-  else if (!extension.empty() || !path_exists(path / "SHA256SUMS")) entry.state = SeriesEntry::State::unverified;
+  else if (!extension.empty() || !path_exists(path + "/SHA256SUMS")) entry.state = SeriesEntry::State::unverified;
   return entry;
 }
-
-}  // namespace
 
 std::string series_id_file(const std::string& node_folder) { return node_folder + "/backup.id"; }
 
@@ -66,10 +71,8 @@ Result<BackupSeries> list_backup_series(const std::string& node_folder, const st
 Result<std::string> next_backup_path(const std::string& node_folder, const std::string& directory,
                                      const BackupSeries& series, std::int64_t now_ms) {
   const std::string prefix = TRY(series_prefix(node_folder));
-  std::string time = utc_text(now_ms);
-  std::erase_if(time, [](char c) { return c == '-' || c == ':'; });
   const std::uint64_t number = series.empty() ? 1 : series.back().number + 1;
-  return (fs::path(directory) / fmt::format("{}{:06}-{}", prefix, number, time)).string();
+  return (fs::path(directory) / (prefix + series_entry_name(number, now_ms))).string();
 }
 
 void remove_interrupted_series_copies(const std::string& node_folder) {

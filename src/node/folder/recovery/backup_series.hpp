@@ -29,6 +29,9 @@ struct SeriesEntry {
 };
 using BackupSeries = std::vector<SeriesEntry>;  // Oldest first.
 
+// `name` is the part of the directory's name after the series' prefix, such as 000012-20270101T020000Z.partial. Returns
+// nothing unless the node could have chosen it.
+std::optional<SeriesEntry> parse_series_entry(const std::string& path, std::string_view name);
 std::string series_id_file(const std::string& node_folder);
 // Lists only the directories that this node has named. A missing directory has none. Errors: io.
 Result<BackupSeries> list_backup_series(const std::string& node_folder, const std::string& directory);
