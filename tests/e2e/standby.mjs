@@ -5,7 +5,7 @@
 import { spawn } from 'node:child_process';
 import { cpSync, readFileSync, readdirSync, renameSync, rmSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
-import { callWith, writeWeb3Certificate } from './harness/access.mjs';
+import { callWith, kLocalAdmin, newKey, writeWeb3Certificate } from './harness/access.mjs';
 import { accept, assert, freePorts, hanse, option, until } from './harness/chain.mjs';
 import { attempt, expectOutput } from './harness/commands.mjs';
 import { page, pidOf } from './harness/site/faults.mjs';
@@ -106,6 +106,50 @@ async function remoteStandby(site) {
   chain.run('site', 'sync', node);
 }
 
+// The remote standby shares no settings, and each machine has the access policy outside the process's directory.
+async function remoteFilesDiffer(site) {
+  const { chain, node } = site;
+  const away = join(chain.dir, '../standby0'), key = join(away, 'conf/tls.key');
+  const policies = ['first.ini', 'second.ini'].map(name => join(chain.dir, '..', name));
+  const oldKey = newKey(), revoked = kLocalAdmin.replace('\n', '\nanonymous = admin\n');
+  const edit = (file, change) => writeFileSync(file, change(readFileSync(file, 'utf8')));
+  const reported = pattern => until(`site status reports ${pattern}`, 60_000, () => {
+    expectOutput(1, pattern, 'site', 'status', node);
+    return true;
+  });
+  const healthy = () => until('the site is healthy', 60_000, () => attempt('site', 'status', node).status === 0);
+  await site.lead('node0');
+  chain.run('chain', 'stop', node);
+  renameSync(site.standby, away);
+  const configs = [node, away].map(directory => join(directory, 'config.ini')), saved = configs.map(file => readFileSync(file));
+  try {
+    for (const [index, file] of configs.entries()) {
+      writeFileSync(policies[index], `${revoked}[client old]\nrole = admin\nkeys = ${oldKey.entry}\n`);
+      edit(file, text => text.replace('[failover]\n', '$&sync_config = no\n').replace('[rpc]\n', `$&access_policy = ${policies[index]}\n`));
+    }
+    for (const directory of [node, away]) chain.run('chain', 'start', directory);
+    await healthy();
+
+    writeFileSync(policies[0], revoked);
+    attempt('certificate', 'revoke', chain.dir, 'sdk');
+    edit(configs[0], text => text.replace(/^deny =.*\n/m, '').replace('[p2p]\n', `$&deny = ${'a'.repeat(128)}\n`));
+    renameSync(key, `${key}.lost`);
+    await reported(/^error: .*cannot take over safely: these differ .*\[p2p\] deny, the access policy.*revocation lists.*\n {2}fix: .*copy/m);
+    await reported(/^error: .*cannot take over safely: .*standby0\/conf\/tls\.key.*\n {2}fix: .*on the standby's machine/m);
+    expectOutput(1, /nothing was changed because the standby cannot take over safely/, 'site', 'switch', node);
+
+    renameSync(`${key}.lost`, key);
+    writeFileSync(policies[1], revoked);
+    cpSync(join(node, 'conf/crl.pem'), join(away, 'conf/crl.pem'));
+    edit(configs[0], text => text.replace(/^deny =.*\n/m, ''));
+    await healthy();
+  } finally {
+    for (const directory of [away, node]) chain.run('chain', 'stop', directory);
+    for (const [index, file] of configs.entries()) writeFileSync(file, saved[index]);
+    renameSync(away, site.standby);
+  }
+}
+
 // The files are as bad in the node's directory, so comparing the two directories shows nothing.
 async function damagedCredentials(site) {
   const { node, standby } = site;
@@ -198,7 +242,7 @@ await accept('standby', { nodes: 2, args: ['--console', 'admin'] }, async chain 
   chain.run(...site.addStandby);
   chain.start();
   const stages = { onlyTheStandbyRuns, groups, remoteStandby, unresponsive, rolledBack, damagedCredentials, damagedCertificate,
-    halfRemoved, failedAddition };
+    remoteFilesDiffer, halfRemoved, failedAddition };
   for (const name of option('stages', Object.keys(stages).join(',')).split(',')) {
     await stages[name](site);
     chain.start();

@@ -7,6 +7,7 @@
 #include "admin/process/site_health.hpp"
 #include "admin/process/site_journal.hpp"
 #include "admin/site/site_standby.hpp"
+#include "admin/site/standby_fitness.hpp"
 #include "base/name_list.hpp"
 #include "node/folder/promotion.hpp"
 #include "os/poll_until.hpp"
@@ -127,6 +128,7 @@ Result<CertificateReport> site_switch(const std::string& folder, const StartOpti
     return fail(Code::refused, "the standby of {} is not in sync; run `hanse site status {}` for details",
                 primary->process.name, home);
   LocalProcess old = primary->process;
+  TRY(check_standby_is_fit(old));
   TRY(check_restartable(old));
   const SiteJournal journal{.command = kSwitchCommand, .old_primary = old.name, .stops = {old}, .starts = {old}};
   TRY(write_site_journal(home, journal));

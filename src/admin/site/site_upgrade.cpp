@@ -6,6 +6,7 @@
 
 #include "admin/process/site_journal.hpp"
 #include "admin/site/site_standby.hpp"
+#include "admin/site/standby_fitness.hpp"
 #include "base/name_list.hpp"
 #include "base/text_encoding.hpp"
 
@@ -44,6 +45,7 @@ Result<Processes> choose_for_upgrade(const Processes& all, const std::vector<std
   }
   if (!unknown.empty())
     return fail(Code::not_found, "unknown process \"{}\"; available: {}", unknown.front(), labels_of(all));
+  for (const LocalProcess& process : chosen) TRY(check_standby_is_fit(process));
   if (chosen.empty()) return fail(Code::not_found, "no processes are running; start them with `hanse chain start`");
   // A primary restarts after the process that will take over from it.
   for (auto standby = chosen.begin(); standby != chosen.end(); ++standby)

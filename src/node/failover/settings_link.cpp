@@ -11,7 +11,8 @@ class SettingsLink::LinkEnd final : public site::Endpoint {
       : owner_(owner), channel_(std::move(channel)), is_dialed_(is_dialed), replication_(std::move(replication)) {}
   ~LinkEnd() override {
     const std::lock_guard lock(owner_.mutex_);
-    owner_.accepted_.erase(channel_);
+    if (is_dialed_) --owner_.dialed_count_;
+    else owner_.accepted_.erase(channel_);
   }
 
   void serve(const port::Head& head, BytesView body, port::RawReply reply) override {
@@ -36,8 +37,9 @@ class SettingsLink::LinkEnd final : public site::Endpoint {
 
 std::unique_ptr<site::Endpoint> SettingsLink::join(std::shared_ptr<port::Channel> channel, bool is_dialed,
                                                    std::unique_ptr<site::Endpoint> replication) {
-  if (!is_dialed) {
-    const std::lock_guard lock(mutex_);
+  if (const std::lock_guard lock(mutex_); is_dialed) {
+    ++dialed_count_;
+  } else {
     accepted_.insert(channel);
     ReplicationWire::notify(*channel, published_);
   }
@@ -54,6 +56,11 @@ void SettingsLink::publish(const SettingsOffer& offer) {
 std::optional<SettingsOffer> SettingsLink::take_received() {
   const std::lock_guard lock(mutex_);
   return std::exchange(received_, std::nullopt);
+}
+
+bool SettingsLink::is_linked() const {
+  const std::lock_guard lock(mutex_);
+  return dialed_count_ > 0;
 }
 
 }  // namespace hanse::failover

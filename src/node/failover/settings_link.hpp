@@ -23,11 +23,13 @@ class SettingsLink {
                                        std::unique_ptr<site::Endpoint> replication);
   void publish(const SettingsOffer& offer);      // Does nothing if the offer has not changed.
   std::optional<SettingsOffer> take_received();  // Returns the newest offer once. It replaces any earlier one.
+  bool is_linked() const;                        // Returns true while offers can arrive.
 
  private:
   class LinkEnd;
 
-  std::mutex mutex_;  // Guards the members below.
+  mutable std::mutex mutex_;  // Guards the members below.
+  int dialed_count_ = 0;
   SettingsOffer published_;
   std::optional<SettingsOffer> received_;
   std::set<std::shared_ptr<port::Channel>> accepted_;  // Shared with their links.

@@ -135,8 +135,9 @@ bool Failover::Impl::sync_settings(bool is_forced) {
     files.receive(std::move(received->fingerprints));
     settings.receive(std::move(*received));
   }
-  const bool has_changed = settings.update(now_ms, is_leading && pair->role() == Pair::Role::primary, is_forced);
-  files.update(now_ms);
+  const bool is_primary = is_leading && pair->role() == Pair::Role::primary;
+  const bool has_changed = settings.update(now_ms, is_primary, is_forced);
+  files.update(now_ms, is_primary, settings_link.is_linked());
   failover::SettingsOffer offer = settings.offer();
   offer.fingerprints = files.own();
   settings_link.publish(offer);
@@ -262,7 +263,12 @@ std::vector<port::Problem> Failover::problems() const {
 
 bool Failover::sync_settings(bool is_forced) { return impl_->sync_settings(is_forced); }
 
+void Failover::set_load_error(std::string error) { impl_->files.set_load_error(std::move(error)); }
+
 Result<void> Failover::start_leading() {
+  if (const std::string names = impl_->files.unsafe_differences(); !names.empty())
+    impl_->log.warn("becoming the primary, although these differ from the other process's: {}", names);
+  set_load_error("");
   impl_->is_leading = true;
   impl_->console_data.use(nullptr);
   impl_->console.close();

@@ -34,6 +34,7 @@ class Failover {
   void expire_copies();                           // Call it periodically; see expire_previous_stores().
   bool must_restart();                            // Returns true if the process has resigned or a database has failed.
   Result<void> reload_certificates();
+  void set_load_error(std::string error);  // Tells the primary why this standby could not load its files, if at all.
   std::vector<port::Problem> problems() const;  // Thread-safe.
 
   // Exchanges shared settings with the other process (settings_sync.hpp), and returns true if a file has changed, which

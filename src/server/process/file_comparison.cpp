@@ -4,6 +4,7 @@
 
 #include <filesystem>
 #include <map>
+#include <ranges>
 
 #include "access/auth/policy/policy_file.hpp"
 #include "base/config_file.hpp"
@@ -11,16 +12,26 @@
 #include "base/name_list.hpp"
 #include "base/text_encoding.hpp"
 #include "crypto/suite.hpp"
+#include "crypto/x509/x509_revocation.hpp"
 #include "fabric/service/settings.hpp"
+#include "net/tls/tls.hpp"
 #include "node/folder/encrypted_node.hpp"
 #include "node/folder/group_status.hpp"
+#include "node/folder/shared_settings.hpp"
 #include "os/files.hpp"
+#include "server/console/sign_in/settings.hpp"
 
 namespace hanse::node {
 namespace {
 
-constexpr const char* kOnlyPresent = "*";  // Equals any fingerprint except the empty one, which means "missing".
+// Equals any fingerprint except the empty one, which means "missing".
+constexpr const char* kOnlyPresent = "*";
+// Starts a fingerprint whose difference is only worth a warning.
+constexpr char kHarmless = '~';
+// The name of an entry whose value is a message.
+constexpr const char* kLoadError = "load error";
 constexpr std::string_view kGroupPrefix = "group ";
+constexpr const char* kHowToCopy = "docs/operate/high-availability.md#change-configuration-or-certificates";
 
 std::string digest_of_text(std::string_view text) { return to_hex(sha256(as_bytes(text))); }
 
@@ -37,11 +48,53 @@ std::string public_text_at(const std::filesystem::path& path) {
   return all;
 }
 
-std::string fingerprint_of(const NodeConfig& config, const std::string& path, std::string text = {}) {
-  if (text.empty() && !path.empty()) text = public_text_at(path);
-  if (text.empty()) return "";
+std::string content_fingerprint(const std::string& path) {
+  const std::string text = path.empty() ? "" : public_text_at(path);
+  return text.empty() ? "" : digest_of_text(text);
+}
+
+// A file outside the process's directory may be specific to its machine.
+std::string local_fingerprint(const NodeConfig& config, const std::string& path) {
+  const std::string digest = content_fingerprint(path);
   const auto inside = std::filesystem::path(path).lexically_normal().lexically_relative(config.folder);
-  return inside.empty() || *inside.begin() == ".." ? kOnlyPresent : digest_of_text(text);
+  return !digest.empty() && (inside.empty() || *inside.begin() == "..") ? kOnlyPresent : digest;
+}
+
+// A pair that shares no settings, such as one of `hanse deploy`, has a certificate for each process.
+std::string certificate_fingerprint(const NodeConfig& config, const std::string& path) {
+  const std::string digest = local_fingerprint(config, path);
+  if (digest.empty() || digest == kOnlyPresent) return digest;
+  return config.failover.sync_config ? kHarmless + digest : kOnlyPresent;
+}
+
+// The order of the lists, and lists that have been superseded, make no difference.
+std::string revocations_fingerprint(const std::string& bundle) {
+  const std::string text = bundle.empty() ? "" : read_text_file(net::revocation_file(bundle)).value_or("");
+  if (text.empty()) return "";
+  const std::string current = x509::merge_revocation_lists(text, "").value_or(text);
+  std::vector<std::string> lines;
+  for (const auto line : std::views::split(current, '\n')) lines.emplace_back(line.begin(), line.end());
+  std::ranges::sort(lines);
+  return digest_of_text(fmt::format("{}", fmt::join(lines, "")));
+}
+
+std::string policy_fingerprint(const std::string& path) {
+  const auto files = path.empty() ? auth::PolicyFiles() : auth::read_policy_files(path).value_or(auth::PolicyFiles());
+  return files.path.empty() ? "" : std::to_string(auth::fingerprint(files));
+}
+
+// The settings count as missing if a secret or CA that they name is.
+std::string sign_in_fingerprint(const NodeConfig& config) {
+  const std::string& path = config.console.sign_in_file;
+  if (path.empty()) return "";
+  bool is_complete = true;
+  const auto read_named = [&](const std::string& named) {
+    auto text = read_small_file(named);
+    is_complete &= text.has_value();
+    return text;
+  };
+  std::ignore = console::parse_sign_in_settings(read_small_file(path).value_or(""), path, read_named);
+  return is_complete ? local_fingerprint(config, path) : "";
 }
 
 // Leaves out the paths and the listen address, which `hanse site sync` adapts.
@@ -59,78 +112,123 @@ std::string shared_fabric_keys(const std::string& folder) {
   return digest_of_text(fmt::format("{}", fmt::join(lines, "\n")));
 }
 
+void add_admission_fingerprints(const NodeConfig& config, failover::Fingerprints& all) {
+  for (const auto& [owner, bundle] : {std::pair("nodes", config.gateway.ca_file),
+                                      {"RPC clients", config.rpc.ca_file},
+                                      {"Web3 clients", config.rpc.web3_ca_file}}) {
+    all.emplace_back(fmt::format("the {}' CA bundle", owner), content_fingerprint(bundle));
+    all.emplace_back(fmt::format("the {}' revocation lists", owner), revocations_fingerprint(bundle));
+  }
+  all.emplace_back("the site's revocation list", revocations_fingerprint(config.site.link.ca_file));
+  all.emplace_back("the access policy or its files", policy_fingerprint(config.rpc.access_policy_file));
+  all.emplace_back("the console's sign-in settings or their files", sign_in_fingerprint(config));
+  const SettingValues keys = shared_config_keys(config);
+  for (const char* name : {"[p2p] allow", "[p2p] deny", "[rpc] plain", "[rpc] web3_plain", "[rpc] remote_clients"})
+    all.emplace_back(name, digest_of_text(keys.at(name).value_or("")));
+}
+
+void add_fabric_fingerprints(const NodeConfig& config, failover::Fingerprints& all) {
+  all.emplace_back("fabric.ini", shared_fabric_keys(config.folder));
+  const auto settings = fabric::has_settings(config.folder) ? fabric::load_settings(config.folder) : fabric::Settings();
+  if (!settings) return;
+  all.emplace_back("the orderer's admin CA bundle", content_fingerprint(settings->admin_ca_file));
+  for (const auto& [name, role] : {std::pair("peer", settings->peer), std::pair("orderer", settings->orderer)}) {
+    if (!role) continue;
+    all.emplace_back(fmt::format("the {}'s MSP", name), local_fingerprint(config, role->msp_folder));
+    all.emplace_back(fmt::format("the {}'s TLS certificate", name), local_fingerprint(config, role->tls_cert_file));
+    all.emplace_back(fmt::format("the {}'s client CA bundle", name), content_fingerprint(role->client_ca_file));
+  }
+}
+
 failover::Fingerprints takeover_fingerprints(const NodeConfig& config) {
   failover::Fingerprints all;
-  const auto add = [&](std::string name, const std::string& path) {
-    all.emplace_back(std::move(name), fingerprint_of(config, path));
-  };
-  add("the node's certificate", config.gateway.cert_file);
-  add("the CA bundle", config.gateway.ca_file);
-  add("the RPC certificate", config.rpc.cert_file);
-  add("the RPC clients' CA bundle", config.rpc.ca_file);
-  add("the Web3 certificate", config.rpc.web3_cert_file);
-  add("the Web3 clients' CA bundle", config.rpc.web3_ca_file);
-  add("the console's certificate", config.console.cert_file);
-  add("the console's sign-in settings", config.console.sign_in_file);
-  add("the TiKV certificate", config.tikv.cert_file);
-  add("the TiKV CA bundle", config.tikv.ca_file);
-  const std::string& policy = config.rpc.access_policy_file;
-  const auto files =
-      policy.empty() ? auth::PolicyFiles() : auth::read_policy_files(policy).value_or(auth::PolicyFiles());
-  all.emplace_back("the access policy or its files",
-                   files.path.empty() ? "" : fingerprint_of(config, policy, std::to_string(auth::fingerprint(files))));
+  for (const auto& [name, path] : {std::pair("the node's certificate", config.gateway.cert_file),
+                                   {"the RPC certificate", config.rpc.cert_file},
+                                   {"the Web3 certificate", config.rpc.web3_cert_file},
+                                   {"the console's certificate", config.console.cert_file},
+                                   {"the TiKV certificate", config.tikv.cert_file},
+                                   {"the TiKV CA bundle", config.tikv.ca_file}})
+    all.emplace_back(name, certificate_fingerprint(config, path));
+  add_admission_fingerprints(config, all);
   all.emplace_back("encryption.ini", is_encrypted(config) ? kOnlyPresent : "");
   for (const GroupFolder& group : config.groups)
     if (group.status != GroupStatus::removed)
       all.emplace_back(fmt::format("{}{}", kGroupPrefix, group.id),
-                       fmt::format("{} {}", name_of(group.status), digest_of_text(public_text_at(group.genesis_file))));
-  all.emplace_back("fabric.ini", shared_fabric_keys(config.folder));
-  const auto settings = fabric::has_settings(config.folder) ? fabric::load_settings(config.folder) : fabric::Settings();
-  if (!settings) return all;
-  add("the orderer's admin CA bundle", settings->admin_ca_file);
-  for (const auto& [name, role] : {std::pair("peer", settings->peer), std::pair("orderer", settings->orderer)}) {
-    if (!role) continue;
-    add(fmt::format("the {}'s MSP", name), role->msp_folder);
-    add(fmt::format("the {}'s TLS certificate", name), role->tls_cert_file);
-    add(fmt::format("the {}'s client CA bundle", name), role->client_ca_file);
-  }
+                       fmt::format("{} {}", name_of(group.status), content_fingerprint(group.genesis_file)));
+  add_fabric_fingerprints(config, all);
   return all;
 }
 
+struct FileDifferences {
+  std::vector<std::string> unsafe, harmless;
+  std::string load_error;  // The standby's.
+};
+
 // A name that only one side lists is a difference only for a group. Another release may compare more files.
-std::vector<std::string> differing_files(const failover::Fingerprints& own, const failover::Fingerprints& other) {
+FileDifferences compare_fingerprints(const failover::Fingerprints& primary, const failover::Fingerprints& standby) {
+  if (primary.empty() || standby.empty()) return {};
   std::map<std::string, std::array<std::optional<std::string>, 2>> both;
-  for (const auto& [name, digest] : own) both[name][0] = digest;
-  for (const auto& [name, digest] : other) both[name][1] = digest;
-  std::vector<std::string> names;
+  for (const auto& [name, digest] : primary) both[name][0] = digest;
+  for (const auto& [name, digest] : standby) both[name][1] = digest;
+  FileDifferences found;
+  found.load_error = printable(both[kLoadError][1].value_or("").substr(0, 1'000));
+  both.erase(kLoadError);
   for (const auto& [name, digests] : both) {
-    const auto& [mine, theirs] = digests;
-    if (mine == theirs || ((!mine || !theirs) && !name.starts_with(kGroupPrefix))) continue;
-    const bool are_present = !mine.value_or("").empty() && !theirs.value_or("").empty();
-    if (!are_present || (mine != kOnlyPresent && theirs != kOnlyPresent))
-      names.push_back(printable(name.substr(0, 100)));
+    if ((!digests[0] || !digests[1]) && !name.starts_with(kGroupPrefix)) continue;
+    const std::string first = digests[0].value_or(""), second = digests[1].value_or("");
+    if (first == second) continue;
+    const std::string shown = printable(name.substr(0, 100));
+    if (first.empty() || second.empty())
+      found.unsafe.push_back(fmt::format("{} (missing on the {})", shown, first.empty() ? "primary" : "standby"));
+    else if (first != kOnlyPresent && second != kOnlyPresent)
+      (first.starts_with(kHarmless) ? found.harmless : found.unsafe).push_back(shown);
   }
-  return names;
+  return found;
+}
+
+std::vector<port::Problem> describe_differences(const FileDifferences& differences) {
+  std::vector<port::Problem> found;
+  const auto add = [&](port::Severity severity, std::string text, std::string_view on_other_machine) {
+    found.push_back(
+        {port::ProblemKind::failover, severity, std::move(text),
+         fmt::format("run `hanse site sync` for a local standby; otherwise {}; see {}", on_other_machine, kHowToCopy)});
+  };
+  if (!differences.load_error.empty())
+    add(port::Severity::error, std::string(kUnfitStandby) + differences.load_error,
+        "correct that file on the standby's machine");
+  if (!differences.unsafe.empty())
+    add(port::Severity::error,
+        fmt::format("{}these differ from the primary's: {}", kUnfitStandby, some_of(differences.unsafe)),
+        "copy the newer version to the other machine, and send that process SIGHUP");
+  if (!differences.harmless.empty())
+    add(port::Severity::warning,
+        "the standby would take over with other certificates than the primary's: " + some_of(differences.harmless),
+        "copy the certificates and their keys to the other machine");
+  return found;
 }
 
 }  // namespace
 
-void FileComparison::update(TimeMs now_ms) {
-  if (const auto config = load_node_config(folder_)) own_ = takeover_fingerprints(*config);
-  auto names = own_.empty() || other_.empty() ? std::vector<std::string>() : differing_files(own_, other_);
-  if (names.empty() || equal_at_ms_ == 0) equal_at_ms_ = now_ms;
-  if (now_ms - equal_at_ms_ < kGraceMs) names.clear();
+void FileComparison::update(TimeMs now_ms, bool is_primary, bool is_linked) {
+  if (const auto config = load_node_config(folder_)) {
+    own_ = takeover_fingerprints(*config);
+    own_.emplace_back(kLoadError, load_error_);
+  }
+  FileDifferences differences;
+  if (is_linked) differences = is_primary ? compare_fingerprints(own_, other_) : compare_fingerprints(other_, own_);
+  if (!is_primary) differences.load_error.clear();  // TakeoverCheck reports it on this side.
+  auto found = describe_differences(differences);
+  if (found.empty() || equal_at_ms_ == 0) equal_at_ms_ = now_ms;
+  if (now_ms - equal_at_ms_ < kGraceMs) found.clear();
   const std::lock_guard lock(mutex_);
-  differing_ = std::move(names);
+  problems_ = std::move(found);
 }
+
+std::string FileComparison::unsafe_differences() const { return some_of(compare_fingerprints(other_, own_).unsafe); }
 
 std::vector<port::Problem> FileComparison::problems() const {
   const std::lock_guard lock(mutex_);
-  if (differing_.empty()) return {};
-  return {{port::ProblemKind::failover, port::Severity::warning,
-           "the standby cannot take over with the primary's files, because these differ: " + some_of(differing_),
-           "run `hanse site sync` for a local standby, or copy the files and their keys to the other machine; see "
-           "docs/operate/high-availability.md#change-configuration-or-certificates"}};
+  return problems_;
 }
 
 }  // namespace hanse::node

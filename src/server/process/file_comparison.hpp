@@ -1,11 +1,11 @@
 // SPDX-License-Identifier: Apache-2.0
 // Copyright the Hanse authors
-// Finds the files that a takeover needs and that differ between the two processes of a pair, even across machines. Each
-// process sends the other a digest of each file (failover::SettingsOffer).
+// Finds the files and settings that a takeover needs and that differ between the two processes of a pair, even across
+// machines. Each process sends the other a digest of each one (failover::SettingsOffer).
 //
-// Private keys are not compared. TakeoverCheck verifies that each one matches its certificate, and a standby with
-// another node key cannot replicate at all. A file outside the process's directory may be specific to its machine, so
-// it only has to exist.
+// Whatever decides who may connect must be equal, wherever it is stored. A process's own certificates only have to
+// exist, because each machine may have its own. Private keys are not compared: the standby loads them (TakeoverCheck),
+// and sends its error along with the digests.
 //
 // problems() is thread-safe. Call the other functions on the main thread.
 #pragma once
@@ -17,23 +17,30 @@
 
 namespace hanse::node {
 
+// Starts the text of each error. Problems have no code that tells these from the errors of etcd.
+inline constexpr std::string_view kUnfitStandby = "the standby cannot take over safely: ";
+
 class FileComparison {
  public:
   static constexpr TimeMs kGraceMs = 3'000;  // Commands and the exchange of settings remove most differences sooner.
 
   explicit FileComparison(std::string folder) : folder_(std::move(folder)) {}
 
-  void receive(failover::Fingerprints other) { other_ = std::move(other); }  // An older release sends none.
-  void update(TimeMs now_ms);                                                // Reads the files and compares them.
+  void receive(failover::Fingerprints other) { other_ = std::move(other); }   // An older release sends none.
+  void set_load_error(std::string error) { load_error_ = std::move(error); }  // Empty unless this is a standby.
+  // Reads the files and compares them. Without a link it reports nothing, because the other's files may have changed.
+  void update(TimeMs now_ms, bool is_primary, bool is_linked);
   const failover::Fingerprints& own() const { return own_; }
+  std::string unsafe_differences() const;  // Compares with what the other process sent last, however long ago.
   std::vector<port::Problem> problems() const;
 
  private:
   const std::string folder_;
   failover::Fingerprints own_, other_;
+  std::string load_error_;
   TimeMs equal_at_ms_ = 0;
   mutable std::mutex mutex_;  // Guards the next member.
-  std::vector<std::string> differing_;
+  std::vector<port::Problem> problems_;
 };
 
 }  // namespace hanse::node

@@ -402,6 +402,7 @@ Result<void> NodeProcess::follow_role() {
   if (!impl_->stands_by()) return {};
   if (impl_->failover->pair().role() != failover::Pair::Role::primary) {
     impl_->takeover_check.update(impl_->settings, impl_->threads.steady_ms(), false);
+    impl_->failover->set_load_error(impl_->takeover_check.first_error());
     return {};
   }
   auto served = impl_->lead();

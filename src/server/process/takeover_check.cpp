@@ -140,19 +140,30 @@ void TakeoverCheck::repair(const NodeConfig& settings, const Log& log) const {
   }
 }
 
-std::vector<port::Problem> TakeoverCheck::problems() const {
-  std::vector<port::Problem> found;
-  const auto add = [&](const std::string& cause) {
-    found.push_back({port::ProblemKind::certificate, port::Severity::error,
-                     "the standby may be unable to take over: " + cause,
-                     "correct the file in the standby's directory; `hanse site sync` copies it from a local node"});
-  };
+std::vector<std::string> TakeoverCheck::errors() const {
+  std::vector<std::string> found;
   const std::lock_guard lock(mutex_);
-  if (!error_.empty()) add(error_);
+  if (!error_.empty()) found.push_back(error_);
   for (const NetworkFacts::Certificate& one : certificates_)
     if (const auto problem = expiry_problem(one, wall_clock_ms());
         problem && problem->is_over && one.kind == NetworkFacts::Certificate::Kind::own)
-      add(problem->text);
+      found.push_back(problem->text);
+  return found;
+}
+
+std::string TakeoverCheck::first_error() const {
+  const std::vector<std::string> all = errors();
+  return all.empty() ? "" : all.front();
+}
+
+std::vector<port::Problem> TakeoverCheck::problems() const {
+  const std::vector<std::string> causes = errors();
+  std::vector<port::Problem> found;
+  found.reserve(causes.size());
+  for (const std::string& cause : causes)
+    found.push_back({port::ProblemKind::certificate, port::Severity::error,
+                     "the standby may be unable to take over: " + cause,
+                     "correct the file in the standby's directory; `hanse site sync` copies it from a local node"});
   return found;
 }
 

@@ -28,8 +28,11 @@ class TakeoverCheck {
   // not recreate a deleted file, or touch a link or a file outside the node's directory.
   void repair(const NodeConfig& settings, const Log& log) const;
   std::vector<port::Problem> problems() const;
+  std::string first_error() const;  // Returns the cause of the first problem, or an empty text.
 
  private:
+  std::vector<std::string> errors() const;
+
   using Files = std::map<std::string, std::string>;  // The bytes of each readable file, by path.
 
   std::optional<TimeMs> updated_ms_;
