@@ -82,7 +82,7 @@ struct LoadedPair {
       for (const Row& row : rows.rows) checkpoint_row_count += ledger::is_checkpoint_row(row.key, !row.value) ? 1 : 0;
       range_count += rows.range ? 1 : 0;
       if (!rows.rows.empty() && std::exchange(loses_next_batch, false)) return;
-      if (holds_rows) return;
+      if (holds_rows || (messages_until_cut && (*messages_until_cut)-- <= 0)) return;
     }
     to->serve(head, message, std::move(reply));
   }
@@ -164,6 +164,7 @@ struct LoadedPair {
   std::uint64_t disk_bytes = 0;
   std::size_t log_bytes = 0;
   bool has_older_release = false, loses_next_batch = false, holds_rows = false;
+  std::optional<int> messages_until_cut;  // Later rows are lost. It is negative once that has happened.
   int checkpoint_row_count = 0, warm_start_count = 0, range_count = 0;
   std::array<std::optional<LoadedProcess>, 2> processes;
   std::array<std::optional<Link>, 2> links;
@@ -314,6 +315,42 @@ TEST(OwnTries, ContinueThroughCatchUps) {
     EXPECT_EQ(pair.range_count, 0);
     EXPECT_EQ(pair.warm_start_count, 4);
   }
+}
+
+// The primary has acknowledged the missed blocks alone, so the standby may lead only if it has all of them.
+TEST(CatchUp, LosesNothingIfThePrimaryDiesAfterAnyMessage) {
+  int wait_count = 0;
+  for (int count = 0;; ++count) {
+    SCOPED_TRACE(count);
+    LoadedPair pair;
+    pair.log_bytes = 16U << 20;
+    pair.start_both();
+    pair.crash(1);
+    pair.run(1'500);
+    for (int block = 0; block < 4; ++block)
+      for (const char* group : LoadedPair::kGroups) pair.append(0, group, 20);
+    pair.range_count = 0;
+    pair.messages_until_cut = count;
+    pair.start(1);
+    for (int step = 0; pair.messages_until_cut >= 0 && pair.etcd.row->standby == 0; ++step) {
+      ASSERT_LT(step, 1'000);
+      pair.run(site::kTickMs);
+    }
+    ASSERT_EQ(pair.range_count, 0);
+    const bool has_caught_up = pair.etcd.row->standby != 0;
+    pair.messages_until_cut.reset();
+    pair.crash(0);
+    pair.run(3'000);
+    ASSERT_EQ(pair.leads(1), has_caught_up);
+    pair.start(0);
+    pair.run(5'000);
+    ASSERT_NE(pair.etcd.row->standby, 0U);
+    for (const char* group : LoadedPair::kGroups)
+      for (const std::size_t index : {0U, 1U}) pair.expect_recoverable(index, group);
+    if (has_caught_up) break;
+    ++wait_count;
+  }
+  EXPECT_GT(wait_count, 8);
 }
 
 TEST(OwnTries, AreNotKeptWithAnOlderRelease) {
