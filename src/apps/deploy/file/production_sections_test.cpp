@@ -38,6 +38,15 @@ TEST(ProductionSections, LetTheUnitWriteToTheBackupDirectory) {
   EXPECT_FALSE(sections.check());
 }
 
+TEST(ProductionSections, LetTheUnitWriteToTheArchiveDirectory) {
+  const Deployment deployment = parse_production("").value();
+  SectionList sections(ConfigFile::parse("", "").value(), "", "deploy.ini", read_no_file);
+  Process node = deployment.processes.at(0);
+  node.files[kConfigFile] += "[archive]\ndirectory = /mnt/archive\n";
+  read_protection(sections.single("node n"), sections.single("settings"), deployment, node);
+  EXPECT_EQ(node.writable_directories, std::vector<std::string>{"/mnt/archive"});
+}
+
 TEST(ProductionSections, ShowDevicesOnlyToANodeThatUsesOne) {
   const auto unit_with = [](const std::string& text) {
     return unit_file_text(parse_production(text).value().processes.at(0), true, "/opt/r", "/data/n");

@@ -78,14 +78,14 @@ void read_writable_directories(Section& section, const Host& host, Process& node
   }
 }
 
-// The unit makes everything outside the node's directory read-only, so the setting alone would give no backups.
-void allow_backups(Section& own, Section& settings, const Host& host, Process& node) {
-  constexpr std::string_view kKey = "backup.directory";
+// The unit makes everything outside the node's directory read-only, so the setting alone would have no effect.
+void allow_directory(const std::string& section, Section& own, Section& settings, const Host& host, Process& node) {
+  const std::string key = section + ".directory";
   auto config = ConfigFile::parse(node.files[kConfigFile], kConfigFile);
-  std::string path = config ? config->text_or("backup", "directory", "") : "";
+  std::string path = config ? config->text_or(section, "directory", "") : "";
   if (path.ends_with('/')) path.pop_back();
   if (path.empty() || (!path.starts_with('/') && is_plain_path(path))) return;
-  check_host_path(own.text(kKey).empty() ? settings : own, kKey, path, host);
+  check_host_path(own.text(key).empty() ? settings : own, key, path, host);
   node.writable_directories.push_back(std::move(path));
 }
 
@@ -100,7 +100,7 @@ void read_protection(Section own, Section settings, const Deployment& deployment
   for (const Suite suite : {Suite::standard, Suite::sm}) read_key_uri(own, suite, *host, deployment.chain, node);
   read_writable_directories(settings, *host, node);
   read_writable_directories(own, *host, node);
-  allow_backups(own, settings, *host, node);
+  for (const char* section : {"backup", "archive"}) allow_directory(section, own, settings, *host, node);
 }
 
 }  // namespace hanse::deploy

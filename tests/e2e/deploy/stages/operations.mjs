@@ -11,7 +11,7 @@ import { scenario } from '../../harness/runner.mjs';
 import { start } from '../hosts.mjs';
 import { assertReceiptsAt, commitTransfer, underLoad } from '../load.mjs';
 import { nodeOf, scenariosOnChain } from '../operator.mjs';
-import { addGroup, encryptNode, kInstalled, replaceAuthority } from '../production-steps.mjs';
+import { addGroup, encryptNode, kInstalled, replaceAuthority, scheduleBackups } from '../production-steps.mjs';
 
 const kWithinMs = 120_000;
 
@@ -106,6 +106,7 @@ export default function () {
     'a group is added': addGroup,
     'the CA is replaced': replaceAuthority,
     'a node is encrypted': encryptNode,
+    'backups are scheduled': scheduleBackups,
     'the exporter has followed all of this': assertExported,
   };
   return scenariosOnChain('operations', { prepare }, async operator => {

@@ -1,6 +1,7 @@
 // SPDX-License-Identifier: Apache-2.0
 // Copyright the Hanse authors
-// Four nodes that were installed by hand are taken over, and then get a group, a new CA, encryption and a standby.
+// Four nodes that were installed by hand are taken over, and then get a group, a new CA, encryption, scheduled
+// backups and a standby. See production-steps.mjs for the option --kills.
 import assert from 'node:assert/strict';
 import { execFileSync } from 'node:child_process';
 import { readFileSync, rmSync, writeFileSync } from 'node:fs';
@@ -12,7 +13,7 @@ import { withHosts } from '../hosts.mjs';
 import { findKeys, keysBelow } from '../key-search.mjs';
 import { assertReceiptsAt, commitTransfer } from '../load.mjs';
 import { Operator, nodeOf, nodesOf } from '../operator.mjs';
-import { addGroup, applyDespiteKill, createPassword, encryptNode, replaceAuthority } from '../production-steps.mjs';
+import { addGroup, applyDespiteKill, createPassword, drillScheduledBackup, encryptNode, replaceAuthority, scheduleBackups } from '../production-steps.mjs';
 import { currentRelease } from '../releases.mjs';
 
 // `hanse node request` adds a node's number to its ports.
@@ -44,7 +45,7 @@ async function takeOver(operator, history) {
   for (const url of await operator.urls()) await until('the node commits', 60_000, async () => history.push(await commitTransfer(url)));
   assert.match(await operator.text(1, 'apply'), /cannot take over node1[^]*rpc\.web3_port = 8546/);
   for (const host of operator.hosts) operator.set(`node ${nodeOf(host)}`, { existing: 'yes', port_offset: offsetOf(host) });
-  await applyDespiteKill(operator, /node3: take over the node/);
+  await applyDespiteKill(operator, 'takeover', /node3: take over the node/);
   assert.deepEqual(await identities(), before);
   for (const node of await nodesOf(operator.hosts)) assert.equal(node.user, 'hanse');
 }
@@ -62,13 +63,14 @@ async function failOver(operator, history, etcd) {
   await createPassword(spare);
   operator.set('gateway gateway4', { node: 'node4', host: 'host3' });
   operator.set('standby standby4', { node: 'node4', host: spare.name, etcd: etcd.address });
-  await applyDespiteKill(operator, /receive the consensus keys of node4/);
+  await applyDespiteKill(operator, 'standby', /receive the consensus keys of node4/, [spare, primary]);
   await operator.waitUntilClean();
   await primary.powerOff({ hard: true });
   const url = await spare.url(8545 + offsetOf(primary));
   await until('the standby serves', 60_000, async () => history.push(await commitTransfer(url)));
   await assertReceiptsAt([url], history);
   await commitTransfer(`${url}/groups/audit`);
+  await drillScheduledBackup(spare);
   await primary.powerOn();
   await operator.waitUntilClean();
   operator.remove('standby standby4');
@@ -87,6 +89,7 @@ async function runProcedures(hosts, etcd) {
     'a group is added to the running chain': addGroup,
     'the CA is replaced': replaceAuthority,
     'a node is encrypted': encryptNode,
+    'backups are scheduled': scheduleBackups,
     'a standby is added, takes over and is removed': failOver,
   };
   for (const [name, procedure] of Object.entries(procedures)) {
