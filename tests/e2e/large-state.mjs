@@ -58,6 +58,7 @@ await accept('large-state', { nodes: 2, program: older || hanse }, async chain =
     if (older && wasPartial(chain)) assert.match(rejection, /format 7|batches are missing/);
   }
 
+  await chain.all(i => until(`node ${i} has block ${head}`, 60_000, async () => Number(await rpc(chain.web3(i), 'eth_blockNumber')) >= head));
   for (const number of [head, head - 2, head >> 1]) {
     const proofs = await chain.all(i => rpc(chain.web3(i), 'eth_getProof', accounts[0].address, [], `0x${number.toString(16)}`));
     assert.ok(proofs[0].accountProof.length > 1);

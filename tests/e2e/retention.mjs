@@ -11,12 +11,13 @@ import { createServer } from 'node:http';
 import { join } from 'node:path';
 import { accept, accounts, assert, get, rpc, setKey, until } from './harness/chain.mjs';
 import { archiveMetric, setArchive } from './harness/retention.mjs';
+import { Process } from './operations/node.mjs';
 
 const kHeavyBytes = 100_000, kHeavyCount = 12, kKept = 257, kHeld = 70, kHead = kKept + 2 * kHeld;
 const kLogs = '0x600760286000a1'; // Init code that logs one topic and 40 bytes.
 const [sender, other] = accounts;
 const tableBytes = directory => readdirSync(directory).filter(name => name.includes('.sst'))
-  .reduce((sum, name) => sum + statSync(join(directory, name)).size, 0);
+  .reduce((sum, name) => sum + (statSync(join(directory, name), { throwIfNoEntry: false })?.size ?? 0), 0);
 
 let nonce = 0;
 const send = async (url, fields = { to: other.address }) =>
@@ -25,6 +26,9 @@ const send = async (url, fields = { to: other.address }) =>
 const history = (url, { transactionHash, blockNumber }) => Promise.all([
   rpc(url, 'eth_getTransactionReceipt', transactionHash), rpc(url, 'eth_getBlockByNumber', blockNumber, true),
   rpc(url, 'eth_getLogs', { fromBlock: '0x0', toBlock: 'latest' }), rpc(url, 'ots_getTransactionBySenderAndNonce', sender.address, 0)]);
+
+// The address index follows the ledger with a delay, and is rebuilt after a backfill.
+const untilPassing = (what, check) => until(what, 60_000, () => check().then(() => true));
 
 await accept('retention', { nodes: 1, room: 1, consensus: 'raft' }, async chain => {
   const [node0, node1, directory, password] = ['node0', 'node1', 'old', 'password'].map(name => join(chain.dir, name));
@@ -49,6 +53,7 @@ await accept('retention', { nodes: 1, room: 1, consensus: 'raft' }, async chain 
   const oldest = await send(url, { data: kLogs });
   for (let i = 0; i < kHeavyCount; i++) await send(url, { to: other.address, data: `0x${randomBytes(kHeavyBytes).toString('hex')}` });
   while (Number((await send(url)).blockNumber) < kHead);
+  await until('the index has the oldest block', 60_000, async () => (await history(url, oldest)).every(Boolean));
   const expected = await history(url, oldest);
 
   let exported = kHeld;
@@ -57,26 +62,27 @@ await accept('retention', { nodes: 1, room: 1, consensus: 'raft' }, async chain 
   restart(node0, { keep_blocks: 1, directory, exporters: `127.0.0.1:${exporter.address().port}` });
   const before = tableBytes(data);
   await until('the missing directory is reported', 20_000, async () => (await page(0, 'problems')).includes('is not a directory'));
-  same(archiveMetric(await page(0, 'metrics'), 'failing'), [1]);
+  await untilPassing('the metric shows the failure', async () => same(archiveMetric(await page(0, 'metrics'), 'failing'), [1]));
   mkdirSync(directory);
   await reach(0, kHeld);
   exported = kHead;
   await reach(0, kHead - kKept + 1);
   await until('the disk space is freed', 60_000, () => before - tableBytes(data) > 0.9 * kHeavyCount * kHeavyBytes);
   await rejects(rpc(url, 'eth_getTransactionReceipt', oldest.transactionHash), /is not kept/);
-  const found = await rpc(url, 'ots_searchTransactionsBefore', sender.address, kHead - kKept + 3, 25);
-  same([found.txs.length, found.lastPage], [2, false]);
+  await untilPassing('a search ends at the first complete block', async () => {
+    const found = await rpc(url, 'ots_searchTransactionsBefore', sender.address, kHead - kKept + 3, 25);
+    same([found.txs.length, found.lastPage], [2, false]);
+  });
   const files = join(directory, 'group/group0');
   same(chain.json('archive', 'check', files, '--genesis', genesis).last, kHead - kKept);
   for (const name of readdirSync(files).filter(one => one.endsWith('.hanse-archive')))
     assert(readFileSync(join(files, name), 'latin1').startsWith('HANSEENC'), `${name} is not encrypted`);
   console.log(`pruned while running: ${before} bytes of SST files became ${tableBytes(data)}`);
 
-  process.kill(chain.pids()[0], 'SIGKILL');
-  await until('the node is gone', 20_000, () => !chain.pids()[0]);
+  await new Process(node0).stop('SIGKILL');
   restart(node0, { backfill: 'yes', directory });
   await reach(0, 1);
-  same(await history(url, oldest), expected);
+  await untilPassing('the old blocks are back', async () => same(await history(url, oldest), expected));
 
   chain.json('node', 'add', chain.dir, '--snapshot');
   chain.count = 2;
@@ -89,8 +95,7 @@ await accept('retention', { nodes: 1, room: 1, consensus: 'raft' }, async chain 
     rejects(rpc(chain.web3(1), 'ots_getTransactionBySenderAndNonce', sender.address, 0), /does not cover/).then(() => true));
   restart(node1, { backfill: 'yes' });
   await reach(1, 1);
-  await until('the index covers the old blocks', 30_000, () => history(chain.web3(1), oldest));
-  same(await history(chain.web3(1), oldest), await history(url, oldest));
+  await untilPassing('the index covers the old blocks', async () => same(await history(chain.web3(1), oldest), await history(url, oldest)));
   chain.stop();
   chain.run('storage', 'verify', node1);
 });

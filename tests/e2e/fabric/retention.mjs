@@ -6,6 +6,7 @@ import { mkdirSync } from 'node:fs';
 import { join } from 'node:path';
 import { get, until } from '../harness/chain.mjs';
 import { archiveMetric, setArchive } from '../harness/retention.mjs';
+import { Process } from '../operations/node.mjs';
 import { acceptChannel, load } from './channel.mjs';
 import { withProbe } from './probed.mjs';
 
@@ -17,13 +18,10 @@ export const run = () => acceptChannel('fabric, retention', { orderers: 1 }, (ch
   const node = join(chain.dir, 'node0'), directory = join(chain.dir, 'old'), sources = [network.peers[0], network.orderers[0]];
   const deliver = (source, number) => source.deliver(network.seek({ start: number, stop: number })).first();
   const write = async () => Number((await network.send(0, network.propose([['put', 'a', '1']]))).blockNumber);
-  const reach = first => until(`both roles start at block ${first}`, kWithinMs, async () => {
-    assert.deepEqual(archiveMetric((await get(`${chain.console(0)}/metrics`)).text, 'first_block', 'peer|orderer'), [first, first]);
-    return true;
-  });
+  const firstBlocks = async () => archiveMetric((await get(`${chain.console(0)}/metrics`)).text, 'first_block', 'peer|orderer');
+  const reach = (what, isReached) => until(`both roles ${what}`, kWithinMs, async () => (await firstBlocks()).filter(isReached).length === 2);
   const killAndStart = async keys => {
-    process.kill(chain.pids()[0], 'SIGKILL');
-    await until('the node is gone', kWithinMs, () => !chain.pids()[0]);
+    await new Process(node).stop('SIGKILL');
     setArchive(join(node, 'config.ini'), keys);
     chain.start();
     await until('the channel commits', kWithinMs, write);
@@ -36,12 +34,16 @@ export const run = () => acceptChannel('fabric, retention', { orderers: 1 }, (ch
   mkdirSync(directory);
   for (let round = 0; round < 2; round++) {
     await killAndStart({ keep_blocks: kKept, directory });
-    await reach(await write() + 1 - kKept);
+    // A write that timed out after the restart may be committed later, so only the next write shows the height.
+    const due = await write() + 1 - kKept;
+    await reach(`prune below block ${due}`, first => first >= due);
+    const reached = Math.max(...await firstBlocks());
+    assert.ok(reached <= await write() - kKept, `block ${reached - 1} was pruned too early`);
   }
   for (const source of sources) assert.equal((await deliver(source, 5)).status, common.Status.NOT_FOUND);
   assert.ok((await deliver(network.orderers[0], 0)).block, 'the orderer has lost its configuration block');
 
   await killAndStart({ backfill: 'yes', directory });
-  await reach(0);
+  await reach('have all blocks', first => first === 0);
   assert.deepEqual(await allBlocks(), blocks);
 }));

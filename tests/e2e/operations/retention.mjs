@@ -14,8 +14,9 @@ async function restartWith(network, node, keys) {
 
 const readMetric = async (node, name) => archiveMetric((await node.consolePage('metrics')).text, name, 'peer|orderer');
 const awaitMetric = (node, name, failure, isReached) => eventually(`${node.dir} ${failure}`, async () => {
-  const values = await readMetric(node, name);
-  assert(values.length > 0 && values.every(isReached), `${name} is ${values}: ${(await node.consolePage('problems')).text}`);
+  // Each ledger has the series `failing` from the start, and the others once it has been inspected.
+  const ledgerCount = (await readMetric(node, 'failing')).length, values = await readMetric(node, name);
+  assert(ledgerCount > 0 && values.length === ledgerCount && values.every(isReached), `${name} is ${values}: ${(await node.consolePage('problems')).text}`);
 });
 
 export const retentionProcedures = {
