@@ -13,6 +13,7 @@ export async function start(directory) {
   const doNothing = () => Promise.resolve();
   return {
     name: 'sqlite',
+    directory,
     query,
     sink: async id => sinkLines({ type: 'sqlite', path: path(id) }),
     rows: (id, table) => readTable(table, sql => query(id, sql), asHex),

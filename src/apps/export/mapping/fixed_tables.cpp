@@ -59,10 +59,6 @@ std::vector<TablePtr> define_fixed_tables() {
   return tables;
 }
 
-Decoder standard_event(std::string_view signature, Suite suite) {
-  return {abi::parse_declarations(fmt::format("event {}", signature)).value().front(), suite};
-}
-
 // Liquid's topic does not cover the types, so it cannot identify a standard event.
 bool decode_standard_event(Decoder& decoder, const LogEntry& log) {
   return decoder.decode_log(log) == Outcome::decoded && log.topics[0] != decoder.hashes().back();
@@ -116,6 +112,10 @@ void finish_raw_log(RowWriter& row, const LogEntry& log) {
 std::string table_id(const Table& table) { return "0x" + short_hash(table.name, 16); }
 
 }  // namespace
+
+Decoder standard_event(std::string_view signature, Suite suite) {
+  return {abi::parse_declarations(fmt::format("event {}", signature)).value().front(), suite};
+}
 
 TimeMs block_time_of(const SourceBlock& block) { return std::clamp<TimeMs>(block.timestamp_ms, 0, kTimestampMsMax); }
 

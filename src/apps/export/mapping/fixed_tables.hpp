@@ -29,6 +29,9 @@ enum FixedTable : std::uint8_t {
 };
 using FixedTableSet = std::bitset<kFixedTableNames.size()>;
 
+// Requires a valid signature, without the word `event`.
+Decoder standard_event(std::string_view signature, Suite suite);
+
 // Returns the block's time, clamped to the range of a timestamp column.
 TimeMs block_time_of(const SourceBlock& block);
 

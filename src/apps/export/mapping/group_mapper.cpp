@@ -6,6 +6,8 @@
 #include "apps/export/mapping/plan.hpp"
 #include "apps/export/mapping/typed_table.hpp"
 #include "base/check.hpp"
+#include "base/hex.hpp"
+#include "base/text_encoding.hpp"
 
 namespace hanse::exporter {
 namespace mapping {
@@ -30,6 +32,7 @@ class GroupMapper final : public Mapper {
   GroupMapper(Plan plan, const StoredState& stored, Suite suite, BlockNumber next_block)
       : fixed_(suite),
         assets_(suite, fixed_.table(kTokenTransfers), stored.tokens),
+        payments_(std::move(plan.payment_tables), suite),
         entries_(all_typed_tables(plan, stored)),
         configured_count_(plan.tables.size()),
         current_(plan.selection, suite, table_names(), stored.announcements),
@@ -56,10 +59,15 @@ class GroupMapper final : public Mapper {
       if (current_.has_table(static_cast<FixedTable>(i))) tables.push_back(fixed_.table(i));
     std::ranges::copy(assets_.tables(current_.fixed_tables()), std::back_inserter(tables));
     std::ranges::transform(std::span(typed_).first(configured_count_), std::back_inserter(tables), &TypedTable::table);
+    std::ranges::copy(payments_.tables(), std::back_inserter(tables));
     return tables;
   }
 
   BlockNumber next_block() const override { return next_block_; }
+
+  Result<void> prepare(std::span<const SourceBlock> blocks) override {
+    return payments_.prepare(blocks, std::bind_front(&GroupMapper::are_payments_missing, this));
+  }
 
   void add_block(const SourceBlock& block, Batch& batch) override {
     const auto& content = std::get<GroupBlock>(block.content);
@@ -75,6 +83,7 @@ class GroupMapper final : public Mapper {
     if (wanted[kCoinTransfers]) assets_.add_coins(block, batch, tolerance_);
     if (wanted[kTokens] && is_replay_) assets_.replay_tokens(block, batch, tolerance_);
     else if (wanted[kTokens]) assets_.add_new_tokens(block, batch, changes_);
+    payments_.add_block(block, batch);
     std::int64_t log_index = 0;
     for (std::size_t i = 0; i < content.transactions.size(); ++i) {
       const TransactionContext tx{block.number, block_time_of(block), static_cast<std::int64_t>(i),
@@ -105,6 +114,7 @@ class GroupMapper final : public Mapper {
   void replay_from(BlockNumber block) override {
     earlier_.clear();
     kept_.clear();
+    payments_.discard_prepared_blocks();
     for (auto& [end, matcher] : replaced_) kept_.emplace_back(end, &matcher);
     is_replay_ = true;
     next_block_ = block;
@@ -141,6 +151,7 @@ class GroupMapper final : public Mapper {
   std::vector<std::string> table_names() const {
     std::vector<std::string> names;
     std::ranges::transform(entries_, std::back_inserter(names), &CatalogueEntry::table);
+    std::ranges::transform(payments_.tables(), std::back_inserter(names), &Table::name);
     return names;
   }
 
@@ -186,6 +197,16 @@ class GroupMapper final : public Mapper {
     };
     return is_selected(selects) &&
            std::ranges::none_of(earlier_, [&](const auto& entry) { return selects(entry.second); });
+  }
+
+  // Does the same for a payment table, in the current block or a later one.
+  bool are_payments_missing(std::size_t table, const Address& token, BlockNumber block) const {
+    const auto selects = [&](const Matcher& matcher) {
+      return matcher.match(entries_.size() + table, token, block) != Match::none;
+    };
+    const auto is_stored = [&](const auto& entry) { return entry.first > block && selects(entry.second); };
+    const auto is_kept = [&](const auto& entry) { return entry.first > block && selects(*entry.second); };
+    return (selects(current_) || std::ranges::any_of(kept_, is_kept)) && std::ranges::none_of(earlier_, is_stored);
   }
 
   void route_call(const TransactionContext& tx, Batch& batch) {
@@ -239,6 +260,7 @@ class GroupMapper final : public Mapper {
 
   FixedTables fixed_;
   AssetTables assets_;
+  PaymentTables payments_;  // Matchers number these tables after `entries_`.
   std::vector<CatalogueEntry> entries_;
   std::size_t configured_count_;   // of `entries_`
   std::vector<TypedTable> typed_;  // one per entry
@@ -273,6 +295,18 @@ MappingOptions without_unrequested_tables(MappingOptions options, std::span<cons
   return options;
 }
 
+// The amounts in a payment table are added up without a filter, so the table must never mix tokens.
+Result<void> check_tokens_are_unchanged(const Plan& plan, std::span<const Cursor> cursors) {
+  for (const PaymentTable& table : plan.payment_tables)
+    for (const Cursor& cursor : cursors)
+      for (const auto& [name, stored] : cursor.selection.contracts)
+        if (stored.tables.contains(table.name) &&
+            (name != selection_name(table.options) || !stored.scope.addresses.contains(table.token)))
+          return fail(Code::bad_config, "the table {} was not created for the token {}; give [token.{}] another name",
+                      table.name, to_hex0x(table.token), printable(table.options.name));
+  return {};
+}
+
 Result<BlockNumber> find_next_block(const Selection& selection, std::span<const Cursor> cursors,
                                     const LedgerInfo& ledger) {
   BlockNumber furthest = selection.from_block;
@@ -297,6 +331,7 @@ Result<std::unique_ptr<Mapper>> make_group_mapper(const MappingOptions& options,
   const mapping::StoredState stored = TRY(mapping::load_state(state));
   const MappingOptions effective = mapping::without_unrequested_tables(options, stored.cursors);
   mapping::Plan plan = TRY(mapping::make_plan(effective, ledger.suite, from_block, stored.catalogue));
+  TRY(mapping::check_tokens_are_unchanged(plan, stored.cursors));
   const BlockNumber next_block = TRY(mapping::find_next_block(plan.selection, stored.cursors, ledger));
   return std::make_unique<mapping::GroupMapper>(std::move(plan), stored, ledger.suite, next_block);
 }

@@ -5,6 +5,7 @@
 #include <filesystem>
 #include <fstream>
 
+#include "apps/export/mapping/names.hpp"
 #include "apps/export/mapping/plan.hpp"
 #include "base/config_list.hpp"
 #include "base/split.hpp"
@@ -15,6 +16,12 @@ namespace hanse::exporter {
 namespace {
 
 constexpr std::string_view kContractPrefix = "contract.";
+constexpr std::string_view kTokenPrefix = "token.";
+
+Result<std::optional<BlockNumber>> read_from_block(ConfigFile& file, const std::string& section) {
+  if (!file.find(section, "from_block")) return std::nullopt;
+  return static_cast<BlockNumber>(TRY(file.number_or(section, "from_block", 0, 0, 1ULL << 62)));
+}
 
 Result<void> read_filter(ConfigFile& file, const std::string& section, std::string_view key,
                          std::optional<std::vector<std::string>>& filter) {
@@ -77,14 +84,46 @@ Result<ContractOptions> read_contract(ConfigFile& file, const std::string& secti
           file.error_at(section, "factory", "expected CONTRACT.EVENT.PARAMETER, such as bank.Opened.vault"));
     contract.factories.push_back({parts[0], parts[1], fmt::to_string(fmt::join(parts.begin() + 2, parts.end(), "."))});
   }
-  if (file.find(section, "from_block"))
-    contract.from_block = static_cast<BlockNumber>(TRY(file.number_or(section, "from_block", 0, 0, 1ULL << 62)));
+  contract.from_block = TRY(read_from_block(file, section));
   TRY(read_filter(file, section, "events", contract.events));
   TRY(read_filter(file, section, "methods", contract.methods));
   return contract;
 }
 
+Result<TokenOptions> read_token_section(ConfigFile& file, const std::string& section,
+                                        const std::filesystem::path& directory) {
+  TokenOptions token{.name = section.substr(kTokenPrefix.size())};
+  const auto addresses = TRY(read_contract_addresses(file, section));
+  if (addresses.size() != 1)
+    return std::unexpected(file.error_at(section, "address", "expected one address; give each token its own section"));
+  token.address = addresses[0];
+  token.from_block = TRY(read_from_block(file, section));
+  const auto keys = TRY(read_list(file, section, "auditor_keys", ListItems::names));
+  auto passwords = TRY(read_list(file, section, "password_file", ListItems::names));
+  if (keys.empty() && !passwords.empty())
+    return std::unexpected(file.error_at(section, "password_file", "applies only with auditor_keys"));
+  if (passwords.size() == 1) passwords = std::vector(keys.size(), passwords[0]);
+  if (passwords.size() != keys.size())
+    return std::unexpected(
+        file.error_at(section, "password_file", "expected one file for all auditor_keys, or one for each key"));
+  for (std::size_t i = 0; i < keys.size(); ++i)
+    token.auditor_keys.push_back({directory / keys[i], directory / passwords[i]});
+  return token;
+}
+
 }  // namespace
+
+std::string TokenOptions::payments_table() const {
+  return mapping::table_name(mapping::snake_case(name) + "_payments");
+}
+
+std::string TokenOptions::audited_table() const {
+  return mapping::table_name(mapping::snake_case(name) + "_audited_payments");
+}
+
+bool MappingOptions::has_auditor_keys() const {
+  return std::ranges::any_of(tokens, [](const TokenOptions& token) { return !token.auditor_keys.empty(); });
+}
 
 Result<MappingOptions> read_mapping_options(ConfigFile& file, const std::string& directory) {
   MappingOptions options;
@@ -93,8 +132,10 @@ Result<MappingOptions> read_mapping_options(ConfigFile& file, const std::string&
     if (!is_enabled) options.fixed_tables.erase(std::string(table));
     if (!file.find("tables", table)) options.implied_tables.emplace(table);
   }
-  for (const std::string& section : std::set(file.sections().begin(), file.sections().end()))
+  for (const std::string& section : std::set(file.sections().begin(), file.sections().end())) {
     if (section.starts_with(kContractPrefix)) options.contracts.push_back(TRY(read_contract(file, section, directory)));
+    if (section.starts_with(kTokenPrefix)) options.tokens.push_back(TRY(read_token_section(file, section, directory)));
+  }
   // Report mistakes before the caller connects to anything. None of them depends on the suite.
   TRY(mapping::make_plan(options, Suite::standard, 0, {}));
   return options;

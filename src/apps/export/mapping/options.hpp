@@ -1,9 +1,11 @@
 // SPDX-License-Identifier: Apache-2.0
 // Copyright the Hanse authors
-// What to export from a group: the sections [tables] and [contract.NAME] (docs/reference/export-tables.md).
+// What to export from a group: the sections [tables], [contract.NAME] and [token.NAME]
+// (docs/reference/export-tables.md).
 #pragma once
 
 #include <array>
+#include <functional>
 #include <set>
 
 #include "base/config_file.hpp"
@@ -38,10 +40,33 @@ struct ContractOptions {
   std::optional<std::vector<std::string>> methods;
 };
 
+struct AuditorKeyFile {
+  std::string path;
+  std::string password_file;
+};
+
+// One amount for each ciphertext, or nothing where no key can read it.
+using DecryptedAmounts = std::vector<std::optional<std::uint64_t>>;
+using Decrypt = std::function<Result<DecryptedAmounts>(std::span<const BytesView> ciphertexts)>;
+
+struct TokenOptions {
+  std::string name;
+  std::string address;
+  std::optional<BlockNumber> from_block;  // The default is the export's first block.
+  std::vector<AuditorKeyFile> auditor_keys;
+  Decrypt decrypt;  // If there are keys, the caller sets this before it creates a mapper.
+
+  std::string payments_table() const;
+  std::string audited_table() const;  // exists only if there are keys
+};
+
 struct MappingOptions {
   std::set<std::string> fixed_tables{kFixedTableNames.begin(), kFixedTableNames.end()};
   std::vector<ContractOptions> contracts;
   std::set<std::string> implied_tables;  // the fixed tables that the file does not mention
+  std::vector<TokenOptions> tokens;
+
+  bool has_auditor_keys() const;
 };
 
 // Reads the sections and the ABI files, whose paths are relative to `directory`. In [tables] it reads only the keys of

@@ -148,6 +148,27 @@ class Planner {
     return {};
   }
 
+  // Call this after all contracts are added.
+  Result<void> add_token(const TokenOptions& options) {
+    if (snake_case(options.name).empty() || options.name.size() > kContractNameSizeMax)
+      return fail(Code::bad_config, "needs a name with a letter or digit, of at most {} bytes", kContractNameSizeMax);
+    const auto address = fixed_from_hex<Address::kSize>(options.address);
+    if (!address)
+      return fail(Code::bad_config, "address: \"{}\" is invalid; expected 0x and 40 hex digits", options.address);
+    auto& [scope, tables] = plan_.selection.contracts[selection_name(options)];
+    scope.from_block = options.from_block.value_or(plan_.selection.from_block);
+    TRY(add_address(options.address, suite_, scope));
+    for (const bool is_audited : {false, true}) {
+      if (is_audited && options.auditor_keys.empty()) continue;
+      const std::string name = is_audited ? options.audited_table() : options.payments_table();
+      if (!used_names_.insert(name).second)
+        return fail(Code::bad_config, "needs the table {}, which belongs to another section; rename one", name);
+      tables.insert(name);
+      plan_.payment_tables.push_back({name, options, *address, is_audited});
+    }
+    return {};
+  }
+
  private:
   CatalogueEntry find_or_add_table(const std::string& contract, const abi::Declaration& declaration,
                                    bool is_overloaded) {
@@ -172,6 +193,8 @@ class Planner {
 
 }  // namespace
 
+std::string selection_name(const TokenOptions& token) { return "token." + snake_case(token.name); }
+
 Result<Plan> make_plan(const MappingOptions& options, Suite suite, BlockNumber from_block,
                        std::span<const CatalogueEntry> catalogue) {
   Plan plan;
@@ -185,6 +208,9 @@ Result<Plan> make_plan(const MappingOptions& options, Suite suite, BlockNumber f
   Planner planner(suite, catalogue, plan);
   for (const ContractOptions& contract : options.contracts)
     if (const auto added = planner.add_contract(contract, abis); !added) return contract_error(contract, added.error());
+  for (const TokenOptions& token : options.tokens)
+    if (const auto added = planner.add_token(token); !added)
+      return fail(Code::bad_config, "[token.{}] {}", printable(token.name), printable(added.error().text));
   return plan;
 }
 

@@ -8,6 +8,7 @@
 #pragma once
 
 #include <set>
+#include <span>
 
 #include "apps/export/model/batch.hpp"
 #include "apps/export/model/source.hpp"
@@ -29,6 +30,9 @@ class Mapper {
   virtual std::vector<TablePtr> tables() const = 0;
   // Returns the block that add_block() expects next.
   virtual BlockNumber next_block() const = 0;
+  // Does the part of the mapping that can fail. It must succeed before each call to add_block(). `blocks` starts with
+  // next_block(); the mapper may work ahead on the others, but fails only because of the first. Errors: bad_config.
+  virtual Result<void> prepare(std::span<const SourceBlock> /*blocks*/) { return {}; }
   // Appends the block's rows. Nothing that a transaction can carry makes it fail.
   virtual void add_block(const SourceBlock& block, Batch& batch) = 0;
   // Records the progress since the last call in the batch's state changes.

@@ -8,6 +8,7 @@
 #include "apps/export/channel/channel_source.hpp"
 #include "apps/export/group/export_client.hpp"
 #include "apps/export/mapping/group_mapper.hpp"
+#include "apps/export/service/auditor_keys.hpp"
 #include "apps/export/sql/sql_sink.hpp"
 #include "apps/export/streams/file_sink.hpp"
 #include "apps/export/streams/kafka_sink.hpp"
@@ -17,11 +18,16 @@
 namespace hanse::exporter {
 namespace {
 
+std::string local_path_of(const SqlOptions& options) { return options.engine == SqlEngine::sqlite ? options.path : ""; }
+std::string local_path_of(const FileOptions& options) { return options.path; }
+std::string local_path_of(const KafkaOptions& /*options*/) { return {}; }
+std::string local_path_of(const WebhookOptions& options) { return options.state_directory; }
+
 template <class Options>
 Result<SinkConfig> bind_sink(SinkFamily family, const Result<Options>& options,
                              Result<std::unique_ptr<Sink>> (*open)(const Options&, SinkAccess)) {
   if (!options) return pass(options);
-  return SinkConfig{describe(*options), family, std::bind_front(open, *options)};
+  return SinkConfig{describe(*options), family, std::bind_front(open, *options), local_path_of(*options)};
 }
 
 Result<SinkConfig> read_sink_config(ConfigFile& file, const std::string& directory) {
@@ -62,6 +68,8 @@ Result<SourceConfig> read_group_config(ConfigFile& file, const std::string& dire
   config.description = describe(options);
   config.group = options;
   config.mapping = TRY(read_mapping_options(file, directory));
+  for (TokenOptions& token : config.mapping.tokens)
+    if (!token.auditor_keys.empty()) token.decrypt = make_decrypt(token);
   config.user_tables = TRY(read_user_table_options(file));
   config.open = [options] { return open_group_source(options); };
   if (options.archive.empty()) config.is_syncing = [options] { return is_node_syncing(options); };

@@ -35,6 +35,7 @@ struct SinkConfig {
   std::string description;
   SinkFamily family = SinkFamily::sql;
   std::function<Result<std::unique_ptr<Sink>>(SinkAccess)> open;
+  std::string local_path;  // the file or directory on this machine that receives rows, if there is one
 
   // Returns the last checkpoint, without disturbing a running exporter.
   Result<Checkpoint> read_checkpoint() const;
@@ -59,7 +60,7 @@ struct SourceOverride {
   net::ClientCredentials credentials = {};
 };
 
-// Reads [source], [tables] and [contract.NAME]. Paths are relative to `directory`. Errors: bad_config.
+// Reads [source], [tables], [contract.NAME] and [token.NAME]. Paths are relative to `directory`. Errors: bad_config.
 Result<SourceConfig> read_source_config(ConfigFile& file, const std::string& directory,
                                         const SourceOverride& node = {});
 // Reads all sections, and rejects unknown keys.

@@ -150,12 +150,16 @@ Result<BlockMark> read_mark(Source& source, BlockNumber number) {
 }
 
 Result<void> for_each_block(Source& source, BlockNumber first, BlockNumber last,
-                            const std::function<Result<void>(const SourceBlock&)>& visit, const ReadExtras& extras) {
+                            const std::function<Result<void>(const SourceBlock&)>& visit, const ReadExtras& extras,
+                            Mapper* mapper) {
   while (first <= last) {
     // An RPC service may pass this request to a node that is slightly behind.
     const BlockPage page = TRY(source.read({first, last, std::chrono::seconds(2), extras}));
     if (page.blocks.empty()) return fail(Code::timeout, "the source does not have block {} yet", first);
-    for (const SourceBlock& block : page.blocks) TRY(visit(block));
+    for (std::span<const SourceBlock> rest = page.blocks; !rest.empty(); rest = rest.subspan(1)) {
+      if (mapper != nullptr) TRY(mapper->prepare(rest));
+      TRY(visit(rest.front()));
+    }
     first += std::ssize(page.blocks);
   }
   return {};

@@ -3,8 +3,7 @@
 // Which ledger a sink contains, and how much of it. The cursor is part of the State, so it commits with the rows.
 #pragma once
 
-#include "apps/export/model/batch.hpp"
-#include "apps/export/model/source.hpp"
+#include "apps/export/model/mapper.hpp"
 
 namespace hanse::exporter {
 
@@ -49,10 +48,11 @@ Result<void> check_node_is_current(const Cursor& cursor, BlockNumber head);
 
 // Reads a block that the source is known to have.
 Result<BlockMark> read_mark(Source& source, BlockNumber number);
-// Passes each block of a range that the source is known to have to `visit`.
+// Passes each block of a range that the source is known to have to `visit`. If `visit` adds the blocks to a
+// mapper, pass that mapper, so that each block is prepared.
 Result<void> for_each_block(Source& source, BlockNumber first, BlockNumber last,
-                            const std::function<Result<void>(const SourceBlock&)>& visit,
-                            const ReadExtras& extras = {});
+                            const std::function<Result<void>(const SourceBlock&)>& visit, const ReadExtras& extras = {},
+                            Mapper* mapper = nullptr);
 
 inline bool is_temporary(const Error& error) { return error.code == Code::unreachable || error.code == Code::timeout; }
 

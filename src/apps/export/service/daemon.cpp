@@ -5,6 +5,7 @@
 #include <csignal>
 #include <future>
 
+#include "apps/export/service/auditor_keys.hpp"
 #include "net/http/http_server.hpp"
 #include "os/sd_notify.hpp"
 #include "server/lock/node_lock.hpp"
@@ -42,6 +43,7 @@ ExportStatus status_after_signal(const Monitor& monitor, const RunOptions& optio
 
 Result<ExportStatus> run_daemon(const ExportConfig& config, const RunOptions& options,
                                 const DaemonCallbacks& callbacks) {
+  TRY(prepare_decryption(config));
   std::signal(SIGPIPE, SIG_IGN);
   node::allow_open_files();
   const node::StopSignals signals;

@@ -59,6 +59,10 @@ type = {}
 # [contract.example]
 # abi = Example.json
 # address = 0x5FbDB2315678afecb367f032d93F642f64180aa3
+
+# A token gets a table of its payments with their references.
+# [token.cash]
+# address = 0x5FbDB2315678afecb367f032d93F642f64180aa3
 )";
 
 Result<void> create_new_file(const std::string& path, std::string_view text, unsigned mode = kPublicMode) {

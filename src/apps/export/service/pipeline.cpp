@@ -65,7 +65,10 @@ Result<void> Pipeline::map_next_page(BlockNumber last_block) {
   if (page.blocks.empty()) return check_idle_source();
   const BlockNumber next = first + std::ssize(page.blocks);
   if (next <= last_block) start_read(next, last_block);
-  for (const SourceBlock& block : page.blocks) TRY(add_block(block));
+  for (std::span<const SourceBlock> rest = page.blocks; !rest.empty(); rest = rest.subspan(1)) {
+    TRY(mapper_->prepare(rest));
+    TRY(add_block(rest.front()));
+  }
   return {};
 }
 

@@ -89,6 +89,7 @@ class ExportLedger final : public reconcile::Ledger {
   reconcile::LedgerDescription description() const override {
     reconcile::LedgerDescription description;
     description.name = sink_ ? config_.sink.description : config_.source.description;
+    description.has_decrypted_amounts = config_.source.mapping.has_auditor_keys();
     description.genesis = to_hex0x(ledger_.genesis);
     if (const auto& group = config_.source.group; group && group->archive.empty()) {
       description.url = group->server();
@@ -271,6 +272,9 @@ class ExportLedger final : public reconcile::Ledger {
   }
 
   BlockNumber first_block_of(const Table& table) const {
+    for (const TokenOptions& token : config_.source.mapping.tokens)
+      if (table.name == token.payments_table() || table.name == token.audited_table())
+        return token.from_block.value_or(config_.from_block);
     const ContractOptions* contract = contract_of(table);
     return contract == nullptr ? config_.from_block : contract->from_block.value_or(config_.from_block);
   }
@@ -383,7 +387,7 @@ class ExportLedger final : public reconcile::Ledger {
       }
       return {};
     };
-    return for_each_block(*source_, mapper->next_block(), blocks.last, visit_block, extras);
+    return for_each_block(*source_, mapper->next_block(), blocks.last, visit_block, extras, mapper.get());
   }
 
   ExportConfig config_;

@@ -9,7 +9,7 @@
 
 namespace hanse::exporter {
 
-// Reads `[chain] export`, or else [source], [tables] and [contract.NAME], and rejects keys that are still unread. Paths
+// Reads `[chain] export`, or else the sections of read_source_config(), and rejects keys that are still unread. Paths
 // are relative to `directory`.
 Result<std::unique_ptr<reconcile::Ledger>> open_ledger(ConfigFile& rules, const std::string& directory,
                                                        const SourceOverride& node = {});

@@ -45,7 +45,7 @@ class Verifier {
     for (const auto& range : ranges) {
       mapper_->replay_from(range.first);
       TRY(for_each_block(*source_, range.first, range.second, std::bind_front(&Verifier::add_block, this),
-                         mapper_->extras()));
+                         mapper_->extras(), mapper_.get()));
     }
     TRY(compare_window());
     const bool is_sql = config_.sink.family == SinkFamily::sql;

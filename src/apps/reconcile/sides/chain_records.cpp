@@ -285,7 +285,8 @@ Result<ChainRecordReader> ChainRecordReader::create(const exporter::Table& table
   }
   impl->table_name = table.name;
   impl->success = find_success_column(table, rules);
-  if (table.name == "token_transfers") impl->token = find_any_column(table, {"token_address"});
+  const bool is_payment_table = table.name.ends_with("_payments") && !find_any_column(table, {"_address"}).index;
+  if (table.name == "token_transfers" || is_payment_table) impl->token = find_any_column(table, {"token_address"});
   if (table.name.ends_with("_evt_transfer")) impl->token = find_any_column(table, {"_address"});
   return ChainRecordReader(std::move(impl));
 }
