@@ -100,6 +100,7 @@ export function nativeValues(planted, filterIds, blockHashes) {
     'number': [0, ...planted.receipts.map(receipt => receipt.blockNumber)],
     'to': [...new Set(forbidden.map(call => call.to))],
     'data': [...forbidden.map(call => call.data), myBalance],
+    'call': [...forbidden, { from: owner.address, to: vault, data: myBalance }],
     'signature': ['0x', signCall(owner)],
     'transaction': forbidden.map(({ to, data }, i) => signNative(customer.signingKey, { blockLimit: 500, nonce: `probe ${i}`, to, input: data }).encoded),
     'with proof': [false, true],
@@ -124,7 +125,7 @@ export function paramsFor(method, values) {
   for (const { name } of method.params) {
     assert(values[name]?.length > 0, `there are no values for the parameter "${name}" of ${method.name}`);
     // A call reaches the same secrets in every block, so three blocks are enough.
-    const isBlockOfCall = name === 'block' && ['call', 'simulation'].includes(method.params[0].name);
+    const isBlockOfCall = name === 'block' && method.params.some(param => ['call', 'simulation'].includes(param.name));
     const tried = isBlockOfCall ? [...values.block.slice(0, 2), values.block.at(-1)] : values[name];
     lists = lists.flatMap(list => tried.map(value => [...list, value]));
   }
