@@ -9,6 +9,7 @@ import { cpSync, mkdirSync, readFileSync, readdirSync, renameSync, rmSync, symli
 import { totalmem } from 'node:os';
 import { join } from 'node:path';
 import { allLogs, callWith, kAccessDenied, writePolicy } from './harness/access.mjs';
+import { finishConfidentialPayments, startConfidentialPayments } from './operations/confidential-payments.mjs';
 import { deployLibraryContract, useLibraryContract } from './operations/library-contract.mjs';
 import { calldata, counters } from './wasm/counters.mjs';
 const { accept, accounts, assert, ethers, freePorts, get, hanse, option, rpc, transfer, until } = await import('./harness/chain.mjs');
@@ -137,6 +138,11 @@ async function distinctSenders(chain) {
   const urls = (await chain.all(i => chain.web3(i))).join(',');
   const { committed } = await chain.jsonLater('bench', 'run', '--rpc', urls, '--accounts', '1000', '--txs', '300');
   assert(committed === 300, `hanse bench run committed ${committed} of 300 transactions`);
+  await resumeNonce(chain);
+}
+
+// Commands have also sent from the first account.
+async function resumeNonce(chain) {
   await chain.agree();
   nonce = Number(await rpc(chain.web3(0), 'eth_getTransactionCount', accounts[0].address, 'latest'));
 }
@@ -279,6 +285,8 @@ await accept('operations', { room: 4 }, async chain => {
   assert((await page(chain, 0, 'healthz')).text === 'ok\n' && (await page(chain, 0, 'readyz')).text === 'ready\n', 'a new chain is not well');
   await decide(chain, 0, 2);
   deployLibraryContract(chain);
+  const payments = startConfidentialPayments(chain);
+  await resumeNonce(chain);
   portsAreTaken(chain);
   await noQuorum(chain);
   await startsWhatCanStart(chain);
@@ -290,6 +298,7 @@ await accept('operations', { room: 4 }, async chain => {
   await twoDisksLost(chain);
   await distinctSenders(chain);
   await checkWasmCounters(chain);
+  await finishConfidentialPayments(chain, payments);
   useLibraryContract(chain);
   await twoProcesses(chain);
   assert((await callWith(chain.web3(0), {}, 'txpool_inspect')).json.error?.code === kAccessDenied, 'node 0 has lost its policy');
