@@ -15,7 +15,7 @@ import { goOn } from '../released/go_on.mjs';
 import { accept, assert, hanse, now, option, root, rpc, until } from './harness/chain.mjs';
 
 const built = join(root, 'build/arm64'), packages = join(root, 'build/packages/arm64');
-const modules = ['base', 'crypto', 'codec', 'protocol', 'storage/kv'];
+const modules = ['base', 'crypto', 'codec', 'protocol', 'storage/kv', 'computing/confidential'];
 
 function run(program, ...args) {
   const { status, error } = spawnSync(program, args, { cwd: root, stdio: 'inherit' });
