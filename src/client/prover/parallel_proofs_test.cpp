@@ -89,6 +89,7 @@ TEST_F(ParallelProofs, PartitionsThatConflictVerifyNothingTwice) {
   deploy(counting_token({}));
   parallel.few_transactions = 0;
   std::vector<Transaction> transactions;
+  transactions.reserve(6);
   for (std::uint32_t account = 0; account < 6; ++account) transactions.push_back(submit(account, parties.key()));
   EXPECT_EQ(run(transactions), "ssssss");
   EXPECT_TRUE(parallel.contention.is_contended(kTokenAddress, 1));
