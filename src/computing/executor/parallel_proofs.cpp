@@ -41,8 +41,7 @@ Result<PartResult> run_with_parallel_proofs(const BlockContext& context, const F
       repay_discarded_gas(assumed.gas());
       return result;
     }
-    if (context.discarded != nullptr && *context.discarded)
-      return fail(Code::unreachable, "the block was discarded");
+    if (context.discarded != nullptr && *context.discarded) return fail(Code::unreachable, "the block was discarded");
     for (const Receipt& receipt : result.receipts) discarded_gas += receipt.gas_used;
   }
   precompiled::ProofBatch exact(false);
