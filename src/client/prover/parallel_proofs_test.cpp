@@ -45,7 +45,9 @@ struct ParallelProofs : testing::Test, node::executors::TestBlocks {
 
   void deploy(const vm::Assembly& code) { chain.state.put_code(Suite::standard, kTokenAddress, code.bytes); }
   Transaction submit(std::uint32_t account, const Claim& claim) {
-    return chain.native(executor::address(account), kTokenAddress, call_input(Suite::standard, claim));
+    Transaction tx = chain.native(executor::address(account), kTokenAddress, call_input(Suite::standard, claim));
+    tx.gas_limit = 10'000'000;
+    return tx;
   }
   // Returns key proofs of one account for these values of the counter.
   std::vector<Transaction> key_proofs(std::initializer_list<std::uint64_t> counters) {
@@ -101,7 +103,7 @@ TEST_F(ParallelProofs, AnInvalidProofIsRejectedAndTheOthersAreStillSpread) {
   deploy(counting_token({}));
   auto transactions = key_proofs({0, 1, 2, 3});
   transactions[1].input[kKeyContextOffset] ^= 1;
-  transactions.push_back(chain.native(executor::address(1), kTokenAddress, transactions[1].input));
+  transactions.push_back(transactions[1]);
   EXPECT_EQ(run(transactions), "srssr");
   EXPECT_EQ(verified, 4u);
   EXPECT_EQ(spread, 4u);
@@ -122,21 +124,83 @@ TEST_F(ParallelProofs, AProofThatAClientEstimatedIsNotVerifiedAgain) {
   EXPECT_EQ(verified, 0u);
 }
 
-TEST_F(ParallelProofs, UnpaidWorkSuspendsTheAssumptionUntilProofsHavePaidForIt) {
-  // This contract uses all 300 million gas if a proof is valid, so an invalid proof is cheap only for its sender.
+// Only the work that follows a valid proof hashes the parent block, so the calls of `block_hash` count that work.
+struct UnpaidWork : ParallelProofs {
+  std::size_t unpaid_count = 0;
+
+  // Runs a block in which no proof is valid.
+  void attack(const std::vector<Transaction>& transactions) {
+    executor::BlockContext context = chain.context();
+    context.is_over = true;  // Skips the block's system calls.
+    context.block_hash = [this](BlockNumber) {
+      ++unpaid_count;
+      return Hash();
+    };
+    EXPECT_TRUE(executor::execute_block(context, executor::pointers_to(transactions), chain.state, &parallel));
+  }
+  // Settles the debt, which all tests of the process share.
+  void pay_for_proofs() {
+    const std::vector<Transaction> payments(250, submit(0, parties.transfer({Bucket()}, 0, 0)));
+    deploy(counting_token({}));
+    EXPECT_TRUE(chain.execute(payments));
+  }
+  void TearDown() override { pay_for_proofs(); }
+};
+
+TEST_F(UnpaidWork, ALargeGasLimitNeverRunsOnItsOwnAssumption) {
+  deploy(counting_token(kKeyContextOffset).push(0).op({vm::BLOCKHASH}));
+  for (const std::uint64_t gas_limit : {0, 10'000'001, 10'000'000}) {
+    auto transactions = key_proofs({7});
+    transactions[0].gas_limit = gas_limit;
+    attack(transactions);
+    EXPECT_EQ(unpaid_count, gas_limit == 10'000'000 ? 1u : 0u) << gas_limit;
+  }
+}
+
+TEST_F(UnpaidWork, ALargeGasLimitNeverRunsOnAnEarlierAssumption) {
+  // Without input, the contract works only if the counter is set.
+  vm::Assembly code;
+  code.op({vm::CALLDATASIZE, vm::ISZERO}).push(200).op({vm::JUMPI});
+  code.op({vm::CALLDATASIZE}).push(0).push(0).op({vm::CALLDATACOPY});
+  code.push(0).push(0).op({vm::CALLDATASIZE}).push(0).push(BytesView(kVerifierAddress)).op({vm::GAS, vm::STATICCALL});
+  code.push(0).op({vm::SSTORE}).bytes.resize(200);
+  code.op({vm::JUMPDEST}).push(0).op({vm::SLOAD}).push(207).op({vm::JUMPI, vm::STOP, vm::JUMPDEST});
+  deploy(code.push(0).op({vm::BLOCKHASH}));
+  for (const std::uint64_t gas_limit : {0, 10'000'000}) {
+    auto transactions = key_proofs({0});
+    transactions[0].input[kKeyContextOffset] ^= 1;
+    transactions.push_back(chain.native(executor::address(0), kTokenAddress));
+    transactions.back().gas_limit = gas_limit;
+    attack(transactions);
+    EXPECT_EQ(unpaid_count, gas_limit == 0 ? 0u : 1u) << gas_limit;
+  }
+}
+
+TEST_F(UnpaidWork, IsBoundedAndSuspendsAssumptionsUntilProofsHavePaidForIt) {
+  // Each call uses up its 10 million gas if its proof was assumed.
   deploy(counting_token(kKeyContextOffset).op({vm::INVALID}));
-  EXPECT_EQ(run(key_proofs({7})), "r");
+  std::vector<Transaction> transactions;
+  transactions.reserve(50);
+  for (int i = 0; i < 50; ++i) transactions.push_back(key_proofs({7}).front());
+  EXPECT_EQ(run(transactions), std::string(50, 'r'));
+  EXPECT_EQ(spread, 12u);  // three batches of 40 million gas
+
   deploy(counting_token({}));
   EXPECT_EQ(run(key_proofs({0, 1})), "ss");
   EXPECT_EQ(spread, 0u);
-
-  const Claim transfer = parties.transfer({Bucket()}, 0, 0);
-  std::vector<Transaction> payments;
-  payments.reserve(500);
-  for (int i = 0; i < 500; ++i) payments.push_back(submit(0, transfer));
-  ASSERT_TRUE(chain.execute(payments).has_value());
+  pay_for_proofs();
   EXPECT_EQ(run(key_proofs({0, 1})), "ss");
   EXPECT_EQ(spread, 2u);
+}
+
+TEST_F(ParallelProofs, ProofsAfterAnInvalidBatchAreStillSpread) {
+  deploy(counting_token({}));
+  auto transactions = key_proofs({0, 1, 2, 3, 4});
+  transactions[0].input[kKeyContextOffset] ^= 1;
+  transactions[2].gas_limit = 0;  // This one ends the first batch, and is verified by itself.
+  EXPECT_EQ(run(transactions), "rssss");
+  EXPECT_EQ(verified, 5u);
+  EXPECT_EQ(spread, 4u);
 }
 
 TEST_F(ParallelProofs, AnExecutorProcessVerifiesEachProofOnce) {

@@ -29,6 +29,7 @@ Result<PartResult> run_serially(const BlockContext& context, std::span<const Tra
   block.receipts.reserve(transactions.size());
   BlockBudget budget(*context.config);
   for (const Transaction* transaction : transactions) {
+    if (!prepare_proofs(*transaction, block.receipts)) break;
     prefetch_after(transactions, block.receipts.size());
     workspace.journal.begin_transaction();
     auto receipt = run_told(workspace, *context.config, *transaction, context.tracer);

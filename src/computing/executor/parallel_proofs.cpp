@@ -7,7 +7,9 @@
 namespace hanse::executor {
 namespace {
 
-constexpr std::uint64_t kDiscardedGasMax = 100'000'000;  // about a hundred transfers
+// A transfer of the library's token uses 1.2 million gas.
+constexpr std::uint64_t kAssumingGasLimitMax = 10'000'000, kBatchGasMax = 40'000'000, kDiscardedGasMax = 100'000'000;
+constexpr int kAssumingRunsMax = 3;
 
 std::atomic<std::uint64_t> discarded_gas{0};
 
@@ -18,36 +20,68 @@ void repay_discarded_gas(std::uint64_t gas) {
   }
 }
 
-// Returns false if a proof is invalid, or if the block was discarded. An invalid proof does not stop the loop,
-// because the next run needs the other verdicts.
-bool verify_batch(const BlockContext& context, const ForEach& for_each, const precompiled::ProofBatch& batch) {
-  if (batch.size() == 0) return true;
-  std::atomic<std::size_t> valid_count = 0;
-  for_each(batch.size(), [&](std::size_t index) {
-    const bool is_needed = context.discarded == nullptr || !*context.discarded;
-    if (is_needed && batch.verify(index)) ++valid_count;
-  });
-  return valid_count == batch.size();
-}
+class AssumingRun {
+ public:
+  static inline thread_local AssumingRun* of_thread = nullptr;
+
+  AssumingRun(const BlockContext& context, const ForEach& for_each) : context_(context), for_each_(for_each) {
+    of_thread = this;
+  }
+  ~AssumingRun() { of_thread = nullptr; }
+
+  bool prepare(const Transaction& next, std::span<const Receipt> receipts) {
+    const std::uint64_t gas_limit = next.gas_limit == 0 ? context_.config->tx_gas_limit : next.gas_limit;
+    const bool may_assume = gas_limit <= kAssumingGasLimitMax;
+    batch_.set_defers(may_assume);
+    if (batch_.size() == 0) return true;
+    batch_gas_ += receipts.back().gas_used;
+    return (may_assume && batch_gas_ + gas_limit <= kBatchGasMax) || verify_batch();
+  }
+
+  // Returns whether every proof so far was valid. An invalid proof does not stop the loop, because the next run needs
+  // the other verdicts.
+  bool verify_batch() {
+    if (batch_.size() > 0) {
+      for_each_(batch_.size(), [this](std::size_t index) {
+        if (!batch_.verify(index)) is_exact_ = false;
+      });
+    }
+    batch_.clear();
+    batch_gas_ = 0;
+    return is_exact_;
+  }
+
+  std::uint64_t proof_gas() const { return batch_.gas(); }
+
+ private:
+  const BlockContext& context_;
+  const ForEach& for_each_;
+  precompiled::ProofBatch batch_;
+  std::uint64_t batch_gas_ = 0;  // used since the transaction with the batch's first proof began
+  std::atomic<bool> is_exact_ = true;
+};
 
 }  // namespace
 
 Result<PartResult> run_with_parallel_proofs(const BlockContext& context, const ForEach* for_each,
                                             const std::function<Result<PartResult>()>& run) {
-  if (for_each != nullptr && discarded_gas <= kDiscardedGasMax) {
-    precompiled::ProofBatch assumed(true);
+  for (int runs = 0; for_each != nullptr && runs < kAssumingRunsMax && discarded_gas <= kDiscardedGasMax; ++runs) {
+    AssumingRun assuming(context, *for_each);
     auto result = TRY(run());
-    if (verify_batch(context, *for_each, assumed)) {
-      repay_discarded_gas(assumed.gas());
+    if (assuming.verify_batch()) {
+      repay_discarded_gas(assuming.proof_gas());
       return result;
     }
-    if (context.discarded != nullptr && *context.discarded) return fail(Code::unreachable, "the block was discarded");
     for (const Receipt& receipt : result.receipts) discarded_gas += receipt.gas_used;
   }
-  precompiled::ProofBatch exact(false);
+  precompiled::ProofBatch exact;
   auto result = run();
   repay_discarded_gas(exact.gas());
   return result;
+}
+
+bool prepare_proofs(const Transaction& next, std::span<const Receipt> receipts) {
+  return AssumingRun::of_thread == nullptr || AssumingRun::of_thread->prepare(next, receipts);
 }
 
 }  // namespace hanse::executor

@@ -6,6 +6,7 @@
 
 #include "codec/tars.hpp"
 #include "computing/executor/begin_block.hpp"
+#include "computing/executor/parallel_proofs.hpp"
 #include "computing/executor/prefetch.hpp"
 #include "computing/executor/run_transaction.hpp"
 
@@ -37,6 +38,7 @@ Result<PartResult> run_part(const BlockContext& context, std::span<const Transac
   BlockBudget budget(*context.config);
   for (const std::uint32_t index : part.indices) {
     if ((shared != nullptr && shared->is_exceeded()) || (superseded != nullptr && *superseded)) break;
+    if (!prepare_proofs(*transactions[index], result.receipts)) break;
     prefetch_after(own, result.receipts.size());
     journal.begin_transaction();
     auto receipt = TRY(run_transaction(workspace, *context.config, *transactions[index]));

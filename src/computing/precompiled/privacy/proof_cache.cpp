@@ -13,7 +13,6 @@ namespace hanse::precompiled {
 namespace {
 
 constexpr std::size_t kGenerationSize = 16'384;  // ten blocks of transfers at the default gas limit
-constexpr std::size_t kDeferredMax = 4'096;      // A claim has up to 10 KB. Further claims are verified immediately.
 
 struct Verdict {
   std::optional<confidential::Check> failed;
@@ -66,7 +65,7 @@ Result<void> verify_once(const confidential::Claim& claim) {
   const Hash digest = confidential::digest_of(claim);
   if (ProofBatch* batch = batch_of_thread) {
     batch->gas_ += confidential::gas_of(claim);
-    if (batch->defers_ && batch->size() < kDeferredMax && !verdict_cache().find(digest)) {
+    if (batch->defers_ && !verdict_cache().find(digest)) {
       if (batch->digests_.insert(digest).second) batch->deferred_.push_back(claim);
       return {};
     }
@@ -76,7 +75,7 @@ Result<void> verify_once(const confidential::Claim& claim) {
   return {};
 }
 
-ProofBatch::ProofBatch(bool defers) : defers_(defers) {
+ProofBatch::ProofBatch() {
   CHECK(batch_of_thread == nullptr);
   batch_of_thread = this;
 }
@@ -86,6 +85,11 @@ ProofBatch::~ProofBatch() { batch_of_thread = nullptr; }
 bool ProofBatch::verify(std::size_t index) const {
   const confidential::Claim& claim = deferred_.at(index);
   return !verdict_cache().find_or_verify(confidential::digest_of(claim), claim).failed;
+}
+
+void ProofBatch::clear() {
+  deferred_.clear();
+  digests_.clear();
 }
 
 std::uint64_t verified_claim_count() { return verdict_cache().verified_count(); }

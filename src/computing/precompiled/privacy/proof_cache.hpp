@@ -17,25 +17,27 @@ Result<void> verify_once(const confidential::Claim& claim);
 
 // Observes the calls of verify_once() that its thread makes during its lifetime. A thread has at most one batch.
 //
-// A deferring batch collects the claims that are not in the cache, and verify_once() reports them as valid. Its owner
-// must discard all that followed from those calls, unless verify() returns true for every index.
+// While it defers, a batch collects the claims that are not in the cache, and verify_once() reports them as valid. Its
+// owner must discard all that followed from those calls, unless verify() returns true for every index.
 class ProofBatch {
  public:
-  explicit ProofBatch(bool defers);
+  ProofBatch();
   ~ProofBatch();
   ProofBatch(const ProofBatch&) = delete;
   ProofBatch& operator=(const ProofBatch&) = delete;
 
+  void set_defers(bool defers) { defers_ = defers; }
   std::size_t size() const { return deferred_.size(); }
   // Verifies a deferred claim and caches its verdict. Any thread may call it.
   bool verify(std::size_t index) const;
+  void clear();  // Forgets the deferred claims.
   // Returns the price of all observed claims, whether or not they were deferred.
   std::uint64_t gas() const { return gas_; }
 
  private:
   friend Result<void> verify_once(const confidential::Claim& claim);
 
-  const bool defers_;
+  bool defers_ = false;
   std::vector<confidential::Claim> deferred_;
   std::set<Hash> digests_;  // of `deferred_`
   std::uint64_t gas_ = 0;
