@@ -72,13 +72,12 @@ Result<std::vector<x509::Identity>> request_batch(const PseudonymOrder& order, c
   for (std::string& key : keys) key = x509::create_key();
   const auto body = TRY(batch_body(order, keys));
   const auto token = TRY(batch_token(owner, body));
-  const auto response =
-      transfer({.url = order.url.substr(0, order.url.find_last_not_of('/') + 1) + kPseudonymsTarget,
-                .headers = {"Content-Type: application/json", "Authorization: " + token},
-                .body = body,
-                .ca_pem = authorities,
-                .timeout = std::chrono::seconds(60),
-                .response_bytes_max = kSmallFileSizeMax});
+  const auto response = transfer({.url = order.url.substr(0, order.url.find_last_not_of('/') + 1) + kPseudonymsTarget,
+                                  .headers = {"Content-Type: application/json", "Authorization: " + token},
+                                  .body = body,
+                                  .ca_pem = authorities,
+                                  .timeout = std::chrono::seconds(60),
+                                  .response_bytes_max = kSmallFileSizeMax});
   if (!response) return fail(response.error().error, "cannot reach {}: {}", order.url, response.error().error.text);
   const auto reply = nlohmann::json::parse(response->body, nullptr, false);
   if (response->status != 201)

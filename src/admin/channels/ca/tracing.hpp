@@ -10,8 +10,8 @@
 namespace hanse::fabric::ca {
 
 struct TraceOptions {
-  std::string file;   // A PEM certificate or, with `tx_id`, a block.
-  std::string tx_id;  // If it is set, so must be `folder` or `issuer_file`.
+  std::string file;                      // A PEM certificate or, with `tx_id`, a block.
+  std::string tx_id;                     // If it is set, so must be `folder` or `issuer_file`.
   std::string folder, auditor_key_file;  // Exactly one of these is set.
   std::string issuer_file;               // The CA's certificate. Without it, an auditor's result proves nothing.
 };
