@@ -12,7 +12,7 @@ import { expectFailure, liveWholeLife } from './confidential/life.mjs';
 import { recordTransfers, replayTransfers, timeUsualKeyFiles } from './confidential/speed.mjs';
 import * as wallet from './confidential/wallet.mjs';
 import { memberDirs, writePolicy } from './harness/access.mjs';
-import { accept, option, selectStages } from './harness/chain.mjs';
+import { accept, option, rpc, selectStages } from './harness/chain.mjs';
 import { editFile, metric } from './harness/site/heavy.mjs';
 import { inStep, siteOf } from './harness/site/max.mjs';
 
@@ -36,7 +36,9 @@ const stages = {
 
   sm: () => onRunningChain('SM', { args: ['--group', 'group0:sm'] }, async chain => {
     const cash = ConfidentialFixture.deploy(chain, { group: 'group0', isSm: true });
-    liveWholeLife(cash, genesisOf(chain));
+    const transfer = liveWholeLife(cash, genesisOf(chain));
+    const { gasLimit } = await rpc(chain.native(0), 'getTransaction', 'group0', '', transfer, false);
+    assert.equal(gasLimit, 10_000_000, 'nodes can verify the transfer in parallel with others');
     cash.send(cash.token, 'setFrozen(address,bool,string)', 'test2', 'false', 'order lifted');
     await wallet.auditOneBlock(cash);
     await wallet.withstandFalseKeys(cash, genesisOf(chain));

@@ -251,6 +251,8 @@ Result<client::Outcome> Token::send(BytesView call_data) {
   request.address = to_hex0x(address_);
   request.data = to_hex0x(call_data);
   request.known.push_back({.abi = kErrorDeclarations});
+  // This covers every operation. With a higher limit, nodes would verify conflicting payments one at a time.
+  request.gas_limit_max = 10'000'000;
   auto outcome = client::contract_send(request);
   if (outcome) sent_block_ = outcome->block_number;
   return outcome;

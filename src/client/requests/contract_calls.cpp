@@ -212,6 +212,7 @@ Result<Outcome> contract_deploy(const ContractRequest& options, const Notify& no
 Result<Outcome> contract_send(const ContractRequest& options) {
   auto prepared = TRY(prepare(options));
   prepared.order.needs_output = options.checks_code;
+  prepared.order.gas_limit_max = options.gas_limit_max;
   auto outcome = TRY(sign_and_send(*prepared.group, options, std::move(prepared.order)));
   if (const auto why = options.checks_code ? refusal_in(outcome.output) : std::nullopt)
     return fail(Code::refused, "transaction {} returned an error code in block {}: {}", outcome.transaction_hash,

@@ -28,9 +28,10 @@ struct ContractRequest {
   std::string abi_file, path;               // deploy, WebAssembly only
   std::string address, function, data;      // call, send
   std::vector<std::string> arguments;
-  bool checks_code = false;          // send
-  std::vector<KnownContract> known;  // Their ABIs decode errors and events.
-  AddressFinder find_address;        // If set, address arguments and a call's `from` may be names.
+  bool checks_code = false;                  // send
+  std::uint64_t gas_limit_max = UINT64_MAX;  // send; see Order
+  std::vector<KnownContract> known;          // Their ABIs decode errors and events.
+  AddressFinder find_address;                // If set, address arguments and a call's `from` may be names.
 };
 
 struct CallOutput {

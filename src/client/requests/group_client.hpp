@@ -25,9 +25,10 @@ struct Order {
   U256 value;
   Bytes input;
   std::string abi;            // native deployments keep it beside the code
-  std::optional<Address> from;  // of a call
-  bool needs_output = false;    // of a transaction; on the web3 port that takes two more requests
-  std::string path = {};        // the canonical BFS path of a new WebAssembly contract; native port only
+  std::optional<Address> from;               // of a call
+  bool needs_output = false;                 // of a transaction; on the web3 port that takes two more requests
+  std::string path = {};                     // the canonical BFS path of a new WebAssembly contract; native port only
+  std::uint64_t gas_limit_max = UINT64_MAX;  // native port only, which has no gas estimates
 };
 
 struct Outcome {

@@ -56,7 +56,8 @@ class NativeGroupClient : public GroupClient {
   // No method of this port returns the group's range of block limits, or a balance. So a rejected transaction is signed
   // again with lower limits. All attempts have the same nonce, so at most one of them can run.
   Result<Outcome> send(const KeyPair& key, const Order& order) override {
-    const auto gas_max = TRY(allowed_gas());
+    const auto allowed = TRY(allowed_gas());
+    const std::uint64_t gas_max = std::min(allowed, order.gas_limit_max);
     Attempt attempt{sdk::random_nonce(), kBlocksToLive, gas_max};
     const std::uint64_t gas_min = intrinsic_gas({.to = order.to, .input = order.input});
     for (;;) {

@@ -90,7 +90,7 @@ function seize(cash) {
   assert.equal(cash.publicBalance('test3').amount, '30');
 }
 
-/** @param {Fixture} cash @param {string} genesis */
+/** Returns the hash of the first transfer. @param {Fixture} cash @param {string} genesis */
 export function liveWholeLife(cash, genesis) {
   cash.fund('test1', '100');
   const { transaction } = cash.run('test1', 'transfer', 'test2', '12.50', '--reference', 'INV-1 发票');
@@ -106,4 +106,5 @@ export function liveWholeLife(cash, genesis) {
   assert.deepEqual(balancesOf(cash), ['60', '0', '0']);
   const { adds_up: addsUp, supply, pool, balances, held } = cash.json('confidential', 'audit', ...cash.withKeys('auditor2'));
   assert.deepEqual([addsUp, supply, pool, balances, held], [true, '100', '60', '60', '0']);
+  return transaction;
 }
