@@ -65,7 +65,7 @@ hanse contract deploy artifacts/Box.json 4 --from test0 --rpc "$HANSE_RPC_URL" -
 async function checkNewProject({ directory, attempt }) {
   for (const [command, message] of [
     ['hanse new .', /exists and is not empty/],
-    ['hanse new app --template cobol', /unknown template cobol; choose one of: fabric, java, /],
+    ['hanse new app --template cobol', /unknown template cobol; choose one of: confidential, fabric, java, /],
     ['hanse new app --contracts Absent.sol', /Absent\.sol/],
     ['hanse new app --template rust --contracts contracts', /does not support --contracts/],
   ]) {
