@@ -50,6 +50,7 @@ const stages = {
     await wallet.spendManyBuckets(cash);
     wallet.rejectMistakes(cash);
     await wallet.surviveInterruptions(cash);
+    await wallet.withstandFalseReceipts(cash);
     await wallet.auditOneBlock(cash);
     await wallet.withstandFalseKeys(cash, genesisOf(chain));
     await wallet.surviveInterruptions(ConfidentialFixture.deploy(chain, { group: 'group0' }));

@@ -189,7 +189,7 @@ Result<Answer> show_balance(const Options& options) {
 
 Result<Answer> show_holds(const Options& options) {
   Token token = TRY(Token::open(options.connection));
-  const auto holds = TRY(TRY(open_wallet(token, options)).read_holds());
+  const auto holds = TRY(TRY(open_wallet(token, options)).read_holds(options.hold_id));
   std::string text;
   JsonWriter json;
   json.begin_object().key("holds").begin_array();

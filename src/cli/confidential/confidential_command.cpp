@@ -105,7 +105,8 @@ void add_hold_verbs(const Verbs& verbs) {
   hold.add_option("--settler", verbs.options->settler, "account or contract that may release the hold")->required();
   hold.add_option("--deadline", verbs.options->deadline, "RFC 3339 time after which anyone may cancel the hold")
       ->required();
-  verbs.add_owner("holds", "decrypt the holds from and to an account", "", show_holds);
+  verbs.add_owner("holds", "decrypt the holds from and to an account", "", show_holds)
+      .add_option("ID", verbs.options->hold_id, "ID of one hold (default: search all of the token's holds)");
   for (const auto& [verb, description] : {std::pair("release", "pay a hold to its recipient, as its settler"),
                                           std::pair("cancel", "return a hold to its sender")}) {
     const auto run = [signature = fmt::format("{}(uint256)", verb)](const Options& typed) {

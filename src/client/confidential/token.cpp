@@ -65,6 +65,7 @@ Result<StoredHold> decode_hold(std::uint64_t id, BytesView output) {
   abi::Reader fields = TRY(abi::Reader(output).tuple());
   StoredHold hold{id};
   hold.from = TRY(next_address(fields));
+  if (hold.from.is_zero()) return fail(Code::not_found, "there is no active hold {}", id);
   hold.to = TRY(next_address(fields));
   hold.settler = TRY(next_address(fields));
   hold.deadline_s = TRY(narrow<std::uint64_t>(fields.number()));
@@ -229,14 +230,18 @@ Result<std::vector<Address>> Token::read_accounts() {
   return accounts;
 }
 
+Result<StoredHold> Token::read_hold(std::uint64_t id) {
+  const Bytes output = TRY(call("holdOf(uint256)", {U256(id)}));
+  return decode_hold(id, output);
+}
+
 Result<std::vector<StoredHold>> Token::read_holds() {
   const std::uint64_t count = TRY(narrow<std::uint64_t>(read_word("holdCount()")));
   const auto ids = TRY(read_pages("activeHolds(uint256,uint256)", count));
   std::vector<StoredHold> holds;
   for (const U256& word : ids) {
     const std::uint64_t id = TRY(narrow<std::uint64_t>(word));
-    const Bytes output = TRY(call("holdOf(uint256)", {word}));
-    holds.push_back(TRY(decode_hold(id, output)));
+    holds.push_back(TRY(read_hold(id)));
   }
   std::ranges::sort(holds, {}, &StoredHold::id);
   return holds;

@@ -73,6 +73,7 @@ class Token {
   Result<confidential::Point> read_key(const Address& account);  // Errors: not_found (it is not registered).
   Result<AccountState> read_account(const Address& account);     // Errors: not_found (it is not registered).
   Result<std::vector<Address>> read_accounts();
+  Result<StoredHold> read_hold(std::uint64_t id);  // Errors: not_found (it is not active).
   Result<std::vector<StoredHold>> read_holds();
 
   Bytes encode(std::string_view signature, Arguments arguments = {}) const;

@@ -25,6 +25,17 @@ std::string describe_payment(const Payment& payment, BlockNumber block) {
   return fmt::format("{} (sent after block {})", what, block);
 }
 
+// Describes the spend that was executed, or else one that may have been. Returns nothing if all are waiting.
+std::string describe_finished(std::span<const PendingSpend> spends, const AccountState& state) {
+  std::string finding;
+  for (const PendingSpend& spend : spends) {
+    const SpendStatus status = status_of(spend, state);
+    if (status == SpendStatus::executed || (status == SpendStatus::unknown && finding.empty()))
+      finding = describe(spend, status);
+  }
+  return finding;
+}
+
 Bytes encode_spend(const Token& token, const Payment& payment, const abi::Tail& ids, std::string_view payload) {
   const std::string_view reference = payment.reference;
   if (payment.operation == Operation::withdraw)
@@ -60,11 +71,15 @@ Result<AccountState> Wallet::read_account() {
   return state;
 }
 
-Result<std::vector<StoredHold>> Wallet::read_holds() {
+Result<std::vector<StoredHold>> Wallet::read_holds(std::uint64_t only_id) {
   const confidential::Point registered = TRY(token_.read_key(account_));
   TRY(check_registered_key(registered));
-  auto holds = TRY(token_.read_holds());
+  std::vector<StoredHold> holds;
+  if (only_id == 0) holds = TRY(token_.read_holds());
+  else holds.push_back(TRY(token_.read_hold(only_id)));
   std::erase_if(holds, [this](const StoredHold& hold) { return hold.from != account_ && hold.to != account_; });
+  if (only_id != 0 && holds.empty())
+    return fail(Code::not_found, "there is no active hold {} from or to {}", only_id, to_hex0x(account_));
   for (StoredHold& hold : holds) {
     const auto leg = hold.to == account_ ? confidential::credit_of : confidential::refund_of;
     hold.amount = TRY(confidential::decrypt(key_, Reader::owner, leg(hold.encrypted), 1));
@@ -99,12 +114,7 @@ Result<AccountState> Wallet::read_spendable() {
   TRY(token_.pin_latest_block());
   AccountState state = TRY(read_account());
   const auto spends = TRY(read_pending());
-  std::string finding;
-  for (const PendingSpend& spend : spends) {
-    const SpendStatus status = status_of(spend, state);
-    if (status == SpendStatus::executed || (status == SpendStatus::unknown && finding.empty()))
-      finding = describe(spend, status);
-  }
+  const std::string finding = describe_finished(spends, state);
   if (finding.empty()) return state;
   return fail(Code::refused, "{}. This command has paid nothing. To make a further payment, add --acknowledge",
               finding);
@@ -169,16 +179,29 @@ Result<client::Outcome> Wallet::spend(const Payment& payment, std::uint64_t coun
                                auditor.epoch,     payment.settler, payment.deadline_s, payment.reference};
     const Bytes payload = TRY(prove(payment, context, auditor, buckets));
     auto outcome = submit(payment, counter, buckets, payload);
-    if (outcome || !is_final_failure(outcome.error())) return outcome;
-    const AccountState state = TRY(read_spendable());
-    if (state.counter != counter)
-      return fail(outcome.error(), "another client spent from the account first, so this {} was rejected",
-                  describe_payment(payment, token_.block()));
+    if (!outcome && !is_final_failure(outcome.error())) return outcome;
+    TRY(confirm_outcome(outcome.has_value()));
+    if (outcome) return outcome;
     const Auditor current = TRY(token_.read_auditor());
     if (current.epoch <= auditor.epoch) return outcome;
     notify_("the auditor's key has changed; proving again");
     auditor = current;
   }
+}
+
+// A node can lie about a transaction, but not about the state that a light client verifies.
+Result<void> Wallet::confirm_outcome(bool is_success) {
+  TRY(token_.pin_latest_block());
+  const AccountState state = TRY(token_.read_account(account_));
+  const auto spends = TRY(read_pending());
+  if (spends.empty()) return fail(Code::corrupt, "the note of this payment was deleted; check whether it was executed");
+  const SpendStatus status = status_of(spends.back(), state);
+  if (status == (is_success ? SpendStatus::executed : SpendStatus::waiting)) return {};
+  const char* const report = is_success ? "success" : "a failure";
+  if (status == SpendStatus::waiting)
+    return fail(Code::refused, "the node reported {}, but {}", report, describe(spends.back(), status));
+  return fail(Code::refused, "the node reported {}, but {}. To make a further payment, add --acknowledge", report,
+              describe_finished(spends, state));
 }
 
 Result<Bytes> Wallet::prove(const Payment& payment, const ProofContext& context, const Auditor& auditor,
@@ -203,15 +226,12 @@ Result<client::Outcome> Wallet::submit(const Payment& payment, std::uint64_t cou
       {counter, confidential::Point::of(payload.subspan(remainder_offset)), describe_payment(payment, token_.block())});
   TRY(file.save(spends));
   auto outcome = token_.send(encode_spend(token_, payment, id_list_of(buckets), as_text(payload)));
-  if (outcome) return outcome;
-  if (!is_final_failure(outcome.error()))
-    return fail(outcome.error(),
-                "{}. The {} may still be executed. `hanse confidential balance` shows its outcome, and repeating this "
-                "command does not pay twice",
-                outcome.error().text, spends.back().description);
-  spends.pop_back();
-  TRY(file.save(spends));
-  return outcome;
+  // The note stays after a reported failure too, because the node has the signed transaction.
+  if (outcome || is_final_failure(outcome.error())) return outcome;
+  return fail(outcome.error(),
+              "{}. The {} may still be executed. `hanse confidential balance` shows its outcome, and repeating this "
+              "command does not pay twice",
+              outcome.error().text, spends.back().description);
 }
 
 }  // namespace hanse::wallet

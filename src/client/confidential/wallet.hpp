@@ -32,7 +32,8 @@ class Wallet {
 
   // Returns the account with its buckets decrypted. Errors: bad_key (it has another key), and those of Token.
   Result<AccountState> read_account();
-  Result<std::vector<StoredHold>> read_holds();  // Decrypts the holds from and to the account.
+  // Decrypts the holds from and to the account, or only the one with a non-zero `only_id`. Errors: not_found.
+  Result<std::vector<StoredHold>> read_holds(std::uint64_t only_id);
   Result<std::vector<PendingSpend>> read_pending() const { return pending_file().load(); }
 
   Result<client::Outcome> register_key();
@@ -53,6 +54,8 @@ class Wallet {
   Result<void> seal();
   Result<client::Outcome> merge(std::uint64_t counter, std::span<const StoredBucket> buckets);
   Result<client::Outcome> spend(const Payment& payment, std::uint64_t counter, std::span<const StoredBucket> buckets);
+  // Fails unless the account's state agrees with what the node reported about the newest pending spend.
+  Result<void> confirm_outcome(bool is_success);
   Result<Bytes> prove(const Payment& payment, const ProofContext& context, const Auditor& auditor,
                       std::span<const StoredBucket> buckets);
   Result<client::Outcome> submit(const Payment& payment, std::uint64_t counter, std::span<const StoredBucket> buckets,

@@ -53,6 +53,8 @@ function useHolds(cash) {
   const open = hold('test2', 'test1', '3');
   const legs = cash.run('test2', 'holds').holds.map((/** @type {any} */ leg) => [String(leg.hold), leg.amount, leg.deadline]);
   assert.deepEqual(legs, [[released, '20', kFarFuture], [open, '3', kFarFuture]]);
+  assert.deepEqual(cash.run('test2', 'holds', released).holds.map((/** @type {any} */ leg) => leg.amount), ['20']);
+  for (const id of [cancelled, '99']) expectFailure(cash, /no active hold/, ...cash.command('test2', 'holds', id));
   assert.equal(cash.audit().held, '30');
   expectFailure(cash, /NotSettler/, ...cash.command('test2', 'release', released));
   const { transaction } = cash.run('test3', 'release', released);

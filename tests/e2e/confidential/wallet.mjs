@@ -109,6 +109,30 @@ export async function surviveInterruptions(cash) {
   assert.deepEqual([cash.balance('test3'), cash.balance('test1'), statuses()], ['6', '44', []]);
 }
 
+/** A node reports the opposite of what happened to a payment of 1 from test1 to test3. @param {Fixture} cash */
+export async function withstandFalseReceipts(cash) {
+  const pay = cash.command('test1', 'transfer', 'test3', '1'), before = Number(cash.balance('test3'));
+  /** @type {(from: string, to: string) => import('./relay.mjs').Interceptor} */
+  const changeStatus = (from, to) => async request =>
+    JSON.parse(JSON.stringify(await request.forward()).replace(`"status":"${from}"`, `"status":"${to}"`));
+
+  const denied = await runThroughRelay(cash, pay, changeStatus('0x1', '0x0'));
+  assert.match(denied.stderr, /was executed/);
+  expectFailure(cash, /was executed.*--acknowledge/, ...pay);
+
+  let isFrozen = false;
+  const claimed = await runThroughRelay(cash, [...pay, '--acknowledge'], request => {
+    if (isSubmission(request) && !isFrozen) {
+      cash.send(cash.token, 'setFrozen(address,bool,string)', 'test3', 'true', '');
+      isFrozen = true;
+    }
+    return changeStatus('0x0', '0x1')(request);
+  });
+  assert.equal(claimed.status, 1);
+  assert.match(claimed.stderr, /reported success.*has not been executed/);
+  assert.equal(Number(cash.balance('test3')), before + 1);
+}
+
 /** A deposit that is committed between two of the audit's reads must not upset its sums. @param {Fixture} cash */
 export async function auditOneBlock(cash) {
   const { pool } = cash.audit();
