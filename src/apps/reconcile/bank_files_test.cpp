@@ -144,6 +144,18 @@ TEST_F(Statements, AreInDoubtIfATransferBypassesTheAccountThatSetsTheSign) {
   EXPECT_FALSE(summary.is_clean());
 }
 
+TEST_F(Statements, OmitAPaymentToOneselfUnlessOnlyOneDirectionIsCompared) {
+  const std::string own = "0x" + std::string(40, 'a'), rules = "[amount]\nchain_negative_if = from_address = " + own;
+  ledger.payments = {{.reference = "A", .cents = "100", .from = "0xbb", .to = own},
+                     {.reference = "B", .cents = "250", .from = own, .to = "0xbb"},
+                     {.reference = "C", .cents = "700", .from = own, .to = own}};
+  expect_text(run(statement.camt(), rules), "matched 2:2");
+  EXPECT_TRUE(summary.is_clean());
+  const TestStatement debits{{{"B", -250}, {"C", -700}}};
+  expect_text(run(debits.camt(), rules + "\n[chain.only]\nfrom_address = " + own), "matched 2:2");
+  EXPECT_TRUE(summary.is_clean());
+}
+
 TEST_F(Statements, ReadTheDialectsOfMt940AndBai2) {
   const auto mt940 = [&](std::string_view entry) {
     return first_row(fmt::format(":20:1\n:25:K\n:60F:C260101EUR1,\n:61:{}\n:62F:C260101EUR0,\n-", entry));

@@ -208,13 +208,16 @@ struct ChainRecordReader::Impl {
       filter.exclusion = "success";
       ++failed_count;
     }
+    const auto is_own = [&](const ChainColumn& party) { return own_accounts.contains(fold_text(text_of(party))); };
+    if (filter.exclusion.empty() && !own_accounts.empty() && has_both_directions &&
+        std::ranges::all_of(parties, is_own))
+      filter.exclusion = "payments to oneself";  // They change no balance, but would count as going one way.
     read_amount(filter);
     if (filter.exclusion.empty()) {
       if (has_value(index)) draft.index = static_cast<std::uint32_t>(rows->integer(row, *index.index));
       draft.origin = text_of(transaction);
       if (has_value(token) && !tokens.contains(text_of(token)))
         tokens.emplace(text_of(token), static_cast<std::int64_t>(draft.position));
-      const auto is_own = [&](const ChainColumn& party) { return own_accounts.contains(fold_text(text_of(party))); };
       if (!own_accounts.empty() && std::ranges::none_of(parties, is_own)) ++third_party_count;
       read_time();
       for (std::size_t i = 0; i < fields.size(); ++i) read_field(i);
@@ -247,6 +250,7 @@ struct ChainRecordReader::Impl {
   std::uint64_t failed_count = 0, third_party_count = 0;
   std::set<std::string> own_accounts;  // Set if chain_negative_if takes the sign from one of the `parties`.
   std::array<ChainColumn, 2> parties;
+  bool has_both_directions = true;  // False if [chain.only] selects the account as just one of the `parties`.
   std::map<std::string, std::int64_t, std::less<>> tokens;
   bool has_positive_debit = false, has_negative_debit = false;
   std::vector<ChainColumn> fields, filters;
@@ -279,8 +283,10 @@ Result<ChainRecordReader> ChainRecordReader::create(const exporter::Table& table
   for (const Condition& condition : rules.chain_conditions) {
     TRY(check_filter_values(table, condition));
     const std::string column = in_lower_case(condition.columns[0]);
-    if (condition.effect == Condition::Effect::make_negative && (column == "from_address" || column == "to_address"))
-      impl->own_accounts = condition.values;
+    const bool is_party = column == "from_address" || column == "to_address";
+    if (is_party && condition.effect == Condition::Effect::make_negative) impl->own_accounts = condition.values;
+    if (is_party && condition.effect == Condition::Effect::require && condition.columns.size() == 1)
+      impl->has_both_directions = false;
     if (condition.columns.size() == 1 && column == "_address") impl->address_conditions.push_back(condition);
   }
   impl->table_name = table.name;
