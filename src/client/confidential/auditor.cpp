@@ -95,6 +95,10 @@ Result<Seizure> prepare_seizure(Token& token, AuditorKeys keys, const Address& a
   TRY(check_reference(reason));
   if (TRY(token.read_word("isFrozen(address)", {word_of(account)})).is_zero())
     return fail(Code::refused, "{} is not frozen; freeze it first, with the token's setFrozen", to_hex0x(account));
+  const auto holds = TRY(token.read_holds());
+  if (const auto held = std::ranges::find(holds, account, &StoredHold::from); held != holds.end())
+    return fail(Code::refused, "{} has funds in holds, which a seizure would miss; cancel hold {} first",
+                to_hex0x(account), held->id);
   AccountState state = TRY(token.read_account(account));
   if (state.buckets.empty()) return fail(Code::not_found, "{} has no confidential funds", to_hex0x(account));
   Seizure seizure;

@@ -37,8 +37,8 @@ struct Seizure {
   std::vector<Bytes> calls;  // To be sent in this order. They reveal the amount.
 };
 
-// Prepares the seizure of a frozen account's whole balance. Errors: refused (it is not frozen), not_found (it has no
-// bucket), bad_key, bad_request.
+// Prepares the seizure of a frozen account's whole balance. Errors: refused (it is not frozen, or has outgoing holds),
+// not_found (it has no bucket), bad_key, bad_request.
 Result<Seizure> prepare_seizure(Token& token, AuditorKeys keys, const Address& account, const Address& to,
                                 const std::string& reason);
 // Fails with refused unless the profile's account may seize. A rejected seizure would still reveal the amount.

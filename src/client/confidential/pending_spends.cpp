@@ -25,7 +25,7 @@ std::string describe(const PendingSpend& spend, SpendStatus status) {
   const char* outcome = "may have been executed; look for it in the account's transactions";
   if (status == SpendStatus::waiting) outcome = "has not been executed; the account's next spend replaces it";
   if (status == SpendStatus::executed) outcome = "was executed";
-  return fmt::format("the interrupted {} {}", spend.description, outcome);
+  return fmt::format("the {} {}", spend.description, outcome);
 }
 
 Result<void> PendingSpends::lock() {

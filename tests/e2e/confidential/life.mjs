@@ -100,6 +100,10 @@ export function liveWholeLife(cash, genesis) {
   expectFailure(cash, /insufficient funds/, ...cash.command('test2', 'transfer', 'test1', '12.51'));
   checkReceipt(cash, genesis, transaction);
   const openHold = useHolds(cash);
+  const setFrozen = (/** @type {string} */ value) => cash.send(cash.token, 'setFrozen(address,bool,string)', 'test2', value, '');
+  setFrozen('true');
+  expectFailure(cash, new RegExp(`cancel hold ${openHold} first`), 'confidential', 'seize', 'test2', 'test3', '--reason', 'x', '--dry-run', ...cash.withKeys(...cash.auditors));
+  setFrozen('false');
   assert.deepEqual(balancesOf(cash), ['67.5', '29.5', '0']);
   rotateAuditor(cash, openHold);
   seize(cash);

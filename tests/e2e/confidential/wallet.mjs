@@ -51,7 +51,7 @@ export function rejectMistakes(cash) {
   cash.json('account', 'export', 'test5', 'signing.pem');
   expectFailure(cash, /must differ from the signing key/, 'confidential', 'register', '--from', 'test5', '--key', 'signing.pem', ...cash.withKeys());
   expectFailure(cash, /not the encryption key/, 'confidential', 'balance', '--from', 'test1', ...cash.withKeys('test2'));
-  expectFailure(cash, /only 2 decimal places/, ...cash.command('test1', 'transfer', 'test2', '0.001'));
+  for (const amount of ['0.001', '1.000']) expectFailure(cash, /only 2 decimal places/, ...cash.command('test1', 'transfer', 'test2', amount));
   expectFailure(cash, /at most 140 bytes/, ...cash.command('test1', 'transfer', 'test2', '0', '--reference', 'x'.repeat(141)));
   for (const token of [cash.holderList, accounts[9].address])
     expectFailure(cash, /not a confidential token/, 'confidential', 'deposit', '1', '--from', 'test1', '--token', token, ...cash.endpoint);
