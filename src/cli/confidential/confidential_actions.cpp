@@ -84,7 +84,7 @@ Result<Wallet> open_wallet(Token& token, const Options& options) {
   const Address account = TRY(token.resolve(options.connection.profile.from));
   auto key = TRY(load_only_key(options));
   TRY(token.pin_latest_block());
-  return Wallet(token, account, std::move(key), print_notice);
+  return Wallet(token, account, key, print_notice);
 }
 
 Result<std::uint64_t> read_amount(const Token& token, const std::string& typed) {

@@ -50,8 +50,8 @@ Bytes encode_spend(const Token& token, const Payment& payment, const abi::Tail& 
 
 }  // namespace
 
-Wallet::Wallet(Token& token, const Address& account, confidential::SecretKey key, Notify notify)
-    : token_(token), account_(account), key_(std::move(key)), notify_(std::move(notify)) {}
+Wallet::Wallet(Token& token, const Address& account, const confidential::SecretKey& key, Notify notify)
+    : token_(token), account_(account), key_(key), notify_(std::move(notify)) {}
 
 PendingSpends Wallet::pending_file() const {
   return PendingSpends(

@@ -26,7 +26,7 @@ class Wallet {
   using Report = std::function<Result<void>(const client::Outcome&)>;
 
   // `token` must outlive the wallet. `notify` is told of every extra transaction.
-  Wallet(Token& token, const Address& account, confidential::SecretKey key, Notify notify);
+  Wallet(Token& token, const Address& account, const confidential::SecretKey& key, Notify notify);
 
   const Address& account() const { return account_; }
 

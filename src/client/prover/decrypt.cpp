@@ -61,7 +61,8 @@ class LogTable {
 // taken that many steps with the small one.
 const LogTable& table_for(std::uint64_t value_max) {
   static std::atomic<std::uint64_t> step_count{0};
-  if ((step_count += value_max / kSmallTableSize + 1) < kLargeTableSize) {
+  step_count += value_max / kSmallTableSize + 1;
+  if (step_count < kLargeTableSize) {
     static const LogTable small(kSmallTableSize);
     return small;
   }

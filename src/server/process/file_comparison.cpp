@@ -62,7 +62,7 @@ std::string local_fingerprint(const NodeConfig& config, const std::string& path)
 
 // A pair that shares no settings, such as one of `hanse deploy`, has a certificate for each process.
 std::string certificate_fingerprint(const NodeConfig& config, const std::string& path) {
-  const std::string digest = local_fingerprint(config, path);
+  std::string digest = local_fingerprint(config, path);
   if (digest.empty() || digest == kOnlyPresent) return digest;
   return config.failover.sync_config ? kHarmless + digest : kOnlyPresent;
 }
