@@ -32,13 +32,6 @@ const ServiceKind& service_kind(Kind kind) { return *std::ranges::find(kServiceK
 
 bool is_wildcard(const std::string& listen_host) { return net::reachable_host(listen_host) != listen_host; }
 
-std::string wildcard_for(const std::string& address) { return address.contains(':') ? "::" : "0.0.0.0"; }
-
-std::string address_of_host(const Process& process, const Deployment& deployment) {
-  const Host* host = deployment.find_host(process.host);
-  return host != nullptr ? host->address : "";
-}
-
 std::vector<ProcessDraft*> services_of(const Process& node, std::vector<ProcessDraft>& services) {
   std::vector<ProcessDraft*> own;
   for (ProcessDraft& service : services)
@@ -204,6 +197,13 @@ void close_client_ports(Process& node, std::uint16_t agent_port) {
 }
 
 }  // namespace
+
+std::string wildcard_for(const std::string& address) { return address.contains(':') ? "::" : "0.0.0.0"; }
+
+std::string address_of_host(const Process& process, const Deployment& deployment) {
+  const Host* host = deployment.find_host(process.host);
+  return host != nullptr ? host->address : "";
+}
 
 std::vector<ProcessDraft> draft_services(SectionList& sections, std::vector<ProcessDraft>& nodes,
                                          const Deployment& deployment) {

@@ -23,5 +23,9 @@ void finish_site(const ProcessDraft& draft, Process& node, std::vector<ProcessDr
 std::string site_certificate_name(const Process& process);
 // Returns the key of the node's port for this kind of service, such as "site.rpc_port".
 std::string site_port_key(Kind kind);
+// Returns "::" for an IPv6 address, and otherwise "0.0.0.0".
+std::string wildcard_for(const std::string& address);
+// Returns "" if the process's host is not defined.
+std::string address_of_host(const Process& process, const Deployment& deployment);
 
 }  // namespace hanse::deploy

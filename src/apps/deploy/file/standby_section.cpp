@@ -16,17 +16,10 @@ namespace {
 
 constexpr std::uint16_t kFailoverPort = 30'600;
 
-std::string member_host_address(const Process& member, const Deployment& deployment) {
-  const Host* host = deployment.find_host(member.host);
-  return host != nullptr ? host->address : "";
-}
-
-std::string any_address_like(const std::string& address) { return address.contains(':') ? "::" : "0.0.0.0"; }
-
 // Returns the address at which other hosts reach a member whose site.listen_host has this value.
 std::string site_host_of(const Process& member, const std::string& listen_host, const Deployment& deployment) {
   const bool is_specific = !listen_host.empty() && net::reachable_host(listen_host) == listen_host;
-  return is_specific ? listen_host : member_host_address(member, deployment);
+  return is_specific ? listen_host : address_of_host(member, deployment);
 }
 
 std::string standby_address(ProcessDraft& standby, unsigned node_port, const Deployment& deployment) {
@@ -57,7 +50,7 @@ void check_can_pair(ProcessDraft& standby, ProcessDraft& node, const std::vector
 void add_failover_keys(ProcessDraft& standby, ProcessDraft& node, const Deployment& deployment) {
   Section& section = standby.section;
   section.required("etcd", "the HOST:PORT of each member of an etcd cluster");
-  node.set("site", "listen_host", any_address_like(member_host_address(node.process, deployment)));
+  node.set("site", "listen_host", wildcard_for(address_of_host(node.process, deployment)));
   node.set_port("failover", "port", kFailoverPort);
   node.set("failover", "peer", standby_address(standby, kFailoverPort + node.port_offset, deployment));
   const std::vector<std::string> endpoints = section.list("etcd");
@@ -81,9 +74,9 @@ void inherit_node_config(ProcessDraft& draft, const Process& node, ConfigFile fi
     const std::size_t dot = port.purpose.find('.');
     draft.set_port(port.purpose.substr(0, dot), port.purpose.substr(dot + 1), port.number);
   }
-  const std::string address = member_host_address(draft.process, deployment);
+  const std::string address = address_of_host(draft.process, deployment);
   draft.set("node", "name", config.name + "-standby");
-  draft.set("site", "listen_host", any_address_like(address));
+  draft.set("site", "listen_host", wildcard_for(address));
   if (const std::string& host = config.rpc.listen_host;
       net::reachable_host(host) == host && !net::is_loopback_host(host))
     draft.set("rpc", "listen_host", address);
