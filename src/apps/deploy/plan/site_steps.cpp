@@ -17,12 +17,6 @@ constexpr std::array kEssentialKinds{Kind::gateway, Kind::rpc};
 
 bool starts_process(const Step& step) { return step.action == Action::start || step.action == Action::restart; }
 
-Step* find_start(Plan& plan, const std::string& process) {
-  const auto found = std::ranges::find_if(
-      plan.steps, [&](const Step& step) { return starts_process(step) && step.process == process; });
-  return found == plan.steps.end() ? nullptr : &*found;
-}
-
 std::vector<const Process*> listed_services(const Context& context, const std::string& node, Kind kind) {
   std::vector<const Process*> services;
   for (const Process& process : context.deployment.processes)
@@ -179,6 +173,12 @@ void plan_revocation(const Context& context, const Process& node, Plan& plan) {
 }
 
 }  // namespace
+
+Step* find_start(Plan& plan, const std::string& process) {
+  const auto found = std::ranges::find_if(
+      plan.steps, [&](const Step& step) { return starts_process(step) && step.process == process; });
+  return found == plan.steps.end() ? nullptr : &*found;
+}
 
 bool changes_all_addresses(const Context& context, const Process& node) {
   const ProcessState& state = context.state_of(node);

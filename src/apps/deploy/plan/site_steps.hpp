@@ -14,6 +14,9 @@
 
 namespace hanse::deploy {
 
+// Returns the step that starts or restarts the process, or null.
+Step* find_start(Plan& plan, const std::string& process);
+
 // Returns true if the running node will keep none of the P2P addresses that it started with.
 bool changes_all_addresses(const Context& context, const Process& node);
 

@@ -6,18 +6,12 @@
 
 #include "apps/deploy/file/standby_section.hpp"
 #include "apps/deploy/plan/protection_steps.hpp"
+#include "apps/deploy/plan/site_steps.hpp"
 #include "apps/deploy/plan/unlisted_work.hpp"
 #include "base/split.hpp"
 
 namespace hanse::deploy {
 namespace {
-
-Step* find_launch(Plan& plan, const std::string& process) {
-  const auto found = std::ranges::find_if(plan.steps, [&](const Step& step) {
-    return (step.action == Action::start || step.action == Action::restart) && step.process == process;
-  });
-  return found == plan.steps.end() ? nullptr : &*found;
-}
 
 void hold_back(Step* step, std::string obstacle) {
   if (step == nullptr) return;
@@ -67,17 +61,17 @@ void plan_standby_start(const Context& context, const Process& standby, Plan& pl
                               standby.name, standby.host),
                   plan);
   if (!plan_key_transfer(context, standby, node, plan))
-    hold_back(find_launch(plan, standby.name), "it must receive the keys first");
+    hold_back(find_start(plan, standby.name), "it must receive the keys first");
   else if (!own.is_installed() && (!of_node.is_primary || of_node.is_interrupted ||
                                    !is_same_pair(settings_among(of_node.files), settings_among(node.files))))
-    hold_back(find_launch(plan, standby.name), node.name + " must become the pair's primary first");
+    hold_back(find_start(plan, standby.name), node.name + " must become the pair's primary first");
 }
 
 void guard_primary(const Context& context, const Process& member, Step& step, Plan& plan) {
   const Process* other = context.deployment.find_partner(member);
   const ProcessState& state = context.state_of(member);
   if (other == nullptr || !state.is_primary || !context.state_of(*other).is_running) return;
-  if (find_launch(plan, other->name) != nullptr) hold_back(&step, other->name + " must restart first");
+  if (find_start(plan, other->name) != nullptr) hold_back(&step, other->name + " must restart first");
   else if (!state.is_in_sync) refuse(context, step, other->name + " is not in sync, so it could not take over");
   else step.details.push_back(other->name + " takes over");
 }
@@ -119,7 +113,7 @@ void plan_standby_stop(const Context& context, Step& stop, Plan& plan) {
   if (!of_node.is_primary && !(of_node.stands_by && of_node.is_in_sync))
     refuse(context, stop, node->name + " is neither the primary nor in sync; restore the section and apply first");
   for (const Process& process : context.deployment.processes)
-    if (Step* step = find_launch(plan, process.name);
+    if (Step* step = find_start(plan, process.name);
         step != nullptr && process.node == node->name && (step->action == Action::restart || &process == node))
       hold_back(step, stop.process + " must stop first");
 }
@@ -129,7 +123,7 @@ void plan_standby_stop(const Context& context, Step& stop, Plan& plan) {
 void plan_standbys(const Context& context, Plan& plan) {
   for (const Process& process : context.deployment.processes) {
     if (!process.runs_groups() || context.is_removed(process) || !context.is_known(process.host)) continue;
-    if (Step* step = find_launch(plan, process.name)) {
+    if (Step* step = find_start(plan, process.name)) {
       guard_primary(context, process, *step, plan);
       guard_pair_settings(context, process, *step);
     }
