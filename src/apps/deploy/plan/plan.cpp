@@ -21,7 +21,6 @@
 #include "apps/deploy/plan/site_steps.hpp"
 #include "apps/deploy/plan/standby_steps.hpp"
 #include "apps/deploy/plan/takeover.hpp"
-#include "base/hex.hpp"
 
 namespace hanse::deploy {
 namespace {
@@ -106,20 +105,12 @@ void drop_unsafe_fallbacks(Plan& plan) {
 // Steps that depend on earlier ones have no contents yet, so the digest also covers the inputs. The order of restarts
 // follows the leader, which changes all the time, so the digest ignores the order.
 std::string digest_of(const Context& context, const std::vector<Step>& steps) {
-  std::set<std::string> lines{context.deployment.text, context.local.revocation_lists};
-  for (const Process& process : context.deployment.processes)
-    for (const auto& [path, content] : process.files)
-      lines.insert(fmt::format("{} {} {}", process.name, path, content));
+  std::set<std::string> lines;
   for (const auto& [archive, sha256] : context.local.archives) lines.insert(archive + sha256);
-  for (const auto& [organisation, requests] : context.local.requests)
-    for (const admin::NodeRequest& request : requests)
-      for (const admin::RequestedGroup& group : request.groups)
-        lines.insert(request.authority + request.address + to_hex(group.node) + to_hex(group.governor));
-  if (context.local.invitation) lines.insert(admin::to_text(*context.local.invitation));
   for (const Step& step : steps)
     lines.insert(fmt::format("{} {} {} {} {}", step.action == Action::vote ? "" : step.host + step.process,
                              step.summary, step.text, encode(step.install), fmt::join(step.proposal, " ")));
-  return content_digest(fmt::format("{}", fmt::join(lines, "\n"))).substr(0, 16);
+  return digest_with_inputs(context, std::move(lines));
 }
 
 }  // namespace

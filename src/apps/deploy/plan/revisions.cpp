@@ -18,19 +18,10 @@ constexpr std::string_view kRevisionTag = "revision ";
 constexpr std::size_t kRevisionIdSize = 16;
 
 std::string directory_digest(const Context& context) {
-  const LocalState& local = context.local;
-  std::set<std::string> lines{context.deployment.text, local.revocation_lists};
-  for (const Process& process : context.deployment.processes)
-    for (const auto& [path, content] : process.files)
-      lines.insert(fmt::format("{} {} {}", process.name, path, content));
-  for (const auto& [directory, certificate] : local.authorities) lines.insert(directory + certificate);
-  for (const auto& [directory, site] : local.sites) lines.insert(directory + site.revocation_lists);
-  for (const auto& [organisation, requests] : local.requests)
-    for (const admin::NodeRequest& request : requests)
-      for (const admin::RequestedGroup& group : request.groups)
-        lines.insert(request.authority + request.address + to_hex(group.node) + to_hex(group.governor));
-  if (local.invitation) lines.insert(admin::to_text(*local.invitation));
-  return content_digest(fmt::format("{}", fmt::join(lines, "\n"))).substr(0, kRevisionIdSize);
+  std::set<std::string> lines;
+  for (const auto& [directory, certificate] : context.local.authorities) lines.insert(directory + certificate);
+  for (const auto& [directory, site] : context.local.sites) lines.insert(directory + site.revocation_lists);
+  return digest_with_inputs(context, std::move(lines));
 }
 
 // A damaged revision gets an ID too, so that it can be superseded.
@@ -41,6 +32,21 @@ std::string revision_id(const std::string& revision) {
 }
 
 }  // namespace
+
+std::string digest_with_inputs(const Context& context, std::set<std::string> lines) {
+  const LocalState& local = context.local;
+  lines.insert(context.deployment.text);
+  lines.insert(local.revocation_lists);
+  for (const Process& process : context.deployment.processes)
+    for (const auto& [path, content] : process.files)
+      lines.insert(fmt::format("{} {} {}", process.name, path, content));
+  for (const auto& [organisation, requests] : local.requests)
+    for (const admin::NodeRequest& request : requests)
+      for (const admin::RequestedGroup& group : request.groups)
+        lines.insert(request.authority + request.address + to_hex(group.node) + to_hex(group.governor));
+  if (local.invitation) lines.insert(admin::to_text(*local.invitation));
+  return content_digest(fmt::format("{}", fmt::join(lines, "\n"))).substr(0, kRevisionIdSize);
+}
 
 void check_revisions(const Context& context, Plan& plan) {
   const std::vector<std::string>& history = context.local.history;

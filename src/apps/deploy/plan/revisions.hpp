@@ -12,6 +12,9 @@
 
 namespace hanse::deploy {
 
+// Returns a short digest of `lines`, deploy.ini and its files, the revocation lists, the requests and the invitation.
+std::string digest_with_inputs(const Context& context, std::set<std::string> lines);
+
 // Sets Plan::revision, and adds an error for each unknown revision that differs from the directory's contents.
 void check_revisions(const Context& context, Plan& plan);
 
