@@ -5,7 +5,6 @@
 #include <filesystem>
 
 #include "base/hex.hpp"
-#include "node/failover/mark.hpp"
 #include "node/folder/closed_group.hpp"
 #include "node/folder/encrypted_node.hpp"
 #include "node/folder/group_status.hpp"
@@ -13,6 +12,7 @@
 #include "node/folder/open_store.hpp"
 #include "node/folder/paths.hpp"
 #include "node/folder/pending_operation.hpp"
+#include "node/folder/promotion.hpp"
 #include "node/folder/store_directory.hpp"
 #include "os/files.hpp"
 #include "storage/kv/store_encryption.hpp"
@@ -57,12 +57,6 @@ Result<void> check_named_group(ConfigFile& facts, const std::string& from, const
   return {};
 }
 
-// The pair's database has changed since the backup, and the restored one must not be taken for it.
-Result<void> erase_pair_mark(const std::string& folder) {
-  const auto store = TRY(kv::open_rocksdb(folder));
-  return failover::erase_mark(*store);
-}
-
 // Returns nothing if no other member is known. The startup check then waits for unknown ones.
 std::optional<ordering::RestoredBackup> barrier_for(const ledger::LedgerView& view, const StorePlace& place,
                                                     const RestoreOptions& options) {
@@ -102,7 +96,7 @@ Result<void> copy_from_backup(const fs::path& source, const NodeConfig& config, 
     });
   TRY(copy_files(source, place.folder, on_progress));
   if (is_encrypted(config)) TRY(kv::encrypt_store(place.folder, on_progress));  // the backup may predate encryption
-  return erase_pair_mark(place.folder);
+  return forget_pair_history(place.folder);
 }
 
 Result<BackedUpGroup> fill_store(ConfigFile& facts, const fs::path& from, const NodeConfig& config,
