@@ -2,6 +2,8 @@
 // Copyright the Hanse authors
 #include "apps/migration/handover/check.hpp"
 
+#include <algorithm>
+
 #include "apps/migration/handover/findings.hpp"
 #include "apps/migration/handover/manifest.hpp"
 
@@ -9,14 +11,6 @@ namespace hanse::handover {
 namespace {
 
 void add_findings(Findings& all, const Findings& more) { all.insert(all.end(), more.begin(), more.end()); }
-
-Findings sorted_by_severity(const Findings& findings) {
-  Findings sorted;
-  for (const Severity severity : {Severity::blocker, Severity::warning, Severity::unchecked})
-    for (const Finding& finding : findings)
-      if (finding.severity == severity) sorted.push_back(finding);
-  return sorted;
-}
 
 GroupConfig default_group_config() {
   GroupConfig config{.features = Features::newest()};
@@ -58,7 +52,7 @@ Result<CheckReport> check_chain(const replay::Migration& migration, const CheckO
     findings.push_back({Severity::warning, "empty_accounts",
                         fmt::format("{} account(s) without balance, nonce or code will be dropped (EIP-161)", count),
                         "none is needed: they read as zero either way, and the manifest records their number"});
-  findings = sorted_by_severity(findings);
+  std::ranges::stable_sort(findings, {}, &Finding::severity);
   return report;
 }
 
