@@ -2,15 +2,16 @@
 // Copyright the Hanse authors
 #include "server/process/file_comparison.hpp"
 
+#include <algorithm>
 #include <filesystem>
 #include <map>
-#include <ranges>
 
 #include "access/auth/policy/policy_file.hpp"
 #include "access/rpc/facades.hpp"
 #include "base/config_file.hpp"
 #include "base/hex.hpp"
 #include "base/name_list.hpp"
+#include "base/split.hpp"
 #include "base/text_encoding.hpp"
 #include "crypto/suite.hpp"
 #include "crypto/x509/x509_revocation.hpp"
@@ -78,9 +79,7 @@ std::string certificate_fingerprint(const NodeConfig& config, const std::string&
 std::string revocations_fingerprint(const std::string& bundle) {
   const std::string text = bundle.empty() ? "" : read_text_file(net::revocation_file(bundle)).value_or("");
   if (text.empty()) return "";
-  const std::string current = x509::merge_revocation_lists(text, "").value_or(text);
-  std::vector<std::string> lines;
-  for (const auto line : std::views::split(current, '\n')) lines.emplace_back(line.begin(), line.end());
+  std::vector<std::string> lines = split(x509::merge_revocation_lists(text, "").value_or(text), '\n');
   std::ranges::sort(lines);
   return digest_of_text(fmt::format("{}", fmt::join(lines, "")));
 }

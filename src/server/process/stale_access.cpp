@@ -4,9 +4,9 @@
 
 #include <algorithm>
 #include <filesystem>
-#include <ranges>
 
 #include "base/name_list.hpp"
+#include "base/split.hpp"
 #include "base/text_encoding.hpp"
 #include "os/files.hpp"
 
@@ -28,11 +28,9 @@ std::map<std::string, std::string> read_stale_access(const std::string& folder) 
   if (is_known_to_be_absent(path)) return {};
   std::map<std::string, std::string> digests;
   const std::string text = read_small_file(path).value_or("");
-  for (const auto part : std::views::split(text, '\n')) {
-    const std::string line(part.begin(), part.end());
+  for (const std::string& line : split(text, '\n'))
     if (const std::size_t space = line.find(' '); space != std::string::npos)
       digests[printable(line.substr(space + 1))] = line.substr(0, space);
-  }
   if (digests.empty() || !text.ends_with('\n')) digests[kDamagedRecord] = "?";
   return digests;
 }
