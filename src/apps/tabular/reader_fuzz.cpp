@@ -28,17 +28,22 @@ Result<std::size_t> check_pass(Reader& reader) {
   return size;
 }
 
+void check_two_passes(const std::string& path, const ReadOptions& options) {
+  const auto reader = open_reader(path, options);
+  if (!reader) return;
+  const std::size_t size = check_pass(**reader).value_or(SIZE_MAX);
+  (*reader)->rewind().value();
+  CHECK(check_pass(**reader).value_or(SIZE_MAX) == size);
+}
+
 void check_reader(std::string_view content) {
   static const TemporaryFolder directory("tabular-fuzz");
   const std::string path = directory.path() / "file";
   // A mutated archive fails its checksum, so sheet XML is packed here.
   if (content.starts_with("<sheetData>")) save_zip(path, make_test_workbook(content));
   else std::ofstream(path, std::ios::binary) << content;
-  const auto reader = open_reader(path);
-  if (!reader) return;
-  const std::size_t size = check_pass(**reader).value_or(SIZE_MAX);
-  (*reader)->rewind().value();
-  CHECK(check_pass(**reader).value_or(SIZE_MAX) == size);
+  check_two_passes(path, {});
+  check_two_passes(path, {.widths = {1, 3, 8}});  // Fixed-width text is never detected.
 }
 
 void check_csv_round_trip(std::string_view text) {

@@ -3,6 +3,7 @@
 // The first byte cuts the rest in two: what a parser makes of bytes must not depend on how they arrive.
 #include "base/fuzz_target.hpp"
 #include "net/http/http_parse.hpp"
+#include "net/http/origin_policy.hpp"
 
 namespace hanse::net {
 namespace {
@@ -19,6 +20,17 @@ std::string text_of(const HttpResponse& response) {
   std::string text = std::to_string(response.status) + ' ' + response.content_type + '\n';
   for (const HttpField& field : response.fields) text += field.name + ": " + field.value + '\n';
   return text + response.body;
+}
+
+// Listing more origins and hosts rejects no further request, and a rejection is one line.
+void check_origin_policy(const HttpRequest& request) {
+  OriginPolicy policy = OriginPolicy::local_only();
+  const auto local = check_request(policy, request);
+  CHECK(local || !local.error().text.contains('\n'));
+  CHECK(cors_fields(policy, request.field("Origin")).empty());
+  policy.origins->emplace_back("https://*.example.com");
+  policy.hosts->emplace_back("*.example.com");
+  CHECK(check_request(policy, request) || !local);
 }
 
 struct Read {
@@ -48,6 +60,7 @@ Read read_in_two(std::string_view bytes, std::size_t cut) {
       expects = false;
       const auto message = parser.take();
       CHECK(message.body.size() <= kLimits.body_bytes_max);
+      if constexpr (std::same_as<Parser, HttpRequestParser>) check_origin_policy(message);
       read.messages += text_of(message) + '|';
     }
   }
