@@ -1,7 +1,7 @@
 // SPDX-License-Identifier: Apache-2.0
 // Copyright the Hanse authors
-// Checks the TiKV cluster of a node. A running node does not notice an outage while it is idle, so this applies to it
-// too.
+// Checks the TiKV cluster of a node. A running node that is idle needs some seconds to notice an outage, so this
+// applies to it too.
 #include <algorithm>
 
 #include "admin/doctor/doctor.hpp"

@@ -38,7 +38,7 @@ bool is_apart(BytesView key) {
 void TikvStore::run() {
   pthread_setname_np(pthread_self(), "tikv-flush");
   while (wait_for_work()) {
-    Result<void> done = away() ? check_marks() : Result<void>();
+    Result<void> done = away() || flushed_ == sequence_ ? check_marks() : Result<void>();  // Or else flush() does.
     if (done) done = flush();
     if (done) done = trim_journal();
     if (done) done = sweep();
@@ -54,8 +54,9 @@ void TikvStore::run() {
 
 bool TikvStore::wait_for_work() {
   std::unique_lock lock(shared_->mutex);
-  shared_->changed.wait(lock, [&] { return shared_->stopped || shared_->failure || shared_->settled < sequence_; });
-  if (flushed_ == replicated_ && !shared_->failure)
+  const bool has_work = shared_->changed.wait_for(
+      lock, tuning_.idle_check, [&] { return shared_->stopped || shared_->failure || shared_->settled < sequence_; });
+  if (has_work && flushed_ == replicated_ && !shared_->failure)
     shared_->changed.wait_for(lock, tuning_.flush_interval, [&] { return shared_->stopped || shared_->hurried; });
   return !shared_->stopped && !shared_->broken;
 }

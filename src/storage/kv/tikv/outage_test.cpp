@@ -182,6 +182,21 @@ TEST_F(Outage, AClusterThatLostItsRowsIsNoticed) {
   EXPECT_TRUE(store->broken());
 }
 
+TEST_F(Outage, AnIdleDatabaseNoticesAnOutageItsEndAndALossOfData) {
+  Tuning tuning = kOnDemand;
+  tuning.idle_check = std::chrono::milliseconds(20);
+  const auto store = opened(try_open(cluster_.address(), disk_, tuning));
+  ASSERT_TRUE(write_row(*store, "a", "1"));
+  ASSERT_TRUE(flushes(*store));
+  cluster_.kill();
+  ASSERT_TRUE(eventually([&] { return store->away().has_value(); }));
+  cluster_.start(on_disk());
+  ASSERT_TRUE(eventually([&] { return !store->away(); }));
+  EXPECT_FALSE(store->broken());
+  cluster_.start({});
+  EXPECT_TRUE(eventually([&] { return store->broken().has_value(); }));
+}
+
 TEST_F(Outage, TlsNeedsTheClustersAuthority) {
   const auto with_files = [&](const std::string& name) {
     const auto folder = folder_.path() / name;

@@ -10,7 +10,10 @@
 namespace hanse::kv::tikv {
 
 // It flushes when it is settled and not by itself, and each flush is followed by a whole round of the sweep.
-constexpr Tuning kOnDemand{.flush_interval = std::chrono::hours(1), .grace = {}, .swept_per_written = 1u << 24};
+constexpr Tuning kOnDemand{.flush_interval = std::chrono::hours(1),
+                           .idle_check = std::chrono::hours(1),
+                           .grace = {},
+                           .swept_per_written = 1u << 24};
 
 // Settles what is below after each sync and each `period`th write; 0: never, not even when it is asked to.
 class SettlingStore final : public KvStore {

@@ -36,6 +36,7 @@ namespace hanse::kv::tikv {
 
 struct Tuning {
   std::chrono::milliseconds flush_interval{100};
+  std::chrono::milliseconds idle_check{10'000};  // How often a database without writes checks the cluster.
   std::chrono::milliseconds lease{2'000}, grace{10'000};
   std::size_t swept_per_written = 2;  // versions; the dead ones then stay fewer than the live ones
   std::chrono::milliseconds hold_expiry = kHoldExpiry;
