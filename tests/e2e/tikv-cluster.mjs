@@ -4,7 +4,7 @@
 // The scenarios of `tikv` on a real TiKV cluster, and its disk use under overwrites.
 //   --pd-server FILE --tikv-server FILE (or HANSE_PD_SERVER and HANSE_TIKV_SERVER): start three PD members and three stores
 //   --tikv HOST:PORT: use a running cluster instead, without injecting faults; some keys stay in it
-//   --stages faults,move,alone,members,space   --keyspace DEFAULT: use API V2   --outage-ms 25000   --minutes 5
+//   --stages faults,move,alone,members,removal,space   --keyspace DEFAULT: use API V2   --outage-ms 25000   --minutes 5
 import { spawn } from 'node:child_process';
 import { once } from 'node:events';
 import { mkdtempSync, rmSync } from 'node:fs';
@@ -36,9 +36,9 @@ async function space(directory) {
 
 if (option('tikv', '')) {
   skip('faults and space', 'they need servers that this test may start and kill');
-  await runStages('move,alone,members', () => ({ address: option('tikv', '') }));
+  await runStages('move,alone,members,removal', () => ({ address: option('tikv', '') }));
 } else if (realPrograms.pd && realPrograms.tikv) {
-  const stages = option('stages', 'faults,move,alone,members,space');
+  const stages = option('stages', 'faults,move,alone,members,removal,space');
   await runStages(stages, directory => RealCluster.start(directory));
   const directory = mkdtempSync(join(tmpdir(), 'hanse-'));
   if (stages.split(',').includes('space')) await scenario('tikv, space', () => space(directory));

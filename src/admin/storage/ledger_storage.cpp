@@ -5,6 +5,8 @@
 #include <filesystem>
 
 #include "admin/process/node_pair.hpp"
+#include "base/parse_int.hpp"
+#include "base/text_encoding.hpp"
 #include "node/folder/closed_group.hpp"
 #include "node/folder/group_status.hpp"
 #include "node/folder/ledger_copy.hpp"
@@ -60,27 +62,68 @@ Result<std::string> prefix_in_use(const node::NodeConfig& config, const node::Gr
   return kv::tikv_prefix(*journal);
 }
 
-// Names the database in TiKV from which the group's ledger was moved to RocksDB.
-std::string former_prefix_file(const node::GroupFolder& group) {
+// Returns "PREFIX BATCH": the journal's database in TiKV, and the last batch that this directory has written to it.
+Result<std::string> journal_position(const node::GroupFolder& group) {
+  const auto journal = TRY(kv::open_rocksdb(group.data_folder));
+  const std::string prefix = TRY(kv::tikv_prefix(*journal));
+  const std::uint64_t batch = TRY(kv::tikv_last_batch(*journal));
+  return fmt::format("{} {}", prefix, batch);
+}
+
+// Has the journal's position at the time when the group's ledger was moved to RocksDB.
+std::string former_position_file(const node::GroupFolder& group) {
   return node::folder_of(group) + "/former-tikv-prefix";
 }
 
-Result<void> record_former_prefixes(const node::NodeConfig& config) {
+Result<void> record_former_positions(const node::NodeConfig& config) {
   for (const node::GroupFolder& group : config.groups) {
     if (node::is_given_up(group.data_folder)) continue;
-    const std::string prefix = TRY(prefix_in_use(config, group));
-    TRY(write_small_file(former_prefix_file(group), prefix, kPublicMode));
+    const std::string position = TRY(journal_position(group));
+    TRY(write_small_file(former_position_file(group), position, kPublicMode));
   }
   return {};
 }
 
 // A copy of a node's directory has the same keys, so the cluster's newest database may belong to the running original.
-Result<void> check_was_moved_from(const node::GroupFolder& group, const kv::TikvDatabase& database) {
-  if (read_small_file(former_prefix_file(group)) == database.prefix) return {};
+// It may be deleted only if it has nothing that this directory did not write.
+Result<void> check_has_no_other_writer(const node::NodeConfig& config, const node::GroupFolder& group,
+                                       const kv::TikvCluster& cluster, const std::string& prefix) {
+  const std::string file = former_position_file(group);
+  const bool is_on_tikv = config.storage == node::StorageEngine::tikv;
+  const std::string record = is_on_tikv ? TRY(journal_position(group)) : read_small_file(file).value_or("");
+  const std::string_view position = trimmed(record);
+  const std::uint64_t announced = TRY(kv::tikv_announced_batch(cluster, prefix));
+  if (position == prefix)
+    return fail(Code::refused,
+                "cannot prune: an earlier version moved group {}, and did not record its last write to TiKV. If no "
+                "node uses the ledger under {}, replace the content of {} with `{} {}`",
+                group.id, prefix, file, prefix, announced);
+  const auto batch =
+      position.starts_with(prefix + " ") ? parse_int<std::uint64_t>(position.substr(prefix.size() + 1)) : std::nullopt;
+  if (batch && *batch >= announced) return {};
   return fail(Code::refused,
-              "cannot prune: the ledger of group {} under {} may be in use, because this directory has no record of "
-              "moving off it; check that you specified the node's current directory and not a copy",
-              group.id, database.prefix);
+              "cannot prune: the ledger of group {} under {} may be in use, because it has writes that did not come "
+              "from this directory; check that you specified the node's current directory and not a copy",
+              group.id, prefix);
+}
+
+// Deletes the group's databases in TiKV. The current one is kept while the group still needs it.
+Result<std::vector<std::string>> prune_group(const node::NodeConfig& config, const node::GroupFolder& group,
+                                             const kv::TikvCluster& cluster) {
+  const auto owner = TRY(tikv_owner_of(group));
+  auto databases = TRY(kv::tikv_databases(cluster, owner));
+  if (databases.empty()) return {};
+  const std::string in_use = TRY(prefix_in_use(config, group));
+  if (config.storage == node::StorageEngine::tikv && group.status != node::GroupStatus::removed)
+    std::erase_if(databases, [&](const kv::TikvDatabase& one) { return one.is_current || one.prefix == in_use; });
+  for (const kv::TikvDatabase& database : databases)
+    if (database.is_current) TRY(check_has_no_other_writer(config, group, cluster, database.prefix));
+  std::vector<std::string> deleted;
+  for (const kv::TikvDatabase& database : databases) {
+    TRY(kv::delete_tikv_database(cluster, owner, database.prefix));
+    deleted.push_back(database.prefix);
+  }
+  return deleted;
 }
 
 // A rebuild makes the other member's journal unusable.
@@ -153,7 +196,7 @@ Result<node::MoveReport> move_storage(const std::string& node_folder, std::optio
   if (to)
     for (std::string* file : {&to->ca_file, &to->cert_file, &to->key_file})
       if (std::error_code ignored; !file->empty()) *file = std::filesystem::absolute(*file, ignored).lexically_normal();
-  if (!to && config.storage == node::StorageEngine::tikv) TRY(record_former_prefixes(config));
+  if (!to && config.storage == node::StorageEngine::tikv) TRY(record_former_positions(config));
   return node::move_ledgers(config, to, on_progress);
 }
 
@@ -172,7 +215,8 @@ Result<node::BackedUpGroups> rebuild_journals(const std::string& node_folder, co
 }
 
 Result<std::vector<std::string>> prune_storage(const std::string& node_folder,
-                                               const std::optional<node::TikvSettings>& cluster) {
+                                               const std::optional<node::TikvSettings>& cluster,
+                                               const std::string& removed_group) {
   TRY(load_stored_node(node_folder));
   const auto current = TRY(current_member(node_folder));
   const auto locks = TRY(lock_pair(node_folder));
@@ -183,19 +227,16 @@ Result<std::vector<std::string>> prune_storage(const std::string& node_folder,
                 is_on_tikv ? "this node's cluster is set in config.ini; remove the --tikv options"
                            : "this node does not use TiKV; name its former cluster with --tikv");
   const kv::TikvCluster target = node::cluster_of(cluster.value_or(config.tikv));
+  if (!removed_group.empty()) {
+    const node::GroupFolder* group = node::find_group(config, removed_group);
+    if (group != nullptr && group->status == node::GroupStatus::removed) return prune_group(config, *group, target);
+    return fail(Code::refused, "{} has no removed group {}; see `hanse group list`", node_folder, removed_group);
+  }
   std::vector<std::string> deleted;
   for (const node::GroupFolder& group : config.groups) {
     if (group.status == node::GroupStatus::removed) continue;
-    const auto owner = TRY(tikv_owner_of(group));
-    const auto databases = TRY(kv::tikv_databases(target, owner));
-    const auto in_use = TRY(databases.empty() ? std::string() : prefix_in_use(config, group));
-    for (const kv::TikvDatabase& database : databases)
-      if (!is_on_tikv && database.is_current) TRY(check_was_moved_from(group, database));
-    for (const kv::TikvDatabase& database : databases) {
-      if (database.prefix == in_use || (is_on_tikv && database.is_current)) continue;
-      TRY(kv::delete_tikv_database(target, owner, database.prefix));
-      deleted.push_back(database.prefix);
-    }
+    const auto prefixes = TRY(prune_group(config, group, target));
+    deleted.insert(deleted.end(), prefixes.begin(), prefixes.end());
   }
   return deleted;
 }

@@ -43,8 +43,10 @@ Result<node::BackedUpGroups> rebuild_journals(const std::string& node_folder, co
                                               bool is_other_stopped);
 
 // Deletes the stopped node's databases in TiKV that it no longer uses, and returns their prefixes. A node that has
-// moved to RocksDB needs `cluster`, and all its databases there are deleted.
+// moved to RocksDB needs `cluster`, and all its databases there are deleted. With `removed_group`, this instead deletes
+// all databases of that group. Fails with refused if another directory has written to a ledger that would be deleted.
 Result<std::vector<std::string>> prune_storage(const std::string& node_folder,
-                                               const std::optional<node::TikvSettings>& cluster);
+                                               const std::optional<node::TikvSettings>& cluster,
+                                               const std::string& removed_group = {});
 
 }  // namespace hanse::admin

@@ -13,7 +13,7 @@ namespace hanse::cli {
 namespace {
 
 struct StorageOptions {
-  std::string node, engine;
+  std::string node, engine, removed_group;
   node::TikvSettings tikv;
   node::RestoreOptions restore;
   bool is_other_stopped = false;
@@ -208,9 +208,12 @@ void add_storage(Commands& commands) {
   Command& prune = commands.add(
       storage, "prune", "delete a stopped node's unused data from TiKV, after a restore or a move to RocksDB",
       "hanse storage prune /tmp/chain/node0", [options](Format) {
-        return render_with(render_pruned, admin::prune_storage(options->node, options->cluster()));
+        return render_with(render_pruned,
+                           admin::prune_storage(options->node, options->cluster(), options->removed_group));
       });
   prune.add_option("DIR", options->node, "directory of a stopped node")->required();
+  prune.add_option("--removed-group", options->removed_group,
+                   "instead, permanently delete the ledger of this group, after `hanse group remove`");
   add_cluster_options(prune, options->tikv);
 }
 

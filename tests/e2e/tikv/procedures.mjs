@@ -45,6 +45,9 @@ export async function move(chain, cluster) {
   const there = await moveToTikv(chain, folder, cluster);
   expectOutput(/may be in use/, 'storage', 'prune', oldCopy, ...clusterOptions(cluster));
   for (const directory of there.leftovers) rmSync(directory, { recursive: true });
+  const laterCopy = join(chain.dir, '../later-copy');
+  cpSync(folder, laterCopy, { recursive: true });
+  await chain.jsonLater('storage', 'move', laterCopy, '--to', 'rocksdb');
   await start(chain);
   await expectAnswers(url, top, answers);
 
@@ -53,9 +56,14 @@ export async function move(chain, cluster) {
   top = await heightAt(url);
   answers = await answersOf(url, top);
   await stop(chain);
+  expectOutput(/may be in use/, 'storage', 'prune', laterCopy, ...clusterOptions(cluster));
   rmSync(journalOf(folder), { recursive: true });
   await chain.jsonLater('restore', join(chain.dir, '../backup'), folder, '--replace-tikv');
   const back = await chain.jsonLater('storage', 'move', folder, '--to', 'rocksdb');
+  // Earlier releases recorded only the prefix. The error says what to add.
+  const record = join(folder, 'groups/group0/former-tikv-prefix');
+  editFile(record, text => text.split(' ')[0]);
+  writeFileSync(record, `${/with `(.*)`/.exec(said('storage', 'prune', folder, ...clusterOptions(cluster)))[1]}\r\n`);
   const { deleted } = await chain.jsonLater('storage', 'prune', folder, ...clusterOptions(cluster));
   assert(deleted.length === 2, `pruning deleted ${deleted}`);
   await start(chain);
@@ -183,6 +191,30 @@ export async function members(chain, cluster) {
   assert((await databasesOf(chain, folder)).length === 1, 'unused databases are left');
   await chain.jsonLater('storage', 'verify', folder);
   console.log('members on TiKV recovered from lost journals and a lost quorum, and joined by snapshot');
+}
+
+export async function removal(chain, cluster) {
+  const folder = nodeFolder(chain, 0), copy = join(chain.dir, '../copy'), pruneTrade = ['--removed-group', 'trade'];
+  await moveToTikv(chain, folder, cluster);
+  chain.start();
+  await chain.jsonLater('group', 'new', chain.dir, 'trade', '--no-proposal', '--web3');
+  await stop(chain);
+  cpSync(folder, copy, { recursive: true });
+  expectOutput(/no removed group trade/, 'storage', 'prune', folder, ...pruneTrade);
+  await start(chain);
+  const url = `${chain.web3(0)}/groups/trade`, fields = { chainId: await rpc(url, 'eth_chainId'), to: accounts[9].address, gasLimit: 21_000 };
+  const hash = await rpc(url, 'eth_sendRawTransaction', await accounts[8].signTransaction(fields));
+  await until('a receipt', 120_000, () => rpc(url, 'eth_getTransactionReceipt', hash));
+  await stop(chain);
+  for (const one of [copy, folder]) await chain.jsonLater('group', 'remove', one, 'trade', '--force');
+  expectOutput(/may be in use/, 'storage', 'prune', copy, ...pruneTrade);
+  const prune = async (...args) => (await chain.jsonLater('storage', 'prune', folder, ...args)).deleted.length;
+  const counts = [await prune(), await prune(...pruneTrade), await prune(...pruneTrade)];
+  assert(counts.join() === '0,1,0', `pruning deleted ${counts} databases`);
+  await start(chain);
+  await pay(chain.web3(0));
+  await chain.jsonLater('storage', 'verify', folder);
+  console.log("a removed group's ledger is deleted only on request, and never from a copy of the node");
 }
 
 // Only the mock can be slow or full on demand.

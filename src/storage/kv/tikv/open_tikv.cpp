@@ -182,4 +182,9 @@ Result<std::string> tikv_prefix(const KvStore& journal) {
   return tikv::prefix_of(identity->id);
 }
 
+Result<std::uint64_t> tikv_last_batch(const KvStore& journal) {
+  const auto recovered = TRY(tikv::of_journal(tikv::read_batches(*journal.snapshot())));
+  return recovered.progress.flushed + recovered.batches.size();
+}
+
 }  // namespace hanse::kv

@@ -51,5 +51,7 @@ Result<void> erase_tikv_ranges(const TikvCluster& cluster, std::unique_ptr<KvSto
 
 // Returns the prefix of the database's keys in the cluster. Fails with not_found if the journal is empty.
 Result<std::string> tikv_prefix(const KvStore& journal);
+// Returns the sequence number of the journal's last batch, whether or not that has been flushed.
+Result<std::uint64_t> tikv_last_batch(const KvStore& journal);
 
 }  // namespace hanse::kv

@@ -29,6 +29,11 @@ Result<std::vector<TikvDatabase>> tikv_databases(const TikvCluster& cluster, con
   return databases;
 }
 
+Result<std::uint64_t> tikv_announced_batch(const TikvCluster& cluster, const std::string& prefix) {
+  const auto client = TRY(tikv::Client::make(cluster, prefix));
+  return TRY(tikv::read_marks(client)).announced;
+}
+
 // The entry is first demoted, so that a partly deleted database is never recovered, but can be deleted again.
 Result<void> delete_tikv_database(const TikvCluster& cluster, const std::string& owner, const std::string& prefix) {
   const auto catalog = TRY(tikv::Catalog::open(cluster, owner));

@@ -23,6 +23,8 @@ struct TikvDatabase {
   bool is_current = false;  // Otherwise it was replaced, or an interrupted command left it.
 };
 Result<std::vector<TikvDatabase>> tikv_databases(const TikvCluster& cluster, const std::string& owner);
+// Returns the sequence number of the last batch that any process has started to flush to the database.
+Result<std::uint64_t> tikv_announced_batch(const TikvCluster& cluster, const std::string& prefix);
 // Deletes all keys of one of the owner's databases. Fails with not_found if the owner has none with that prefix.
 Result<void> delete_tikv_database(const TikvCluster& cluster, const std::string& owner, const std::string& prefix);
 
