@@ -290,21 +290,20 @@ INSTANTIATE_TEST_SUITE_P(Workloads, Crash,
 
 TEST_P(Crash, LosesNothingThatWasSyncedAndKeepsNothingHalf) { run_all(3); }
 
-// One workload for each cipher, unless tests/e2e/encryption.mjs asks for all.
-bool takes_every_workload() { return std::getenv("HANSE_EVERY_WORKLOAD") != nullptr; }
+// Each cipher is tested at every boundary of one workload, and at a sample of the others' boundaries, unless
+// tests/e2e/encryption.mjs asks for all.
+std::uint64_t sampling_period(bool is_main_workload) {
+  return is_main_workload || std::getenv("HANSE_EVERY_WORKLOAD") != nullptr ? 6 : 31;
+}
 
 TEST_P(Crash, NorWithAes) {
-  if (!takes_every_workload() && GetParam() != logs_that_follow_one_another)
-    GTEST_SKIP() << "too slow to run by default; ./dev accept encryption runs this workload";
   cipher_ = encryption::Cipher::aes;
-  run_all(6);
+  run_all(sampling_period(GetParam() == logs_that_follow_one_another));
 }
 
 TEST_P(Crash, NorWithSm4) {
-  if (!takes_every_workload() && GetParam() != consensus_log_only)
-    GTEST_SKIP() << "too slow to run by default; ./dev accept encryption runs this workload";
   cipher_ = encryption::Cipher::sm4;
-  run_all(6);
+  run_all(sampling_period(GetParam() == consensus_log_only));
 }
 
 }  // namespace
