@@ -6,6 +6,8 @@
 //   --stages basics,faults   default: all but the long ones
 //   --skip faults            leave these stages out
 //   --sinks sqlite,kafka     default: sqlite, postgres, mariadb, kafka, parquet, csv and webhook
+//   --mysql                  the sink mariadb runs MySQL's server instead
+//   --kafka-scram            the sink kafka connects with TLS and SCRAM, through a newer librdkafka
 import { readdirSync } from 'node:fs';
 import { Context, kSinkNames } from './export/context.mjs';
 import { assert, option, selectStages } from './harness/chain.mjs';

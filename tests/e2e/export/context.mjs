@@ -60,11 +60,11 @@ export class Export {
 
   write(name, text) { writeFileSync(join(this.directory, name), text); }
   rows(table) { return this.server.rows(this.id, table); }
-  start(...args) { return new HanseProcess(['export', 'run', ...args], this.directory); }
+  start(...args) { return new HanseProcess(['export', 'run', ...args], this.directory, this.server?.env); }
 
   // Runs `hanse export ARGS` and resolves to { status, stdout, stderr }. Kills the command after ten minutes.
   command(...args) {
-    const command = new HanseProcess(['export', ...args], this.directory);
+    const command = new HanseProcess(['export', ...args], this.directory, this.server?.env);
     const timer = setTimeout(() => command.stop('SIGKILL'), 600_000);
     return command.exited.finally(() => clearTimeout(timer));
   }

@@ -3,11 +3,12 @@
 // Runs one Kafka broker in KRaft mode, and reads topics with kcat.
 import { execFile, spawn } from 'node:child_process';
 import { once } from 'node:events';
-import { existsSync, mkdirSync, writeFileSync } from 'node:fs';
+import { existsSync, readFileSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { promisify } from 'node:util';
 import { assert, freePorts, root, until } from '../harness/chain.mjs';
 import { parseAsText } from './json-rows.mjs';
+import { condaPrefix, createCredentials, sinkLines } from './sql-server.mjs';
 
 const run = promisify(execFile);
 const libraries = join(root, 'build/tools/kafka');
@@ -16,17 +17,23 @@ const java = [
   '-Dorg.slf4j.simpleLogger.defaultLogLevel=warn', '-Dorg.slf4j.simpleLogger.log.kafka.server.KafkaRaftServer=info',
 ];
 
+const logins = listener => `
+listener.name.${listener}.scram-sha-512.sasl.jaas.config=org.apache.kafka.common.security.scram.ScramLoginModule required;
+listener.name.${listener}.plain.sasl.jaas.config=\
+  org.apache.kafka.common.security.plain.PlainLoginModule required user_hanse="test-password";`;
+
 // A restarted broker must wait until its old session expires, so the session is short.
 const brokerProperties = (directory, port) => `
 process.roles=broker,controller
 node.id=1
 log.dirs=${join(directory, 'data')}
-listeners=PLAINTEXT://127.0.0.1:${port},SASL_PLAINTEXT://127.0.0.1:${port + 1},CONTROLLER://127.0.0.1:${port + 2}
-listener.security.protocol.map=PLAINTEXT:PLAINTEXT,SASL_PLAINTEXT:SASL_PLAINTEXT,CONTROLLER:PLAINTEXT
+listeners=PLAINTEXT://127.0.0.1:${port},SASL_PLAINTEXT://127.0.0.1:${port + 1},CONTROLLER://127.0.0.1:${port + 2},SASL_SSL://localhost:${port + 3}
+listener.security.protocol.map=PLAINTEXT:PLAINTEXT,SASL_PLAINTEXT:SASL_PLAINTEXT,CONTROLLER:PLAINTEXT,SASL_SSL:SASL_SSL
+ssl.keystore.type=PEM
+ssl.keystore.location=${join(directory, 'keystore.pem')}
 sasl.enabled.mechanisms=PLAIN,SCRAM-SHA-512
-listener.name.sasl_plaintext.scram-sha-512.sasl.jaas.config=org.apache.kafka.common.security.scram.ScramLoginModule required;
-listener.name.sasl_plaintext.plain.sasl.jaas.config=\
-  org.apache.kafka.common.security.plain.PlainLoginModule required user_hanse="test-password";
+${logins('sasl_plaintext')}
+${logins('sasl_ssl')}
 controller.listener.names=CONTROLLER
 controller.quorum.voters=1@127.0.0.1:${port + 2}
 broker.heartbeat.interval.ms=500
@@ -43,8 +50,9 @@ transaction.abort.timed.out.transaction.cleanup.interval.ms=500
 
 export async function start(directory) {
   assert(existsSync(libraries), 'Kafka is not installed; run ./dev setup test');
-  mkdirSync(directory, { recursive: true });
-  const port = await freePorts(19100, 3);
+  const { certificate, key } = await createCredentials(directory);
+  writeFileSync(join(directory, 'keystore.pem'), readFileSync(key, 'utf8') + readFileSync(certificate, 'utf8'));
+  const port = await freePorts(19100, 4);
   const brokers = `127.0.0.1:${port}`;
   const config = join(directory, 'server.properties');
   writeFileSync(config, brokerProperties(directory, port));
@@ -85,7 +93,17 @@ export async function start(directory) {
     return current.filter(([, value]) => value !== '').map(([, value]) => parseAsText(value));
   }
 
+  function tlsSink(id, mechanism, { host = 'localhost', ca = certificate } = {}) {
+    const file = join(directory, `${id}.properties`);
+    writeFileSync(file, `sasl.mechanism=${mechanism}\nsasl.username=hanse\nsasl.password=test-password\n`, { mode: 0o600 });
+    return sinkLines({ type: 'kafka', brokers: `${host}:${port + 3}`, topic_prefix: id, properties_file: file,
+      'kafka.security.protocol': 'sasl_ssl', 'kafka.ssl.ca.location': ca, 'kafka.broker.address.family': 'v4' });
+  }
+
   await restart();
-  const sink = async id => `type = kafka\nbrokers = ${brokers}\ntopic_prefix = ${id}`;
-  return { name: 'kafka', brokers, saslBrokers: `127.0.0.1:${port + 1}`, sink, rows, kill, restart, stop: kill };
+  // Kafka 4 rejects SCRAM logins from Debian's librdkafka.
+  const usesScram = process.argv.includes('--kafka-scram');
+  const env = usesScram ? { LD_LIBRARY_PATH: join(condaPrefix(), 'lib') } : {};
+  const sink = async id => usesScram ? tlsSink(id, 'SCRAM-SHA-512') : sinkLines({ type: 'kafka', brokers, topic_prefix: id });
+  return { name: 'kafka', brokers, saslBrokers: `127.0.0.1:${port + 1}`, env, sink, tlsSink, rows, kill, restart, stop: kill };
 }

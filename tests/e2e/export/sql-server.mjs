@@ -22,6 +22,13 @@ export function findPrefix(...programs) {
   return prefix;
 }
 
+// Returns the directory with conda-forge's MySQL and librdkafka.
+export function condaPrefix() {
+  const prefix = join(root, 'build/tools/export-servers');
+  assert(existsSync(join(prefix, 'bin/mysqld')), 'MySQL and librdkafka are missing. Install micromamba, then run: ./dev setup accept export');
+  return prefix;
+}
+
 export async function createCredentials(directory) {
   mkdirSync(directory, { recursive: true });
   const [passwordFile, certificate, key] = ['password', 'server.crt', 'server.key'].map(name => join(directory, name));

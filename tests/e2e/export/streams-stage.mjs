@@ -1,6 +1,6 @@
 // SPDX-License-Identifier: Apache-2.0
 // Copyright the Hanse authors
-// Runs the unit tests of the Kafka sink against a broker, and checks how webhooks treat a receiver's responses.
+// Runs the unit tests of the Kafka sink against a broker, and checks its TLS and how webhooks treat a receiver's responses.
 //   --streams-test PATH   the test program; default: apps_export_streams_test beside hanse
 import { execFile } from 'node:child_process';
 import { existsSync } from 'node:fs';
@@ -8,6 +8,7 @@ import { dirname, join, resolve } from 'node:path';
 import { promisify } from 'node:util';
 import { assert, hanse, option } from '../harness/chain.mjs';
 import { scenario, skip } from '../harness/runner.mjs';
+import { createCredentials } from './sql-server.mjs';
 
 async function testKafka(context) {
   const name = 'the Kafka sink passes its tests on a broker';
@@ -18,12 +19,26 @@ async function testKafka(context) {
   }
   await scenario(name, async () => {
     const kafka = await context.server('kafka');
-    const env = { ...process.env, HANSE_TEST_KAFKA: kafka.brokers, HANSE_TEST_KAFKA_SASL: kafka.saslBrokers };
+    const env = { ...process.env, ...kafka.env, HANSE_TEST_KAFKA: kafka.brokers, HANSE_TEST_KAFKA_SASL: kafka.saslBrokers };
     const { stdout } = await promisify(execFile)(program, ['--gtest_filter=KafkaSinkTest.*'], { env }).catch(cause => {
       throw new Error(`exited with ${cause.code ?? cause.signal}: ${cause.stdout}${cause.stderr}`, { cause });
     });
     assert(/PASSED {2}\] [1-9]/.test(stdout) && !stdout.includes('SKIPPED'), stdout);
   });
+}
+
+async function testKafkaTls(context) {
+  const { source } = await context.startDevChain();
+  const target = await context.newExport('kafka', { source });
+  const { certificate: ca } = await createCredentials(context.makeDirectory('another-ca'));
+  for (const mistake of [{ ca }, { host: '127.0.0.1' }]) {
+    target.configure({ sink: [target.server.tlsSink(target.id, 'PLAIN', mistake), 'timeout_s = 5'] });
+    const { status, stderr } = await target.command('verify');
+    assert(status !== 0 && stderr.includes('certificate verify failed'), `exited with ${status}: ${stderr}`);
+  }
+  target.configure({ sink: target.server.tlsSink(target.id, 'PLAIN') });
+  await target.catchUp();
+  assert((await target.rows('blocks')).length > 0, 'no block was exported');
 }
 
 async function testWebhook(context) {
@@ -39,7 +54,10 @@ async function testWebhook(context) {
 }
 
 export default async function (context) {
-  if (context.sinks.includes('kafka')) await testKafka(context);
+  if (context.sinks.includes('kafka')) {
+    await testKafka(context);
+    await scenario("the Kafka sink checks a broker's CA and host name", () => testKafkaTls(context));
+  }
   if (context.sinks.includes('webhook'))
     await scenario('a webhook keeps its id across retries and stops at HTTP 410', () => testWebhook(context));
 }
