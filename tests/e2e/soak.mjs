@@ -3,14 +3,14 @@
 // Copyright the Hanse authors
 // Four organisations on separate hosts upgrade, enable access control and add a standby, and then run under load and random
 // faults. Needs root for the network namespaces.
-//   --from 1303555   the commit or the binary that creates the network; `none` uses this build and skips the upgrade
+//   --from 88210de   the commit or the binary that creates the network; `none` uses this build and skips the upgrade
 //   --minutes 60     the duration of the random faults
 //   --batch 20       the number of token transfers that are sent together
 //   --seed 1         fixes the choices, but not the timing
 //   --keep           keep the directory after a failure, with the whole transcript
 import assert from 'node:assert/strict';
 import { execFileSync } from 'node:child_process';
-import { existsSync } from 'node:fs';
+import { appendFileSync, existsSync, readdirSync } from 'node:fs';
 import { join, resolve } from 'node:path';
 import { hanse, now, option, root } from './harness/chain.mjs';
 import { requireStrace } from './harness/interrupt.mjs';
@@ -67,15 +67,19 @@ async function runRound(network, procedures, isAllowed) {
   }
 }
 
-// After the first round, bank-a's node is never restarted, so that a leak can accumulate there.
+// After the first round, bank-a's node is never restarted, so that a leak can accumulate there. It takes scheduled backups.
 async function injectFaults(network, signal) {
   await runRound(network, networkProcedures, () => !signal.aborted);
   const [measured] = network.nodes;
+  const backups = network.newPath('backups');
+  appendFileSync(measured.configFile, `\n[backup]\ndirectory = ${backups}\nevery = 5m\nkeep = 2\n`);
   const deadline = now() + option('minutes', 60) * 60_000;
   const [samples] = await runTogether(sampling => sampleResources(measured, sampling), async sampling => {
     const isRunning = () => now() < deadline && !signal.aborted && !sampling.aborted;
     while (isRunning()) await runRound(network, nodeProcedures, target => isRunning() && !target.dir.startsWith(measured.owner.dir));
   });
+  const newest = readdirSync(backups).filter(name => name.endsWith('Z')).sort().at(-1);
+  await network.run('drill', join(backups, newest));
   return samples;
 }
 
@@ -94,7 +98,7 @@ async function soak(network, firstProgram) {
   checkResources(samples);
 }
 
-const firstProgram = findFirstProgram(option('from', '1303555')); // A build needs the machine's own network.
+const firstProgram = findFirstProgram(option('from', '88210de')); // A build needs the machine's own network.
 enterNetwork();
 if (!hasOwnNetwork()) await skipScript('network namespaces are not available');
 await requireStrace();

@@ -5,10 +5,12 @@ import { sleep } from '../harness/chain.mjs';
 import { certificateProcedures } from '../operations/certificates.mjs';
 import { checkProgress } from '../operations/invariants.mjs';
 import { memberProcedures } from '../operations/members.mjs';
+import { retentionProcedures } from '../operations/retention.mjs';
+import { rollbackProcedures } from '../operations/rollbacks.mjs';
 import { siteProcedures } from '../operations/sites.mjs';
 import { storageProcedures } from '../operations/storage.mjs';
 
-const all = { ...siteProcedures, ...certificateProcedures, ...memberProcedures, ...storageProcedures };
+const all = { ...siteProcedures, ...certificateProcedures, ...memberProcedures, ...storageProcedures, ...retentionProcedures, ...rollbackProcedures };
 const select = (...names) => Object.fromEntries(names.map(name => [name, all[name]]));
 
 // These can restart any node.
@@ -18,7 +20,7 @@ export const networkProcedures = select('crashEverything', 'demoteAndPromote', '
 export const nodeProcedures = {
   ...select('crashProcesses', 'freezeProcess', 'stopNode', 'split', 'merge', 'addService', 'removeService', 'switchPrimary', 'renewSiteCertificates',
     'rollingRestart', 'renewCertificate', 'revokeClient', 'stopAndStartGroup', 'loseDisk', 'restoreOneStore', 'verifyStorage', 'archiveChannel',
-    'rotateEncryptionKey'),
+    'rotateEncryptionKey', 'restoreScheduledBackup', 'pruneWhileRunning', 'rollBackNode'),
   replaceCa: {
     targets: all.replaceCa.targets,
     async run(network, owner) {

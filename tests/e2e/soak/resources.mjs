@@ -42,7 +42,7 @@ export async function sampleResources(node, signal) {
   for (; !signal.aborted; await sleep(2000)) {
     const sample = readSample(pid);
     await until('the node serves its metrics', 60_000, async () => (sample.cachesMb = await readCachesMb(node)) >= 0);
-    samples.push(sample);
+    samples.push({ ...sample, otherMemoryMb: sample.memoryMb - sample.cachesMb });
   }
   return samples;
 }
