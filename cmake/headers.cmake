@@ -17,7 +17,7 @@ function(compile_as target level header)
     set(header host)
   endif()
   set(owner headers_${header}_${level})
-  set(headers ${CMAKE_SOURCE_DIR}/cmake/headers/core.hpp ${CMAKE_SOURCE_DIR}/cmake/headers/${header}.hpp)
+  set(headers <cmake/headers/core.hpp> <cmake/headers/${header}.hpp>)   # Absolute paths would defeat ccache.
   if("TESTS" IN_LIST ARGN)
     string(APPEND owner _tests)
     list(APPEND headers <gtest/gtest.h>)
