@@ -4,7 +4,7 @@
 import { readFileSync } from 'node:fs';
 
 // Each of these is a module in workspaces/.
-export const workspaceNames = ['tools', 'deployment', 'nodes', 'consortium', 'fabric'];
+export const workspaceNames = ['tools', 'operations', 'deployment', 'nodes', 'consortium', 'fabric'];
 // The slowest come first. deployments.mjs describes groups, sites and access.
 export const archiveNames = ['chain', 'groups', 'sites', 'access', ...workspaceNames];
 

@@ -11,6 +11,7 @@ import { initCode } from '../e2e/history/counter.mjs';
 import { signNative } from '../e2e/history/native.mjs';
 import { allReady } from '../e2e/harness/site/faults.mjs';
 import { editFile } from '../e2e/harness/site/heavy.mjs';
+import { Process } from '../e2e/operations/node.mjs';
 import { ask, compare } from './answers.mjs';
 import { checkAccess, checkExport, createPolicy, recordAccess, recordExport } from './clients.mjs';
 import { loseDisk, pack, sibling, startInStep } from './stored_chain.mjs';
@@ -128,7 +129,8 @@ const groups = {
   },
 };
 
-// A Max site with executors, TiKV and a standby, and an encrypted Pro site whose standby led last. Every block needs both.
+// A Max site with executors, TiKV and a standby, and an encrypted Pro site whose standby led last, for a while alone. Every
+// block needs both sites.
 const sites = {
   options: { nodes: 1, room: 1, form: 'max', args: ['--rpcs', '1', '--gateways', '1'] },
   async create(chain) {
@@ -144,6 +146,9 @@ const sites = {
     await allReady(chain.processes());
     chain.run('site', 'switch', nodeDir(chain, 1));
     await addBlocks(chain, 'group0', 5);
+    await allReady(chain.processes());
+    await new Process(nodeDir(chain, 1)).stop(); // When standby0 stops, it stores the batches that this process lacks.
+    await addBlocks(chain, 'group0', 2);
     await recordResponses(chain, await ledgerRequests(chain, 'group0'));
     chain.stop();
     await Promise.all([etcd.kill(), tikv.kill()]);

@@ -5,6 +5,8 @@ import { createHash, randomBytes } from 'node:crypto';
 import { writeFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { fileURLToPath } from 'node:url';
+import { ConfidentialFixture } from '../e2e/confidential/fixture.mjs';
+import { liveWholeLife } from '../e2e/confidential/life.mjs';
 import { accounts, assert, ethers, post, rpc, until } from '../e2e/harness/chain.mjs';
 import { initCode as counterCode, tagged } from '../e2e/history/counter.mjs';
 import { signNative } from '../e2e/history/native.mjs';
@@ -155,5 +157,7 @@ export async function tell(chain) {
   for (const question of olderClients) await rpc(chain.native(0), ...question);
   native(chain, 'group1', text => `0x${createHash('sm3').update(text).digest('hex')}`);
   await first.send({ to: probeOf(), data: probe.encodeFunctionData('store', [1, 12, tagged(1)]) });
+  liveWholeLife(ConfidentialFixture.deploy(chain), join(chain.dir, 'node0/groups/group0/genesis'));
+  first.nonce = Number(await rpc(chain.web3(0), 'eth_getTransactionCount', first.wallet.address, 'latest')); // It administers the token.
   await crash(chain, first);
 }

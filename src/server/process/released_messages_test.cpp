@@ -11,8 +11,11 @@
 
 #include "access/amop/peer_message.hpp"
 #include "access/gateway/hello.hpp"
+#include "access/rpc/process_status.hpp"
 #include "base/hex.hpp"
 #include "base/source_dir.hpp"
+#include "codec/tars.hpp"
+#include "node/archive/running_group.hpp"
 #include "node/group/peers/envelope.hpp"
 
 namespace hanse::node {
@@ -75,6 +78,7 @@ const std::pair<std::string, group::PeerMessage> kPeerMessages[] = {
                    .submitted_ms = 1,
                    .histories = {{.hash = hash(2), .submitted_ms = 3, .replaced = {hash(4)}}}}},
     {"Shutdown notice", group::StandingRequest{.question = group::kShutdownNotice}},
+    {"SyncStatus of a starting node", group::SyncStatus{.number = 1, .recovery_block = 2, .is_starting = true}},
 };
 const amop::KeyProof kKeyProof{.nonce = filled<amop::SessionNonce>(1), .signature = kSignature};
 const amop::SignedList kList{
@@ -131,6 +135,7 @@ TEST_F(ReleasedMessages, OfAGroup) {
   const auto again = [](const Envelope& envelope) {
     if (const auto* vote = std::get_if<SignedVote>(&envelope)) return encode_vote(vote->message, vote->signature);
     if (const auto* message = std::get_if<group::PeerMessage>(&envelope)) return encode_peer(*message);
+    if (const auto* blocks = std::get_if<HintedBlocks>(&envelope)) return encode_blocks(*blocks);
     return encode_signed_headers(std::get<SignedHeaders>(envelope));
   };
   for (const auto& [name, vote] : kVotes) expect_message(name, encode_vote(vote, kSignature), decode_envelope, again);
@@ -139,6 +144,27 @@ TEST_F(ReleasedMessages, OfAGroup) {
   expect_message("SignedHeaders", encode_signed_headers(headers), decode_envelope, again);
   const SignedHeaders relayed{.signatures = {{.number = 1, .signature = kSignature, .sealer = filled<NodeId>(2)}}};
   expect_message("SignedHeaders of another sealer", encode_signed_headers(relayed), decode_envelope, again);
+  HintedBlocks hinted;
+  hinted.reply.blocks.emplace_back().transactions = {kTransaction, kTransaction};
+  hinted.hints.push_back({.index = 1, .hint = {.y = hash(2), .key = filled<PublicKey>(3)}});
+  expect_message("BlockReply with hints", encode_blocks(hinted), decode_envelope, again);
+  // The response has blocks as in archive files, which the workspace `operations` records.
+  expect("Old blocks request", archive::encode_old_blocks_request(1));
+  expect("kind of the old blocks response", Bytes{archive::kOldBlocksResponseKind});
+}
+
+TEST_F(ReleasedMessages, OfAProcessStatus) {
+  const rpc::ProcessStatus status{.build = "b",
+                                  .is_primary = true,
+                                  .is_standby_in_sync = true,
+                                  .policy_fingerprint = 1,
+                                  .groups = {{.id = "g", .block_number = 2, .peer_count = 3}},
+                                  .channels = {{.id = "c", .quorum_margin = -1, .unavailable_consenters = 4}},
+                                  .site_links = {{"l", 5}},
+                                  .session_count = 6,
+                                  .connected_peers = {"p"},
+                                  .certificates = {{.node = filled<NodeId>(7), .issuer = "i", .serial = "s"}}};
+  expect("ProcessStatus", tars::encode(status));
 }
 
 TEST_F(ReleasedMessages, OfProcesses) {

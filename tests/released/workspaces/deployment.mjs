@@ -4,7 +4,7 @@
 // a release is a script that runs the binary under test.
 import assert from 'node:assert/strict';
 import { execFileSync } from 'node:child_process';
-import { chmodSync, existsSync, readdirSync } from 'node:fs';
+import { chmodSync, cpSync, existsSync, readdirSync, rmSync } from 'node:fs';
 import { fileURLToPath } from 'node:url';
 import { until } from '../../e2e/harness/chain.mjs';
 import { json, kTimeoutMs, kWorkspace, read, run, setKeys, write } from './workspace.mjs';
@@ -78,4 +78,16 @@ const deployment = {
   },
 };
 
-export const parts = { deployment };
+// A changed copy of the directory may replace the host's revision only if its history lists that revision.
+const history = {
+  read() {
+    cpSync('bank-a', 'copy', { recursive: true });
+    setKeys('copy/deploy.ini', { port_offset: 2 });
+    run('deploy plan copy');
+    rmSync('copy/history');
+    assert.match(run('deploy plan copy', { status: 1 }), /--supersede/);
+    rmSync('copy', { recursive: true });
+  },
+};
+
+export const parts = { deployment, history };

@@ -6,6 +6,7 @@ import { accounts, rpc, sleep, until } from '../../e2e/harness/chain.mjs';
 import { digestsOf, json, kTimeoutMs, kWeb3, read, run, start, withReceiver, write } from './workspace.mjs';
 
 const kSinks = { csv: 'csv', parquet: 'parquet', sqlite: 'export.db' }, kWebhookPort = 9003;
+const kTablesFromState = ['coin_transfers', 'tokens']; // Their rows cannot be verified once the node has pruned a block's state.
 const payee = accounts[5].address;
 const mint = amount => json(`contract send Points mint ${payee} ${amount} --from test0`);
 
@@ -29,7 +30,7 @@ export const fileExports = {
       run(`export run ${type}.ini --to-block latest`);
       const { rows, unchecked_tables: unchecked } = json(`export verify ${type}.ini --all`);
       assert(rows > rowCounts[i], `the ${type} export did not resume`);
-      if (type === 'sqlite') assert.deepEqual(unchecked, []); // Only an SQL sink's mirror can be verified.
+      if (type === 'sqlite') assert.deepEqual(unchecked.filter(({ table }) => !kTablesFromState.includes(table)), []); // Only an SQL sink's mirror can be verified.
     }
     for (const { directory, files } of stored) {
       const digests = digestsOf(directory);

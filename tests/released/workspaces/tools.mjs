@@ -4,6 +4,7 @@
 import assert from 'node:assert/strict';
 import { existsSync } from 'node:fs';
 import { accounts, ethers, rpc, until } from '../../e2e/harness/chain.mjs';
+import { confidentialWallet } from './confidential.mjs';
 import { webConsole } from './console.mjs';
 import { fileExports, reconciliation, webhookExport } from './exports.mjs';
 import { deviceKey, mnemonics, privacyKeys, shares } from './keys.mjs';
@@ -147,4 +148,4 @@ const developmentChains = {
 };
 
 export const parts = { chain, mnemonics, shares, deviceKey, privacyKeys, artifacts, shellFiles, proofs, lightClient, signer,
-  webConsole, reconciliation, fileExports, webhookExport, developmentChains };
+  confidentialWallet, webConsole, reconciliation, fileExports, webhookExport, developmentChains };
