@@ -39,7 +39,7 @@ export async function start(directory) {
     '--skip-ssl', '--batch', '--skip-column-names', '--binary-as-hex', '--default-character-set=utf8mb4',
     '--init-command=SET sql_mode = ANSI_QUOTES'];
   const query = (id, sql) => run([...client, '-e', sql, id], { MYSQL_PWD: password });
-  const settings = [`--port=${port}`, '--bind-address=127.0.0.1', '--skip-name-resolve', `--init-file=${init}`,
+  const settings = [`--port=${port}`, '--bind-address=127.0.0.1', '--skip-name-resolve', '--local-infile=1', `--init-file=${init}`,
     '--default-time-zone=+08:00', `--ssl-cert=${certificate}`, `--ssl-key=${key}`, `--ssl-ca=${certificate}`];
   const server = new ServerProcess(directory, [...program, ...settings], 'SIGKILL', () => query('mysql', 'SELECT 1'));
   await server.start();
