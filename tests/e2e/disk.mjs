@@ -173,7 +173,8 @@ async function everyBoundary(test, filter) {
 }
 
 if (option('boundaries', 1)) {
-  await everyBoundary('storage_ledger_test', '*Crash*');
+  // One workload for each cipher; `encryption.mjs --losses all` runs the others.
+  await everyBoundary('storage_ledger_test', 'TrieCheckpoint.*Crash*:*Crash.Loses*:*NorWithAes/LogsThat*:*NorWithSm4/ConsensusLogOnly');
   await everyBoundary('storage_kv_test', '*ARefusedOperation.EndsNoProcess*');
 }
 
