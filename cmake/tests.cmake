@@ -57,6 +57,7 @@ if(TARGET hanse-sim AND TARGET hanse)
   endforeach()
   add_test(NAME sim/restored_nonce COMMAND hanse-sim --seed 717062)   # a leader seals upon proposals that it restored
   add_test(NAME sim/clocks_set_right COMMAND hanse-sim --seed 535865)   # most clocks jumped ahead and back
+  add_test(NAME sim/early_next_proposal COMMAND hanse-sim --seed 30086289)   # the next leader has proposed already
   add_test(NAME sim/plants COMMAND ${CMAKE_SOURCE_DIR}/tests/sim/plants $<TARGET_FILE:hanse-sim> $<TARGET_FILE:hanse>)
   add_test(NAME sim/whole COMMAND hanse-sim --whole --seeds 600 --threads 1 --twice-every 50)
   add_test(NAME sim/whole_standbys COMMAND hanse-sim --whole --standbys --seeds 300 --threads 1 --twice-every 50 --all-probes)

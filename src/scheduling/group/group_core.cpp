@@ -368,8 +368,7 @@ bool GroupCore::Parts::seal() {
   drop_nonces_of_unheld_ancestors(*replica, pool, ancestors, sealable);
   const auto hashes = pool.that_follow(ancestors, std::move(sealable));
   if (hashes.empty()) return seal_empty_block();
-  replica->propose(payload_of(hashes), asked);
-  pool.proposed(*replica->tip(), hashes);
+  pool.proposed(replica->propose(payload_of(hashes), asked), hashes);
   fill.has_backlog = hashes.size() < config.tx_count_limit && pool.oldest_includable_since();
   return true;
 }

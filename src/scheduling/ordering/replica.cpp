@@ -103,7 +103,7 @@ TimeMs Replica::parent_time(const ProposalHead& head) const {
   return parent ? parent->head.time_ms : 0;
 }
 
-void Replica::propose(Bytes payload, Effects& effects, TimeMs after_parent_ms) {
+Hash Replica::propose(Bytes payload, Effects& effects, TimeMs after_parent_ms) {
   const auto number = may_propose();
   CHECK(number);
   Proposal proposal;
@@ -115,6 +115,7 @@ void Replica::propose(Bytes payload, Effects& effects, TimeMs after_parent_ms) {
   const Hash hash = hash_of(proposal.head);
   const Known& known = known_[hash] = Known{std::move(proposal), true};
   on_proposed(hash, known.proposal, effects);
+  return hash;
 }
 
 bool Replica::is_sound(const Proposal& proposal, const Certificate& certificate) const {

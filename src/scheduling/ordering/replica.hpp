@@ -110,7 +110,8 @@ class Replica {
   // Returns the block number that this node may propose now, if any; only then call propose(). `after_parent_ms` is the
   // minimum difference between the timestamps of the block and its parent.
   virtual std::optional<BlockNumber> may_propose() const = 0;
-  void propose(Bytes payload, Effects& effects, TimeMs after_parent_ms = 1);
+  // Returns the proposal's hash. That may not be tip(), because a Byzantine leader can propose the next block early.
+  Hash propose(Bytes payload, Effects& effects, TimeMs after_parent_ms = 1);
 
   Condition condition() const;
   const Head& decided() const { return decided_; }
