@@ -85,7 +85,7 @@ Result<void> record_former_positions(const node::NodeConfig& config) {
 }
 
 // A copy of a node's directory has the same keys, so the cluster's newest database may belong to the running original.
-// It may be deleted only if it has nothing that this directory did not write.
+// It may be deleted only if it has nothing that this directory did not write, and no process has it open.
 Result<void> check_has_no_other_writer(const node::NodeConfig& config, const node::GroupFolder& group,
                                        const kv::TikvCluster& cluster, const std::string& prefix) {
   const std::string file = former_position_file(group);
@@ -100,11 +100,13 @@ Result<void> check_has_no_other_writer(const node::NodeConfig& config, const nod
                 group.id, prefix, file, prefix, announced);
   const auto batch =
       position.starts_with(prefix + " ") ? parse_int<std::uint64_t>(position.substr(prefix.size() + 1)) : std::nullopt;
-  if (batch && *batch >= announced) return {};
+  const bool has_other_writes = !batch || *batch < announced;
+  if (!has_other_writes && !TRY(kv::is_tikv_database_open(cluster, prefix))) return {};
   return fail(Code::refused,
-              "cannot prune: the ledger of group {} under {} may be in use, because it has writes that did not come "
-              "from this directory; check that you specified the node's current directory and not a copy",
-              group.id, prefix);
+              "cannot prune: the ledger of group {} under {} may be in use, because {}; check that you specified the "
+              "node's current directory and not a copy",
+              group.id, prefix,
+              has_other_writes ? "it has writes that did not come from this directory" : "a running node has it open");
 }
 
 // Deletes the group's databases in TiKV. The current one is kept while the group still needs it.

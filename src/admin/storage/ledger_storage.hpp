@@ -44,7 +44,8 @@ Result<node::BackedUpGroups> rebuild_journals(const std::string& node_folder, co
 
 // Deletes the stopped node's databases in TiKV that it no longer uses, and returns their prefixes. A node that has
 // moved to RocksDB needs `cluster`, and all its databases there are deleted. With `removed_group`, this instead deletes
-// all databases of that group. Fails with refused if another directory has written to a ledger that would be deleted.
+// all databases of that group. Fails with refused if another directory has written to a ledger that would be deleted,
+// or if a node has that ledger open, which takes 20 s to find out.
 Result<std::vector<std::string>> prune_storage(const std::string& node_folder,
                                                const std::optional<node::TikvSettings>& cluster,
                                                const std::string& removed_group = {});

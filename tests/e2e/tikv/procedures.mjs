@@ -50,13 +50,14 @@ export async function move(chain, cluster) {
   await chain.jsonLater('storage', 'move', laterCopy, '--to', 'rocksdb');
   await start(chain);
   await expectAnswers(url, top, answers);
+  expectOutput(/a running node has it open/, 'storage', 'prune', laterCopy, ...clusterOptions(cluster));
 
   await load(chain, 0, 200);
   await chain.jsonLater('backup', folder, join(chain.dir, '../backup'));
   top = await heightAt(url);
   answers = await answersOf(url, top);
   await stop(chain);
-  expectOutput(/may be in use/, 'storage', 'prune', laterCopy, ...clusterOptions(cluster));
+  expectOutput(/writes that did not come/, 'storage', 'prune', laterCopy, ...clusterOptions(cluster));
   rmSync(journalOf(folder), { recursive: true });
   await chain.jsonLater('restore', join(chain.dir, '../backup'), folder, '--replace-tikv');
   const back = await chain.jsonLater('storage', 'move', folder, '--to', 'rocksdb');

@@ -2,6 +2,8 @@
 // Copyright the Hanse authors
 #include <pthread.h>
 
+#include <tuple>
+
 #include "storage/kv/format.hpp"
 #include "storage/kv/tikv/tikv_store.hpp"
 
@@ -39,6 +41,7 @@ void TikvStore::run() {
   pthread_setname_np(pthread_self(), "tikv-flush");
   while (wait_for_work()) {
     Result<void> done = away() || flushed_ == sequence_ ? check_marks() : Result<void>();  // Or else flush() does.
+    if (done && flushed_ == sequence_) std::ignore = put_heartbeat(client_);  // A full cluster can still be read.
     if (done) done = flush();
     if (done) done = trim_journal();
     if (done) done = sweep();

@@ -3,6 +3,7 @@
 // A store on TiKV whose cluster is killed, frozen or emptied, and whose own process loses its power.
 #include "base/temporary_folder.hpp"
 #include "storage/kv/tikv/test_journal.hpp"
+#include "storage/kv/tikv/tikv_admin.hpp"
 
 namespace hanse::kv::tikv {
 namespace {
@@ -195,6 +196,17 @@ TEST_F(Outage, AnIdleDatabaseNoticesAnOutageItsEndAndALossOfData) {
   EXPECT_FALSE(store->broken());
   cluster_.start({});
   EXPECT_TRUE(eventually([&] { return store->broken().has_value(); }));
+}
+
+TEST_F(Outage, OthersCanSeeThatAnIdleDatabaseIsOpen) {
+  Tuning tuning = kOnDemand;
+  tuning.idle_check = std::chrono::milliseconds(20);
+  auto store = opened(try_open(cluster_.address(), disk_, tuning));
+  const std::string prefix = tikv_prefix(TestJournal(disk_->copy())).value();
+  const auto is_open = [&] { return is_tikv_database_open(cluster_.address(), prefix, 5 * tuning.idle_check).value(); };
+  EXPECT_TRUE(eventually(is_open));
+  store.reset();
+  EXPECT_TRUE(eventually([&] { return !is_open(); }));
 }
 
 TEST_F(Outage, TlsNeedsTheClustersAuthority) {

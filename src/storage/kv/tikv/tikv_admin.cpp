@@ -34,6 +34,18 @@ Result<std::uint64_t> tikv_announced_batch(const TikvCluster& cluster, const std
   return TRY(tikv::read_marks(client)).announced;
 }
 
+Result<bool> is_tikv_database_open(const TikvCluster& cluster, const std::string& prefix,
+                                   std::chrono::milliseconds period) {
+  const auto client = TRY(tikv::Client::make(cluster, prefix));
+  const auto read_activity = [&]() -> Result<std::pair<tikv::Sequence, Bytes>> {
+    const auto marks = TRY(tikv::read_marks(client));
+    return std::pair(marks.announced, TRY(tikv::read_heartbeat(client)));
+  };
+  const auto before = TRY(read_activity());
+  std::this_thread::sleep_for(period);
+  return TRY(read_activity()) != before;
+}
+
 // The entry is first demoted, so that a partly deleted database is never recovered, but can be deleted again.
 Result<void> delete_tikv_database(const TikvCluster& cluster, const std::string& owner, const std::string& prefix) {
   const auto catalog = TRY(tikv::Catalog::open(cluster, owner));

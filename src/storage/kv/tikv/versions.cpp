@@ -125,6 +125,18 @@ Result<void> put_mark(const Client& client, Space space, Sequence sequence) {
   return client.put({&row, 1});
 }
 
+Result<void> put_heartbeat(const Client& client) {
+  const StoreId value = TRY(random_id());
+  const RawRow row{{kHeartbeatSpace}, to_bytes(value)};
+  return client.put({&row, 1});
+}
+
+Result<Bytes> read_heartbeat(const Client& client) {
+  const RawRange range{{kHeartbeatSpace}, {kHeartbeatSpace + 1}};
+  const auto rows = TRY(client.scan({&range, 1}, 1, Fetch::rows));
+  return rows.empty() ? Bytes() : rows.front().value;
+}
+
 Result<std::vector<Gap>> read_gaps(const Client& client) {
   const RawRange all{{kGapsSpace}, {kGapsSpace + 1}};
   const auto rows = TRY(client.scan({&all, 1}, kPageRowsMax, Fetch::keys));

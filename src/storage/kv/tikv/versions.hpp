@@ -40,6 +40,10 @@ struct Marks {
 Result<Marks> read_marks(const Client& client);
 Result<void> put_mark(const Client& client, Space space, Sequence sequence);
 
+// Shows other processes that a database without writes is open. Each call stores a different value.
+Result<void> put_heartbeat(const Client& client);
+Result<Bytes> read_heartbeat(const Client& client);  // Empty if there has never been one.
+
 Result<std::vector<Gap>> read_gaps(const Client& client);
 Result<void> put_gap(const Client& client, const Gap& gap);
 
