@@ -337,7 +337,8 @@ void HealthLog::update(const std::vector<Problem>& problems, TimeMs now_ms) {
       continue;
     }
     if (!seen.since) seen.since = now_ms;
-    if (seen.is_logged || now_ms - *seen.since < kLastsMs) continue;
+    const TimeMs delay_ms = found->kind == ProblemKind::behind ? kBehindLastsMs : kLastsMs;
+    if (seen.is_logged || now_ms - *seen.since < delay_ms) continue;
     seen.is_logged = true;
     const std::string line = fmt::format("{}: {}. Fix: {}", port::kProblemNames[kind], found->text, found->fix);
     if (found->severity == Severity::warning) log_.warn("{}", line);

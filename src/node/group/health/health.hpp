@@ -49,6 +49,7 @@ Health evaluate_health(const HealthInputs& facts);
 class HealthLog {
  public:
   static constexpr TimeMs kLastsMs = 2'000;
+  static constexpr TimeMs kBehindLastsMs = 20'000;  // A node is behind after every start, while it asks its peers.
 
   explicit HealthLog(const Log& log) : log_(log) {}
   void update(const std::vector<port::Problem>& problems, TimeMs now_ms);

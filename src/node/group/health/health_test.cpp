@@ -311,6 +311,13 @@ TEST(HealthLog, TellsOnceWhatLastsAndWhenItIsOver) {
   EXPECT_EQ(lines(), 1);
   log.update({}, 900'001);
   EXPECT_EQ(lines(), 2);
+
+  const std::vector behind{port::Problem{ProblemKind::behind, Severity::not_ready, "checking", "wait"}};
+  log.update(behind, 1'000'000);
+  log.update(behind, 1'015'000);
+  EXPECT_EQ(lines(), 2) << "the check after a start is not an error";
+  log.update(behind, 1'000'000 + HealthLog::kBehindLastsMs);
+  EXPECT_EQ(lines(), 3);
 }
 
 }  // namespace
